@@ -2,6 +2,7 @@
 
 import { checkStores, type AcknowledgedPut } from '#analysis/chaos/durability.ts';
 import type { History } from '#analysis/checker/history/operations.ts';
+import { performedActions, possibleActions } from '#analysis/checker/history/txn-actions.ts';
 import { hasConverged } from '#analysis/chaos/recovery.ts';
 import { RunChecks } from '#analysis/chaos/run-checks.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
@@ -139,12 +140,17 @@ export function acknowledgedPuts({ operations }: History): readonly Acknowledged
   const deleted: ByteKeyRange[] = [];
   for (const { request, outcome } of operations) {
     if (request.type !== 'txn') continue;
-    for (const action of [...request.success, ...request.failure]) {
+    const answer = outcome.type === 'ok' ? outcome.answer : undefined;
+    const actions =
+      answer?.type === 'txn'
+        ? performedActions(request, answer).map(({ action }) => action)
+        : possibleActions(request);
+    for (const action of actions) {
       if (action.type === 'delete') deleted.push(action.range);
       if (action.type !== 'put') continue;
       const { key, lease } = action;
-      const isOnly = !puts.has(key) && lease === 0n && outcome.type === 'ok';
-      puts.set(key, isOnly ? { key, revision: outcome.answer.revision } : undefined);
+      const isOnly = !puts.has(key) && lease === 0n && answer !== undefined;
+      puts.set(key, isOnly ? { key, revision: answer.revision } : undefined);
     }
   }
   return [...puts.values()]

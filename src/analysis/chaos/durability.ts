@@ -5,9 +5,10 @@
 
 import { assertDefined } from '#base/assert.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
-import { equalBytes, fromUtf8, utf8 } from '#base/bytes.ts';
+import { equalBytes, utf8 } from '#base/bytes.ts';
 import { encodePlain, type Serializable } from '#base/serializable.ts';
 import { presentMembers } from '#analysis/chaos/recovery.ts';
+import { bytesToKey } from '#etcd/mvcc/keys/byte-key.ts';
 import type { HashInspection, KeysInspection } from '#etcd/server/contract/inspection.ts';
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
@@ -85,5 +86,5 @@ function hashOf(answer: HashInspection | undefined): string {
 
 function revisionsOf(store: KeysInspection | undefined): ReadonlyMap<string, number> {
   const keys = store?.keys ?? [];
-  return new Map(keys.map((k) => [fromUtf8(k.key), k.modRevision]));
+  return new Map(keys.map((k) => [bytesToKey(k.key), k.modRevision]));
 }

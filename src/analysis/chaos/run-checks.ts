@@ -9,6 +9,8 @@ import { describeEntry } from '#etcd/server/member/entry-label.ts';
 import { equalBytes } from '#base/bytes.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { checkHistory } from '#analysis/checker/guarantees/all.ts';
+import type { Compaction } from '#analysis/checker/guarantees/rejections.ts';
+import { settingsOf } from '#etcd/server/contract/settings.ts';
 import type { History } from '#analysis/checker/history/operations.ts';
 import { LivenessMonitor } from '#analysis/checker/raft/liveness.ts';
 import { ReplayRecorder } from '#analysis/checker/history/replay-recorder.ts';
@@ -35,6 +37,8 @@ export class RunChecks {
   /** The last incarnation of each member whose crash has been checked. */
   readonly #judged = new Map<number, number>();
   readonly #digests = new Map<number, { readonly entry: Entry; readonly digest: number }>();
+  /** Every compaction, if some member compacts automatically. */
+  readonly #compactions: Compaction[] = [];
   readonly #live: LiveChecks;
   readonly #profile: string;
   readonly #clockRateMax: number;
@@ -140,8 +144,15 @@ export class RunChecks {
         this.#live.look(sim.now, slot);
         this.#safety.observe(sim.now, actor, slot.incarnation, slot.status, slot.name);
         this.#replay.observe(sim.now, actor, slot.name, slot.incarnation, slot.status);
+        this.#noteCompaction(sim, slot.status.compactRevision);
       }
     }
+  }
+
+  #noteCompaction({ core, played }: Simulator, revision: number): void {
+    if (revision <= (this.#compactions.at(-1)?.revision ?? 0)) return;
+    if (core.slots.some(({ config }) => settingsOf(config).autoCompaction.mode !== 'off'))
+      this.#compactions.push({ revision, at: played });
   }
 
   /**
@@ -166,7 +177,13 @@ export class RunChecks {
 
   /** Checks client-visible guarantees over the whole run. */
   checkClients(): readonly Violation[] {
-    return checkHistory(this.history(), this.replay, this.#profile, this.#clockRateMax);
+    return checkHistory(
+      this.history(),
+      this.replay,
+      this.#profile,
+      this.#clockRateMax,
+      this.#compactions,
+    );
   }
 }
 

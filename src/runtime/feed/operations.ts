@@ -6,6 +6,7 @@ import {
   type Request,
 } from '#analysis/checker/history/operations.ts';
 import { formatHistoryRequest } from '#analysis/checker/history/format.ts';
+import { possibleActions } from '#analysis/checker/history/txn-actions.ts';
 import { setBounded } from '#analysis/checker/report/set-bounded.ts';
 import { keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
 import { showLine } from '#protocol/data/byte-text.ts';
@@ -101,7 +102,7 @@ const readable = (key: string): string => showLine(keyToBytes(key), KEY_CHARS_MA
 function subjectOf(request: Request): Pick<ClientOperation, 'kind' | 'key'> {
   switch (request.type) {
     case 'txn': {
-      const [action, ...others] = [...request.success, ...request.failure];
+      const [action, ...others] = possibleActions(request);
       const key =
         action === undefined
           ? ''
@@ -128,7 +129,8 @@ function shownBy({
 }: Opened & Partial<Operation>): Pick<ClientOperation, 'value'> {
   if (request.type !== 'txn') return { value: undefined };
   const [action] = request.success;
-  if (action?.type === 'put') return { value: readable(action.value) };
+  if (action?.type === 'put')
+    return { value: action.ignoreValue ? undefined : readable(action.value) };
   const [result] =
     outcome?.type === 'ok' && outcome.answer.type === 'txn' ? outcome.answer.results : [];
   const [kv] = result?.type === 'range' ? result.kvs : [];

@@ -12,6 +12,7 @@ import type {
   TxnRequest,
   Watch,
 } from '#analysis/checker/history/operations.ts';
+import { performedActions } from '#analysis/checker/history/txn-actions.ts';
 import type { WatchEnd } from '#analysis/checker/history/recorder.ts';
 import { isInRange, type ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { KeyItem, WatchObject } from '#protocol/data/objects.ts';
@@ -140,14 +141,15 @@ export class ClientKnowledge {
 
   #txn(
     { client, returnedAt: at }: Operation,
-    { success, failure }: TxnRequest,
-    { succeeded, results, revision }: Extract<OperationResponse, { type: 'txn' }>,
+    request: TxnRequest,
+    answer: Extract<OperationResponse, { type: 'txn' }>,
     store: string,
   ): void {
     const { known } = this;
-    for (const [i, action] of (succeeded ? success : failure).entries()) {
-      const result = results[i];
+    const { revision } = answer;
+    for (const { action, result } of performedActions(request, answer)) {
       if (action.type === 'put') {
+        if (action.ignoreValue || action.ignoreLease) continue;
         const { key, value } = action;
         this.#attach(key, action.lease);
         if (action.lease === 0n)
@@ -156,13 +158,18 @@ export class ClientKnowledge {
       } else if (result?.type === 'delete' && result.deleted > 0) {
         this.#deleted(action.range, revision, store);
       } else if (action.type === 'range' && result?.type === 'range') {
-        const { range, keysOnly, countOnly } = action;
-        // The transaction that claims a lock is not decoded, but the holder reads its key.
+        const { range, keysOnly, countOnly, selection } = action;
+        if (selection !== undefined) continue;
+        // A lock's holder reads its key, even if the claim's response was lost.
         const [kv] = result.kvs;
         if (kv && kv.lease !== 0n && lockNameOf(kv.key, kv.lease.toString(16)) !== undefined)
           this.#attach(kv.key, kv.lease);
         if (range.end !== undefined && !keysOnly && !countOnly && !result.more)
-          this.#listed({ client, range }, action.revision || revision, result.kvs);
+          this.#listed(
+            { client, range },
+            action.revision > 0 ? action.revision : revision,
+            result.kvs,
+          );
       }
     }
   }

@@ -35,7 +35,7 @@ import {
 } from '#protocol/safety.ts';
 import type { Operations } from '#protocol/explain/operations.ts';
 import { ClientKnowledge, type Knowledge } from '#runtime/objects/client-knowledge.ts';
-import { GatewayRecorder, type SavedGateway } from '#runtime/objects/gateway-recorder.ts';
+import { GatewayRecorder, type SavedGateway } from '#analysis/checker/history/gateway-recorder.ts';
 import type { HistoryHooks } from '#analysis/checker/history/recorder.ts';
 
 const GROUPS = Object.entries(SAFETY_GROUPS) as readonly (readonly [

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 
 import { ERRORS } from '#etcd/api/errors.ts';
 import { checkHistory } from '#analysis/checker/guarantees/all.ts';
-import { checkLeases } from '#analysis/checker/guarantees/leases.ts';
+import { checkLeaseEnd } from '#analysis/checker/guarantees/leases.ts';
 import type {
   OperationResponse,
   History,
@@ -349,9 +349,10 @@ describe('leases', () => {
     };
     // The writer of the keys does not matter here.
     const endings = (replay: ChangeLog) =>
-      checkLeases([], replay.steps.slice(2), replay, () => false).violations.map(
-        ({ property }) => property,
-      );
+      replay.steps
+        .slice(2)
+        .flatMap((step) => checkLeaseEnd(step, new Map(), replay, 1) ?? [])
+        .map(({ property }) => property);
     expect(endings(ending(['a', 'b']))).toEqual([]);
     expect(endings(ending(['a']))).toEqual(['lease-atomic']);
   });

@@ -3,9 +3,14 @@
  * changes. The checks are pure.
  */
 
+import { revokedWithKeys } from '#analysis/checker/guarantees/leases.ts';
 import { claimRevisions } from '#analysis/checker/guarantees/operations.ts';
 import { checkOrder, revisionFloors } from '#analysis/checker/guarantees/order.ts';
-import { checkRejections, compactionBound } from '#analysis/checker/guarantees/rejections.ts';
+import {
+  checkRejections,
+  compactionBound,
+  type Compaction,
+} from '#analysis/checker/guarantees/rejections.ts';
 import { checkUnclaimed } from '#analysis/checker/guarantees/unknown-outcomes.ts';
 import { checkWatch } from '#analysis/checker/guarantees/watch.ts';
 import type { History } from '#analysis/checker/history/operations.ts';
@@ -27,15 +32,17 @@ export function checkHistory(
   replay: ChangeLog,
   profile: string,
   clockRateMax = 1,
+  autoCompactions: readonly Compaction[] = [],
 ): readonly Violation[] {
   const { operations, watches } = history;
   const claims = claimRevisions(operations, replay);
   const floors = revisionFloors(operations);
-  const compactedBefore = compactionBound(operations);
+  const compactedBefore = compactionBound(operations, autoCompactions);
   const rules = { release: forProfile(SERVER_RULES, profile), compactedBefore };
   const found = [
     ...claims.violations,
     ...checkOrder(operations, floors, replay, claims),
+    ...revokedWithKeys(operations, replay),
     ...checkUnclaimed(operations, floors, replay, claims, clockRateMax),
     ...checkRejections(operations, floors, compactedBefore, clockRateMax),
     ...watches.flatMap((watch) => checkWatch(watch, replay, rules)),

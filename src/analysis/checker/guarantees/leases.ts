@@ -13,6 +13,8 @@ import type { Violation } from '#analysis/checker/report/violation.ts';
 
 /** Client operations on one lease. */
 interface LeaseHistory {
+  /** Grants that may have taken effect. An ID can be granted again once its lease has ended. */
+  readonly grants: Operation[];
   /** Acknowledged grants and renewals. */
   readonly confirmations: Operation[];
   readonly revocations: Operation[];
@@ -25,12 +27,14 @@ export function leaseHistories(
   const historyOf = (id: bigint): LeaseHistory => {
     const known = histories.get(id);
     if (known !== undefined) return known;
-    const fresh: LeaseHistory = { confirmations: [], revocations: [] };
+    const fresh: LeaseHistory = { grants: [], confirmations: [], revocations: [] };
     histories.set(id, fresh);
     return fresh;
   };
   for (const op of operations) {
     const { request, outcome } = op;
+    if (request.type === 'lease-grant' && outcome.type !== 'failed')
+      historyOf(request.id).grants.push(op);
     if (request.type === 'lease-revoke' && outcome.type !== 'failed')
       historyOf(request.id).revocations.push(op);
     else if (outcome.type === 'ok' && outcome.answer.type === 'lease')
@@ -53,6 +57,12 @@ function floorOf(
       confirmation.outcome.answer.type !== 'lease'
     )
       continue;
+    const mayBeOfNextLease =
+      confirmation.returnedAt >= before &&
+      ofLease.grants.some(
+        ({ invokedAt, returnedAt }) => returnedAt >= before && invokedAt <= confirmation.returnedAt,
+      );
+    if (mayBeOfNextLease) continue;
     const until =
       confirmation.invokedAt +
       (Number(confirmation.outcome.answer.ttl) * MICROS_PER_SECOND) / clockRateMax;
@@ -70,7 +80,7 @@ function endedLease(step: RevisionChanges): bigint | undefined {
 }
 
 /** Reports revocations that were acknowledged while keys were still attached to the lease. */
-function revokedWithKeys(operations: readonly Operation[], replay: ChangeLog): Violation[] {
+export function revokedWithKeys(operations: readonly Operation[], replay: ChangeLog): Violation[] {
   return operations.flatMap((op) => {
     const { request, outcome } = op;
     if (request.type !== 'lease-revoke' || outcome.type !== 'ok') return [];
@@ -94,54 +104,40 @@ function revokedWithKeys(operations: readonly Operation[], replay: ChangeLog): V
 }
 
 /**
- * Checks the unclaimed revisions that end a lease.
- * @param unclaimed revisions not produced by any acknowledged operation
- * @param explains whether an operation with an unknown outcome may have produced the revision
+ * Checks a revision as the end of a lease. Returns undefined if it cannot be one.
  * @param clockRateMax the fastest clock rate of any member, since leases expire by the leader's
  * clock
- * @returns the violations, and the revisions accounted for by ended leases
  */
-export function checkLeases(
-  operations: readonly Operation[],
-  unclaimed: readonly RevisionChanges[],
+export function checkLeaseEnd(
+  step: RevisionChanges,
+  histories: ReadonlyMap<bigint, LeaseHistory>,
   replay: ChangeLog,
-  explains: (step: RevisionChanges) => boolean,
-  clockRateMax = 1,
-): { readonly violations: readonly Violation[]; readonly ended: ReadonlySet<number> } {
-  const histories = leaseHistories(operations);
-  const violations = revokedWithKeys(operations, replay);
-  const ended = new Set<number>();
-  for (const step of unclaimed) {
-    const lease = endedLease(step);
-    if (lease === undefined || explains(step)) continue;
-    ended.add(step.revision);
-    const keys = replay.leaseKeys(lease, step.revision - 1);
-    const at = simTime(step.at);
-    const shown = [`revision ${step.revision}: ${step.changes.map(formatKeyChange).join(', ')}`];
-    if (keys.length !== step.changes.length) {
-      const detail = `lease ${lease.toString(16)} ended with ${step.changes.length} of its ${keys.length} keys deleted in revision ${step.revision}`;
-      violations.push({
-        property: 'lease-atomic',
-        members: [`lease ${lease.toString(16)}`],
-        index: 0,
-        at,
-        detail,
-        events: shown,
-      });
-    }
-    const ofLease = histories.get(lease);
-    if (ofLease === undefined || ofLease.revocations.some(({ invokedAt }) => invokedAt <= step.at))
-      continue;
-    const floor = floorOf(ofLease, step.at, clockRateMax);
-    if (floor === undefined || step.at >= floor.until) continue;
+  clockRateMax: number,
+): readonly Violation[] | undefined {
+  const lease = endedLease(step);
+  if (lease === undefined) return undefined;
+  const violations: Violation[] = [];
+  const name = `lease ${lease.toString(16)}`;
+  const where = { members: [name], index: 0, at: simTime(step.at) };
+  const keys = replay.leaseKeys(lease, step.revision - 1);
+  const shown = `revision ${step.revision}: ${step.changes.map(formatKeyChange).join(', ')}`;
+  if (keys.length !== step.changes.length)
+    violations.push({
+      property: 'lease-atomic',
+      ...where,
+      detail: `${name} ended with ${step.changes.length} of its ${keys.length} keys deleted in revision ${step.revision}`,
+      events: [shown],
+    });
+  const ofLease = histories.get(lease);
+  if (ofLease === undefined || ofLease.revocations.some(({ invokedAt }) => invokedAt <= step.at))
+    return violations;
+  const floor = floorOf(ofLease, step.at, clockRateMax);
+  if (floor !== undefined && step.at < floor.until)
     violations.push({
       property: 'lease-floor',
-      members: [`lease ${lease.toString(16)}`],
-      index: 0,
-      at,
+      ...where,
       detail: `it expired at ${(step.at / 1000).toFixed(3)} ms but should have lasted until at least ${(floor.until / 1000).toFixed(3)} ms`,
-      events: [formatOperation(floor.confirmation), ...shown],
+      events: [formatOperation(floor.confirmation), shown],
     });
-  }
-  return { violations, ended };
+  return violations;
 }

@@ -12,6 +12,7 @@ import {
   type OperationResponse,
   type Operation,
   type TxnRequest,
+  type TxnResult,
   type KeyVersion,
 } from '#analysis/checker/history/operations.ts';
 import {
@@ -23,9 +24,11 @@ import type { ChangeLog, RevisionChanges } from '#analysis/checker/history/chang
 import {
   evaluate,
   matchesModel,
+  isSameResult,
   isSameChanges,
   type KeyState,
   type ModelOutcome,
+  type ModelTxn,
 } from '#analysis/checker/history/txn-model.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 
@@ -91,10 +94,10 @@ export function claimRevisions(
     const { request, outcome } = op;
     if (request.type !== 'lease-revoke' || outcome.type !== 'ok') continue;
     // A revocation that deleted keys owns its revision. Revoking a lease without keys returns
-    // another write's revision.
+    // another write's revision, which may have ended an earlier lease with the same ID.
     const step = replay.step(outcome.answer.revision);
-    if (step !== undefined && !byRevision.has(step.revision) && isDeletionOf(step, request.id))
-      byRevision.set(step.revision, op);
+    if (step === undefined || step.at < op.invokedAt || byRevision.has(step.revision)) continue;
+    if (isDeletionOf(step, request.id)) byRevision.set(step.revision, op);
   }
   return { byRevision, violations };
 }
@@ -109,25 +112,24 @@ function checkTxn(
 ): void {
   const { revision } = answer;
   const step = replay.step(revision);
-  if (step !== undefined) {
-    const written = evaluate(request, stateAt(replay, revision - 1), revision);
-    if (
-      written.changes.length > 0 &&
-      matchesModel(written, answer) &&
-      isSameChanges(written.changes, step)
-    ) {
-      claim(op, step, byRevision, violations);
-      return;
-    }
+  const written = step && evaluate(request, stateAt(replay, revision - 1), revision);
+  const isWriter = step && written && isSameChanges(written.changes, step);
+  if (isWriter && matchesModel(written, answer)) {
+    claim(op, step, byRevision, violations);
+    return;
   }
   const read = evaluate(request, stateAt(replay, revision), revision + 1);
   if (read.changes.length === 0 && matchesModel(read, answer)) return;
+  // The revision is accounted for, so that only the wrong response is reported.
+  if (isWriter && !byRevision.has(revision)) byRevision.set(revision, op);
   const property = request.serializable ? 'serializable-read' : 'linearizability';
   violations.push(
     operationViolation(
       property,
       op,
-      mismatchText(request, answer, read, step),
+      isWriter
+        ? responseMismatch(request, answer, written)
+        : mismatchText(request, answer, read, step),
       step === undefined ? [] : [stepText(step)],
     ),
   );
@@ -167,19 +169,30 @@ function mismatchText(
   if (writes && step === undefined)
     return `returned revision ${answer.revision}, which no member has applied`;
   if (writes) return `returned revision ${answer.revision}, which contains a different change`;
+  return responseMismatch(request, answer, read);
+}
+
+function responseMismatch(request: TxnRequest, answer: OperationResponse, model: ModelTxn): string {
   if (answer.type !== 'txn') return 'the response type does not match the request';
-  if (answer.succeeded !== read.succeeded)
-    return `its comparisons ${answer.succeeded ? 'held' : 'did not hold'}; at revision ${answer.revision} they ${read.succeeded ? 'do' : 'do not'}`;
-  for (const [i, wanted] of read.results.entries()) {
-    const got = answer.results[i];
-    if (wanted?.type !== 'range' || got?.type !== 'range') continue;
-    if (got.count !== wanted.count)
-      return `counted ${got.count} keys at revision ${answer.revision}, expected ${wanted.count}`;
-    const at = wanted.kvs.findIndex(
-      (kv, k) => formatKeyVersion(kv) !== formatKeyVersion(got.kvs[k]),
-    );
-    if (at !== -1)
-      return `read ${JSON.stringify(got.kvs[at]?.key ?? '')} as ${formatKeyVersion(got.kvs[at])} at revision ${answer.revision}, expected ${formatKeyVersion(wanted.kvs[at])}`;
-  }
-  return `the response does not match the data at revision ${answer.revision} (${request.success.length} operations)`;
+  return (
+    firstDifference(model, answer, answer.revision) ??
+    `the response does not match the data at revision ${answer.revision} (${request.success.length} operations)`
+  );
+}
+
+function firstDifference(model: ModelTxn, real: TxnResult, revision: number): string | undefined {
+  if (real.succeeded !== model.succeeded)
+    return `its comparisons ${real.succeeded ? 'held' : 'did not hold'}; at revision ${revision} they ${model.succeeded ? 'do' : 'do not'}`;
+  const i = model.results.findIndex((result, k) => !isSameResult(result, real.results[k]));
+  const [wanted, got] = [model.results[i], real.results[i]];
+  if (wanted?.type === 'txn' && got?.type === 'txn') return firstDifference(wanted, got, revision);
+  if (wanted?.type !== 'range' || got?.type !== 'range') return undefined;
+  if (got.count !== wanted.count)
+    return `counted ${got.count} keys at revision ${revision}, expected ${wanted.count}`;
+  const at = wanted.kvs.findIndex((kv, k) => formatKeyVersion(kv) !== formatKeyVersion(got.kvs[k]));
+  const kv = got.kvs[at] ?? wanted.kvs[at];
+  return (
+    kv &&
+    `read ${JSON.stringify(kv.key)} as ${formatKeyVersion(got.kvs[at])} at revision ${revision}, expected ${formatKeyVersion(wanted.kvs[at])}`
+  );
 }

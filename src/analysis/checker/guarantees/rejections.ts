@@ -8,33 +8,47 @@ import { ERRORS } from '#etcd/api/errors.ts';
 import { operationViolation } from '#analysis/checker/guarantees/operations.ts';
 import type { RevisionFloor } from '#analysis/checker/guarantees/order.ts';
 import { leaseHistories } from '#analysis/checker/guarantees/leases.ts';
-import type { Operation } from '#analysis/checker/history/operations.ts';
+import type { KeyAction, Operation } from '#analysis/checker/history/operations.ts';
 import { formatOperation } from '#analysis/checker/history/format.ts';
+import {
+  leasesNeededBy,
+  performedActions,
+  possibleActions,
+} from '#analysis/checker/history/txn-actions.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
-/** Returns the oldest past revision that a request reads, or 0. */
-function pastRevision({ request }: Operation): number {
-  if (request.type !== 'txn') return 0;
-  const asked = [...request.success, ...request.failure].flatMap((action) =>
-    action.type === 'range' && action.revision > 0 ? [action.revision] : [],
+/** Returns the revisions that the actions ask for explicitly. */
+const revisionsRead = (actions: readonly KeyAction[]): readonly number[] =>
+  actions.flatMap((action) =>
+    action.type === 'range' && action.revision !== 0 ? [action.revision] : [],
   );
-  return asked.length === 0 ? 0 : Math.min(...asked);
-}
 
 /**
  * Returns the highest revision that could have been compacted by a given time (virtual µs), or 0.
  */
 export type CompactionBound = (moment: number) => number;
 
-export function compactionBound(operations: readonly Operation[]): CompactionBound {
+/** A compaction, and the earliest time at which it could have happened. */
+export interface Compaction {
+  readonly revision: number;
+  readonly at: number;
+}
+
+/** @param automatic the compactions that no client requested */
+export function compactionBound(
+  operations: readonly Operation[],
+  automatic: readonly Compaction[],
+): CompactionBound {
+  const requested = operations.flatMap(({ request, outcome, invokedAt }) =>
+    request.type === 'compact' && outcome.type !== 'failed'
+      ? [{ revision: request.revision, at: invokedAt }]
+      : [],
+  );
   const times: number[] = [];
   const bounds: number[] = [];
-  for (const { request, outcome, invokedAt } of operations.toSorted(
-    (a, b) => a.invokedAt - b.invokedAt,
-  )) {
-    if (request.type !== 'compact' || outcome.type === 'failed') continue;
-    times.push(invokedAt);
-    bounds.push(Math.max(bounds.at(-1) ?? 0, request.revision));
+  for (const { revision, at } of [...requested, ...automatic].sort((a, b) => a.at - b.at)) {
+    times.push(at);
+    bounds.push(Math.max(bounds.at(-1) ?? 0, revision));
   }
   return (moment) => {
     let low = 0;
@@ -61,12 +75,18 @@ export function checkRejections(
       violations.push(...readsTooFarBack(op, operations));
       continue;
     }
-    if (op.outcome.type !== 'failed') continue;
+    const { request } = op;
+    if (op.outcome.type !== 'failed' || request.type === 'other') continue;
     const { message } = op.outcome;
+    // An error does not say which branch was taken, so any of them can justify it.
+    const asked =
+      request.type === 'compact'
+        ? [request.revision]
+        : revisionsRead(request.type === 'txn' ? possibleActions(request) : []);
     if (message === ERRORS.Compacted.message) {
       const compacted = compactedBefore(op.returnedAt);
-      const asked = op.request.type === 'compact' ? op.request.revision : pastRevision(op) + 1;
-      if (compacted < asked)
+      const oldest = request.type === 'compact' ? compacted + 1 : compacted;
+      if (asked.every((revision) => revision >= oldest))
         violations.push(
           operationViolation(
             'linearizability',
@@ -76,9 +96,8 @@ export function checkRejections(
         );
     } else if (message === ERRORS.FutureRev.message) {
       const floor = floors.get(op);
-      const asked = op.request.type === 'compact' ? op.request.revision : pastRevision(op);
-      const isStale = op.request.type === 'txn' && op.request.serializable;
-      if (floor?.by !== undefined && asked <= floor.revision && !isStale)
+      const isStale = request.type === 'txn' && request.serializable;
+      if (floor?.by !== undefined && !isStale && asked.every((one) => one <= floor.revision))
         violations.push(
           operationViolation(
             'linearizability',
@@ -95,8 +114,11 @@ export function checkRejections(
 
 /** Checks that a linearizable read is rejected if its revision was compacted before it started. */
 function readsTooFarBack(op: Operation, operations: readonly Operation[]): readonly Violation[] {
-  const asked = pastRevision(op);
-  if (asked === 0 || op.request.type !== 'txn' || op.request.serializable) return [];
+  if (op.request.type !== 'txn' || op.request.serializable) return [];
+  if (op.outcome.type !== 'ok' || op.outcome.answer.type !== 'txn') return [];
+  const actions = performedActions(op.request, op.outcome.answer).map(({ action }) => action);
+  const asked = Math.min(...revisionsRead(actions).filter((revision) => revision > 0));
+  if (asked === Infinity) return [];
   const by = operations.find(
     ({ request, outcome, returnedAt }) =>
       request.type === 'compact' &&
@@ -119,34 +141,26 @@ function missedLease(
   histories: ReturnType<typeof leaseHistories>,
   clockRateMax: number,
 ): readonly Violation[] {
-  const { request } = op;
-  const leases =
-    request.type === 'txn'
-      ? [...request.success, ...request.failure].flatMap((action) =>
-          action.type === 'put' && action.lease !== 0n ? [action.lease] : [],
-        )
-      : request.type === 'lease-revoke'
-        ? [request.id]
-        : [];
-  const [lease] = leases;
-  const ofLease = lease === undefined ? undefined : histories.get(lease);
-  if (lease === undefined || leases.length > 1 || ofLease === undefined) return [];
-  if (ofLease.revocations.some((one) => one !== op && one.invokedAt <= op.returnedAt)) return [];
-  const confirmation = ofLease.confirmations.findLast(
-    ({ returnedAt, invokedAt, outcome }) =>
-      returnedAt < op.invokedAt &&
-      outcome.type === 'ok' &&
-      outcome.answer.type === 'lease' &&
-      op.returnedAt < invokedAt + (Number(outcome.answer.ttl) * MICROS_PER_SECOND) / clockRateMax,
-  );
-  return confirmation === undefined
-    ? []
-    : [
-        operationViolation(
-          'lease-floor',
-          op,
-          `lease ${lease.toString(16)} was incorrectly reported as not found`,
-          [formatOperation(confirmation)],
-        ),
-      ];
+  const leases = [...new Set(leasesNeededBy(op.request))];
+  const confirmations = leases.flatMap((lease) => {
+    const ofLease = histories.get(lease);
+    if (ofLease?.revocations.some((one) => one !== op && one.invokedAt <= op.returnedAt)) return [];
+    const confirmation = ofLease?.confirmations.findLast(
+      ({ returnedAt, invokedAt, outcome }) =>
+        returnedAt < op.invokedAt &&
+        outcome.type === 'ok' &&
+        outcome.answer.type === 'lease' &&
+        op.returnedAt < invokedAt + (Number(outcome.answer.ttl) * MICROS_PER_SECOND) / clockRateMax,
+    );
+    return confirmation ?? [];
+  });
+  if (leases.length === 0 || confirmations.length < leases.length) return [];
+  return [
+    operationViolation(
+      'lease-floor',
+      op,
+      `lease ${leases.map((lease) => lease.toString(16)).join(' or ')} was incorrectly reported as not found`,
+      confirmations.map(formatOperation),
+    ),
+  ];
 }

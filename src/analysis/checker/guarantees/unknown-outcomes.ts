@@ -6,12 +6,14 @@
  */
 
 import { simTime } from '#base/brand.ts';
+import { ERRORS } from '#etcd/api/errors.ts';
 import { stateAt, type RevisionClaims } from '#analysis/checker/guarantees/operations.ts';
-import { checkLeases } from '#analysis/checker/guarantees/leases.ts';
+import { checkLeaseEnd, leaseHistories } from '#analysis/checker/guarantees/leases.ts';
 import type { RevisionFloor } from '#analysis/checker/guarantees/order.ts';
-import { mayWrite, type Operation } from '#analysis/checker/history/operations.ts';
+import type { Operation, OperationResult } from '#analysis/checker/history/operations.ts';
 import { formatKeyChange } from '#analysis/checker/history/format.ts';
 import type { ChangeLog, RevisionChanges } from '#analysis/checker/history/change-log.ts';
+import { possibleActions } from '#analysis/checker/history/txn-actions.ts';
 import { evaluate, isSameChanges } from '#analysis/checker/history/txn-model.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
@@ -23,50 +25,48 @@ export function checkUnclaimed(
   claims: RevisionClaims,
   clockRateMax: number,
 ): readonly Violation[] {
-  const unclaimed = replay.steps.filter(({ revision }) => !claims.byRevision.has(revision));
   const open = operations.filter(
     ({ outcome, request }) =>
-      outcome.type === 'unknown' && request.type === 'txn' && mayWrite(request),
+      isUncertain(outcome) &&
+      request.type === 'txn' &&
+      possibleActions(request).some(({ type }) => type !== 'range'),
   );
-  const used = new Set<Operation>();
-  const explained = new Set<number>();
-  // All these intervals are open-ended, so greedily match the earliest operation to the first
-  // revision it could have produced.
-  for (const step of unclaimed) {
-    const op = open.find((one) => !used.has(one) && mayHaveMade(one, step, replay, floors));
-    if (op === undefined) continue;
-    used.add(op);
-    explained.add(step.revision);
-  }
-  const leases = checkLeases(
-    operations,
-    unclaimed,
-    replay,
-    ({ revision }) => explained.has(revision),
-    clockRateMax,
-  );
-  const violations = [...leases.violations];
-  if (
-    operations.some(
-      ({ request, outcome }) =>
-        request.type === 'other' && request.writes && outcome.type !== 'failed',
-    )
-  )
-    return violations;
-  for (const step of unclaimed) {
-    if (explained.has(step.revision) || leases.ended.has(step.revision)) continue;
-    violations.push({
-      property: 'linearizability',
-      members: [`revision ${step.revision}`],
-      index: 0,
-      at: simTime(step.at),
-      detail:
-        'unexplained change: it matches no acknowledged write, pending write or lease expiration',
-      events: [step.changes.map(formatKeyChange).join(', ')],
-    });
-  }
-  return violations;
+  const authors = new Map<Operation, RevisionChanges>();
+  /** Finds an author for the revision, and moves other revisions to different ones if necessary. */
+  const assign = (step: RevisionChanges, tried: Set<Operation>): boolean => {
+    const fits = (op: Operation): boolean => mayHaveMade(op, step, replay, floors);
+    const canBeFreed = ([op, other]: readonly [Operation, RevisionChanges]): boolean =>
+      !tried.has(op) && fits(op) && assign(other, tried.add(op));
+    const author =
+      open.find((op) => !authors.has(op) && fits(op)) ?? [...authors].find(canBeFreed)?.[0];
+    if (author !== undefined) authors.set(author, step);
+    return author !== undefined;
+  };
+  const histories = leaseHistories(operations);
+  const recipes = operations.filter(({ request }) => request.type === 'other' && request.writes);
+  return replay.steps.flatMap((step) => {
+    if (claims.byRevision.has(step.revision)) return [];
+    const asLeaseEnd = checkLeaseEnd(step, histories, replay, clockRateMax);
+    if (asLeaseEnd?.length === 0) return [];
+    // Lock and election calls write keys that their requests do not spell out, even if they fail.
+    if (recipes.some((op) => op.invokedAt <= step.at && step.at <= op.returnedAt)) return [];
+    return assign(step, new Set()) ? [] : (asLeaseEnd ?? [unexplained(step)]);
+  });
 }
+
+/** etcd applies the write that exceeds the quota, and then reports an error. */
+const isUncertain = (outcome: OperationResult): boolean =>
+  outcome.type === 'unknown' ||
+  (outcome.type === 'failed' && outcome.message === ERRORS.NoSpace.message);
+
+const unexplained = (step: RevisionChanges): Violation => ({
+  property: 'linearizability',
+  members: [`revision ${step.revision}`],
+  index: 0,
+  at: simTime(step.at),
+  detail: 'unexplained change: it matches no acknowledged write, pending write or lease expiration',
+  events: [step.changes.map(formatKeyChange).join(', ')],
+});
 
 function mayHaveMade(
   op: Operation,

@@ -9,12 +9,13 @@ import { simTime } from '#base/brand.ts';
 import type { CompactionBound } from '#analysis/checker/guarantees/rejections.ts';
 import type { VersionRules } from '#etcd/api/releases/version-rules.ts';
 import { isInRange } from '#etcd/mvcc/keys/byte-key.ts';
-import type {
-  Watch,
-  RecordedWatchResponse,
-  WatchedEvent,
+import {
+  firstRevision,
+  type Watch,
+  type RecordedWatchResponse,
+  type WatchedEvent,
 } from '#analysis/checker/history/operations.ts';
-import { formatKeyRange, formatKeyVersion } from '#analysis/checker/history/format.ts';
+import { formatKeyVersion, watchName } from '#analysis/checker/history/format.ts';
 import {
   isSameVersion,
   type KeyChange,
@@ -35,6 +36,9 @@ export interface WatchRules {
 interface Delivered {
   readonly event: WatchedEvent;
   readonly at: number;
+  /** The change that the event reports, or undefined if there was none. */
+  readonly change: KeyChange | undefined;
+  readonly isRepeated: boolean;
 }
 
 type Report = (property: Property, at: number, detail: string, events?: readonly string[]) => void;
@@ -46,20 +50,46 @@ export function checkWatch(
   rules: WatchRules,
 ): readonly Violation[] {
   const violations: Violation[] = [];
-  const name = `${watch.client}#${watch.call} watch ${watch.id} of ${formatKeyRange(watch.range)} from ${watch.startRevision}`;
+  const name = watchName(watch);
   const report: Report = (property, at, detail, events = []) =>
     void violations.push({ property, members: [name], index: 0, at: simTime(at), detail, events });
-  const delivered = watch.answers.flatMap(({ at, events }): readonly Delivered[] =>
-    events.map((event) => ({ event, at })),
-  );
+  const delivered = matchEvents(watch, replay, rules);
   checkFilter(watch, delivered, report);
   checkOrdered(delivered, report);
   checkUnique(delivered, report);
   checkAtomic(watch.answers, report);
-  if (!rules.release.progressIsImmediate) checkBookmarks(watch, replay, report);
+  if (!rules.release.progressIsImmediate) checkBookmarks(watch, replay, rules, report);
   checkComplete(watch, delivered, replay, rules, report);
   for (const one of delivered) checkContent(watch, one, replay, rules, report);
   return violations;
+}
+
+/** Pairs each event with its change. A revision can change one key several times. */
+function matchEvents(
+  { answers }: Watch,
+  replay: ChangeLog,
+  rules: WatchRules,
+): readonly Delivered[] {
+  const counts = new Map<string, number>();
+  return answers.flatMap(({ at, events, fragment }) =>
+    events.map((event) => {
+      const { type, kv } = event;
+      const id = `${type} ${kv.mod} ${kv.key}`;
+      const earlier = counts.get(id) ?? 0;
+      counts.set(id, earlier + 1);
+      const alike = (replay.step(kv.mod)?.changes ?? []).filter(
+        ({ key, after }) => key === kv.key && (after === undefined) === (type === 'delete'),
+      );
+      // If only one of a key's two deletes comes, a compaction may have removed the first.
+      const isSurvivor =
+        alike.length > 1 &&
+        !fragment &&
+        rules.compactedBefore(at) >= kv.mod &&
+        !events.some((one) => one !== event && one.kv.mod === kv.mod && one.kv.key === kv.key);
+      const change = (isSurvivor ? undefined : alike[earlier]) ?? alike.at(-1);
+      return { event, at, change, isRepeated: earlier >= Math.max(1, alike.length) };
+    }),
+  );
 }
 
 const eventText = ({ type, kv }: WatchedEvent): string =>
@@ -75,20 +105,22 @@ function checkFilter(watch: Watch, delivered: readonly Delivered[], report: Repo
 }
 
 function checkOrdered(delivered: readonly Delivered[], report: Report): void {
-  for (const [i, { event, at }] of delivered.entries()) {
+  for (const [i, { event, at, change }] of delivered.entries()) {
     const before = delivered[i - 1];
     if (before !== undefined && before.event.kv.mod > event.kv.mod)
       report('watch-ordered', at, `${eventText(event)} came after revision ${before.event.kv.mod}`);
+    else if (
+      change &&
+      before?.change?.revision === change.revision &&
+      before.change.sub > change.sub
+    )
+      report('watch-ordered', at, `${eventText(event)} came after ${eventText(before.event)}`);
   }
 }
 
 function checkUnique(delivered: readonly Delivered[], report: Report): void {
-  const seen = new Set<string>();
-  for (const { event, at } of delivered) {
-    const id = `${event.kv.mod} ${event.kv.key}`;
-    if (seen.has(id)) report('watch-unique', at, `${eventText(event)} came twice`);
-    seen.add(id);
-  }
+  for (const { event, at, isRepeated } of delivered)
+    if (isRepeated) report('watch-unique', at, `${eventText(event)} came twice`);
 }
 
 function checkAtomic(answers: readonly RecordedWatchResponse[], report: Report): void {
@@ -102,9 +134,20 @@ function checkAtomic(answers: readonly RecordedWatchResponse[], report: Report):
   }
 }
 
-/** Returns the first revision that a watcher should receive. */
-const firstRevision = ({ startRevision, createdRevision }: Watch): number =>
-  startRevision > 0 ? startRevision : createdRevision + 1;
+/**
+ * Returns whether a compaction at the change's own revision may have removed it. Only the last
+ * change of each key survives that, and in 3.4.23 only if it is a put.
+ */
+function mayBeCompacted(
+  { key, revision, sub, after }: KeyChange,
+  at: number,
+  replay: ChangeLog,
+  rules: WatchRules,
+): boolean {
+  if (rules.compactedBefore(at) < revision) return false;
+  if (after === undefined && !rules.release.keepsCompactedTombstones) return true;
+  return replay.step(revision)?.changes.some((one) => one.key === key && one.sub > sub) === true;
+}
 
 /** Returns the changes that pass the watcher's filters. */
 const wantedBy = (watch: Watch, changes: readonly KeyChange[]): readonly KeyChange[] =>
@@ -114,7 +157,7 @@ const wantedBy = (watch: Watch, changes: readonly KeyChange[]): readonly KeyChan
  * Checks that after a progress notification for revision R, all events up to R have been delivered
  * and no more arrive.
  */
-function checkBookmarks(watch: Watch, replay: ChangeLog, report: Report): void {
+function checkBookmarks(watch: Watch, replay: ChangeLog, rules: WatchRules, report: Report): void {
   let bookmark = 0;
   let delivered = firstRevision(watch) - 1;
   for (const { at, revision, events } of watch.answers) {
@@ -129,7 +172,9 @@ function checkBookmarks(watch: Watch, replay: ChangeLog, report: Report): void {
     }
     if (events.length > 0) continue;
     bookmark = Math.max(bookmark, revision);
-    const [missing] = wantedBy(watch, replay.changes(watch.range, delivered + 1, revision));
+    const missing = wantedBy(watch, replay.changes(watch.range, delivered + 1, revision)).find(
+      (change) => !mayBeCompacted(change, at, replay, rules),
+    );
     if (missing !== undefined)
       report(
         'watch-bookmarkable',
@@ -151,22 +196,20 @@ function checkComplete(
 ): void {
   const last = delivered.at(-1);
   if (last === undefined) return;
-  const got = new Set(delivered.map(({ event }) => `${event.kv.mod} ${event.kv.key}`));
+  const got = new Set(delivered.map(({ change }) => change));
+  // The stream may have ended between two fragments of a revision.
+  const isCutShort = watch.answers.at(-1)?.fragment === true;
   let isFirst = true;
   for (const change of wantedBy(
     watch,
     replay.changes(watch.range, firstRevision(watch), last.event.kv.mod),
   )) {
-    if (got.has(`${change.revision} ${change.key}`)) {
+    if (isCutShort && change === last.change) return;
+    if (got.has(change)) {
       isFirst = false;
       continue;
     }
-    if (
-      !rules.release.keepsCompactedTombstones &&
-      change.after === undefined &&
-      rules.compactedBefore(last.at) >= change.revision
-    )
-      continue;
+    if (mayBeCompacted(change, last.at, replay, rules)) continue;
     const what = `${change.after === undefined ? 'delete' : 'put'} ${JSON.stringify(change.key)} of revision ${change.revision} never came`;
     report(
       isFirst ? 'watch-resumable' : 'watch-reliable',
@@ -179,16 +222,15 @@ function checkComplete(
 
 function checkContent(
   watch: Watch,
-  { event, at }: Delivered,
+  { event, at, change }: Delivered,
   replay: ChangeLog,
   rules: WatchRules,
   report: Report,
 ): void {
   const { kv, type, previous } = event;
-  const change = replay.step(kv.mod)?.changes.find(({ key }) => key === kv.key);
   if (kv.mod < firstRevision(watch))
     report('watch-resumable', at, `${eventText(event)} precedes the start revision`);
-  if (change === undefined || (type === 'delete') !== (change.after === undefined)) {
+  if (change === undefined) {
     report('watch-reliable', at, `${eventText(event)} did not happen`);
     return;
   }
@@ -204,7 +246,8 @@ function checkContent(
       at,
       `${eventText(event)} says ${kv.create === kv.mod ? 'created' : 'changed'}; before it was ${formatKeyVersion(change.before)}`,
     );
-  const wanted = watch.prevKv ? change.before : undefined;
+  // etcd reads the previous value from the preceding revision, even for a key's second change.
+  const wanted = watch.prevKv && change.before ? replay.at(kv.key, kv.mod - 1) : undefined;
   // A compacted previous value can no longer be returned.
   const isGone = previous === undefined && rules.compactedBefore(at) >= kv.mod - 1;
   if (!isSameVersion(previous, wanted) && !isGone)

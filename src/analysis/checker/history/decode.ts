@@ -16,9 +16,10 @@ import {
   type RangeResponse,
   type RequestOp,
   type ResponseOp,
+  type TxnResponse,
 } from '#etcd/api/gen/rpc.ts';
 import type { KeyValue } from '#etcd/api/gen/kv.ts';
-import { KVService, LeaseService } from '#etcd/api/rpc.ts';
+import { ElectionService, KVService, LeaseService, LockService } from '#etcd/api/rpc.ts';
 import { BinaryReader, WireError } from '#etcd/api/wire.ts';
 import { unreachable } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -30,6 +31,11 @@ import type {
   Guard,
   Request,
   KeyVersion,
+  PutAction,
+  ReadAction,
+  Selection,
+  Txn,
+  TxnResult,
 } from '#analysis/checker/history/operations.ts';
 import { shortenedBytes } from '#analysis/checker/history/short-value.ts';
 
@@ -49,8 +55,27 @@ export const toVersion = ({
   lease,
 });
 
-/** Returns undefined for requests that the model does not cover. */
-function rangeAction(r: RangeRequest): TxnAction | undefined {
+const ORDERS = new Map<number, Selection['order']>([
+  [RangeRequest_SortOrder.NONE, 'none'],
+  [RangeRequest_SortOrder.ASCEND, 'ascend'],
+  [RangeRequest_SortOrder.DESCEND, 'descend'],
+]);
+const SORT_TARGETS = new Map<number, Selection['target']>([
+  [RangeRequest_SortTarget.VERSION, 'version'],
+  [RangeRequest_SortTarget.CREATE, 'create'],
+  [RangeRequest_SortTarget.MOD, 'mod'],
+  [RangeRequest_SortTarget.VALUE, 'value'],
+]);
+
+function rangeAction(r: RangeRequest): ReadAction {
+  const action: ReadAction = {
+    type: 'range',
+    range: keyRange(r.key, r.rangeEnd),
+    revision: Number(r.revision),
+    limit: Math.max(0, Number(r.limit)),
+    countOnly: r.countOnly,
+    keysOnly: r.keysOnly,
+  };
   const isPlain =
     r.sortOrder === RangeRequest_SortOrder.NONE &&
     r.sortTarget === RangeRequest_SortTarget.KEY &&
@@ -58,26 +83,26 @@ function rangeAction(r: RangeRequest): TxnAction | undefined {
     r.maxModRevision === 0n &&
     r.minCreateRevision === 0n &&
     r.maxCreateRevision === 0n;
-  if (!isPlain) return undefined;
-  const { countOnly, keysOnly } = r;
-  const positive = (n: bigint): number => Math.max(0, Number(n));
-  return {
-    type: 'range',
-    range: keyRange(r.key, r.rangeEnd),
-    revision: positive(r.revision),
-    limit: positive(r.limit),
-    countOnly,
-    keysOnly,
+  if (isPlain) return action;
+  const selection: Selection = {
+    order: ORDERS.get(r.sortOrder) ?? 'unknown',
+    target: SORT_TARGETS.get(r.sortTarget) ?? 'key',
+    minMod: Number(r.minModRevision),
+    maxMod: Number(r.maxModRevision),
+    minCreate: Number(r.minCreateRevision),
+    maxCreate: Number(r.maxCreateRevision),
   };
+  return { ...action, selection };
 }
 
-function putAction(r: PutRequest, shortens = false): TxnAction | undefined {
-  if (r.ignoreValue || r.ignoreLease) return undefined;
-  const { lease, prevKv } = r;
+function putAction(r: PutRequest, shortens = false): PutAction {
+  const { lease, prevKv, ignoreValue, ignoreLease } = r;
   const key = bytesToKey(r.key);
-  return shortens
+  const action: PutAction = shortens
     ? { type: 'put', key, value: shortenedBytes(r.value), lease, prevKv, isShortened: true }
     : { type: 'put', key, value: bytesToKey(r.value), lease, prevKv };
+  if (!ignoreValue && !ignoreLease) return action;
+  return { ...action, ...(ignoreValue && { ignoreValue }), ...(ignoreLease && { ignoreLease }) };
 }
 
 const deleteAction = (r: DeleteRangeRequest): TxnAction => ({
@@ -86,7 +111,7 @@ const deleteAction = (r: DeleteRangeRequest): TxnAction => ({
   prevKv: r.prevKv,
 });
 
-function actionOf({ request }: RequestOp): TxnAction | undefined {
+function actionOf({ request }: RequestOp): TxnAction | readonly [] {
   switch (request?.type) {
     case 'requestRange':
       return rangeAction(request.value);
@@ -95,8 +120,9 @@ function actionOf({ request }: RequestOp): TxnAction | undefined {
     case 'requestDeleteRange':
       return deleteAction(request.value);
     case 'requestTxn':
+      return txnOf(request.value);
     case undefined:
-      return undefined;
+      return []; // The member rejects the whole transaction.
     default:
       return unreachable(request, 'operation of a transaction');
   }
@@ -116,47 +142,64 @@ const RESULTS = new Map<number, Guard['result']>([
   [Compare_CompareResult.NOT_EQUAL, 'not-equal'],
 ]);
 
-function guardOf({ key, rangeEnd, target, result, targetUnion }: Compare): Guard | undefined {
-  const kind = TARGETS.get(target);
-  const relation = RESULTS.get(result);
-  if (kind === undefined || relation === undefined || rangeEnd.length > 0) return undefined;
-  const wanted = targetUnion?.value ?? (kind === 'value' ? '' : 0n);
+const OPERANDS = {
+  version: 'version',
+  createRevision: 'create',
+  modRevision: 'mod',
+  lease: 'lease',
+  value: 'value',
+} as const;
+
+function guardOf({ key, rangeEnd, target, result, targetUnion }: Compare): Guard {
+  const kind = TARGETS.get(target) ?? 'unknown';
+  // etcd ignores an operand that is meant for a different target.
+  const operand =
+    targetUnion && OPERANDS[targetUnion.type] === kind ? targetUnion.value : undefined;
+  const wanted = operand ?? (kind === 'value' ? '' : 0n);
+  const { start, end } = keyRange(key, rangeEnd);
   return {
-    key: bytesToKey(key),
+    key: start,
+    ...(end !== undefined && { end }),
     target: kind,
-    result: relation,
+    result: RESULTS.get(result) ?? 'unknown',
     wanted: typeof wanted === 'object' ? bytesToKey(wanted) : wanted,
   };
 }
 
-const single = (action: TxnAction | undefined, serializable = false): Request | undefined =>
-  action === undefined
-    ? undefined
-    : { type: 'txn', guards: [], success: [action], failure: [], serializable };
+const single = (action: TxnAction, serializable = false): Request => ({
+  type: 'txn',
+  guards: [],
+  success: [action],
+  failure: [],
+  serializable,
+});
 
-function txnRequest(r: TxnMessage): Request | undefined {
-  const guards = r.compare.map(guardOf);
-  const success = r.success.map(actionOf);
-  const failure = r.failure.map(actionOf);
-  const known = <T>(list: readonly (T | undefined)[]): readonly T[] =>
-    list.filter((one) => one !== undefined);
-  if ([...guards, ...success, ...failure].includes(undefined)) return undefined;
+const txnOf = ({ compare, success, failure }: TxnMessage): Txn => ({
+  type: 'txn',
+  guards: compare.map(guardOf),
+  success: success.flatMap(actionOf),
+  failure: failure.flatMap(actionOf),
+});
+
+function txnRequest(r: TxnMessage): Request {
   // etcd serves a read-only transaction locally if all of its operations are serializable.
   const serializable = [...r.success, ...r.failure].every(
     ({ request }) => request?.type === 'requestRange' && request.value.serializable,
   );
-  return {
-    type: 'txn',
-    guards: known(guards),
-    success: known(success),
-    failure: known(failure),
-    serializable,
-  };
+  const { guards, success, failure } = txnOf(r);
+  return { type: 'txn', guards, success, failure, serializable };
 }
 
-/** Unmodeled methods that do not change keys. */
-const READ_ONLY =
-  /\/(?:Range|LeaseTimeToLive|LeaseLeases|LeaseKeepAlive|Status|Hash|HashKV|MemberList|Watch|MoveLeader|Defragment|Alarm|Snapshot)$/;
+/** The methods for which the member writes keys that the request does not spell out. */
+const RECIPES = new Set<string>(
+  [
+    LockService.Lock,
+    LockService.Unlock,
+    ElectionService.Campaign,
+    ElectionService.Proclaim,
+    ElectionService.Resign,
+  ].map(({ path }) => path),
+);
 
 /**
  * Decodes a request. External clients can send anything, but a malformed body changes nothing
@@ -169,7 +212,7 @@ export function toRequest(method: string, body: Bytes, shortens = false): Reques
       knownRequest(method, body, shortens) ?? {
         type: 'other',
         method,
-        writes: !READ_ONLY.test(method),
+        writes: RECIPES.has(method),
       }
     );
   } catch (error) {
@@ -241,10 +284,18 @@ function resultOf({ response }: ResponseOp): readonly ActionResult[] {
       return [putResult(response.value)];
     case 'responseDeleteRange':
       return [deleteResult(response.value)];
-    default:
+    case 'responseTxn':
+      return [txnResult(response.value)];
+    case undefined:
       return [];
   }
 }
+
+const txnResult = ({ succeeded, responses }: TxnResponse): TxnResult => ({
+  type: 'txn',
+  succeeded,
+  results: responses.flatMap(resultOf),
+});
 
 interface WithHeader {
   readonly header: { readonly revision: bigint } | undefined;
@@ -278,12 +329,8 @@ export function toOperationResponse(method: string, body: Bytes): OperationRespo
     }
     case KVService.Txn.path: {
       const response = KVService.Txn.response.decode(body);
-      return {
-        type: 'txn',
-        revision: revisionOf(response),
-        succeeded: response.succeeded,
-        results: response.responses.flatMap(resultOf),
-      };
+      const { succeeded, results } = txnResult(response);
+      return { type: 'txn', revision: revisionOf(response), succeeded, results };
     }
     case KVService.Compact.path:
       return { type: 'done', revision: revisionOf(KVService.Compact.response.decode(body)) };

@@ -2,10 +2,12 @@
 
 import {
   operationName,
+  type Txn,
   type TxnAction,
   type Operation,
   type Request,
   type KeyVersion,
+  type Watch,
 } from '#analysis/checker/history/operations.ts';
 import type { KeyChange } from '#analysis/checker/history/change-log.ts';
 import type { ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
@@ -30,6 +32,9 @@ export const formatKeyRange = ({ start, end }: ByteKeyRange): string =>
       ? `[${quoted(start)}, ∞)`
       : `[${quoted(start)}, ${quoted(end)})`;
 
+export const watchName = (watch: Watch): string =>
+  `${operationName(watch)} watch ${watch.id} of ${formatKeyRange(watch.range)} from ${watch.startRevision}`;
+
 export const formatKeyVersion = (v: KeyVersion | undefined): string =>
   v === undefined
     ? 'absent'
@@ -45,18 +50,21 @@ function actionText(action: TxnAction): string {
     case 'delete':
       return `delete ${formatKeyRange(action.range)}`;
     case 'range':
-      return `get ${formatKeyRange(action.range)}${action.revision === 0 ? '' : ` at ${action.revision}`}`;
+      return `get ${formatKeyRange(action.range)}${action.revision > 0 ? ` at ${action.revision}` : ''}`;
+    case 'txn':
+      return `(${txnText(action)})`;
   }
+}
+
+function txnText({ guards, success, failure }: Txn): string {
+  const actions = [...success, ...failure].map(actionText).join('; ');
+  return guards.length === 0 ? actions : `txn if ${guards.length} hold: ${actions}`;
 }
 
 export function formatHistoryRequest(request: Request): string {
   switch (request.type) {
     case 'txn': {
-      const actions = [...request.success, ...request.failure].map(actionText);
-      const text =
-        request.guards.length === 0
-          ? actions.join('; ')
-          : `txn if ${request.guards.length} hold: ${actions.join('; ')}`;
+      const text = txnText(request);
       return request.serializable ? `${text}, serializable` : text;
     }
     case 'lease-grant':

@@ -21,19 +21,36 @@ export interface KeyVersion {
 export interface ReadAction {
   readonly type: 'range';
   readonly range: ByteKeyRange;
-  /** 0 means the latest revision. */
+  /** 0 or less means the latest revision. */
   readonly revision: number;
   /** 0 means no limit. */
   readonly limit: number;
   readonly countOnly: boolean;
   readonly keysOnly: boolean;
+  /** Missing if the request neither sorts nor filters. */
+  readonly selection?: Selection;
 }
+
+export interface Selection {
+  readonly order: 'none' | 'ascend' | 'descend' | 'unknown';
+  readonly target: 'key' | 'version' | 'create' | 'mod' | 'value';
+  /** For these four, 0 means no bound. */
+  readonly minMod: number;
+  readonly maxMod: number;
+  readonly minCreate: number;
+  readonly maxCreate: number;
+}
+
 export interface PutAction {
   readonly type: 'put';
   readonly key: string;
   readonly value: string;
   readonly lease: bigint;
   readonly prevKv: boolean;
+  /** Set if the key keeps its current value. */
+  readonly ignoreValue?: true;
+  /** Set if the key keeps its current lease. */
+  readonly ignoreLease?: true;
   /** Set if `value` has the form of short-value.ts. Only the live checks accept that. */
   readonly isShortened?: true;
 }
@@ -42,22 +59,28 @@ export interface DeleteAction {
   readonly range: ByteKeyRange;
   readonly prevKv: boolean;
 }
-export type TxnAction = ReadAction | PutAction | DeleteAction;
+export type KeyAction = ReadAction | PutAction | DeleteAction;
+export type TxnAction = KeyAction | Txn;
 
 /** A transaction comparison. A missing key has no value, and its numeric fields are 0. */
 export interface Guard {
   readonly key: string;
-  readonly target: 'version' | 'create' | 'mod' | 'lease' | 'value';
-  readonly result: 'equal' | 'greater' | 'less' | 'not-equal';
+  /** Set if the comparison must hold for every key in a range. */
+  readonly end?: ByteKeyRange['end'];
+  readonly target: 'version' | 'create' | 'mod' | 'lease' | 'value' | 'unknown';
+  readonly result: 'equal' | 'greater' | 'less' | 'not-equal' | 'unknown';
   readonly wanted: string | bigint;
 }
 
-/** A transaction. A single range, put or delete is modeled as one action without guards. */
-export interface TxnRequest {
+export interface Txn {
   readonly type: 'txn';
   readonly guards: readonly Guard[];
   readonly success: readonly TxnAction[];
   readonly failure: readonly TxnAction[];
+}
+
+/** A transaction. A single range, put or delete is modeled as one action without guards. */
+export interface TxnRequest extends Txn {
   /** Whether it is served from one member's local, possibly stale, state. */
   readonly serializable: boolean;
 }
@@ -79,16 +102,18 @@ export type ActionResult =
       readonly more: boolean;
     }
   | { readonly type: 'put'; readonly previous: KeyVersion | undefined }
-  | { readonly type: 'delete'; readonly deleted: number; readonly previous: readonly KeyVersion[] };
+  | { readonly type: 'delete'; readonly deleted: number; readonly previous: readonly KeyVersion[] }
+  | TxnResult;
+
+export interface TxnResult {
+  readonly type: 'txn';
+  readonly succeeded: boolean;
+  readonly results: readonly ActionResult[];
+}
 
 /** A successful response. `revision` comes from its header, or is 0 if there is none. */
 export type OperationResponse =
-  | {
-      readonly type: 'txn';
-      readonly revision: number;
-      readonly succeeded: boolean;
-      readonly results: readonly ActionResult[];
-    }
+  | (TxnResult & { readonly revision: number })
   | { readonly type: 'lease'; readonly revision: number; readonly id: bigint; readonly ttl: bigint }
   | { readonly type: 'done'; readonly revision: number };
 
@@ -161,10 +186,6 @@ export const operationName = ({
   readonly call: number;
 }): string => `${client}#${call}`;
 
-/** Returns whether a request can change keys. */
-export const mayWrite = (request: Request): boolean =>
-  request.type === 'txn'
-    ? request.success.some(isWrite) || request.failure.some(isWrite)
-    : request.type === 'lease-revoke' || (request.type === 'other' && request.writes);
-
-const isWrite = ({ type }: TxnAction): boolean => type !== 'range';
+/** Returns the first revision that a watcher should receive. */
+export const firstRevision = ({ startRevision, createdRevision }: Watch): number =>
+  startRevision > 0 ? startRevision : createdRevision + 1;

@@ -53,6 +53,13 @@ interface OpenWatch extends Watch {
   createdRevision: number;
   compactRevision: number | undefined;
   readonly answers: RecordedWatchResponse[];
+  /** Copied from {@link AskedWatch}, and cleared by the watcher's first response. */
+  followsProgressRequest?: boolean;
+}
+
+interface AskedWatch extends WatchCreateRequest {
+  /** Whether the stream had an unanswered progress request when this one was sent. */
+  readonly followsProgressRequest?: boolean;
 }
 
 interface OpenStream {
@@ -60,7 +67,9 @@ interface OpenStream {
   readonly call: number;
   readonly member: number;
   /** Unconfirmed create requests, oldest first. The server responds in order. */
-  readonly asked: WatchCreateRequest[];
+  readonly asked: AskedWatch[];
+  /** Number of unanswered progress requests. */
+  progressRequests?: number;
   readonly byId: Map<number, OpenWatch>;
 }
 
@@ -92,11 +101,14 @@ export interface HistoryHooks {
   watchEnded?(watch: Watch, reason: WatchEnd): void;
 }
 
+/** Returns whether a lease renewed in a term is guaranteed to live for its reported TTL. */
+export type RenewalRule = (term: number, member: number) => boolean;
+
 /** Records the history of one run. */
 export class HistoryRecorder {
   readonly #hooks: HistoryHooks;
   readonly #keeps: boolean;
-  readonly #holds: (term: number, member: number) => boolean;
+  readonly #holds: RenewalRule;
   readonly #operations: (Operation | undefined)[] = [];
   readonly #keys = new CallKeys();
   readonly #calls = new PendingMap<number, OpenCall>();
@@ -106,15 +118,8 @@ export class HistoryRecorder {
   readonly #watches: OpenWatch[] = [];
   #records = 0;
 
-  /**
-   * @param keeps if false, nothing is stored and {@link history} is empty
-   * @param holds whether a lease renewed in a term is guaranteed to live for its reported TTL
-   */
-  constructor(
-    hooks: HistoryHooks,
-    keeps = true,
-    holds: (term: number, member: number) => boolean = () => true,
-  ) {
+  /** @param keeps if false, nothing is stored and {@link history} is empty */
+  constructor(hooks: HistoryHooks, keeps = true, holds: RenewalRule = () => true) {
     this.#hooks = hooks;
     this.#keeps = keeps;
     this.#holds = holds;
@@ -164,12 +169,9 @@ export class HistoryRecorder {
 
   load({ calls, streams, silent }: SavedRecorder): void {
     for (const [name, call] of calls) this.#calls.set(this.#keys.fromName(name), call);
-    for (const [name, { client, call, member, asked }, watches] of streams)
+    for (const [name, stream, watches] of streams)
       this.#streams.set(this.#keys.fromName(name), {
-        client,
-        call,
-        member,
-        asked,
+        ...stream,
         byId: new Map(watches.map((watch) => [watch.id, watch])),
       });
     for (const [name, event] of silent) this.#silent.set(this.#keys.fromName(name), event);
@@ -298,10 +300,17 @@ export class HistoryRecorder {
       this.#hooks.watched(watch, undefined);
       return;
     }
-    // A stream-wide progress notification applies to each of its watchers.
-    const targets = id === -1 ? [...stream.byId.values()] : [stream.byId.get(id)];
+    const own = stream.byId.get(id);
+    const isStreamWide = id === -1 && response.events.length === 0 && !response.canceled;
+    if (isStreamWide) stream.progressRequests = Math.max(0, (stream.progressRequests ?? 0) - 1);
+    // A client may give a watcher the ID -1. Then a notification may be for that watcher alone.
+    const targets = own === undefined ? (isStreamWide ? stream.byId.values() : []) : [own];
     for (const watch of targets) {
-      if (watch === undefined) continue;
+      // etcd queues notifications and `created` responses separately, so the answer to an earlier
+      // progress request can follow the creation of a watcher that it does not cover.
+      if (isStreamWide && watch.followsProgressRequest && revision <= watch.createdRevision)
+        continue;
+      watch.followsProgressRequest = false;
       if (response.canceled) {
         stream.byId.delete(id);
         if (response.compactRevision !== 0n)
@@ -355,12 +364,15 @@ function outcomeOf(
 
 function onWatchRequest(stream: OpenStream, body: Bytes): void {
   const request = toWatchRequest(body);
-  if (request?.type === 'createRequest') stream.asked.push(request.value);
+  const { progressRequests = 0 } = stream;
+  if (request?.type === 'progressRequest') stream.progressRequests = progressRequests + 1;
+  else if (request?.type === 'createRequest')
+    stream.asked.push({ ...request.value, followsProgressRequest: progressRequests > 0 });
 }
 
 function newWatch(
   { client, call, member }: OpenStream,
-  asked: WatchCreateRequest,
+  asked: AskedWatch,
   id: number,
   revision: number,
 ): OpenWatch {
@@ -377,5 +389,6 @@ function newWatch(
     createdRevision: revision,
     answers: [],
     compactRevision: undefined,
+    followsProgressRequest: asked.followsProgressRequest === true,
   };
 }

@@ -5,14 +5,15 @@
 
 import { isInRange, type ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type {
-  TxnAction,
+  KeyAction,
+  Txn,
   ActionResult,
   OperationResponse,
   Guard,
-  TxnRequest,
   KeyVersion,
 } from '#analysis/checker/history/operations.ts';
 import { isSameVersion, type RevisionChanges } from '#analysis/checker/history/change-log.ts';
+import { compareValues, readResult } from '#analysis/checker/history/range-model.ts';
 
 /** The keyspace at some point in time. */
 export interface KeyState {
@@ -28,21 +29,49 @@ export interface ModelChange {
   readonly after: KeyVersion | undefined;
 }
 
-export interface ModelOutcome {
+/** Undefined if the result cannot be known. */
+export type ModelResult = Exclude<ActionResult, { readonly type: 'txn' }> | ModelTxn | undefined;
+
+export interface ModelTxn {
+  readonly type: 'txn';
   readonly succeeded: boolean;
-  readonly results: readonly (ActionResult | undefined)[];
-  /** In order, with at most one per key. */
+  readonly results: readonly ModelResult[];
+}
+
+export interface ModelOutcome extends ModelTxn {
+  /**
+   * In order. A key can occur up to three times: etcd rejects two puts of one key, but does not
+   * notice every delete that overlaps a put.
+   */
   readonly changes: readonly ModelChange[];
 }
 
 /** @param revision the revision assigned to any changes */
-export function evaluate(request: TxnRequest, state: KeyState, revision: number): ModelOutcome {
-  const succeeded = request.guards.every((guard) => holds(guard, state.at(guard.key)));
+export function evaluate(request: Txn, state: KeyState, revision: number): ModelOutcome {
+  const changes: ModelChange[] = [];
   const written = new Map<string, KeyVersion | undefined>();
-  const results = (succeeded ? request.success : request.failure).map((action) =>
-    perform(action, state, written, revision),
-  );
-  return { succeeded, results, changes: [...written].map(([key, after]) => ({ key, after })) };
+  const write = (change: ModelChange): void => {
+    changes.push(change);
+    written.set(change.key, change.after);
+  };
+  const run = ({ guards, success, failure }: Txn): ModelTxn => {
+    // Even nested comparisons see the state from before the first write.
+    const succeeded = guards.every((guard) => holdsIn(state, guard));
+    const results = (succeeded ? success : failure).map((action) =>
+      action.type === 'txn' ? run(action) : perform(action, state, written, write, revision),
+    );
+    return { type: 'txn', succeeded, results };
+  };
+  const { succeeded, results } = run(request);
+  return { type: 'txn', succeeded, results, changes };
+}
+
+function holdsIn(state: KeyState, guard: Guard): boolean {
+  if (guard.end === undefined) return holds(guard, state.at(guard.key));
+  const versions = state.range({ start: guard.key, end: guard.end });
+  return versions.length === 0
+    ? holds(guard, undefined)
+    : versions.every((version) => holds(guard, version));
 }
 
 function holds(guard: Guard, version: KeyVersion | undefined): boolean {
@@ -57,6 +86,8 @@ function holds(guard: Guard, version: KeyVersion | undefined): boolean {
       return order > 0;
     case 'less':
       return order < 0;
+    case 'unknown':
+      return true;
   }
 }
 
@@ -65,54 +96,44 @@ function holds(guard: Guard, version: KeyVersion | undefined): boolean {
  * which fails every comparison.
  */
 function orderOf({ target, wanted }: Guard, version: KeyVersion | undefined): number | undefined {
-  if (target === 'value') {
-    if (version === undefined) return undefined;
-    const text = String(wanted);
-    return version.value < text ? -1 : version.value > text ? 1 : 0;
-  }
-  const have = BigInt(version?.[target] ?? 0);
-  const want = BigInt(wanted);
-  return have < want ? -1 : have > want ? 1 : 0;
+  if (target === 'unknown') return 0;
+  if (target === 'value') return version && compareValues(version.value, String(wanted));
+  return compareValues(BigInt(version?.[target] ?? 0), BigInt(wanted));
 }
 
 function perform(
-  action: TxnAction,
+  action: KeyAction,
   state: KeyState,
-  written: Map<string, KeyVersion | undefined>,
+  written: ReadonlyMap<string, KeyVersion | undefined>,
+  write: (change: ModelChange) => void,
   revision: number,
-): ActionResult | undefined {
-  const current = (key: string): KeyVersion | undefined =>
-    written.has(key) ? written.get(key) : state.at(key);
+): ModelResult {
   switch (action.type) {
     case 'put': {
-      const { key, value, lease } = action;
-      const before = current(key);
-      written.set(key, {
+      const { key, value, lease, ignoreValue, ignoreLease } = action;
+      const before = written.has(key) ? written.get(key) : state.at(key);
+      const after = {
         key,
-        value,
+        value: ignoreValue && before ? before.value : value,
         create: before?.create ?? revision,
         mod: revision,
         version: (before?.version ?? 0) + 1,
-        lease,
-      });
+        lease: ignoreLease && before ? before.lease : lease,
+      };
+      write({ key, after });
       return { type: 'put', previous: action.prevKv ? before : undefined };
     }
     case 'delete': {
       const gone = currentRange(action.range, state, written);
-      for (const { key } of gone) written.set(key, undefined);
+      for (const { key } of gone) write({ key, after: undefined });
       return { type: 'delete', deleted: gone.length, previous: action.prevKv ? gone : [] };
     }
     case 'range': {
-      const { range, limit, countOnly, keysOnly } = action;
       const all =
-        action.revision === 0
-          ? currentRange(range, state, written)
-          : state.past(range, action.revision);
-      if (all === undefined) return undefined;
-      const more = limit > 0 && all.length > limit;
-      const kept = countOnly ? [] : more ? all.slice(0, limit) : all;
-      const kvs = keysOnly ? kept.map((kv) => ({ ...kv, value: '' })) : kept;
-      return { type: 'range', kvs, count: all.length, more: more && !countOnly };
+        action.revision > 0
+          ? state.past(action.range, action.revision)
+          : currentRange(action.range, state, written);
+      return all && readResult(action, all);
     }
   }
 }
@@ -133,8 +154,14 @@ function currentRange(
 const isSameList = (a: readonly KeyVersion[], b: readonly KeyVersion[]): boolean =>
   a.length === b.length && a.every((version, i) => isSameVersion(version, b[i]));
 
-function isSameResult(model: ActionResult | undefined, real: ActionResult | undefined): boolean {
+export function isSameResult(model: ModelResult, real: ActionResult | undefined): boolean {
   if (model === undefined) return true;
+  if (model.type === 'txn' && real?.type === 'txn')
+    return (
+      model.succeeded === real.succeeded &&
+      model.results.length === real.results.length &&
+      model.results.every((result, i) => isSameResult(result, real.results[i]))
+    );
   if (model.type === 'range' && real?.type === 'range')
     return (
       model.count === real.count && model.more === real.more && isSameList(model.kvs, real.kvs)
@@ -151,15 +178,11 @@ function isSameResult(model: ActionResult | undefined, real: ActionResult | unde
 
 /** Returns whether the response matches the model. */
 export const matchesModel = (model: ModelOutcome, answer: OperationResponse): boolean =>
-  answer.type === 'txn' &&
-  answer.succeeded === model.succeeded &&
-  answer.results.length === model.results.length &&
-  model.results.every((result, i) => isSameResult(result, answer.results[i]));
+  answer.type === 'txn' && isSameResult(model, answer);
 
 /** Returns whether these are exactly the revision's changes. */
 export const isSameChanges = (model: readonly ModelChange[], step: RevisionChanges): boolean =>
   model.length === step.changes.length &&
-  step.changes.every(({ key, after }) => {
-    const change = model.find((one) => one.key === key);
-    return change !== undefined && isSameVersion(change.after, after);
-  });
+  step.changes.every(
+    ({ key, after }, i) => model[i]?.key === key && isSameVersion(model[i].after, after),
+  );

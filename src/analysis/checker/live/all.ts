@@ -11,9 +11,11 @@ import { isStartingUp, type SimMember } from '#sim/state/sim-member.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { SimListener } from '#sim/state/sim-state.ts';
 import { ClusterChecks, type SavedClusterChecks } from '#analysis/checker/live/cluster-checks.ts';
+import { GatewayRecorder, revokedLease } from '#analysis/checker/history/gateway-recorder.ts';
 import {
   HistoryRecorder,
   type HistoryHooks,
+  type RenewalRule,
   type SavedRecorder,
 } from '#analysis/checker/history/recorder.ts';
 import { operationName, type History } from '#analysis/checker/history/operations.ts';
@@ -48,11 +50,15 @@ export interface SavedLiveChecks {
   readonly stores: readonly (readonly [number, Store])[];
 }
 
+const NO_HOOKS: HistoryHooks = { opened() {}, closed() {}, watched() {} };
+
 /** The live checks for one run. */
 export class LiveChecks {
   readonly tracker = new PropertyTracker();
   readonly #trace: TraceChecks;
   readonly #recorder: HistoryRecorder;
+  /** Only the complete checks judge calls to the JSON gateway. */
+  readonly #gateway: GatewayRecorder | undefined;
   readonly #watches: WatchChecks;
   /** Keyed by cluster ID. */
   readonly #clusters = new Map<string, ClusterChecks>();
@@ -94,6 +100,9 @@ export class LiveChecks {
       rules.keeps,
     );
     this.#watches = new WatchChecks(this.tracker, forProfile(SERVER_RULES, profile));
+    const holds: RenewalRule = (term, member) =>
+      this.#clusterOf(member)?.isRenewalBinding(term, sim()?.now ?? 0) ?? true;
+    this.#gateway = rules.keeps ? new GatewayRecorder(NO_HOOKS, undefined, true, holds) : undefined;
     this.#recorder = new HistoryRecorder(
       {
         acceptsShortValues: also === undefined,
@@ -113,7 +122,7 @@ export class LiveChecks {
         watchEnded: (watch, reason) => also?.watchEnded?.(watch, reason),
       },
       rules.keeps,
-      (term, member) => this.#clusterOf(member)?.isRenewalBinding(term, sim()?.now ?? 0) ?? true,
+      holds,
     );
   }
 
@@ -121,11 +130,14 @@ export class LiveChecks {
   readonly listener: Pick<Required<SimListener>, 'call' | 'member'> = {
     call: (client, number, event, at) => {
       this.#recorder.hear(client, number, event, at);
+      this.#gateway?.record(client.name, number, event, at);
       if (event.type !== 'open') {
         for (const { v2 } of this.#clusters.values()) v2.hear(client.name, number, event, at);
         return;
       }
       this.#clusterOf(event.member)?.v2.hear(client.name, number, event, at);
+      const revoked = event.target === undefined ? undefined : revokedLease(event);
+      if (revoked !== undefined) this.#clusterOf(event.member)?.clients.revoking(revoked);
       if (this.#rules.keeps && this.#isUnrecorded(this.#sim()?.core.slots[event.member - 1]))
         this.#unrecorded.add(operationName({ client: client.name, call: number }));
     },
@@ -139,7 +151,11 @@ export class LiveChecks {
 
   /** Returns the client history for the complete checks, which model a single cluster. */
   history(): History {
-    const { operations, watches } = this.#recorder.history();
+    const parts = [this.#recorder, this.#gateway].flatMap((one) => one?.history() ?? []);
+    const operations = parts
+      .flatMap((part) => part.operations)
+      .sort((a, b) => a.invokedAt - b.invokedAt);
+    const watches = parts.flatMap((part) => part.watches);
     const isRecorded = (call: Parameters<typeof operationName>[0]): boolean =>
       !this.#unrecorded.has(operationName(call));
     return { operations: operations.filter(isRecorded), watches: watches.filter(isRecorded) };

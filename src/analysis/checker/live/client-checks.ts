@@ -7,15 +7,20 @@
 
 import { PendingMap } from '#base/pending-map.ts';
 import { simTime, MICROS_PER_SECOND } from '#base/brand.ts';
+import { isInRange } from '#etcd/mvcc/keys/byte-key.ts';
 import {
-  mayWrite,
   operationName,
-  type TxnAction,
   type OperationResponse,
   type Operation,
   type TxnRequest,
   type KeyVersion,
 } from '#analysis/checker/history/operations.ts';
+import {
+  hasWritten,
+  leasesNeededBy,
+  performedActions,
+  type PerformedAction,
+} from '#analysis/checker/history/txn-actions.ts';
 import { CallKeys } from '#analysis/checker/history/call-keys.ts';
 import { formatOperation, formatKeyVersion } from '#analysis/checker/history/format.ts';
 import { describeOperation, type Description } from '#analysis/checker/live/description.ts';
@@ -55,6 +60,8 @@ const withPlainText = <T extends Pick<Witness, 'text'>>(witness: T): T => ({
 });
 
 interface Lease {
+  /** The time from which it is known to exist, in virtual µs. Missing in older checkpoints. */
+  readonly since?: number | undefined;
   /** Earliest allowed expiry, in virtual µs. */
   readonly until: number;
   readonly by: string;
@@ -133,7 +140,12 @@ export class ClientChecks {
 
   opened(op: Opened): void {
     this.#floors.set(this.#keys.of(op.client, op.call), this.#newest);
-    if (op.request.type === 'lease-revoke') this.#revoked.set(op.request.id, true);
+    if (op.request.type === 'lease-revoke') this.revoking(op.request.id);
+  }
+
+  /** Notes that a client has asked to revoke a lease. */
+  revoking(id: bigint): void {
+    this.#revoked.set(id, true);
   }
 
   closed(op: Operation): void {
@@ -192,8 +204,8 @@ export class ClientChecks {
     text: Description,
   ): void {
     const { revision } = answer;
-    const actions = answer.succeeded ? request.success : request.failure;
-    const writes = mayWrite(request) && hasWritten(actions, answer);
+    const actions = performedActions(request, answer);
+    const writes = actions.some(hasWritten);
     if (!request.serializable) {
       this.#tracker.checked('linearizability', op.returnedAt);
       if (revision < floor.revision || (writes && revision === floor.revision))
@@ -204,16 +216,14 @@ export class ClientChecks {
           floor.by,
         );
     }
-    if (writes) this.#takeWrite(op, actions, answer, text);
-    else
-      for (const [i, action] of actions.entries())
-        this.#checkRead(op, request, action, answer.results[i], revision);
+    if (writes) this.#takeWrite(op, actions, revision, text);
+    for (const action of actions) this.#checkRead(op, request, action, revision, writes);
   }
 
   #takeWrite(
     op: Operation,
-    actions: readonly TxnAction[],
-    { revision, results }: TxnResult,
+    actions: readonly PerformedAction[],
+    revision: number,
     by: Description,
   ): void {
     this.#tracker.checked('one-revision', op.returnedAt);
@@ -226,17 +236,16 @@ export class ClientChecks {
         { kind: 'revisionReused', values: { revision, other: other.name } },
         other.text,
       );
-    for (const [i, action] of actions.entries()) {
-      const result = results[i];
-      if (action.type === 'put')
-        this.#learn(op, action.key, revision, action.value, undefined, by, action.isShortened);
-      else if (
-        action.type === 'delete' &&
-        action.range.end === undefined &&
-        result?.type === 'delete' &&
-        result.deleted > 0
-      )
-        this.#learn(op, action.range.start, revision, undefined, undefined, by);
+    for (const [i, performed] of actions.entries()) {
+      const { action } = performed;
+      if (action.type === 'range' || !hasWritten(performed)) continue;
+      const key = action.type === 'put' ? action.key : action.range.start;
+      if (actions.some((later, k) => k > i && mayHaveChanged(later, key))) continue;
+      if (action.type === 'delete') {
+        if (action.range.end === undefined)
+          this.#learn(op, key, revision, undefined, undefined, by);
+      } else if (action.ignoreValue !== true)
+        this.#learn(op, key, revision, action.value, undefined, by, action.isShortened);
     }
   }
 
@@ -262,17 +271,18 @@ export class ClientChecks {
   #checkRead(
     op: Operation,
     request: TxnRequest,
-    action: TxnAction,
-    result: TxnResult['results'][number] | undefined,
+    { action, result }: PerformedAction,
     answered: number,
+    writes: boolean,
   ): void {
-    if (action.type !== 'range' || result?.type !== 'range' || action.countOnly || action.keysOnly)
-      return;
+    if (action.type !== 'range' || result?.type !== 'range' || action.countOnly) return;
     const property = request.serializable ? 'serializable-read' : 'linearizability';
-    const at = action.revision === 0 ? answered : action.revision;
+    // A transaction reads its own writes, and otherwise the revision before them.
+    const at = action.revision > 0 ? action.revision : writes ? answered - 1 : answered;
     this.#tracker.checked(property, op.returnedAt);
     let by: string | undefined;
     for (const kv of result.kvs) {
+      if (writes && action.revision <= 0 && kv.mod === answered) continue;
       const last = this.known.lastAt(kv.key, at);
       if (kv.mod > at)
         this.#reportOperation(property, op, {
@@ -294,7 +304,8 @@ export class ClientChecks {
           },
           last.by,
         );
-      this.#learn(op, kv.key, kv.mod, kv.value, kv, (by ??= formatOperation(op)));
+      if (!action.keysOnly)
+        this.#learn(op, kv.key, kv.mod, kv.value, kv, (by ??= formatOperation(op)));
     }
   }
 
@@ -335,40 +346,40 @@ export class ClientChecks {
     this.#tracker.checked('lease-floor', op.returnedAt);
     const until = op.invokedAt + (Number(answer.ttl) * MICROS_PER_SECOND) / this.#clockRateMax;
     const known = this.#leases.get(answer.id);
-    if (known === undefined || known.until < until)
-      this.#leases.set(answer.id, { until, by: formatOperation(op) });
+    if (known !== undefined && known.until >= until) return;
+    const since = known !== undefined && op.returnedAt < known.until ? known.since : op.returnedAt;
+    this.#leases.set(answer.id, { since, until, by: formatOperation(op) });
   }
 
-  /** Checks that a "lease not found" error did not come too early. */
+  /** Checks that a "lease not found" error fits at least one of the request's leases. */
   #checkLease(op: Operation): void {
-    const { request } = op;
-    const ids = 'id' in request ? [request.id] : request.type === 'txn' ? leasesOf(request) : [];
-    for (const id of ids) {
+    const ids = leasesNeededBy(op.request);
+    const alive = ids.flatMap((id) => {
       const lease = this.#leases.get(id);
-      if (lease === undefined || this.#revoked.has(id) || op.returnedAt >= lease.until) continue;
-      this.#reportOperation(
-        'lease-floor',
-        op,
-        {
-          kind: 'leaseExpiredEarly',
-          values: { id: id.toString(16), millis: (lease.until / 1000).toFixed(3) },
-        },
-        lease.by,
-      );
-    }
+      if (lease === undefined || this.#revoked.has(id)) return [];
+      const { since = -Infinity, until, by } = lease;
+      return since < op.invokedAt && op.returnedAt < until ? [{ id, until, by }] : [];
+    });
+    const [first] = alive;
+    if (first === undefined || alive.length < ids.length) return;
+    this.#reportOperation(
+      'lease-floor',
+      op,
+      {
+        kind: 'leaseExpiredEarly',
+        values: { id: first.id.toString(16), millis: (first.until / 1000).toFixed(3) },
+      },
+      first.by,
+    );
   }
 }
 
-const leasesOf = ({ success, failure }: TxnRequest): readonly bigint[] =>
-  [...success, ...failure].flatMap((action) =>
-    action.type === 'put' && action.lease !== 0n ? [action.lease] : [],
-  );
-
-const hasWritten = (actions: readonly TxnAction[], { results }: TxnResult): boolean =>
-  actions.some(({ type }, i) => {
-    const result = results[i];
-    return type === 'put' || (type === 'delete' && result?.type === 'delete' && result.deleted > 0);
-  });
+function mayHaveChanged(performed: PerformedAction, key: string): boolean {
+  const { action } = performed;
+  return action.type === 'put'
+    ? action.key === key
+    : hasWritten(performed) && isInRange(key, action.range);
+}
 
 const valueText = (value: string): string => JSON.stringify(value.slice(0, 24));
 

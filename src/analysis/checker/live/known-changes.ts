@@ -26,6 +26,8 @@ export interface KnownChange {
   readonly value: string | undefined;
   /** The key's metadata, if a response or an event showed it. */
   readonly whole: Pick<KeyVersion, 'create' | 'version' | 'lease'> | undefined;
+  /** Set if the same revision may have changed the key again, unseen by the observer. */
+  readonly isPartial?: true | undefined;
   /** The observer, for reports. */
   readonly by: Description;
 }
@@ -61,7 +63,7 @@ export class KnownChanges {
     change: KnownChange & { readonly key: string },
     isShortened = false,
   ): KnownChange | undefined {
-    const { key, revision, by } = change;
+    const { key, revision, isPartial, by } = change;
     if (key.length > KEY_MAX) return undefined;
     const value =
       change.value === undefined || isShortened ? change.value : shortened(change.value);
@@ -72,13 +74,24 @@ export class KnownChanges {
     };
     const slot = this.#slotAt(key, revision);
     if (slot?.revision !== revision) {
-      this.#changes.push(this.#link(key, revision), { revision, value, whole, by });
+      this.#changes.push(this.#link(key, revision), { revision, value, whole, isPartial, by });
       return undefined;
     }
     const known = assertDefined(this.#changes.at(slot.position), 'a known change');
+    // A revision can both put and delete a key, but it cannot put the key twice.
+    if ((known.value === undefined) !== (value === undefined) && (known.isPartial || isPartial)) {
+      if (!isPartial) this.#changes.replace(slot.position, { revision, value, whole, by });
+      return undefined;
+    }
     if (known.value !== value || !isSameWhole(known.whole, whole)) return known;
-    if (known.whole === undefined && whole !== undefined)
-      this.#changes.replace(slot.position, { revision, value, whole, by: known.by });
+    if ((known.whole === undefined && whole !== undefined) || (known.isPartial && !isPartial))
+      this.#changes.replace(slot.position, {
+        revision,
+        value,
+        whole: known.whole ?? whole,
+        isPartial: known.isPartial && isPartial,
+        by: known.by,
+      });
     return undefined;
   }
 
@@ -92,7 +105,13 @@ export class KnownChanges {
     return this.#changes.save(
       blocks,
       ({ key, revision }) => `${revision} ${key}`,
-      ({ revision, value, whole, by }) => ({ revision, value, whole, by: String(by) }),
+      ({ revision, value, whole, isPartial, by }) => ({
+        revision,
+        value,
+        whole,
+        by: String(by),
+        ...(isPartial && { isPartial }),
+      }),
     );
   }
 

@@ -10,12 +10,13 @@ import { isInRange } from '#etcd/mvcc/keys/byte-key.ts';
 import { assertDefined } from '#base/assert.ts';
 import { simTime } from '#base/brand.ts';
 import type { KnownChanges } from '#analysis/checker/live/known-changes.ts';
-import type {
-  Watch,
-  RecordedWatchResponse,
-  WatchedEvent,
+import {
+  firstRevision,
+  type Watch,
+  type RecordedWatchResponse,
+  type WatchedEvent,
 } from '#analysis/checker/history/operations.ts';
-import { formatKeyRange, formatKeyVersion } from '#analysis/checker/history/format.ts';
+import { formatKeyVersion, watchName } from '#analysis/checker/history/format.ts';
 import type { Description } from '#analysis/checker/live/description.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
@@ -25,8 +26,8 @@ interface Progress {
   readonly name: string;
   /** Revision of the latest event. */
   last: number;
-  /** Keys received at that revision. */
-  readonly lastKeys: Set<string>;
+  /** The event types received for each key at that revision, concatenated. */
+  readonly lastKeys: Map<string, string>;
   /** Whether the previous response was marked as a fragment. */
   isFragment: boolean;
   /** No more events may arrive at or below this revision. */
@@ -36,6 +37,8 @@ interface Progress {
 /** The progress of each open watch, in the order in which the watches were passed to `save`. */
 export type SavedWatchChecks = readonly (Omit<Progress, 'lastKeys'> & {
   readonly lastKeys: readonly string[];
+  /** In the order of `lastKeys`. Missing in older checkpoints. */
+  readonly lastTypes?: readonly string[];
 })[];
 
 /** The watch checks for one run. */
@@ -53,16 +56,23 @@ export class WatchChecks {
   save(open: readonly Watch[]): SavedWatchChecks {
     return open.map((watch) => {
       const { name, last, lastKeys, isFragment, bookmark } = this.#of(watch);
-      return { name, last, lastKeys: [...lastKeys], isFragment, bookmark };
+      return {
+        name,
+        last,
+        lastKeys: [...lastKeys.keys()],
+        lastTypes: [...lastKeys.values()],
+        isFragment,
+        bookmark,
+      };
     });
   }
 
   load(saved: SavedWatchChecks, open: readonly Watch[]): void {
-    for (const [i, { name, last, lastKeys, isFragment, bookmark }] of saved.entries())
+    for (const [i, { name, last, lastKeys, lastTypes, isFragment, bookmark }] of saved.entries())
       this.#progress.set(assertDefined(open[i], 'a saved watch'), {
         name,
         last,
-        lastKeys: new Set(lastKeys),
+        lastKeys: new Map(lastKeys.map((key, k) => [key, lastTypes?.[k] ?? ''])),
         isFragment,
         bookmark,
       });
@@ -84,7 +94,13 @@ export class WatchChecks {
         kind: 'revisionSplit',
         values: { revision: progress.last },
       });
-    for (const event of events) this.#checkEvent(watch, progress, event, at, known);
+    const superseded = supersededEvents(events);
+    const unfinished = fragment ? events.at(-1)?.kv.mod : undefined;
+    for (const event of events) {
+      const mayBeFilteredNext = event.type === 'put' ? watch.noDelete : watch.noPut;
+      const isPartial = mayBeFilteredNext || superseded.has(event) || event.kv.mod === unfinished;
+      this.#checkEvent(watch, progress, event, at, known, isPartial);
+    }
     for (const property of ALWAYS) this.#tracker.checked(property, at);
     progress.isFragment = fragment;
   }
@@ -92,8 +108,13 @@ export class WatchChecks {
   #of(watch: Watch): Progress {
     const known = this.#progress.get(watch);
     if (known !== undefined) return known;
-    const name = `${watch.client}#${watch.call} watch ${watch.id} of ${formatKeyRange(watch.range)} from ${watch.startRevision}`;
-    const fresh: Progress = { name, last: 0, lastKeys: new Set(), isFragment: false, bookmark: 0 };
+    const fresh: Progress = {
+      name: watchName(watch),
+      last: 0,
+      lastKeys: new Map(),
+      isFragment: false,
+      bookmark: 0,
+    };
     this.#progress.set(watch, fresh);
     return fresh;
   }
@@ -121,6 +142,7 @@ export class WatchChecks {
     event: WatchedEvent,
     at: number,
     known: KnownChanges,
+    isPartial: boolean,
   ): void {
     const { kv, type } = event;
     const seen = eventValues(type, kv);
@@ -133,21 +155,23 @@ export class WatchChecks {
         kind: 'eventOutOfOrder',
         values: { ...seen, last: progress.last },
       });
-    if (kv.mod === progress.last && progress.lastKeys.has(kv.key))
+    const earlier = kv.mod === progress.last ? progress.lastKeys.get(kv.key) : undefined;
+    const types = earlier === undefined ? type : earlier + type;
+    if (earlier !== undefined && !(watch.noPut ? MOST_DELETES : MOST_CHANGES).includes(types))
       this.#report('watch-unique', progress, at, { kind: 'eventRepeated', values: seen });
-    if (kv.mod < (watch.startRevision > 0 ? watch.startRevision : watch.createdRevision + 1))
+    if (kv.mod < firstRevision(watch))
       this.#report('watch-resumable', progress, at, { kind: 'eventBeforeStart', values: seen });
     if (kv.mod <= progress.bookmark)
       this.#report('watch-bookmarkable', progress, at, {
         kind: 'eventAfterProgress',
         values: { ...seen, bookmark: progress.bookmark },
       });
-    this.#checkContent(watch, progress, event, at, known);
+    this.#checkContent(watch, progress, event, at, known, isPartial);
     if (kv.mod > progress.last) {
       progress.last = kv.mod;
       progress.lastKeys.clear();
     }
-    progress.lastKeys.add(kv.key);
+    progress.lastKeys.set(kv.key, types);
   }
 
   #checkContent(
@@ -156,6 +180,7 @@ export class WatchChecks {
     { kv, type, previous }: WatchedEvent,
     at: number,
     known: KnownChanges,
+    isPartial: boolean,
   ): void {
     const seen = eventValues(type, kv);
     const before = known.lastAt(kv.key, kv.mod - 1);
@@ -164,10 +189,13 @@ export class WatchChecks {
     if (
       before !== undefined &&
       before.revision > progress.last &&
-      before.revision >= (watch.startRevision || watch.createdRevision + 1)
+      before.revision >= firstRevision(watch)
     ) {
       const isWanted = before.value === undefined ? !watch.noDelete : !watch.noPut;
-      const isForgotten = !this.#release.keepsCompactedTombstones && before.value === undefined;
+      // See `mayBeCompacted` in analysis/checker/guarantees/watch.ts.
+      const isForgotten =
+        before.isPartial === true ||
+        (!this.#release.keepsCompactedTombstones && before.value === undefined);
       if (isWanted && !isForgotten)
         this.#report(
           'watch-reliable',
@@ -196,6 +224,7 @@ export class WatchChecks {
       revision: kv.mod,
       value: whole?.value,
       whole,
+      isPartial: isPartial || undefined,
       by: `${progress.name}: ${type} ${seen.key} of revision ${kv.mod}`,
     });
     if (other !== undefined)
@@ -208,6 +237,25 @@ export class WatchChecks {
       );
   }
 }
+
+/** The most that one revision can do to a key, and the part that a watcher without puts sees. */
+const MOST_CHANGES = ['delete', 'put', 'delete'].join('');
+const MOST_DELETES = ['delete', 'delete'].join('');
+
+/** Returns the events that are followed by another for the same key and revision. */
+function supersededEvents(events: readonly WatchedEvent[]): ReadonlySet<WatchedEvent> {
+  if (events.length === 1) return NO_EVENTS;
+  const superseded = new Set<WatchedEvent>();
+  const latest = new Map<string, WatchedEvent>();
+  for (const event of events) {
+    const before = latest.get(event.kv.key);
+    if (before?.kv.mod === event.kv.mod) superseded.add(before);
+    latest.set(event.kv.key, event);
+  }
+  return superseded;
+}
+
+const NO_EVENTS: ReadonlySet<WatchedEvent> = new Set();
 
 const eventValues = (type: WatchedEvent['type'], kv: WatchedEvent['kv']) => ({
   type,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { checkHistory } from '#analysis/checker/guarantees/all.ts';
 import type {
-  TxnAction,
+  KeyAction,
   ActionResult,
   Guard,
   Operation,
@@ -15,14 +15,14 @@ import { searchOrder, type Interval, type Model } from '#analysis/checker/guaran
 import { evaluate, type KeyState } from '#analysis/checker/history/txn-model.ts';
 import { createPrng, type Prng } from '#base/prng.ts';
 
-const put = (key: string, value: string): TxnAction => ({
+const put = (key: string, value: string): KeyAction => ({
   type: 'put',
   key,
   value,
   lease: 0n,
   prevKv: false,
 });
-const get = (key: string): TxnAction => ({
+const get = (key: string): KeyAction => ({
   type: 'range',
   range: { start: key, end: undefined },
   revision: 0,
@@ -30,15 +30,15 @@ const get = (key: string): TxnAction => ({
   countOnly: false,
   keysOnly: false,
 });
-const remove = (key: string): TxnAction => ({
+const remove = (key: string): KeyAction => ({
   type: 'delete',
   range: { start: key, end: undefined },
   prevKv: false,
 });
 const txn = (
-  success: readonly TxnAction[],
+  success: readonly KeyAction[],
   guards: readonly Guard[] = [],
-  failure: readonly TxnAction[] = [],
+  failure: readonly KeyAction[] = [],
 ): TxnRequest => ({
   type: 'txn',
   guards,
@@ -55,7 +55,7 @@ type Line = readonly [
   client: string,
   from: number,
   to: number | undefined,
-  action: TxnAction,
+  action: KeyAction,
   shown?: string | number | undefined,
 ];
 
@@ -309,7 +309,7 @@ describe('the exhaustive search and the revision-based fast path', () => {
 
   function drawRequest(random: Prng, n: number): TxnRequest {
     const key = KEYS[random.nextBelow(3)] ?? 'a';
-    const list: TxnAction = {
+    const list: KeyAction = {
       type: 'range',
       range: { start: 'a', end: 'z' },
       revision: 0,
@@ -385,7 +385,7 @@ describe('the exhaustive search and the revision-based fast path', () => {
         type: 'txn',
         revision: replay.revision,
         succeeded,
-        results: results.flatMap((r) => r ?? []),
+        results: results.flatMap((r) => (r === undefined || r.type === 'txn' ? [] : r)),
       } as const;
       return { ...common, outcome: { type: 'ok', answer }, returnedAt: at + random.nextBelow(200) };
     });

@@ -12,7 +12,6 @@ import { simTime } from '#base/brand.ts';
 import { isInRange, type ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import {
   operationName,
-  type TxnAction,
   type OperationResponse,
   type Operation,
   type TxnRequest,
@@ -25,6 +24,7 @@ import {
   type Interval,
   type Model,
 } from '#analysis/checker/guarantees/search.ts';
+import { possibleActions } from '#analysis/checker/history/txn-actions.ts';
 import { evaluate, matchesModel, type KeyState } from '#analysis/checker/history/txn-model.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
@@ -180,9 +180,9 @@ function partition(operations: readonly TxnOperation[]): readonly (readonly TxnO
   return [...groups.values()];
 }
 
-const rangesOf = ({ guards, success, failure }: TxnRequest): readonly ByteKeyRange[] => [
-  ...guards.map(({ key }): ByteKeyRange => ({ start: key, end: undefined })),
-  ...[...success, ...failure].map((action: TxnAction): ByteKeyRange =>
+const rangesOf = (request: TxnRequest): readonly ByteKeyRange[] => [
+  ...request.guards.map(({ key, end }): ByteKeyRange => ({ start: key, end })),
+  ...possibleActions(request).map((action): ByteKeyRange =>
     action.type === 'put' ? { start: action.key, end: undefined } : action.range,
   ),
 ];

@@ -1,11 +1,11 @@
-/**
- * Records calls to the JSON gateway, such as curl's, as the gRPC calls that they stand for. The
- * safety checks have their own recorder, which ignores HTTP.
- */
+/** Records calls to the JSON gateway, such as curl's, as the gRPC calls that they stand for. */
 
+import { toRequest } from '#analysis/checker/history/decode.ts';
+import type { History } from '#analysis/checker/history/operations.ts';
 import {
   HistoryRecorder,
   type HistoryHooks,
+  type RenewalRule,
   type SavedRecorder,
 } from '#analysis/checker/history/recorder.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
@@ -13,11 +13,11 @@ import { Code } from '#etcd/api/errors.ts';
 import { messageFromJson } from '#etcd/api/json/decode.ts';
 import { gatewayMethod } from '#etcd/api/json/gateway.ts';
 import { jsonValues } from '#etcd/api/json/scan.ts';
-import type { Method } from '#etcd/api/rpc.ts';
+import { LeaseService, type Method } from '#etcd/api/rpc.ts';
 import type { ClientCallEvent } from '#sim/state/sim-state.ts';
 
-/** The routes that affect the drawn objects. */
-const ROUTE = /^\/v3(?:beta)?\/(?:kv|lease|watch)[^?]*/;
+/** The routes that read or change keys and leases. */
+const ROUTE = /^\/v3(?:beta)?\/(?:kv|lease|watch|lock|election)[^?]*/;
 const STREAM_RESULT = /^\{"result":(.*)\}\n$/s;
 
 export interface SavedGateway {
@@ -49,16 +49,37 @@ function* grpcEvents(method: Method, event: ClientCallEvent): Generator<ClientCa
   } else yield event;
 }
 
+/** Returns the lease that a gateway call revokes, if it does. */
+export function revokedLease(
+  event: Extract<ClientCallEvent, { type: 'open' }>,
+): bigint | undefined {
+  const method = gatewayMethod(ROUTE.exec(event.target ?? '')?.[0] ?? '');
+  if (method?.path !== LeaseService.LeaseRevoke.path) return undefined;
+  const body = encoded(method, 'request', fromUtf8(event.body));
+  const request = body && toRequest(method.path, body);
+  return request?.type === 'lease-revoke' ? request.id : undefined;
+}
+
 /** Mutable. One per run. */
 export class GatewayRecorder {
   readonly #recorder: HistoryRecorder;
   /** The path of each open call. */
   readonly #paths: Map<string, string>;
 
-  constructor(hooks: HistoryHooks, saved: SavedGateway | undefined) {
-    this.#recorder = new HistoryRecorder(hooks, false);
+  /** @param keeps see {@link HistoryRecorder} */
+  constructor(
+    hooks: HistoryHooks,
+    saved: SavedGateway | undefined,
+    keeps = false,
+    holds?: RenewalRule,
+  ) {
+    this.#recorder = new HistoryRecorder(hooks, keeps, holds);
     this.#paths = new Map(saved?.paths);
     if (saved !== undefined) this.#recorder.load(saved.recorder);
+  }
+
+  history(): History {
+    return this.#recorder.history();
   }
 
   save(): SavedGateway {
