@@ -84,7 +84,7 @@ export function expiry(d: RandomSource): readonly DifferentialOperation[] {
   ];
 }
 
-const createRequest = (d: RandomSource): Fields => ({
+export const createRequest = (d: RandomSource): Fields => ({
   ...d.weighted<Fields>([
     [5, () => ({ key: key(d) })],
     [3, () => ({ key: 'AA==', range_end: 'AA==' })],

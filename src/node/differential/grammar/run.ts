@@ -1,0 +1,94 @@
+/**
+ * Sends requests from the whole API to a simulated cluster, with all checkers on. The cluster is
+ * correct, so any violation is a bug in a checker or in the engine.
+ */
+
+import { DEFAULT_MIX, pickFault, type FaultMix } from '#analysis/chaos/fault-plans/mix.ts';
+import { elementAt } from '#base/assert.ts';
+import { millis } from '#base/brand.ts';
+import { PROFILES, type EtcdVersion } from '#base/etcd-version.ts';
+import { createPrng } from '#base/prng.ts';
+import { SERVER_RULES } from '#etcd/api/releases/rules.ts';
+import { authSetup } from '#node/differential/generate-auth.ts';
+import {
+  CheckedCluster,
+  type CheckedRun,
+  type Tamper,
+} from '#node/differential/grammar/cluster.ts';
+import {
+  LARGE_VALUE_BYTES,
+  largeRequests,
+  nextRequests,
+  type Workload,
+} from '#node/differential/grammar/requests.ts';
+import type { DifferentialOperation } from '#node/differential/operation.ts';
+import { RandomSource } from '#node/differential/random-source.ts';
+import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
+
+const ROUNDS = 100;
+const FAULT_SHARE = 0.1;
+/** The clients keep their endpoints, so the membership stays the same. */
+const FAULTS: FaultMix = { ...DEFAULT_MIX, reconfigure: 0 };
+
+export interface GrammarPlan extends Workload {
+  readonly seed: number;
+  readonly profile: EtcdVersion;
+  readonly hasFaults: boolean;
+  readonly hasLargeValues: boolean;
+  readonly compactsAutomatically: boolean;
+}
+
+/** Any six consecutive seeds cover every release with and without faults. */
+export function grammarPlan(seed: number): GrammarPlan {
+  const profile = elementAt(PROFILES, seed % PROFILES.length);
+  return {
+    seed,
+    profile,
+    hasFaults: seed % 2 === 1,
+    hasAuth: seed % 5 === 0,
+    hasLocks: seed % 7 === 0,
+    hasLargeValues: seed % 59 === 24,
+    compactsAutomatically: seed % 13 === 0,
+    refusesNegativeWatches: SERVER_RULES[profile].refusesNegativeWatches,
+  };
+}
+
+const optionsOf = (plan: GrammarPlan): RunOptions => ({
+  ...defaultRunOptions(plan.profile),
+  snapshotCount: 50,
+  snapshotCatchUpEntries: 10,
+  ...(plan.hasLargeValues && { maxRequestBytes: LARGE_VALUE_BYTES + 1000 }),
+  settings: {
+    watchProgressNotifyMicros: millis(1000),
+    ...(plan.compactsAutomatically && {
+      autoCompaction: { mode: 'periodic', retentionMicros: millis(1000) },
+    }),
+  },
+});
+
+export function runGrammar(plan: GrammarPlan, tamper?: Tamper): CheckedRun {
+  const d = new RandomSource(plan.seed, 'grammar');
+  const routing = { usesGateway: () => d.chance(0.1), opensWatchStream: () => d.chance(0.1) };
+  const cluster = new CheckedCluster(plan.seed, optionsOf(plan), routing, tamper);
+  const { sim, clients } = cluster;
+  const sendInTurn = (operations: readonly DifferentialOperation[]): void => {
+    for (const op of operations) {
+      cluster.send([op]);
+      cluster.pass(150);
+    }
+  };
+  if (plan.hasAuth) sendInTurn(authSetup(d));
+  const faults = createPrng(plan.seed, 'grammar/faults');
+  for (let round = 0; round < ROUNDS; round++) {
+    const client = elementAt(clients, d.below(clients.length));
+    if (plan.hasLargeValues && round === ROUNDS / 2) sendInTurn(largeRequests());
+    cluster.send(nextRequests(d, cluster.revision, plan), client);
+    if (plan.hasFaults && d.chance(FAULT_SHARE))
+      for (const command of pickFault(FAULTS, sim, faults)) {
+        sim.submit(command);
+        cluster.pass(1);
+      }
+    cluster.pass(d.chance(0.04) ? 800 : d.of(0, 0, 1, 3, 10, 40));
+  }
+  return cluster.finish();
+}
