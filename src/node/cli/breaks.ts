@@ -1,7 +1,8 @@
 /**
- * `npm run breaks [-- RULE…]`: breaks each named rule, or every rule that has a recipe. It shrinks
- * the first violation to a scenario, prints it and updates the rule's row in
+ * `npm run breaks [-- [--check] RULE…]`: breaks each named rule, or every rule that has a recipe.
+ * It shrinks the first violation to a scenario, prints it and updates the rule's row in
  * docs/internals/checkers.md. Scenarios for known etcd issues are saved to `testdata/regressions`.
+ * `--check` only searches, which is much faster than shrinking, and writes no files.
  * The last line is `N rules, M not found`, and the exit code is 1 if M > 0.
  */
 
@@ -56,6 +57,23 @@ function rowOf(rule: BrokenRule): string | undefined {
   return `| ${cells.join(' | ')} |\n`;
 }
 
+/** Prints the rule's first violation. Returns whether there is one. */
+function check(rule: BrokenRule): boolean {
+  const recipe = BREAK_RECIPES[rule];
+  const found = recipe === undefined ? undefined : findBreak(rule, recipe, createEtcdHost);
+  const [violation] = found?.result.violations ?? [];
+  if (found === undefined || violation === undefined) return false;
+  console.log(`== ${rule}, seed ${found.seed}\n${formatViolation(violation)}`);
+  return true;
+}
+
+/** Updates the rule's row. Returns whether a violation was found. */
+function update(rule: BrokenRule): boolean {
+  const row = rowOf(rule);
+  if (row !== undefined) writeRow(rule, row);
+  return row !== undefined;
+}
+
 /** Inserts or replaces a row, keeping the table in rule order. */
 function writeRow(rule: BrokenRule, row: string): void {
   const [before = '', rest = ''] = readFileSync(DOCUMENT, 'utf8').split(BEGIN);
@@ -69,11 +87,13 @@ function writeRow(rule: BrokenRule, row: string): void {
   writeFileSync(DOCUMENT, `${before}${BEGIN}\n${HEAD}${ordered.join('')}\n${END}${after}`);
 }
 
-function main(names: readonly string[]): number {
+function main(args: readonly string[]): number {
+  const names = args.filter((arg) => arg !== '--check');
+  const isFound = args.includes('--check') ? check : update;
   const unknown = names.find((name) => !BROKEN_RULES.some((rule) => rule === name));
   if (unknown !== undefined) {
     console.error(
-      `unknown rule ${unknown}: expected one of ${BROKEN_RULES.join(', ')}\nusage: npm run breaks [-- RULE…]`,
+      `unknown rule ${unknown}: expected one of ${BROKEN_RULES.join(', ')}\nusage: npm run breaks [-- [--check] RULE…]`,
     );
     return 2;
   }
@@ -81,10 +101,9 @@ function main(names: readonly string[]): number {
     names.length === 0 ? BREAK_RECIPES[rule] !== undefined : names.includes(rule),
   );
   const missing = rules.filter((rule) => {
-    const row = rowOf(rule);
-    if (row === undefined) console.log(`== ${rule}: nothing found`);
-    else writeRow(rule, row);
-    return row === undefined;
+    if (isFound(rule)) return false;
+    console.log(`== ${rule}: nothing found`);
+    return true;
   });
   console.log(`${rules.length} rules, ${missing.length} not found`);
   return missing.length === 0 ? 0 : 1;
