@@ -43,7 +43,7 @@ export const noProof: Proof = () => [];
 const renewed = (facts: Facts, member: string | undefined): Occurrence[] =>
   renewalsOf(facts).flatMap((one) => (one.member === member ? one.line : []));
 
-const anyRenewed = (facts: Facts): Occurrence[] => renewalsOf(facts).map(({ line }) => line);
+export const anyRenewed = (facts: Facts): Occurrence[] => renewalsOf(facts).map(({ line }) => line);
 
 /** The member has left, and another has joined since. */
 const replaced: Proof = (facts, found) => {

@@ -66,7 +66,10 @@ export const additionsOf = perFacts((facts): Occurrence[] => {
     const phase = latest(
       phases.filter((one) => one.member === first.member && isAfter(first, one)),
     );
-    return phase === undefined || /^(?:ready|published)/.test(phase.text) ? first : [];
+    if (phase !== undefined) return /^(?:ready|published)/.test(phase.text) ? first : [];
+    // An excerpt may begin in the middle of a start, which lists all members.
+    const isAlone = added.every((one) => one.file !== first.file || one.values.peerId === id);
+    return isAlone && !first.text.endsWith('from store') ? first : [];
   });
 });
 

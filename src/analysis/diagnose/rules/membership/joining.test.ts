@@ -2,13 +2,14 @@
 
 import { describe, expect, it } from 'vitest';
 
-import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
+import { diagnoseText, rulesOf } from '#analysis/diagnose/testing/diagnose-text.ts';
 import {
   adviceInput,
   mapFiles,
   recordedRepair,
   type Files,
 } from '#analysis/diagnose/testing/recordings.ts';
+import { zap } from '#analysis/diagnose/testing/timed-lines.ts';
 import { describeFinding } from '#analysis/findings/describe.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
 
@@ -45,6 +46,22 @@ it.each([
   const { text, procedures } = adviceFor(files);
   expect(text).toContain(title);
   expect(procedures).toEqual([offered]);
+});
+
+it.each([
+  ['one addition', [2], 'member-unstarted'],
+  ['the initial members', [2, 3], 'peer-refused'],
+])('reads an excerpt that begins with %s', (_, peers, rule) => {
+  const added = peers.map((n) =>
+    zap(1, 'added member', { 'added-peer-id': `${n}a2b3c4d5e6f7a8b` }),
+  );
+  const failures = [5, 10].map((second) =>
+    zap(second, 'prober detected unhealthy status', {
+      'remote-peer-id': '2a2b3c4d5e6f7a8b',
+      error: 'dial tcp 10.0.0.2:2380: connect: connection refused',
+    }),
+  );
+  expect(rulesOf(...added, ...failures)).toEqual([rule]);
 });
 
 describe('a peer URL that differs from the member list', () => {

@@ -1,5 +1,6 @@
 /** Member lists that do not match the members, and rejected changes to them. */
 
+import { anyRenewed, started } from '#analysis/diagnose/endings.ts';
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { hostOf } from '#analysis/diagnose/facts/find-member.ts';
 import { latest, SERVING } from '#analysis/diagnose/facts/starts.ts';
@@ -70,6 +71,8 @@ const streamRule = (id: string, message: LogMessage): Rule => ({
   id,
   cause: 'membership-conflict',
   messages: [message, SERVING],
+  // The member that logs this keeps running while the other one is repaired.
+  proof: (facts, found) => [...started(facts, found), ...anyRenewed(facts)],
   unless: ['member-removed', 'data-lost', 'cluster-id-mismatch', 'peer-url-changed'],
   detect: (facts) => {
     const changes = facts.occurrences(SIGNAL_RECEIVED, MEMBER_ADDED, SERVING);
