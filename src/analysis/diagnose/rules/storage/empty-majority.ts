@@ -204,9 +204,13 @@ export const EMPTY_MAJORITY: Rule = {
   proof: noProof,
   detect: (facts) => {
     const all = facts.members.flatMap(({ name }) => bootstrapsOf(facts, name));
-    const found = all
-      .toSorted((a, b) => Number(isAfter(b.start, a.start)) - Number(isAfter(a.start, b.start)))
-      .flatMap((one) => examine(facts, one, all));
-    return found.slice(0, 1);
+    const newestFirst = all.toSorted(
+      (a, b) => Number(isAfter(b.start, a.start)) - Number(isAfter(a.start, b.start)),
+    );
+    for (const one of newestFirst) {
+      const found = examine(facts, one, all);
+      if (found.length > 0) return found;
+    }
+    return [];
   },
 };
