@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { assertDefined } from '#base/assert.ts';
 import { expect, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
@@ -19,6 +20,44 @@ async function damage(page: Page): Promise<void> {
     );
     database.close();
   });
+}
+
+const QUOTA_BYTES = 1_500_000;
+
+/**
+ * Keeps the first write that exceeds the quota open until two more are queued behind it, and
+ * reports how the three ended. Runs in the simulation worker.
+ */
+function holdOversizedWrite(quotaBytes: number): { readonly outcomes: Promise<string[]> } {
+  const WRITES = 3;
+  const ends: Promise<string>[] = [];
+  let oversized: IDBObjectStore | undefined;
+  IDBObjectStore.prototype.put = new Proxy(Reflect.get(IDBObjectStore.prototype, 'put'), {
+    apply: (put, store: IDBObjectStore, args: [Uint8Array, string]) => {
+      if (args[0].length > quotaBytes) oversized ??= store;
+      return put.apply(store, args);
+    },
+  });
+  // A transaction stays open for as long as it has requests.
+  const hold = (store: IDBObjectStore): void => {
+    if (ends.length < WRITES) store.count().onsuccess = () => hold(store);
+  };
+  const endOf = (write: IDBTransaction, isFirst: boolean): Promise<string> =>
+    new Promise((resolve) => {
+      write.addEventListener('complete', () => resolve('committed'));
+      write.addEventListener('abort', () => resolve(isFirst ? `${write.error?.name}` : 'aborted'));
+    });
+  const outcomes = new Promise<string[]>((resolve) => {
+    IDBTransaction.prototype.commit = new Proxy(Reflect.get(IDBTransaction.prototype, 'commit'), {
+      apply: (commit, write: IDBTransaction) => {
+        if (oversized === undefined) return commit.call(write);
+        const isFirst = write === oversized.transaction;
+        if (ends.push(endOf(write, isFirst)) === WRITES) resolve(Promise.all(ends));
+        return isFirst ? hold(oversized) : commit.call(write);
+      },
+    });
+  });
+  return { outcomes };
 }
 
 test.describe('error handling', () => {
@@ -72,6 +111,36 @@ test.describe('error handling', () => {
       await expect(page.getByText('Browser storage is blocked')).toBeVisible();
       await page.reload();
       await expect(playground.runLine).toHaveText(/3 members · seed 7/);
+    },
+  );
+
+  test(
+    'a write that exceeds the quota also cancels the writes queued behind it',
+    FRESH_BROWSER,
+    async ({ playground, page, baseURL }) => {
+      // Chromium caches the free space, so the quota has to be set before the first write.
+      const session = await page.context().newCDPSession(page);
+      const { origin } = new URL(assertDefined(baseURL, 'the base URL'));
+      await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: QUOTA_BYTES });
+      await playground.open();
+      await playground.request('put', 'foo', { value: 'bar' });
+      await expect(playground.answers).toContainText('OK');
+      const worker = assertDefined(
+        page.workers().find((each) => each.url().includes('simulation')),
+        'the simulation worker',
+      );
+      const held = await worker.evaluateHandle(holdOversizedWrite, QUOTA_BYTES);
+      await playground.type('etcdctl put big "$(seq 1 590000)"');
+      expect(await held.evaluate(({ outcomes }) => outcomes)).toEqual([
+        'QuotaExceededError',
+        'aborted',
+        'aborted',
+      ]);
+      await expect(page.getByText('Browser storage is blocked')).toBeVisible();
+      await page.reload();
+      await expect(page.getByText('Your run was restored')).toBeVisible();
+      await playground.request('get', 'foo');
+      await expect(playground.answers).toContainText('bar');
     },
   );
 

@@ -4,7 +4,7 @@
 
 import { deleteDB, openDB, type IDBPDatabase } from 'idb';
 import type { RecordStorage } from '#runtime/workers/environment.ts';
-import type { Bytes } from '#base/bytes.ts';
+import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 
 const STORE = 'records';
 
@@ -58,7 +58,7 @@ export async function openRecords(
       // `write` only stores string keys and byte values.
       return new Map(names.map((key, i) => [key as string, values[i] as Bytes]));
     },
-    write: async (changes) => {
+    write: async (changes, newRecord) => {
       const transaction = database.transaction(STORE, 'readwrite', { durability: 'relaxed' });
       const { store, done } = transaction;
       try {
@@ -66,6 +66,7 @@ export async function openRecords(
           void (bytes === undefined ? store.delete(key) : store.put(whole(bytes), key)).catch(
             () => undefined,
           ); // `done` reports the same error.
+        if (newRecord !== undefined) void store.add(EMPTY_BYTES, newRecord).catch(() => undefined);
       } catch (error) {
         // A large value may fail to copy. The browser would still commit the changes before it.
         void done.catch(() => undefined);

@@ -463,7 +463,7 @@ describe('links and storage', () => {
     const page = await withLeader();
     await page.run('etcdctl put foo bar');
     await page.tab.passUntil(() => false, SECOND);
-    page.storage.writesLeft = 0;
+    page.storage.refusedWrite = page.storage.writes;
     await page.run('etcdctl put late 1');
     expect(page.notices).toEqual([{ type: 'no-storage', detail: 'Error: no room' }]);
     expect(page.frame.run.storage).toBe('memory');

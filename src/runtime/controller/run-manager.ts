@@ -260,8 +260,8 @@ export class RunManager {
     const store = this.storeOf(from);
     const run = await moveTo(this.#setup(), from, replica, store);
     settle(run);
-    store?.commands(run.sim.spec().commands, true);
     const kept = { at: run.played, ...(await run.checkpoint()) };
+    store?.commands(run.sim.spec().commands, true);
     this.#travel.past.add(kept);
     store?.checkpoint(this.#travel.past.deduplicated(kept));
     run.savePosition();

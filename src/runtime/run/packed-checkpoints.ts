@@ -31,9 +31,6 @@ const USED_SHARE_MIN = 1 / 4;
 const sizeOf = (blocks: readonly Bytes[]): number =>
   blocks.reduce((sum, { length }) => sum + length, 0);
 
-export const changesPacks = (changes: Changes): boolean =>
-  [...changes.keys()].some((name) => name.startsWith(PACK));
-
 /** Mutable. Owned by the run's store, which writes each set of changes atomically. */
 export class PackedCheckpoints {
   readonly #places = new WeakMap<Bytes, { readonly pack: Pack; readonly index: number }>();

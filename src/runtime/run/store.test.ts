@@ -1,10 +1,11 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { RunStore } from '#runtime/run/store.ts';
 import type { StoredCheckpoint, StoredRun } from '#runtime/run/stored-run.ts';
 import { sealCheckpoint } from '#runtime/run/checksummed.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 import { crc32c } from '#base/crc32c.ts';
+import { encodePlain } from '#base/serializable.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 
@@ -27,6 +28,7 @@ async function stored(): Promise<{ readonly storage: FakeStorage; readonly store
   const store = new RunStore(storage, refused);
   expect(await store.load()).toEqual({ type: 'none' });
   store.begin(spec);
+  store.present({ now: 50, played: 50, paused: false });
   return { storage, store };
 }
 
@@ -66,6 +68,20 @@ describe('RunStore', () => {
       checkpoint: { at: 60, checkpoint, view: { seq: 60 } },
       newest: { at: 99, checkpoint, view: undefined },
     });
+  });
+
+  it('does not save a checkpoint that is later than the position', async () => {
+    const { store } = await stored();
+    store.checkpoint({ at: 51, checkpoint, view: undefined });
+    await expect(store.save()).rejects.toThrow('the checkpoint at 51 is after the position 50');
+  });
+
+  it('opens a run at its checkpoint if an earlier release stored a position before it', async () => {
+    const { storage, store } = await stored();
+    store.checkpoint({ at: 40, checkpoint, view: undefined });
+    await store.save();
+    storage.records.set('present', encodePlain({ now: 8, played: 7, paused: true }));
+    expect((await reload(storage)).present).toEqual({ now: 40, played: 40, paused: true });
   });
 
   it('writes atomically, and only when something changed', async () => {
@@ -223,14 +239,12 @@ describe('RunStore with large checkpoints', () => {
   });
 
   it('keeps the stored run if a pack is refused while the next checkpoint is saved', async () => {
-    const storage = new FakeStorage();
+    const storage = Object.assign(new FakeStorage(), { refusedWrite: 1, queuedBehindRefusal: 1 });
     const store = new RunStore(storage, () => undefined);
     store.begin(spec);
+    store.present({ now: 3, played: 3, paused: true });
     store.checkpoint(large(1, 0, 3));
     await store.save();
-    vi.spyOn(storage, 'write').mockImplementationOnce(
-      () => new Promise((_, reject) => setTimeout(reject, 0, new Error('no room'))),
-    );
     store.checkpoint(large(2, 0, 6));
     await store.save();
     store.standing(large(3, 0, 6));
@@ -261,6 +275,7 @@ describe('RunStore with large checkpoints', () => {
     expect(JSON.stringify(await next.load())).toContain('pack-0 is missing');
     next.begin(spec);
     await next.save();
-    expect([...storage.records.keys()].toSorted()).toEqual(['form', 'present', 'spec']);
+    const names = [...storage.records.keys()].filter((name) => !name.startsWith('turn-'));
+    expect(names.toSorted()).toEqual(['form', 'present', 'spec']);
   });
 });

@@ -11,8 +11,17 @@
  * - `standing`: a checkpoint at the paused position
  * - `branches`, `origin`, `engine`: only when needed
  * - `packed-NAME`, `pack-N`: in format 3, a large checkpoint (packed-checkpoints.ts)
+ * - `turn-N`: the order of writes (write-chain.ts)
+ *
+ * Invariants:
+ * - At each `save`, the records describe a state that the run was in. In particular, `checkpoint`
+ *   is not later than `present`.
+ * - A write holds only the changes since the previous one, so it commits only if that one did. The
+ *   storage therefore always holds the records as they were at some `save`.
+ * - The commands only grow, unless the caller says that they were rewritten.
  */
 
+import { assert } from '#base/assert.ts';
 import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import { describeError } from '#base/error-message.ts';
@@ -27,9 +36,10 @@ import type {
   StoredRun,
   EngineHandover,
 } from '#runtime/run/stored-run.ts';
-import { changesPacks, PackedCheckpoints } from '#runtime/run/packed-checkpoints.ts';
+import { PackedCheckpoints } from '#runtime/run/packed-checkpoints.ts';
 import { checkpointSize } from '#sim/simulator/checkpoint.ts';
 import { readVersion1 } from '#runtime/run/version-1.ts';
+import { WriteChain } from '#runtime/run/write-chain.ts';
 import {
   decodeRunSpec,
   encodeRunSpec,
@@ -44,23 +54,20 @@ const PACKED_FORMAT_VERSION = '3';
 const WHOLE_BYTES_MAX = 2 * 1024 * 1024;
 /** Number of commands per record. */
 const COMMANDS_PER_RECORD = 100;
-/** Maximum number of writes in flight. The next write waits for the oldest. */
-const PENDING_WRITES_MAX = 8;
 
 /** Mutable. Owned by the controller. */
 export class RunStore {
   readonly #records: RecordStorage;
-  readonly #onRefused: (detail: string) => void;
+  readonly #writes: WriteChain;
   #changes = new Map<string, Bytes | undefined>();
   #packed = new PackedCheckpoints();
   #commands: readonly TimedCommand[] = [];
   /** Number of stored commands, and of the records that hold them. */
   #stored = 0;
   #parts = 0;
-  #pendingWrites: readonly Promise<void>[] = [];
-  /** The latest write that added or deleted packs. */
-  #packWrite: Promise<void> | undefined;
-  #isRefused = false;
+  /** Time of the last step in `checkpoint`, and in `present`. */
+  #checkpointAt = -1;
+  #played = -1;
 
   /**
    * @param onRefused called when the browser rejects a write. The stored run stays as it was before
@@ -68,12 +75,12 @@ export class RunStore {
    */
   constructor(records: RecordStorage, onRefused: (detail: string) => void) {
     this.#records = records;
-    this.#onRefused = onRefused;
+    this.#writes = new WriteChain(records, (error) => onRefused(describeError(error)));
   }
 
   /** Whether storage still works, so that the run survives a reload. */
   get works(): boolean {
-    return !this.#isRefused;
+    return !this.#writes.isBroken;
   }
 
   /**
@@ -91,13 +98,15 @@ export class RunStore {
         this.#commands = run.spec.commands;
         this.#stored = this.#commands.length;
         this.#parts = Math.ceil(this.#stored / COMMANDS_PER_RECORD);
+        this.#checkpointAt = run.checkpoint?.at ?? -1;
+        this.#played = run.present.played;
         return { type: 'run', run };
       }
       const run = readVersion1(await this.#records.readLegacyFiles());
       if (run === undefined) return { type: 'none' };
       this.put(run);
       await this.save();
-      await Promise.all(this.#pendingWrites);
+      await this.#writes.settled();
       if (this.works) await this.#records.removeLegacyFiles();
       return { type: 'run', run };
     } catch (error) {
@@ -112,6 +121,7 @@ export class RunStore {
     for (const name of ['branches', 'origin', 'engine', 'commands-0'])
       this.#changes.set(name, undefined);
     for (const name of ['checkpoint', 'standing']) this.#delete(name);
+    this.#checkpointAt = -1;
     this.#changes.set('form', utf8(FORMAT_VERSION));
     this.#changes.set('spec', encodeRunSpec({ ...spec, commands: [] }));
     this.commands(spec.commands, true);
@@ -133,10 +143,12 @@ export class RunStore {
   commands(all: readonly TimedCommand[], isRewritten: boolean): void {
     if (isRewritten) this.#delete('standing');
     if (isRewritten) this.#stored = 0;
+    assert(all.length >= this.#stored, () => `${this.#stored} commands shrank to ${all.length}`);
     this.#commands = all;
   }
 
   present(present: StoredPosition): void {
+    this.#played = present.played;
     this.#changes.set('present', encodePlain(present));
   }
 
@@ -150,6 +162,7 @@ export class RunStore {
   }
 
   checkpoint(kept: StoredCheckpoint): void {
+    this.#checkpointAt = kept.at;
     this.#putCheckpoint('checkpoint', kept);
   }
 
@@ -179,31 +192,16 @@ export class RunStore {
    * them.
    */
   async save(): Promise<void> {
-    const hasPacks = changesPacks(this.#changes);
-    // These changes rely on the earlier packs, which the browser may still refuse.
-    if (hasPacks) await this.#packWrite;
-    if (this.#isRefused) return;
+    if (!this.works) return;
+    assert(
+      this.#checkpointAt <= this.#played,
+      () => `the checkpoint at ${this.#checkpointAt} is after the position ${this.#played}`,
+    );
     this.#encodeCommands();
     if (this.#changes.size === 0) return;
     const changes = this.#changes;
     this.#changes = new Map();
-    if (this.#pendingWrites.length >= PENDING_WRITES_MAX) await this.#pendingWrites[0];
-    const writing = this.#records.write(changes).then(
-      () => undefined,
-      (error: unknown) => this.#refuse(error),
-    );
-    if (hasPacks) this.#packWrite = writing;
-    this.#pendingWrites = [...this.#pendingWrites, writing];
-    void writing.then(() => {
-      this.#pendingWrites = this.#pendingWrites.filter((each) => each !== writing);
-    });
-    if (this.#records.endsWithTab === true) await writing;
-  }
-
-  #refuse(error: unknown): void {
-    if (this.#isRefused) return;
-    this.#isRefused = true;
-    this.#onRefused(describeError(error));
+    await this.#writes.write(changes);
   }
 
   #encodeCommands(): void {
@@ -262,11 +260,14 @@ function readRecords(records: ReadonlyMap<string, Bytes>, packed: PackedCheckpoi
     readTakeOver(records.get('engine')),
   ];
   const checkpoint = checkpointOf('checkpoint') ?? takeOver?.from ?? origin;
+  const present = decodeAs<StoredPosition>(read('present')); // Written by RunStore.present.
+  const at = checkpoint?.at ?? -1;
   return {
     spec,
-    present: decodeAs<StoredPosition>(read('present')), // Written by RunStore.present.
+    // After a refused rewind, earlier releases could store a position before the checkpoint.
+    present: at > present.played ? { ...present, now: at, played: at } : present,
     checkpoint,
-    newest: stood !== undefined && stood.at > (checkpoint?.at ?? -1) ? stood : checkpoint,
+    newest: stood !== undefined && stood.at > at ? stood : checkpoint,
     origin,
     branches: records.has('branches')
       ? branchesFrom(decodePlain(read('branches')), spec)

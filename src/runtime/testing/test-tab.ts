@@ -5,13 +5,14 @@
 
 import type {
   WorkerEnvironment,
+  RecordChanges,
   RecordStorage,
   OpenStorageResult,
 } from '#runtime/workers/environment.ts';
 import type { WorkerPort } from '#runtime/workers/node-client.ts';
 import { decodeRequest, encodeReply } from '#runtime/workers/node-message.ts';
 import { NodeRuntime } from '#runtime/workers/node-runtime.ts';
-import type { Bytes } from '#base/bytes.ts';
+import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -23,8 +24,13 @@ export class FakeStorage implements RecordStorage {
   firstForm: Map<string, Bytes>;
   /** Called after each write. */
   onWrite: (() => void) | undefined;
-  /** Number of writes that succeed before all further writes fail. */
-  writesLeft = Infinity;
+  /** Number of writes so far. */
+  writes = 0;
+  /** The value of {@link writes} at the one write that the browser refuses. */
+  refusedWrite: number | undefined;
+  /** How many later writes queue up behind that write before it is refused. */
+  queuedBehindRefusal = 0;
+  readonly #queue: (() => void)[] = [];
 
   constructor(
     records: ReadonlyMap<string, Bytes> = new Map(),
@@ -43,13 +49,29 @@ export class FakeStorage implements RecordStorage {
     return new Map(this.records);
   }
 
-  async write(changes: ReadonlyMap<string, Bytes | undefined>): Promise<void> {
-    if (this.writesLeft-- <= 0) throw new Error('no room');
-    for (const [name, bytes] of changes) {
-      if (bytes === undefined) this.records.delete(name);
-      else this.records.set(name, bytes);
-    }
-    this.onWrite?.();
+  write(changes: RecordChanges, newRecord?: string): Promise<void> {
+    const isRefused = this.writes++ === this.refusedWrite;
+    return new Promise((resolve, reject) => {
+      this.#queue.push(() => {
+        if (isRefused) return reject(new Error('no room'));
+        if (newRecord !== undefined && this.records.has(newRecord))
+          return reject(new Error(`${newRecord} already exists`));
+        if (newRecord !== undefined) this.records.set(newRecord, EMPTY_BYTES);
+        for (const [name, bytes] of changes) {
+          if (bytes === undefined) this.records.delete(name);
+          else this.records.set(name, bytes);
+        }
+        this.onWrite?.();
+        resolve();
+      });
+      const isHeld = isRefused || this.#queue.length > 1;
+      if (!isHeld || this.#queue.length > this.queuedBehindRefusal) this.flush();
+    });
+  }
+
+  /** Completes the queued writes in order. */
+  flush(): void {
+    for (const complete of this.#queue.splice(0)) complete();
   }
 
   async readLegacyFiles(): Promise<ReadonlyMap<string, Bytes>> {

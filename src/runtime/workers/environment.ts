@@ -8,15 +8,20 @@ import type { ProgramRegistry } from '#terminal/program.ts';
 import type { Shell } from '#runtime/terminal/terminals.ts';
 import type { Bytes } from '#base/bytes.ts';
 
+/** Records to write, or to delete if undefined. */
+export type RecordChanges = ReadonlyMap<string, Bytes | undefined>;
+
 /** A tab's persistent storage of named byte records. */
 export interface RecordStorage {
   /** Returns all records by name. */
   read(): Promise<ReadonlyMap<string, Bytes>>;
   /**
-   * Applies the changes atomically. An undefined value deletes the record. Once called, the write
-   * survives closing the tab unless {@link endsWithTab} is set. Rejects if the browser denies it.
+   * Applies the changes atomically, after all earlier writes. Once called, the write survives
+   * closing the tab unless {@link endsWithTab} is set. Rejects if the browser denies it, which does
+   * not affect later writes.
+   * @param newRecord an empty record to create as well. If it already exists, the write is denied.
    */
-  write(changes: ReadonlyMap<string, Bytes | undefined>): Promise<void>;
+  write(changes: RecordChanges, newRecord?: string): Promise<void>;
   /** Whether closing the tab rolls back a write in progress. */
   readonly endsWithTab?: boolean;
   /** Returns the first release's storage files (see version-1.ts), if any. */
