@@ -220,11 +220,11 @@ export function readProgress(storage: PreferenceStorage | undefined): CourseProg
   return puzzles ? { ...progress, puzzles } : progress;
 }
 
-/** Saves the progress, ignoring storage errors. */
+/** Saves the progress, and returns whether the storage accepted it. */
 export function writeProgress(
   storage: PreferenceStorage | undefined,
   progress: CourseProgress,
-): void {
+): boolean {
   try {
     if (progress.puzzles) storage?.setItem(PUZZLES_NAME, JSON.stringify(progress.puzzles));
     if (progress === NO_PROGRESS)
@@ -238,8 +238,10 @@ export function writeProgress(
           ...storedProgress(progress),
         }),
       );
+    return true;
   } catch {
     // Storage is full or blocked. Progress still works until the page is closed.
+    return false;
   }
 }
 

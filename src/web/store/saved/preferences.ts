@@ -127,15 +127,17 @@ export function readPreferences(storage: PreferenceStorage | undefined): Prefere
   };
 }
 
-/** Saves the preferences, ignoring storage errors. */
+/** Saves the preferences, and returns whether the storage accepted them. */
 export function writePreferences(
   storage: PreferenceStorage | undefined,
   preferences: Preferences,
-): void {
+): boolean {
   try {
     storage?.setItem(NAME, JSON.stringify(preferences));
+    return true;
   } catch {
     // Storage is full or blocked. Preferences still work until the page is closed.
+    return false;
   }
 }
 

@@ -32,23 +32,28 @@ export function syncWithStorage(
 ): () => void {
   // Writing back what was just read would notify the other tabs again.
   let isReading = false;
+  // Changes count from the last accepted write, so the next write makes up for a refused one.
+  let { preferences: savedPreferences, course: savedCourse } = store.getState();
   store.subscribe(({ preferences, course }, before) => {
     if (isReading) return;
-    if (preferences !== before.preferences)
-      writePreferences(
-        storage,
-        mergePreferences(readPreferences(storage), before.preferences, preferences),
-      );
-    if (course !== before.course)
-      writeProgress(storage, mergeProgress(readProgress(storage), before.course, course));
+    if (preferences !== before.preferences) {
+      const merged = mergePreferences(readPreferences(storage), savedPreferences, preferences);
+      if (writePreferences(storage, merged)) savedPreferences = preferences;
+    }
+    if (course !== before.course) {
+      const merged = mergeProgress(readProgress(storage), savedCourse, course);
+      if (writeProgress(storage, merged)) savedCourse = course;
+    }
   });
   return () => {
     // Each tab keeps its own layout: panels must not open or move because of another window.
     const { language, theme, seen } = readPreferences(storage);
+    savedPreferences = { ...savedPreferences, language, theme, seen };
+    savedCourse = readProgress(storage);
     isReading = true;
     try {
       store.setState((state) => ({
-        course: readProgress(storage),
+        course: savedCourse,
         preferences: { ...state.preferences, language, theme, seen },
         language: language ?? state.language,
         theme: theme ?? state.theme,
