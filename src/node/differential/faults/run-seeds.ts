@@ -34,7 +34,7 @@ export async function runFaultSeeds(
     const schedule = generateSchedule(seed);
     const title = `seed ${seed}${schedule.tls ? ', TLS' : ''}${schedule.auth ? ', auth' : ''}`;
     try {
-      const { observations, attempts, known, differences } = await compareSchedule(
+      const { observations, attempts, known, differences, rare, disturbances } = await compareSchedule(
         schedule,
         (part) => runSchedule(etcd, part),
         (part) => runSchedule(calibrates ? etcd : playgroundServers, part),
@@ -44,6 +44,9 @@ export async function runFaultSeeds(
         `${title}: ${differences.length} of ${observations} observations differ after attempt ${attempts} (and ${known} known)`,
       );
       for (const difference of differences) console.log(formatDifference(difference));
+      if (rare.length > 0) console.log('Outcomes that occurred once, and never in etcd:');
+      for (const difference of rare) console.log(formatDifference(difference));
+      for (const reason of disturbances) console.log(`An attempt did not finish on ${reason}`);
       if (differences.length === 0) passed++;
     } catch (error) {
       if (!(error instanceof Disturbance)) throw error;
