@@ -25,35 +25,35 @@ async function damage(page: Page): Promise<void> {
 const QUOTA_BYTES = 1_500_000;
 
 /**
- * Keeps the first write that exceeds the quota open until two more are queued behind it, and
+ * Delays the first write that exceeds the quota until two small ones are queued behind it, and
  * reports how the three ended. Runs in the simulation worker.
  */
 function holdOversizedWrite(quotaBytes: number): { readonly outcomes: Promise<string[]> } {
   const WRITES = 3;
   const ends: Promise<string>[] = [];
-  let oversized: IDBObjectStore | undefined;
+  const oversized = new Set<IDBTransaction>();
   IDBObjectStore.prototype.put = new Proxy(Reflect.get(IDBObjectStore.prototype, 'put'), {
     apply: (put, store: IDBObjectStore, args: [Uint8Array, string]) => {
-      if (args[0].length > quotaBytes) oversized ??= store;
+      if (args[0].length > quotaBytes) oversized.add(store.transaction);
       return put.apply(store, args);
     },
   });
   // A transaction stays open for as long as it has requests.
-  const hold = (store: IDBObjectStore): void => {
-    if (ends.length < WRITES) store.count().onsuccess = () => hold(store);
+  const hold = (write: IDBTransaction): void => {
+    if (ends.length < WRITES) write.objectStore('records').count().onsuccess = () => hold(write);
   };
-  const endOf = (write: IDBTransaction, isFirst: boolean): Promise<string> =>
+  const endOf = (write: IDBTransaction): Promise<string> =>
     new Promise((resolve) => {
       write.addEventListener('complete', () => resolve('committed'));
-      write.addEventListener('abort', () => resolve(isFirst ? `${write.error?.name}` : 'aborted'));
+      write.addEventListener('abort', () => resolve(`${write.error?.name}`));
     });
   const outcomes = new Promise<string[]>((resolve) => {
     IDBTransaction.prototype.commit = new Proxy(Reflect.get(IDBTransaction.prototype, 'commit'), {
       apply: (commit, write: IDBTransaction) => {
-        if (oversized === undefined) return commit.call(write);
-        const isFirst = write === oversized.transaction;
-        if (ends.push(endOf(write, isFirst)) === WRITES) resolve(Promise.all(ends));
-        return isFirst ? hold(oversized) : commit.call(write);
+        // A checkpoint may be oversized too, and Chromium would refuse it as soon as it commits.
+        const isCounted = oversized.has(write) ? ends.length === 0 : ends.length > 0;
+        if (isCounted && ends.push(endOf(write)) === WRITES) resolve(Promise.all(ends));
+        return oversized.has(write) ? hold(write) : commit.call(write);
       },
     });
   });
@@ -133,8 +133,8 @@ test.describe('error handling', () => {
       await playground.type('etcdctl put big "$(seq 1 590000)"');
       expect(await held.evaluate(({ outcomes }) => outcomes)).toEqual([
         'QuotaExceededError',
-        'aborted',
-        'aborted',
+        'ConstraintError',
+        'ConstraintError',
       ]);
       await expect(page.getByText('Browser storage is blocked')).toBeVisible();
       await page.reload();
