@@ -16,8 +16,10 @@ import { SandboxThread } from '#node/cli/check-raft/sandbox-thread.ts';
 import {
   commandInEach,
   isUnrelated,
+  NOT_A_SCRIPT,
   readOnlySolution,
   readSolutions,
+  type OnSkip,
   type Solution,
 } from '#node/cli/check-raft/solution-files.ts';
 import { classSummary, fullReport, shortReport } from '#node/cli/check-raft/text-output.ts';
@@ -32,15 +34,15 @@ const printJson = (value: object): void => console.log(JSON.stringify(value, und
 
 function solutionsOf(
   { paths, command, each, isBatch, options }: CheckArguments,
-  onSkip: (file: string) => void,
+  onSkip: OnSkip,
 ): Solution[] {
-  if (each !== undefined) return commandInEach(each, command);
+  if (each !== undefined) return commandInEach(each, command, onSkip);
   if (command.length > 0) return [{ command }];
   if (!isBatch) return paths.map(readOnlySolution);
   const found = readSolutions(paths, onSkip);
   if (options.keepGoing === true || found.every(isUnrelated)) return found;
   // Outside grading, a report beside a passing solution must not change the exit code.
-  for (const { file = '' } of found.filter(isUnrelated)) onSkip(file);
+  for (const { file = '' } of found.filter(isUnrelated)) onSkip(file, NOT_A_SCRIPT);
   return found.filter((solution) => !isUnrelated(solution));
 }
 
@@ -48,9 +50,11 @@ async function checkAll(args: CheckArguments, files: OutputFiles): Promise<Verdi
   const { isBatch, isJson, saveFailure, labels } = args;
   const results: Verdict[] = [];
   const skipped: string[] = [];
+  const onSkip: OnSkip = (file, reason) =>
+    skipped.push(`${printable(file)}: skipped, because ${reason}`);
   const sandbox = new SandboxThread();
   try {
-    for (const solution of solutionsOf(args, (file) => skipped.push(file))) {
+    for (const solution of solutionsOf(args, onSkip)) {
       const { file = '', submission = file } = solution;
       const checked = await checkOne(solution, sandbox, args);
       let { verdict } = checked;
@@ -66,8 +70,7 @@ async function checkAll(args: CheckArguments, files: OutputFiles): Promise<Verdi
     sandbox.close();
   }
   // Before the results, these would scroll away.
-  for (const file of skipped)
-    console.error(`${printable(file)}: skipped, because it is not a .ts or .js file`);
+  for (const line of skipped) console.error(line);
   return results;
 }
 

@@ -11,16 +11,19 @@ import { invocationOf } from '#node/cli/subcommand.ts';
 
 const BYTES_MAX = 2 ** 20;
 const LISTED_NAMES_MAX = 5;
-const SOLUTION_NAME = /(?<!\.d)\.m?[jt]s$/i;
+const SOLUTION_NAME = /\.m?[jt]s$/i;
+const DECLARATIONS_NAME = /\.d\.m?ts$/;
 const MISNAMED = /\.m?[jt]s[. ].{0,20}$|\.(?:c[jt]s|[jt]sx)$/i;
 const ARCHIVE = /\.(?:zip|tar|t?gz|bz2|xz|rar|7z)$/i;
 const COMPILED = /\.(?:go|rs|java|kt|c|cc|cpp|cs)$/i;
 const HANDLER = /\bexport (?:function |const )?(?:\{[\w\s,]{0,200})?on(?:Start|Timer|Message)\b/;
+const COMMENT_LINE = /^\s*(?:\*|\/[*/])/;
+const FUNCTION_BODY = /\)(?:: ?\w+)?(?: ?=>)?\s*\{/;
 /** Reports and the files of tools, which may quote a solution without being one. */
 const QUOTES_CODE = /\.(?:md|tex|html?|pdf|map|diff|patch)$|~$/i;
 /** Hidden files, and the files that tools and operating systems add. */
 const IGNORED_NAME =
-  /^\.|\.d\.m?ts$|^(?:node_modules|__MACOSX|__pycache__|Thumbs\.db|desktop\.ini|README\.md|LICENSE|(?:package|package-lock|tsconfig)\.json)$/;
+  /^\.|^(?:node_modules|__MACOSX|__pycache__|Thumbs\.db|desktop\.ini|README\.md|LICENSE|(?:package|package-lock|tsconfig)\.json)$/;
 
 export type Solution = {
   readonly file?: string;
@@ -30,10 +33,13 @@ export type Solution = {
   | { readonly source: string }
   /** The command runs in the folder `file`, if there is one. */
   | { readonly command: readonly string[] }
-  | { readonly error: string; readonly isUnrelated?: true }
+  | { readonly error: string; readonly isUnrelated?: boolean }
 );
 
-type OnSkip = (file: string) => void;
+/** Receives each file or folder that gets no result. The reason completes "skipped, because". */
+export type OnSkip = (file: string, reason: string) => void;
+
+export const NOT_A_SCRIPT = 'it is not a .ts or .js file';
 
 /** Whether it is a file whose name shows no sign of a solution, such as a report. */
 export const isUnrelated = (solution: Solution): boolean =>
@@ -87,20 +93,47 @@ function readFile(file: string): Solution {
 function containsSolution(file: string): boolean {
   if (QUOTES_CODE.test(file)) return false;
   const read = readFile(file);
-  return 'source' in read && HANDLER.test(read.source);
+  if (!('source' in read)) return false;
+  if (!DECLARATIONS_NAME.test(file)) return HANDLER.test(read.source);
+  // Real declarations may name the handlers too, or show one in a comment, as api.d.ts does.
+  const code = read.source
+    .split('\n')
+    .filter((line) => !COMMENT_LINE.test(line))
+    .join('\n');
+  return HANDLER.test(code) && FUNCTION_BODY.test(code);
+}
+
+/** A name such as `erin.d.ts` may end in a student's initial, so the content decides. */
+function whyIgnored(file: string, entry: Dirent): string | undefined {
+  if (IGNORED_NAME.test(entry.name)) return 'it is hidden, or belongs to a tool';
+  return entry.isFile() && DECLARATIONS_NAME.test(entry.name) && !containsSolution(file)
+    ? 'it is a declaration file that implements no handlers'
+    : undefined;
 }
 
 /** Passes a folder's entries to `read`, unless there are none or they cannot be listed. */
-function inFolder(folder: string, read: (entries: Dirent[]) => Solution[]): Solution[] {
+function inFolder(
+  folder: string,
+  onSkip: OnSkip | undefined,
+  read: (entries: Dirent[]) => Solution[],
+): Solution[] {
   let all: Dirent[];
   try {
-    all = readdirSync(folder, { withFileTypes: true });
+    all = readdirSync(folder, { withFileTypes: true }).toSorted((a, b) =>
+      a.name < b.name ? -1 : 1,
+    );
   } catch (error) {
     const reason = folder.includes('\ufffd') ? 'rename it: the name is not UTF-8' : reasonOf(error);
     return [{ file: folder, error: reason }];
   }
-  const entries = all.filter(({ name }) => !IGNORED_NAME.test(name));
-  if (entries.length > 0) return read(entries.toSorted((a, b) => (a.name < b.name ? -1 : 1)));
+  const entries: Dirent[] = [];
+  for (const entry of all) {
+    const file = join(folder, entry.name);
+    const reason = whyIgnored(file, entry);
+    if (reason === undefined) entries.push(entry);
+    else onSkip?.(file, reason);
+  }
+  if (entries.length > 0) return read(entries);
   return [all.length > 0 ? unusable(folder, all) : { file: folder, error: 'the folder is empty' }];
 }
 
@@ -136,38 +169,54 @@ function readEntry(file: string, entry: Dirent, onSkip?: OnSkip): Solution[] {
  * report, are therefore skipped: an extra row does less harm than a missing student.
  */
 const readSubfolder = (folder: string, onSkip?: OnSkip): Solution[] =>
-  inFolder(folder, (entries) => {
+  inFolder(folder, onSkip, (entries) => {
     const isCandidate = (entry: Dirent): boolean =>
       !entry.isFile() || SOLUTION_NAME.test(entry.name);
-    if (!entries.some(isCandidate)) return [unusable(folder, entries)];
+    const files = entries.map(({ name }) => join(folder, name));
+    const hasCandidate = entries.some(isCandidate);
+    if (!hasCandidate && !files.some(containsSolution)) {
+      for (const file of files) onSkip?.(file, NOT_A_SCRIPT);
+      return [unusable(folder, entries)];
+    }
     return entries.flatMap((entry): Solution[] => {
       const file = join(folder, entry.name);
       if (isCandidate(entry) || adviceFor(file) !== undefined)
         return readEntry(file, entry, onSkip);
-      if (containsSolution(file)) return [{ file, error: renameAdvice(file), isUnrelated: true }];
-      onSkip?.(file);
+      if (containsSolution(file))
+        return [{ file, error: renameAdvice(file), isUnrelated: hasCandidate }];
+      onSkip?.(file, NOT_A_SCRIPT);
       return [];
     });
   });
 
-/** Returns at least one result for every entry of the folder. */
-const readClass = (folder: string, read: typeof readEntry): Solution[] =>
-  inFolder(folder, (entries) =>
+/** Returns at least one result for every entry of the folder that it does not skip. */
+const readClass = (
+  folder: string,
+  onSkip: OnSkip | undefined,
+  read: typeof readEntry,
+): Solution[] =>
+  inFolder(folder, onSkip, (entries) =>
     entries.flatMap((entry) =>
-      read(join(folder, entry.name), entry).map((one) => ({ ...one, submission: entry.name })),
+      read(join(folder, entry.name), entry, onSkip).map((one) => ({
+        ...one,
+        submission: entry.name,
+      })),
     ),
   );
 
 export const readSolutions = (paths: readonly string[], onSkip?: OnSkip): Solution[] =>
   [...new Set(paths)].flatMap((path) =>
-    isFolder(path)
-      ? readClass(path, (file, entry) => readEntry(file, entry, onSkip))
-      : readFile(path),
+    isFolder(path) ? readClass(path, onSkip, readEntry) : readFile(path),
   );
 
-export const commandInEach = (folder: string, command: readonly string[]): Solution[] =>
-  readClass(folder, (file, entry) => {
-    if (entry.isDirectory()) return inFolder(file, () => [{ file, command }]);
+export const commandInEach = (
+  folder: string,
+  command: readonly string[],
+  onSkip?: OnSkip,
+): Solution[] =>
+  readClass(folder, onSkip, (file, entry) => {
+    // The command may use any file in its folder, so none of them counts as skipped.
+    if (entry.isDirectory()) return inFolder(file, undefined, () => [{ file, command }]);
     if (!entry.isFile()) return [irregular(file, entry)];
     const verb = ARCHIVE.test(file) ? 'unpack' : 'move';
     return [{ file, error: `not a folder; ${verb} it into its own folder` }];
