@@ -23,11 +23,25 @@ export interface Release {
   readonly snapshotCount: number;
 }
 
-const RELEASES: Readonly<Record<EtcdVersion, Release>> = {
+const RELEASES = {
   '3.4.23': { version: '3.4.23', api: '3.4', hasV2: true, preVote: false, snapshotCount: 100_000 },
   '3.5': { version: '3.5.16', api: '3.5', hasV2: true, preVote: true, snapshotCount: 100_000 },
   '3.6': { version: '3.6.14', api: '3.6', hasV2: false, preVote: true, snapshotCount: 10_000 },
-};
+} as const satisfies Readonly<Record<EtcdVersion, Release>>;
+
+/** The short or the full name of a release, as a user may write it. */
+export type EtcdVersionName = (typeof RELEASES)[EtcdVersion]['api' | 'version'];
+
+const namesOf = (profile: EtcdVersion): readonly EtcdVersionName[] => [
+  RELEASES[profile].api,
+  RELEASES[profile].version,
+];
+
+export const VERSION_NAMES = PROFILES.flatMap(namesOf);
+
+const PROFILES_BY_NAME: ReadonlyMap<unknown, EtcdVersion> = new Map(
+  PROFILES.flatMap((profile) => namesOf(profile).map((name) => [name, profile] as const)),
+);
 
 export const DEFAULT_PROFILE: EtcdVersion = '3.5';
 
@@ -37,9 +51,8 @@ export const PROFILES_DEFAULT_FIRST: readonly EtcdVersion[] = [
   ...PROFILES.slice(0, PROFILES.indexOf(DEFAULT_PROFILE)),
 ];
 
-/** Validates a profile name. Returns undefined if it is unknown. */
-export const profileOf = (name: unknown): EtcdVersion | undefined =>
-  PROFILES.find((profile) => profile === name);
+/** Parses a release's short or full name. Store only the result, which is the same for both. */
+export const profileOf = (name: unknown): EtcdVersion | undefined => PROFILES_BY_NAME.get(name);
 
 /**
  * Returns the profile for a version such as `3.6`, `v3.6.14` or `3.6.2`. The patch number is
@@ -47,7 +60,7 @@ export const profileOf = (name: unknown): EtcdVersion | undefined =>
  */
 export function profileOfVersion(version: string): EtcdVersion | undefined {
   const [, api] = /^v?(3\.\d+)(?:\.\d+)?$/.exec(version) ?? [];
-  return PROFILES.find((profile) => RELEASES[profile].api === api);
+  return profileOf(api);
 }
 
 type ByProfile<T> = Readonly<Record<EtcdVersion, T>>;
@@ -61,7 +74,7 @@ export const byProfile = <T>(entry: (profile: EtcdVersion) => T): ByProfile<T> =
 export const forProfile = <T>(table: ByProfile<T>, profile: string): T =>
   table[profileOf(profile) ?? DEFAULT_PROFILE];
 
-export const releaseOf = (profile: string): Release => forProfile(RELEASES, profile);
+export const releaseOf = (profile: string): Release => forProfile<Release>(RELEASES, profile);
 
 /** The valid values of `--profile`, formatted for use in a sentence. */
 export const PROFILE_CHOICES_TEXT = `${PROFILES.slice(0, -1).join(', ')} or ${elementAt(PROFILES, PROFILES.length - 1)}`;

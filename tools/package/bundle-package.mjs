@@ -73,12 +73,12 @@ await bundleForNode(
   [lazyChunk('fflate'), asciiScripts(), notices.emit()],
 );
 
-const { PROFILES } = await tsImport('../../src/base/etcd-version.ts', import.meta.url);
+const { VERSION_NAMES } = await tsImport('../../src/base/etcd-version.ts', import.meta.url);
 const types = readFileSync(join(ROOT, 'src/node/api/public-types.ts'), 'utf8')
   .replace(/^\/\*\*.*?\*\/\s*/s, '')
-  .replace(/^import type \{ EtcdVersion \}[^;]*;\s*/m, '')
-  .replaceAll(/\bEtcdVersion\b/g, PROFILES.map((profile) => `'${profile}'`).join(' | '));
-if (/^import /m.test(types)) throw new Error('public-types.ts may import only EtcdVersion.');
+  .replace(/^import type \{ EtcdVersionName \}[^;]*;\s*/m, '')
+  .replaceAll(/\bEtcdVersionName\b/g, VERSION_NAMES.map((profile) => `'${profile}'`).join(' | '));
+if (/^import /m.test(types)) throw new Error('public-types.ts may import only EtcdVersionName.');
 writeFileSync(
   join(outDir, 'start-cluster.d.cts'),
   `${types}\nexport declare const startCluster: StartCluster;\n`,

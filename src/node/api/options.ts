@@ -2,7 +2,7 @@
 
 import { inspect } from 'node:util';
 
-import { PROFILES, profileOf } from '#base/etcd-version.ts';
+import { profileOf, VERSION_NAMES } from '#base/etcd-version.ts';
 import { HOST_PORTS_MAX } from '#base/text/host-ports.ts';
 import { ownValue } from '#base/text/own-value.ts';
 import type { ClusterOptions } from '#node/api/public-types.ts';
@@ -41,14 +41,11 @@ const TLS_RULES: Readonly<Record<keyof TlsOptions, Rule>> = {
   cipherSuites: STRINGS,
 };
 
-/** The annotation makes the compiler report a release that the published type lacks. */
-const PUBLIC_PROFILES: readonly ClusterOptions['profile'][] = PROFILES;
-
 const RULES: Readonly<Record<keyof ClusterOptions, Rule>> = {
   nodes: integer(1, HOST_PORTS_MAX),
   seed: integer(0, Number.MAX_SAFE_INTEGER),
   profile: {
-    expected: `one of ${PUBLIC_PROFILES.map((profile) => inspect(profile)).join(', ')}`,
+    expected: `one of ${VERSION_NAMES.map((name) => inspect(name)).join(', ')}`,
     accepts: (value) => profileOf(value) !== undefined,
   },
   fast: BOOLEAN,

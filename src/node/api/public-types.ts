@@ -1,19 +1,19 @@
 /**
  * The types of the package's API. tools/package/bundle-package.mjs publishes this file with
- * `EtcdVersion` written out, so it must import nothing else.
+ * `EtcdVersionName` written out, so it must import nothing else.
  */
 
 /// <reference lib="esnext.disposable" />
 
-import type { EtcdVersion } from '#base/etcd-version.ts';
+import type { EtcdVersionName } from '#base/etcd-version.ts';
 
 export interface ClusterOptions {
   /** The number of members, from 1 to 9. The default is 3. */
   readonly nodes?: number | undefined;
   /** The random seed. The default is 1. */
   readonly seed?: number | undefined;
-  /** The etcd version. The default is `'3.5'`. */
-  readonly profile?: EtcdVersion | undefined;
+  /** The etcd version, by its short or full name. The default is `'3.5'`. */
+  readonly profile?: EtcdVersionName | undefined;
   /** Whether to answer without simulated network and disk latency. The default is true. */
   readonly fast?: boolean | undefined;
   /**

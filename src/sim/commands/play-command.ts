@@ -191,10 +191,11 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
   const isEmpty = flagBoolean(flags, 'empty') === true;
   if (isEmpty && nodes !== undefined)
     return syntaxError('--empty starts no members, so remove --nodes', head.column);
-  const profile = flagText(flags, 'profile');
-  if (profile !== undefined && profileOf(profile) === undefined)
+  const version = flagText(flags, 'profile');
+  const profile = profileOf(version);
+  if (version !== undefined && profile === undefined)
     return syntaxError(
-      `--profile: the value must be ${PROFILE_CHOICES_TEXT}, not ${goQuote(profile)}`,
+      `--profile: the value must be ${PROFILE_CHOICES_TEXT}, not ${goQuote(version)}`,
       head.column,
     );
   const settings = readPlaySettings(NEW_SETTINGS, flags);

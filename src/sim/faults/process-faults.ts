@@ -4,7 +4,7 @@ import * as v from 'valibot';
 
 import type { EventId } from '#base/brand.ts';
 import type { FaultMenuEntry } from '#base/fault-menu-entry.ts';
-import { PROFILE_CHOICES_TEXT, profileOf, profileOfVersion, PROFILES } from '#base/etcd-version.ts';
+import { PROFILE_CHOICES_TEXT, profileOfVersion } from '#base/etcd-version.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import {
   CRASH_POINT_NAMES,
@@ -13,6 +13,7 @@ import {
 } from '#etcd/server/contract/crash-points.ts';
 import { flagText } from '#terminal/play/play-flags.ts';
 import { readNodes } from '#terminal/play/play-nodes.ts';
+import { profileSchema } from '#sim/run/options.ts';
 import { killClient } from '#sim/clients/process.ts';
 import {
   defineFault,
@@ -171,13 +172,13 @@ const restart = defineFault({
     'play restart NODE… --etcd 3.6                  change the etcd version',
   ],
   menu: [{ id: 'restart', when: ['stopped'] }],
-  fields: { nodes, etcd: flag('etcd', 'text', v.picklist(PROFILES)) },
+  fields: { nodes, etcd: flag('etcd', 'text', profileSchema) },
   ...onMembers,
   parse({ words, flags }, head, context) {
     const read = readNodes(words, head, context);
     const version = flagText(flags, 'etcd');
     if (read.type === 'error' || version === undefined) return read;
-    const etcd = profileOf(version) ?? profileOfVersion(version);
+    const etcd = profileOfVersion(version);
     return etcd === undefined
       ? syntaxError(
           `--etcd: the value must be ${PROFILE_CHOICES_TEXT}, not ${goQuote(version)}`,

@@ -139,10 +139,17 @@ export const latencySchema = v.pipe(
 /** The settings that a run stores only if `play new` was given their flags. */
 const OPTIONAL_SETTINGS = NEW_SETTINGS.filter(({ field }) => !(field in defaultRunOptions()));
 
+/** Accepts either name of a release, and returns the stored one. */
+export const profileSchema = v.pipe(
+  v.unknown(),
+  v.transform((name) => profileOf(name) ?? name),
+  v.picklist(PROFILES),
+);
+
 /** Validates untrusted options. Missing fields must already be filled with defaults. */
 export const runOptionsSchema = v.pipe(
   v.strictObject({
-    profile: v.picklist(PROFILES),
+    profile: profileSchema,
     nodes: whole(0, 9),
     epochMillis: whole(0, 4_102_444_800_000),
     preVote: v.unwrap(CORE_SCHEMAS.preVote),
