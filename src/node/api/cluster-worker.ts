@@ -7,12 +7,13 @@ import { expose, proxy, type ProxyMarked } from 'comlink';
 
 import { assertDefined } from '#base/assert.ts';
 import { errorMessage } from '#base/error-message.ts';
+import { profileOf } from '#base/etcd-version.ts';
 import { readScript } from '#base/files/script.ts';
 import { omitUndefined } from '#terminal/play/play-flags.ts';
 import { endpointOf } from '#node/api/endpoint.ts';
 import type { ClusterOptions } from '#node/api/public-types.ts';
 import { saveCodeCache, scheduleCodeCache } from '#node/cli/playground/code-cache.ts';
-import { whyFailed } from '#node/cli/playground/run-report.ts';
+import { findingsOf, whyFailed } from '#node/cli/playground/run-report.ts';
 import { controlActions, type ControlActions } from '#node/server/control/actions.ts';
 import { ControlError, type MemberStatus } from '#node/server/control/cluster-control.ts';
 import { openControlPort, type ControlPort } from '#node/server/control/control-port.ts';
@@ -58,7 +59,7 @@ function readScenario(scenario: string | undefined): { name: string; text: strin
 const warn = createWarner();
 
 async function readSetup({ nodes, seed, profile, tls, flags = [] }: WorkerOptions, text: string) {
-  const setup = { cluster: omitUndefined({ nodes, seed, profile }), tls };
+  const setup = { cluster: omitUndefined({ nodes, seed, profile: profileOf(profile) }), tls };
   if (flags.length === 0) return setup;
   const { applyEtcdFlags } = await import('#node/server/flags/cluster-flags.ts');
   const applied = applyEtcdFlags(flags, setup, text, warn);
@@ -84,7 +85,8 @@ async function launch(options: WorkerOptions, attempt = 1): Promise<ControlActio
     onNote: warn,
   });
   const run = cluster.play(() => undefined);
-  const ended = whyFailed(name, text, run).then(async (failure) => {
+  const findings = run.then((end) => findingsOf(name, text, end));
+  const ended = whyFailed(findings).then(async (failure) => {
     await ports.release();
     return failure;
   });

@@ -1,15 +1,17 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { Etcd3 } from 'etcd3';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 
 import type { ClusterOptions, StartCluster } from '#node/api/public-types.ts';
-import { PROFILES } from '#base/etcd-version.ts';
+import { elementAt } from '#base/assert.ts';
+import { PROFILES, releaseOf, VERSION_NAMES } from '#base/etcd-version.ts';
 
 // The worker cannot load TypeScript, so this tests the bundle.
 const folder = mkdtempSync(join(tmpdir(), 'start cluster-'));
@@ -138,11 +140,45 @@ describe('startCluster', () => {
     await expect(cluster.stop()).rejects.toThrow('the run failed: scenario:3: play kill nobody');
   });
 
+  it("explains a violation that a client's requests caused, and saves a run that replays it", async () => {
+    const cluster = await start({ scenario: 'play new --break read-other-value\nplay ready\n' });
+    const client = new Etcd3({ hosts: [...cluster.endpoints] });
+    await client.put('color').value('red');
+    await client.get('color');
+    client.close();
+    const message = await cluster.stop().then(() => 'passed', String);
+    expect(message).toMatch(/^Error: the run failed: violated: linearizability\n/);
+    expect(message).toContain('color');
+    expect(message).toContain('not a fault of your application');
+    const [, file = ''] = /saved as (.*\.play)/.exec(message) ?? [];
+    onTestFinished(() => rmSync(dirname(file), { recursive: true }));
+    const check = [join(folder, 'etcd-playground.cjs'), 'scenario', file, '--check'];
+    const { stdout } = spawnSync(process.execPath, check, { encoding: 'utf8' });
+    expect(stdout).toContain(elementAt(message.split('\n'), 1).trim());
+  });
+
+  it.each(PROFILES.map(releaseOf))('starts etcd $version by both of its names', async (release) => {
+    const types = readFileSync(join(folder, 'start-cluster.d.cts'), 'utf8');
+    for (const profile of [release.api, release.version]) {
+      expect(types).toContain(`'${profile}'`);
+      const cluster = await start({
+        nodes: 1,
+        profile,
+        flags: ['--max-txn-ops=9'],
+      } as ClusterOptions);
+      const answer = await fetch(`${cluster.endpoints[0]}/version`);
+      expect(await answer.json()).toMatchObject({ etcdserver: release.version });
+      const body = `restart 1 --etcd ${profile}`;
+      await cluster.kill('1');
+      expect((await fetch(`${cluster.control}/play`, { method: 'POST', body })).status).toBe(200);
+    }
+  });
+
   it.each([
     [3, 'the options must be an object, got 3'],
     [{ node: 3 }, "unknown option 'node'"],
     [{ nodes: 10 }, 'nodes must be an integer between 1 and 9, got 10'],
-    [{ profile: 3.5 }, `profile must be one of '${PROFILES.join("', '")}', got 3.5`],
+    [{ profile: 3.5 }, `profile must be one of '${VERSION_NAMES.join("', '")}', got 3.5`],
     [{ tls: { cert: 'a.pem' } }, "unknown option 'tls.cert'"],
     [{ tls: { certFile: 'a' } }, 'TLS needs both tls.certFile and tls.keyFile, or tls.autoTls'],
     [{ tls: { certFile: 'a', keyFile: 'b' } }, 'cannot read tls.certFile a'],

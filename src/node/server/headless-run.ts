@@ -2,7 +2,6 @@
 
 import { createHash } from 'node:crypto';
 
-import { ViolationMonitor } from '#analysis/checker/live/violation-monitor.ts';
 import { runReachabilityCommand } from '#analysis/reachability/play-command/run.ts';
 import { assertDefined } from '#base/assert.ts';
 import { simTime } from '#base/brand.ts';
@@ -23,6 +22,7 @@ import { ControlTasks, type ControlTask } from '#node/server/control/tasks.ts';
 import type { HeadlessResult, HeadlessServerSetup } from '#node/server/headless-setup.ts';
 import { latenciesOf } from '#node/server/latencies.ts';
 import { nativeUtf8 } from '#node/server/native-encoders.ts';
+import type { ViolationLog } from '#node/server/violation-log.ts';
 import { WallClock, type ClockMode } from '#node/server/wall-clock.ts';
 
 const IDLE_MICROS = 1_000_000;
@@ -55,11 +55,9 @@ export class HeadlessRun {
   readonly #bridge: ClientBridge;
   readonly #isReset: boolean;
   readonly #host = createEtcdHost();
-  readonly #seen = new ViolationMonitor();
+  readonly #seen: ViolationLog;
   readonly #tasks = new ControlTasks();
   readonly #clock: WallClock;
-  /** Violations in clusters that `play new` has replaced. */
-  readonly #earlierViolations: string[] = [];
   #sim: Simulator | undefined;
   /** While this is set, time is skipped, and clients and control calls have to wait. */
   #isSettingUp: boolean;
@@ -74,10 +72,17 @@ export class HeadlessRun {
   #submittedBeforeStep = 0;
   #submittedBeforeMarker = 0;
 
-  constructor(setup: HeadlessServerSetup, setUp: SetUp, bridge: ClientBridge, isReset: boolean) {
+  constructor(
+    setup: HeadlessServerSetup,
+    setUp: SetUp,
+    bridge: ClientBridge,
+    seen: ViolationLog,
+    isReset: boolean,
+  ) {
     this.#setup = setup;
     this.#setUp = setUp;
     this.#bridge = bridge;
+    this.#seen = seen;
     this.#isReset = isReset;
     this.#isBeforeMarker = setUp.type === 'marked';
     this.#isSettingUp = this.#isBeforeMarker || isReset || setup.fast === true;
@@ -208,7 +213,7 @@ export class HeadlessRun {
     return {
       failure,
       unfinished: failure === undefined ? this.#progress?.() : undefined,
-      violations: [...this.#earlierViolations, ...this.#seen.names()],
+      violations: this.#seen.all,
       sim: this.#sim,
       instants: this.#instants,
     };
@@ -221,7 +226,6 @@ export class HeadlessRun {
     // A run that was loaded from a file has its commands from the start.
     for (const { command } of sim.spec().commands) this.#setup.onCommand?.(command);
     const isFirst = this.#sim === undefined;
-    this.#earlierViolations.push(...this.#seen.names());
     this.#instants = 0;
     this.#seen.begun(sim);
     this.#sim = sim;
@@ -232,10 +236,7 @@ export class HeadlessRun {
   }
 
   #afterStep({ work }: StepBatch, sim: Simulator): void {
-    this.#seen.played(
-      sim,
-      work.map(({ actor }) => actor),
-    );
+    this.#seen.played(sim, work);
     this.#instants++;
     if (!sim.hasPendingCommand) this.#submittedBeforeStep = this.#submitted;
     this.#warnIfTooLong(sim);

@@ -7,6 +7,7 @@ import type { ScenarioFailure } from '#sim/scenario/scenario.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import type { ServerTls } from '#node/server/tls/load.ts';
+import type { LoggedViolation } from '#node/server/violation-log.ts';
 
 export interface HeadlessServerSetup {
   /** Called with each command of the run, even if the run is too long to be recorded. */
@@ -43,8 +44,7 @@ export interface HeadlessResult {
   readonly failure: ScenarioFailure | undefined;
   /** Scenario position, if the cluster was stopped before the scenario finished. */
   readonly unfinished: ScenarioProgress | undefined;
-  /** Names of the violated Raft and etcd properties. */
-  readonly violations: readonly string[];
+  readonly violations: readonly LoggedViolation[];
   readonly sim: Simulator | undefined;
   /** How many instants of that world were played. */
   readonly instants: number;

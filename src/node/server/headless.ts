@@ -12,6 +12,7 @@ import { createControl } from '#node/server/control/controller.ts';
 import { findSetUp, type SetUp } from '#node/server/control/set-up.ts';
 import { HeadlessRun } from '#node/server/headless-run.ts';
 import type { HeadlessResult, HeadlessServerSetup } from '#node/server/headless-setup.ts';
+import { ViolationLog } from '#node/server/violation-log.ts';
 
 export type { HeadlessResult, HeadlessServerSetup };
 
@@ -24,6 +25,7 @@ export class HeadlessCluster {
   readonly #setup: HeadlessServerSetup;
   readonly #setUp: SetUp;
   readonly #bridge: ClientBridge;
+  readonly #violations = new ViolationLog();
   #run: HeadlessRun;
   #portFailure: Error | undefined;
   #drained: Promise<void> | undefined;
@@ -45,7 +47,7 @@ export class HeadlessCluster {
         this.#stop(`${STOPPED}: ${this.#portFailure.message}`);
       },
     });
-    this.#run = new HeadlessRun(setup, this.#setUp, this.#bridge, false);
+    this.#run = new HeadlessRun(setup, this.#setUp, this.#bridge, this.#violations, false);
     this.control = createControl({
       run: async (task) => {
         this.#checkRunning();
@@ -108,8 +110,6 @@ export class HeadlessCluster {
   }
 
   async #playRuns(played: () => void): Promise<HeadlessResult> {
-    // A reset must not hide a violation.
-    const violations = new Set<string>();
     let hasPlayed = false;
     const playedOnce = (): void => {
       if (!hasPlayed) played();
@@ -118,9 +118,7 @@ export class HeadlessCluster {
     for (;;) {
       const run = this.#run;
       const end = await run.play(playedOnce);
-      for (const name of end.violations) violations.add(name);
-      if (run === this.#run || end.failure !== undefined)
-        return { ...end, violations: [...violations] };
+      if (run === this.#run || end.failure !== undefined) return end;
     }
   }
 
@@ -146,7 +144,7 @@ export class HeadlessCluster {
   async #reset(): Promise<void> {
     this.#checkRunning();
     this.#run.stop('the cluster was reset');
-    this.#run = new HeadlessRun(this.#setup, this.#setUp, this.#bridge, true);
+    this.#run = new HeadlessRun(this.#setup, this.#setUp, this.#bridge, this.#violations, true);
     this.#bridge.reset();
     await this.ready();
     this.#checkRunning();

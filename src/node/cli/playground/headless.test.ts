@@ -1,9 +1,11 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 
+import { runCheckedScenario } from '#analysis/chaos/checked-scenario.ts';
+import { formatViolation } from '#analysis/checker/report/violation.ts';
 import { runHeadless } from '#node/cli/playground/headless.ts';
 import { readArguments } from '#node/cli/playground/arguments.ts';
 import { freeClientPort } from '#node/server/ports/free-ports.ts';
@@ -294,5 +296,52 @@ describe('the control port', () => {
         control: readFileSync(seen, 'utf8'),
       },
     ]);
+  });
+});
+
+describe('a violation', () => {
+  const WATCHED = `play until leader
+&watcher etcdctl watch k --prefix
+play run 1s
+for i in $(seq 1 30); do etcdctl put k$i v; etcdctl get k$i; done
+play ready
+`;
+  const post = (action: string): string =>
+    `await fetch(process.env.ETCD_PLAYGROUND_CONTROL + '/${action}', { method: 'POST' })`;
+
+  /** Checks the saved run, and returns the violations as `scenario --check` prints them. */
+  function replayed(): readonly string[] {
+    const files = new Set([...said.matchAll(/saved as (.*\.play)/g)].map(([, file]) => file));
+    expect(files.size).toBe(1);
+    const [file = ''] = files;
+    const text = readFileSync(file, 'utf8');
+    rmSync(dirname(file), { recursive: true });
+    const quiet = { print: () => undefined, output: () => undefined };
+    return runCheckedScenario(
+      { text, ...quiet, broken: [], disruption: false, atEnd: 'if-level' },
+      createEtcdHost(),
+    ).violations.map(formatViolation);
+  }
+
+  it.each(['watch-repeat', 'read-other-value'])(
+    'of %s is explained, and its saved run replays it',
+    async (rule) => {
+      const file = script('broken.play', `play new --break ${rule}\n${WATCHED}`);
+      expect(await run(file, '--', process.execPath, '-e', '')).toBe(1);
+      expect(said).toContain('not a fault of your application');
+      const [, sentence] = /violated: [\w-]+\n +(.*)/.exec(said) ?? [];
+      expect(replayed().map((text) => text.split('\n')[0])).toContain(sentence);
+    },
+  );
+
+  it('is saved once, even if a reset and a new cluster follow it', async () => {
+    const text = `play new --break watch-repeat\n${WATCHED.replace('play ready', 'play new\nplay ready')}`;
+    const answer = join(folder, 'answer');
+    const command = `${post('reset')};
+      (await import('node:fs')).writeFileSync(process.argv[1], await (${post('stop')}).text())`;
+    const node = [process.execPath, '--input-type=module', '-e', command, answer];
+    expect(await run(script('replaced.play', text), '--', ...node)).toBe(1);
+    expect(readFileSync(answer, 'utf8')).toMatch(/the run failed: violated: watch-.*saved as/s);
+    expect(replayed()).not.toEqual([]);
   });
 });

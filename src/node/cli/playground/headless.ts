@@ -24,7 +24,7 @@ import {
 } from '#node/cli/playground/child-command.ts';
 import { scheduleCodeCache } from '#node/cli/playground/code-cache.ts';
 import { onInterruption } from '#node/cli/playground/interruption.ts';
-import { reportRun, whyFailed } from '#node/cli/playground/run-report.ts';
+import { findingsOf, reportRun, whyFailed } from '#node/cli/playground/run-report.ts';
 import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
 import { readScript } from '#base/files/script.ts';
 import { SensitiveContent, sensitiveWarning } from '#base/files/sensitive-content.ts';
@@ -167,6 +167,7 @@ export async function runHeadless(args: HeadlessArguments, hooks?: RunHooks): Pr
         `${given.file} has finished; the cluster keeps running${given.command.length > 0 ? '' : ' until Ctrl-C'}.\n`,
       );
   });
+  const findings = run.then((end) => findingsOf(given.file, text, end));
   let controlPort: ControlPort | undefined;
   let code: number | undefined;
   let isOver = false;
@@ -189,7 +190,7 @@ export async function runHeadless(args: HeadlessArguments, hooks?: RunHooks): Pr
     cluster.stop();
   };
   try {
-    controlPort = await openControlPort(controlActions(cluster, whyFailed(given.file, text, run)));
+    controlPort = await openControlPort(controlActions(cluster, whyFailed(findings)));
     void start(controlPort.url);
     const end = await run;
     isOver = true;
@@ -204,7 +205,7 @@ export async function runHeadless(args: HeadlessArguments, hooks?: RunHooks): Pr
     await beside?.end();
     beside = undefined;
     // Ignore the command's exit code if we killed it.
-    if (!reportRun(given, text, end, announce)) return wasEnded ? 1 : code || 1;
+    if (!reportRun(given, end, await findings, announce)) return wasEnded ? 1 : code || 1;
     // A signal is the normal way to stop a cluster, but a command that was cut short has not
     // passed.
     const isCutShort = signal !== undefined && (given.command.length > 0 || signal === 'SIGPIPE');

@@ -4,6 +4,7 @@ import { errorMessage } from '#base/error-message.ts';
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
 import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
 import type { HeadlessArguments } from '#node/cli/playground/arguments.ts';
+import { reportViolations } from '#node/cli/playground/violation-report.ts';
 import type { HeadlessResult } from '#node/server/headless.ts';
 import { writeScenario } from '#node/server/write-scenario.ts';
 import { COMMANDS_MAX } from '#sim/commands/spec.ts';
@@ -19,7 +20,7 @@ function isExpectation(line: string): boolean {
   );
 }
 
-interface Finding {
+export interface Finding {
   readonly message: string;
   /** False for a warning. */
   readonly isFailure: boolean;
@@ -55,7 +56,8 @@ function describeUnfinished(
   };
 }
 
-function findingsOf(
+/** Call this once per run, because it saves the runs that violated a property. */
+export function findingsOf(
   file: string | undefined,
   text: string,
   { failure, unfinished, violations }: HeadlessResult,
@@ -68,18 +70,17 @@ function findingsOf(
   }
   if (file !== undefined && unfinished !== undefined)
     findings.push(describeUnfinished(file, text, unfinished));
-  for (const name of violations) findings.push({ message: `violated: ${name}`, isFailure: true });
+  if (violations.length > 0)
+    findings.push({ message: reportViolations(violations), isFailure: true });
   return findings;
 }
 
 /** Waits for the end of a run. Resolves to the reason why it failed, or undefined if it passed. */
 export async function whyFailed(
-  file: string | undefined,
-  text: string,
-  run: Promise<HeadlessResult>,
+  findings: Promise<readonly Finding[]>,
 ): Promise<string | undefined> {
   try {
-    const failures = findingsOf(file, text, await run).filter(({ isFailure }) => isFailure);
+    const failures = (await findings).filter(({ isFailure }) => isFailure);
     return failures.length === 0 ? undefined : failures.map(({ message }) => message).join('\n');
   } catch (error) {
     return errorMessage(error);
@@ -102,17 +103,14 @@ export function saveRun(file: string, sim: Simulator): boolean {
 
 /**
  * Reports the outcome and saves the run if requested.
- * @param text the scenario source
  * @returns whether the run passed
  */
 export function reportRun(
-  { file, save }: HeadlessArguments,
-  text: string,
-  end: HeadlessResult,
+  { save }: HeadlessArguments,
+  { sim, instants }: HeadlessResult,
+  findings: readonly Finding[],
   print: (text: string) => void,
 ): boolean {
-  const { sim, instants } = end;
-  const findings = findingsOf(file, text, end);
   for (const { message } of findings) console.error(message);
   if (sim !== undefined) print(`trace sha256 ${sim.traceHash().hash}\n`);
   const isSaved = save === undefined || (sim !== undefined && saveRun(save, sim));

@@ -152,9 +152,11 @@ export async function compareSchedule(
     await Promise.all([expected.addRun(), actual.addRun()]);
 
   const disturbances = () => [...actual.disturbances, ...expected.disturbances];
-  const unfinished = (problem: string) => new Disturbance([problem, ...disturbances()].join('\n  '));
+  const unfinished = (problem: string) =>
+    new Disturbance([problem, ...disturbances()].join('\n  '));
   if (expected.runs.length === 0) throw unfinished('etcd never finished the schedule');
-  if (actual.runs.length === 0) throw unfinished('the server under test never finished the schedule');
+  if (actual.runs.length === 0)
+    throw unfinished('the server under test never finished the schedule');
   if (extraDisturbances() >= REPEATED)
     throw unfinished(
       `the server under test did not finish ${actual.disturbances.length} of ${attempts} attempts, and etcd ${expected.disturbances.length}`,

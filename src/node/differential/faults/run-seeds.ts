@@ -34,12 +34,13 @@ export async function runFaultSeeds(
     const schedule = generateSchedule(seed);
     const title = `seed ${seed}${schedule.tls ? ', TLS' : ''}${schedule.auth ? ', auth' : ''}`;
     try {
-      const { observations, attempts, known, differences, rare, disturbances } = await compareSchedule(
-        schedule,
-        (part) => runSchedule(etcd, part),
-        (part) => runSchedule(calibrates ? etcd : playgroundServers, part),
-        { attemptsMax: 5, comparesTiming: true },
-      );
+      const { observations, attempts, known, differences, rare, disturbances } =
+        await compareSchedule(
+          schedule,
+          (part) => runSchedule(etcd, part),
+          (part) => runSchedule(calibrates ? etcd : playgroundServers, part),
+          { attemptsMax: 5, comparesTiming: true },
+        );
       console.log(
         `${title}: ${differences.length} of ${observations} observations differ after attempt ${attempts} (and ${known} known)`,
       );

@@ -96,7 +96,9 @@ export const playgroundServers: StartServers = async ({ tls, seed }) => {
     stop: async () => {
       const { violations } = await cluster.stop();
       if (violations.length > 0)
-        throw new Error(`the playground violated ${violations.join(', ')}`);
+        throw new Error(
+          `the playground violated ${violations.map(({ violation }) => violation.property).join(', ')}`,
+        );
     },
   };
 };

@@ -2,6 +2,8 @@ import { Etcd3 } from 'etcd3';
 import { once } from 'node:events';
 import { describe, expect, it, onTestFinished } from 'vitest';
 
+import { runCheckedScenario } from '#analysis/chaos/checked-scenario.ts';
+import { assertDefined } from '#base/assert.ts';
 import { Code } from '#etcd/api/errors.ts';
 import { PutRequest, RangeRequest, WatchCreateRequest } from '#etcd/api/gen/rpc.ts';
 import { KVService, WatchService } from '#etcd/api/rpc.ts';
@@ -281,7 +283,16 @@ describe('reset', () => {
     expect(await put(dial(cluster, old), 'lost')).toBe(Code.OK);
     await control.leader();
     await control.reset();
-    expect((await cluster.stop()).violations).toContain('leader-completeness');
+    const { violations } = await cluster.stop();
+    const logged = violations.find(({ violation }) => violation.property === 'leader-completeness');
+    const { replay, violation } = assertDefined(logged, 'the violation');
+    const text = assertDefined(replay, 'its run').script;
+    const quiet = { print: () => undefined, output: () => undefined };
+    const replayed = runCheckedScenario(
+      { text, ...quiet, broken: [], disruption: false, atEnd: 'if-level' },
+      createEtcdHost(),
+    );
+    expect(replayed.violations).toContainEqual(violation);
   });
 
   it('runs the rest of the scenario again', async () => {

@@ -1,0 +1,79 @@
+/** Checks the clusters of a headless run, and keeps the evidence for each violation. */
+
+import { LiveChecks } from '#analysis/checker/live/all.ts';
+import type { Violation } from '#analysis/checker/report/violation.ts';
+import { sensitiveContent, type SensitiveKind } from '#base/files/sensitive-content.ts';
+import { formatRunAsScenario } from '#sim/simulator/script.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
+import type { SimListener } from '#sim/state/sim-state.ts';
+
+export interface Replay {
+  readonly script: string;
+  readonly sensitive: readonly SensitiveKind[];
+}
+
+export interface LoggedViolation {
+  readonly violation: Violation;
+  /** A run that includes the violation, or undefined if the run was too long to be recorded. */
+  readonly replay: Replay | undefined;
+}
+
+/** Mutable. Outlives resets and `play new`, so that they do not hide a violation. */
+export class ViolationLog {
+  /** The first violation of each property. */
+  #logged: readonly LoggedViolation[] = [];
+  /** How many of them earlier clusters had. */
+  #earlier = 0;
+  #checks: LiveChecks | undefined;
+
+  /** The listener to pass to each simulator. */
+  readonly listener: Pick<Required<SimListener>, 'call' | 'member'> = {
+    call: (client, number, event, at) => this.#checks?.listener.call(client, number, event, at),
+    member: (actor, trace) => this.#checks?.listener.member(actor, trace),
+  };
+
+  /** Returns the properties violated in the current cluster. */
+  readonly names = (): readonly string[] =>
+    this.#checks?.tracker.violations.map(({ property }) => property) ?? [];
+
+  get all(): readonly LoggedViolation[] {
+    return this.#logged;
+  }
+
+  begun(sim: Simulator): void {
+    this.#earlier = this.#logged.length;
+    this.#checks = new LiveChecks(() => sim, sim.options.profile, {
+      keeps: false,
+      clockRateMax: 1,
+    });
+  }
+
+  /** Checks the members that took part in a step. */
+  played(sim: Simulator, work: readonly { readonly actor: number }[]): void {
+    const checks = this.#checks;
+    if (checks === undefined) return;
+    for (const { actor } of work) {
+      const slot = sim.core.slots[actor - 1];
+      if (slot !== undefined) checks.look(sim.played, slot);
+    }
+    if (!checks.tracker.isClean) this.#log(sim, checks.tracker.take());
+  }
+
+  /** Exports the run right away, because a long one frees its recording later. */
+  #log(sim: Simulator, found: readonly Violation[]): void {
+    const fresh = found.filter(({ property }) =>
+      this.#logged.every(({ violation }) => violation.property !== property),
+    );
+    if (fresh.length === 0) return;
+    const replay = sim.isRecorded
+      ? { script: formatRunAsScenario(sim), sensitive: sensitiveContent(sim.spec().commands) }
+      : undefined;
+    // The longer run includes the earlier violations of this cluster, so one file is enough.
+    this.#logged = [
+      ...this.#logged.map((each, index) =>
+        index < this.#earlier || replay === undefined ? each : { ...each, replay },
+      ),
+      ...fresh.map((violation) => ({ violation, replay })),
+    ];
+  }
+}
