@@ -43,7 +43,7 @@ describe.each(
         cluster: { profile },
       });
     const values = { ...CHAOS_FLAGS, profile: name };
-    expect(readChaosArguments({ values, positionals: [], trailing: undefined })).toMatchObject({
+    expect(readChaosArguments({ values, positionals: [], trailing: [] })).toMatchObject({
       profile,
     });
   });

@@ -41,8 +41,8 @@ export class WriteChain {
     const number = this.#count++;
     const turn = elementAt(this.#turns, number % TURNS);
     const ended = turn.then(() => this.#submit(number, changes));
-    // Nothing protects the other writes until the first one has set up the ring.
-    if (number === 0) this.#turns.fill(ended);
+    // All turns wait for the first write, which sets up the ring.
+    if (number === 0) void this.#turns.fill(ended);
     else this.#turns[number % TURNS] = ended;
     await (this.#records.endsWithTab === true ? ended : turn);
   }

@@ -14,7 +14,7 @@ const BLAME =
   'This is not a fault of your application. Unless the run breaks a rule or destroys data on ' +
   'purpose, it is a bug in the simulated cluster or its checks.';
 
-/** Uses a private temporary folder, because the run may hold credentials and nobody asked for it. */
+/** Uses a private temporary folder, because the run may hold credentials. */
 function save(replay: Replay | undefined): readonly string[] {
   if (replay === undefined) return ['The run was not saved: it was too long to be recorded.'];
   let file: string;
