@@ -103,7 +103,7 @@ function containsSolution(file: string): boolean {
   return HANDLER.test(code) && FUNCTION_BODY.test(code);
 }
 
-/** A name such as `erin.d.ts` may end in a student's initial, so the content decides. */
+/** The `.d` of a declaration file may also be a student's initial, so the content decides. */
 function whyIgnored(file: string, entry: Dirent): string | undefined {
   if (IGNORED_NAME.test(entry.name)) return 'it is hidden, or belongs to a tool';
   return entry.isFile() && DECLARATIONS_NAME.test(entry.name) && !containsSolution(file)
