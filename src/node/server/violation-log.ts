@@ -1,11 +1,10 @@
 /** Checks the clusters of a headless run, and keeps the evidence for each violation. */
 
-import { LiveChecks } from '#analysis/checker/live/all.ts';
+import { ViolationMonitor } from '#analysis/checker/live/violation-monitor.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 import { sensitiveContent, type SensitiveKind } from '#base/files/sensitive-content.ts';
 import { formatRunAsScenario } from '#sim/simulator/script.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
-import type { SimListener } from '#sim/state/sim-state.ts';
 
 export interface Replay {
   readonly script: string;
@@ -24,17 +23,9 @@ export class ViolationLog {
   #logged: readonly LoggedViolation[] = [];
   /** How many of them earlier clusters had. */
   #earlier = 0;
-  #checks: LiveChecks | undefined;
-
-  /** The listener to pass to each simulator. */
-  readonly listener: Pick<Required<SimListener>, 'call' | 'member'> = {
-    call: (client, number, event, at) => this.#checks?.listener.call(client, number, event, at),
-    member: (actor, trace) => this.#checks?.listener.member(actor, trace),
-  };
-
-  /** Returns the properties violated in the current cluster. */
-  readonly names = (): readonly string[] =>
-    this.#checks?.tracker.violations.map(({ property }) => property) ?? [];
+  readonly #monitor = new ViolationMonitor();
+  readonly listener = this.#monitor.listener;
+  readonly names = this.#monitor.names;
 
   get all(): readonly LoggedViolation[] {
     return this.#logged;
@@ -42,21 +33,17 @@ export class ViolationLog {
 
   begun(sim: Simulator): void {
     this.#earlier = this.#logged.length;
-    this.#checks = new LiveChecks(() => sim, sim.options.profile, {
-      keeps: false,
-      clockRateMax: 1,
-    });
+    this.#monitor.begun(sim);
   }
 
   /** Checks the members that took part in a step. */
   played(sim: Simulator, work: readonly { readonly actor: number }[]): void {
-    const checks = this.#checks;
-    if (checks === undefined) return;
-    for (const { actor } of work) {
-      const slot = sim.core.slots[actor - 1];
-      if (slot !== undefined) checks.look(sim.played, slot);
-    }
-    if (!checks.tracker.isClean) this.#log(sim, checks.tracker.take());
+    this.#monitor.played(
+      sim,
+      work.map(({ actor }) => actor),
+    );
+    const found = this.#monitor.take();
+    if (found.length > 0) this.#log(sim, found);
   }
 
   /** Exports the run right away, because a long one frees its recording later. */

@@ -4,10 +4,11 @@
  */
 
 import { LiveChecks } from '#analysis/checker/live/all.ts';
+import type { Violation } from '#analysis/checker/report/violation.ts';
 import type { SimListener } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
-/** Tracks the violations in one scenario or lesson file. */
+/** Tracks the violations in one scenario, lesson or headless run. */
 export class ViolationMonitor {
   #sim: Simulator | undefined;
   #checks: LiveChecks | undefined;
@@ -21,6 +22,12 @@ export class ViolationMonitor {
   /** Returns the properties violated in the current simulator. */
   readonly names = (): readonly string[] =>
     this.#checks?.tracker.violations.map(({ property }) => property) ?? [];
+
+  /** Returns the violations that were found since the last call. */
+  take(): readonly Violation[] {
+    const tracker = this.#checks?.tracker;
+    return tracker === undefined || tracker.isClean ? [] : tracker.take();
+  }
 
   /** Resets the checks for a new simulator. */
   begun(sim: Simulator): void {
