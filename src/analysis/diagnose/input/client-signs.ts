@@ -19,10 +19,6 @@ export const CLIENT_PORT = new RegExp(
 export const CLIENT_CALL =
   /retrying of unary invoker failed|etcd-endpoints:\/\/|get list of machines from|\b(?:config_etcd|v3)\.lua|\bjetcd\b|\bEtcd\w{0,30}(?:Exception|Error|Failed)|\betcd3\.|etcd cluster is unavailable|request etcd endpoint|check local etcd status|objects from kvstore|(?:connect(?:ing|ion)? to|data from) etcd(?![\w.-])|failed to check the health of member|service\[etcd\]|\betcd +Running +Fail\b/;
 
-/** Errors that show a response from an HTTP proxy or a web server. */
-export const PROXY_RESPONSE =
-  /invalid character '<' looking for beginning|proxyconnect tcp|failed to do connect handshake|unexpected content-type \W{1,3}text\/html|(?:status code[\w :]{0,30}|server error \[|Tunnel connection failed: )(?:407\b|50[24]\b|Bad Gateway|Gateway Timeout)|Cannot connect to proxy/;
-
 /** Routine lines of kube-apiserver, kubeadm, k3s, RKE2, Patroni, APISIX and Milvus. */
 const ROUTINE =
   /external host was not specified|Trace\[\d+\]: .{0,40} etcd3|Adding GroupVersion |quota admission added evaluator|apiserver received an error|^\[(?:etcd|check-etcd|preflight|control-plane)\] |\b(?:k3s|rke2) |leaderelection lost|Request to server \S{1,300} failed|communicating with DCS|data store connection|no action\. +[Ii] am |Lock owner: |\/apisix\/|\[lua\] |\b[Mm]ilvus|(?:[Rr]oot|[Dd]ata|[Qq]uery)[Cc]oord/;

@@ -1,6 +1,5 @@
 /** Finds the output of etcdctl and `/metrics` in text, such as a pasted terminal session. */
 
-import { PROXY_RESPONSE } from '#analysis/diagnose/input/client-signs.ts';
 import type { Section } from '#analysis/diagnose/section.ts';
 import { readFields } from '#analysis/diagnose/status/fields-format.ts';
 import { readJson } from '#analysis/diagnose/status/json-format.ts';
@@ -14,6 +13,7 @@ import type {
 import { readSimpleLine, readTableRow } from '#analysis/diagnose/status/text-formats.ts';
 import { alarmsIn } from '#analysis/diagnose/status/values.ts';
 import type { Evidence } from '#analysis/findings/diagnosis.ts';
+import { PROXY_RESPONSE } from '#analysis/logs/messages/network-error.ts';
 import { PROMPT } from '#analysis/logs/reader/line-kinds.ts';
 
 const QUOTE_LENGTH_MAX = 400;

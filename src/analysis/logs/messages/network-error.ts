@@ -53,3 +53,7 @@ export function findNetworkError(text: string): NetworkError | undefined {
     last = { text, error: NETWORK_ERRORS.find(({ pattern }) => pattern.test(text)) };
   return last.error;
 }
+
+/** Errors that show a response from an HTTP proxy or a web server. */
+export const PROXY_RESPONSE =
+  /invalid character '<' looking for beginning|proxyconnect tcp|failed to do connect handshake|unexpected content-type \W{1,3}text\/html|(?:status code[\w :]{0,30}|server error \[|Tunnel connection failed: )(?:407\b|50[24]\b|Bad Gateway|Gateway Timeout)|Cannot connect to proxy/;

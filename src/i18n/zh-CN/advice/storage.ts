@@ -33,7 +33,7 @@ export const storage: AreaText<'storage'> = {
   'majority-started-empty': {
     title: [
       '多数派（{emptied}）在没有数据的情况下启动了。旧数据在 {keepers} 上。',
-      '多数成员在没有数据的情况下启动了。',
+      '成员中的多数派在没有数据的情况下启动了。',
     ],
     what: [
       '这些成员用原来的 ID 创建了一个空集群。它看起来很健康，也接受写入，但没有任何旧的键。',

@@ -8,7 +8,6 @@ import {
   callsEtcd,
   callsKine,
   mayBeClient,
-  PROXY_RESPONSE,
 } from '#analysis/diagnose/input/client-signs.ts';
 import { MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
 import { isExcerpt, MINUTE, SECOND } from '#analysis/diagnose/rules/performance/timing.ts';
@@ -28,6 +27,7 @@ import {
 import { ANY_PROGRAM as speakers } from '#analysis/diagnose/rules/startup/failed-start.ts';
 import type { LogRecord } from '#analysis/logs/log-record.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
+import { PROXY_RESPONSE } from '#analysis/logs/messages/network-error.ts';
 import { SIGNAL_RECEIVED } from '#analysis/logs/messages/server.ts';
 
 const DIALED = /dial tcp (\S{1,260}:\d{1,5})/;

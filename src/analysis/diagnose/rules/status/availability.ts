@@ -1,7 +1,6 @@
 /** Members that have no leader or do not respond. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import { PROXY_RESPONSE } from '#analysis/diagnose/input/client-signs.ts';
 import { DELAYS, MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
 import type { Detection } from '#analysis/diagnose/rules/rule.ts';
 import {
@@ -14,6 +13,7 @@ import {
 import { gauge, scrapedId } from '#analysis/diagnose/status/metrics.ts';
 import type { Probe, Quoted } from '#analysis/diagnose/status/status-report.ts';
 import type { Cause } from '#analysis/findings/cause.ts';
+import { PROXY_RESPONSE } from '#analysis/logs/messages/network-error.ts';
 
 const TLS_ERROR = /x509:|tls:/;
 const NO_RESPONSE = /deadline exceeded|dial tcp|timed out|unreachable|^unhealthy$/;

@@ -18,6 +18,7 @@ import {
   signsOfData,
   startsOf,
 } from '#analysis/diagnose/facts/starts.ts';
+import { LINK_FAILURES } from '#analysis/diagnose/rules/peers/messages.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import { oldestFirst } from '#analysis/diagnose/rules/recurring.ts';
 import { quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
@@ -102,6 +103,15 @@ function olderData(
   // Without any lines about connections, the log does not show that there were none.
   if (first === undefined || !facts.occurrences(PEER_ACTIVE).some(isOfEmptied)) return undefined;
   const contact = earliest(connectionsTo(facts, id).filter(isOfEmptied));
+  // A member that was connected before the first election belongs to it, whatever the clocks say.
+  const hadLeader = (one: Occurrence): boolean =>
+    loggedBy(facts, one.member, LEADER_ELECTED).some(
+      (election) => isOfEmptied(election) && isAfter(one, election),
+    );
+  const wasMissed = facts
+    .occurrences(...LINK_FAILURES)
+    .some((one) => one.values.peerId === id && isOfEmptied(one));
+  if (contact === undefined ? !wasMissed : !hadLeader(contact)) return undefined;
   return latest(
     dataOf(facts, nameOfMember(facts.members, id), first).filter((sign) => {
       if (contact === undefined) return isAfter(first, sign);
@@ -200,7 +210,7 @@ function examine(
 export const EMPTY_MAJORITY: Rule = {
   id: 'majority-started-empty',
   cause: 'data-lost',
-  messages: [SERVING],
+  messages: [SERVING, ...LINK_FAILURES],
   proof: noProof,
   detect: (facts) => {
     const all = facts.members.flatMap(({ name }) => bootstrapsOf(facts, name));
