@@ -151,8 +151,8 @@ function ownValues({ values, end }: Candidate): Values {
 
 export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
   const ranked = rankFindings(findProblems(rules, facts));
-  const setup = detectSetup(facts, ranked);
   const current = ranked.filter(({ end }) => end === undefined);
+  const setup = detectSetup(facts, current);
   return ranked.map((found) => {
     const { rule, member, role, evidence, end, isCertain = true } = found;
     return {

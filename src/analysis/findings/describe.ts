@@ -144,7 +144,10 @@ export function describeFinding(finding: Finding, catalog: AdviceCatalog): Descr
     what: [...advice.what, ...(isOver ? [...catalog.endings, catalog.over] : [])]
       .filter(usable)
       .map((sentence) => fill(sentence, values)),
-    doubt: finding.isCertain || advice.doubt === undefined ? undefined : fill(advice.doubt, values),
+    doubt:
+      finding.isCertain || isOver || advice.doubt === undefined
+        ? undefined
+        : fill(advice.doubt, values),
     check: [...tools.map((text) => describeStep(text, undefined, {}, finding)), ...checks],
     fix: fixes,
     procedures: plans.map((plan) =>

@@ -110,7 +110,7 @@ export function CauseCard({ finding, diagnosis }: FindingProps): JSX.Element {
       aria-label={isFirst ? label : undefined}
     >
       <p className="finding-label">
-        {finding.isCertain ? label : `${label} · ${messages.uncertain}`}
+        {finding.isCertain || finding.isOver === true ? label : `${label} · ${messages.uncertain}`}
       </p>
       <h2>
         <RichTextView spans={description.title} wraps />
