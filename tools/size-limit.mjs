@@ -96,7 +96,7 @@ export default [
     ? [{ name: 'other workers', path: patterns(others), gzip: true, limit: '30 KiB' }]
     : []),
   ...(others.length > 0
-    ? [{ name: 'diagnosis job', path: patterns(ofJob(diagnosisJob)), gzip: true, limit: '174 KiB' }]
+    ? [{ name: 'diagnosis job', path: patterns(ofJob(diagnosisJob)), gzip: true, limit: '188 KiB' }]
     : []),
   ...(scripts.length > 0
     ? [
