@@ -59,7 +59,10 @@ export interface ProcedureText {
   /** Says how to get or reach etcdctl, where the platform does not put it on the path. */
   readonly tools: Readonly<Partial<Record<Platform, string>>>;
   readonly notes: Readonly<
-    Record<'member' | 'everyMember' | 'placeholders' | 'allEndpoints' | 'auth', string>
+    Record<
+      'member' | 'everyMember' | 'everyNode' | 'placeholders' | 'allEndpoints' | 'auth',
+      string
+    >
   >;
   readonly steps: {
     readonly [Id in StepId]: Id extends StepWith<'destroys'> ? TextWithWarning : string;

@@ -93,7 +93,7 @@ function describeProcedure(
     when,
     ...(plan.isManaged || controlsMember ? [text.platforms[platform]] : []),
     ...(hasTools ? [] : toolsFor(plan.steps, finding, text)),
-    ...(plan.isOnEveryMember ? [text.notes.everyMember] : []),
+    ...(plan.isOnEveryMember ? [text.notes[isOwn ? 'everyMember' : 'everyNode']] : []),
     ...(isOwn && controlsMember ? [text.notes.member] : []),
     ...(isOwn && open.length > 0 ? [text.notes.placeholders] : []),
     ...(open.includes('allEndpoints') ? [text.notes.allEndpoints] : []),

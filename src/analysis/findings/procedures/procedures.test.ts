@@ -113,6 +113,11 @@ it('gives a link wherever it says to follow a page', () => {
   ).toEqual([]);
 });
 
+it('never says to follow a platform’s restore on every member', () => {
+  for (const { procedure } of everyProcedure(englishAdvice, MANAGED))
+    expect(procedure.intro.map(toPlainText).join()).not.toContain('each step on every member');
+});
+
 it('adds learners since 3.4, and selects the v3 API before', () => {
   for (const one of everyProcedure(englishAdvice, SELF_MANAGED))
     for (const command of commandsOf([one])

@@ -104,6 +104,7 @@ export const procedures: ProcedureText = {
   },
   notes: {
     member: 'The commands are for {memberName}. Run them on its machine.',
+    everyNode: 'Take the steps before the linked page on every control plane node.',
     everyMember:
       'Finish each step on every member, with that member’s own values, before you take ' +
       'the next.',

@@ -94,6 +94,7 @@ export const procedures: ProcedureText = {
   },
   notes: {
     member: '这些命令针对 {memberName}，请在它所在的机器上执行。',
+    everyNode: '链接页面之前的步骤要在每个控制平面节点上执行。',
     everyMember: '每一步都要用各成员自己的值在所有成员上完成，然后再执行下一步。',
     allEndpoints: '`<all-endpoints>` 是所有成员的客户端 URL，以逗号分隔。',
     auth: '如果启用了认证，请给每条 etcdctl 命令加上 `--user=root`。',

@@ -106,7 +106,7 @@ export function CauseCard({ finding, diagnosis }: FindingProps): JSX.Element {
       as="section"
       padding="normal"
       gap={8}
-      className={`tool-card finding${isFirst ? ' finding-first' : ''}`}
+      className={`tool-card finding${isFirst ? ' finding-first' : ''}${finding.isOver === true ? ' finding-over' : ''}`}
       aria-label={isFirst ? label : undefined}
     >
       <p className="finding-label">
