@@ -92,6 +92,15 @@ it.each([
   expect(statesOf(`${lines.join('\n')}\n`)).toEqual(expected);
 });
 
+it('does not end a removed member’s problem with the repair of a different member', () => {
+  const start = (second: number, id: string) =>
+    zap(second, 'starting local member', { 'local-member-id': id.repeat(16), 'cluster-id': 'c1' });
+  const removal = zap(20, 'removed member', { 'removed-remote-peer-id': 'b'.repeat(16) });
+  const damaged = [start(0, 'b'), ready(1), damage(10), ''].join('\n');
+  const repaired = [start(0, 'a'), ready(1), removal, start(30, 'd'), ready(31), ''].join('\n');
+  expect(statesOf({ 'cp1.log': repaired, 'cp2.log': damaged })).toEqual(['wal-damaged']);
+});
+
 it.each(['replace-member-3.5', 'rebuild-3.5', 'restore-3.5'])(
   'keeps a failed health check beside the repair in %s',
   (name) => {
@@ -101,3 +110,24 @@ it.each(['replace-member-3.5', 'rebuild-3.5', 'restore-3.5'])(
     expect(statesOf({ ...recordedRepair(name).after, 'health.txt': health })[0]).toBe('no-quorum');
   },
 );
+
+it('does not take a new member’s silence for a sign that the cluster has a leader', () => {
+  const [a = '', b = '', c = '', d = ''] = ['a', 'b', 'c', 'd'].map((letter) => letter.repeat(16));
+  const start = (second: number, id: string) =>
+    zap(second, 'starting local member', { 'local-member-id': id, 'cluster-id': 'c1' });
+  const elections = Array.from({ length: 20 }, (_, at) => [
+    zap(10 + at, `${a} is starting a new election at term 2`),
+    ...[b, c, d].map((peer) =>
+      zap(10 + at, `${a} [logterm: 2, index: 16] sent MsgPreVote request to ${peer} at term 2`),
+    ),
+  ]);
+  const refused = zap(21, 'prober detected unhealthy status', {
+    'remote-peer-id': b,
+    error: 'dial tcp 10.0.0.2:2380: connect: connection refused',
+  });
+  const logs = {
+    'cp1.log': [start(0, a), ready(1), ...elections.flat(), ''].join('\n'),
+    'cp4.log': [start(20, d), refused, ''].join('\n'),
+  };
+  expect(statesOf(logs)).toContain('no-quorum');
+});

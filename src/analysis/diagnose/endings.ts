@@ -45,12 +45,15 @@ const renewed = (facts: Facts, member: string | undefined): Occurrence[] =>
 
 export const anyRenewed = (facts: Facts): Occurrence[] => renewalsOf(facts).map(({ line }) => line);
 
-/** The member has left, and another has joined since. */
+/** The member has left, and has joined again or been replaced by a new one. */
 const replaced: Proof = (facts, found) => {
   const departure = departureOf(facts, findMember(facts.members, found.member)?.id);
   if (departure === undefined) return [];
-  return renewalsOf(facts).flatMap(({ type, start, line }) =>
-    type === 'joined' && isAfter(start, departure) ? line : [],
+  // The repair of a second failed member does not replace this one.
+  const isOtherOldMember = (member: string | undefined): boolean =>
+    member !== found.member && startsOf(facts, member).some(({ line }) => isAfter(departure, line));
+  return renewalsOf(facts).flatMap(({ type, member, start, line }) =>
+    type === 'joined' && isAfter(start, departure) && !isOtherOldMember(member) ? line : [],
   );
 };
 

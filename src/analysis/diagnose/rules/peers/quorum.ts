@@ -160,9 +160,12 @@ function isStray(spell: Spell, all: readonly Spell[], activity: Activity): boole
     at > from + 2 * timeout &&
     at < to - 2 * timeout &&
     !isLeaderless(member, at);
+  // A member that has never had a leader may know no voters yet, and then it does not campaign.
+  const showsContent = (own: readonly Entry[]): boolean =>
+    (!own.some(isStart) || own.some(({ message }) => message === LEADER_KNOWN)) &&
+    own.some(isContent);
   return (
-    isLeading ||
-    [...entries].some(([member, own]) => member !== spell.member && own.some(isContent))
+    isLeading || [...entries].some(([member, own]) => member !== spell.member && showsContent(own))
   );
 }
 

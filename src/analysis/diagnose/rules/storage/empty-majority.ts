@@ -201,8 +201,9 @@ function examine(
       values: { emptied: listOf(emptied), keepers: listOf(keepers), emptyAt: clockTime(starts[0]) },
       end,
       until: end === undefined ? Infinity : undefined,
-      // These would blame the member that has the data.
-      overrides: ['data-lost', 'data-inconsistent', 'membership-conflict'],
+      // These would blame the member that has the data. If it has authentication on, it rejects the
+      // writes of the empty cluster, which has no users.
+      overrides: ['data-lost', 'data-inconsistent', 'membership-conflict', 'auth'],
     },
   ];
 }

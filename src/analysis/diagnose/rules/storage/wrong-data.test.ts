@@ -42,6 +42,20 @@ describe('a majority that started empty', () => {
     ['etcd 3.4', recordedRepair('empty-majority-3.4').before],
   ];
 
+  it('explains why the member with the data rejects writes without a user', () => {
+    const rejection = JSON.stringify({
+      level: 'warn',
+      ts: '2026-12-28T18:07:07.000000Z',
+      caller: 'etcdserver/util.go:123',
+      msg: 'failed to apply request',
+      error: 'auth: user name is empty',
+    });
+    const logs = mapFiles(sameId, (text, name) =>
+      name.endsWith('/cp1.log') ? `${text}${rejection}\n` : text,
+    );
+    expect(rulesIn(logs)).toEqual(['majority-started-empty']);
+  });
+
   it.each(recordings)('is named, with the member that has the data, from %s', (_, logs) => {
     expect(diagnoseText(logs).findings).toMatchObject([
       { cause: 'data-lost', isCertain: true, values: { emptied: 'cp2, cp3', keepers: 'cp1' } },
