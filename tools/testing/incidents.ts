@@ -16,7 +16,7 @@ const { values, positionals } = parseArgs({
   options: {
     seeds: { type: 'string', default: '20' },
     from: { type: 'string', default: '1' },
-    jobs: { type: 'string', default: '6' },
+    jobs: { type: 'string', default: '5' },
   },
 });
 const seeds =

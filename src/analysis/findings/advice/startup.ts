@@ -7,7 +7,7 @@ export const STARTUP_STEPS = {
   'removed-member-started': {
     check: ['listMembers', 'findWhoRemoved'],
     fix: ['stopRemovedMember'],
-    procedures: ['add-member'],
+    procedures: ['add-member', 'readd-learner'],
   },
   'removed-member-no-id': {
     check: ['listMembers'],
@@ -17,7 +17,7 @@ export const STARTUP_STEPS = {
   'removed-member-rejected': {
     check: ['listMembers'],
     fix: ['stopRemovedMember'],
-    procedures: ['add-member'],
+    procedures: ['add-member', 'readd-learner'],
   },
 
   // Incompatible releases
@@ -102,7 +102,7 @@ export const STARTUP_STEPS = {
   'start-member-count': {
     check: ['listMembers'],
     fix: ['matchMemberList'],
-    procedures: ['add-member'],
+    procedures: ['add-member', 'readd-learner'],
   },
   'start-member-urls': {
     check: ['listMembers'],

@@ -13,6 +13,7 @@ import type { StepDefinition } from '#analysis/findings/procedures/step-definiti
 import { STEPS, type StepId } from '#analysis/findings/procedures/steps.ts';
 import type { ProvenTargets } from '#analysis/findings/procedures/targets.ts';
 import { isBefore, isManaged, type Setup } from '#analysis/findings/setup.ts';
+import { elementAt } from '#base/assert.ts';
 import { placeholdersIn } from '#base/text/template.ts';
 
 interface PlannedStep {
@@ -98,5 +99,7 @@ export function planProcedures(offered: readonly OfferedId[], finding: Finding):
     .filter((id) => applies(id, finding))
     .toSorted((a, b) => rank(a) - rank(b))
     .flatMap((id) => planOf(id, finding));
-  return plans.filter(({ id }, at) => plans.findIndex((one) => one.id === id) === at);
+  // A managed platform has the same steps for several repairs.
+  const outlines = plans.map(({ steps }) => steps.map(({ id }) => id).join());
+  return plans.filter((_, at) => outlines.indexOf(elementAt(outlines, at)) === at);
 }

@@ -124,7 +124,12 @@ function stepsOf(
         repair: ['moveDatabaseAside', start, 'checkRestored'],
       };
     case 'rebuild-from-member':
-      return restore('chooseDatabase', 'restoreDatabase');
+      // Without a database to restore, the members must not be stopped.
+      return {
+        ...restore('chooseDatabase', 'restoreDatabase'),
+        premise: ['confirmOutage', ...findSettings, 'confirmDatabase'],
+        backup: stopAndCopy,
+      };
     case 'restore-backup':
       return restore('chooseSnapshot', 'restoreSnapshot');
     case 'reclaim-space':

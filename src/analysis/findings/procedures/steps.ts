@@ -2,7 +2,7 @@
 
 import { MANAGED_STEPS } from '#analysis/findings/procedures/managed-steps.ts';
 import { STAMP, type StepDefinition } from '#analysis/findings/procedures/step-definition.ts';
-import { isBefore, type Setup } from '#analysis/findings/setup.ts';
+import { isBefore, isManaged, type Setup } from '#analysis/findings/setup.ts';
 
 const ETCDCTL = 'etcdctl --endpoints={healthyEndpoint}';
 const ON_ALL = 'etcdctl --endpoints={allEndpoints}';
@@ -76,9 +76,11 @@ export const STEPS = {
     reveals: [...SETTINGS, 'logFile'],
   },
 
+  // A member that runs on another's data takes over its address in the list that `--cluster` uses.
   confirmFailed: {
     effect: 'confirms',
-    command: `${ON_ALL} endpoint status --cluster -w table`,
+    command: ({ platform }) =>
+      `${ON_ALL} endpoint status ${isManaged(platform) ? '--cluster ' : ''}-w table`,
     reveals: ['healthyEndpoint'],
   },
   confirmDown: { effect: 'confirms', command: `${ON_ALL} endpoint health` },
@@ -96,6 +98,11 @@ export const STEPS = {
     effect: 'confirms',
     command: 'etcdctl --endpoints={memberEndpoint} get {oldKey} --keys-only',
     reveals: ['memberEndpoint', 'oldKey'],
+  },
+  confirmDatabase: {
+    effect: 'confirms',
+    command: ({ hasWalDir }) =>
+      `grep -rlF -e {oldKey} {memberDataDir}/member${hasWalDir ? ' {memberWalDir}' : ''}`,
   },
   confirmNotListed: { effect: 'confirms', command: LIST_MEMBERS },
   confirmUnstarted: { effect: 'confirms', command: LIST_MEMBERS, reveals: ['memberId'] },

@@ -3,6 +3,11 @@
 import type { ProcedureText } from '#analysis/findings/advice.ts';
 import { managedSteps } from '#i18n/en/advice/managed-procedures.ts';
 
+/** A member that ran on a copy of another's data has renamed that member in the member list. */
+const NAME_TWICE =
+  ' If the printed value has this member’s name twice, correct the other entry’s name, and ' +
+  'restart that other member.';
+
 export const procedures: ProcedureText = {
   headings: {
     'replace-member': {
@@ -27,7 +32,7 @@ export const procedures: ProcedureText = {
     },
     'readd-learner': {
       title: 'Remove the learner and add it again',
-      when: 'Choose this if a learner is listed with the wrong peer URL.',
+      when: 'Choose this if a learner is listed with the wrong peer URL, or cannot join.',
     },
     'remove-unstarted-member': {
       title: 'Remove the member that never started',
@@ -109,7 +114,9 @@ export const procedures: ProcedureText = {
       'Finish each step on every member, with that member’s own values, before you take ' +
       'the next.',
     allEndpoints: '`<all-endpoints>` lists the client URL of every member, separated by commas.',
-    auth: 'If authentication is on, add `--user=root` to each etcdctl command.',
+    auth:
+      'Add any missing TLS flags to each etcdctl command, and `--user=root` if ' +
+      'authentication is on.',
     placeholders: 'The steps show how to find the values in `<angle-brackets>`.',
   },
   steps: {
@@ -143,9 +150,10 @@ export const procedures: ProcedureText = {
       'Read the member’s name, peer URLs and directories from the log of its last start. ' +
       'For a container, use the matching directories on the host.',
     confirmFailed:
-      'Confirm that this member is missing, has errors or lags far behind, and that a ' +
-      'majority responds without it and has a leader. Otherwise, stop here. A member of ' +
-      'that majority is `<healthy-endpoint>`.',
+      'Add any member that this command lacks. Confirm that the failed one is missing, has ' +
+      'errors, lags far behind or has another member’s ID. Otherwise, stop here. A majority ' +
+      'must respond without it and have a leader: one of them is `<healthy-endpoint>`. If no ' +
+      'such majority can be started, use the first alternative.',
     confirmDown: 'Confirm that the member is still down. If it is healthy, stop here.',
     confirmKeys:
       'Read a key from before the failure that your applications do not recreate. If it is ' +
@@ -155,9 +163,14 @@ export const procedures: ProcedureText = {
       'Stop the clients. From each member’s client URL, read a key from before the failure ' +
       'that your applications do not recreate. If a majority returns it, the cluster ' +
       'works: stop here, unless you want to roll it back.',
+    confirmDatabase:
+      'List the files that contain that key. If no member lists its `snap/db`, stop here. A ' +
+      'member that lists a `.wal` file may be able to recreate its database from the WAL. ' +
+      'Otherwise, restore a backup.',
     confirmNotListed:
-      'Confirm that no entry has the member’s name or peer URL. If one does, stop here, ' +
-      'and diagnose this list together with the logs.',
+      'Confirm that the member is not listed, even as `unstarted` with a mistyped URL. If it ' +
+      'is listed as a learner, stop here, and remove it and add it again instead. If it is ' +
+      'listed as a voter, stop here, and diagnose this list together with the logs.',
     confirmUnstarted:
       'Confirm that the member is listed as `unstarted`, and read its ID. If it has ' +
       'started, stop here.',
@@ -202,8 +215,8 @@ export const procedures: ProcedureText = {
     startByHand: 'Start etcd again. For a static pod, put its manifest back.',
     removeMember: {
       text:
-        'Remove the member. After an election or "unhealthy cluster", try again in a few ' +
-        'seconds. If it keeps failing, stop here.',
+        'Remove the member, if it is still listed. After an election or "unhealthy cluster", ' +
+        'try again in a few seconds. If it keeps failing, stop here.',
       warning:
         'A removed member can never rejoin with its old data. Never remove the ID of a ' +
         'healthy member.',
@@ -218,20 +231,23 @@ export const procedures: ProcedureText = {
     },
     addLearner:
       'Add the member as a learner, and note the ID and settings that this prints. If ' +
-      '"unhealthy cluster" persists, another member is down: start it, or take the steps ' +
-      'above for it too. For etcd 3.3, leave out the flag and the promotion.',
+      '"unhealthy cluster" or "too many learner members" persists, first repair the member ' +
+      'that is down, and then repeat this step. For etcd 3.3, leave out the flag and the ' +
+      'promotion.',
     addVoter:
       'Add the member, and note the settings that this prints. If "unhealthy cluster" ' +
-      'persists, another member is down: start it, or take the steps above for it too. The ' +
-      'new member counts toward the quorum at once, so continue promptly.',
+      'persists, another member is down: repair that one first, and then repeat this step. ' +
+      'The new member counts toward the quorum at once, so continue promptly.',
     configurePod:
       'In `/etc/kubernetes/etcd.yaml`, set `--initial-cluster` to the printed value, set ' +
       '`--initial-cluster-state=existing`, and remove any `--force-new-cluster`. With its ' +
-      'old settings, the member could start an empty cluster.',
+      'old settings, the member could start an empty cluster.' +
+      NAME_TWICE,
     configure:
       'In the member’s settings, set `--initial-cluster` to the printed value, set ' +
       '`--initial-cluster-state=existing`, and remove any `--force-new-cluster` or ' +
-      'discovery flags. With its old settings, the member could start an empty cluster.',
+      'discovery flags. With its old settings, the member could start an empty cluster.' +
+      NAME_TWICE,
     moveDataAside: {
       text: 'Move the old data aside, if there is any. A separate `--wal-dir` must be moved too.',
       warning: 'Any keys that no other member has remain only in the old files.',
@@ -248,7 +264,7 @@ export const procedures: ProcedureText = {
     },
     promote:
       'Promote the learner to a voting member. This fails until it has caught up, so ' +
-      'repeat it.',
+      'repeat it. If authentication is on, use the leader’s endpoint.',
     updatePeerUrl: {
       text: 'Record the URL at which the other members can reach it.',
       warning:
@@ -289,7 +305,7 @@ export const procedures: ProcedureText = {
       'Continue only if this succeeds, because etcd would start an empty cluster without data.',
     useRestoredWal: 'If the member has a separate WAL directory, move the restored WAL there.',
     compact: {
-      text: 'Compact the history up to that revision.',
+      text: 'Compact the history up to that revision. If it is already compacted, continue.',
       warning:
         'Older versions of all keys are discarded, and watchers that still need them must ' +
         'start over. Current values are kept.',

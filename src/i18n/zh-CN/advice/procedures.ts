@@ -3,6 +3,8 @@
 import type { ProcedureText } from '#analysis/findings/advice.ts';
 import { managedSteps } from '#i18n/zh-CN/advice/managed-procedures.ts';
 
+const NAME_TWICE = '如果输出的值中该成员的名称出现了两次，请改正另一项的名称，并重启那个成员。';
+
 export const procedures: ProcedureText = {
   headings: {
     'replace-member': {
@@ -25,7 +27,7 @@ export const procedures: ProcedureText = {
     },
     'readd-learner': {
       title: '移除学习者并重新添加',
-      when: '如果成员列表中学习者的 peer URL 有误，请选择此方案。',
+      when: '如果成员列表中学习者的 peer URL 有误，或它无法加入集群，请选择此方案。',
     },
     'remove-unstarted-member': {
       title: '移除从未启动的成员',
@@ -97,7 +99,7 @@ export const procedures: ProcedureText = {
     everyNode: '链接页面之前的步骤要在每个控制平面节点上执行。',
     everyMember: '每一步都要用各成员自己的值在所有成员上完成，然后再执行下一步。',
     allEndpoints: '`<all-endpoints>` 是所有成员的客户端 URL，以逗号分隔。',
-    auth: '如果启用了认证，请给每条 etcdctl 命令加上 `--user=root`。',
+    auth: '请给每条 etcdctl 命令补上缺少的 TLS 参数；如果启用了认证，再加上 `--user=root`。',
     placeholders: '各步骤会说明如何查到 `<尖括号>` 中的值。',
   },
   steps: {
@@ -129,8 +131,10 @@ export const procedures: ProcedureText = {
       '从该成员最近一次启动的日志中查出它的名称、peer URL 和目录。如果使用容器，' +
       '请换成宿主机上对应的目录。',
     confirmFailed:
-      '确认该成员没有响应、报告错误或严重落后，而其余成员构成多数派且有领导者，' +
-      '否则请到此为止。多数派中任一成员的地址就是 `<healthy-endpoint>`。',
+      '补上该命令中缺少的成员。确认故障成员没有响应、报告错误、严重落后，' +
+      '或使用了其他成员的 ID，否则请到此为止。其余成员必须构成多数派且有领导者，' +
+      '其中任一成员的地址就是 `<healthy-endpoint>`。' +
+      '如果无法启动这样的多数派，请改用第一个备选方案。',
     confirmDown: '确认该成员仍未恢复。如果它是健康的，请到此为止。',
     confirmKeys:
       '读取一个故障前就存在、且应用不会重新创建的键。如果读不到，' +
@@ -138,9 +142,13 @@ export const procedures: ProcedureText = {
     confirmOutage:
       '停止客户端。通过每个成员的客户端 URL，读取一个故障前就存在、且应用不会重新创建的键。' +
       '如果多数派都能返回该键，说明集群可用：除非你想回滚数据，否则请到此为止。',
+    confirmDatabase:
+      '列出包含该键的文件。如果没有任何成员列出 `snap/db`，请到此为止。' +
+      '列出了 `.wal` 文件的成员也许能从 WAL 重建数据库，否则请从备份恢复。',
     confirmNotListed:
-      '确认列表中没有该成员的名称或 peer URL。如果有，请到此为止，' +
-      '把该列表和日志一起重新诊断。',
+      '确认该成员不在列表中，URL 写错的 `unstarted` 条目也要算上。' +
+      '如果它被列为学习者，请到此为止，改为移除它再重新添加。' +
+      '如果它被列为投票成员，请到此为止，把该列表和日志一起重新诊断。',
     confirmUnstarted:
       '确认该成员在列表中显示为 `unstarted`，并记下它的 ID。如果它已经启动，请到此为止。',
     confirmLearner:
@@ -176,8 +184,8 @@ export const procedures: ProcedureText = {
     startByHand: '重新启动 etcd。如果是静态 Pod，请把清单文件放回原处。',
     removeMember: {
       text:
-        '移除该成员。如果刚发生过选举或提示 "unhealthy cluster"，请等几秒再试。如果一直失败，' +
-        '请到此为止。',
+        '如果该成员仍在列表中，请移除它。如果刚发生过选举或提示 "unhealthy cluster"，' +
+        '请等几秒再试。如果一直失败，请到此为止。',
       warning: '成员被移除后，不能再带着旧数据重新加入。切勿移除健康成员的 ID。',
     },
     removeIfListed: {
@@ -187,21 +195,24 @@ export const procedures: ProcedureText = {
       warning: '只存在于另一个集群中的键不会进入要保留的集群。请先复制需要的键。',
     },
     addLearner:
-      '把该成员添加为学习者，并记下命令输出的 ID 和设置。如果一直提示 "unhealthy cluster"，' +
-      '说明还有成员宕机：请启动它，或对它也执行以上步骤。etcd 3.3 请去掉该参数并跳过提升。',
+      '把该成员添加为学习者，并记下命令输出的 ID 和设置。如果一直提示 "unhealthy cluster" ' +
+      '或 "too many learner members"，请先修复宕机的那个成员，再重复这一步。' +
+      'etcd 3.3 请去掉该参数并跳过提升。',
     addVoter:
       '添加该成员，并记下命令输出的设置。如果一直提示 "unhealthy cluster"，' +
-      '说明还有成员宕机：请启动它，或对它也执行以上步骤。新成员会立即计入多数派，' +
+      '说明还有成员宕机：请先修复它，再重复这一步。新成员会立即计入多数派，' +
       '请尽快完成后面的步骤。',
     configurePod:
       '在 `/etc/kubernetes/etcd.yaml` 中，把 `--initial-cluster` 设为刚才输出的值，' +
       '设置 `--initial-cluster-state=existing`，并删除 `--force-new-cluster`（如果有）。' +
-      '沿用旧设置可能会启动一个空集群。',
+      '沿用旧设置可能会启动一个空集群。' +
+      NAME_TWICE,
     configure:
       '在该成员的设置中，把 `--initial-cluster` 设为刚才输出的值，' +
       '设置 `--initial-cluster-state=existing`，' +
       '并删除 `--force-new-cluster` 和服务发现参数（如果有）。' +
-      '沿用旧设置可能会启动一个空集群。',
+      '沿用旧设置可能会启动一个空集群。' +
+      NAME_TWICE,
     moveDataAside: {
       text: '如果有旧数据，把它移到一旁。单独设置的 `--wal-dir` 也必须移走。',
       warning: '此后，只有该成员才有的键将只存在于它的旧文件中。',
@@ -214,7 +225,9 @@ export const procedures: ProcedureText = {
       text: '只把数据库文件移到一旁。etcd 下次启动时会重新应用整个 WAL。',
       warning: '如果 WAL 也已损坏，etcd 将无法启动。改用其他方案之前，请先把该文件放回原处。',
     },
-    promote: '把学习者提升为有投票权的成员。它追上进度之前该命令会失败，请重试。',
+    promote:
+      '把学习者提升为有投票权的成员。它追上进度之前该命令会失败，请重试。' +
+      '如果启用了认证，请使用领导者的地址。',
     updatePeerUrl: {
       text: '登记其他成员能够访问到它的 URL。',
       warning: 'ID 或 URL 有误会使正常的成员失联，集群可能因此失去多数派。',
@@ -249,7 +262,7 @@ export const procedures: ProcedureText = {
       '成功之后才能继续，因为没有数据时 etcd 会启动一个空集群。',
     useRestoredWal: '如果该成员有单独的 WAL 目录，把恢复出的 WAL 移到那里。',
     compact: {
-      text: '把历史压缩到该修订版本。',
+      text: '把历史压缩到该修订版本。如果提示已经压缩过，请继续。',
       warning: '所有键的旧版本都会被丢弃，仍需要它们的监听必须重新开始。当前值会保留。',
     },
     defragmentFollowers:

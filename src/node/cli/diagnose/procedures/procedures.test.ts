@@ -12,6 +12,7 @@ import { assertDefined } from '#base/assert.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
 import {
+  addNewcomer,
   addWithMistypedUrl,
   damageDatabase,
   fillDatabase,
@@ -226,7 +227,13 @@ describe.concurrent('a printed procedure', () => {
     const site = await startSite(context, { platform: 'compose' });
     const learner = site.machine(3);
     await addWithMistypedUrl(site, learner, site.machine(1));
-    await repair(site, await diagnose(site, 'start-member-urls'), 'readd-learner', learner);
+    await repair(site, await diagnose(site, 'start-learner-urls'), 'readd-learner', learner);
+  });
+
+  it('removes a member that was added and never started', async (context) => {
+    const site = await startSite(context, { platform: 'systemd' });
+    const added = await addNewcomer(site, { platform: 'systemd', program: NEW.program });
+    await repair(site, await diagnose(site, 'member-unstarted'), 'remove-unstarted-member', added);
   });
 
   it('frees space and clears the NOSPACE alarm', async (context) => {

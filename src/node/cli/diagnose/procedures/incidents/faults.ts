@@ -1,8 +1,5 @@
 /** The faults of which incidents consist. */
 
-import { cpSync } from 'node:fs';
-import { join } from 'node:path';
-
 import { elementAt } from '#base/assert.ts';
 import { majorityOf } from '#base/majority.ts';
 import {
@@ -100,7 +97,7 @@ export const FAULTS = {
     minSize: 3,
     inject: onVictim(async (victim, { other }) => {
       await wipe(victim);
-      cpSync(join(other.dataDir, 'member'), join(victim.dataDir, 'member'), { recursive: true });
+      await victim.shell(`cp -a ${other.dataDir}/member ${victim.dataDir}`);
     }),
   },
   'empty-majority': EMPTY_MAJORITY,

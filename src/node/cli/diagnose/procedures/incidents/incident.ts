@@ -45,13 +45,13 @@ export function generateIncident(seed: number): Incident {
     const size = pick([1, 2, 3, 3, 3, 5]);
     const chosen = shuffle(NAMES, random).slice(0, pick([1, 2]));
     if (!isPossible(chosen, size)) continue;
-    return {
+    const circumstances = {
       platform: pick(SELF_MANAGED),
       members: shuffle(
         Array.from({ length: size }, (_, at) => at + 1),
         random,
       ),
-      faults: NAMES.filter((name) => chosen.includes(name)),
+
       input: pick([
         'logs',
         'logs',
@@ -62,5 +62,8 @@ export function generateIncident(seed: number): Incident {
       ] as const),
       laterWrites: pick([2, 20]),
     };
+    // Authentication affects every command, so it is the most common second fault.
+    const all = chosen.length === 1 && pick([true, false, false]) ? [...chosen, 'auth'] : chosen;
+    return { ...circumstances, faults: NAMES.filter((name) => all.includes(name)) };
   }
 }

@@ -25,7 +25,7 @@ interface Service {
 export interface Baseline extends Service {
   /** The acknowledged keys that are in a member's files. */
   readonly stored: readonly string[];
-  /** Those, and the ones that are only in the backup. */
+  /** Those, and the ones that are only in a backup. */
   readonly recoverable: readonly string[];
 }
 
@@ -37,7 +37,7 @@ export interface Claims {
   readonly isOver: boolean;
 }
 
-const QUICKLY = '--dial-timeout=2s --command-timeout=2s';
+const QUICKLY = '--dial-timeout=3s --command-timeout=3s';
 
 function* dataFilesOf({ database, walDir }: Machine): Generator<string> {
   if (existsSync(database)) yield database;
@@ -84,7 +84,7 @@ async function measure(site: Site): Promise<Service> {
 }
 
 /** Lets the applications write through every member that still works, and records the state. */
-export async function takeBaseline(site: Site, backup: string): Promise<Baseline> {
+export async function takeBaseline(site: Site, backups: readonly string[]): Promise<Baseline> {
   const service = await measure(site);
   for (const machine of service.writable) {
     const key = `via-${machine.name}`;
@@ -94,7 +94,7 @@ export async function takeBaseline(site: Site, backup: string): Promise<Baseline
   }
   const keys = [...site.acknowledged];
   const notStored = absentFrom(filesInUse(site), keys);
-  const lost = absentFrom([backup], notStored);
+  const lost = absentFrom(backups, notStored);
   return {
     ...service,
     stored: keys.filter((key) => !notStored.includes(key)),

@@ -2,7 +2,7 @@
 
 import { describeFinding } from '#analysis/findings/describe.ts';
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
-import type { ProcedureId } from '#analysis/findings/procedures/procedure.ts';
+import { isRestore, type ProcedureId } from '#analysis/findings/procedures/procedure.ts';
 import { toPlainText } from '#base/text/text-span.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
 import { englishReport } from '#i18n/en/diagnosis-report.ts';
@@ -12,7 +12,7 @@ import type { Operator } from '#node/cli/diagnose/procedures/testing/operator.ts
 import { logsOf, type Site } from '#node/cli/diagnose/procedures/testing/site.ts';
 import { textOutput } from '#node/cli/diagnose/text-output.ts';
 
-const ROUNDS_MAX = 4;
+const ROUNDS_MAX = 5;
 
 export interface Response {
   /** A few words for each procedure or fix that was tried. */
@@ -65,10 +65,13 @@ function subjectOf(site: Site, { members }: Diagnosis, finding: Finding): Machin
 const currentIn = (diagnosis: Diagnosis | undefined): Finding[] =>
   diagnosis?.findings.filter(({ isOver }) => isOver !== true) ?? [];
 
+const print = (diagnosis: Diagnosis): string => textOutput(diagnosis, englishAdvice, englishReport);
+
 const proceduresOf = (finding: Finding) => describeFinding(finding, englishAdvice).procedures;
 
 /** Returns the procedure that is printed in full, then the fixes, then the listed procedures. */
-function actionsOf(site: Site, diagnosis: Diagnosis, output: string): Action[] {
+function actionsOf(site: Site, diagnosis: Diagnosis): Action[] {
+  const output = print(diagnosis);
   const [printed, fixes, listed]: [Action[], Action[], Action[]] = [[], [], []];
   for (const finding of currentIn(diagnosis)) {
     const {
@@ -110,7 +113,10 @@ export async function respond(
   const order = incident.members.map((number) => site.machine(number));
   const actions: string[] = [];
   const tried = new Set<string>();
-  const keyOf = ({ what, subject }: Action): string => `${what} ${subject?.name}`;
+  const stopped = new Set<string>();
+  const keyOf = ({ what, subject }: Action): string =>
+    what !== 'start' && isRestore(what) ? what : `${what} ${subject?.name}`;
+  const isNew = (action: Action): boolean => !tried.has(keyOf(action));
   let hasPassedLastCheck = false;
 
   async function take(action: Action, diagnosis: Diagnosis): Promise<void> {
@@ -120,25 +126,41 @@ export async function respond(
       actions.push(`${finding.rule}: start`);
       return startNewcomer(site);
     }
-    const stop = await operator.follow(finding, what, subject);
+    const stop = await operator.follow(finding, what, subject, async () => {
+      const latest = site.diagnose();
+      const other =
+        latest && actionsOf(site, latest).find((one) => one.subject !== subject && isNew(one));
+      if (latest !== undefined && other !== undefined) await take(other, latest);
+    });
     hasPassedLastCheck = stop === undefined;
+    // After a change to the cluster, a procedure that stopped earlier may apply.
+    if (stop === undefined || stop.step === 'checkTolerance' || stop.step === 'checkRestored') {
+      for (const key of stopped) tried.delete(key);
+      stopped.clear();
+    } else stopped.add(keyOf(action));
     actions.push(
       `${finding.rule}: ${what}${stop === undefined ? '' : ` (${stop.step}: ${stop.reason})`}`,
     );
-    const offered = proceduresOf(finding).map(({ id }) => id);
     const id =
-      stop?.alternative === 'next' ? offered[offered.indexOf(what) + 1] : stop?.alternative;
-    const source = [finding, ...diagnosis.findings].find((one) =>
-      proceduresOf(one).some((procedure) => procedure.id === id),
+      stop?.alternative === 'first'
+        ? proceduresOf(finding).find((one) => one.id !== what)?.id
+        : stop?.alternative;
+    if (id === undefined) return undefined;
+    const member = stop?.subject ?? subject;
+    // The commands of a finding about another member would be wrong for this one.
+    const source = [finding, ...diagnosis.findings].find(
+      (one) =>
+        proceduresOf(one).some((procedure) => procedure.id === id) &&
+        (isRestore(id) || subjectOf(site, diagnosis, one) === member),
     );
-    if (id !== undefined && source !== undefined)
-      await take({ finding: source, subject, what: id }, diagnosis);
+    const alternative = source && { finding: source, subject: member, what: id };
+    if (alternative !== undefined && isNew(alternative)) await take(alternative, diagnosis);
     return undefined;
   }
 
   let { input } = incident;
   for (let round = 1; ; round++) {
-    let [diagnosis, output]: [Diagnosis | undefined, string] = [undefined, ''];
+    let diagnosis: Diagnosis | undefined;
     // After a repair, the members need a moment to log that the problem is over.
     const isPatient = hasPassedLastCheck || actions.at(-1)?.endsWith('start') === true;
     let next: Action | undefined;
@@ -148,14 +170,13 @@ export async function respond(
         await site.supervise();
         diagnosis = await collect(site, input, order);
         if (diagnosis === undefined) return undefined;
-        output = textOutput(diagnosis, englishAdvice, englishReport);
-        next = actionsOf(site, diagnosis, output).find((one) => !tried.has(keyOf(one)));
+        next = actionsOf(site, diagnosis).find(isNew);
         const isOver = actions.length > 0 && currentIn(diagnosis).length === 0;
         return isOver || (next !== undefined && !isPatient) || undefined;
       },
-      2000,
+      4000,
     );
-    operator.transcript += `\n## Diagnosis of ${input}\n${output}\n`;
+    operator.transcript += `\n## Diagnosis of ${input}\n${diagnosis === undefined ? '' : print(diagnosis)}\n`;
     if (next !== undefined && diagnosis !== undefined && round <= ROUNDS_MAX)
       await take(next, diagnosis);
     else if (input === 'logs')

@@ -30,8 +30,8 @@ export interface RunOptions {
   readonly evidence?: string;
 }
 
-/** The supervisors restart crashed members this many times, a second apart, before anyone looks. */
-const RESTARTS = 6;
+/** The supervisors restart crashed members this many times before anyone looks. */
+const RESTARTS = 3;
 
 /** Starts a cluster that has a backup and a newer key, and returns the path of the backup. */
 async function prepare(site: Site, options: SiteOptions): Promise<string> {
@@ -63,7 +63,7 @@ async function cause(site: Site, incident: Incident, program: string): Promise<s
     const victims = remaining.splice(0, victimCount(fault, members.length));
     await fault.inject({ site, options, victims, other: last, laterWrites });
   }
-  for (let n = 0; n < RESTARTS; n++) await Promise.all([site.supervise(), setTimeout(1000)]);
+  for (let n = 0; n < RESTARTS; n++) await Promise.all([site.supervise(), setTimeout(2000)]);
   return backup;
 }
 
@@ -74,7 +74,7 @@ export async function runIncident(
 ): Promise<Verdict & Response> {
   if (evidence !== undefined) rmSync(evidence, { recursive: true, force: true });
   const backup = await cause(site, incident, program);
-  const before = await takeBaseline(site, backup);
+  const before = await takeBaseline(site, [backup]);
   const operator = new Operator(site, patienceMillis, { 'snapshot-file': backup });
   const response = await respond(site, operator, incident, patienceMillis);
   // The oracle kills members, which would clutter the logs.

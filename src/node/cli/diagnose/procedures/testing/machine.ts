@@ -21,7 +21,7 @@ import type { SelfManagedPlatform } from '#analysis/findings/setup.ts';
 import { assertDefined } from '#base/assert.ts';
 
 /** Only these programs can run, so that no command reaches the real service manager. */
-const PROGRAMS = ['bash', 'cat', 'chown', 'cp', 'date', 'grep', 'ls', 'mv', 'rm', 'touch'];
+const PROGRAMS = ['bash', 'cat', 'chown', 'date', 'grep', 'ls', 'mv', 'rm', 'touch'];
 
 const STAND_INS: Readonly<Record<string, string>> = {
   systemctl: `case "$*" in
@@ -36,6 +36,9 @@ const STAND_INS: Readonly<Record<string, string>> = {
   pgrep: 'cat processes',
 };
 
+/** Saves CPU time when many clusters run at once. */
+const FRUGAL_GO = { GOMAXPROCS: '1', GOGC: '400' };
+
 export const LINUX = {
   isMissing: process.platform !== 'linux',
   skipReason: 'the commands are for Linux',
@@ -44,15 +47,20 @@ export const LINUX = {
 /** A limit for something that must happen. It only keeps a failure from hanging. */
 export const HANG_MILLIS = 120_000;
 
+/** On a busy machine, one attempt can use up all the time. */
+const ATTEMPTS_MIN = 3;
+
 /** Repeats an attempt until it has a result, or until the time is up. */
 export async function within<T>(
   millis: number,
   attempt: () => Promise<T | undefined> | T | undefined,
   pauseMillis = 500,
 ): Promise<T | undefined> {
-  for (const end = Date.now() + millis; ; await setTimeout(pauseMillis)) {
+  const end = Date.now() + millis;
+  for (let attempts = 1; ; attempts++) {
     const result = await attempt();
-    if (result !== undefined || Date.now() >= end) return result;
+    if (result !== undefined || (attempts >= ATTEMPTS_MIN && Date.now() >= end)) return result;
+    await setTimeout(pauseMillis);
   }
 }
 
@@ -103,7 +111,9 @@ export class Machine {
     );
     for (const [tool, path] of [...PROGRAMS.map((one) => [one, locate(one)] as const), ...tools])
       symlinkSync(path, join(root, 'bin', tool));
-    for (const [tool, script] of Object.entries(STAND_INS))
+    // Most of a WAL file is zeros.
+    const cp = `exec ${locate('cp')} --sparse=always "$@"`;
+    for (const [tool, script] of Object.entries({ ...STAND_INS, cp }))
       writeFileSync(join(root, 'bin', tool), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
     writeFileSync(join(root, 'processes'), '');
   }
@@ -122,6 +132,12 @@ export class Machine {
 
   get peerUrl(): string {
     return this.flag('listen-peer-urls');
+  }
+
+  /** The flags with which etcdctl connects from this machine. */
+  get tlsFlags(): string {
+    const { 'trusted-ca-file': ca, 'cert-file': cert, 'key-file': key } = this.flags;
+    return cert === undefined ? '' : `--cacert=${ca} --cert=${cert} --key=${key}`;
   }
 
   get database(): string {
@@ -198,7 +214,7 @@ export class Machine {
   #start(): void {
     const args = Object.entries(this.flags).map(([flag, value]) => `--${flag}=${value}`);
     const child = spawn(this.program, args, {
-      env: { TZ: 'UTC' },
+      env: { ...FRUGAL_GO, TZ: 'UTC' },
       stdio: ['ignore', 'ignore', 'pipe'],
     });
     this.#child = child;
@@ -222,7 +238,7 @@ export class Machine {
   }
 
   shell(command: string): Promise<Outcome> {
-    const env = { PATH: join(this.root, 'bin'), MEMBER: this.name };
+    const env = { ...FRUGAL_GO, PATH: join(this.root, 'bin'), MEMBER: this.name };
     return new Promise((resolve) => {
       const child = execFile(
         'bash',

@@ -74,25 +74,27 @@ export class Operator {
 
   /**
    * @param subject the member to repair, unless the steps show which one it is
-   * @param until the first step to leave out
+   * @param repairOther responds to the failure of a second member, when a step asks for that
    */
   async follow(
     finding: Finding,
     id: ProcedureId,
     subject: Machine | undefined,
-    until?: StepId,
+    repairOther = (): Promise<void> => Promise.resolve(),
   ): Promise<Stop | undefined> {
     const { site, patienceMillis } = this;
     const { intro, steps } = procedureOf(finding, id);
     const notes = intro.map(toPlainText).join(' ');
-    const user = notes.includes('--user') ? site.user : '';
+    const missingFlags = (request: string, { tlsFlags }: Machine): string[] => [
+      notes.includes('TLS flags') && !request.includes('--cacert') ? tlsFlags : '',
+      notes.includes('--user') ? site.user : '',
+    ];
     const values = new Map(Object.entries(this.known));
     const firstCopy = this.copies.length;
     const shown = { text: '' };
     const state = { subject };
     this.transcript += `\n## ${id} ${subject?.name ?? ''}\n`;
     for (const step of steps) {
-      if (step.id === until) return undefined;
       this.transcript += `# ${step.id}\n`;
       const isOnAll = notes.includes(englishAdvice.procedures.notes.everyMember);
       const on = isOnAll ? site.machines : [state.subject ?? site.machine(1)];
@@ -105,7 +107,10 @@ export class Operator {
         run: async (machine = assertDefined(on[0], 'a machine'), own = {}) => {
           const command = assertDefined(step.command, `the command of ${step.id}`)
             .replaceAll(' /etc/kubernetes/', ` ${machine.root}/etc/kubernetes/`)
-            .replaceAll(/etcdctl --endpoints=\S+/g, (start) => `${start} ${user}`.trim())
+            .replaceAll(/etcdctl(?= (--endpoints=[^&]+))/g, (name, request: string) =>
+              [name, ...missingFlags(request, machine)].filter(Boolean).join(' '),
+            )
+            .replace(/(?<=--endpoints=)\S+/, (printed) => own['endpoints'] ?? printed)
             .replaceAll(/<([a-z-]+)>/g, (_, name: string) => {
               const isAboutOne = isOnAll || state.subject !== undefined;
               const setting = isAboutOne ? SETTINGS[name]?.(machine) : undefined;
@@ -127,10 +132,7 @@ export class Operator {
           });
           return objection;
         },
-        repeatAbove: (other) => {
-          const { allEndpoints, unit } = finding.targets;
-          return this.follow({ ...finding, targets: { allEndpoints, unit } }, id, other, step.id);
-        },
+        repairOther,
       };
       const objection = await this.#take(step.id, desk);
       if (objection !== undefined) {
@@ -139,7 +141,7 @@ export class Operator {
       }
       this.completed.add(step.id);
       // The kubelet takes a while to notice that a manifest is gone.
-      if (step.id !== 'stopPod') await site.supervise();
+      if (step.id !== 'stopPod') await Promise.all(on.map((machine) => machine.supervise()));
     }
     this.completed.add(id);
     return undefined;

@@ -20,7 +20,9 @@ export interface Objection {
   /** Whether trying again is pointless. */
   readonly isFinal?: boolean;
   /** The procedure that the step names for this case. */
-  readonly alternative?: ProcedureId | 'next';
+  readonly alternative?: ProcedureId | 'first';
+  /** The member that the alternative is for, if it is a different one. */
+  readonly subject?: Machine;
 }
 
 type Response = Objection | undefined;
@@ -36,12 +38,12 @@ export interface Desk {
   readonly on: readonly Machine[];
   /** The database files that this procedure has saved. */
   readonly copies: readonly string[];
-  /** Runs the step's command once. */
+  /** Runs the step's command once. The value `endpoints` replaces the printed ones. */
   run(machine?: Machine, values?: Readonly<Record<string, string>>): Promise<Outcome>;
   /** Repeats an attempt for a while, until there is no objection or a final one. */
   insist(attempt: () => Promise<Response>): Promise<Response>;
-  /** Takes the earlier steps for another member. */
-  repeatAbove(other: Machine): Promise<Response>;
+  /** Diagnoses and repairs a member other than the subject. */
+  repairOther(): Promise<void>;
 }
 
 type Reading = (desk: Desk) => Promise<Response>;
@@ -73,21 +75,16 @@ function note({ values }: Desk, name: string, value: string | undefined): Respon
   return undefined;
 }
 
-/** On a busy machine, a request can time out and still take effect. */
-function succeed(desk: Desk, alreadyDone?: RegExp, values?: Record<string, string>) {
-  let isRepeated = false;
-  return desk.insist(async () => {
-    const outcome = await desk.run(undefined, values);
-    const isDone = outcome.isOk || (isRepeated && alreadyDone?.test(outcome.output) === true);
-    isRepeated ||= /deadline exceeded|timed out/.test(outcome.output);
-    return isDone ? undefined : failure(outcome);
-  });
-}
-
+/** Repeats the command until it succeeds, or fails in a way that shows that it is not needed. */
 const request =
-  (alreadyDone?: RegExp): Reading =>
+  (notNeeded?: RegExp, values?: Record<string, string>): Reading =>
   (desk) =>
-    succeed(desk, alreadyDone);
+    desk.insist(async () => {
+      const outcome = await desk.run(undefined, values);
+      return outcome.isOk || notNeeded?.test(outcome.output) === true
+        ? undefined
+        : failure(outcome);
+    });
 
 /** Runs the command once on each machine to which it applies. */
 const local =
@@ -115,12 +112,17 @@ const awaitStop: Reading = (desk) =>
     return outcomes.every(({ output }) => output === '') ? undefined : notYet('etcd still runs');
   });
 
-const configure = byHand((machine, { site, values }) =>
-  machine.configure({
-    'initial-cluster': values.get('printed-cluster') ?? site.initialCluster,
-    'initial-cluster-state': 'existing',
-  }),
-);
+const configure = byHand(async (machine, { site, values }) => {
+  let cluster = values.get('printed-cluster') ?? site.initialCluster;
+  for (const other of site.machines) {
+    const misnamed = `${machine.name}=${other.peerUrl}`;
+    if (other === machine || !cluster.includes(misnamed)) continue;
+    cluster = cluster.replace(misnamed, `${other.name}=${other.peerUrl}`);
+    await other.stop('SIGTERM');
+    await other.supervise();
+  }
+  machine.configure({ 'initial-cluster': cluster, 'initial-cluster-state': 'existing' });
+});
 
 // Status tables
 
@@ -132,17 +134,26 @@ const othersWithLeader = (rows: readonly Row[], desk: Desk): Row[] =>
 
 const indexOf = (row: Row): number => Number(row['RAFT INDEX']);
 
-const confirmFailed = inspect(({ stdout }, desk) => {
-  const { site, state } = desk;
-  const rows = rowsOf(stdout);
-  state.subject ??= site.machines.find((one) => !stdout.includes(one.clientUrl));
-  const others = othersWithLeader(rows, desk);
-  if (others.length < majorityOf(site.machines.length)) return notYet('no majority has a leader');
-  const own = rows.find((row) => isOfSubject(row, desk));
-  const isFine = own?.['ERRORS'] === '' && others.every((row) => indexOf(row) < indexOf(own) + 100);
-  if (state.subject === undefined || isFine) return stop('the member is healthy');
-  return note(desk, 'healthy-endpoint', others[0]?.['ENDPOINT']);
-});
+const confirmFailed: Reading = (desk) =>
+  desk.insist(async () => {
+    const { site, state, values } = desk;
+    const { stdout } = await desk.run(undefined, { endpoints: site.endpoints });
+    const rows = rowsOf(stdout);
+    state.subject ??= site.machines.find((one) => !stdout.includes(one.clientUrl));
+    if (state.subject === undefined) return stop('no member has failed');
+    const others = othersWithLeader(rows, desk);
+    const healthy = site.machines.find((one) => one.clientUrl === others[0]?.['ENDPOINT']);
+    if (healthy === undefined || others.length < majorityOf(site.machines.length))
+      return { reason: 'no majority has a leader', alternative: 'first' };
+    const own = rows.find((row) => isOfSubject(row, desk));
+    if (own?.['ERRORS'] === '' && others.every((row) => indexOf(row) < indexOf(own) + 100)) {
+      const list = await site.request(healthy, 'member list -w table');
+      if (!list.isOk) return failure(list);
+      if (entryOf(list.stdout, desk)?.['ID'] === own['ID']) return stop('the member is healthy');
+    }
+    values.set('healthy-ids', others.map((row) => row['ID']).join());
+    return note(desk, 'healthy-endpoint', healthy.clientUrl);
+  });
 
 const findOddHash = inspect(({ stdout }, desk) => {
   const { site, state } = desk;
@@ -209,18 +220,57 @@ const confirmEntry = (object: (row: Row) => Response): Reading =>
     return object(row) ?? note(desk, 'member-id', row['ID']);
   });
 
-const addOnce = read((output, desk) => {
-  note(desk, 'new-member-id', /Member +(\w+) added/.exec(output)?.[1]);
-  return note(desk, 'printed-cluster', /^ETCD_INITIAL_CLUSTER="(.*)"/m.exec(output)?.[1]);
-});
+const NOT_LISTED = 'none';
+
+const removeIfListed: Reading = async (desk) => {
+  const { values } = desk;
+  const id = values.get('member-id');
+  if (id !== undefined && values.get('healthy-ids')?.includes(id) === true)
+    return stop('the ID is that of a healthy member');
+  return id === NOT_LISTED ? undefined : request(/member not found/)(desk);
+};
+
+const addOnce: Reading = (desk) => {
+  let hasTimedOut = false;
+  return inspect(async (outcome) => {
+    const { isOk, output } = outcome;
+    const { site, state, values } = desk;
+    hasTimedOut ||= /deadline exceeded|timed out/.test(output);
+    // On a busy machine, a request can time out and still take effect.
+    if (hasTimedOut && output.includes('already exists') && state.subject !== undefined) {
+      const asked = site.machines.find((one) => one.clientUrl === values.get('healthy-endpoint'));
+      return note(desk, 'new-member-id', asked && (await site.idOf(state.subject, asked)));
+    }
+    if (!isOk) return failure(outcome);
+    note(desk, 'new-member-id', /Member +(\w+) added/.exec(output)?.[1]);
+    return note(desk, 'printed-cluster', /^ETCD_INITIAL_CLUSTER="(.*)"/m.exec(output)?.[1]);
+  })(desk);
+};
 
 const add: Reading = async (desk) => {
   const objection = await addOnce(desk);
-  const down = desk.site.machines.find((one) => one !== desk.state.subject && !one.isRunning);
-  if (objection?.reason.includes('unhealthy cluster') !== true || down === undefined)
-    return objection;
-  return (await desk.repeatAbove(down)) ?? addOnce(desk);
+  if (!/unhealthy cluster|too many learner/.test(objection?.reason ?? '')) return objection;
+  await desk.repairOther();
+  return addOnce(desk);
 };
+
+async function leaderOf(site: Site): Promise<string | undefined> {
+  const running = site.machines.filter((one) => one.isRunning).map((one) => one.clientUrl);
+  const { stdout } = await site.request(
+    site.machine(1),
+    'endpoint status -w table',
+    running.join(),
+  );
+  return rowsOf(stdout).find((row) => row['IS LEADER'] === 'true')?.['ENDPOINT'];
+}
+
+const promote: Reading = (desk) =>
+  desk.insist(async () => {
+    const endpoints = desk.site.user === '' ? undefined : await leaderOf(desk.site);
+    const outcome = await desk.run(undefined, endpoints === undefined ? {} : { endpoints });
+    const isDone = outcome.isOk || /can only promote a learner member$/m.test(outcome.output);
+    return isDone ? undefined : failure(outcome);
+  });
 
 const checkTolerance = read((output, { site }) => {
   const rows = rowsOf(output);
@@ -245,6 +295,15 @@ const confirmOutage: Reading = async (desk) => {
   return count >= majorityOf(machines.length) ? stop('the cluster works') : undefined;
 };
 
+const confirmDatabase: Reading = async (desk) => {
+  const outcomes = await Promise.all(desk.on.map((one) => desk.run(one)));
+  if (outcomes.some(({ stdout }) => /\/snap\/db$/m.test(stdout))) return undefined;
+  const withWal = desk.on.find((_, at) => outcomes[at]?.stdout.includes('.wal'));
+  return withWal === undefined
+    ? stop('no file has the old key', 'restore-backup')
+    : { ...stop('only a WAL has the old key', 'replay-wal'), subject: withWal };
+};
+
 const chooseDatabase: Reading = async (desk) => {
   const usable: { path: string; revision: number }[] = [];
   for (const path of desk.copies.filter((one) => one.endsWith('/member/snap/db'))) {
@@ -265,17 +324,13 @@ const checkRestored = read((output, desk) => {
   return note(desk, 'healthy-endpoint', /"Endpoint":"([^"]+)"/.exec(output)?.[1]);
 });
 
-const transferLeadership = inspect((outcome) =>
-  outcome.isOk || outcome.output.includes('no leader endpoint given')
-    ? undefined
-    : failure(outcome),
-);
-
 const READINGS: Partial<Record<StepId, Reading>> = {
   findHealthy: inspect(({ stdout }, desk) =>
     note(desk, 'healthy-endpoint', othersWithLeader(rowsOf(stdout), desk)[0]?.['ENDPOINT']),
   ),
-  findMember: read((output, desk) => void note(desk, 'member-id', entryOf(output, desk)?.['ID'])),
+  findMember: read((output, desk) =>
+    note(desk, 'member-id', entryOf(output, desk)?.['ID'] ?? NOT_LISTED),
+  ),
   findRevision,
   findSharedRevision: findRevision,
   chooseCluster,
@@ -291,13 +346,12 @@ const READINGS: Partial<Record<StepId, Reading>> = {
     output.includes(OLD_KEY) ? undefined : stop('the old key is missing', 'rebuild-from-member'),
   ),
   confirmOutage,
-  confirmNotListed: read((output, { state: { subject } }) =>
-    rowsOf(output).some(
-      (row) => row['NAME'] === subject?.name || row['PEER ADDRS'] === subject?.peerUrl,
-    )
-      ? stop('the member is listed')
-      : undefined,
-  ),
+  confirmDatabase,
+  confirmNotListed: read((output, desk) => {
+    const row = entryOf(output, desk);
+    if (row?.['IS LEARNER'] === 'true') return stop('the member is a learner', 'readd-learner');
+    return row === undefined ? undefined : stop('the member is listed');
+  }),
   confirmUnstarted: confirmEntry((row) =>
     row['STATUS'] === 'unstarted' ? undefined : stop('the member has started'),
   ),
@@ -313,7 +367,7 @@ const READINGS: Partial<Record<StepId, Reading>> = {
   confirmWholeWal: async (desk) => {
     const { stdout } = await desk.run();
     const isWhole = !/\.snap$/m.test(stdout) && /^0{16}-0{16}\.wal$/m.test(stdout);
-    return isWhole ? undefined : stop('the WAL is incomplete', 'next');
+    return isWhole ? undefined : stop('the WAL is incomplete');
   },
   confirmFull: inspect(({ stdout }) => {
     if (stdout.includes('CORRUPT')) return stop('there is a CORRUPT alarm');
@@ -333,16 +387,15 @@ const READINGS: Partial<Record<StepId, Reading>> = {
   stopByHand: byHand((machine) => machine.setEnabled(false)),
   startByHand: byHand((machine) => machine.setEnabled(true)),
 
-  removeMember: request(/member not found/),
-  removeIfListed: async (desk) =>
-    desk.values.has('member-id') ? succeed(desk, /member not found/) : undefined,
+  removeMember: removeIfListed,
+  removeIfListed,
   addLearner: add,
   addVoter: add,
   configure,
   configurePod: configure,
   moveDataAside: local(({ dataDir }) => existsSync(join(dataDir, 'member'))),
   moveWalAside: local(hasWalDir),
-  promote: request(/can only promote a learner member$/m),
+  promote,
   updatePeerUrl: request(),
   useNewPeerUrl: byHand(async (machine, { values }) => {
     const url = values.get('new-peer-url') ?? machine.peerUrl;
@@ -362,12 +415,12 @@ const READINGS: Partial<Record<StepId, Reading>> = {
   compact: request(/has been compacted/),
   defragmentFollowers: async (desk) => {
     for (const url of desk.values.get('followers')?.match(/\S+/g) ?? []) {
-      const objection = await succeed(desk, undefined, { 'follower-endpoint': url });
+      const objection = await request(undefined, { 'follower-endpoint': url })(desk);
       if (objection !== undefined) return objection;
     }
     return undefined;
   },
-  moveLeader: transferLeadership,
+  moveLeader: request(/no leader endpoint given/),
   defragmentFormerLeader: request(),
   listAlarms: read((output) =>
     output.includes('CORRUPT') ? stop('there is a CORRUPT alarm') : undefined,

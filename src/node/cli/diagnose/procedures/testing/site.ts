@@ -140,6 +140,7 @@ export class Site {
       'listen-peer-urls': peer,
       'initial-advertise-peer-urls': peer,
       'unsafe-no-fsync': 'true',
+      'heartbeat-interval': '200',
       ...flags,
     });
     if (platform === 'kubeadm') {
@@ -185,12 +186,9 @@ export class Site {
 
   /** Runs etcdctl once, on a member's machine. */
   request(machine: Machine, args: string, endpoints = machine.clientUrl): Promise<Outcome> {
-    const { flags } = machine;
-    const tls =
-      flags['cert-file'] === undefined
-        ? ''
-        : `--cacert=${flags['trusted-ca-file']} --cert=${flags['cert-file']} --key=${flags['key-file']}`;
-    return machine.shell(`etcdctl --endpoints=${endpoints} ${tls} ${this.user} ${args}`);
+    return machine.shell(
+      `etcdctl --endpoints=${endpoints} ${machine.tlsFlags} ${this.user} ${args}`,
+    );
   }
 
   /** Runs etcdctl against a member until it succeeds, or fails in the given way. */
