@@ -111,6 +111,21 @@ describe('imports', () => {
     }
     expect(findCycle(folders)).toBeUndefined();
   });
+
+  it('form no cycle between features, even through drawings and lazy parts', () => {
+    const featureOf = (path: string) => /^src\/web\/features\/([^/]+)\//.exec(path)?.[1];
+    const features = new Map<string, Set<string>>();
+    for (const path of [...IMPORTS.keys()].map((one) => `src/${one}`)) {
+      const feature = featureOf(path);
+      if (feature === undefined) continue;
+      const known = features.get(feature) ?? new Set<string>();
+      for (const other of everyImportOf(path).map(featureOf))
+        if (other !== undefined && other !== feature) known.add(other);
+      features.set(feature, known);
+    }
+    expect(features.get('cluster-area')).toContain('space-time');
+    expect(findCycle(features)).toBeUndefined();
+  });
 });
 
 describe('modules', () => {

@@ -63,7 +63,7 @@ export const PAGE_CHUNKS = [
     'analysis/reachability/examples.ts',
   ]),
   chunk('presenter', [
-    'web/features/course/scroll-to-new.ts',
+    'web/shared/hooks/scroll-to-new.ts',
     'web/shared/styles/prompt-panel.css',
     'web/app/layout/parts/PresenterTools.tsx',
   ]),

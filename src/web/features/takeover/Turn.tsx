@@ -10,7 +10,7 @@ import { englishPlayer } from '#i18n/en/player.ts';
 import { englishTakeover } from '#i18n/en/takeover.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Stack, Row } from '#web/shared/components/Flex.tsx';
-import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
+import { scrollToNew } from '#web/shared/hooks/scroll-to-new.ts';
 import { pendingPrompt } from '#web/store/actions/takeover-actions.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Choices } from '#web/features/takeover/Choices.tsx';

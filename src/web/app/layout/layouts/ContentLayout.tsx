@@ -10,7 +10,7 @@ type ContentPage = Exclude<PageId, 'playground'>;
 
 const PAGES: Readonly<Record<ContentPage, ComponentType>> = {
   course: lazy(async () => ({
-    default: (await import('#web/features/course/page/CoursePage.tsx')).CoursePage,
+    default: (await import('#web/app/layout/parts/CoursePage.tsx')).CoursePage,
   })),
   'build-raft': lazy(async () => ({
     default: (await import('#web/features/build-raft/page/BuildRaftPage.tsx')).BuildRaftPage,

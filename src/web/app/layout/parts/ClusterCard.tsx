@@ -7,7 +7,7 @@ import { Segmented } from '#web/shared/components/Segmented.tsx';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { ErrorBoundary, LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { ClusterViewArea } from '#web/features/cluster/ClusterViewArea.tsx';
+import { ClusterViewArea } from '#web/features/cluster-area/ClusterViewArea.tsx';
 import { EventCaption } from '#web/features/cluster/EventCaption.tsx';
 import { FaultToolbar } from '#web/features/faults/FaultToolbar.tsx';
 import { Headline } from '#web/app/layout/parts/Headline.tsx';

@@ -2,7 +2,7 @@
 
 import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
-import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
+import { scrollToNew } from '#web/shared/hooks/scroll-to-new.ts';
 
 type ElementRef = RefObject<HTMLElement | null>;
 

@@ -5,7 +5,7 @@ import { englishExamples } from '#i18n/en/examples.ts';
 import type { RequestRow } from '#protocol/examples.ts';
 import type { Frame } from '#protocol/frame.ts';
 import type { PictureView } from '#protocol/lesson-picture.ts';
-import { ClusterViewArea } from '#web/features/cluster/ClusterViewArea.tsx';
+import { ClusterViewArea } from '#web/features/cluster-area/ClusterViewArea.tsx';
 import { drawnClients, type ClusterData } from '#web/features/cluster/drawing/cluster-data.ts';
 import { storedValues } from '#web/features/course/picture/drawing/member-text.ts';
 import { PicturePanel } from '#web/features/course/picture/LessonPicture.tsx';
