@@ -18,7 +18,7 @@ type Outcome = 'killed' | 'timed out' | 'survived';
 const RUN_TIMEOUT_MS = 20_000;
 
 const read = (path: string): string =>
-  readFileSync(new URL(`../../../testdata/build-raft/${path}`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../testdata/build-raft/${path}`, import.meta.url), 'utf8');
 
 /** Runs `seeds` runs of each test, or the default number, and stops before shrinking. */
 function check(program: Program, seeds?: number): Outcome {
