@@ -4,7 +4,7 @@ import { useRef, useState, type ChangeEvent, type JSX } from 'react';
 import { useStore } from 'zustand';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { formatRoute } from '#web/store/navigation/route.ts';
 import { MenuList } from '#web/shared/menu/MenuList.tsx';
 import { downloadCode, type FileNotice } from '#web/features/build-raft/page/Notices.tsx';
@@ -28,7 +28,10 @@ interface Replacement {
   readonly step?: Stage;
 }
 
-async function shareCode({ work, store, codeOf }: Session): Promise<FileNotice> {
+async function shareCode(
+  { work, store, codeOf }: Session,
+  copy: (text: string) => Promise<boolean>,
+): Promise<FileNotice> {
   const code = codeOf(work.store.getState());
   const { check } = store.getState();
   // The failure of an earlier version would point to the wrong lines.
@@ -40,12 +43,7 @@ async function shareCode({ work, store, codeOf }: Session): Promise<FileNotice> 
   // The current query may contain the secret for the client ports.
   const query = formatRoute('', { page: 'build-raft' });
   const address = `${location.origin}${location.pathname}${query}${fragment}`;
-  try {
-    await navigator.clipboard.writeText(address);
-    return { type: 'linkCopied', code, address, hasFailure };
-  } catch {
-    return { type: 'linkReady', code, address, hasFailure };
-  }
+  return { type: (await copy(address)) ? 'linkCopied' : 'linkReady', code, address, hasFailure };
 }
 
 /** Clears the input, so that the same file can be chosen again. */
@@ -65,6 +63,7 @@ interface FileMenuProps {
 
 export function FileMenu({ session, onNotice }: FileMenuProps): JSX.Element {
   const { file, replace } = useMessages(englishWorkbench);
+  const { copy } = useActions();
   const work = useStore(session.work.store);
   const [isOpen, setOpen] = useState(false);
   const [asked, setAsked] = useState<Replacement>();
@@ -115,7 +114,7 @@ export function FileMenu({ session, onNotice }: FileMenuProps): JSX.Element {
           {item(file.download, () => downloadCode(session))}
           {item(file.upload, () => input?.click())}
           {item(file.openFailure, () => failureInput?.click())}
-          {item(file.share, () => void shareCode(session).then(onNotice))}
+          {item(file.share, () => void shareCode(session, copy).then(onNotice))}
           {HAS_SOLUTIONS &&
             step !== 1 &&
             item(file.useReference, () =>
