@@ -1,6 +1,6 @@
 /**
- * Compares a paused page and its components with their baselines, as text and as pixels. See
- * docs/internals/testing.md.
+ * Compares a paused page and its components with their baselines, as text and, for some, as pixels.
+ * See docs/internals/testing.md.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,6 +11,7 @@ import { expect, test as base } from '../support/playground.ts';
 import { containerSizes, pinningStyles, setStyles, SIZE_SLACK } from './containers.ts';
 import { outlines } from './outline.ts';
 import { adoptPlatform, chooseComparison, currentPlatform, type Comparison } from './platform.ts';
+import { SCREENSHOTS } from './screenshots.ts';
 
 const BASELINES = fileURLToPath(new URL('baselines', import.meta.url));
 
@@ -164,7 +165,8 @@ export const test: ReturnType<typeof base.extend<Fixtures>> = base.extend<Fixtur
       for (const [part, text] of Object.entries(await settledTexts(page, name, selectors, isLoose)))
         expect.soft(text).toMatchSnapshot(['text', name, `${part}.txt`]);
       for (const [part, selector] of Object.entries(selectors))
-        await expectPixels(page, selector, ['screenshots', folder, name, `${part}.png`], isLoose);
+        if (SCREENSHOTS.includes(`${name}/${part}`))
+          await expectPixels(page, selector, ['screenshots', folder, name, `${part}.png`], isLoose);
       if (isLoose) await setStyles(page, 0, '');
     });
     // The next test may reuse this page.

@@ -1,0 +1,36 @@
+/**
+ * The baselines that have a screenshot as well as text, as `name/part`. Each update of a screenshot
+ * stays in the history for good, so these cover only each page, component, theme and language.
+ */
+export const SCREENSHOTS: readonly string[] = [
+  'analyze/page',
+  'build-raft/page',
+  'calm-explained/why',
+  'calm-phone-dark/page',
+  'calm-wide-dark-zh/page',
+  'calm-wide/page',
+  'course/page',
+  'data/data',
+  'data/terminal',
+  'docs/page',
+  'election-wide/cluster',
+  'examples/page',
+  'first-leader/page',
+  'lesson-write/page',
+  'lost-quorum-wide/cluster',
+  'member/member',
+  'partition-phone/page',
+  'puzzle/page',
+  'seven-phone-dark/page',
+  'seven-wide/cluster',
+  'snapshot-wide/log',
+  'successor-dark/page',
+  'truncation-time-tablet-zh/page',
+  'truncation-wide/log',
+  'two-leaders-time-tablet-zh/space-time',
+  'two-leaders-wide/cluster',
+  'two-leaders-wide/timeline',
+  'violated-wide-dark-zh/safety',
+  'write-in-flight/cluster',
+  'write-in-flight/request',
+];
