@@ -26,7 +26,8 @@ etcd-playground --headless --chaos instead.
   --seeds A..B     seeds to run (default 1..20)
   --nodes N        number of members, 1 to 9 (default 3)
   --for D          simulated time per seed (default 60s)
-  --profile V      use only this etcd version: ${PROFILE_CHOICES_TEXT}
+  --profile V      etcd version for every seed: ${PROFILE_CHOICES_TEXT}
+                   (default: 3.4.23 for odd seeds and 3.5 for even ones, unless --break needs one)
   --mix NAME       use only this mix of faults
   --break RULE     disable a Raft or etcd rule, and stop at the first seed with a violation
   --jobs N         number of seeds to run at once (default: one per core)
