@@ -4,7 +4,6 @@ import { CRASH_POINT_NAMES, type CrashPoint } from '#etcd/server/contract/crash-
 import { USAGE } from '#node/cli/playground/arguments.ts';
 import { TUTORIAL_SECTIONS } from '#node/tutorials/examples.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
-import { PLAY_HELP } from '#sim/commands/play-help.ts';
 import { SHELL_HELP } from '#terminal/shell/commands/shell-help.ts';
 import { english } from '#i18n/en/page.ts';
 import { commandLabel, COMMANDS, PAGE_COMMANDS } from '#web/shared/commands/page-commands.ts';
@@ -82,7 +81,6 @@ export const REGIONS: Regions = {
   'cli-help': codeBlock(USAGE),
   'crash-points': crashPoints(),
   'event-kinds': wrap(EVENT_KINDS.map(code).join(', ')),
-  'play-help': codeBlock(PLAY_HELP),
   'shell-help': codeBlock(SHELL_HELP),
   shortcuts: shortcuts(),
   'tutorial-results': tutorialResults(),
