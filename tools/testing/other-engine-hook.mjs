@@ -11,6 +11,9 @@ const STAND_IN = 'runtime/testing/other-engine.ts';
 export const standInFor = (specifier, importer = '') =>
   REPLACED.includes(specifier) && !importer.endsWith(STAND_IN) ? `#${STAND_IN}` : undefined;
 
+export const resolveSync = (specifier, context, next) =>
+  next(standInFor(specifier, context.parentURL) ?? specifier, context);
+
 /** A `#` import names the same file wherever it is in the source, so it is resolved only once. */
 const resolved = new Map();
 

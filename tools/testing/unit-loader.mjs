@@ -1,5 +1,9 @@
 /** Registers Node's loader hooks for unit tests. The last hook registered runs first. */
 import '@oxc-node/core/register';
-import { register } from 'node:module';
+import nodeModule from 'node:module';
+import { resolveSync } from './other-engine-hook.mjs';
 
-register('./other-engine-hook.mjs', import.meta.url);
+// On Node 26, oxc's hooks are synchronous and never pass imports on to an asynchronous hook.
+if (Number.parseInt(process.versions.node, 10) >= 26)
+  nodeModule.registerHooks({ resolve: resolveSync });
+else nodeModule.register('./other-engine-hook.mjs', import.meta.url);
