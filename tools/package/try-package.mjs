@@ -1,7 +1,8 @@
 /**
- * Installs the package into a temporary folder, once from its tarball and once from a git URL (the
- * last commit). Checks that each installation serves the page, runs a cluster for a client and runs
- * every subcommand, then removes it. The tarball also has to pass the guide's Vitest example.
+ * Installs the package into a temporary folder, once from a tarball built as in the Dockerfile and
+ * once from a git URL (the last commit). Checks that each installation serves the page, runs a
+ * cluster for a client and runs every subcommand, then removes it. The tarball also has to pass the
+ * guide's Vitest example.
  */
 import { once } from 'node:events';
 import {
@@ -15,7 +16,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { text as readAll } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import spawn from 'cross-spawn';
@@ -53,6 +54,15 @@ function checkNoInstallScripts(installed, warnings) {
 function checkCodeCache(installed) {
   if (!readdirSync(join(installed, 'dist-node')).some((name) => name.endsWith('.cache')))
     throw new Error('the package has no code cache');
+}
+
+/** The page finds its sample logs with a glob, so it also builds without them. */
+function checkSampleLogs(installed) {
+  const assets = readdirSync(join(installed, 'dist', 'assets'));
+  const missing = ['etcd-1', 'etcd-2', 'etcd-3'].filter(
+    (log) => !assets.some((name) => name.startsWith(`${log}-`)),
+  );
+  if (missing.length > 0) throw new Error(`the site has no sample log of ${missing.join(', ')}`);
 }
 
 /** Packages that the notices must list: some from the page, a worker, a font and the command. */
@@ -168,6 +178,7 @@ async function tryInstalled(name, source) {
   const installed = join(folder, 'node_modules', 'etcd-playground');
   if (source.endsWith('.tgz')) checkNoInstallScripts(installed, stderr);
   checkCodeCache(installed);
+  checkSampleLogs(installed);
   const command = join(folder, 'node_modules', '.bin', 'etcd-playground');
   const client = [process.execPath, join(work, 'client.mjs')];
   const said = await run(
@@ -213,19 +224,33 @@ async function tryApi(folder) {
   console.log('ok: API');
 }
 
+/** Copies the files that `COPY . .` in the Dockerfile would. */
+function copyDockerContext(destination) {
+  const ignored = readFileSync(join(ROOT, 'tools/package/Dockerfile.dockerignore'), 'utf8')
+    .split('\n')
+    .filter((line) => line !== '' && !line.startsWith('#'));
+  const pattern = ignored.find((line) => /[^\w./-]/.test(line));
+  if (pattern !== undefined) throw new Error(`the ignore file has a pattern: ${pattern}`);
+  const paths = new Set(ignored.map((line) => resolve(join(ROOT, line))));
+  cpSync(ROOT, destination, { recursive: true, filter: (path) => !paths.has(resolve(path)) });
+}
+
 /** Runs `npm pack`, and checks that it leaves the checkout's manifest unchanged. */
-async function pack(destination, expectedCode) {
-  const manifest = () => readFileSync(join(ROOT, 'package.json'), 'utf8');
+async function pack(checkout, destination, expectedCode) {
+  const manifest = () => readFileSync(join(checkout, 'package.json'), 'utf8');
   const before = manifest();
   const args = ['pack', '--json', '--pack-destination', destination];
-  const { stdout } = await npm(args, ROOT, expectedCode);
+  const { stdout } = await npm(args, checkout, expectedCode);
   if (manifest() !== before) throw new Error(`npm ${args.join(' ')} changed package.json`);
   return stdout;
 }
 
 async function tryTarball() {
-  await pack(join(work, 'missing'), 1);
-  const stdout = await pack(work, 0);
+  const context = join(work, 'docker-context');
+  copyDockerContext(context);
+  await npm(['ci', '--prefer-offline'], context);
+  await pack(context, join(work, 'missing'), 1);
+  const stdout = await pack(context, work, 0);
   const [{ filename }] = JSON.parse(stdout.replace(/^[^]*?(?=\[\s*\{)/, ''));
   await tryInstalled('from-tarball', join(work, filename));
   await tryApi(join(work, 'from-tarball'));
