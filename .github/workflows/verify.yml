@@ -16,24 +16,29 @@ permissions:
 
 jobs:
   test:
-    name: npm test (${{ matrix.os }})
+    name: npm test (${{ matrix.os }}, Node ${{ matrix.node }})
     strategy:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
+        node: ['24']
+        # The oldest and newest supported versions.
+        include:
+          - { os: ubuntu-latest, node: '20.19' }
+          - { os: ubuntu-latest, node: '26' }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: ${{ matrix.node }}
           cache: npm
       - run: npm test
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: results-${{ matrix.os }}
+          name: results-${{ matrix.os }}-${{ matrix.node }}
           path: |
             reports
             test-results
@@ -46,19 +51,19 @@ jobs:
       options: --init --ipc=host
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       # The container runs as root, but the runner owns the checkout and the home directory.
       - name: Take ownership of the checkout
         run: chown -R root:root "$GITHUB_WORKSPACE" "$HOME"
       - name: npm test -- --all
         run: .ci/run --strict
       - run: npm run zip
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: etcd-playground
           path: reports/etcd-playground.zip
           if-no-files-found: error
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: results-all
