@@ -1,6 +1,7 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
 import { asciiScripts } from './tools/vite/ascii.ts';
+import { contentCatalogs } from './tools/vite/catalogs.ts';
 import { PAGE_CHUNKS, WORKER_CHUNKS } from './tools/vite/chunks.ts';
 import { contentSecurityPolicy } from './tools/vite/csp.ts';
 import { courseBuild } from './tools/vite/course.ts';
@@ -25,6 +26,7 @@ export default defineConfig({
   base: './',
   plugins: [
     react(),
+    contentCatalogs(),
     courseBuild(),
     translatedNotices(),
     realPage(),

@@ -12,7 +12,7 @@ import { fillRegions, readPage, REFERENCE_FOLDER, referencePages } from './docs/
 
 await updateLocales();
 await updateFaultMenu();
-await updateCatalogs();
+await updateCatalogs('all');
 
 // The list of shortcuts depends on the fault menu, so load it after the update.
 const { REGIONS } = await import('./docs/regions.ts');

@@ -1,5 +1,5 @@
-# Deploys main to GitHub Pages. It waits only for tests that need nothing but Node, so that another
-# operating system or a new browser version cannot keep a fork from getting its site.
+# Deploys main to GitHub Pages. The site only has to build and its lessons to play, so that our
+# editorial rules and size budgets do not block a teacher's fork.
 name: deploy
 
 on:
@@ -21,13 +21,15 @@ jobs:
     env:
       SITE_URL: ${{ vars.SITE_URL || format('https://{0}.github.io/{1}/', github.repository_owner, github.event.repository.name) }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 24
           cache: npm
-      - run: npm test -- --only build,unit
-      - uses: actions/upload-pages-artifact@v3
+      - run: npm ci --no-audit --no-fund
+      - run: npm run check-content
+      - run: npm run ${{ vars.HIDE_SOLUTIONS == 'true' && 'build:course' || 'build' }}
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
@@ -42,4 +44,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

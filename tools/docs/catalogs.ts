@@ -3,6 +3,7 @@
  * open without loading or running any lesson.
  */
 
+import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 
 import {
@@ -18,11 +19,12 @@ import type { PlayedStep } from '#runtime/lessons/played-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 
 import { translationFiles, updateCourseCatalog } from './course-catalog.ts';
-import { captureExample } from './example-picture.ts';
 import { updateGeneratedFile } from './generated-file.ts';
 import { PUZZLE_CATALOG, puzzleCatalog } from './puzzle-catalog.ts';
 
 export const EXAMPLE_CATALOG = 'src/web/features/examples/catalog.json';
+/** A hash of the files from which each example's card was made. */
+const EXAMPLE_HASHES = 'tools/docs/example-hashes.json';
 
 const CONTENT = new URL('../../content/', import.meta.url);
 const readContent = (path: string): string => readFileSync(new URL(path, CONTENT), 'utf8');
@@ -75,14 +77,34 @@ export async function summarizeExample(id: ExampleId): Promise<ExampleSummary> {
   const steps = playExample(lesson);
   // The card of a task shows the problem, and not its solution.
   const isTask = lesson.steps[0]?.type === 'do';
+  // This loads the whole runtime, which most builds do not need.
+  const { captureExample } = await import('./example-picture.ts');
   const capture = await captureExample(text, isTask ? steps[0].from + 1000 : steps.at(-1)?.moment);
   return { title: lesson.title, seconds: lengthOf(lesson, steps[0]), ...capture };
 }
 
-export async function updateCatalogs(): Promise<void> {
-  const examples = new Map<ExampleId, ExampleSummary>();
-  for (const id of EXAMPLE_IDS) examples.set(id, await summarizeExample(id));
-  await updateGeneratedFile(EXAMPLE_CATALOG, JSON.stringify(Object.fromEntries(examples)));
+const hashOf = (id: ExampleId): string =>
+  createHash('sha256')
+    .update([exampleText(id), ...translationFiles(id)].join('\n'))
+    .digest('hex')
+    .slice(0, 16);
+
+const readGenerated = (path: string): Readonly<Record<string, unknown>> =>
+  // `updateCatalogs` wrote the file.
+  JSON.parse(readContent(`../${path}`)) as Record<string, unknown>;
+
+/** @param replayed the examples to play again. All of them take longer than the whole build. */
+export async function updateCatalogs(replayed: 'all' | 'edited'): Promise<void> {
+  const hashes = Object.fromEntries(EXAMPLE_IDS.map((id) => [id, hashOf(id)]));
+  const [oldCards, oldHashes] =
+    replayed === 'all' ? [] : [readGenerated(EXAMPLE_CATALOG), readGenerated(EXAMPLE_HASHES)];
+  const cards = new Map<ExampleId, unknown>();
+  for (const id of EXAMPLE_IDS) {
+    const kept = oldHashes?.[id] === hashes[id] ? oldCards?.[id] : undefined;
+    cards.set(id, kept ?? (await summarizeExample(id)));
+  }
+  await updateGeneratedFile(EXAMPLE_CATALOG, JSON.stringify(Object.fromEntries(cards)));
+  await updateGeneratedFile(EXAMPLE_HASHES, JSON.stringify(hashes));
   await updateCourseCatalog();
   await updateGeneratedFile(PUZZLE_CATALOG, JSON.stringify(puzzleCatalog()));
 }

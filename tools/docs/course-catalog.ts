@@ -1,6 +1,7 @@
 /** Derives the course page's list and the page's lesson IDs from content/course.json. */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import * as v from 'valibot';
 
 import type { CourseCatalog, CourseLesson, CourseOutline } from '#protocol/course/catalog.ts';
 import type { Lecture } from '#protocol/course/lecture.ts';
@@ -109,12 +110,37 @@ export const courseIds = (): object => ({
   beats: OUTLINE.beats,
 });
 
-/** Reads the ready-made lectures. The compiler checks their type in the generated file. */
+const TEXT = v.pipe(v.record(v.string(), v.string()), v.minEntries(1));
+const SCENE = v.strictObject({
+  title: TEXT,
+  lesson: v.string(),
+  steps: v.pipe(v.array(v.pipe(v.number(), v.integer(), v.minValue(1))), v.nonEmpty()),
+  minutes: v.pipe(v.number(), v.minValue(0)),
+  notes: v.optional(v.array(TEXT), []),
+  whatIf: v.exactOptional(TEXT),
+});
+const LECTURE_FILE = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.strictObject({
+    id: v.pipe(v.string(), v.regex(/^[\w-]+$/, 'Use only letters, digits and hyphens')),
+    title: v.exactOptional(TEXT),
+    scenes: v.pipe(v.array(SCENE), v.nonEmpty()),
+  }),
+);
+
+/** Validates a lecture file, because teachers write them and deploy without the compiler. */
+export function parseLecture(file: string, json: string): Lecture {
+  const parsed = v.safeParse(LECTURE_FILE, json);
+  if (!parsed.success) throw new Error(`content/lectures/${file}:\n${v.summarize(parsed.issues)}`);
+  return parsed.output;
+}
+
 export const readLectures = (): readonly Lecture[] =>
   readdirSync(LECTURES)
     .filter((file) => file.endsWith('.json'))
     .toSorted()
-    .map((file) => JSON.parse(readFileSync(new URL(file, LECTURES), 'utf8')) as Lecture);
+    .map((file) => parseLecture(file, readFileSync(new URL(file, LECTURES), 'utf8')));
 
 export async function updateCourseCatalog(): Promise<void> {
   await updateGeneratedFile(LECTURE_CATALOG, JSON.stringify(readLectures()));

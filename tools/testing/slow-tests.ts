@@ -12,6 +12,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/analysis/chaos/seeds/3-members.test.ts',
   'src/analysis/chaos/seeds/5-members-every-fault.test.ts',
   'tools/docs/catalogs.test.ts',
+  'tools/vite/catalogs.test.ts',
   'tools/build-raft/raft-bugs.test.ts',
   'src/runtime/share/released.test.ts',
   'src/runtime/share/released-packs.test.ts',

@@ -1,4 +1,4 @@
-/** The format of content/course.json, and the list that `npm run docs` derives from it. */
+/** The format of content/course.json, and the list that the build derives from it. */
 
 import type { LessonText } from '#protocol/lesson-text.ts';
 

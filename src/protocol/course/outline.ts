@@ -1,5 +1,5 @@
 /**
- * The order of the course's lessons, its paths and its renamed lessons. `npm run docs` copies these
+ * The order of the course's lessons, its paths and its renamed lessons. The build copies these
  * IDs from content/course.json, without the text, which only the course page needs.
  */
 

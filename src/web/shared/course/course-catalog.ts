@@ -1,4 +1,4 @@
-/** The course's chapters, paths and lessons. `npm run docs` generates them from `content`. */
+/** The course's chapters, paths and lessons. The build generates them from `content`. */
 
 import { assertDefined } from '#base/assert.ts';
 import type { CourseCatalog, CourseLesson, CoursePath } from '#protocol/course/catalog.ts';

@@ -1,4 +1,4 @@
-/** The built-in puzzles, in order. `npm run docs` generates their list from `content`. */
+/** The built-in puzzles, in order. The build generates their list from `content`. */
 
 import type { PuzzleSummary } from '#protocol/puzzle.ts';
 import { RAFT_RULES } from '#protocol/raft-rules.ts';

@@ -19,7 +19,7 @@ import type { Playground } from '#web/store/playground.ts';
 import { plannerRoute } from '#web/features/course/lesson-list.ts';
 import catalog from '#web/features/course/lecture/catalog.json' with { type: 'json' };
 
-/** `npm run docs` collects these from content/lectures. */
+/** The build collects these from content/lectures. */
 export const READY_LECTURES: readonly Lecture[] = catalog;
 
 /** Unlike a comma, a period needs no escaping in an address. */

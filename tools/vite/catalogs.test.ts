@@ -1,0 +1,92 @@
+/** Makes a teacher's edits, and checks that they deploy and that mistakes do not. */
+
+import {
+  cpSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { build } from 'vite';
+import { describe, expect, it, onTestFinished } from 'vitest';
+
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+
+import { EXAMPLE_CATALOG } from '../docs/catalogs.ts';
+import { contentProblems } from '../docs/content-problems.ts';
+import { COURSE_CATALOG, LECTURE_CATALOG, parseLecture } from '../docs/course-catalog.ts';
+import { contentCatalogs } from './catalogs.ts';
+
+const LESSON = 'content/lessons/what-is-etcd.play';
+const TEXT = readFileSync(LESSON, 'utf8');
+
+const lectureFile = (scene: object = {}): string =>
+  JSON.stringify({
+    id: 'week-6',
+    title: { en: 'My own lecture' },
+    scenes: [
+      { title: { en: 'Intro' }, lesson: 'what-is-etcd', steps: [1, 2], minutes: 1, ...scene },
+    ],
+  });
+
+const problemsOf = (text: string, scene?: object): readonly string[] =>
+  contentProblems(new Map([[LESSON, text]]), [parseLecture('week-6.json', lectureFile(scene))]);
+
+describe('the check before deployment', () => {
+  it('accepts a reworded sentence and a lecture in one language', () => {
+    expect(problemsOf(TEXT.replace(/^see: /m, 'see: Welcome. '))).toEqual([]);
+  });
+
+  it('reports the line of a lesson that does not play', () => {
+    const text = 'lesson: Wrong\nplay new\nsee: One\ncheck: leaders = 2\nsleep 1\nsee: Two';
+    expect(problemsOf(text)).toEqual([expect.stringContaining(`${LESSON}:4: `)]);
+  });
+
+  it('reports scenes with a missing lesson, a missing step or a repeated step', () => {
+    expect(problemsOf(TEXT, { lesson: 'typo' })).toEqual([
+      'Lecture week-6, scene 1: there is no lesson named typo',
+    ]);
+    expect(problemsOf(TEXT, { steps: [1, 1, 99] })).toEqual([
+      'Lecture week-6, scene 1: step 1 of what-is-etcd is already in the lecture',
+      'Lecture week-6, scene 1: there is no step 99 of what-is-etcd',
+    ]);
+  });
+
+  it('names the file and the field of a malformed lecture', () => {
+    expect(() => problemsOf(TEXT, { minutes: 'five' })).toThrow(
+      /week-6\.json.*scenes\.0\.minutes/s,
+    );
+    expect(() => parseLecture('week-6.json', '{')).toThrow('week-6.json');
+  });
+});
+
+it('builds the lists from the edited content', FULL_RUN_ONLY, async () => {
+  const root = realpathSync(mkdtempSync(join(tmpdir(), 'fork-')));
+  onTestFinished(() => rmSync(root, { recursive: true, force: true }));
+  for (const path of ['content', 'src', 'tools', 'package.json'])
+    cpSync(path, join(root, path), { recursive: true });
+  symlinkSync(resolve('node_modules'), join(root, 'node_modules'), 'junction');
+  const edit = (path: string, from: RegExp, to: string): void =>
+    writeFileSync(join(root, path), readFileSync(path, 'utf8').replace(from, to));
+  edit(LESSON, /^lesson: .*/m, 'lesson: My own lesson');
+  edit('content/scenarios/leader-killed.play', /^lesson: .*/m, 'lesson: My own example');
+  edit('content/lectures/raft.json', /(?<="notes": \[\s*\{\s*"en": ")/, 'My own note. ');
+  writeFileSync(join(root, 'content/lectures/week-6.json'), lectureFile());
+
+  const input = [COURSE_CATALOG, EXAMPLE_CATALOG, LECTURE_CATALOG].map((path) => join(root, path));
+  const result = await build({
+    root,
+    configFile: false,
+    logLevel: 'silent',
+    plugins: [contentCatalogs()],
+    build: { write: false, rolldownOptions: { input, preserveEntrySignatures: 'strict' } },
+  });
+  const files = 'output' in result ? result.output : [];
+  const code = files.map((file) => (file.type === 'chunk' ? file.code : '')).join('\n');
+  const edits = ['lesson', 'example', 'note', 'lecture'];
+  expect(edits.filter((each) => code.includes(`My own ${each}`))).toEqual(edits);
+});
