@@ -27,7 +27,7 @@ export const STORAGE_STEPS = {
   'data-dir-copied': {
     check: ['listMembers', 'checkOthersHealth'],
     fix: ['stopCopy'],
-    procedures: ['replace-member'],
+    procedures: REPLACE_OR_RESTORE,
   },
   'data-dir-empty': {
     check: ['checkMount', 'checkOthersHealth'],
