@@ -6,6 +6,9 @@ import type { Plugin, ResolvedConfig } from 'vite';
 /** The Build Raft editor's language service is large, so it is cached only once it is used. */
 const isOnDemand = (name: string): boolean => name.startsWith('./assets/typescript-');
 
+/** Wall ms that the network gets to deliver a whole page, if the cache also has that page. */
+const PAGE_TIMEOUT_MILLIS = 3000;
+
 /**
  * Makes the built site work without a network: a service worker keeps the built files, and a small
  * script registers it.
@@ -13,7 +16,7 @@ const isOnDemand = (name: string): boolean => name.startsWith('./assets/typescri
  * The worker's text names all files and a hash over their content, so any change to the site is a
  * new worker. A new worker waits until the tabs of the old one are closed; until then a tab keeps
  * the files that it began with, and pages are asked from the network first, so an update is never
- * held back by the cache.
+ * held back by the cache. The cached page is used if the network fails or stalls.
  *
  * The first worker claims the open page, so that lazily loaded parts work offline during the first
  * visit. That is safe even if the page is of another version: a file that is not in the cache is
@@ -136,14 +139,28 @@ addEventListener('activate', (event) => {
   event.waitUntil(Promise.all([deleteOldCaches(), clients.claim()]));
 });
 
+async function loadPage(request, cached) {
+  const stalled = new AbortController();
+  const timer = cached && setTimeout(() => stalled.abort(), ${PAGE_TIMEOUT_MILLIS});
+  try {
+    // The HTTP cache may hold an older page, whose files are gone.
+    const response = await fetch(request, { cache: 'no-cache', signal: stalled.signal });
+    // A connection can also stall in the middle of the body.
+    if (cached) await response.clone().arrayBuffer();
+    return response;
+  } catch {
+    return cached ?? (await caches.match('./', { cacheName: CACHE })) ?? Response.error();
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
 addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method !== 'GET' || !request.url.startsWith(registration.scope)) return;
   const stored = () => caches.match(request, { cacheName: CACHE, ignoreSearch: true });
   if (request.mode === 'navigate') {
-    const page = () => stored().then((found) => found ?? caches.match('./', { cacheName: CACHE }));
-    // The HTTP cache may hold an older page, whose files are gone.
-    event.respondWith(fetch(request, { cache: 'no-cache' }).catch(() => page().then((found) => found ?? Response.error())));
+    event.respondWith(stored().catch(() => undefined).then((cached) => loadPage(request, cached)));
   } else if (ON_DEMAND.includes(request.url)) {
     const keep = (response) => {
       const copy = response.clone();
