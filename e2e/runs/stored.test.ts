@@ -192,14 +192,41 @@ test.describe('startup', FRESH_BROWSER, () => {
     await expect(page.getByText('The cluster is taking a long time to start.')).toBeHidden();
   });
 
-  test('replaces a worker that never starts', async ({ playground, page }) => {
-    await page.route(
-      '**/simulation-worker*.js',
-      (route) => route.fulfill({ contentType: 'text/javascript', body: '' }),
-      { times: 1 },
+  test('requests the simulator once, ahead of the fonts', async ({ playground, page }) => {
+    let release = (): void => undefined;
+    const released = new Promise<void>((resolve) => (release = resolve));
+    await page.route('**/assets/first-screen-*.js', (route) =>
+      released.then(() => route.continue()),
     );
+    const files: string[] = [];
+    page.on('request', (request) => void files.push(request.url()));
+    const requests = (name: string): string[] => files.filter((url) => url.includes(name));
+    await page.goto('./', { waitUntil: 'commit' });
+    await expect.poll(() => requests('simulation-thread-')).toHaveLength(1);
+    expect(requests('.woff2')).toEqual([]);
+    release();
+    await expect(playground.member('etcd-3')).toBeVisible();
+    expect(requests('simulation-thread-')).toHaveLength(1);
+  });
+
+  test('replaces a worker that never starts', async ({ playground, page }) => {
+    // The page also preloads the script, so mark the request of the first worker.
+    await page.addInitScript(() => {
+      let count = 0;
+      window.Worker = class extends Worker {
+        constructor(url: string | URL, options?: WorkerOptions) {
+          super(count++ === 0 ? `${String(url)}?first` : url, options);
+        }
+      };
+    });
+    let silenced = 0;
+    await page.route(/simulation-worker.*\?first$/, (route) => {
+      silenced++;
+      return route.fulfill({ contentType: 'text/javascript', body: '' });
+    });
     await page.goto('./');
     await expect(playground.member('etcd-3')).toBeVisible();
+    expect(silenced).toBe(1);
     await expect
       .poll(() => page.workers().filter((worker) => worker.url().includes('simulation')))
       .toHaveLength(1);

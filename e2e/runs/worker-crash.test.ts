@@ -85,3 +85,15 @@ test('each member has its own worker and recovers transparently when it crashes'
   await playground.type('play script | grep -c crash | sed s/^/crashes-/');
   await expect(playground.output).toContainText('crashes-0');
 });
+
+test('member workers start only after the commands have loaded', async ({ page }) => {
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route('**/assets/commands-*.js', (route) => released.then(() => route.continue()));
+  await page.goto('./');
+  await new Playground(page).waitForLeader();
+  const workers = await MemberWorkers.of(page);
+  expect(await workers.list()).toEqual([]);
+  release();
+  await expect.poll(async () => workers.list()).toHaveLength(3);
+});

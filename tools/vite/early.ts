@@ -7,7 +7,10 @@ const ENGINE = normalizePath(
 
 /**
  * Loads the engine's small entry chunk from its own script tag, so the cluster starts while the
- * page's code is still loading. The page imports the same chunk. Also preloads the fonts.
+ * page's code is still loading. The page imports the same chunk.
+ *
+ * The simulation worker's tiny entry script is preloaded ahead of the page's code. Otherwise it
+ * would queue behind that code, and the worker could not request the simulator until then.
  */
 export function earlyEngine(): Plugin {
   return {
@@ -36,15 +39,15 @@ export function earlyEngine(): Plugin {
           crossorigin: true,
           src: `./${chunk.fileName}`,
         };
-        // Without preloading, fonts are discovered during the first layout and force a second one.
-        const fonts = Object.keys(bundle).filter((name) => name.endsWith('.woff2'));
+        const worker = Object.keys(bundle).find((name) => name.includes('/simulation-worker-'));
+        if (worker === undefined) throw new Error('the build has no simulation worker');
         return [
           { tag: 'script', attrs, injectTo: 'head-prepend' },
-          ...fonts.map((name) => ({
+          {
             tag: 'link',
-            attrs: { rel: 'preload', as: 'font', crossorigin: true, href: `./${name}` },
-            injectTo: 'head' as const,
-          })),
+            attrs: { rel: 'modulepreload', href: `./${worker}` },
+            injectTo: 'head-prepend',
+          },
         ];
       },
     },

@@ -162,8 +162,9 @@ export const browserEnvironment = (ended: AbortSignal): WorkerEnvironment => ({
       if (!ended.aborted) run();
     }),
   yieldToPage: () => new Promise((resolve) => setTimeout(resolve, FIRST_FRAME_MILLIS)),
-  // Some browsers do not support nested workers.
-  spawn: 'Worker' in globalThis ? () => takeWorker(ended) : undefined,
+  // Some browsers do not support nested workers. The members' code must not compete for the network
+  // with the commands, which the page's controls wait for.
+  spawn: () => ('Worker' in globalThis && shell !== undefined ? takeWorker(ended) : undefined),
   programs,
   shell: () => assertDefined(shell, () => 'the shell has not been loaded'),
   loadCommands,

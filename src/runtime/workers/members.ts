@@ -32,8 +32,8 @@ import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 
 export interface MembersSetup {
   readonly memberKind: MemberKind<MemberMachine, MemoryDisk>;
-  /** Creates a worker. If undefined, all members stay in this thread. */
-  readonly spawn?: (() => WorkerPort) | undefined;
+  /** Creates a worker. Members stay in this thread while it is undefined or returns undefined. */
+  readonly spawn?: (() => WorkerPort | undefined) | undefined;
   readonly after: After;
 }
 
@@ -213,8 +213,9 @@ export class WorkerMemberHost implements MemberHost {
 
   #load(place: MemberLocation): void {
     const { spawn, after } = this.#setup;
-    if (spawn === undefined || place.losses >= WORKER_CRASHES_MAX) return;
-    const worker = new NodeClient(spawn(), after);
+    const port = place.losses < WORKER_CRASHES_MAX ? spawn?.() : undefined;
+    if (port === undefined) return;
+    const worker = new NodeClient(port, after);
     place.worker = worker;
     // The worker has no member yet, so the reply only signals that it has loaded.
     worker.request({ type: 'inspect', question: { type: 'raft' } }).then(

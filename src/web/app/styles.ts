@@ -17,5 +17,9 @@ import '#web/shared/styles/presentation-mode.css';
 import { FONTS } from '#web/shared/styles/font-files.ts';
 
 // Chromium rebuilds a stylesheet's `@font-face` fonts whenever one of its media queries changes.
-for (const { family, weight, address } of FONTS)
-  document.fonts.add(new FontFace(family, `url("${address}")`, { weight, display: 'swap' }));
+for (const { family, weight, address } of FONTS) {
+  const font = new FontFace(family, `url("${address}")`, { weight, display: 'swap' });
+  document.fonts.add(font);
+  // Preloading would delay the simulator's download, and the first layout would find them late.
+  font.load().catch(() => undefined);
+}
