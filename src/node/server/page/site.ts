@@ -11,6 +11,7 @@ import {
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 
+import compression from '@polka/compression';
 import sirv from 'sirv';
 
 export interface ServedSite {
@@ -28,19 +29,34 @@ export interface PageFiles {
 
 export type OpenPageFiles = (server: Server) => PageFiles | Promise<PageFiles>;
 
+/** The names of the files in `assets` contain a hash of their content. The others can change. */
+const cacheControlFor = (pathname: string): string =>
+  pathname.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache';
+
 /**
- * Serves the build output in a folder.
+ * Serves the build output in a folder. Files are compressed on request, because compressed copies
+ * would double the size of the package.
  * @throws Error if the page has not been built
  */
 export function builtFiles(folder: string): PageFiles {
   if (!existsSync(join(folder, 'index.html')))
     throw new Error('the page has not been built; build it with: npm run build');
-  const files = sirv(folder, { etag: true });
+  const compress = compression({ mimes: /text|javascript|json|xml|wasm/ });
+  const files = sirv(folder, {
+    etag: true,
+    setHeaders: (response, pathname) => {
+      response.setHeader('cache-control', cacheControlFor(pathname));
+      response.setHeader('vary', 'Accept-Encoding');
+    },
+  });
   return {
-    serve: (request, response) =>
+    serve: (request, response) => {
+      // A range counts the bytes of the uncompressed file.
+      if (request.headers.range === undefined) compress(request, response);
       files(request, response, () => {
         response.writeHead(404, { 'content-type': 'text/plain' }).end('404 not found\n');
-      }),
+      });
+    },
   };
 }
 
