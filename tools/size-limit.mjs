@@ -2,9 +2,9 @@
  * Gzipped size budgets for the built site.
  *
  * The first budget covers the scripts that index.html loads immediately, and matters most to users.
- * The cluster's workers load in parallel with them. The shell, programs and explanations load after
- * the first paint, and the remaining workers load on demand. Their budgets guard against accidental
- * growth, and leave about 10% of room.
+ * The second covers the scripts, styles and fonts that all threads load until the first leader. The
+ * remaining code loads on demand. The other budgets guard against accidental growth, and leave
+ * about 10% of room.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -23,14 +23,14 @@ const scripts = existsSync(join(DIST, 'assets'))
 const workers = scripts
   .filter((name) => /-(?:worker|thread)-/.test(name))
   .map((name) => join(DIST, 'assets', name));
-/** Returns a script and its transitive static and dynamic imports. */
-function withImports(path, found = new Set()) {
+const STATIC_IMPORT = /(?:from|import)\s*["'`]\.\/([^"'`]+\.js)["'`]/g;
+const ANY_IMPORT = /(?:from|import|import\()\s*["'`]\.\/([^"'`]+\.js)["'`]/g;
+/** Returns a script and its transitive imports. */
+function withImports(path, found = new Set(), imports = ANY_IMPORT) {
   if (found.has(path) || !existsSync(path)) return found;
   found.add(path);
-  for (const [, name] of readFileSync(path, 'utf8').matchAll(
-    /(?:from|import|import\()\s*["'`]\.\/([^"'`]+\.js)["'`]/g,
-  ))
-    withImports(join(DIST, 'assets', name), found);
+  for (const [, name] of readFileSync(path, 'utf8').matchAll(imports))
+    withImports(join(DIST, 'assets', name), found, imports);
   return found;
 }
 const named = (...names) =>
@@ -47,6 +47,16 @@ const assets = (pattern) =>
   (existsSync(join(DIST, 'assets')) ? readdirSync(join(DIST, 'assets')) : [])
     .filter((name) => pattern.test(name))
     .map((name) => join(DIST, 'assets', name));
+/** The simulation worker loads these right after the first frame (src/runtime/controller.ts). */
+const ofCommands = later
+  .filter((path) => /^(?:calls|commands)-/.test(basename(path)))
+  .flatMap((path) => [...withImports(path, new Set(), STATIC_IMPORT)]);
+const untilFirstLeader = new Set([
+  ...entry,
+  ...assets(/^first-screen-.*\.css$|\.woff2$/),
+  ...ofCluster,
+  ...ofCommands,
+]);
 const ofBuildRaftPage = assets(/^(?:BuildRaftPage|solution-runner)-.*\.js$/);
 const ofSolutionWorker = [
   ...named('solution-worker').flatMap((path) => [...withImports(path)]),
@@ -80,7 +90,15 @@ export default [
     limit: '200 KiB',
   },
   ...(ofCluster.length > 0
-    ? [{ name: 'cluster workers', path: patterns(ofCluster), gzip: true, limit: '493 KiB' }]
+    ? [
+        {
+          name: 'all threads until the first leader',
+          path: patterns([...untilFirstLeader]),
+          gzip: true,
+          limit: '1100 KiB',
+        },
+        { name: 'cluster workers', path: patterns(ofCluster), gzip: true, limit: '493 KiB' },
+      ]
     : []),
   ...(later.length > 0
     ? [

@@ -118,7 +118,7 @@ export async function rows(name: string): Promise<readonly Row[]> {
   const openSite = async (folder: string): Promise<Site> => {
     const server = await serve({ configFile: false, build: { outDir: resolve(folder) } });
     resources.push(server);
-    return { browser, folder, address: addressOf(server) };
+    return { browser, folder, address: addressOf(server), server: server.httpServer };
   };
   try {
     const site = await openSite('dist');

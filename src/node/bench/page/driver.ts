@@ -2,6 +2,7 @@
  * Drives the page for benchmarks. It also drives builds of engine 15 that have other labels and
  * toggle buttons instead of tabs, so that they can serve as a baseline.
  */
+import type { EventEmitter } from 'node:events';
 import type { Browser, Page } from '@playwright/test';
 import * as v from 'valibot';
 import { frameTimes, type FrameTimes } from '#node/bench/measure/frame-times.ts';
@@ -11,6 +12,8 @@ export interface Site {
   readonly browser: Browser;
   readonly address: string;
   readonly folder: string;
+  /** The HTTP server, which emits `request` for the requests of every thread. */
+  readonly server: EventEmitter;
 }
 
 /** Wall time in ms for the log, the feed and the JIT compiler to reach a steady state. */

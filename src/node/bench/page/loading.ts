@@ -1,5 +1,6 @@
 /** Measures how quickly the page loads. Each visit starts with an empty cache. */
 import { readFileSync } from 'node:fs';
+import type { IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import * as v from 'valibot';
@@ -60,22 +61,28 @@ export async function paintsAndClicks({ browser, address }: Site): Promise<Sampl
   ];
 }
 
-/** Lists the scripts that the page has loaded, including lazy chunks but not its workers. */
-const SCRIPTS = `performance.getEntriesByType('resource')
-  .map(({ name }) => new URL(name).pathname)
-  .filter((path) => path.endsWith('.js') && !/-(worker|thread)-/.test(path))`;
-
-export async function firstLeader({ browser, address, folder }: Site): Promise<Sample[]> {
+/** Scripts are counted at the server, because the page cannot see the requests of its workers. */
+export async function firstLeader({ browser, address, folder, server }: Site): Promise<Sample[]> {
   const page = await newPage(browser);
+  const requestedAt = new Map<string, number>();
+  const record = ({ url = '', headers }: IncomingMessage): void => {
+    const isForOfflineCopy = headers.referer?.endsWith('/sw.js') === true;
+    if (url.endsWith('.js') && !isForOfflineCopy && !requestedAt.has(url))
+      requestedAt.set(url, Date.now());
+  };
+  server.prependListener('request', record);
   await page.goto(address);
   const leaderAt = await waitForLeader(page);
+  server.off('request', record);
+  const startedAt = v.parse(v.number(), await page.evaluate('performance.timeOrigin'));
   let bytes = 0;
-  for (const path of new Set(v.parse(v.array(v.string()), await page.evaluate(SCRIPTS))))
-    bytes += gzipSync(readFileSync(join(folder, path)), { level: 9 }).length;
+  for (const [path, at] of requestedAt)
+    if (at <= startedAt + leaderAt)
+      bytes += gzipSync(readFileSync(join(folder, path)), { level: 9 }).length;
   await page.context().close();
   return [
     { name: 'first leader', unit: 'ms', value: leaderAt },
-    { name: 'JavaScript until then, gzipped', unit: 'KiB', value: bytes / 1024 },
+    { name: 'JavaScript of all threads until then, gzipped', unit: 'KiB', value: bytes / 1024 },
   ];
 }
 
