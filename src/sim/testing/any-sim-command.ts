@@ -6,6 +6,7 @@ import * as v from 'valibot';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { FlagKind } from '#terminal/play/play-flags.ts';
 import type { Fault, Field, Fields } from '#sim/faults/definition.ts';
+import { PROFILES } from '#base/etcd-version.ts';
 import { FAULTS } from '#sim/faults/registry.ts';
 import { DECISIONS, takesIndex } from '#base/manual-action.ts';
 import type { SettingValue } from '#etcd/api/settings/definition.ts';
@@ -145,6 +146,7 @@ const FLAG_VALUES: Readonly<Record<FlagKind, fc.Arbitrary<unknown>>> = {
 
 /** Values by field name, for positional arguments and for text flags with a restricted format. */
 const FIELD_VALUES: Readonly<Record<string, fc.Arbitrary<unknown>>> = {
+  etcd: fc.constantFrom(...PROFILES),
   nodes,
   client: fc.constant('shop'),
   at: fc.constant('walBeforeSync'),
