@@ -72,9 +72,11 @@ async function playFile(text: string): Promise<HarnessScenarioResult> {
   };
 }
 
-function answer(
+async function answer(
   request: HarnessRequest,
 ): Promise<HarnessScenarioResult | LoadBench | readonly ContractReport[]> {
+  // Member workers start only after the commands have loaded.
+  await environment.loadCommands();
   switch (request.type) {
     case 'scenario':
       return playFile(request.text);
