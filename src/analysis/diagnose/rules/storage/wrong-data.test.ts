@@ -107,7 +107,9 @@ describe.each([
   it('is blamed on the member that runs on the copy', () => {
     expect(causesOf(logs)).toEqual(['data-lost cp3']);
     expect(diagnoseText(logs).findings[0]?.values['owner']).toBe('cp2');
-    expect(proceduresOf(logs)).toEqual([['replace-member']]);
+    expect(proceduresOf(logs)).toEqual([
+      ['replace-member', 'rebuild-from-member', 'restore-backup'],
+    ]);
   });
 
   it('never gives that member the ID of the original, whichever logs in whichever order', () => {
