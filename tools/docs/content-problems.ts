@@ -3,7 +3,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 
-import type { Lecture } from '#protocol/course/lecture.ts';
+import { namedScenes, type Lecture, type Scene } from '#protocol/course/lecture.ts';
+import { isCourseLesson, RENAMED_LESSONS } from '#protocol/course/outline.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { readLesson, type LessonResult } from '#runtime/lessons/read-lesson.ts';
 
@@ -27,7 +28,7 @@ export function contentProblems(
   files: ReadonlyMap<string, string>,
   lectures: readonly Lecture[],
 ): readonly string[] {
-  const shown = new Set(lectures.flatMap(({ scenes }) => scenes.map(({ lesson }) => lesson)));
+  const shown = new Set(lectures.flatMap(namedScenes).map(([, { lesson }]) => lesson));
   const lessons = new Map<string, LessonResult>();
   const problems: string[] = [];
   for (const [path, text] of files) {
@@ -37,16 +38,40 @@ export function contentProblems(
     const problem = read.type === 'error' ? read : playLessonSync(read.lesson).problem;
     if (problem !== undefined) problems.push(`${path}:${problem.line}: ${problem.message}`);
   }
-  return [...problems, ...lectures.flatMap((lecture) => lectureProblems(lecture, lessons))];
+  return [
+    ...problems,
+    ...lectures.flatMap(({ id, scenes, retired = [] }) => [
+      ...sceneProblems(id, scenes, lessons),
+      // A retired scene may share steps with the scenes that replaced it.
+      ...retired.flatMap((scene) => sceneProblems(id, [scene], lessons)),
+    ]),
+    ...nameProblems(lectures),
+  ];
 }
 
-function lectureProblems(
-  { id, scenes }: Lecture,
+/** Scenes, lectures and lessons share the names in `?lecture=`. */
+function nameProblems(lectures: readonly Lecture[]): readonly string[] {
+  const names = lectures
+    .flatMap(namedScenes)
+    .flatMap(([name, { id }]) => (id === undefined ? [] : [name]));
+  const isTaken = (name: string, at: number): boolean =>
+    names.indexOf(name) !== at ||
+    isCourseLesson(name) ||
+    RENAMED_LESSONS.has(name) ||
+    lectures.some(({ id }) => id === name);
+  return names
+    .filter(isTaken)
+    .map((name) => `The scene name ${name} is taken. Change the scene's or the lecture's ID`);
+}
+
+function sceneProblems(
+  lecture: string,
+  scenes: readonly Scene[],
   lessons: ReadonlyMap<string, LessonResult>,
 ): readonly string[] {
   const shown = new Set<string>();
-  return scenes.flatMap(({ lesson, steps }, at) => {
-    const where = `Lecture ${id}, scene ${at + 1}`;
+  return scenes.flatMap(({ id, lesson, steps }, at) => {
+    const where = `Lecture ${lecture}, scene ${id ?? at + 1}`;
     const read = lessons.get(lesson);
     if (read === undefined) return [`${where}: there is no lesson named ${lesson}`];
     return steps.flatMap((step) => {

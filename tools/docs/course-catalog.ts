@@ -111,7 +111,13 @@ export const courseIds = (): object => ({
 });
 
 const TEXT = v.pipe(v.record(v.string(), v.string()), v.minEntries(1));
+const ID = v.pipe(v.string(), v.regex(/^[\w-]+$/, 'Use only letters, digits and hyphens'));
+const SCENE_ID = v.pipe(
+  ID,
+  v.regex(/\D/, ({ input }) => `The ID "${input}" looks like a position. Add a letter to it`),
+);
 const SCENE = v.strictObject({
+  id: v.exactOptional(SCENE_ID),
   title: TEXT,
   lesson: v.string(),
   steps: v.pipe(v.array(v.pipe(v.number(), v.integer(), v.minValue(1))), v.nonEmpty()),
@@ -123,16 +129,35 @@ const LECTURE_FILE = v.pipe(
   v.string(),
   v.parseJson(),
   v.strictObject({
-    id: v.pipe(v.string(), v.regex(/^[\w-]+$/, 'Use only letters, digits and hyphens')),
+    id: ID,
     title: v.exactOptional(TEXT),
     scenes: v.pipe(v.array(SCENE), v.nonEmpty()),
+    retired: v.exactOptional(v.array(v.strictObject({ ...SCENE.entries, id: SCENE_ID }))),
+    positions: v.exactOptional(v.array(SCENE_ID)),
   }),
 );
+
+function sceneIdProblems({ scenes, retired = [], positions }: Lecture): readonly string[] {
+  const ids = [...scenes, ...retired].map(({ id }) => id);
+  const repeated = ids.filter((id, at) => id !== undefined && ids.indexOf(id) !== at);
+  const missing = positions?.filter((id) => !ids.includes(id)) ?? [];
+  return [
+    ...repeated.map((id) => `Two scenes have the ID "${id}". Give the new one a different ID`),
+    ...missing.map(
+      (id) => `"positions" lists "${id}", but no scene has that ID. Keep cut scenes in "retired"`,
+    ),
+    ...(positions !== undefined && ids.includes(undefined)
+      ? [`Scene ${ids.indexOf(undefined) + 1} needs an "id", because the lecture has "positions"`]
+      : []),
+  ];
+}
 
 /** Validates a lecture file, because teachers write them and deploy without the compiler. */
 export function parseLecture(file: string, json: string): Lecture {
   const parsed = v.safeParse(LECTURE_FILE, json);
-  if (!parsed.success) throw new Error(`content/lectures/${file}:\n${v.summarize(parsed.issues)}`);
+  const problems = parsed.success ? sceneIdProblems(parsed.output) : [v.summarize(parsed.issues)];
+  if (!parsed.success || problems.length > 0)
+    throw new Error([`content/lectures/${file}:`, ...problems].join('\n'));
   return parsed.output;
 }
 

@@ -15,6 +15,7 @@ import { build } from 'vite';
 import { describe, expect, it, onTestFinished } from 'vitest';
 
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+import { namedScenes } from '#protocol/course/lecture.ts';
 
 import { EXAMPLE_CATALOG } from '../docs/catalogs.ts';
 import { contentProblems } from '../docs/content-problems.ts';
@@ -61,6 +62,51 @@ describe('the check before deployment', () => {
       /week-6\.json.*scenes\.0\.minutes/s,
     );
     expect(() => parseLecture('week-6.json', '{')).toThrow('week-6.json');
+  });
+});
+
+describe('the scenes of an edited lecture', () => {
+  const scene = (id: string | undefined, step = 1) => ({
+    id,
+    title: { en: 'A scene' },
+    lesson: 'what-is-etcd',
+    steps: [step],
+    minutes: 1,
+  });
+  const parse = (fields: object) => parseLecture('w.json', JSON.stringify({ id: 'w', ...fields }));
+  const namesOf = (fields: object): string =>
+    namedScenes(parse(fields))
+      .map(([name, { steps }]) => `${name}=${steps.join()}`)
+      .join(' ');
+
+  it('are named by position if they have no ID', () => {
+    expect(namesOf({ scenes: [scene(undefined), scene('b', 2)] })).toBe('w-b=2 w-1=1 w-2=2');
+  });
+
+  it('keep their names when scenes are inserted, reordered and cut', () => {
+    const scenes = [scene('new', 4), scene('c', 3), scene('a', 1)];
+    expect(namesOf({ scenes, retired: [scene('b', 2)], positions: ['a', 'b', 'c'] })).toBe(
+      'w-new=4 w-c=3 w-a=1 w-b=2 w-1=1 w-2=2 w-3=3',
+    );
+  });
+
+  it.each([
+    ['Two scenes have the ID "a"', { scenes: [scene('a'), scene('a', 2)] }],
+    ['Two scenes have the ID "b"', { scenes: [scene('b')], retired: [scene('b')] }],
+    ['"3" looks like a position', { scenes: [scene('3')] }],
+    ['Use only letters', { scenes: [scene('a.b')] }],
+    ['lists "b", but no scene', { scenes: [scene('a')], positions: ['a', 'b'] }],
+    ['Scene 2 needs an "id"', { scenes: [scene('a'), scene(undefined)], positions: ['a'] }],
+  ])('are rejected with: %s', (message, fields) => {
+    expect(() => parse(fields)).toThrow(message);
+  });
+
+  it('are reported if a retired one lacks its step, or a name is also a lesson', () => {
+    const lecture = parse({ id: 'log', scenes: [scene('matching')], retired: [scene('old', 99)] });
+    expect(contentProblems(new Map([[LESSON, TEXT]]), [lecture])).toEqual([
+      'Lecture log, scene old: there is no step 99 of what-is-etcd',
+      "The scene name log-matching is taken. Change the scene's or the lecture's ID",
+    ]);
   });
 });
 

@@ -3,6 +3,8 @@
 import type { LessonText } from '#protocol/lesson-text.ts';
 
 export interface Scene {
+  /** A permanent name within the lecture. Without one, links name the scene by its position. */
+  readonly id?: string;
   readonly title: LessonText;
   readonly lesson: string;
   /** The lesson's steps to show, counting from 1. A step occurs only once in a lecture. */
@@ -21,6 +23,24 @@ export interface Lecture {
   /** Only a ready-made lecture has a title. */
   readonly title?: LessonText;
   readonly scenes: readonly Scene[];
+  /** Scenes that were cut from the lecture, but that saved links still open. */
+  readonly retired?: readonly Scene[];
+  /** The IDs of the scenes that links name by position. Defaults to the order of `scenes`. */
+  readonly positions?: readonly string[];
+}
+
+/**
+ * Returns the names under which a plan can include a lecture's scenes, such as `raft-recap` and
+ * `raft-10`. A scene's first name is the one for new links.
+ */
+export function namedScenes(lecture: Lecture): readonly (readonly [string, Scene])[] {
+  const { id, scenes, retired = [], positions } = lecture;
+  const all = [...scenes, ...retired];
+  const numbered = positions?.map((each) => all.find((scene) => scene.id === each)) ?? scenes;
+  return [
+    ...all.flatMap((scene) => (scene.id ? [[`${id}-${scene.id}`, scene] as const] : [])),
+    ...numbered.flatMap((scene, at) => (scene ? [[`${id}-${at + 1}`, scene] as const] : [])),
+  ];
 }
 
 /** A built-in lesson and its step, counting from 0. */

@@ -72,8 +72,32 @@ it('copies questions without markup, feedback or the right answer', () => {
 });
 
 it('mixes ready-made scenes with lessons, and shows no step twice', () => {
-  const { lecture, unknown } = readLecture('raft-1.raft-3.quorum.locks.raft-11.raft-12');
-  expect(lecture.id).toBe('raft-1.raft-3.locks.raft-11');
-  expect(lecture.scenes[1]).toBe(readLecture('raft').lecture.scenes[2]);
-  expect(unknown).toEqual(['raft-12']);
+  const { lecture, unknown } = readLecture('raft-intro.raft-majorities.quorum.locks.raft-nope');
+  expect(lecture.id).toBe('raft-intro.raft-majorities.locks');
+  expect(lecture.scenes[1]).toMatchObject({ id: 'majorities', lesson: 'quorum' });
+  expect(unknown).toEqual(['raft-nope']);
+});
+
+/** Saved links depend on this list, so it must not change when the lecture does. */
+const RELEASED_SCENES = [
+  ['intro', 'raft-lecture'],
+  ['why-replicate', 'what-is-etcd'],
+  ['majorities', 'quorum'],
+  ['elections', 'terms-and-elections'],
+  ['replication', 'replicating-a-write'],
+  ['partitions', 'partitions'],
+  ['log-repair', 'log-matching'],
+  ['election-restriction', 'election-restriction'],
+  ['figure-8', 'figure-8'],
+  ['recap', 'raft-lecture'],
+  ['questions', 'raft-lecture'],
+] as const;
+
+it('opens the released scenes by position, and links to them by ID', () => {
+  for (const [at, [id, lesson]] of RELEASED_SCENES.entries())
+    expect(readLecture(`raft-${at + 1}`).lecture).toMatchObject({
+      id: `raft-${id}`,
+      scenes: [{ lesson }],
+    });
+  expect(readLecture('raft-12').unknown).toEqual(['raft-12']);
 });

@@ -6,6 +6,7 @@ import { stepIndexOf } from '#protocol/course/beats.ts';
 import type { SheetStep } from '#protocol/lesson.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import {
+  namedScenes,
   placeIn,
   type Lecture,
   type LessonPosition,
@@ -25,12 +26,7 @@ export const READY_LECTURES: readonly Lecture[] = catalog;
 /** Unlike a comma, a period needs no escaping in an address. */
 const SEPARATOR = '.';
 
-/** The scenes of the ready-made lectures, by their names in a plan, such as `raft-3`. */
-const READY_SCENES: ReadonlyMap<string, Scene> = new Map(
-  READY_LECTURES.flatMap(({ id, scenes }) =>
-    scenes.map((scene, at) => [`${id}-${at + 1}`, scene] as const),
-  ),
-);
+const READY_SCENES: ReadonlyMap<string, Scene> = new Map(READY_LECTURES.flatMap(namedScenes));
 
 export const sceneName = (scene: Scene): string =>
   [...READY_SCENES].find(([, each]) => each === scene)?.[0] ?? scene.lesson;
