@@ -13,6 +13,12 @@ const SETTINGS = ['memberName', 'peerUrls', 'memberDataDir', 'memberWalDir'] as 
 const MOVE_ASIDE = `mv {memberDataDir}/member {memberDataDir}/member.old-${STAMP}`;
 const MOVE_WAL_ASIDE = `mv {memberWalDir} {memberWalDir}.old-${STAMP}`;
 
+// The manifest is already parked if the user stopped an earlier procedure, so its commands accept
+// both places.
+const GREP_SETTINGS = "-E -e '--(name|data-dir|wal-dir|initial-advertise-peer-urls)=|[pP]ath:'";
+const moveUnlessMoved = (from: string, to: string): string =>
+  `test -e ${to} -a ! -e ${from} || mv ${from} ${to}`;
+
 const snapshotTool = (setup: Setup): string => (isBefore(setup, '3.5') ? 'etcdctl' : 'etcdutl');
 
 /** With the old token, the restored cluster can get its old IDs and accept unrestored members. */
@@ -55,7 +61,7 @@ export const STEPS = {
   },
   findInManifest: {
     effect: 'looks-up',
-    command: `grep -E -e '--(name|data-dir|wal-dir|initial-advertise-peer-urls)=|[pP]ath:' ${MANIFEST}`,
+    command: `grep -s ${GREP_SETTINGS} ${MANIFEST} || grep ${GREP_SETTINGS} ${PARKED_MANIFEST}`,
     reveals: SETTINGS,
   },
   findUnit: {
@@ -123,9 +129,9 @@ export const STEPS = {
   copyData: { effect: 'saves', command: `cp -a {memberDataDir} etcd-backup-${STAMP}` },
   copyWal: { effect: 'saves', command: `cp -a {memberWalDir} etcd-wal-backup-${STAMP}` },
 
-  stopPod: { effect: 'changes', command: `mv ${MANIFEST} ${PARKED_MANIFEST}` },
+  stopPod: { effect: 'changes', command: moveUnlessMoved(MANIFEST, PARKED_MANIFEST) },
   confirmPodStopped: { effect: 'checks', command: "crictl ps --name '^etcd$'" },
-  startPod: { effect: 'changes', command: `mv ${PARKED_MANIFEST} ${MANIFEST}` },
+  startPod: { effect: 'changes', command: moveUnlessMoved(PARKED_MANIFEST, MANIFEST) },
   stopUnit: { effect: 'changes', command: 'systemctl stop {unit}' },
   startUnit: {
     effect: 'changes',
