@@ -42,7 +42,11 @@ const HARNESS = {
   timeout: 180_000,
 };
 
-/** Browser tests run against the built site, served under a subpath as on GitHub Pages. */
+/**
+ * Browser tests run against the built site, served under a subpath as on GitHub Pages. This file is
+ * at the root because Playwright finds it only there. So is `.oxlintrc.json`, whose rules can match
+ * only folders below it.
+ */
 export default defineConfig({
   testDir: 'e2e',
   // These have their own config.

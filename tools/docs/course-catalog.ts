@@ -19,7 +19,10 @@ export const LECTURE_CATALOG = 'src/web/features/course/lecture/catalog.json';
 const LECTURES = new URL('../../content/lectures/', import.meta.url);
 const LESSONS = new URL('../../content/lessons/', import.meta.url);
 
-/** Returns the translation files of a lesson, an example or `course`, in every language. */
+/**
+ * Returns the translation files of a lesson, an example or `course`, in every language. They are
+ * keyed by the English text, so that a test reports the translation of a corrected sentence.
+ */
 export const translationFiles = (name: string): readonly string[] =>
   readdirSync(LESSONS, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())

@@ -3,6 +3,8 @@
  *
  * Vite's `build.license` is not enough: it skips workers and assets such as fonts, and it accepts
  * packages that have no license text.
+ *
+ * Here, such a package fails the build until its text is added to `tools/vite/licenses`.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -2,6 +2,9 @@
  * The v2 store (etcdserver/api/v2store/store.go): a key tree with a single index that increments on
  * every change. Cluster membership is stored under `/0` and user keys under `/1`. Only applied
  * entries change it. Callers pass times as Unix nanoseconds.
+ *
+ * It exists even without `--enable-v2`, because membership changes advance its index, as in etcd
+ * 3.4 and 3.5.
  */
 
 import { v2Error, V2Code, type V2Error } from '#etcd/v2store/error.ts';

@@ -10,6 +10,7 @@ import { PuzzleRun, type Puzzle } from '#runtime/puzzles/puzzle-run.ts';
 /**
  * Finds an action such that the attack wins if the rule is removed just before it, and fails if the
  * rule is removed just after. The rule must act there, and not in a way that the attack survives.
+ * The first place where the rule acts would not do, because it is often harmless.
  * @returns its 1-based number, or undefined if the attack also works on correct Raft
  */
 function decisiveAction(puzzle: Puzzle, moves: readonly Move[]): number | undefined {

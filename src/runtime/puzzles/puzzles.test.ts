@@ -64,6 +64,7 @@ it.each(IDS.filter((id) => id !== 'sandbox'))(
       expect(damage?.members.length).toBeGreaterThan(0);
       expect(new PuzzleRun(puzzle, Infinity).playAll(moves).isSolved).toBe(!puzzle.missing);
     }
+    // Solutions come from a bounded search, so they are not proven to be the shortest.
     for (const at of best.keys())
       expect(new PuzzleRun(puzzle).playAll(best.toSpliced(at, 1)).isSolved).toBe(false);
   },

@@ -1,4 +1,9 @@
-/** The programs that simulated clients can start. */
+/**
+ * The programs that simulated clients can start.
+ *
+ * Each has its own loop. Their traffic patterns differ, and checkpoints fix the shapes of their
+ * states, so a shared loop would be no easier to follow.
+ */
 
 import type { ProgramRegistry } from '#terminal/program.ts';
 import { PROGRAMS as CONTROL_PROGRAMS } from '#terminal/programs.ts';

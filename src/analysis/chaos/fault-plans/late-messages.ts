@@ -2,6 +2,9 @@
  * A fault plan in which messages outlive their leader. Some links delay one direction by several
  * election timeouts, so requests are retried while the first attempts are still in flight. The
  * leader is then replaced without learning of it, and resumes while those messages arrive.
+ *
+ * Bugs such as etcd issue 20418 need these events in this order, which random faults do not
+ * produce.
  */
 
 import {

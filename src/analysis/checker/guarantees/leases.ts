@@ -2,6 +2,10 @@
  * Checks lease guarantees (etcd's API guarantees). A lease lives for at least its TTL from its
  * grant or last acknowledged renewal. When it expires or is revoked, all of its keys are deleted in
  * one revision. It may live longer, because a new leader resets every lease to its full TTL.
+ *
+ * As in etcd, a lease can expire as early as the fastest clock in the run permits, and renewals
+ * guarantee nothing while a deposed leader still acts as leader (etcd issue 15247; see `renewal` in
+ * history/recorder.ts).
  */
 
 import { simTime, MICROS_PER_SECOND } from '#base/brand.ts';

@@ -3,6 +3,11 @@
  * tests): filter, ordered, unique, atomic, bookmarkable, resumable, reliable, previous values and
  * creations. The last five are checked against the change log. There is no guarantee about event
  * latency.
+ *
+ * The checks allow these behaviors of real etcd: the two bugs of 3.4.23 described below, a
+ * compaction that keeps only the last of a key's changes in one revision, and an answer to a
+ * progress request that follows the creation of a later watcher. They do report that, before 3.6, a
+ * watch from revision -1 makes other watchers lose old events.
  */
 
 import { simTime } from '#base/brand.ts';

@@ -2,6 +2,10 @@
  * Inexpensive checks that run during a simulation: in the page, and alongside the complete checks
  * in chaos runs. They cover every cluster and read member traces, each member's status after a
  * step, and every response to a client.
+ *
+ * Results must depend only on the run and the virtual time. Schedule new checks by virtual time,
+ * never by frames, and include their state in `save` and `load`. Keep long histories in a
+ * `BoundedMap`, which shares unchanged blocks between checkpoints.
  */
 
 import { forProfile } from '#base/etcd-version.ts';

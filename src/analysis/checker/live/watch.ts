@@ -3,6 +3,9 @@
  * arrives, using only what clients have seen. Filter, ordered, unique, atomic, bookmarkable and
  * resumable are checked fully. Reliable, previous values and creations are checked only when the
  * change was also observed some other way.
+ *
+ * Sharing code with the complete checks would save little and lose precision, because the live
+ * checks remember only the latest revision's keys.
  */
 
 import type { VersionRules } from '#etcd/api/releases/version-rules.ts';

@@ -1,7 +1,7 @@
 /**
  * Peer HTTP endpoints for learner promotion, HashKV, lease renewal and lease TTL. Deviation: these
  * return a response where etcd's handler panics and drops the connection (any hash error in 3.4, or
- * an empty request to `/leases/internal`).
+ * an empty request to `/leases/internal`). Nothing else would need a way to drop a connection.
  */
 
 import {

@@ -2,7 +2,11 @@ import type { Work } from '#base/work.ts';
 import { assertDefined } from '#base/assert.ts';
 import { INSTANT_NANOS, SLICE_NANOS } from '#etcd/server/contract/pace.ts';
 
-/** Work that was done ahead of its time, because a checkpoint cannot hold a generator. */
+/**
+ * Work that was done ahead of its time, because a checkpoint cannot hold a generator. This suits
+ * jobs that read an earlier state of the store. For loading files or a received snapshot, a
+ * checkpoint holds only the number of slices, which a restored member repeats.
+ */
 export interface SavedWork<T> {
   readonly slices: number;
   readonly nanos: number;

@@ -1,4 +1,9 @@
-/** The sandbox's errors in Chinese, by English template. See `translate-problem.ts`. */
+/**
+ * The sandbox's errors in Chinese, by English template. See `translate-problem.ts`.
+ *
+ * Unknown text is shown unchanged. When you add or reword an error, update its template and the
+ * cases in `translate-problem.test.ts`.
+ */
 
 import {
   CALL_SECONDS,

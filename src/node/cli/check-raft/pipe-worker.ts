@@ -1,6 +1,9 @@
 /**
  * The worker thread that owns an external program. The checker's thread blocks during each call, so
  * it cannot serve the program's pipes itself. Each request gets exactly one response.
+ *
+ * Handlers are called synchronously, and Node has no portable way to read a pipe synchronously with
+ * a timeout.
  */
 
 import { spawn, spawnSync } from 'node:child_process';

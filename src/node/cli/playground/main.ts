@@ -1,4 +1,9 @@
-/** Shared entry point of `etcd-playground` and `npm start`. */
+/**
+ * Shared entry point of `etcd-playground` and `npm start`.
+ *
+ * It sets no V8 flags. The only one that helps, `--v8-pool-size=1` during the first seconds on two
+ * cores, cannot be set by a running process.
+ */
 
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
