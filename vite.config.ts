@@ -57,6 +57,8 @@ export default defineConfig({
       output: { codeSplitting: { groups: PAGE_CHUNKS } },
     },
     target: 'es2023',
+    // It would be one more file to wait for, and only Safari 16 would use it.
+    modulePreload: { polyfill: false },
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 1024,
     sourcemap: false,

@@ -10,7 +10,8 @@ const ENGINE = normalizePath(
  * page's code is still loading. The page imports the same chunk.
  *
  * The simulation worker's tiny entry script is preloaded ahead of the page's code. Otherwise it
- * would queue behind that code, and the worker could not request the simulator until then.
+ * would queue behind that code, and the worker could not request the simulator until then. So is
+ * the check for old browsers, which blocks the page and would otherwise queue behind the simulator.
  */
 export function earlyEngine(): Plugin {
   return {
@@ -46,6 +47,11 @@ export function earlyEngine(): Plugin {
           {
             tag: 'link',
             attrs: { rel: 'modulepreload', href: `./${worker}` },
+            injectTo: 'head-prepend',
+          },
+          {
+            tag: 'link',
+            attrs: { rel: 'preload', as: 'script', href: './old-browser.js' },
             injectTo: 'head-prepend',
           },
         ];

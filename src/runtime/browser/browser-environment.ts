@@ -7,10 +7,10 @@ import type { Shell } from '#runtime/terminal/terminals.ts';
 import type { WorkerPort } from '#runtime/workers/node-client.ts';
 import type { Program } from '#terminal/program.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
+import { folderOf } from '#runtime/browser/storage-name.ts';
 import { openRecords, removeRecords } from '#runtime/browser/stored-records.ts';
 import { workerPool } from '#runtime/browser/worker-pool.ts';
 
-const ROOT = 'etcd-playground';
 /**
  * A reloading tab holds its lock until its worker exits, which can take 2 s if the worker is busy.
  * Wait slightly longer than that.
@@ -21,12 +21,6 @@ const FIRST_FRAME_MILLIS = 80;
 /** Messages between tabs that let a second tab skip waiting for a lock that it will not get. */
 const OWNER_QUERY = 'whose?';
 const OWNER_REPLY = 'mine';
-
-/** Returns the storage path for a scope. */
-const folderOf = (scope: string): readonly string[] => [
-  ROOT,
-  scope === '' ? 'main' : `scope-${scope.replaceAll(/[^A-Za-z0-9_-]/g, '_')}`,
-];
 
 const owned = new Set<string>();
 

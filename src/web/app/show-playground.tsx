@@ -24,6 +24,7 @@ import {
   startSnapshotImport,
 } from '#runtime/browser/jobs/start-jobs.ts';
 import { openController } from '#runtime/browser/open-controller.ts';
+import { isUnusedScope } from '#runtime/browser/storage-name.ts';
 import { startFromCopy } from '#web/app/cluster-copy.ts';
 import { engine } from '#web/app/engine.ts';
 import { PREFERS_DARK, syncDocument } from '#web/app/sync-document.ts';
@@ -213,6 +214,10 @@ export function showPlayground(place: HTMLElement): void {
   const preset = parameters.get('preset') === 'paper' || position !== null ? 'paper' : undefined;
   playground.actions.open({ fragment, scope, forgets: embedded, expectsLesson, preset });
   if (position !== null) showPosition(playground, position);
+  if (isBare && preset === undefined)
+    void isUnusedScope(scope).then((expectsNewCluster) =>
+      playground.store.setState({ expectsNewCluster }),
+    );
   const motion = reducedMotion();
   if (motion.matches) playground.actions.setReducedMotion(true);
   motion.addEventListener('change', ({ matches }) => playground.actions.setReducedMotion(matches), {

@@ -263,6 +263,8 @@ export interface PlaygroundState {
   readonly lessonOpening: string | undefined;
   /** Whether the address asked for `lessonOpening`, as opposed to a click on the page. */
   readonly isLessonLinked: boolean;
+  /** Whether the first run will be the default cluster, because nothing is linked or stored. */
+  readonly expectsNewCluster: boolean;
   /** Panels that the user or a link has toggled, in the layouts that open panels on demand. */
   readonly openPanels: Partial<Readonly<Record<Panel, boolean>>>;
   readonly lastOpenedPanel: SidePanel | undefined;
@@ -366,6 +368,7 @@ export function initialPlaygroundState(
     game: INITIAL_GAME,
     lessonOpening: undefined,
     isLessonLinked: false,
+    expectsNewCluster: false,
     openPanels: {},
     lastOpenedPanel: preferences.rail ? 'details' : undefined,
     firstAnswers: {},

@@ -8,6 +8,7 @@ import { fittingScale, minClusterViewHeight } from '#web/features/cluster/drawin
 import { useAppState, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ClusterView, useClusterViewScene } from '#web/features/cluster/ClusterView.tsx';
 import type { ClusterData } from '#web/features/cluster/drawing/cluster-data.ts';
+import { ExpectedCluster } from '#web/features/cluster/ExpectedCluster.tsx';
 import { KillButtons } from '#web/features/cluster/KillButtons.tsx';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { presentationZoom } from '#web/shared/styles/breakpoints.ts';
@@ -39,6 +40,7 @@ export function ClusterViewArea({ extra }: { readonly extra?: Partial<ClusterDat
   const { largeText, maxScale } = useLayout();
   const [ref, place] = useSize<HTMLDivElement>();
   const count = useAppState((state) => state.frame?.members.length ?? 0);
+  const expectsNewCluster = useAppState((state) => state.expectsNewCluster);
   const fitting =
     maxScale === undefined
       ? 1
@@ -83,7 +85,12 @@ export function ClusterViewArea({ extra }: { readonly extra?: Partial<ClusterDat
       ref={ref}
     >
       <div className="cluster-view-area" style={{ zoom }}>
-        {scene === undefined && <p className="cluster-view-empty">{messages.loading}</p>}
+        {scene === undefined &&
+          (expectsNewCluster && size.width > 0 ? (
+            <ExpectedCluster size={size} />
+          ) : (
+            <p className="cluster-view-empty">{messages.loading}</p>
+          ))}
         {scene !== undefined && view === 'ring' && (
           <>
             <ClusterView scene={scene} />

@@ -9,17 +9,21 @@ import type { ClusterData, SceneOptions } from '#web/features/cluster/drawing/cl
 
 type Cluster = Pick<ClusterData, 'members' | 'membership'>;
 
+export const unstartedMember = (name: string, learner: boolean): MemberView => ({
+  ...DEFAULT_MEMBER_VIEW,
+  name,
+  life: 'dead',
+  incarnation: 0,
+  term: 0,
+  learner,
+});
+
 /** Returns the members, followed by those that were added but have never started. */
 export const withUnstarted = ({ members, membership }: Cluster): readonly MemberView[] => [
   ...members,
-  ...(membership?.unstarted.map((name): MemberView => ({
-    ...DEFAULT_MEMBER_VIEW,
-    name,
-    life: 'dead',
-    incarnation: 0,
-    term: 0,
-    learner: membership.learners.includes(name),
-  })) ?? []),
+  ...(membership?.unstarted.map((name) =>
+    unstartedMember(name, membership.learners.includes(name)),
+  ) ?? []),
 ];
 
 export const isRemoved = ({ name, ended }: MemberView, { membership }: Cluster): boolean =>
