@@ -6,7 +6,8 @@
  *
  * Targets, in wall time:
  * - A followed message is in flight for at least 250 ms, and a write or vote request for 450 ms.
- * - Unless the vote is split, the first leader appears within 2 s, and a new one within 5 s of a
+ *   In a new cluster's election, 150 ms is enough.
+ * - Unless the vote is split, the first leader appears within 1.3 s, and a new one within 5 s of a
  *   kill.
  * - A client timeout or lease expiry is reached within 5 s.
  */
@@ -59,6 +60,8 @@ const USUAL: Slowdown = {
   requestRate: 1 / 20,
   requestMicros: 60_000,
 };
+/** For a new cluster's election, which follows the wait for the download. */
+const ARRIVAL: Slowdown = { ...USUAL, flightWallMicros: 150_000 };
 /** For a user's first election and first request, so that each message can be read. */
 const FIRST: Slowdown = { flightWallMicros: 600_000, requestRate: 1 / 60, requestMicros: 30_000 };
 /** The same in a lesson, where the user reads a text as well. */
@@ -114,8 +117,7 @@ export class AdaptiveSpeed {
     // The bootstrap entries teach nothing, and the cluster serves no requests until they apply.
     if (startup === 'bootstrap') return IDLE_RATE;
     // The user has just arrived. The slow election is saved for the first one that they cause.
-    const isFirst = startup === undefined && this.#isFirst(scene);
-    const slowdown = !isFirst ? USUAL : scene.inLesson ? FIRST_IN_LESSON : FIRST;
+    const slowdown = startup === 'election' ? ARRIVAL : this.#slowdown(scene);
     let rate = this.#quietRate(scene, wall);
     if (
       startup === undefined &&
@@ -148,6 +150,11 @@ export class AdaptiveSpeed {
     if (!hasNewCall && scene.now < this.#firstLeaderAt + BOOTSTRAP_MICROS) return 'bootstrap';
     this.#firstLeaderAt = undefined;
     return undefined;
+  }
+
+  #slowdown(scene: SpeedInputs): Slowdown {
+    if (!this.#isFirst(scene)) return USUAL;
+    return scene.inLesson ? FIRST_IN_LESSON : FIRST;
   }
 
   /**
