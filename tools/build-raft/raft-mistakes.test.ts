@@ -42,7 +42,7 @@ it('marks a write in a helper with its call and condition, also in a saved failu
   });
 });
 
-it('names an ignored term, and marks nothing if no code adopts terms', FULL_RUN_ONLY, async () => {
+it('names an ignored term, and marks nothing if no code adopts terms', async () => {
   const { violation, blame } = await failureNamed('never steps down');
   expect(violation.facts.at(-1)?.kind).toBe('term-ignored');
   expect(blame).toBeUndefined();

@@ -6,7 +6,7 @@ import { isLeader } from '#analysis/build-raft/suite/public-state.ts';
 import { runTest, type RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
-import { FULL_RUN_ONLY, sampleEvery } from '#base/testing/sampling.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import { loadProgram } from '#runtime/build-raft/load-program.ts';
 import { SOLUTIONS } from './raft-solutions.ts';
@@ -30,28 +30,24 @@ const shortTest = (step: Step): RaftTest => ({
 describe.each(sampleEvery(6, nonEmpty(SOLUTIONS, 'solutions')))('$name', (solution) => {
   const { step, source, program } = solution;
 
-  it('passes its share of the tests', FULL_RUN_ONLY, () => {
+  it('passes its share of the tests', () => {
     const share = TESTS.filter((_, index) => index % 3 === SOLUTIONS.indexOf(solution) % 3);
     for (const test of share.filter((candidate) => candidate.step <= step))
       expect(runTest(program, test, 1).cluster.violation, test.id).toBeUndefined();
   });
 
-  it(
-    'behaves the same in the sandbox as in the native program, and is pure',
-    FULL_RUN_ONLY,
-    async () => {
-      const loaded = await loadProgram(source);
-      if (loaded.type === 'error') throw new Error(loaded.error.detail);
-      try {
-        const { events } = runTest(program, shortTest(step), 1).cluster;
-        const { cluster } = runTest(loaded.program, shortTest(step), 1);
-        expect(cluster.events).toEqual(events);
-        expect(checkPurity(cluster)).toBeUndefined();
-      } finally {
-        loaded.dispose();
-      }
-    },
-  );
+  it('behaves the same in the sandbox as in the native program, and is pure', async () => {
+    const loaded = await loadProgram(source);
+    if (loaded.type === 'error') throw new Error(loaded.error.detail);
+    try {
+      const { events } = runTest(program, shortTest(step), 1).cluster;
+      const { cluster } = runTest(loaded.program, shortTest(step), 1);
+      expect(cluster.events).toEqual(events);
+      expect(checkPurity(cluster)).toBeUndefined();
+    } finally {
+      loaded.dispose();
+    }
+  });
 });
 
 it.each(SOLUTIONS.filter(({ step }) => step < 5))('$name fails the next step', (solution) => {

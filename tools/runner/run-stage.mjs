@@ -68,9 +68,8 @@ export async function runStage(stage, { prepare, onOutput }) {
   try {
     const env = { ...stage.env, ...(await prepare()) };
     started = Date.now();
-    const priority = stage.processPriority ?? stage.priority;
     for (const step of stage.steps)
-      problem ??= await runScript(step, { env, priority, onOutput: record });
+      problem ??= await runScript(step, { env, priority: stage.priority, onOutput: record });
   } catch (error) {
     problem = error instanceof Error ? error.message : String(error);
   }

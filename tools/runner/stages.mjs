@@ -20,7 +20,6 @@ import { playwrightReport, vitestReport } from './reports.mjs';
  * @property {number} [priority] Stages with the same priority run in order, in parallel with those
  *   of other priorities. Stages that mostly wait for a cluster keep the normal priority, so that
  *   they are not starved.
- * @property {number} [processPriority] the priority of its processes, if it is not `priority`
  * @property {() => string | undefined} [skipReason]
  */
 
@@ -120,7 +119,6 @@ export const STAGES = [
     needs: ['chromium', 'firefox', 'webkit'],
   },
   {
-    // Linux gives each browser its own share of the CPU, whatever its priority.
     ...playwrightStage(
       'main browser',
       [...MAIN_BROWSER_TESTS, '--grep-invert=@full', '--workers=50%'],
@@ -130,8 +128,6 @@ export const STAGES = [
     ),
     tiers: ['default'],
     needs: ['chromium'],
-    // The unit tests take longest in this tier, so they must not wait for a core.
-    processPriority: LOWEST,
   },
   {
     ...playwrightStage('browser', []),

@@ -5,7 +5,7 @@
 import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { FULL_RUN_ONLY, sampleSize } from '#base/testing/sampling.ts';
+import { sampleSize } from '#base/testing/sampling.ts';
 import { FILE_READERS } from './file-readers.ts';
 
 /** `npm run fuzz` sets a seed, and then more and longer inputs are tried. */
@@ -120,9 +120,7 @@ describe.each(FILE_READERS)('$name', ({ samples, accepts }) => {
     expect(samples.filter((sample) => !accepts(sample)).map(String)).toEqual([]));
   it('survives damaged input', () =>
     survives(fc.array(bytesEdit, { minLength: 1, maxLength: 3 }), IS_LONG ? 1000 : 50));
-  it('survives long repetitive input', FULL_RUN_ONLY, () =>
-    survives(fc.tuple(floodEdit), IS_LONG ? 100 : 20),
-  );
+  it('survives long repetitive input', () => survives(fc.tuple(floodEdit), IS_LONG ? 100 : 20));
 });
 
 const DEEP = `${'['.repeat(50_000)}${']'.repeat(50_000)}`;

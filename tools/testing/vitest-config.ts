@@ -1,6 +1,5 @@
 import type { TestUserConfig } from 'vitest/config';
 import { SLOW_TESTS } from './slow-tests.ts';
-import { LongestFirst } from './test-order.ts';
 
 const TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx', 'tools/**/*.test.ts'];
 /** Tests that talk to real programs over real sockets or pipes, in wall-clock time. */
@@ -18,12 +17,9 @@ const LOADER = new URL('unit-loader.mjs', import.meta.url).href;
  * getter call, which makes the engine 20% slower.
  */
 const PROJECT_DEFAULTS = {
-  // Compilation takes a sixth of the time, so inline less and never compile twice.
   execArgv: [
     '--import',
     LOADER,
-    '--max-inlined-bytecode-size-cumulative=150',
-    '--no-flush-bytecode',
     // Simulations allocate quickly, and the other cores are too busy to help collect the garbage.
     '--min-semi-space-size=64',
     '--max-semi-space-size=64',
@@ -39,7 +35,6 @@ export const unitTestConfig: TestUserConfig = {
   environment: 'node',
   setupFiles: ['tools/testing/property-seed.ts'],
   maxWorkers: '100%',
-  sequence: { sequencer: LongestFirst },
   projects: [
     {
       extends: true,

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { build } from 'vite';
 import { expect, it } from 'vitest';
-import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { FINAL_HINTS as ENGLISH_HINTS } from '#i18n/en/build-raft/final-hints.ts';
 import { FINAL_HINTS as CHINESE_HINTS } from '#i18n/zh-CN/build-raft/final-hints.ts';
 import { STAGES } from '#web/features/build-raft/saved/saved-work.ts';
@@ -34,32 +33,26 @@ async function bundle(mode: string): Promise<string> {
   return files.map((file) => (file.type === 'chunk' ? file.code : String(file.source))).join('\n');
 }
 
-it(
-  'leaves solutions and final hints out of the course build, and only out of that',
-  FULL_RUN_ONLY,
-  async () => {
-    const { skeletonFor, referenceFor, stubsFor } = codeFromTemplate(TEMPLATE);
-    const given = [skeletonFor(1), ...STAGES.map(stubsFor)].join('\n');
-    const hints = [FINAL_HINTS, ENGLISH_HINTS, CHINESE_HINTS].flatMap((each) =>
-      Object.values(each),
+it('leaves solutions and final hints out of the course build, and only out of that', async () => {
+  const { skeletonFor, referenceFor, stubsFor } = codeFromTemplate(TEMPLATE);
+  const given = [skeletonFor(1), ...STAGES.map(stubsFor)].join('\n');
+  const hints = [FINAL_HINTS, ENGLISH_HINTS, CHINESE_HINTS].flatMap((each) => Object.values(each));
+  // Headings and the cases of the switch are given too, and field names also occur in prose.
+  const secrets = [...STAGES.map(referenceFor), ...hints]
+    .flatMap((text) => text.split('\n').map((line) => line.trim()))
+    .filter(
+      (line) =>
+        line.length > 12 &&
+        !/^\w+:$/.test(line) &&
+        !given.includes(line) &&
+        !/^(?:\/\/|case |return on)/.test(line),
     );
-    // Headings and the cases of the switch are given too, and field names also occur in prose.
-    const secrets = [...STAGES.map(referenceFor), ...hints]
-      .flatMap((text) => text.split('\n').map((line) => line.trim()))
-      .filter(
-        (line) =>
-          line.length > 12 &&
-          !/^\w+:$/.test(line) &&
-          !given.includes(line) &&
-          !/^(?:\/\/|case |return on)/.test(line),
-      );
-    const [ordinary, course] = await Promise.all([bundle('production'), bundle('course')]);
-    expect(secrets.length).toBeGreaterThan(200);
-    expect(secrets.filter((line) => !ordinary.includes(line))).toEqual([]);
-    expect(course).toContain('sourcesContent');
-    expect(secrets.filter((line) => course.includes(line))).toEqual([]);
-  },
-);
+  const [ordinary, course] = await Promise.all([bundle('production'), bundle('course')]);
+  expect(secrets.length).toBeGreaterThan(200);
+  expect(secrets.filter((line) => !ordinary.includes(line))).toEqual([]);
+  expect(course).toContain('sourcesContent');
+  expect(secrets.filter((line) => course.includes(line))).toEqual([]);
+});
 
 it.each(LANGUAGES)('keeps the first skeleton and all stubs in %s', (language) => {
   const [ordinary, course] = [TEMPLATE, withoutSolutions(TEMPLATE)].map((template) => {

@@ -1,6 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import type { DocumentNode } from '#web/features/docs/document-tree.ts';
 import { formatRoute } from '#web/store/navigation/route.ts';
 import { renderDocs } from './docs-render.ts';
@@ -79,7 +78,7 @@ describe('a document', () => {
   });
 });
 
-it('the Docs page includes every page of the guide and the reference', FULL_RUN_ONLY, () => {
+it('the Docs page includes every page of the guide and the reference', () => {
   const groups = renderDocs({ read: (file) => readFileSync(file, 'utf8'), exists: existsSync });
   const listed = groups.flatMap(({ documents }) => documents.map(({ path }) => `${path}.md`));
   const present = ['guide', 'reference'].flatMap((folder) =>

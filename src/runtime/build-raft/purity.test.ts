@@ -4,7 +4,7 @@ import { checkSolution } from '#analysis/build-raft/check.ts';
 import { ENGLISH_EXPLANATIONS } from '#analysis/build-raft/explain/en/catalog.ts';
 import { explainViolation } from '#analysis/build-raft/explain/explain-violation.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
-import { FULL_RUN_ONLY, sampleEvery } from '#base/testing/sampling.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { loadProgram } from '#runtime/build-raft/load-program.ts';
 
 const EXAMPLE = readFileSync('testdata/build-raft/correct/example.ts', 'utf8');
@@ -32,7 +32,7 @@ async function check(source: string, ...ids: string[]) {
 const ON_START = '  raft.volatile.extra = {';
 const TIMEOUT = 'ELECTION_MS * ctx.random()';
 
-it('fails members that share a log, and names the variable', FULL_RUN_ONLY, async () => {
+it('fails members that share a log, and names the variable', async () => {
   const { failure, variables } = await check(SHARED, 'first-election');
   expect(failure).toMatchObject({ violation: { rule: 'pure-handlers' }, isUnrepeatable: true });
   expect(failure?.run.events.at(-1)?.id).toBe(failure?.violation.facts[0]?.event);
@@ -93,7 +93,7 @@ it.each(
   expect((await check(source, test)).failure?.violation.rule).toBe('pure-handlers');
 });
 
-it('shows both answers of a solution with its own random numbers', FULL_RUN_ONLY, async () => {
+it('shows both answers of a solution with its own random numbers', async () => {
   const source = edited(`let draws = 0;\n${EXAMPLE}`, [TIMEOUT, '((++draws * 97) % 300)']);
   const { failure } = await check(source, 'first-election');
   expect(failure && explainViolation(failure.violation, ENGLISH_EXPLANATIONS).text).toMatch(
@@ -101,23 +101,19 @@ it('shows both answers of a solution with its own random numbers', FULL_RUN_ONLY
   );
 });
 
-it(
-  'passes a cache, a debug counter, and a varying order of peers and keys',
-  FULL_RUN_ONLY,
-  async () => {
-    const source = edited(
-      `const halves = new Map();\nlet calls = 0;\n${EXAMPLE}`,
-      ['(ctx.peers.length + 1) / 2', 'halves.get(ctx.peers.length)'],
-      [
-        '  return 1 + ctx',
-        '  if (!halves.has(ctx.peers.length)) halves.set(ctx.peers.length, (ctx.peers.length + 1) / 2);\n  return 1 + ctx',
-      ],
-      ['  settle(raft, ctx);', '  ctx.debug(`call ${++calls}`);\n  settle(raft, ctx);'],
-      ['of ctx.peers)', 'of calls % 2 ? ctx.peers : [...ctx.peers].reverse())'],
-    );
-    expect(await check(source, 'first-writes', 'stale-leader')).toEqual({
-      failure: undefined,
-      variables: expect.arrayContaining(['halves', 'calls']) as unknown,
-    });
-  },
-);
+it('passes a cache, a debug counter, and a varying order of peers and keys', async () => {
+  const source = edited(
+    `const halves = new Map();\nlet calls = 0;\n${EXAMPLE}`,
+    ['(ctx.peers.length + 1) / 2', 'halves.get(ctx.peers.length)'],
+    [
+      '  return 1 + ctx',
+      '  if (!halves.has(ctx.peers.length)) halves.set(ctx.peers.length, (ctx.peers.length + 1) / 2);\n  return 1 + ctx',
+    ],
+    ['  settle(raft, ctx);', '  ctx.debug(`call ${++calls}`);\n  settle(raft, ctx);'],
+    ['of ctx.peers)', 'of calls % 2 ? ctx.peers : [...ctx.peers].reverse())'],
+  );
+  expect(await check(source, 'first-writes', 'stale-leader')).toEqual({
+    failure: undefined,
+    variables: expect.arrayContaining(['halves', 'calls']) as unknown,
+  });
+});

@@ -1,6 +1,5 @@
 /** Tests the UI state after opening a link to a paused run. */
 import { expect, it } from 'vitest';
-import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
@@ -28,19 +27,15 @@ async function openLinkAfter(line: string): Promise<Page> {
   return page;
 }
 
-it(
-  'shows the history from the start, even if the verification has already added checkpoints',
-  FULL_RUN_ONLY,
-  async () => {
-    const page = await openLinkAfter('play until leader; etcdctl put a 1; sleep 7');
-    const { flights } = await page.controller.history({
-      from: 0,
-      to: page.frame.now,
-      heartbeats: false,
-    });
-    expect(flights.some(({ sentAt }) => sentAt < SECOND)).toBe(true);
-  },
-);
+it('shows the history from the start, even if the verification has already added checkpoints', async () => {
+  const page = await openLinkAfter('play until leader; etcdctl put a 1; sleep 7');
+  const { flights } = await page.controller.history({
+    from: 0,
+    to: page.frame.now,
+    heartbeats: false,
+  });
+  expect(flights.some(({ sentAt }) => sentAt < SECOND)).toBe(true);
+});
 
 it('extends the timeline when stepping past the end of the shared run', async () => {
   const page = await openLinkAfter('sleep 0.1');

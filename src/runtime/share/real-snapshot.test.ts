@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 
 import { readRealSnapshot } from '#runtime/share/real-snapshot.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
@@ -92,7 +91,7 @@ describe.each([['3.4'], ['3.5']])('a snapshot file from etcd %s', (release) => {
     expect(problemOf(readRealSnapshot(database, EMPTY_BYTES))).toBe('damaged');
   });
 
-  it('never throws on corrupted bytes', FULL_RUN_ONLY, () => {
+  it('never throws on corrupted bytes', () => {
     // Strip the hash, which would detect the corruption first.
     const database = file.slice(0, -32);
     for (let at = 0; at < database.length; at += 211) {

@@ -4,7 +4,7 @@
  */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { FULL_RUN_ONLY, sampleSize } from '#base/testing/sampling.ts';
+import { sampleSize } from '#base/testing/sampling.ts';
 import { createController } from '#runtime/controller.ts';
 import { runToFile, encodeLink, shareRun, type RunExport } from '#runtime/share/export-run.ts';
 import { decodeLink, parseSharedRun } from '#runtime/share/parse-run.ts';
@@ -88,7 +88,7 @@ describe('a shared run', () => {
     );
   });
 
-  it('has no link if it is too long', FULL_RUN_ONLY, () => {
+  it('has no link if it is too long', () => {
     const random = Array.from({ length: 4000 }, (_, i) =>
       ((i * 2654435761) % 2 ** 32).toString(36),
     );
@@ -259,7 +259,7 @@ describe('a link from the first release', () => {
     ]);
   });
 
-  it('also plays from time 0', FULL_RUN_ONLY, async () => {
+  it('also plays from time 0', async () => {
     const page = await new Page(new FakeStorage()).boot(RELEASED_LINK);
     await page.controller.seek(0);
     await page.controller.play();

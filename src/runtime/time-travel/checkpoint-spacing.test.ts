@@ -115,16 +115,12 @@ describe('a new checkpoint', () => {
 });
 
 describe('checkpoints are at most 5 virtual seconds apart', () => {
-  it(
-    'for an idle five-member cluster at the fastest speed, with slices longer than that',
-    FULL_RUN_ONLY,
-    async () => {
-      const { session } = await played(90, FASTEST, ['play new --nodes 5 --seed 7']);
-      expect(session.run?.sim.core.slots).toHaveLength(5);
-      expect(session.travel.past.times.length).toBeGreaterThan(18);
-      expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(CHECKPOINT_GAP_SOFT_MAX);
-    },
-  );
+  it('for an idle five-member cluster at the fastest speed, with slices longer than that', async () => {
+    const { session } = await played(90, FASTEST, ['play new --nodes 5 --seed 7']);
+    expect(session.run?.sim.core.slots).toHaveLength(5);
+    expect(session.travel.past.times.length).toBeGreaterThan(18);
+    expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(CHECKPOINT_GAP_SOFT_MAX);
+  });
 
   it('at 20 puts per second, and each matches a replay', FULL_RUN_ONLY, async () => {
     const { session, tab } = await played(30, FASTEST, [

@@ -355,7 +355,7 @@ describe('acting in the past', () => {
 });
 
 describe('a link with future commands', () => {
-  it('is kept as a branch when the user acts before them', FULL_RUN_ONLY, async () => {
+  it('is kept as a branch when the user acts before them', async () => {
     const put: TimedCommand = {
       at: 20 * SECOND,
       command: {

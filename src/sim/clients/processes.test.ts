@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { fromUtf8 } from '#base/bytes.ts';
@@ -168,7 +167,7 @@ describe('files in a run', () => {
     ]);
   });
 
-  it('are restored along with child processes from a checkpoint at any step', FULL_RUN_ONLY, () => {
+  it('are restored along with child processes from a checkpoint at any step', () => {
     const whole = run();
     whole.submit(file('write', '/home/you/a', 'one'));
     whole.start('p', 'parent', 'inherit', 'ask', A);

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 
 import { parsePlay } from '#sim/commands/play-command.ts';
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
@@ -8,7 +7,7 @@ import { playWords } from '#terminal/shell/play-words.ts';
 import { anySimCommand } from '#sim/testing/any-sim-command.ts';
 import { formatScriptLine } from '#sim/commands/sim-command-line.ts';
 
-it('round-trips every command through its script line', FULL_RUN_ONLY, () => {
+it('round-trips every command through its script line', () => {
   fc.assert(
     fc.property(anySimCommand, (given) => {
       const line = parseScenarioLine(`@1500001us ${formatScriptLine(given)}`);

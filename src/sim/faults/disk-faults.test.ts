@@ -266,7 +266,7 @@ describe('a slow disk', () => {
     expect(logged(run, 'slow-apply')).toBeGreaterThan(0);
   });
 
-  it('with spiky latency is deterministic', FULL_RUN_ONLY, () => {
+  it('with spiky latency is deterministic', () => {
     const lines = [
       ...BOOT,
       'play disk all --latency spiky:1ms..2s',

@@ -73,7 +73,7 @@ describe.each(sampleEvery(3, CLUSTERS))('$size members of $profile', ({ profile,
     expect(first).toMatchObject({ cause, member: WHOLE_CLUSTER.has(cause) ? undefined : 'etcd-2' });
   });
 
-  it('finds nothing in a chaos run without faults', FULL_RUN_ONLY, () => {
+  it('finds nothing in a chaos run without faults', () => {
     const micros = 8_000_000;
     const calm = {
       ...EVERY_FAULT,

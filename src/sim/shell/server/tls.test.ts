@@ -411,7 +411,7 @@ describe('peer TLS', () => {
   const health =
     'etcdctl --endpoints=127.0.0.1:12379,127.0.0.1:22379,127.0.0.1:32379 endpoint health --command-timeout=1s 2>&1 | grep -c "is healthy"';
 
-  it('members form a cluster and advertise https URLs', FULL_RUN_ONLY, () => {
+  it('members form a cluster and advertise https URLs', () => {
     const lab = begin(['peer', 'peer', 'peer']);
     expect(lab.line(health).stdout).toBe('3\n');
     expect(

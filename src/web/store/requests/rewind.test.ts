@@ -53,7 +53,7 @@ async function opened() {
   };
 }
 
-it('shows the requests and watch events of the viewed time', FULL_RUN_ONLY, async () => {
+it('shows the requests and watch events of the viewed time', async () => {
   const { actions, controller, store, start, pass, put, shown } = await opened();
   await pass();
   actions.request(WATCH, undefined);
