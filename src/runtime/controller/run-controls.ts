@@ -44,7 +44,7 @@ export function runControls(session: Session): RunControls {
         requireCommandsLead();
         const { run } = session;
         const spec = run?.sim.spec() ?? newRunSpec(1, optionsFromInput({}).options);
-        const head = run && session.travel.whole.given(run);
+        const head = run && (await session.travel.whole.given(run, environment));
         const bookmarks = session.travel.branches.bookmarks
           .filter((each) => each.here)
           .map(({ at, name }) => ({ at, name }));

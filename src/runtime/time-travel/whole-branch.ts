@@ -10,6 +10,11 @@ import { refilledDiagram } from '#runtime/time-travel/refill-diagram.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';
 import type { TraceWindow } from '#runtime/explain/trace-window.ts';
+import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
+import { simTime } from '#base/brand.ts';
+import { InProcessHost } from '#sim/hosts/in-process-host.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
+import { restoreCheckpoint } from '#sim/simulator/checkpoint.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { SpaceTimeData, HistoryQuery } from '#protocol/space-time.ts';
 
@@ -33,6 +38,21 @@ const NO_HISTORY: SpaceTimeData = {
   saves: [],
   applied: [],
 };
+
+/**
+ * Returns a run's position with the hash that a replay has there. A replay runs every step of that
+ * microsecond, so any that are still due run on a copy, which leaves a paused run as it is.
+ */
+async function presentHead(run: LiveRun, environment: ReplayEnvironment): Promise<RunHead> {
+  const at = Math.max(run.played, Math.floor(run.playhead));
+  if ((run.sim.nextStepAt() ?? Infinity) > at) return { at, trace: run.sim.traceHash().hash };
+  const { checkpoint } = await run.checkpoint();
+  const host = new InProcessHost(environment.memberKind);
+  const setup = { spec: run.sim.spec(), programs: environment.programs };
+  const copy = restoreCheckpoint(setup, checkpoint, host);
+  advanceTo(copy, host, simTime(at));
+  return { at, trace: copy.traceHash().hash };
+}
 
 /** Mutable. Tracks the controller's current branch. */
 export class WholeBranch {
@@ -79,15 +99,12 @@ export class WholeBranch {
   }
 
   /** Returns the latest point on the branch with a known trace hash, for sharing. */
-  given(run: LiveRun): RunHead | undefined {
+  async given(run: LiveRun, environment: ReplayEnvironment): Promise<RunHead | undefined> {
     const { head = -1, trace } = this.#recorded ?? {};
     if (trace !== undefined && head >= run.played) return { at: head, trace };
     const looked = this.#viewedPast();
-    const { played, playhead, sim } =
-      looked !== undefined && looked.played > run.played ? looked : run;
-    return played < 0
-      ? undefined
-      : { at: Math.max(played, Math.floor(playhead)), trace: sim.traceHash().hash };
+    const furthest = looked !== undefined && looked.played > run.played ? looked : run;
+    return furthest.played < 0 ? undefined : presentHead(furthest, environment);
   }
 
   /** Returns the timeline of the whole branch. */
