@@ -73,7 +73,13 @@ function vitestStage(name, project) {
 
 /** @type {Stage[]} */
 export const STAGES = [
-  { name: 'build', tiers: DEFAULT_AND_ALL, steps: [['build'], ['size']] },
+  // Regenerating the catalogs would hide outdated ones from the unit tests.
+  {
+    name: 'build',
+    tiers: DEFAULT_AND_ALL,
+    steps: [['build'], ['size']],
+    env: { KEEP_CATALOGS: '1' },
+  },
   { name: 'lint', tiers: EVERY_TIER, steps: [['lint']], env: LAZY_GO_GC, priority: LOWEST },
   { name: 'format', tiers: DEFAULT_AND_ALL, steps: [['format:check']], priority: LOWEST },
   // Each additional checker would recompute the shared types.

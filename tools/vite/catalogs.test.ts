@@ -11,8 +11,8 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { build } from 'vite';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { build, resolveConfig } from 'vite';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { namedScenes } from '#protocol/course/lecture.ts';
@@ -20,6 +20,7 @@ import { namedScenes } from '#protocol/course/lecture.ts';
 import { EXAMPLE_CATALOG } from '../docs/catalogs.ts';
 import { contentProblems } from '../docs/content-problems.ts';
 import { COURSE_CATALOG, LECTURE_CATALOG, parseLecture } from '../docs/course-catalog.ts';
+import { STAGES } from '../runner/stages.mjs';
 import { contentCatalogs } from './catalogs.ts';
 
 const LESSON = 'content/lessons/what-is-etcd.play';
@@ -108,6 +109,19 @@ describe('the scenes of an edited lecture', () => {
       "The scene name log-matching is taken. Change the scene's or the lecture's ID",
     ]);
   });
+});
+
+it('leaves the committed lists alone in the build of npm test', async () => {
+  const generates = async (): Promise<boolean> => {
+    const plugin = contentCatalogs();
+    const { plugins } = await resolveConfig({ configFile: false, plugins: [plugin] }, 'build');
+    return plugins.some(({ name }) => name === plugin.name);
+  };
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(await generates()).toBe(true);
+  const stage = STAGES.find(({ name }) => name === 'build');
+  for (const [name, value] of Object.entries(stage?.env ?? {})) vi.stubEnv(name, value);
+  expect(await generates()).toBe(false);
 });
 
 it('builds the lists from the edited content', FULL_RUN_ONLY, async () => {

@@ -14,7 +14,7 @@ export function contentCatalogs(): Plugin {
   let updates = Promise.resolve();
   return {
     name: 'playground:catalogs',
-    apply: (_config, { mode }) => mode !== 'test',
+    apply: (_config, { mode }) => mode !== 'test' && process.env['KEEP_CATALOGS'] !== '1',
     async buildStart() {
       if (this.environment.mode === 'build') await generate(this.environment.config.root);
     },
