@@ -13,7 +13,7 @@ import { lessonFor, reproduceFinding } from '#analysis/findings/reproduce.ts';
 import { FAULTS_BY_RULE } from '#analysis/findings/reproduce/variants.ts';
 import { bareDiagnosis, bareFinding } from '#analysis/findings/testing/bare-diagnosis.ts';
 import { assertDefined } from '#base/assert.ts';
-import { sampleEvery, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { COURSE_LESSONS } from '#node/cli/testing/course-files.ts';
 import { chaosLogs, scenarioLogs } from '#node/cli/testing/member-logs.ts';
 
