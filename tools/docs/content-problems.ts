@@ -73,7 +73,10 @@ function sceneProblems(
   return scenes.flatMap(({ id, lesson, steps }, at) => {
     const where = `Lecture ${lecture}, scene ${id ?? at + 1}`;
     const read = lessons.get(lesson);
-    if (read === undefined) return [`${where}: there is no lesson named ${lesson}`];
+    if (read === undefined)
+      return [
+        `${where}: there is no lesson named ${lesson}. Use the name of a file in content/lessons, without .play`,
+      ];
     return steps.flatMap((step) => {
       const name = `step ${step} of ${lesson}`;
       if (shown.has(name)) return [`${where}: ${name} is already in the lecture`];

@@ -50,7 +50,7 @@ describe('the check before deployment', () => {
 
   it('reports scenes with a missing lesson, a missing step or a repeated step', () => {
     expect(problemsOf(TEXT, { lesson: 'typo' })).toEqual([
-      'Lecture week-6, scene 1: there is no lesson named typo',
+      'Lecture week-6, scene 1: there is no lesson named typo. Use the name of a file in content/lessons, without .play',
     ]);
     expect(problemsOf(TEXT, { steps: [1, 1, 99] })).toEqual([
       'Lecture week-6, scene 1: step 1 of what-is-etcd is already in the lecture',
