@@ -44,7 +44,9 @@ export const exampleSectionOf = (name: string): ExampleSection | undefined =>
 /** A request in an example's history, with the gist of its outcome. */
 export interface RequestRow {
   readonly type: 'request';
+  /** When the latest reply came, or `sentAt` if the command has printed nothing. */
   readonly at: number;
+  readonly sentAt: number;
   readonly client: string;
   readonly member?: string | undefined;
   readonly request: string;

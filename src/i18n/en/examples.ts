@@ -96,6 +96,7 @@ export const englishExamples = defineNamespace('examples', {
     `${members.join(' and ')}: applying index ${index} gave two different results`,
   issue: (number: string): string => `Issue ${number}`,
   history: 'Requests and faults',
+  sent: (seconds: string): string => `sent at ${seconds} s`,
   timeout: (seconds: number): string => `timeout ${seconds} s`,
   timeouts: {
     title: 'Random election timeouts',

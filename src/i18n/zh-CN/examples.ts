@@ -78,6 +78,7 @@ export const messages: typeof englishExamples = {
     `${members.join(' 和 ')}：应用索引 ${index} 得到了两种不同的结果`,
   issue: (number) => `Issue ${number}`,
   history: '请求与故障',
+  sent: (seconds) => `${seconds} 秒时发出`,
   timeout: (seconds) => `选举超时 ${seconds} 秒`,
   timeouts: {
     title: '随机的选举超时',

@@ -9,12 +9,19 @@ import type { Frame } from '#protocol/frame.ts';
 import { faultRows, firstViolation } from '#web/features/examples/picture/request-history.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
-function Request({ client, member, request, result, state }: RequestRow): JSX.Element {
+const seconds = (micros: number): string => (micros / 1e6).toFixed(1);
+
+/** A reply that took less than this many virtual µs needs no second time. */
+const SLOW_REPLY = 100_000;
+
+function Request({ at, sentAt, client, member, request, result, state }: RequestRow): JSX.Element {
+  const { sent } = useMessages(englishExamples);
   const route = [isGenericClient(client) ? '' : client, member && `@${member}`].join(' ').trim();
   return (
     <p>
       {route !== '' && <span>{route} </span>}
       <code>{request}</code> <samp data-state={state}>{result}</samp>
+      {at - sentAt >= SLOW_REPLY && <small> {sent(seconds(sentAt))}</small>}
     </p>
   );
 }
@@ -44,7 +51,7 @@ export function RequestHistory({ requests, now }: RequestHistoryProps): JSX.Elem
     <ol ref={list} className="request-history" aria-label={history} tabIndex={0}>
       {rows.map((row, i) => (
         <li key={i}>
-          <span>{(row.at / 1e6).toFixed(1)} s</span>
+          <span>{seconds(row.at)} s</span>
           {row.type === 'request' ? (
             <Request {...row} />
           ) : (

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { englishPicture } from '#i18n/en/picture.ts';
+import type { RequestRow } from '#protocol/examples.ts';
 import {
   clientsWithOutcomes,
   faultRows,
@@ -7,17 +8,27 @@ import {
 } from '#web/features/examples/picture/request-history.ts';
 
 /** Describes a command that runs from time 10 to 20. */
-function rowAt(now: number, line: string, text: string): string {
+function rowsAt(now: number, line: string, text: string): readonly RequestRow[] {
   const output = [{ at: 20, text, isError: text.includes('Error') }];
   const activity = now < 20 ? line : undefined;
   return requestRows(
     [{ at: 10, client: 'anna', member: undefined, line, input: '', output, isCurrent: true }],
     { now, members: [], clients: [{ name: 'anna', frozen: false, activity, endpoint: undefined }] },
     { ...englishPicture.client, waiting: 'waiting' },
-  )
+  );
+}
+
+const rowAt = (now: number, line: string, text: string): string =>
+  rowsAt(now, line, text)
     .map(({ request, state, result }) => `${request}: ${state}, ${result}`)
     .join();
-}
+
+it('dates a request by its reply, once that has come', () => {
+  expect([15, 30].flatMap((now) => rowsAt(now, 'etcdctl put x fig', 'OK\n'))).toMatchObject([
+    { at: 10, sentAt: 10 },
+    { at: 20, sentAt: 10 },
+  ]);
+});
 
 it.each([
   ['etcdctl get x --consistency=s', 'x\nfig\n', 'get x --consistency=s: idle, fig (serializable)'],
@@ -64,6 +75,7 @@ it('leaves out an OK from before the partition', () => {
   const put = {
     type: 'request',
     at: 5,
+    sentAt: 4,
     client: 'anna',
     request: 'put x fig',
     result: 'OK',

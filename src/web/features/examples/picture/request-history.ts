@@ -80,13 +80,13 @@ export function requestRows(
   return started.flatMap((entry) => {
     const request = requestText(entry);
     if (request === undefined) return [];
-    const { at, client, member } = entry;
+    const { at: sentAt, client, member } = entry;
     const outcome = outcomeOf(entry, words);
     const isBusy = clients.some(
       ({ name, activity }) => shownClientName(name) === client && activity !== undefined,
     );
-    const isLatest = !started.some((each) => each.client === client && each.at > at);
-    const isPending = outcome === undefined && isLatest && (isBusy || at === now);
+    const isLatest = !started.some((each) => each.client === client && each.at > sentAt);
+    const isPending = outcome === undefined && isLatest && (isBusy || sentAt === now);
     const pending = /\bwatch\b/.test(request)
       ? words.watching
       : request.includes(';')
@@ -96,7 +96,8 @@ export function requestRows(
     const result =
       outcome?.text.replaceAll(/\b[\da-f]{15,16}\b/g, nameOf) ?? (isPending ? pending : silent);
     const state = isPending ? 'pending' : outcome?.isError === true ? 'failed' : 'idle';
-    return { type: 'request', at, client, member, request, result, state };
+    const at = (outcome && entry.output.at(-1)?.at) ?? sentAt;
+    return { type: 'request', at, sentAt, client, member, request, result, state };
   });
 }
 
