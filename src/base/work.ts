@@ -1,6 +1,7 @@
 /** Long computations that can be spread over several steps of the simulation. */
 
 import type { Bytes } from '#base/bytes.ts';
+import { THRESHOLDS } from '#base/thresholds.ts';
 
 /**
  * Yields the cost of each piece, in whole nanoseconds of virtual time. The total decides when the
@@ -42,15 +43,12 @@ export function* mapWork<T, U>(work: Work<T>, map: (result: T) => U): Work<U> {
   return map(yield* work);
 }
 
-/** Yielding is slower than handling a small item, so items are combined up to this cost. */
-const PIECE_NANOS = 250_000;
-
 /** @param visit handles an item and returns its cost */
 export function* workThrough<T>(items: Iterable<T>, visit: (item: T) => number): Work<void> {
   let nanos = 0;
   for (const item of items) {
     nanos += visit(item);
-    if (nanos < PIECE_NANOS) continue;
+    if (nanos < THRESHOLDS.pieceNanos) continue;
     yield nanos;
     nanos = 0;
   }
@@ -60,7 +58,7 @@ export function* workThrough<T>(items: Iterable<T>, visit: (item: T) => number):
 /** Calls `visit` `count` times, each at the same cost. */
 export function* repeatWork(count: number, nanos: number, visit: () => void): Work<void> {
   for (let left = count; left > 0;) {
-    const piece = Math.min(left, Math.ceil(PIECE_NANOS / nanos));
+    const piece = Math.min(left, Math.ceil(THRESHOLDS.pieceNanos / nanos));
     for (let i = 0; i < piece; i++) visit();
     left -= piece;
     yield piece * nanos;

@@ -2,19 +2,31 @@
  * The leaves of the bbolt model, in revision order. Together they hold exactly the stored changes.
  * They are kept in groups, so that commits and snapshots skip the groups that have not changed.
  * The grouping never affects a result.
+ *
+ * Invariants, which tests verify through `THRESHOLDS.checksInvariants`:
+ * - Neither a group nor a leaf is empty, and no group is over its maximum length.
+ * - A group has one positive size for each change in its leaves, and a leaf knows their sum.
+ * - A group with a dirty leaf is dirty.
+ * - Only a clean group has a cached encoding, which is that of its leaves as they are now.
  */
 
-import { elementAt } from '#base/assert.ts';
-import { DecodeError, type Reader, type Writer } from '#base/codec.ts';
-import { concatDeferred, encodeNow, type DeferredBytes } from '#base/deferred-bytes.ts';
+import { assert, elementAt } from '#base/assert.ts';
+import { equalBytes } from '#base/bytes.ts';
+import { DecodeError, encodeWith, type Reader, type Writer } from '#base/codec.ts';
+import {
+  concatDeferred,
+  encodeDeferred,
+  encodeNow,
+  type DeferredBytes,
+} from '#base/deferred-bytes.ts';
 import { COST, repeatWork, type Work } from '#base/work.ts';
+import { THRESHOLDS } from '#base/thresholds.ts';
 import { leafBytes, newLeaf, PAGE_BYTES, splitLeaf, type Leaf } from '#etcd/mvcc/leaf.ts';
 import type { PageRun } from '#etcd/mvcc/page-space.ts';
 
-const GROUP_LEAVES = 128;
 const MERGE_BELOW_BYTES = PAGE_BYTES / 4;
 
-/** Consecutive leaves. Neither a group nor a leaf is ever empty. */
+/** Consecutive leaves. */
 interface Group {
   leaves: Leaf[];
   /** The element size of each change in the leaves. */
@@ -35,8 +47,8 @@ interface Place {
 function groupsOf(all: readonly Leaf[], allSizes: readonly number[]): Group[] {
   let from = 0;
   const groups: Group[] = [];
-  for (let at = 0; at < all.length; at += GROUP_LEAVES) {
-    const leaves = all.slice(at, at + GROUP_LEAVES);
+  for (let at = 0; at < all.length; at += THRESHOLDS.groupLeaves) {
+    const leaves = all.slice(at, at + THRESHOLDS.groupLeaves);
     const sizes = allSizes.slice(
       from,
       leaves.reduce((end, { length }) => end + length, from),
@@ -45,6 +57,33 @@ function groupsOf(all: readonly Leaf[], allSizes: readonly number[]): Group[] {
     groups.push({ leaves, sizes, dirty: leaves.some(({ dirty }) => dirty), encoded: undefined });
   }
   return groups;
+}
+
+function checkGroup({ leaves, sizes, dirty, encoded }: Group): void {
+  assert(
+    leaves.length > 0 && leaves.length <= THRESHOLDS.groupLeaves,
+    () => `leaf list: a group has ${leaves.length} leaves`,
+  );
+  let at = 0;
+  for (const leaf of leaves) {
+    const { elementBytes } = newLeaf(sizes, at, at + leaf.length);
+    assert(
+      leaf.length > 0 && leaf.elementBytes === elementBytes,
+      () =>
+        `leaf list: ${leaf.length} changes of ${elementBytes} bytes count as ${leaf.elementBytes}`,
+    );
+    assert(dirty || !leaf.dirty, 'leaf list: a clean group has a dirty leaf');
+    at += leaf.length;
+  }
+  assert(
+    at === sizes.length && sizes.every((size) => size > 0),
+    () => `leaf list: ${at} changes have the sizes ${sizes.join(', ')}`,
+  );
+  assert(
+    encoded === undefined ||
+      (!dirty && equalBytes(encodeDeferred(encoded), encodeWith(writeLeaves, leaves))),
+    'leaf list: the cached encoding of a group is stale',
+  );
 }
 
 function markDirty(group: Group, leaf: Leaf): void {
@@ -148,6 +187,7 @@ export class LeafList {
       group.leaves = group.leaves.filter(({ length }) => length > 0);
     }
     this.#groups = this.#groups.filter(({ leaves }) => leaves.length > 0);
+    if (THRESHOLDS.checksInvariants) this.#groups.forEach(checkGroup);
     return emptied;
   }
 
@@ -229,10 +269,12 @@ export class LeafList {
       }
       group.dirty = false;
     }
+    if (THRESHOLDS.checksInvariants) this.#groups.forEach(checkGroup);
   }
 
   /** Returns the current encoding. The store holds the changes, so a leaf records their number. */
   capture(): DeferredBytes {
+    if (THRESHOLDS.checksInvariants) this.#groups.forEach(checkGroup);
     const parts = [encodeNow((w) => w.varint(this.length))];
     for (const group of this.#groups) {
       const encoded = group.encoded ?? encodeNow((w) => writeLeaves(w, group.leaves));

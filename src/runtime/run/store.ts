@@ -26,6 +26,7 @@ import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import { describeError } from '#base/error-message.ts';
 import { asSerializable, decodeAs, decodePlain, encodePlain } from '#base/serializable.ts';
+import { THRESHOLDS } from '#base/thresholds.ts';
 import { branchesFrom, type BranchState } from '#runtime/run/branches.ts';
 import type { RecordStorage } from '#runtime/workers/environment.ts';
 import { sealCheckpoint, unsealCheckpoint } from '#runtime/run/checksummed.ts';
@@ -49,9 +50,8 @@ import {
 } from '#sim/commands/spec.ts';
 
 const FORMAT_VERSION = '2';
-/** The format of a run once it has had a checkpoint of more than {@link WHOLE_BYTES_MAX}. */
+/** The format of a run once it has had a checkpoint that is too large for one record. */
 const PACKED_FORMAT_VERSION = '3';
-const WHOLE_BYTES_MAX = 2 * 1024 * 1024;
 /** Number of commands per record. */
 const COMMANDS_PER_RECORD = 100;
 
@@ -167,7 +167,7 @@ export class RunStore {
   }
 
   #putCheckpoint(name: string, kept: StoredCheckpoint): void {
-    if (checkpointSize(kept.checkpoint) <= WHOLE_BYTES_MAX) {
+    if (checkpointSize(kept.checkpoint) <= THRESHOLDS.wholeCheckpointBytesMax) {
       this.#packed.delete(name, this.#changes);
       this.#changes.set(name, sealCheckpoint(kept));
       return;

@@ -8,6 +8,7 @@
  */
 
 import { assertDefined, elementAt } from '#base/assert.ts';
+import { THRESHOLDS } from '#base/thresholds.ts';
 import type { ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import { countWhile } from '#etcd/mvcc/keys/count-while.ts';
 import { isTombstone, type ChangeRef } from '#etcd/mvcc/keys/record.ts';
@@ -30,12 +31,6 @@ export interface KeyHistory {
 
 /** A history drops its compacted changes once they reach this share. */
 const COMPACTED_SHARE_MAX = 1 / 2;
-
-/**
- * Maximum number of new keys buffered before insertion into the tree. A sorted batch costs half as
- * much, because neighbors share a path. Operations that need key order flush the buffer first.
- */
-const PENDING_KEYS_MAX = 1024;
 
 /** Ordered by `<` on strings. */
 interface OrderedMap<V> {
@@ -80,7 +75,10 @@ const createOrderedMap = <V>(): OrderedMap<V> => new Tree<V>(undefined, compareK
 export class KeyIndex {
   readonly #byKey = new ShardedMap<KeyHistory>();
   readonly #ordered: OrderedMap<KeyHistory> = createOrderedMap();
-  /** Histories that are not in the tree yet. */
+  /**
+   * Histories that are not in the tree yet. Inserting a sorted batch costs half as much, because
+   * neighbors share a path. Operations that need key order flush the buffer first.
+   */
   #fresh: KeyHistory[] = [];
 
   /** Number of keys with a history, including deleted keys. */
@@ -100,7 +98,7 @@ export class KeyIndex {
     if (history === undefined) {
       const fresh = { key, latest: ref, older: undefined, compacted: 0 };
       this.#byKey.set(key, fresh);
-      if (this.#fresh.push(fresh) >= PENDING_KEYS_MAX) this.#flushPending();
+      if (this.#fresh.push(fresh) >= THRESHOLDS.pendingKeysMax) this.#flushPending();
       return;
     }
     (history.older ??= []).push(history.latest);

@@ -2,25 +2,30 @@
  * All stored changes in revision order, like the `key` bucket of etcd's backend. The log is chunked
  * so that compacting a batch out of a million changes moves only a few thousand, and so that a
  * snapshot can share the chunks.
+ *
+ * A change has a revision, a reference and a position. Only its position, which is the number of
+ * stored changes before it, changes when others are removed.
+ *
+ * Invariants, which tests verify through `THRESHOLDS.checksInvariants`:
+ * - Revisions and references strictly increase along the log, and no reference is reused.
+ * - A chunk is never empty or over its maximum length, and knows the encoded size of its changes.
+ * - The length and the last revision are those of the chunks.
+ * - A cached block is the encoding of the changes that it spans now, and is not the last block.
  */
 
 import { assert, assertDefined } from '#base/assert.ts';
-import type { Bytes } from '#base/bytes.ts';
+import { equalBytes, type Bytes } from '#base/bytes.ts';
 import { encodeWith, type Writer } from '#base/codec.ts';
 import type { DeferredBytes } from '#base/deferred-bytes.ts';
+import { THRESHOLDS } from '#base/thresholds.ts';
 import { countWhile } from '#etcd/mvcc/keys/count-while.ts';
 import { LogChunk } from '#etcd/mvcc/keys/log-chunk.ts';
 import { isEarlier, REF_STEP, type Change, type ChangeRef } from '#etcd/mvcc/keys/record.ts';
 import { Slabs } from '#etcd/mvcc/keys/slabs.ts';
 import { StoredRevision } from '#etcd/mvcc/keys/stored-revision.ts';
 
-/** Maximum changes per chunk. Compacted chunks hold fewer but are never empty. */
-const CHUNK = 1024;
-/** The number of main revisions that a block of a checkpoint spans. */
-const BLOCK_REVISIONS = 32;
-
 /** Returns the first main revision of the block that contains `main`. */
-const blockOf = (main: number): number => main - (main % BLOCK_REVISIONS);
+const blockOf = (main: number): number => main - (main % THRESHOLDS.blockRevisions);
 
 /** The rows [from, to) of a chunk. */
 interface Span {
@@ -63,7 +68,8 @@ export class RevisionLog {
         `revision log: ${change.modRevision}.${change.sub} after ${last?.modRevision}.${last?.sub}`,
     );
     let chunk = this.#chunks.at(-1);
-    if (chunk === undefined || chunk.length >= CHUNK) this.#chunks.push((chunk = new LogChunk()));
+    if (chunk === undefined || chunk.length >= THRESHOLDS.chunkChanges)
+      this.#chunks.push((chunk = new LogChunk()));
     const ref = this.#nextRef + Number(change.tombstone);
     chunk.push(ref, change);
     this.#nextRef += REF_STEP;
@@ -141,6 +147,7 @@ export class RevisionLog {
     this.#last = chunk?.change(chunk.length - 1);
     // The last block can grow again.
     if (this.#last !== undefined) this.#blocks.delete(blockOf(this.#last.modRevision));
+    if (THRESHOLDS.checksInvariants) this.#checkChunks();
   }
 
   #without(chunk: LogChunk, gone: ReadonlySet<ChangeRef>): LogChunk {
@@ -167,6 +174,7 @@ export class RevisionLog {
       this.#chunks[at] = this.#chunk(at).map((old, ref) => (ref === replaced ? change : old));
     }
     this.#blocks.delete(blockOf(main));
+    if (THRESHOLDS.checksInvariants) this.#checkChunks();
     return position;
   }
 
@@ -185,18 +193,20 @@ export class RevisionLog {
 
   /** Appends all blocks but the last to `blocks`, then writes their number and the last block. */
   writeInBlocks(w: Writer, blocks: Bytes[]): void {
+    if (THRESHOLDS.checksInvariants) {
+      this.#checkChunks();
+      this.#checkBlocks();
+    }
     const before = blocks.length;
     const last = blockOf(this.#last?.modRevision ?? 0);
-    for (let first = 0; first < last; first += BLOCK_REVISIONS) {
+    for (let first = 0; first < last; first += THRESHOLDS.blockRevisions) {
       if (!this.#blocks.has(first)) {
         // Skip the blocks that compaction has emptied.
         const { at, row } = this.#locate(first);
         first = blockOf(this.#chunk(at).main(row));
         if (first === last) break;
       }
-      const block =
-        this.#blocks.get(first) ??
-        encodeWith(writeSpans, this.#spans(first, first + BLOCK_REVISIONS));
+      const block = this.#blocks.get(first) ?? this.#encodeBlock(first);
       this.#blocks.set(first, block);
       blocks.push(block);
     }
@@ -206,6 +216,49 @@ export class RevisionLog {
   /** Reuses the block whose changes were just appended in later checkpoints. */
   keepBlock(block: Bytes): void {
     if (this.#last !== undefined) this.#blocks.set(blockOf(this.#last.modRevision), block);
+  }
+
+  #encodeBlock(first: number): Bytes {
+    return encodeWith(writeSpans, this.#spans(first, first + THRESHOLDS.blockRevisions));
+  }
+
+  #checkChunks(): void {
+    let [length, lastRef] = [0, -1];
+    let last: StoredRevision | undefined;
+    for (const chunk of this.#chunks) {
+      assert(
+        chunk.length > 0 && chunk.length <= THRESHOLDS.chunkChanges,
+        () => `revision log: a chunk has ${chunk.length} changes`,
+      );
+      let bytes = 0;
+      for (let row = 0; row < chunk.length; row++) {
+        const [change, ref] = [chunk.change(row), chunk.ref(row)];
+        assert(
+          ref > lastRef && (last === undefined || isEarlier(last, change)),
+          () => `revision log: ${change.modRevision}.${change.sub} (ref ${ref}) is out of order`,
+        );
+        bytes += change.end - change.start;
+        last = change;
+        lastRef = ref;
+      }
+      assert(bytes === chunk.bytes, () => `revision log: ${bytes} bytes count as ${chunk.bytes}`);
+      length += chunk.length;
+    }
+    assert(lastRef < this.#nextRef, () => `revision log: ref ${this.#nextRef} would be reused`);
+    assert(length === this.#length, () => `revision log: ${length} rows count as ${this.#length}`);
+    assert(
+      last?.modRevision === this.#last?.modRevision && last?.sub === this.#last?.sub,
+      () => `revision log: ends at ${last?.modRevision}, not at ${this.#last?.modRevision}`,
+    );
+  }
+
+  #checkBlocks(): void {
+    const last = blockOf(this.#last?.modRevision ?? 0);
+    for (const [first, block] of this.#blocks)
+      assert(
+        first < last && equalBytes(block, this.#encodeBlock(first)),
+        () => `revision log: the cached block at revision ${first} is stale`,
+      );
   }
 
   /** Returns the rows with main revisions in [first, end). */

@@ -4,6 +4,7 @@
  */
 
 import { assertDefined } from '#base/assert.ts';
+import { THRESHOLDS } from '#base/thresholds.ts';
 
 const SHARD_BITS = 6;
 /** The golden ratio, which spreads similar keys over the high bits. */
@@ -14,9 +15,6 @@ function shardOf(key: string): number {
   for (let i = 0; i < key.length; i++) hash = Math.imul(hash ^ key.charCodeAt(i), MULTIPLIER);
   return hash >>> (32 - SHARD_BITS);
 }
-
-/** A smaller map is not divided, because one table stays in the processor's cache. */
-const UNDIVIDED_MAX = 1024;
 
 export class ShardedMap<V> {
   #shards = [new Map<string, V>()];
@@ -34,7 +32,7 @@ export class ShardedMap<V> {
     const shard = this.#shard(key);
     const before = shard.size;
     this.#size += shard.set(key, value).size - before;
-    if (this.#shards.length > 1 || this.#size <= UNDIVIDED_MAX) return;
+    if (this.#shards.length > 1 || this.#size <= THRESHOLDS.undividedKeysMax) return;
     this.#shards = Array.from({ length: 2 ** SHARD_BITS }, () => new Map<string, V>());
     for (const [moved, its] of shard) this.#shard(moved).set(moved, its);
   }

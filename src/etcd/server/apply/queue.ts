@@ -24,9 +24,9 @@ import { isSlow, warnOfSlowApply } from '#etcd/server/logging/slow-request.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { humanBytes } from '#base/text/human-bytes.ts';
+import { THRESHOLDS } from '#base/thresholds.ts';
 import { notifyHealthWatchers } from '#etcd/server/responses/grpc-health.ts';
 import { recordBackend } from '#etcd/server/backend/stored.ts';
-import { INSTANT_NANOS } from '#etcd/server/contract/pace.ts';
 
 /**
  * Applies committed entries, or queues them while the backend is busy.
@@ -43,7 +43,7 @@ export function scheduleApply(
   server.loop.applyQueue.push({ entries, responses, cause, since: server.out.now });
   // A member finishes its recovered entries before it does anything else.
   const isRecovering = server.machine.appliedIndex < server.loop.recoveredCommit;
-  const hasTime = isFree && (server.out.appliedNanos < INSTANT_NANOS || isRecovering);
+  const hasTime = isFree && (server.out.appliedNanos < THRESHOLDS.instantNanos || isRecovering);
   if (hasTime || entries.some(({ type }) => type !== 'EntryNormal')) drainApplyQueue(server);
 }
 
@@ -171,7 +171,7 @@ export function finishDefragmentIfDue(server: ServerState): void {
 /** Marks the backend as idle and resumes blocked applies and reads. */
 function release(server: ServerState): void {
   server.loop.backend = IDLE;
-  drainApplyQueue(server, INSTANT_NANOS);
+  drainApplyQueue(server, THRESHOLDS.instantNanos);
   if (server.halt !== undefined) return;
   const reads = server.loop.blockedReads;
   server.loop.blockedReads = [];

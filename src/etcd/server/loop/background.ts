@@ -2,11 +2,11 @@
 
 import { unreachable } from '#base/assert.ts';
 import { simTime } from '#base/brand.ts';
+import { SLICE_MICROS, THRESHOLDS } from '#base/thresholds.ts';
 import { drainApplyQueue } from '#etcd/server/apply/queue.ts';
 import { finishBackendHash, finishHashKv } from '#etcd/server/backend/maintenance.ts';
 import { askPeers, evaluatePeriodicCheck } from '#etcd/server/cluster/corruption-check.ts';
 import { sendCheck } from '#etcd/server/cluster/corruption-message.ts';
-import { SLICE_MICROS, SLICE_NANOS } from '#etcd/server/contract/pace.ts';
 import { finishPeerPortHash } from '#etcd/server/http/peer-calls.ts';
 import { sendSnapshotMessage } from '#etcd/server/loop/send.ts';
 import { completeInOrder } from '#etcd/server/loop/storage-loop.ts';
@@ -31,7 +31,7 @@ export function onSliceTimer(server: ServerState): void {
   loop.sliceAt = simTime(0);
   const done = jobs.runSlice();
   if (done !== undefined) finishJob(server, done);
-  if (hasBacklog(server)) drainApplyQueue(server, SLICE_NANOS);
+  if (hasBacklog(server)) drainApplyQueue(server, THRESHOLDS.sliceNanos);
   else if (loop.incoming !== undefined) {
     loop.incoming.runSlice();
     completeInOrder(server, loop.saves[0]?.event ?? out.cause);

@@ -8,7 +8,7 @@ import { simTime, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import { decodeAs, encodePlain } from '#base/serializable.ts';
-import { SLICE_MICROS } from '#etcd/server/contract/pace.ts';
+import { SLICE_MICROS } from '#base/thresholds.ts';
 import type { InboxItem, MemberConfig, StartInfo, StepInput } from '#etcd/server/contract/step.ts';
 import { restoreServerState, saveServerState } from '#etcd/server/member/checkpoint.ts';
 import { loadDataDir, type LoadedDataDir } from '#etcd/server/start/data-directory.ts';

@@ -9,6 +9,7 @@ import { assert, assertDefined } from '#base/assert.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import { copyDeferred } from '#base/deferred-bytes.ts';
 import { COST, mapWork } from '#base/work.ts';
+import { THRESHOLDS } from '#base/thresholds.ts';
 import type { Snapshot } from '#etcd/raft/state.ts';
 import { saveSnapshotFile, purgeSnapshots } from '#etcd/wal/snapshot-files.ts';
 import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
@@ -19,7 +20,6 @@ import { versionRules } from '#etcd/server/contract/versions.ts';
 import type { ResultOf } from '#etcd/server/state/jobs.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import { sealSnapshotMessage } from '#etcd/server/contract/envelope.ts';
-import { INSTANT_NANOS } from '#etcd/server/contract/pace.ts';
 import { PacedWork } from '#etcd/server/state/paced-work.ts';
 
 /** Takes a snapshot if enough entries were applied since the last one. */
@@ -156,7 +156,7 @@ export function encodeSnapshotMessage(
     `snapshot for ${message.to}`,
     mapWork(work, (sealed) => ({ type: 'snapshot-message', cause, sealed })),
   );
-  if (done === undefined || machine.kv.storedRevisions * COST.indexKey > INSTANT_NANOS)
+  if (done === undefined || machine.kv.storedRevisions * COST.indexKey > THRESHOLDS.instantNanos)
     server.loop.keepsLogUntil = simTime(out.now + CATCH_UP_MICROS);
   return done;
 }

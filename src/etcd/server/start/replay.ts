@@ -6,10 +6,10 @@
 import { assert, elementAt } from '#base/assert.ts';
 import { logIndex } from '#base/brand.ts';
 import { COST } from '#base/work.ts';
+import { THRESHOLDS } from '#base/thresholds.ts';
 import { COMPACTION_BATCH } from '#etcd/mvcc/compaction.ts';
 import { applyCost, applyEntries, applyEntry } from '#etcd/server/apply/entries.ts';
 import { repeatCompaction, restoreBackendIfDue, storedIndex } from '#etcd/server/backend/stored.ts';
-import { INSTANT_NANOS, SLICE_NANOS } from '#etcd/server/contract/pace.ts';
 import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { PREPARED_CHANGES } from '#etcd/mvcc/db-size.ts';
@@ -25,7 +25,7 @@ export function isReplayLong(server: ServerState): boolean {
   let nanos = 0;
   for (let index = server.machine.appliedIndex + 1; index <= server.loop.recoveredCommit; index++) {
     nanos += applyCost(entryAt(server, index));
-    if (nanos >= INSTANT_NANOS) return true;
+    if (nanos >= THRESHOLDS.instantNanos) return true;
   }
   return false;
 }
@@ -48,7 +48,8 @@ function prepareLayout(server: ServerState, progress: ReplayProgress): boolean {
 /** @returns whether every committed entry has been applied */
 export function replaySlice(server: ServerState, progress: ReplayProgress): boolean {
   const { machine, loop, out } = server;
-  for (let nanos = 0; nanos + out.appliedNanos < SLICE_NANOS && server.halt === undefined;) {
+  const { sliceNanos } = THRESHOLDS;
+  for (let nanos = 0; nanos + out.appliedNanos < sliceNanos && server.halt === undefined;) {
     if (repeatCompaction(server)) nanos += COMPACTION_BATCH * COST.compactChange;
     else if (prepareLayout(server, progress)) return false;
     else if (machine.appliedIndex < loop.recoveredCommit) {

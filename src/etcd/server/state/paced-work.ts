@@ -1,6 +1,6 @@
 import type { Work } from '#base/work.ts';
 import { assertDefined } from '#base/assert.ts';
-import { INSTANT_NANOS, SLICE_NANOS } from '#etcd/server/contract/pace.ts';
+import { THRESHOLDS } from '#base/thresholds.ts';
 
 /**
  * Work that was done ahead of its time, because a checkpoint cannot hold a generator. This suits
@@ -49,7 +49,7 @@ export class PacedWork<T extends object> {
   }
 
   get #allowance(): number {
-    return INSTANT_NANOS + this.#slices * SLICE_NANOS;
+    return THRESHOLDS.instantNanos + this.#slices * THRESHOLDS.sliceNanos;
   }
 
   runSlice(): void {
