@@ -2,8 +2,10 @@
  * Tests the fastest speed, where all members run in the simulation worker, and recovery when the
  * tab closes at any point.
  */
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { utf8 } from '#base/bytes.ts';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+import { overrideThresholds, TINY_LAYOUT } from '#base/testing/tiny-thresholds.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
@@ -169,4 +171,45 @@ play kill etcd-4; play wipe etcd-4; play run 200ms`,
       ]);
     },
   );
+});
+
+describe('a run at the fastest speed in storage format 3', () => {
+  beforeEach(() => overrideThresholds({ ...TINY_LAYOUT, wholeCheckpointBytesMax: 0 }));
+
+  /** Writes keys around a compaction and a restart, so that checkpoints gain and lose blocks. */
+  async function playSession(storage: FakeStorage): Promise<readonly Moment[]> {
+    const page = await new Page(storage, { readingMicros: 750 }).boot();
+    await page.controller.setSpeed({ type: 'fastest' });
+    await page.until(() => page.leader !== undefined, 8 * SECOND);
+    const moments = await momentsOf(
+      page,
+      `for i in $(seq 1 8); do etcdctl put k$i v$i; done; play run 3s
+for i in $(seq 1 8); do etcdctl put k$i w$i > /dev/null; done
+etcdctl compaction 15; play run 3s
+play kill all --power-loss; play restart all; play run 3s`,
+    );
+    expect(page.output()).not.toContain('play:');
+    expect(oks(page)).toBe(8);
+    storage.flush();
+    page.tab.close();
+    return moments;
+  }
+
+  it('recovers from every storage write, and from its refusal', FULL_RUN_ONLY, async () => {
+    const healthy = new FakeStorage();
+    const moments = await playSession(healthy);
+    expect(healthy.records.get('form')).toEqual(utf8('3'));
+    const names = new Set(moments.flatMap(({ storage }) => [...storage.records.keys()]));
+    expect([...names].filter((name) => name.startsWith('pack-')).length).toBeGreaterThan(1);
+
+    // Refusing the write after a moment must leave the storage as it was at that moment.
+    const firstWrite = healthy.writes - moments.length;
+    for (const [i, moment] of moments.entries()) {
+      const refusing = new FakeStorage();
+      Object.assign(refusing, { refusedWrite: firstWrite + i + 1, queuedBehindRefusal: 3 });
+      await playSession(refusing);
+      expect(refusing.records, `write ${i + 1}`).toEqual(moment.storage.records);
+      await expectRecovery({ ...moment, storage: refusing.copy() });
+    }
+  });
 });

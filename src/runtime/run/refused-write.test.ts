@@ -1,9 +1,10 @@
 /** Refuses each write of a session in turn, while later writes are queued behind it. */
 
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
 import { crc32c } from '#base/crc32c.ts';
 import { sampleEvery } from '#base/testing/sampling.ts';
+import { overrideThresholds } from '#base/testing/tiny-thresholds.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
@@ -57,11 +58,15 @@ async function reloaded(storage: FakeStorage) {
 
 describe.each([
   { format: '2', doublings: 1 },
-  { format: '3', doublings: 18 },
+  { format: '3', doublings: 14 },
 ])('a run in storage format $format', ({ format, doublings }) => {
+  beforeEach(() => overrideThresholds({ wholeCheckpointBytesMax: 128 * 1024 }));
+
   it('reloads as it was before a refused write, whichever write that is', async () => {
     const initial = await storedCluster(doublings);
     expect(initial.records.get('form')).toEqual(utf8(format));
+    const hasPacks = [...initial.records.keys()].some((name) => name.startsWith('pack-'));
+    expect(hasPacks).toBe(format === '3');
     const before = [initial];
     const healthy = initial.copy();
     healthy.onWrite = () => before.push(healthy.copy());
