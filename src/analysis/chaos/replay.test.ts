@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+import { TINY_LAYOUT, withThresholds } from '#base/testing/tiny-thresholds.ts';
 
 import { chaosOptions } from '#analysis/chaos/clusters.ts';
 import { runChaos, type ChaosResult } from '#analysis/chaos/run.ts';
@@ -25,6 +26,12 @@ function asScenario({ spec, endedAt }: ChaosResult) {
   );
 }
 
+function replayedHash({ spec, endedAt }: ChaosResult): string {
+  const sim = Simulator.begin({ spec, programs: LOAD_PROGRAMS });
+  advanceTo(sim, createEtcdHost(), endedAt);
+  return sim.traceHash().hash;
+}
+
 it('a chaos run replays from its recorded commands', FULL_RUN_ONLY, () => {
   const sink = new Coverage();
   const options = chaosOptions(4, 3, []);
@@ -40,9 +47,7 @@ it('a chaos run replays from its recorded commands', FULL_RUN_ONLY, () => {
     },
     createEtcdHost(),
   );
-  const sim = Simulator.begin({ spec: once.spec, programs: LOAD_PROGRAMS });
-  advanceTo(sim, createEtcdHost(), once.endedAt);
-  expect(sim.traceHash().hash).toBe(once.hash);
+  expect(replayedHash(once)).toBe(once.hash);
   expect(sink.count('role', 'became-leader')).toBeGreaterThan(0);
   expect(sink.count('message', 'MsgApp')).toBeGreaterThan(100);
 });
@@ -76,3 +81,11 @@ it(
     expect(sim.traceHash().hash).toBe(once.hash);
   },
 );
+
+it('a chaos run has the same trace with the tiny layout thresholds', FULL_RUN_ONLY, () => {
+  // A leaf holds four of these values, so the store has several groups of leaves.
+  const mix = { ...DEFAULT_MIX, valueBytes: 1000 };
+  const once = runChaos(seedPlan(3, 3, 10_000_000, mix), createEtcdHost());
+  expect(once.acknowledged).toBeGreaterThan(24);
+  expect(withThresholds(TINY_LAYOUT, () => replayedHash(once))).toBe(once.hash);
+});

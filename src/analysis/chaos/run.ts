@@ -24,6 +24,7 @@ import { simTime, MICROS_PER_SECOND, type NodeId, type SimTime } from '#base/bra
 import { fromUtf8 } from '#base/bytes.ts';
 import { createPrng } from '#base/prng.ts';
 import { extended } from '#base/serializable.ts';
+import type { ProgramRegistry } from '#terminal/program.ts';
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import { runNextStep } from '#sim/hosts/player.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
@@ -42,6 +43,8 @@ export interface ChaosPlan {
   readonly writers: number;
   /** Traffic from the other clients, if any. */
   readonly traffic: TrafficPlan | undefined;
+  /** Programs that run as additional clients. Each gets the members' endpoints as arguments. */
+  readonly extraClients?: ProgramRegistry;
   /** Receives the trace. */
   readonly sink?: TraceSink;
   /** Makes decisions for taken-over members. Called before each step. */
@@ -83,6 +86,12 @@ interface LogEnd {
   readonly lastIndex: number;
 }
 
+/** Returns the programs that a plan's run, or a replay of it, can start. */
+export const programsOf = ({ extraClients }: ChaosPlan): ProgramRegistry => ({
+  ...LOAD_PROGRAMS,
+  ...extraClients,
+});
+
 /** Runs a plan to completion or until the first violation. */
 export function runChaos(plan: ChaosPlan, host: SyncNodeHost): ChaosResult {
   return new ChaosRun(plan, host).run();
@@ -117,7 +126,7 @@ class ChaosRun {
     const sink = plan.sink === undefined ? {} : { sink: plan.sink };
     this.#sim = Simulator.begin({
       spec: newRunSpec(plan.seed, plan.options),
-      programs: LOAD_PROGRAMS,
+      programs: programsOf(plan),
       listener,
       ...sink,
     });
@@ -213,16 +222,22 @@ class ChaosRun {
         '3000',
         '--report',
       ];
-      this.#submit({
-        type: 'start',
-        process: `writer${i}`,
-        client: `writer${i}`,
-        argv,
-        env: {},
-        stdin: undefined,
-        columns: 0,
-      });
+      this.#startClient(`writer${i}`, argv);
     }
+    for (const name of Object.keys(this.#plan.extraClients ?? {}))
+      this.#startClient(name, [name, ...endpoints]);
+  }
+
+  #startClient(name: string, argv: readonly string[]): void {
+    this.#submit({
+      type: 'start',
+      process: name,
+      client: name,
+      argv,
+      env: {},
+      stdin: undefined,
+      columns: 0,
+    });
   }
 
   #submit(command: TimedCommand['command']): void {

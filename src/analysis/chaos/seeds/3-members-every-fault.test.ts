@@ -5,7 +5,7 @@ import { blocksOf, runSeeds } from '#analysis/chaos/testing/many-seeds.ts';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 
 // Seeds 1 to 16 run in coverage.test.ts.
-describe('3 members stay safe under all machine, disk, link, clock and client faults (60 virtual seconds per seed; paper §5, figure 3)', () => {
+describe('3 members stay safe under all machine, disk, link, clock and client faults (up to 60 virtual seconds per seed; paper §5, figure 3)', () => {
   it.each(blocksOf(17, 56))(
     'seeds %d to %d',
     { ...FULL_RUN_ONLY, timeout: 900_000 },

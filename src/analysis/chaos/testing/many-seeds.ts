@@ -1,14 +1,17 @@
-/** Runs many seeds at one cluster size. This defines "safe" for the test suite. */
+/** Runs many seeds at one cluster size. */
 
-import { runChaos, type ChaosResult } from '#analysis/chaos/run.ts';
+import type { Coverage } from '#analysis/chaos/coverage.ts';
 import { DEFAULT_MIX, FAULT_MIXES, type FaultMix } from '#analysis/chaos/fault-plans/mix.ts';
-import { seedPlan } from '#analysis/chaos/seed-plan.ts';
-import { formatViolation } from '#analysis/checker/report/violation.ts';
+import {
+  runSuiteSeed,
+  usesTinyThresholds,
+  type SeedOutcome,
+} from '#analysis/chaos/testing/suite-seed.ts';
 import { IS_SAMPLED } from '#base/testing/sampling.ts';
-import type { TraceSink } from '#sim/state/trace-log.ts';
-import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
-const MICROS = 60_000_000;
+const SECONDS = 60;
+/** With its replay and its invariant checks, a run this short costs as much as a normal one. */
+const TINY_SECONDS = 10;
 
 export interface SeedsResult {
   /** Each includes the command that reproduces it. */
@@ -26,16 +29,16 @@ const mixOf = (seed: number): FaultMix =>
   seed % 5 === 0 ? (FAULT_MIXES['membership'] ?? DEFAULT_MIX) : DEFAULT_MIX;
 
 /** Cache shared by the test files in a worker, some of which use the same run. */
-const results = new Map<string, ChaosResult>();
+const outcomes = new Map<string, SeedOutcome>();
 
-/** Runs a seed. Reuses a cached result unless the trace is needed. */
-function runSeed(nodes: number, seed: number, mix: FaultMix, sink?: TraceSink): ChaosResult {
-  const plan = seedPlan(seed, nodes, MICROS, mix);
-  if (sink !== undefined) return runChaos({ ...plan, sink }, createEtcdHost());
-  const key = JSON.stringify([nodes, seed, mix]);
-  const result = results.get(key) ?? runChaos(plan, createEtcdHost());
-  results.set(key, result);
-  return result;
+/** Runs a seed. Reuses a cached outcome unless the trace is needed. */
+function runSeed(nodes: number, seed: number, mix: FaultMix, coverage?: Coverage): SeedOutcome {
+  const run = { seed, nodes, mix, seconds: usesTinyThresholds(seed) ? TINY_SECONDS : SECONDS };
+  if (coverage !== undefined) return runSuiteSeed(run, coverage);
+  const key = JSON.stringify(run);
+  const outcome = outcomes.get(key) ?? runSuiteSeed(run);
+  outcomes.set(key, outcome);
+  return outcome;
 }
 
 /**
@@ -47,7 +50,7 @@ export function runSeeds(
   from: number,
   to: number,
   fixed?: FaultMix,
-  sink?: TraceSink,
+  coverage?: Coverage,
 ): SeedsResult {
   const violations: string[] = [];
   let acknowledged = 0;
@@ -57,16 +60,14 @@ export function runSeeds(
   let installs = 0;
   for (let seed = from; seed <= to; seed++) {
     const mix = fixed ?? mixOf(seed);
-    const result = runSeed(nodes, seed, mix, sink);
+    const { result, failures } = runSeed(nodes, seed, mix, coverage);
+    violations.push(...failures);
+    if (result === undefined) continue;
     acknowledged += result.acknowledged;
     changes += result.changes;
     transfers += result.transfers;
     joins += result.joins;
     installs += result.installs;
-    for (const v of result.violations)
-      violations.push(
-        `${formatViolation(v)}\n  npm run chaos -- --seeds ${seed}..${seed} --nodes ${nodes} --for 60s --mix ${mix.name}`,
-      );
   }
   return { violations, acknowledged, changes, transfers, joins, installs };
 }
