@@ -2,7 +2,12 @@ import { describe, expect, it } from 'vitest';
 
 import { sampleEvery } from '#base/testing/sampling.ts';
 import { CRASH_POINT_NAMES, type CrashPoint } from '#etcd/server/contract/crash-points.ts';
+import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
+import { advanceTo, advanceUntil } from '#sim/hosts/player.ts';
+import { restoreCheckpoint, takeCheckpoint } from '#sim/simulator/checkpoint.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 import { runScenarioLines } from '#sim/testing/play-lines.ts';
+import { PROGRAMS } from '#sim/traffic/programs.ts';
 
 const NEW = 'play new --nodes 3 --seed 8 --snapshot-count 20 --catch-up-entries 3';
 const BOOT = [
@@ -65,6 +70,17 @@ const TRIGGERS: Readonly<
   defragBeforeRename: { on: '3', by: ['&w etcdctl --endpoints=127.0.0.1:2579 defrag'] },
 };
 
+/** Replays a run through a checkpoint of a member that has crashed, but is still in its host. */
+function hashAfterRestoreAtCrash(original: Simulator): string {
+  const setup = { spec: original.spec(), programs: PROGRAMS };
+  const [sim, host, newHost] = [Simulator.begin(setup), createEtcdHost(), createEtcdHost()];
+  const hasCrashed = () => sim.core.slots.some(({ ended }) => ended === 'crash-point');
+  expect(advanceUntil(sim, host, hasCrashed, original.now)).toBe(true);
+  const restored = restoreCheckpoint(setup, takeCheckpoint(sim, host), newHost);
+  advanceTo(restored, newHost, original.now);
+  return restored.traceHash().hash;
+}
+
 describe('a crash point (etcd: gofail)', () => {
   it.each(sampleEvery(4, CRASH_POINT_NAMES))(
     '%s: the member crashes and recovers without losing acknowledged writes',
@@ -87,6 +103,7 @@ describe('a crash point (etcd: gofail)', () => {
       const reached = run.events.filter((e) => e.type === 'crash-point-reached');
       expect(reached).toMatchObject([{ point, powerLoss: false }]);
       expect(run.sim.core.slots.map((s) => s.life)).toEqual(['up', 'up', 'up']);
+      expect(hashAfterRestoreAtCrash(run.sim)).toBe(run.hash);
     },
   );
 

@@ -10,6 +10,7 @@
  */
 
 import { formatId } from '#etcd/server/contract/ids.ts';
+import { assertDefined } from '#base/assert.ts';
 import { type EventId, NO_EVENT, simTime } from '#base/brand.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import {
@@ -25,15 +26,16 @@ import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import { onSoftState } from '#etcd/server/cluster/leadership.ts';
 import { coreOf, isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
+import type { StateMachine } from '#etcd/server/state/server-state.ts';
 import type { PendingSave } from '#etcd/server/state/saves.ts';
 import { proposeQueued } from '#etcd/server/proposals/propose.ts';
 import { onReadState, startReadRound } from '#etcd/server/kv/read-index.ts';
 import { sendMessages } from '#etcd/server/loop/send.ts';
 import {
-  decodeReceivedSnapshot,
   installSnapshot,
   saveReceivedSnapshot,
   snapshotIfDue,
+  takeReceivedImage,
 } from '#etcd/server/snapshot/raft-snapshots.ts';
 
 /** WAL fsync duration above which a warning is logged, in µs. */
@@ -224,17 +226,24 @@ function noteFsync(server: ServerState, { snapshot, since }: PendingSave, event:
  */
 export function completeInOrder(server: ServerState, cause: EventId): void {
   for (let save = server.loop.saves[0]; save?.isDone === true; save = server.loop.saves[0]) {
-    if (save.snapshot !== undefined && !decodeReceivedSnapshot(server, save.snapshot)) return;
-    complete(server, save, cause);
+    const image = save.snapshot && takeReceivedImage(server, save.snapshot);
+    if (save.snapshot !== undefined && image === undefined) return;
+    complete(server, save, image, cause);
   }
 }
 
-function complete(server: ServerState, save: PendingSave, cause: EventId): void {
+/** @param image the decoded snapshot, if the save has one */
+function complete(
+  server: ServerState,
+  save: PendingSave,
+  image: StateMachine | undefined,
+  cause: EventId,
+): void {
   server.loop.saves.shift();
   hitCrashPoint(server, 'raftAfterSave');
   if (save.snapshot !== undefined) {
     drainApplyQueue(server); // Apply the entries committed before the snapshot first.
-    installSnapshot(server, save.snapshot, cause);
+    installSnapshot(server, save.snapshot, assertDefined(image, 'decoded snapshot'), cause);
   }
   server.log.append(save.entries);
   if (save.hardState !== undefined) server.log.setHardState(save.hardState);

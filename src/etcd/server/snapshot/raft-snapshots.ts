@@ -5,7 +5,7 @@
  */
 
 import { logIndex, simTime, type EventId, type LogIndex } from '#base/brand.ts';
-import { assert, assertDefined } from '#base/assert.ts';
+import { assert } from '#base/assert.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import { copyDeferred } from '#base/deferred-bytes.ts';
 import { COST, mapWork } from '#base/work.ts';
@@ -16,6 +16,7 @@ import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { captureMachine, decodeImage, installImage } from '#etcd/server/snapshot/image.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
+import type { StateMachine } from '#etcd/server/state/server-state.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import type { ResultOf } from '#etcd/server/state/jobs.ts';
 import type { Message } from '#etcd/raft/message.ts';
@@ -172,14 +173,27 @@ export function saveReceivedSnapshot(server: ServerState, snapshot: Snapshot): n
   );
 }
 
-/** Starts decoding a received snapshot if necessary, and returns whether that has ended. */
-export function decodeReceivedSnapshot({ loop, config }: ServerState, { data }: Snapshot): boolean {
-  loop.incoming ??= new PacedWork(decodeImage(data, config));
-  return loop.incoming.result !== undefined;
+/**
+ * Starts decoding the oldest save's snapshot if necessary.
+ * @returns the image once it is decoded. The decoding ends here and not after the installation,
+ * because a member can stop in between, and a checkpoint cannot restore it without its save.
+ */
+export function takeReceivedImage(
+  { loop, config }: ServerState,
+  { data }: Snapshot,
+): StateMachine | undefined {
+  const { result } = (loop.incoming ??= new PacedWork(decodeImage(data, config)));
+  if (result !== undefined) loop.incoming = undefined;
+  return result;
 }
 
 /** Replaces the state machine and log once a received snapshot is durable and decoded. */
-export function installSnapshot(server: ServerState, snapshot: Snapshot, cause: EventId): void {
+export function installSnapshot(
+  server: ServerState,
+  snapshot: Snapshot,
+  image: StateMachine,
+  cause: EventId,
+): void {
   const { index, term, confState } = snapshot;
   server.out.log(
     'applying-snapshot',
@@ -197,8 +211,7 @@ export function installSnapshot(server: ServerState, snapshot: Snapshot, cause: 
   server.wal.release(index);
   hitCrashPoint(server, 'raftAfterWALRelease');
   hitCrashPoint(server, 'applyBeforeOpenSnapshot');
-  installImage(server, assertDefined(server.loop.incoming?.result, 'decoded snapshot'));
-  server.loop.incoming = undefined;
+  installImage(server, image);
   server.loop.snapshotIndex = index;
   purgeSnapshots(server.disk);
   server.out.emit('snapshot-applied', { index, bytes: snapshot.data.length }, cause);
