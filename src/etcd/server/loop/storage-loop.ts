@@ -25,8 +25,12 @@ import { drainApplyQueue, onBackendSaved, scheduleApply } from '#etcd/server/app
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import { onSoftState } from '#etcd/server/cluster/leadership.ts';
-import { coreOf, isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
-import type { StateMachine } from '#etcd/server/state/server-state.ts';
+import {
+  coreOf,
+  isLeader,
+  type ServerState,
+  type StateMachine,
+} from '#etcd/server/state/server-state.ts';
 import type { PendingSave } from '#etcd/server/state/saves.ts';
 import { proposeQueued } from '#etcd/server/proposals/propose.ts';
 import { onReadState, startReadRound } from '#etcd/server/kv/read-index.ts';
