@@ -72,6 +72,13 @@ describe('ring', () => {
     expect(scene.members[3]?.lines[0]?.text).toBe('new learner');
   });
 
+  it.each([320, 600, 1000])('never replaces a role with a badge at a width of %i', (width) => {
+    const all = members(5).with(0, member(1, { role: 'leader', badge: 'restarted' }));
+    const scene = sceneOf(5, { members: all }, { width, height: 0.6 * width + 100 });
+    const texts = scene.members[0]?.lines.map(({ text }) => text);
+    expect(texts).toContain('leader');
+  });
+
   it('shows neither the term nor the indexes of a wiped member', () => {
     const scene = sceneOf(1, { members: [member(1, { life: 'dead', badge: 'wiped' })] });
     expect(scene.members[0]?.text).toMatchObject({

@@ -201,10 +201,12 @@ export function labelLines(
   const name = part('member-name', member.name, nameWidth, fonts.name);
   const rest = style.role === 'inline' ? room - name.width - GAP : room;
   const isFailed = ['dead', 'crashed', 'frozen'].includes(member.life);
-  // Without a line of its own, a warning or badge replaces the role, which the ring also shows.
+  // Without a line of its own, a warning replaces the role, which the ring also shows.
   const warning = isFailed ? undefined : member.notes.slice(style.notes).at(-1);
   const hasBadgeLine = style.notes > member.notes.length;
-  const badge = hasBadgeLine || (isFailed && member.life !== 'dead') ? undefined : member.badge;
+  // A badge replaces only `down` or an empty status, never a role.
+  const isFree = member.life === 'dead' || member.status === undefined;
+  const badge = !hasBadgeLine && isFree ? member.badge : undefined;
   const status = warning?.text ?? badge ?? member.status;
   const kind = warning
     ? 'member-faults'
