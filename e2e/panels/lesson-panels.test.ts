@@ -15,6 +15,7 @@ picture: terms, log
 click: entry
 if: commit = it on etcd-1
 highlight: entry 9
+ends-on: copies 9
 play run 50ms
 see: The keys.
 picture: keys

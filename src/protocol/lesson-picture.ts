@@ -1,6 +1,7 @@
 /** What a step of a guided lesson draws and points at. See docs/reference/lesson-format.md. */
 
 import type { RaftRule } from '#protocol/raft-rules.ts';
+import type { TimedEnding } from '#protocol/step-ending.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import type { ObjectChoice } from '#protocol/data/objects.ts';
 
@@ -150,8 +151,9 @@ export interface GuidedView extends PictureView {
   readonly notes: readonly LessonText[];
   /** If set, the step asks for an explanation in the learner's own words. */
   readonly sampleAnswer: LessonText | undefined;
-  /** The rules that this step and the earlier ones teach. Set if the lesson teaches any. */
+  /** The rules that this step and the earlier ones teach. Set if the card has any to show. */
   readonly rules?: Readonly<Record<'added' | 'earlier', readonly RaftRule[]>>;
+  readonly ending: TimedEnding;
   /** Whether only bold terms show their glossary definitions. */
   readonly marksOnlyBold: boolean;
   readonly actions: readonly TaskActionView[];

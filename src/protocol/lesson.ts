@@ -176,3 +176,7 @@ export function showsRules({ type, phase, guided }: LessonView): boolean {
   if (phase !== 'playing') return phase === 'standing';
   return guided.picture.seenBy === undefined && (type !== 'do' || guided.actions.length > 0);
 }
+
+/** Returns whether a step is complete and shows its last frame, from which it can be rewound. */
+export const isAtStepEnd = ({ phase, animation }: LessonView, now = 0): boolean =>
+  phase === 'standing' && now >= (animation?.tempo.at(-1)?.to ?? 0);

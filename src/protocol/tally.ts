@@ -52,6 +52,9 @@ interface Leadership {
   readonly size: number;
   /** The number of voters in each member's own configuration. */
   readonly sizeOn: (member: MemberView) => number;
+}
+
+interface ConnectedLeadership extends Leadership {
   /** Returns whether the link to a member is cut in either direction. */
   readonly isCutOff: (member: MemberView) => boolean;
 }
@@ -67,7 +70,7 @@ function lacks({ log, lastIndex }: MemberView, entry: LogCell): boolean {
   return cell === undefined ? lastIndex < entry.index : !isSameEntry(cell, entry);
 }
 
-function entryTally({ leader, voters, size }: Leadership, cell: LogCell): TallyView {
+export function entryTally({ leader, voters, size }: Leadership, cell: LogCell): TallyView {
   const { index, term, kind, label, committed, stable } = cell;
   const empty = emptyTally(leader, 'entry', size);
   const acknowledged = voters.filter(({ name }) =>
@@ -93,7 +96,7 @@ function entryTally({ leader, voters, size }: Leadership, cell: LogCell): TallyV
 const hasRival = ({ leader, voters }: Leadership): boolean =>
   voters.some((each) => each !== leader && each.role === 'leader' && each.term === leader.term);
 
-function electionResult(leadership: Leadership): TallyView | undefined {
+export function electionResult(leadership: Leadership): TallyView | undefined {
   const { leader, voters, size, sizeOn } = leadership;
   const empty = emptyTally(leader, 'vote', size);
   const votes = voters.filter((each) => hasVotedFor(each, leader));
@@ -107,7 +110,7 @@ function electionResult(leadership: Leadership): TallyView | undefined {
 }
 
 /** Returns the majority that a leader is waiting for, or else the last one that it reached. */
-export function leaderTally(leadership: Leadership): TallyView | undefined {
+export function leaderTally(leadership: ConnectedLeadership): TallyView | undefined {
   const { leader, voters, size, isCutOff } = leadership;
   // A new leader may not know yet that its predecessor committed an entry.
   const open = leader.log.cells.filter(

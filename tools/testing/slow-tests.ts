@@ -38,6 +38,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/runtime/controller/earlier-runs.test.ts',
   'src/runtime/course/client-port.test.ts',
   'src/runtime/course/course.test.ts',
+  'src/runtime/course/figure-8-endings.test.ts',
   'src/runtime/course/guided-lesson.test.ts',
   'src/runtime/course/keep-cluster.test.ts',
   'src/runtime/course/lesson-guide.test.ts',

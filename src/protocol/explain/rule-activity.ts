@@ -5,6 +5,11 @@ export interface RuleQuery {
   readonly since?: number | undefined;
   /** The rules of interest. By default, all of them. */
   readonly among?: readonly RaftRule[];
+  /**
+   * Leaves out the members that applied a rule only to entries before this index. `newest` stands
+   * for the highest index that any member applied the rule to.
+   */
+  readonly entry?: number | 'newest';
 }
 
 /** The rules that members applied up to the displayed time. */

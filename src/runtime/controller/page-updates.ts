@@ -182,6 +182,12 @@ export class PageUpdates {
     return update;
   }
 
+  /** Returns the frame that the page gets while the run is paused. */
+  async pausedFrame(run: LiveRun): Promise<Frame> {
+    await run.refreshDetails();
+    return this.#frame(run, run, { playing: false, running: false });
+  }
+
   #frame(run: LiveRun, shown: LiveRun, { playing, running }: PlayState): Frame {
     const isRewound = shown !== run;
     const rate = running && !isRewound ? this.#playback.rate : 0;

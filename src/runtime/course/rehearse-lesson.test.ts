@@ -67,6 +67,27 @@ it('plays a question whose learner has left a command in the future', async () =
   expect(page.lesson).toMatchObject({ stepIndex: 1, right: '2' });
 });
 
+it.each([
+  ['entry 2 on etcd-1, copies 2, commit-majority', undefined],
+  ['votes etcd-2', 'etcd-2 has no tally for a vote'],
+  ['entry 2 on etcd-2', 'etcd-2 has no tally for entry 2'],
+  ['read etcd-1', 'etcd-1 has no tally for a read'],
+  ['copies 3', 'no log has entry 3'],
+  ['win', 'no member applies the rule win'],
+])('checks a step that ends on %s', async (ending, problem) => {
+  const lesson = lessonOf(`lesson: Test
+play new --preset paper --nodes 3 --seed 7
+play timeout etcd-1
+play until "commit >= 1 on all" --within 10s
+see: A write
+picture: roles, log
+ends-on: ${ending}
+etcdctl put x fig`);
+  expect((await rehearseLesson(lesson)).map(({ message }) => message)).toEqual(
+    problem === undefined ? [] : [expect.stringContaining(problem)],
+  );
+});
+
 it('reports the step at which the page would fail', async () => {
   vi.spyOn(Simulator.prototype, 'scheduleTentative').mockImplementation(() => {
     throw new Error('broken');

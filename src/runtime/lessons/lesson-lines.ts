@@ -50,6 +50,7 @@ const KEYWORDS = [
   'highlight-after',
   'caption',
   'teaches',
+  'ends-on',
   'check',
   'note',
   'snippet',

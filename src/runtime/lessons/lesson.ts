@@ -8,6 +8,7 @@ import type { Predicate } from '#terminal/predicate/predicate.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import type { DecisionPointQuestion, LessonPanel } from '#protocol/lesson.ts';
 import type { RaftRule } from '#protocol/raft-rules.ts';
+import type { StepEnding } from '#protocol/step-ending.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import type { GuidedView, LessonHighlight, LessonPicture } from '#protocol/lesson-picture.ts';
 
@@ -58,6 +59,7 @@ export interface StepGuide extends Pick<
   readonly highlights: readonly LessonHighlight[];
   /** The rules that this step adds to the rule card. */
   readonly teaches?: readonly RaftRule[];
+  readonly ending: StepEnding;
   /** The highlights once the step has played. */
   readonly highlightsAfter: readonly LessonHighlight[];
 }

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { sampleEvery } from '#base/testing/sampling.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
 import { checkRules, playLessonSync } from '#runtime/lessons/check-lesson.ts';
+import { rehearseLesson } from '#runtime/course/rehearse-lesson.ts';
 import { checkGuided } from '#runtime/lessons/guided/check-guided.ts';
 import { isGuided, isQuiz, type Lesson } from '#runtime/lessons/lesson.ts';
 import type { PlayedLesson } from '#runtime/lessons/played-lesson.ts';
@@ -43,6 +44,10 @@ describe('the course', () => {
         : [],
     );
     expect(questionsOf(lesson, 'en').map(({ right }) => right)).toEqual(rights);
+  });
+
+  it.each(sampleEvery(23, COURSE_LESSONS))('%s ends each step as it says', async (name) => {
+    expect(await rehearseLesson(courseLesson(name))).toEqual([]);
   });
 
   it.each(COURSE_LESSONS)('%s is complete', (name) => {

@@ -47,6 +47,21 @@ it('follows a write through the rules, and keeps it lit through later heartbeats
   ]);
 });
 
+it('lists only the members that applied a rule to the given entry', async () => {
+  const { lab, leader, follower, activity, put } = await idleCluster();
+  await put(leader);
+  await lab.type(`play isolate ${follower}`);
+  await put(leader);
+  const index = lab.slot(leader).status?.commit ?? NaN;
+  const appliers = (entry: number | 'newest') =>
+    activity({ among: ['apply'], entry }).recent.map(({ member }) => member);
+  expect(appliers(index - 1)).toContain(follower);
+  for (const entry of [index, 'newest'] as const) {
+    expect(appliers(entry)).toContain(leader);
+    expect(appliers(entry)).not.toContain(follower);
+  }
+});
+
 it('stops showing the heartbeats of a killed leader at once', async () => {
   const { lab, leader, activity } = await idleCluster();
   await lab.type(`play kill ${leader}`);

@@ -11,6 +11,8 @@ const RECENT_HEARTBEATS = 20;
 
 interface TimedRule extends AppliedRule {
   readonly at: number;
+  /** The last entry that it was applied to, if the rule is about entries. */
+  readonly upTo: number | undefined;
 }
 
 /** Mutable. It grows with its index, so each event is read once. */
@@ -46,6 +48,15 @@ function rulesOf(
   return tracker.received({ ...headerOf(sent), from });
 }
 
+function lastEntryOf({ raft }: IndexedEvent): number | undefined {
+  if (raft?.type === 'entries-appended') return raft.last;
+  return raft?.type === 'applied' ||
+    raft?.type === 'commit-advanced' ||
+    raft?.type === 'entries-durable'
+    ? raft.index
+    : undefined;
+}
+
 function historyOf(context: ExplainContext): readonly TimedRule[] {
   const { index, end, run, actorNames } = context;
   const history: RuleHistory = histories.get(index) ?? { trackers: new Map(), rules: [], end: 0 };
@@ -56,7 +67,12 @@ function historyOf(context: ExplainContext): readonly TimedRule[] {
     const tracker = history.trackers.get(actor) ?? new RuleTracker(run.sim.options.broken);
     history.trackers.set(actor, tracker);
     for (const rule of rulesOf(context, tracker, event))
-      history.rules.push({ rule, member: nameOf(context, actor), at: event.at });
+      history.rules.push({
+        rule,
+        member: nameOf(context, actor),
+        at: event.at,
+        upTo: lastEntryOf(event),
+      });
   }
   history.end = Math.max(history.end, end);
   return history.rules;
@@ -66,14 +82,25 @@ const distinct = (rules: readonly TimedRule[]): readonly AppliedRule[] => [
   ...new Map(rules.map(({ rule, member }) => [`${rule} ${member}`, { rule, member }])).values(),
 ];
 
+function aboutEntry(rules: readonly TimedRule[], entry: RuleQuery['entry']): readonly TimedRule[] {
+  if (entry === undefined) return rules;
+  const newest = new Map<RaftRule, number>();
+  for (const { rule, upTo = 0 } of rules) newest.set(rule, Math.max(upTo, newest.get(rule) ?? 0));
+  return rules.filter(
+    ({ rule, upTo }) =>
+      upTo === undefined || (entry === 'newest' ? upTo === newest.get(rule) : upTo >= entry),
+  );
+}
+
 export function ruleActivity(context: ExplainContext, query: RuleQuery): RuleActivity {
   const {
     now,
     actorNames: { heartbeatMicros },
   } = context;
   const { since = now - RECENT_HEARTBEATS * heartbeatMicros, among = RAFT_RULES } = query;
-  const recent = historyOf(context).filter(
-    ({ at, rule }) => since <= at && at <= now && among.includes(rule),
+  const recent = aboutEntry(
+    historyOf(context).filter(({ at, rule }) => since <= at && at <= now && among.includes(rule)),
+    query.entry,
   );
   const latest = recent.findLast(({ at, rule }) => at === now || !isRoutine(rule));
   // An idle cluster shows its whole last round, so that the two rules do not flicker.

@@ -24,7 +24,7 @@ export const NO_MOVES: TaskProgress = { moves: [], played: undefined, feedback: 
 
 export function guidedViewOf(
   lesson: Lesson,
-  { guided }: PlayedStep,
+  { guided, from, spec, before }: PlayedStep,
   { stepIndex, phase }: LessonState,
   { moves, feedback }: TaskProgress,
 ): GuidedView | undefined {
@@ -53,7 +53,9 @@ export function guidedViewOf(
   const rules = { added: teaches, earlier: taught.slice(0, stepIndex).flat() };
   return {
     ...guide,
-    ...(taught.flat().length > 0 && { rules }),
+    ...(taught.flat().length + guide.ending.rules.length > 0 && { rules }),
+    // The events at `from` belong to the previous step, unless this step's command caused them.
+    ending: { ...guide.ending, since: Math.min(from + 1, spec.commands[before]?.at ?? Infinity) },
     ...(isAtStart && pictureBefore && { picture: pictureBefore }),
     marksOnlyBold: lesson.marksOnlyBold,
     transcript,

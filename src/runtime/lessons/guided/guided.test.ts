@@ -49,6 +49,8 @@ describe('a guided lesson', () => {
     ['see: A\npicture: crowns', 'picture: cannot show "crowns"'],
     ['see: A\npicture: log\nteaches: win, lose', 'teaches: "lose" is not a rule: use higher-term'],
     ['see: A\npicture: roles\nhighlight: entry 9', '"entry 9" needs log in the picture'],
+    ['see: A\npicture: log\nends-on: entry 9', '"entry 9" is not a tally or a rule: use votes'],
+    ['see: A\npicture: log\nends-on: votes etcd-1, read etcd-1', 'can show only one tally'],
     ['see: A\npicture: roles\nhighlight: crown', 'unknown item "crown"'],
     ['see: A\npicture: messages\nhighlight: messages', 'nothing to highlight for messages'],
     ['see: A\npicture: roles\nhighlight: client bob', 'nothing to highlight for client:bob'],

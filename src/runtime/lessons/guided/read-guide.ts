@@ -1,12 +1,14 @@
 /** Parses what a step of a guided lesson shows. */
 
 import { LessonSyntaxError, listOf } from '#runtime/lessons/directives.ts';
+import { readEnding } from '#runtime/lessons/guided/read-ending.ts';
 import { highlightsOf } from '#runtime/lessons/guided/read-highlights.ts';
 import type { LessonStep, StepGuide } from '#runtime/lessons/lesson.ts';
 import type { LessonDirective, LessonKeyword } from '#runtime/lessons/lesson-lines.ts';
 import { PICTURE_DETAILS, PICTURE_PANELS, type LessonPicture } from '#protocol/lesson-picture.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import { isRaftRule, RAFT_RULES, type RaftRule } from '#protocol/raft-rules.ts';
+import { NO_ENDING } from '#protocol/step-ending.ts';
 import { OBJECT_ARGUMENTS, type ObjectChoice } from '#protocol/data/objects.ts';
 
 export const GUIDE_KEYWORDS: readonly LessonKeyword[] = [
@@ -16,6 +18,7 @@ export const GUIDE_KEYWORDS: readonly LessonKeyword[] = [
   'highlight-after',
   'caption',
   'teaches',
+  'ends-on',
   'note',
   'snippet',
   'snippet-title',
@@ -46,7 +49,7 @@ export function readGuide(
   const isText = step.word === 'see' || step.word === 'understand';
   // The explanation of a question or task takes the place of its text.
   const lastRead = because === undefined ? [step] : isText ? [step, because] : [because];
-  const [teaches] = all('teaches');
+  const [[teaches], [ending]] = [all('teaches'), all('ends-on')];
   const snippet = all('snippet');
   const [initial] = all('picture-before');
   if (initial !== undefined && isText)
@@ -58,6 +61,7 @@ export function readGuide(
     highlights: highlightsOf(pictureBefore ?? picture, before, [step]),
     highlightsAfter: highlightsOf(picture, after ?? before, lastRead),
     ...(teaches && { teaches: readRules(teaches) }),
+    ending: ending === undefined ? NO_ENDING : readEnding(ending),
     caption: all('caption')[0]?.text,
     snippet:
       snippet.length === 0

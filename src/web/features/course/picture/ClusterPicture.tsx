@@ -4,6 +4,7 @@ import { useMemo, type JSX, type ReactNode } from 'react';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import { viewerOf, type LessonView } from '#protocol/lesson.ts';
 import type { GuidedView, LessonPicture } from '#protocol/lesson-picture.ts';
+import { namedRefusals } from '#protocol/step-ending.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
@@ -14,7 +15,7 @@ import {
   arrivingNext,
   messageParts,
   shownMessages,
-  shownTallies,
+  stepTallies,
 } from '#web/features/course/picture/drawing/lesson-flights.ts';
 import { MemberButtons } from '#web/features/course/picture/MemberButtons.tsx';
 import { LiveFlights } from '#web/features/cluster/LiveFlights.tsx';
@@ -105,8 +106,12 @@ function useScene(
   const now = useNow(showsTime);
   const keep = useKeepUnchanged<ClusterViewScene>();
   const isRoomy = hasRoom(size);
+  const feed = useAppState((state) => state.feed);
+  const named = lesson.phase === 'asking' ? [] : guided.ending.tallies;
+  const context = { members, membership, picture, words, isRoomy, highlights };
+  const refusals = namedRefusals(named, members, feed);
   const notesOf = (member: MemberView): readonly MemberNote[] => {
-    const notes = memberNotes(member, { members, membership, picture, words, isRoomy, highlights });
+    const notes = memberNotes(member, { ...context, refusals });
     if (member.timer === undefined || !highlights.some(isPartOf('timer', member.name)))
       return notes;
     const millis = Math.round(Math.max(0, member.timer.firesAt - now) / 1000);
@@ -156,6 +161,7 @@ function Stage(props: StageProps): JSX.Element {
   const { picture, highlights } = guided;
   const words = usePictureWords();
   const seenBy = viewerOf(lesson);
+  const feed = useAppState((state) => state.feed);
   const { size } = props;
   const zoom = withUnstarted(props.frame).length === 1 && hasRoom(size) ? LONE_MEMBER_ZOOM : 1;
   const scene = useScene(
@@ -183,10 +189,7 @@ function Stage(props: StageProps): JSX.Element {
           highlights={highlights}
           messages={shownMessages(frame.messages, picture)}
           crowd={undefined}
-          // The number that is needed is often the answer.
-          tallies={
-            lesson.phase === 'asking' ? [] : shownTallies(frame.tallies ?? [], picture, seenBy)
-          }
+          tallies={stepTallies(lesson, guided, props.frame, feed)}
           hasTerms={picture.details.includes('terms') || picture.details.includes('squares')}
           partsOf={(message) => messageParts(message, picture, words)}
           {...((seenBy !== undefined || !picture.details.includes('messages')) && { losses: [] })}

@@ -1,17 +1,17 @@
 /**
- * The rules of a lesson step. They take only the room that its text leaves in the step card.
- * Without such room, the name of one rule labels the scrubber.
+ * The rules that a lesson step teaches or names. They take only the room that its text leaves in
+ * the step card. Without such room, the name of one rule labels the scrubber.
  */
 
 import { useState, type JSX } from 'react';
 import { createPortal } from 'react-dom';
 import { englishRules } from '#i18n/en/rules.ts';
-import type { LessonView } from '#protocol/lesson.ts';
+import { isAtStepEnd, type LessonView } from '#protocol/lesson.ts';
 import { RAFT_RULES } from '#protocol/raft-rules.ts';
+import { ruleQueryOf, stepRules } from '#protocol/step-ending.ts';
 import { GrowingCard } from '#web/features/course/rules/GrowingCard.tsx';
 import { learnedRules, rulesBefore } from '#web/features/course/rules/taught-rules.ts';
 import { AppliedRules, RuleLine } from '#web/features/rules/AppliedRules.tsx';
-import { rankRules } from '#web/features/rules/rank-rules.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
@@ -40,26 +40,23 @@ export function LessonRules({ lesson, caption }: LessonRulesProps): JSX.Element 
   const [room, { height }] = useSize<HTMLDivElement>();
   const [isOpen, setOpen] = useState(false);
   const { added = [], earlier = [] } = lesson.guided?.rules ?? {};
+  const ending = lesson.guided?.ending;
+  const named = stepRules(added, ending);
   const known = new Set([
     ...learnedRules(course.lessons),
     ...rulesBefore(lesson.name, course.path),
     ...earlier,
-    ...added,
+    ...named,
   ]);
   const among = RAFT_RULES.filter((rule) => known.has(rule));
-  const tempo = lesson.animation?.tempo;
-  const [since, end = 0] = [tempo?.[0]?.from, tempo?.at(-1)?.to];
-  const activity = useLiveQuery(`rules ${since}`, () => explainer.ruleActivity({ since, among }));
-  const isOver = useAppState(({ frame }) => (frame?.now ?? 0) >= end);
-  // A step ends on the rules that it teaches, whichever one happened to be applied last.
-  const isRecap = isOver && lesson.phase === 'standing' && added.length > 0;
-  const current = tempo && activity?.applied;
-  const applied =
-    (isRecap
-      ? activity?.recent.filter(({ rule }) => added.includes(rule)).toReversed()
-      : current) ?? [];
-  const lit = rankRules(applied);
-  const rules = isRecap ? added : lit;
+  const query = { ...(ending && ruleQueryOf(ending)), among };
+  const activity = useLiveQuery(`rules ${query.since}`, () => explainer.ruleActivity(query));
+  const isOver = useAppState(({ frame }) => isAtStepEnd(lesson, frame?.now));
+  const isRecap = isOver && added.length > 0;
+  const applied = activity?.recent.filter(({ rule }) => named.includes(rule)) ?? [];
+  const lit = named.filter((rule) => applied.some((each) => each.rule === rule));
+  // A step that teaches a rule lists it even if no member had to apply it.
+  const rules = named.filter((rule) => lit.includes(rule) || (isOver && added.includes(rule)));
   const hasRoom = height >= ROOM_MIN;
   // New rules are worth scrolling to, but a projector cannot scroll.
   const overflows = !useLayout().largeText && isRecap;
@@ -92,7 +89,7 @@ export function LessonRules({ lesson, caption }: LessonRulesProps): JSX.Element 
       {isOpen &&
         createPortal(
           <Dialog title={messages.title} isWide onClose={() => setOpen(false)}>
-            <GrowingCard learned={among} activity={activity && { ...activity, applied }}>
+            <GrowingCard learned={among} activity={activity}>
               <span className="rule-links">
                 <PageLink to={{ page: 'course', path: 'rules' }}>{messages.openPage}</PageLink>
               </span>

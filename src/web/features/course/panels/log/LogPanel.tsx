@@ -3,7 +3,7 @@
 import { memo, type JSX } from 'react';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { MemberView } from '#protocol/frame.ts';
-import { viewerOf } from '#protocol/lesson.ts';
+import { isAtStepEnd, viewerOf } from '#protocol/lesson.ts';
 import type { PictureView } from '#protocol/lesson-picture.ts';
 import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import { TallyCells } from '#web/features/cluster/drawing/flight/TallyMeter.tsx';
@@ -75,22 +75,28 @@ interface CountsProps {
   readonly hasTerms: boolean;
 }
 
-/** Counts the copies of the highlighted entries against the quorum. */
+/** Counts the copies of the highlighted entries, or of those that a completed step names. */
 function Counts({ guided, members, hasTerms }: CountsProps): readonly JSX.Element[] {
   const messages = useMessages(englishLessonPanels).log;
   const membership = useAppState(({ frame }) => frame?.membership);
   // The quorum may be the answer to an open question.
   const isAsking = useAppState(({ lesson }) => lesson?.phase === 'asking');
-  if (membership === undefined || guided.picture.details.includes('no-counts')) return [];
+  const ending = useAppState(({ lesson, frame }) =>
+    lesson && isAtStepEnd(lesson, frame?.now) ? lesson.guided?.ending : undefined,
+  );
+  if (membership === undefined) return [];
   const { voters } = membership;
   const quorum = isAsking ? undefined : membership.quorum;
   const size = { width: 10 * voters.length, height: 10 };
   const isEveryRow =
     voters.length === members.length && members.every(({ name }) => voters.includes(name));
   const group = messages[isEveryRow ? 'members' : 'voters'](voters.length);
-  const indexes = guided.highlights.flatMap(({ kind, name, index }) =>
-    kind === 'entry' && name === undefined ? (index ?? []) : [],
-  );
+  const highlighted = guided.picture.details.includes('no-counts') ? [] : guided.highlights;
+  const indexes =
+    ending?.copies ??
+    highlighted.flatMap(({ kind, name, index }) =>
+      kind === 'entry' && name === undefined ? (index ?? []) : [],
+    );
   const counts = [...new Set(indexes)].flatMap((index) => {
     const copies = countCopies(members, voters, index);
     return copies.map(({ type, term, count }) => {

@@ -1,7 +1,10 @@
 /** Chooses the messages and tallies of a lesson's picture, and words the messages in detail. */
 
-import type { MessageView, TallyView } from '#protocol/frame.ts';
-import type { LessonPicture } from '#protocol/lesson-picture.ts';
+import type { FeedItem } from '#protocol/feed.ts';
+import type { Frame, MessageView, TallyView } from '#protocol/frame.ts';
+import { isAtStepEnd, viewerOf, type LessonView } from '#protocol/lesson.ts';
+import type { GuidedView, LessonPicture } from '#protocol/lesson-picture.ts';
+import { namedTallies } from '#protocol/step-ending.ts';
 import { messageForm } from '#web/features/cluster/drawing/flight/message-place.ts';
 import type { PictureWords } from '#web/features/course/picture/drawing/member-text.ts';
 
@@ -81,7 +84,7 @@ export function messageParts(
 }
 
 /** Returns the tallies whose subject the picture has introduced. */
-export function shownTallies(
+function shownTallies(
   tallies: readonly TallyView[],
   { details, panel, valueKey }: LessonPicture,
   seenBy: string | undefined,
@@ -101,4 +104,22 @@ export function shownTallies(
   // A member knows only its own count.
   const own = shown.find(({ member }) => member === seenBy);
   return own === undefined ? [] : [{ ...own, uncounted: 0 }];
+}
+
+/** Returns the tallies beside the members. A step ends on those that it names, or on none. */
+export function stepTallies(
+  lesson: LessonView,
+  { picture, ending }: GuidedView,
+  frame: Frame,
+  feed: readonly FeedItem[],
+): readonly TallyView[] {
+  // The number that is needed is often the answer.
+  if (lesson.phase === 'asking') return [];
+  const isPlayed = lesson.phase === 'playing' || lesson.phase === 'standing';
+  const named = isPlayed ? namedTallies(ending.tallies, frame, feed) : [];
+  if (isAtStepEnd(lesson, frame.now)) return named;
+  const others = (frame.tallies ?? []).filter(({ member }) =>
+    named.every((each) => each.member !== member),
+  );
+  return shownTallies([...named, ...others], picture, viewerOf(lesson));
 }

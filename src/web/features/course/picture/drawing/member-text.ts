@@ -29,6 +29,8 @@ export interface TextContext {
   /** Whether a label has room for the reason of a crash that is not highlighted. */
   readonly isRoomy: boolean;
   readonly highlights: readonly LessonHighlight[];
+  /** The leader that each member refused to vote for, which a frame no longer shows. */
+  readonly refusals?: ReadonlyMap<string, string>;
 }
 
 /** Returns whether a term's election is the newest one, and is still open or has its leader. */
@@ -42,7 +44,7 @@ function isCurrentElection(term: number, members: readonly MemberView[]): boolea
   return !wasWon && !running.some(({ role }) => role === 'pre-candidate');
 }
 
-function voteNotes(member: MemberView, { members, words }: TextContext): string[] {
+function voteNotes(member: MemberView, { members, words, refusals }: TextContext): string[] {
   const { votedFor, refused } = words.picture;
   // Candidates and leaders have a meter instead.
   if (member.role !== 'follower') return [];
@@ -53,7 +55,8 @@ function voteNotes(member: MemberView, { members, words }: TextContext): string[
       !isDown(each) &&
       each.votes.some(({ name, vote }) => name === member.name && vote === 'refused'),
   );
-  return candidate === undefined ? [] : [refused(candidate.name)];
+  const name = candidate?.name ?? refusals?.get(member.name);
+  return name === undefined ? [] : [refused(name)];
 }
 
 /** Returns the gist of a crash message, without the member's ID and the details at the end. */
