@@ -178,9 +178,10 @@ export interface TallyView {
   readonly refused: number;
   /**
    * With `earlier-term`, no number of copies commits the entry (Raft §5.4.2). With `failed`, it is
-   * committed, but applying it returned an error.
+   * committed, but applying it returned an error. With `unelected`, the member leads a term that it
+   * never won.
    */
-  readonly outcome?: 'reached' | 'failed' | 'earlier-term';
+  readonly outcome?: 'reached' | 'failed' | 'earlier-term' | 'unelected';
 }
 
 /** A message in flight between members, or between a client and a member. */

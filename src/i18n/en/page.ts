@@ -203,6 +203,8 @@ export const english = defineNamespace('page', {
     butFailed: 'committed, but failed',
     elected: 'elected',
     electedWith: (votes: number, voters: number): string => `elected with ${votes} of ${voters}`,
+    unelected: 'unelected',
+    neverElected: (term: number): string => `never elected in term ${term}`,
     oldEntry: 'old entry',
     ofOldTerm: (copies: string): string => `${copies}, old term`,
   },

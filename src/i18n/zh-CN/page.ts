@@ -165,6 +165,8 @@ export const messages: LocaleMessages = {
     butFailed: '已提交，但执行失败',
     elected: '已当选',
     electedWith: (votes, voters) => `以 ${votes}/${voters} 票当选`,
+    unelected: '未当选',
+    neverElected: (term) => `未在任期 ${term} 当选`,
     oldEntry: '旧条目',
     ofOldTerm: (copies) => `${copies}，旧任期`,
   },

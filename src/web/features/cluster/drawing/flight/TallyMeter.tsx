@@ -16,6 +16,7 @@ function stateOf(tally: TallyView, words: LocaleMessages['tally']): readonly [st
   if (outcome === 'earlier-term')
     return [words.oldEntry, words.ofOldTerm(words.count.entry(counted + uncounted))];
   if (outcome === 'failed') return [words.failed, words.butFailed];
+  if (outcome === 'unelected') return [words.unelected, words.neverElected(tally.term)];
   if (outcome === 'reached')
     return subject === 'entry'
       ? [words.committed, words.committed]
