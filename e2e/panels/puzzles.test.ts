@@ -69,6 +69,24 @@ test("the focus follows the moves, and links leave the learner's attempt alone",
   await expect(page.getByText('Your best')).toBeHidden();
 });
 
+test('a wasted move is reported, and the solution plays without replacing it', async ({ page }) => {
+  await page.goto('?page=course/puzzles/lost-majority');
+  await button(page, 'Deliver all').click();
+  await expect(headline(page)).toContainText('x=pear is committed now');
+  await expect(page.locator('.puzzle-goals [data-met="true"]')).toHaveCount(0);
+  for (const number of [1, 2, 3]) await button(page, `Hint ${number} of 3`).click();
+  await button(page, 'Show the solution').click();
+  await expect(page.getByRole('list', { name: 'The solution’s moves' })).toContainText(
+    'S2 receives',
+  );
+  await button(page, 'Back to your attempt').click();
+  await expect(page.getByText('Your moves: 1')).toBeVisible();
+  const note = page.getByRole('note').filter({ hasText: 'Hints describe the starting position.' });
+  await note.getByRole('button', { name: 'Start over' }).click();
+  await expect(page.getByText('Your moves: 0')).toBeVisible();
+  await expect(note).toBeHidden();
+});
+
 test('a member pressed before the last move is drawn still opens its menu', async ({ page }) => {
   await page.goto(PUZZLE);
   await button(page, 'S1, follower').click();
@@ -83,6 +101,17 @@ test('a member pressed before the last move is drawn still opens its menu', asyn
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  test('a stale read shows both leaders, and all three clients fit', async ({ page }) => {
+    const moves = 'isolate_S1,timeout_S2,deliver-all,write_S2,deliver-all,read_S1';
+    await page.goto(`?page=course/puzzles/stale-read#moves=${moves}`);
+    for (let move = 0; move < 6; move++) await button(page, 'Next move').press('Enter');
+    const clients = page.getByRole('list', { name: 'Clients' });
+    await expect(clients.locator('[data-outcome="stale"]')).toContainText('pear (stale)');
+    expect(await clients.evaluate((list) => list.scrollWidth - list.clientWidth)).toBe(0);
+    await expect(page.locator('[data-member="S1"] .crown-hollow')).toHaveCount(1);
+    await expect(page.locator('.member-place[data-member="S2"]')).not.toHaveClass(/dimmed/);
+  });
 
   test("a teacher's file is checked, and played by touch", async ({ page }) => {
     await page.goto('?page=course/puzzles');

@@ -56,12 +56,30 @@ export interface ManualRequest {
   /** The value written, or the one that a completed read found. */
   readonly value: string | undefined;
   readonly outcome: 'pending' | 'ok' | 'error';
+  /** Set for a read whose result no order of the requests explains. */
+  readonly isStale?: true;
+}
+
+/** A vote that was cast, even if the voter has since forgotten or replaced it. */
+export interface Ballot {
+  readonly voter: string;
+  readonly term: number;
+  readonly candidate: string;
+}
+
+/** An election that was won, and the number of voters at that time. */
+export interface Victory {
+  readonly leader: string;
+  readonly term: number;
+  readonly voters: number;
 }
 
 /** The state between two moves. */
 export interface ManualView extends Pick<Frame, 'members' | 'links' | 'membership' | 'tallies'> {
   readonly messages: readonly WaitingMessage[];
   readonly requests: readonly ManualRequest[];
+  readonly ballots: readonly Ballot[];
+  readonly victories: readonly Victory[];
   /** The value of `x` on each member that has one. */
   readonly values: Readonly<Record<string, string>>;
   /** The messages that the last move delivered or lost, in order. */
@@ -80,3 +98,19 @@ export interface ManualReplay {
   readonly start: ManualView;
   readonly steps: readonly ManualStep[];
 }
+
+/** Returns the candidates that a member has voted for in a term. Two take a missing rule. */
+export const choicesOf = (
+  { ballots }: Pick<ManualView, 'ballots'>,
+  name: string,
+  term: number,
+): readonly string[] => [
+  ...new Set(ballots.filter((b) => b.voter === name && b.term === term).map((b) => b.candidate)),
+];
+
+/** Returns undefined unless a member won the election of a term. */
+export const victoryOf = (
+  { victories }: Pick<ManualView, 'victories'>,
+  name: string,
+  term: number,
+): Victory | undefined => victories.find((each) => each.leader === name && each.term === term);

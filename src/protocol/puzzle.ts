@@ -1,7 +1,7 @@
 /** Break Raft puzzles, as the page sees them. */
 
 import type { LessonText } from '#protocol/lesson-text.ts';
-import type { ManualReplay, Move } from '#protocol/manual-run.ts';
+import type { ManualReplay, ManualStep, Move } from '#protocol/manual-run.ts';
 import type { RaftRule } from '#protocol/raft-rules.ts';
 
 /** The most moves in one attempt. */
@@ -22,6 +22,8 @@ export interface PuzzleView {
   readonly lessons: readonly string[];
   /** The best known solution. Undefined for the sandbox. */
   readonly solution: readonly Move[] | undefined;
+  /** The solution that the hints lead to, which is the one that the page shows. */
+  readonly walkthrough: readonly Move[] | undefined;
 }
 
 /** The learner's moves with the rule restored. The last step is the one that the rule changes. */
@@ -38,11 +40,22 @@ export interface Damage {
   readonly index?: number;
 }
 
+/**
+ * Why the progress so far cannot lead to a win. With a `value`, that write is of no further use,
+ * although a new one may be. With `too-few-voters`, no moves reach the goal.
+ */
+export type Setback =
+  | { readonly type: 'committed' | 'everywhere' | 'gone'; readonly value: string }
+  | { readonly type: 'too-few-voters' };
+
 export interface Attempt extends ManualReplay {
+  readonly steps: readonly (ManualStep & { readonly goals: readonly boolean[] })[];
   /** Every move that is possible now. */
   readonly possible: readonly Move[];
-  /** Whether each of the puzzle's goals has been met at some point. */
+  /** Whether each of the puzzle's goals has been met, and not wasted by a setback. */
   readonly goals: readonly boolean[];
+  /** `since` is the number of the move that caused it. */
+  readonly setback: (Setback & { readonly since: number }) | undefined;
   readonly isSolved: boolean;
   /** Set once the puzzle is solved, for the goal that was met last. */
   readonly damage: Damage | undefined;

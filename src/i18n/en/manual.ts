@@ -27,6 +27,9 @@ export const englishManual = defineNamespace('manual', {
   link: (one: string, other: string): string => `Link between ${one} and ${other}`,
   keys: { member: 'member', message: 'next message' },
   outcomes: { pending: 'waiting…', ok: 'OK', error: 'error', empty: 'not found' },
+  stale: (value: string): string => `${value} (stale)`,
+  votedTwice: (first: string, second: string): string => `voted for ${first}, ${second}`,
+  votedOften: (count: number): string => `voted ${count} times`,
   facts: {
     last: (member: string, index: number, term: number): string =>
       index === 0
@@ -84,6 +87,7 @@ export const englishManual = defineNamespace('manual', {
         : `Deliver all: ${arrived} messages arrive, oldest first.`,
     timeout: (member: string): string => `${member}’s election timer fires.`,
     heartbeat: (member: string): string => `${member} sends heartbeats.`,
+    alone: (member: string): string => `${member} has no followers to send heartbeats to.`,
     crash: (member: string): string => `${member} crashes.`,
     restart: (member: string): string => `${member} restarts.`,
     isolate: (member: string): string => `All of ${member}’s links are cut.`,
@@ -104,11 +108,10 @@ export const englishManual = defineNamespace('manual', {
     givesUp: (member: string): string => `${member} gives up its campaign.`,
     keepsLeading: (member: string, term: number): string =>
       `${member} keeps leading in term ${term}, unelected.`,
-    refusals: {
-      'up-to-date': (voters: string): string =>
-        `No vote from ${voters}: the candidate’s log is behind.`,
-      'one-vote': (voters: string): string => `No vote from ${voters}: already voted in this term.`,
-    },
+    logBehind: (voters: string): string => `No vote from ${voters}: the candidate’s log is behind.`,
+    alreadyVoted: (voters: string): string => `No vote from ${voters}: already voted in this term.`,
+    votesAgain: (voters: string, term: number): string =>
+      `${voters} voted more than once in term ${term}.`,
     ignores: (member: string): string => `${member} ignores a message from an earlier term.`,
     inFlight: 'The messages that it has sent can still arrive.',
     answer: (client: string, result: string): string => `${client} gets “${result}”.`,
@@ -121,7 +124,7 @@ export const englishManual = defineNamespace('manual', {
     forgets: (member: string): string => `${member} has forgotten its vote.`,
     term: (member: string, term: number): string => `${member} moves to term ${term}.`,
     lost: (count: number): string =>
-      count === 1 ? '1 message is lost.' : `${count} messages are lost.`,
+      count === 1 ? 'One message is lost.' : `The network loses ${count} messages.`,
   },
   replay: {
     start: 'The starting position.',

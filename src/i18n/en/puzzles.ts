@@ -31,7 +31,21 @@ export const englishPuzzles = defineNamespace('puzzles', {
   open: 'To do:',
   hint: (number: number, count: number): string => `Hint ${number} of ${count}`,
   showSolution: 'Show the solution',
-  solution: 'From the starting position:',
+  hintsFromStart: 'Hints describe the starting position.',
+  solution: 'The solution, from the starting position. Your own moves are kept.',
+  solutionMoves: 'The solution’s moves',
+  backToAttempt: 'Back to your attempt',
+  setbacks: {
+    committed: (value: string): string =>
+      `x=${value} is committed now, so it can never be overwritten.`,
+    everywhere: (value: string): string =>
+      `Every member has x=${value} now, so no leader can lack it.`,
+    gone: (value: string): string => `No log has x=${value} now, so it can never be committed.`,
+  },
+  newWrite: 'Undo, or try again with a new write.',
+  tooFewVoters:
+    'Every member knows of a removal now, so all majorities overlap. The goal can no longer be reached.',
+  undoSetback: (number: number): string => `Undo from move ${number}`,
   showExplanation: 'Why can’t it be broken?',
   lesson: 'Lesson: ',
   yourMoves: (count: number): string => `Your moves: ${count}`,

@@ -26,6 +26,9 @@ export const messages: typeof englishManual = {
   link: (one, other) => `${one} 与 ${other} 之间的链路`,
   keys: { member: '成员', message: '下一条消息' },
   outcomes: { pending: '等待中…', ok: 'OK', error: '错误', empty: '不存在' },
+  stale: (value) => `${value}（旧值）`,
+  votedTwice: (first, second) => `投给了 ${first} 和 ${second}`,
+  votedOften: (count) => `投了 ${count} 次票`,
   facts: {
     last: (member, index, term) =>
       index === 0
@@ -74,6 +77,7 @@ export const messages: typeof englishManual = {
     all: (arrived) => `全部投递：${arrived} 条消息按发送顺序送达。`,
     timeout: (member) => `${member} 选举超时。`,
     heartbeat: (member) => `${member} 发送心跳。`,
+    alone: (member) => `${member} 没有跟随者，不发送心跳。`,
     crash: (member) => `${member} 崩溃。`,
     restart: (member) => `${member} 重启。`,
     isolate: (member) => `${member} 的所有链路断开。`,
@@ -90,10 +94,9 @@ export const messages: typeof englishManual = {
     follows: (member) => `${member} 退为跟随者。`,
     givesUp: (member) => `${member} 放弃竞选。`,
     keepsLeading: (member, term) => `${member} 没有当选，却在任期 ${term} 继续当领导者。`,
-    refusals: {
-      'up-to-date': (voters) => `${voters} 拒绝投票：候选者的日志落后。`,
-      'one-vote': (voters) => `${voters} 拒绝投票：本任期已经投过票。`,
-    },
+    logBehind: (voters) => `${voters} 拒绝投票：候选者的日志落后。`,
+    alreadyVoted: (voters) => `${voters} 拒绝投票：本任期已经投过票。`,
+    votesAgain: (voters, term) => `${voters} 在任期 ${term} 重复投票。`,
     ignores: (member) => `${member} 忽略了旧任期的消息。`,
     inFlight: '它已发出的消息仍然可以送达。',
     answer: (client, result) => `${client} 收到“${result}”。`,

@@ -20,14 +20,16 @@ const REGISTER: Model<string, ManualRequest, never> = {
 };
 
 export class ManualClients {
-  /** The first read that no order of the requests explains. */
-  staleRead: ManualRequest | undefined;
   readonly #calls: Call[] = [];
   #time = 0;
   #writes = 0;
 
   get requests(): readonly ManualRequest[] {
     return this.#calls.map(({ request }) => request);
+  }
+
+  get staleRead(): ManualRequest | undefined {
+    return this.requests.find(({ isStale }) => isStale);
   }
 
   /** Starts a write, and returns its value. */
@@ -51,7 +53,7 @@ export class ManualClients {
         this.#complete(call, value);
       else if (readers.includes(client)) {
         this.#complete(call, member.value);
-        if (this.staleRead === undefined && !this.#hasOrder()) this.staleRead = call.request;
+        if (!this.#hasOrder()) call.request = { ...call.request, isStale: true };
       } else if (!member.isLeader) call.request = { ...call.request, outcome: 'error' };
     }
   }
@@ -68,10 +70,12 @@ export class ManualClients {
     call.returnedAt = this.#time++;
   }
 
+  /** Leaves out the stale reads so far, which would make every later read look stale too. */
   #hasOrder(): boolean {
-    const seen = this.requests.filter(({ type }) => type === 'read').map(({ value }) => value);
+    const calls = this.#calls.filter(({ request }) => !request.isStale);
+    const seen = calls.flatMap(({ request: r }) => (r.type === 'read' ? [r.value] : []));
     // An unanswered request that nobody observed explains nothing, and only slows the search.
-    const operations = this.#calls
+    const operations = calls
       .filter(
         ({ request: r }) => r.outcome === 'ok' || (r.type === 'write' && seen.includes(r.value)),
       )

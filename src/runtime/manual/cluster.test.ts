@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { assertDefined } from '#base/assert.ts';
 import { createPrng } from '#base/prng.ts';
 import { sampleSize } from '#base/testing/sampling.ts';
 import type { ManualSetup, ManualView } from '#protocol/manual-run.ts';
@@ -104,7 +103,7 @@ it('random moves never break correct Raft', () => {
       members: 3 + (seed % 3),
       maxAppendEntries: seed % 2 ? 1 : 9,
     });
-    const test = assertDefined(CONDITIONS.get('any-violation'), 'condition')(cluster);
+    const test = CONDITIONS['any-violation'](cluster);
     let problem: unknown;
     for (let left = 200; left > 0; left--) {
       cluster.play(randomMove(prng, possibleMoves(cluster)));

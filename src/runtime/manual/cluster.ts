@@ -8,11 +8,12 @@ import type { BrokenRule } from '#base/broken-rule.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import { crc32c } from '#base/crc32c.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
-import type { ManualSetup, Move } from '#protocol/manual-run.ts';
+import type { Ballot, ManualSetup, Move, Victory } from '#protocol/manual-run.ts';
 import { formatMove } from '#protocol/move-text.ts';
 import { ManualClients } from '#runtime/manual/clients.ts';
 import { encodeWrite, writtenValue } from '#runtime/manual/entries.ts';
 import { ManualMember, type Input, type Reaction } from '#runtime/manual/member.ts';
+import { memberName } from '#runtime/manual/names.ts';
 import { ManualNetwork, type Envelope } from '#runtime/manual/network.ts';
 import { isPossible } from '#runtime/manual/possible-moves.ts';
 
@@ -32,6 +33,9 @@ export class ManualCluster {
   readonly clients = new ManualClients();
   /** An entry repeats if a leader did not know that its predecessor had committed it. */
   readonly commits: Commit[] = [];
+  /** These two lists are replaced as they grow, so that views can share them. */
+  ballots: readonly Ballot[] = [];
+  victories: readonly Victory[] = [];
   /** What members did in the last move, in order. */
   reactions: Reaction[] = [];
   readonly #checker: SafetyChecker;
@@ -152,8 +156,21 @@ export class ManualCluster {
       if (event.type === 'commit-advanced' && event.reason === 'quorum')
         for (const entry of member.log.slice(event.previous, event.index))
           this.commits.push({ entry, value: writtenValue(entry), term: member.term });
+    this.#recordElections(reaction);
     this.clients.answer(reaction);
     if (member.life === 'up') this.#check(member);
+  }
+
+  #recordElections({ member: { name, node }, events }: Reaction): void {
+    for (const event of events) {
+      if (event.type === 'became-candidate' || event.type === 'vote-cast') {
+        const candidate = event.type === 'vote-cast' ? memberName(event.peer) : name;
+        this.ballots = [...this.ballots, { voter: name, term: event.term, candidate }];
+      } else if (event.type === 'became-leader') {
+        const voters = node.configuration.voters.length;
+        this.victories = [...this.victories, { leader: name, term: event.term, voters }];
+      }
+    }
   }
 
   #check({ node, incarnation }: ManualMember): void {

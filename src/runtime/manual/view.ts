@@ -5,7 +5,14 @@ import { NO_NODE, type NodeId } from '#base/brand.ts';
 import { majorityOf } from '#base/majority.ts';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { LogView, MembershipView, MemberView, TallyView, VoteState } from '#protocol/frame.ts';
-import type { ManualReplay, ManualView, Move, WaitingMessage } from '#protocol/manual-run.ts';
+import {
+  choicesOf,
+  victoryOf,
+  type ManualReplay,
+  type ManualView,
+  type Move,
+  type WaitingMessage,
+} from '#protocol/manual-run.ts';
 import { formatMove } from '#protocol/move-text.ts';
 import { emptyTally, leaderTally, voteTally } from '#protocol/tally.ts';
 import {
@@ -69,7 +76,8 @@ function memberView(cluster: ManualCluster, member: ManualMember): MemberView {
     role,
     leadsWithoutQuorum: member.isLeader && lacksQuorum(cluster, member),
     term,
-    vote: nameOf(vote),
+    // A leader that adopts a higher term still stores its vote from the term that it won.
+    vote: choicesOf(cluster, name, term).find((choice) => choice === nameOf(vote)),
     lead: nameOf(lead),
     commit,
     applied,
@@ -112,6 +120,18 @@ function messageView({ envelope, address, loss }: HandledMessage): WaitingMessag
   };
 }
 
+/** Uses the record of the election, because the members' state does not show who won it. */
+function electionTally(cluster: ManualCluster, leader: MemberView, size: number): TallyView {
+  const { name, term } = leader;
+  const victory = victoryOf(cluster, name, term);
+  if (victory === undefined) return { ...emptyTally(leader, 'vote', size), outcome: 'unelected' };
+  const empty = emptyTally(leader, 'vote', victory.voters);
+  const cast = cluster.members.filter((each) => choicesOf(cluster, each.name, term).includes(name));
+  // A candidate stops counting as soon as it has a quorum.
+  const uncounted = cast.length - empty.quorum;
+  return { ...empty, counted: empty.quorum, uncounted, outcome: 'reached' };
+}
+
 function tallyOf(
   cluster: ManualCluster,
   view: MemberView,
@@ -125,13 +145,17 @@ function tallyOf(
   const { acks, confirmed } = role.reads.state();
   const counted = config.voters.filter((id) => (acks.get(id) ?? 0) > confirmed).length;
   if (counted > 0) return { ...emptyTally(view, 'read', size), counted };
-  return leaderTally({
+  const tally = leaderTally({
     leader: view,
     voters: views.filter(({ name }) => votersOf(member).includes(name)),
     size,
     sizeOn: ({ name }) => votersOf(cluster.member(name)).length,
     isCutOff: ({ name }) => cluster.network.isCut(view.name, name),
   });
+  const election = electionTally(cluster, view, size);
+  const isWaiting = tally !== undefined && tally.outcome !== 'reached';
+  const showsElection = election.outcome === 'unelected' ? !isWaiting : tally?.subject === 'vote';
+  return showsElection ? election : tally;
 }
 
 function membershipView({ members }: ManualCluster): MembershipView {
@@ -164,6 +188,8 @@ export function viewOf(cluster: ManualCluster): ManualView {
       messageView({ envelope, address: network.addressOf(envelope) }),
     ),
     requests: cluster.clients.requests,
+    ballots: cluster.ballots,
+    victories: cluster.victories,
     values: Object.fromEntries(
       cluster.members.flatMap(({ name, value }) => (value === undefined ? [] : [[name, value]])),
     ),

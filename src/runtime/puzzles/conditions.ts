@@ -3,19 +3,19 @@
 import type { Property } from '#analysis/checker/report/violation.ts';
 import { majorityOf } from '#base/majority.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
-import type { ManualRequest } from '#protocol/manual-run.ts';
+import { choicesOf, type ManualRequest } from '#protocol/manual-run.ts';
 import type { Damage } from '#protocol/puzzle.ts';
 import type { Commit, ManualCluster } from '#runtime/manual/cluster.ts';
 import { hasEntry } from '#runtime/manual/entries.ts';
 
 /** Called after every action of one run. Returns undefined unless the condition holds. */
 export type GoalTest = () => Damage | undefined;
-export type Condition = (cluster: ManualCluster) => GoalTest;
+type Condition = (cluster: ManualCluster) => GoalTest;
 
 type Check = (cluster: ManualCluster) => Damage | undefined;
 type Outcome = ManualRequest['outcome'];
 
-const writes = ({ clients }: ManualCluster, outcome: Outcome): readonly ManualRequest[] =>
+export const writes = ({ clients }: ManualCluster, outcome: Outcome): readonly ManualRequest[] =>
   clients.requests.filter((each) => each.type === 'write' && each.outcome === outcome);
 
 const atServer = (request: ManualRequest | undefined): Damage | undefined =>
@@ -72,31 +72,45 @@ const twoLeaders: Check = (cluster) => {
   return members.length > 1 ? { members } : undefined;
 };
 
+/** Points out the members that voted twice too, since they made both wins possible. */
+const twoWinners: Check = (cluster) => {
+  const leaders = violation(cluster, 'election-safety')?.members;
+  if (leaders === undefined) return undefined;
+  const voters = cluster.ballots
+    .filter(({ voter, term }) => choicesOf(cluster, voter, term).length > 1)
+    .map(({ voter }) => voter);
+  return { members: [...new Set([...leaders, ...voters])] };
+};
+
 const when =
   (check: Check): Condition =>
   (cluster) =>
   () =>
     check(cluster);
 
-export const CONDITIONS: ReadonlyMap<string, Condition> = new Map(
-  Object.entries({
-    'write-acknowledged': when((c) => atServer(writes(c, 'ok')[0])),
-    'write-failed': when((c) => atServer(writes(c, 'error')[0])),
-    'failed-write-committed': when((c) => atCopies(c, committedWrites(c, 'error')[0]?.entry)),
-    'write-on-majority': when((c) => atCopies(c, writesOnMajority(c)[0])),
-    'majority-overwritten': majorityOverwritten,
-    'earlier-term-committed': when((c) =>
-      atCopies(c, c.commits.find(({ entry, term }) => entry.term < term)?.entry),
-    ),
-    'two-leaders': when(twoLeaders),
-    'two-leaders-in-term': when((c) => violation(c, 'election-safety')),
-    'logs-mismatch': when((c) => violation(c, 'log-matching')),
-    'commits-differ': when((c) => violation(c, 'state-machine-safety')),
-    'commit-lost': when((c) => lostCommit(c, c.commits)),
-    'write-lost': when((c) => lostCommit(c, committedWrites(c, 'ok'))),
-    'stale-read': when((c) => atServer(c.clients.staleRead)),
-    'any-violation': when(
-      (c) => violation(c) ?? atServer(c.clients.staleRead) ?? lostCommit(c, c.commits),
-    ),
-  }),
+export const CONDITIONS = {
+  'write-acknowledged': when((c) => atServer(writes(c, 'ok')[0])),
+  'write-failed': when((c) => atServer(writes(c, 'error')[0])),
+  'failed-write-committed': when((c) => atCopies(c, committedWrites(c, 'error')[0]?.entry)),
+  'write-on-majority': when((c) => atCopies(c, writesOnMajority(c)[0])),
+  'majority-overwritten': majorityOverwritten,
+  'earlier-term-committed': when((c) =>
+    atCopies(c, c.commits.find(({ entry, term }) => entry.term < term)?.entry),
+  ),
+  'two-leaders': when(twoLeaders),
+  'two-leaders-in-term': when(twoWinners),
+  'logs-mismatch': when((c) => violation(c, 'log-matching')),
+  'commits-differ': when((c) => violation(c, 'state-machine-safety')),
+  'commit-lost': when((c) => lostCommit(c, c.commits)),
+  'write-lost': when((c) => lostCommit(c, committedWrites(c, 'ok'))),
+  'stale-read': when((c) => atServer(c.clients.staleRead)),
+  'any-violation': when(
+    (c) => violation(c) ?? atServer(c.clients.staleRead) ?? lostCommit(c, c.commits),
+  ),
+} satisfies Record<string, Condition>;
+
+export type ConditionName = keyof typeof CONDITIONS;
+
+export const CONDITION_NAMES: readonly ConditionName[] = Object.keys(CONDITIONS).filter(
+  (name): name is ConditionName => name in CONDITIONS,
 );

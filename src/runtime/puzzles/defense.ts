@@ -90,9 +90,5 @@ export function defenseOf(puzzle: Puzzle, moves: readonly Move[]): Defense | und
   const text = Object.fromEntries(
     Object.entries(defense).map(([language, each]) => [language, each.replace(PLACEHOLDER, fact)]),
   );
-  const member = reaction.member.name;
-  // The core has no event for a rule that makes a member wait, and other rules would distract.
-  const rules = [{ rule: assertDefined(puzzle.view.missingRule, 'rule'), member }];
-  const { move, after } = assertDefined(steps.pop(), 'step');
-  return { start, steps: [...steps, { move, after: { ...after, rules } }], member, text };
+  return { start, steps, member: reaction.member.name, text };
 }

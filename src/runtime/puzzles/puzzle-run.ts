@@ -6,7 +6,7 @@ import type { Damage, PuzzleView } from '#protocol/puzzle.ts';
 import { ManualCluster } from '#runtime/manual/cluster.ts';
 import type { Reaction } from '#runtime/manual/member.ts';
 import { possibleMoves } from '#runtime/manual/possible-moves.ts';
-import type { Condition, GoalTest } from '#runtime/puzzles/conditions.ts';
+import { CONDITIONS, type ConditionName, type GoalTest } from '#runtime/puzzles/conditions.ts';
 import type { MissingRule } from '#runtime/puzzles/missing-rules.ts';
 
 export interface Puzzle {
@@ -15,7 +15,7 @@ export interface Puzzle {
   readonly cluster: ManualSetup;
   readonly setup: readonly Move[];
   readonly allowed: readonly Move['type'][];
-  readonly conditions: readonly Condition[];
+  readonly conditions: readonly ConditionName[];
   readonly missing: { readonly rule: MissingRule; readonly defense: LessonText } | undefined;
 }
 
@@ -37,7 +37,7 @@ export class PuzzleRun {
     this.#guardedActions = guardedActions;
     this.cluster = new ManualCluster(puzzle.cluster, puzzle.setup);
     this.cluster.forgetLastMove();
-    this.#tests = puzzle.conditions.map((condition) => condition(this.cluster));
+    this.#tests = puzzle.conditions.map((name) => CONDITIONS[name](this.cluster));
     this.#update();
   }
 

@@ -24,9 +24,9 @@ function load(id: string): Puzzle {
   return read.puzzle;
 }
 
-/** A comment above each last hint has the moves that it describes. */
+/** The last hint describes the walkthrough. */
 const hintedMoves = (id: string): readonly Move[] =>
-  movesOf(assertDefined(/^# Moves:(.*)/m.exec(sourceOf(id))?.[1], 'hint'));
+  assertDefined(load(id).view.walkthrough, 'walkthrough');
 
 describe.each(IDS)('%s', (id) => {
   const puzzle = load(id);
@@ -91,6 +91,28 @@ describe('an attempt', () => {
       members: ['S2'],
       index: 2,
     });
+  });
+
+  it('points out the member that voted twice along with the two leaders', () => {
+    const { damage } = attemptPuzzle(load('forgotten-vote'), hintedMoves('forgotten-vote'));
+    expect(damage?.members.toSorted()).toEqual(['S1', 'S2', 'S3']);
+  });
+
+  it.each([
+    ['lost-majority', 'deliver-all, heartbeat S1', { type: 'committed', value: 'pear', since: 1 }],
+    ['hasty-commit', 'write S1, deliver-all', { type: 'everywhere', value: 'pear', since: 2 }],
+    ['figure-8', 'timeout S2, deliver-all', { type: 'everywhere', value: 'fig', since: 2 }],
+    ['two-majorities', 'remove S1 S3, deliver-all, write S1, deliver-all', { since: 2 }],
+  ])('has a setback and no progress in %s after %s', (id, moves, setback) => {
+    expect(attemptPuzzle(load(id), movesOf(moves))).toMatchObject({
+      setback,
+      goals: [false, false],
+    });
+  });
+
+  it('recovers from a setback with a new write', () => {
+    const attempt = attemptPuzzle(load('hasty-commit'), movesOf('write S1, deliver-all, write S1'));
+    expect(attempt).toMatchObject({ setback: undefined, goals: [true, false] });
   });
 
   it('does not call a read stale while the newer write is still pending', () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { assertDefined } from '#base/assert.ts';
-import { CONDITIONS } from '#runtime/puzzles/conditions.ts';
+import { CONDITION_NAMES } from '#runtime/puzzles/conditions.ts';
 import { MISSING_RULES } from '#runtime/puzzles/missing-rules.ts';
 import { PUZZLE_KEYWORDS, readPuzzle } from '#runtime/puzzles/read-puzzle.ts';
 
@@ -18,11 +18,7 @@ it('reads the documented example, also with a byte order mark and CRLF', () => {
 });
 
 it('documents every keyword, condition and rule', () => {
-  const names = [
-    ...PUZZLE_KEYWORDS,
-    ...CONDITIONS.keys(),
-    ...MISSING_RULES.map(({ name }) => name),
-  ];
+  const names = [...PUZZLE_KEYWORDS, ...CONDITION_NAMES, ...MISSING_RULES.map(({ name }) => name)];
   expect(names.filter((name) => !REFERENCE.includes(`| \`${name}\` |`))).toEqual([]);
 });
 
@@ -41,6 +37,7 @@ it.each([
   ['when:', '#', 7, 'needs a when:'],
   ['two-leaders-in-term', 'constructor', 8, 'not one of'],
   ['{peer}', '{index}', 10, '"{index}" is not one of {member}'],
+  ['hint: Start', 'walkthrough: timeout S2\n#', 9, 'walkthrough: does not meet goal 1'],
   [', deliver-all', '', 12, 'does not meet goal 1'],
   [', deliver-all', ', deliver-all, timeout S3', 12, 'after the win'],
 ])('reports "%s" changed to "%s" on line %i', (from, to, line, message) => {

@@ -12,7 +12,7 @@ import { PUZZLE_MOVES_MAX, type PuzzleError } from '#protocol/puzzle.ts';
 import { RULE_BROKEN_BY } from '#protocol/raft-rules.ts';
 import { parseDirectives, type Directive } from '#runtime/lessons/directive-lines.ts';
 import { ManualCluster } from '#runtime/manual/cluster.ts';
-import { CONDITIONS, type Condition } from '#runtime/puzzles/conditions.ts';
+import { CONDITION_NAMES, type ConditionName } from '#runtime/puzzles/conditions.ts';
 import { MISSING_RULES, PLACEHOLDER } from '#runtime/puzzles/missing-rules.ts';
 import { PuzzleRun, type Puzzle } from '#runtime/puzzles/puzzle-run.ts';
 
@@ -33,6 +33,7 @@ export const PUZZLE_KEYWORDS = [
   'defense',
   'explanation',
   'solution',
+  'walkthrough',
 ] as const;
 type Keyword = (typeof PUZZLE_KEYWORDS)[number];
 type Line = Directive<Keyword>;
@@ -122,14 +123,15 @@ function readMissing(lines: Lines): Puzzle['missing'] {
   return { rule, defense: defense.text };
 }
 
-function readConditions(lines: Lines): readonly Condition[] {
+function readConditions(lines: Lines): readonly ConditionName[] {
   for (const [at, line] of lines.entries()) {
     if (line.word === 'goal' && lines[at + 1]?.word !== 'when')
       throw new Mistake(line, 'goal: needs a when: line after it');
     if (line.word === 'when' && lines[at - 1]?.word !== 'goal')
       throw new Mistake(line, 'when: needs a goal: line before it');
   }
-  return all(lines, 'when').map((line) => lookUp(line, CONDITIONS));
+  const known = CONDITION_NAMES.map((name) => [name, name] as const);
+  return all(lines, 'when').map((line) => lookUp(line, known));
 }
 
 function readAllowed(lines: Lines): Puzzle['allowed'] {
@@ -152,16 +154,16 @@ function playMoves(moves: Lines, run: ManualCluster | PuzzleRun): readonly Move[
   });
 }
 
-function readSolution(lines: Lines, puzzle: Puzzle): readonly Move[] | undefined {
+function readSolution(lines: Lines, word: Keyword, puzzle: Puzzle): readonly Move[] | undefined {
   const run = new PuzzleRun(puzzle);
   if (run.isSolved) throw new Mistake(all(lines, 'goal')[0], 'the setup already meets every goal');
-  const last = all(lines, 'solution').at(-1);
+  const last = all(lines, word).at(-1);
   if (last === undefined) return undefined;
-  const moves = playMoves(items(lines, 'solution'), run);
+  const moves = playMoves(items(lines, word), run);
   if (!run.isSolved)
-    throw new Mistake(last, `solution: does not meet goal ${run.goals.indexOf(false) + 1}`);
+    throw new Mistake(last, `${word}: does not meet goal ${run.goals.indexOf(false) + 1}`);
   if (puzzle.missing !== undefined && new PuzzleRun(puzzle, Infinity).playAll(moves).isSolved)
-    throw new Mistake(last, 'solution: also wins with the rule restored, so break: is not needed');
+    throw new Mistake(last, `${word}: also wins with the rule restored, so break: is not needed`);
   return moves;
 }
 
@@ -185,9 +187,12 @@ function buildPuzzle(lines: Lines): Puzzle {
       explanation: atLeastOne(lines, 'explanation').map(({ text }) => text),
       lessons: items(lines, 'lessons').map(({ value }) => value),
       solution: undefined,
+      walkthrough: undefined,
     },
   };
-  return { ...puzzle, view: { ...puzzle.view, solution: readSolution(lines, puzzle) } };
+  const solution = readSolution(lines, 'solution', puzzle);
+  const walkthrough = readSolution(lines, 'walkthrough', puzzle) ?? solution;
+  return { ...puzzle, view: { ...puzzle.view, solution, walkthrough } };
 }
 
 export function readPuzzle(

@@ -23,7 +23,7 @@ function Clients({ requests }: Pick<ManualView, 'requests'>): JSX.Element {
   const list = useRef<HTMLUListElement>(null);
   const count = requests.length;
   useEffect(() => {
-    if (count > 0) list.current?.scrollTo(list.current.scrollWidth, list.current.scrollHeight);
+    if (count > 0) list.current?.scrollTo(0, list.current.scrollHeight);
   }, [count]);
   return (
     <ul
@@ -33,7 +33,7 @@ function Clients({ requests }: Pick<ManualView, 'requests'>): JSX.Element {
       tabIndex={requests.length > 2 ? 0 : undefined}
     >
       {requests.map((request, at) => (
-        <li key={at} data-outcome={request.outcome}>
+        <li key={at} data-outcome={request.isStale ? 'stale' : request.outcome}>
           <svg viewBox="-11 0 22 25" aria-hidden>
             <path className="client-mark" d={CLIENT_PATH} />
           </svg>

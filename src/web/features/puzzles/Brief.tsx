@@ -1,13 +1,12 @@
 /** The parts of a puzzle's card: its heading, missing rule, goals and hints. */
 
-import { useState, type JSX } from 'react';
+import { useRef, useState, type JSX } from 'react';
 import { englishPuzzles } from '#i18n/en/puzzles.ts';
 import { englishRules } from '#i18n/en/rules.ts';
 import type { PuzzleView } from '#protocol/puzzle.ts';
 import type { RaftRule } from '#protocol/raft-rules.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
-import { MoveItems } from '#web/features/puzzles/MoveList.tsx';
 import type { OpenPuzzle } from '#web/features/puzzles/open-puzzle.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
@@ -78,51 +77,67 @@ export function Goals({
 /** Scrolls to a new hint, and has screen readers read it. */
 const reveal = (element: HTMLElement | null): void => element?.focus();
 
+interface HintsProps extends Pick<OpenPuzzle, 'puzzle'> {
+  /** Set once the learner has left the starting position. */
+  readonly onStartOver: (() => void) | undefined;
+  readonly isShowingSolution: boolean;
+  readonly onToggleSolution: () => void;
+}
+
 export function Hints({
-  puzzle: { hints, lessons, explanation },
-  solution,
-}: OpenPuzzle): JSX.Element {
+  puzzle: { hints, lessons, explanation, walkthrough },
+  onStartOver,
+  isShowingSolution,
+  onToggleSolution,
+}: HintsProps): JSX.Element {
   const words = useMessages(englishPuzzles);
   const [count, setCount] = useState(0);
   const [lesson] = lessonsNamed(lessons.slice(0, 1));
-  const last = solution ? (
-    <>
-      {words.solution}
-      <ol>
-        <MoveItems replay={solution} count={solution.steps.length} isWon />
-      </ol>
-    </>
-  ) : (
-    <Stack gap={8}>
-      {explanation.map((text, at) => (
-        <p key={at}>
-          <Sentence text={text} />
-        </p>
-      ))}
-    </Stack>
-  );
+  const next = useRef<HTMLButtonElement>(null);
+  const cards = [...hints.map((hint) => [hint]), explanation].slice(0, count);
+  const offersSolution = walkthrough !== undefined && count === hints.length;
+  const solutionLabel = isShowingSolution ? words.backToAttempt : words.showSolution;
+  const lastLabel = offersSolution ? solutionLabel : words.showExplanation;
   return (
     <>
-      {[...hints, undefined].slice(0, count).map((hint, at) => (
+      {cards.map((paragraphs, at) => (
         <Card
           key={at}
           ref={reveal}
           className="puzzle-hint"
+          gap={8}
           padding="compact"
           tone="muted"
           tabIndex={-1}
         >
-          {hint ? <Sentence text={hint} /> : last}
+          {paragraphs.map((text, order) => (
+            <p key={order}>
+              <Sentence text={text} />
+            </p>
+          ))}
         </Card>
       ))}
+      {/* A sandbox's hints fit any position. */}
+      {count > 0 && walkthrough && onStartOver && (
+        <Row wrap lineGap={4} className="puzzle-hints-note" role="note">
+          {words.hintsFromStart}
+          <Button
+            onClick={() => {
+              next.current?.focus({ preventScroll: true });
+              onStartOver();
+            }}
+          >
+            {words.startOver}
+          </Button>
+        </Row>
+      )}
       <Row wrap lineGap={4}>
         {count <= hints.length && (
-          <Button onClick={() => setCount(count + 1)}>
-            {count < hints.length
-              ? words.hint(count + 1, hints.length)
-              : solution
-                ? words.showSolution
-                : words.showExplanation}
+          <Button
+            ref={next}
+            onClick={offersSolution ? onToggleSolution : () => setCount(count + 1)}
+          >
+            {count < hints.length ? words.hint(count + 1, hints.length) : lastLabel}
           </Button>
         )}
         {lesson && (

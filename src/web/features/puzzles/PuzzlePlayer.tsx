@@ -1,4 +1,4 @@
-/** One puzzle: the attack, and after a win, the same moves against the restored rule. */
+/** One puzzle: the attack, its solution, and after a win, the replay with the rule restored. */
 
 import { Fragment, useEffect, useRef, useState, type JSX, type ReactNode } from 'react';
 import { englishPuzzles } from '#i18n/en/puzzles.ts';
@@ -13,6 +13,7 @@ import { idleLeader } from '#web/features/puzzles/idle-leader.ts';
 import { MoveList } from '#web/features/puzzles/MoveList.tsx';
 import type { OpenPuzzle } from '#web/features/puzzles/open-puzzle.ts';
 import { Outcome } from '#web/features/puzzles/Outcome.tsx';
+import { setbackText } from '#web/features/puzzles/setback-text.ts';
 import { useAttempt, type AttemptControls } from '#web/features/puzzles/use-attempt.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
@@ -28,7 +29,12 @@ function Tools({ attempt, canUndo, undo, startOver, move }: AttemptControls): JS
   const all = attempt.possible.find(({ type }) => type === 'deliver-all');
   return (
     <>
-      <Button aria-disabled={!canUndo} aria-keyshortcuts="Control+Z" onClick={undo}>
+      <Button
+        variant={attempt.setback ? 'primary' : 'outline'}
+        aria-disabled={!canUndo}
+        aria-keyshortcuts="Control+Z"
+        onClick={undo}
+      >
         {words.undo}
         <kbd aria-hidden>Ctrl+Z</kbd>
       </Button>
@@ -67,18 +73,33 @@ export function PuzzlePlayer({ open }: { readonly open: OpenPuzzle }): JSX.Eleme
   const { puzzle, isShared = false } = open;
   const controls = useAttempt(open);
   const { attempt } = controls;
-  const [isDefending, setIsDefending] = useState(false);
+  const [mode, setMode] = useState<'attack' | 'defense' | 'solution'>('attack');
+  const isDefending = mode === 'defense';
+  const solution = mode === 'solution' ? open.walkthrough : undefined;
+  const attack = solution ?? attempt;
   const page = useRef<HTMLDivElement>(null);
   const defense = isDefending ? attempt.defense : undefined;
-  const replay = defense ?? attempt;
-  const isReplay = isDefending || isShared;
+  const replay = defense ?? attack;
+  const isReplay = mode !== 'attack' || isShared;
   const playback = useReplay(isReplay ? replay.steps.length : 0);
   const at = isReplay ? playback.at : attempt.steps.length;
   const isAtEnd = at === replay.steps.length;
-  const isWon = attempt.isSolved && isAtEnd && !isDefending;
+  const isWon = attack.isSolved && isAtEnd && !isDefending;
   const defeat = isAtEnd ? defense : undefined;
-  const damage = isWon ? attempt.damage : undefined;
-  const hasOutcome = isWon || isDefending;
+  const damage = isWon ? attack.damage : undefined;
+  const hasOutcome = (isWon && !solution) || isDefending;
+  const met = isAtEnd ? attack.goals : (attack.steps[at - 1]?.goals ?? []);
+  // A dimmed leader would look deposed.
+  const leaders = viewAt(replay, at).members.flatMap(({ name, role, life }) =>
+    role === 'leader' && life === 'up' ? name : [],
+  );
+  const { setback } = attack;
+  const setbackNote = setback && manualWords.manual.sentences(setbackText(setback, words));
+  // The core has no event for a rule that makes a member wait, and other rules would distract.
+  const rules =
+    defeat && puzzle.missingRule
+      ? [{ rule: puzzle.missingRule, member: defeat.member }]
+      : viewAt(replay, at).rules;
 
   const withHeartbeatTip = (): string | undefined => {
     const canBeat = attempt.possible.some(({ type }) => type === 'heartbeat');
@@ -92,11 +113,13 @@ export function PuzzlePlayer({ open }: { readonly open: OpenPuzzle }): JSX.Eleme
     if (defeat) return <Sentence text={defeat.text} />;
     if (isDefending) return at === 0 ? words.defending : undefined;
     if (isShared) return undefined;
+    if (solution && !isWon) return at === 0 ? words.solution : undefined;
     if (at === 0) return words.prompt;
+    if (setback?.since === at) return setbackNote;
     if (!isWon) return attempt.possible.length === 0 ? words.errors.limit : withHeartbeatTip();
     return (
       <>
-        {puzzle.missingRule ? words.broken : words.solved}
+        {solution ? words.met : puzzle.missingRule ? words.broken : words.solved}
         {puzzle.goals.slice(-2).map((goal, order) => (
           <Fragment key={order}>
             {' '}
@@ -110,16 +133,17 @@ export function PuzzlePlayer({ open }: { readonly open: OpenPuzzle }): JSX.Eleme
   const hasMoved = isShared ? at > 0 : attempt !== open.first;
   useEffect(() => {
     const board = page.current?.querySelector('.manual-board');
-    if (!board || isWon || defeat) return;
+    if (!board || (hasOutcome && isAtEnd)) return;
     const isCutOff = board.getBoundingClientRect().bottom > window.innerHeight;
-    if (isDefending ? at === 0 : hasMoved && isCutOff) board.scrollIntoView({ block: 'nearest' });
-  }, [at, hasMoved, isDefending, isWon, defeat]);
-  const defend = (): void => {
-    setIsDefending(true);
+    if (mode !== 'attack' ? at === 0 : hasMoved && isCutOff)
+      board.scrollIntoView({ block: 'nearest' });
+  }, [at, hasMoved, mode, hasOutcome, isAtEnd]);
+  const watch = (next: typeof mode): void => {
+    setMode(next);
     playback.play(0);
   };
   const returnToAttack = (): void => {
-    setIsDefending(false);
+    setMode('attack');
     playback.seek(attempt.steps.length);
   };
   return (
@@ -135,36 +159,53 @@ export function PuzzlePlayer({ open }: { readonly open: OpenPuzzle }): JSX.Eleme
             {puzzle.missingRule && (
               <MissingRule rule={puzzle.missingRule} isRestored={isDefending} />
             )}
-            {!isDefending && <Goals goals={puzzle.goals} met={isAtEnd ? attempt.goals : []} />}
+            {!isDefending && <Goals goals={puzzle.goals} met={met} />}
           </Stack>
           <Stack className="puzzle-hints" hidden={attempt.isSolved}>
-            <Hints {...open} />
+            {setback && setback.since < at && (
+              <Card gap={8} padding="compact" tone="warning" role="note">
+                <p>{setbackNote}</p>
+                <Button onClick={() => controls.keep(setback.since - 1)}>
+                  {words.undoSetback(setback.since)}
+                </Button>
+              </Card>
+            )}
+            <Hints
+              puzzle={puzzle}
+              onStartOver={solution || attempt.steps.length === 0 ? undefined : controls.startOver}
+              isShowingSolution={solution !== undefined}
+              onToggleSolution={solution ? returnToAttack : () => watch('solution')}
+            />
           </Stack>
           {hasOutcome && (
             <Outcome
               open={open}
               attempt={attempt}
               phase={defeat || !attempt.defense ? 'explained' : isDefending ? 'defending' : 'won'}
-              onForward={isDefending ? () => playback.seek(playback.count) : defend}
+              onForward={isDefending ? () => playback.seek(playback.count) : () => watch('defense')}
               onBack={isDefending ? returnToAttack : undefined}
             />
           )}
         </div>
-        <MoveList open={open} replay={replay} count={at} isReplay={isReplay} isWon={isWon} />
+        <MoveList
+          {...{ open, replay, isWon, rules }}
+          count={at}
+          replayTitle={solution ? words.solutionMoves : isReplay ? words.replayed : undefined}
+        />
       </div>
       <ManualBoard
         replay={replay}
         at={at}
         headline={headline()}
         tone={isWon && puzzle.missingRule ? 'broken' : isWon || defeat ? 'safe' : undefined}
-        spotlit={defeat ? [defeat.member] : damage?.members}
+        spotlit={defeat ? [defeat.member] : damage && [...damage.members, ...leaders]}
         marks={
           damage?.index === undefined
             ? undefined
             : [{ index: damage.index, ...(puzzle.missingRule && { failure: words.broken }) }]
         }
         controls={
-          attempt.isSolved ? undefined : { possible: attempt.possible, onMove: controls.move }
+          attack.isSolved ? undefined : { possible: attempt.possible, onMove: controls.move }
         }
       >
         {isReplay ? <ReplayControls {...playback} /> : <Tools {...controls} />}

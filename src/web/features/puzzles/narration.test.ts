@@ -3,9 +3,10 @@ import type { BrokenRule } from '#base/broken-rule.ts';
 import { englishManual } from '#i18n/en/manual.ts';
 import { english } from '#i18n/en/page.ts';
 import { englishPicture } from '#i18n/en/picture.ts';
-import { parseMove } from '#protocol/move-text.ts';
+import { parseMove, parseMoves } from '#protocol/move-text.ts';
 import { ManualCluster } from '#runtime/manual/cluster.ts';
-import { replayOf } from '#runtime/manual/view.ts';
+import { replayOf, viewOf } from '#runtime/manual/view.ts';
+import { manualScene } from '#web/features/manual/drawing/manual-scene.ts';
 import { stepText, viewAt } from '#web/features/manual/drawing/step-text.ts';
 import { idleLeader } from '#web/features/puzzles/idle-leader.ts';
 
@@ -36,6 +37,18 @@ it.each([
 it('tells an elected leader from one that never stepped down', () => {
   expect(after('timeout S2, deliver-all', 'lead-into-higher-term').text).toContain(
     'S1 keeps leading in term 2, unelected. S2 becomes leader of term 2.',
+  );
+});
+
+it.each([
+  ['voted for S1, S2', 'timeout S1, timeout S2, deliver-all'],
+  ['no quorum', 'timeout S1, deliver-all, isolate S1, timeout S2, deliver-all'],
+])('fits the warning "%s" into a label on a phone', (text, moves) => {
+  const cluster = new ManualCluster({ members: 3, broken: ['vote-twice'] }, parseMoves(moves));
+  const view = viewOf(cluster);
+  const { members } = manualScene(view, { width: 294, height: 270 }, words).cluster;
+  expect(members.flatMap(({ lines }) => lines)).toContainEqual(
+    expect.objectContaining({ kind: 'member-faults', text }),
   );
 });
 

@@ -13,7 +13,7 @@ export interface OpenPuzzle {
   readonly puzzle: PuzzleView;
   readonly play: (moves: readonly Move[]) => Promise<Attempt>;
   readonly first: Attempt;
-  readonly solution: ManualReplay | undefined;
+  readonly walkthrough: Attempt | undefined;
   /** Whether `first` came from a link, so that it must not be saved. */
   readonly isShared?: boolean;
   readonly problem?: 'link' | 'saved-move' | undefined;
@@ -28,11 +28,11 @@ export async function openPuzzle(
   moves: readonly Move[] = [],
 ): Promise<OpenPuzzle> {
   const play = (all: readonly Move[]): Promise<Attempt> => runner.attempt(source, all);
-  const [first, solution] = await Promise.all([
+  const [first, walkthrough] = await Promise.all([
     play(moves),
-    puzzle.solution && play(puzzle.solution),
+    puzzle.walkthrough && play(puzzle.walkthrough),
   ]);
-  return { id: undefined, puzzle, play, first, solution };
+  return { id: undefined, puzzle, play, first, walkthrough };
 }
 
 export async function openBuiltIn(

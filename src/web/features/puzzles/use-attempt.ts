@@ -16,6 +16,8 @@ export interface AttemptControls {
   readonly canUndo: boolean;
   readonly move: (move: Move) => void;
   readonly undo: () => void;
+  /** Undoes every move after the first `count`. */
+  readonly keep: (count: number) => void;
   readonly startOver: () => void;
 }
 
@@ -51,6 +53,7 @@ export function useAttempt({ id, first, play }: OpenPuzzle): AttemptControls {
           ? (line.abandoned ?? line)
           : { ...line, moves: line.moves.slice(0, -1) },
       ),
+    keep: (count) => change((line) => ({ ...line, moves: line.moves.slice(0, count) })),
     startOver: () =>
       change((line) => (line.moves.length === 0 ? line : { moves: [], abandoned: line })),
   };

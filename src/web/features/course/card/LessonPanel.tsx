@@ -153,7 +153,8 @@ function LessonEnd({ name }: { readonly name: string }): JSX.Element {
   const next = useNextLesson(name, true);
   const list = listRouteOf(name);
   const { hasAudience } = useLayout();
-  const puzzle = PUZZLES.find(({ lessons }) => lessons.includes(name));
+  const puzzle =
+    PUZZLES.find(({ id }) => id === name) ?? PUZZLES.find(({ lessons }) => lessons.includes(name));
   return (
     <Stack className="lesson-end">
       {/* A projector has no room for another line. */}

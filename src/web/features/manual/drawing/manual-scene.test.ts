@@ -60,6 +60,8 @@ function viewWith(size: number, count: number): ManualView {
       .map((each) => emptyTally(each, 'vote', size)),
     links: [],
     requests: [],
+    ballots: [],
+    victories: [],
     values: {},
     handled: [],
     rules: [],

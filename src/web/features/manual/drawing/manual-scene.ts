@@ -1,8 +1,13 @@
 /** Lays out a manual view. The members' places depend only on their number and the size. */
 
 import type { MemberView } from '#protocol/frame.ts';
-import type { ManualView } from '#protocol/manual-run.ts';
-import type { MemberNote, SceneOptions } from '#web/features/cluster/drawing/cluster-data.ts';
+import { choicesOf, type ManualView } from '#protocol/manual-run.ts';
+import type {
+  ClusterData,
+  ClusterDetail,
+  MemberNote,
+  SceneOptions,
+} from '#web/features/cluster/drawing/cluster-data.ts';
 import { discBox, occupy } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import {
   clusterViewScene,
@@ -23,15 +28,21 @@ export interface ManualScene {
   readonly losses: readonly LossMark[];
 }
 
-export function manualScene(
-  view: ManualView,
-  size: Pick<SceneOptions, 'width' | 'height'>,
-  words: ManualWords,
-): ManualScene {
-  const { members, links, membership, tallies = [] } = view;
+export const MANUAL_DETAILS: readonly ClusterDetail[] = ['roles', 'terms', 'quorum'];
+
+/** Decides what the picture says about each member. */
+export function drawnCluster(view: ManualView, words: ManualWords): ClusterData {
+  const { members, links, membership } = view;
   const counts = membership?.voterCounts ?? {};
   const isResized = Object.values(counts).some((count) => count > 0 && count < members.length);
-  const notesOf = ({ name, role, vote }: MemberView): readonly MemberNote[] => {
+  const notesOf = (member: MemberView): readonly MemberNote[] => {
+    const { name, role, term, vote } = member;
+    // A label has one line for notes, which the warning about the quorum takes.
+    if (member.leadsWithoutQuorum) return [];
+    const [first, second, ...more] = choicesOf(view, name, term);
+    if (more.length > 0) return [{ kind: 'fault', text: words.manual.votedOften(more.length + 2) }];
+    if (first !== undefined && second !== undefined)
+      return [{ kind: 'fault', text: words.manual.votedTwice(first, second) }];
     const count = counts[name];
     if (isResized && count) return [{ kind: 'note', text: words.picture.voters(count) }];
     return role === 'follower' && vote !== undefined
@@ -45,17 +56,28 @@ export function manualScene(
       log.cells.some(({ label, applied }) => applied && label === `-${name}`),
     )
     .map(({ name }) => name);
-  const drawn = clusterViewScene(
-    {
-      members,
-      links,
-      membership: membership && { ...membership, removed },
-      notes,
-      partition: [],
-      clients: [],
-    },
-    { ...size, messages: words.page, details: ['roles', 'terms'], noteLines: 1 },
-  );
+  return {
+    members,
+    links,
+    membership: membership && { ...membership, removed },
+    notes,
+    partition: [],
+    clients: [],
+  };
+}
+
+export function manualScene(
+  view: ManualView,
+  size: Pick<SceneOptions, 'width' | 'height'>,
+  words: ManualWords,
+): ManualScene {
+  const { tallies = [] } = view;
+  const drawn = clusterViewScene(drawnCluster(view, words), {
+    ...size,
+    messages: words.page,
+    details: MANUAL_DETAILS,
+    noteLines: 1,
+  });
   // Every link can be cut or hold a message, so none is faint.
   const cluster = { ...drawn, links: drawn.links.map((link) => ({ ...link, idle: false })) };
   // The meters leave the links to the messages.

@@ -2,7 +2,14 @@
 
 import { assertDefined, elementAt } from '#base/assert.ts';
 import type { MemberView } from '#protocol/frame.ts';
-import type { ManualReplay, ManualRequest, ManualStep, ManualView } from '#protocol/manual-run.ts';
+import {
+  choicesOf,
+  victoryOf,
+  type ManualReplay,
+  type ManualRequest,
+  type ManualStep,
+  type ManualView,
+} from '#protocol/manual-run.ts';
 import type { RaftRule } from '#protocol/raft-rules.ts';
 import {
   isSameAddress,
@@ -20,10 +27,14 @@ export const viewAt = ({ start, steps }: ManualReplay, count: number): ManualVie
 export const requestText = ({ type, value }: ManualRequest): string =>
   type === 'write' ? `put x ${value}` : 'get x';
 
-export const resultText = (
-  { type, value, outcome }: ManualRequest,
-  { manual: { outcomes } }: ManualWords,
-): string => (type === 'read' && outcome === 'ok' ? (value ?? outcomes.empty) : outcomes[outcome]);
+export function resultText(
+  { type, value, outcome, isStale }: ManualRequest,
+  { manual: { outcomes, stale } }: ManualWords,
+): string {
+  if (type === 'write' || outcome !== 'ok') return outcomes[outcome];
+  const found = value ?? outcomes.empty;
+  return isStale ? stale(found) : found;
+}
 
 function moveText(before: ManualView, { move, after }: ManualStep, words: ManualWords): string {
   const { moves } = words.manual;
@@ -42,6 +53,8 @@ function moveText(before: ManualView, { move, after }: ManualStep, words: Manual
   if ('peer' in move) return moves[move.type](move.member, move.peer);
   if (move.type === 'deliver-all')
     return moves.all(after.handled.filter(({ lost }) => lost === undefined).length);
+  if (move.type === 'heartbeat' && after.membership?.voterCounts[move.member] === 1)
+    return moves.alone(move.member);
   if (move.type !== 'write' && move.type !== 'read') return moves[move.type](move.member);
   const request = assertDefined(after.requests.at(-1), 'the request of a move');
   return moves.request(request.client, requestText(request), move.member);
@@ -75,14 +88,33 @@ function effectsOf(
   const lost = after.handled.filter(
     (each) => each.lost !== undefined && (!('message' in move) || sent.includes(each)),
   );
-  const isElected = becomes('leader', effects.leads).length > 0;
+  const isElected = becomes('leader', (name) => name).length > 0;
   const applying = (wanted: RaftRule): readonly string[] => [
     ...new Set(after.rules.filter(({ rule }) => rule === wanted).map(({ member }) => member)),
   ];
+  // A member that was never elected in its term refuses candidates without having voted.
+  const hasVoted = (name: string): boolean =>
+    sent.some(
+      ({ kind, from, term }) =>
+        kind === 'vote-refusal' && from === name && choicesOf(after, name, term).length > 0,
+    );
+  const repeated = after.ballots
+    .slice(before.ballots.length)
+    .filter(
+      ({ voter, term }) =>
+        choicesOf(after, voter, term).length > Math.max(1, choicesOf(before, voter, term).length),
+    );
+  const repeatersIn = (wanted: number): readonly string[] =>
+    [...new Set(repeated.filter(({ term }) => term === wanted).map(({ voter }) => voter))].sort();
+  const hasWon = (name: string): boolean =>
+    after.victories.slice(before.victories.length).some(({ leader }) => leader === name);
   // They explain a failed attack, so they come before the other effects of an election.
-  const refusals = (['up-to-date', 'one-vote'] as const)
-    .filter((rule) => !isElected && applying(rule).length > 0)
-    .map((rule) => effects.refusals[rule](words.manual.list(applying(rule))));
+  const refusing = (describe: typeof effects.logBehind, names: readonly string[]) =>
+    isElected || names.length === 0 ? [] : [describe(words.manual.list(names))];
+  const refusals = [
+    ...refusing(effects.logBehind, applying('up-to-date')),
+    ...refusing(effects.alreadyVoted, applying('one-vote').filter(hasVoted)),
+  ];
   const hasSent = move.type === 'crash' && after.messages.some(({ from }) => from === move.member);
   return [
     ...after.members
@@ -92,8 +124,9 @@ function effectsOf(
       )
       .map(({ name }) => effects.panics(name)),
     ...becomes('leader', (name, term) =>
-      (applying('win').includes(name) ? effects.leads : effects.keepsLeading)(name, term),
+      (victoryOf(after, name, term) ? effects.leads : effects.keepsLeading)(name, term),
     ),
+    ...repeated.map(({ term }) => effects.votesAgain(words.manual.list(repeatersIn(term)), term)),
     ...refusals,
     ...after.requests
       .filter(({ outcome }, at) => outcome !== (before.requests[at]?.outcome ?? 'pending'))
@@ -112,7 +145,7 @@ function effectsOf(
         old.life === 'up' &&
         old.role !== 'follower' &&
         now.role === 'follower' &&
-        (old.role === 'leader' ? effects.follows : effects.givesUp)(now.name),
+        (old.role === 'leader' || hasWon(now.name) ? effects.follows : effects.givesUp)(now.name),
     ),
     ...(isElected ? [] : sent).flatMap(({ kind, from, to }) => {
       if (kind === 'vote-grant') return effects.votes(from, to);
