@@ -80,4 +80,5 @@ export const SLOW_TESTS: readonly string[] = [
   'tools/lint/docs.test.ts',
   'tools/testing/file-fuzz.test.ts',
   'tools/vite/catalogs.test.ts',
+  'tools/testing/puzzle-claims/puzzle-claims.test.ts',
 ];
