@@ -22,6 +22,20 @@ test('a problem is answered by keyboard, explained, proved and scored', async ({
   await expect(page.getByRole('heading', { name: 'Which entries are safe?' })).toBeFocused();
 });
 
+test('possible logs are explained by a history that can be played', async ({ page }) => {
+  await page.goto('./?page=course/practice/possible-1-1');
+  const check = page.getByRole('button', { name: 'Check', exact: true });
+  await page.getByRole('button', { name: 'Impossible' }).click();
+  await expect(check).toBeDisabled();
+  await page.getByRole('radio', { name: /^Logs that share an entry/ }).check();
+  expect(await axeViolationsInBothThemes(page)).toEqual([]);
+  await check.click();
+  await expect(page.getByText('Log Matching holds.')).toBeVisible();
+  await expect(page.getByText('wins the election for term 1')).toBeVisible();
+  await page.getByRole('button', { name: 'Show me' }).click();
+  await expect(page.getByRole('dialog', { name: /^A history/ })).toBeVisible();
+});
+
 test('a worksheet prints alone, with its key on a new page', async ({ page }) => {
   await page.goto('./?page=course/worksheet/mixed-1-4-7');
   await page.getByLabel('Seed').press('End');

@@ -1,8 +1,8 @@
-/** Generated practice problems. Each carries the answer that the Raft core gave. */
+/** Generated practice problems. Each carries the answer that the engine gave. */
 
 import type { ManualReplay } from '#protocol/manual-run.ts';
 
-export const PRACTICE_TOPICS = ['election', 'safe', 'reply', 'repair'] as const;
+export const PRACTICE_TOPICS = ['election', 'safe', 'reply', 'repair', 'possible'] as const;
 export type PracticeTopic = (typeof PRACTICE_TOPICS)[number];
 
 export const PRACTICE_LEVELS = [1, 2, 3, 4] as const;
@@ -104,12 +104,58 @@ export interface RepairProblem extends Logs {
   readonly logAfter: TermLog;
 }
 
+/** The rules that logs alone can break, under their names in the reachability check. */
+export const LOG_RULES = ['terms-never-fall', 'one-past', 'majority-elects'] as const;
+export type LogRule = (typeof LOG_RULES)[number];
+
+/** An entry's row among the logs, from 0, and its index. */
+export interface EntryPlace {
+  readonly member: number;
+  readonly entry: number;
+}
+
+/** The entry that makes a set of logs impossible. */
+export interface Flaw extends EntryPlace {
+  readonly rule: LogRule;
+  readonly term: number;
+  /** The entry that it contradicts or, for an election, those whose holders could not vote. */
+  readonly others: readonly EntryPlace[];
+}
+
+/** One term of a history. */
+export interface LeaderTerm {
+  readonly term: number;
+  readonly leader: string;
+  /** The other members that vote for it. */
+  readonly voters: readonly string[];
+  /** The leader's log at the end of the term. */
+  readonly log: TermLog;
+  /** The followers that receive its log up to each length. */
+  readonly copies: readonly { readonly length: number; readonly followers: readonly string[] }[];
+}
+
+export interface PossibleProblem extends Logs {
+  readonly type: 'possible';
+  /** Undefined if the logs are possible. */
+  readonly flaw: Flaw | undefined;
+  /** A history that ends in the logs. Empty if they are impossible. */
+  readonly history: readonly LeaderTerm[];
+}
+
+/** The key of the proof that plays a {@link PossibleProblem}'s history. */
+export const HISTORY_PROOF = 'history';
+
 export type ReplyProblem = VoteProblem | AppendProblem;
-export type Problem = ElectionProblem | SafeProblem | ReplyProblem | RepairProblem;
+export type Problem =
+  | ElectionProblem
+  | SafeProblem
+  | ReplyProblem
+  | RepairProblem
+  | PossibleProblem;
 
 export interface ProvenProblem {
   readonly problem: Problem;
-  /** The runs that gave the answer, by the name of the member that each is about. */
+  /** The runs that gave the answer, mostly by the name of the member that each is about. */
   readonly proofs: Readonly<Record<string, ManualReplay>>;
 }
 

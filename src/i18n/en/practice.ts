@@ -1,19 +1,26 @@
 /** Messages for generated practice problems and the printed worksheet. */
 
+import { englishReachability } from '#i18n/en/reachability.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
-import type { AppendProblem, EntryId, ReplyProblem, VoteProblem } from '#protocol/practice.ts';
+import type {
+  AppendProblem,
+  EntryId,
+  ReplyProblem,
+  TermLog,
+  VoteProblem,
+} from '#protocol/practice.ts';
 
 type Names = readonly string[];
 
 const list = (names: Names): string => new Intl.ListFormat('en').format(names);
 const entry = ({ index, term }: EntryId): string => `index ${index}, term ${term}`;
+const terms = (log: TermLog): string => `[${log.join('\u00A0')}]`;
 const stale = ({ member, term, messageTerm }: ReplyProblem): string =>
   `The request is from term ${messageTerm}, but ${member} is already in term ${term}, so it rejects the request whatever the logs contain. The paper sends a rejection, while this Raft core ignores the request.`;
 
 export const englishPractice = defineNamespace('practice', {
   title: 'Practice',
-  about:
-    'Solve as many exam-style problems as you like. A real Raft run produces each one and its answer.',
+  about: 'Solve as many exam-style problems as you like. Each answer comes with an explanation.',
   topic: 'Topic',
   topics: {
     mixed: 'All topics',
@@ -21,6 +28,7 @@ export const englishPractice = defineNamespace('practice', {
     safe: 'Safe entries',
     reply: 'Replies',
     repair: 'Log repair',
+    possible: 'Possible logs',
   },
   difficulty: 'Difficulty',
   levels: {
@@ -163,6 +171,38 @@ export const englishPractice = defineNamespace('practice', {
     proof: (leader: string, first: string): string =>
       `${leader} repairs the logs${first === leader ? '' : `, starting with ${first}`}`,
   },
+  possible: {
+    question: 'Are these logs possible?',
+    given:
+      'These are the complete logs of all members, which started empty. Any elections, writes, crashes and message losses may have happened since.',
+    how: 'Decide whether Raft can produce them. If it cannot, choose the first rule that they break.',
+    onPaper:
+      'Mark whether Raft can produce them. If it cannot, mark the first rule that they break.',
+    verdict: 'Answer',
+    yes: 'Possible',
+    no: 'Impossible',
+    reason: 'Broken rule',
+    shared: englishReachability,
+    isPossible: 'These logs are possible.',
+    isImpossible: (rule: string): string =>
+      `These logs are impossible. They break this rule: ${rule}`,
+    history: 'This history produces them:',
+    copies: (index: number, followers: Names): string =>
+      `It replicates its log through entry ${index} to ${list(followers)}.`,
+    marked: 'The outlined entries show why these logs are impossible.',
+    candidate: (name: string, id: EntryId, log: TermLog): string =>
+      `Entry ${id.index} of ${name} is the first from term ${id.term}, so the leader of that term was elected with the log ${terms(log)}.`,
+    rival: (name: string, id: EntryId): string => `entry ${id.index} of ${name} (term ${id.term})`,
+    refusals: (rivals: Names, all: number): string =>
+      `But ${list(rivals)} are from earlier terms, and a log with any of them is more up-to-date. They conflict with each other, so ${rivals.length} different members held them. Those members could not vote for that leader, which leaves at most ${all - rivals.length} of ${all} votes.`,
+    termsRise: (name: string, log: TermLog): string =>
+      `No term is lower than the one before it in the same log. For example, ${name} has ${terms(log)}. A log may skip terms.`,
+    logsMatch: (one: string, other: string, index: number): string =>
+      `Log Matching holds. For example, ${one} and ${other} differ at index ${index}, but that is allowed, because they have no later entry with the same index and term.`,
+    votesSuffice: 'Every leader can get enough votes.',
+    votesLater: 'You do not need to count votes here, because the logs break an earlier rule.',
+    proof: (): string => 'A history that produces these logs',
+  },
   builder: {
     title: (member: string): string => `Log of ${member} afterward`,
     append: 'Append',
@@ -179,6 +219,7 @@ export const englishPractice = defineNamespace('practice', {
     open: 'Print a worksheet',
     about:
       'The same settings always give the same problems. The answer key starts on a new page. Anyone who knows the seed can see the answers, so only the key shows it.',
+    firstTopics: 'First four topics',
     seed: 'Seed',
     badSeed: (text: string): string =>
       `“${text}” is not a valid seed. Enter a whole number of up to nine digits.`,

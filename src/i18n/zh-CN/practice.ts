@@ -1,16 +1,18 @@
 /** Chinese messages for practice problems and the worksheet. */
 
 import type { englishPractice } from '#i18n/en/practice.ts';
-import type { EntryId, ReplyProblem } from '#protocol/practice.ts';
+import { messages as reachability } from '#i18n/zh-CN/reachability.ts';
+import type { EntryId, ReplyProblem, TermLog } from '#protocol/practice.ts';
 
 const list = (names: readonly string[]): string => names.join('、');
 const entry = ({ index, term }: EntryId): string => `索引 ${index}、任期 ${term} 的条目`;
+const terms = (log: TermLog): string => `[${log.join('\u00A0')}]`;
 const stale = ({ member, term, messageTerm }: ReplyProblem): string =>
   `请求来自任期 ${messageTerm}，而 ${member} 已处于任期 ${term}，所以无论日志如何都会拒绝。论文中会返回拒绝响应，这里的 Raft 核心则直接忽略该请求。`;
 
 export const messages: typeof englishPractice = {
   title: '练习',
-  about: '考试风格的习题，想练多少就有多少。每道题及其答案都来自一次真实的 Raft 运行。',
+  about: '考试风格的习题，想练多少就有多少。每道题都附有讲解。',
   topic: '题型',
   topics: {
     mixed: '全部题型',
@@ -18,6 +20,7 @@ export const messages: typeof englishPractice = {
     safe: '安全的条目',
     reply: '响应',
     repair: '日志修复',
+    possible: '日志是否可能',
   },
   difficulty: '难度',
   levels: {
@@ -149,6 +152,35 @@ export const messages: typeof englishPractice = {
       `在索引 ${id.index} 处，${member} 的条目任期是 ${id.term}，领导者的是 ${leaderTerm}。${member} 删除该条目及其后的所有条目。`,
     proof: (leader, first) => `${leader} 修复日志${first === leader ? '' : `，从 ${first} 开始`}`,
   },
+  possible: {
+    question: '这组日志可能出现吗？',
+    given:
+      '图中是所有成员的完整日志。它们最初都是空的，此后可能发生过任意的选举、写入、崩溃和消息丢失。',
+    how: '判断 Raft 能否产生这组日志。如果不能，选出它违反的第一条规则。',
+    onPaper: '勾选 Raft 能否产生这组日志。如果不能，再勾选它违反的第一条规则。',
+    verdict: '判断',
+    yes: '可能',
+    no: '不可能',
+    reason: '违反的规则',
+    shared: reachability,
+    isPossible: '这组日志可能出现。',
+    isImpossible: (rule) => `这组日志不可能出现，它违反了这条规则：${rule}`,
+    history: '下面的过程就能产生这组日志：',
+    copies: (index, followers) => `它把条目 ${index} 及之前的日志复制给 ${list(followers)}。`,
+    marked: '框出的条目说明了这组日志为什么不可能出现。',
+    candidate: (name, id, log) =>
+      `${name} 的条目 ${id.index} 是任期 ${id.term} 的第一个条目，所以该任期的领导者当选时，日志是 ${terms(log)}。`,
+    rival: (name, id) => `${name} 的条目 ${id.index}（任期 ${id.term}）`,
+    refusals: (rivals, all) =>
+      `但 ${list(rivals)}都来自更早的任期，含有其中任何一个的日志都比它新。这些条目互相冲突，只能由 ${rivals.length} 个不同的成员分别持有，而这些成员都不会投票给它。因此它最多得到 ${all} 票中的 ${all - rivals.length} 票。`,
+    termsRise: (name, log) =>
+      `每份日志中的任期都没有变小，例如 ${name} 的日志是 ${terms(log)}。跳过某些任期是允许的。`,
+    logsMatch: (one, other, index) =>
+      `日志匹配特性成立。例如 ${one} 和 ${other} 在索引 ${index} 处不同，但此后没有索引和任期都相同的条目，所以这是允许的。`,
+    votesSuffice: '每一任领导者都能得到足够的选票。',
+    votesLater: '这里不必计算选票，因为这组日志已经违反了排在前面的规则。',
+    proof: () => '产生这组日志的过程',
+  },
   builder: {
     title: (member) => `${member} 此后的日志`,
     append: '追加',
@@ -164,6 +196,7 @@ export const messages: typeof englishPractice = {
     open: '打印练习卷',
     about:
       '相同的设置总是生成相同的题目。参考答案另起一页。知道种子就能看到答案，所以种子只印在答案页上。',
+    firstTopics: '前四种题型',
     seed: '种子',
     badSeed: (text) => `“${text}”不是有效的种子。请输入不超过九位的非负整数。`,
     count: '题数',

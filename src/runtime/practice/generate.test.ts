@@ -54,6 +54,7 @@ function paperReply(problem: ReplyProblem): object {
 }
 
 function paperAnswer(problem: Problem): object {
+  assert(problem.type !== 'possible', 'possible logs have their own tests');
   const logs = problem.logs.map(({ log }) => log);
   if ('anchor' in problem) return paperReply(problem);
   if (problem.type === 'election') {
@@ -79,6 +80,7 @@ function paperAnswer(problem: Problem): object {
 
 /** Describes the answer as a guess that could be made without looking at the picture. */
 function guessFor(problem: Problem): string {
+  assert(problem.type !== 'possible', 'possible logs have their own tests');
   if ('anchor' in problem) return `${problem.accepts}`;
   if (problem.type === 'election') return problem.candidacies.map(({ wins }) => wins).join();
   if (problem.type === 'safe') return `${problem.entries.filter((each) => !each.erasedBy).length}`;

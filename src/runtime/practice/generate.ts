@@ -2,8 +2,9 @@
 
 import { AssertionError } from '#base/assert.ts';
 import { createPrng } from '#base/prng.ts';
-import type { Problem, ProblemId, ProvenProblem } from '#protocol/practice.ts';
+import { LOG_RULES, type Problem, type ProblemId, type ProvenProblem } from '#protocol/practice.ts';
 import { electionProblem, repairProblem, safeProblem } from '#runtime/practice/log-problems.ts';
+import { possibleProblem } from '#runtime/practice/possible-problems.ts';
 import { pick, SHAPES } from '#runtime/practice/random-history.ts';
 import type { SolvedProblem } from '#runtime/practice/recorded-run.ts';
 import { replyProblem, type ReplyCase } from '#runtime/practice/reply-problems.ts';
@@ -39,11 +40,15 @@ function solve({ topic, level, seed }: ProblemId): SolvedProblem {
   const shape = SHAPES[level];
   const hasTrap = level > 1 && random.nextBelow(6) < level;
   const reply = pick(random, level === 1 ? BASIC_REPLIES : ALL_REPLIES);
+  // One more draw from `random` would change the problems of the other topics.
+  const choices = createPrng(seed, `practice/flaw/${level}`);
+  const [rule, isPossible] = [pick(choices, LOG_RULES), choices.nextBelow(2) === 0];
   const attempt = {
     election: () => electionProblem(random, shape, hasTrap),
     safe: () => safeProblem(random, shape, hasTrap),
     reply: () => replyProblem(random, shape, reply),
     repair: () => repairProblem(random, shape),
+    possible: () => possibleProblem(random, level, rule, isPossible),
   }[topic];
   for (let left = ATTEMPTS_MAX; left > 0; left--) {
     const solved = attempt();

@@ -1,7 +1,7 @@
 /** A manual cluster that remembers its moves, so that it can be forked and replayed. */
 
 import { assert } from '#base/assert.ts';
-import type { ManualReplay, ManualSetup, Move } from '#protocol/manual-run.ts';
+import type { ManualReplay, ManualSetup, ManualView, Move } from '#protocol/manual-run.ts';
 import { formatMove } from '#protocol/move-text.ts';
 import type { MemberLog, Problem, TermLog } from '#protocol/practice.ts';
 import { ManualCluster } from '#runtime/manual/cluster.ts';
@@ -78,10 +78,14 @@ export class RecordedRun {
     const { cluster } = this.fork(this.#forkedAt);
     for (const member of cluster.members) member.overwritten.clear();
     const { start, steps } = replayOf(cluster, this.moves.slice(this.#forkedAt));
-    const hidden = { requests: [], values: {} };
+    const trim = (view: ManualView): ManualView => ({
+      ...view,
+      requests: view.requests.slice(start.requests.length),
+      values: {},
+    });
     return {
-      start: { ...start, ...hidden },
-      steps: steps.map((step) => ({ ...step, after: { ...step.after, ...hidden } })),
+      start: trim(start),
+      steps: steps.map((step) => ({ ...step, after: trim(step.after) })),
     };
   }
 }

@@ -1,9 +1,15 @@
-/** The buttons below the picture: entries to append, the response and the term. */
+/** The buttons below the picture: entries to append, the response, the term and the verdict. */
 
-import type { JSX } from 'react';
+import { useId, type JSX } from 'react';
 import { englishPractice } from '#i18n/en/practice.ts';
-import type { AppendProblem, RepairProblem, ReplyProblem } from '#protocol/practice.ts';
-import type { Answer } from '#web/features/practice/answer.ts';
+import {
+  LOG_RULES,
+  type AppendProblem,
+  type PossibleProblem,
+  type RepairProblem,
+  type ReplyProblem,
+} from '#protocol/practice.ts';
+import { BLANK, type Answer } from '#web/features/practice/answer.ts';
 import { columnCount } from '#web/features/practice/ProblemPicture.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
@@ -81,5 +87,39 @@ export function ReplyButtons(props: ControlProps<ReplyProblem>): JSX.Element {
         />
       </Stack>
     </Row>
+  );
+}
+
+export function PossibleButtons({ answer, onChange }: ControlProps<PossibleProblem>): JSX.Element {
+  const { possible } = useMessages(englishPractice);
+  const group = useId();
+  return (
+    <Stack gap={8} align="start">
+      <Segmented<boolean | ''>
+        aria-label={possible.verdict}
+        value={answer.isPossible ?? ''}
+        options={[
+          [true, possible.yes],
+          [false, possible.no],
+        ]}
+        onChange={(choice) =>
+          onChange(choice ? { ...BLANK, isPossible: true } : { ...answer, isPossible: false })
+        }
+      />
+      <fieldset className="practice-reasons">
+        <legend className="practice-label">{possible.reason}</legend>
+        {LOG_RULES.map((rule) => (
+          <label key={rule}>
+            <input
+              type="radio"
+              name={group}
+              checked={answer.broken === rule}
+              onChange={() => onChange({ ...answer, isPossible: false, broken: rule })}
+            />
+            {possible.shared.rules[rule]}
+          </label>
+        ))}
+      </fieldset>
+    </Stack>
   );
 }

@@ -3,7 +3,7 @@
 import { useState, type JSX, type KeyboardEvent } from 'react';
 import { elementAt } from '#base/assert.ts';
 import { englishPractice } from '#i18n/en/practice.ts';
-import type { Problem } from '#protocol/practice.ts';
+import type { Flaw, Problem } from '#protocol/practice.ts';
 import { namesWidth } from '#web/features/log/drawing/LogDrawing.tsx';
 import type { LogScene } from '#web/features/log/drawing/log-scene.ts';
 import type { Answer } from '#web/features/practice/answer.ts';
@@ -27,17 +27,34 @@ export interface AnswerProps {
 }
 
 /** Returns a target's box, and a transform that keeps its check mark clear of the term. */
-function placeOf(scene: LogScene, { row, entry }: Target) {
-  const column = elementAt(scene.columns, (entry?.index ?? scene.columns.length) - 1);
-  const x = entry ? column.x : -namesWidth(scene.rows.map(({ member }) => member)) - 4;
+function placeOf(scene: LogScene, row: number, index: number | undefined) {
+  const column = elementAt(scene.columns, (index ?? scene.columns.length) - 1);
+  const x = index ? column.x : -namesWidth(scene.rows.map(({ member }) => member)) - 4;
   const { y } = elementAt(scene.rows, row);
   const right = column.x + column.width;
   return {
     box: { x, y, width: right - x, height: scene.row },
-    badge: entry
+    badge: index
       ? `translate(${right - 3} ${y + 3}) scale(${scene.row < 32 ? 0.75 : 1})`
       : `translate(-13 ${y + scene.row / 2})`,
   };
+}
+
+/** Outlines the entries that make a set of logs impossible. */
+export function FlawLayer({
+  flaw,
+  scene,
+}: {
+  readonly flaw: Flaw;
+  readonly scene: LogScene;
+}): JSX.Element {
+  return (
+    <g className="practice-flaw">
+      {[flaw, ...flaw.others].map(({ member, entry }, at) => (
+        <rect key={at} {...placeOf(scene, member, entry).box} rx={6} />
+      ))}
+    </g>
+  );
 }
 
 export function AnswerLayer(props: AnswerProps & { readonly scene: LogScene }): JSX.Element {
@@ -59,7 +76,7 @@ export function AnswerLayer(props: AnswerProps & { readonly scene: LogScene }): 
   return (
     <g role="group" aria-label={onChange && words.keys}>
       {targets.map((target, at) => {
-        const { box, badge } = placeOf(scene, target);
+        const { box, badge } = placeOf(scene, target.row, target.entry?.index);
         const { member, entry } = target;
         const isOn = isSelected(problem, answer, target);
         const [across, down] = [box.width - 6, box.height - 6];

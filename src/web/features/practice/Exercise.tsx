@@ -4,7 +4,11 @@ import { useLayoutEffect, useRef, useState, type JSX } from 'react';
 import { englishPractice } from '#i18n/en/practice.ts';
 import type { ProvenProblem } from '#protocol/practice.ts';
 import { BLANK, isComplete, solutionOf } from '#web/features/practice/answer.ts';
-import { AppendButtons, ReplyButtons } from '#web/features/practice/AnswerControls.tsx';
+import {
+  AppendButtons,
+  PossibleButtons,
+  ReplyButtons,
+} from '#web/features/practice/AnswerControls.tsx';
 import { feedbackOn } from '#web/features/practice/feedback.ts';
 import { ProblemPicture } from '#web/features/practice/ProblemPicture.tsx';
 import { Proof } from '#web/features/practice/Proof.tsx';
@@ -48,6 +52,10 @@ export function Exercise(props: ExerciseProps): JSX.Element {
     setChecked(true);
     onAnswer(feedback.isRight);
   };
+  const marks =
+    problem.type === 'possible'
+      ? problem.flaw && words.possible.marked
+      : !feedback.isRight && !('anchor' in problem) && words.marked;
   const lines = problem.logs.length + ('logAfter' in problem ? 2 : 0);
   return (
     <Card as="section" padding="normal" className="practice-exercise">
@@ -71,12 +79,13 @@ export function Exercise(props: ExerciseProps): JSX.Element {
         {!isChecked && 'logAfter' in problem && (
           <AppendButtons {...{ problem, answer, onChange }} />
         )}
-        <p className="practice-label">
-          {isChecked && !feedback.isRight && !('anchor' in problem) ? words.marked : words.legend}
-        </p>
+        <p className="practice-label">{(isChecked && marks) || words.legend}</p>
       </Stack>
       <Stack gap={12}>
         {!isChecked && 'anchor' in problem && <ReplyButtons {...{ problem, answer, onChange }} />}
+        {!isChecked && problem.type === 'possible' && (
+          <PossibleButtons {...{ problem, answer, onChange }} />
+        )}
         {isChecked && <Verdict feedback={feedback} onShow={setProof} />}
         {isChecked && note && <b role="status">{note}</b>}
         <Row wrap>

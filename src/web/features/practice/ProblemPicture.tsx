@@ -6,7 +6,7 @@ import type { MemberLog, Problem, ReplyProblem } from '#protocol/practice.ts';
 import { LOG, type LogRow } from '#web/features/log/drawing/log-scene.ts';
 import { FittedLog } from '#web/features/log/fitted/FittedLog.tsx';
 import { builtLog } from '#web/features/practice/answer.ts';
-import { AnswerLayer, type AnswerProps } from '#web/features/practice/AnswerLayer.tsx';
+import { AnswerLayer, FlawLayer, type AnswerProps } from '#web/features/practice/AnswerLayer.tsx';
 import { REQUEST_NAMES } from '#web/features/practice/statement.ts';
 import { EntryChip } from '#web/shared/drawing/EntryChip.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -89,13 +89,16 @@ export function ProblemPicture(props: ProblemPictureProps): JSX.Element {
     range: { first: 1, last },
     isSquare: true,
   });
+  const flaw = problem.type === 'possible' && !props.onChange && !isBlank && problem.flaw;
   const leader = problem.type === 'repair' && problem.leader;
   return (
     <div className="practice-picture">
       {'anchor' in problem && <Request problem={problem} />}
       <FittedLog
         {...fit(problem.logs.map((each) => rowOf(each, each.name === leader)))}
-        overlay={(scene) => <AnswerLayer {...props} scene={scene} />}
+        overlay={(scene) =>
+          flaw ? <FlawLayer {...{ flaw, scene }} /> : <AnswerLayer {...props} scene={scene} />
+        }
       />
       {built && (
         <figure>

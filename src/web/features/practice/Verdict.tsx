@@ -4,6 +4,7 @@ import { useEffect, useRef, type JSX } from 'react';
 import { englishPractice } from '#i18n/en/practice.ts';
 import { englishRules } from '#i18n/en/rules.ts';
 import type { Feedback } from '#web/features/practice/feedback.ts';
+import { RemarkText } from '#web/features/practice/RemarkText.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { hrefOf } from '#web/shared/components/PageLink.tsx';
@@ -29,14 +30,17 @@ export function Verdict({ feedback, onShow }: VerdictProps): JSX.Element {
         <span aria-hidden>{isRight ? '✓' : '✗'}</span> {isRight ? words.right : words.wrong}
       </h3>
       <b>{summary}</b>
-      {remarks.slice(0, REMARKS_MAX).map(({ sentences, rule, proof }, at) => (
+      {remarks.slice(0, REMARKS_MAX).map(({ proof, ...remark }, at) => (
         <Stack key={at} gap={4}>
-          <p>{words.paragraph(sentences)}</p>
+          <RemarkText remark={remark} />
           <Row wrap gap={12} lineGap={0}>
-            <Button onClick={() => onShow(proof)}>{words.showMe}</Button>
+            {proof && <Button onClick={() => onShow(proof)}>{words.showMe}</Button>}
             {/* A new tab keeps the answer and its feedback on screen. */}
-            <a href={hrefOf({ page: 'course', path: 'rules', section: rule })} target="_blank">
-              {words.rule(rules[rule].name)}
+            <a
+              href={hrefOf({ page: 'course', path: 'rules', section: remark.rule })}
+              target="_blank"
+            >
+              {words.rule(rules[remark.rule].name)}
             </a>
           </Row>
         </Stack>

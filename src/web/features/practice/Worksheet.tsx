@@ -3,7 +3,7 @@
 import type { JSX } from 'react';
 import { elementAt } from '#base/assert.ts';
 import { englishPractice } from '#i18n/en/practice.ts';
-import type { Problem, ProblemId } from '#protocol/practice.ts';
+import { LOG_RULES, type Problem, type ProblemId } from '#protocol/practice.ts';
 import {
   linkTo,
   problemName,
@@ -15,6 +15,7 @@ import {
 import { BLANK, solutionOf } from '#web/features/practice/answer.ts';
 import { feedbackOn } from '#web/features/practice/feedback.ts';
 import { ProblemPicture } from '#web/features/practice/ProblemPicture.tsx';
+import { RemarkText } from '#web/features/practice/RemarkText.tsx';
 import { statementOf } from '#web/features/practice/statement.ts';
 import { Stack } from '#web/shared/components/Flex.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
@@ -46,6 +47,19 @@ function Question({ number, problem }: ItemProps): JSX.Element {
             <p className="worksheet-blank">{words.reply.termAfter(problem.member)}</p>
           </>
         )}
+        {problem.type === 'possible' && (
+          <>
+            <p>
+              <span className="worksheet-choice">{words.possible.yes}</span>
+              <span className="worksheet-choice">{words.possible.no}</span>
+            </p>
+            {LOG_RULES.map((rule) => (
+              <p key={rule} className="worksheet-choice worksheet-reason">
+                {words.possible.shared.rules[rule]}
+              </p>
+            ))}
+          </>
+        )}
       </Stack>
       <ProblemPicture {...PICTURE} problem={problem} answer={BLANK} isBlank />
     </article>
@@ -60,8 +74,8 @@ function Solution({ number, problem, id }: ItemProps & { readonly id: ProblemId 
     <article>
       <Stack gap={6} align="start">
         <h3>{`${number}. ${summary}`}</h3>
-        {remarks.map(({ sentences }, at) => (
-          <p key={at}>{words.paragraph(sentences)}</p>
+        {remarks.map((remark, at) => (
+          <RemarkText key={at} remark={remark} />
         ))}
         <PageLink to={problemRoute(id)}>{problemName(id)}</PageLink>
       </Stack>

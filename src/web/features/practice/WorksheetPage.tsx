@@ -9,10 +9,10 @@ import {
   randomSeed,
   SHEET_COUNTS,
   SHEET_LEVELS,
+  SHEET_TOPICS,
   sheetName,
   sheetProblems,
   sheetRoute,
-  TOPIC_CHOICES,
   type SheetId,
 } from '#web/features/practice/addresses.ts';
 import { Generated } from '#web/features/practice/Generated.tsx';
@@ -31,6 +31,7 @@ function Settings({ id }: { readonly id: SheetId }): JSX.Element {
   const { worksheet, topics, levels, ...words } = useMessages(englishPractice);
   const { openPage } = useActions();
   const [badSeed, setBadSeed] = useState<string>();
+  const topicNames = { ...topics, all: topics.mixed, mixed: worksheet.firstTopics };
   const change = (part: Partial<SheetId>): void => {
     setBadSeed(undefined);
     openPage(sheetRoute({ ...id, ...part }));
@@ -41,7 +42,7 @@ function Settings({ id }: { readonly id: SheetId }): JSX.Element {
         <span>{words.topic}</span>
         <Select
           value={id.topic}
-          options={TOPIC_CHOICES.map((each) => [each, topics[each]])}
+          options={SHEET_TOPICS.map((each) => [each, topicNames[each]])}
           onChange={(topic) => change({ topic })}
         />
       </label>
@@ -82,7 +83,7 @@ export function WorksheetPage({ name }: { readonly name: string }): JSX.Element 
   const { worksheet, badLink, copyLink } = useMessages(englishPractice);
   const [seed] = useState(randomSeed);
   const linked = parseSheetName(name);
-  const id: SheetId = linked ?? { topic: 'mixed', level: 'rising', count: 8, seed };
+  const id: SheetId = linked ?? { topic: 'all', level: 'rising', count: 8, seed };
   return (
     <Stack gap={12} className="practice">
       <PageHeading title={worksheet.title} summary={worksheet.about} />

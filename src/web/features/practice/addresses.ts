@@ -13,11 +13,14 @@ import { formatRoute, type Route } from '#web/store/navigation/route.ts';
 
 export const TOPIC_CHOICES = ['mixed', ...PRACTICE_TOPICS] as const;
 export type TopicChoice = PracticeTopic | 'mixed';
+/** On a worksheet, `mixed` keeps the four topics that it was released with. */
+export const SHEET_TOPICS = ['all', ...TOPIC_CHOICES] as const;
+const ROTATIONS = { all: PRACTICE_TOPICS.slice(0, 5), mixed: PRACTICE_TOPICS.slice(0, 4) };
 export const SHEET_LEVELS = ['rising', ...PRACTICE_LEVELS] as const;
 export const SHEET_COUNTS = [4, 8, 12, 16, 24] as const;
 
 export interface SheetId {
-  readonly topic: TopicChoice;
+  readonly topic: (typeof SHEET_TOPICS)[number];
   readonly level: PracticeLevel | 'rising';
   readonly count: number;
   readonly seed: number;
@@ -49,7 +52,7 @@ export const sheetName = ({ topic, level, count, seed }: SheetId): string =>
 
 export function parseSheetName(name: string): SheetId | undefined {
   const parts = name.split('-');
-  const topic = oneOf(TOPIC_CHOICES, parts[0]);
+  const topic = oneOf(SHEET_TOPICS, parts[0]);
   const level = oneOf(SHEET_LEVELS, parts[1]);
   const count = oneOf(SHEET_COUNTS, parts[2]);
   const seed = parseSeed(parts.slice(3).join('-'));
@@ -70,8 +73,9 @@ export const linkTo = (route: Route): string => new URL(formatRoute('', route), 
 
 export function sheetProblems({ topic, level, count, seed }: SheetId): readonly ProblemId[] {
   const random = createPrng(seed, 'practice/worksheet');
+  const topics = topic === 'all' || topic === 'mixed' ? ROTATIONS[topic] : [topic];
   return Array.from({ length: count }, (_, at) => ({
-    topic: topic === 'mixed' ? elementAt(PRACTICE_TOPICS, at % PRACTICE_TOPICS.length) : topic,
+    topic: elementAt(topics, at % topics.length),
     level:
       level === 'rising'
         ? elementAt(PRACTICE_LEVELS, Math.floor((at * PRACTICE_LEVELS.length) / count))

@@ -5,6 +5,7 @@ import {
   sharedLength,
   type AppendProblem,
   type EntryId,
+  type LogRule,
   type Problem,
   type RepairProblem,
   type TermLog,
@@ -18,6 +19,8 @@ export interface Answer {
   readonly appended: TermLog;
   readonly accepts?: boolean;
   readonly term?: number;
+  readonly isPossible?: boolean;
+  readonly broken?: LogRule | undefined;
 }
 
 export const BLANK: Answer = { picked: [], kept: {}, appended: [] };
@@ -38,10 +41,11 @@ export const builtLog = (problem: AppendProblem | RepairProblem, answer: Answer)
   ...answer.appended,
 ];
 
-export const isComplete = (problem: Problem, { picked, accepts, term }: Answer): boolean =>
-  'accepts' in problem
-    ? accepts !== undefined && term !== undefined
-    : problem.type === 'repair' || picked.length > 0;
+export function isComplete(problem: Problem, answer: Answer): boolean {
+  if (problem.type === 'possible') return answer.isPossible === true || answer.broken !== undefined;
+  if ('accepts' in problem) return answer.accepts !== undefined && answer.term !== undefined;
+  return problem.type === 'repair' || answer.picked.length > 0;
+}
 
 export function solutionOf(problem: Problem): Answer {
   switch (problem.type) {
@@ -62,5 +66,7 @@ export function solutionOf(problem: Problem): Answer {
       const { kept, member, logAfter } = problem;
       return { ...BLANK, kept, appended: logAfter.slice(kept[member]) };
     }
+    case 'possible':
+      return { ...BLANK, isPossible: problem.flaw === undefined, broken: problem.flaw?.rule };
   }
 }

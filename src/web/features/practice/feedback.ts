@@ -22,19 +22,10 @@ import {
   solutionOf,
   type Answer,
 } from '#web/features/practice/answer.ts';
+import { explainPossible } from '#web/features/practice/possible-feedback.ts';
+import type { Remark } from '#web/features/practice/remark.ts';
 
 type Words = typeof englishPractice;
-
-/** The explanation of one part of the answer. */
-export interface Remark {
-  readonly sentences: readonly string[];
-  readonly rule: RaftRule;
-  /** The run that shows it, as a key of the problem's `proofs`. */
-  readonly proof: string;
-  readonly isMistake: boolean;
-  /** Whether it belongs in the explanation of a correct answer. */
-  readonly isKey: boolean;
-}
 
 const OUTCOME_RULES: Readonly<Record<ReplyProblem['outcome'], RaftRule>> = {
   stale: 'lower-term',
@@ -190,6 +181,8 @@ function explain(problem: Problem, answer: Answer, words: Words): [string, Remar
     }
     case 'repair':
       return [words.repair.answer(problem.leader), repairRemarks(problem, answer, words)];
+    case 'possible':
+      return explainPossible(problem, answer, words);
   }
 }
 

@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { englishManual } from '#i18n/en/manual.ts';
+import { english } from '#i18n/en/page.ts';
+import { englishPicture } from '#i18n/en/picture.ts';
 import { englishPractice } from '#i18n/en/practice.ts';
-import type { Problem, ProblemId } from '#protocol/practice.ts';
-import { generateProblem } from '#runtime/practice/generate.ts';
+import { LOG_RULES, PRACTICE_TOPICS, type Problem, type ProblemId } from '#protocol/practice.ts';
+import { generateProblem, generateWithProofs } from '#runtime/practice/generate.ts';
+import { stepText } from '#web/features/manual/drawing/step-text.ts';
 import {
   parseProblemName,
   parseSheetName,
@@ -16,11 +20,33 @@ import { skillIn, withAnswer, type Progress } from '#web/features/practice/progr
 import { targetsOf, toggle } from '#web/features/practice/targets.ts';
 
 const SHEET: SheetId = { topic: 'mixed', level: 'rising', count: 16, seed: 1 };
-const problems = sheetProblems(SHEET).map((id) => [problemName(id), generateProblem(id)] as const);
+const problemsOn = (sheet: SheetId) =>
+  sheetProblems(sheet).map((id) => [problemName(id), generateProblem(id)] as const);
+const SHEETS = {
+  'worksheet-1': problemsOn(SHEET),
+  'worksheet-2': problemsOn({ ...SHEET, topic: 'possible', count: 12 }),
+};
+const problems = Object.values(SHEETS).flat();
 
-it('keeps the problems and answers of a worksheet that a teacher may have printed', async () => {
-  const lines = problems.map(([name, problem]) => `${name} ${JSON.stringify(problem)}\n`);
-  await expect(lines.join('')).toMatchFileSnapshot('../../../../testdata/practice/worksheet-1.txt');
+it.each(Object.entries(SHEETS))(
+  'keeps %s, which a teacher may have printed',
+  async (file, sheet) => {
+    const lines = sheet.map(([name, problem]) => `${name} ${JSON.stringify(problem)}\n`);
+    await expect(lines.join('')).toMatchFileSnapshot(`../../../../testdata/practice/${file}.txt`);
+  },
+);
+
+it('puts every topic on a worksheet of all topics', () => {
+  const ids = sheetProblems({ ...SHEET, topic: 'all', count: 8 });
+  expect(new Set(ids.map(({ topic }) => topic))).toEqual(new Set(PRACTICE_TOPICS));
+});
+
+it.each(PRACTICE_TOPICS)('describes every move in the proofs of the topic "%s"', (topic) => {
+  const words = { page: english, picture: englishPicture, manual: englishManual };
+  const proofs = Object.values(generateWithProofs({ topic, level: 1, seed: 1 }).proofs);
+  expect(proofs).not.toEqual([]);
+  for (const proof of proofs)
+    for (const at of proof.steps.keys()) expect(stepText(proof, at + 1, words)).toMatch(/\.$/);
 });
 
 /** Returns the answers that differ from the correct one by a single action. */
@@ -31,6 +57,9 @@ function nearMisses(problem: Problem): readonly Answer[] {
     answers.push({ ...right, accepts: !right.accepts }, { ...right, term: problem.termAfter + 1 });
   if ('logAfter' in problem) answers.push({ ...right, appended: [...right.appended, 1] });
   if (right.appended.length > 0) answers.push({ ...right, appended: right.appended.slice(1) });
+  if (problem.type === 'possible')
+    for (const broken of [undefined, ...LOG_RULES])
+      if (broken !== right.broken) answers.push({ ...right, isPossible: !broken, broken });
   return answers;
 }
 
@@ -41,8 +70,21 @@ describe('feedback', () => {
       const { isRight, remarks } = feedbackOn(problem, answer, englishPractice);
       expect(isRight).toBe(false);
       for (const { sentences } of remarks)
-        expect(sentences.join()).toMatch(/^(?!.*undefined).+\.$/);
+        expect(sentences.join()).toMatch(/^(?!.*undefined).+[.:]$/);
     }
+  });
+
+  it('names the entries that rule out an election, and defends the rule that was blamed', () => {
+    const problem = generateProblem({ topic: 'possible', level: 1, seed: 0 });
+    const answer = { ...solutionOf(problem), broken: 'one-past' } as const;
+    const { remarks } = feedbackOn(problem, answer, englishPractice);
+    expect(remarks.flatMap(({ sentences }) => sentences)).toMatchInlineSnapshot(`
+      [
+        "Entry 2 of S1 is the first from term 3, so the leader of that term was elected with the log [1].",
+        "But entry 2 of S2 (term 1) and entry 3 of S3 (term 2) are from earlier terms, and a log with any of them is more up-to-date. They conflict with each other, so 2 different members held them. Those members could not vote for that leader, which leaves at most 1 of 3 votes.",
+        "Log Matching holds. For example, S1 and S2 differ at index 2, but that is allowed, because they have no later entry with the same index and term.",
+      ]
+    `);
   });
 
   it('cites Figure 8 when the learner trusts a majority of copies', () => {

@@ -13,6 +13,8 @@ export function statementOf(problem: Problem, words: typeof englishPractice): St
       return { ...election, given: election.given(problem.term) };
     case 'safe':
       return safe;
+    case 'possible':
+      return words.possible;
     case 'vote':
     case 'append':
       return {

@@ -13,7 +13,7 @@ export interface Target {
 export const isPicking = ({ type }: Problem): boolean => type === 'election' || type === 'safe';
 
 export function targetsOf({ type, logs }: Problem): readonly Target[] {
-  if (type === 'vote') return [];
+  if (type === 'vote' || type === 'possible') return [];
   return logs.flatMap(({ name: member, log }, row): Target[] =>
     type === 'election'
       ? [{ member, row }]
