@@ -49,6 +49,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/runtime/lessons/decision-point.test.ts',
   'src/runtime/lessons/lessons.test.ts',
   'src/runtime/practice/possible-problems.test.ts',
+  'src/runtime/puzzles/setbacks.test.ts',
   'src/runtime/run/command-form.test.ts',
   'src/runtime/run/fastest.test.ts',
   'src/runtime/run/refused-write.test.ts',
