@@ -20,3 +20,11 @@ test('two majorities come apart only if one stops being a majority', async ({ pa
   await lesson.isAt(2);
   expect(await axeViolations(page)).toEqual([]);
 });
+
+test('a step shows two separate majorities, whatever the learner did before', async ({ page }) => {
+  const lesson = new LessonCard(page);
+  await lesson.open('joining-and-leaving');
+  await page.getByText('old / joint').click();
+  await lesson.advanceTo(2);
+  await expect(page.locator('.majority-verdict')).toContainText('Two leaders in one term!');
+});

@@ -17,6 +17,7 @@ export const PICTURE_DETAILS = [
   'squares',
   'progress',
   'no-counts',
+  'apart',
 ] as const;
 export type PictureDetail = (typeof PICTURE_DETAILS)[number];
 

@@ -84,7 +84,7 @@ export const englishLessonPanels = defineNamespace('lesson-panels', {
     loses: (candidate: string): string =>
       `${candidate} lacks a majority that it needs, so it isn’t elected.`,
     shared: (shared: readonly string[]): string =>
-      `Impossible: ${shared.join(', ')} would vote twice.`,
+      `With these votes, ${shared.join(', ')} would have to vote twice.`,
     split: 'Two leaders in one term! Both won, and no member voted twice.',
   },
   disks: {

@@ -77,7 +77,7 @@ export const messages: typeof englishLessonPanels = {
     names: { old: '旧', joint: '联合', new: '新' },
     votes: (candidate, configuration) => `投给 ${candidate}（${configuration}配置）`,
     loses: (candidate) => `${candidate} 没有凑齐所需的多数派，无法当选。`,
-    shared: (shared) => `不可能：这样 ${shared.join('、')} 就投了两次票。`,
+    shared: (shared) => `按这种投法，${shared.join('、')} 就得投两次票。`,
     split: '同一任期出现了两个领导者！两者都当选了，而且没有成员重复投票。',
   },
   disks: {

@@ -51,7 +51,8 @@ const PANELS: Readonly<Record<PanelName, ComponentType<PanelProps>>> = {
 export function PicturePanel({ guided }: PanelProps): JSX.Element | undefined {
   if (guided.picture.panel === undefined) return undefined;
   const Panel = PANELS[guided.picture.panel];
-  return <Panel guided={guided} />;
+  // A step that shows the groups apart must not inherit the learner's arrangement.
+  return <Panel key={String(guided.picture.details.includes('apart'))} guided={guided} />;
 }
 
 export function LessonPicture({ lesson, guided }: LessonPictureProps): JSX.Element {

@@ -4,7 +4,11 @@ import { useState, type JSX } from 'react';
 import { majorityOf } from '#base/majority.ts';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { PictureView } from '#protocol/lesson-picture.ts';
-import { CONFIGURATIONS, firstMembers } from '#web/features/course/panels/majorities/groups.ts';
+import {
+  CONFIGURATIONS,
+  firstMembers,
+  lastMembers,
+} from '#web/features/course/panels/majorities/groups.ts';
 import { TwoGroups, type Side } from '#web/features/course/panels/majorities/TwoGroups.tsx';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
 import { Segmented } from '#web/shared/components/Segmented.tsx';
@@ -17,10 +21,13 @@ const PAIRS = [
   ['joint', 'new'],
 ] as const;
 
+const isApart = ({ picture }: PictureView): boolean => picture.details.includes('apart');
+
 export function MajoritiesPanel({ guided }: { readonly guided: PictureView }): JSX.Element {
   const messages = useMessages(englishLessonPanels).majorities;
   const [size, setSize] = useState(5);
   const start = { voterSets: [firstMembers(size)], initial: firstMembers(majorityOf(size)) };
+  const voted = isApart(guided) ? lastMembers(majorityOf(size), size) : start.initial;
   return (
     <PanelCard guided={guided} title={messages.title}>
       <div className="majority-choice">
@@ -36,7 +43,7 @@ export function MajoritiesPanel({ guided }: { readonly guided: PictureView }): J
         key={size}
         size={size}
         above={{ ...messages.stored, ...start }}
-        below={{ ...messages.voted, ...start }}
+        below={{ ...messages.voted, ...start, initial: voted }}
         describe={(shared) =>
           shared.length === 2 * majorityOf(size) - size
             ? messages.farthest(shared, majorityOf(size), size)
@@ -56,7 +63,10 @@ export function JointMajoritiesPanel({ guided }: { readonly guided: PictureView 
     label: messages.votes(mark, messages.names[configuration]),
     tooFew: messages.loses(mark),
     voterSets: CONFIGURATIONS[configuration],
-    initial: firstMembers(configuration === 'old' ? 2 : 3),
+    initial:
+      isApart(guided) && configuration === 'new'
+        ? lastMembers(3, 5)
+        : firstMembers(configuration === 'old' ? 2 : 3),
   });
   return (
     <PanelCard guided={guided} title={messages.title}>

@@ -13,6 +13,8 @@ export interface Count {
 
 export const firstMembers = (size: number): Group => Array.from({ length: size }, (_, i) => i + 1);
 
+export const lastMembers = (count: number, size: number): Group => firstMembers(size).slice(-count);
+
 /** Counts a group in each set of voters. A joint configuration has two sets. */
 export const countsOf = (group: Group, voterSets: readonly Group[]): readonly Count[] =>
   voterSets.map((voters) => ({
