@@ -86,21 +86,21 @@ test(
     await test.step('polls keep their counts and results, even across scenes', async () => {
       const votes = lesson.card.getByRole('spinbutton').nth(1);
       await votes.fill('7');
-      await advance(poll, poll + 2);
+      await advance(poll, poll + 3);
       await votes.fill('9');
       await playOut();
       await expect(votes).toBeVisible();
-      for (const at of [poll + 1, poll]) {
+      for (const at of [poll + 2, poll + 1, poll]) {
         await click('PageUp');
         await isAt(at);
       }
       await expect(lesson.card).toContainText('Correct.');
       await expect(votes).toHaveValue('7');
-      await advance(poll, poll + 2);
+      await advance(poll, poll + 3);
       await expect(lesson.card).toContainText('Correct.');
       await expect(votes).toHaveValue('9');
     });
-    await advance(poll + 2, task);
+    await advance(poll + 3, task);
     await test.step('a detour and a reload both return to the same step', async () => {
       await page.keyboard.press('d');
       await expect(page.locator('.detour-bar')).toBeVisible();
@@ -110,7 +110,7 @@ test(
       await isAt(task);
       await page.reload();
       await isAt(task);
-      await expect(lesson.card).toContainText('Scene 6 of 11');
+      await expect(lesson.card).toContainText('Scene 7 of 12');
     });
 
     const last = steps.length - 1;

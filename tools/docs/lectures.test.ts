@@ -68,6 +68,20 @@ describe('the lecture on Raft', () => {
     expect(scenes.at(-1)).toMatchObject({ title: { en: 'Questions' }, minutes: 4 });
   });
 
+  it.each(['Any two majorities share a member', 'the higher term wins', 'Leader Completeness'])(
+    'states “%s” before Figure 8',
+    (statement) => {
+      const scenes = LECTURES.find(({ id }) => id === 'raft')?.scenes ?? [];
+      const figure = scenes.findIndex(({ id }) => id === 'figure-8');
+      const slides = scenes.slice(0, figure).flatMap(({ lesson, steps }) => {
+        const all = parse(textOf(lesson)).steps;
+        return steps.map((step) => elementAt(all, step - 1));
+      });
+      const texts = slides.flatMap(({ text, because }) => [text['en'], because?.['en']]);
+      expect(texts.join('\n')).toContain(statement);
+    },
+  );
+
   const succeed = 'play kill leader\nplay until leader --within 10s\n';
   it.each([
     ['quorum', 3, 'play restart etcd-2', 'leader'],
