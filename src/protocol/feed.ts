@@ -166,7 +166,7 @@ export type TimelineItem =
       readonly type: 'term';
       readonly term: number;
       readonly from: number;
-      /** Set if the record breaks off. Otherwise, the band ends where the next one starts. */
+      /** Set if the record breaks off. Otherwise, the term lasts until the next one starts. */
       readonly to?: number | undefined;
       readonly leader: string | undefined;
       /** Other leaders of the same term, in separate clusters or because a rule is broken. */

@@ -108,7 +108,17 @@ export class TimelineBuilder {
       leaderFrom,
       ...(others.length > 0 && { others }),
     });
-    if (this.#bands.length > TERMS_MAX) this.#bands.shift();
+    if (this.#bands.length > TERMS_MAX) this.#dropBand();
+  }
+
+  /** Drops the oldest band, unless it has a leader that outlasted the next, leaderless term. */
+  #dropBand(): void {
+    const [first, second, third] = this.#bands;
+    const isOutlasted =
+      first?.leader !== undefined &&
+      second?.leader === undefined &&
+      (first.leaderTo ?? Infinity) > (third?.from ?? 0);
+    this.#bands.splice(Number(isOutlasted), 1);
   }
 
   #endBands(term: number, at: number): void {

@@ -189,7 +189,14 @@ describe('log matrix', () => {
 
 describe('timeline', () => {
   const timeline: readonly TimelineItem[] = [
-    { type: 'term', term: 2, from: 1_200_000, leader: 'etcd-1', leaderFrom: 1_210_000 },
+    {
+      type: 'term',
+      term: 2,
+      from: 1_200_000,
+      leader: 'etcd-1',
+      leaderFrom: 1_210_000,
+      leaderTo: 4_000_000,
+    },
     { type: 'term', term: 3, from: 4_000_000, leader: undefined, leaderFrom: undefined },
     { type: 'mark', at: 1_190_000, kind: 'election', label: 'etcd-1' },
     { type: 'mark', at: 2_000_000, kind: 'command', label: 'etcdctl put a b' },
@@ -204,6 +211,22 @@ describe('timeline', () => {
       [3, 800, 100, undefined],
     ]);
     expect(scene.commands).toHaveLength(1);
+  });
+
+  it("keeps a leader's band through the terms of a lone candidate, which become ticks", () => {
+    const lone = (term: number): readonly TimelineItem[] => [
+      { type: 'term', term, from: term * 1e6, leader: undefined, leaderFrom: undefined },
+      { type: 'mark', at: term * 1e6, kind: 'election', label: 'etcd-3' },
+    ];
+    const led = { type: 'term', term: 1, from: 0, leader: 'etcd-1', leaderFrom: 0 } as const;
+    const items = [{ ...led, leaderTo: 3_500_000 }, ...[2, 3, 4].flatMap(lone)];
+    const { bands, marks } = timelineScene(items, 4_500_000, 1016);
+    expect(bands.map(({ term, x, width, leaderX }) => [term, x, width, leaderX])).toEqual([
+      [1, 0, 700, 0],
+      [3, 700, 100, undefined],
+      [4, 800, 100, undefined],
+    ]);
+    expect(marks.map(({ minor }) => minor)).toEqual([true, true, false]);
   });
 
   it('distinguishes elections that started a term from those that did not', () => {

@@ -8,9 +8,7 @@ import { MICROS_PER_SECOND } from '#base/brand.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { RelatedTime, RelatedSide } from '#protocol/explain/why.ts';
 import { round } from '#web/shared/drawing/point.ts';
-
-type Term = Extract<TimelineItem, { readonly type: 'term' }>;
-type Mark = Extract<TimelineItem, { readonly type: 'mark' }>;
+import { leaderBands, type Mark, type Term } from '#web/features/timeline/drawing/leader-bands.ts';
 
 export interface TimelineBand {
   readonly term: number;
@@ -33,7 +31,7 @@ export interface TimelineMark {
   readonly x: number;
   /** Whether there is space for its label. */
   readonly labeled: boolean;
-  /** Whether this is an election whose pre-vote failed, so no term started. */
+  /** Whether this is an election that started no band: a failed pre-vote or a lone candidate's. */
   readonly minor: boolean;
 }
 
@@ -113,9 +111,9 @@ function bandsOf(
   end: number,
   x: (at: number) => number,
 ): readonly TimelineBand[] {
-  return terms.flatMap((item, at) => {
+  return terms.flatMap((item) => {
     const from = x(item.from);
-    const to = x(item.to ?? terms[at + 1]?.from ?? end);
+    const to = x(item.to ?? end);
     const left = Math.max(0, from);
     if (to <= left) return [];
     const leaderX = item.leaderFrom === undefined ? undefined : Math.max(left, x(item.leaderFrom));
@@ -136,9 +134,7 @@ function bandsOf(
   });
 }
 
-/**
- * A new term starting within this time (µs) of an election timeout is attributed to that election.
- */
+/** A band that starts within this time (µs) of an election timeout is attributed to it. */
 const ELECTION_MAX = 100_000;
 
 const isMinor = ({ kind, at }: Mark, terms: readonly Term[]): boolean =>
@@ -182,14 +178,18 @@ export function timelineScene(
   taken: readonly Extent[] = [],
   scale = timelineScale(head, now, width),
 ): TimelineScene {
-  const terms = timeline.filter((item) => item.type === 'term').sort((a, b) => a.from - b.from);
+  const events = timeline.filter((item) => item.type === 'mark').sort((a, b) => a.at - b.at);
+  const terms = leaderBands(
+    timeline.filter((item) => item.type === 'term').sort((a, b) => a.from - b.from),
+    events,
+  );
   const marks: TimelineMark[] = [];
   const commands: { x: number; label: string }[] = [];
   const labels = [...taken];
   const isFree = (left: number, right: number): boolean =>
     labels.every(([from, to]) => right <= from || left >= to);
   const lastX = new Map<string, number>();
-  for (const mark of timeline.filter((each) => each.type === 'mark').sort((a, b) => a.at - b.at)) {
+  for (const mark of events) {
     const x = round(scale(mark.at));
     if (x < 0 || x > width || mark.at > head) continue;
     const minor = isMinor(mark, terms);
