@@ -6,6 +6,7 @@
 import { useEffect, useState, type JSX } from 'react';
 import { isPosition, type PlaygroundState } from '#web/store/state.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
+import type { Selection } from '#protocol/selection.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import {
   useActions,
@@ -34,10 +35,9 @@ function useNewestEvent(): CaptionEvent | undefined {
     let telling = EMPTY_CAPTION;
     const look = ({ frame, feed }: PlaygroundState): void => {
       if (frame === undefined) return;
-      const { now, playing, messages, run } = frame;
       telling = updateCaption(
         telling,
-        { now, playing, messages, generation: run.generation, feed },
+        { ...frame, generation: frame.run.generation, feed },
         performance.now(),
       );
       setEvent(telling.event);
@@ -55,12 +55,24 @@ function useNewestEvent(): CaptionEvent | undefined {
 
 function sentence(event: CaptionEvent, messages: LocaleMessages): string {
   if (event.type === 'fact') return messages.events.sentence(shortEventText(event.item, messages));
+  if (event.type === 'outcome')
+    return messages.caption.outcome(event.entry.label, event.isCommitted, event.lacking);
   const { from, to, kind } = event.message;
   return messages.caption[event.type](
     clientName(from, messages),
     clientName(to, messages),
     messages.kinds[kind],
   );
+}
+
+/** Returns the subject of the caption's "Why?" link, if it has one. */
+function subjectOf(event: CaptionEvent | undefined): Selection | undefined {
+  if (event?.type === 'outcome') {
+    const { index, term } = event.entry;
+    return { type: 'entry', member: event.member, index, term };
+  }
+  if (event?.type !== 'fact' || event.item.id === 0) return undefined;
+  return { type: 'event', id: event.item.id, at: event.item.at };
 }
 
 export function EventCaption(): JSX.Element {
@@ -79,12 +91,13 @@ export function EventCaption(): JSX.Element {
   );
   const told = event === undefined ? '' : sentence(event, messages);
   const text = isSetUp ? messages.caption.position : told;
+  const subject = isSetUp ? undefined : subjectOf(event);
   const ref = useShrinkToFit(text, 'what-happened-long');
   return (
     <p ref={ref} className="what-happened" aria-label={messages.caption.label}>
       <GlossaryText text={text} />{' '}
-      {item !== undefined && item.id !== 0 && !isSetUp && (
-        <Button variant="link" onClick={() => explain({ type: 'event', id: item.id, at: item.at })}>
+      {subject !== undefined && (
+        <Button variant="link" onClick={() => explain(subject)}>
           {messages.events.why}
         </Button>
       )}

@@ -1,7 +1,8 @@
 /** Tests the caption under the headline, which must stay readable and describe each step. */
 import { describe, expect, it } from 'vitest';
+import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-import type { MessageView } from '#protocol/frame.ts';
+import type { MemberView, MessageView } from '#protocol/frame.ts';
 import {
   EMPTY_CAPTION,
   updateCaption,
@@ -29,6 +30,8 @@ const seen = (feed: readonly FeedItem[], rest: Partial<CaptionInput> = {}): Capt
   now: feed.at(-1)?.at ?? 0,
   playing: true,
   messages: [],
+  members: [],
+  headline: { type: 'booting' },
   ...rest,
 });
 const captionType = ({ event }: CaptionState): string | undefined =>
@@ -122,5 +125,60 @@ describe('latest event caption', () => {
       'appended',
     );
     expect(captionType(updateCaption(end, seen([], { generation: 2 }), 1))).toBeUndefined();
+  });
+});
+
+describe('after a write that an isolated member missed', () => {
+  const write = { index: 9, term: 2, kind: 'normal', label: 'fruit=fig' } as const;
+  const cells = [{ ...write, committed: true, applied: true, stable: true }];
+  const member = (name: string, hasWrite: boolean): MemberView => ({
+    ...DEFAULT_MEMBER_VIEW,
+    name,
+    role: name === 'etcd-2' ? 'leader' : 'follower',
+    lastIndex: hasWrite ? 9 : 8,
+    log: { compactedTo: 0, bootstrapTo: 8, cells: hasWrite ? cells : [] },
+  });
+  const voters = ['etcd-1', 'etcd-2', 'etcd-3'];
+  const cluster = (isHealed: boolean): Partial<CaptionInput> => ({
+    members: voters.map((name) => member(name, isHealed || name !== 'etcd-1')),
+    membership: { voters, learners: [], quorum: 2, unstarted: [], removed: [], voterCounts: {} },
+    headline: { type: 'leader', leader: 'etcd-2', term: 2, commit: 9, stale: [] },
+  });
+  const lost: FeedEvent = {
+    type: 'message-lost',
+    from: 'etcd-2',
+    to: 'etcd-1',
+    kind: 'MsgHeartbeat',
+    reason: 'cut',
+  };
+  const facts: readonly FeedEvent[] = [
+    COMMITTED,
+    { type: 'answered', client: 'you', label: 'put fruit fig', ok: true, error: '', revision: 2 },
+    lost,
+    lost,
+    { type: 'became-candidate' },
+    lost,
+    { type: 'healed' },
+    { type: 'acknowledged', index: 9, from: 'etcd-1' },
+  ];
+  const feed = facts.map((fact, at) => item(at + 1, fact, (at + 1) * 1e6));
+
+  it('the caption rests on the outcome, and follows it after the partition heals', () => {
+    let state = EMPTY_CAPTION;
+    const told = [1, 2, 3, 4, 5, 6, 7, 8, 8].map((count, at) => {
+      state = updateCaption(state, seen(feed.slice(0, count), cluster(count > 7)), at * 2_000);
+      return state.event?.type === 'outcome' ? state.event.lacking : captionType(state);
+    });
+    const missed = Array.from({ length: 4 }, () => ['etcd-1']);
+    expect(told).toEqual(['committed', 'answered', ...missed, 'healed', 'acknowledged', []]);
+  });
+
+  it('a paused page opens on the outcome', () => {
+    const input = seen(feed.slice(0, 6), { ...cluster(false), playing: false, now: 6_500_000 });
+    expect(updateCaption(EMPTY_CAPTION, input, 0).event).toMatchObject({
+      entry: { label: 'fruit=fig' },
+      isCommitted: true,
+      lacking: ['etcd-1'],
+    });
   });
 });

@@ -1,10 +1,11 @@
 /**
- * Chooses the narration: the most important new event, held long enough to be read
- * while the simulation runs.
+ * Chooses the narration: the most important new event, held long enough to be read while the
+ * simulation runs. It comes to rest on an outcome, and never on a routine event.
  */
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { Frame, MessageView } from '#protocol/frame.ts';
+import { writeOutcome, type WriteOutcome } from '#web/features/cluster/write-outcome.ts';
 
 /** Wall-clock time that a caption stays while the simulation runs. */
 const READ_MILLIS = 1_600;
@@ -46,16 +47,26 @@ const OUTCOMES: ReadonlySet<FeedEvent['type']> = new Set([
   'committed',
   'answered',
 ]);
-/** The events with which the remaining members catch up after an outcome. */
-const CATCHING_UP: ReadonlySet<FeedEvent['type']> = new Set([
-  'vote-granted',
+/** The events with which members catch up. They are worth showing only while they happen. */
+const ROUTINE: ReadonlySet<FeedEvent['type']> = new Set([
   'became-follower',
-  'appended',
   'replicated',
   'saved',
   'acknowledged',
   'applied',
+]);
+/** The events with which the remaining members catch up after an outcome. */
+const CATCHING_UP: ReadonlySet<FeedEvent['type']> = new Set([
+  ...ROUTINE,
+  'vote-granted',
+  'appended',
   'message-lost',
+]);
+/** While a leader has a quorum, these come from a member that campaigns in vain. */
+const CAMPAIGNING: ReadonlySet<FeedEvent['type']> = new Set([
+  'election-timeout',
+  'became-pre-candidate',
+  'became-candidate',
 ]);
 /** Events that are this close, in virtual µs, belong to the same election or request. */
 const EPISODE_MICROS = 200_000;
@@ -77,14 +88,18 @@ function withoutAftermath(
 }
 
 /** The parts of the run that the caption depends on. */
-export interface CaptionInput extends Pick<Frame, 'now' | 'playing' | 'messages'> {
+export interface CaptionInput extends Pick<
+  Frame,
+  'now' | 'playing' | 'messages' | 'members' | 'membership' | 'headline'
+> {
   readonly generation: number;
   readonly feed: readonly FeedItem[];
 }
 
 export type CaptionEvent =
   | { readonly type: 'fact'; readonly item: FeedItem }
-  | { readonly type: 'arrived' | 'sent'; readonly message: MessageView };
+  | { readonly type: 'arrived' | 'sent'; readonly message: MessageView }
+  | WriteOutcome;
 
 export interface CaptionState {
   readonly event: CaptionEvent | undefined;
@@ -159,6 +174,45 @@ function upcoming(
   return shownMillis < (isUrgent ? SHOWN_MILLIS : READ_MILLIS) ? undefined : best;
 }
 
+/** Returns whether an event is a message that a fault lost, as it does with every heartbeat. */
+const isLoss = ({ fact }: FeedItem): boolean =>
+  fact.type === 'message-lost' && fact.reason !== 'dropped';
+
+const isRoutine = (item: FeedItem): boolean => ROUTINE.has(item.fact.type) || isLoss(item);
+
+const isInVain = ({ fact }: FeedItem, { headline }: CaptionInput): boolean =>
+  headline.type === 'leader' && CAMPAIGNING.has(fact.type);
+
+/** Returns the caption that takes over once an event is no longer news, if there is one. */
+function restAfter(item: FeedItem, input: CaptionInput): CaptionEvent | undefined {
+  const { fact } = item;
+  const isWritten = fact.type === 'answered' && fact.ok && /^(put|del|txn)\b/.test(fact.label);
+  const isPassing = isRoutine(item) || isInVain(item, input) || fact.type === 'committed';
+  if (!isWritten && !isPassing) return undefined;
+  const outcome = writeOutcome(input, input.feed);
+  // A success says enough if every member has the write.
+  if (isWritten) return outcome?.lacking.length ? outcome : undefined;
+  if (outcome !== undefined || !isRoutine(item)) return outcome;
+  const cause = lastNews(input);
+  return cause && { type: 'fact', item: cause };
+}
+
+const lastNews = ({ feed, now }: CaptionInput): FeedItem | undefined =>
+  latest(
+    feed.filter((item) => !isRoutine(item)),
+    now,
+  );
+
+/** Keeps a shown outcome true as members catch up. It keeps its identity until it changes. */
+function refreshed(event: CaptionEvent | undefined, input: CaptionInput): CaptionEvent | undefined {
+  if (event?.type !== 'outcome') return event;
+  const outcome = writeOutcome(input, input.feed);
+  if (outcome !== undefined)
+    return JSON.stringify(outcome) === JSON.stringify(event) ? event : outcome;
+  const item = lastNews(input);
+  return item && { type: 'fact', item };
+}
+
 /**
  * Returns the next caption state.
  * @param wall Wall-clock time in milliseconds.
@@ -176,23 +230,40 @@ export function updateCaption(
     since: wall,
     seen: { ...seen, seq },
   });
-  if (generation !== previous.generation || now < previous.now) return showing(latest(feed, now));
+  /** A step stops at its own events. At any later time, the caption rests. */
+  const stopped = (item: FeedItem | undefined): CaptionState => {
+    const event = item && item.at < now ? restAfter(item, input) : undefined;
+    return event === undefined ? showing(item) : { event, since: wall, seen };
+  };
+  const isTold = (item: FeedItem): boolean => !isLoss(item) || (!playing && item.at === now);
+  if (generation !== previous.generation || now < previous.now)
+    return stopped(latest(feed.filter(isTold), now));
 
-  const shown = state.event?.type === 'fact' ? state.event.item : undefined;
-  const unseen = feed.filter(({ seq }) => seq > previous.seq);
+  const event = refreshed(state.event, input);
+  const shown = event?.type === 'fact' ? event.item : undefined;
+  const unseen = feed.filter((item) => item.seq > previous.seq && isTold(item));
   const isStep = !playing && !previous.playing && now > previous.now;
-  const fresh = isStep ? unseen : withoutAftermath(shown, unseen);
+  const fresh = isStep
+    ? unseen
+    : event?.type === 'outcome' && event.isCommitted
+      ? unseen.filter((item) => !isRoutine(item) && !isInVain(item, input))
+      : withoutAftermath(shown, unseen);
   if (playing) {
     const next = upcoming(shown, fresh, wall - state.since);
-    if (next === undefined) return { ...state, seen: { ...seen, seq: previous.seq } };
     // The events after the start of an election, or after an outcome, are still to be told.
-    return showing(
-      next,
-      next.fact.type === 'became-candidate' || OUTCOMES.has(next.fact.type) ? next.seq : seen.seq,
-    );
+    if (next !== undefined)
+      return showing(
+        next,
+        next.fact.type === 'became-candidate' || OUTCOMES.has(next.fact.type) ? next.seq : seen.seq,
+      );
+    const rest = shown && wall - state.since >= READ_MILLIS ? restAfter(shown, input) : undefined;
+    if (rest !== undefined) return { event: rest, since: wall, seen };
+    return { ...state, event, seen: fresh.length > 0 ? { ...seen, seq: previous.seq } : seen };
   }
   const item = latest(fresh, now);
-  if (item !== undefined) return showing(item);
-  const event = isStep ? moved(previous.messages, input) : undefined;
-  return event === undefined ? { ...state, seen } : { event, since: wall, seen };
+  if (item !== undefined) return stopped(item);
+  const message = isStep ? moved(previous.messages, input) : undefined;
+  if (message !== undefined) return { event: message, since: wall, seen };
+  const rest = shown && previous.playing ? restAfter(shown, input) : undefined;
+  return { ...state, event: rest ?? event, seen };
 }
