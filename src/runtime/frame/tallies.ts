@@ -31,15 +31,18 @@ export function talliesOf(
     const voters = members.filter(({ number }) =>
       ids.some((id) => core.slotById.get(id)?.actor === number),
     );
-    return (
-      leaderTally({
-        leader: member,
-        voters,
-        size: ids.length,
-        sizeOn: (each) => voterIds(each).length,
-        isCutOff: ({ number }) =>
-          links.isCut(member.number, number) || links.isCut(number, member.number),
-      }) ?? []
-    );
+    const tally = leaderTally({
+      leader: member,
+      voters,
+      size: ids.length,
+      sizeOn: (each) => voterIds(each).length,
+      isCutOff: ({ number }) =>
+        links.isCut(member.number, number) || links.isCut(number, member.number),
+    });
+    // With this rule broken, a leader can enter a term without winning it, so it has no no-op.
+    const isUnelected =
+      core.options.broken.includes('lead-into-higher-term') && member.lastTerm < member.term;
+    if (!isUnelected || tally?.subject !== 'vote') return tally ?? [];
+    return { ...emptyTally(member, 'vote', ids.length), outcome: 'unelected' };
   });
 }

@@ -64,11 +64,11 @@ export class MemberDetails {
   /** Re-queries the members whose fingerprint changed. */
   async refresh(): Promise<void> {
     const { sim, feed } = this.#run;
-    // The confirmations of a read are not items in the feed.
+    // The confirmations of a read are not items in the feed, or even events of the leader.
     const hasRead = isReading(sim.core);
     const asked = sim.core.slots.filter((slot) => {
       if (slot.life !== 'up' && slot.life !== 'frozen') return false;
-      const now = fingerprint(slot, hasRead ? `read ${slot.nextEvent}` : String(feed.seq));
+      const now = fingerprint(slot, hasRead ? `read ${sim.traceBytes}` : String(feed.seq));
       const changed = this.#askedAt.get(slot.actor) !== now;
       this.#askedAt.set(slot.actor, now);
       return changed;
