@@ -15,7 +15,7 @@ import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { ruleQueryOf } from '#protocol/step-ending.ts';
 
 /** A tab without workers or storage. Its clock stands still, so no work is put off. */
-const BARE_TAB: WorkerEnvironment = {
+export const BARE_TAB: WorkerEnvironment = {
   now: () => 0,
   after: (millis, run) => {
     const timer = setTimeout(run, millis);

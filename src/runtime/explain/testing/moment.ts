@@ -39,11 +39,12 @@ export class Moment {
     at: number,
     recorded: RecordedEvent | undefined,
     ask: QueryMemberAt,
+    stills = witness.stills(at),
   ) {
     this.witness = witness;
     this.at = at;
     this.recorded = recorded;
-    this.stills = witness.stills(at);
+    this.stills = stills;
     this.#ask = ask;
   }
 

@@ -11,7 +11,7 @@ import {
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { Headline, QuorumRemedy } from '#protocol/frame.ts';
 
-const leads = ({ life, status }: SimMemberSnapshot, term: number): boolean =>
+export const leads = ({ life, status }: SimMemberSnapshot, term: number): boolean =>
   (life === 'up' || life === 'frozen') && status?.role === 'leader' && status.term === term;
 
 /** Returns whether a term band's leader is still leader, or was until the band's `leaderTo`. */
@@ -59,7 +59,7 @@ function helps(remedy: QuorumRemedy, still: WitnessSnapshot): boolean {
   });
 }
 
-function isTrueHeadline(headline: Headline, m: Moment): boolean {
+export function isTrueHeadline(headline: Headline, m: Moment): boolean {
   return m.was((still) => {
     const up = still.slots.filter(({ life }) => life === 'up');
     switch (headline.type) {

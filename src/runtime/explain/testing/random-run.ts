@@ -9,6 +9,8 @@ import { seedPlan } from '#analysis/chaos/seed-plan.ts';
 import { createPrng } from '#base/prng.ts';
 import { LiveRunFixture } from '#runtime/testing/live-run-fixture.ts';
 import { Witness } from '#runtime/explain/testing/witness.ts';
+import type { RunSpec } from '#sim/commands/spec.ts';
+import type { RunOptions } from '#sim/run/options.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
 export interface RandomRun {
@@ -20,8 +22,17 @@ export interface RandomRun {
   readonly endsAt: number;
 }
 
-/** @param micros virtual time to run with faults */
-export function randomRun(seed: number, mix: FaultMix, micros: number): RandomRun {
+/**
+ * Generates the commands of a run with random faults, and records its trace.
+ * @param micros virtual time to run with faults
+ * @param options replaces some of the seed's options
+ */
+export function randomSpec(
+  seed: number,
+  mix: FaultMix,
+  micros: number,
+  options: Partial<RunOptions> = {},
+): Pick<RandomRun, 'witness' | 'endsAt'> & { readonly spec: RunSpec } {
   const random = createPrng(seed, 'why/run');
   const witness = new Witness();
   const plan = seedPlan(seed, [3, 5, 3, 4][random.nextBelow(4)] ?? 3, micros, mix, []);
@@ -31,10 +42,22 @@ export function randomRun(seed: number, mix: FaultMix, micros: number): RandomRu
   const traffic = plan.traffic && { ...plan.traffic, pauseMs: plan.traffic.pauseMs * rest };
   const sink = { block: (bytes: Uint8Array): void => witness.take(bytes) };
   const { spec, endedAt } = runChaos(
-    { ...plan, mix: { ...mix, pauseMs: mix.pauseMs * rest }, traffic, sink },
+    {
+      ...plan,
+      options: { ...plan.options, ...options },
+      mix: { ...mix, pauseMs: mix.pauseMs * rest },
+      traffic,
+      sink,
+    },
     createEtcdHost(),
   );
+  return { spec, witness, endsAt: endedAt };
+}
+
+/** @param micros virtual time to run with faults */
+export function randomRun(seed: number, mix: FaultMix, micros: number): RandomRun {
+  const { spec, witness, endsAt } = randomSpec(seed, mix, micros);
   const lab = new LiveRunFixture(spec.seed, spec.options, spec.commands);
   lab.onStep = (run) => witness.look(run.played, run.sim.core);
-  return { lab, witness, endsAt: endedAt, verdicts: new Map() };
+  return { lab, witness, endsAt, verdicts: new Map() };
 }

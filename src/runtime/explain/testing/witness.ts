@@ -3,6 +3,7 @@
  * trace and the simulator directly and shares no code with the explainer.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { eventActor, type NodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { ProcessStatus } from '#base/process-status.ts';
@@ -63,6 +64,36 @@ const NO_WAYS: ReadonlySet<string> = new Set();
 /** Message types that count as contact with a leader. */
 const FROM_LEADER: ReadonlySet<string> = new Set(['MsgApp', 'MsgHeartbeat', 'MsgSnap']);
 
+/** Copies the simulator's state. */
+export function snapshotOf(at: number, core: SimState): WitnessSnapshot {
+  const links = core.links.all();
+  const ways = (holds: (link: (typeof links)[number]) => boolean): ReadonlySet<string> => {
+    const found = links.filter(holds);
+    return found.length === 0 ? NO_WAYS : new Set(found.map(({ from, to }) => `${from}>${to}`));
+  };
+  return {
+    at,
+    slots: core.slots.map(
+      ({ actor, name, crash, ended, disk, begun, clock, config, busy, life, status }) => ({
+        actor,
+        name,
+        crash,
+        ended,
+        disk,
+        begun: begun.length === 0 ? [] : [...begun],
+        clock,
+        config,
+        busy,
+        life,
+        status,
+      }),
+    ),
+    sides: core.links.sides,
+    cut: ways(({ cut }) => cut),
+    lossy: ways(({ loss }) => loss > 0),
+  };
+}
+
 /** Mutable; must be notified after each step. */
 export class Witness {
   readonly #byId = new Map<number, RecordedEvent>();
@@ -113,39 +144,10 @@ export class Witness {
 
   /** Records the state after a step. */
   look(at: number, core: SimState): void {
-    const ways = (
-      holds: (link: ReturnType<SimState['links']['all']>[number]) => boolean,
-    ): ReadonlySet<string> => {
-      const found = core.links.all().filter(holds);
-      return found.length === 0 ? NO_WAYS : new Set(found.map(({ from, to }) => `${from}>${to}`));
-    };
-    const slots = core.slots.map(
-      ({ actor, name, crash, ended, disk, begun, clock, config, busy, life, status }) => {
-        this.#names.set(actor, name);
-        return {
-          actor,
-          name,
-          crash,
-          ended,
-          disk,
-          begun: begun.length === 0 ? [] : [...begun],
-          clock,
-          config,
-          busy,
-          life,
-          status,
-        };
-      },
-    );
+    for (const { actor, name } of core.slots) this.#names.set(actor, name);
     for (const actor of core.clients.keys())
       if (!this.#names.has(actor)) this.#names.set(actor, actorName(core, actor));
-    this.#stills.push({
-      at,
-      slots,
-      sides: core.links.sides,
-      cut: ways(({ cut }) => cut),
-      lossy: ways(({ loss }) => loss > 0),
-    });
+    this.#stills.push(snapshotOf(at, core));
   }
 
   get(id: number): RecordedEvent | undefined {
@@ -239,6 +241,21 @@ export const upTo = <T extends { readonly at: number }>(
   list: readonly T[],
   at: number,
 ): readonly T[] => list.slice(0, countUpTo(list, at));
+
+/** Returns the last item of a chronological list between two times that satisfies a condition. */
+export function lastBetween<T extends { readonly at: number }>(
+  list: readonly T[],
+  from: number,
+  to: number,
+  holds: (item: T) => boolean,
+): T | undefined {
+  for (let place = countUpTo(list, to) - 1; place >= 0; place--) {
+    const item = elementAt(list, place);
+    if (item.at < from) break;
+    if (holds(item)) return item;
+  }
+  return undefined;
+}
 
 /** Returns whether traffic from one actor to another is blocked. */
 export function isCut({ cut, sides }: WitnessSnapshot, from: number, to: number): boolean {

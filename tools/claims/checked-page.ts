@@ -1,0 +1,75 @@
+/** A page without a browser that checks each frame that it draws. */
+
+import { assertDefined } from '#base/assert.ts';
+import type { Prng } from '#base/prng.ts';
+import { createControllerMethods, type ControllerMethods } from '#runtime/calls.ts';
+import { Session } from '#runtime/controller/session.ts';
+import { BARE_TAB } from '#runtime/course/rehearse-lesson.ts';
+import { Witness } from '#runtime/explain/testing/witness.ts';
+import type { LiveRun } from '#runtime/run/live-run.ts';
+import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
+import type { Verdicts } from './checks.ts';
+import { PagePainter, type DrawnPage } from './drawn-page.ts';
+import { Evidence } from './evidence.ts';
+import { checkPage } from './page-claims.ts';
+
+export interface CheckOptions {
+  readonly verdicts: Verdicts;
+  /** The most frames to check while one step of a lesson plays, besides its first and last. */
+  readonly framesPerStep: number;
+  /** Changes the drawn data, to test that the checks notice. */
+  readonly tamper?: (page: DrawnPage) => DrawnPage;
+}
+
+/** Mutable. It has no wall clock, so time advances only through its methods. */
+export class CheckedPage {
+  readonly session = new Session({ ...BARE_TAB, programs: LOAD_PROGRAMS });
+  readonly controller: ControllerMethods = createControllerMethods(this.session);
+  /** The record of the open run. */
+  witness = new Witness();
+  readonly #painter = new PagePainter(this.controller);
+  readonly #options: CheckOptions;
+
+  constructor(options: CheckOptions) {
+    this.#options = options;
+    this.session.updates.onUpdate = (update) => {
+      const failure = update.notices.find(({ type }) => type === 'engine-failed');
+      if (failure !== undefined && this.session.hasFailed) throw new Error(JSON.stringify(failure));
+      this.#painter.receive(update);
+    };
+  }
+
+  get run(): LiveRun {
+    return assertDefined(this.session.run, 'the open run');
+  }
+
+  /** Draws the displayed time and checks it. */
+  async check(): Promise<void> {
+    const { session, run } = this;
+    const { verdicts, tamper } = this.#options;
+    // An update is dropped while the previous one is being delivered.
+    do await session.updates.push(run, { playing: session.isPlaying, running: false });
+    while (session.updates.isLate);
+    const drawn = await this.#painter.draw();
+    const evidence = await Evidence.of(this.witness, session.shown ?? run);
+    await checkPage(tamper?.(drawn) ?? drawn, evidence, verdicts);
+  }
+
+  /**
+   * Runs the steps up to a time, and checks the frame after each one that is wanted.
+   * @param isWanted called after each step
+   */
+  async playTo(until: number, isWanted: (run: LiveRun) => boolean): Promise<void> {
+    const { session, run } = this;
+    while ((run.sim.nextStepAt() ?? Infinity) <= until && (await run.runNextStep())) {
+      await session.loop.stops(run);
+      if (isWanted(run)) await this.check();
+    }
+  }
+
+  /** Rewinds to a random time in a range, and checks the frame there. */
+  async rewind(from: number, to: number, random: Prng): Promise<void> {
+    await this.controller.seek(from + random.nextBelow(Math.max(1, Math.floor(to - from))));
+    await this.check();
+  }
+}
