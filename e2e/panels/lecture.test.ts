@@ -84,7 +84,7 @@ test(
     const poll = steps.findIndex(({ name }) => name === 'terms-and-elections') - 1;
     await advance(0, poll);
     await test.step('polls keep their counts and results, even across scenes', async () => {
-      const votes = lesson.card.getByRole('spinbutton').nth(1);
+      const votes = lesson.card.getByRole('spinbutton', { name: 'Votes for answer 2' });
       await votes.fill('7');
       await advance(poll, poll + 3);
       await votes.fill('9');
