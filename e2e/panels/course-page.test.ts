@@ -50,19 +50,23 @@ test('the Course page opens a lesson, and saves and loads the progress', async (
   await expect(page.getByRole('radio', { name: 'The full course' })).toBeChecked();
 });
 
-test('a phone lists the lessons of the path first, and the others on request', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 664 });
-  await page.goto('?page=course');
-  const rows = page.getByRole('main').getByRole('listitem');
-  await expect(rows).toHaveCount(6);
-  await expect(rows.nth(1)).toBeInViewport();
-  const chapter = page.getByRole('region', { name: /Leader election/ });
-  await expect(chapter).toContainText('0 of 2 done', { useInnerText: true });
-  await page.getByRole('button', { name: 'Show all 45 lessons' }).click();
-  await expect(chapter).toContainText('0 of 5 done', { useInnerText: true });
-  await expect(rows).toHaveCount(lessons.length);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-});
+for (const width of [390, 1280])
+  test(`only the path’s lessons are listed at first, at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 664 });
+    await page.goto('?page=course');
+    const rows = page.getByRole('main').getByRole('listitem');
+    await expect(rows).toHaveCount(6);
+    await expect(rows.nth(1)).toBeInViewport();
+    const topOf = async (part: Locator): Promise<number> => (await part.boundingBox())?.y ?? NaN;
+    const puzzles = page.getByRole('link', { name: 'Break Raft' });
+    expect(await topOf(puzzles)).toBeGreaterThan(await topOf(rows.last()));
+    const chapter = page.getByRole('region', { name: /Leader election/ });
+    await expect(chapter).toContainText('0 of 2 done');
+    await page.getByRole('button', { name: 'Show all 45 lessons' }).click();
+    await expect(chapter).toContainText('0 of 5 done');
+    await expect(rows).toHaveCount(lessons.length);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+  });
 
 test('the invitation starts the short path, and Next follows it', async ({ page, playground }) => {
   const lesson = new LessonCard(page);

@@ -53,44 +53,31 @@ interface ChapterProps {
   readonly chapter: LessonGroup;
   /** The lessons of the chosen path. */
   readonly path: readonly string[];
+  /** Whether to list the lessons that are not on the path too. */
+  readonly showsAll: boolean;
   /** The name of the suggested lesson. */
   readonly next: string | undefined;
 }
 
-export function Chapter({ chapter, path, next }: ChapterProps): JSX.Element {
+export function Chapter({ chapter, path, showsAll, next }: ChapterProps): JSX.Element | undefined {
   const messages = useMessages(englishCourse);
   const [tag, title] = useLocalizeLessonText()(chapter.title);
   const heading = useId();
-  const { summary, lessons } = chapter;
+  const lessons = chapter.lessons.filter((name) => showsAll || path.includes(name));
   const saved = useAppState(({ course }) => course.lessons);
-  const countDone = (names: readonly string[]): number =>
-    names.filter((name) => saved[name]?.done === true).length;
-  const done = countDone(lessons);
-  const onPath = lessons.filter((name) => path.includes(name));
-  const isSingle = lessons.length === 1;
+  if (lessons.length === 0) return undefined;
+  const done = lessons.filter((name) => saved[name]?.done === true).length;
+  const isSingle = chapter.lessons.length === 1;
   return (
-    <Card
-      as="section"
-      className="course-chapter"
-      aria-labelledby={heading}
-      data-single={isSingle}
-      data-on-path={onPath.length > 0}
-    >
+    <Card as="section" className="course-chapter" aria-labelledby={heading} data-single={isSingle}>
       <header>
         <h2 id={heading} lang={tag}>
           {title.replace(/^(\d+) /, '$1 · ')}
         </h2>
-        {!isSingle && (
-          <>
-            <small className="course-count">{messages.finished(done, lessons.length)}</small>
-            <small className="course-path-count">
-              {messages.finished(countDone(onPath), onPath.length)}
-            </small>
-          </>
-        )}
+        {!isSingle && <small>{messages.finished(done, lessons.length)}</small>}
       </header>
       <p>
-        <Sentence text={summary} />
+        <Sentence text={chapter.summary} />
       </p>
       {!isSingle && (
         <div className="course-bar" aria-hidden>

@@ -80,7 +80,6 @@ export function CourseOverview(): JSX.Element {
   const messages = useMessages(englishCourse);
   const localize = useLocalizeLessonText();
   const progress = useAppState((state) => state.course);
-  // A phone lists only the chosen path's lessons at first.
   const [showsAll, setShowsAll] = useState(false);
   const { lessons } = pathOf(progress.path);
   const next = nextLessonOf(lessonsNamed(lessons), progress);
@@ -99,12 +98,17 @@ export function CourseOverview(): JSX.Element {
           </OpenLessonLink>
         )}
       </div>
-      <Activities />
       <PathPicker />
       {next?.action === 'review' && lastOnPath !== undefined && <PathEnd name={lastOnPath} />}
       <div className="course-chapters" data-shows-all={showsAll}>
         {CHAPTERS.map((chapter, at) => (
-          <Chapter key={at} chapter={chapter} path={lessons} next={next?.lesson.name} />
+          <Chapter
+            key={at}
+            chapter={chapter}
+            path={lessons}
+            showsAll={showsAll}
+            next={next?.lesson.name}
+          />
         ))}
       </div>
       {lessons.length < COURSE_LESSONS.length && (
@@ -112,6 +116,7 @@ export function CourseOverview(): JSX.Element {
           {showsAll ? messages.showPath : messages.showAll(COURSE_LESSONS.length)}
         </Button>
       )}
+      <Activities />
       <MoreLinks />
       <ProgressFile />
     </>
