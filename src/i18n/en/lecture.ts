@@ -18,6 +18,7 @@ export const englishLecture = defineNamespace('lecture', {
   whatIf: 'What if?',
   feedback: 'Feedback:',
   explanation: 'Explanation:',
+  showOfHands: 'Show of hands',
   nextScene: 'Next scene:',
   picture: (step: number): string => `The cluster after step ${step}`,
   drawing: 'Drawing the pictures…',

@@ -104,6 +104,7 @@ export const englishPlayer = defineNamespace('player', {
     end: 'The end',
     notes: 'Speaker notes',
     blocked: 'Allow pop-ups to see your notes.',
+    waiting: 'Waiting for the lecture to reload. If it has ended, you can close this window.',
   },
   sheet: 'For teachers',
   print: 'Print',

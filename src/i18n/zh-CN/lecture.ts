@@ -18,6 +18,7 @@ export const messages: typeof englishLecture = {
   whatIf: '如果……？',
   feedback: '反馈：',
   explanation: '解释：',
+  showOfHands: '举手人数',
   nextScene: '下一场景：',
   picture: (step) => `第 ${step} 步之后的集群`,
   drawing: '正在绘制图片…',

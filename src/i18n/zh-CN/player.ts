@@ -97,6 +97,7 @@ export const messages: typeof englishPlayer = {
     end: '结束',
     notes: '讲者备注',
     blocked: '请允许弹出窗口以查看备注。',
+    waiting: '正在等待页面重新加载。如果讲课已经结束，可以关闭此窗口。',
   },
   sheet: '给老师',
   print: '打印',

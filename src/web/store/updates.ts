@@ -244,12 +244,14 @@ function withLessonProgress(
 function withLesson(state: PlaygroundState, incoming: LessonView | 'none'): PlaygroundState {
   if (state.detour !== undefined)
     return withLesson({ ...state, ...state.detour, detour: undefined }, incoming);
-  if (incoming === 'none')
-    return { ...state, lesson: undefined, openPanels: {}, firstAnswers: {}, polls: {} };
   const { lesson } = state;
+  const keepsPolls =
+    state.lecture !== undefined || (incoming !== 'none' && lesson?.name === incoming.name);
+  const polls = keepsPolls ? state.polls : {};
+  if (incoming === 'none')
+    return { ...state, lesson: undefined, openPanels: {}, firstAnswers: {}, polls };
   const isSame = lesson?.name === incoming.name && lesson.panels.join() === incoming.panels.join();
   const answers = firstAnswers(state, incoming);
-  const polls = state.lecture !== undefined || lesson?.name === incoming.name ? state.polls : {};
   const next = {
     ...state,
     lesson: incoming,

@@ -1,4 +1,5 @@
 import { useLayoutEffect } from 'react';
+import { isFieldKey } from '#web/shared/commands/field-keys.ts';
 
 /** Lets a key press the board's button that names it in `aria-keyshortcuts`. */
 export function useBoardKeys(): void {
@@ -7,7 +8,7 @@ export function useBoardKeys(): void {
       const { key, target, ctrlKey, metaKey, altKey, shiftKey, repeat } = event;
       const hasControl = ctrlKey || metaKey;
       if (altKey || (hasControl ? shiftKey : repeat)) return;
-      if (target instanceof Element && target.closest('input, textarea, select, dialog')) return;
+      if (isFieldKey(event) || (target instanceof Element && target.closest('dialog'))) return;
       const name = CSS.escape(`${hasControl ? 'Control+' : ''}${key.toUpperCase()}`);
       const buttons = [
         ...document.querySelectorAll<HTMLElement>(`.manual-board [aria-keyshortcuts="${name}"]`),

@@ -10,29 +10,10 @@ import { selectedMember } from '#protocol/selection.ts';
 import type { Playground } from '#web/store/playground.ts';
 import { commandOfKey, runCommand, type PageCommand } from '#web/shared/commands/page-commands.ts';
 import { createDoublePressDetector } from '#web/shared/commands/double-press.ts';
+import { isFieldKey, isTyping } from '#web/shared/commands/field-keys.ts';
 import { isForwardKey, lessonKeyHandler } from '#web/shared/commands/lesson-keys.ts';
 import { usePage } from '#web/shared/hooks/playground-context.ts';
 import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
-
-function isTyping(target: EventTarget | null): boolean {
-  return (
-    target instanceof HTMLElement &&
-    (target.isContentEditable || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName))
-  );
-}
-
-/** A clicker and the shortcuts must work right after the presenter enters a count or a choice. */
-function passesPresenterField({ key, target }: KeyboardEvent): boolean {
-  if (!(target instanceof Element)) return false;
-  if (target.matches('.lesson-hands input')) return /^(Page|Arrow|\D$)/.test(key);
-  return target.matches('.presenter-row select') && /^(Page|ArrowLeft|ArrowRight|\S$)/.test(key);
-}
-
-/** A lesson's scrubber keeps only the keys that move its thumb. */
-const passesScrubber = ({ key, target }: KeyboardEvent): boolean =>
-  !/^(Arrow|Home|End)/.test(key) &&
-  target instanceof Element &&
-  target.matches('.lesson-playback *');
 
 /** Returns true for a control that reacts to Space and Enter. A chosen answer no longer does. */
 function isButton(target: EventTarget | null): boolean {
@@ -178,8 +159,7 @@ export function useKeyboard(): void {
       }
       if (store.getState().dialog !== undefined) return;
       const isDouble = isDoublePress(event);
-      const passes = passesPresenterField(event) || passesScrubber(event) || passesClicked(event);
-      if (isTyping(event.target) && !passes) return;
+      if (isFieldKey(event) && !passesClicked(event)) return;
       // Enter confirms a partition, even if the presenter's last button still has the focus.
       const confirms =
         store.getState().choosing !== undefined &&

@@ -228,7 +228,13 @@ export function lessonActions(tools: ActionContext) {
       if (lecture !== undefined) moveIn(lecture, -1);
       else if (lesson.stepIndex > 0) send(controller.goToStep(lesson.stepIndex - 1));
     },
-    goToStep: (step: number) => send(controller.goToStep(step)),
+    goToStep: (step: number) => {
+      const { lesson, polls } = store.getState();
+      // A question that is asked again must still be open after a reload.
+      if (lesson?.stepIndex === step)
+        store.setState({ polls: withPoll(polls, lesson, { revealed: undefined }) });
+      send(controller.goToStep(step));
+    },
     skipStep: () => send(controller.skipStep()),
     /** Resolves once the command has been handled, or its failure has been reported. */
     controlAnimation: (command: AnimationCommand) => {

@@ -1,9 +1,15 @@
 /** Opens the speaker notes in a second window, which stays on the laptop's screen. */
 
-import { useEffectEvent, useLayoutEffect, useState, type JSX } from 'react';
+import { useEffect, useEffectEvent, useLayoutEffect, useState, type JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
+import { claimOpenNotes } from '#web/features/course/lecture/lecture-session.ts';
+import { isFieldKey } from '#web/shared/commands/field-keys.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
+
+/** Finds the window by its name, which needs no click, or else opens it. */
+const notesWindow = (): Window | null =>
+  window.open('', 'speaker-notes', 'popup,width=620,height=760');
 
 export function NotesButton(): JSX.Element | undefined {
   const messages = useMessages(englishPlayer).lecture;
@@ -13,20 +19,34 @@ export function NotesButton(): JSX.Element | undefined {
   const isAvailable = useAppState(
     ({ lecture, lesson }) => lecture !== undefined && lesson !== undefined,
   );
-  const open = (): void => {
-    // A popup blocker would reject the window after the code has loaded.
-    const popup = window.open('', 'speaker-notes', 'popup,width=620,height=760');
-    setBlocked(popup === null);
-    if (popup === null) return;
-    popup.focus();
+  const fill = (popup: Window): void => {
     import('#web/features/course/lecture/NotesWindow.tsx').then(
-      ({ showNotes }) => showNotes(popup, page),
+      ({ showNotes }) => showNotes(popup, page, messages.waiting),
       () => popup.close(),
     );
   };
-  const onKeyDown = useEffectEvent(({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent) => {
+  const open = (): void => {
+    // A popup blocker would reject the window after the code has loaded.
+    const popup = notesWindow();
+    setBlocked(popup === null);
+    if (popup === null) return;
+    popup.focus();
+    fill(popup);
+  };
+  const reconnect = useEffectEvent(() => {
+    const popup = claimOpenNotes() ? notesWindow() : null;
+    // A blank window is a new one, so the speaker has closed the notes in the meantime.
+    if (popup?.document.body.hasChildNodes() === true) fill(popup);
+    else popup?.close();
+  });
+  useEffect(() => {
+    if (isAvailable) reconnect();
+  }, [isAvailable]);
+  const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
+    const { key, ctrlKey, metaKey, altKey, target } = event;
     setBlocked(false);
-    const isTaken = target instanceof Element && target.closest('dialog, .lesson-typed') !== null;
+    const isTaken =
+      isFieldKey(event) || (target instanceof Element && target.closest('dialog') !== null);
     if (isAvailable && key === 'n' && !(ctrlKey || metaKey || altKey || isTaken)) open();
   });
   useLayoutEffect(() => {

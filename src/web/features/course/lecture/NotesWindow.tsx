@@ -5,7 +5,14 @@ import { createRoot } from 'react-dom/client';
 import { englishLecture } from '#i18n/en/lecture.ts';
 import { englishPlayer } from '#i18n/en/player.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
-import { PlaygroundContext, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  PlaygroundContext,
+  useAppState,
+  useMessages,
+} from '#web/shared/hooks/playground-context.ts';
+import { HandCount } from '#web/features/course/card/HandCount.tsx';
+import { markNotesLeftOpen } from '#web/features/course/lecture/lecture-session.ts';
+import { onNotesKey } from '#web/features/course/lecture/notes-keys.ts';
 import { timeSlotOf } from '#web/features/course/lecture/lectures.ts';
 import { SceneNotes, StepItem } from '#web/features/course/lecture/SheetParts.tsx';
 import {
@@ -14,6 +21,24 @@ import {
 } from '#web/features/course/lecture/use-lecture-place.ts';
 import { useSheets } from '#web/features/course/lecture/use-sheets.ts';
 import { HasMarkup, Sentence } from '#web/features/course/Sentence.tsx';
+
+/** The counts of the current question, which the slide shows too. */
+function Hands(): JSX.Element | undefined {
+  const { showOfHands } = useMessages(englishLecture);
+  const lesson = useAppState((state) => state.lesson);
+  const choices = lesson?.memberChoices ?? lesson?.answers.map((_, i) => `${i + 1}`) ?? [];
+  if (lesson === undefined || choices.length === 0) return undefined;
+  return (
+    <div key={`${lesson.name} ${lesson.stepIndex}`} className="speaker-hands">
+      <b>{showOfHands}</b>
+      {choices.map((choice, i) => (
+        <span key={choice}>
+          {choice} <HandCount lesson={lesson} answer={i} />
+        </span>
+      ))}
+    </div>
+  );
+}
 
 function Notes({ lecture, scene, sceneNumber, stepIndex }: LecturePlace): JSX.Element {
   const messages = useMessages(englishLecture);
@@ -33,6 +58,7 @@ function Notes({ lecture, scene, sceneNumber, stepIndex }: LecturePlace): JSX.El
       </h1>
       <SceneNotes scene={scene} />
       <h2>{player.position(stepNumber, scene.steps.length)}</h2>
+      <Hands />
       {step && (
         <ol className="sheet-steps" start={stepNumber}>
           <StepItem step={step} />
@@ -60,18 +86,24 @@ function copyStyles({ window: popup }: Window): void {
   popup.document.adoptedStyleSheets = [sheet];
 }
 
-/** Fills a blank window with the notes, and closes it when the lecture ends. */
+/**
+ * Fills a window with the notes, and closes it when the lecture ends.
+ * @param waiting the text that replaces the notes while the page reloads
+ */
 export function showNotes(
   popup: Window,
   page: NonNullable<ContextType<typeof PlaygroundContext>>,
+  waiting: string,
 ): void {
-  if (popup.closed || popup.document.body.hasChildNodes()) return;
+  if (popup.closed || popup.document.querySelector('body > div') !== null) return;
   const { body, documentElement } = popup.document;
-  const { store, actions } = page.playground;
+  const { store } = page.playground;
   copyStyles(popup);
   documentElement.lang = document.documentElement.lang;
   documentElement.dataset['theme'] = store.getState().theme;
-  const root = createRoot(body.appendChild(popup.document.createElement('div')));
+  const container = popup.document.createElement('div');
+  body.replaceChildren(container);
+  const root = createRoot(container);
   root.render(
     <PlaygroundContext value={page}>
       <HasMarkup value>
@@ -81,22 +113,25 @@ export function showNotes(
       </HasMarkup>
     </PlaygroundContext>,
   );
-  // The clicker sends its keys to whichever window has the focus.
-  popup.addEventListener('keydown', (event) => {
-    const { key, repeat, ctrlKey, metaKey, altKey } = event;
-    if (ctrlKey || metaKey || altKey) return;
-    // The browser closes a dialog only for a real key press.
-    if (key === 'Escape') actions.show(undefined);
-    const copy = new KeyboardEvent('keydown', { key, repeat, bubbles: true, cancelable: true });
-    const target = document.querySelector('dialog[open]') ?? document.body;
-    if (!target.dispatchEvent(copy)) event.preventDefault();
-  });
-  const close = (): void => popup.close();
-  const unsubscribe = store.subscribe(({ lecture }) => lecture === undefined && close());
-  window.addEventListener('pagehide', close);
-  popup.addEventListener('pagehide', () => {
+  const connection = new AbortController();
+  const { signal } = connection;
+  const unsubscribe = store.subscribe(({ lecture }) => lecture === undefined && popup.close());
+  const disconnect = (): void => {
+    connection.abort();
     unsubscribe();
-    window.removeEventListener('pagehide', close);
     root.unmount();
+  };
+  // After a reload, the page could not open a window without a click, so this one stays open.
+  const awaitReload = (): void => {
+    disconnect();
+    const notice = popup.document.createElement('p');
+    Object.assign(notice, { className: 'speaker-notes', textContent: waiting });
+    body.replaceChildren(notice);
+    markNotesLeftOpen();
+  };
+  popup.addEventListener('keydown', (event) => onNotesKey(event, popup, page.playground), {
+    signal,
   });
+  popup.addEventListener('pagehide', disconnect, { signal });
+  window.addEventListener('pagehide', awaitReload, { signal });
 }

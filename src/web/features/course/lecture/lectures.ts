@@ -17,6 +17,8 @@ import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
 import { parseMarkup } from '#web/shared/text/markup.ts';
 import { hasLesson } from '#web/store/actions/lesson-actions.ts';
 import type { Playground } from '#web/store/playground.ts';
+import type { Polls } from '#web/store/polls.ts';
+import { loadPolls, savePolls } from '#web/features/course/lecture/lecture-session.ts';
 import { plannerRoute } from '#web/features/course/lesson-list.ts';
 import catalog from '#web/features/course/lecture/catalog.json' with { type: 'json' };
 
@@ -71,10 +73,12 @@ export function presentLecture(
   { store, actions }: Playground,
   lecture: Lecture,
   from?: LessonPosition,
+  polls: Polls = {},
 ): void {
   const { steps, at } = placeIn(lecture, from);
   const { name, stepIndex } = elementAt(steps, Math.max(0, at));
-  store.setState({ lecture, polls: {} });
+  store.setState({ lecture, polls });
+  savePolls(lecture.id, polls);
   actions.setMode('room');
   actions.openLesson(name, stepIndex, true);
   const unsubscribe = store.subscribe((state, before) => {
@@ -84,6 +88,7 @@ export function presentLecture(
       state.lessonOpening === undefined &&
       steps.every((step) => step.name !== state.lesson?.name);
     if (state.lecture !== lecture) return unsubscribe();
+    if (state.polls !== before.polls) savePolls(lecture.id, state.polls);
     if (hasLesson(state) && !hasLeft && !isInOtherLesson) return;
     store.setState({ lecture: undefined, mode: hasLeft ? 'page' : state.mode });
   });
@@ -100,7 +105,7 @@ export function openLectureLink(playground: Playground, parameters: URLSearchPar
   }
   const [name, step] = [parameters.get('lesson'), parameters.get('beat') ?? '1'];
   const from = name === null ? undefined : { name, stepIndex: stepIndexOf(name, Number(step)) };
-  presentLecture(playground, lecture, from);
+  presentLecture(playground, lecture, from, loadPolls(lecture.id));
   if (from !== undefined && placeIn(lecture, from).at < 0)
     actions.setBadParameter({ name: 'lesson', value: `${name}&beat=${step}`, problem: 'step' });
 }
