@@ -71,6 +71,7 @@ async function journey(playground: Playground, input: Input): Promise<void> {
     await input.fill(form.getByLabel('Value'), value);
     await input.press(button('Send'));
     await expect(answers).toContainText(`put fruit ${value} → OK`);
+    await expect(form.getByLabel('Value')).toHaveValue(value);
   };
 
   await page.goto('./');
@@ -92,6 +93,7 @@ async function journey(playground: Playground, input: Input): Promise<void> {
   await expect(page.locator('.client-result')).toHaveText('→ OK');
   await expect(answers).toBeInViewport({ ratio: 0.9 });
   await expect(values).toHaveText(['fig', 'fig', 'fig']);
+  await expect(form.getByLabel('Value')).toHaveValue('pear');
   await input.press(button('Watch'));
   await input.press(button('Send'));
   await expect(watches).toContainText('Watching');
@@ -166,12 +168,17 @@ test('the suggestions lead through a write, a crash and a partition in the paper
     'Now kill this leader',
     'Now bring it back',
     'Now split the network',
-    'Now heal the network',
+    'Now write a new value',
   ])
     await button(name).click();
+  const copies = page.locator('.key-table').getByRole('cell');
+  await expect(copies.filter({ hasText: 'fig stale' })).toHaveCount(2);
+  await expect(page.locator('.event-list')).not.toContainText('healed');
+  await button('Now heal the network').click();
+  await expect(copies).toHaveText(['pear', 'pear', 'pear', 'pear', 'pear']);
   await expect(page.getByText('All 5 logs match')).toBeVisible();
   await expect(page.getByRole('cell', { name: /^index 2\b.*fruit=fig/ })).toHaveCount(5);
-  await expect(page.locator('.suggested-action')).toBeHidden();
+  await expect(page.locator('.suggested-action')).toHaveAttribute('href', /lesson=what-is-etcd/);
 
   await button('etcd 3.5').click();
   await button('Keep it').click();
@@ -185,4 +192,25 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test('the same journey works by touch', ({ playground }) => journey(playground, pointer('tap')));
+
+  test('a short screen keeps the headline and a watch’s event in view', async ({
+    playground,
+    page,
+  }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    await playground.open();
+    await page.getByRole('button', { name: 'Try it: write a key' }).tap();
+    await expect(playground.answers).toContainText('revision 2');
+    // The form is off the screen, so its response must not scroll the cluster away.
+    await expect(page.getByRole('region', { name: 'Cluster view' })).toBeInViewport({
+      ratio: 0.99,
+    });
+
+    const watch = await playground.request('watch', 'fruit');
+    await expect(page.getByText(/fruit · open on/)).toBeVisible();
+    await playground.request('put', 'fruit');
+    await expect(watch.getByText('PUT pear')).toBeInViewport({ ratio: 0.9 });
+    await expect(playground.headline).toBeInViewport({ ratio: 0.99 });
+    await expect(page.getByRole('link', { name: /^New to Raft/ })).not.toBeInViewport();
+  });
 });

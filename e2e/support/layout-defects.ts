@@ -79,6 +79,13 @@ export function collectLayoutDefects(
       }),
       box,
     );
+  /** Returns the area in which `parent` shows `element`. Content scrolls under a status bar. */
+  const viewOf = (parent: Element, element: Element): Box => {
+    const { left, top, right, bottom } = parent.getBoundingClientRect();
+    const bar = parent.querySelector(':scope > .status-bar');
+    const isBelow = bar !== null && element.closest('.column') !== null;
+    return { left, right, bottom, top: isBelow ? bar.getBoundingClientRect().bottom : top };
+  };
   const window_ = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
   /** Whether the element was moved entirely out of view for lack of space. */
   const isPutAway = (element: Element): boolean => {
@@ -94,9 +101,9 @@ export function collectLayoutDefects(
     const places = parents.map((parent) => [parent, parent.scrollLeft, parent.scrollTop] as const);
     for (const parent of parents.filter(scrolls)) {
       const [own, around] = [control.getBoundingClientRect(), parent.getBoundingClientRect()];
-      if (isInside(own, around)) continue;
+      if (isInside(own, viewOf(parent, control))) continue;
       const [x, y] = middleOf(own);
-      const [toX, toY] = middleOf(around);
+      const [toX, toY] = middleOf(viewOf(parent, control));
       // Presentation mode zooms its panels, which scroll in unzoomed pixels.
       const zoom =
         around.width / (parent instanceof HTMLElement ? parent.offsetWidth : around.width);
@@ -147,7 +154,7 @@ export function collectLayoutDefects(
       )
         continue;
       const outer = [...(clips(node) ? [node] : []), ...clippersOf(node)];
-      const around = outer.map((parent) => parent.getBoundingClientRect());
+      const around = outer.map((parent) => viewOf(parent, node));
       // Text scrolled out of view is still reachable, but text clipped inside the scroller is not.
       const scroller = outer.findIndex(scrolls);
       const fixed = scroller === -1 ? around : around.slice(0, scroller);
@@ -188,7 +195,7 @@ export function collectLayoutDefects(
       const [x, y] = middleOf(box);
       const name = disc.closest('.member-button')?.getAttribute('aria-label') ?? '';
       const isScrolledAway = parentsOf(disc).some(
-        (parent) => scrolls(parent) && !isInside(box, parent.getBoundingClientRect()),
+        (parent) => scrolls(parent) && !isInside(box, viewOf(parent, disc)),
       );
       if (isScrolledAway)
         return document.documentElement.dataset['mode'] === 'page'

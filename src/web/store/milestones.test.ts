@@ -7,7 +7,12 @@ const LEADER = { role: 'leader' } as const;
 const DEAD = { life: 'dead' } as const;
 
 const frameOf = (...members: Partial<MemberView>[]) => ({
-  members: members.map((member) => ({ ...DEFAULT_MEMBER_VIEW, incarnation: 1, ...member })),
+  members: members.map((member, at) => ({
+    ...DEFAULT_MEMBER_VIEW,
+    name: `etcd-${at + 1}`,
+    incarnation: 1,
+    ...member,
+  })),
   links: [],
   partition: [],
   isRewound: false,
@@ -22,16 +27,36 @@ it('suggests one action at a time, and none during an election', () => {
     HEALTHY,
     frameOf(DEAD, {}, {}),
     frameOf(DEAD, LEADER, {}),
+    frameOf({ incarnation: 2, applied: 9 }, { ...LEADER, lastIndex: 10 }, {}),
     HEALTHY,
+    { ...HEALTHY, partition: SIDES },
     { ...frameOf({ ...LEADER, leadsWithoutQuorum: true }, {}, {}), partition: SIDES },
     { ...frameOf({}, LEADER, {}), partition: SIDES },
+    { ...frameOf({ revision: 2 }, { ...LEADER, revision: 3 }, {}), partition: SIDES },
     HEALTHY,
     frameOf(DEAD, LEADER, {}),
   ].map((frame) => {
     seen = withMilestones(seen, [], frame);
     return suggestionFor(seen, frame) ?? '-';
   });
-  expect(suggestions).toEqual(['kill', '-', 'restart', 'partition', '-', 'heal', '-', '-']);
+  expect(suggestions).toEqual([
+    'kill',
+    '-',
+    'restart',
+    '-',
+    'partition',
+    '-',
+    '-',
+    'putAgain',
+    'heal',
+    'course',
+    '-',
+  ]);
+});
+
+it('suggests no write if the cut leaves every member with the leader', () => {
+  const links = [{ from: 'etcd-2', to: 'etcd-3', cut: true, note: '' }];
+  expect(suggestionFor(['put', 'kill'], { ...HEALTHY, links })).toBe('heal');
 });
 
 it.each([

@@ -1,11 +1,12 @@
 /** What a visitor has done at least once, and the action that the first screen suggests next. */
 
+import { majorityOf } from '#base/majority.ts';
 import { isDown } from '#base/process-status.ts';
 import type { FeedItem } from '#protocol/feed.ts';
-import type { Frame } from '#protocol/frame.ts';
+import type { Frame, MemberView } from '#protocol/frame.ts';
 import { isVoter, shownLeaderOf } from '#protocol/member-roles.ts';
 
-export type Suggestion = 'put' | 'kill' | 'restart' | 'partition' | 'heal';
+export type Suggestion = 'put' | 'kill' | 'restart' | 'partition' | 'putAgain' | 'heal' | 'course';
 
 type ClusterFrame = Pick<Frame, 'members' | 'links' | 'partition' | 'isRewound'>;
 
@@ -18,6 +19,22 @@ const isCut = ({ partition, links }: ClusterFrame): boolean =>
 
 const hasStoppedMember = ({ members }: ClusterFrame): boolean =>
   members.some((member) => isDown(member) && member.incarnation > 0 && member.isLost !== true);
+
+/** Suggests a write that the minority misses, once the majority has a leader, and then healing. */
+function suggestionWhileCut(
+  { partition, members }: ClusterFrame,
+  leader: MemberView,
+): Suggestion | undefined {
+  const voters = members.filter(isVoter);
+  const majority = partition.find(
+    (side) => voters.filter(({ name }) => side.includes(name)).length >= majorityOf(voters.length),
+  );
+  if (majority === undefined) return 'heal';
+  if (!majority.includes(leader.name)) return undefined;
+  const cutOff = members.filter(({ name, life }) => life === 'up' && !majority.includes(name));
+  const isCurrent = ({ revision }: MemberView): boolean => revision >= leader.revision;
+  return cutOff.length > 0 && cutOff.every(isCurrent) ? 'putAgain' : 'heal';
+}
 
 /**
  * Adds new milestones, or returns the same array if there are none.
@@ -47,12 +64,18 @@ export function suggestionFor(
   frame: ClusterFrame,
 ): Suggestion | undefined {
   const next = (['put', 'kill', 'heal'] as const).find((each) => !seen.includes(each));
-  if (frame.isRewound || shownLeaderOf(frame.members)?.leadsWithoutQuorum !== false)
-    return undefined;
-  if (next === undefined || next === 'put') return next;
-  if (isCut(frame)) return 'heal';
+  const leader = shownLeaderOf(frame.members);
+  if (frame.isRewound || leader?.leadsWithoutQuorum !== false) return undefined;
+  if (next === 'put') return next;
+  if (next === undefined) return isCut(frame) || hasStoppedMember(frame) ? undefined : 'course';
+  if (isCut(frame)) return suggestionWhileCut(frame, leader);
   if (hasStoppedMember(frame)) return 'restart';
   const voters = frame.members.filter(isVoter);
   if (voters.length < 3 || voters.some(({ life }) => life !== 'up')) return undefined;
-  return next === 'kill' ? 'kill' : 'partition';
+  if (next === 'kill') return next;
+  // A restarted member serves no clients until its publish entry commits. A split could lose it.
+  const isCatchingUp = voters.some(
+    (each) => each.incarnation > 1 && each.applied < leader.lastIndex,
+  );
+  return isCatchingUp ? undefined : 'partition';
 }

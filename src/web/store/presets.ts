@@ -65,17 +65,16 @@ export function presetLines(preset: Preset, members: readonly MemberView[]): rea
       return few || running.length === 0 ? [] : [`play kill ${running.join(' ')}`];
     }
     case 'calm':
-      return [
-        'play heal --all',
-        // Healing also thaws frozen members.
-        ...members
-          .filter((member) => isDown(member) && member.ended !== 'removed')
-          .map(
-            ({ name, incarnation }) => `play ${incarnation === 0 ? 'start' : 'restart'} ${name}`,
-          ),
-      ];
+      // Healing also thaws frozen members.
+      return ['play heal --all', ...restartLines(members)];
   }
 }
+
+/** Returns the commands that bring back every stopped member. */
+export const restartLines = (members: readonly MemberView[]): readonly string[] =>
+  members
+    .filter((member) => isDown(member) && member.ended !== 'removed')
+    .map(({ name, incarnation }) => `play ${incarnation === 0 ? 'start' : 'restart'} ${name}`);
 
 const namesOf = (members: readonly MemberView[]): readonly string[] =>
   members.map(({ name }) => name);

@@ -45,6 +45,8 @@ export interface RequestDraft {
   readonly method: RequestInput['method'];
   readonly key: string;
   readonly value: string;
+  /** Whether the user has edited the value, which suggestions then leave alone. */
+  readonly isValueTyped?: boolean;
   readonly prefix: boolean;
   readonly serializable: boolean;
 }

@@ -24,7 +24,9 @@ export const englishNavigation = {
     kill: 'Now kill this leader',
     restart: 'Now bring it back',
     partition: 'Now split the network',
+    putAgain: 'Now write a new value',
     heal: 'Now heal the network',
+    course: 'Learn how Raft did that',
   },
   preset: {
     title: 'Preset',

@@ -25,7 +25,9 @@ export const chineseNavigation: typeof englishNavigation = {
     kill: '接着杀死这个领导者',
     restart: '接着让它恢复运行',
     partition: '接着把网络一分为二',
+    putAgain: '接着写入一个新值',
     heal: '最后恢复网络',
+    course: '了解 Raft 如何做到',
   },
   preset: {
     title: '预设',

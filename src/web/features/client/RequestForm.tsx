@@ -12,8 +12,14 @@ import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
 import type { RequestInput } from '#web/store/command-lines.ts';
 import { requestTarget } from '#web/store/requests/request-target.ts';
 import { ACTIVE_REQUESTS_MAX, type RequestDraft } from '#web/store/state.ts';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useActions,
+  useAppState,
+  useMessages,
+  usePage,
+} from '#web/shared/hooks/playground-context.ts';
 import { inputOf, previewOf } from '#web/features/client/request-draft.ts';
+import { sendAndSuggest } from '#web/features/client/suggested-value.ts';
 
 const METHODS: readonly RequestDraft['method'][] = ['put', 'get', 'watch', 'del'];
 
@@ -69,7 +75,11 @@ function DraftField({ field }: { readonly field: 'key' | 'value' }): JSX.Element
         spellCheck={false}
         autoCapitalize="off"
         autoComplete="off"
-        onChange={({ target }) => editRequest({ [field]: target.value })}
+        onChange={({ target }) =>
+          editRequest(
+            field === 'key' ? { key: target.value } : { value: target.value, isValueTyped: true },
+          )
+        }
       />
     </label>
   );
@@ -137,7 +147,7 @@ function RequestPreview(): JSX.Element {
 
 export function RequestForm(): JSX.Element {
   const { client } = useMessages();
-  const { request } = useActions();
+  const { playground } = usePage();
   const draft = useAppState((state) => state.requestDraft);
   const endpoint = useAppState((state) => state.endpoint);
   const isReady = useAppState((state) => state.frame !== undefined);
@@ -151,7 +161,7 @@ export function RequestForm(): JSX.Element {
         aria-label={client.form}
         onSubmit={(event) => {
           event.preventDefault();
-          request(inputOf(draft), endpoint);
+          sendAndSuggest(playground, inputOf(draft), endpoint);
         }}
       >
         <Row gap={6} justify="between" wrap className="request-row">

@@ -5,8 +5,10 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import type { RequestState } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useMedia } from '#web/shared/hooks/use-media.ts';
+import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { resultOf, shortened } from '#web/features/client/request-result.ts';
-import { latestEvents } from '#web/features/client/watch-events.ts';
+import { latestEvents, type WatchEvent } from '#web/features/client/watch-events.ts';
 import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
 import { useReveal } from '#web/features/client/use-reveal.ts';
 
@@ -19,11 +21,21 @@ interface Props {
 
 const isPrefix = ({ input }: RequestState): boolean => input.method === 'watch' && input.prefix;
 
-function Events({ watch }: Props): JSX.Element {
+function EventText({ watch, event }: Props & { readonly event: WatchEvent }): JSX.Element {
   const { client } = useMessages();
-  const [showsAll, setShowsAll] = useState(false);
+  const { type, key, value, revision } = event;
+  return (
+    <>
+      <code>{[type, ...(isPrefix(watch) ? [key] : []), value].join(' ')}</code>
+      <span className="quiet"> · {client.revision(revision)}</span>
+    </>
+  );
+}
+
+/** Explains why an active watch receives no events. */
+function WatchNotes({ watch, hasEvents }: Props & { readonly hasEvents: boolean }): JSX.Element {
+  const { client } = useMessages();
   const { output, sent } = watch;
-  const events = useMemo(() => latestEvents(output, EVENTS_MAX), [output]);
   const isOffline = useAppState(
     ({ frame }) =>
       !frame?.members.some(({ name, life }) => life === 'up' && sent?.members.includes(name)),
@@ -35,28 +47,7 @@ function Events({ watch }: Props): JSX.Element {
     <>
       {isOffline && <p className="client-warning">{client.watchOffline}</p>}
       {last?.kind === 'error' && <p className="client-warning">{last.text}</p>}
-      {events.length === 0 && !isOffline && <p className="quiet">{client.noEvents}</p>}
-      <Row align="baseline" className="client-item">
-        <ol aria-label={client.watchEvents}>
-          {events.slice(0, showsAll ? undefined : 1).map(({ type, key, value, revision }, at) => (
-            <li key={at}>
-              <code>{[type, ...(isPrefix(watch) ? [key] : []), value].join(' ')}</code>
-              <span className="quiet"> · {client.revision(revision)}</span>
-            </li>
-          ))}
-        </ol>
-        {events.length > 1 && (
-          <Button
-            variant="link"
-            size="inline"
-            hasArrow
-            aria-expanded={showsAll}
-            onClick={() => setShowsAll(!showsAll)}
-          >
-            {client.earlier(events.length - 1)}
-          </Button>
-        )}
-      </Row>
+      {!hasEvents && !isOffline && <p className="quiet">{client.noEvents}</p>}
     </>
   );
 }
@@ -66,6 +57,11 @@ function Watch({ watch }: Props): JSX.Element {
   const { request, stopRequest } = useActions();
   const { id, input, endpoint, output } = watch;
   const result = output.busy ? undefined : resultOf(watch);
+  const [showsAll, setShowsAll] = useState(false);
+  const [latest, ...earlier] = useMemo(
+    () => (output.busy ? latestEvents(output, EVENTS_MAX) : []),
+    [output],
+  );
   const restart = (): void => {
     stopRequest(id);
     request(input, endpoint);
@@ -86,7 +82,26 @@ function Watch({ watch }: Props): JSX.Element {
             </span>
           )}
           {output.busy && endpoint !== undefined && <span className="quiet"> · {endpoint}</span>}
+          {latest !== undefined && (
+            <>
+              <span aria-hidden="true"> →</span>{' '}
+              <span className="watch-latest">
+                <EventText watch={watch} event={latest} />
+              </span>
+            </>
+          )}
         </div>
+        {earlier.length > 0 && (
+          <Button
+            variant="link"
+            size="inline"
+            hasArrow
+            aria-expanded={showsAll}
+            onClick={() => setShowsAll(!showsAll)}
+          >
+            {client.earlier(earlier.length)}
+          </Button>
+        )}
         {!output.busy && (
           <Button variant="link" size="inline" onClick={restart}>
             {client.watchAgain}
@@ -96,7 +111,16 @@ function Watch({ watch }: Props): JSX.Element {
           {output.busy ? client.stop : client.dismiss}
         </Button>
       </Row>
-      {output.busy && <Events watch={watch} />}
+      {output.busy && <WatchNotes watch={watch} hasEvents={latest !== undefined} />}
+      {showsAll && earlier.length > 0 && (
+        <ol aria-label={client.watchEvents}>
+          {earlier.map((event, at) => (
+            <li key={at}>
+              <EventText watch={watch} event={event} />
+            </li>
+          ))}
+        </ol>
+      )}
       {result?.type === 'error' && result.advice === 'auth' && <p>{client.advice.auth}</p>}
     </li>
   );
@@ -104,11 +128,17 @@ function Watch({ watch }: Props): JSX.Element {
 
 export function Watches(): JSX.Element | false {
   const { client } = useMessages();
-  const watches = useShownRequests().filter(
+  const requests = useShownRequests();
+  const watches = requests.filter(
     (each) =>
       each.input.method === 'watch' && (each.output.busy || resultOf(each).type === 'error'),
   );
-  const list = useReveal<HTMLUListElement>(watches.at(-1)?.id);
+  const write = requests.findLast(
+    ({ input, output }) => (input.method === 'put' || input.method === 'del') && !output.busy,
+  );
+  // On a phone, a write's response can push the event that it causes off the screen.
+  const cause = useMedia(NARROW) ? write?.id : undefined;
+  const list = useReveal<HTMLUListElement>([watches.at(-1)?.id, cause].join());
   return (
     watches.length > 0 && (
       <ul ref={list} className="client-watches" aria-label={client.watches}>

@@ -1,11 +1,20 @@
 import { useEffect, useRef, type RefObject } from 'react';
 
-/** Scrolls just far enough to show an element whenever `version` changes. */
+/** On a phone, a user who cannot see the Send button is watching the cluster above it. */
+function isFormBelowFold(part: Element): boolean {
+  const send = part.closest('.client-panel')?.querySelector('[type="submit"]');
+  const fold = part.closest('main')?.getBoundingClientRect().bottom ?? Infinity;
+  return (send?.getBoundingClientRect().top ?? 0) >= fold;
+}
+
+/** Scrolls just far enough to show a part of the Client panel whenever `version` changes. */
 export function useReveal<T extends Element>(version: unknown): RefObject<T | null> {
   const element = useRef<T>(null);
   const revealed = useRef(version);
   useEffect(() => {
-    if (version !== revealed.current) element.current?.scrollIntoView({ block: 'nearest' });
+    const part = element.current;
+    if (version !== revealed.current && part !== null && !isFormBelowFold(part))
+      part.scrollIntoView({ block: 'nearest' });
     revealed.current = version;
   }, [version]);
   return element;

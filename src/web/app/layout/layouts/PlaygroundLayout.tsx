@@ -2,8 +2,7 @@
 
 import type { JSX } from 'react';
 import { SHORT_PATH_LESSONS } from '#protocol/course/outline.ts';
-import { SuggestedAction } from '#web/app/layout/parts/SuggestedAction.tsx';
-import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
+import { ShortCourseLink, SuggestedAction } from '#web/app/layout/parts/SuggestedAction.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
@@ -11,7 +10,7 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
-import { ClusterCard, PresetSwitch } from '#web/app/layout/parts/ClusterCard.tsx';
+import { ClusterCard, PresetSwitch, StatusBar } from '#web/app/layout/parts/ClusterCard.tsx';
 import { LogSection, ShowLogButton } from '#web/app/layout/parts/LogSection.tsx';
 import { PanelCard } from '#web/app/layout/parts/PanelCard.tsx';
 import { SideColumn, UpperPanelSplitter } from '#web/app/layout/parts/SideColumn.tsx';
@@ -45,11 +44,7 @@ function Introduction(): JSX.Element | undefined {
         <span>
           <RichTextView spans={messages.introduction} />
         </span>{' '}
-        {!isGraduate && (
-          <OpenLessonLink name="what-is-etcd" path="short">
-            {messages.startCourse}
-          </OpenLessonLink>
-        )}{' '}
+        {!isGraduate && <ShortCourseLink>{messages.startCourse}</ShortCourseLink>}{' '}
         <PageLink to={{ page: 'course', path: 'puzzles' }}>{messages.puzzles}</PageLink>
       </p>
       <Button variant="icon" aria-label={messages.dismissIntroduction} onClick={declineCourse}>
@@ -59,21 +54,36 @@ function Introduction(): JSX.Element | undefined {
   );
 }
 
+/** Matches windows in which the cluster's card has nothing but its menu beside the headline. */
+const UPRIGHT_PHONE = '(width < 576px)';
+
 export function PlaygroundLayout(): JSX.Element {
+  // A phone scrolls the introduction away, and keeps the headline in view instead.
+  const isPhone = useMedia(UPRIGHT_PHONE);
   return (
     <>
-      <Banner>
-        <Introduction />
-      </Banner>
+      <Banner>{!isPhone && <Introduction />}</Banner>
       <Workspace
         name="playground"
+        top={
+          isPhone && (
+            <>
+              <Introduction />
+              <StatusBar />
+            </>
+          )
+        }
         side={
           <SideColumn>
             <Panels />
           </SideColumn>
         }
       >
-        <ClusterCard settings={<PresetSwitch />} action={<SuggestedAction />} />
+        <ClusterCard
+          hasStatus={!isPhone}
+          settings={<PresetSwitch />}
+          action={<SuggestedAction />}
+        />
         <LogSection whenClosed={<ShowLogButton />} />
       </Workspace>
       <TimelineSection />

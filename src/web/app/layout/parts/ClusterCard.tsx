@@ -120,6 +120,28 @@ function ClusterMenuButton(): JSX.Element {
   );
 }
 
+function Status(): JSX.Element {
+  return (
+    <>
+      <Headline />
+      <ClusterMenuButton />
+    </>
+  );
+}
+
+/** The top of the card as a separate element, which stays in view while the page scrolls. */
+export function StatusBar(): JSX.Element {
+  return (
+    <Card className="status-bar">
+      <div className="cluster-header">
+        <ErrorBoundary>
+          <Status />
+        </ErrorBoundary>
+      </div>
+    </Card>
+  );
+}
+
 /** The card without any content, for layouts that arrange it differently. */
 export function ClusterFrame({ children }: { readonly children: ReactNode }): JSX.Element {
   return (
@@ -130,13 +152,15 @@ export function ClusterFrame({ children }: { readonly children: ReactNode }): JS
 }
 
 interface ClusterCardProps {
+  /** False if a `StatusBar` precedes the card. */
+  readonly hasStatus?: boolean;
   /** Goes beside the button for a new cluster. */
   readonly settings?: ReactNode;
   /** Goes beside the caption. */
   readonly action?: ReactNode;
 }
 
-export function ClusterCard({ settings, action }: ClusterCardProps): JSX.Element {
+export function ClusterCard({ hasStatus = true, settings, action }: ClusterCardProps): JSX.Element {
   // Lessons and examples choose their own objects.
   const hasObjects = useAppState(
     ({ frame, lesson }) => frame?.hasObjects === true && lesson === undefined,
@@ -144,8 +168,7 @@ export function ClusterCard({ settings, action }: ClusterCardProps): JSX.Element
   return (
     <ClusterFrame>
       <header className="cluster-header">
-        <Headline />
-        <ClusterMenuButton />
+        {hasStatus && <Status />}
         <div className="cluster-bar">
           <FaultToolbar />
           <ViewSwitch />

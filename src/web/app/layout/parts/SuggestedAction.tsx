@@ -1,29 +1,44 @@
-/** Leads a first visitor through a write, a crash and a partition, one click at a time. */
+/** Leads a first visitor through a write, a crash and a partition, and then to the course. */
 
-import type { JSX } from 'react';
+import type { ComponentProps, JSX } from 'react';
 import { shownLeaderOf } from '#protocol/member-roles.ts';
-import { inputOf } from '#web/features/client/request-draft.ts';
-import { Button } from '#web/shared/components/Button.tsx';
+import { freshValue, sendAndSuggest } from '#web/features/client/suggested-value.ts';
+import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
+import { Button, buttonClass } from '#web/shared/components/Button.tsx';
 import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import { suggestionFor, type Suggestion } from '#web/store/milestones.ts';
 import type { Playground } from '#web/store/playground.ts';
-import { presetLines } from '#web/store/presets.ts';
+import { presetLines, restartLines } from '#web/store/presets.ts';
 import { FIRST_REQUEST } from '#web/store/state.ts';
 
-function perform(suggestion: Suggestion, { store, actions }: Playground): void {
-  const { frame, requestDraft } = store.getState();
-  const members = frame?.members ?? [];
+const FIRST_LESSON = 'what-is-etcd';
+
+/** Starts the short course. */
+export function ShortCourseLink(
+  props: Pick<ComponentProps<'a'>, 'className' | 'children'>,
+): JSX.Element {
+  return <OpenLessonLink name={FIRST_LESSON} path="short" {...props} />;
+}
+
+function perform(suggestion: Exclude<Suggestion, 'course'>, playground: Playground): void {
+  const { store, actions } = playground;
+  const state = store.getState();
+  const members = state.frame?.members ?? [];
   switch (suggestion) {
-    case 'put': {
-      const isPut = requestDraft.method === 'put' && requestDraft.key !== '';
+    case 'put':
+    case 'putAgain': {
+      const draft = state.requestDraft;
+      const { key, value } = draft.method === 'put' && draft.key !== '' ? draft : FIRST_REQUEST;
+      const input = { method: 'put', key, value: freshValue(state, key, value) } as const;
       actions.showTab('client');
-      return actions.request(inputOf(isPut ? requestDraft : FIRST_REQUEST), undefined);
+      return sendAndSuggest(playground, input, undefined);
     }
     case 'kill':
       return actions.clickMemberAction('kill', shownLeaderOf(members)?.name ?? 'leader');
     case 'partition':
       return actions.say(...presetLines('split', members));
     case 'restart':
+      return actions.say(...restartLines(members));
     case 'heal':
       return actions.say(...presetLines('calm', members));
   }
@@ -39,6 +54,13 @@ export function SuggestedAction(): JSX.Element | undefined {
       ? undefined
       : suggestionFor(preferences.seen, frame);
   });
+  const hasStartedCourse = useAppState(({ course }) => FIRST_LESSON in course.lessons);
+  if (suggestion === 'course')
+    return hasStartedCourse ? undefined : (
+      <ShortCourseLink className={`${buttonClass('link')} suggested-action`}>
+        {suggestions.course}
+      </ShortCourseLink>
+    );
   return (
     suggestion && (
       <Button

@@ -4,12 +4,14 @@ import { useAppState, useMessages } from '#web/shared/hooks/playground-context.t
 
 interface WorkspaceProps {
   readonly name: LayoutName;
+  /** Goes above the columns, which must then be stacked. */
+  readonly top?: ReactNode;
   readonly side: JSX.Element | false;
   readonly children: ReactNode;
 }
 
 /** The area between the header and the timeline: a main column and an optional side column. */
-export function Workspace({ name, side, children }: WorkspaceProps): JSX.Element {
+export function Workspace({ name, top, side, children }: WorkspaceProps): JSX.Element {
   const messages = useMessages();
   const width = useAppState((state) => state.preferences.sizes.side);
   // CSSProperties lacks custom properties.
@@ -17,6 +19,7 @@ export function Workspace({ name, side, children }: WorkspaceProps): JSX.Element
   return (
     <main className={`work work-${name}${side === false ? '' : ' work-with-side'}`} style={style}>
       <h1 className="visually-hidden">{messages.name}</h1>
+      {top}
       <div className="column">{children}</div>
       {side}
     </main>

@@ -1,0 +1,41 @@
+/** Suggests values for puts. A repeated value would hide which copies are stale. */
+
+import type { RequestInput } from '#web/store/command-lines.ts';
+import type { Playground } from '#web/store/playground.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
+
+/** Numbers would look like terms and indexes. */
+const FRUITS = ['fig', 'pear', 'kiwi', 'mango', 'melon', 'plum', 'lime', 'apple', 'peach', 'grape'];
+
+/**
+ * Returns a value that the key has not had, trying `preferred` first. It checks the logs too,
+ * because a reload forgets the requests.
+ */
+export function freshValue(
+  { frame, requests }: PlaygroundState,
+  key: string,
+  preferred?: string,
+): string {
+  const writes = new Set([
+    ...requests.map(({ input }) => (input.method === 'put' ? `${input.key}=${input.value}` : '')),
+    ...(frame?.members ?? []).flatMap(({ log }) => log.cells.map(({ label }) => label)),
+  ]);
+  const isFresh = (value: string): boolean => !writes.has(`${key}=${value}`);
+  if (preferred !== undefined && isFresh(preferred)) return preferred;
+  for (let round = 1; ; round++) {
+    const fresh = FRUITS.map((fruit) => (round === 1 ? fruit : `${fruit}${round}`)).find(isFresh);
+    if (fresh !== undefined) return fresh;
+  }
+}
+
+/** Sends a request. After a put, it fills in another value, unless the user typed the form's. */
+export function sendAndSuggest(
+  { store, actions }: Playground,
+  input: RequestInput,
+  endpoint: string | undefined,
+): void {
+  actions.request(input, endpoint);
+  const state = store.getState();
+  if (input.method === 'put' && state.requestDraft.isValueTyped !== true)
+    actions.editRequest({ value: freshValue(state, input.key) });
+}
