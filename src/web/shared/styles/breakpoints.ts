@@ -25,6 +25,12 @@ export const TOUCH = `${NARROW}, (pointer: coarse)`;
  */
 export const PHONE = TOO_SMALL.map((query) => `${query} and (pointer: coarse)`).join(', ');
 
+/**
+ * Matches windows in which the cluster's card is under 560 px wide, and so has nothing but its menu
+ * beside the headline.
+ */
+export const UPRIGHT_PHONE = '(width < 576px)';
+
 /** Returns the zoom at which a presentation, which needs 800 × 600 px, fills a window. */
 export const presentationZoom = (view: { innerWidth: number; innerHeight: number }): number =>
   Math.max(1, Math.min(view.innerWidth / 800, view.innerHeight / 600));

@@ -8,7 +8,7 @@ import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
-import { NARROW } from '#web/shared/styles/breakpoints.ts';
+import { NARROW, UPRIGHT_PHONE } from '#web/shared/styles/breakpoints.ts';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
 import { ClusterCard, PresetSwitch, StatusBar } from '#web/app/layout/parts/ClusterCard.tsx';
 import { LogSection, ShowLogButton } from '#web/app/layout/parts/LogSection.tsx';
@@ -53,9 +53,6 @@ function Introduction(): JSX.Element | undefined {
     </div>
   );
 }
-
-/** Matches windows in which the cluster's card has nothing but its menu beside the headline. */
-const UPRIGHT_PHONE = '(width < 576px)';
 
 export function PlaygroundLayout(): JSX.Element {
   // A phone scrolls the introduction away, and keeps the headline in view instead.
