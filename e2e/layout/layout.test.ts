@@ -118,6 +118,9 @@ for (const [width, height] of SIZES) {
         await switchLanguage(page);
       }
       await waitForFittedRing(page);
+      // On a scrolled phone, a notice goes above the status bar, which moves down to stay in view.
+      const main = page.getByRole('main');
+      await main.evaluate((own) => own.scrollTo(0, 0));
       const before = await controlBounds(page);
       await press(page, 'b');
       await page.keyboard.press('Control+z');
@@ -127,6 +130,10 @@ for (const [width, height] of SIZES) {
       const both = Object.keys(before).filter((name) => name in after);
       expect(both.length).toBeGreaterThan(10);
       for (const name of both) expect.soft(after[name], name).toBe(before[name]);
+      await main.evaluate((own) => own.scrollTo(0, own.scrollHeight));
+      for (const part of ['.notice', '.headline'])
+        await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+      await expectNoFaults(page, 'a notice, scrolled to the end');
     });
   });
 }

@@ -82,7 +82,7 @@ export function collectLayoutDefects(
   /** Returns the area in which `parent` shows `element`. Content scrolls under a status bar. */
   const viewOf = (parent: Element, element: Element): Box => {
     const { left, top, right, bottom } = parent.getBoundingClientRect();
-    const bar = parent.querySelector(':scope > .status-bar');
+    const bar = parent.querySelector(':scope > .work-top > .status-bar');
     const isBelow = bar !== null && element.closest('.column') !== null;
     return { left, right, bottom, top: isBelow ? bar.getBoundingClientRect().bottom : top };
   };

@@ -57,15 +57,20 @@ function Introduction(): JSX.Element | undefined {
 export function PlaygroundLayout(): JSX.Element {
   // A phone scrolls the introduction away, and keeps the headline in view instead.
   const isPhone = useMedia(UPRIGHT_PHONE);
+  const banner = (
+    <Banner isNested={isPhone}>
+      <Introduction />
+    </Banner>
+  );
   return (
     <>
-      <Banner>{!isPhone && <Introduction />}</Banner>
+      {!isPhone && banner}
       <Workspace
         name="playground"
         top={
           isPhone && (
             <>
-              <Introduction />
+              {banner}
               <StatusBar />
             </>
           )

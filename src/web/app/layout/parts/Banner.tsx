@@ -30,10 +30,20 @@ function WithNotice({ children }: { readonly children: ReactNode }): ReactNode {
   );
 }
 
+interface BannerProps {
+  /** Whether it is inside the main landmark, where a complementary one is not allowed. */
+  readonly isNested?: boolean;
+  readonly children?: ReactNode;
+}
+
 /** The line below the header. The most important notice covers its children. */
-export function Banner({ children }: { readonly children?: ReactNode }): JSX.Element {
+export function Banner({ isNested = false, children }: BannerProps): JSX.Element {
   return (
-    <aside className="banner" aria-label={useMessages().navigation.notices}>
+    <aside
+      className="banner"
+      role={isNested ? 'region' : undefined}
+      aria-label={useMessages().navigation.notices}
+    >
       <ErrorBoundary>
         <WithNotice>{children}</WithNotice>
       </ErrorBoundary>

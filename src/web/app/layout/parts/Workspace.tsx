@@ -5,7 +5,7 @@ import { useAppState, useMessages } from '#web/shared/hooks/playground-context.t
 interface WorkspaceProps {
   readonly name: LayoutName;
   /** Goes above the columns, which must then be stacked. */
-  readonly top?: ReactNode;
+  readonly top?: JSX.Element | false;
   readonly side: JSX.Element | false;
   readonly children: ReactNode;
 }
@@ -19,7 +19,7 @@ export function Workspace({ name, top, side, children }: WorkspaceProps): JSX.El
   return (
     <main className={`work work-${name}${side === false ? '' : ' work-with-side'}`} style={style}>
       <h1 className="visually-hidden">{messages.name}</h1>
-      {top}
+      {top && <div className="work-top">{top}</div>}
       <div className="column">{children}</div>
       {side}
     </main>

@@ -9,7 +9,7 @@ import '#web/features/course/card/lesson.css';
 
 const HANDS_MAX = 999;
 
-/** Moves to the next count on Enter, and from the last one to the reveal button, if there is one. */
+/** Moves to the next count on Enter, and from the last one to the slide's reveal button. */
 function focusNextOnEnter(event: KeyboardEvent<HTMLInputElement>): void {
   if (event.key !== 'Enter') return;
   const field = event.currentTarget;
