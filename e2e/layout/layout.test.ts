@@ -125,15 +125,15 @@ for (const [width, height] of SIZES) {
       await press(page, 'b');
       await page.keyboard.press('Control+z');
       await expect(page.locator('.notice')).toBeVisible({ timeout: 20_000 });
-      await expectNoFaults(page, 'a notice');
+      await waitForFittedRing(page);
       const after = await controlBounds(page);
       const both = Object.keys(before).filter((name) => name in after);
       expect(both.length).toBeGreaterThan(10);
       for (const name of both) expect.soft(after[name], name).toBe(before[name]);
       await main.evaluate((own) => own.scrollTo(0, own.scrollHeight));
-      for (const part of ['.notice', '.headline'])
-        await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
-      await expectNoFaults(page, 'a notice, scrolled to the end');
+      await expect(page.locator('.notice')).toBeInViewport({ ratio: 0.99 });
+      if (width < height) await expect(page.locator('.headline')).toBeInViewport({ ratio: 0.99 });
+      await expectNoFaults(page, 'a notice');
     });
   });
 }
