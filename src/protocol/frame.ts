@@ -388,3 +388,6 @@ export interface Frame {
 
 /** Wall time between frames when the user prefers reduced motion. */
 export const REDUCED_MOTION_MILLIS = 250;
+
+/** Wall time that the members take to move to a new layout. */
+export const GLIDE_MILLIS = 500;

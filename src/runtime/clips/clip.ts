@@ -106,6 +106,7 @@ export class Clip {
     playback.pace = pace;
     playback.tempo = tempo && ((now) => rateAt(tempo, now));
     playback.until = to;
+    playback.forClip();
     playback.inLesson = views !== undefined;
     let turn = this.#environment.now();
     const afterStep = async (): Promise<boolean> => {

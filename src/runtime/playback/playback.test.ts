@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { GLIDE_MILLIS } from '#protocol/frame.ts';
 import { Playback } from '#runtime/playback/playback.ts';
 import { LiveRunFixture } from '#runtime/testing/live-run-fixture.ts';
 
@@ -40,6 +41,33 @@ describe('Playback', () => {
       expect(due).toBe(frames);
     },
   );
+
+  it.each([
+    { inLesson: true, reducesMotion: false, waits: true },
+    { inLesson: true, reducesMotion: true, waits: false },
+    { inLesson: false, reducesMotion: false, waits: false },
+  ])('waits for the members to move only in a lesson with motion: %j', async (settings) => {
+    let wall = 0;
+    const playback = new Playback(() => wall);
+    playback.pace = { type: 'fixed', rate: 1 / 100 };
+    playback.inLesson = settings.inLesson;
+    playback.reducesMotion = settings.reducesMotion;
+    const lab = new LiveRunFixture(7);
+    /** Returns whether virtual time passes within some wall ms. */
+    const moves = async (millis: number): Promise<boolean> => {
+      const from = lab.run.playhead;
+      for (const end = wall + millis * MILLI; wall < end; wall += 50 * MILLI)
+        await playback.slice(lab.run, () => Promise.resolve(false));
+      return lab.run.playhead > from;
+    };
+    expect(await moves(100)).toBe(true);
+    for (const line of ['play isolate etcd-1', 'play heal']) {
+      await lab.type(line);
+      await moves(100);
+      expect(await moves(GLIDE_MILLIS - 100)).toBe(!settings.waits);
+      expect(await moves(GLIDE_MILLIS)).toBe(true);
+    }
+  });
 
   it('skips the delay between slices at the fastest speed unless it is idle', async () => {
     let wall = 0;

@@ -12,7 +12,7 @@ import { initialTerm } from '#runtime/frame/build.ts';
 import { isQuorumPossible } from '#runtime/frame/possible-quorum.ts';
 import { leaderName } from '#sim/conditions/evaluate-on-sim.ts';
 import type { StepSize } from '#protocol/controller.ts';
-import { REDUCED_MOTION_MILLIS, type PlaybackSpeed } from '#protocol/frame.ts';
+import { GLIDE_MILLIS, REDUCED_MOTION_MILLIS, type PlaybackSpeed } from '#protocol/frame.ts';
 
 /** Wall time between slices, in ms. */
 export const SLICE_MILLIS = 16;
@@ -40,6 +40,9 @@ const SIM_STEPS_MAX = 20_000;
 /** Maximum virtual time that one manual step advances, in µs. */
 const STEP_MICROS_MAX = 60_000_000;
 
+/** Wall µs for which a lesson waits while the members move. The page starts a little later. */
+const SETTLE_MICROS = (GLIDE_MILLIS + 150) * 1000;
+
 /** Returns whether to pause after the step that just ran. */
 export type StopPredicate = (run: LiveRun) => Promise<boolean>;
 
@@ -62,6 +65,10 @@ export class Playback {
   #lag = 0;
   /** Wall time at which {@link isFrameDue} last returned true. */
   #lastFrameAt = -Infinity;
+  /** The member count and the partition as of the last step. They decide the members' places. */
+  #grouping: string | undefined;
+  /** Wall time at which the members have reached their places on the page. */
+  #settledAt = -Infinity;
   /** Virtual time (µs) at which playback pauses, after running all steps up to and including it. */
   until: number | undefined;
   /** Whether the user prefers reduced motion. */
@@ -135,6 +142,12 @@ export class Playback {
     this.#adaptive.welcome();
   }
 
+  /** Plays for a clip, in which members change places at once and no election is hurried. */
+  forClip(): void {
+    this.reducesMotion = true;
+    this.#adaptive.followsDownload = false;
+  }
+
   /** Stops the clock. */
   halt(): void {
     this.#lastWall = undefined;
@@ -145,6 +158,8 @@ export class Playback {
   reset(): void {
     this.halt();
     this.#adaptive.reset();
+    this.#grouping = undefined;
+    this.#settledAt = -Infinity;
   }
 
   /**
@@ -176,6 +191,10 @@ export class Playback {
       const awaited = run.terminals.nextAwaited ?? Infinity;
       const end = this.until ?? Infinity;
       const next = Math.min(instant, awaited, end);
+      if (this.#isSettling(run, wall) && next > run.playhead) {
+        this.#rate = 0;
+        break;
+      }
       // Under traffic, the rate does not follow individual steps.
       if (played === 0 || !this.#catchesUp) this.#rate = this.#rateNow(run);
       if (next === Infinity) break;
@@ -203,6 +222,19 @@ export class Playback {
     if (this.#lastWall !== undefined) this.#recordLoad(run, wall, elapsed);
     if (run.terminals.busy) await run.pump();
     return played;
+  }
+
+  /** Returns whether a lesson must wait, so that nothing happens while the members move. */
+  #isSettling(run: LiveRun, wall: number): boolean {
+    if (!this.inLesson || this.reducesMotion || this.#pace.type === 'fastest') {
+      this.#grouping = undefined;
+      return false;
+    }
+    const { slots, links } = run.sim.core;
+    const grouping = JSON.stringify([slots.length, links.sides]);
+    if (grouping !== (this.#grouping ?? grouping)) this.#settledAt = wall + SETTLE_MICROS;
+    this.#grouping = grouping;
+    return wall < this.#settledAt;
   }
 
   #recordLoad(run: LiveRun, wall: number, unplayedMicros: number): void {

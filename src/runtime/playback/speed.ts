@@ -97,6 +97,9 @@ export class AdaptiveSpeed {
   /** Virtual time of a new cluster's first leader, or Infinity while it waits for one. */
   #firstLeaderAt: number | undefined;
 
+  /** Whether the viewer has waited for the download, so that the first election should be brief. */
+  followsDownload = true;
+
   /** Enables the slowdown for a user who has not seen an election or a request yet. */
   welcome(): void {
     this.#first = { election: true, request: true };
@@ -117,7 +120,8 @@ export class AdaptiveSpeed {
     // The bootstrap entries teach nothing, and the cluster serves no requests until they apply.
     if (startup === 'bootstrap') return IDLE_RATE;
     // The user has just arrived. The slow election is saved for the first one that they cause.
-    const slowdown = startup === 'election' ? ARRIVAL : this.#slowdown(scene);
+    const slowdown =
+      startup === 'election' && this.followsDownload ? ARRIVAL : this.#slowdown(scene);
     let rate = this.#quietRate(scene, wall);
     if (
       startup === undefined &&
