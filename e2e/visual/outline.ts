@@ -83,7 +83,7 @@ export function outlines(selectors: Readonly<Record<string, string>>): Record<st
       rounded(
         words(
           ...geometry,
-          // Members are placed by a style, so that they can glide.
+          // Members are placed by a style.
           element.matches('.member-place') &&
             element.getAttribute('style')?.match(/translate\(.*\)/)?.[0],
           !isGroup && paint(style),

@@ -8,8 +8,10 @@ import { fittingScale, minClusterViewHeight } from '#web/features/cluster/drawin
 import { useAppState, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ClusterView, useClusterViewScene } from '#web/features/cluster/ClusterView.tsx';
 import type { ClusterData } from '#web/features/cluster/drawing/cluster-data.ts';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { ExpectedCluster } from '#web/features/cluster/ExpectedCluster.tsx';
 import { KillButtons } from '#web/features/cluster/KillButtons.tsx';
+import { useGlide } from '#web/features/cluster/use-glide.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { presentationZoom } from '#web/shared/styles/breakpoints.ts';
 import { isPanelOpen } from '#web/store/navigation/layout.ts';
@@ -34,11 +36,21 @@ function projectedScale(fitting: number, count: number): number {
   return Math.max(least, count > 3 ? Math.min(fitting, 1.2 * least) : fitting);
 }
 
+function Ring({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
+  const shown = useGlide(scene);
+  return (
+    <>
+      <ClusterView scene={shown} />
+      <KillButtons scene={shown} />
+    </>
+  );
+}
+
 /** Shows the members as a ring, a space-time diagram or a table, in the space that it is given. */
 export function ClusterViewArea({ extra }: { readonly extra?: Partial<ClusterData> }): JSX.Element {
   const messages = useMessages();
   const { largeText, maxScale } = useLayout();
-  const [ref, place] = useSize<HTMLDivElement>();
+  const [ref, place] = useSize<HTMLDivElement>({ isUrgent: true });
   const count = useAppState((state) => state.frame?.members.length ?? 0);
   const expectsNewCluster = useAppState((state) => state.expectsNewCluster);
   const fitting =
@@ -91,12 +103,7 @@ export function ClusterViewArea({ extra }: { readonly extra?: Partial<ClusterDat
           ) : (
             <p className="cluster-view-empty">{messages.loading}</p>
           ))}
-        {scene !== undefined && view === 'ring' && (
-          <>
-            <ClusterView scene={scene} />
-            <KillButtons scene={scene} />
-          </>
-        )}
+        {scene !== undefined && view === 'ring' && <Ring scene={scene} />}
         {scene !== undefined && view === 'table' && (
           <LazyPart>
             <RingTable />

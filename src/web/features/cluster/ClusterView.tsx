@@ -164,7 +164,7 @@ function StrokeLine({
 export function ClusterView({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
   const messages = useMessages();
   const [svg, setSvg] = useState<SVGSVGElement | null>(null);
-  const stroke = useStroke(svg, scene);
+  const stroke = useStroke(svg, scene.glide?.destination ?? scene);
   const menu = useMenu({ type: 'stage' });
   return (
     <ClusterDrawing

@@ -12,9 +12,15 @@ interface KillButtonProps {
   readonly name: string;
   readonly action: 'kill' | 'restart' | 'start';
   readonly box: Box;
+  readonly isHidden: boolean | undefined;
 }
 
-const KillButton = memo(function KillButton({ name, action, box }: KillButtonProps): JSX.Element {
+const KillButton = memo(function KillButton({
+  name,
+  action,
+  box,
+  isHidden,
+}: KillButtonProps): JSX.Element {
   const text = useMessages().actions[action];
   const { clickMemberAction } = useActions();
   const { left, top, right, bottom } = box;
@@ -23,6 +29,7 @@ const KillButton = memo(function KillButton({ name, action, box }: KillButtonPro
       variant="plain"
       className="kill-button"
       style={{ left, top, width: right - left, height: bottom - top }}
+      data-hidden={isHidden || undefined}
       aria-label={`${text} ${name}`}
       onClick={() => clickMemberAction(action === 'kill' ? 'kill' : 'restart', name)}
     >
@@ -39,7 +46,7 @@ export function KillButtons({ scene }: { readonly scene: ClusterViewScene }): JS
   const unstarted = useAppState(({ frame }) => frame?.membership?.unstarted);
   return (
     <div hidden={isPicking}>
-      {scene.members.map(({ member, label, text }) => {
+      {scene.members.map(({ member, label, text, hidesButton }) => {
         // A removed member cannot rejoin, and one that was only added has no process to start.
         const isGone =
           text.life === 'absent' &&
@@ -47,7 +54,13 @@ export function KillButtons({ scene }: { readonly scene: ClusterViewScene }): JS
         if (label.button === undefined || isGone) return undefined;
         const action = isDown(member) ? (member.incarnation === 0 ? 'start' : 'restart') : 'kill';
         return (
-          <KillButton key={member.name} name={member.name} action={action} box={label.button} />
+          <KillButton
+            key={member.name}
+            name={member.name}
+            action={action}
+            box={label.button}
+            isHidden={hidesButton}
+          />
         );
       })}
     </div>

@@ -92,6 +92,7 @@ function contextAt(
   }));
   return {
     playground: { ...live, store, queries, source: simulatedSource(queries) },
+    isExport: true,
     ticker: {
       now: () => shown.frame.now,
       subscribe: () => () => undefined,

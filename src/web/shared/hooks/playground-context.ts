@@ -21,6 +21,8 @@ import { layoutOptionsOf, type LayoutOptions } from '#web/store/navigation/layou
 export interface PageContext {
   readonly playground: Playground;
   readonly ticker: FrameTicker;
+  /** Whether this is an exported picture, in which nothing may depend on wall time. */
+  readonly isExport?: true;
   /** Absent where there is no Course page. */
   readonly practiceJobs?: PracticeJobs;
   /** Absent where there is no Build Raft page, such as for a real cluster. */

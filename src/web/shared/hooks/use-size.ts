@@ -1,20 +1,31 @@
 /** Element size in whole px. */
 
 import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
+import { flushSync } from 'react-dom';
 
 export interface Size {
   readonly width: number;
   readonly height: number;
 }
 
-/**
- * Returns a ref and the observed element's content size, which is zero before the first layout.
- * @param measuresTwice repeats the first measurement before painting, for an element whose
- * neighbors only take up their space once they have measured themselves
- */
-export function useSize<T extends HTMLElement>(
+interface SizeOptions {
+  /**
+   * Repeats the first measurement before painting, for an element whose neighbors only take up
+   * their space once they have measured themselves.
+   */
+  readonly measuresTwice?: boolean;
+  /**
+   * Renders a change of height before it is painted, so that a drawing is never clipped. The
+   * element's height must not depend on its content.
+   */
+  readonly isUrgent?: boolean;
+}
+
+/** Returns a ref and the observed element's content size, which is zero before the first layout. */
+export function useSize<T extends HTMLElement>({
   measuresTwice = false,
-): readonly [RefObject<T | null>, Size] {
+  isUrgent = false,
+}: SizeOptions = {}): readonly [RefObject<T | null>, Size] {
   const ref = useRef<T>(null);
   const [size, setSize] = useState<Size>({ width: 0, height: 0 });
   const isSecondPass = measuresTwice && size.width > 0;
@@ -31,11 +42,17 @@ export function useSize<T extends HTMLElement>(
       );
     };
     read();
-    const observer = new ResizeObserver(read);
+    let width = element.clientWidth;
+    const observer = new ResizeObserver(() => {
+      // A new width can change the minimum height, which an observer would report as a loop.
+      if (isUrgent && width === element.clientWidth) flushSync(read);
+      else read();
+      width = element.clientWidth;
+    });
     observer.observe(element);
     return () => {
       observer.disconnect();
     };
-  }, [isSecondPass]);
+  }, [isSecondPass, isUrgent]);
   return [ref, size];
 }

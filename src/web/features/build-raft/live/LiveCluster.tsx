@@ -138,6 +138,7 @@ function MemberButtons({ scene, members, onCommand }: MemberButtonsProps): JSX.E
             variant="plain"
             className="kill-button"
             style={{ left, top, width: right - left, height: bottom - top }}
+            data-hidden={scene.members[at]?.hidesButton || undefined}
             aria-label={label}
             onClick={onClick}
           >

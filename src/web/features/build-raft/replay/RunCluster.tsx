@@ -24,6 +24,7 @@ import { storageNotes } from '#web/features/build-raft/replay/events/describe-st
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { TOUCH } from '#web/shared/styles/breakpoints.ts';
+import { useGlide } from '#web/features/cluster/use-glide.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { ClusterDrawing, type PartProps } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
 import { drawnClients, USUAL_DETAILS } from '#web/features/cluster/drawing/cluster-data.ts';
@@ -95,7 +96,7 @@ export function RunCluster(props: RunClusterProps): JSX.Element {
   const [ref, { width, height }] = useSize<HTMLDivElement>();
   const touch = useMedia(TOUCH);
   const hasControls = renderControls !== undefined;
-  const scene = useMemo(() => {
+  const settled = useMemo(() => {
     if (width === 0) return undefined;
     const clients = clientViews(index.clients, elementAt(index.records, position));
     const data = {
@@ -118,6 +119,7 @@ export function RunCluster(props: RunClusterProps): JSX.Element {
       hidesVerdict: true,
     });
   }, [index, position, members, partition, width, height, touch, hasControls, messages, text]);
+  const scene = useGlide(settled);
   const event = elementAt(index.events, position);
   const acting = !isPlaying && (event.type === 'handler' || event.type === 'crash') && event.member;
   const marked = useMemo(() => ({ acting, involved }), [acting, involved]);

@@ -1,13 +1,6 @@
 /** The drawing of a cluster. It reads no store: callers add behavior through parts and children. */
 
-import {
-  memo,
-  useState,
-  type ComponentProps,
-  type ComponentType,
-  type JSX,
-  type ReactNode,
-} from 'react';
+import { memo, type ComponentProps, type ComponentType, type JSX, type ReactNode } from 'react';
 import type { LessonHighlight } from '#protocol/lesson-picture.ts';
 import { highlightProps, isPartOf } from '#web/shared/drawing/highlight.ts';
 import { between, round } from '#web/shared/drawing/point.ts';
@@ -79,18 +72,25 @@ const Network = memo(function Network({
   links,
   notes,
   look,
+  sidesOpacity,
   highlights,
   parts: { Link = Unwrapped },
 }: LayerProps &
-  Pick<ClusterViewScene, 'regions' | 'divider' | 'links' | 'notes' | 'look'>): JSX.Element {
+  Pick<ClusterViewScene, 'regions' | 'divider' | 'links' | 'notes' | 'look'> & {
+    readonly sidesOpacity: number | undefined;
+  }): JSX.Element {
   const marks = (wanted: LessonHighlight['kind']) =>
     highlightProps(highlights, ({ kind }) => kind === wanted);
   return (
     <g>
       {regions.length > 0 && (
-        <g className="cut" {...marks('partition')}>
-          {regions.map(({ box, lines }) => (
-            <g key={`${box.left} ${box.top}`} {...marks('quorum')}>
+        <g className="cut" opacity={sidesOpacity} {...marks('partition')}>
+          {regions.map(({ box, lines, hidesTitle }) => (
+            <g
+              key={`${box.left} ${box.top}`}
+              data-hides-title={hidesTitle || undefined}
+              {...marks('quorum')}
+            >
               <rect className="side-region" rx={16} {...rectOf(box)} />
               <TextLines lines={lines} />
             </g>
@@ -138,7 +138,11 @@ const ClientFigure = memo(function ClientFigure({
     highlights.filter(({ kind }) => kind === 'client'),
   );
   return (
-    <g className={dimmed ? 'client dimmed' : 'client'} data-state={state}>
+    <g
+      className={dimmed ? 'client dimmed' : 'client'}
+      data-state={state}
+      data-hidden={shape.isHidden || undefined}
+    >
       {link.length > 0 && (
         <polyline className="client-link" points={link.map(({ x, y }) => `${x},${y}`).join(' ')} />
       )}
@@ -195,21 +199,6 @@ const PlacedMember = memo(function PlacedMember({
   );
 });
 
-/** Returns whether the members last moved because the cluster changed, and not the view's size. */
-function useIsRegrouped({ viewport, members, divider, regions }: ClusterViewScene): boolean {
-  const places = divider + members.map(({ place }) => `${place.x} ${place.y}`).join();
-  const sides = regions.length;
-  const [last, setLast] = useState({ viewport, places, sides, isRegrouped: false });
-  if (last.viewport !== viewport || last.places !== places)
-    setLast({
-      viewport,
-      places,
-      sides,
-      isRegrouped: last.viewport === viewport || last.sides !== sides,
-    });
-  return last.isRegrouped;
-}
-
 interface ClusterDrawingProps extends Partial<LayerProps>, ComponentProps<'svg'> {
   readonly scene: ClusterViewScene;
   /** The time (µs) at which the election timers are drawn, unless there is a `Timer` part. */
@@ -228,19 +217,19 @@ export function ClusterDrawing({
 }: ClusterDrawingProps): JSX.Element {
   const { width, height, scale, look, regions, divider, links, notes } = scene;
   const layer = { highlights, parts };
-  const isRegrouped = useIsRegrouped(scene);
+  const sidesOpacity = scene.glide?.sidesOpacity;
   return (
     <svg
       className={['cluster-drawing', regions.length > 0 && 'cluster-split', className]
         .filter(Boolean)
         .join(' ')}
-      data-regrouped={isRegrouped || undefined}
+      data-gliding={scene.glide && true}
       width={round(width * scale)}
       height={round(height * scale)}
       viewBox={`0 0 ${width} ${height}`}
       {...svg}
     >
-      <Network key={divider} {...{ regions, divider, links, notes, look }} {...layer} />
+      <Network {...{ regions, divider, links, notes, look, sidesOpacity }} {...layer} />
       {scene.clients.map((shape) => (
         <ClientFigure key={shape.name} shape={shape} {...layer} />
       ))}

@@ -40,17 +40,11 @@ export interface TimerProps {
   readonly radius: number;
 }
 
-export function TimerArc({
-  timer,
-  radius,
-  now,
-}: TimerProps & { readonly now: number }): JSX.Element {
-  return (
-    <path
-      className="timer"
-      d={timerArc(radius, (timer.firesAt - now) / Math.max(1, timer.fullMicros))}
-    />
-  );
+export const timerPath = ({ timer, radius }: TimerProps, now: number): string =>
+  timerArc(radius, (timer.firesAt - now) / Math.max(1, timer.fullMicros));
+
+export function TimerArc({ now, ...props }: TimerProps & { readonly now: number }): JSX.Element {
+  return <path className="timer" d={timerPath(props, now)} />;
 }
 
 /** Draws a crown above the origin. It is hollow for a leader without a quorum. */
@@ -210,7 +204,11 @@ export function MemberDrawing({
           <Crown hollow={lacksQuorum} />
         </g>
       )}
-      <g className="member-label" transform={`translate(${-place.x} ${-place.y})`}>
+      <g
+        className="member-label"
+        data-hidden={shape.hidesLabel || undefined}
+        transform={`translate(${-place.x} ${-place.y})`}
+      >
         {lines.map((line) => (
           <rect
             key={`${line.kind} ${line.y}`}

@@ -32,6 +32,8 @@ export interface ClientShape extends DrawnClient {
   readonly lines: readonly TextLine[];
   /** The corners of the line to its member. Empty if it has none. */
   readonly link: readonly Point[];
+  /** Set during a glide, while the client would cover something. */
+  readonly isHidden?: boolean;
 }
 
 /** The width of the figure, with the gap beside it, in pixels. */
@@ -134,6 +136,23 @@ function clientLines(
     });
 }
 
+/** Returns the corners of the line from a client at `place` to the member that it calls. */
+export function clientLink(
+  client: DrawnClient,
+  place: Point,
+  members: readonly MemberDisc[],
+): readonly Point[] {
+  const target = members.find(({ member }) => member.name === client.member);
+  if (target === undefined || client.request === undefined) return [];
+  const via = detours(
+    place,
+    target.place,
+    members.filter((each) => each !== target),
+  );
+  const end = towards(target.place, via.at(-1) ?? place, target.radius + RING_GAP);
+  return [place, ...via, end].map(rounded);
+}
+
 export function clientShape(
   client: DrawnClient,
   slot: Box,
@@ -151,13 +170,5 @@ export function clientShape(
     x: clamp(aim.x, box.left - 3, isSteep ? Math.min(right, box.left + 2 * FIGURE) : right + 3),
     y: clamp(aim.y, box.top, box.bottom),
   };
-  if (target === undefined || client.request === undefined)
-    return { ...client, box, place, lines, link: [] };
-  const via = detours(
-    place,
-    aim,
-    members.filter((each) => each !== target),
-  );
-  const end = towards(aim, via.at(-1) ?? place, target.radius + RING_GAP);
-  return { ...client, box, place, lines, link: [place, ...via, end].map(rounded) };
+  return { ...client, box, place, lines, link: clientLink(client, place, members) };
 }

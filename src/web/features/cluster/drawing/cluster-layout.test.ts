@@ -26,8 +26,13 @@ import {
   lineBox,
   type ClusterViewScene,
 } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { planGlide, sceneDuring } from '#web/features/cluster/drawing/glide.ts';
 import { RING_WIDTH } from '#web/features/cluster/drawing/cluster-view-shape.ts';
-import { fittingScale, minClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
+import {
+  fittingScale,
+  labelSideOf,
+  minClusterViewHeight,
+} from '#web/features/cluster/drawing/ring-layout.ts';
 import { sampleMember, sampleMembers } from '#web/shared/testing/samples.ts';
 
 /** Lists the overlaps if every member had a crown. */
@@ -301,3 +306,49 @@ it.each([190, 220, 260])(
     expect(polygonArea(members.map(({ place }) => [place.x, place.y]))).toBeLessThan(0);
   },
 );
+
+describe('when a partition forms or heals', () => {
+  const isolated = (count: number, name: string): string[][] => [
+    [name],
+    NAMES.slice(0, count).filter((each) => each !== name),
+  ];
+
+  it.each([
+    [3, 840, 300],
+    [5, 840, 300],
+    [9, 840, 300],
+    [3, 368, 290],
+    [5, 368, 390],
+    [9, 368, 390],
+  ])('%i members pass each other in a view of %i × %i', (count, width, height) => {
+    const whole = sceneOf(count, width, height);
+    const partitions = [dealt(count, 2), ...NAMES.slice(0, count).map((n) => isolated(count, n))];
+    for (const partition of sampleEvery(3, partitions)) {
+      const split = sceneOf(count, width, height, {}, { partition });
+      for (const [from, to] of [[whole, split] as const, [split, whole] as const]) {
+        const glide = planGlide(from, to);
+        const gaps = range(0, 1, 1 / 30).flatMap((share) => {
+          const { members } = sceneDuring(glide, to, share);
+          return members.flatMap((a, at) =>
+            members
+              .slice(at + 1)
+              .map(
+                (b) =>
+                  Math.hypot(a.place.x - b.place.x, a.place.y - b.place.y) - a.radius - b.radius,
+              ),
+          );
+        });
+        expect.soft(Math.min(...gaps), partition.join(' / ')).toBeGreaterThan(0);
+        expect(sceneDuring(glide, to, 1).members).toMatchObject(
+          to.members.map(({ place, radius }) => ({ place, radius, hidesLabel: false })),
+        );
+      }
+    }
+  });
+
+  it.each([0, 1, 2])('member %i keeps the side of its label and button when it is alone', (at) => {
+    const sideIn = (partition: string[][]) =>
+      sceneOf(3, 1000, 380, {}, { partition }).members.map(labelSideOf)[at];
+    expect(sideIn(isolated(3, `etcd-${at + 1}`))).toEqual(sideIn([]));
+  });
+});

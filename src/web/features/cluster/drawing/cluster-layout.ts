@@ -22,12 +22,15 @@ import {
 import {
   COMPACT_WIDTH,
   layOutRing,
+  type LabelSide,
   type MemberSize,
   type Ring,
 } from '#web/features/cluster/drawing/ring-layout.ts';
 
-interface Group {
+export interface Group {
   readonly members: number;
+  /** The sides that the members' labels should be on, if there is room. */
+  readonly labelSides?: readonly LabelSide[];
   /** The number of clients to keep room for. */
   readonly clients: number;
 }
@@ -175,7 +178,7 @@ function layOutRegion(
           widthOf(area) * heightOf(area) >
           group.members * (size.labelWidth * size.labelHeight + (2 * size.radius + 14) ** 2),
       );
-      const ring = layOutRing(group.members, size, areas, clients);
+      const ring = layOutRing(group.members, size, areas, clients, group.labelSides);
       return (
         ring && {
           value: { box, title, inner, clients, slots: ring.slots },

@@ -21,9 +21,18 @@ function characterWidth(character: string): number {
   return /[\dA-Z]/u.test(character) ? 0.65 : 0.61;
 }
 
+/** The labels of messages are measured on every animation frame. */
+const ASCII_WIDTHS = Array.from({ length: 128 }, (_, code) =>
+  characterWidth(String.fromCharCode(code)),
+);
+
 /** Estimates the width of a text in pixels. */
-export const textWidth = (text: string, size: number): number =>
-  [...text].reduce((sum, character) => sum + characterWidth(character) * size, 0);
+export function textWidth(text: string, size: number): number {
+  let width = 0;
+  for (const character of text)
+    width += (ASCII_WIDTHS[character.charCodeAt(0)] ?? characterWidth(character)) * size;
+  return width;
+}
 
 /** Returns the box of a line of text with its baseline at `at`. */
 export function textBox(at: LabelPlace, text: string, size: number): Box {
@@ -92,6 +101,9 @@ export const rectOf = (box: Box) => ({
 /** Returns a box that is larger by `x` pixels at the sides, and by `y` at the top and bottom. */
 export const grow = (box: Box, x: number, y = x): Box =>
   boxAt(box.left - x, box.top - y, widthOf(box) + 2 * x, heightOf(box) + 2 * y);
+
+export const shift = (box: Box, { x, y }: Point): Box =>
+  boxAt(box.left + x, box.top + y, widthOf(box), heightOf(box));
 
 export const contains = (outer: Box, box: Box): boolean =>
   box.left >= outer.left &&

@@ -18,6 +18,7 @@ import {
   layOutCluster,
   regionGap,
   type ClusterLayout,
+  type Group,
   type LayoutNeeds,
   type RegionLayout,
 } from '#web/features/cluster/drawing/cluster-layout.ts';
@@ -58,13 +59,16 @@ import {
   withUnstarted,
   type Side,
 } from '#web/features/cluster/drawing/membership.ts';
-import { COMPACT_WIDTH } from '#web/features/cluster/drawing/ring-layout.ts';
+import { COMPACT_WIDTH, labelSideOf } from '#web/features/cluster/drawing/ring-layout.ts';
 
 export interface MemberShape extends MemberSlot, MemberDisc {
   readonly text: MemberText;
   readonly lines: readonly TextLine[];
   /** The election timer, if it is shown and running. */
   readonly timer: { readonly firesAt: number; readonly fullMicros: number } | undefined;
+  /** Set during a glide, while the label or the button would cover something. */
+  readonly hidesLabel?: boolean;
+  readonly hidesButton?: boolean;
 }
 
 export const timerShape = (timer: MemberView['timer'], fullMicros?: number): MemberShape['timer'] =>
@@ -74,6 +78,7 @@ export const timerShape = (timer: MemberView['timer'], fullMicros?: number): Mem
 export interface RegionShape {
   readonly box: Box;
   readonly lines: readonly TextLine[];
+  readonly hidesTitle?: boolean;
 }
 
 /** The settings that all members of a drawing share. */
@@ -100,6 +105,8 @@ export interface ClusterViewScene extends Pick<ClusterLayout, 'width' | 'height'
   readonly clients: readonly ClientShape[];
   /** The space that is left for messages and tallies. */
   readonly space: Space;
+  /** Set while the members are on their way to a new layout. */
+  readonly glide?: { readonly destination: ClusterViewScene; readonly sidesOpacity: number };
 }
 
 const CLIENTS_MAX = 5;
@@ -170,16 +177,13 @@ const seatings = new WeakMap<RegionLayout, (readonly Box[])[]>();
 /** Lays out the members, and moves them only if the clients that matter find no room otherwise. */
 function arrange(
   needs: Omit<LayoutNeeds, 'groups'>,
-  sides: readonly Side[],
+  sides: readonly Omit<Group, 'clients'>[],
   clients: readonly (readonly DrawnClient[])[],
   matters: (client: DrawnClient) => boolean,
   spare: number,
 ) {
   const attempt = (countOf: (own: readonly DrawnClient[]) => number) => {
-    const groups = sides.map(({ members }, at) => ({
-      members: members.length,
-      clients: countOf(elementAt(clients, at)),
-    }));
+    const groups = sides.map((side, at) => ({ ...side, clients: countOf(elementAt(clients, at)) }));
     const layout = layOutCluster({ ...needs, groups });
     const seats = layout.regions.flatMap((region, at) => {
       const { inner, title, slots, clients: reserved } = region;
@@ -280,15 +284,26 @@ export function clusterViewScene(data: ClusterData, options: SceneOptions): Clus
     buttonHeight: options.touch === true ? 44 : 30,
   };
   const matters = ({ request }: DrawnClient): boolean => request !== undefined || !hasIndexes;
+  const spare = size === 'thumbnail' ? 0 : 1;
+  // In a partition, each label stays on the side of its member where it is without one.
+  const usualSides =
+    sides.length > 1
+      ? arrange(needs, [{ members: all.length }], [[]], matters, spare).layout.regions.flatMap(
+          ({ slots }) => slots.map(labelSideOf),
+        )
+      : undefined;
   const { layout, seats } = arrange(
     needs,
-    sides,
+    sides.map(({ members }) => ({
+      members: members.length,
+      labelSides: members.flatMap((member) => usualSides?.[all.indexOf(member)] ?? []),
+    })),
     clientsBySide(
       data.clients.filter(({ member }) => (data.seenBy ?? member) === member),
       sides,
     ),
     matters,
-    size === 'thumbnail' ? 0 : 1,
+    spare,
   );
   const { width, height, scale } = layout;
 

@@ -44,6 +44,11 @@ function noteOf(links: readonly LinkView[], a: string, b: string): string {
 const isCut = (links: readonly LinkView[], from: string, to: string): boolean =>
   links.some((link) => link.cut && link.from === from && link.to === to);
 
+export const linkEnds = (from: MemberDisc, to: MemberDisc): Pick<LinkShape, 'a' | 'b'> => ({
+  a: rounded(towards(from.place, to.place, from.radius + RING_GAP)),
+  b: rounded(towards(to.place, from.place, to.radius + RING_GAP)),
+});
+
 /** Returns one link per pair of members. */
 export function linkShapes(
   shapes: readonly MemberDisc[],
@@ -53,13 +58,10 @@ export function linkShapes(
     shapes.slice(at + 1).map((to): LinkShape => {
       const [one, other] = [from.member.name, to.member.name];
       const [there, back] = [isCut(links, one, other), isCut(links, other, one)];
-      const a = towards(from.place, to.place, from.radius + RING_GAP);
-      const b = towards(to.place, from.place, to.radius + RING_GAP);
       return {
         from: one,
         to: other,
-        a: rounded(a),
-        b: rounded(b),
+        ...linkEnds(from, to),
         severed: there && back,
         oneWay: there === back ? undefined : there ? 'there' : 'back',
         isAcross: partition.filter((side) => side.includes(one) || side.includes(other)).length > 1,

@@ -301,22 +301,53 @@ function tidiness(slots: readonly MemberSlot[]): number {
   );
 }
 
+/** Where a label and its button are, relative to their member. */
+export interface LabelSide {
+  readonly isBelow: boolean;
+  readonly isLeft: boolean;
+}
+
+export const labelSideOf = ({ place, label: { anchor, button } }: MemberSlot): LabelSide => ({
+  isBelow: anchor === 'middle',
+  isLeft: anchor === 'middle' ? button !== undefined && button.right < place.x : anchor === 'end',
+});
+
+/** How much a ring is preferred for leaving the labels on their usual sides. */
+const USUAL_WEIGHT = 1.3;
+
+/** Returns the ways to place the labels of a shape's members, each with its weight. */
+function labelChoices(points: readonly Point[], usual: readonly LabelSide[]) {
+  const choices = LABEL_RULES.map(([isBelow, weight]) => ({
+    poses: points.map((unit) => ({ unit, isBelow: isBelow(unit) })),
+    weight,
+  }));
+  if (usual.length === 0) return choices;
+  // Labels and buttons still face outward, or they would cover the links.
+  const poses = usual.map(({ isBelow, isLeft }, at) => {
+    const { x, y } = elementAt(points, at);
+    return { unit: { x: x === 0 && isLeft ? -1 : x, y }, isBelow };
+  });
+  return [{ poses, weight: USUAL_WEIGHT }, ...choices];
+}
+
 /**
  * Returns the best arrangement of `count` members that avoids the boxes that are taken.
  * @param areas the parts of the view to try, most central first
+ * @param usual the sides that the labels should stay on if there is room, or none
  */
 export function layOutRing(
   count: number,
   size: MemberSize,
   areas: readonly Box[],
   taken: readonly Box[],
+  usual: readonly LabelSide[] = [],
 ): Ring | undefined {
   if (count === 0) return { slots: [], score: LINK_MAX, link: LINK_MAX };
   const { radius } = size;
   let best: Ring | undefined;
   for (const [points, shapeWeight] of shapesOf(count))
-    for (const [isBelow, ruleWeight] of LABEL_RULES) {
-      const prints = points.map((unit) => footprint(unit, isBelow(unit), size));
+    for (const { poses, weight } of labelChoices(points, usual)) {
+      const prints = poses.map(({ unit, isBelow }) => footprint(unit, isBelow, size));
       for (const [order, area] of areas.entries())
         for (const share of [1, 0.75]) {
           const places = stretch(points, prints, area, share);
@@ -324,15 +355,16 @@ export function layOutRing(
           const link = shortestLink(places, radius);
           // A pair reads from left to right, so that it does not swap when the view changes.
           const isSwapped = count === 2 && elementAt(places, 0).x > elementAt(places, 1).x;
-          const most = link * shapeWeight * ruleWeight * (1 - order / 20) * (isSwapped ? 0.3 : 1);
+          const most = link * shapeWeight * weight * (1 - order / 20) * (isSwapped ? 0.3 : 1);
           if (most <= (best?.score ?? 0)) continue;
           const members = places.map((place, at) => {
-            const unit = elementAt(points, at);
-            return { place, radius, label: labelAt(place, unit, isBelow(unit), size) };
+            const { unit, isBelow } = elementAt(poses, at);
+            return { place, radius, label: labelAt(place, unit, isBelow, size) };
           });
           const slots = crowned(members, area, taken);
           if (slots === undefined) continue;
           const score = most * tidiness(slots);
+          if (weight === USUAL_WEIGHT && score < most) continue;
           if (score > (best?.score ?? 0)) best = { slots, score, link };
         }
     }

@@ -28,6 +28,7 @@ import {
   type ClusterViewScene,
 } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { sidesOf, withUnstarted } from '#web/features/cluster/drawing/membership.ts';
+import { useGlide } from '#web/features/cluster/use-glide.ts';
 import { LiveTimer } from '#web/features/cluster/LiveTimer.tsx';
 import { fullRingMicros } from '#web/features/course/picture/drawing/full-ring.ts';
 import {
@@ -164,10 +165,11 @@ function Stage(props: StageProps): JSX.Element {
   const feed = useAppState((state) => state.feed);
   const { size } = props;
   const zoom = withUnstarted(props.frame).length === 1 && hasRoom(size) ? LONE_MEMBER_ZOOM : 1;
-  const scene = useScene(
+  const settled = useScene(
     { ...props, size: { width: size.width / zoom, height: size.height / zoom } },
     seenBy,
   );
+  const scene = useGlide(settled);
   const frame = useMemo(() => {
     if (seenBy === undefined) return props.frame;
     const messages = arrivingNext(props.frame.messages, seenBy);
@@ -220,7 +222,7 @@ function QuorumCount({ guided, frame }: Pick<StageProps, 'guided' | 'frame'>): J
 export function ClusterPicture({ lesson, guided }: PictureProps): JSX.Element {
   const frame = useAppState((state) => state.frame);
   // On a phone, the log takes its height from the cluster.
-  const [area, size] = useSize<HTMLDivElement>(useMedia(NARROW));
+  const [area, size] = useSize<HTMLDivElement>({ measuresTwice: useMedia(NARROW), isUrgent: true });
   return (
     <>
       {frame !== undefined && guided.picture.details.includes('quorum') && (

@@ -120,6 +120,7 @@ export function TallyMeter({ meter, words, hasTerms }: MeterProps): JSX.Element 
   return (
     <g
       className={`tally ${termClass(hasTerms ? tally.term : 0)}`}
+      data-hidden={meter.isHidden || undefined}
       role="img"
       aria-label={words.clauses([tallyText(tally, words), tally.member])}
     >

@@ -13,6 +13,7 @@ import {
   isFree,
   nearestIn,
   occupy,
+  shift,
   touchesDisc,
   type Space,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
@@ -20,7 +21,11 @@ import {
   lineBox,
   type ClusterViewScene,
 } from '#web/features/cluster/drawing/cluster-view-scene.ts';
-import { RING_GAP, type Box } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import {
+  RING_GAP,
+  type Box,
+  type MemberDisc,
+} from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 /** The sizes do not depend on the text, so that a meter stays in place while it counts. */
 const METERS = [
@@ -60,9 +65,15 @@ export interface MeterShape {
   readonly isNamed: boolean;
   /** The SVG path from the member's ring to the meter. It skips the texts on the way. */
   readonly pointer: string;
+  /** Set during a glide, while the meter would cover something. */
+  readonly isHidden?: boolean;
 }
 
 type MeterPlace = Omit<MeterShape, 'tally'>;
+
+/** Returns the point on a member's ring that faces its meter. */
+const anchorOf = ({ place, radius }: MemberDisc, box: Box): Point =>
+  towards(place, nearestIn(box, place), radius + RING_GAP - 2);
 
 function pointerPath(anchor: Point, box: Box, { members, clients }: ClusterViewScene): string {
   const boxes = [...members, ...clients].flatMap(({ lines }) => lines.map(lineBox));
@@ -109,7 +120,7 @@ function placeMeter(name: string, scene: ClusterViewScene, space: Space): MeterP
           : wanted.left;
         const box = { ...wanted, left, right: left + size.width };
         if (!isFree(grow(box, 2), space) || (side && !contains(side.box, box))) continue;
-        const anchor = towards(place, nearestIn(box, place), radius + RING_GAP - 2);
+        const anchor = anchorOf(own, box);
         const cost = base + penaltyOf(box, anchor, size.isNamed);
         if (cost >= least) continue;
         [best, least] = [
@@ -131,11 +142,32 @@ const searches = new WeakMap<
   }
 >();
 
-/** Returns the meters that fit, and the space that they leave. */
-export function placeMeters(
+interface Meters {
+  readonly meters: readonly MeterShape[];
+  readonly space: Space;
+}
+
+/** Moves each meter of a glide's destination along with its member. */
+function followMembers(
   scene: ClusterViewScene,
+  destination: ClusterViewScene,
   tallies: readonly TallyView[],
-): { readonly meters: readonly MeterShape[]; readonly space: Space } {
+): Meters {
+  let { space } = scene;
+  const meters = placeMeters(destination, tallies).meters.map((meter) => {
+    const at = scene.members.findIndex(({ member }) => member.name === meter.tally.member);
+    const [own, end] = [elementAt(scene.members, at), elementAt(destination.members, at).place];
+    const box = shift(meter.box, { x: own.place.x - end.x, y: own.place.y - end.y });
+    if (!isFree(box, space)) return { ...meter, box, pointer: '', isHidden: true };
+    space = occupy(space, [box]);
+    return { ...meter, box, pointer: pointerPath(anchorOf(own, box), box, scene) };
+  });
+  return { meters, space };
+}
+
+/** Returns the meters that fit, and the space that they leave. */
+export function placeMeters(scene: ClusterViewScene, tallies: readonly TallyView[]): Meters {
+  if (scene.glide !== undefined) return followMembers(scene, scene.glide.destination, tallies);
   const key = JSON.stringify([
     tallies.map(({ member }) => member),
     scene.members.map(({ place, radius }) => [place, radius]),
