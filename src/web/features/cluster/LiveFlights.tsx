@@ -1,6 +1,8 @@
 /** Connects the layer of messages and tallies to the live run. */
 
 import { useMemo, type JSX } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { PlaygroundState } from '#web/store/state.ts';
 import type { MessageView } from '#protocol/frame.ts';
 import {
   useActions,
@@ -19,11 +21,21 @@ import { recentLosses, withFailure } from '#web/features/cluster/drawing/flight/
 
 type LiveProps = Pick<FlightLayerProps, 'scene'> & Partial<FlightLayerProps>;
 
+/** Selects the parts of a frame that the layer draws. Most frames change none of them. */
+const flightsOf = ({ frame }: PlaygroundState) =>
+  frame && {
+    messages: frame.messages,
+    crowd: frame.crowd,
+    tallies: frame.tallies,
+    playing: frame.playing,
+    rate: frame.rate,
+  };
+
 /** Draws the current frame on every animation frame. The props replace the frame's own data. */
 export function LiveFlights(props: LiveProps): JSX.Element | undefined {
   const words = useMessages();
   const { ticker } = usePage();
-  const frame = useAppState((state) => state.frame);
+  const frame = useAppState(useShallow(flightsOf));
   const feed = useAppState((state) => state.feed);
   const losses = useMemo(() => recentLosses(feed), [feed]);
   const counted = props.tallies ?? frame?.tallies;

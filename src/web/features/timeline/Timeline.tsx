@@ -1,22 +1,27 @@
 /** Timeline scrubber. */
 
-import { memo, useMemo, type JSX, type KeyboardEvent } from 'react';
+import { memo, useMemo, useRef, type JSX, type KeyboardEvent } from 'react';
 import type { BranchView } from '#protocol/controller.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { decisionPointScene } from '#web/features/timeline/drawing/decision-point-scene.ts';
-import { TIMELINE_ROWS, TimelineDrawing } from '#web/features/timeline/drawing/TimelineDrawing.tsx';
+import {
+  moveHead,
+  TIMELINE_ROWS,
+  TimelineDrawing,
+} from '#web/features/timeline/drawing/TimelineDrawing.tsx';
 import {
   timelineHighlights,
   coarseTimes,
   timelineScene,
 } from '#web/features/timeline/drawing/timeline-scene.ts';
-import { useNow } from '#web/shared/hooks/use-now.ts';
+import { useEachFrame, useReadableNow } from '#web/shared/hooks/use-now.ts';
 import {
   useLayout,
   useActions,
   useAppState,
   useMessages,
+  usePage,
 } from '#web/shared/hooks/playground-context.ts';
 import { useThrottledState } from '#web/shared/hooks/use-throttled-state.ts';
 import { timelineStrip } from '#web/features/timeline/drawing/timeline-strip.ts';
@@ -40,7 +45,13 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
   const recorded = useAppState(({ frame }) => (isPast(frame) ? frame.head : 0));
   const isPresenting = useLayout().largeText;
   const { seek, step, stepBack, goToBranch } = useActions();
-  const now = useNow(true);
+  const { ticker } = usePage();
+  // At the head of the run, only the playhead has to follow every animation frame.
+  const now = useReadableNow(
+    (next, shown) =>
+      recorded > 0 || coarseTimes(next, next).join() !== coarseTimes(shown, shown).join(),
+  );
+  const latestHead = (): number => Math.max(ticker.now(), recorded);
   const head = Math.max(now, recorded);
   const since = useAppState(({ frame }) => frame?.since ?? 0);
   const [coarseHead, coarseNow] = coarseTimes(head, now);
@@ -66,8 +77,12 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
       answer?.type === 'decided' ? decisionPointScene(answer, view, TIMELINE_ROWS) : undefined,
     [answer, view],
   );
+  const drawing = useRef<SVGSVGElement>(null);
+  useEachFrame((at) => {
+    if (drawing.current !== null) moveHead(drawing.current, scene, at, Math.max(at, recorded));
+  });
   const ref = useScrubbing(
-    (x) => Math.round(Math.min(head, Math.max(0, scene.scale.invert(x)))),
+    (x) => Math.round(Math.min(latestHead(), Math.max(0, scene.scale.invert(x)))),
     seek,
   );
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -80,7 +95,7 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
       PageDown: () => seek(Math.max(0, now - PAGE_MICROS)),
       PageUp: () => seek(now + PAGE_MICROS),
       Home: () => seek(0),
-      End: () => seek(head),
+      End: () => seek(latestHead()),
     };
     const chosen = act[event.key];
     // Presentation clickers send PageUp and PageDown, which must step regardless of focus.
@@ -103,6 +118,7 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
         onKeyDown={onKeyDown}
       >
         <TimelineDrawing
+          ref={drawing}
           scene={scene}
           messages={messages}
           now={now}

@@ -7,7 +7,7 @@ import { Card } from '#web/shared/components/Card.tsx';
 import { useAppState, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { BREAKPOINTS, TOUCH } from '#web/shared/styles/breakpoints.ts';
-import { useNow } from '#web/shared/hooks/use-now.ts';
+import { useReadableNow } from '#web/shared/hooks/use-now.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { isPast, isAtRecordedEnd } from '#web/features/timeline/is-past.ts';
 import { PlaybackButtons, SpeedChoice } from '#web/features/timeline/PlaybackControls.tsx';
@@ -22,7 +22,7 @@ function Clock(): JSX.Element {
   const messages = useMessages();
   return (
     <output className="clock" aria-live="off">
-      {messages.transport.now(useNow(true))}
+      {messages.transport.now(useReadableNow())}
     </output>
   );
 }

@@ -1,6 +1,6 @@
 /** Renders the timeline as SVG. */
 
-import { memo, useId, type JSX } from 'react';
+import { memo, useId, type JSX, type Ref } from 'react';
 import { round } from '#web/shared/drawing/point.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { placeBandLabels } from '#web/features/timeline/drawing/band-label.ts';
@@ -9,6 +9,7 @@ import type {
   TimelineHighlight,
   TimelineScene,
 } from '#web/features/timeline/drawing/timeline-scene.ts';
+import { updateAttribute } from '#web/shared/drawing/update-attribute.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import '#web/features/timeline/drawing/timeline-drawing.css';
 
@@ -177,19 +178,42 @@ interface TimelineDrawingProps extends LayerProps {
   readonly head?: number;
   /** Causes and effects of the hovered or selected item. */
   readonly lit?: readonly TimelineHighlight[];
+  readonly ref?: Ref<SVGSVGElement>;
+}
+
+const PLAYHEAD_WIDTH = 3;
+
+/** Returns the positions of the playhead and of the end of the run, in px. */
+const positionsOf = ({ scale, width }: TimelineScene, now: number, head: number) =>
+  [round(scale(now)), round(Math.min(width, scale(head)))] as const;
+
+/** Moves the playhead and the end of the run in a drawing, without rendering it. */
+export function moveHead(
+  svg: SVGSVGElement,
+  scene: TimelineScene,
+  now: number,
+  head: number,
+): void {
+  const [playhead, end] = positionsOf(scene, now, head);
+  const track = svg.querySelector('.timeline-track');
+  updateAttribute(track, 'x', end);
+  updateAttribute(track, 'width', round(scene.width - end));
+  updateAttribute(svg.querySelector('.playhead'), 'x', playhead - PLAYHEAD_WIDTH / 2);
 }
 
 export function TimelineDrawing({
   now,
   head = now,
   lit = NOTHING_LIT,
+  ref,
   ...layer
 }: TimelineDrawingProps): JSX.Element {
-  const { scale, width } = layer.scene;
+  const { width } = layer.scene;
   const { transport } = layer.messages;
-  const [playhead, end] = [round(scale(now)), round(Math.min(width, scale(head)))];
+  const [playhead, end] = positionsOf(layer.scene, now, head);
   return (
     <svg
+      ref={ref}
       className="timeline-drawing"
       width={width}
       height={HEIGHT}
@@ -209,7 +233,14 @@ export function TimelineDrawing({
         />
       )}
       <Highlights lit={lit} />
-      <rect className="playhead" x={playhead - 1.5} y={-2} width={3} height={BAND + 4} rx={1.5} />
+      <rect
+        className="playhead"
+        x={playhead - PLAYHEAD_WIDTH / 2}
+        y={-2}
+        width={PLAYHEAD_WIDTH}
+        height={BAND + 4}
+        rx={1.5}
+      />
     </svg>
   );
 }
