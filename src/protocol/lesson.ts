@@ -5,7 +5,8 @@
 
 import type { AnimationView } from '#protocol/lesson-animation.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
-import type { GuidedView, PictureView } from '#protocol/lesson-picture.ts';
+import type { GuidedView } from '#protocol/lesson-picture.ts';
+import type { IllustrationView } from '#protocol/example-labels.ts';
 
 /**
  * Outcomes whose decision point a lesson can query: the leader at the end of a step, or the first
@@ -105,7 +106,7 @@ export interface LessonView {
   /** Set if the first step has a `picture:`, and so decides what the page shows. */
   readonly guided?: GuidedView;
   /** Set if the header has a `picture:`, which adds to the playground's own views. */
-  readonly illustration?: PictureView;
+  readonly illustration?: IllustrationView;
   /** Set once a guided step has something to play, which is never before its answer or action. */
   readonly animation?: AnimationView;
 }

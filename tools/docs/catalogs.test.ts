@@ -15,6 +15,9 @@ import { LESSON_CLIENT } from '#runtime/lessons/play-lesson.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
+import { textWidth } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { NOTE_WIDTH } from '#web/features/cluster/drawing/member-label.ts';
+import { noteLinesOf } from '#web/features/examples/picture/note-lines.ts';
 
 import {
   EXAMPLE_CATALOG,
@@ -64,6 +67,19 @@ describe('the generated lists (to update them, run npm run docs)', () => {
       expect.soft(playbackSeconds(lesson, moment - from)).toBeLessThan(MOMENT_SECONDS_MAX);
     },
   );
+});
+
+it('fits every label on a member into three lines, in every language', () => {
+  const labels = EXAMPLE_IDS.flatMap((id) => parseExample(exampleText(id)).steps)
+    .flatMap((step) => step.labels)
+    .filter(({ place }) => place.type === 'member' || place.type === 'read')
+    .flatMap(({ text }) => Object.values(text).map(noteLinesOf));
+  expect(labels).not.toEqual([]);
+  expect(
+    labels.filter(
+      (lines) => lines.length > 3 || lines.some((line) => textWidth(line, 1) > NOTE_WIDTH),
+    ),
+  ).toEqual([]);
 });
 
 /** Runs the script as far as it gets, and returns the violated properties. */

@@ -12,6 +12,7 @@ import { tempoOf } from '#runtime/lessons/guided/tempo.ts';
 import { lessonViewOf } from '#runtime/lessons/lesson-state.ts';
 import { playedStepOf } from '#runtime/lessons/played-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
+import { illustrationOf } from '#runtime/lessons/illustration-view.ts';
 
 /** A checkpoint omits details of earlier events, so a replay starts this many virtual µs early. */
 const LEAD_IN_MICROS = 30_000_000;
@@ -47,7 +48,7 @@ function stepScript({ name, lesson, model, stepIndex }: PlannedStep): ClipScript
   const firstIndex = stepIndex - Number(isSummary(stepIndex));
   const first = playedStepOf(model, firstIndex);
   const last = playedStepOf(model, firstIndex + Number(isSummary(firstIndex + 1)));
-  const { spec, to, transcript = [] } = last;
+  const { spec, to } = last;
   const { pace } = elementAt(lesson.steps, firstIndex);
   // The clip starts just before the first command, so that its effect can be seen.
   const from = Math.max(0, Math.min(first.from, (spec.commands[first.before]?.at ?? Infinity) - 1));
@@ -56,7 +57,7 @@ function stepScript({ name, lesson, model, stepIndex }: PlannedStep): ClipScript
     const view = lessonViewOf(name, lesson, model, state, false);
     const [guided, { picture }] = [guidedViewOf(lesson, last, state, NO_MOVES), lesson];
     if (guided !== undefined) return { ...view, guided };
-    return picture ? { ...view, illustration: { picture, highlights: [], transcript } } : view;
+    return picture ? { ...view, illustration: illustrationOf(picture, last) } : view;
   };
   return {
     spec,

@@ -25,7 +25,12 @@ export function timeControls(session: Session): TimeControls {
   };
 
   return {
-    play: () => session.withRun((run) => session.resume(run)),
+    play: () =>
+      session.withRun((run) => {
+        // Play skips an example's reading time.
+        session.playback.delayMicros = 0;
+        session.resume(run);
+      }),
     pause: () =>
       session.turn(() => {
         const { run } = session;

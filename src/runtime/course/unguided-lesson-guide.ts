@@ -6,8 +6,19 @@
 import type { LessonView } from '#protocol/lesson.ts';
 import { LessonGuide } from '#runtime/course/lesson-guide.ts';
 import { planLesson } from '#runtime/course/plan-lesson.ts';
-import type { LearnerSolution, LessonPlan } from '#runtime/lessons/played-lesson.ts';
+import { wordCount } from '#runtime/lessons/guided/tempo.ts';
+import { illustrationOf } from '#runtime/lessons/illustration-view.ts';
+import type { LessonStep } from '#runtime/lessons/lesson.ts';
+import {
+  playedStepOf,
+  type LearnerSolution,
+  type LessonPlan,
+  type PlayedStep,
+} from '#runtime/lessons/played-lesson.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
+
+/** Wall µs per word, at 240 words a minute. A caption sets a whole scene, so it is read slowly. */
+const WORD_MICROS = 250_000;
 
 export class UnguidedLessonGuide extends LessonGuide {
   /** The learner's actions, which replace the lesson's own, and the lesson as it runs with them. */
@@ -16,23 +27,38 @@ export class UnguidedLessonGuide extends LessonGuide {
   /** The run and its number of commands when the view was last built. */
   #shown: { readonly run: LiveRun | undefined; readonly count: number | undefined } | undefined;
 
+  #readingMicros = 0;
+  /** The steps whose text is no longer new. */
+  readonly #read = new Set<LessonStep>();
+
   override get view(): LessonView {
     const { picture } = this.lesson;
     if (picture === undefined) return super.view;
-    // The transcript is simulated in advance, so it is only true until the learner acts.
-    const planned = this.model.steps[this.state.stepIndex]?.transcript ?? [];
-    const end = this.departedAt;
-    const transcript =
-      end === undefined
-        ? planned
-        : planned.filter(({ output }) => (output.at(-1)?.at ?? Infinity) <= end);
-    return { ...super.view, illustration: { picture, highlights: [], transcript } };
+    const step = playedStepOf(this.model, this.state.stepIndex);
+    const illustration = illustrationOf(picture, step, this.departedAt);
+    return { ...super.view, illustration: { ...illustration, readingMicros: this.#readingMicros } };
+  }
+
+  /** Holds an example's opening frame until its caption has been read, in any of its languages. */
+  protected override play(after?: PlayedStep): Promise<void> {
+    const { step } = this;
+    const isNew = this.lesson.picture !== undefined && step.type === 'see' && !this.#read.has(step);
+    this.#read.add(step);
+    const words = isNew ? Math.max(...Object.values(step.text).map(wordCount)) : 0;
+    this.#readingMicros = words * WORD_MICROS;
+    this.session.playback.delayMicros = this.#readingMicros;
+    return super.play(after);
   }
 
   override passed(): Promise<void> {
-    const { run } = this.session;
+    const { run, playback } = this.session;
     const count = run?.sim.commandCount;
-    if (this.lesson.picture && (run !== this.#shown?.run || count !== this.#shown?.count)) {
+    const isChanged = run !== this.#shown?.run || count !== this.#shown?.count;
+    // The learner's own command must not wait for the reading time.
+    if (isChanged && this.#readingMicros > 0 && this.hasLearnerCommands) playback.delayMicros = 0;
+    const hasStarted = this.#readingMicros > 0 && playback.delayMicros === 0;
+    if (hasStarted) this.#readingMicros = 0;
+    if (this.lesson.picture && (isChanged || hasStarted)) {
       this.#shown = { run, count };
       this.publish();
     }
@@ -50,6 +76,7 @@ export class UnguidedLessonGuide extends LessonGuide {
   protected override async select(step: number): Promise<void> {
     // Merging compares the answers of every step.
     await this.simulateThrough(Infinity);
+    this.#readingMicros = 0;
     this.enterState(step);
   }
 

@@ -22,6 +22,7 @@ import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 import { absentHighlights, BusyRecorder } from '#runtime/lessons/guided/step-observer.ts';
 import { TranscriptRecorder } from '#runtime/lessons/guided/transcript-recorder.ts';
 import type { LessonHighlight } from '#protocol/lesson-picture.ts';
+import { LabelRecorder } from '#runtime/lessons/label-recorder.ts';
 
 /** State tracked for the lesson step in progress. */
 interface ActiveLessonStep {
@@ -68,6 +69,7 @@ export class LessonRecorder {
   #cluster = -1;
   #sim: Simulator | undefined;
   #transcript: TranscriptRecorder | undefined;
+  #labels: LabelRecorder | undefined;
   #line = 0;
   /** Number of commands in the current hidden section, including the current one. */
   #unseen = 0;
@@ -100,6 +102,8 @@ export class LessonRecorder {
     this.#cluster++;
     this.#moments = new Map();
     this.#sim = sim;
+    const labels = this.#lesson.steps.flatMap((step) => step.labels);
+    if (labels.length > 0) this.#labels = new LabelRecorder(labels, this.#violations.names);
     if (isGuided(this.#lesson) || this.#lesson.picture !== undefined)
       this.#transcript = new TranscriptRecorder(this.#setting.client, this.#lines);
   }
@@ -199,6 +203,7 @@ export class LessonRecorder {
       this.#moments.set(moment.line, known);
       yield* known.played(sim, actors);
     }
+    if (this.#labels !== undefined) yield* this.#labels.played(sim, actors);
     const { grader, goal, guided } = this.#watched ?? {};
     guided?.busy.observe(sim);
     if (grader !== undefined) yield* grader.played(sim, actors);
@@ -220,6 +225,7 @@ export class LessonRecorder {
       before,
       choices,
       moment,
+      labels: this.#labels?.reached ?? [],
       heard: this.#setting.heard.take(),
       // Squares hide the entries' contents, so the writes behind them would only distract.
       transcript:
@@ -249,6 +255,8 @@ export class LessonRecorder {
       );
     if (step.moment !== undefined && moment === undefined)
       this.fail(lessonError(step.moment.line, 'this moment is never reached'));
+    const untrue = step.labels.find((label) => this.#labels?.isWaiting(label));
+    if (untrue !== undefined) this.fail(lessonError(untrue.when.line, 'this label is never true'));
   }
 
   *#checkClaims({ checks }: LessonStep, sim: Simulator): DriverGenerator<void> {

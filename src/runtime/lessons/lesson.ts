@@ -7,6 +7,7 @@
 import type { Predicate } from '#terminal/predicate/predicate.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import type { DecisionPointQuestion, LessonPanel } from '#protocol/lesson.ts';
+import type { ExampleLabel } from '#protocol/example-labels.ts';
 import type { RaftRule } from '#protocol/raft-rules.ts';
 import type { StepEnding } from '#protocol/step-ending.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
@@ -64,6 +65,11 @@ export interface StepGuide extends Pick<
   readonly highlightsAfter: readonly LessonHighlight[];
 }
 
+/** A short text that the picture shows once its condition has held. */
+export interface LessonLabel extends Pick<ExampleLabel, 'text' | 'place'> {
+  readonly when: LessonCondition;
+}
+
 /** A button in a guided task. */
 export interface TaskAction {
   readonly line: number;
@@ -94,6 +100,8 @@ interface StepBase {
   readonly decided: DecisionPointQuestion | undefined;
   /** Must hold at the end of the step. */
   readonly checks: readonly LessonCondition[];
+  /** Each must have become true by the end of the step. */
+  readonly labels: readonly LessonLabel[];
   /** Set on every step of a guided lesson. */
   readonly guide: StepGuide | undefined;
 }

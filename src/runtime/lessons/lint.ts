@@ -100,6 +100,7 @@ function textsOf(
   const own = [step.text, step.because, caption, snippet?.title, sampleAnswer, ...notes].flatMap(
     (text) => at(text),
   );
+  own.push(...step.labels.flatMap(({ text, when }) => at(text, when.line)));
   if (step.type === 'do')
     return [
       ...own,

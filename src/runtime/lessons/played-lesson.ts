@@ -7,6 +7,7 @@ import type { GradedChoice } from '#runtime/lessons/grader.ts';
 import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import type { BusySpan } from '#runtime/lessons/guided/tempo.ts';
 import type { LessonHighlight, TranscriptEntry } from '#protocol/lesson-picture.ts';
+import type { ExampleLabel } from '#protocol/example-labels.ts';
 
 /** The commands that a learner ran in place of a step's own. */
 export interface LearnerSolution {
@@ -41,6 +42,8 @@ export interface PlayedStep {
   readonly heard: readonly LessonClientResponse[];
   /** Every command so far, including hidden setup. Set if the header's `picture:` lists them. */
   readonly transcript: readonly TranscriptEntry[] | undefined;
+  /** The labels that have become true in this cluster. */
+  readonly labels: readonly ExampleLabel[];
   /** Time at which the step's `moment:` condition became true. */
   readonly moment: number | undefined;
   /** Whether the step is a task and reached its goal. */

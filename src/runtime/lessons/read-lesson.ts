@@ -31,6 +31,7 @@ import {
 import { LessonSyntaxError, listOf, readCondition } from '#runtime/lessons/directives.ts';
 import { GUIDE_KEYWORDS, readGuide, readPicture } from '#runtime/lessons/guided/read-guide.ts';
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
+import { LABEL_KEYWORDS, readLabels } from '#runtime/lessons/read-labels.ts';
 
 export type LessonResult = { readonly type: 'ok'; readonly lesson: Lesson } | LessonError;
 
@@ -53,6 +54,7 @@ const OF_EACH_STEP: readonly LessonKeyword[] = [
   'draw',
   'decided',
   'check',
+  ...LABEL_KEYWORDS,
   ...GUIDE_KEYWORDS,
 ];
 /** Additional keywords allowed in each step type. */
@@ -64,6 +66,7 @@ const OF_STEP: Readonly<Record<(typeof STEPS)[number], readonly LessonKeyword[]>
 };
 /** Keywords that may be repeated. */
 const REPEATED: readonly LessonKeyword[] = [
+  ...LABEL_KEYWORDS,
   'answer',
   'if',
   'ever',
@@ -137,11 +140,14 @@ export function readLesson(text: string, translations: readonly string[] = []): 
 
 function readHeaderPicture(
   head: readonly LessonDirective[],
-  [first]: readonly LessonStep[],
+  steps: readonly LessonStep[],
 ): Lesson['picture'] {
   const directive = head.find(({ word }) => word === 'picture');
+  const [label] = steps.flatMap(({ labels }) => labels);
+  if (directive === undefined && label !== undefined)
+    throw new LessonSyntaxError(label.when.line, 'label: needs a picture: in the header');
   if (directive === undefined) return undefined;
-  if (first?.guide !== undefined)
+  if (steps[0]?.guide !== undefined)
     throw new LessonSyntaxError(directive.line, 'picture: cannot be in both the header and a step');
   const picture = readPicture(directive);
   if (!picture.hasCluster)
@@ -200,6 +206,7 @@ function readStep(
     draw: draw === undefined ? undefined : readSketchDirective(draw),
     decided: decided === undefined ? undefined : readDecided(decided),
     checks: rest.filter(({ word }) => word === 'check').map(readCondition),
+    labels: readLabels(rest),
     guide: readGuide(first, rest, previous),
   };
   switch (type) {

@@ -52,9 +52,12 @@ export function tempoOf(
     .filter((span) => span.from < span.to);
 }
 
+/** Counts the words of a text. A Chinese word has about two characters. */
+export const wordCount = (text = ''): number =>
+  text.match(/\p{sc=Han}{1,2}|[^\s\p{sc=Han}]+/gu)?.length ?? 0;
+
 /** Returns the wall µs for which an animation waits while its text is read. */
 export function readingMicrosOf(text: LessonText): number {
-  // A translation takes about as long as the original. A Chinese word has about two characters.
-  const words = Object.values(text)[0]?.match(/\p{sc=Han}{1,2}|[^\s\p{sc=Han}]+/gu) ?? [];
-  return Math.min(READING_MAX, words.length * WORD_MICROS);
+  // A translation takes about as long as the original.
+  return Math.min(READING_MAX, wordCount(Object.values(text)[0]) * WORD_MICROS);
 }

@@ -7,8 +7,8 @@ import { MemberCard } from '#web/features/member/MemberCard.tsx';
 import { fittingScale, minClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
 import { useAppState, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ClusterView, useClusterViewScene } from '#web/features/cluster/ClusterView.tsx';
-import type { ClusterData } from '#web/features/cluster/drawing/cluster-data.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import type { ClusterExtra } from '#web/features/cluster/drawing/cluster-data.ts';
 import { ExpectedCluster } from '#web/features/cluster/ExpectedCluster.tsx';
 import { KillButtons } from '#web/features/cluster/KillButtons.tsx';
 import { useGlide } from '#web/features/cluster/use-glide.ts';
@@ -47,7 +47,7 @@ function Ring({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
 }
 
 /** Shows the members as a ring, a space-time diagram or a table, in the space that it is given. */
-export function ClusterViewArea({ extra }: { readonly extra?: Partial<ClusterData> }): JSX.Element {
+export function ClusterViewArea({ extra }: { readonly extra?: ClusterExtra }): JSX.Element {
   const messages = useMessages();
   const { largeText, maxScale } = useLayout();
   const [ref, place] = useSize<HTMLDivElement>({ isUrgent: true });

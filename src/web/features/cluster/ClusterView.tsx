@@ -23,7 +23,7 @@ import { ClusterDrawing } from '#web/features/cluster/drawing/ClusterDrawing.tsx
 import {
   drawnClients,
   USUAL_DETAILS,
-  type ClusterData,
+  type ClusterExtra,
 } from '#web/features/cluster/drawing/cluster-data.ts';
 import { CLUSTER_VIEW_PARTS } from '#web/features/cluster/ClusterViewParts.tsx';
 import { useUserOutcome } from '#web/features/cluster/use-user-outcome.ts';
@@ -60,7 +60,7 @@ function useSteadyMembers(): readonly MemberView[] | undefined {
 /** Returns the scene for the current frame at a given size. `extra` adds to the frame's data. */
 export function useClusterViewScene(
   size: Size,
-  extra?: Partial<ClusterData>,
+  extra?: ClusterExtra,
 ): ClusterViewScene | undefined {
   const members = useSteadyMembers();
   const clients = useAppState((state) => state.frame?.clients);
@@ -102,6 +102,7 @@ export function useClusterViewScene(
       {
         ...size,
         hidesVerdict,
+        noteLines: extra?.noteLines ?? 0,
         messages,
         touch,
         // In a small view, values and outcomes need the buttons' room. The menus have the actions.

@@ -3,6 +3,7 @@
 import { useMemo, type JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { PlaygroundState } from '#web/store/state.ts';
+import { labelsAt } from '#protocol/example-labels.ts';
 import type { MessageView } from '#protocol/frame.ts';
 import {
   useActions,
@@ -38,7 +39,16 @@ export function LiveFlights(props: LiveProps): JSX.Element | undefined {
   const frame = useAppState(useShallow(flightsOf));
   const feed = useAppState((state) => state.feed);
   const losses = useMemo(() => recentLosses(feed), [feed]);
-  const counted = props.tallies ?? frame?.tallies;
+  const kept = useAppState(
+    (state) =>
+      labelsAt(state.lesson?.illustration, state.frame?.now ?? 0).findLast(({ tally }) => tally)
+        ?.tally,
+  );
+  const live = props.tallies ?? frame?.tallies;
+  const counted = useMemo(
+    () => (kept ? [...(live ?? []).filter(({ member }) => member !== kept.member), kept] : live),
+    [live, kept],
+  );
   const tallies = useMemo(() => counted?.map((each) => withFailure(each, feed)), [counted, feed]);
   const now = useNow((props.messages ?? frame?.messages ?? []).length > 0);
   if (frame === undefined) return undefined;

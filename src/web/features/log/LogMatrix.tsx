@@ -21,6 +21,8 @@ import {
   useMessages,
 } from '#web/shared/hooks/playground-context.ts';
 import { useOlderCells, withOlderCells } from '#web/features/log/use-older-cells.ts';
+import { EntryNotes } from '#web/features/log/drawing/EntryNotes.tsx';
+import { useEntryNotes } from '#web/features/log/use-entry-notes.ts';
 
 /** Returns the entry that a DOM element represents. */
 function entryOf(target: EventTarget | null): LogEntryRef | undefined {
@@ -62,10 +64,11 @@ interface MatrixProps {
 }
 
 export const LogMatrix = memo(function LogMatrix({
-  members,
+  members: plain,
   leader,
   detailed,
 }: MatrixProps): JSX.Element {
+  const members = useEntryNotes(plain);
   const messages = useMessages();
   const { hasAudience } = useLayout();
   const { select, explain, openMenu, point } = useActions();
@@ -129,6 +132,7 @@ export const LogMatrix = memo(function LogMatrix({
         onPointerLeave: () => point(undefined),
       }}
     >
+      <EntryNotes scene={scene} left={viewport.left} width={viewport.width} />
       {strip.last < strip.first && leader !== undefined && (
         <foreignObject
           x={hintX}

@@ -9,6 +9,7 @@ import { TransportIcon } from '#web/features/timeline/drawing/TransportIcon.tsx'
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { RATES } from '#web/shared/commands/page-commands.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { isMoving } from '#web/store/reading-time.ts';
 
 const speedValue = (pace: PlaybackSpeed): string =>
   pace.type === 'fixed' ? String(pace.rate) : pace.type;
@@ -20,7 +21,7 @@ function speedOf(value: string): PlaybackSpeed {
 
 export function PlaybackButtons(): JSX.Element {
   const messages = useMessages();
-  const playing = useAppState((state) => state.frame?.playing ?? false);
+  const playing = useAppState(isMoving);
   const ready = useAppState((state) => state.frame !== undefined);
   return (
     <div className="transport-buttons">

@@ -3,6 +3,7 @@
 import type { LessonView } from '#protocol/lesson.ts';
 import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
 import type { Playground } from '#web/store/playground.ts';
+import { readingTimeOf } from '#web/store/reading-time.ts';
 
 type Move = 'forward' | 'back';
 
@@ -58,6 +59,7 @@ export function lessonKeyHandler(key: string, playground: Playground): Handler |
   // A clicker has no other key that could start an animation.
   if (move === 'forward' && hasAudience && animation?.readingMicros)
     return () => void actions.controlAnimation({ type: 'start' });
+  if (move === 'forward' && hasAudience && readingTimeOf(state) > 0) return actions.play;
   // The room should see the solution happen.
   if (move === 'forward' && hasAudience && (phase === 'doing' || phase === 'mistake'))
     return actions.showWay;

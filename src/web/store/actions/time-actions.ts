@@ -4,6 +4,7 @@ import type { PlaybackSpeed } from '#protocol/frame.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { layoutOptionsOf, stepOf } from '#web/store/navigation/layout.ts';
 import type { StepChoice } from '#web/store/saved/preferences.ts';
+import { isMoving } from '#web/store/reading-time.ts';
 
 export function timeActions({ env, store, send, prefer }: ActionContext) {
   let wanted: number | undefined;
@@ -21,10 +22,8 @@ export function timeActions({ env, store, send, prefer }: ActionContext) {
   };
   return {
     play: () => send(env.controller.play()),
-    playOrPause: () => {
-      const playing = store.getState().frame?.playing ?? false;
-      send(playing ? env.controller.pause() : env.controller.play());
-    },
+    playOrPause: () =>
+      send(isMoving(store.getState()) ? env.controller.pause() : env.controller.play()),
     step: () => send(env.controller.step(stepOf(store.getState()))),
     setStepSize: (step: StepChoice) =>
       prefer({ [layoutOptionsOf(store.getState()).stepPreference]: step }),

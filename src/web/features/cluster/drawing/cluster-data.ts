@@ -69,6 +69,9 @@ export interface SceneOptions {
   readonly fullRingMicros?: number;
 }
 
+/** Additions to the live cluster view. */
+export type ClusterExtra = Partial<ClusterData> & Pick<SceneOptions, 'noteLines'>;
+
 const addressOf = (url: string): string =>
   url
     .replace(/^https?:\/\//, '')

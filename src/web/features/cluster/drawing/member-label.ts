@@ -122,7 +122,7 @@ export interface LabelStyle {
 
 /** Widths of the longest role or vote, and of `log 999 · commit 999`, relative to the font size. */
 export const ROLE_WIDTH = 7.1;
-const NOTE_WIDTH = 8.3;
+export const NOTE_WIDTH = 8.3;
 const INDEXES_WIDTH = 10.9;
 const GAP = 5;
 /** The height of a line and of a value's tag, beyond the font size. */

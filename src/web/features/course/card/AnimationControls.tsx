@@ -16,6 +16,7 @@ import {
   useMessages,
   usePage,
 } from '#web/shared/hooks/playground-context.ts';
+import { PlayNow } from '#web/features/course/card/PlayNow.tsx';
 
 /** How long the thumb waits for a seek's frame, which never comes if Skip has overtaken it. */
 const FRAME_PATIENCE_MILLIS = 1000;
@@ -78,16 +79,7 @@ export function AnimationControls({
         aria-keyshortcuts="Space"
         onClick={() => void controlAnimation({ type: isWaiting ? 'start' : 'toggle' })}
       >
-        <TransportIcon name={move} />
-        {isWaiting && (
-          <>
-            {words.playNow}
-            <span
-              className="lesson-countdown"
-              style={{ animationDuration: `${readingMicros / 1000}ms` }}
-            />
-          </>
-        )}
+        {isWaiting ? <PlayNow readingMicros={readingMicros} /> : <TransportIcon name={move} />}
       </Button>
       <div className="lesson-scrubber">
         <div ref={captionRef} />

@@ -19,6 +19,8 @@ import { DrillSolutions } from '#web/features/course/card/DrillSolutions.tsx';
 import { Prose } from '#web/features/course/card/Prose.tsx';
 import { TaskFeedback } from '#web/features/course/card/Task.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
+import { PlayNow } from '#web/features/course/card/PlayNow.tsx';
+import { readingTimeOf } from '#web/store/reading-time.ts';
 
 const LessonDecisionPoint = lazy(async () => ({
   default: (await import('#web/features/course/card/LessonDecisionPoint.tsx')).LessonDecisionPoint,
@@ -34,6 +36,16 @@ export function Cue({ lesson }: Props): JSX.Element | undefined {
   const isTaken = useAppState((state) => state.takeover !== undefined);
   const { phase, type, click, guided } = lesson;
   const isPoll = useLayout().hasAudience && click === 'member';
+  const { play } = useActions();
+  const readingMicros = useAppState(readingTimeOf);
+  if (readingMicros > 0)
+    return (
+      <div className="lesson-playback">
+        <Button onClick={play}>
+          <PlayNow readingMicros={readingMicros} />
+        </Button>
+      </div>
+    );
   const isFree = guided === undefined;
   const text = {
     playing: isFree || type === 'predict' || type === 'do' ? messages.watch : undefined,

@@ -1,12 +1,11 @@
 /** The interactive cluster view, with the parts that the header of a lesson adds to it. */
 
 import { useMemo, type JSX } from 'react';
-import { englishExamples } from '#i18n/en/examples.ts';
 import type { RequestRow } from '#protocol/examples.ts';
 import type { Frame } from '#protocol/frame.ts';
 import type { PictureView } from '#protocol/lesson-picture.ts';
 import { ClusterViewArea } from '#web/features/cluster-area/ClusterViewArea.tsx';
-import { drawnClients, type ClusterData } from '#web/features/cluster/drawing/cluster-data.ts';
+import { drawnClients, type ClusterExtra } from '#web/features/cluster/drawing/cluster-data.ts';
 import { storedValues } from '#web/features/course/picture/drawing/member-text.ts';
 import { PicturePanel } from '#web/features/course/picture/LessonPicture.tsx';
 import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
@@ -19,8 +18,9 @@ import {
 import { Failure, RequestHistory } from '#web/features/examples/picture/RequestHistory.tsx';
 import { DelayBars, TimeoutBars } from '#web/features/examples/picture/TimeBars.tsx';
 import { PictureObjects } from '#web/features/objects/PictureObjects.tsx';
-import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { useKeepUnchanged } from '#web/shared/hooks/use-keep-unchanged.ts';
+import { useMemberNotes } from '#web/features/examples/picture/use-member-notes.ts';
 import '#web/features/examples/picture/illustration.css';
 
 interface IllustrationProps {
@@ -32,23 +32,19 @@ interface IllustrationProps {
 export function useIllustration(
   { picture, transcript }: PictureView,
   frame: Frame,
-): { readonly requests: readonly RequestRow[]; readonly extra: Partial<ClusterData> } {
+): { readonly requests: readonly RequestRow[]; readonly extra: ClusterExtra } {
   const words = usePictureWords();
   const states = useMemberStates(picture.valueKey);
   const requests = requestRows(transcript, frame, {
     ...words.picture.client,
     waiting: words.page.stage.waiting,
   });
-  const { timeout } = useMessages(englishExamples);
-  const timeouts = frame.members.map(({ name, timer }) => {
-    const text = timer && timeout((timer.ticks * frame.run.heartbeatMicros) / 1e6);
-    return [name, text === undefined ? [] : [{ kind: 'note' as const, text }]] as const;
-  });
+  const notes = useMemberNotes(picture, frame);
   const cutAt = useAppState(
     ({ timeline }) => faultRows(timeline, frame.now).findLast(({ kind }) => kind === 'cut')?.at,
   );
   const current = {
-    notes: picture.details.includes('timers') ? Object.fromEntries(timeouts) : undefined,
+    ...notes,
     clients: clientsWithOutcomes(
       drawnClients(frame, words.page),
       requests,
@@ -65,8 +61,11 @@ export function useIllustration(
 function Illustration({ view, frame }: IllustrationProps): JSX.Element {
   const { picture, transcript } = view;
   const { requests, extra } = useIllustration(view, frame);
+  const hasEvents = useAppState(({ lesson }) =>
+    lesson?.illustration?.labels.some(({ place }) => place.type === 'history'),
+  );
   // Restarts explain the disks, even without requests.
-  const hasHistory = transcript.length > 0 || picture.panel === 'disks';
+  const hasHistory = transcript.length > 0 || picture.panel === 'disks' || hasEvents === true;
   // Only the list follows every frame.
   const cluster = useMemo(() => <ClusterViewArea extra={extra} />, [extra]);
   return (

@@ -4,10 +4,12 @@ import { useLayoutEffect, useRef, type JSX } from 'react';
 import { englishExamples } from '#i18n/en/examples.ts';
 import { englishInspect } from '#i18n/en/inspect.ts';
 import { isGenericClient } from '#i18n/user.ts';
+import { labelsAt } from '#protocol/example-labels.ts';
 import type { RequestRow } from '#protocol/examples.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { faultRows, firstViolation } from '#web/features/examples/picture/request-history.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { Sentence } from '#web/features/course/Sentence.tsx';
 
 const seconds = (micros: number): string => (micros / 1e6).toFixed(1);
 
@@ -35,7 +37,13 @@ export function RequestHistory({ requests, now }: RequestHistoryProps): JSX.Elem
   const { history } = useMessages(englishExamples);
   const { marks } = useMessages().transport;
   const timeline = useAppState((state) => state.timeline);
-  const rows = [...faultRows(timeline, now), ...requests].toSorted((a, b) => a.at - b.at);
+  const view = useAppState(({ lesson }) => lesson?.illustration);
+  const labels = labelsAt(view, now).flatMap(({ place, at, text }) =>
+    place.type === 'history' ? ({ type: 'label', at, text } as const) : [],
+  );
+  const rows = [...faultRows(timeline, now), ...requests, ...labels].toSorted(
+    (a, b) => a.at - b.at,
+  );
   const list = useRef<HTMLOListElement>(null);
   const content = `${rows.length} ${requests.map(({ result }) => result).join()}`;
   useLayoutEffect(() => {
@@ -54,6 +62,10 @@ export function RequestHistory({ requests, now }: RequestHistoryProps): JSX.Elem
           <span>{seconds(row.at)} s</span>
           {row.type === 'request' ? (
             <Request {...row} />
+          ) : row.type === 'label' ? (
+            <strong>
+              <Sentence text={row.text} />
+            </strong>
           ) : (
             <p data-fault={row.kind}>
               {marks[row.kind]} {row.kind !== 'cut' && row.label}

@@ -17,6 +17,8 @@ export interface LogRow
     Partial<Pick<MemberView, 'role'>> {
   /** Whether the log is hidden from the reader, which must not look as if it were empty. */
   readonly isUnknown?: boolean;
+  /** A remark on one entry, which has a line of its own. */
+  readonly note?: { readonly index: number; readonly text: string } | undefined;
   readonly log: Omit<LogView, 'cells'> & { readonly cells: readonly DrawnCell[] };
 }
 
@@ -85,9 +87,11 @@ export function disputedIndexes(rows: readonly LogRow[]): readonly number[] {
   return [...new Set([...overwritten, ...conflictingIndexes(rows)])].toSorted((a, b) => a - b);
 }
 
-/** Counts the lines of entries, including those of overwritten ones. */
+/** Counts the lines of entries, including those of overwritten ones and of notes. */
 export const lineCount = (rows: readonly LogRow[]): number =>
-  rows.length + rows.filter(({ log }) => log.overwritten !== undefined).length;
+  rows.length +
+  rows.filter(({ log }) => log.overwritten !== undefined).length +
+  rows.filter(({ note }) => note !== undefined).length;
 
 const rowGap = (row: number): number => (row < 24 ? 2 : LOG.gap);
 

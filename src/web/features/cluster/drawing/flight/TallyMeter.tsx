@@ -17,6 +17,8 @@ function stateOf(tally: TallyView, words: LocaleMessages['tally']): readonly [st
     return [words.oldEntry, words.ofOldTerm(words.count.entry(counted + uncounted))];
   if (outcome === 'failed') return [words.failed, words.butFailed];
   if (outcome === 'unelected') return [words.unelected, words.neverElected(tally.term)];
+  if (outcome === 'reached' && subject === 'read')
+    return [words.count.read(counted), words.needs(words.count.read(counted), quorum)];
   if (outcome === 'reached')
     return subject === 'entry'
       ? [words.committed, words.committed]
