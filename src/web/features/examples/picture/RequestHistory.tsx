@@ -22,8 +22,8 @@ function Request({ at, sentAt, client, member, request, result, state }: Request
   return (
     <p>
       {route !== '' && <span>{route} </span>}
-      <code>{request}</code> <samp data-state={state}>{result}</samp>
-      {at - sentAt >= SLOW_REPLY && <small> {sent(seconds(sentAt))}</small>}
+      <code>{request}</code> <samp data-state={state}>{result}</samp>{' '}
+      {at - sentAt >= SLOW_REPLY && <small>{sent(seconds(sentAt))}</small>}
     </p>
   );
 }

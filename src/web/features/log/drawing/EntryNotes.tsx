@@ -1,4 +1,4 @@
-/** Outlines the entries that have a note, and writes each note on its own line below the entry. */
+/** Writes notes below their entries, which are underlined. An outline would read as committed. */
 
 import type { JSX } from 'react';
 import { noteWidth } from '#web/features/log/drawing/LogDrawing.tsx';
@@ -19,13 +19,13 @@ export function EntryNotes({ scene, left, width }: EntryNotesProps): JSX.Element
       {scene.rows.map(({ member: { name, note, log }, y }) => {
         const column = columns.find(({ type, from }) => type === 'entry' && from === note?.index);
         if (note === undefined || column === undefined) return undefined;
-        const x = Math.max(left, Math.min(column.x, left + width - noteWidth(note.text) - 8));
+        const x = Math.max(left, Math.min(column.x, left + width - noteWidth(note.text)));
         const top = y + pitch * (log.overwritten === undefined ? 1 : 2);
         return (
           <g key={name}>
-            <rect x={column.x - 2} y={y - 2} width={column.width + 4} height={row + 4} rx={7} />
-            <text className="log-note" x={x} y={top + row / 2 + 3}>
-              ↑ {note.text}
+            <rect x={column.x} y={top - 1} width={column.width} height={3} rx={1.5} />
+            <text className="log-note" x={x} y={top + Math.min(row - 2, 16)}>
+              {note.text}
             </text>
           </g>
         );
