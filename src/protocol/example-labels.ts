@@ -1,4 +1,4 @@
-/** The labels with which an example's picture shows a cause. See docs/reference/lesson-format.md. */
+/** The labels that show a cause in an example. See docs/reference/lesson-format.md. */
 
 import type { TallyView } from '#protocol/frame.ts';
 import type { PictureView } from '#protocol/lesson-picture.ts';
