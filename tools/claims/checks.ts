@@ -85,9 +85,8 @@ export function isTrueCase<T extends { readonly type: string }, S>(
   drawn: T,
   scope: S,
 ): boolean {
-  // The check matches the value's type.
-  const check = checks[drawn.type as T['type']] as (drawn: T, scope: S) => boolean;
-  return check(drawn, scope);
+  const type: T['type'] = drawn.type;
+  return checks[type](drawn, scope);
 }
 
 /** The sentences that a text can be, each with a check of its captured parts. */

@@ -9,7 +9,9 @@ import type { CheckOptions } from './checked-page.ts';
 import { CLAIM_KINDS, Verdicts, type ClaimKind } from './checks.ts';
 import type { DrawnPage } from './drawn-page.ts';
 
-const FILES = [...readPlayFiles()].filter(([, text]) => /^lesson:/m.test(text)).sort();
+const FILES = [...readPlayFiles()]
+  .filter(([, text]) => /^lesson:/m.test(text))
+  .sort(([a], [b]) => (a < b ? -1 : 1));
 
 async function checkFile(name: string, tamper?: CheckOptions['tamper']): Promise<Verdicts> {
   const [, text = ''] = FILES.find(([path]) => path.endsWith(`${name}.play`)) ?? [];
