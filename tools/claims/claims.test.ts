@@ -20,7 +20,15 @@ async function checkFile(name: string, tamper?: CheckOptions['tamper']): Promise
   return verdicts;
 }
 
-const REPORTED = ['issue-9563', 'break-keep-conflicting', 'replicating-a-write', 'figure-8'];
+/** These files once drew a false claim. */
+const REPORTED = [
+  'break-many-conf-changes',
+  'break-lead-into-higher-term',
+  'issue-9563',
+  'break-keep-conflicting',
+  'replicating-a-write',
+  'figure-8',
+];
 const NAMES = FILES.map(([path]) => path.replace(/^content\/|\.play$/g, ''));
 
 it.each([...REPORTED.map((name) => `/${name}`), ...sampleEvery(16, NAMES)])(

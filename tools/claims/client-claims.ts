@@ -115,6 +115,7 @@ export const checkClient = fieldChecker<ClientShape>('client results', {
   place: 'layout',
   lines: 'layout',
   link: 'layout',
+  isHidden: 'layout',
 });
 
 /** The history shows times in tenths of a second. */

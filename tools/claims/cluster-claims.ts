@@ -64,6 +64,7 @@ const TITLE_PARTS: Wordings<CountScope> = [
 const checkRegion = fieldChecker<RegionShape, Scope & { readonly group: readonly SimMember[] }>(
   'majority labels',
   {
+    hidesTitle: 'layout',
     // The members that are drawn inside the box can reach each other.
     box: (_, { group, run }) => group.every((a) => group.every((b) => !run.isAcross(a, b))),
     lines: ({ lines }, scope) => {
@@ -123,6 +124,7 @@ export const checkScene = fieldChecker<ClusterViewScene, SceneScope>('majority l
   look: 'layout',
   divider: 'layout',
   space: 'layout',
+  glide: 'layout',
 });
 
 const BANNERS: Wordings<CountScope> = [

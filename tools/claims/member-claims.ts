@@ -160,4 +160,6 @@ export const checkMember = fieldChecker<MemberShape, ShapeScope>('roles and crow
   radius: 'layout',
   label: 'layout',
   tilt: 'layout',
+  hidesLabel: 'layout',
+  hidesButton: 'layout',
 });

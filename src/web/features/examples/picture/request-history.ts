@@ -86,7 +86,13 @@ export function requestRows(
       ({ name, activity }) => shownClientName(name) === client && activity !== undefined,
     );
     const isLatest = !started.some((each) => each.client === client && each.at > sentAt);
-    const isPending = outcome === undefined && isLatest && (isBusy || sentAt === now);
+    // A client such as `admin` can have several requests open, as `admin_1` and `admin_2`.
+    const hasReplyToCome = transcript.some(
+      (each) =>
+        each.at === sentAt && each.line === entry.line && each.output.some(({ at }) => at > now),
+    );
+    const isPending =
+      outcome === undefined && (isLatest || hasReplyToCome) && (isBusy || sentAt === now);
     const pending = /\bwatch\b/.test(request)
       ? words.watching
       : request.includes(';')
