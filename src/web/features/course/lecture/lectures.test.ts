@@ -31,15 +31,32 @@ it.each(['', 'rfat', 'quorum.nope'])('opens the planner for the bad link "%s"', 
   });
 });
 
-it('starts from the beginning and reports a linked step that the lecture lacks', () => {
+it.each([
+  ['raft', 'terms-and-elections', 2],
+  ['raft', 'terms-and-elections', 7],
+  ['raft-4', 'terms-and-elections', 8],
+  ['raft', 'election-restriction', 4],
+])('opens a link to a slide that was cut: %s, %s, step %i', (lecture, lesson, beat) => {
   const playground = testPlayground();
-  openLectureLink(playground, new URLSearchParams('lecture=raft&lesson=quorum&beat=8'));
+  openLectureLink(playground, new URLSearchParams({ lecture, lesson, beat: String(beat) }));
   expect(playground.store.getState()).toMatchObject({
-    mode: 'room',
-    lessonOpening: 'raft-lecture',
-    badParameter: { problem: 'step' },
+    lessonOpening: lesson,
+    badParameter: undefined,
   });
 });
+
+it.each(['quorum&beat=9', 'locks&beat=1'])(
+  'starts from the beginning and reports a linked step that the lecture lacks: %s',
+  (step) => {
+    const playground = testPlayground();
+    openLectureLink(playground, new URLSearchParams(`lecture=raft&lesson=${step}`));
+    expect(playground.store.getState()).toMatchObject({
+      mode: 'room',
+      lessonOpening: 'raft-lecture',
+      badParameter: { problem: 'step' },
+    });
+  },
+);
 
 it('ends the lecture when the teacher opens another page', () => {
   const playground = testPlayground();

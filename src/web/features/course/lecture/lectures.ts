@@ -94,6 +94,15 @@ export function presentLecture(
   });
 }
 
+/** Returns a step, or the one in its place if the lecture shows its lesson without it. */
+function nearestShown(lecture: Lecture, wanted: LessonPosition): LessonPosition {
+  const { steps, at } = placeIn(lecture, wanted);
+  const isInLesson = sceneNamed(wanted.name)?.steps.includes(wanted.stepIndex + 1) === true;
+  if (at >= 0 || !isInLesson) return wanted;
+  const own = steps.filter(({ name }) => name === wanted.name);
+  return own.find(({ stepIndex }) => stepIndex > wanted.stepIndex) ?? own.at(-1) ?? wanted;
+}
+
 /** Presents the lecture in an address. A bad link opens the planner, which shows the error. */
 export function openLectureLink(playground: Playground, parameters: URLSearchParams): void {
   const { actions } = playground;
@@ -104,8 +113,12 @@ export function openLectureLink(playground: Playground, parameters: URLSearchPar
     return actions.navigate(plannerRoute(id));
   }
   const [name, step] = [parameters.get('lesson'), parameters.get('beat') ?? '1'];
-  const from = name === null ? undefined : { name, stepIndex: stepIndexOf(name, Number(step)) };
-  presentLecture(playground, lecture, from, loadPolls(lecture.id));
+  const from =
+    name === null
+      ? undefined
+      : nearestShown(lecture, { name, stepIndex: stepIndexOf(name, Number(step)) });
+  // A reloaded address names a step. A link to the start begins a new class.
+  presentLecture(playground, lecture, from, from === undefined ? {} : loadPolls(lecture.id));
   if (from !== undefined && placeIn(lecture, from).at < 0)
     actions.setBadParameter({ name: 'lesson', value: `${name}&beat=${step}`, problem: 'step' });
 }
