@@ -173,6 +173,18 @@ describe('after a write that an isolated member missed', () => {
     expect(told).toEqual(['committed', 'answered', ...missed, 'healed', 'acknowledged', []]);
   });
 
+  it('the caption does not present a write that failed to apply as a plain commit', () => {
+    const label = 'put fruit fig';
+    const error = 'etcdserver: requested lease not found';
+    const failed = [
+      item(1, { type: 'applied', index: 9, label, revision: 1 }, 1e6),
+      item(2, { type: 'answered', client: 'you', label, ok: false, error, revision: 1 }, 1e6),
+      ...feed.slice(2, 6),
+    ].map((each) => ({ ...each, term: 2 }));
+    const input = seen(failed, { ...cluster(false), playing: false, now: 6_500_000 });
+    expect(updateCaption(EMPTY_CAPTION, input, 0).event?.type).not.toBe('outcome');
+  });
+
   it('a paused page opens on the outcome', () => {
     const input = seen(feed.slice(0, 6), { ...cluster(false), playing: false, now: 6_500_000 });
     expect(updateCaption(EMPTY_CAPTION, input, 0).event).toMatchObject({

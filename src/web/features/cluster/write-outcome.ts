@@ -4,6 +4,7 @@ import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame, LogCell, MemberView } from '#protocol/frame.ts';
 import { shownLeaderOf } from '#protocol/member-roles.ts';
 import { isSameEntry } from '#protocol/same-entry.ts';
+import { hasFailed } from '#web/features/cluster/drawing/flight/feed-marks.ts';
 
 export interface WriteOutcome {
   readonly type: 'outcome';
@@ -22,7 +23,7 @@ function hasEntry({ log, lastIndex, commit }: MemberView, entry: LogCell): boole
   return (entry.committed && commit >= entry.index) || undefined;
 }
 
-/** Returns undefined if there is no write, or if the frame does not settle its outcome. */
+/** Returns undefined if there is no write, if it failed, or if the frame does not settle it. */
 export function writeOutcome(
   { members, membership }: Pick<Frame, 'members' | 'membership'>,
   feed: readonly FeedItem[],
@@ -36,7 +37,7 @@ export function writeOutcome(
         name === appender?.member && term === appender.term && role === 'leader' && life === 'up',
     ) ?? shownLeaderOf(members);
   const entry = leader?.log.cells.findLast(({ kind }) => kind === 'normal');
-  if (leader === undefined || entry === undefined) return undefined;
+  if (leader === undefined || entry === undefined || hasFailed(entry, feed)) return undefined;
   const { index, term, label, committed } = entry;
   const current = members.filter(({ name }) => !membership.removed.includes(name));
   if (current.some((each) => hasEntry(each, entry) === undefined)) return undefined;

@@ -1,7 +1,7 @@
 /** Finds the failures in the event feed that stay visible in a drawing. */
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-import type { TallyView } from '#protocol/frame.ts';
+import type { EntryView, TallyView } from '#protocol/frame.ts';
 
 export type Loss = Extract<FeedEvent, { readonly type: 'message-lost' }>;
 
@@ -27,14 +27,12 @@ export function recentLosses(feed: readonly FeedItem[]): readonly Loss[] {
   return [...byLink.values()];
 }
 
-/** Marks a committed entry as `failed` if applying it returned an error, such as a full quota. */
-export function withFailure(tally: TallyView, feed: readonly FeedItem[]): TallyView {
-  if (tally.outcome !== 'reached') return tally;
+/** Returns whether applying a committed entry returned an error, such as a full quota. */
+export function hasFailed(entry: Omit<EntryView, 'kind'>, feed: readonly FeedItem[]): boolean {
   // The error that follows an alarm belongs to the rejected write that raised it.
-  if (tally.entry?.label === 'alarm') return tally;
-  const hasFailed = feed.some(({ fact, at, member, term }, position) => {
-    if (fact.type !== 'applied' || fact.index !== tally.entry?.index || term !== tally.term)
-      return false;
+  if (entry.label === 'alarm') return false;
+  return feed.some(({ fact, at, member, term }, position) => {
+    if (fact.type !== 'applied' || fact.index !== entry.index || term !== entry.term) return false;
     const next = feed[position + 1];
     return (
       next?.at === at &&
@@ -44,5 +42,9 @@ export function withFailure(tally: TallyView, feed: readonly FeedItem[]): TallyV
       !next.fact.ok
     );
   });
-  return hasFailed ? { ...tally, outcome: 'failed' } : tally;
 }
+
+export const withFailure = (tally: TallyView, feed: readonly FeedItem[]): TallyView =>
+  tally.outcome === 'reached' && tally.entry !== undefined && hasFailed(tally.entry, feed)
+    ? { ...tally, outcome: 'failed' }
+    : tally;

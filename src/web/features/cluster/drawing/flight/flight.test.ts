@@ -159,7 +159,7 @@ it.each([
     cause: 0,
     at: 0,
     member: 'a',
-    term: copies.term,
+    term: entry.term,
     fact,
   }));
   expect(tallyText(withFailure({ ...copies, outcome: 'reached' }, feed), english)).toBe(text);
