@@ -229,6 +229,15 @@ describe('timeline', () => {
     expect(marks.map(({ minor }) => minor)).toEqual([true, true, false]);
   });
 
+  it('marks a slow election that replaces a running leader', () => {
+    const items: readonly TimelineItem[] = [
+      { type: 'term', term: 1, from: 0, leader: 'etcd-1', leaderFrom: 0 },
+      { type: 'term', term: 2, from: 2e6, leader: 'etcd-3', leaderFrom: 2_200_000 },
+      { type: 'mark', at: 2e6, kind: 'election', label: 'etcd-3' },
+    ];
+    expect(timelineScene(items, 4_500_000, 1016).marks.map(({ minor }) => minor)).toEqual([false]);
+  });
+
   it('distinguishes elections that started a term from those that did not', () => {
     const marks = timelineScene(timeline, 4_500_000, 1016).marks;
     expect(marks.map(({ mark, minor }) => [mark.kind, minor])).toEqual([

@@ -137,7 +137,7 @@ function bandsOf(
 /** A band that starts within this time (µs) of an election timeout is attributed to it. */
 const ELECTION_MAX = 100_000;
 
-const isMinor = ({ kind, at }: Mark, terms: readonly Term[]): boolean =>
+const isMinor = ({ kind, at }: Mark, terms: readonly Pick<Term, 'from'>[]): boolean =>
   kind === 'election' && !terms.some(({ from }) => from >= at && from <= at + ELECTION_MAX);
 
 /** The bands already show elections, so their markers need no label. */
@@ -179,10 +179,10 @@ export function timelineScene(
   scale = timelineScale(head, now, width),
 ): TimelineScene {
   const events = timeline.filter((item) => item.type === 'mark').sort((a, b) => a.at - b.at);
-  const terms = leaderBands(
-    timeline.filter((item) => item.type === 'term').sort((a, b) => a.from - b.from),
-    events,
-  );
+  const everyTerm = timeline.filter((item) => item.type === 'term').sort((a, b) => a.from - b.from);
+  const terms = leaderBands(everyTerm, events);
+  // While the old leader is up, the winner's band starts well after its election did.
+  const notable = [...terms, ...everyTerm.filter(({ leader }) => leader !== undefined)];
   const marks: TimelineMark[] = [];
   const commands: { x: number; label: string }[] = [];
   const labels = [...taken];
@@ -192,7 +192,7 @@ export function timelineScene(
   for (const mark of events) {
     const x = round(scale(mark.at));
     if (x < 0 || x > width || mark.at > head) continue;
-    const minor = isMinor(mark, terms);
+    const minor = isMinor(mark, notable);
     const kind = minor ? 'minor' : mark.kind;
     if (x - (lastX.get(kind) ?? -Infinity) < MARK_GAP) continue;
     lastX.set(kind, x);
