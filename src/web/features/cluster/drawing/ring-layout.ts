@@ -320,6 +320,7 @@ function labelChoices(points: readonly Point[], usual: readonly LabelSide[]) {
   const choices = LABEL_RULES.map(([isBelow, weight]) => ({
     poses: points.map((unit) => ({ unit, isBelow: isBelow(unit) })),
     weight,
+    isUsual: false,
   }));
   if (usual.length === 0) return choices;
   // Labels and buttons still face outward, or they would cover the links.
@@ -327,7 +328,7 @@ function labelChoices(points: readonly Point[], usual: readonly LabelSide[]) {
     const { x, y } = elementAt(points, at);
     return { unit: { x: x === 0 && isLeft ? -1 : x, y }, isBelow };
   });
-  return [{ poses, weight: USUAL_WEIGHT }, ...choices];
+  return [{ poses, weight: USUAL_WEIGHT, isUsual: true }, ...choices];
 }
 
 /**
@@ -346,7 +347,7 @@ export function layOutRing(
   const { radius } = size;
   let best: Ring | undefined;
   for (const [points, shapeWeight] of shapesOf(count))
-    for (const { poses, weight } of labelChoices(points, usual)) {
+    for (const { poses, weight, isUsual } of labelChoices(points, usual)) {
       const prints = poses.map(({ unit, isBelow }) => footprint(unit, isBelow, size));
       for (const [order, area] of areas.entries())
         for (const share of [1, 0.75]) {
@@ -364,7 +365,7 @@ export function layOutRing(
           const slots = crowned(members, area, taken);
           if (slots === undefined) continue;
           const score = most * tidiness(slots);
-          if (weight === USUAL_WEIGHT && score < most) continue;
+          if (isUsual && score < most) continue;
           if (score > (best?.score ?? 0)) best = { slots, score, link };
         }
     }
