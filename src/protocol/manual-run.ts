@@ -99,7 +99,7 @@ export interface ManualReplay {
   readonly steps: readonly ManualStep[];
 }
 
-/** Returns the candidates that a member has voted for in a term. Two take a missing rule. */
+/** Returns the candidates that a member has voted for in a term, of which Raft allows one. */
 export const choicesOf = (
   { ballots }: Pick<ManualView, 'ballots'>,
   name: string,

@@ -124,7 +124,7 @@ export const englishManual = defineNamespace('manual', {
     forgets: (member: string): string => `${member} has forgotten its vote.`,
     term: (member: string, term: number): string => `${member} moves to term ${term}.`,
     lost: (count: number): string =>
-      count === 1 ? 'One message is lost.' : `The network loses ${count} messages.`,
+      count === 1 ? 'One message is lost.' : `In all, ${count} messages are lost.`,
   },
   replay: {
     start: 'The starting position.',

@@ -26,7 +26,7 @@ export const englishNavigation = {
     partition: 'Now split the network',
     putAgain: 'Now write a new value',
     heal: 'Now heal the network',
-    course: 'Learn how Raft did that',
+    course: 'Learn how Raft works',
   },
   preset: {
     title: 'Preset',

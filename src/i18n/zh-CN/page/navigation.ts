@@ -27,7 +27,7 @@ export const chineseNavigation: typeof englishNavigation = {
     partition: '接着把网络一分为二',
     putAgain: '接着写入一个新值',
     heal: '最后恢复网络',
-    course: '了解 Raft 如何做到',
+    course: '了解 Raft 的原理',
   },
   preset: {
     title: '预设',
