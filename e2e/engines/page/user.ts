@@ -65,8 +65,7 @@ export class User {
   /** Waits for a leader whose term is greater than `after`. */
   leader(after = 0): Promise<Leader> {
     return this.until(`a leader after term ${after}`, () => {
-      const headline =
-        this.#document.querySelector('header [role="status"]')?.getAttribute('aria-label') ?? '';
+      const headline = this.#document.querySelector('.headline')?.getAttribute('aria-label') ?? '';
       const [, name = '', term = '0'] = /^(\S+) is leader in term (\d+)\./.exec(headline) ?? [];
       return Number(term) > after && { name, term: Number(term) };
     });
