@@ -1,4 +1,4 @@
-/** Shows a first-time visitor the members that are about to start, while the simulator downloads. */
+/** Shows a new visitor the members that are about to start, while the simulator downloads. */
 
 import { useMemo, type JSX } from 'react';
 import { USER } from '#web/features/cluster/ClusterView.tsx';
