@@ -3,7 +3,7 @@
  * stylesheets repeat the numbers, and tools/lint/styles.test.ts rejects any others.
  */
 export const BREAKPOINTS = {
-  width: { phone: 600, narrow: 760, tablet: 940, laptop: 1240, desktop: 1400 },
+  width: { upright: 576, phone: 600, narrow: 760, tablet: 940, laptop: 1240, desktop: 1400 },
   height: { landscape: 520, projector: 600, short: 660, phone: 740, laptop: 790, desktop: 1000 },
 } as const;
 
@@ -29,7 +29,7 @@ export const PHONE = TOO_SMALL.map((query) => `${query} and (pointer: coarse)`).
  * Matches windows in which the cluster's card is under 560 px wide, and so has nothing but its menu
  * beside the headline.
  */
-export const UPRIGHT_PHONE = '(width < 576px)';
+export const UPRIGHT_PHONE = `(width < ${width.upright}px)`;
 
 /** Returns the zoom at which a presentation, which needs 800 × 600 px, fills a window. */
 export const presentationZoom = (view: { innerWidth: number; innerHeight: number }): number =>
