@@ -25,6 +25,7 @@ const REPORTED = [
   'break-many-conf-changes',
   'break-lead-into-higher-term',
   'issue-9563',
+  'issue-10254',
   'break-keep-conflicting',
   'replicating-a-write',
   'figure-8',

@@ -70,13 +70,15 @@ const withName = (label: string, actorNames: ActorNames): string =>
   label.replace(/(?<=^.)[\da-f]{12,16}\b/, (id) => actorNames.nodeName(nodeId(BigInt(`0x${id}`))));
 
 function logView(status: MemberStatus, detail: MemberDetail, actorNames: ActorNames): LogView {
+  // A member that starts and stops between two frames keeps the details of its earlier log.
+  const cells = detail.cells.filter(({ index }) => index <= status.lastIndex);
   return {
     compactedTo: Math.max(0, status.firstIndex - 1),
     bootstrapTo: detail.bootstrapTo,
     ...(detail.overwritten && { overwritten: detail.overwritten }),
     // Copy fields explicitly. Spreading and then adding fields is slow, and this runs for every
     // entry in every frame.
-    cells: detail.cells.map(({ index, term, kind, label, stable }) => ({
+    cells: cells.map(({ index, term, kind, label, stable }) => ({
       index,
       term,
       kind,
