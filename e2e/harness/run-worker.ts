@@ -1,6 +1,6 @@
 /** Runs the simulator with one worker per member, as the playground does, but without the UI. */
-import { benchLoad, type LoadBench } from '#runtime/testing/bench-load.ts';
-import { playContract, type ContractReport } from '#runtime/testing/async-host-contract.ts';
+import { benchLoad } from '#runtime/testing/bench-load.ts';
+import { playContract } from '#runtime/testing/async-host-contract.ts';
 import { inWorkers } from '#runtime/testing/in-workers.ts';
 import { WorkerMemberHost } from '#runtime/workers/members.ts';
 import type { MemberHost } from '#sim/state/member-host.ts';
@@ -9,7 +9,13 @@ import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenario } from '#sim/scenario/scenario.ts';
 import type { DriverRequest, DriverResponse } from '#sim/hosts/driver-requests.ts';
 import { browserEnvironment } from '#runtime/browser/browser-environment.ts';
-import type { HarnessResponse, HarnessRequest, HarnessScenarioResult } from './requests.ts';
+import { queueWrites } from './queue-writes.ts';
+import type {
+  HarnessResponse,
+  HarnessRequest,
+  HarnessResults,
+  HarnessScenarioResult,
+} from './requests.ts';
 
 const environment = browserEnvironment(new AbortController().signal);
 
@@ -72,9 +78,7 @@ async function playFile(text: string): Promise<HarnessScenarioResult> {
   };
 }
 
-async function answer(
-  request: HarnessRequest,
-): Promise<HarnessScenarioResult | LoadBench | readonly ContractReport[]> {
+async function answer(request: HarnessRequest): Promise<HarnessResults[keyof HarnessResults]> {
   // Member workers start only after the commands have loaded.
   await environment.loadCommands();
   switch (request.type) {
@@ -88,6 +92,8 @@ async function answer(
       );
     case 'contract':
       return playContract(() => Promise.resolve(createHost()));
+    case 'writes':
+      return queueWrites(request.sizes);
   }
 }
 

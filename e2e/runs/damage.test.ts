@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { assertDefined } from '#base/assert.ts';
+import { callHarness, HARNESS_URL } from '../support/call-harness.ts';
 import { expect, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
@@ -24,40 +25,11 @@ async function damage(page: Page): Promise<void> {
 
 const QUOTA_BYTES = 1_500_000;
 
-/**
- * Delays the first write that exceeds the quota until two small ones are queued behind it, and
- * reports how the three ended. Runs in the simulation worker.
- */
-function holdOversizedWrite(quotaBytes: number): { readonly outcomes: Promise<string[]> } {
-  const WRITES = 3;
-  const ends: Promise<string>[] = [];
-  const oversized = new Set<IDBTransaction>();
-  IDBObjectStore.prototype.put = new Proxy(Reflect.get(IDBObjectStore.prototype, 'put'), {
-    apply: (put, store: IDBObjectStore, args: [Uint8Array, string]) => {
-      if (args[0].length > quotaBytes) oversized.add(store.transaction);
-      return put.apply(store, args);
-    },
-  });
-  // A transaction stays open for as long as it has requests.
-  const hold = (write: IDBTransaction): void => {
-    if (ends.length < WRITES) write.objectStore('records').count().onsuccess = () => hold(write);
-  };
-  const endOf = (write: IDBTransaction): Promise<string> =>
-    new Promise((resolve) => {
-      write.addEventListener('complete', () => resolve('committed'));
-      write.addEventListener('abort', () => resolve(`${write.error?.name}`));
-    });
-  const outcomes = new Promise<string[]>((resolve) => {
-    IDBTransaction.prototype.commit = new Proxy(Reflect.get(IDBTransaction.prototype, 'commit'), {
-      apply: (commit, write: IDBTransaction) => {
-        // A checkpoint may be oversized too, and Chromium would refuse it as soon as it commits.
-        const isCounted = oversized.has(write) ? ends.length === 0 : ends.length > 0;
-        if (isCounted && ends.push(endOf(write)) === WRITES) resolve(Promise.all(ends));
-        return oversized.has(write) ? hold(write) : commit.call(write);
-      },
-    });
-  });
-  return { outcomes };
+/** Chromium caches the free space, so the quota has to be set before the first write. */
+async function limitStorage(page: Page, url: string): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  const { origin } = new URL(url);
+  await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: QUOTA_BYTES });
 }
 
 test.describe('error handling', () => {
@@ -117,25 +89,26 @@ test.describe('error handling', () => {
   test(
     'a write that exceeds the quota also cancels the writes queued behind it',
     FRESH_BROWSER,
+    async ({ page }) => {
+      await limitStorage(page, HARNESS_URL);
+      await page.goto(HARNESS_URL);
+      const sizes = [10, 3 * QUOTA_BYTES, 10, 10];
+      expect(await callHarness(page, 'writes', { type: 'writes', sizes })).toEqual({
+        outcomes: ['committed', 'QuotaExceededError', 'AbortError', 'AbortError'],
+        stored: ['write-0'],
+      });
+    },
+  );
+
+  test(
+    'a run that outgrows the quota is restored as it was before',
+    FRESH_BROWSER,
     async ({ playground, page, baseURL }) => {
-      // Chromium caches the free space, so the quota has to be set before the first write.
-      const session = await page.context().newCDPSession(page);
-      const { origin } = new URL(assertDefined(baseURL, 'the base URL'));
-      await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: QUOTA_BYTES });
+      await limitStorage(page, assertDefined(baseURL, 'the base URL'));
       await playground.open();
       await playground.request('put', 'foo', { value: 'bar' });
       await expect(playground.answers).toContainText('OK');
-      const worker = assertDefined(
-        page.workers().find((each) => each.url().includes('simulation')),
-        'the simulation worker',
-      );
-      const held = await worker.evaluateHandle(holdOversizedWrite, QUOTA_BYTES);
       await playground.type('etcdctl put big "$(seq 1 590000)"');
-      expect(await held.evaluate(({ outcomes }) => outcomes)).toEqual([
-        'QuotaExceededError',
-        'ConstraintError',
-        'ConstraintError',
-      ]);
       await expect(page.getByText('Browser storage is blocked')).toBeVisible();
       await page.reload();
       await expect(page.getByText('Your run was restored')).toBeVisible();
