@@ -6,8 +6,8 @@
  *
  * Targets, in wall time:
  * - A followed message is in flight for at least 250 ms, and a write or vote request for 450 ms.
- *   In a new cluster's election, 150 ms is enough.
- * - Unless the vote is split, the first leader appears within 1.3 s, and a new one within 5 s of a
+ *   In a new cluster's election, 100 ms is enough.
+ * - Unless the vote is split, the first leader appears within 1.1 s, and a new one within 5 s of a
  *   kill.
  * - A client timeout or lease expiry is reached within 5 s.
  */
@@ -61,7 +61,7 @@ const USUAL: Slowdown = {
   requestMicros: 60_000,
 };
 /** For a new cluster's election, which follows the wait for the download. */
-const ARRIVAL: Slowdown = { ...USUAL, flightWallMicros: 150_000 };
+const ARRIVAL: Slowdown = { ...USUAL, flightWallMicros: 100_000 };
 /** For a user's first election and first request, so that each message can be read. */
 const FIRST: Slowdown = { flightWallMicros: 600_000, requestRate: 1 / 60, requestMicros: 30_000 };
 /** The same in a lesson, where the user reads a text as well. */
