@@ -13,7 +13,7 @@ import { playwrightReport, vitestReport } from './reports.mjs';
  *   fails
  * @property {Record<string, string>} [env]
  * @property {Record<string, string>} [envBesideBrowser] added to `env` if the run includes
- *   browser tests
+ *   all browser tests
  * @property {{ file: string, read: (json: any) => import('./reports.mjs').Count }} [report] if it
  *   has tests to count
  * @property {string[]} [needs] programs that it uses; see `tools/install/extras.mjs`
@@ -104,7 +104,7 @@ export const STAGES = [
     tiers: DEFAULT_AND_ALL,
     priority: LOW,
     // Each worker spends a minute loading and optimizing the engine, so more workers than free
-    // cores only add work.
+    // cores only add work. The main browser tests free theirs early.
     envBesideBrowser: { VITEST_MAX_WORKERS: String(Math.ceil(availableParallelism() / 2)) },
   },
   {

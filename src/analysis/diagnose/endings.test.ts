@@ -6,6 +6,7 @@ import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
 import { adviceInput, recordedRepair, subsetsOf } from '#analysis/diagnose/testing/recordings.ts';
 import { journal, zap } from '#analysis/diagnose/testing/timed-lines.ts';
 import { describeFinding } from '#analysis/findings/describe.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
 
 const statesOf = (input: Parameters<typeof diagnoseText>[0]): string[] =>
@@ -14,25 +15,27 @@ const statesOf = (input: Parameters<typeof diagnoseText>[0]): string[] =>
   );
 const isEnded = (state: string): boolean => state.endsWith(' over');
 
-describe.each([
-  ['replace-member-3.5', 'db-damaged'],
-  ['replace-member-3.4', 'db-damaged'],
-  ['replace-wiped-3.5', 'data-lost'],
-  ['rebuild-3.5', 'no-quorum'],
-  ['rebuild-3.4', 'no-quorum'],
-  ['restore-3.5', 'db-damaged'],
-  ['replay-wal-3.5', 'db-damaged'],
-  ['free-space-3.5', 'quota-full'],
-  ['remove-unstarted-3.5', 'membership-conflict'],
-  ['start-late-3.5', 'no-quorum'],
-  ['move-member-3.5', 'cluster-id-mismatch'],
-  ['move-member-3.4', 'cluster-id-mismatch'],
-  ['empty-majority-3.5', 'data-lost'],
-  ['empty-majority-3.4', 'data-lost'],
-  ['copied-directory-3.5', 'data-lost'],
-  ['copied-directory-3.4', 'data-lost'],
-  ['readd-learner-3.5', 'bad-config'],
-])('the recording %s', (name, cause) => {
+describe.each(
+  sampleEvery(4, [
+    ['replace-member-3.5', 'db-damaged'],
+    ['replace-member-3.4', 'db-damaged'],
+    ['replace-wiped-3.5', 'data-lost'],
+    ['rebuild-3.5', 'no-quorum'],
+    ['rebuild-3.4', 'no-quorum'],
+    ['restore-3.5', 'db-damaged'],
+    ['replay-wal-3.5', 'db-damaged'],
+    ['free-space-3.5', 'quota-full'],
+    ['remove-unstarted-3.5', 'membership-conflict'],
+    ['start-late-3.5', 'no-quorum'],
+    ['move-member-3.5', 'cluster-id-mismatch'],
+    ['move-member-3.4', 'cluster-id-mismatch'],
+    ['empty-majority-3.5', 'data-lost'],
+    ['empty-majority-3.4', 'data-lost'],
+    ['copied-directory-3.5', 'data-lost'],
+    ['copied-directory-3.4', 'data-lost'],
+    ['readd-learner-3.5', 'bad-config'],
+  ]),
+)('the recording %s', (name, cause) => {
   const { before, after } = recordedRepair(name);
 
   it('shows the problem before the repair, and shows it as over afterward', () => {

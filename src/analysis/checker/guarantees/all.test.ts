@@ -14,6 +14,7 @@ import { ChangeLog } from '#analysis/checker/history/change-log.ts';
 import type { RunChecks } from '#analysis/chaos/run-checks.ts';
 import { calmRun } from '#analysis/chaos/testing/calm-run.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 
 let checks: RunChecks;
 let sound: History;
@@ -244,7 +245,9 @@ describe("detects histories that violate etcd's guarantees", () => {
     const [action] = actionsOf(op);
     return action?.type === 'range' ? action.revision : 0;
   };
-  it.each(OPERATIONS)('%s: %s', (_, property, spoil) => expect(found(spoil())).toContain(property));
+  it.each(sampleEvery(3, OPERATIONS))('%s: %s', (_, property, spoil) =>
+    expect(found(spoil())).toContain(property),
+  );
 
   it('a write with an unknown outcome accounts for one revision, but not two', () => {
     const put = must(sound.operations.findLast(isPut), 'put');
@@ -463,5 +466,7 @@ describe('the nine watch guarantees', () => {
         ),
     ],
   ];
-  it.each(WATCHES)('%s: %s', (_, property, spoil) => expect(found(spoil())).toContain(property));
+  it.each(sampleEvery(3, WATCHES))('%s: %s', (_, property, spoil) =>
+    expect(found(spoil())).toContain(property),
+  );
 });

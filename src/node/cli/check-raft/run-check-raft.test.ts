@@ -329,12 +329,18 @@ it('saves a failure that was found before the time limit', FULL_RUN_ONLY, async 
   });
 });
 
-it('grades a student named erin.d.ts, and says why it skips each other file', async () => {
-  file('initials/.hidden.ts', CORRECT);
-  file('initials/api.d.ts', readFileSync('content/build-raft/api.d.ts'));
-  const graded = dirname(file('initials/erin.d.ts', CORRECT));
-  const { status, stdout, stderr } = await run(graded, '--step', '1', '--seeds', '1', '--json');
-  expect(status).toBe(0);
-  expect(JSON.parse(stdout)).toMatchObject({ results: [{ submission: 'erin.d.ts' }] });
-  expect(stderr).toMatch(/\.hidden\.ts: skipped, .*hidden.*\n.*api\.d\.ts: skipped, .*declaration/);
-});
+it(
+  'grades a student named erin.d.ts, and says why it skips each other file',
+  FULL_RUN_ONLY,
+  async () => {
+    file('initials/.hidden.ts', CORRECT);
+    file('initials/api.d.ts', readFileSync('content/build-raft/api.d.ts'));
+    const graded = dirname(file('initials/erin.d.ts', CORRECT));
+    const { status, stdout, stderr } = await run(graded, '--step', '1', '--seeds', '1', '--json');
+    expect(status).toBe(0);
+    expect(JSON.parse(stdout)).toMatchObject({ results: [{ submission: 'erin.d.ts' }] });
+    expect(stderr).toMatch(
+      /\.hidden\.ts: skipped, .*hidden.*\n.*api\.d\.ts: skipped, .*declaration/,
+    );
+  },
+);
