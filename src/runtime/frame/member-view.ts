@@ -69,9 +69,28 @@ function timerOf(
 const withName = (label: string, actorNames: ActorNames): string =>
   label.replace(/(?<=^.)[\da-f]{12,16}\b/, (id) => actorNames.nodeName(nodeId(BigInt(`0x${id}`))));
 
-function logView(status: MemberStatus, detail: MemberDetail, actorNames: ActorNames): LogView {
-  // A member that starts and stops between two frames keeps the details of its earlier log.
-  const cells = detail.cells.filter(({ index }) => index <= status.lastIndex);
+/**
+ * Returns the queried entries that are known to be in the log. A member that crashes between two
+ * frames cannot be queried again, and a leader may have replaced them. By Log Matching (Raft §5.3),
+ * they are intact if the newest is from the term of the log's last entry.
+ */
+function knownCells(
+  slot: SimMember,
+  status: MemberStatus,
+  { cells }: MemberDetail,
+): MemberDetail['cells'] {
+  const kept = cells.filter(({ index }) => index <= status.lastIndex);
+  const isFresh = !isDown(slot) && !isStartingUp(slot);
+  return isFresh || kept.at(-1)?.term === status.lastTerm ? kept : [];
+}
+
+function logView(
+  slot: SimMember,
+  status: MemberStatus,
+  detail: MemberDetail,
+  actorNames: ActorNames,
+): LogView {
+  const cells = knownCells(slot, status, detail);
   return {
     compactedTo: Math.max(0, status.firstIndex - 1),
     bootstrapTo: detail.bootstrapTo,
@@ -177,6 +196,6 @@ export function memberView(
     log:
       status === undefined
         ? { compactedTo: 0, bootstrapTo: 0, cells: [] }
-        : logView(status, detail, actorNames),
+        : logView(slot, status, detail, actorNames),
   };
 }
