@@ -38,6 +38,10 @@ export const unknownMember = (name: string): SketchMember => ({
   committed: 0,
 });
 
+/** Returns a sketch that constrains only the members' logs. */
+export const sketchOfLogs = (logs: readonly Pick<SketchMember, 'name' | 'log'>[]): StateSketch =>
+  logs.map(({ name, log }) => ({ ...unknownMember(name), log }));
+
 /** Returns whether the member has any constraints. */
 export const isDescribed = ({ leads, term, isDead, log }: SketchMember): boolean =>
   log !== undefined || leads !== undefined || term !== undefined || isDead;

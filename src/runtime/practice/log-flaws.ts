@@ -1,7 +1,7 @@
 /** Finds the entries that show a learner why a set of logs is impossible. */
 
 import { findRuleViolation } from '#analysis/reachability/rules.ts';
-import { unknownMember, type StateSketch } from '#analysis/reachability/state-sketch.ts';
+import { sketchOfLogs, type StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { elementAt } from '#base/assert.ts';
 import { majorityOf } from '#base/majority.ts';
 import {
@@ -18,8 +18,7 @@ type Logs = readonly TermLog[];
 export const named = (logs: Logs): readonly MemberLog[] =>
   logs.map((log, row) => ({ name: memberName(BigInt(row + 1)), log }));
 
-export const sketchOf = (logs: Logs): StateSketch =>
-  named(logs).map(({ name, log }) => ({ ...unknownMember(name), log }));
+export const sketchOf = (logs: Logs): StateSketch => sketchOfLogs(named(logs));
 
 /** Returns the rows of the distinct logs that no other log extends. Any two of them conflict. */
 export function branchesOf(logs: Logs): readonly number[] {

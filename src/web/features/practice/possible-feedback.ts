@@ -1,6 +1,6 @@
 /** Explains why a set of logs is possible or not, and why a rule that the learner blamed holds. */
 
-import { unknownMember } from '#analysis/reachability/state-sketch.ts';
+import { sketchOfLogs } from '#analysis/reachability/state-sketch.ts';
 import { assertDefined, elementAt } from '#base/assert.ts';
 import type { englishPractice } from '#i18n/en/practice.ts';
 import {
@@ -36,7 +36,7 @@ function describeTerm({ term, leader, voters, log, copies }: LeaderTerm, words: 
 
 function describeFlaw(logs: readonly MemberLog[], flaw: Flaw, words: Words): string[] {
   if (flaw.rule !== 'majority-elects') {
-    const sketch = logs.map(({ name, log }) => ({ ...unknownMember(name), log }));
+    const sketch = sketchOfLogs(logs);
     return [words.shared.breach(sketch, { ...flaw, other: flaw.others[0] })];
   }
   const rivals = flaw.others.map(({ member, entry }) => {
