@@ -51,8 +51,14 @@ export function truncate(text: string, size: number, width: number, measure = te
   if (measure(text, size) <= width + 1e-6) return text;
   // No character is narrower than a quarter of the font size.
   const kept = [...text].slice(0, (4 * width) / size);
-  while (kept.length > 0 && measure(`${kept.join('')}…`, size) > width) kept.pop();
-  return `${kept.join('')}…`;
+  const start = (count: number): string => `${kept.slice(0, count).join('')}…`;
+  let [fits, most] = [0, kept.length];
+  while (fits < most) {
+    const middle = Math.ceil((fits + most) / 2);
+    if (measure(start(middle), size) > width) most = middle - 1;
+    else fits = middle;
+  }
+  return start(fits);
 }
 
 /** Breaks a text after a separator into at most two lines of `width` pixels. */

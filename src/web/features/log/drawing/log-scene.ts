@@ -112,10 +112,11 @@ export const markedPeers = (
   ) ?? [];
 
 function partIn(member: LogRow, column: LogColumn): RowPart {
-  const { type, from, to } = column;
+  const { type, from, to, x, width } = column;
   if (to <= member.log.compactedTo) return { ...column, type: 'compacted' };
   const cell = type === 'entry' ? cellAt(member, from) : undefined;
-  if (cell !== undefined) return { ...column, type: 'entry', cell };
+  // Spreading and then adding a field is slow, and this runs for every drawn entry.
+  if (cell !== undefined) return { type: 'entry', from, to, x, width, cell };
   if (from > member.lastIndex) return { ...column, type: 'missing' };
   return { ...column, type: type === 'entry' ? 'elided' : type };
 }
