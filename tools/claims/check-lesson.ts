@@ -13,15 +13,20 @@ import { Simulator } from '#sim/simulator/simulator.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { CheckedPage, type CheckOptions } from './checked-page.ts';
 
-/** Records a lesson's cluster in a separate simulator, up to the end of its last step. */
-function witnessOf(plan: LessonPlan, cluster: number): Witness {
-  const last = plan.steps.findLastIndex((step) => step?.cluster === cluster);
-  const { spec, to } = playedStepOf(plan, last);
+/** Records a run in a separate simulator, up to a time. */
+export function recordWitness(spec: ReturnType<Simulator['spec']>, to: number): Witness {
   const witness = new Witness();
   const sink = { block: (bytes: Uint8Array): void => witness.take(bytes) };
   const sim = Simulator.begin({ spec, programs: PROGRAMS, sink });
   advanceTo(sim, createEtcdHost(), simTime(to), () => witness.look(sim.now, sim.core));
   return witness;
+}
+
+/** Records a lesson's cluster up to the end of its last step. */
+function witnessOf(plan: LessonPlan, cluster: number): Witness {
+  const last = plan.steps.findLastIndex((step) => step?.cluster === cluster);
+  const { spec, to } = playedStepOf(plan, last);
+  return recordWitness(spec, to);
 }
 
 export async function checkLesson(

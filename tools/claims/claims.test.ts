@@ -4,10 +4,12 @@ import { describe, expect, it } from 'vitest';
 import { sampleEvery } from '#base/testing/sampling.ts';
 import { readPlayFiles } from '../docs/content-problems.ts';
 import { checkLesson } from './check-lesson.ts';
+import { playPanelRun } from './check-panel-run.ts';
 import { checkChaosRun, checkUserRun } from './check-random-run.ts';
 import type { CheckOptions } from './checked-page.ts';
 import { CLAIM_KINDS, Verdicts, type ClaimKind } from './checks.ts';
 import type { DrawnPage } from './drawn-page.ts';
+import type { DrawnResponse } from './panel-claims.ts';
 
 const FILES = [...readPlayFiles()]
   .filter(([, text]) => /^lesson:/m.test(text))
@@ -48,6 +50,46 @@ it.each([
   expect(verdicts.falseClaims).toEqual([]);
   expect(verdicts.rewound).toBeGreaterThan(0);
   expect(CLAIM_KINDS.filter((kind) => !verdicts.counts.has(kind))).toEqual([]);
+});
+
+it('a member that restarts and crashes between two frames shows no replaced entry', async () => {
+  const verdicts = new Verdicts();
+  const text = `lesson: Crash
+play new --nodes 3 --seed 1 --preset paper
+play timeout etcd-1
+play run 200ms
+see: The leader appends an entry alone, and is killed.
+play isolate etcd-1
+&anna at etcd-1: etcdctl put fruit fig
+play run 50ms
+play kill etcd-1
+play heal
+play timeout etcd-2
+play run 200ms
+see: It replaces the entry, and crashes.
+play restart etcd-1
+play kill etcd-1 --at playAfterApply
+play run 500ms
+&ben at etcd-2: etcdctl put fruit plum
+play run 1s`;
+  await checkLesson('crash', text, { verdicts, framesPerStep: 0 });
+  expect(verdicts.falseClaims).toEqual([]);
+});
+
+it('the Client panel shows true results, and the check notices false ones', async () => {
+  const { responses, check } = await playPanelRun(2, 6);
+  const falseClaims = (change: (drawn: DrawnResponse) => Partial<DrawnResponse>): number => {
+    const verdicts = new Verdicts();
+    check(
+      responses.map((each) => ({ ...each, ...change(each) })),
+      verdicts,
+    );
+    return verdicts.falseClaims.length;
+  };
+  expect(falseClaims(() => ({}))).toBe(0);
+  expect(falseClaims(() => ({ result: { type: 'value', text: 'other' } }))).toBeGreaterThan(0);
+  const outdated = { latest: 99, isCertain: true };
+  expect(falseClaims(({ outcome }) => ({ outcome: outcome && { ...outcome, outdated } }))).toBe(1);
 });
 
 describe('the check fails', () => {
@@ -91,6 +133,15 @@ describe('the check fails', () => {
         (page) => ({
           ...page,
           tallies: page.tallies.map((tally) => ({ ...tally, uncounted: tally.uncounted + 1 })),
+        }),
+      ],
+      [
+        'a label keeps a tally with a confirmation too many',
+        'issue-20418',
+        'tallies',
+        (page) => ({
+          ...page,
+          keptTallies: page.keptTallies.map((tally) => ({ ...tally, counted: tally.counted + 1 })),
         }),
       ],
     ];

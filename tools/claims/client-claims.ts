@@ -10,7 +10,7 @@ import type { Evidence } from './evidence.ts';
 
 /** A drawn client can stand for several, such as `anna_1` and `anna_2`. */
 const isNamed = (actual: string, drawn: string): boolean =>
-  actual === drawn || actual.replace(/_\d+$/, '') === drawn;
+  actual === drawn || (actual.startsWith(drawn) && /^_\d+$/.test(actual.slice(drawn.length)));
 
 const clientsNamed = (name: string, run: Evidence): readonly ClientActor[] =>
   [...run.run.sim.core.clients.values()].filter((each) => isNamed(each.name, name));

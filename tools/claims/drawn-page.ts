@@ -5,6 +5,7 @@ import { english } from '#i18n/en/page.ts';
 import { englishPicture } from '#i18n/en/picture.ts';
 import type { Update } from '#protocol/controller.ts';
 import type { KeyCopies } from '#protocol/data/key-copies.ts';
+import { labelsAt } from '#protocol/example-labels.ts';
 import type { FaultRow, RequestRow } from '#protocol/examples.ts';
 import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
 import type { Frame, TallyView } from '#protocol/frame.ts';
@@ -53,6 +54,7 @@ import { FEED_MAX } from '#web/store/state.ts';
 import type { QuorumBanner } from './cluster-claims.ts';
 import type { CountedCopies } from './log-claims.ts';
 import type { RuleBadge } from './rule-claims.ts';
+import type { KeptTally } from './tally-claims.ts';
 
 /** Everything that is drawn for one frame. A part that the layout lacks is undefined or empty. */
 export interface DrawnPage {
@@ -60,6 +62,7 @@ export interface DrawnPage {
   readonly lesson: LessonView | undefined;
   readonly cluster: ClusterViewScene | undefined;
   readonly tallies: readonly TallyView[];
+  readonly keptTallies: readonly KeptTally[];
   readonly banner: QuorumBanner | undefined;
   readonly log: LogScene | undefined;
   readonly logStatus: string | undefined;
@@ -188,6 +191,7 @@ export class PagePainter {
         { ...SIZE, details: USUAL_DETAILS, hidesVerdict: run.ignoresQuorum === true },
       ),
       tallies: (frame.tallies ?? []).map((tally) => withFailure(tally, feed)),
+      keptTallies: labelsAt(view, now).flatMap(({ tally, at }) => (tally ? { ...tally, at } : [])),
       banner: undefined,
       log: drawLog(frame, COLUMNS),
       logStatus: logStatus(members, english, canCompareLogs(frame.safety)),
@@ -246,6 +250,7 @@ export class PagePainter {
           )
         : undefined,
       tallies: tallies.map((tally) => withFailure(tally, feed)),
+      keptTallies: [],
       banner:
         hasCluster && details.includes('quorum')
           ? membership && quorumBanner(frame, membership, englishPicture)

@@ -1,5 +1,6 @@
 /** The facts that a frame is checked against. They come from the members and the trace. */
 
+import { eventId } from '#base/brand.ts';
 import type { RaftEventType } from '#etcd/raft/event.ts';
 import type { LogCellInspection, RaftInspection } from '#etcd/server/contract/inspection.ts';
 import type { TraceKind } from '#etcd/trace/event.ts';
@@ -29,6 +30,13 @@ interface Inspection {
 }
 
 const inspections = new WeakMap<SimMember, Inspection>();
+
+/** Returns whether a member has only sent messages since an event, so its log is the same. */
+function hasOnlySent({ actor, nextEvent }: SimMember, since: number, witness: Witness): boolean {
+  for (let at = since; at < nextEvent; at++)
+    if (witness.get(eventId(actor, at))?.event.type !== 'message-sent') return false;
+  return since <= nextEvent;
+}
 
 export const isAlive = ({ life }: Pick<SimMember, 'life'>): boolean =>
   life === 'up' || life === 'frozen';
@@ -67,7 +75,7 @@ export class Evidence extends Moment {
       const known = inspections.get(slot);
       const to = status.lastIndex;
       const cells =
-        known?.nextEvent === nextEvent
+        known !== undefined && hasOnlySent(slot, known.nextEvent, witness)
           ? known.cells
           : (await run.ask(actor, { type: 'log', from: Math.max(1, to - ENTRIES), to }))?.cells;
       const raft = status.role === 'follower' ? undefined : await run.ask(actor, { type: 'raft' });

@@ -10,7 +10,7 @@ import type { Evidence } from './evidence.ts';
 import { checkCopies, checkLog, isTrueLogStatus } from './log-claims.ts';
 import { checkBadge } from './rule-claims.ts';
 import { CAPTIONS, checkStatus } from './status-claims.ts';
-import { checkTally } from './tally-claims.ts';
+import { checkKeptTally, checkTally } from './tally-claims.ts';
 import { bandAt, checkTimeline, isTrueMark, leadersAt } from './timeline-claims.ts';
 import { checkKeyTable, readCopies, type ValueScope } from './value-claims.ts';
 
@@ -55,6 +55,8 @@ const checkParts = fieldChecker<DrawnPage, ValueScope>('commit marks', {
     const hidesUncounted = lesson !== undefined && viewerOf(lesson) !== undefined;
     for (const tally of tallies) checkTally(tally, { ...scope, hidesUncounted });
   },
+  keptTallies: ({ keptTallies }, scope) =>
+    keptTallies.forEach((each) => checkKeptTally(each, scope)),
   banner: ({ banner }, scope) => banner && checkBanner(banner, scope),
   log: ({ log }, scope) => log && checkLog(log, scope),
   logStatus: ({ logStatus }, { run, verdicts }) => {

@@ -1,6 +1,7 @@
 /** Checks the meters that count votes, copies and read confirmations. */
 
 import type { TallyView } from '#protocol/frame.ts';
+import { lastBetween, simMemberOf } from '#runtime/explain/testing/witness.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { fieldChecker, type Scope } from './checks.ts';
 
@@ -104,6 +105,9 @@ const OUTCOMES: Readonly<Record<NonNullable<TallyView['outcome']> | 'open', Tall
     }) !== undefined,
 };
 
+const isMajority = ({ quorum, voters }: TallyView): boolean =>
+  quorum * 2 > voters && (quorum - 1) * 2 <= voters;
+
 const checkFields = fieldChecker<TallyView, TallyScope>('tallies', {
   member: (_, { member }) => member.life === 'up',
   subject: ({ subject }, { member }) => ROLES[subject].includes(member.status?.role ?? ''),
@@ -115,7 +119,7 @@ const checkFields = fieldChecker<TallyView, TallyScope>('tallies', {
   },
   term: ({ term, entry }, { member }) => term === (entry ?? member.status)?.term,
   voters: ({ voters }, { member }) => voters === member.status?.voters.length,
-  quorum: ({ quorum, voters }) => quorum * 2 > voters && (quorum - 1) * 2 <= voters,
+  quorum: isMajority,
   counted: (tally, scope) => COUNTED[tally.subject](tally, scope),
   uncounted: (tally, scope) => {
     const { subject, counted, uncounted, refused, voters } = tally;
@@ -136,3 +140,28 @@ export function checkTally(tally: TallyView, scope: Omit<TallyScope, 'member'>):
   if (member === undefined) scope.verdicts.add('tallies', 'member', false, tally, scope.run.at);
   else checkFields(tally, { ...scope, member });
 }
+
+/** The tally of a confirmed read, which an example's label keeps from the time `at`. */
+export type KeptTally = TallyView & { readonly at: number };
+
+/** Returns the last read that the member confirmed before the label, and its status then. */
+function confirmationOf({ member, at }: KeptTally, { run }: Scope) {
+  const events = run.witness.core('read-confirmed');
+  const read = lastBetween(events, 0, at, ({ actor }) => run.name(actor) === member);
+  const [still] = read === undefined ? [] : run.witness.stills(read.at);
+  return { acks: read?.event.acks, status: still && simMemberOf(still, member)?.status };
+}
+
+export const checkKeptTally = fieldChecker<KeptTally>('tallies', {
+  at: ({ at }, { run }) => at <= run.at,
+  member: (tally, scope) => confirmationOf(tally, scope).status?.role === 'leader',
+  subject: ({ subject }) => subject === 'read',
+  entry: ({ entry }) => entry === undefined,
+  term: (tally, scope) => tally.term === confirmationOf(tally, scope).status?.term,
+  voters: (tally, scope) => tally.voters === confirmationOf(tally, scope).status?.voters.length,
+  quorum: isMajority,
+  counted: (tally, scope) => tally.counted === confirmationOf(tally, scope).acks?.length,
+  uncounted: ({ uncounted }) => uncounted === 0,
+  refused: ({ refused }) => refused === 0,
+  outcome: ({ outcome, counted, quorum }) => outcome === 'reached' && counted >= quorum,
+});

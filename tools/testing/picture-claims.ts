@@ -1,53 +1,146 @@
 /**
- * `npm run claims -- [NAME…] [--frames N] [--from SEED] [--per-step N]`: checks that the page draws
- * only true claims. It plays the files in `content` whose path contains a NAME, or all of them, and
- * then random runs until it has checked N frames. Exits with 1 if any claim is false.
+ * `npm run claims -- [NAME…] [--frames N] [--jobs N] [--from SEED] [--per-step N]`: checks that the
+ * page draws only true claims. It plays the files in `content` whose path contains a NAME, or all
+ * of them. Random runs and random attempts at puzzles then share the rest of the N frames equally.
+ * Exits with 1 if any claim is false.
  */
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
 import { parseArgs } from 'node:util';
 import { errorMessage } from '#base/error-message.ts';
+import { createPrng } from '#base/prng.ts';
+import { PUZZLES } from '#web/shared/course/puzzle-catalog.ts';
 import { checkLesson } from '../claims/check-lesson.ts';
+import { playPanelRun } from '../claims/check-panel-run.ts';
 import { checkChaosRun, checkUserRun } from '../claims/check-random-run.ts';
-import { CLAIM_KINDS, Verdicts } from '../claims/checks.ts';
+import { Verdicts } from '../claims/checks.ts';
 import { readPlayFiles } from '../docs/content-problems.ts';
+import { checkRandomAttempts, Findings, loadPuzzle } from './puzzle-claims/check-attempt.ts';
 
 const CHAOS_MICROS = 6_000_000;
 const USER_ACTIONS = 14;
+const PANEL_REQUESTS = 12;
+const PUZZLE_ATTEMPTS = 10;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     frames: { type: 'string', default: '0' },
+    jobs: { type: 'string', default: '1' },
     from: { type: 'string', default: '1' },
     'per-step': { type: 'string', default: '200' },
+    // Set for the child processes, which each take a share of the files and seeds.
+    job: { type: 'string', default: '0' },
   },
 });
-const verdicts = new Verdicts();
-const options = { verdicts, framesPerStep: Number(values['per-step']) };
 
-async function report(name: string, check: () => Promise<void>): Promise<void> {
-  const known = verdicts.falseClaims.length;
-  await check().catch((error: unknown) => {
-    console.log(`FAILED ${name}: ${errorMessage(error)}`);
-    process.exitCode = 1;
-  });
-  for (const { text } of verdicts.falseClaims.slice(known)) console.log(`FALSE ${text}`);
-  const seconds = Math.round(process.cpuUsage().user / 1e6);
-  console.log(`${name}: ${verdicts.frames} frames so far, in ${seconds} CPU-seconds`);
+function wholeNumber(flag: keyof typeof values, least: number): number {
+  const value = Number(values[flag]);
+  if (Number.isSafeInteger(value) && value >= least) return value;
+  console.error(`--${flag} must be a whole number of at least ${least}, not "${values[flag]}"`);
+  return process.exit(2);
 }
 
-for (const [path, text] of readPlayFiles())
-  if (
-    /^lesson:/m.test(text) &&
-    (positionals.length === 0 || positionals.some((name) => path.includes(name)))
-  )
-    await report(path, () => checkLesson(path, text, options));
-for (let seed = Number(values.from); verdicts.frames < Number(values.frames); seed++)
-  await report(`seed ${seed}`, async () => {
-    await checkChaosRun(seed, CHAOS_MICROS, options);
-    await checkUserRun(seed, USER_ACTIONS, { verdicts, framesPerStep: 100_000 });
-  });
+const [jobs, job, firstSeed] = [
+  wholeNumber('jobs', 1),
+  wholeNumber('job', 0),
+  wholeNumber('from', 0),
+];
+const frames = wholeNumber('frames', 0) / jobs;
+const verdicts = new Verdicts();
+const options = { verdicts, framesPerStep: wholeNumber('per-step', 0) };
 
-for (const kind of CLAIM_KINDS) console.log(`${kind}: ${verdicts.counts.get(kind) ?? 0} claims`);
-const { frames, rewound, falseClaims } = verdicts;
-console.log(`${frames} frames (${rewound} rewound), ${falseClaims.length} false claims`);
-if (falseClaims.length > 0) process.exitCode = 1;
+type Source = 'content' | 'random runs' | 'puzzles';
+const SOURCES: readonly Source[] = ['content', 'random runs', 'puzzles'];
+const totals = new Map<string, number>();
+const total = (name: string): number => totals.get(name) ?? 0;
+const count = (name: string, more: number): void => void totals.set(name, total(name) + more);
+const framesOf = (...sources: readonly Source[]): number =>
+  sources.reduce((sum, source) => sum + total(`frames of ${source}`), 0);
+
+function cpuSeconds(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1e6;
+}
+
+/** Runs a check, and prints its false claims and the progress. */
+async function report(
+  source: Source,
+  name: string,
+  check: (findings: Findings) => Promise<void> | void,
+): Promise<void> {
+  const [known, before, start] = [verdicts.falseClaims.length, verdicts.frames, cpuSeconds()];
+  const findings = new Findings();
+  try {
+    await check(findings);
+  } catch (error) {
+    console.log(`FAILED ${name}: ${errorMessage(error)}`);
+    count('failed runs', 1);
+  }
+  const texts = [
+    ...verdicts.falseClaims.slice(known).map(({ text }) => text),
+    ...[...findings.falseClaims].map(([kind, example]) => `${name}: ${kind}, ${example}`),
+  ];
+  for (const text of texts) console.log(`FALSE ${text}`);
+  count('false claims', texts.length);
+  count(`frames of ${source}`, verdicts.frames - before + findings.frames);
+  count(`CPU-seconds for ${source}`, cpuSeconds() - start);
+  const progress = `${framesOf(...SOURCES)} frames in ${Math.round(cpuSeconds())} CPU-seconds`;
+  console.log(`job ${job}, ${name}: ${progress}`);
+}
+
+async function checkShare(): Promise<void> {
+  const files = [...readPlayFiles()].filter(
+    ([path, text]) =>
+      /^lesson:/m.test(text) &&
+      (positionals.length === 0 || positionals.some((name) => path.includes(name))),
+  );
+  for (const [path, text] of files.filter((_, at) => at % jobs === job % jobs))
+    await report('content', path, () => checkLesson(path, text, options));
+
+  const puzzles = PUZZLES.map(({ id }) => ({ id, puzzle: loadPuzzle(id) }));
+  // The two sources alternate, so that a run that is cut short has covered both.
+  let [runSeed, puzzleSeed] = [firstSeed + (job % jobs), firstSeed + (job % jobs)];
+  while (framesOf(...SOURCES) < frames)
+    if (framesOf('random runs') <= framesOf('puzzles')) {
+      const seed = runSeed;
+      runSeed += jobs;
+      await report('random runs', `seed ${seed}`, async () => {
+        await checkChaosRun(seed, CHAOS_MICROS, options);
+        await checkUserRun(seed, USER_ACTIONS, { verdicts, framesPerStep: Infinity });
+        const { responses, check } = await playPanelRun(seed, PANEL_REQUESTS);
+        check(responses, verdicts);
+      });
+    } else {
+      const seed = puzzleSeed;
+      puzzleSeed += jobs;
+      await report('puzzles', `puzzle seed ${seed}`, (findings) => {
+        for (const { id, puzzle } of puzzles)
+          checkRandomAttempts(puzzle, createPrng(seed, id), PUZZLE_ATTEMPTS, findings);
+      });
+    }
+  count('rewound frames', verdicts.rewound);
+  for (const [kind, claims] of verdicts.counts) count(`claims of ${kind}`, claims);
+}
+
+/** Runs a job in a child process, and adds its totals. */
+async function delegate(other: number): Promise<void> {
+  const child = fork(new URL(import.meta.url), [...process.argv.slice(2), `--job=${other}`]);
+  child.on('message', (counts: readonly (readonly [string, number])[]) => {
+    for (const [name, more] of counts) count(name, more);
+  });
+  await once(child, 'close');
+  if (child.exitCode !== 0) count('failed runs', 1);
+}
+
+if (job > 0) {
+  await checkShare();
+  process.send?.([...totals], () => process.disconnect());
+} else {
+  if (jobs === 1) await checkShare();
+  else await Promise.all(Array.from({ length: jobs }, (_, at) => delegate(at + 1)));
+  for (const name of [...totals.keys()].toSorted())
+    console.log(`${name}: ${Math.round(total(name))}`);
+  console.log(`${framesOf(...SOURCES)} frames, ${total('false claims')} false claims`);
+  if (total('false claims') + total('failed runs') > 0) process.exitCode = 1;
+}

@@ -1,5 +1,6 @@
 /** Checks every frame of an attempt at a puzzle, and of its replay with the rule restored. */
 
+import { readFileSync } from 'node:fs';
 import { assert, elementAt } from '#base/assert.ts';
 import type { Prng } from '#base/prng.ts';
 import { englishManual } from '#i18n/en/manual.ts';
@@ -10,6 +11,7 @@ import { formatMoves } from '#protocol/move-text.ts';
 import { possibleMoves } from '#runtime/manual/possible-moves.ts';
 import { attemptPuzzle } from '#runtime/puzzles/attempt.ts';
 import { PuzzleRun, type Puzzle } from '#runtime/puzzles/puzzle-run.ts';
+import { readPuzzle } from '#runtime/puzzles/read-puzzle.ts';
 import { randomMove } from '#runtime/testing/manual-moves.ts';
 import { messageFacts } from '#web/features/manual/drawing/message-text.ts';
 import { stepText, viewAt } from '#web/features/manual/drawing/step-text.ts';
@@ -176,12 +178,28 @@ function randomAttempt(puzzle: Puzzle, prng: Prng): readonly Move[] {
   return moves;
 }
 
+export function loadPuzzle(id: string): Puzzle {
+  const file = new URL(`../../../content/puzzles/${id}.puzzle`, import.meta.url);
+  const read = readPuzzle(readFileSync(file, 'utf8'));
+  assert(read.type === 'ok', () => `${id} is invalid`);
+  return read.puzzle;
+}
+
+export function checkRandomAttempts(
+  puzzle: Puzzle,
+  prng: Prng,
+  attempts: number,
+  findings: Findings,
+): void {
+  for (let left = attempts; left > 0; left--)
+    checkAttempt(puzzle, randomAttempt(puzzle, prng), prng, findings);
+}
+
 /** Checks a puzzle's solutions, and a number of random attempts. */
 export function checkPuzzle(puzzle: Puzzle, prng: Prng, attempts: number): Findings {
   const findings = new Findings();
   const { solution = [], walkthrough = [] } = puzzle.view;
   for (const moves of new Set([solution, walkthrough])) checkAttempt(puzzle, moves, prng, findings);
-  for (let left = attempts; left > 0; left--)
-    checkAttempt(puzzle, randomAttempt(puzzle, prng), prng, findings);
+  checkRandomAttempts(puzzle, prng, attempts, findings);
   return findings;
 }

@@ -1,24 +1,13 @@
 /** Checks all that a puzzle's page says. `PUZZLE_ATTEMPTS` sets the attempts at each puzzle. */
 
-import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { assert } from '#base/assert.ts';
 import { createPrng } from '#base/prng.ts';
 import { sampleSize } from '#base/testing/sampling.ts';
-import type { Puzzle } from '#runtime/puzzles/puzzle-run.ts';
-import { readPuzzle } from '#runtime/puzzles/read-puzzle.ts';
 import { movesOf } from '#runtime/testing/manual-moves.ts';
 import { PUZZLES } from '#web/shared/course/puzzle-catalog.ts';
-import { checkAttempt, checkPuzzle, Findings } from './check-attempt.ts';
+import { checkAttempt, checkPuzzle, Findings, loadPuzzle } from './check-attempt.ts';
 
 const ATTEMPTS = Number(process.env['PUZZLE_ATTEMPTS'] ?? sampleSize(20));
-
-function load(id: string): Puzzle {
-  const file = new URL(`../../../content/puzzles/${id}.puzzle`, import.meta.url);
-  const read = readPuzzle(readFileSync(file, 'utf8'));
-  assert(read.type === 'ok', () => `${id} is invalid`);
-  return read.puzzle;
-}
 
 it.each([
   ['stubborn-leader', 'timeout S2, deliver-all', 'vote tally'],
@@ -41,7 +30,7 @@ it.each([
   ['two-majorities', 'remove S1 S3, deliver-all', 'setback too-few-voters'],
 ])('says nothing false in %s after %s', (id, moves, kind) => {
   const findings = new Findings();
-  checkAttempt(load(id), movesOf(moves), createPrng(1, id), findings);
+  checkAttempt(loadPuzzle(id), movesOf(moves), createPrng(1, id), findings);
   expect(findings.falseClaims).toEqual(new Map());
   expect(findings.kinds).toContain(kind);
 });
@@ -50,7 +39,7 @@ it.for(PUZZLES.map(({ id }) => id))(
   'says nothing false in the solutions and random attempts of %s',
   { timeout: 0 },
   async (id, { annotate }) => {
-    const findings = checkPuzzle(load(id), createPrng(1, id), ATTEMPTS);
+    const findings = checkPuzzle(loadPuzzle(id), createPrng(1, id), ATTEMPTS);
     await annotate(`${findings.frames} frames`);
     expect(findings.falseClaims).toEqual(new Map());
   },
