@@ -34,7 +34,7 @@ export interface ClusterSummary {
   readonly cutOff: readonly string[];
 }
 
-type SummaryInput = Pick<Frame, 'headline' | 'partition' | 'safety'> & {
+type SummaryInput = Pick<Frame, 'headline' | 'partition' | 'safety' | 'membership'> & {
   readonly members: readonly Pick<
     MemberView,
     'name' | 'life' | 'role' | 'term' | 'leadsWithoutQuorum' | 'learner' | 'ended'
@@ -62,6 +62,11 @@ export function summarizeCluster(frame: SummaryInput): ClusterSummary {
     .filter(({ state }) => state === 'violated')
     .sort((a, b) => (a.since ?? 0) - (b.since ?? 0));
   const [first] = found;
+  // A member that is down never learns of its removal.
+  const removed = named(
+    ({ name, life, ended }) =>
+      ended === 'removed' || (life === 'dead' && frame.membership?.removed.includes(name) === true),
+  );
   return {
     headline,
     broken:
@@ -72,8 +77,8 @@ export function summarizeCluster(frame: SummaryInput): ClusterSummary {
     rivals: named(
       ({ name, role, life }) => role === 'leader' && life === 'up' && !known.includes(name),
     ),
-    removed: named(({ ended }) => ended === 'removed'),
-    dead: named(({ life, ended }) => life === 'dead' && ended !== 'removed'),
+    removed,
+    dead: named(({ name, life }) => life === 'dead' && !removed.includes(name)),
     crashed: named(({ life }) => life === 'crashed'),
     frozen: named(({ name, life }) => life === 'frozen' && name !== leader),
     cutOff: sides

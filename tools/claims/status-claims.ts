@@ -47,7 +47,7 @@ export const checkStatus = fieldChecker<ClusterSummary>('status line', {
         ),
   rivals: ({ rivals }, { run }) =>
     all(rivals, run, ({ life, status }) => life === 'up' && status?.role === 'leader'),
-  removed: ({ removed }, { run }) => all(removed, run, ({ ended }) => ended === 'removed'),
+  removed: ({ removed }, { run }) => all(removed, run, (each) => isRemoved(each, run)),
   dead: ({ dead }, { run }) => all(dead, run, ({ life }) => life === 'dead'),
   crashed: ({ crashed }, { run }) => all(crashed, run, ({ life }) => life === 'crashed'),
   frozen: ({ frozen }, { run }) => all(frozen, run, ({ life }) => life === 'frozen'),

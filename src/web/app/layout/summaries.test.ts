@@ -116,6 +116,10 @@ describe('the headline', () => {
       'play kill etcd-2 etcd-3',
       'etcd-1 is leader in term 2, but has no quorum. etcd-2 and etcd-3 are down.',
     ],
+    [
+      'play run 6s\nplay kill etcd-3\netcdctl member remove $(etcdctl member list | grep etcd-3, | cut -d, -f1)',
+      'etcd-1 is leader in term 2. etcd-3 is no longer in the cluster.',
+    ],
     ['play freeze etcd-1', 'etcd-1 is leader in term 2, but is frozen.'],
     [
       'play run 6s\netcdctl member remove $(etcdctl member list | grep etcd-3, | cut -d, -f1)\nplay run 3s',
