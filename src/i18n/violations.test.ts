@@ -37,6 +37,14 @@ it.each([
   ],
   ['put "a" of revision 9 came twice', '修订版本 9 的 put "a" 到了两次'],
   ['they applied the same entry with different results', '它们应用了同一条目，结果却不同'],
+  [
+    'the leader of term 2 lacks the entry of term 1 that was committed: its log ends at 1',
+    '任期 2 的领导者当时缺少任期 1 中已提交的条目：那时它的日志只到 1',
+  ],
+  [
+    'its vote of term 2 was on disk, and now it is nobody',
+    '任期 2 的选票已经落盘，之后却变成没有投票',
+  ],
   ['something else was found', 'something else was found'],
 ])('shows the stored sentence "%s" as "%s"', (detail, text) => {
   expect(translateViolation({ detail, message: parseViolation(detail) }, chineseViolations)).toBe(

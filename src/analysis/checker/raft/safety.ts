@@ -252,7 +252,7 @@ export class SafetyChecker {
         at,
         [known.by, member.name],
         index,
-        `both have an entry of term ${term} at this index, but their earlier entries differ`,
+        `both had an entry of term ${term} at this index, but their earlier entries differed`,
       );
   }
 
@@ -348,14 +348,14 @@ export class SafetyChecker {
           committed.chain !== undefined &&
           place.chain !== committed.chain)
       ) {
-        const has =
-          place === undefined ? `ends at ${status.lastIndex}` : `has one of term ${place.term}`;
+        const had =
+          place === undefined ? `ended at ${status.lastIndex}` : `had one of term ${place.term}`;
         this.#report(
           'leader-completeness',
           at,
           [member.name, committed.by],
           index,
-          `the leader of term ${status.term} lacks the entry of term ${committed.term} that was committed: its log ${has}`,
+          `the leader of term ${status.term} lacked a committed entry of term ${committed.term}: at that time, its log ${had}`,
         );
       }
       return; // Digests are chained, so the newest entry covers all earlier ones.
