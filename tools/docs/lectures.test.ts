@@ -82,6 +82,16 @@ describe('the lecture on Raft', () => {
     },
   );
 
+  it('draws the overlapping majorities before Figure 8', () => {
+    const scenes = LECTURES.find(({ id }) => id === 'raft')?.scenes ?? [];
+    const figure = scenes.findIndex(({ id }) => id === 'figure-8');
+    const panels = scenes.slice(0, figure).flatMap(({ lesson, steps }) => {
+      const all = parse(textOf(lesson)).steps;
+      return steps.map((step) => elementAt(all, step - 1).guide?.picture.panel);
+    });
+    expect(panels).toContain('majorities');
+  });
+
   const succeed = 'play kill leader\nplay until leader --within 10s\n';
   it.each([
     ['quorum', 3, 'play restart etcd-2', 'leader'],
