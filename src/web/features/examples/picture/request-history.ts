@@ -27,6 +27,15 @@ const FAULTS: ReadonlySet<FaultRow['kind']> = new Set([
   'heal',
 ]);
 
+/**
+ * Hides shell variables, whose values the transcript lacks. `$ETCD_3` holds the ID of etcd-3. The
+ * revision, member or lease that is a command's only argument is left to its result.
+ */
+const withoutVariables = (request: string): string =>
+  request
+    .replaceAll(/\$ETCD_(\d)\b/g, 'etcd-$1')
+    .replace(/^(compact|move-leader|lease \S+) \$\w+$/, '$1');
+
 /** Returns undefined for lines such as assignments, whose output is not etcd's response. */
 function requestText(entry: TranscriptEntry): string | undefined {
   const [, count, body] = /^for \w+ in \$\(seq (\d+)\); do ([^;]*); done$/.exec(entry.line) ?? [];
@@ -41,7 +50,7 @@ function requestText(entry: TranscriptEntry): string | undefined {
   const flags = line.match(SIGNIFICANT_FLAGS) ?? [];
   const inner = requestOf(/ -- sh -c '([^']*)/.exec(line)?.[1] ?? '');
   if (inner !== undefined) return `${request}; ${inner}`;
-  return `${count === undefined ? '' : `${count} × `}${request}${flags.join('')}`;
+  return `${count === undefined ? '' : `${count} × `}${withoutVariables(request)}${flags.join('')}`;
 }
 
 /** Returns the gist of a command's output. There is room for more of it than on a client. */
