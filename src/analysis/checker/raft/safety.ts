@@ -252,7 +252,7 @@ export class SafetyChecker {
         at,
         [known.by, member.name],
         index,
-        `both had an entry of term ${term} at this index, but their earlier entries differed`,
+        `both had an entry of term ${term} at this index, but their logs up to it differed`,
       );
   }
 
