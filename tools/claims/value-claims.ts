@@ -1,6 +1,6 @@
 /** Checks the stored values that are drawn in members, and the key table's stale marks. */
 
-import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
+import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import type { KeyCopies, KeyCopy } from '#protocol/data/key-copies.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { StoredValue } from '#web/features/cluster/drawing/cluster-data.ts';
@@ -19,6 +19,17 @@ export interface ValueScope extends Scope {
   readonly copies: ReadonlyMap<string, readonly Copy[]>;
 }
 
+/** The last value that was read for each key. Long values are slow to decode. */
+const lastValues = new Map<string, { readonly value: Bytes; readonly text: string }>();
+
+function textOf(key: string, value: Bytes): string {
+  const last = lastValues.get(key);
+  if (last !== undefined && Buffer.compare(last.value, value) === 0) return last.text;
+  const text = fromUtf8(value);
+  lastValues.set(key, { value: value.slice(), text });
+  return text;
+}
+
 /** Reads a key everywhere. A member that is down has the value at its last revision. */
 export async function readCopies(key: string, run: Evidence): Promise<readonly Copy[]> {
   const copies: Copy[] = [];
@@ -32,7 +43,7 @@ export async function readCopies(key: string, run: Evidence): Promise<readonly C
     const query = { key: utf8(key), rangeEnd: EMPTY_BYTES, revision, limit: 1 };
     const found = await run.ask(source.name, { type: 'keys', ...query });
     const value = found?.keys[0]?.value;
-    if (found?.error === '') copies.push({ member, value: value && fromUtf8(value), revision });
+    if (found?.error === '') copies.push({ member, value: value && textOf(key, value), revision });
   }
   return copies;
 }
