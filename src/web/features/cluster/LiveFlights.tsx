@@ -1,6 +1,6 @@
 /** Connects the layer of messages and tallies to the live run. */
 
-import { useMemo, type JSX } from 'react';
+import { useMemo, useRef, type JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { labelsAt } from '#protocol/example-labels.ts';
@@ -17,10 +17,11 @@ import type { PartProps } from '#web/features/cluster/drawing/ClusterDrawing.tsx
 import {
   FlightLayer,
   type FlightLayerProps,
+  type MoveFlights,
 } from '#web/features/cluster/drawing/flight/FlightLayer.tsx';
 import { recentLosses, withFailure } from '#web/features/cluster/drawing/flight/feed-marks.ts';
 
-type LiveProps = Pick<FlightLayerProps, 'scene'> & Partial<FlightLayerProps>;
+type LiveProps = Pick<FlightLayerProps, 'scene'> & Partial<Omit<FlightLayerProps, 'now' | 'ref'>>;
 
 /** Selects the parts of a frame that the layer draws. Most frames change none of them. */
 const flightsOf = ({ frame }: PlaygroundState) =>
@@ -50,7 +51,8 @@ export function LiveFlights(props: LiveProps): JSX.Element | undefined {
     [live, kept],
   );
   const tallies = useMemo(() => counted?.map((each) => withFailure(each, feed)), [counted, feed]);
-  const now = useNow((props.messages ?? frame?.messages ?? []).length > 0);
+  const move = useRef<MoveFlights>(null);
+  const now = useNow((props.messages ?? frame?.messages ?? []).length > 0, move);
   if (frame === undefined) return undefined;
   const { messages, crowd, playing, rate } = frame;
   return (
@@ -59,6 +61,7 @@ export function LiveFlights(props: LiveProps): JSX.Element | undefined {
       rate={playing ? rate : undefined}
       // Nothing moves in a paused frame, so it shows the true positions even with reduced motion.
       still={playing && ticker.still()}
+      ref={move}
       {...props}
       tallies={tallies}
     />

@@ -1,5 +1,5 @@
 import { useRef, type JSX } from 'react';
-import { timerPath } from '#web/features/cluster/drawing/MemberDrawing.tsx';
+import { timerPath, timerSpeed } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { updateAttribute } from '#web/shared/drawing/update-attribute.ts';
 import { useEachFrame } from '#web/shared/hooks/use-now.ts';
@@ -10,8 +10,11 @@ export function LiveTimer({
   radius,
 }: Pick<MemberShape, 'timer' | 'radius'>): JSX.Element | undefined {
   const arc = useRef<SVGPathElement>(null);
-  useEachFrame((now) => {
-    if (timer !== undefined) updateAttribute(arc.current, 'd', timerPath({ timer, radius }, now));
-  });
+  useEachFrame(
+    (now) => {
+      if (timer !== undefined) updateAttribute(arc.current, 'd', timerPath({ timer, radius }, now));
+    },
+    timer === undefined ? 0 : timerSpeed({ timer, radius }),
+  );
   return timer && <path ref={arc} className="timer" />;
 }

@@ -32,6 +32,9 @@ import { isPast } from '#web/features/timeline/is-past.ts';
 /** Seek distance for PageUp and PageDown, in µs. */
 const PAGE_MICROS = 1_000_000;
 
+/** Wall time between changes of the slider's accessible value while time runs, in ms. */
+const VALUE_MILLIS = 250;
+
 const Strip = memo(TimelineStripDrawing);
 const branchesOf = (state: PlaygroundState): readonly BranchView[] => state.branches;
 const timelineOf = (state: PlaygroundState): readonly TimelineItem[] => state.timeline;
@@ -50,6 +53,7 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
   const now = useReadableNow(
     (next, shown) =>
       recorded > 0 || coarseTimes(next, next).join() !== coarseTimes(shown, shown).join(),
+    VALUE_MILLIS,
   );
   const latestHead = (): number => Math.max(ticker.now(), recorded);
   const head = Math.max(now, recorded);
@@ -78,9 +82,12 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
     [answer, view],
   );
   const drawing = useRef<SVGSVGElement>(null);
-  useEachFrame((at) => {
-    if (drawing.current !== null) moveHead(drawing.current, scene, at, Math.max(at, recorded));
-  });
+  useEachFrame(
+    (at) => {
+      if (drawing.current !== null) moveHead(drawing.current, scene, at, Math.max(at, recorded));
+    },
+    scene.scale(1) - scene.scale(0),
+  );
   const ref = useScrubbing(
     (x) => Math.round(Math.min(latestHead(), Math.max(0, scene.scale.invert(x)))),
     seek,
@@ -92,8 +99,8 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
       ArrowDown: stepBack,
       ArrowRight: step,
       ArrowUp: step,
-      PageDown: () => seek(Math.max(0, now - PAGE_MICROS)),
-      PageUp: () => seek(now + PAGE_MICROS),
+      PageDown: () => seek(Math.max(0, ticker.now() - PAGE_MICROS)),
+      PageUp: () => seek(ticker.now() + PAGE_MICROS),
       Home: () => seek(0),
       End: () => seek(latestHead()),
     };

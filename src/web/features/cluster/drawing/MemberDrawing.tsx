@@ -43,6 +43,10 @@ export interface TimerProps {
 export const timerPath = ({ timer, radius }: TimerProps, now: number): string =>
   timerArc(radius, (timer.firesAt - now) / Math.max(1, timer.fullMicros));
 
+/** Returns the speed of the arc's end, in px per virtual µs. */
+export const timerSpeed = ({ timer, radius }: TimerProps): number =>
+  (2 * Math.PI * (radius + RING)) / Math.max(1, timer.fullMicros);
+
 export function TimerArc({ now, ...props }: TimerProps & { readonly now: number }): JSX.Element {
   return <path className="timer" d={timerPath(props, now)} />;
 }
@@ -73,8 +77,8 @@ export const TextLines = memo(function TextLines({
 }): JSX.Element {
   return (
     <>
-      {lines.map(({ kind, text, size, x, y }) => (
-        <text key={`${kind} ${y}`} className={kind} x={x} y={y} fontSize={size}>
+      {lines.map(({ kind, text, size, x, y }, at) => (
+        <text key={`${kind} ${at}`} className={kind} x={x} y={y} fontSize={size}>
           {text}
         </text>
       ))}

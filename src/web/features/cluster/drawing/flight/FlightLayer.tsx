@@ -1,6 +1,13 @@
 /** The top layer of a cluster drawing: tallies, messages in flight and the marks of lost ones. */
 
-import { useMemo, type ComponentType, type JSX } from 'react';
+import {
+  useImperativeHandle,
+  useMemo,
+  useRef,
+  type ComponentType,
+  type JSX,
+  type Ref,
+} from 'react';
 import type { MessageOverflowView, MessageView, TallyView } from '#protocol/frame.ts';
 import type { LessonHighlight } from '#protocol/lesson-picture.ts';
 import { highlightProps } from '#web/shared/drawing/highlight.ts';
@@ -20,8 +27,12 @@ import {
   MessageLabel,
   type Emphasis,
 } from '#web/features/cluster/drawing/flight/MessageDrawing.tsx';
+import { isOnlyMoved, moveMessages } from '#web/features/cluster/drawing/flight/move-messages.ts';
 import { placeMeters } from '#web/features/cluster/drawing/flight/tally-layout.ts';
 import { TallyMeter } from '#web/features/cluster/drawing/flight/TallyMeter.tsx';
+
+/** Moves the drawn messages to a time (µs). Returns false if that takes a render instead. */
+export type MoveFlights = (now: number) => boolean;
 
 export interface FlightLayerProps
   extends
@@ -40,9 +51,10 @@ export interface FlightLayerProps
   readonly emphasisOf?: (id: number) => Emphasis;
   /** Wraps each message, such as to make it clickable. */
   readonly Message?: ComponentType<PartProps<MessageView>>;
+  readonly ref?: Ref<MoveFlights>;
 }
 
-export function FlightLayer(props: FlightLayerProps): JSX.Element {
+export function FlightLayer({ ref, ...props }: FlightLayerProps): JSX.Element {
   const { scene, now, messages, tallies, words, rate, partsOf, emphasisOf, Message } = props;
   const { crowd = [], losses, highlights = [], still = false, hasTerms = true } = props;
   // The meters do not render again when only the time changes.
@@ -60,13 +72,23 @@ export function FlightLayer(props: FlightLayerProps): JSX.Element {
     ));
     return [drawn, placed.space] as const;
   }, [scene, losses, space]);
-  const { shapes, bundles } = placeMessages(scene, { messages, crowd }, now, { still });
-  const labeled = labelMessages(shapes, labelSpace, {
-    words,
-    rate,
-    hasTerms,
-    partsOf,
-    isCompact: scene.isCompact,
+  const layOut = (at: number) => {
+    const { shapes, bundles } = placeMessages(scene, { messages, crowd }, at, { still });
+    const options = { words, rate, hasTerms, partsOf, isCompact: scene.isCompact };
+    return { labeled: labelMessages(shapes, labelSpace, options), bundles };
+  };
+  const { labeled, bundles } = layOut(now);
+  const layer = useRef<SVGGElement>(null);
+  useImperativeHandle(ref, () => {
+    // React does not know about earlier moves, so it cannot undo them.
+    moveMessages(layer.current, labeled, labeled);
+    return (at) => {
+      if (bundles.length > 0) return false;
+      const next = layOut(at);
+      const canMove = next.bundles.length === 0 && isOnlyMoved(labeled, next.labeled);
+      if (canMove) moveMessages(layer.current, labeled, next.labeled);
+      return canMove;
+    };
   });
   const keys = distinctKeys(labeled.map(({ message }) => message.id));
   const titleOf = (name: string): string =>
@@ -77,11 +99,12 @@ export function FlightLayer(props: FlightLayerProps): JSX.Element {
     <>
       {pointers !== '' && <path className="tally-pointer" d={pointers} />}
       <g
+        ref={layer}
         className="messages"
         aria-hidden
         {...highlightProps(
           highlights,
-          ({ kind }) => kind === 'messages' && shapes.length + bundles.length > 0,
+          ({ kind }) => kind === 'messages' && labeled.length + bundles.length > 0,
         )}
       >
         {marks}
