@@ -17,6 +17,12 @@ it.each([
      reconnect S5, crash S5, restart S5, timeout S5, timeout S5, deliver-all`,
     'effects.leads',
   ],
+  [
+    'stubborn-leader',
+    `timeout S2, write S1, deliver-all, write S1, deliver-all, crash S1, restart S1, write S2,
+     write S2, deliver-all, heartbeat S2, deliver-all`,
+    'solved',
+  ],
   ['stubborn-leader', 'timeout S2, deliver-all, timeout S3', 'facts.vote'],
   [
     'stale-read',

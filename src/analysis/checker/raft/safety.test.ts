@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
@@ -155,4 +156,23 @@ it('finds a difference deep in a long log that was rewritten', () => {
   const rewritten = long.map((t, i) => (i === 40 ? '1!' : t)).concat('2');
   show(2, [...rewritten.slice(0, 20), '2'].join(' '), { term: 2 });
   expect(show(2, rewritten.join(' '), { term: 2 })).toContain('log-matching 41 etcd-1,etcd-2');
+});
+
+it('judges commits by the real entries after Log Matching is violated', () => {
+  const log = fc
+    .array(fc.constantFrom('1', '1!', '2', '2!'), { minLength: 4, maxLength: 5 })
+    .map((entries) => entries.toSorted((a, b) => a.charAt(0).localeCompare(b.charAt(0))));
+  fc.assert(
+    fc.property(log, log, log, fc.integer({ min: 1, max: 4 }), (own, old, next, commit) => {
+      const { show } = rig(4);
+      show(3, '3');
+      show(4, '3!');
+      show(1, own.join(' '), { term: 3, commit });
+      show(2, old.join(' '), { term: 3 });
+      const found = show(2, next.join(' '), { term: 3, commit });
+      expect(found.some((each) => each.startsWith('state-machine-safety'))).toBe(
+        own.slice(0, commit).join() !== next.slice(0, commit).join(),
+      );
+    }),
+  );
 });

@@ -95,6 +95,8 @@ export class SafetyChecker {
   readonly #chains = new Map<number, Map<number, Chain>>();
   readonly #committed = new Map<number, Committed>();
   #commitMax = 0;
+  /** Whether an index and a term still identify a log up to there. */
+  #doLogsMatch = true;
   /** The revision after each applied index. */
   readonly #revisions = new Map<number, { readonly revision: number; readonly by: string }>();
   readonly violations: Violation[] = [];
@@ -133,11 +135,12 @@ export class SafetyChecker {
     if (before !== undefined) this.#checkMonotone(at, member, before, status);
     if (
       before === undefined ||
+      !this.#doLogsMatch ||
       before.lastIndex !== status.lastIndex ||
       before.lastTerm !== status.lastTerm ||
       before.firstIndex !== status.firstIndex
     )
-      this.#readLog(at, actor, member, status);
+      this.#readLog(at, actor, member, status, before?.commit ?? 0);
     this.#checkCommit(at, member, before?.commit ?? 0, status);
     this.#checkApplied(at, member, status);
     if (status.role === 'leader') this.#checkLeader(at, member, before, status);
@@ -194,8 +197,18 @@ export class SafetyChecker {
       );
   }
 
-  /** Reads the changed tail of a log and checks Log Matching on it. */
-  #readLog(at: SimTime, actor: number, member: TrackedMember, status: CheckedStatus): void {
+  /**
+   * Reads the changed tail of a log and checks Log Matching on it. Once that is violated, any entry
+   * after `committed` may have changed.
+   */
+  #readLog(
+    at: SimTime,
+    actor: number,
+    member: TrackedMember,
+    status: CheckedStatus,
+    committed: number,
+  ): void {
+    const trusted = this.#doLogsMatch ? member.lastIndex : Math.min(member.lastIndex, committed);
     let from = status.lastIndex;
     const first = status.firstIndex;
     const known = Math.min(member.lastIndex, status.lastIndex);
@@ -206,11 +219,7 @@ export class SafetyChecker {
       for (const cell of this.#probe.cells(actor, low, from)) cells.set(cell.index, cell);
       const anchor = cells.get(low);
       from = low - 1;
-      if (
-        anchor !== undefined &&
-        low <= member.lastIndex &&
-        member.log.get(low)?.term === anchor.term
-      )
+      if (anchor !== undefined && low <= trusted && member.log.get(low)?.term === anchor.term)
         break;
     }
     for (let index = status.lastIndex + 1; index <= member.lastIndex; index++)
@@ -220,8 +229,9 @@ export class SafetyChecker {
       if (cell === undefined) continue;
       const previous = index === 1 ? 0 : this.#chainBefore(member, index, first);
       const chain = previous === undefined ? undefined : mix(previous, cell.term, cell.digest);
+      const isNew = member.log.get(index)?.chain !== chain;
       member.log.set(index, { term: cell.term, chain });
-      if (chain !== undefined) this.#checkMatching(at, member, index, cell.term, chain);
+      if (chain !== undefined && isNew) this.#checkMatching(at, member, index, cell.term, chain);
     }
     member.lastIndex = status.lastIndex;
   }
@@ -246,7 +256,8 @@ export class SafetyChecker {
     if (chains === undefined) this.#chains.set(term, (chains = new Map<number, Chain>()));
     const known = chains.get(index);
     if (known === undefined) chains.set(index, { chain, by: member.name });
-    else if (known.chain !== chain)
+    else if (known.chain !== chain) {
+      this.#doLogsMatch = false;
       this.#report(
         'log-matching',
         at,
@@ -254,6 +265,7 @@ export class SafetyChecker {
         index,
         `both had an entry of term ${term} at this index, but their logs up to it differed`,
       );
+    }
   }
 
   #checkCommit(at: SimTime, member: TrackedMember, before: number, status: CheckedStatus): void {
