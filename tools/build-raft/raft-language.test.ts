@@ -95,6 +95,20 @@ describe('the language service', FULL_RUN_ONLY, () => {
     },
   );
 
+  it.each([
+    ["ctx.send('s2', { type: 'RequestVote', term: 1, candidateId: ctx.id });", 0],
+    ["ctx.send('s2', { type: 'AppendEntries', term: 1, leaderId: ctx.id });", 0],
+    ["ctx.send('s2', { type: 'AppendEntriesReply', term: 1, success: true });", 0],
+    ["const ask: RequestVote = { type: 'RequestVote', term: 1, candidateId: ctx.id };", 0],
+    ["ctx.send('s2', { type: 'RequestVote', candidateId: ctx.id });", 1],
+    ["ctx.send('s2', { type: 'RequestVote', term: 1, candidateID: ctx.id });", 1],
+    ["ctx.send('s2', { type: 'RequestVote', term: '1', candidateId: ctx.id });", 1],
+    ["ctx.send('s2', { type: 'RequestVoteReply', term: 1 });", 1],
+  ])('lets a message omit only the fields of later steps in %s', (body, count) => {
+    const imports = "import type { Context, RequestVote } from 'build-raft';";
+    expect(service.warnings(`${imports} (ctx: Context) => { ${body} };`)).toHaveLength(count);
+  });
+
   it('formats only code that parses', () => {
     expect(service.format('if (a) {\nb();\n}')).toEqual([{ from: 9, to: 9, insert: '  ' }]);
     expect(service.format('if (a) {\nb();')).toBeUndefined();

@@ -3,6 +3,7 @@
 import ts from 'typescript-service';
 import type { LanguageService, Span, SymbolInfo } from '#protocol/build-raft/language.ts';
 import { annotate } from '#runtime/build-raft/language/annotated-source.ts';
+import { isAboutOmittedFields } from '#runtime/build-raft/language/omitted-fields.ts';
 import {
   API_FILE,
   createProject,
@@ -82,6 +83,7 @@ export function createLanguageService(files: ProjectFiles): LanguageService {
       const { file, spanOf } = load(source);
       return (parses(file) ? service.getSemanticDiagnostics(file) : [])
         .filter(({ code }) => !POSSIBLY_ABSENT.has(code) && !asksForAnnotation(code))
+        .filter((warning) => !isAboutOmittedFields(warning))
         .map(({ start = 0, length = 0, messageText }) => {
           const { from, to } = spanOf({ start, length });
           const line = source.slice(0, from).split('\n').length;
