@@ -5,7 +5,7 @@ import type { RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { nativeProgram } from '#analysis/build-raft/testing/native-program.ts';
 import type { Program } from '#protocol/build-raft/handler.ts';
 
-type Edits = readonly (readonly [before: string, after: string])[];
+export type Edits = readonly (readonly [before: string, after: string])[];
 
 /** The test that must fail, and the last fact of its explanation. Given for bugs of step 7. */
 interface Expectation {

@@ -12,7 +12,7 @@ import { amount, BUDGETS, MEASURES, overBudget } from '#protocol/build-raft/effi
 import { formatFailureFile, parseFailureFile } from '#protocol/build-raft/failure-file.ts';
 import type { Program } from '#protocol/build-raft/handler.ts';
 import type { CheckResult } from '#protocol/build-raft/verdict.ts';
-import { BUGS, editedExample } from './raft-bugs.ts';
+import { BUGS, editedExample, importFixture, type Edits } from './raft-bugs.ts';
 import { SOLUTIONS } from './raft-solutions.ts';
 
 /** Runs one test of step 7, or all of them. */
@@ -21,6 +21,8 @@ function check(program: Program, test?: string): CheckResult {
   const steps = checkSolution(program, { step: 7, baseSeed: 1 }, suite);
   for (let next = steps.next(); ; next = steps.next()) if (next.done === true) return next.value;
 }
+
+const { STYLES } = await importFixture<{ STYLES: Record<string, Edits> }>('bugs/step7.mjs');
 
 describe('step 7', () => {
   const bugs = nonEmpty(
@@ -51,6 +53,19 @@ describe('step 7', () => {
         expect([cluster.violation, hasMissedGoal], test.id).toEqual([undefined, false]);
         expect(measured, test.id).toBeGreaterThan(0);
       }
+    },
+  );
+
+  it.each(Object.entries(STYLES))(
+    'measures log repair in the style %s',
+    FULL_RUN_ONLY,
+    (name, edits) => {
+      const { failure, metrics } = check(
+        editedExample(name, edits, 'lab-plain.ts'),
+        'repair-messages',
+      );
+      expect(failure).toBeUndefined();
+      expect(metrics?.repairMessages).toBeGreaterThan(2);
     },
   );
 

@@ -7,6 +7,30 @@ const SEND_MORE = '  if (nextIndex[from] <= lastIndex(raft)) replicate(raft, ctx
 const ONLY_AFTER_REJECTION = [SEND_MORE, '  if (!rpc.success) replicate(raft, ctx, from);'];
 const heartbeat = (ms) => ['HEARTBEAT_MS = 100', `HEARTBEAT_MS = ${ms}`];
 
+const BACKS_UP_BY_ONE = ['startOfTerm(raft, rpc.prevLogIndex))', 'rpc.prevLogIndex)'];
+const DECREMENTS = ['Math.min(nextIndex[from], rpc.conflictIndex)', 'nextIndex[from] - 1'];
+const NO_HINT = ['matchIndex: 0, conflictIndex }', 'matchIndex: 0 }'];
+const refusesWrites = (condition) => ["if (volatile.role !== 'leader') return ctx.reply", `if (volatile.role !== 'leader' || ${condition}) return ctx.reply`];
+
+/** Correct variations that make it harder to set up the test of log repair. */
+export const STYLES = {
+  savesVotesLater: [
+    ['const HEARTBEAT_MS', 'export const manualDisk = true;\nconst HEARTBEAT_MS'],
+    [
+      '    ctx.persist(); // The vote.\n    resetElectionTimer(ctx);',
+      '    ctx.persistLater(0);\n    (raft.volatile.extra.unsent ??= []).push([rpc.candidateId, rpc.term]);\n    return resetElectionTimer(ctx);',
+    ],
+    [
+      '// The log, by absolute index',
+      "export function onPersisted(raft, ctx) {\n  const [to, term] = raft.volatile.extra.unsent.shift();\n  ctx.send(to, { type: 'RequestVoteReply', term, voteGranted: true });\n}",
+    ],
+  ],
+  waitsForFirstCommit: [
+    ["  ctx.cancelTimer('election');\n", "  ctx.cancelTimer('election');\n  raft.persistent.log.push({ term: raft.persistent.currentTerm, command: null });\n  ctx.persist();\n"],
+    refusesWrites('entryAt(raft, volatile.commitIndex).term < persistent.currentTerm'),
+  ],
+};
+
 const bugs = [
   {
     name: 'step7-rapid-heartbeats.ts',
@@ -81,11 +105,46 @@ const bugs = [
     edits: [NO_PIPELINE, ONLY_AFTER_REJECTION],
   },
   {
+    name: 'step7-success-lowers-next-index.ts',
+    bug: 'An acknowledgment moves nextIndex back to entries that are in flight.',
+    test: 'burst-bytes',
+    cause: 'resent-after-success',
+    edits: [['Math.max(nextIndex[from], rpc.matchIndex + 1)', 'rpc.matchIndex + 1']],
+  },
+  {
     name: 'step7-backs-up-by-one.ts',
     bug: 'Each rejection moves nextIndex back by one entry.',
     test: 'repair-messages',
+    cause: 'hint-too-short',
+    edits: [BACKS_UP_BY_ONE],
+  },
+  {
+    name: 'step7-backs-up-by-one-and-saves-votes-later.ts',
+    bug: 'The same, with votes that wait for a background write.',
+    test: 'repair-messages',
+    cause: 'hint-too-short',
+    edits: [BACKS_UP_BY_ONE, ...STYLES.savesVotesLater],
+  },
+  {
+    name: 'step7-ignores-conflict-index.ts',
+    bug: 'The leader only decrements nextIndex, although the rejection has a conflictIndex.',
+    test: 'repair-messages',
+    cause: 'hint-ignored',
+    edits: [DECREMENTS],
+  },
+  {
+    name: 'step7-repeats-probe.ts',
+    bug: 'Rejections have no conflictIndex, and pipelining undoes each decrement of nextIndex.',
+    test: 'repair-messages',
+    cause: 'probe-repeated',
+    edits: [DECREMENTS, NO_HINT],
+  },
+  {
+    name: 'step7-no-conflict-index.ts',
+    bug: 'Rejections have no conflictIndex, so the leader goes back one entry at a time.',
+    test: 'repair-messages',
     cause: 'slow-backup',
-    edits: [['startOfTerm(raft, rpc.prevLogIndex))', 'rpc.prevLogIndex)']],
+    edits: [DECREMENTS, NO_HINT, NO_PIPELINE],
   },
   {
     name: 'step7-one-entry-per-message.ts',

@@ -70,6 +70,18 @@ export const EFFICIENCY = {
     text: '其中 {count} 次发生在一次往返之内，{member} 没有等待 {receiver} 的响应。',
     question: '又一个请求到达时，领导者如何知道哪些条目已经在传输中？',
   },
+  'resent-on-reply': {
+    text: '其中 {count} 次是 {member} 收到 {type} 消息后发出的，距离第一次发给 {receiver} 不超过一次往返的时间。',
+    question: '响应到达时，领导者如何知道哪些条目已经发送过？',
+  },
+  'resent-on-timer': {
+    text: '其中 {count} 次是 {member} 在计时器“{name}”到期时发出的，那时 {receiver} 还来不及确认第一次发送。',
+    question: '这个计时器到期时，领导者如何知道哪些条目已经在传输中？',
+  },
+  'resent-after-success': {
+    text: '收到 {receiver} 的成功响应后，{member} 从 nextIndex {from} 退回到 {to}，把这些条目又发送了一遍。',
+    question: '响应到达时，后面的条目可能还在传输中。成功的响应应该让 nextIndex 变小吗？',
+  },
   'costly-repair': {
     text: '为了替换 {follower} 日志中冲突的条目，{member} 和 {follower} 交换了 {value} 条消息，预算是 {budget} 条。',
     headline: ['{follower} 的日志修复了，', '却用了 {value} 条消息。'],
@@ -87,6 +99,19 @@ export const EFFICIENCY = {
     text: '在前 {count} 条消息期间，{follower} 没有保存 {member} 的任何条目。',
     question:
       '拒绝消息可以告诉领导者什么，让它一次跳过许多条目？日志太短和任期冲突这两种情况都要考虑。',
+  },
+  'probe-repeated': {
+    text: '{follower} 拒绝了 prevLogIndex {index} 之后，{member} 又发送了相同的 prevLogIndex。',
+    question:
+      '如果发送条目会推进 nextIndex，那么拒绝消息到达时它的值是多少？下一次尝试应该从哪里开始？',
+  },
+  'hint-ignored': {
+    text: '{follower} 的拒绝消息带有 conflictIndex {hint}，但 {member} 没有据此调整 nextIndex：下一个 prevLogIndex 是 {next}。',
+    question: '拒绝消息已经指明了从哪里重试。领导者收到它时，是如何确定 nextIndex 的？',
+  },
+  'hint-too-short': {
+    text: '{follower} 拒绝 prevLogIndex {index} 时给出的 conflictIndex 是 {hint}，最多只能让领导者回退一个条目。',
+    question: '跟随者一次可以排除多少个条目？日志太短和任期冲突这两种情况都要考虑。',
   },
   'slow-transfer': {
     text: '{member} 找到日志一致的位置之后，又用了 {count} 条消息，分 {batches} 批把条目复制给 {follower}。',

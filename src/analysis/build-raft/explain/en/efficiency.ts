@@ -74,6 +74,20 @@ export const EFFICIENCY = {
     question:
       'When another request arrives, how can the leader know which entries are already in flight?',
   },
+  'resent-on-reply': {
+    text: '{member} sent {count} of these copies in response to {type} messages, within one round trip of the first copy to {receiver}.',
+    question: 'When a reply arrives, how can the leader know which entries it has already sent?',
+  },
+  'resent-on-timer': {
+    text: '{member} sent {count} of these copies from its timer “{name}”, before {receiver} could acknowledge the first one.',
+    question:
+      'When this timer expires, how can the leader know which entries are already in flight?',
+  },
+  'resent-after-success': {
+    text: 'After a successful reply from {receiver}, {member} went back from nextIndex {from} to {to}, and sent these entries again.',
+    question:
+      'A reply can arrive while later entries are still in flight. Should a success ever lower nextIndex?',
+  },
   'costly-repair': {
     text: '{member} and {follower} exchanged {value} messages to replace the conflicting entries in {follower}’s log. The budget is {budget}.',
     headline: ['{follower}’s log is repaired, ', 'but it took {value} messages.'],
@@ -91,6 +105,21 @@ export const EFFICIENCY = {
     text: 'During the first {count} messages, {follower} stored none of {member}’s entries.',
     question:
       'What could a rejection tell the leader, so that it can skip many entries at once? Consider both a log that is too short and a log with a conflicting term.',
+  },
+  'probe-repeated': {
+    text: 'After {follower} had rejected prevLogIndex {index}, {member} sent the same prevLogIndex again.',
+    question:
+      'If sending entries moves nextIndex forward, what value does it have when the rejection arrives? Where should the next attempt start?',
+  },
+  'hint-ignored': {
+    text: '{follower}’s rejection had conflictIndex {hint}, but {member}’s nextIndex did not follow it: the next prevLogIndex was {next}.',
+    question:
+      'The rejection already says where to try again. How does the leader choose nextIndex when it arrives?',
+  },
+  'hint-too-short': {
+    text: '{follower} rejected prevLogIndex {index} with conflictIndex {hint}, which takes the leader back by one entry at most.',
+    question:
+      'How many entries can the follower rule out at once? Consider both a log that is too short and a log with a conflicting term.',
   },
   'slow-transfer': {
     text: 'After {member} had found where the logs match, it took {count} messages to copy the entries to {follower}. The number of batches was {batches}.',

@@ -23,7 +23,7 @@ export interface Measurement {
   explain(result: { readonly value: string; readonly budget: string }): readonly Fact[];
 }
 
-/** Returns undefined if the run ended, or the situation could not be set up. */
+/** Returns undefined if the run ended, or the situation could not be set up. Neither is a pass. */
 export type Benchmark = (bench: Bench) => Measurement | undefined;
 
 export class Bench {
@@ -70,8 +70,8 @@ export class Bench {
    * Puts the values at once, each from its own client into its own key. Ends the run unless all of
    * them succeed. Clients skip crashed members, so that their own timeouts are not measured.
    */
-  put(values: readonly string[], first?: Member): void {
-    const running = this.cluster.members.filter(({ isUp }) => isUp).map(({ id }) => id);
+  put(values: readonly string[], first?: Member, members = this.cluster.members): void {
+    const running = members.filter(({ isUp }) => isUp).map(({ id }) => id);
     const clients = new Clients(this.simulation, running);
     const ids = values.map((value, index) => {
       const client = `c${index + 1}`;

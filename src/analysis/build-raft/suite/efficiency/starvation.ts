@@ -45,10 +45,14 @@ export const starvation: Benchmark = (bench) => {
   const { simulation, cluster } = bench;
   const leader = bench.stableLeader();
   if (leader === undefined) return undefined;
-  const [outdated, member] = [elementAt(leader.peers, 0), elementAt(leader.peers, 1)];
+  const [outdated, other] = [elementAt(leader.peers, 0), elementAt(leader.peers, 1)];
   simulation.perform({ type: 'crash', member: outdated });
   bench.put(['1'], leader);
-  simulation.perform({ type: 'crash', member: leader.id });
+  // If the other member took over during the put, there would be no election to wait for.
+  const [crashed, member] = isLeader(cluster.member(other))
+    ? [other, leader.id]
+    : [leader.id, other];
+  simulation.perform({ type: 'crash', member: crashed });
   simulation.network.keepOnly(() => false);
   simulation.setClockRate(outdated, CLOCK_RATE);
   simulation.perform({ type: 'start', member: outdated });

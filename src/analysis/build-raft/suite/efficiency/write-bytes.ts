@@ -36,6 +36,38 @@ function heaviestType(sent: readonly Sent[]): Fact {
   return fact('bytes-by-type', call, values);
 }
 
+/** Finds a leader that answers a success by going back to entries that it had already sent. */
+function stepBack({ call, to: receiver, message }: Sent): Fact[] {
+  const { event, member, before } = call;
+  if (event.type !== 'message' || event.from !== receiver || event.message['success'] !== true)
+    return [];
+  const [from, previous] = [before.volatile.nextIndex[receiver], message['prevLogIndex']];
+  if (typeof from !== 'number' || typeof previous !== 'number' || previous + 1 >= from) return [];
+  return [fact('resent-after-success', call, { member, receiver, from, to: previous + 1 })];
+}
+
+/** Names the reason for most of the copies that a leader sent to one follower. */
+function reasonToResend(copies: readonly Sent[]): Fact {
+  const { call: first, to: receiver } = elementAt(copies, 0);
+  const names = { member: first.member, receiver };
+  const stepsBack = copies.flatMap(stepBack);
+  if (2 * stepsBack.length >= copies.length) return elementAt(stepsBack, 0);
+  const late = copies.filter(({ call }) => Math.round(call.at - first.at) > 2 * DELAY_MS);
+  if (2 * late.length >= copies.length)
+    return fact('resent-late', elementAt(late, 0).call, { ...names, count: late.length });
+  const early = largestGroup(
+    copies.slice(1, copies.length - late.length),
+    ({ call }) => call.event.type,
+  );
+  const { call } = elementAt(early, 0);
+  const values = { ...names, count: early.length };
+  if (call.event.type === 'timer')
+    return fact('resent-on-timer', call, { ...values, name: call.event.name });
+  return call.event.type === 'message'
+    ? fact('resent-on-reply', call, { ...values, type: call.event.message.type })
+    : fact('resent-in-flight', call, values);
+}
+
 /** Follows the value that crossed one link most often. It has no influence on the verdict. */
 function repeatedValue(sent: readonly Sent[], values: readonly string[]): Fact[] {
   const texts = sent.map(({ message }) => JSON.stringify(message));
@@ -48,15 +80,7 @@ function repeatedValue(sent: readonly Sent[], values: readonly string[]): Fact[]
   const { call: first, to: receiver } = elementAt(copies, 0);
   const { member } = first;
   const repeated = fact('value-repeated', first, { member, receiver, count: copies.length });
-  if (first.after.volatile.role !== 'leader') return [repeated];
-  const late = copies.filter(({ call }) => Math.round(call.at - first.at) > 2 * DELAY_MS);
-  const early = copies.length - late.length;
-  return [
-    repeated,
-    late.length >= early
-      ? fact('resent-late', elementAt(late, 0).call, { member, receiver, count: late.length })
-      : fact('resent-in-flight', elementAt(copies, 1).call, { member, receiver, count: early }),
-  ];
+  return first.after.volatile.role === 'leader' ? [repeated, reasonToResend(copies)] : [repeated];
 }
 
 /** @param rounds the values to put. Those of one round are put at once. */
