@@ -4,7 +4,7 @@ import { withBlame } from '#analysis/build-raft/blame/blame.ts';
 import { Gradebook } from '#analysis/build-raft/credit/gradebook.ts';
 import { checkPurity } from '#analysis/build-raft/purity/check-purity.ts';
 import { shrinkFailure } from '#analysis/build-raft/shrink/shrink.ts';
-import { runTest, type RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
+import { runTest, type RaftTest, type TestRun } from '#analysis/build-raft/suite/raft-test.ts';
 import { TESTS, testsFor } from '#analysis/build-raft/suite/tests.ts';
 import { createPrng } from '#base/prng.ts';
 import type { Metrics } from '#protocol/build-raft/efficiency.ts';
@@ -52,6 +52,12 @@ function* planRuns(
     }
   }
 }
+
+/** Counts a run that broke no rule. */
+const withRun = (tally: TestTally, { measure }: RaftTest, { measured }: TestRun): TestTally =>
+  measure !== undefined && measured === undefined
+    ? { ...tally, unmeasured: true }
+    : { ...tally, passed: tally.passed + 1 };
 
 /**
  * Yields progress after each run and while shrinking; stop iterating to cancel.
@@ -102,12 +108,17 @@ export function* checkSolution(
     const reported = failure?.test === test.id ? failure.violation.rule : rule;
     gradebook?.record(test, seed, run.cluster, reported);
     if (isCounted && rule === undefined)
-      tests = tests.map((one) => (one.test === test.id ? { ...one, passed: one.passed + 1 } : one));
+      tests = tests.map((one) => (one.test === test.id ? withRun(one, test, run) : one));
     yield {
       phase: 'testing',
       tests: gradebook?.marked(tests) ?? tests,
       ...(isFirstFailure && failure && { failure }),
     };
   }
-  return { tests: gradebook?.marked(tests) ?? tests, failure, ...(metrics && { metrics }) };
+  return {
+    tests: gradebook?.marked(tests) ?? tests,
+    failure,
+    ...(metrics && { metrics }),
+    ...(manualDisk && { manualDisk }),
+  };
 }

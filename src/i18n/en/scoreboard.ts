@@ -10,6 +10,9 @@ export const englishScoreboard = defineNamespace('scoreboard', {
   reference: 'Reference',
   over: 'over budget',
   unmeasured: 'No result',
+  notMeasured: (test: string) => `The test “${test}” could not be measured.`,
+  notMeasuredReason:
+    'The checker could not set up the situation for this test with your code. This does not mean that your code is wrong, but the test has not passed. In a course, ask your instructor to review it.',
   measures: {
     idleMessages: 'Idle cluster (messages)',
     writeMs: 'One write (ms)',

@@ -8,6 +8,9 @@ export const messages: typeof englishScoreboard = {
   reference: '参考实现',
   over: '超出预算',
   unmeasured: '无结果',
+  notMeasured: (test) => `测试“${test}”无法完成测量。`,
+  notMeasuredReason:
+    '检查器无法用你的代码构造出这项测试所需的场景。这并不表示代码有错，但这项测试不算通过。如果这是课程作业，请让老师复核。',
   measures: {
     idleMessages: '空闲集群（消息数）',
     writeMs: '单次写入（毫秒）',

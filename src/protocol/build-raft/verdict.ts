@@ -79,7 +79,12 @@ export interface TestTally {
   readonly seed?: number;
   /** The reason why a test that passed earns no credit. */
   readonly withheld?: MissingWork | 'impure';
+  /** Set if a run broke no rule but could not take its measurement. That run has not passed. */
+  readonly unmeasured?: true;
 }
+
+export const unmeasuredTests = (tests: readonly TestTally[] = []): TestTally[] =>
+  tests.filter(({ unmeasured }) => unmeasured === true);
 
 export interface CheckProgress {
   readonly phase: 'testing' | 'shrinking';
@@ -112,4 +117,6 @@ export interface CheckResult {
   readonly failure: Failure | undefined;
   /** Absent if no test of step 7 took a measurement. */
   readonly metrics?: Metrics;
+  /** Set if the tests ran with the manual disk. */
+  readonly manualDisk?: true;
 }

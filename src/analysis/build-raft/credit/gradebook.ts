@@ -60,7 +60,9 @@ export class Gradebook {
   /** Adds the result to each test that has ended. */
   marked(tests: readonly TestTally[]): TestTally[] {
     // With few seeds, even a correct solution may have had no chance to show its work.
-    const hasPassedAll = tests.every(({ passed, planned }) => passed === planned);
+    const hasPassedAll = tests.every(
+      (one) => one.passed === one.planned || one.unmeasured === true,
+    );
     return tests.map((tally) => {
       const failure = this.#failures.get(tally.test);
       if (failure !== undefined) return { ...tally, status: 'failed', ...failure };

@@ -38,7 +38,7 @@ Grading:
   --classroom          set the output "result" of a GitHub Actions step, for GitHub Classroom
 
 The exit code is 0 if nothing was found, 1 if a failure was found, and 2 if a solution cannot be
-loaded or runs out of time, a file cannot be written, or the arguments are wrong.`;
+loaded or measured or runs out of time, a file cannot be written, or the arguments are wrong.`;
 
 export const OPTIONS = {
   step: { type: 'string', default: '5' },

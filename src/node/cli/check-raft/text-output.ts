@@ -7,7 +7,11 @@ import { testName, withheldNotes } from '#node/cli/check-raft/grades/feedback.ts
 import type { Labels } from '#node/cli/check-raft/labels.ts';
 import { scoreboardLines } from '#node/cli/check-raft/scoreboard.ts';
 import type { Failed, Verdict } from '#node/cli/check-raft/verdict.ts';
-import type { CheckProgress, TestTally } from '#protocol/build-raft/verdict.ts';
+import {
+  unmeasuredTests,
+  type CheckProgress,
+  type TestTally,
+} from '#protocol/build-raft/verdict.ts';
 
 /** Between these, only the cited events are shown. `--json` has more of a long run. */
 const HEAD_EVENTS = 70;
@@ -50,6 +54,7 @@ function headline(verdict: Verdict, labels: Labels): string {
         verdict.seed,
       );
     case 'error':
+      if (!verdict.stopped && unmeasuredTests(verdict.tests).length > 0) return verdict.error;
       return (verdict.stopped ? labels.stopped : labels.cannotLoad) + labels.colon + verdict.error;
   }
 }
@@ -112,7 +117,9 @@ export function shortReport(file: string, verdict: Verdict, labels: Labels): str
 /** Repeats the entries that need the teacher's attention, since they have scrolled away. */
 export function classSummary(results: readonly Verdict[], labels: Labels): string {
   const passed = results.filter(({ status }) => status === 'passed').length;
-  const errors = results.flatMap(({ status, file }) => (status === 'error' ? (file ?? []) : []));
+  const errors = results.flatMap(({ status, file, tests }) =>
+    status === 'error' || unmeasuredTests(tests).length > 0 ? (file ?? []) : [],
+  );
   const list = errors.length === 0 ? [] : [labels.notGraded, ...indent(errors.map(printable))];
   return join([...list, labels.summary(passed, results.length)]);
 }

@@ -3,16 +3,18 @@
 import { explainViolation } from '#analysis/build-raft/explain/explain-violation.ts';
 import { timerDrift } from '#analysis/build-raft/explain/timer-drift.ts';
 import { describeEvent, type DescribedEvent } from '#node/cli/check-raft/describe-event.ts';
+import { unmeasuredNote } from '#node/cli/check-raft/grades/feedback.ts';
 import { scoreOf, type ScoredTest } from '#node/cli/check-raft/grades/score.ts';
 import type { Labels } from '#node/cli/check-raft/labels.ts';
 import { shellWords } from '#node/cli/check-raft/shell-words.ts';
 import type { LoadError } from '#protocol/build-raft/handler.ts';
-import type {
-  CheckOptions,
-  CheckResult,
-  Failure,
-  Rule,
-  TestTally,
+import {
+  unmeasuredTests,
+  type CheckOptions,
+  type CheckResult,
+  type Failure,
+  type Rule,
+  type TestTally,
 } from '#protocol/build-raft/verdict.ts';
 
 interface Subject {
@@ -152,6 +154,12 @@ export function checkedVerdict(
 ): Verdict {
   const { subject, labels } = setting;
   const { baseSeed } = setting.options;
+  const [unmeasured] = unmeasuredTests(tests);
+  if (failure === undefined && unmeasured !== undefined) {
+    // Like a check that timed out, it is neither a pass nor a failure, and needs the instructor.
+    const error = unmeasuredNote(unmeasured, labels);
+    return { status: 'error', ...subject, stepsPassed: unmeasured.step - 1, error, tests, metrics };
+  }
   if (failure === undefined) {
     const stepsPassed = Math.max(...tests.map(({ step }) => step));
     return { status: 'passed', ...subject, stepsPassed, baseSeed, tests, metrics };

@@ -7,13 +7,14 @@ import { englishExplanations } from '#i18n/en/explanations.ts';
 import { englishScoreboard } from '#i18n/en/scoreboard.ts';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
 import { overBudget } from '#protocol/build-raft/efficiency.ts';
-import type { TestTally } from '#protocol/build-raft/verdict.ts';
+import { unmeasuredTests, type TestTally } from '#protocol/build-raft/verdict.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { FailureCard, type ResultActions } from '#web/features/build-raft/results/FailureCard.tsx';
 import { Scoreboard } from '#web/features/build-raft/results/Scoreboard.tsx';
 import { PassedCard } from '#web/features/build-raft/results/PassedCard.tsx';
+import { UnmeasuredCard } from '#web/features/build-raft/results/UnmeasuredCard.tsx';
 import type { Check, FinishedCheck, Session } from '#web/features/build-raft/saved/session.ts';
 import { useProblemText } from '#web/features/build-raft/use-problem-text.ts';
 import '#web/features/build-raft/results/results.css';
@@ -70,7 +71,7 @@ function Outcome({
   check,
   session,
   ...actions
-}: TestsPanelProps & { readonly check: FinishedCheck }): JSX.Element {
+}: TestsPanelProps & { readonly check: FinishedCheck }): JSX.Element | undefined {
   const { tests } = useMessages(englishWorkbench);
   const translate = useProblemText();
   const { outcome, step, code } = check;
@@ -104,6 +105,7 @@ function Outcome({
         {...actions}
       />
     );
+  if (unmeasuredTests(outcome.result.tests).length > 0) return undefined;
   return <PassedCard stage={step} session={session} onShow={actions.onShow} />;
 }
 
@@ -143,6 +145,10 @@ export function TestsPanel(props: TestsPanelProps): JSX.Element {
       <div className="raft-results" tabIndex={check.type === 'finished' ? 0 : undefined}>
         {check.type === 'running' && <Progress check={check} onCancel={session.cancel} />}
         {check.type === 'finished' && <Outcome check={check} {...props} />}
+        {check.type === 'finished' &&
+          unmeasuredTests(talliesOf(check)).map(({ test }) => (
+            <UnmeasuredCard key={test} test={test} />
+          ))}
         {metrics !== undefined && <Scoreboard ref={scoreboard} metrics={metrics} />}
         {(check.type === 'none' || check.type === 'canceled') && (
           <p className="quiet">{step === 'disk' ? tests.emptyDisk : tests.empty(step)}</p>

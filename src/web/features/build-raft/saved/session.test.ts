@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CheckOutcome } from '#protocol/build-raft/job.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
-import type { CheckOptions, Failure } from '#protocol/build-raft/verdict.ts';
+import type { CheckOptions, CheckResult, Failure } from '#protocol/build-raft/verdict.ts';
 import { BACKUPS_MAX, backupsOf } from '#web/features/build-raft/saved/backups.ts';
 import type { Stage } from '#web/features/build-raft/saved/saved-work.ts';
 import { createSession } from '#web/features/build-raft/saved/session.ts';
@@ -73,6 +73,34 @@ describe('a check', () => {
     expect(work()).toMatchObject({ passed: 3, passedDisk: true });
     await check(outcomeOf([0, 0, 0], failureIn(2)));
     expect(work()).toMatchObject({ passed: 3, passedDisk: false });
+  });
+
+  it('marks the manual disk when a later step passes with it', async () => {
+    const { session, check, work } = start();
+    const run = (result: Partial<CheckResult>): Promise<void> =>
+      check({
+        type: 'checked',
+        changedVariables: [],
+        result: { tests: [], failure: undefined, ...result },
+      });
+    await run({ manualDisk: true });
+    session.selectStep(7);
+    await run({});
+    expect(work().passedDisk).toBeUndefined();
+    await run({ manualDisk: true });
+    expect(work().passedDisk).toBe(true);
+    await run({ manualDisk: true, failure: failureIn(6) });
+    expect(work().passedDisk).toBe(true);
+    await run({ manualDisk: true, failure: failureIn(4) });
+    expect(work().passedDisk).toBe(false);
+  });
+
+  it('does not mark step 7 if a measure has no result', async () => {
+    const { session, check, work } = start();
+    session.selectStep(7);
+    const tests = [{ test: 'repair', step: 7, passed: 0, planned: 1, unmeasured: true }] as const;
+    await check({ type: 'checked', changedVariables: [], result: { tests, failure: undefined } });
+    expect(work().passed).toBe(6);
   });
 
   it('marks only the steps whose tests have run and still pass', async () => {

@@ -4,7 +4,12 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { SavedFailure } from '#protocol/build-raft/failure-file.ts';
 import type { CheckOutcome, SolutionRunner } from '#protocol/build-raft/job.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
-import type { CheckProgress, CheckResult, Failure } from '#protocol/build-raft/verdict.ts';
+import {
+  unmeasuredTests,
+  type CheckProgress,
+  type CheckResult,
+  type Failure,
+} from '#protocol/build-raft/verdict.ts';
 import { planReplacement, type Replacement } from '#web/features/build-raft/saved/backups.ts';
 import {
   optionsOf,
@@ -73,11 +78,20 @@ const BRIEF: SideView = { type: 'brief' };
 
 /** Returns the highest step that counts as passed after a check of steps 1 to `step`. */
 function passedAfter(before: number, step: Step, { tests, failure }: CheckResult): number {
-  if (failure === undefined) return Math.max(before, step);
+  const [obstacle] = failure === undefined ? unmeasuredTests(tests) : [failure];
+  if (obstacle === undefined) return Math.max(before, step);
   // The last failing run is tried first, so the earlier steps may not have been tested.
   const unfinished = tests.filter(({ passed, planned }) => passed < planned);
   const proven = tests.length === 0 ? 0 : Math.min(...unfinished.map((test) => test.step - 1));
-  return Math.min(Math.max(before, proven), failure.step - 1);
+  return Math.min(Math.max(before, proven), obstacle.step - 1);
+}
+
+/** Code that exports `manualDisk` takes the tests of that stage along with those of a step. */
+function diskProgress(step: Step, result: CheckResult): Partial<Work> {
+  if (result.manualDisk !== true) return {};
+  const last = optionsOf('disk').step;
+  if (result.failure !== undefined && result.failure.step <= last) return { passedDisk: false };
+  return passedAfter(0, step, result) >= last ? { passedDisk: true } : {};
 }
 
 function initialState(saved: SavedFailure | undefined): SessionState {
@@ -121,7 +135,10 @@ export function createSession(
     work.change({
       ...(step === 'disk'
         ? { passedDisk: failure === undefined }
-        : { passed: passedAfter(work.store.getState().passed, step, outcome.result) }),
+        : {
+            passed: passedAfter(work.store.getState().passed, step, outcome.result),
+            ...diskProgress(step, outcome.result),
+          }),
       lastFailure: failure && { test: failure.test, seed: failure.seed },
     });
     work.storeFailure(failureOf(check));
