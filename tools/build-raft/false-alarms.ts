@@ -39,7 +39,9 @@ for (const { name, step, program } of chosen) {
   let longestLog = 0;
   for (const test of selectTests({ name, step, program }, values)) {
     const measurements: number[] = [];
-    for (let seed = from; seed < from + seeds; seed++) {
+    // Consecutive seeds go through a test's variants.
+    const count = Math.max(seeds, test.variants?.length ?? 0);
+    for (let seed = from; seed < from + count; seed++) {
       const { cluster, measured } = runTest(program, test, seed);
       if (measured !== undefined) measurements.push(measured);
       runs++;

@@ -31,6 +31,7 @@ const FOLDER = new URL('../../testdata/build-raft/', import.meta.url);
 const LISTS = [
   'example-bugs.mjs',
   'bugs/library-style.mjs',
+  'bugs/crossed.mjs',
   'bugs/disk.mjs',
   'bugs/independent.mjs',
   ...[1, 2, 3, 4, 5, 6, 7].map((step) => `bugs/step${step}.mjs`),

@@ -6,7 +6,7 @@ import { checkPurity } from '#analysis/build-raft/purity/check-purity.ts';
 import { shrinkFailure } from '#analysis/build-raft/shrink/shrink.ts';
 import { runTest, type RaftTest, type TestRun } from '#analysis/build-raft/suite/raft-test.ts';
 import { TESTS, testsFor } from '#analysis/build-raft/suite/tests.ts';
-import { createPrng } from '#base/prng.ts';
+import { seedOf } from '#analysis/build-raft/suite/variants.ts';
 import type { Metrics } from '#protocol/build-raft/efficiency.ts';
 import type { Program } from '#protocol/build-raft/handler.ts';
 import type {
@@ -25,10 +25,6 @@ interface PlannedRun {
   /** Whether its calls are repeated even if it passes, to check `pure-handlers`. */
   readonly isRepeated: boolean;
 }
-
-/** Round 0 uses the base seed itself, so any run's seed repeats that run as a base seed. */
-const seedOf = (baseSeed: number, test: RaftTest, round: number): number =>
-  round === 0 ? baseSeed : createPrng(baseSeed, `${test.id}/${round}`).nextUint32();
 
 /** The tests of a step take turns, so a bug that only the last one finds still surfaces early. */
 function* planRuns(

@@ -1,10 +1,21 @@
 /** The tests that run only with the manual disk. */
 
+import {
+  duplicates,
+  earlyTerms,
+  restarts,
+  slowDisks,
+  unevenSnapshots,
+} from '#analysis/build-raft/suite/crossing/conditions.ts';
+import { crossed } from '#analysis/build-raft/suite/crossing/crossed.ts';
+import { LOG_THEMES, SNAPSHOT_THEMES } from '#analysis/build-raft/suite/crossing/themes.ts';
 import { directed, type Scenario } from '#analysis/build-raft/suite/director/directed.ts';
 import type { RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
 import {
+  forgottenTerm,
   onSlowDisks,
   replacedWrite,
+  TERM_SOURCES,
   unsavedCandidacy,
   unsavedEntries,
   unsavedSnapshot,
@@ -13,6 +24,7 @@ import {
 import { anyMajority } from '#analysis/build-raft/suite/steps/recovery.ts';
 import { shortLeaderships } from '#analysis/build-raft/suite/steps/short-leaderships.ts';
 import { compactingLeaders } from '#analysis/build-raft/suite/steps/snapshots.ts';
+import { repeated, withVariants } from '#analysis/build-raft/suite/variants.ts';
 
 function test(id: string, seeds: number, sizes: readonly number[], scenario: Scenario): RaftTest {
   return { id, step: 4, seeds, sizes, play: directed(scenario), needsManualDisk: true };
@@ -23,11 +35,35 @@ export const DISK_TESTS: readonly RaftTest[] = [
   test('unsaved-candidacy', 30, [3, 3, 5], unsavedCandidacy),
   test('unsaved-entries', 30, [3, 3, 3, 4, 5], unsavedEntries),
   test('replaced-write', 40, [5], replacedWrite),
-  test('slow-disks', 30, [3, 3, 4, 5], onSlowDisks(shortLeaderships)),
+  withVariants(
+    test('slow-disks', 24, [3, 3, 4, 5], onSlowDisks(shortLeaderships)),
+    repeated(
+      2,
+      ...TERM_SOURCES.map((source) => ({
+        sizes: [5],
+        play: directed((director) => forgottenTerm(director, source)),
+      })),
+    ),
+    crossed(
+      LOG_THEMES,
+      [slowDisks, duplicates],
+      [slowDisks, restarts],
+      [slowDisks, earlyTerms, restarts],
+    ),
+  ),
   test('recovery-from-slow-disks', 6, [3], onSlowDisks(anyMajority)),
 ];
 
 export const DISK_SNAPSHOT_TESTS: readonly RaftTest[] = [
   test('unsaved-snapshot', 12, [3], unsavedSnapshot),
-  test('snapshots-on-slow-disks', 16, [3, 3, 5], onSlowDisks(compactingLeaders)),
+  withVariants(
+    test('snapshots-on-slow-disks', 10, [3, 3, 5], onSlowDisks(compactingLeaders)),
+    crossed(
+      SNAPSHOT_THEMES,
+      [slowDisks, earlyTerms, duplicates],
+      [earlyTerms, restarts],
+      [slowDisks, earlyTerms, restarts],
+    ),
+    crossed(LOG_THEMES, [unevenSnapshots, slowDisks, restarts]),
+  ),
 ].map((one) => ({ ...one, step: 6, maxLogs: [4, 4, 5] }));

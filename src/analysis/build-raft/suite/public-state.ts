@@ -1,6 +1,8 @@
 /** The parts of a member's state that mean the same in every solution. Tests steer by these. */
 
+import type { Disk } from '#analysis/build-raft/simulator/disk.ts';
 import type { Member } from '#analysis/build-raft/simulator/member.ts';
+import type { PersistentState } from '#protocol/build-raft/handler.ts';
 
 export const termOf = ({ state }: Member): number => state.persistent.currentTerm;
 export const isLeader = ({ state }: Member): boolean => state.volatile.role === 'leader';
@@ -10,6 +12,13 @@ export const commitIndexOf = ({ state }: Member): number => state.volatile.commi
 
 export const entryTermOf = ({ state }: Member, index: number): number | undefined =>
   state.persistent.log[index]?.term;
+
+/** Returns a text that changes with the term, the vote or the entries, but not with compaction. */
+export const versionOf = ({ currentTerm, votedFor, log }: PersistentState): string =>
+  [currentTerm, votedFor, log.length, log.at(-1)?.term].join();
+
+export const isSaved = ({ state }: Member, disk: Disk): boolean =>
+  versionOf(disk.saved) === versionOf(state.persistent);
 
 /** Returns whether the election restriction (§5.4.1) lets the voter support the candidate. */
 export function isUpToDate(candidate: Member, voter: Member): boolean {

@@ -3,6 +3,7 @@
 import { Cluster } from '#analysis/build-raft/simulator/cluster.ts';
 import { Simulation } from '#analysis/build-raft/simulator/simulation.ts';
 import { checkLiveness } from '#analysis/build-raft/suite/liveness.ts';
+import { variantOf } from '#analysis/build-raft/suite/variants.ts';
 import { elementAt } from '#base/assert.ts';
 import { createPrng, type Prng } from '#base/prng.ts';
 import type { Measure } from '#protocol/build-raft/efficiency.ts';
@@ -20,6 +21,8 @@ export interface RaftTest {
   readonly needsManualDisk?: boolean;
   /** The default number of runs. */
   readonly seeds: number;
+  /** If given, a run's seed selects one of these in place of `sizes` and `play`. */
+  readonly variants?: readonly Variant[];
   /** The measure that a test of step 7 reports to `onMeasured`. */
   readonly measure?: Measure;
   /**
@@ -34,6 +37,8 @@ export interface RaftTest {
     onMeasured: (value: number) => void,
   ): readonly string[] | undefined;
 }
+
+export type Variant = Pick<RaftTest, 'sizes' | 'play'>;
 
 export interface TestRun {
   /** Holds the actions, the events and the violation, if any. */
@@ -52,14 +57,15 @@ export function runTest(
   manualDisk = program.manualDisk === true,
 ): TestRun {
   const random = createPrng(seed, test.id);
-  const size = elementAt(test.sizes, random.nextBelow(test.sizes.length));
+  const variant = variantOf(test, seed);
+  const size = elementAt(variant.sizes, random.nextBelow(variant.sizes.length));
   const maxLog = test.maxLogs?.[random.nextBelow(test.maxLogs.length)];
   const cluster = new Cluster(program, { step: test.step, size, maxLog, manualDisk });
   const simulation = new Simulation(cluster, seed);
   for (const member of cluster.ids) simulation.perform({ type: 'start', member });
   let hasMissedGoal = false;
   let measured: number | undefined;
-  const group = test.play(
+  const group = variant.play(
     simulation,
     random,
     () => void (hasMissedGoal = true),

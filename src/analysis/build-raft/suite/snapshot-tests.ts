@@ -1,8 +1,21 @@
 /** The tests of step 6. */
 
+import {
+  duplicates,
+  reads,
+  restarts,
+  unevenSnapshots,
+} from '#analysis/build-raft/suite/crossing/conditions.ts';
+import { crossed } from '#analysis/build-raft/suite/crossing/crossed.ts';
+import {
+  LOG_THEMES,
+  REQUEST_THEMES,
+  SNAPSHOT_THEMES,
+} from '#analysis/build-raft/suite/crossing/themes.ts';
 import { directed } from '#analysis/build-raft/suite/director/directed.ts';
 import type { RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { boundedState } from '#analysis/build-raft/suite/steps/bounded-state.ts';
+import { overlappingEntries } from '#analysis/build-raft/suite/steps/overlap.ts';
 import { randomFaults } from '#analysis/build-raft/suite/steps/random-faults.ts';
 import {
   compactAfterElection,
@@ -17,6 +30,7 @@ import {
   restartFromSnapshot,
   retryAfterSnapshot,
 } from '#analysis/build-raft/suite/steps/snapshots.ts';
+import { repeated, withVariants } from '#analysis/build-raft/suite/variants.ts';
 
 /** Low limits keep the runs cheap and their failures short. */
 const test = (
@@ -34,11 +48,22 @@ export const SNAPSHOT_TESTS: readonly RaftTest[] = [
   test('compacted-voters', 16, [3], directed(compactedVoters)),
   test('compact-after-election', 24, [3], directed(compactAfterElection)),
   test('late-snapshot', 24, [3], directed(lateSnapshot)),
-  test('matching-snapshot', 24, [3], directed(matchingSnapshot)),
+  withVariants(
+    test('matching-snapshot', 24, [3], directed(matchingSnapshot)),
+    repeated(12, { sizes: [3], play: directed(overlappingEntries) }),
+  ),
   test('conflicting-snapshot', 10, [5], directed(conflictingSnapshot)),
-  test('conflict-after-snapshot', 12, [3], directed(conflictAfterSnapshot)),
+  withVariants(
+    test('conflict-after-snapshot', 10, [3], directed(conflictAfterSnapshot)),
+    repeated(6, ...crossed([[conflictAfterSnapshot, [3]]], [duplicates])),
+  ),
   test('retry-after-snapshot', 20, [3], directed(retryAfterSnapshot)),
-  test('compacting-leaders', 30, [3, 3, 4, 5], directed(compactingLeaders), [4, 4, 5, 8]),
+  withVariants(
+    test('compacting-leaders', 20, [3, 3, 4, 5], directed(compactingLeaders), [4, 4, 5, 8]),
+    crossed(LOG_THEMES, [unevenSnapshots], [unevenSnapshots, restarts, duplicates]),
+    crossed(REQUEST_THEMES, [unevenSnapshots]),
+    crossed(SNAPSHOT_THEMES, [duplicates], [duplicates, restarts], [reads], [unevenSnapshots]),
+  ),
   test('bounded-state', 1, [3], boundedState, [10]),
   test('random-snapshots', 4, [3, 4, 5], randomFaults, [4, 4, 6, 20]),
 ];

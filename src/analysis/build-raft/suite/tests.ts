@@ -1,5 +1,13 @@
 /** The tests of all steps. `npm run raft-detection` measures the seeds that they need. */
 
+import {
+  duplicates,
+  formerLeaders,
+  reads,
+  restarts,
+} from '#analysis/build-raft/suite/crossing/conditions.ts';
+import { crossed } from '#analysis/build-raft/suite/crossing/crossed.ts';
+import { LOG_THEMES, REQUEST_THEMES } from '#analysis/build-raft/suite/crossing/themes.ts';
 import { EFFICIENCY_TESTS } from '#analysis/build-raft/suite/efficiency/tests.ts';
 import { directed } from '#analysis/build-raft/suite/director/directed.ts';
 import { DISK_SNAPSHOT_TESTS, DISK_TESTS } from '#analysis/build-raft/suite/disk-tests.ts';
@@ -19,6 +27,7 @@ import {
   readsInOldTerm,
   readUnderNewLeader,
 } from '#analysis/build-raft/suite/steps/follower-reads.ts';
+import { overlappingEntries } from '#analysis/build-raft/suite/steps/overlap.ts';
 import { randomFaults } from '#analysis/build-raft/suite/steps/random-faults.ts';
 import {
   anyMajority,
@@ -48,6 +57,7 @@ import {
   overtakenCandidate,
 } from '#analysis/build-raft/suite/steps/safety.ts';
 import { shortLeaderships } from '#analysis/build-raft/suite/steps/short-leaderships.ts';
+import { repeated, withVariants } from '#analysis/build-raft/suite/variants.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import type { CheckOptions } from '#protocol/build-raft/verdict.ts';
 
@@ -80,7 +90,10 @@ export const TESTS: readonly RaftTest[] = [
   test(2, 'late-messages', 50, ANY_SIZE, directed(lateMessages)),
   test(2, 'conflicting-logs', 80, [3, 3, 5], directed(conflictingLogs)),
   test(2, 'returning-leader', 6, [5], directed(returningLeader)),
-  test(2, 'lagging-follower', 3, [3, 3, 5], directed(laggingFollower)),
+  withVariants(
+    test(2, 'lagging-follower', 3, [3, 3, 5], directed(laggingFollower)),
+    repeated(6, { sizes: [3], play: directed(overlappingEntries) }),
+  ),
   test(2, 'partial-replication', 50, ANY_SIZE, directed(shortLeaderships)),
   // The shorter log comes first, because its failure is easier to read.
   test(2, 'late-conflict', 1, [3], conflictAfter(12)),
@@ -100,7 +113,10 @@ export const TESTS: readonly RaftTest[] = [
   test(4, 'restart-after-acknowledgment', 20, [3, 3, 5], directed(restartAfterAcknowledgment)),
   test(4, 'restart-before-election', 15, [3, 3, 5], directed(outdatedCandidate)),
   test(4, 'power-outage', 2, ANY_SIZE, directed(powerOutage)),
-  test(4, 'crashing-leaders', 50, [3, 3, 4, 5], directed(shortLeaderships)),
+  withVariants(
+    test(4, 'crashing-leaders', 40, [3, 3, 4, 5], directed(shortLeaderships)),
+    crossed(LOG_THEMES, [restarts], [restarts, duplicates], [formerLeaders, restarts]),
+  ),
   test(4, 'restart-in-lower-term', 3, [3, 3, 5], directed(longerLogLowerTerm)),
   test(4, 'any-majority', 16, [3, 3, 3, 4, 5], directed(anyMajority)),
   test(4, 'random-crashes', 4, ANY_SIZE, randomFaults),
@@ -115,7 +131,12 @@ export const TESTS: readonly RaftTest[] = [
   test(5, 'reads-in-old-term', 40, [3, 5], directed(readsInOldTerm)),
   test(5, 'read-without-writes', 2, [3], directed(readWithoutWrites)),
   test(5, 'lost-reply', 2, [3], directed(lostReply)),
-  test(5, 'reads-and-retries', 70, [3, 3, 4, 5], directed(shortLeaderships)),
+  withVariants(
+    test(5, 'reads-and-retries', 55, [3, 3, 4, 5], directed(shortLeaderships)),
+    crossed(LOG_THEMES, [reads], [formerLeaders, reads], [reads, restarts, duplicates]),
+    repeated(3, ...crossed(REQUEST_THEMES, [formerLeaders])),
+    crossed(REQUEST_THEMES, [restarts, duplicates]),
+  ),
   test(5, 'open-requests', 36, [3, 3, 3, 3, 3, 5], directed(openRequests)),
   test(5, 'requests-at-any-majority', 8, [3, 3, 3, 4, 5], directed(anyMajority)),
   test(5, 'random-requests', 4, ANY_SIZE, randomFaults),

@@ -135,7 +135,7 @@ export const SNAPSHOT_TITLES = {
   'compacted-voters': '落后的候选者向已压缩日志的成员请求投票',
   'compact-after-election': '选举之后立即压缩日志',
   'late-snapshot': '旧的快照和条目迟到',
-  'matching-snapshot': '跟随者已有快照中的条目',
+  'matching-snapshot': '跟随者收到已有的快照和条目',
   'conflicting-snapshot': '快照与更长的日志冲突',
   'conflict-after-snapshot': '紧接在快照之后的冲突',
   'retry-after-snapshot': '客户端重试已进入快照的写入',

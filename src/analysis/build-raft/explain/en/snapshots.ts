@@ -144,7 +144,7 @@ export const SNAPSHOT_TITLES = {
   'compacted-voters': 'An outdated candidate asks voters with compacted logs',
   'compact-after-election': 'Compacting right after an election',
   'late-snapshot': 'Old snapshots and entries arrive late',
-  'matching-snapshot': 'A snapshot of entries that the follower already has',
+  'matching-snapshot': 'Snapshots and entries that the follower already has',
   'conflicting-snapshot': 'A snapshot conflicts with a longer log',
   'conflict-after-snapshot': 'A conflict right after a snapshot',
   'retry-after-snapshot': 'A client retries a write that is in a snapshot',

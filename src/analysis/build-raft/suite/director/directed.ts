@@ -24,6 +24,6 @@ export const directed =
     director.clients.pending();
     if (director.hasMissedGoal) onMissedGoal();
     // Only the liveness check can tell a stalled repair from a slow one.
-    const isSuspect = director.hasStalled && hasShortLogs(director);
+    const isSuspect = director.stall !== undefined && hasShortLogs(director);
     return (group ?? (isSuspect ? director.members : undefined))?.map(({ id }) => id);
   };

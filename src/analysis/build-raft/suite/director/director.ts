@@ -44,8 +44,10 @@ export class Director {
   /** The number of other members that complete a quorum. */
   readonly votesNeeded: number;
   hasMissedGoal = false;
-  /** Whether a leader failed to repair a follower's log with nothing in its way. */
-  hasStalled = false;
+  /** The first time that a leader failed to repair a follower's log with nothing in its way. */
+  stall: { readonly leader: Member; readonly follower: Member } | undefined;
+  /** Disturbances that follow each election, replication and commit. */
+  readonly interludes: (() => void)[] = [];
   /** The longest time that a member has taken to time out. */
   #timeoutMs = 0;
 
@@ -159,7 +161,9 @@ export class Director {
       if (!isEligible && (wasHeard || refusals > 0)) break;
       if (refusals++ === 0) this.#forgetLeader(voters);
     }
-    return goal();
+    const isElected = goal();
+    this.#pause();
+    return isElected;
   }
 
   elect(candidate: Member, voters: readonly Member[] = this.except(candidate)): void {
@@ -209,8 +213,9 @@ export class Director {
     for (const follower of followers) {
       if (this.converse(leader, [follower], () => entryTermOf(follower, index) === term)) continue;
       this.hasMissedGoal = true;
-      this.hasStalled ||= isLeader(leader);
+      if (isLeader(leader)) this.stall ??= { leader, follower };
     }
+    this.#pause();
   }
 
   /** Delivers the followers' waiting replies, and nothing that the leader sends in return. */
@@ -223,6 +228,7 @@ export class Director {
     const index = lastIndexOf(leader);
     this.replicate(leader, followers, index);
     this.expect(this.converse(leader, followers, () => commitIndexOf(leader) >= index, 3));
+    this.#pause();
   }
 
   /** Brings the followers' logs and commit indexes up to the leader's. */
@@ -248,6 +254,10 @@ export class Director {
       this.wake(leader);
     }
     return isAnswered();
+  }
+
+  #pause(): void {
+    for (const interlude of this.interludes) interlude();
   }
 
   /** Wakes a member for a new election. A candidate may first repeat its vote requests. */

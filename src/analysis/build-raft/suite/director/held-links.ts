@@ -5,11 +5,14 @@ import type { Packet } from '#analysis/build-raft/simulator/network.ts';
 import type { Simulation } from '#analysis/build-raft/simulator/simulation.ts';
 import type { Dice } from '#analysis/build-raft/suite/dice.ts';
 import { runClocks } from '#analysis/build-raft/suite/director/run-clocks.ts';
+import { isSaved, versionOf } from '#analysis/build-raft/suite/public-state.ts';
 import type { PersistentState } from '#protocol/build-raft/handler.ts';
 
 /** A set of one-way links. */
 export type Route = (link: Pick<Packet, 'from' | 'to'>) => boolean;
 export type Goal = () => boolean;
+
+const never: Goal = () => false;
 
 export const everywhere: Route = () => true;
 
@@ -34,10 +37,14 @@ const TICK_MS = 110;
 const TICKS_PER_EXCHANGE = 8;
 const GROUP_COMMIT_MS = 25;
 
-const versionOf = ({ currentTerm, votedFor, log }: PersistentState): string =>
-  [currentTerm, votedFor, log.length, log.at(-1)?.term].join();
+const hasChanged = (before: PersistentState, after: PersistentState): boolean =>
+  versionOf(before) !== versionOf(after) || before.snapshot?.index !== after.snapshot?.index;
 
 export class HeldLinks {
+  /** Whether `deliver` repeats each message that changes the receiver's persistent state. */
+  isEchoing = false;
+  /** Whether `deliver` completes a background write once nothing else can reach its goal. */
+  hurriesDisks = false;
   /** The messages that have been delivered or set aside. Any of them may still arrive. */
   readonly #past: Packet[] = [];
   #deliveries = 0;
@@ -66,19 +73,24 @@ export class HeldLinks {
    * Delivers a route's messages in order, including those sent meanwhile, until the goal holds.
    * @returns whether the goal was reached
    */
-  deliver(route: Route, goal: Goal = () => false, limit = DELIVERIES_PER_EXCHANGE): boolean {
-    const { network } = this.simulation;
+  deliver(route: Route, goal: Goal = never, limit = DELIVERIES_PER_EXCHANGE): boolean {
+    const { cluster, network } = this.simulation;
     let [count, ticks] = [0, 0];
     while (count < limit && !this.isExhausted && !goal()) {
       const packet = network.held.find(route);
       if (packet === undefined) {
         if (ticks++ < TICKS_PER_EXCHANGE && this.#tick(route)) continue;
-        break;
+        if (!this.hurriesDisks || goal === never || !this.#completeWrite(route)) break;
+        count++;
+        continue;
       }
       count++;
       network.held.splice(network.held.indexOf(packet), 1);
       this.#past.push(packet);
+      const receiver = cluster.member(packet.to);
+      const before = receiver.state.persistent;
       this.#hand(packet);
+      if (this.isEchoing && hasChanged(before, receiver.state.persistent)) this.#hand(packet);
     }
     return goal();
   }
@@ -123,13 +135,24 @@ export class HeldLinks {
     return senders.length > 0;
   }
 
+  /** Completes one write of a sender on a route. Returns false if there is none. */
+  #completeWrite(route: Route): boolean {
+    const { cluster } = this.simulation;
+    const member = cluster.ids.find(
+      (from) =>
+        cluster.disk(from).writes.length > 0 && cluster.ids.some((to) => route({ from, to })),
+    );
+    return (
+      member !== undefined && this.simulation.perform({ type: 'persisted', member }) !== undefined
+    );
+  }
+
   /** Gives a member that saves from a timer (group commit) time to start a write. */
   #awaitWrite(id: string): void {
     const { cluster } = this.simulation;
     if (!cluster.manualDisk) return;
     const [member, disk] = [cluster.member(id), cluster.disk(id)];
-    const hasStarted = (): boolean =>
-      disk.writes.length > 0 || versionOf(disk.saved) === versionOf(member.state.persistent);
+    const hasStarted = (): boolean => disk.writes.length > 0 || isSaved(member, disk);
     if (!hasStarted()) runClocks(this.simulation, [member], GROUP_COMMIT_MS, hasStarted);
   }
 

@@ -18,7 +18,11 @@ import {
 import { campaignUpTo } from '#analysis/build-raft/suite/steps/elections.ts';
 import { establish } from '#analysis/build-raft/suite/steps/replication.ts';
 
-function setDisks({ simulation }: Director, members: readonly Member[], speed: DiskSpeed): void {
+export function setDisks(
+  { simulation }: Director,
+  members: readonly Member[],
+  speed: DiskSpeed,
+): void {
   for (const { id } of members) simulation.setDiskSpeed(id, speed);
 }
 
@@ -158,6 +162,42 @@ export function replacedWrite(director: Director): void {
   drain(director, slow, voters, [slow]);
 }
 
+/** The messages from which a member can learn a term without a vote or an entry to save. */
+export const TERM_SOURCES = ['heartbeat', 'vote request', 'rejection'] as const;
+
+/**
+ * As in Figure 8, a new leader finds an old entry on a follower. If the follower acknowledges it
+ * and then forgets the new term, a rival from the term between can replace it. Needs five members.
+ */
+export function forgottenTerm(
+  director: Director,
+  source: (typeof TERM_SOURCES)[number],
+): Member[] | undefined {
+  const { dice, links, simulation } = director;
+  const [follower, leader, rival] = [director.member(0), director.member(1), director.member(2)];
+  const voters = director.except(follower, leader, rival);
+  director.elect(follower);
+  director.writeAlone(follower, dice.between(1, 2));
+  director.replicate(follower, [leader]);
+  // With the longer log, the follower refuses its vote.
+  director.writeAlone(follower, 1);
+  director.elect(rival, voters);
+  director.writeAlone(rival, 1);
+  director.elect(leader, voters);
+
+  setDisks(director, [follower], STALLED_DISK);
+  if (source !== 'vote request') links.setAside();
+  if (source === 'rejection') director.depose(follower, voters);
+  director.converse(leader, [follower], () => false, 2);
+  simulation.perform({ type: 'crash', member: follower.id, keepsUpTo: undefined });
+  restartUnstalled(director, [follower]);
+  links.setAside();
+  const index = lastIndexOf(rival);
+  const isReplaced = (): boolean => entryTermOf(follower, index) === entryTermOf(rival, index);
+  if (!director.converse(rival, [follower], isReplaced)) return undefined;
+  return [leader, follower, dice.pick(voters)];
+}
+
 /** A follower with a stalled disk receives a snapshot and restarts. The leader then needs it. */
 export function unsavedSnapshot(director: Director): Member[] {
   const { dice, links, simulation } = director;
@@ -188,6 +228,6 @@ export const onSlowDisks =
     setDisks(director, dice.some(members), speed);
     const group = scenario(director);
     // A slow disk is reason enough for a slow repair.
-    director.hasStalled = false;
+    director.stall = undefined;
     return group;
   };

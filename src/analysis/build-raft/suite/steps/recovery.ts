@@ -12,7 +12,7 @@ import { establish } from '#analysis/build-raft/suite/steps/replication.ts';
 import { changeLeaders } from '#analysis/build-raft/suite/steps/short-leaderships.ts';
 
 /** Returns a bare majority that includes the given members. */
-const majorityWith = (director: Director, ...included: Member[]): Member[] =>
+export const majorityWith = (director: Director, ...included: Member[]): Member[] =>
   [...included, ...director.dice.shuffle(director.except(...included))].slice(
     0,
     director.votesNeeded + 1,

@@ -1,0 +1,106 @@
+// Model-written mistakes that show only when two themes meet, such as a lost reply and a snapshot.
+
+const bugOf =
+  (base, ...common) =>
+  (name, ...edits) => ({ name, base, edits: [...common, ...edits] });
+const plain = bugOf('lab-plain.ts');
+const manual = bugOf('lab-plain.ts', [
+  'export function onStart',
+  'export const manualDisk = true;\nexport function onStart',
+]);
+const background = bugOf('lab-async.ts');
+
+const STORE = '  let index = rpc.prevLogIndex;';
+const acceptsIf = (condition) => [
+  STORE,
+  `  if (${condition}) return accept(raft, ctx, rpc.leaderId, rpc.prevLogIndex + rpc.entries.length);\n${STORE}`,
+];
+const INSIDE = 'rpc.prevLogIndex < snapshotIndex(raft)';
+const WAITS_FOR_REPLIES = ['  nextIndex[peer] = lastIndex(raft) + 1;\n}', '}'];
+const IS_NEWS = '  if (snapshot.index > raft.volatile.commitIndex) {';
+const NEW_TERM = 'ctx.persist(); // The new term.';
+const STEP_DOWN = 'stepDown(raft, ctx, rpc.term);';
+const NOTES_NEW_TERM = [
+  '  if (rpc.term > raft.persistent.currentTerm)',
+  '  const isNewTerm = rpc.term > raft.persistent.currentTerm;\n  if (isNewTerm)',
+];
+const FIND_NEW = '  const firstNew =';
+
+export default [
+  // A success without storing
+  plain(
+    'step2-crossed-accepts-before-commit-index',
+    acceptsIf('rpc.prevLogIndex < volatile.commitIndex'),
+  ),
+  plain(
+    'step2-crossed-accepts-known-prefix',
+    acceptsIf(
+      'rpc.entries.length > 0 && entryAt(raft, rpc.prevLogIndex + 1)?.term === rpc.entries[0].term',
+    ),
+  ),
+  plain('step6-crossed-accepts-inside-snapshot', acceptsIf(INSIDE)),
+  plain(
+    'step6-crossed-accepts-inside-snapshot-without-pipelining',
+    acceptsIf(INSIDE),
+    WAITS_FOR_REPLIES,
+  ),
+  plain(
+    'step6-crossed-accepts-at-snapshot',
+    acceptsIf('persistent.snapshot && rpc.prevLogIndex === snapshotIndex(raft)'),
+  ),
+  plain(
+    'step6-crossed-rejects-inside-snapshot',
+    [
+      STORE,
+      `  if (${INSIDE}) return reject(raft, ctx, rpc.leaderId, lastIndex(raft) + 1);\n${STORE}`,
+    ],
+    WAITS_FOR_REPLIES,
+  ),
+  plain('step6-crossed-stops-inside-snapshot', [
+    'if (index <= snapshotIndex(raft)) continue;',
+    'if (index <= snapshotIndex(raft)) { index = rpc.prevLogIndex + rpc.entries.length; break; }',
+  ]),
+  plain('step6-crossed-repeated-snapshot-counts-whole-log', [
+    IS_NEWS,
+    `  if (snapshot.index <= raft.volatile.commitIndex) return accept(raft, ctx, leaderId, lastIndex(raft));\n${IS_NEWS}`,
+  ]),
+  plain('step6-crossed-skips-snapshot-within-log', [
+    IS_NEWS,
+    '  if (snapshot.index > lastIndex(raft)) {',
+  ]),
+  background('step6-crossed-background-accepts-inside-snapshot', [
+    FIND_NEW,
+    `  if (rpc.prevLogIndex < baseIndex(raft)) return ctx.send(rpc.leaderId, { type: 'AppendEntriesReply', term: rpc.term, success: true, matchIndex: extra.verifiedIndex });\n${FIND_NEW}`,
+  ]),
+
+  // Missing and late writes
+  manual('step4-crossed-term-not-saved', [NEW_TERM, '']),
+  manual(
+    'step4-crossed-term-saved-only-for-votes',
+    [NEW_TERM, ''],
+    ['  const isFree =', '  ctx.persist();\n  const isFree ='],
+  ),
+  manual(
+    'step4-crossed-term-of-refused-vote-not-saved',
+    [NEW_TERM, ''],
+    [STEP_DOWN, `${STEP_DOWN}\n  if (isNewTerm && rpc.type !== 'RequestVote') ctx.persist();`],
+    NOTES_NEW_TERM,
+  ),
+  manual(
+    'step4-crossed-term-of-reply-not-saved',
+    [NEW_TERM, ''],
+    [STEP_DOWN, `${STEP_DOWN}\n  if (isNewTerm && !rpc.type.endsWith('Reply')) ctx.persist();`],
+    NOTES_NEW_TERM,
+  ),
+  background('step4-crossed-background-term-not-saved', [NEW_TERM, '']),
+  background('step4-crossed-answers-while-saving-term', [NEW_TERM, 'startWrite(raft, ctx);']),
+  manual('step6-crossed-saves-only-after-snapshot', [
+    'if (rpc.entries.length > 0) ctx.persist();',
+    'if (rpc.entries.length > 0 && rpc.prevLogIndex >= snapshotIndex(raft)) ctx.persist();',
+  ]),
+  manual(
+    'step6-crossed-conflicting-snapshot-not-saved',
+    ["ctx.persist(); // The leader's snapshot.", 'if (isLonger) ctx.persist();'],
+    [IS_NEWS, `  const isLonger = snapshot.index > lastIndex(raft);\n${IS_NEWS}`],
+  ),
+];
