@@ -1,32 +1,43 @@
 /** Chooses the lines to mark for a violation. It has no influence on the verdict. */
 
-import { CONTEXT, FINDERS } from '#analysis/build-raft/blame/fact-finders.ts';
+import { FINDERS } from '#analysis/build-raft/blame/fact-finders.ts';
+import type { Suspects } from '#analysis/build-raft/blame/finders.ts';
 import { wrongMessage } from '#analysis/build-raft/blame/wrong-message.ts';
 import { ownValue } from '#base/text/own-value.ts';
-import type { RunEvent } from '#protocol/build-raft/run.ts';
-import { MAX_BLAMED_LINES, type Blame } from '#protocol/build-raft/trace.ts';
-import type { Failure, Violation } from '#protocol/build-raft/verdict.ts';
+import type { HandlerRan, RunEvent } from '#protocol/build-raft/run.ts';
+import type { Blame } from '#protocol/build-raft/trace.ts';
+import type { Fact, Failure, Violation } from '#protocol/build-raft/verdict.ts';
 
-export function findBlame(
-  events: readonly RunEvent[],
-  { rule, facts }: Violation,
-): Blame | undefined {
-  // Facts lead from the symptom to the mistake.
-  const fact = facts.findLast(({ kind }) => !CONTEXT.has(kind));
-  const at = events.findIndex(({ id }) => id === fact?.event);
+/** More lines than this no longer point anywhere. */
+const MARKED_LINES = 10;
+
+function citedCall(events: readonly RunEvent[], { event }: Fact): HandlerRan | undefined {
+  const at = events.findIndex(({ id }) => id === event);
   const cited = events[at];
-  const find = fact && ownValue(FINDERS, fact.kind);
-  if (!fact || !find || !cited || cited.type === 'invoke' || rule === 'efficiency')
-    return undefined;
+  if (cited === undefined || cited.type === 'invoke') return undefined;
+  const calls = (part: readonly RunEvent[]) => part.filter((one) => one.type === 'handler');
+  if (cited.type === 'response') return calls(events).find(({ id }) => id === cited.cause);
   // A fact about a restart cites the crash before it.
-  const call = events
-    .slice(at)
-    .find((one) => one.type === 'handler' && one.member === cited.member);
-  if (call?.type !== 'handler') return undefined;
+  return calls(events.slice(at)).find(({ member }) => member === cited.member);
+}
+
+export function findBlame(events: readonly RunEvent[], { facts }: Violation): Blame | undefined {
   const calls = events.filter((one) => one.type === 'handler');
-  const evidence = { call, calls, values: fact.values };
-  const blame = wrongMessage(evidence) ?? find(evidence);
-  return blame !== undefined && blame.lines.length <= MAX_BLAMED_LINES ? blame : undefined;
+  // Facts lead from the symptom to the mistake, so the last one that has any code decides.
+  const suspectsOf = (position: number): Suspects | undefined => {
+    const fact = facts[position];
+    if (fact === undefined) return undefined;
+    const [find, call] = [ownValue(FINDERS, fact.kind), citedCall(events, fact)];
+    const earlier = (): Suspects | undefined => suspectsOf(position - 1);
+    if (typeof find !== 'function' || call === undefined) return earlier();
+    const evidence = { call, calls, values: fact.values, earlier };
+    return wrongMessage(evidence) ?? find(evidence) ?? earlier();
+  };
+  const suspects = suspectsOf(facts.length - 1);
+  if (suspects === undefined) return undefined;
+  const { event, member, line, action, subject, value } = suspects;
+  const lines = suspects.lines.slice(0, MARKED_LINES).sort((a, b) => a - b);
+  return { event, member, line, lines, action, subject, ...(value !== undefined && { value }) };
 }
 
 /** Drops the parts of a trace that only serve to find the blame. */

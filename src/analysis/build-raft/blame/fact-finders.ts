@@ -1,51 +1,56 @@
-/**
- * The code to mark for each kind of fact. A kind is left out if its usual cause is a missing
- * statement or an earlier call, because any line of the cited call would then be innocent.
- */
+/** The code to mark for each kind of fact. This file has the safety rules and their causes. */
 
+import { DISK_FINDERS } from '#analysis/build-raft/blame/disk-finders.ts';
+import { EFFICIENCY_FINDERS } from '#analysis/build-raft/blame/efficiency-finders.ts';
 import {
+  allOf,
   blameSite,
+  called,
   caused,
-  cutLog,
+  context,
+  either,
   everyWrite,
   inLatest,
+  lacking,
   skipped,
   together,
+  top,
   wrote,
   wroteEntry,
   type Finder,
+  type FinderTable,
 } from '#analysis/build-raft/blame/finders.ts';
+import {
+  firstTally,
+  LIVENESS_FINDERS,
+  victory,
+} from '#analysis/build-raft/blame/liveness-finders.ts';
+import {
+  expiredTimer,
+  inSender,
+  received,
+  sent,
+  snapshotOrigin,
+  withHistory,
+} from '#analysis/build-raft/blame/origins.ts';
+import { SNAPSHOT_FINDERS } from '#analysis/build-raft/blame/snapshot-finders.ts';
+import { wrongMessage } from '#analysis/build-raft/blame/wrong-message.ts';
 import type { FactKind } from '#analysis/build-raft/explain/catalog.ts';
-import { messageOf } from '#analysis/build-raft/rules/causes/history.ts';
-import { wrongMessage, wrongRejection } from '#analysis/build-raft/blame/wrong-message.ts';
-
-/** These facts only add context, so the fact before them decides. */
-export const CONTEXT: ReadonlySet<string> = new Set<FactKind>([
-  'during-message',
-  'during-timer',
-  'during-request',
-  'during-restart',
-  'during-persisted',
-  'vote-lost',
-  'entry-lost',
-  'vote-cast',
-  'votes-were-fair',
-  'committed-by',
-  'first-applied',
-  'newer-request-between',
-  'log-shifted',
-  'log-all-compacted',
-  'entries-inside-snapshot',
-]);
+import { becomesLeader } from '#analysis/build-raft/rules/run-so-far.ts';
 
 const failed =
   (action: 'threw' | 'invalid'): Finder =>
   ({ call }) =>
-    call.trace?.failed && blameSite(call, call.trace.failed, 'value', { action, subject: '' });
+    call.trace?.failed &&
+    blameSite(call, call.trace.failed, action === 'threw' ? 'decision' : 'value', {
+      action,
+      subject: '',
+    });
 
 /** Finds the write that put a nextIndex outside the log, if the failed statement used one. */
-const strayNextIndex: Finder = ({ call: last, calls }) => {
-  if (last.trace?.failed?.names.includes('nextIndex') !== true) return undefined;
+const strayNextIndex: Finder = (origin) => {
+  const { call: last, calls } = origin;
+  if (last.trace?.failed?.names.inputs.includes('nextIndex') !== true) return undefined;
   for (const call of calls.filter(({ member }) => member === last.member).reverse()) {
     const { length } = call.after.persistent.log;
     const write = call.trace?.writes?.findLast(
@@ -53,7 +58,7 @@ const strayNextIndex: Finder = ({ call: last, calls }) => {
         path.startsWith('volatile.nextIndex.') && !(Number(value) >= 1 && Number(value) <= length),
     );
     if (write === undefined) continue;
-    const evidence = { call, calls, values: {} };
+    const evidence = { ...origin, call };
     const doubt = Number(write.value) < 1 ? 'decision' : 'value';
     return wrongMessage(evidence) ?? wrote(write.path, doubt)(evidence);
   }
@@ -61,15 +66,24 @@ const strayNextIndex: Finder = ({ call: last, calls }) => {
 };
 
 /** If a failed statement read a missing field of `extra`, its write may be the misspelled one. */
-const otherExtraField: Finder = ({ call: last, calls }) => {
-  const names = last.trace?.failed?.names ?? [];
+const otherExtraField: Finder = (evidence) => {
+  const { call: last, calls } = evidence;
+  const names = last.trace?.failed?.names.inputs ?? [];
   const fields = Object.keys({ ...last.before.persistent.extra, ...last.before.volatile.extra });
   if (!names.includes('extra') || fields.some((field) => names.includes(field))) return undefined;
   for (const call of calls.filter(({ member }) => member === last.member).reverse()) {
     const write = call.trace?.writes?.findLast(({ path }) => path.includes('.extra.'));
-    if (write !== undefined) return wrote(write.path, 'value')({ call, calls, values: {} });
+    if (write !== undefined) return wrote(write.path, 'value')({ ...evidence, call });
   }
   return undefined;
+};
+
+/** A snapshot's `extra` has whatever shape the code that took or sent it chose. */
+const foreignSnapshot: Finder = (evidence) => {
+  const names = evidence.call.trace?.failed?.names.inputs ?? [];
+  return names.includes('snapshot') && names.includes('extra')
+    ? allOf(snapshotOrigin, received('value'))(evidence)
+    : undefined;
 };
 
 const entry = wroteEntry('decision');
@@ -77,14 +91,9 @@ const vote = wrote('persistent.votedFor');
 const role = wrote('volatile.role');
 const commit = wrote('volatile.commitIndex');
 const lastApplied = wrote('volatile.lastApplied');
-const snapshotIndex = wrote('persistent.snapshot.index', 'value');
+const countedCommit = withHistory(commit);
 const apply = caused((effect, { index = 0 }) => effect.type === 'apply' && effect.index === index);
-const restore = caused(({ type }) => type === 'restore');
 const reply = caused((effect) => effect.type === 'reply' && effect.reply.ok);
-const send = caused(
-  (effect, { type = 'RequestVote' }) => effect.type === 'send' && effect.message.type === type,
-  'value',
-);
 
 /** Solutions keep their votes in a field of their own. */
 const countedVote: Finder = (evidence) => {
@@ -105,110 +114,137 @@ const finalTally: Finder = (evidence) => {
 const appendedInstead: Finder = (evidence) =>
   entry({ ...evidence, values: { index: evidence.call.before.persistent.log.length } });
 
-/** Finds the commit or the reply that relied on an unfinished write. */
-const didNotWait: Finder = (evidence) =>
-  evidence.call.after.volatile.role === 'leader'
-    ? commit(evidence)
-    : caused(({ type }) => type === 'send')(evidence);
+/** A read that had to wait depends on the earlier calls and the message that let it go ahead. */
+const read = allOf(withHistory(reply), top(2, received('value')));
 
-const firstTally = inLatest(
-  ({ before, after }) => after.persistent.currentTerm > before.persistent.currentTerm,
-  (evidence) => {
-    const write = evidence.call.trace?.writes?.find(({ path }) => /\.extra\..*vote/i.test(path));
-    return write && wrote(write.path, 'value')(evidence);
-  },
-);
+const newTerm = wrote('persistent.currentTerm', 'omission');
+const restart = inLatest(({ event }) => event.type === 'start', wrote('persistent.'));
+const matchIndex = together(wrote('volatile.matchIndex.{member}'), top(3, received('value')));
 
-/** A read that had to wait depends on the earlier calls that let it go ahead. */
-const immediateReply: Finder = (evidence) =>
-  evidence.call.event.type === 'request' ? reply(evidence) : undefined;
+export const FINDERS: FinderTable<Record<FactKind, unknown>> = {
+  ...LIVENESS_FINDERS,
+  ...DISK_FINDERS,
+  ...SNAPSHOT_FINDERS,
+  ...EFFICIENCY_FINDERS,
 
-/** A leader that also asks for confirmation may have been misled by an earlier message. */
-const unconfirmedReply: Finder = (evidence) =>
-  evidence.call.effects.some(({ type }) => type === 'send') ? undefined : immediateReply(evidence);
-
-export const FINDERS: Readonly<Partial<Record<FactKind, Finder>>> = {
-  exception: (evidence) =>
-    strayNextIndex(evidence) ?? together(failed('threw'), otherExtraField)(evidence),
+  exception: allOf(
+    strayNextIndex,
+    together(withHistory(failed('threw')), otherExtraField, foreignSnapshot),
+  ),
   'invalid-argument': failed('threw'),
   'invalid-state': failed('invalid'),
+  'invalid-answer': 'untraced',
+  exited: 'untraced',
+  'too-slow': 'untraced',
+  'out-of-memory': 'untraced',
+  'message-storm': 'several-members',
+  'answers-differ': 'untraced',
+  'state-differs': 'untraced',
+  'effect-differs': 'untraced',
+  'effect-missing': 'untraced',
+  'effect-added': 'untraced',
+  'repeat-failed': 'untraced',
+  'during-message': 'context',
+  'during-timer': 'context',
+  'during-request': 'context',
+  'during-restart': 'context',
 
+  'two-leaders': role,
   'term-decreased': wrote('persistent.currentTerm'),
-  'leader-challenged': wrongRejection,
-  'term-ignored': skipped('currentTerm'),
   'vote-changed': everyWrite('persistent.votedFor'),
   'vote-cleared': vote,
-  'vote-withheld': skipped('votedFor'),
+  'vote-cast': 'context',
+  'voted-twice': everyWrite('persistent.votedFor'),
+  'voted-across-restart': either(restart, vote),
+  'vote-unrecorded': lacking(
+    'votedFor',
+    allOf(skipped('votedFor'), sent('omission'), sent('decision')),
+  ),
+  'own-vote-unrecorded': lacking('votedFor', newTerm),
   'voted-for-older-log': vote,
   'voted-for-shorter-log': vote,
-  'misreported-log': send,
-  'field-missing': send,
+  'misreported-log': sent('value'),
+  'votes-were-fair': 'context',
   'elected-by-minority': together(role, firstTally),
   'elected-alone': together(role, firstTally),
+  'kept-leading': newTerm,
   'won-as-follower': wrote('volatile.role', 'acceptance'),
   'started-as-leader': role,
   'won-on-refusal': countedVote,
+  'won-on-unbacked-message': allOf(wrote('volatile.role', 'acceptance'), received('decision')),
   'late-vote': countedVote,
-  'repeated-vote': together(countedVote, finalTally),
-  'majority-without-leader': together(
-    inLatest((call) => messageOf(call)?.['voteGranted'] === true, skipped('leader')),
-    firstTally,
+  'earlier-vote': allOf(
+    inLatest(({ after }) => after.volatile.role === 'candidate', newTerm),
+    context,
   ),
+  'repeated-vote': together(countedVote, finalTally),
 
+  'entries-differ': entry,
+  'prefixes-differ': entry,
+  'entry-written': entry,
   'obeyed-old-term': wroteEntry('acceptance'),
+  'obeyed-non-leader': allOf(received('occasion'), inSender(expiredTimer)),
   'dropped-without-conflict': entry,
   'dropped-on-start': entry,
   'stored-after-conflict': entry,
   'kept-after-conflict': entry,
-  'kept-conflict': appendedInstead,
-  'stored-elsewhere': entry,
+  'kept-conflict': either(appendedInstead, allOf(skipped('log', 'omission'), skipped('log'))),
+  'stored-elsewhere': together(entry, top(4, received('value'))),
   'created-by-non-leader': entry,
   'created-with-other-term': entry,
   'leader-dropped-entry': entry,
+  'committed-entry-dropped': entry,
+  'majority-lost': entry,
 
+  'elected-without-entry': 'several-members',
+  'committed-too-late': commit,
+  'two-commits': commit,
   'index-decreased': wrote('volatile.{field}'),
   'commit-beyond-log': commit,
-  'committed-on-minority': commit,
+  'committed-by': 'context',
+  'committed-on-minority': allOf(countedCommit, top(3, received('value'))),
   'committed-old-term': commit,
-  'committed-unmatched': commit,
+  'committed-unmatched': allOf(countedCommit, top(3, received('value'))),
   'committed-ahead': commit,
   'committed-without-leader': commit,
-  'counted-wrongly': wrote('volatile.matchIndex.{member}'),
+  'counted-wrongly': matchIndex,
   'counted-old-reply': wrote('volatile.matchIndex.{member}', 'acceptance'),
-  'copy-not-recorded': (evidence) =>
-    messageOf(evidence.call)?.['success'] === true
-      ? skipped('matchIndex')(evidence)
-      : wrongRejection(evidence),
-  'replicated-not-committed': inLatest(
-    (call) => messageOf(call)?.['success'] === true,
-    skipped('commitIndex'),
-  ),
+  'counted-in-old-term': ({ calls, ...evidence }) => {
+    const call = calls.findLast((one) => one.member === evidence.call.member && becomesLeader(one));
+    return (
+      call &&
+      lacking(
+        'matchIndex',
+        allOf(wrote('volatile.nextIndex.', 'omission'), victory),
+      )({ ...evidence, calls, call })
+    );
+  },
 
-  'applied-beyond-commit': lastApplied,
+  'applied-beyond-commit': allOf(lastApplied, wrote('volatile.lastApplied', 'omission')),
   'applied-placeholder': apply,
   'applied-again': apply,
   'applied-out-of-order': apply,
   'applied-unrecorded': apply,
-  'applied-twice': apply,
+  'entry-skipped': allOf(withHistory(skipped('ctx.apply')), lastApplied),
+  'applied-before-crash': 'context',
+  'applied-twice': withHistory(apply),
+  'first-applied': 'context',
+  'elected-between': 'context',
+  'newer-request-between': 'context',
+
+  'acknowledged-uncommitted': reply,
   'replied-before-commit': reply,
   'replied-without-entry': reply,
   'replied-after-overwrite': reply,
-  'replied-to-repeat': reply,
-  'read-from-non-leader': immediateReply,
-  'read-from-old-leader': unconfirmedReply,
-  'read-before-catching-up': immediateReply,
-
-  'snapshot-wrong-term': wrote('persistent.snapshot.term', 'value'),
-  'snapshot-uncommitted': snapshotIndex,
-  'snapshot-of-other-index': snapshotIndex,
-  'restored-backward': restore,
-  'installed-old-snapshot': wrote('persistent.snapshot.index'),
-  'dropped-after-snapshot': cutLog,
-  'kept-after-snapshot': cutLog,
-  'log-cut-wrongly': cutLog,
-
-  'counted-unclaimed': wrote('volatile.matchIndex.{member}', 'acceptance'),
-  'write-unfinished': didNotWait,
-  'answered-during-write': didNotWait,
-  'write-was-earlier': didNotWait,
+  'replied-to-repeat': withHistory(reply),
+  'wrong-result': withHistory(reply),
+  'stale-read': read,
+  'missed-write': 'context',
+  'newer-value-seen': 'context',
+  'read-from-non-leader': withHistory(reply),
+  'read-after-waiting': allOf(withHistory(reply), top(5, received('decision', withHistory))),
+  'read-from-old-leader': read,
+  'read-before-catching-up': read,
+  'read-despite-applying': withHistory(reply),
+  'read-before-applying': allOf(withHistory(reply), called('reply', 'occasion')),
 };

@@ -6,7 +6,10 @@ const notes: Readonly<Record<Blame['action'], (blame: Blame) => string>> = {
   set: ({ member, subject, value }) => `${member} set ${subject} to ${value ?? 'undefined'} here.`,
   stored: ({ member, subject }) => `${member} stored entry ${subject} here.`,
   removed: ({ member, subject }) => `${member} removed entry ${subject} here.`,
-  skipped: ({ member, subject }) => `${member} decided here not to change its ${subject}.`,
+  skipped: ({ member, subject }) =>
+    subject.startsWith('ctx.')
+      ? `${member} did not call ${subject} here.`
+      : `${member} did not change its ${subject} here.`,
   sent: ({ member, subject }) => `${member} sent the ${subject} here.`,
   called: ({ member, subject }) => `${member} called ${subject} here.`,
   invalid: ({ member }) => `The state of ${member} became invalid here.`,
@@ -21,7 +24,8 @@ export const blame = {
   dependsOn: 'That depended on:',
   lines: (from: number, to: number): string =>
     from === to ? `line ${from}` : `lines ${from}–${to}`,
-  caution: 'Start with the marked code. The cause can also be a missing check or an earlier value.',
+  caution:
+    'Start with the marked code. The cause can also be a missing check, an earlier value or a helper function.',
   stack: 'Call stack:',
   frame: (name: string, line: number): string => `${name || 'anonymous function'}, line ${line}`,
 };

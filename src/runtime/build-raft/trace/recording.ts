@@ -3,17 +3,16 @@
  * a write however the code made it.
  */
 
+import { assertDefined } from '#base/assert.ts';
 import type { HandlerResult, RaftState } from '#protocol/build-raft/handler.ts';
 import type { Trace } from '#protocol/build-raft/trace.ts';
 import { checkState } from '#runtime/build-raft/answer/check-state.ts';
 import { ProblemError, shorten } from '#runtime/build-raft/answer/problem.ts';
 import {
-  linesOf,
   siteOf,
   skipsIn,
-  withSources,
-  type Assigners,
   type Execution,
+  type Performers,
 } from '#runtime/build-raft/trace/dependencies.ts';
 import type { Statement } from '#runtime/build-raft/trace/statements.ts';
 
@@ -23,6 +22,7 @@ const VALUE_LENGTH = 40;
 
 interface Frame {
   readonly caller: Execution | undefined;
+  readonly executions: Execution[];
   readonly latest: Map<Statement, Execution>;
   readonly variables: Map<string, Execution>;
   current?: Execution;
@@ -31,10 +31,22 @@ interface Frame {
 interface Change {
   readonly path: readonly string[];
   readonly json: string | undefined;
+  readonly keys: readonly string[];
 }
 
 const isContainer = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
+
+/** Returns the keys at any depth whose values differ. */
+function changedKeys(before: unknown, after: unknown): string[] {
+  if (before === after || !isContainer(after)) return [];
+  const old = isContainer(before) ? before : {};
+  return Object.keys(after).flatMap((key) => {
+    const inner = changedKeys(old[key], after[key]);
+    const differs = isContainer(after[key]) ? inner.length > 0 : old[key] !== after[key];
+    return differs ? [key, ...inner] : [];
+  });
+}
 
 function changes(before: unknown, after: unknown, path: readonly string[]): Change[] {
   if (before === after) return [];
@@ -44,7 +56,8 @@ function changes(before: unknown, after: unknown, path: readonly string[]): Chan
       changes(old[key], after[key], [...path, key]),
     );
   const json = JSON.stringify(after);
-  return json === JSON.stringify(before) ? [] : [{ path, json }];
+  if (json === JSON.stringify(before)) return [];
+  return [{ path, json, keys: path[1] === 'extra' ? changedKeys(before, after) : [] }];
 }
 
 export class Recording {
@@ -87,7 +100,7 @@ export class Recording {
 
   enter(): void {
     const caller = this.#frames.at(-1)?.current;
-    this.#frames.push({ caller, latest: new Map(), variables: new Map() });
+    this.#frames.push({ caller, executions: [], latest: new Map(), variables: new Map() });
   }
 
   leave(): void {
@@ -100,7 +113,10 @@ export class Recording {
     if (frame === undefined) return;
     const execution: Execution = {
       statement,
+      order: this.#executions.length,
       caller: frame.caller,
+      siblings: frame.executions,
+      isCompacted: (this.before.persistent.snapshot?.index ?? 0) > 0,
       guards: statement.guards.flatMap((guard) => frame.latest.get(guard) ?? []),
       sources: [
         ...[...statement.variables].flatMap((name) => frame.variables.get(name) ?? []),
@@ -110,37 +126,51 @@ export class Recording {
       ],
     };
     frame.current = execution;
+    frame.executions.push(execution);
     frame.latest.set(statement, execution);
     for (const name of statement.defines) frame.variables.set(name, execution);
     this.#executions.push(execution);
   }
 
-  finish(result: HandlerResult, assigners: Assigners): Trace {
-    const lines = linesOf(this.#executions);
+  finish(result: HandlerResult, performers: Performers): Trace {
+    const latest = new Map(this.#executions.map((one) => [one.statement, one]));
+    const lines = [...new Set([...latest.keys()].flatMap((one) => one.lines))].sort(
+      (a, b) => a - b,
+    );
     if (result.type === 'error') {
       const { kind, line } = result.problem;
       const by = kind === 'invalid-state' ? this.#invalid?.by : this.#lastOn(line);
       if (by === undefined) return { lines };
-      const names = withSources([by]).flatMap(({ statement }) => [...statement.names]);
-      return { lines, writes: this.#written(), failed: { ...siteOf(by), names } };
+      return { lines, writes: this.#written(), failed: siteOf(by) };
     }
     const effects = result.effects.map(({ line }) => {
       const by = this.#lastOn(line);
       return by && siteOf(by);
     });
-    return { lines, writes: this.#written(), effects, skips: skipsIn(this.#executions, assigners) };
+    const drafts = [...latest].flatMap(([{ draft }, by]) =>
+      draft === undefined ? [] : { ...siteOf(by), subject: draft },
+    );
+    const skips = skipsIn(this.#executions, performers);
+    return { lines, writes: this.#written(), effects, skips, drafts };
   }
 
   #write(change: Change, by: Execution): void {
     const [part, field, key] = change.path;
     this.#writes.push({ ...change, by });
-    if (part === 'volatile') this.#writers.set(field === 'extra' ? key : field, by);
+    // Messages have a leaderId too, which is the one that statements usually mean.
+    if (part === 'volatile' && field !== 'leaderId')
+      this.#writers.set(field === 'extra' ? key : field, by);
   }
 
   #written(): NonNullable<Trace['writes']> {
-    return this.#writes.map(({ path, json, by }) => ({
-      ...siteOf(by),
+    // Cutting the log changes every position in one statement.
+    const sites = new Map(
+      [...new Set(this.#writes.map(({ by }) => by))].map((by) => [by, siteOf(by)]),
+    );
+    return this.#writes.map(({ path, json, keys, by }) => ({
+      ...assertDefined(sites.get(by), 'site'),
       path: path.join('.'),
+      keys: [...new Set(keys)].filter((key) => by.statement.names.has(key)),
       value: json && shorten(json, VALUE_LENGTH),
     }));
   }

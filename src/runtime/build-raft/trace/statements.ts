@@ -10,6 +10,10 @@ export interface Statement {
   readonly path: readonly AnyNode[];
   readonly line: number;
   readonly lines: readonly number[];
+  /** Its lines that compute something, which are the ones worth marking. */
+  readonly marks: readonly number[];
+  /** The lines of the top-level constants that it uses. */
+  readonly constants: readonly number[];
   /** The variables and properties that it mentions. */
   readonly names: ReadonlySet<string>;
   readonly variables: ReadonlySet<string>;
@@ -22,7 +26,13 @@ export interface Statement {
   readonly usesArgument: boolean;
   /** Whether it only names a part of an object, or selects the code for a type of message. */
   readonly isPlumbing: boolean;
+  /** Whether it is the whole code for a type of message, and so only passes the message on. */
+  readonly isDispatch: boolean;
+  /** Whether it is the whole body of a function that only looks into the log. */
+  readonly isHelper: boolean;
   readonly isResult: boolean;
+  /** The type of the message that it puts together, `ctx.dump` for a snapshot, or `nextIndex`. */
+  readonly draft: string | undefined;
   /** The name of its function. */
   readonly owner: string | undefined;
   /** The branches and loops of its function that enclose it or can jump past it. */
@@ -89,13 +99,45 @@ function isPlumbing(node: AnyNode): boolean {
 const contains = (outer: AnyNode, inner: AnyNode): boolean =>
   outer.start <= inner.start && inner.end <= outer.end;
 
-function describe(node: AnyNode, parts: readonly AnyNode[], path: readonly AnyNode[]): Statement {
+const lineOf = ({ loc }: AnyNode): number => loc?.start.line ?? 0;
+
+/** The keys and values that every message has, and that are right as they stand. */
+const ENVELOPE = new Set(['term currentTerm', 'leaderId id', 'candidateId id']);
+const HANDLER = /^on(?:Start|Timer|Message|ClientRequest|Persisted)$/;
+const COMPARISON = /^(?:[<>]=?|[!=]==?)$/;
+const BEYOND_THE_LOG = /^(?:ctx|peers|currentTerm|votedFor|volatile|extra|\w+Index|lastApplied)$/;
+
+function isWholeBody(outer: readonly AnyNode[]): boolean {
+  const [owner, parent] = [outer.findLast(isFunction), outer.at(-1)];
+  if (parent?.type !== 'BlockStatement') return parent === owner;
+  return parent === owner?.body && parent.body.length === 1;
+}
+
+/** Returns the line of each top-level variable that is not a function, such as a timeout. */
+function constantsOf(program: AnyNode): ReadonlyMap<string | undefined, number> {
+  const declarators = (program.type === 'Program' ? program.body : [])
+    .map((node) => (node.type === 'ExportNamedDeclaration' ? node.declaration : node))
+    .flatMap((node) => (node?.type === 'VariableDeclaration' ? node.declarations : []))
+    .filter(({ init }) => init?.type === 'Literal' || init?.type === 'BinaryExpression');
+  return new Map(declarators.map((node) => [nameOf(node.id), lineOf(node)]));
+}
+
+function describe(
+  node: AnyNode,
+  parts: readonly AnyNode[],
+  path: readonly AnyNode[],
+  constants: ReadonlyMap<string | undefined, number>,
+): Statement {
   const names = new Set<string>();
   const variables = new Set<string>();
   const defines = new Set<string>();
   const assigns = new Set<string>();
   const calls = new Set<string>();
   const operands = new Set<string | undefined>();
+  const computing = new Set([lineOf(node)]);
+  const envelope = new Set<number>();
+  const traits = new Set<'compares' | 'looksFurther'>();
+  let draft: string | undefined;
   const assign = (target: AnyNode): void =>
     void (target.type === 'Identifier' ? defines : assigns).add(nameOf(target) ?? '');
   const visit = (inner: AnyNode, _: unknown, ancestors: AnyNode[]): void => {
@@ -110,6 +152,18 @@ function describe(node: AnyNode, parts: readonly AnyNode[], path: readonly AnyNo
         defines.add(inner.name);
     }
     if (ancestors.some(isFunction)) return;
+    const property = parent?.type === 'Property' ? parent : undefined;
+    const isType = nameOf(property?.key) === 'type';
+    if (isType && inner.type === 'Literal') draft = String(inner.value);
+    const isRoutine = isType || property?.shorthand === true;
+    if (property !== undefined ? !isRoutine : inner.type === 'CallExpression')
+      (ENVELOPE.has(`${nameOf(property?.key)} ${name}`) ? envelope : computing).add(lineOf(inner));
+    else if (name !== undefined && !ancestors.some(({ type }) => type === 'Property'))
+      computing.add(lineOf(inner));
+    if (inner.type === 'BinaryExpression' && COMPARISON.test(inner.operator))
+      traits.add('compares');
+    if (inner.type === 'MemberExpression' && BEYOND_THE_LOG.test(name ?? ''))
+      traits.add('looksFurther');
     if (inner.type === 'CallExpression') calls.add(nameOf(inner.callee) ?? '');
     if (inner.type === 'UpdateExpression') assign(inner.argument);
     if (inner.type !== 'AssignmentExpression') return;
@@ -118,7 +172,7 @@ function describe(node: AnyNode, parts: readonly AnyNode[], path: readonly AnyNo
   };
   for (const part of parts) fullAncestor(part, visit);
 
-  const line = node.loc?.start.line ?? 0;
+  const line = lineOf(node);
   let last = parts.at(-1)?.loc?.end.line ?? line;
   // The lines of a nested function count only if that function runs.
   for (const part of parts)
@@ -128,6 +182,10 @@ function describe(node: AnyNode, parts: readonly AnyNode[], path: readonly AnyNo
   const outer = path.slice(0, -1);
   const depth = outer.findLastIndex(isFunction);
   const parameters = outer.findLast(isFunction)?.params ?? [];
+  const owner = functionName(path[depth]) ?? functionName(path[depth - 1]);
+  const isResult = node.type === 'ReturnStatement' || depth === outer.length - 1;
+  const parent = outer.at(-1);
+  const isPure = traits.size + assigns.size === 0 && !names.has('ctx');
   return {
     node,
     path,
@@ -138,10 +196,16 @@ function describe(node: AnyNode, parts: readonly AnyNode[], path: readonly AnyNo
     assigns,
     calls,
     lines: Array.from({ length: last - line + 1 }, (_, offset) => line + offset),
+    marks: [...computing, ...(draft === undefined ? envelope : [])].sort((a, b) => a - b),
+    constants: [...variables].flatMap((name) => constants.get(name) ?? []),
     usesArgument: !isPlumbing(node) && parameters.some((one) => operands.has(nameOf(one))),
-    isPlumbing: isPlumbing(node),
-    isResult: node.type === 'ReturnStatement' || depth === outer.length - 1,
-    owner: functionName(path[depth]) ?? functionName(path[depth - 1]),
+    isPlumbing: isPlumbing(node) || (HANDLER.test(owner ?? '') && isWholeBody(outer) && isResult),
+    isDispatch:
+      parent?.type === 'SwitchCase' || (parent?.type === 'IfStatement' && isPlumbing(parent)),
+    isHelper: owner !== undefined && isResult && isPure && isWholeBody(outer),
+    isResult,
+    draft: calls.has('dump') ? 'ctx.dump' : assigns.has('nextIndex') ? 'nextIndex' : draft,
+    owner,
     guards: [],
   };
 }
@@ -167,6 +231,7 @@ function linkGuards(siblings: readonly Statement[]): void {
 /** Returns the statements inside functions. */
 export function statementsOf(program: AnyNode): readonly Statement[] {
   const functions = new Map<AnyNode, Statement[]>();
+  const constants = constantsOf(program);
   fullAncestor(program, (node, _, path) => {
     const parent = path.at(-2);
     const owner = path.slice(0, -1).findLast(isFunction);
@@ -174,7 +239,10 @@ export function statementsOf(program: AnyNode): readonly Statement[] {
     if (parent === undefined || owner === undefined || owner.generator) return;
     const parts = partsOf(node, parent);
     if (parts.length > 0)
-      functions.set(owner, [...(functions.get(owner) ?? []), describe(node, parts, [...path])]);
+      functions.set(owner, [
+        ...(functions.get(owner) ?? []),
+        describe(node, parts, [...path], constants),
+      ]);
   });
   for (const siblings of functions.values()) linkGuards(siblings);
   return [...functions.values()].flat();

@@ -12,7 +12,7 @@ import { evaluate, loadProgram, type LoadResult } from '#runtime/build-raft/load
 import { Machine } from '#runtime/build-raft/quickjs/machine.ts';
 import { exceedsLimit, SandboxedProgram } from '#runtime/build-raft/sandboxed-program.ts';
 import { prepareSource } from '#runtime/build-raft/source/prepare-source.ts';
-import { assignersIn } from '#runtime/build-raft/trace/dependencies.ts';
+import { performersIn } from '#runtime/build-raft/trace/dependencies.ts';
 import { ENTER, instrument, LEAVE } from '#runtime/build-raft/trace/instrument.ts';
 import { Recording } from '#runtime/build-raft/trace/recording.ts';
 
@@ -41,7 +41,7 @@ function createTracer(machine: Machine, source: string): Tracer {
     return NO_TRACER;
   }
   const { code, statements } = instrumented;
-  const assigners = assignersIn(statements);
+  const performers = performersIn(statements);
   const guest = new Guest(machine, prepared.original);
   const copy = new SandboxedProgram(guest);
   let active:
@@ -68,7 +68,7 @@ function createTracer(machine: Machine, source: string): Tracer {
     const recording = new Recording(call.state);
     active = { recording, deadline, probes: 0 };
     const isSame = outcomeOf(copy.callOnce(call)) === outcomeOf(expected);
-    return isSame ? recording.finish(expected, assigners) : undefined;
+    return isSame ? recording.finish(expected, performers) : undefined;
   };
 }
 

@@ -1,0 +1,160 @@
+/** The code to mark for each fact about a healthy group that makes no progress. */
+
+import {
+  allOf,
+  called,
+  either,
+  everyWrite,
+  inLast,
+  inLatest,
+  lacking,
+  skipped,
+  skippedAfter,
+  together,
+  top,
+  wrote,
+  type CallTest,
+  type FinderTable,
+} from '#analysis/build-raft/blame/finders.ts';
+import { expiredTimer, nextIndex, sent, withHistory } from '#analysis/build-raft/blame/origins.ts';
+import { wrongRejection } from '#analysis/build-raft/blame/wrong-message.ts';
+import type { LIVENESS } from '#analysis/build-raft/explain/en/liveness.ts';
+import { messageOf } from '#analysis/build-raft/rules/causes/history.ts';
+import { becomesLeader } from '#analysis/build-raft/rules/run-so-far.ts';
+
+export const firstTally = inLatest(
+  ({ before, after }) => after.persistent.currentTerm > before.persistent.currentTerm,
+  (evidence) => {
+    const write = evidence.call.trace?.writes?.find(({ path }) => /\.extra\..*vote/i.test(path));
+    return write && wrote(write.path, 'value')(evidence);
+  },
+);
+
+/** Tests for a message between the members that a fact has under these names. */
+export const receives =
+  (receiver: string, sender: string): CallTest =>
+  ({ member, event }, values) =>
+    member === values[receiver] && event.type === 'message' && event.from === values[sender];
+
+/** Finds the code with which a leader records a reply, in the standard fields or in its own. */
+export const progress = either(nextIndex, everyWrite('volatile.extra.', 'value'));
+
+const sendsToMember: CallTest = ({ member, effects }, values) =>
+  member === values['leader'] &&
+  effects.some((effect) => effect.type === 'send' && effect.to === values['member']);
+
+/** Finds the latest round between `leader` and `member`: the request, the reply, and its effect. */
+export const stuckExchange = allOf(
+  top(4, inLast(receives('member', 'leader'), either(sent('decision'), skipped('ctx.send')))),
+  top(
+    4,
+    inLast(
+      receives('leader', 'member'),
+      either(progress, either(skipped('nextIndex'), skipped('ctx.send'))),
+    ),
+  ),
+  top(
+    5,
+    inLast(
+      sendsToMember,
+      allOf(
+        sent('decision', ({ to }, { member }) => to === member),
+        nextIndex,
+      ),
+    ),
+  ),
+);
+
+export const isMessage: CallTest = ({ event }) => event.type === 'message';
+const isSuccess: CallTest = (call) => messageOf(call)?.['success'] === true;
+
+/** Finds the place where a call ended up, for a step that it should have taken there. */
+export const branch = either(wrote('persistent.', 'omission'), wrote('volatile.', 'omission'));
+
+export const victory = wrote('volatile.role', 'omission');
+
+/** A follower times out if its own timer is too short, or the leader's is too long or gone. */
+const timedOut = allOf(
+  expiredTimer,
+  inLast(
+    (call, { leader }) => call.member === leader && becomesLeader(call),
+    allOf(called('setTimer', 'value'), called('cancelTimer', 'value')),
+  ),
+  inLast(
+    ({ member, event }, { leader }) => member === leader && event.type === 'timer',
+    (evidence) => (evidence.call.effects.length === 0 ? skipped('ctx.send')(evidence) : undefined),
+  ),
+  top(3, inLatest(isMessage, allOf(skipped('ctx.setTimer'), branch))),
+);
+
+const heldRead = allOf(
+  inLast(
+    (call, values) => call.member === values['leader'] && isMessage(call, values),
+    withHistory(skipped('ctx.read')),
+  ),
+  lacking('ctx.reply', branch),
+);
+
+export const LIVENESS_FINDERS: FinderTable<typeof LIVENESS> = {
+  'field-missing': sent('value', ({ message }, { type }) => message.type === type),
+
+  'no-stable-leader': 'summary',
+  'no-campaign': 'summary',
+  'asks-without-campaign': 'several-members',
+  'no-timer': lacking(
+    'ctx.setTimer',
+    allOf(called('cancelTimer', 'occasion'), skipped('ctx.setTimer'), branch),
+  ),
+  'follower-keeps-sending': allOf(sent('occasion'), expiredTimer),
+  'elections-without-winner': 'summary',
+  'term-ignored': skipped('currentTerm'),
+  'split-vote': 'several-members',
+  'too-few-votes': 'several-members',
+  'vote-carried-over': lacking('votedFor', wrote('persistent.currentTerm', 'omission')),
+  'vote-withheld': skipped('votedFor'),
+  'majority-without-leader': together(
+    inLatest((call) => messageOf(call)?.['voteGranted'] === true, skipped('leader')),
+    firstTally,
+  ),
+  'leaders-replaced': 'summary',
+  'leader-gave-up': allOf(wrote('volatile.role', 'acceptance'), expiredTimer),
+  'leader-challenged': either(wrongRejection, timedOut),
+  'term-not-shared': inLatest(isMessage, skipped('currentTerm')),
+
+  'request-stalled': 'summary',
+  'write-not-applied': 'summary',
+  'request-ignored': skipped('ctx.send'),
+  'request-not-appended': called('reply'),
+  'follower-behind': stuckExchange,
+  'replicated-not-committed': either(
+    inLatest(isSuccess, skipped('commitIndex')),
+    inLatest(isMessage, withHistory(skipped('commitIndex'))),
+  ),
+  'copy-not-recorded': (evidence) =>
+    isSuccess(evidence.call, evidence.values)
+      ? skipped('matchIndex')(evidence)
+      : wrongRejection(evidence),
+  'commit-not-learned': allOf(inLatest(isMessage, skipped('commitIndex')), stuckExchange),
+  'committed-not-applied': allOf(
+    skipped('lastApplied'),
+    inLatest(
+      ({ before, after }) => after.volatile.commitIndex > before.volatile.commitIndex,
+      lacking('lastApplied', wrote('volatile.commitIndex', 'omission')),
+    ),
+  ),
+  'applied-not-answered': inLast(
+    ({ member, before, after }, { leader }) =>
+      member === leader && after.volatile.lastApplied > before.volatile.lastApplied,
+    either(
+      skippedAfter('ctx.reply', wrote('volatile.lastApplied')),
+      lacking('ctx.reply', wrote('volatile.lastApplied', 'omission')),
+    ),
+  ),
+  'read-unanswered': heldRead,
+  'read-before-commit': allOf(
+    top(2, heldRead),
+    top(2, skipped('log')),
+    inLatest(becomesLeader, allOf(top(2, victory), top(2, sent('occasion')))),
+    top(3, branch),
+  ),
+};
