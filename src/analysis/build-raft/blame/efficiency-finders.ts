@@ -103,11 +103,17 @@ export const EFFICIENCY_FINDERS: FinderTable<typeof EFFICIENCY> = {
   'value-repeated': sent('value', toReceiver),
   'resent-late': resent,
   'resent-in-flight': resent,
+  'resent-on-reply': allOf(top(4, progress), resent),
+  'resent-on-timer': allOf(resent, expiredTimer),
+  'resent-after-success': progress,
 
   'costly-repair': 'summary',
   'endless-repair': 'summary',
   'repair-stalled': 'summary',
   'slow-backup': inNext(retries, allOf(top(5, progress), top(5, received('value')))),
+  'probe-repeated': progress,
+  'hint-ignored': progress,
+  'hint-too-short': sent('value'),
   'slow-transfer': received('value', withHistory),
 
   'slow-failover': 'summary',
