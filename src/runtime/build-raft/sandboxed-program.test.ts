@@ -293,6 +293,9 @@ it('stops a loop whose time goes into built-in functions', FULL_RUN_ONLY, async 
   let now = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 20_000));
   onTestFinished(() => clock.mockRestore());
+  const usage = vi.spyOn(process, 'cpuUsage');
+  usage.mockImplementation(() => ({ user: 1000 * now, system: 0 }));
+  onTestFinished(() => usage.mockRestore());
   expect(problemOf(0)).toMatchObject({ kind: 'too-slow', line: 3 });
 });
 

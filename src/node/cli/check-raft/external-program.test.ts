@@ -3,7 +3,8 @@ import { expect, it } from 'vitest';
 
 import { newMember } from '#analysis/build-raft/simulator/member.ts';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
-import { ExternalProgram } from '#node/cli/check-raft/external-program.ts';
+import { ExternalProgram, withSecondChance } from '#node/cli/check-raft/external-program.ts';
+import type { PipeResponse } from '#node/cli/check-raft/pipe-worker.ts';
 import type { HandlerCall } from '#protocol/build-raft/handler.ts';
 
 /** Behaves as the name of each timer says. */
@@ -80,7 +81,7 @@ it(
 );
 
 it('stops a program that hangs, with the processes that it started', FULL_RUN_ONLY, async () => {
-  const { program } = await ExternalProgram.load(node(SCRIPT));
+  const { program } = await ExternalProgram.load(node(SCRIPT), 5000);
   try {
     const forked = program.call(timer('fork'));
     const [effect] = forked.type === 'ok' ? forked.effects : [];
@@ -95,6 +96,23 @@ it('stops a program that hangs, with the processes that it started', FULL_RUN_ON
   } finally {
     program.dispose();
   }
+});
+
+it.each([
+  [1, 'line'],
+  [2, 'late'],
+])('answers a call that times out %i times with "%s"', (timeouts, expected) => {
+  const requests: string[] = [];
+  let left = timeouts;
+  const pipe = withSecondChance({
+    close: () => undefined,
+    request({ type }): PipeResponse {
+      requests.push(type);
+      return type === 'call' && left-- > 0 ? { type: 'late' } : { type: 'line', line: '' };
+    },
+  });
+  expect(pipe.request({ type: 'call', line: '' }).type).toBe(expected);
+  expect(requests).toEqual(['call', 'stop', 'start', 'call']);
 });
 
 it.each([

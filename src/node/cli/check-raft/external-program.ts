@@ -80,6 +80,25 @@ async function openPipe(
   };
 }
 
+/** A program that hangs at random must not be able to prolong a check without end. */
+const MOST_REPEATS = 3;
+
+/** Repeats a request that timed out in a new process, because the machine may have been busy. */
+export function withSecondChance(pipe: Pipe): Pipe {
+  let repeats = 0;
+  return {
+    ...pipe,
+    request(request) {
+      const response = pipe.request(request);
+      if (response.type !== 'late' || ++repeats > MOST_REPEATS) return response;
+      pipe.request({ type: 'stop' });
+      if (request.type === 'call' && pipe.request({ type: 'start' }).type !== 'line')
+        return response;
+      return pipe.request(request);
+    },
+  };
+}
+
 export class ExternalProgram implements Program {
   /** The last lines that the latest process wrote to standard error. Known once it has stopped. */
   stderr: readonly string[] = [];
@@ -103,7 +122,7 @@ export class ExternalProgram implements Program {
     place: Place = {},
   ): Promise<{ readonly program: ExternalProgram; readonly error: LoadError | undefined }> {
     const program = new ExternalProgram(
-      await openPipe(command, timeoutMillis, place),
+      withSecondChance(await openPipe(command, timeoutMillis, place)),
       timeoutMillis,
     );
     const detail = program.#start();

@@ -8,6 +8,7 @@ import { TimeLimitError, type TimeLimit } from '#node/cli/check-raft/time-limit.
 import type { CheckOutcome, WorkerFailure } from '#protocol/build-raft/job.ts';
 import type { CheckOptions, CheckProgress } from '#protocol/build-raft/verdict.ts';
 import type { CheckRequest } from '#runtime/build-raft/check-source.ts';
+import { startStopwatch } from '#runtime/build-raft/deadline/stopwatch.ts';
 import { superviseCheck } from '#runtime/build-raft/deadline/supervise-check.ts';
 import { startWatchdog } from '#runtime/build-raft/deadline/watchdog.ts';
 import type { Heartbeat } from '#runtime/build-raft/deadline/watched-program.ts';
@@ -27,8 +28,10 @@ export class SandboxThread {
     limit: TimeLimit,
     onProgress: (progress: CheckProgress) => void,
   ): Promise<CheckOutcome> {
-    return superviseCheck((hang, onHeartbeat) =>
-      this.#attempt({ source, options, hang }, limit, onProgress, onHeartbeat),
+    return superviseCheck(
+      (hang, onHeartbeat) =>
+        this.#attempt({ source, options, hang }, limit, onProgress, onHeartbeat),
+      'processor',
     );
   }
 
@@ -58,7 +61,7 @@ export class SandboxThread {
       };
       const onError = (error: Error): void => fail('died', error.stack ?? String(error));
       const onReport = (report: SandboxReport): void => {
-        watchdog.reset();
+        watchdog.reset(report.type === 'heartbeat' ? report.heartbeat : undefined);
         if (report.type === 'progress') onProgress(report.progress);
         else if (report.type === 'heartbeat') onHeartbeat(report.heartbeat);
         else finish(report.outcome);
@@ -68,7 +71,7 @@ export class SandboxThread {
         this.close();
         finish(new TimeLimitError());
       }, POLL_MILLIS);
-      const watchdog = startWatchdog(() => fail('hung', ''));
+      const watchdog = startWatchdog(() => fail('hung', ''), startStopwatch());
       // oxlint-disable-next-line unicorn/require-post-message-target-origin -- This is not a window.
       worker.on('message', onReport).on('error', onError).postMessage(request);
     });

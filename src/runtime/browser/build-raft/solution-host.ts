@@ -5,6 +5,7 @@ import { errorMessage } from '#base/error-message.ts';
 import type { WorkerFailure } from '#protocol/build-raft/job.ts';
 import type { SolutionApi } from '#runtime/browser/build-raft/solution-worker.ts';
 import { startWatchdog, type Watchdog } from '#runtime/build-raft/deadline/watchdog.ts';
+import type { Heartbeat } from '#runtime/build-raft/deadline/watched-program.ts';
 
 export class SolutionHost {
   readonly #worker = new Worker(new URL('./solution-worker.ts', import.meta.url), {
@@ -27,7 +28,7 @@ export class SolutionHost {
    * promise never rejects, and never settles after `close`.
    */
   call<T>(
-    request: (api: Remote<SolutionApi>, onProgress: () => void) => Promise<T>,
+    request: (api: Remote<SolutionApi>, onProgress: Watchdog['reset']) => Promise<T>,
   ): Promise<T | WorkerFailure> {
     return new Promise((resolve) => {
       if (this.#failure !== undefined) resolve(this.#failure);
@@ -39,8 +40,9 @@ export class SolutionHost {
       };
       this.#pending.set(settle, watchdog);
       if (this.#hasReported) watchdog.reset();
-      request(this.#api, () => this.#onProgress()).then(settle, (error: unknown) =>
-        this.#fail('died', errorMessage(error)),
+      request(this.#api, (heartbeat) => this.#onProgress(heartbeat)).then(
+        settle,
+        (error: unknown) => this.#fail('died', errorMessage(error)),
       );
     });
   }
@@ -55,9 +57,9 @@ export class SolutionHost {
     for (const settle of this.#pending.keys()) settle(this.#failure);
   }
 
-  #onProgress(): void {
+  #onProgress(heartbeat: Heartbeat | undefined): void {
     this.#hasReported = true;
-    for (const watchdog of this.#pending.values()) watchdog.reset();
+    for (const watchdog of this.#pending.values()) watchdog.reset(heartbeat);
   }
 
   #fail(reason: WorkerFailure['reason'], detail: string): void {

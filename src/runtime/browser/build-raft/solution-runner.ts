@@ -34,13 +34,13 @@ function startCheck(
           if (!host.isClosed) onProgress(progress);
         }),
         proxy((heartbeat: Heartbeat) => {
-          resetWatchdog();
+          resetWatchdog(heartbeat);
           onHeartbeat(heartbeat);
         }),
       ),
     );
     return outcome.finally(() => host.close());
-  });
+  }, 'real');
   return { answer, end: () => current?.close() };
 }
 

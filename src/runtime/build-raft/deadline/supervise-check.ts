@@ -13,18 +13,28 @@ export type Attempt = (
   onHeartbeat: (heartbeat: Heartbeat) => void,
 ) => Promise<CheckOutcome>;
 
-/** Makes at most three attempts: to notice a hang, to find its call, and to report it. */
+/**
+ * Makes at most three attempts: to notice a hang, to find or confirm its call, and to report it.
+ * @param clock the time that the watchdog counts. In real time, a busy machine can look like a
+ *   hang, so a call is blamed only by a second attempt.
+ */
 export async function superviseCheck(
   attempt: Attempt,
+  clock: 'processor' | 'real',
   hang: KnownHang = {},
 ): Promise<CheckOutcome> {
   const heard: { last?: Heartbeat } = {};
   const outcome = await attempt(hang, (heartbeat) => (heard.last = heartbeat));
   const { last } = heard;
   const hasHung = outcome.type === 'worker-failed' && outcome.reason === 'hung';
-  if (!hasHung || last === undefined || hang.call !== undefined) return outcome;
-  if (last.call === 0)
-    return { type: 'load-error', error: { kind: 'limit', detail: LIMIT_DETAILS.deadline } };
-  if (last.isExact) return superviseCheck(attempt, { call: last.call });
-  return hang.notBefore === undefined ? superviseCheck(attempt, { notBefore: last.call }) : outcome;
+  if (!hasHung || last === undefined || last.hasReturned === true || hang.call !== undefined)
+    return outcome;
+  const { call, isExact } = last;
+  const isFirst = hang.notBefore === undefined;
+  if (isFirst && (!isExact || clock === 'real'))
+    return superviseCheck(attempt, clock, { notBefore: call });
+  if (!isExact) return outcome;
+  return call === 0
+    ? { type: 'load-error', error: { kind: 'limit', detail: LIMIT_DETAILS.deadline } }
+    : superviseCheck(attempt, clock, { notBefore: hang.notBefore ?? call, call });
 }

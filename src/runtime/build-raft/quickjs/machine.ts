@@ -6,6 +6,7 @@
 import loadModule from '@jitl/quickjs-wasmfile-release-sync/emscripten-module';
 import { assertDefined, elementAt } from '#base/assert.ts';
 import { CALL_SECONDS, MEMORY_MIB } from '#protocol/build-raft/limits.ts';
+import { startStopwatch } from '#runtime/build-raft/deadline/stopwatch.ts';
 import { DataReader } from '#runtime/build-raft/quickjs/data-reader.ts';
 import { Heap, TAG, VALUE_SIZE } from '#runtime/build-raft/quickjs/heap.ts';
 
@@ -86,7 +87,7 @@ export class Machine {
   /** The interrupts during the current `run`. QuickJS makes one per 10,000 jumps and calls. */
   interrupts = 0;
   #maxInterrupts = Infinity;
-  #deadline = Infinity;
+  #stopwatch = startStopwatch();
   #snapshot: Uint8Array | undefined;
   #task: (() => void) | undefined;
   readonly #c: ReturnType<typeof bindInterface>;
@@ -238,8 +239,8 @@ export class Machine {
 
   #shouldInterrupt(): boolean {
     // The deadline is for loops around slow built-in functions, whose work QuickJS does not count.
-    if (++this.interrupts === 1) this.#deadline = performance.now() + 1000 * CALL_SECONDS;
-    else if (performance.now() > this.#deadline) this.#maxInterrupts = 0;
+    if (++this.interrupts === 1) this.#stopwatch = startStopwatch();
+    else if (this.#stopwatch() > 1000 * CALL_SECONDS) this.#maxInterrupts = 0;
     return this.isInterrupted || this.isFull;
   }
 
