@@ -7,7 +7,7 @@ import type { Program } from '#protocol/build-raft/handler.ts';
 
 export type Edits = readonly (readonly [before: string, after: string])[];
 
-/** The test that must fail, and the last fact of its explanation. Given for bugs of step 7. */
+/** The test that must fail, and the last fact of its explanation. Given for step 7 and storms. */
 interface Expectation {
   readonly test?: string | undefined;
   readonly cause?: string | undefined;
@@ -34,6 +34,7 @@ const LISTS = [
   'bugs/crossed.mjs',
   'bugs/disk.mjs',
   'bugs/independent.mjs',
+  'bugs/storms.mjs',
   ...[1, 2, 3, 4, 5, 6, 7].map((step) => `bugs/step${step}.mjs`),
 ];
 

@@ -21,11 +21,6 @@ const APPEND = 'if (rpc.entries.length > 0) ctx.persist();';
 const ACKNOWLEDGE_ALL =
   "ctx.send(rpc.leaderId, { type: 'AppendEntriesReply', term: rpc.term, success: true, matchIndex: extra.verifiedIndex });";
 const POST = "post(node, from, { type: 'vote' });";
-// With immediate retries, a lost snapshot ends in a message storm, which takes seconds to simulate.
-const RETRY_ON_HEARTBEAT = [
-  'if (nextIndex[from] <= lastIndex(raft))',
-  'if (rpc.success && nextIndex[from] <= lastIndex(raft))',
-];
 
 export default [
   // Missing writes
@@ -42,7 +37,7 @@ export default [
       'let index = rpc.prevLogIndex;\n  const oldLast = lastIndex(raft);',
     ],
   ),
-  plain(6, 'snapshot-not-saved', [SNAPSHOT, ''], RETRY_ON_HEARTBEAT),
+  plain(6, 'snapshot-not-saved', [SNAPSHOT, '']),
   outbox(4, 'vote-is-no-change', [
     'p.currentTerm, p.votedFor, first(p)',
     'p.currentTerm, first(p)',
@@ -72,7 +67,6 @@ export default [
     6,
     'acknowledges-snapshot-during-write',
     [SNAPSHOT, 'startWrite(raft, ctx);'],
-    RETRY_ON_HEARTBEAT,
   ),
   outbox(4, 'repeated-vote-skips-outbox', [
     'p.votedFor = from;',

@@ -154,6 +154,10 @@ export const FACT_LINKS: Readonly<
   'leader-challenged': { target: 'election' },
   'copy-not-recorded': { target: 'message' },
   'follower-behind': LOG_MATCHING,
+  'match-too-high': REPLICATION,
+  'counted-unconfirmed': { target: 'message' },
+  'rejects-matching': { target: 'message', ...LOG_MATCHING },
+  'next-index-stuck': LOG_MATCHING,
   'read-unanswered': READS,
   'read-before-commit': READS,
 };

@@ -8,7 +8,7 @@
  *   of them, or to such an answer, counts only in part. It has to count, or a storm might not end.
  */
 
-import { droppedAcknowledged } from '#analysis/build-raft/rules/causes/commits.ts';
+import { exchangesIn, whyEndless } from '#analysis/build-raft/rules/causes/exchanges.ts';
 import { trigger } from '#analysis/build-raft/rules/causes/history.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import type { Observation } from '#analysis/build-raft/rules/run-so-far.ts';
@@ -61,12 +61,12 @@ export class MessageLimit {
       oldest = sender.calls[++sender.oldest];
     }
     if (sender.weight <= LIMIT * FULL_WEIGHT) return undefined;
+    const exchange = [...exchangesIn(run.events.slice(-2 * LIMIT))].at(-1);
     return {
       rule: 'resource-limit',
       facts: [
         fact('message-storm', call, { member }),
-        ...trigger(run, call),
-        ...droppedAcknowledged(run, call),
+        ...(exchange === undefined ? trigger(run, call) : whyEndless(run, exchange)),
       ],
       members: [member],
       indexes: [],

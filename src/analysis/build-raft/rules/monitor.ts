@@ -14,6 +14,7 @@ import {
   monotoneTerm,
   monotoneVote,
 } from '#analysis/build-raft/rules/elections.ts';
+import { EndlessExchange } from '#analysis/build-raft/rules/endless-exchange.ts';
 import {
   firstDifference,
   commandText,
@@ -72,6 +73,7 @@ export class Monitor {
   constructor(readonly run: RunSoFar) {
     this.#linearizability = new Linearizability(run, this.#past);
     const messageLimit = new MessageLimit();
+    const endlessExchange = new EndlessExchange();
     const writeLimit = new WriteLimit();
     const exactlyOnce = new ExactlyOnce();
     // Each check with its first step. If a call breaks several rules, the first one is reported.
@@ -93,6 +95,7 @@ export class Monitor {
       [5, (observation) => exactlyOnce.check(observation)],
       [1, snapshotContents],
       [6, logSize],
+      [2, (observation) => endlessExchange.check(observation)],
       [1, (observation) => messageLimit.check(observation)],
       [1, (observation) => writeLimit.check(observation)],
     ];

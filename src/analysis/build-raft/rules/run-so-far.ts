@@ -9,7 +9,11 @@ import type { HandlerRan, RunEvent, Step } from '#protocol/build-raft/run.ts';
 export interface RunSoFar {
   readonly step: Step;
   readonly maxLog?: number | undefined;
-  readonly members: readonly { readonly id: string; readonly state: RaftState }[];
+  readonly members: readonly {
+    readonly id: string;
+    readonly state: RaftState;
+    readonly timers: ReadonlyMap<string, { readonly setBy: number }>;
+  }[];
   readonly events: readonly RunEvent[];
 }
 

@@ -10,6 +10,7 @@ import {
 } from '#analysis/build-raft/shrink/candidates.ts';
 import { excerpt, gapsIn } from '#analysis/build-raft/shrink/excerpt.ts';
 import { movesOf, recordedProgram, replay, type Move } from '#analysis/build-raft/shrink/replay.ts';
+import { reportExchange, stormOnset } from '#analysis/build-raft/shrink/storm.ts';
 import type { Action } from '#analysis/build-raft/simulator/action.ts';
 import { Cluster } from '#analysis/build-raft/simulator/cluster.ts';
 import { Simulation } from '#analysis/build-raft/simulator/simulation.ts';
@@ -77,15 +78,18 @@ function* search<Progress>(
   // A measurement holds only for the whole run, so the report just leaves out the repetition.
   if (isMeasurement(violation)) return { cluster: original, stalledFrom: 0 };
   const healing = isLiveness(violation) ? recovery : undefined;
-  // A storm takes thousands of events in any case.
-  if (isStorm(violation) || (isLiveness(violation) && healing === undefined))
+  const onset = isStorm(violation) ? stormOnset(original, violation) : undefined;
+  // Without an exchange behind it, a storm takes thousands of events in any case.
+  if ((isStorm(violation) && onset === undefined) || (isLiveness(violation) && !healing))
     return { cluster: original };
   const { length: size } = original.ids;
-  const all = movesOf(original).slice(0, healing?.after);
+  const all = movesOf(original).slice(0, healing?.after ?? onset);
   const cache = new CallCache();
   // Fills the cache with the answers that the program has already given.
   const actions = all.map(({ action }) => action);
-  perform(original, cache.around(recordedProgram(original)), actions);
+  const start = new Cluster(cache.around(recordedProgram(original)), original.options);
+  for (const action of actions) start.perform(action);
+  if (onset !== undefined) reportExchange(start, violation);
   cache.cost = 0;
 
   const stateOf = (moves: readonly Move[], { facts }: Violation): Best => ({
@@ -94,8 +98,10 @@ function* search<Progress>(
       (id) => id !== undefined,
     ),
   });
-  const best = stateOf(all, violation);
-  let shortest: FailingRun = { cluster: original, stalledFrom: healing?.after };
+  const first = onset === undefined ? original : start;
+  if (first.violation === undefined) return { cluster: original };
+  const best = stateOf(all, violationOf(first));
+  let shortest: FailingRun = { cluster: first, stalledFrom: healing?.after };
   let reportedAt = 0;
   for (const { moves, mayRebind } of candidatesFor(original.program, violation, best)) {
     if (cache.cost > BUDGET) break;
@@ -105,6 +111,7 @@ function* search<Progress>(
     const replayed = movesOf(cluster);
     if (healing !== undefined && !cluster.hasEnded)
       checkLiveness(new Simulation(cluster, seed), healing.group);
+    if (onset !== undefined) reportExchange(cluster, violation);
     cluster.finish();
     if (failsLike(cluster, violation)) {
       shortest = { cluster, stalledFrom: healing && replayed.length };
@@ -161,13 +168,15 @@ function retime(moves: readonly Move[], size: number): Action[] {
 /** Repeats a run on the real program, with line numbers. Returns undefined if it differs. */
 function trace(program: Program, { cluster: run, stalledFrom }: FailingRun): Shrunk | undefined {
   const violation = violationOf(run);
-  const dependsOnTime = isMeasurement(violation) || isLiveness(violation) || isStorm(violation);
+  const isExchange = violation.facts[0]?.kind === 'endless-exchange';
+  const dependsOnTime =
+    isMeasurement(violation) || isLiveness(violation) || (isStorm(violation) && !isExchange);
   const events = new Set(excerpt(run.events, violation, stalledFrom));
   const actions = dependsOnTime ? run.actions : retime(movesOf(run), run.ids.length);
   const traced = perform(run, recordedProgram(run, { program, events }), actions);
   if (failsLike(traced, violation)) return reportRun({ cluster: traced }, violationOf(traced));
   const isSame = traced.violation === undefined && traced.events.length === run.events.length;
-  return dependsOnTime && isSame
+  return (dependsOnTime || isExchange) && isSame
     ? reportRun({ cluster: traced, stalledFrom }, violation)
     : undefined;
 }

@@ -120,4 +120,37 @@ export const LIVENESS = {
     text: '领导者 {leader} 没有响应这次读取，也还没有提交任何属于自己任期 {term} 的条目。',
     question: '如果没有客户端写入，领导者如何才能提交一个自己任期的条目？',
   },
+
+  // Endless exchanges
+  'endless-exchange': {
+    text: '{member} 和 {peer} 不停地响应对方的消息，却没有任何进展，导致网络中消息泛滥。',
+    headline: ['{member} 和 {peer} ', '陷入了无休止的消息往返。'],
+  },
+  'keeps-rejecting': {
+    text: '{member} 一直拒绝 prevLogIndex 为 {index} 的请求。',
+  },
+  'match-too-high': {
+    text: '{leader} 为 {member} 记录的 matchIndex 是 {matchIndex}，但两者的日志只到索引 {agreed} 一致。',
+    question: '这个 matchIndex 是怎么来的？当时 {member} 真的拥有这些条目吗？',
+  },
+  'counted-unconfirmed': {
+    text: '{leader} 没有收到 {member} 的成功响应，就把它的 matchIndex 设成了 {matchIndex}。',
+    question: '任何消息都可能丢失，那么此时 {leader} 对 {member} 的日志能确定什么？',
+  },
+  'rejects-matching': {
+    text: '{member} 的日志在索引 {index} 处与领导者一致，一致性检查本应通过。',
+    question: '是哪个条件让 {member} 拒绝了请求？',
+  },
+  'next-index-stuck': {
+    text: '两者的日志只到索引 {agreed} 一致，但 {leader} 为 {member} 记录的 nextIndex 始终没有回退到那里。',
+    question: '请求被拒绝后，nextIndex 如何变化？在下一次被拒绝之前，是否有代码撤销了这个变化？',
+  },
+  'resent-on-success': {
+    text: '{leader} 每收到 {member} 的一个成功响应，就再发送一个请求。它为 {member} 记录的 nextIndex 停在 {nextIndex}，而它的日志到索引 {lastIndex} 为止。',
+    question: '成功的响应应当如何改变 nextIndex？什么时候就没有内容需要发送了？',
+  },
+  'answers-every-reply': {
+    text: '{member} 每收到一条 {received}，就再发送一条 {type}。',
+    question: '这条 {received} 需要响应吗？再发一次，结果会有什么不同？',
+  },
 } satisfies FactWordings;

@@ -131,4 +131,41 @@ export const LIVENESS = {
     question:
       'If no client writes anything, how does the leader ever commit an entry of its own term?',
   },
+
+  // Endless exchanges
+  'endless-exchange': {
+    text: '{member} and {peer} keep answering each other’s messages without making progress, which floods the network.',
+    headline: ['{member} and {peer} ', 'are stuck in an endless exchange.'],
+  },
+  'keeps-rejecting': {
+    text: '{member} keeps rejecting the request with prevLogIndex {index}.',
+  },
+  'match-too-high': {
+    text: 'The matchIndex that {leader} keeps for {member} is {matchIndex}, but their logs match only up to index {agreed}.',
+    question:
+      'Where did that matchIndex come from, and did {member} have those entries at the time?',
+  },
+  'counted-unconfirmed': {
+    text: '{leader} set its matchIndex for {member} to {matchIndex} without a successful reply from {member}.',
+    question:
+      'What does {leader} know for certain about the log of {member} at that moment, given that any message can be lost?',
+  },
+  'rejects-matching': {
+    text: 'The log of {member} matches the leader’s at index {index}, so the consistency check should pass.',
+    question: 'Which condition makes {member} reject the request?',
+  },
+  'next-index-stuck': {
+    text: 'The two logs match only up to index {agreed}, but the nextIndex that {leader} keeps for {member} never goes back that far.',
+    question:
+      'How does a rejection change nextIndex, and does anything undo that change before the next rejection arrives?',
+  },
+  'resent-on-success': {
+    text: '{leader} answers each successful reply from {member} with another request. Its nextIndex for {member} stays at {nextIndex}, and its log ends at index {lastIndex}.',
+    question:
+      'How should a successful reply change nextIndex, and when is there nothing left to send?',
+  },
+  'answers-every-reply': {
+    text: '{member} answers each {received} with another {type}.',
+    question: 'Does this {received} need an answer, and what could be different the next time?',
+  },
 } as const satisfies FactWordings;

@@ -12,7 +12,6 @@ import {
   senderOf,
   trigger,
 } from '#analysis/build-raft/rules/causes/history.ts';
-import { unsavedAcknowledgment } from '#analysis/build-raft/rules/causes/unsaved-entries.ts';
 import { faultyChange, faultyOrigin } from '#analysis/build-raft/rules/causes/writes.ts';
 import { entryText, isSameEntry } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
@@ -83,7 +82,7 @@ function faultyFollowerCommit(run: RunSoFar, commit: Commit): readonly Fact[] {
 }
 
 /** Explains why a leader's `matchIndex` counts a member that lacks the entry, if it does. */
-function miscounted(run: RunSoFar, commit: Commit, member: string): readonly Fact[] {
+export function miscounted(run: RunSoFar, commit: Commit, member: string): readonly Fact[] {
   const { call, index, entry, term } = commit;
   const matchIndex = matchIndexOf(call.after, member);
   if (matchIndex < index) return [];
@@ -105,24 +104,6 @@ function miscounted(run: RunSoFar, commit: Commit, member: string): readonly Fac
   const own = logAfter(sent)[index];
   const kept = own && keptConflict(run, { ...commit, call: sent, entry: own });
   return [kept ?? fact('counted-wrongly', raised, values)];
-}
-
-/** Finds a follower that dropped entries which its leader had counted, so repair never ends. */
-export function droppedAcknowledged(run: RunSoFar, last: HandlerRan): readonly Fact[] {
-  const leaders = run.members.filter(({ state }) => state.volatile.role === 'leader');
-  for (const { id: leaderId, state: leader } of leaders) {
-    const latest = callsUpTo(run, last, leaderId).at(-1) ?? last;
-    for (const { id, state } of run.members) {
-      const index = matchIndexOf(leader, id);
-      const { currentTerm, log } = state.persistent;
-      if (currentTerm !== leader.persistent.currentTerm || index < log.length) continue;
-      const unsaved = unsavedAcknowledgment(run, latest, id, index);
-      if (unsaved.length > 0) return unsaved;
-      const change = lastChange(run, last, id, index);
-      if (change !== undefined) return faultyChange(run, change, index);
-    }
-  }
-  return [];
 }
 
 function faultyLeaderCommit(run: RunSoFar, commit: Commit): readonly Fact[] {

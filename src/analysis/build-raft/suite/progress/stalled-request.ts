@@ -1,6 +1,6 @@
 /** Works out where a request is stuck in a healthy group. It has no influence on the verdict. */
 
-import { unsavedAcknowledgment } from '#analysis/build-raft/rules/causes/unsaved-entries.ts';
+import { excessiveMatch } from '#analysis/build-raft/rules/causes/exchanges.ts';
 import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
 import type { Member } from '#analysis/build-raft/simulator/member.ts';
 import {
@@ -16,7 +16,7 @@ import { stalledSnapshot } from '#analysis/build-raft/suite/progress/stalled-sna
 import { assertDefined } from '#base/assert.ts';
 import type { ClientRequest } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
-import type { Violation } from '#protocol/build-raft/verdict.ts';
+import type { Fact, Violation } from '#protocol/build-raft/verdict.ts';
 
 /** Returns the last index up to which a member's log agrees with the leader's. */
 function agreedIndex(member: Member, leader: Member): number {
@@ -29,15 +29,14 @@ function whyBehind(
   member: Member,
   leader: Member,
   agreed: number,
-): readonly WordedFact[] {
+): readonly Fact[] {
   const last = group.calls().findLast((call) => call.member === leader.id);
-  const unsaved =
-    last === undefined ? [] : unsavedAcknowledgment(group.cluster, last, member.id, agreed + 1);
-  return unsaved.length > 0 ? unsaved : stalledSnapshot(group, member, leader, agreed);
+  const excess = last === undefined ? [] : excessiveMatch(group.cluster, last, member.id);
+  return excess.length > 0 ? excess : stalledSnapshot(group, member, leader, agreed);
 }
 
 /** Describes why a member has not applied the entry at `index` of the leader's log. */
-function lagOf(group: HealthyGroup, member: Member, leader: Member, index: number): WordedFact[] {
+function lagOf(group: HealthyGroup, member: Member, leader: Member, index: number): Fact[] {
   const agreed = agreedIndex(member, leader);
   const { commitIndex, lastApplied } = member.state.volatile;
   const values = { member: member.id, leader: leader.id, index };
@@ -98,7 +97,7 @@ function traceRequest(
   group: HealthyGroup,
   leader: Member,
   attempts: readonly ClientRequest[],
-): WordedFact[] {
+): Fact[] {
   const { log } = leader.state.persistent;
   const receipts = group
     .calls()
@@ -136,7 +135,7 @@ function traceRequest(
   ];
 }
 
-function violationOf(facts: readonly WordedFact[]): Violation {
+function violationOf(facts: readonly Fact[]): Violation {
   const valuesOf = (...names: string[]) => [
     ...new Set(facts.flatMap(({ values }) => names.map((name) => values[name]))),
   ];
