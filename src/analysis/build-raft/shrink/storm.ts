@@ -17,7 +17,7 @@ const kindsOf = (facts: readonly Fact[]): string => facts.map(({ kind }) => kind
 const hasSameCause = (cluster: Cluster, exchange: Exchange, { facts }: Violation): boolean =>
   kindsOf(whyEndless(cluster, exchange)) === kindsOf(facts.slice(1));
 
-/** Returns the number of events up to the first exchange with the storm's cause, if there is one. */
+/** Returns the number of events up to the first exchange with the storm's cause, if any. */
 export function stormOnset(cluster: Cluster, storm: Violation): number | undefined {
   // Finding a cause reads the whole run, so the exchanges that are tried get ever sparser.
   let [count, next] = [0, 0];

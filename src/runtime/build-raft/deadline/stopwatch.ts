@@ -6,6 +6,7 @@ interface Host {
 
 /** Browsers have no processor clock, so only real time counts there. */
 function processorMillis(): number | undefined {
+  // The browser's types do not declare `process`.
   const usage = (globalThis as Host).process?.cpuUsage?.();
   return usage && (usage.user + usage.system) / 1000;
 }
