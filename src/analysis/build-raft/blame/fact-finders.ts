@@ -2,7 +2,6 @@
 
 import { DISK_FINDERS } from '#analysis/build-raft/blame/disk-finders.ts';
 import { EFFICIENCY_FINDERS } from '#analysis/build-raft/blame/efficiency-finders.ts';
-import { EXCHANGE_FINDERS } from '#analysis/build-raft/blame/exchange-finders.ts';
 import {
   allOf,
   blameSite,
@@ -127,7 +126,6 @@ export const FINDERS: FinderTable<Record<FactKind, unknown>> = {
   ...DISK_FINDERS,
   ...SNAPSHOT_FINDERS,
   ...EFFICIENCY_FINDERS,
-  ...EXCHANGE_FINDERS,
 
   exception: allOf(
     strayNextIndex,

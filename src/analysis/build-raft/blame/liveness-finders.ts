@@ -1,5 +1,6 @@
 /** The code to mark for each fact about a healthy group that makes no progress. */
 
+import { EXCHANGE_FINDERS } from '#analysis/build-raft/blame/exchange-finders.ts';
 import {
   allOf,
   called,
@@ -96,6 +97,7 @@ const heldRead = allOf(
 );
 
 export const LIVENESS_FINDERS: FinderTable<typeof LIVENESS> = {
+  ...EXCHANGE_FINDERS,
   'field-missing': sent('value', ({ message }, { type }) => message.type === type),
 
   'no-stable-leader': 'summary',
