@@ -16,6 +16,7 @@ export function isAboutOmittedFields(warning: ts.Diagnostic | ts.DiagnosticMessa
   if ('next' in warning && warning.next !== undefined)
     return warning.next.every(isAboutOmittedFields);
   // The braces contain the fields that are present.
-  const text = messageText.replace(/\{.*\}/, '');
+  const parts = messageText.split(/[{}]/);
+  const text = [parts[0], parts.at(-1)].join();
   return MISSING_PROPERTIES.has(code) && GROWING_MESSAGE.test(text) && !ESSENTIAL_FIELD.test(text);
 }
