@@ -1,5 +1,6 @@
-/** The measures of step 7 as a table. */
+/** The measures of step 7 as text. */
 
+import { testTitle } from '#analysis/build-raft/explain/explain-violation.ts';
 import type { Labels } from '#node/cli/check-raft/labels.ts';
 import {
   BUDGETS,
@@ -9,6 +10,7 @@ import {
   REFERENCE_METRICS,
   type Metrics,
 } from '#protocol/build-raft/efficiency.ts';
+import type { TestTally } from '#protocol/build-raft/verdict.ts';
 
 const COLUMN_WIDTH = 11;
 
@@ -18,6 +20,11 @@ const cell = (text: string): string =>
 
 const row = (cells: readonly string[], label: string): string =>
   `${cells.map(cell).join('')}  ${label}`;
+
+export function unmeasuredNote({ test }: TestTally, { scoreboard, explanations }: Labels): string {
+  const title = scoreboard.notMeasured(testTitle(test, explanations));
+  return title + explanations.sentenceGap + scoreboard.notMeasuredReason;
+}
 
 export function scoreboardLines(metrics: Metrics | undefined, labels: Labels): string[] {
   if (metrics === undefined) return [];

@@ -3,9 +3,9 @@
 import { explainViolation } from '#analysis/build-raft/explain/explain-violation.ts';
 import { timerDrift } from '#analysis/build-raft/explain/timer-drift.ts';
 import { describeEvent, type DescribedEvent } from '#node/cli/check-raft/describe-event.ts';
-import { unmeasuredNote } from '#node/cli/check-raft/grades/feedback.ts';
 import { scoreOf, type ScoredTest } from '#node/cli/check-raft/grades/score.ts';
 import type { Labels } from '#node/cli/check-raft/labels.ts';
+import { unmeasuredNote } from '#node/cli/check-raft/scoreboard.ts';
 import { shellWords } from '#node/cli/check-raft/shell-words.ts';
 import type { LoadError } from '#protocol/build-raft/handler.ts';
 import {

@@ -3,19 +3,12 @@
 import { testTitle } from '#analysis/build-raft/explain/explain-violation.ts';
 import type { ScoredTest } from '#node/cli/check-raft/grades/score.ts';
 import type { Labels } from '#node/cli/check-raft/labels.ts';
+import { unmeasuredNote } from '#node/cli/check-raft/scoreboard.ts';
 import type { Verdict } from '#node/cli/check-raft/verdict.ts';
 import { unmeasuredTests } from '#protocol/build-raft/verdict.ts';
 
 export const testName = ({ step, test }: ScoredTest, labels: Labels): string =>
   labels.step(step) + labels.colon + testTitle(test, labels.explanations);
-
-export const unmeasuredNote = (
-  { test }: ScoredTest,
-  { scoreboard, explanations }: Labels,
-): string =>
-  scoreboard.notMeasured(testTitle(test, explanations)) +
-  explanations.sentenceGap +
-  scoreboard.notMeasuredReason;
 
 /** Returns the reason why a test earned no point, or '' if it earned one. */
 export function testFeedback(test: ScoredTest, labels: Labels): string {
