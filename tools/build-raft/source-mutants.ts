@@ -1,15 +1,20 @@
 /** Makes mutants of a TypeScript module: copies that differ from it by one mechanical change. */
-import { parseSync, Visitor, type ESTree } from 'vite';
+import { Visitor, type ESTree } from 'vite';
+import { earlySuccesses } from './early-successes.ts';
+import { applyEdits, functionsIn, parse, type Edit } from './source-edits.ts';
 
 export interface Mutant {
   /** The function and the change. It has no line number, so that other edits do not rename it. */
   readonly name: string;
   readonly source: string;
+  /** The changed statement or expression of the original. */
+  readonly node: ESTree.Node;
 }
 
-interface Change {
-  readonly node: ESTree.Span;
-  readonly replacement: string;
+export interface Change extends Edit {
+  readonly node: ESTree.Node;
+  /** Replaces the default description, which quotes the old and new text. */
+  readonly description?: string;
 }
 
 /** Each comparison is inverted, and its boundary is moved if it has one. */
@@ -32,9 +37,9 @@ const DELETED = ';';
 function findChanges(source: string, program: ESTree.Program): Change[] {
   const changes: Change[] = [];
   const text = ({ start, end }: ESTree.Span): string => source.slice(start, end);
-  const add = (node: ESTree.Span, replacement: string): void =>
+  const add = (node: ESTree.Node, replacement: string): void =>
     void changes.push({ node, replacement });
-  const remove = (node: ESTree.Span): void => add(node, DELETED);
+  const remove = (node: ESTree.Node): void => add(node, DELETED);
   const swapOperator = (node: ESTree.BinaryExpression | ESTree.LogicalExpression): void => {
     for (const operator of OPERATORS[node.operator] ?? [])
       add(node, `${text(node.left)} ${operator} ${text(node.right)}`);
@@ -43,6 +48,7 @@ function findChanges(source: string, program: ESTree.Program): Change[] {
     // Negating a comparison would repeat the mutant that inverts it.
     if (test.type !== 'BinaryExpression') add(test, `!(${text(test)})`);
   };
+  const literalTypes = new Set<ESTree.Node>();
   new Visitor({
     BinaryExpression(node) {
       if (node.operator === 'in') return;
@@ -54,7 +60,18 @@ function findChanges(source: string, program: ESTree.Program): Change[] {
         if (right === '1') add(node, `${left} ${node.operator} ${offByOne}`);
       }
     },
-    LogicalExpression: swapOperator,
+    LogicalExpression(node) {
+      swapOperator(node);
+      if (node.operator === '??') return;
+      const omit = (omitted: ESTree.Span, kept: ESTree.Span): void =>
+        void changes.push({ node, replacement: text(kept), description: `omit ${text(omitted)}` });
+      omit(node.left, node.right);
+      omit(node.right, node.left);
+    },
+    TSLiteralType: ({ literal }) => void literalTypes.add(literal),
+    Literal(node) {
+      if (node.value === false && !literalTypes.has(node)) add(node, 'true');
+    },
     IfStatement: negate,
     WhileStatement: negate,
     CallExpression(node) {
@@ -64,29 +81,29 @@ function findChanges(source: string, program: ESTree.Program): Change[] {
     ExpressionStatement: remove,
     ReturnStatement: remove,
     BreakStatement: remove,
+    ContinueStatement: remove,
   }).visit(program);
   return changes;
 }
 
-function functionAt(program: ESTree.Program, offset: number): string {
-  const statement = program.body.find(({ end }) => offset < end);
-  const node = statement?.type === 'ExportNamedDeclaration' ? statement.declaration : statement;
-  return (node?.type === 'FunctionDeclaration' ? node.id?.name : undefined) ?? 'top level';
-}
-
 export function mutantsOf(source: string): Mutant[] {
-  const { program, errors } = parseSync('source.ts', source);
-  if (errors.length > 0) throw new SyntaxError(errors.map(({ message }) => message).join('\n'));
+  const program = parse(source);
+  const functions = functionsIn(program);
   const counts = new Map<string, number>();
-  return findChanges(source, program).map(({ node: { start, end }, replacement }) => {
-    const original = source.slice(start, end);
-    const change = replacement === DELETED ? `delete ${original}` : `${original} → ${replacement}`;
-    const name = `${functionAt(program, start)}: ${change}`.replaceAll(/\s+/g, ' ');
+  return [...findChanges(source, program), ...earlySuccesses(source, functions)].map((change) => {
+    const { node, replacement } = change;
+    const original = source.slice(node.start, node.end);
+    const description =
+      change.description ??
+      (replacement === DELETED ? `delete ${original}` : `${original} → ${replacement}`);
+    const owner = functions.find(({ body }) => body.start <= node.start && node.end <= body.end);
+    const name = `${owner?.name ?? 'top level'}: ${description}`.replaceAll(/\s+/g, ' ');
     const count = (counts.get(name) ?? 0) + 1;
     counts.set(name, count);
     return {
       name: count === 1 ? name : `${name} (${count})`,
-      source: source.slice(0, start) + replacement + source.slice(end),
+      source: applyEdits(source, [change]),
+      node,
     };
   });
 }

@@ -27,7 +27,7 @@ interface PlannedRun {
 }
 
 /** The tests of a step take turns, so a bug that only the last one finds still surfaces early. */
-function* planRuns(
+export function* planRuns(
   tests: readonly RaftTest[],
   { first, seeds, baseSeed }: CheckOptions,
 ): Generator<PlannedRun> {
