@@ -34,6 +34,7 @@ const LISTS = [
   'bugs/crossed.mjs',
   'bugs/disk.mjs',
   'bugs/independent.mjs',
+  'bugs/leftovers.mjs',
   'bugs/storms.mjs',
   ...[1, 2, 3, 4, 5, 6, 7].map((step) => `bugs/step${step}.mjs`),
 ];

@@ -21,6 +21,10 @@ import {
   unsavedSnapshot,
   unsavedVote,
 } from '#analysis/build-raft/suite/steps/disk.ts';
+import {
+  shortenedBySnapshot,
+  votesAfterRestart,
+} from '#analysis/build-raft/suite/steps/leftovers.ts';
 import { anyMajority } from '#analysis/build-raft/suite/steps/recovery.ts';
 import { shortLeaderships } from '#analysis/build-raft/suite/steps/short-leaderships.ts';
 import { compactingLeaders } from '#analysis/build-raft/suite/steps/snapshots.ts';
@@ -32,7 +36,9 @@ function test(id: string, seeds: number, sizes: readonly number[], scenario: Sce
 
 export const DISK_TESTS: readonly RaftTest[] = [
   test('unsaved-vote', 60, [3, 3, 5], unsavedVote),
-  test('unsaved-candidacy', 30, [3, 3, 5], unsavedCandidacy),
+  withVariants(test('unsaved-candidacy', 30, [3, 3, 5], unsavedCandidacy), [
+    { sizes: [3], play: directed(votesAfterRestart) },
+  ]),
   test('unsaved-entries', 30, [3, 3, 3, 4, 5], unsavedEntries),
   test('replaced-write', 40, [5], replacedWrite),
   withVariants(
@@ -55,7 +61,16 @@ export const DISK_TESTS: readonly RaftTest[] = [
 ];
 
 export const DISK_SNAPSHOT_TESTS: readonly RaftTest[] = [
-  test('unsaved-snapshot', 12, [3], unsavedSnapshot),
+  withVariants(
+    test('unsaved-snapshot', 12, [3], unsavedSnapshot),
+    repeated(
+      2,
+      ...[false, true].map((isSaving) => ({
+        sizes: [3],
+        play: directed((director) => shortenedBySnapshot(director, isSaving)),
+      })),
+    ),
+  ),
   withVariants(
     test('snapshots-on-slow-disks', 10, [3, 3, 5], onSlowDisks(compactingLeaders)),
     crossed(

@@ -15,6 +15,10 @@ import {
 import { directed } from '#analysis/build-raft/suite/director/directed.ts';
 import type { RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { boundedState } from '#analysis/build-raft/suite/steps/bounded-state.ts';
+import {
+  snapshotForLeader,
+  snapshotFromEarlierTerm,
+} from '#analysis/build-raft/suite/steps/leftovers.ts';
 import { overlappingEntries } from '#analysis/build-raft/suite/steps/overlap.ts';
 import { randomFaults } from '#analysis/build-raft/suite/steps/random-faults.ts';
 import {
@@ -47,7 +51,15 @@ export const SNAPSHOT_TESTS: readonly RaftTest[] = [
   test('restart-from-snapshot', 6, [3], directed(restartFromSnapshot)),
   test('compacted-voters', 16, [3], directed(compactedVoters)),
   test('compact-after-election', 24, [3], directed(compactAfterElection)),
-  test('late-snapshot', 24, [3], directed(lateSnapshot)),
+  withVariants(
+    test('late-snapshot', 24, [3], directed(lateSnapshot)),
+    repeated(2, { sizes: [3], play: directed(snapshotForLeader) }),
+    // A leader that sends ahead falls back on its snapshot only after a rejection.
+    [0, 2, 2].map((deliveries) => ({
+      sizes: [3],
+      play: directed((director) => snapshotFromEarlierTerm(director, deliveries)),
+    })),
+  ),
   withVariants(
     test('matching-snapshot', 24, [3], directed(matchingSnapshot)),
     repeated(12, { sizes: [3], play: directed(overlappingEntries) }),

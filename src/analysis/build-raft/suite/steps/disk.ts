@@ -36,7 +36,7 @@ function restartUnstalled(director: Director, members: readonly Member[]): void 
 }
 
 /** Sends a leader's log to followers. It may not arrive while either side waits for its disk. */
-function offerLog(director: Director, leader: Member, followers: readonly Member[]): void {
+export function offerLog(director: Director, leader: Member, followers: readonly Member[]): void {
   const index = lastIndexOf(leader);
   const hasLog = (one: Member): boolean => entryTermOf(one, index) === entryTermOf(leader, index);
   director.converse(leader, followers, () => followers.every(hasLog), 3);

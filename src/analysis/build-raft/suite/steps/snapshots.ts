@@ -11,7 +11,7 @@ import { establish } from '#analysis/build-raft/suite/steps/replication.ts';
 import { changeLeaders } from '#analysis/build-raft/suite/steps/short-leaderships.ts';
 import { assertDefined } from '#base/assert.ts';
 
-const maxLogOf = ({ simulation }: Director): number =>
+export const maxLogOf = ({ simulation }: Director): number =>
   assertDefined(simulation.cluster.maxLog, 'maxLog');
 
 /** Commits and applies writes on the leader and these followers. */
@@ -29,7 +29,11 @@ function advance(
 }
 
 /** Writes until the leader's snapshot covers an entry that only these followers have received. */
-function compact(director: Director, leader: Member, followers = director.except(leader)): void {
+export function compact(
+  director: Director,
+  leader: Member,
+  followers = director.except(leader),
+): void {
   const last = lastIndexOf(leader);
   for (let left = maxLogOf(director) + 1; left > 0 && snapshotIndexOf(leader) <= last;) {
     const count = director.dice.between(1, 3);
@@ -40,7 +44,11 @@ function compact(director: Director, leader: Member, followers = director.except
 }
 
 /** Has the first member compact its log while the second one is cut off. */
-function leaveBehind(director: Director): { leader: Member; behind: Member; others: Member[] } {
+export function leaveBehind(director: Director): {
+  leader: Member;
+  behind: Member;
+  others: Member[];
+} {
   const [leader, behind] = [director.member(0), director.member(1)];
   const others = director.except(leader, behind);
   // With the longer logs, the follower lacks only the snapshot's last entry, or has a snapshot too.
