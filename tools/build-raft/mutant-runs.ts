@@ -67,7 +67,8 @@ export class MutantRuns {
     reached.clear();
     this.#original = nativeProgram(insertProbes(source, probes));
     this.#reachedOnLoad = new Set(reached);
-    this.manualDisk = this.#original.manualDisk === true;
+    // A course may require the manual disk of a solution that does not opt in.
+    this.manualDisk = this.#original.manualDisk === true || /\.persist(?:Later)?\(/.test(source);
   }
 
   /** Plays a run with the original, and returns a function that repeats it with a mutant. */

@@ -5,6 +5,7 @@
  * - `--solution NAME|PATH`: a file in testdata/build-raft/correct, or any solution to all steps.
  * - `--survivors FILE`: the explanations, by default testdata/build-raft/survivors/NAME.json.
  * - `--unexplained`: skips the explained mutants, which take most of the time.
+ * - `--test ID,…`: plays only these tests. Do not share a results file with other runs.
  * - `--percent N`: stops after this share of each test's runs.
  * - `--results FILE`: saves the results after every run, and continues from those in the file.
  * - `--retry`: starts over with the survivors in that file, for use after the tests have changed.
@@ -33,6 +34,7 @@ const { values, positionals } = parseArgs({
     solution: { type: 'string', default: 'example.ts' },
     survivors: { type: 'string' },
     unexplained: { type: 'boolean', default: false },
+    test: { type: 'string' },
     percent: { type: 'string', default: '100' },
     results: { type: 'string' },
     retry: { type: 'boolean', default: false },
@@ -70,6 +72,7 @@ const runs = new MutantRuns(source, chosen.filter(isAlive));
 // All tests advance at the same pace, so that most mutants die within the first few percent. The
 // simplest test of each step goes first, and then the tests with many runs, which are short.
 const plan = testsFor({ step, manualDisk: runs.manualDisk })
+  .filter(({ id }) => values.test?.split(',').includes(id) ?? true)
   .flatMap((test, position, tests) =>
     [...planRuns([test], { step, baseSeed: 1 })].map(({ seed }, round) => ({
       test,
