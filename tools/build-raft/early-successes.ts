@@ -1,7 +1,6 @@
 /** Finds the changes that make a Raft handler report a success without doing its work. */
 import type { ESTree } from 'vite';
-import { applyEdits, type Edit, type NamedFunction } from './source-edits.ts';
-import type { Change } from './source-mutants.ts';
+import { applyEdits, type Change, type Edit, type NamedFunction } from './source-edits.ts';
 
 /** Solutions choose their own messages, so a reply is recognized by its fields or its recipient. */
 const REPLY = /\b(?:send|reply)\((?:from\b|[^;]*\b(?:success|ok|voteGranted|granted)\b)/;

@@ -6,6 +6,12 @@ export interface Edit {
   readonly replacement: string;
 }
 
+export interface Change extends Edit {
+  readonly node: ESTree.Node;
+  /** Replaces the default description, which quotes the old and new text. */
+  readonly description?: string;
+}
+
 export interface NamedFunction {
   readonly name: string;
   readonly body: ESTree.Node;

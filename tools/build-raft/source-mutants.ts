@@ -1,7 +1,7 @@
 /** Makes mutants of a TypeScript module: copies that differ from it by one mechanical change. */
 import { Visitor, type ESTree } from 'vite';
 import { earlySuccesses } from './early-successes.ts';
-import { applyEdits, functionsIn, parse, type Edit } from './source-edits.ts';
+import { applyEdits, functionsIn, parse, type Change } from './source-edits.ts';
 
 export interface Mutant {
   /** The function and the change. It has no line number, so that other edits do not rename it. */
@@ -9,12 +9,6 @@ export interface Mutant {
   readonly source: string;
   /** The changed statement or expression of the original. */
   readonly node: ESTree.Node;
-}
-
-export interface Change extends Edit {
-  readonly node: ESTree.Node;
-  /** Replaces the default description, which quotes the old and new text. */
-  readonly description?: string;
 }
 
 /** Each comparison is inverted, and its boundary is moved if it has one. */
