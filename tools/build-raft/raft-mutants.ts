@@ -1,5 +1,5 @@
 /**
- * `npm run raft-mutants -- [TEXT…]`: plays the runs of the default Build Raft check with the mutants
+ * `npm run raft-mutants -- [TEXT…]`: runs the default Build Raft check on the mutants
  * whose names contain a TEXT. Exits with 1 unless the survivors are exactly the explained ones.
  *
  * - `--solution NAME|PATH`: a file in testdata/build-raft/correct, or any solution to all steps.
