@@ -103,4 +103,8 @@ export default [
     ["ctx.persist(); // The leader's snapshot.", 'if (isLonger) ctx.persist();'],
     [IS_NEWS, `  const isLonger = snapshot.index > lastIndex(raft);\n${IS_NEWS}`],
   ),
+
+  // Writes that complete after the situation has changed
+  background('step4-crossed-write-completes-without-leader', ['else if (leaderId !== null) ack', 'else ack']),
+  background('step6-crossed-write-completes-after-snapshot', ['write === undefined || ', '']),
 ];

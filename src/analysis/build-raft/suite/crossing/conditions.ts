@@ -3,7 +3,6 @@
  * disturbs the scenario between its moves. A test may use only those that its step allows.
  */
 
-import type { Member } from '#analysis/build-raft/simulator/member.ts';
 import type { Director } from '#analysis/build-raft/suite/director/director.ts';
 import { oneWay } from '#analysis/build-raft/suite/director/held-links.ts';
 import { isLeader, isSaved, termOf } from '#analysis/build-raft/suite/public-state.ts';
@@ -31,14 +30,22 @@ export const formerLeaders: Condition = (director) => {
   }
 };
 
-/** From step 4. Followers restart between moves, above all those that have something to lose. */
+/**
+ * From step 4. Followers restart between moves, above all those with something to lose. Their
+ * replies reach the leaders first, and the messages that could repair the loss do not arrive.
+ */
 export const restarts: Condition = (director) => {
-  const { dice, simulation } = director;
-  const chanceOf = (member: Member): number =>
-    isSaved(member, simulation.cluster.disk(member.id)) ? 0.1 : 0.8;
+  const { dice, links, members, simulation } = director;
   director.interludes.push(() => {
-    const followers = director.members.filter((member) => !isLeader(member));
-    director.restart(followers.filter((member) => dice.chance(chanceOf(member))));
+    for (const member of members.filter((one) => !isLeader(one))) {
+      const isAtRisk = !isSaved(member, simulation.cluster.disk(member.id));
+      if (!dice.chance(isAtRisk ? 0.8 : 0.1)) continue;
+      if (isAtRisk) {
+        links.deliver(oneWay([member], members.filter(isLeader)));
+        links.setAside(oneWay(members, [member]));
+      }
+      director.restart([member]);
+    }
   });
 };
 
