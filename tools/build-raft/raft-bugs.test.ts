@@ -14,8 +14,8 @@ describe('the Build Raft tests', () => {
   // raft-efficiency.test.ts checks the bugs that name their cause.
   const bugs = BUGS.filter(({ cause, isSlow }) => cause === undefined && !isSlow);
 
-  it.each(sampleEvery(20, bugs))('catch $name with the default seed', ({ program, step }) => {
-    const tests = TESTS.filter((test) => test.step === step);
+  it.each(sampleEvery(20, bugs))('catch $name with the default seed', ({ program, step, test }) => {
+    const tests = TESTS.filter((one) => one.step === step && one.id === (test ?? one.id));
     expect(detect(program, DEFAULT_BASE_SEED, tests).isCaught).toBe(true);
   });
 

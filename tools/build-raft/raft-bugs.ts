@@ -7,7 +7,7 @@ import type { Program } from '#protocol/build-raft/handler.ts';
 
 export type Edits = readonly (readonly [before: string, after: string])[];
 
-/** The test that must fail, and the last fact of its explanation. Given for step 7 and storms. */
+/** The test that must fail, and the last fact of its explanation. Only some bugs give them. */
 interface Expectation {
   readonly test?: string | undefined;
   readonly cause?: string | undefined;

@@ -26,85 +26,104 @@ const NOTES_NEW_TERM = [
 ];
 const FIND_NEW = '  const firstNew =';
 
+/** Names the test that must catch these bugs. */
+const caughtBy = (test, ...bugs) => bugs.map((bug) => ({ ...bug, test }));
+
 export default [
-  // A success without storing
-  plain(
-    'step2-crossed-accepts-before-commit-index',
-    acceptsIf('rpc.prevLogIndex < volatile.commitIndex'),
-  ),
-  plain(
-    'step2-crossed-accepts-known-prefix',
-    acceptsIf(
-      'rpc.entries.length > 0 && entryAt(raft, rpc.prevLogIndex + 1)?.term === rpc.entries[0].term',
+  ...caughtBy(
+    'lagging-follower',
+    plain(
+      'step2-crossed-accepts-before-commit-index',
+      acceptsIf('rpc.prevLogIndex < volatile.commitIndex'),
+    ),
+    plain(
+      'step2-crossed-accepts-known-prefix',
+      acceptsIf(
+        'rpc.entries.length > 0 && entryAt(raft, rpc.prevLogIndex + 1)?.term === rpc.entries[0].term',
+      ),
     ),
   ),
-  plain('step6-crossed-accepts-inside-snapshot', acceptsIf(INSIDE)),
-  plain(
-    'step6-crossed-accepts-inside-snapshot-without-pipelining',
-    acceptsIf(INSIDE),
-    WAITS_FOR_REPLIES,
+  ...caughtBy(
+    'matching-snapshot',
+    plain('step6-crossed-accepts-inside-snapshot', acceptsIf(INSIDE)),
+    plain(
+      'step6-crossed-accepts-inside-snapshot-without-pipelining',
+      acceptsIf(INSIDE),
+      WAITS_FOR_REPLIES,
+    ),
+    plain(
+      'step6-crossed-rejects-inside-snapshot',
+      [
+        STORE,
+        `  if (${INSIDE}) return reject(raft, ctx, rpc.leaderId, lastIndex(raft) + 1);\n${STORE}`,
+      ],
+      WAITS_FOR_REPLIES,
+    ),
+    plain('step6-crossed-stops-inside-snapshot', [
+      'if (index <= snapshotIndex(raft)) continue;',
+      'if (index <= snapshotIndex(raft)) { index = rpc.prevLogIndex + rpc.entries.length; break; }',
+    ]),
+    background('step6-crossed-background-accepts-inside-snapshot', [
+      FIND_NEW,
+      `  if (rpc.prevLogIndex < baseIndex(raft)) return ctx.send(rpc.leaderId, { type: 'AppendEntriesReply', term: rpc.term, success: true, matchIndex: extra.verifiedIndex });\n${FIND_NEW}`,
+    ]),
+    manual('step6-crossed-saves-only-after-snapshot', [
+      'if (rpc.entries.length > 0) ctx.persist();',
+      'if (rpc.entries.length > 0 && rpc.prevLogIndex >= snapshotIndex(raft)) ctx.persist();',
+    ]),
   ),
-  plain(
-    'step6-crossed-accepts-at-snapshot',
-    acceptsIf('persistent.snapshot && rpc.prevLogIndex === snapshotIndex(raft)'),
+  ...caughtBy(
+    'compacting-leaders',
+    plain(
+      'step6-crossed-accepts-at-snapshot',
+      acceptsIf('persistent.snapshot && rpc.prevLogIndex === snapshotIndex(raft)'),
+    ),
+    plain('step6-crossed-skips-snapshot-within-log', [
+      IS_NEWS,
+      '  if (snapshot.index > lastIndex(raft)) {',
+    ]),
   ),
-  plain(
-    'step6-crossed-rejects-inside-snapshot',
-    [
-      STORE,
-      `  if (${INSIDE}) return reject(raft, ctx, rpc.leaderId, lastIndex(raft) + 1);\n${STORE}`,
-    ],
-    WAITS_FOR_REPLIES,
+  ...caughtBy(
+    'conflict-after-snapshot',
+    plain('step6-crossed-repeated-snapshot-counts-whole-log', [
+      IS_NEWS,
+      `  if (snapshot.index <= raft.volatile.commitIndex) return accept(raft, ctx, leaderId, lastIndex(raft));\n${IS_NEWS}`,
+    ]),
   ),
-  plain('step6-crossed-stops-inside-snapshot', [
-    'if (index <= snapshotIndex(raft)) continue;',
-    'if (index <= snapshotIndex(raft)) { index = rpc.prevLogIndex + rpc.entries.length; break; }',
+  ...caughtBy(
+    'slow-disks',
+    manual('step4-crossed-term-not-saved', [NEW_TERM, '']),
+    manual(
+      'step4-crossed-term-saved-only-for-votes',
+      [NEW_TERM, ''],
+      ['  const isFree =', '  ctx.persist();\n  const isFree ='],
+    ),
+    manual(
+      'step4-crossed-term-of-refused-vote-not-saved',
+      [NEW_TERM, ''],
+      [STEP_DOWN, `${STEP_DOWN}\n  if (isNewTerm && rpc.type !== 'RequestVote') ctx.persist();`],
+      NOTES_NEW_TERM,
+    ),
+    manual(
+      'step4-crossed-term-of-reply-not-saved',
+      [NEW_TERM, ''],
+      [STEP_DOWN, `${STEP_DOWN}\n  if (isNewTerm && !rpc.type.endsWith('Reply')) ctx.persist();`],
+      NOTES_NEW_TERM,
+    ),
+    background('step4-crossed-background-term-not-saved', [NEW_TERM, '']),
+    background('step4-crossed-answers-while-saving-term', [NEW_TERM, 'startWrite(raft, ctx);']),
+  ),
+  ...caughtBy(
+    'unsaved-snapshot',
+    manual(
+      'step6-crossed-conflicting-snapshot-not-saved',
+      ["ctx.persist(); // The leader's snapshot.", 'if (isLonger) ctx.persist();'],
+      [IS_NEWS, `  const isLonger = snapshot.index > lastIndex(raft);\n${IS_NEWS}`],
+    ),
+    background('step6-crossed-write-completes-after-snapshot', ['write === undefined || ', '']),
+  ),
+  background('step4-crossed-write-completes-without-leader', [
+    'else if (leaderId !== null) ack',
+    'else ack',
   ]),
-  plain('step6-crossed-repeated-snapshot-counts-whole-log', [
-    IS_NEWS,
-    `  if (snapshot.index <= raft.volatile.commitIndex) return accept(raft, ctx, leaderId, lastIndex(raft));\n${IS_NEWS}`,
-  ]),
-  plain('step6-crossed-skips-snapshot-within-log', [
-    IS_NEWS,
-    '  if (snapshot.index > lastIndex(raft)) {',
-  ]),
-  background('step6-crossed-background-accepts-inside-snapshot', [
-    FIND_NEW,
-    `  if (rpc.prevLogIndex < baseIndex(raft)) return ctx.send(rpc.leaderId, { type: 'AppendEntriesReply', term: rpc.term, success: true, matchIndex: extra.verifiedIndex });\n${FIND_NEW}`,
-  ]),
-
-  // Missing and late writes
-  manual('step4-crossed-term-not-saved', [NEW_TERM, '']),
-  manual(
-    'step4-crossed-term-saved-only-for-votes',
-    [NEW_TERM, ''],
-    ['  const isFree =', '  ctx.persist();\n  const isFree ='],
-  ),
-  manual(
-    'step4-crossed-term-of-refused-vote-not-saved',
-    [NEW_TERM, ''],
-    [STEP_DOWN, `${STEP_DOWN}\n  if (isNewTerm && rpc.type !== 'RequestVote') ctx.persist();`],
-    NOTES_NEW_TERM,
-  ),
-  manual(
-    'step4-crossed-term-of-reply-not-saved',
-    [NEW_TERM, ''],
-    [STEP_DOWN, `${STEP_DOWN}\n  if (isNewTerm && !rpc.type.endsWith('Reply')) ctx.persist();`],
-    NOTES_NEW_TERM,
-  ),
-  background('step4-crossed-background-term-not-saved', [NEW_TERM, '']),
-  background('step4-crossed-answers-while-saving-term', [NEW_TERM, 'startWrite(raft, ctx);']),
-  manual('step6-crossed-saves-only-after-snapshot', [
-    'if (rpc.entries.length > 0) ctx.persist();',
-    'if (rpc.entries.length > 0 && rpc.prevLogIndex >= snapshotIndex(raft)) ctx.persist();',
-  ]),
-  manual(
-    'step6-crossed-conflicting-snapshot-not-saved',
-    ["ctx.persist(); // The leader's snapshot.", 'if (isLonger) ctx.persist();'],
-    [IS_NEWS, `  const isLonger = snapshot.index > lastIndex(raft);\n${IS_NEWS}`],
-  ),
-
-  // Writes that complete after the situation has changed
-  background('step4-crossed-write-completes-without-leader', ['else if (leaderId !== null) ack', 'else ack']),
-  background('step6-crossed-write-completes-after-snapshot', ['write === undefined || ', '']),
 ];

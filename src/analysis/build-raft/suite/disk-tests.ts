@@ -15,6 +15,7 @@ import {
   forgottenTerm,
   onSlowDisks,
   replacedWrite,
+  snapshotDuringWrite,
   TERM_SOURCES,
   unsavedCandidacy,
   unsavedEntries,
@@ -27,7 +28,10 @@ import {
 } from '#analysis/build-raft/suite/steps/leftovers.ts';
 import { anyMajority } from '#analysis/build-raft/suite/steps/recovery.ts';
 import { shortLeaderships } from '#analysis/build-raft/suite/steps/short-leaderships.ts';
-import { compactingLeaders } from '#analysis/build-raft/suite/steps/snapshots.ts';
+import {
+  compactingLeaders,
+  conflictingSnapshot,
+} from '#analysis/build-raft/suite/steps/snapshots.ts';
 import { repeated, withVariants } from '#analysis/build-raft/suite/variants.ts';
 
 function test(id: string, seeds: number, sizes: readonly number[], scenario: Scenario): RaftTest {
@@ -62,7 +66,7 @@ export const DISK_TESTS: readonly RaftTest[] = [
 
 export const DISK_SNAPSHOT_TESTS: readonly RaftTest[] = [
   withVariants(
-    test('unsaved-snapshot', 12, [3], unsavedSnapshot),
+    test('unsaved-snapshot', 10, [3], unsavedSnapshot),
     repeated(
       2,
       ...[false, true].map((isSaving) => ({
@@ -70,13 +74,17 @@ export const DISK_SNAPSHOT_TESTS: readonly RaftTest[] = [
         play: directed((director) => shortenedBySnapshot(director, isSaving)),
       })),
     ),
+    repeated(
+      4,
+      { sizes: [3], play: directed(snapshotDuringWrite) },
+      ...crossed([[conflictingSnapshot, [3]]], [earlyTerms, restarts]),
+    ),
   ),
   withVariants(
     test('snapshots-on-slow-disks', 10, [3, 3, 5], onSlowDisks(compactingLeaders)),
     crossed(
       SNAPSHOT_THEMES,
       [slowDisks, earlyTerms, duplicates],
-      [earlyTerms, restarts],
       [slowDisks, earlyTerms, restarts],
     ),
     crossed(LOG_THEMES, [unevenSnapshots, slowDisks, restarts]),

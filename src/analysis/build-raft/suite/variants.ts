@@ -4,7 +4,7 @@
  */
 
 import type { RaftTest, Variant } from '#analysis/build-raft/suite/raft-test.ts';
-import { elementAt } from '#base/assert.ts';
+import { assertDefined } from '#base/assert.ts';
 import { createPrng } from '#base/prng.ts';
 
 export const repeated = (count: number, ...variants: readonly Variant[]): Variant[] =>
@@ -19,7 +19,7 @@ export function withVariants(test: RaftTest, ...added: (readonly Variant[])[]): 
 /** Seeds 1, 2, 3, … go through the variants in order. */
 export function variantOf(test: RaftTest, seed: number): Variant {
   const { variants = [test] } = test;
-  return elementAt(variants, (seed + variants.length - 1) % variants.length);
+  return assertDefined(variants.at((seed % variants.length) - 1), 'variant');
 }
 
 /** Round 0 uses the base seed itself, so any run's seed repeats that run as a base seed. */
@@ -27,6 +27,6 @@ export function seedOf(baseSeed: number, test: RaftTest, round: number): number 
   if (round === 0) return baseSeed;
   const drawn = createPrng(baseSeed, `${test.id}/${round}`).nextUint32();
   const count = test.variants?.length ?? 1;
-  const seed = drawn - (drawn % count) + ((baseSeed + round) % count);
+  const seed = drawn - (drawn % count) + (((baseSeed % count) + round) % count);
   return seed < 2 ** 32 ? seed : seed - count;
 }

@@ -198,12 +198,10 @@ export function forgottenTerm(
   return [leader, follower, dice.pick(voters)];
 }
 
-/** A follower with a stalled disk receives a snapshot and restarts. The leader then needs it. */
-export function unsavedSnapshot(director: Director): Member[] {
+/** Leaves a follower behind the leader's snapshot, which it then receives with a stalled disk. */
+function sendSnapshot(director: Director, leader: Member, behind: Member): void {
   const { dice, links, simulation } = director;
-  const [leader, behind] = [director.member(0), director.member(1)];
   const others = director.except(leader, behind);
-  establish(director, leader, 1);
   for (let left = (simulation.cluster.maxLog ?? 0) + dice.between(0, 2); left > 0; left--) {
     director.write(leader);
     director.commit(leader, others);
@@ -213,6 +211,27 @@ export function unsavedSnapshot(director: Director): Member[] {
   setDisks(director, [behind], STALLED_DISK);
   const last = lastIndexOf(behind);
   director.expect(director.converse(leader, [behind], () => lastIndexOf(behind) > last));
+}
+
+/** A write completes after a snapshot has replaced the entries that it was saving. */
+export function snapshotDuringWrite(director: Director): void {
+  const [leader, behind] = [director.member(0), director.member(1)];
+  establish(director, leader, 1);
+  setDisks(director, [behind], STALLED_DISK);
+  director.write(leader);
+  offerLog(director, leader, [behind]);
+  sendSnapshot(director, leader, behind);
+  director.write(leader);
+  offerLog(director, leader, [behind]);
+  drain(director, leader, [behind], [behind]);
+}
+
+/** A follower with a stalled disk receives a snapshot and restarts. The leader then needs it. */
+export function unsavedSnapshot(director: Director): Member[] {
+  const { dice, links } = director;
+  const [leader, behind] = [director.member(0), director.member(1)];
+  establish(director, leader, 1);
+  sendSnapshot(director, leader, behind);
   if (dice.chance(0.6)) links.repeat(oneWay([leader], [behind]));
   director.acknowledge(leader, [behind]);
   restartUnstalled(director, [behind]);
