@@ -18,4 +18,9 @@ export default [
     '    extra.savedIndex = lastIndex(raft);',
     '',
   ]),
+  {
+    name: 'step6-rejects-inside-snapshot-forever',
+    base: 'lab-ticks.js',
+    edits: [['index < this.base || ', '']],
+  },
 ];

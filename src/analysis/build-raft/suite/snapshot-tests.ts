@@ -16,6 +16,7 @@ import { directed } from '#analysis/build-raft/suite/director/directed.ts';
 import type { RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { boundedState } from '#analysis/build-raft/suite/steps/bounded-state.ts';
 import {
+  snapshotAheadOfLeader,
   snapshotForLeader,
   snapshotFromEarlierTerm,
 } from '#analysis/build-raft/suite/steps/leftovers.ts';
@@ -53,7 +54,7 @@ export const SNAPSHOT_TESTS: readonly RaftTest[] = [
   test('compact-after-election', 24, [3], directed(compactAfterElection)),
   withVariants(
     test('late-snapshot', 24, [3], directed(lateSnapshot)),
-    repeated(2, { sizes: [3], play: directed(snapshotForLeader) }),
+    [snapshotForLeader, snapshotAheadOfLeader].map((one) => ({ sizes: [3], play: directed(one) })),
     // A leader that sends ahead falls back on its snapshot only after a rejection.
     [0, 2, 2].map((deliveries) => ({
       sizes: [3],

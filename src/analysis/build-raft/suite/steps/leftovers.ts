@@ -78,3 +78,22 @@ export function shortenedBySnapshot(director: Director, isSaving: boolean): void
   offerLog(director, old, voters);
   director.acknowledge(old, voters);
 }
+
+/**
+ * A follower has compacted entries that the new leader does not know to be committed. A leader that
+ * backs up by more than one entry lands inside that snapshot, and cannot commit without it.
+ */
+export function snapshotAheadOfLeader(director: Director): Member[] {
+  const [old, follower, leader] = [director.member(0), director.member(1), director.member(2)];
+  director.elect(old);
+  director.writeAlone(old, maxLogOf(director) + 1);
+  director.replicate(old, [leader]);
+  director.links.setAside();
+  director.commit(old, [follower]);
+  director.catchUp(old, [follower]);
+  director.elect(leader, [follower]);
+  director.writeAlone(leader, director.dice.pick([2, 4]));
+  director.restart([leader]);
+  director.elect(leader, [follower]);
+  return [leader, follower];
+}
