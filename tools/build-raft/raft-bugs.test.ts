@@ -68,6 +68,22 @@ describe('the Build Raft tests', () => {
     expect(run.events.length).toBeLessThan(40);
   });
 
+  it('name a forgotten term as the reason for a matchIndex that is too high', () => {
+    const { program } = assertDefined(
+      BUGS.find(({ name }) => name === 'step4-crossed-term-not-saved'),
+      'bug',
+    );
+    const tests = DISK_TESTS.filter(({ id }) => id === 'slow-disks');
+    const check = checkSolution(program, { step: 4, baseSeed: DEFAULT_BASE_SEED }, tests);
+    let next = check.next();
+    while (next.done !== true) next = check.next();
+    expect(next.value.failure?.violation.facts.slice(-3).map(({ kind }) => kind)).toEqual([
+      'answered-in-unsaved-term',
+      'write-not-started',
+      'vote-lost',
+    ]);
+  });
+
   it.each(sampleEvery(4, STYLES))(
     'pass the style $name, so that it is not the bug',
     ({ name, edits }) => {

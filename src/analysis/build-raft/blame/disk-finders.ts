@@ -84,6 +84,7 @@ export const DISK_FINDERS: FinderTable<typeof DISK_FACTS> = {
   'during-persisted': 'context',
   'voted-unsaved': sent('decision'),
   'won-unsaved': wrote('volatile.role'),
+  'answered-in-unsaved-term': 'context',
   'vote-lost': 'context',
   'acknowledged-unsaved': didNotWait,
   'counted-unclaimed': together(

@@ -104,6 +104,7 @@ export const FACT_LINKS: Readonly<
   'saved-entry-replaced': { target: 'write', lesson: 'persistence' },
   'voted-unsaved': { target: 'vote', lesson: 'persistence' },
   'won-unsaved': { target: 'election', lesson: 'persistence' },
+  'answered-in-unsaved-term': { target: 'reply', lesson: 'persistence' },
   'vote-lost': { target: 'crash', lesson: 'persistence' },
   'acknowledged-unsaved': { target: 'reply', lesson: 'persistence' },
   'counted-unclaimed': { target: 'message', lesson: 'persistence' },

@@ -29,6 +29,9 @@ export const DISK_FACTS = {
   'won-unsaved': {
     text: '{member} 赢得任期 {term} 时，它投给自己的那一票只在内存中，还不在磁盘上。',
   },
+  'answered-in-unsaved-term': {
+    text: '{member} 确认条目 {index} 时，新任期 {term} 只在内存中，还不在磁盘上。而只有这个任期才能阻止之前的领导者替换该条目。',
+  },
   'vote-lost': {
     text: '随后 {member} 崩溃，磁盘上的 currentTerm 为 {savedTerm}，votedFor 为 {savedVote}。',
   },

@@ -31,6 +31,9 @@ export const DISK_FACTS = {
   'won-unsaved': {
     text: '{member} won term {term} while its vote for itself was in memory but not on disk.',
   },
+  'answered-in-unsaved-term': {
+    text: '{member} acknowledged entry {index} while its new term {term} was in memory but not on disk. Only that term kept an earlier leader from replacing the entry.',
+  },
   'vote-lost': {
     text: '{member} then crashed, and its disk held currentTerm {savedTerm} and votedFor {savedVote}.',
   },

@@ -9,6 +9,7 @@ import {
   messageOf,
 } from '#analysis/build-raft/rules/causes/history.ts';
 import { unsavedAcknowledgment } from '#analysis/build-raft/rules/causes/unsaved-entries.ts';
+import { lostTerm } from '#analysis/build-raft/rules/causes/unsaved-terms.ts';
 import { firstDifference } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import { termAfter, type RunSoFar } from '#analysis/build-raft/rules/run-so-far.ts';
@@ -79,6 +80,8 @@ export function excessiveMatch(run: RunSoFar, last: HandlerRan, member: string):
   const stuck = fact('match-too-high', last, values);
   const unsaved = unsavedAcknowledgment(run, last, member, matchIndex);
   if (unsaved.length > 0) return [stuck, ...unsaved];
+  const forgotten = lostTerm(run, last, member, index);
+  if (forgotten.length > 0) return [stuck, ...forgotten];
   const entry = log[index] ?? elementAt(log, 0);
   const causes = miscounted(run, { call: last, index, entry, term: termAfter(last) }, member);
   const [cause] = causes;
