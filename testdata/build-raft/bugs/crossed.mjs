@@ -26,8 +26,18 @@ const NOTES_NEW_TERM = [
 ];
 const FIND_NEW = '  const firstNew =';
 
+const SLOW = [
+  'crossed-term-not-saved',
+  'only-for-votes',
+  'without-pipelining',
+  'rejects-inside-snapshot',
+  'background-accepts-inside-snapshot',
+  'snapshot-within-log',
+];
+
 /** Names the test that must catch these bugs. */
-const caughtBy = (test, ...bugs) => bugs.map((bug) => ({ ...bug, test }));
+const caughtBy = (test, ...bugs) =>
+  bugs.map((bug) => ({ ...bug, test, isSlow: SLOW.some((end) => bug.name.endsWith(end)) }));
 
 export default [
   ...caughtBy(
