@@ -1,22 +1,13 @@
 /**
  * `npm run raft-marks -- mistakes|bugs [NAME…]`: compares the lines that each failure marks with
- * the faulty lines. For the known bugs, every edited line counts as faulty, so a mark on the line
- * that a deleted check protected is reported as innocent.
+ * the faulty lines. For the known bugs, every edited line counts as faulty, and so do the two
+ * lines around a deleted statement.
  */
 import { BUGS } from './raft-bugs.ts';
-import { changedLines, failureOf, judge, MISTAKES, type Mistake } from './raft-mistakes.ts';
+import { failureOf, judge, mistakeOf, MISTAKES } from './raft-mistakes.ts';
 
 const [set, ...words] = process.argv.slice(2);
-const cases: readonly Mistake[] =
-  set === 'bugs'
-    ? BUGS.filter(({ step }) => step < 7).map(({ name, step, original, source }) => ({
-        name,
-        source,
-        firstStep: step,
-        isValid: true,
-        faulty: changedLines(original, source),
-      }))
-    : MISTAKES;
+const cases = set === 'bugs' ? BUGS.map(mistakeOf) : MISTAKES;
 
 const totals = { found: 0, unmarked: 0, innocent: 0 };
 for (const mistake of cases) {

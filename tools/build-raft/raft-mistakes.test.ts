@@ -1,10 +1,11 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { assertDefined } from '#base/assert.ts';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { formatFailureFile, parseFailureFile } from '#protocol/build-raft/failure-file.ts';
 import type { Failure } from '#protocol/build-raft/verdict.ts';
-import { BUGS } from './raft-bugs.ts';
-import { failureOf, judge, MISTAKES } from './raft-mistakes.ts';
+import { applyEdits, BUGS } from './raft-bugs.ts';
+import { failureOf, judge, mistakeOf, MISTAKES } from './raft-mistakes.ts';
 
 async function failureNamed(name: string): Promise<Failure> {
   const mistake = assertDefined(
@@ -48,15 +49,36 @@ it('names an ignored term, and marks nothing if no code adopts terms', async () 
   expect(blame).toBeUndefined();
 });
 
-it('does not mark a reply that relied on a wrong confirmation', FULL_RUN_ONLY, async () => {
-  const name = 'step5-stale-rejection-confirms-read';
-  const { source } = assertDefined(
-    BUGS.find((bug) => bug.name === name),
+it.each([
+  ['step4-disk-vote-not-saved', 'unsaved-vote', 'write-not-started'],
+  ['step4-disk-write-covers-later-entries', 'unsaved-entries', 'write-was-earlier'],
+  ['step6-compares-with-own-snapshot', undefined, 'installed-old-snapshot'],
+  ['step6-length-as-last-index', 'first-snapshots', 'exception'],
+  ['step7-refused-vote-resets-timer', 'starvation', 'reset-without-vote'],
+])('marks the faulty line of %s', async (name, test, kind) => {
+  const bug = assertDefined(
+    BUGS.find((one) => one.name === name),
     name,
   );
-  const failure = await failureOf({ name, source, firstStep: 5, isValid: true, faulty: [] });
-  expect(failure?.violation.facts.at(-1)?.kind).toBe('read-from-old-leader');
-  expect(failure?.blame).toBeUndefined();
+  const mistake = { ...mistakeOf(bug), test };
+  const { violation, blame } = assertDefined(await failureOf(mistake), 'failure');
+  const lines = blame?.lines ?? [];
+  expect(violation.facts.map((fact) => fact.kind)).toContain(kind);
+  expect(judge(mistake, lines)).toBe('found');
+  const marked = bug.source.split('\n').filter((_, at) => lines.includes(at + 1));
+  expect(marked.join()).not.toContain('return raft.persistent.snapshot?.index');
+});
+
+it('names an unsaved entry in a solution without matchIndex, and marks its write', async () => {
+  const file = new URL('../../testdata/build-raft/correct/lab-pre-vote.ts', import.meta.url);
+  const name = 'unsaved entries';
+  const source = applyEdits(name, readFileSync(file, 'utf8'), [
+    ['export const onStart', 'export const manualDisk = true;\nexport const onStart'],
+    ['entry);\n        ctx.persist();', 'entry);'],
+  ]);
+  const failure = await failureOf({ name, source, firstStep: 4, isValid: true, faulty: [] });
+  expect(failure?.violation.facts.map(({ kind }) => kind)).toContain('write-not-started');
+  expect(source.split('\n')[(failure?.blame?.line ?? 0) - 1]).toContain('hard.log.splice');
 });
 
 it('blames the commit, not the reply, if each reply comes too late', FULL_RUN_ONLY, async () => {

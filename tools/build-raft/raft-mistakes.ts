@@ -8,7 +8,7 @@ import type { Program } from '#protocol/build-raft/handler.ts';
 import type { Failure } from '#protocol/build-raft/verdict.ts';
 import { loadTracedProgram } from '#runtime/build-raft/trace/traced-program.ts';
 import { codeFromTemplate } from '#web/features/build-raft/steps/code-template.ts';
-import { applyEdits, importFixture } from './raft-bugs.ts';
+import { applyEdits, importFixture, type BUGS } from './raft-bugs.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
 
 export interface Mistake {
@@ -17,19 +17,45 @@ export interface Mistake {
   readonly faulty: readonly number[];
   /** The tests of earlier steps are left out. */
   readonly firstStep: number;
+  /** The only test to run, if it is known. */
+  readonly test?: string | undefined;
   /** Whether its state is always valid, so that untraced calls can run without the sandbox. */
   readonly isValid: boolean;
 }
 
-export function changedLines(original: string, source: string): number[] {
-  let line = 0;
-  return diffArrays(original.split('\n'), source.split('\n')).flatMap(
-    ({ added, removed, value }) => {
-      const lines = removed ? [] : value.map(() => ++line);
-      return added ? lines : [];
-    },
-  );
+/** Returns the lines that an edit added or changed, and the two around each deleted statement. */
+function changedLines(original: string, source: string): number[] {
+  const numbered = (text: string) =>
+    text
+      .split('\n')
+      .map((line, at) => ({ code: line.replace(/\/\/.*/, '').trim(), line: at + 1 }))
+      .filter(({ code }) => code !== '' && !code.includes('manualDisk'));
+  const lines = numbered(source);
+  const parts = diffArrays(numbered(original), lines, { comparator: (a, b) => a.code === b.code });
+  let at = 0;
+  return parts
+    .flatMap(({ added, removed, count }, position) => {
+      if (removed) return parts[position + 1]?.added === true ? [] : lines.slice(at - 1, at + 1);
+      at += count;
+      return added ? lines.slice(at - count, at) : [];
+    })
+    .map(({ line }) => line);
 }
+
+export const mistakeOf = ({
+  name,
+  step,
+  test,
+  original,
+  source,
+}: (typeof BUGS)[number]): Mistake => ({
+  name,
+  source,
+  firstStep: step,
+  test,
+  isValid: true,
+  faulty: changedLines(original, source),
+});
 
 const TEMPLATE = new URL('../../content/build-raft/raft-template.txt', import.meta.url);
 const REFERENCE = assertDefined(
@@ -60,21 +86,22 @@ export const MISTAKES: readonly Mistake[] = list.default.map(([name, before, aft
 export async function failureOf({
   source,
   firstStep,
+  test,
   isValid,
 }: Mistake): Promise<Failure | undefined> {
   const loaded = await loadTracedProgram(source);
   if (loaded.type === 'error') throw new Error(loaded.error.detail);
-  const suite = TESTS.filter(({ step }) => step >= firstStep);
+  const suite = TESTS.filter(({ id, step }) => step >= firstStep && id === (test ?? id));
   const sandbox = loaded.program;
   const search = (untraced: Program): Failure | undefined => {
     const program: Program = {
       manualDisk: sandbox.manualDisk === true,
       call: (call, isTraced) => (isTraced ? sandbox : untraced).call(call, isTraced),
     };
-    const check = checkSolution(program, { step: 6, baseSeed: 1 }, suite);
+    const check = checkSolution(program, { step: firstStep === 7 ? 7 : 6, baseSeed: 1 }, suite);
     for (;;) {
       const next = check.next();
-      if (next.done === true) return next.value.failure;
+      if (next.done === true || next.value.failure !== undefined) return next.value.failure;
     }
   };
   return search(isValid ? nativeProgram(source) : sandbox);

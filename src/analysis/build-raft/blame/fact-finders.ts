@@ -10,6 +10,7 @@ import {
   context,
   either,
   everyWrite,
+  inLast,
   inLatest,
   lacking,
   skipped,
@@ -86,6 +87,12 @@ const foreignSnapshot: Finder = (evidence) => {
     : undefined;
 };
 
+/** Finds the last write to the field that an error names, which may have failed to repair it. */
+const invalidField: Finder = (evidence) => {
+  const field = /^state\.(\w+\.\w+)/.exec(String(evidence.values['detail']))?.[1];
+  return field === undefined ? undefined : wrote(`${field}.`, 'value')(evidence);
+};
+
 const entry = wroteEntry('decision');
 const vote = wrote('persistent.votedFor');
 const role = wrote('volatile.role');
@@ -132,7 +139,7 @@ export const FINDERS: FinderTable<Record<FactKind, unknown>> = {
     together(withHistory(failed('threw')), otherExtraField, foreignSnapshot),
   ),
   'invalid-argument': failed('threw'),
-  'invalid-state': failed('invalid'),
+  'invalid-state': allOf(failed('invalid'), top(3, invalidField)),
   'invalid-answer': 'untraced',
   exited: 'untraced',
   'too-slow': 'untraced',
@@ -158,7 +165,10 @@ export const FINDERS: FinderTable<Record<FactKind, unknown>> = {
   'voted-across-restart': either(restart, vote),
   'vote-unrecorded': lacking(
     'votedFor',
-    allOf(skipped('votedFor'), sent('omission'), sent('decision')),
+    either(
+      skipped('votedFor'),
+      allOf(top(2, sent('omission')), top(3, called('setTimer', 'occasion'))),
+    ),
   ),
   'own-vote-unrecorded': lacking('votedFor', newTerm),
   'voted-for-older-log': vote,
@@ -209,16 +219,10 @@ export const FINDERS: FinderTable<Record<FactKind, unknown>> = {
   'committed-without-leader': commit,
   'counted-wrongly': matchIndex,
   'counted-old-reply': wrote('volatile.matchIndex.{member}', 'acceptance'),
-  'counted-in-old-term': ({ calls, ...evidence }) => {
-    const call = calls.findLast((one) => one.member === evidence.call.member && becomesLeader(one));
-    return (
-      call &&
-      lacking(
-        'matchIndex',
-        allOf(wrote('volatile.nextIndex.', 'omission'), victory),
-      )({ ...evidence, calls, call })
-    );
-  },
+  'counted-in-old-term': inLast(
+    (call, { leader }) => call.member === leader && becomesLeader(call),
+    lacking('matchIndex', allOf(wrote('volatile.nextIndex.', 'omission'), victory)),
+  ),
 
   'applied-beyond-commit': allOf(lastApplied, wrote('volatile.lastApplied', 'omission')),
   'applied-placeholder': apply,

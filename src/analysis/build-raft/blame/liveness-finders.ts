@@ -44,26 +44,18 @@ const sendsToMember: CallTest = ({ member, effects }, values) =>
   member === values['leader'] &&
   effects.some((effect) => effect.type === 'send' && effect.to === values['member']);
 
-/** Finds the latest round between `leader` and `member`: the request, the reply, and its effect. */
+const lastRequest = allOf(
+  sent('decision', ({ to }, { member }) => to === member),
+  nextIndex,
+);
+const lastReply = either(sent('decision'), skipped('ctx.send'));
+const lastReaction = either(progress, either(skipped('nextIndex'), skipped('ctx.send')));
+
+/** Finds the latest round between `leader` and `member`: the reply, its effect, and the request. */
 export const stuckExchange = allOf(
-  top(4, inLast(receives('member', 'leader'), either(sent('decision'), skipped('ctx.send')))),
-  top(
-    4,
-    inLast(
-      receives('leader', 'member'),
-      either(progress, either(skipped('nextIndex'), skipped('ctx.send'))),
-    ),
-  ),
-  top(
-    5,
-    inLast(
-      sendsToMember,
-      allOf(
-        sent('decision', ({ to }, { member }) => to === member),
-        nextIndex,
-      ),
-    ),
-  ),
+  top(4, inLast(receives('member', 'leader'), lastReply)),
+  top(4, inLast(receives('leader', 'member'), lastReaction)),
+  top(5, inLast(sendsToMember, lastRequest)),
 );
 
 export const isMessage: CallTest = ({ event }) => event.type === 'message';
@@ -74,13 +66,15 @@ export const branch = either(wrote('persistent.', 'omission'), wrote('volatile.'
 
 export const victory = wrote('volatile.role', 'omission');
 
+const leaderTimers = inLast(
+  (call, { leader }) => call.member === leader && becomesLeader(call),
+  allOf(called('setTimer', 'value'), called('cancelTimer', 'value')),
+);
+
 /** A follower times out if its own timer is too short, or the leader's is too long or gone. */
 const timedOut = allOf(
   expiredTimer,
-  inLast(
-    (call, { leader }) => call.member === leader && becomesLeader(call),
-    allOf(called('setTimer', 'value'), called('cancelTimer', 'value')),
-  ),
+  leaderTimers,
   inLast(
     ({ member, event }, { leader }) => member === leader && event.type === 'timer',
     (evidence) => (evidence.call.effects.length === 0 ? skipped('ctx.send')(evidence) : undefined),
@@ -107,10 +101,10 @@ export const LIVENESS_FINDERS: FinderTable<typeof LIVENESS> = {
     'ctx.setTimer',
     allOf(called('cancelTimer', 'occasion'), skipped('ctx.setTimer'), branch),
   ),
-  'follower-keeps-sending': allOf(sent('occasion'), expiredTimer),
+  'follower-keeps-sending': allOf(sent('occasion'), expiredTimer, branch),
   'elections-without-winner': 'summary',
   'term-ignored': skipped('currentTerm'),
-  'split-vote': 'several-members',
+  'split-vote': allOf(called('setTimer', 'value'), expiredTimer),
   'too-few-votes': 'several-members',
   'vote-carried-over': lacking('votedFor', wrote('persistent.currentTerm', 'omission')),
   'vote-withheld': skipped('votedFor'),
@@ -119,7 +113,7 @@ export const LIVENESS_FINDERS: FinderTable<typeof LIVENESS> = {
     firstTally,
   ),
   'leaders-replaced': 'summary',
-  'leader-gave-up': allOf(wrote('volatile.role', 'acceptance'), expiredTimer),
+  'leader-gave-up': allOf(wrote('volatile.role', 'acceptance'), expiredTimer, leaderTimers),
   'leader-challenged': either(wrongRejection, timedOut),
   'term-not-shared': inLatest(isMessage, skipped('currentTerm')),
 

@@ -6,6 +6,7 @@ import {
   called,
   either,
   everyWrite,
+  inLatest,
   lacking,
   skipped,
   together,
@@ -17,6 +18,7 @@ import {
 } from '#analysis/build-raft/blame/finders.ts';
 import { received, sent, snapshotOrigin } from '#analysis/build-raft/blame/origins.ts';
 import type { SNAPSHOT_FACTS } from '#analysis/build-raft/explain/en/snapshots.ts';
+import { restoredBy } from '#analysis/build-raft/rules/causes/snapshots.ts';
 
 const restore = called('restore');
 const afterRestore = called('restore', 'omission');
@@ -64,6 +66,13 @@ export const SNAPSHOT_FINDERS: FinderTable<typeof SNAPSHOT_FACTS> = {
   'dropped-after-snapshot': cutLog,
   'kept-after-snapshot': cutLog,
   'log-cut-wrongly': cutLog,
+  'snapshot-moved-back': allOf(
+    top(5, wroteSnapshot('decision')),
+    inLatest(
+      (call) => restoredBy(call).length > 0,
+      allOf(afterRestore, wrote('volatile.extra.', 'omission')),
+    ),
+  ),
   'entries-inside-snapshot': 'context',
   'log-shifted': 'context',
   'log-all-compacted': 'context',

@@ -119,6 +119,7 @@ export const FACT_LINKS: Readonly<
   'dropped-after-snapshot': SNAPSHOTS,
   'kept-after-snapshot': SNAPSHOTS,
   'log-cut-wrongly': SNAPSHOTS,
+  'snapshot-moved-back': SNAPSHOTS,
   'entries-inside-snapshot': SNAPSHOTS,
   'log-shifted': SNAPSHOTS,
   'log-all-compacted': SNAPSHOTS,

@@ -2,6 +2,7 @@
 
 import { trigger } from '#analysis/build-raft/rules/causes/history.ts';
 import { failedAfterCompaction } from '#analysis/build-raft/rules/causes/snapshots.ts';
+import { neverSaved } from '#analysis/build-raft/rules/causes/unsaved-entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import type { RunSoFar } from '#analysis/build-raft/rules/run-so-far.ts';
 import type { HandlerProblem } from '#protocol/build-raft/handler.ts';
@@ -23,6 +24,10 @@ export function handlerProblem(
       fact(kind, call, { member, detail }),
       ...trigger(run, call),
       ...failedAfterCompaction(run, call),
+      // The code may have looked for an entry that a crash took away.
+      ...(kind === 'exception'
+        ? neverSaved(run, call, member, call.before.persistent.log.length)
+        : []),
     ],
     members: [member],
     indexes: [],

@@ -84,6 +84,10 @@ export const SNAPSHOT_FACTS = {
     text: '{member} 保存了截至索引 {index} 的快照，而同一次调用使该索引之后的条目错位或丢失。',
     question: '截断之后，log[1] 应该是哪个条目？它在原数组中位于什么位置？',
   },
+  'snapshot-moved-back': {
+    text: '{member} 的快照原本截至索引 {from}，却被换成了只到索引 {index} 的旧快照。',
+    question: '这份旧快照从何而来？{member} 保存较新的快照时，应该如何处理它？',
+  },
   'entries-inside-snapshot': {
     text: '这条消息的 prevLogIndex 是 {previous}，而 {member} 的快照已经包含截至索引 {index} 的条目。',
     question: '如果 AppendEntries 的起点落在快照之内，你的代码会怎样处理？',

@@ -140,8 +140,7 @@ export class Recording {
     if (result.type === 'error') {
       const { kind, line } = result.problem;
       const by = kind === 'invalid-state' ? this.#invalid?.by : this.#lastOn(line);
-      if (by === undefined) return { lines };
-      return { lines, writes: this.#written(), failed: siteOf(by) };
+      return { lines, writes: this.#written(), failed: by && siteOf(by) };
     }
     const effects = result.effects.map(({ line }) => {
       const by = this.#lastOn(line);

@@ -89,6 +89,11 @@ export const SNAPSHOT_FACTS = {
     question:
       'Which entry belongs in log[1] after the cut, and at which position was it in the old array?',
   },
+  'snapshot-moved-back': {
+    text: '{member} replaced its snapshot, which ended at index {from}, with an older one that ends at index {index}.',
+    question:
+      'Where did the older snapshot come from, and what should have happened to it when {member} stored the newer one?',
+  },
   'entries-inside-snapshot': {
     text: 'The message had a prevLogIndex of {previous}, but the snapshot on {member} already covered the entries up to index {index}.',
     question: 'How does your code handle an AppendEntries that starts inside the snapshot?',

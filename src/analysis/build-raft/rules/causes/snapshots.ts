@@ -65,6 +65,9 @@ export function faultyInstall(call: HandlerRan, changed: number): readonly Fact[
 export function faultyCut(run: RunSoFar, call: HandlerRan, changed: number): readonly Fact[] {
   const index = snapshotIndexIn(call.after);
   if (!movesSnapshot(call) || index === 0 || changed <= index) return [];
+  const from = snapshotIndexIn(call.before);
+  if (index < from)
+    return [fact('snapshot-moved-back', call, { member: call.member, index, from })];
   const log = logAfter(call);
   const sent = call.after.volatile.role === 'leader' ? undefined : senderOf(run, call);
   const old = call.before.persistent.log;

@@ -82,6 +82,33 @@ export function unsavedAcknowledgment(
   ];
 }
 
+/**
+ * Finds an entry that a member stored and then relied on without starting any write. This needs
+ * neither matchIndex nor the standard messages.
+ */
+export function neverSaved(
+  run: RunSoFar,
+  last: HandlerRan,
+  member: string,
+  index: number,
+): WordedFact[] {
+  const change = lastChange(run, last, member, index);
+  const entry = change && logAfter(change)[index];
+  if (change?.disk === undefined || entry === undefined) return [];
+  const crash = nextCrashAfter(run, change);
+  const calls = callsUpTo(run, crash ?? last, member);
+  const since = calls.slice(calls.indexOf(change));
+  if (since.some((call) => startsWrite(call) || isSameEntry(call.disk?.log[index], entry)))
+    return [];
+  if (!since.some(({ effects }) => effects.some(({ type }) => type === 'send'))) return [];
+  const values = { member, index };
+  return [
+    fact('entry-written', change, { ...values, entry: entryText(entry), term: termAfter(change) }),
+    fact('write-not-started', change, values),
+    ...(crash === undefined ? [] : [fact('entry-lost', crash, values)]),
+  ];
+}
+
 /** Names the members that have a newly committed entry only in memory. */
 export function unsavedCopies(
   run: RunSoFar,
@@ -96,7 +123,11 @@ export function unsavedCopies(
     .map(({ id }) => id);
   const counted = holders.filter((id) => matchIndexOf(call.after, id) >= index);
   const needsOwnCopy = unsaved.length === 1 || counted.length + 1 === majorityOf(run);
+  const replier = unsaved.find((id) => id === senderOf(run, call)?.member);
   return unsaved.includes(member) && needsOwnCopy
     ? [fact('own-copy-unsaved', call, { member, index }), whyUnsaved(run, call, index)]
-    : [fact('only-in-memory', call, { members: unsaved.join(), index })];
+    : [
+        fact('only-in-memory', call, { members: unsaved.join(), index }),
+        ...(replier === undefined ? [] : neverSaved(run, call, replier, index)),
+      ];
 }

@@ -1,6 +1,7 @@
 /** Works out where a request is stuck in a healthy group. It has no influence on the verdict. */
 
 import { excessiveMatch } from '#analysis/build-raft/rules/causes/exchanges.ts';
+import { neverSaved } from '#analysis/build-raft/rules/causes/unsaved-entries.ts';
 import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
 import type { Member } from '#analysis/build-raft/simulator/member.ts';
 import {
@@ -40,7 +41,8 @@ function lagOf(group: HealthyGroup, member: Member, leader: Member, index: numbe
   const agreed = agreedIndex(member, leader);
   const { commitIndex, lastApplied } = member.state.volatile;
   const values = { member: member.id, leader: leader.id, index };
-  const event = group.calls().findLast((call) => call.member === member.id)?.id;
+  const last = group.calls().findLast((call) => call.member === member.id);
+  const event = last?.id;
   if (agreed < index)
     return [
       { kind: 'follower-behind', values: { ...values, agreed }, event },
@@ -49,7 +51,9 @@ function lagOf(group: HealthyGroup, member: Member, leader: Member, index: numbe
   if (commitIndex >= index)
     return [{ kind: 'committed-not-applied', values: { ...values, lastApplied }, event }];
   const kind = member === leader ? 'replicated-not-committed' : 'commit-not-learned';
-  return [{ kind, values: { ...values, commitIndex }, event }];
+  const unsaved =
+    last && member === leader ? neverSaved(group.cluster, last, member.id, index) : [];
+  return [{ kind, values: { ...values, commitIndex }, event }, ...unsaved];
 }
 
 /** Finds a copy that the leader's matchIndex omits, if that leaves it short of a majority. */
