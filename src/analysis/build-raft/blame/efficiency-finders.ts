@@ -69,7 +69,8 @@ const postponement: Finder = (evidence) => {
 const retries: CallTest = (call, values) =>
   receives('member', 'follower')(call, values) &&
   call.before.volatile.role === 'leader' &&
-  call.effects.some(({ type }) => type === 'send');
+  call.effects.some(({ type }) => type === 'send') &&
+  call.trace?.writes?.length !== 0;
 
 export const EFFICIENCY_FINDERS: FinderTable<typeof EFFICIENCY> = {
   'put-stalled': 'summary',

@@ -39,14 +39,17 @@ const lostSessions = allOf(
   top(2, ({ earlier }) => earlier()),
 );
 
-/** A trace's paths leave out the leading `state`, and end three levels below it. */
+/** A field that is too large in a snapshot grew in the `extra` that the snapshot copied. */
 const largestField: Finder = (evidence) => {
-  const field = String(evidence.values['field']).split('.').slice(1, 4).join('.');
+  const names = String(evidence.values['field']).split('.');
   for (const call of evidence.calls.toReversed()) {
-    const blame = either(wrote(field), wrote(`${field}.`))({ ...evidence, call });
-    if (blame !== undefined) return blame;
+    const write = call.trace?.writes?.find(({ path }) => {
+      const [, field, key = ''] = path.split('.');
+      return field === 'extra' && names.includes(key);
+    });
+    if (write !== undefined) return top(5, everyWrite(write.path, 'value'))({ ...evidence, call });
   }
-  return undefined;
+  return snapshotOrigin(evidence);
 };
 
 export const SNAPSHOT_FINDERS: FinderTable<typeof SNAPSHOT_FACTS> = {

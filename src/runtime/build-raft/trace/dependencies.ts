@@ -24,7 +24,13 @@ export interface Execution {
 }
 
 const marksOf = (executions: readonly Execution[]): number[] => [
-  ...new Set(executions.flatMap(({ statement }) => [...statement.marks, ...statement.constants])),
+  ...new Set(
+    executions.flatMap(({ statement }) => [
+      statement.line,
+      ...statement.constants,
+      ...statement.marks,
+    ]),
+  ),
 ];
 
 const namesOf = (executions: readonly Execution[]): string[] => [
@@ -118,7 +124,7 @@ export type Performers = ReadonlyMap<Skippable, readonly Statement[]>;
 
 function performs({ assigns, calls, names }: Statement, step: Skippable): boolean {
   if (step === 'ctx.persist' && calls.has('persistLater')) return true;
-  if (step === 'log' && names.has('log') && (calls.has('push') || calls.has('splice'))) return true;
+  if (step === 'log') return names.has('log') && (calls.has('push') || calls.has('splice'));
   return step.startsWith('ctx.') ? calls.has(step.slice('ctx.'.length)) : assigns.has(step);
 }
 
