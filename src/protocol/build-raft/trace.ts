@@ -1,6 +1,6 @@
 /** The connection between a run and the lines of a student's code. Lines start at 1. */
 
-/** A statement that ran, and the related lines of the same call. Each list has the nearest first. */
+/** A statement that ran, and the related lines of the same call, nearest first. */
 export interface Site {
   readonly line: number;
   /** Its position among the statements that ran. */
@@ -67,7 +67,7 @@ export interface Trace {
   readonly effects?: readonly (Site | undefined)[];
   /** The conditions that kept a field from being assigned or a method from being called. */
   readonly skips?: readonly (Site & { readonly field: Skippable })[];
-  /** The statements that computed a message of some type, a snapshot (`ctx.dump`) or `nextIndex`. */
+  /** The statements that computed a type of message, a snapshot (`ctx.dump`) or `nextIndex`. */
   readonly drafts?: readonly (Site & { readonly subject: string })[];
   /** The statement that threw or made the state invalid. */
   readonly failed?: Site | undefined;

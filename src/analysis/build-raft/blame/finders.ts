@@ -12,7 +12,7 @@ export interface Suspects extends Blame {
   readonly site: Site;
 }
 
-export interface Evidence {
+interface Evidence {
   readonly call: HandlerRan;
   readonly values: Fact['values'];
   /** The calls of all members in the whole run. */
