@@ -52,7 +52,7 @@ it('names an ignored term, and marks nothing if no code adopts terms', async () 
 it.each([
   ['step4-disk-vote-not-saved', 'unsaved-vote', 'write-not-started'],
   ['step4-disk-write-covers-later-entries', 'unsaved-entries', 'write-was-earlier'],
-  ['step6-compares-with-own-snapshot', undefined, 'installed-old-snapshot'],
+  ['step6-compares-with-own-snapshot', 'matching-snapshot', 'installed-old-snapshot'],
   ['step6-length-as-last-index', 'first-snapshots', 'exception'],
   ['step7-refused-vote-resets-timer', 'starvation', 'reset-without-vote'],
 ])('marks the faulty line of %s', async (name, test, kind) => {
