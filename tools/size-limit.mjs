@@ -131,7 +131,7 @@ export default [
           name: 'Build Raft worker and sandbox',
           path: patterns(ofSolutionWorker),
           gzip: true,
-          limit: '388 KiB',
+          limit: '400 KiB',
         },
       ]
     : []),

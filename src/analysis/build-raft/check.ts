@@ -6,7 +6,7 @@ import { checkPurity } from '#analysis/build-raft/purity/check-purity.ts';
 import { shrinkFailure } from '#analysis/build-raft/shrink/shrink.ts';
 import { runTest, type RaftTest, type TestRun } from '#analysis/build-raft/suite/raft-test.ts';
 import { TESTS, testsFor } from '#analysis/build-raft/suite/tests.ts';
-import { seedOf } from '#analysis/build-raft/suite/variants.ts';
+import { seedOf, testsToRepeat } from '#analysis/build-raft/suite/variants.ts';
 import type { Metrics } from '#protocol/build-raft/efficiency.ts';
 import type { Program } from '#protocol/build-raft/handler.ts';
 import type {
@@ -33,7 +33,8 @@ export function* planRuns(
 ): Generator<PlannedRun> {
   for (const test of tests)
     if (test.id === first?.test)
-      yield { test, seed: first.seed, isCounted: false, isRepeated: true };
+      for (const one of testsToRepeat(test, first.seed))
+        yield { test: one, seed: first.seed, isCounted: false, isRepeated: true };
   for (const step of new Set(tests.map((test) => test.step))) {
     for (let round = 0; ; round++) {
       const due = tests.filter((test) => test.step === step && round < (seeds ?? test.seeds));

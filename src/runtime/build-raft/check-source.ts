@@ -25,12 +25,18 @@ export async function checkSource(
 ): Promise<CheckOutcome> {
   const loaded = await loadTracedProgram(source, () => onHeartbeat({ call: 0, isExact: true }));
   if (loaded.type === 'error') return { type: 'load-error', error: loaded.error };
-  const check = checkSolution(watchedProgram(loaded.program, hang, onHeartbeat), options);
+  let lastCall = 0;
+  const program = watchedProgram(loaded.program, hang, (heartbeat) => {
+    lastCall = heartbeat.call;
+    onHeartbeat(heartbeat);
+  });
+  const check = checkSolution(program, options);
   for (let reportedAt = -Infinity; ;) {
     const next = check.next();
     if (next.done === true) {
       // Reading the variables can run the solution's code, which may be what hung.
       const isWanted = next.value.failure !== undefined && hang.call === undefined;
+      if (isWanted) onHeartbeat({ call: lastCall, isExact: true });
       const changedVariables = isWanted ? loaded.changedVariables() : [];
       return { type: 'checked', result: next.value, changedVariables };
     }

@@ -3,11 +3,18 @@
 import { trigger } from '#analysis/build-raft/rules/causes/history.ts';
 import { failedAfterCompaction } from '#analysis/build-raft/rules/causes/snapshots.ts';
 import { neverSaved } from '#analysis/build-raft/rules/causes/unsaved-entries.ts';
-import { fact } from '#analysis/build-raft/rules/fact.ts';
+import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
 import type { RunSoFar } from '#analysis/build-raft/rules/run-so-far.ts';
 import type { HandlerProblem } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
 import type { Violation } from '#protocol/build-raft/verdict.ts';
+
+/** The code may have looked for an entry that a crash took away. A leader may lose its own. */
+function missingEntry(run: RunSoFar, call: HandlerRan): WordedFact[] {
+  const facts = neverSaved(run, call, call.member, call.before.persistent.log.length);
+  const write = run.events.find(({ id }) => id === facts[0]?.event);
+  return write?.type === 'handler' && write.after.volatile.role === 'leader' ? [] : facts;
+}
 
 /** @param before the run without the failed call */
 export function handlerProblem(
@@ -24,10 +31,7 @@ export function handlerProblem(
       fact(kind, call, { member, detail }),
       ...trigger(run, call),
       ...failedAfterCompaction(run, call),
-      // The code may have looked for an entry that a crash took away.
-      ...(kind === 'exception'
-        ? neverSaved(run, call, member, call.before.persistent.log.length)
-        : []),
+      ...(kind === 'exception' ? missingEntry(run, call) : []),
     ],
     members: [member],
     indexes: [],

@@ -61,7 +61,10 @@ export class MessageLimit {
       oldest = sender.calls[++sender.oldest];
     }
     if (sender.weight <= LIMIT * FULL_WEIGHT) return undefined;
-    const exchange = [...exchangesIn(run.events.slice(-2 * LIMIT))].at(-1);
+    const exchange = [...exchangesIn(run.events.slice(-2 * LIMIT))].findLast(
+      ({ request, reply }) =>
+        reply.at > at - WINDOW_MS && [request.member, reply.member].includes(member),
+    );
     return {
       rule: 'resource-limit',
       facts: [

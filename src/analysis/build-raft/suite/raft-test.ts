@@ -3,8 +3,7 @@
 import { Cluster } from '#analysis/build-raft/simulator/cluster.ts';
 import { Simulation } from '#analysis/build-raft/simulator/simulation.ts';
 import { checkLiveness } from '#analysis/build-raft/suite/liveness.ts';
-import { variantOf } from '#analysis/build-raft/suite/variants.ts';
-import { elementAt } from '#base/assert.ts';
+import { assertDefined, elementAt } from '#base/assert.ts';
 import { createPrng, type Prng } from '#base/prng.ts';
 import type { Measure } from '#protocol/build-raft/efficiency.ts';
 import type { Program } from '#protocol/build-raft/handler.ts';
@@ -39,6 +38,12 @@ export interface RaftTest {
 }
 
 export type Variant = Pick<RaftTest, 'sizes' | 'play'>;
+
+/** Seeds 1, 2, 3, … go through the variants in order. */
+export function variantOf(test: RaftTest, seed: number): Variant {
+  const { variants = [test] } = test;
+  return assertDefined(variants.at((seed % variants.length) - 1), 'variant');
+}
 
 export interface TestRun {
   /** Holds the actions, the events and the violation, if any. */

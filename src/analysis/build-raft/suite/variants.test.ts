@@ -1,6 +1,11 @@
 import { expect, it } from 'vitest';
-import type { RaftTest, Variant } from '#analysis/build-raft/suite/raft-test.ts';
-import { seedOf, variantOf, withVariants } from '#analysis/build-raft/suite/variants.ts';
+import { variantOf, type RaftTest, type Variant } from '#analysis/build-raft/suite/raft-test.ts';
+import {
+  seedOf,
+  testsToRepeat,
+  variantOf,
+  withVariants,
+} from '#analysis/build-raft/suite/variants.ts';
 
 const play = (): undefined => undefined;
 const own: RaftTest = { id: 'test', step: 1, seeds: 2, sizes: [3], play };
@@ -14,6 +19,12 @@ const sizesFor = (baseSeed: number): number[] =>
 
 it("starts with the test's own runs for the default seed", () => {
   expect(sizesFor(1)).toEqual([3, 3, 4, 5, 6]);
+});
+
+it("repeats a reported run in the test's own scenario too", () => {
+  const sizesOf = (seed: number) =>
+    testsToRepeat(test, seed).flatMap((one) => variantOf(one, seed).sizes);
+  expect([2, 4].map(sizesOf)).toEqual([[3], [5, 3]]);
 });
 
 it.each([0, 2, 739204658, 2 ** 40, Number.MAX_SAFE_INTEGER])(

@@ -1,10 +1,9 @@
 /**
- * A test can have variants with scenarios of their own. A run's seed selects the variant, and a
- * check runs each one once, so the base seed has no say in which situations a solution meets.
+ * A test can have variants with scenarios of their own. A run's seed selects the variant, and by
+ * default a check runs each one once, so the base seed has no say in what a solution meets.
  */
 
-import type { RaftTest, Variant } from '#analysis/build-raft/suite/raft-test.ts';
-import { assertDefined } from '#base/assert.ts';
+import { variantOf, type RaftTest, type Variant } from '#analysis/build-raft/suite/raft-test.ts';
 import { createPrng } from '#base/prng.ts';
 
 export const repeated = (count: number, ...variants: readonly Variant[]): Variant[] =>
@@ -16,10 +15,15 @@ export function withVariants(test: RaftTest, ...added: (readonly Variant[])[]): 
   return { ...test, seeds: variants.length, variants };
 }
 
-/** Seeds 1, 2, 3, … go through the variants in order. */
-export function variantOf(test: RaftTest, seed: number): Variant {
+/**
+ * Returns the tests that repeat a reported run. A failure from a release without variants names a
+ * run of the test's own scenario, whichever variant its seed selects now.
+ */
+export function testsToRepeat(test: RaftTest, seed: number): RaftTest[] {
   const { variants = [test] } = test;
-  return assertDefined(variants.at((seed % variants.length) - 1), 'variant');
+  return variantOf(test, seed) === variants[0]
+    ? [test]
+    : [test, { ...test, variants: variants.slice(0, 1) }];
 }
 
 /** Round 0 uses the base seed itself, so any run's seed repeats that run as a base seed. */

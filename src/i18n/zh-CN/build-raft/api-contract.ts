@@ -53,7 +53,7 @@ export const chineseApiContract: Readonly<Record<string, string>> = {
   'Rule.invalid-behavior':
     '处理函数抛出了异常、向 ctx 传入了无效的参数，或留下了不符合本文件的状态。',
   'Rule.resource-limit':
-    '处理函数运行太久或占用内存太多（上限远高于 Raft 的需要），或成员在自己时钟的一秒内发送了超过 10000 条消息。如果每次心跳都与某个始终落后的跟随者开始新一轮无休止的消息往返，而双方都没有在等待计时器或写入，运行也会提前结束。',
+    '处理函数运行太久或占用内存太多（上限远高于 Raft 的需要），或成员在自己时钟的一秒内发送了超过 10000 条消息。在第 2 至 6 步中，如果每次心跳都与某个始终落后的跟随者开始新一轮无休止的消息往返，而双方都没有在等待计时器或写入，运行也会判为失败。',
   'Rule.pure-handlers':
     '相同的状态、事件和随机数必须产生相同的新状态和操作。测试框架会在新的模块实例上换个顺序重复部分调用，并按值比较。调试输出不计，针对不同成员、客户端或计时器的操作顺序也不计，因此可以使用缓存。',
   'Rule.leader-append-only': '领导者在任期内从不修改或删除自己日志中的条目。',
@@ -83,7 +83,7 @@ export const chineseApiContract: Readonly<Record<string, string>> = {
 - writeMs <= ${BUDGETS.writeMs}：连续 20 次写入在客户端看到的耗时中位数。
 - writeBytes <= ${BUDGETS.writeBytes}：连续 20 次写入，每次 5000 个字符。
 - burstBytes <= ${BUDGETS.burstBytes}：40 次并发写入，每次 1000 个字符。
-- repairMessages <= ${BUDGETS.repairMessages}：新领导者用自己的 300 个条目替换跟随者来自 4 个任期的 200 个条目。
+- repairMessages <= ${BUDGETS.repairMessages}：新领导者用自己的 300 个条目替换跟随者的最多 200 个条目（来自最多 4 个任期）。
 - failoverMs <= ${BUDGETS.failoverMs}：从领导者崩溃到写入成功的耗时，取 9 次的中位数。
 - starvation <= ${BUDGETS.starvation}：两个成员选出领导者所需的毫秒数，其中日志过时的那个时钟以三倍速运行。假定选举超时至少为 100 ms。`,
 };

@@ -134,7 +134,7 @@ export const LIVENESS = {
     question: '这个 matchIndex 是怎么来的？当时 {member} 真的拥有这些条目吗？',
   },
   'counted-unconfirmed': {
-    text: '{leader} 没有收到 {member} 的成功响应，就把它的 matchIndex 设成了 {matchIndex}。',
+    text: '{leader} 没有收到 {member} 的成功响应，就把为 {member} 记录的 matchIndex 设成了 {matchIndex}。',
     question: '任何消息都可能丢失，那么此时 {leader} 对 {member} 的日志能确定什么？',
   },
   'rejects-matching': {

@@ -19,7 +19,7 @@ runs with your permissions, outside the sandbox.
 
   --step N             check steps 1 to N, up to 7 (default 5)
   --manual-disk        save nothing unless the solution calls ctx.persist or ctx.persistLater
-  --seeds N            run each test with N seeds (by default, each test has its own number)
+  --seeds N            run each test with N seeds; fewer than its default skips some scenarios
   --seed N             the base seed, from which the seeds of all runs are derived (default 1)
   --test ID            first run this test with the base seed, to repeat a failure
   --save-failure PATH  save the failure in a .json file that the page can replay; with several

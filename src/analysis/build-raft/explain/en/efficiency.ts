@@ -84,7 +84,7 @@ export const EFFICIENCY = {
       'When this timer expires, how can the leader know which entries are already in flight?',
   },
   'resent-after-success': {
-    text: 'After a successful reply from {receiver}, {member} went back from nextIndex {from} to {to}, and sent these entries again.',
+    text: 'After a successful reply from {receiver}, {member} lowered nextIndex from {from} to {to} and sent these entries again.',
     question:
       'A reply can arrive while later entries are still in flight. Should a success ever lower nextIndex?',
   },
