@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { assertDefined } from '#base/assert.ts';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
@@ -6,6 +5,7 @@ import { formatFailureFile, parseFailureFile } from '#protocol/build-raft/failur
 import type { Failure } from '#protocol/build-raft/verdict.ts';
 import { applyEdits, BUGS } from './raft-bugs.ts';
 import { failureOf, judge, mistakeOf, MISTAKES } from './raft-mistakes.ts';
+import { SOLUTIONS } from './raft-solutions.ts';
 
 async function failureNamed(name: string): Promise<Failure> {
   const mistake = assertDefined(
@@ -70,9 +70,9 @@ it.each([
 });
 
 it('names an unsaved entry in a solution without matchIndex, and marks its write', async () => {
-  const file = new URL('../../testdata/build-raft/correct/lab-pre-vote.ts', import.meta.url);
+  const base = SOLUTIONS.find((one) => one.name === 'lab-pre-vote.ts');
   const name = 'unsaved entries';
-  const source = applyEdits(name, readFileSync(file, 'utf8'), [
+  const source = applyEdits(name, assertDefined(base, 'the solution').source, [
     ['export const onStart', 'export const manualDisk = true;\nexport const onStart'],
     ['entry);\n        ctx.persist();', 'entry);'],
   ]);

@@ -1,11 +1,6 @@
 import { expect, it } from 'vitest';
 import { variantOf, type RaftTest, type Variant } from '#analysis/build-raft/suite/raft-test.ts';
-import {
-  seedOf,
-  testsToRepeat,
-  variantOf,
-  withVariants,
-} from '#analysis/build-raft/suite/variants.ts';
+import { seedOf, testsToRepeat, withVariants } from '#analysis/build-raft/suite/variants.ts';
 
 const play = (): undefined => undefined;
 const own: RaftTest = { id: 'test', step: 1, seeds: 2, sizes: [3], play };
