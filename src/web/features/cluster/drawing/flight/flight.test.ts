@@ -12,7 +12,7 @@ import {
   overlap,
   touchesDisc,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
-import { clusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { clusterViewScene, lineBox } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { bodyBox, labelMessages } from '#web/features/cluster/drawing/flight/message-label.ts';
 import { recentLosses, withFailure } from '#web/features/cluster/drawing/flight/feed-marks.ts';
 import { placeMessages } from '#web/features/cluster/drawing/flight/message-place.ts';
@@ -205,4 +205,20 @@ it.each([5, 7, 9])('names the owner of a meter that is nearer another of %i memb
       expect(apparentOwners.filter((name) => name !== member.name)).toEqual([]);
     }
   }
+});
+
+it('keeps an unnamed meter from reading as part of another member’s label', () => {
+  const misread = [3, 5, 7, 9].flatMap((count) =>
+    [360, 500, 640, 800, 860].flatMap((width) => {
+      const { scene } = layOut([], undefined, { count, width });
+      return scene.members.flatMap((own) => {
+        const labels = scene.members.flatMap((each) => (each === own ? [] : each.lines));
+        return placeMeters(scene, [{ ...votes, member: own.member.name }]).meters.filter(
+          ({ box, isNamed }) =>
+            !isNamed && labels.some((line) => overlap(box, grow(lineBox(line), 10, 0))),
+        );
+      });
+    }),
+  );
+  expect(misread).toEqual([]);
 });

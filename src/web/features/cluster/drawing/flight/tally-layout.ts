@@ -13,6 +13,7 @@ import {
   isFree,
   nearestIn,
   occupy,
+  overlap,
   shift,
   touchesDisc,
   type Space,
@@ -41,7 +42,10 @@ const SIZES = METERS.flatMap((size) => [
   { ...size, isNamed: false },
   { ...size, isNamed: true, height: size.height + METER_LINE, cost: size.cost + 60 },
 ]);
-/** A meter needs a name unless every other member is this much further away than its own. */
+/**
+ * A meter needs a name unless every other member is this much further away than its own, and no
+ * other member's label is this close beside it.
+ */
 const CLEAR_MARGIN = 12;
 const DISTANCES = [3, 16, 32, 50, 72, 92];
 /** Points along a link that a meter should leave free for messages. */
@@ -94,17 +98,21 @@ function placeMeter(name: string, scene: ClusterViewScene, space: Space): MeterP
   const traffic = [...scene.members, ...scene.clients]
     .filter((other) => other !== own)
     .flatMap((other) => ALONG.map((share) => between(place, other.place, share)));
+  const labels = scene.members
+    .filter((other) => other !== own)
+    .flatMap(({ lines }) => lines.map((line) => grow(lineBox(line), CLEAR_MARGIN, 0)));
   const penaltyOf = (box: Box, anchor: Point, isNamed: boolean): number => {
     const pointer = between(anchor, nearestIn(box, place), 0.5);
     const gap = gapTo(box, place);
     const otherGap = Math.min(
       ...scene.members.filter((each) => each !== own).map((each) => gapTo(box, each.place)),
     );
+    const isUnclear = otherGap < gap + CLEAR_MARGIN || labels.some((each) => overlap(box, each));
     return (
       COST.covering * traffic.filter((each) => touchesDisc(box, each, 12)).length +
       COST.behind * Number(space.boxes.some((each) => touchesDisc(each, pointer, 6))) +
       COST.misleading * Number(otherGap < gap) +
-      COST.unnamed * Number(!isNamed && otherGap < gap + CLEAR_MARGIN)
+      COST.unnamed * Number(!isNamed && isUnclear)
     );
   };
   let best: MeterPlace | undefined;
