@@ -105,6 +105,23 @@ const bugs = [
     edits: [NO_PIPELINE, ONLY_AFTER_REJECTION],
   },
   {
+    name: 'step7-resends-on-every-reply.ts',
+    bug: 'A request sends only its own entry, but every acknowledgment sends all later entries again.',
+    test: 'burst-bytes',
+    cause: 'resent-on-reply',
+    edits: [
+      NO_PIPELINE,
+      [WAITS[0], '  const next = { ...volatile.nextIndex };\n  for (const peer of ctx.peers) volatile.nextIndex[peer] = lastIndex(raft);\n  broadcast(raft, ctx);\n  volatile.nextIndex = next;\n'],
+    ],
+  },
+  {
+    name: 'step7-retries-too-soon.ts',
+    bug: 'The leader repeats uncommitted entries every 2 ms, which is less than a round trip.',
+    test: 'write-bytes',
+    cause: 'resent-on-timer',
+    edits: [NO_PIPELINE, ["setTimer('heartbeat', HEARTBEAT_MS)", "setTimer('heartbeat', raft.volatile.commitIndex < lastIndex(raft) ? 2 : HEARTBEAT_MS)"]],
+  },
+  {
     name: 'step7-success-lowers-next-index.ts',
     bug: 'An acknowledgment moves nextIndex back to entries that are in flight.',
     test: 'burst-bytes',
