@@ -50,6 +50,9 @@ export interface Violation {
   readonly problem?: HandlerProblem;
 }
 
+/** The base seed of the page, and of `check-raft` without `--seed`. */
+export const DEFAULT_BASE_SEED = 1;
+
 export interface CheckOptions {
   /** Steps 1 to this one are checked. */
   readonly step: Step;

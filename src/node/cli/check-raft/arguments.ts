@@ -3,7 +3,7 @@ import { checkOutputPath } from '#node/cli/check-raft/grades/output-files.ts';
 import { loadLabels, type Labels } from '#node/cli/check-raft/labels.ts';
 import { isFolder } from '#node/cli/check-raft/solution-files.ts';
 import { LANGUAGE_CHOICES, LANGUAGE_OPTION, readLanguage } from '#node/cli/language-option.ts';
-import type { CheckOptions } from '#protocol/build-raft/verdict.ts';
+import { DEFAULT_BASE_SEED, type CheckOptions } from '#protocol/build-raft/verdict.ts';
 import { UsageError, type ParsedArguments } from '#node/cli/subcommand.ts';
 
 const GRADING_SECONDS = 900;
@@ -20,7 +20,7 @@ runs with your permissions, outside the sandbox.
   --step N             check steps 1 to N, up to 7 (default 5)
   --manual-disk        save nothing unless the solution calls ctx.persist or ctx.persistLater
   --seeds N            run each test with N seeds; fewer than its default skips some scenarios
-  --seed N             the base seed, from which the seeds of all runs are derived (default 1)
+  --seed N             the base seed, from which the seeds of all runs are derived (default ${DEFAULT_BASE_SEED})
   --test ID            first run this test with the base seed, to repeat a failure
   --save-failure PATH  save the failure in a .json file that the page can replay; with several
                        solutions, PATH is a folder
@@ -43,7 +43,7 @@ loaded or measured or runs out of time, a file cannot be written, or the argumen
 export const OPTIONS = {
   step: { type: 'string', default: '5' },
   seeds: { type: 'string' },
-  seed: { type: 'string', default: '1' },
+  seed: { type: 'string', default: `${DEFAULT_BASE_SEED}` },
   test: { type: 'string' },
   json: { type: 'boolean', default: false },
   'manual-disk': { type: 'boolean', default: false },

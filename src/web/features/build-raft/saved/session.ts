@@ -5,6 +5,7 @@ import type { SavedFailure } from '#protocol/build-raft/failure-file.ts';
 import type { CheckOutcome, SolutionRunner } from '#protocol/build-raft/job.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import {
+  DEFAULT_BASE_SEED,
   unmeasuredTests,
   type CheckProgress,
   type CheckResult,
@@ -72,8 +73,6 @@ export interface Session {
   readonly replaceCode: (code: string, step?: Stage) => void;
 }
 
-/** The default of `check-raft`, so that the page and the command give the same verdict. */
-const BASE_SEED = 1;
 const BRIEF: SideView = { type: 'brief' };
 
 /** Returns the highest step that counts as passed after a check of steps 1 to `step`. */
@@ -159,7 +158,7 @@ export function createSession(
       const onProgress = (progress?: CheckProgress): void =>
         store.setState({ check: { type: 'running', progress } });
       onProgress();
-      const options = { ...optionsOf(step), baseSeed: BASE_SEED, first: lastFailure };
+      const options = { ...optionsOf(step), baseSeed: DEFAULT_BASE_SEED, first: lastFailure };
       const { answer, end } = runner.startCheck(code, options, onProgress);
       endCheck = end;
       void answer.then((outcome) =>
