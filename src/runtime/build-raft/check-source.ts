@@ -3,6 +3,7 @@
 import { checkSolution } from '#analysis/build-raft/check.ts';
 import type { CheckOutcome } from '#protocol/build-raft/job.ts';
 import type { CheckOptions, CheckProgress } from '#protocol/build-raft/verdict.ts';
+import { unlessOutOfTime } from '#runtime/build-raft/deadline/out-of-time.ts';
 import {
   watchedProgram,
   type Heartbeat,
@@ -18,7 +19,7 @@ export interface CheckRequest {
   readonly hang: KnownHang;
 }
 
-export async function checkSource(
+async function runCheck(
   { source, options, hang }: CheckRequest,
   onProgress: (progress: CheckProgress) => void,
   onHeartbeat: (heartbeat: Heartbeat) => void,
@@ -34,8 +35,8 @@ export async function checkSource(
   for (let reportedAt = -Infinity; ;) {
     const next = check.next();
     if (next.done === true) {
-      // Reading the variables can run the solution's code, which may be what hung.
-      const isWanted = next.value.failure !== undefined && hang.call === undefined;
+      // Reading the variables can run the solution's code, which may hang.
+      const isWanted = next.value.failure !== undefined;
       if (isWanted) onHeartbeat({ call: lastCall, isExact: true });
       const changedVariables = isWanted ? loaded.changedVariables() : [];
       return { type: 'checked', result: next.value, changedVariables };
@@ -46,3 +47,5 @@ export async function checkSource(
     onProgress(next.value);
   }
 }
+
+export const checkSource: typeof runCheck = (...args) => unlessOutOfTime(() => runCheck(...args));
