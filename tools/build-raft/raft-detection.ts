@@ -64,7 +64,7 @@ function reportBug({ name, step, program }: KnownBug): void {
   if (missed.length > seeds.length / 100) process.exitCode = 1;
 }
 
-/** A file's name may start with the step that must catch it, as in `step3-figure-8.ts`. */
+/** A file's name may start with the step that must catch it, as in `step3-`. */
 const bugsIn = (folder: string): KnownBug[] =>
   readdirSync(folder).map((name) => ({
     name,
