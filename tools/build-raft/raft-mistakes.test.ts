@@ -85,3 +85,28 @@ it('blames the commit, not the reply, if each reply comes too late', FULL_RUN_ON
   const { violation } = await failureNamed('commit loop stops early');
   expect(violation.facts.at(-1)?.kind).toBe('replicated-not-committed');
 });
+
+it.each([
+  [
+    'commit-sent-unchecked',
+    'lab-pre-vote.ts',
+    'random-elections',
+    ['Math.min(soft.commitIndex, own.progress[peer].match)', 'soft.commitIndex'],
+  ],
+  [
+    'kept-from-old-term',
+    'lab-async.ts',
+    'conflicting-logs',
+    ['  volatile.extra.verifiedIndex = 0;\n', ''],
+  ],
+] as const)('finds the cause %s in the traces, and marks it', async (name, base, test, edit) => {
+  const original = assertDefined(
+    SOLUTIONS.find((one) => one.name === base),
+    base,
+  ).source;
+  const source = applyEdits(name, original, [edit]);
+  const mistake = mistakeOf({ name, step: 1, test, original, source });
+  const { violation, blame } = assertDefined(await failureOf(mistake), 'failure');
+  expect(violation.facts.at(-1)?.kind).toBe(name);
+  expect(judge(mistake, blame?.lines ?? [])).toBe('found');
+});

@@ -48,7 +48,7 @@ export const mistakeOf = ({
   test,
   original,
   source,
-}: (typeof BUGS)[number]): Mistake => ({
+}: Pick<(typeof BUGS)[number], 'name' | 'step' | 'test' | 'original' | 'source'>): Mistake => ({
   name,
   source,
   firstStep: step,

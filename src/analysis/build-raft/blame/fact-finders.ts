@@ -12,12 +12,14 @@ import {
   everyWrite,
   inLast,
   inLatest,
+  inNext,
   lacking,
   skipped,
   together,
   top,
   wrote,
   wroteEntry,
+  type CallTest,
   type Finder,
   type FinderTable,
 } from '#analysis/build-raft/blame/finders.ts';
@@ -37,7 +39,7 @@ import {
 import { SNAPSHOT_FINDERS } from '#analysis/build-raft/blame/snapshot-finders.ts';
 import { wrongMessage } from '#analysis/build-raft/blame/wrong-message.ts';
 import type { FactKind } from '#analysis/build-raft/explain/catalog.ts';
-import { becomesLeader } from '#analysis/build-raft/rules/run-so-far.ts';
+import { becomesLeader, termAfter } from '#analysis/build-raft/rules/run-so-far.ts';
 
 const failed =
   (action: 'threw' | 'invalid'): Finder =>
@@ -125,6 +127,22 @@ const appendedInstead: Finder = (evidence) =>
 const read = allOf(withHistory(reply), top(2, received('value')));
 
 const newTerm = wrote('persistent.currentTerm', 'omission');
+/** A missing check for an old term belongs next to the check for a new one. */
+const termCheck = top(1, skipped('currentTerm'));
+
+const entersTerm: CallTest = ({ before, after }) =>
+  after.persistent.currentTerm > before.persistent.currentTerm;
+
+/** Finds the place where a term begins, and the write that outlived it. */
+const keptField = allOf(
+  inNext(
+    (call, { member, term }) => call.member === member && termAfter(call) === term,
+    allOf(newTerm, wrote('volatile.', 'omission'), wrote('persistent.votedFor', 'omission')),
+  ),
+  top(2, wrote('volatile.extra.{field}', 'value')),
+  top(2, context),
+);
+
 const restart = inLatest(({ event }) => event.type === 'start', wrote('persistent.'));
 const matchIndex = together(wrote('volatile.matchIndex.{member}'), top(3, received('value')));
 
@@ -161,6 +179,7 @@ export const FINDERS: FinderTable<Record<FactKind, unknown>> = {
   'vote-changed': everyWrite('persistent.votedFor'),
   'vote-cleared': vote,
   'vote-cast': 'context',
+  'campaigned-in-same-term': 'context',
   'voted-twice': everyWrite('persistent.votedFor'),
   'voted-across-restart': either(restart, vote),
   'vote-unrecorded': lacking(
@@ -182,18 +201,21 @@ export const FINDERS: FinderTable<Record<FactKind, unknown>> = {
   'started-as-leader': role,
   'won-on-refusal': countedVote,
   'won-on-unbacked-message': allOf(wrote('volatile.role', 'acceptance'), received('decision')),
-  'late-vote': countedVote,
+  'late-vote': together(either(countedVote, wrote('volatile.role', 'acceptance')), termCheck),
   'earlier-vote': allOf(
-    inLatest(({ after }) => after.volatile.role === 'candidate', newTerm),
+    inLast(
+      (call, values) => call.member === values['leader'] && entersTerm(call, values),
+      allOf(newTerm, victory, wrote('persistent.votedFor', 'omission')),
+    ),
     context,
   ),
-  'repeated-vote': together(countedVote, finalTally),
+  'repeated-vote': allOf(countedVote, finalTally),
 
   'entries-differ': entry,
   'prefixes-differ': entry,
   'entry-written': entry,
   'obeyed-old-term': wroteEntry('acceptance'),
-  'obeyed-non-leader': allOf(received('occasion'), inSender(expiredTimer)),
+  'obeyed-non-leader': allOf(received('occasion'), inSender(expiredTimer), received('acceptance')),
   'dropped-without-conflict': entry,
   'dropped-on-start': entry,
   'stored-after-conflict': entry,
@@ -215,10 +237,19 @@ export const FINDERS: FinderTable<Record<FactKind, unknown>> = {
   'committed-on-minority': allOf(countedCommit, top(3, received('value'))),
   'committed-old-term': commit,
   'committed-unmatched': allOf(countedCommit, top(3, received('value'))),
+  'commit-sent-unchecked': allOf(received('value', withHistory), top(3, commit)),
+  'committed-past-message': 'context',
+  'previous-unmatched': allOf(context, top(4, sent('acceptance'))),
+  'kept-from-old-term': keptField,
+  'failed-beyond-log': allOf(commit, context),
+  'previous-beyond-log': 'context',
   'committed-ahead': commit,
   'committed-without-leader': commit,
   'counted-wrongly': matchIndex,
-  'counted-old-reply': wrote('volatile.matchIndex.{member}', 'acceptance'),
+  'acknowledged-past-message': allOf(sent('value'), top(3, context)),
+  'counted-past-reply': 'context',
+  'counted-too-few': 'context',
+  'counted-old-reply': together(wrote('volatile.matchIndex.{member}', 'acceptance'), termCheck),
   'counted-in-old-term': inLast(
     (call, { leader }) => call.member === leader && becomesLeader(call),
     lacking('matchIndex', allOf(wrote('volatile.nextIndex.', 'omission'), victory)),
@@ -248,6 +279,9 @@ export const FINDERS: FinderTable<Record<FactKind, unknown>> = {
   'read-from-non-leader': withHistory(reply),
   'read-after-waiting': allOf(withHistory(reply), top(5, received('decision', withHistory))),
   'read-from-old-leader': read,
+  'read-at-once': 'context',
+  'read-on-old-reply': 'context',
+  'read-on-few-replies': 'context',
   'read-before-catching-up': read,
   'read-despite-applying': withHistory(reply),
   'read-before-applying': allOf(withHistory(reply), called('reply', 'occasion')),

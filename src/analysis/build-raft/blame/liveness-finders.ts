@@ -4,6 +4,7 @@ import { EXCHANGE_FINDERS } from '#analysis/build-raft/blame/exchange-finders.ts
 import {
   allOf,
   called,
+  context,
   either,
   everyWrite,
   inLast,
@@ -59,6 +60,8 @@ export const stuckExchange = allOf(
 );
 
 export const isMessage: CallTest = ({ event }) => event.type === 'message';
+const raisesMatch: CallTest = ({ before, after }) =>
+  JSON.stringify(before.volatile.matchIndex) !== JSON.stringify(after.volatile.matchIndex);
 const isSuccess: CallTest = (call) => messageOf(call)?.['success'] === true;
 
 /** Finds the place where a call ended up, for a step that it should have taken there. */
@@ -101,10 +104,17 @@ export const LIVENESS_FINDERS: FinderTable<typeof LIVENESS> = {
     'ctx.setTimer',
     allOf(called('cancelTimer', 'occasion'), skipped('ctx.setTimer'), branch),
   ),
+  'started-without-timer': 'context',
+  'resigned-without-timer': allOf(
+    lacking('ctx.setTimer', allOf(victory, called('cancelTimer', 'omission'))),
+    context,
+  ),
+  'timer-not-renewed': 'context',
   'follower-keeps-sending': allOf(sent('occasion'), expiredTimer, branch),
   'elections-without-winner': 'summary',
   'term-ignored': skipped('currentTerm'),
   'split-vote': allOf(called('setTimer', 'value'), expiredTimer),
+  'fixed-timeout': 'context',
   'too-few-votes': 'several-members',
   'vote-carried-over': lacking('votedFor', wrote('persistent.currentTerm', 'omission')),
   'vote-withheld': skipped('votedFor'),
@@ -114,7 +124,10 @@ export const LIVENESS_FINDERS: FinderTable<typeof LIVENESS> = {
   ),
   'leaders-replaced': 'summary',
   'leader-gave-up': allOf(wrote('volatile.role', 'acceptance'), expiredTimer, leaderTimers),
+  'leader-timed-out': 'context',
   'leader-challenged': either(wrongRejection, timedOut),
+  'timer-not-reset': 'context',
+  'leader-silent': 'context',
   'term-not-shared': inLatest(isMessage, skipped('currentTerm')),
 
   'request-stalled': 'summary',
@@ -122,8 +135,12 @@ export const LIVENESS_FINDERS: FinderTable<typeof LIVENESS> = {
   'request-ignored': skipped('ctx.send'),
   'request-not-appended': called('reply'),
   'follower-behind': stuckExchange,
+  'entries-not-sent': 'context',
   'replicated-not-committed': either(
-    inLatest(isSuccess, skipped('commitIndex')),
+    allOf(
+      inLatest(isSuccess, skipped('commitIndex')),
+      inLatest(raisesMatch, skipped('commitIndex')),
+    ),
     inLatest(isMessage, withHistory(skipped('commitIndex'))),
   ),
   'copy-not-recorded': (evidence) =>

@@ -68,6 +68,11 @@ export const SNAPSHOT_FINDERS: FinderTable<typeof SNAPSHOT_FACTS> = {
   'installed-old-snapshot': allOf(wroteSnapshot('decision'), restore),
   'dropped-after-snapshot': cutLog,
   'kept-after-snapshot': cutLog,
+  'snapshot-assumed': allOf(
+    skipped('ctx.restore'),
+    top(5, wrote('volatile.commitIndex', 'acceptance')),
+  ),
+  'restored-uncommitted': allOf(afterRestore, wrote('volatile.lastApplied', 'omission')),
   'log-cut-wrongly': cutLog,
   'snapshot-moved-back': allOf(
     top(5, wroteSnapshot('decision')),

@@ -1,8 +1,9 @@
 /** The rules about `commitIndex` and committed entries. */
 
 import { committedBy, faultyCommit, ownCommit } from '#analysis/build-raft/rules/causes/commits.ts';
+import { overcommitted } from '#analysis/build-raft/rules/causes/followers.ts';
 import { firstOf, trigger } from '#analysis/build-raft/rules/causes/history.ts';
-import { outdatedSnapshot } from '#analysis/build-raft/rules/causes/snapshots.ts';
+import { outdatedSnapshot, restoredBy } from '#analysis/build-raft/rules/causes/snapshots.ts';
 import { faultyChange } from '#analysis/build-raft/rules/causes/writes.ts';
 import { entryText, isSameEntry } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
@@ -78,10 +79,18 @@ function misplacedIndex(call: HandlerRan): Fact | undefined {
 export function monotoneCommit({ run, call }: Observation): Violation | undefined {
   const found = misplacedIndex(call);
   if (found === undefined) return undefined;
+  const { member, after } = call;
+  const { commitIndex } = after.volatile;
+  const index = restoredBy(call).at(-1)?.index ?? 0;
+  const causes = firstOf(
+    outdatedSnapshot(call),
+    found.kind === 'commit-beyond-log' ? overcommitted(run, call, commitIndex) : [],
+    index > commitIndex ? [fact('restored-uncommitted', call, { member, index })] : [],
+  );
   return {
     rule: 'monotone-commit',
-    facts: [found, ...trigger(run, call), ...outdatedSnapshot(call)],
-    members: [call.member],
+    facts: [found, ...trigger(run, call), ...causes],
+    members: [member],
     indexes: [],
   };
 }

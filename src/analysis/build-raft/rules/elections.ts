@@ -31,6 +31,9 @@ export function monotoneVote({ run, call }: Observation): Violation | undefined 
         : fact('vote-changed', call, { member, first, second, term }),
       ...earlierVote(run, call, first),
       ...trigger(run, call),
+      ...(second === member && call.after.volatile.role === 'candidate'
+        ? [fact('campaigned-in-same-term', call, { member, term })]
+        : []),
     ],
     members: [member],
     indexes: [],

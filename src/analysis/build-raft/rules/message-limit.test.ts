@@ -38,3 +38,17 @@ it.each([
   for (let answers = 0; answers < count; answers++) run.deliver('s2', sentBy, script);
   expect(run.rule).toBe('resource-limit');
 });
+
+it.each([
+  ['its own exchange', 's1', 0, 'answers-every-reply'],
+  ['no exchange of other members', 's3', 0, 'during-timer'],
+  ['no exchange that ended long ago', 's1', 2000, 'during-timer'],
+])('explains a storm with %s', (_, member, now, kind) => {
+  const run = new ScriptedCluster(1);
+  let sentBy = run.call('s1', burst(1));
+  for (let round = 0; round < 7; round++)
+    sentBy = run.deliver('s1', run.deliver('s2', sentBy, { effects: [send('s1')] }), burst(1));
+  run.now = now;
+  run.call(member, burst(10_001));
+  expect(run.cluster.violation?.facts.at(-1)?.kind).toBe(kind);
+});

@@ -10,7 +10,7 @@ import {
 } from '#analysis/build-raft/shrink/candidates.ts';
 import { excerpt, gapsIn } from '#analysis/build-raft/shrink/excerpt.ts';
 import { movesOf, recordedProgram, replay, type Move } from '#analysis/build-raft/shrink/replay.ts';
-import { reportExchange, stormOnset } from '#analysis/build-raft/shrink/storm.ts';
+import { explainAgain, reportExchange, stormOnset } from '#analysis/build-raft/shrink/storm.ts';
 import type { Action } from '#analysis/build-raft/simulator/action.ts';
 import { Cluster } from '#analysis/build-raft/simulator/cluster.ts';
 import { Simulation } from '#analysis/build-raft/simulator/simulation.ts';
@@ -177,7 +177,10 @@ function trace(program: Program, { cluster: run, stalledFrom }: FailingRun): Shr
   if (failsLike(traced, violation)) return reportRun({ cluster: traced }, violationOf(traced));
   const isSame = traced.violation === undefined && traced.events.length === run.events.length;
   return (dependsOnTime || isExchange) && isSame
-    ? reportRun({ cluster: traced, stalledFrom }, violation)
+    ? reportRun(
+        { cluster: traced, stalledFrom },
+        isExchange ? explainAgain(traced, violation) : violation,
+      )
     : undefined;
 }
 

@@ -35,3 +35,11 @@ export function reportExchange(cluster: Cluster, storm: Violation): void {
   if (exchange === undefined || exchange.reply !== cluster.events.at(-1)) return;
   if (hasSameCause(cluster, exchange, storm)) cluster.report(endlessExchange(cluster, exchange));
 }
+
+/** Explains an exchange again in the traced run, because some causes show only in traces. */
+export function explainAgain(traced: Cluster, storm: Violation): Violation {
+  const exchange = [...exchangesIn(traced.events)].find(
+    ({ reply }) => reply.id === storm.facts[0]?.event,
+  );
+  return exchange === undefined ? storm : endlessExchange(traced, exchange);
+}

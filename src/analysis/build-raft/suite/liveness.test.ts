@@ -133,9 +133,13 @@ describe('election-liveness', () => {
     [
       'no timer is set',
       ["ctx.setTimer('election'", "ctx.cancelTimer('election'"],
-      ['no-campaign', 'no-timer'],
+      ['no-campaign', 'no-timer', 'started-without-timer'],
     ],
-    ['all timeouts are equal', [TIMEOUT, '1000'], ['elections-without-winner', 'split-vote']],
+    [
+      'all timeouts are equal',
+      [TIMEOUT, '1000'],
+      ['elections-without-winner', 'split-vote', 'fixed-timeout'],
+    ],
     [
       'all votes are refused',
       ['!isUpToDate(state, message)', 'true'],
@@ -146,7 +150,11 @@ describe('election-liveness', () => {
       ['if (message.voteGranted)', 'if (false)'],
       ['elections-without-winner', 'majority-without-leader'],
     ],
-    ['heartbeats stop', [HEARTBEAT, ''], ['leaders-replaced', 'leader-challenged']],
+    [
+      'heartbeats stop',
+      [HEARTBEAT, ''],
+      ['leaders-replaced', 'leader-challenged', 'leader-silent'],
+    ],
   ])('explains a group in which %s', (_, edit, kinds) => {
     expect(check(start(1, [edit]))).toEqual(['election-liveness', 'no-stable-leader', ...kinds]);
   });
@@ -216,7 +224,7 @@ describe('request-liveness', () => {
     [
       'no entries are sent',
       ['persistent.log.slice(next)', '[]'],
-      ['request-stalled', 'follower-behind'],
+      ['request-stalled', 'follower-behind', 'entries-not-sent'],
     ],
     [
       'nothing is committed',
@@ -249,7 +257,7 @@ describe('request-liveness', () => {
     [
       'one follower gets no entries',
       ['persistent.log.slice(next)', 'peer === ctx.peers[0] ? [] : $&'],
-      ['write-not-applied', 'follower-behind'],
+      ['write-not-applied', 'follower-behind', 'entries-not-sent'],
     ],
   ])('explains a group in which %s', (_, edit, kinds) => {
     expect(check(start(2, [edit]))).toEqual(['request-liveness', ...kinds]);

@@ -39,6 +39,10 @@ export const CAUSES = {
   'vote-cast': {
     text: '{member} 此前已在任期 {term} 投票给 {candidate}。',
   },
+  'campaigned-in-same-term': {
+    text: '{member} 发起了选举，却没有增加 currentTerm，任期仍然是 {term}。',
+    question: '成员发起选举时，首先必须做什么？',
+  },
   'voted-twice': {
     text: '{member} 在该任期先投票给 {first}，又投给了 {second}。',
     question: '第二个投票请求到达时，{member} 怎样才能知道自己已经投过票？',
@@ -164,6 +168,30 @@ export const CAUSES = {
     text: '{member} 是在收到 {sender} 的消息后提交的，但发送者的日志在索引 {index} 并不是（{entry}）。',
     question: '处理完这条消息，{member} 能确定自己的日志有多少与领导者一致？',
   },
+  'commit-sent-unchecked': {
+    text: '{member} 的日志只到索引 {agreed} 与 {sender} 一致，但 {sender} 在不带条目的 {type} 消息中发送了提交索引 {commitIndex}，{member} 直接采用了它。',
+    question: '跟随者只能提交已确认与领导者一致的条目。这条消息中的提交索引受什么限制？',
+  },
+  'committed-past-message': {
+    text: '这条消息只覆盖到索引 {covered}，{member} 却把 commitIndex 提高到了 {commitIndex}。',
+    question: '消息末尾之后的条目可能来自之前的领导者。跟随者最多能按 leaderCommit 提交到哪里？',
+  },
+  'previous-unmatched': {
+    text: '消息的 prevLogIndex 是 {index}，prevLogTerm 是 {term}。{member} 的日志中没有这样的条目，却仍然按这条消息执行了。',
+    question: '跟随者在提交或确认任何条目之前，AppendEntries 必须先通过什么检查？',
+  },
+  'kept-from-old-term': {
+    text: '{member} 使用了 extra.{field} 的值 {index}。这个值是在任期 {oldTerm} 设置的，进入任期 {term} 时没有重置。',
+    question: '新领导者的日志可能不同。任期 {oldTerm} 留下的值，到了任期 {term} 还有意义吗？',
+  },
+  'failed-beyond-log': {
+    text: '{member} 刚把 commitIndex 设为 {commitIndex}，但它的日志只到索引 {lastIndex}。',
+    question: '{member} 能确定自己的日志有多少与领导者一致？',
+  },
+  'previous-beyond-log': {
+    text: '消息的 prevLogIndex 是 {index}，但 {member} 的日志只到索引 {lastIndex}。',
+    question: '如果跟随者在 prevLogIndex 处没有条目，应该怎么做？',
+  },
   'committed-ahead': {
     text: '{member} 根据 {sender} 的消息提交了条目 {index}，而发送者自己的 commitIndex 只有 {commitIndex}。',
     question: '跟随者如何得知一个条目已经提交？',
@@ -179,6 +207,18 @@ export const CAUSES = {
   'counted-wrongly': {
     text: '{leader} 把 {member} 的 matchIndex 设为 {matchIndex}，但 {member} 并没有领导者日志中的条目 {index}。',
     question: '请求发出之后，两份日志都可能变化。一条响应究竟确认了哪些条目？',
+  },
+  'acknowledged-past-message': {
+    text: '{member} 确认了索引 {claimed}，但它所响应的消息只覆盖到索引 {covered}。',
+    question: '消息末尾之后的条目可能来自之前的领导者。跟随者可以确认到哪个索引？',
+  },
+  'counted-past-reply': {
+    text: '{member} 的响应只确认到索引 {claimed}，所以领导者记录的更高索引另有来源。',
+    question: '请求还在传输时，领导者的日志和 nextIndex 都可能变化。新的 matchIndex 应该从哪里来？',
+  },
+  'counted-too-few': {
+    text: '按照 {leader} 自己的 matchIndex，算上它自己，{size} 个成员中只有 {count} 个拥有条目 {index}，而多数派需要 {majority} 个。',
+    question: '{leader} 如何算出 {size} 个成员中多数派都已拥有的最高索引？',
   },
   'counted-old-reply': {
     text: '{leader} 在任期 {term} 把 {member} 的 matchIndex 设为 {matchIndex}，依据的却是 {member} 在任期 {replyTerm} 发出的响应。',
@@ -240,6 +280,18 @@ export const CAUSES = {
   'read-from-old-leader': {
     text: '{member} 以任期 {term} 的领导者身份作出响应，但 {leader} 此前已赢得任期 {laterTerm}。',
     question: '{member} 有什么证据表明，读取到达之后自己仍是领导者？',
+  },
+  'read-at-once': {
+    text: '读取请求一到达，{member} 就作出了响应，没有先向多数派确认自己的领导者身份。',
+  },
+  'read-on-old-reply': {
+    text: '{member} 收到 {peer} 的响应后就放行了读取，但这条响应对应的消息是在读取到达之前发出的。',
+    question: '这样的响应无法证明读取到达之后的情况。{member} 如何区分它和对之后消息的响应？',
+  },
+  'read-on-few-replies': {
+    text: '读取到达之后，算上 {member} 自己，{size} 个成员中只有 {count} 个确认过它的任期。',
+    question:
+      '{member} 把哪些响应算作确认？它会不会把同一个成员算两次，或者把早于读取的响应也算进去？',
   },
   'read-before-catching-up': {
     text: '{member} 以任期 {term} 的领导者身份作出响应，它的 commitIndex 是 {commitIndex}，而条目 {index} 已在更早的任期提交。',

@@ -24,6 +24,18 @@ export const LIVENESS = {
     text: '{member} 没有设置任何计时器，因此在收到消息之前什么也不会做。',
     question: '{member} 上最后执行的是哪个处理函数？在那之后，本应由什么来唤醒它？',
   },
+  'started-without-timer': {
+    text: '{member} 没有在 onStart 中设置计时器。',
+    question: '成员启动或重启后，如果收不到领导者的消息，靠什么发起选举？',
+  },
+  'resigned-without-timer': {
+    text: '{member} 卸任领导者时，没有重新启动选举计时器。',
+    question: '有哪个计时器是跟随者需要、而领导者不需要的？',
+  },
+  'timer-not-renewed': {
+    text: '计时器“{name}”到期后，{member} 没有再设置任何计时器。',
+    question: '计时器只触发一次。如果之后没有选举成功，应该发生什么？',
+  },
   'follower-keeps-sending': {
     text: '{member} 不是领导者，却不断向 {receiver} 发送 {type} 消息，后者每次都会重新设置计时器。',
     question: '{member} 会通过哪些途径不再是领导者？每一种都应该发生吗？还有什么必须随之停止？',
@@ -38,6 +50,9 @@ export const LIVENESS = {
   'split-vote': {
     text: '在任期 {term}，{candidates:list} 都是候选者，谁也没有得到多数派的选票。',
     question: '这些成员为什么总是同时发起选举？',
+  },
+  'fixed-timeout': {
+    text: '每个候选者每次都把计时器“{name}”设为同样的 {ms} ms。',
   },
   'too-few-votes': {
     text: '在任期 {term}，{member} 是唯一的候选者，却仍没有得到多数派的选票。',
@@ -62,9 +77,20 @@ export const LIVENESS = {
     text: '{leader} 担任任期 {term} 的领导者 {ms} 毫秒后就退位了。',
     question: '{leader} 为什么放弃了领导者角色？能连通多数派的领导者应该这样吗？',
   },
+  'leader-timed-out': {
+    text: '{leader} 已经是领导者，却在计时器“{name}”到期时发起了新的选举。',
+    question: '成员成为领导者后，选举计时器应该如何处理？',
+  },
   'leader-challenged': {
     text: '{leader} 是任期 {term} 的领导者，但 {member} 在最后一次收到它的消息 {ms} 毫秒后进入了更高的任期。',
     question: '领导者正常运行时，靠什么阻止跟随者发起选举？',
+  },
+  'timer-not-reset': {
+    text: '{member} 收到了 {leader} 的 {count} 条消息，却一直没有重置计时器“{name}”，计时器随后到期。',
+  },
+  'leader-silent': {
+    text: '从 {member} 设置计时器“{name}”到计时器到期，{leader} 没有向它发送任何心跳。',
+    question: '领导者是否一直在发送心跳？心跳间隔是否远小于最短的选举超时？',
   },
   'term-not-shared': {
     text: '{leader} 是任期 {term} 的领导者，但 {member} 处于任期 {memberTerm}。',
@@ -91,6 +117,10 @@ export const LIVENESS = {
   'follower-behind': {
     text: '领导者 {leader} 拥有条目 {index}，但 {member} 的日志只到索引 {agreed} 与它一致。',
     question: '领导者向 {member} 发送了哪些条目？{member} 响应之后，双方各有什么变化？',
+  },
+  'entries-not-sent': {
+    text: '{member} 最近收到的 {count} 条消息都不带条目。',
+    question: '即使之前的消息丢失了，领导者靠什么把 {member} 缺少的条目发给它？',
   },
   'replicated-not-committed': {
     text: '条目 {index} 已在多数派上，但领导者 {leader} 的 commitIndex 停在 {commitIndex}。',
@@ -141,9 +171,17 @@ export const LIVENESS = {
     text: '{member} 的日志在索引 {index} 处与领导者一致，一致性检查本应通过。',
     question: '是哪个条件让 {member} 拒绝了请求？',
   },
+  'misreported-previous': {
+    text: '{leader} 发送的 prevLogTerm 是 {sentTerm}，但它自己的条目 {index} 来自任期 {term}。',
+    question: 'prevLogTerm 描述的是哪个条目？',
+  },
   'next-index-stuck': {
     text: '两者的日志只到索引 {agreed} 一致，但 {leader} 为 {member} 记录的 nextIndex 始终没有回退到那里。',
     question: '请求被拒绝后，nextIndex 如何变化？在下一次被拒绝之前，是否有代码撤销了这个变化？',
+  },
+  'hint-past-conflict': {
+    text: '{member} 在拒绝响应中把 {field} 设为 {hint}，这让 {leader} 又发出同样的请求。',
+    question: '{leader} 应该从哪个索引重试？{member} 是如何算出这个索引的？',
   },
   'resent-on-success': {
     text: '{leader} 每收到 {member} 的一个成功响应，就再发送一个请求。它为 {member} 记录的 nextIndex 停在 {nextIndex}，而它的日志到索引 {lastIndex} 为止。',

@@ -80,6 +80,14 @@ export const SNAPSHOT_FACTS = {
     text: '{member} 安装了索引为 {index}、任期为 {term} 的快照。它在该索引处的条目属于任期 {ownTerm}，却保留了后面的条目。',
     question: '如果跟随者的条目与快照冲突，它后面的条目还可能正确吗？',
   },
+  'snapshot-assumed': {
+    text: '{member} 收到了索引为 {index}、任期为 {term} 的快照。它自己在该索引的条目来自任期 {ownTerm}，却认为日志一致，没有安装快照。',
+    question: '日志即使足够长，也可能与快照冲突。跟随者保留自己的条目之前，必须比较什么？',
+  },
+  'restored-uncommitted': {
+    text: '{member} 恢复了截至索引 {index} 的快照，却没有把 commitIndex 提高到该索引。',
+    question: 'ctx.restore 只替换状态机。哪些索引必须随之改变？',
+  },
   'log-cut-wrongly': {
     text: '{member} 保存了截至索引 {index} 的快照，而同一次调用使该索引之后的条目错位或丢失。',
     question: '截断之后，log[1] 应该是哪个条目？它在原数组中位于什么位置？',
@@ -123,7 +131,7 @@ export const SNAPSHOT_FACTS = {
       '要发给 {member} 的下一个条目已不在日志里时，{leader} 会发送什么？如果这条消息丢了呢？',
   },
   'snapshot-ignored': {
-    text: '{member} 收到过 InstallSnapshot，但仍然落后。',
+    text: '{member} 收到过快照，但仍然落后。',
     question: '是哪个条件让 {member} 没能安装领导者的最新快照？',
   },
   'snapshot-not-recorded': {

@@ -40,6 +40,10 @@ export const CAUSES = {
   'vote-cast': {
     text: '{member} had voted for {candidate} earlier in term {term}.',
   },
+  'campaigned-in-same-term': {
+    text: '{member} started an election without increasing its currentTerm, which stayed at {term}.',
+    question: 'What must a member do first when it starts an election?',
+  },
   'voted-twice': {
     text: '{member} voted for {first} and then for {second} in that term.',
     question:
@@ -174,6 +178,34 @@ export const CAUSES = {
     question:
       'After this message, how much of its own log does {member} know to match the leader’s?',
   },
+  'commit-sent-unchecked': {
+    text: '{member} took its commit index from a message of type {type}, which has no entries. {sender} put commit index {commitIndex} in that message, although their logs matched only up to index {agreed}.',
+    question:
+      'A follower may commit only entries that are known to match the leader’s. What limits the commit index in this message?',
+  },
+  'committed-past-message': {
+    text: '{member} raised its commitIndex to {commitIndex}, although the message covered its log only up to index {covered}.',
+    question:
+      'Entries after the end of a message may come from an earlier leader. What must limit a follower’s commitIndex, besides leaderCommit?',
+  },
+  'previous-unmatched': {
+    text: '{member} acted on a message with prevLogIndex {index} and prevLogTerm {term}, although its log had no such entry.',
+    question:
+      'Which check must an AppendEntries pass before the follower commits or acknowledges anything?',
+  },
+  'kept-from-old-term': {
+    text: '{member} relied on extra.{field}, which it had set to {index} in term {oldTerm} and had not reset by term {term}.',
+    question:
+      'A new leader can have a different log. Does a value from term {oldTerm} still mean anything in term {term}?',
+  },
+  'failed-beyond-log': {
+    text: '{member} had just set its commitIndex to {commitIndex}, although its log ended at index {lastIndex}.',
+    question: 'How much of its own log does {member} know to match the leader’s?',
+  },
+  'previous-beyond-log': {
+    text: 'The message had a prevLogIndex of {index}, but the log of {member} ended at index {lastIndex}.',
+    question: 'What should a follower do if it has no entry at prevLogIndex?',
+  },
   'committed-ahead': {
     text: '{member} committed entry {index} on a message from {sender}, whose own commitIndex was only {commitIndex}.',
     question: 'How does a follower learn that an entry is committed?',
@@ -191,6 +223,20 @@ export const CAUSES = {
     text: '{leader} set its matchIndex for {member} to {matchIndex}, but {member} did not have entry {index} of the leader’s log.',
     question:
       'Which entries does a reply really confirm, given that both logs may have changed since the request was sent?',
+  },
+  'acknowledged-past-message': {
+    text: '{member} acknowledged index {claimed}, although the message that it answered covered its log only up to index {covered}.',
+    question:
+      'Entries after the end of a message may come from an earlier leader. Which index may a follower acknowledge?',
+  },
+  'counted-past-reply': {
+    text: 'The reply from {member} acknowledged entries only up to index {claimed}, so the leader took the higher index from somewhere else.',
+    question:
+      'The leader’s log and nextIndex can change while a request is in flight. Where should the new matchIndex come from?',
+  },
+  'counted-too-few': {
+    text: 'According to its own matchIndex, {leader} knew that entry {index} was on {count} of {size} members, including itself, but a majority is {majority}.',
+    question: 'How does {leader} work out the highest index that a majority of {size} members has?',
   },
   'counted-old-reply': {
     text: 'In term {term}, {leader} set its matchIndex for {member} to {matchIndex} on a reply that {member} sent in term {replyTerm}.',
@@ -258,6 +304,19 @@ export const CAUSES = {
     text: '{member} answered as the leader of term {term}, but {leader} had already won term {laterTerm}.',
     question:
       'What evidence does {member} have that it was still the leader after the read arrived?',
+  },
+  'read-at-once': {
+    text: '{member} answered as soon as the read arrived, without first confirming its leadership with a majority.',
+  },
+  'read-on-old-reply': {
+    text: '{member} released the read on a reply from {peer} to a message that it had sent before the read arrived.',
+    question:
+      'Such a reply proves nothing about the time after the read arrived. How does {member} tell it from a reply to a later message?',
+  },
+  'read-on-few-replies': {
+    text: 'Only {count} of {size} members, including {member}, had confirmed its term since the read arrived.',
+    question:
+      'Which replies does {member} count as a confirmation? Can it count a member twice, or count a reply that is older than the read?',
   },
   'read-before-catching-up': {
     text: '{member} answered as the leader of term {term} with a commitIndex of {commitIndex}, although entry {index} had been committed in an earlier term.',

@@ -25,6 +25,19 @@ export const LIVENESS = {
     question:
       'Which was the last handler that ran on {member}, and what was supposed to wake it up after that?',
   },
+  'started-without-timer': {
+    text: '{member} did not set a timer in onStart.',
+    question:
+      'What makes a member start an election if it hears from no leader after a start or a restart?',
+  },
+  'resigned-without-timer': {
+    text: '{member} stepped down as leader without starting its election timer again.',
+    question: 'Which timer does a follower need that a leader does not?',
+  },
+  'timer-not-renewed': {
+    text: 'When its timer "{name}" expired, {member} did not set any timer again.',
+    question: 'A timer fires only once. What should happen if no election succeeds after that?',
+  },
   'follower-keeps-sending': {
     text: '{member} is not a leader, but keeps sending {type} messages to {receiver}, which sets a timer again each time.',
     question:
@@ -40,6 +53,9 @@ export const LIVENESS = {
   'split-vote': {
     text: 'In term {term}, {candidates:list} were all candidates, and none of them got a majority.',
     question: 'Why do these members keep starting their elections at the same moment?',
+  },
+  'fixed-timeout': {
+    text: 'Every candidate set its timer "{name}" to exactly {ms} ms each time.',
   },
   'too-few-votes': {
     text: 'In term {term}, {member} was the only candidate, and still did not get a majority.',
@@ -66,9 +82,21 @@ export const LIVENESS = {
     question:
       'What made {leader} give up its role, and should that happen to a leader that reaches a majority?',
   },
+  'leader-timed-out': {
+    text: '{leader} started a new election when its timer "{name}" expired, although it was the leader.',
+    question: 'What should happen to the election timer when a member becomes leader?',
+  },
   'leader-challenged': {
     text: '{leader} was the leader of term {term}, but {member} moved to a higher term {ms} ms after it last heard from {leader}.',
     question: 'What keeps a follower from starting an election while the leader is alive?',
+  },
+  'timer-not-reset': {
+    text: '{member} received {count} messages from {leader} without resetting its timer "{name}", which then expired.',
+  },
+  'leader-silent': {
+    text: '{leader} sent {member} no heartbeat between the moment {member} set its timer "{name}" and the moment it expired.',
+    question:
+      'Does the leader keep sending heartbeats, and is their interval well below the shortest election timeout?',
   },
   'term-not-shared': {
     text: '{leader} is the leader of term {term}, but {member} is in term {memberTerm}.',
@@ -98,6 +126,11 @@ export const LIVENESS = {
     text: 'The leader, {leader}, has entry {index}, but the log of {member} matches it only up to index {agreed}.',
     question:
       'Which entries does the leader send to {member}, and what changes on each side after {member} responds?',
+  },
+  'entries-not-sent': {
+    text: 'None of the last {count} messages that {member} received contained an entry.',
+    question:
+      'What makes the leader send the entries that {member} lacks, even if an earlier message was lost?',
   },
   'replicated-not-committed': {
     text: 'Entry {index} is on a majority, but the commitIndex of the leader, {leader}, stays at {commitIndex}.',
@@ -154,10 +187,18 @@ export const LIVENESS = {
     text: 'The log of {member} matches the leader’s at index {index}, so the consistency check should pass.',
     question: 'Which condition makes {member} reject the request?',
   },
+  'misreported-previous': {
+    text: '{leader} sent a prevLogTerm of {sentTerm}, but its own entry {index} is from term {term}.',
+    question: 'Which entry does prevLogTerm describe?',
+  },
   'next-index-stuck': {
     text: 'The two logs match only up to index {agreed}, but the nextIndex that {leader} keeps for {member} never goes back that far.',
     question:
       'How does a rejection change nextIndex, and does anything undo that change before the next rejection arrives?',
+  },
+  'hint-past-conflict': {
+    text: 'The rejection from {member} has {field} set to {hint}, which leads {leader} back to the same request.',
+    question: 'From which index should {leader} try again, and how does {member} work that out?',
   },
   'resent-on-success': {
     text: '{leader} answers each successful reply from {member} with another request. Its nextIndex for {member} stays at {nextIndex}, and its log ends at index {lastIndex}.',

@@ -84,6 +84,15 @@ export const SNAPSHOT_FACTS = {
     question:
       'If a follower’s entry conflicts with the snapshot, can the entries that follow it be right?',
   },
+  'snapshot-assumed': {
+    text: '{member} received a snapshot with index {index} and term {term}. Its own entry at that index is from term {ownTerm}, but it treated its log as matching and did not install the snapshot.',
+    question:
+      'A log can be long enough and still conflict with a snapshot. What must a follower compare before it keeps its own entries?',
+  },
+  'restored-uncommitted': {
+    text: '{member} restored a snapshot that ends at index {index}, but did not raise its commitIndex to that index.',
+    question: 'ctx.restore replaces only the state machine. Which indexes must change with it?',
+  },
   'log-cut-wrongly': {
     text: '{member} stored a snapshot that ends at index {index}, and the same call moved or lost entries after that index.',
     question:
@@ -132,7 +141,7 @@ export const SNAPSHOT_FACTS = {
       'What does {leader} send when the next entry for {member} is no longer in its log, and what if that message is lost?',
   },
   'snapshot-ignored': {
-    text: '{member} received an InstallSnapshot, but is still behind.',
+    text: '{member} received a snapshot, but is still behind.',
     question: 'Which condition keeps {member} from installing the leader’s latest snapshot?',
   },
   'snapshot-not-recorded': {

@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { noOp, put, ScriptedCluster, send } from '#analysis/build-raft/testing/scripted-cluster.ts';
+import {
+  noOp,
+  put,
+  ScriptedCluster,
+  send,
+  type Script,
+} from '#analysis/build-raft/testing/scripted-cluster.ts';
+import type { RaftMessage } from '#protocol/build-raft/handler.ts';
 
 const [A, B] = [put(1, 'a'), put(2, 'b')];
 
@@ -136,4 +143,69 @@ it.each([
   run.receive(event);
   expect(causesOf(run)).toEqual(['missed-write', kind]);
   expect(run.explanation.goTo).toEqual({ event, label: 'Go to the reply' });
+});
+
+it.each([
+  ['leader', false],
+  ['follower', true],
+] as const)('links an exception to an entry that a %s never saved: %s', (role, isLinked) => {
+  const run = new ScriptedCluster(4, 3, true);
+  run.call('s1', { term: 1, role, log: [A], effects: [send('s2')] });
+  run.restart('s1');
+  run.call('s1', { throws: 'TypeError' });
+  expect(causesOf(run)?.includes('write-not-started')).toBe(isLinked);
+});
+
+it('finds a repeated vote in a message of any type', () => {
+  const run = new ScriptedCluster(5, 5);
+  run.elect('s1', 1, ['s4', 's5']);
+  run.call('s3', { term: 1, role: 'candidate', votedFor: 's3' });
+  const grant = run.call('s2', { term: 1, votedFor: 's3', effects: [send('s3', { type: 'Yes' })] });
+  run.deliver('s3', grant);
+  run.deliver('s3', grant, { role: 'leader' });
+  expect(causesOf(run)).toEqual(['elected-by-minority', 'repeated-vote']);
+});
+
+describe('a follower with a conflicting entry', () => {
+  const append = (prevLogIndex: number, prevLogTerm: number) => ({
+    type: 'AppendEntries',
+    prevLogIndex,
+    prevLogTerm,
+    entries: [],
+  });
+
+  function receive(message: RaftMessage, script: Script) {
+    const run = new ScriptedCluster(5);
+    run.elect('s2', 1, ['s3']);
+    run.call('s2', { log: [A] });
+    run.elect('s1', 2, ['s3']);
+    const sent = run.call('s1', { log: [B], effects: [send('s2', message)] });
+    return { run, received: run.deliver('s2', sent, { term: 2, role: 'follower', ...script }) };
+  }
+
+  it.each([
+    ['commit-sent-unchecked', { type: 'Ping', upTo: 1 }],
+    ['committed-past-message', append(0, 0)],
+    ['previous-unmatched', append(1, 2)],
+    ['snapshot-assumed', { type: 'State', state: { index: 1, term: 2, store: {}, extra: {} } }],
+  ])('commits it because of %s', (kind, message) => {
+    const { run } = receive(message, { commitIndex: 1 });
+    expect(causesOf(run)).toEqual(['committed-unmatched', kind]);
+  });
+
+  it.each([
+    ['acknowledged-past-message', 1],
+    ['counted-past-reply', 0],
+  ])('is counted because of %s', (kind, matchIndex) => {
+    const reply = send('s1', { type: 'AppendEntriesReply', success: true, matchIndex });
+    const { run, received } = receive(append(0, 0), { effects: [reply] });
+    run.deliver('s1', received, { matchIndex: { s2: 1 }, commitIndex: 1 });
+    expect(causesOf(run)).toEqual(['counted-wrongly', kind]);
+  });
+});
+
+it('notices a commit that the leader’s own matchIndex does not justify', () => {
+  const run = ledByS1();
+  run.call('s1', { log: [A], matchIndex: { s2: 0, s3: 0 }, commitIndex: 1 });
+  expect(causesOf(run)).toEqual(['counted-too-few']);
 });

@@ -1,5 +1,6 @@
 /** Finds the mistake behind a commit. */
 
+import { overclaimed, overcommitted } from '#analysis/build-raft/rules/causes/followers.ts';
 import {
   actsAsLeader,
   callsUpTo,
@@ -12,10 +13,12 @@ import {
   senderOf,
   trigger,
 } from '#analysis/build-raft/rules/causes/history.ts';
+import { fieldWith } from '#analysis/build-raft/rules/causes/messages.ts';
 import { faultyChange, faultyOrigin } from '#analysis/build-raft/rules/causes/writes.ts';
 import { entryText, isSameEntry } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import {
+  becomesLeader,
   commitsOf,
   majorityOf,
   termAfter,
@@ -75,6 +78,7 @@ function faultyFollowerCommit(run: RunSoFar, commit: Commit): readonly Fact[] {
     const unmatched = fact('committed-unmatched', call, { ...values, entry: entryText(entry) });
     return firstOf(kept === undefined ? [] : [kept], faultyOrigin(run, call, call.member, index), [
       unmatched,
+      ...overcommitted(run, call, call.after.volatile.commitIndex),
     ]);
   }
   const { commitIndex } = sent.after.volatile;
@@ -96,14 +100,33 @@ export function miscounted(run: RunSoFar, commit: Commit, member: string): reado
   );
   if (raised === undefined) return [];
   const values = { leader: call.member, member, index, matchIndex, term: termAfter(raised) };
+  const counted = matchIndexOf(raised.after, member);
   if (termAfter(raised) < term) return [fact('counted-in-old-term', raised, values)];
   const sent = senderOf(run, raised);
-  if (sent?.member !== member) return [fact('counted-wrongly', raised, values)];
+  const reply = messageOf(raised);
+  if (sent?.member !== member || reply?.['success'] === false || becomesLeader(raised))
+    return [fact('counted-unconfirmed', raised, { ...values, matchIndex: counted })];
   if (termAfter(sent) < term)
     return [fact('counted-old-reply', raised, { ...values, replyTerm: termAfter(sent) })];
   const own = logAfter(sent)[index];
   const kept = own && keptConflict(run, { ...commit, call: sent, entry: own });
-  return [kept ?? fact('counted-wrongly', raised, values)];
+  if (kept !== undefined) return [kept];
+  const wrong = fact('counted-wrongly', raised, values);
+  const claimed = reply?.['matchIndex'];
+  if (typeof claimed === 'number' && claimed < counted)
+    return [wrong, fact('counted-past-reply', raised, { ...values, claimed })];
+  if (fieldWith(raised, counted) === undefined) return [wrong];
+  return [wrong, ...overclaimed(run, sent, counted)];
+}
+
+/** Finds a commit that the leader's own `matchIndex` does not justify, if it keeps one. */
+function tooFewCounted(run: RunSoFar, { call, index }: Commit): readonly Fact[] {
+  const { member: leader, after } = call;
+  const peers = run.members.filter(({ id }) => id !== leader);
+  if (peers.some(({ id }) => typeof after.volatile.matchIndex[id] !== 'number')) return [];
+  const count = 1 + peers.filter(({ id }) => matchIndexOf(after, id) >= index).length;
+  const values = { leader, index, count, size: run.members.length, majority: majorityOf(run) };
+  return count < values.majority ? [fact('counted-too-few', call, values)] : [];
 }
 
 function faultyLeaderCommit(run: RunSoFar, commit: Commit): readonly Fact[] {
@@ -111,7 +134,10 @@ function faultyLeaderCommit(run: RunSoFar, commit: Commit): readonly Fact[] {
   const holders = holdersAt(run, call, index, entry);
   if (holders.length < majorityOf(run)) {
     const others = run.members.filter(({ id }) => !holders.includes(id));
-    return firstOf(...others.map(({ id }) => miscounted(run, commit, id)));
+    return firstOf(
+      ...others.map(({ id }) => miscounted(run, commit, id)),
+      tooFewCounted(run, commit),
+    );
   }
   const copies = firstOf(...holders.map((member) => faultyOrigin(run, call, member, index)));
   if (copies.length > 0 || logAfter(call)[call.after.volatile.commitIndex]?.term === term)

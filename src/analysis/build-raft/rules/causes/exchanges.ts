@@ -1,13 +1,17 @@
 /** Finds the state that keeps an exchange of messages going. */
 
 import { miscounted } from '#analysis/build-raft/rules/causes/commits.ts';
+import { keptFromOldTerm } from '#analysis/build-raft/rules/causes/followers.ts';
 import {
   callsUpTo,
-  callWithId,
+  firstOf,
   logAfter,
   matchIndexOf,
   messageOf,
+  senderOf,
 } from '#analysis/build-raft/rules/causes/history.ts';
+import { fieldWith, receivesSnapshot } from '#analysis/build-raft/rules/causes/messages.ts';
+import { stalledSnapshot } from '#analysis/build-raft/rules/causes/snapshots.ts';
 import { unsavedAcknowledgment } from '#analysis/build-raft/rules/causes/unsaved-entries.ts';
 import { lostTerm } from '#analysis/build-raft/rules/causes/unsaved-terms.ts';
 import { firstDifference } from '#analysis/build-raft/rules/entries.ts';
@@ -83,40 +87,57 @@ export function excessiveMatch(run: RunSoFar, last: HandlerRan, member: string):
   const forgotten = lostTerm(run, last, member, index);
   if (forgotten.length > 0) return [stuck, ...forgotten];
   const entry = log[index] ?? elementAt(log, 0);
-  const causes = miscounted(run, { call: last, index, entry, term: termAfter(last) }, member);
-  const [cause] = causes;
-  const raised = cause?.kind === 'counted-wrongly' ? callWithId(run, cause.event) : undefined;
-  if (raised === undefined) return [stuck, ...causes];
-  const isReply = raised.event.type === 'message' && raised.event.from === member;
-  if (isReply && messageOf(raised)?.['success'] !== false) return [stuck, ...causes];
-  const counted = { ...values, matchIndex: matchIndexOf(raised.after, member) };
-  return [stuck, fact('counted-unconfirmed', raised, counted)];
+  return [stuck, ...miscounted(run, { call: last, index, entry, term: termAfter(last) }, member)];
 }
 
-function stuckReplication(run: RunSoFar, { request, reply }: Exchange): readonly Fact[] {
-  const [{ member }, { member: leader }] = [request, reply];
-  const [sent, success] = [messageOf(request), messageOf(reply)?.['success']];
-  const index = sent?.['prevLogIndex'];
-  const isRejected = success === false && typeof index === 'number';
-  const rejection = isRejected ? [fact('keeps-rejecting', request, { member, index })] : [];
-  const excess = excessiveMatch(run, reply, member);
-  if (excess.length > 0) return [...rejection, ...excess];
+const agreedIn = ({ request, reply }: Exchange): number =>
+  firstDifference(logAfter(reply), logAfter(request)) - 1;
 
-  const agreed = firstDifference(logAfter(reply), logAfter(request)) - 1;
-  const values = { leader, member, agreed };
-  if (isRejected && index <= agreed)
-    return [...rejection, fact('rejects-matching', request, { ...values, index })];
-  if (isRejected) return [...rejection, fact('next-index-stuck', reply, { ...values, index })];
+/** Returns the prevLogIndex of a standard request, if the reply rejects it. */
+function rejectedIndex({ request, reply }: Exchange): number | undefined {
+  const index = messageOf(request)?.['prevLogIndex'];
+  return messageOf(reply)?.['success'] === false && typeof index === 'number' ? index : undefined;
+}
+
+/** Explains a rejection that keeps recurring. Returns no facts for any other reply. */
+export function whyRejected(run: RunSoFar, exchange: Exchange): readonly Fact[] {
+  const { request, reply } = exchange;
+  const [index, agreed] = [rejectedIndex(exchange), agreedIn(exchange)];
+  if (index === undefined) return [];
+  const values = { leader: reply.member, member: request.member, agreed, index };
+  if (index <= agreed) {
+    const [sent, sentTerm] = [senderOf(run, request), messageOf(request)?.['prevLogTerm']];
+    const term = logAfter(reply)[index]?.term;
+    return sent && typeof sentTerm === 'number' && term !== undefined && sentTerm !== term
+      ? [fact('misreported-previous', sent, { ...values, sentTerm, term })]
+      : [fact('rejects-matching', request, values)];
+  }
+  const stuck = fact('next-index-stuck', reply, values);
+  // A hint may name the next index or the one before it.
+  for (const hint of [index + 1, index]) {
+    const field = fieldWith(reply, hint);
+    const stale = field === undefined ? [] : keptFromOldTerm(run, request, index);
+    if (field !== undefined && (stale.length > 0 || (hint > index && field === 'conflictIndex')))
+      return [stuck, fact('hint-past-conflict', request, { ...values, field, hint }), ...stale];
+  }
+  return [stuck];
+}
+
+function stuckReplication(run: RunSoFar, exchange: Exchange): readonly Fact[] {
+  const { request, reply } = exchange;
+  const [{ member }, { member: leader }] = [request, reply];
+  const [index, agreed] = [rejectedIndex(exchange), agreedIn(exchange)];
+  const causes = firstOf(
+    excessiveMatch(run, reply, member),
+    whyRejected(run, exchange),
+    receivesSnapshot(request) ? stalledSnapshot(reply, member, agreed, request) : [],
+  );
+  if (index !== undefined) return [fact('keeps-rejecting', request, { member, index }), ...causes];
   const nextIndex = reply.after.volatile.nextIndex[member];
-  if (typeof nextIndex !== 'number') return [];
-  const covered = reply.after.persistent.snapshot?.index ?? 0;
-  if (sent?.type === 'InstallSnapshot' && agreed < covered)
-    return [fact('snapshot-ignored', request, values)];
-  if (sent?.type === 'InstallSnapshot' && nextIndex <= covered)
-    return [fact('snapshot-not-recorded', reply, { ...values, covered, nextIndex })];
+  if (causes.length > 0 || typeof nextIndex !== 'number') return causes;
   const lastIndex = logAfter(reply).length - 1;
-  return success === true
-    ? [fact('resent-on-success', reply, { ...values, nextIndex, lastIndex })]
+  return messageOf(reply)?.['success'] === true
+    ? [fact('resent-on-success', reply, { leader, member, nextIndex, lastIndex })]
     : [];
 }
 

@@ -1,7 +1,7 @@
 /**
  * Queries about a run's past. The files in this folder work out what led to a violation. They run
  * only once a rule is broken and have no influence on the verdict. They rely on public state, and
- * on the four standard message types only for extra detail.
+ * on messages and traces only for extra detail.
  */
 
 import { isSameEntry, type Log } from '#analysis/build-raft/rules/entries.ts';

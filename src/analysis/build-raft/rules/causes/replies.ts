@@ -5,11 +5,14 @@ import {
   callWithId,
   isBefore,
   logAfter,
+  senderOf,
 } from '#analysis/build-raft/rules/causes/history.ts';
 import { restoredSessions } from '#analysis/build-raft/rules/causes/snapshots.ts';
 import { commandText, isSameRequest, requestKey } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import {
+  majorityOf,
+  termAfter,
   type Commit,
   type Milestones,
   type Response,
@@ -50,6 +53,35 @@ export function earlyReply(run: RunSoFar, response: Response): Fact {
     : fact('replied-after-overwrite', call, { member, index: indexIn(stored, request) });
 }
 
+const receivesRequest = ({ event }: HandlerRan, request: ClientRequest): boolean =>
+  event.type === 'request' && isSameRequest(event.request, request);
+
+/** Says which evidence of its leadership a deposed leader had when it answered a read. */
+function unconfirmed(run: RunSoFar, call: HandlerRan, request: ClientRequest): Fact[] {
+  const { member } = call;
+  const calls = callsUpTo(run, call, member);
+  const arrival = calls.find((one) => receivesRequest(one, request));
+  if (arrival === undefined) return [];
+  if (arrival === call) return [fact('read-at-once', call, { member })];
+  const answered = (one: HandlerRan) => {
+    const reply = senderOf(run, one);
+    const asked = reply && senderOf(run, reply);
+    return reply && asked?.member === member
+      ? [{ reply, isFresh: !isBefore(run, asked, arrival) }]
+      : [];
+  };
+  const [last] = answered(call);
+  if (last?.isFresh === false)
+    return [fact('read-on-old-reply', call, { member, peer: last.reply.member })];
+  const peers = calls
+    .slice(calls.indexOf(arrival))
+    .flatMap(answered)
+    .filter(({ reply, isFresh }) => isFresh && termAfter(reply) === termAfter(arrival))
+    .map(({ reply }) => reply.member);
+  const values = { member, count: new Set(peers).size + 1, size: run.members.length };
+  return values.count < majorityOf(run) ? [fact('read-on-few-replies', call, values)] : [];
+}
+
 /** Says why the member that answered a read did not have a committed write. */
 function staleReader(past: Milestones, run: RunSoFar, response: Response, missed?: Commit): Fact[] {
   const call = replyCall(run, response);
@@ -58,8 +90,7 @@ function staleReader(past: Milestones, run: RunSoFar, response: Response, missed
   // A leader may answer and step down in one call.
   const leading = [call.after, call.before].find(({ volatile }) => volatile.role === 'leader');
   if (leading === undefined) {
-    const receives = ({ event }: HandlerRan): boolean =>
-      event.type === 'request' && isSameRequest(event.request, response.request);
+    const receives = (one: HandlerRan): boolean => receivesRequest(one, response.request);
     return !receives(call) && callsUpTo(run, call, member).some(receives)
       ? [fact('read-after-waiting', call, { member, lastApplied })]
       : [fact('read-from-non-leader', call, { member })];
@@ -70,7 +101,10 @@ function staleReader(past: Milestones, run: RunSoFar, response: Response, missed
   const successor = past.elections.get(missed.term);
   if (missed.term > term && successor !== undefined && isBefore(run, successor, call)) {
     const values = { member, term, leader: successor.member, laterTerm: missed.term };
-    return [fact('read-from-old-leader', call, values)];
+    return [
+      fact('read-from-old-leader', call, values),
+      ...unconfirmed(run, call, response.request),
+    ];
   }
   if (commitIndex < index && missed.term < term)
     return [fact('read-before-catching-up', call, { member, term, commitIndex, index })];

@@ -7,6 +7,7 @@ import {
   messageOf,
   senderOf,
 } from '#analysis/build-raft/rules/causes/history.ts';
+import { receivesSnapshot } from '#analysis/build-raft/rules/causes/messages.ts';
 import { isSameEntry } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import type { RunSoFar } from '#analysis/build-raft/rules/run-so-far.ts';
@@ -27,8 +28,7 @@ const movesSnapshot = ({ before, after }: HandlerRan): boolean =>
 function installedBy(call: HandlerRan): Snapshot | undefined {
   if (call.event.type !== 'message') return undefined;
   const isForeign =
-    snapshotIndexIn(call.after) > call.after.volatile.lastApplied ||
-    call.event.message.type === 'InstallSnapshot';
+    snapshotIndexIn(call.after) > call.after.volatile.lastApplied || receivesSnapshot(call);
   const stored = isForeign && movesSnapshot(call) ? call.after.persistent.snapshot : undefined;
   return restoredBy(call)[0] ?? stored;
 }
@@ -114,6 +114,31 @@ export function restoredSessions(run: RunSoFar, last: HandlerRan, covering = 0):
   const index = call && restoredBy(call).at(-1)?.index;
   if (call === undefined || index === undefined || index < covering) return [];
   return [fact('restored-sessions', call, { member, index })];
+}
+
+/**
+ * Finds the way in which a snapshot keeps a follower behind.
+ * @param last the leader's latest call
+ * @param agreed the last index up to which the member's log agrees with the leader's
+ * @param received a recent call in which the member received a snapshot
+ */
+export function stalledSnapshot(
+  last: HandlerRan,
+  member: string,
+  agreed: number,
+  received: HandlerRan | undefined,
+): readonly Fact[] {
+  const covered = snapshotIndexIn(last.after);
+  if (covered === 0) return [];
+  const values = { member, leader: last.member, covered };
+  if (agreed < covered) {
+    const needed = fact('snapshot-needed', last, values);
+    return received ? [needed, fact('snapshot-ignored', received, values)] : [needed];
+  }
+  const nextIndex = last.after.volatile.nextIndex[member];
+  return typeof nextIndex === 'number' && nextIndex <= covered
+    ? [fact('snapshot-not-recorded', last, { ...values, nextIndex })]
+    : [];
 }
 
 /** Gives the context of a failed handler, which may have looked for an entry that is gone. */

@@ -53,6 +53,16 @@ function votesFor(run: RunSoFar, election: HandlerRan): readonly HandlerRan[] {
 
 const namesOf = (calls: readonly HandlerRan[]): string => calls.map(({ member }) => member).join();
 
+/** Whether a message is of the nonstandard type that won the election, and came from a voter. */
+function isOwnVoteType(run: RunSoFar, call: HandlerRan, election: HandlerRan): boolean {
+  const [message, last] = [messageOf(call), messageOf(election)];
+  if (message === undefined || last === undefined || 'voteGranted' in message) return false;
+  const isAlike = Object.entries(last).every(
+    ([key, value]) => (key !== 'type' && typeof value !== 'boolean') || message[key] === value,
+  );
+  return isAlike && senderOf(run, call)?.after.persistent.votedFor === election.member;
+}
+
 /** Finds the reply that the winner may have counted although it was no new vote in this term. */
 function miscountedVote(
   run: RunSoFar,
@@ -65,7 +75,7 @@ function miscountedVote(
   if (lastSender !== undefined && isVoteReply(messageOf(election), false))
     return fact('won-on-refusal', election, { leader, voter: lastSender });
   const received = callsUpTo(run, election, leader)
-    .filter((call) => isVoteReply(messageOf(call), true))
+    .filter((call) => isVoteReply(messageOf(call), true) || isOwnVoteType(run, call, election))
     .flatMap((call) => {
       const sent = senderOf(run, call);
       return sent === undefined ? [] : [{ call, voter: sent.member, voteTerm: termAfter(sent) }];

@@ -9,8 +9,31 @@ import type { HandlerRan } from '#protocol/build-raft/run.ts';
 /** Finds a member without any timer. */
 export function idleMember({ members, cluster }: HealthyGroup): WordedFact[] {
   const member = members.find(({ timers }) => timers.size === 0)?.id;
-  const call = cluster.events.findLast((one) => one.type === 'handler' && one.member === member);
-  return member === undefined || call === undefined ? [] : [fact('no-timer', call, { member })];
+  const calls = cluster.events
+    .filter((one) => one.type === 'handler')
+    .filter((one) => one.member === member);
+  const call = calls.at(-1);
+  return call === undefined
+    ? []
+    : [fact('no-timer', call, { member: call.member }), ...lastTimer(calls)];
+}
+
+/** Finds the call that left a member without a timer. */
+function lastTimer(calls: readonly HandlerRan[]): WordedFact[] {
+  const setsTimer = ({ effects }: HandlerRan): boolean =>
+    effects.some(({ type }) => type === 'setTimer');
+  const since = calls.slice(calls.findLastIndex(setsTimer) + 1);
+  const start = since.findLast(({ event }) => event.type === 'start');
+  if (start) return [fact('started-without-timer', start, { member: start.member })];
+  const resigned = since.find(
+    ({ before, after }) => before.volatile.role === 'leader' && after.volatile.role !== 'leader',
+  );
+  const call = since.findLast(({ event }) => event.type === 'timer');
+  if (resigned && call?.after.volatile.role !== 'candidate')
+    return [fact('resigned-without-timer', resigned, { member: resigned.member })];
+  return call?.event.type === 'timer'
+    ? [fact('timer-not-renewed', call, { member: call.member, name: call.event.name })]
+    : [];
 }
 
 /** Finds a member whose messages put off another one's timer. The group must have no leader. */
@@ -39,6 +62,44 @@ export function fruitlessSender(group: HealthyGroup): WordedFact[] {
   const { call, member, type } = last;
   const count = sends.filter((send) => send.member === member && send.type === type).length;
   return count < 2 ? [] : [fact('asks-without-campaign', call, { member, type, count })];
+}
+
+/** Finds a timer that starts every election, and that is always set to the same time. */
+export function fixedTimeout(starts: readonly HandlerRan[]): WordedFact[] {
+  const last = starts.at(-1);
+  if (last?.event.type !== 'timer' || !starts.some(({ id }) => id === last.cause)) return [];
+  const { name } = last.event;
+  const times = new Set(starts.map((call) => timeoutSet(call, name)));
+  const [ms] = times;
+  return times.size === 1 && ms !== undefined ? [fact('fixed-timeout', last, { name, ms })] : [];
+}
+
+const timeoutSet = ({ effects }: HandlerRan, timer: string): number | undefined =>
+  effects.filter((effect) => effect.type === 'setTimer').findLast(({ name }) => name === timer)?.ms;
+
+/** Explains why a follower's timer expired although it had a leader. */
+export function earlyTimeout(
+  calls: readonly HandlerRan[],
+  expired: HandlerRan,
+  leader: string,
+): WordedFact[] {
+  const { member, event } = expired;
+  const set = calls.find(({ id }) => id === expired.cause);
+  if (event.type !== 'timer' || set === undefined) return [];
+  const isFromLeader = (call: HandlerRan): boolean =>
+    call.member === member && call.event.type === 'message' && call.event.from === leader;
+  const since = calls.filter(({ id }) => id > set.id && id < expired.id);
+  const values = { member, leader, name: event.name };
+  const count = since.filter(isFromLeader).length;
+  if (count > 1) return [fact('timer-not-reset', expired, { ...values, count })];
+  const hasSent = since.some(
+    (call) =>
+      call.member === leader &&
+      call.effects.some((effect) => effect.type === 'send' && effect.to === member),
+  );
+  return count === 0 && !hasSent && isFromLeader(set)
+    ? [fact('leader-silent', expired, values)]
+    : [];
 }
 
 function lastEntryOf({ after }: HandlerRan): readonly [index: number, term: number] {

@@ -1,7 +1,9 @@
 /** Works out why a healthy group has no lasting leader. It has no influence on the verdict. */
 
-import type { WordedFact } from '#analysis/build-raft/rules/fact.ts';
+import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
 import {
+  earlyTimeout,
+  fixedTimeout,
   fruitlessSender,
   idleMember,
   ignoredTerm,
@@ -23,7 +25,7 @@ export const winsElection = (call: HandlerRan): boolean =>
   (call.before.volatile.role !== 'leader' || raisesTerm(call));
 
 /** Describes how the leadership that began with the call `won` ended, if it did. */
-function endOfLeadership(calls: readonly HandlerRan[], won: HandlerRan): WordedFact | undefined {
+function endOfLeadership(calls: readonly HandlerRan[], won: HandlerRan): WordedFact[] {
   const { member: leader } = won;
   const term = termAfter(won);
   const end = calls
@@ -33,10 +35,15 @@ function endOfLeadership(calls: readonly HandlerRan[], won: HandlerRan): WordedF
         (raisesTerm(call) && termAfter(call) > term) ||
         (call.member === leader && call.after.volatile.role !== 'leader'),
     );
-  if (end === undefined) return undefined;
+  if (end === undefined) return [];
   const { member, id: event } = end;
   const ms = Math.round(end.at - won.at);
-  if (member === leader) return { kind: 'leader-gave-up', values: { leader, term, ms }, event };
+  if (member === leader) {
+    const gaveUp = fact('leader-gave-up', end, { leader, term, ms });
+    return end.event.type === 'timer' && startsElection(end)
+      ? [gaveUp, fact('leader-timed-out', end, { leader, name: end.event.name })]
+      : [gaveUp];
+  }
   const heard = calls.findLast(
     (call) =>
       call.id < end.id &&
@@ -46,7 +53,10 @@ function endOfLeadership(calls: readonly HandlerRan[], won: HandlerRan): WordedF
       call.event.from === leader,
   );
   const silence = Math.round(end.at - (heard ?? won).at);
-  return { kind: 'leader-challenged', values: { leader, term, member, ms: silence }, event };
+  return [
+    { kind: 'leader-challenged', values: { leader, term, member, ms: silence }, event },
+    ...earlyTimeout(calls, end, leader),
+  ];
 }
 
 /** Describes an election that had no winner. */
@@ -71,7 +81,10 @@ function failedElection(
     return [{ kind: 'too-few-votes', values, event: start.id }, ...refusedVote(inTerm, start)];
   }
   const values = { term, candidates: candidates.toSorted().join(', ') };
-  return [{ kind: 'split-vote', values, event: start.id }];
+  return [
+    { kind: 'split-vote', values, event: start.id },
+    ...fixedTimeout(calls.filter(startsElection)),
+  ];
 }
 
 /** Returns the latest start of the more common kind, so that a chance split vote is not blamed. */
@@ -86,9 +99,13 @@ function typicalElection(starts: readonly HandlerRan[]): HandlerRan | undefined 
 export function electionFacts(group: HealthyGroup): WordedFact[] {
   const calls = group.calls();
   const wins = calls.filter(winsElection);
-  const ends = wins.slice(-2).flatMap((won) => endOfLeadership(calls, won) ?? []);
+  const endings = wins.slice(-2).map((won) => endOfLeadership(calls, won));
+  const ends = endings.flat();
   if (wins.length > 2)
-    return [{ kind: 'leaders-replaced', values: { count: wins.length } }, ...ends.slice(-1)];
+    return [
+      { kind: 'leaders-replaced', values: { count: wins.length } },
+      ...(endings.findLast((facts) => facts.length > 0) ?? []),
+    ];
 
   const leader = group.latestLeader();
   const term = leader?.state.persistent.currentTerm;

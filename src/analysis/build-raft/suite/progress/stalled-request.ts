@@ -1,6 +1,9 @@
 /** Works out where a request is stuck in a healthy group. It has no influence on the verdict. */
 
-import { excessiveMatch } from '#analysis/build-raft/rules/causes/exchanges.ts';
+import { excessiveMatch, whyRejected } from '#analysis/build-raft/rules/causes/exchanges.ts';
+import { firstOf, messageOf, senderOf } from '#analysis/build-raft/rules/causes/history.ts';
+import { isEmpty, receivesSnapshot } from '#analysis/build-raft/rules/causes/messages.ts';
+import { stalledSnapshot } from '#analysis/build-raft/rules/causes/snapshots.ts';
 import { neverSaved } from '#analysis/build-raft/rules/causes/unsaved-entries.ts';
 import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
 import type { Member } from '#analysis/build-raft/simulator/member.ts';
@@ -13,11 +16,13 @@ import {
   missingReplicationField,
 } from '#analysis/build-raft/suite/progress/missing-field.ts';
 import { electionFacts } from '#analysis/build-raft/suite/progress/stalled-election.ts';
-import { stalledSnapshot } from '#analysis/build-raft/suite/progress/stalled-snapshot.ts';
 import { assertDefined } from '#base/assert.ts';
 import type { ClientRequest } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
 import type { Fact, Violation } from '#protocol/build-raft/verdict.ts';
+
+/** This many similar messages in a row show that the leader is stuck. */
+const REPEATS = 20;
 
 /** Returns the last index up to which a member's log agrees with the leader's. */
 function agreedIndex(member: Member, leader: Member): number {
@@ -31,9 +36,28 @@ function whyBehind(
   leader: Member,
   agreed: number,
 ): readonly Fact[] {
-  const last = group.calls().findLast((call) => call.member === leader.id);
-  const excess = last === undefined ? [] : excessiveMatch(group.cluster, last, member.id);
-  return excess.length > 0 ? excess : stalledSnapshot(group, member, leader, agreed);
+  const { cluster } = group;
+  const calls = group.calls();
+  const last = calls.findLast((call) => call.member === leader.id);
+  if (last === undefined) return [];
+  const own = calls.filter((call) => call.member === member.id);
+  const reply = calls.findLast(
+    ({ member: id, event }) =>
+      id === leader.id && event.type === 'message' && event.from === member.id,
+  );
+  const request = reply && senderOf(cluster, reply);
+  const previous = (call: HandlerRan): unknown => messageOf(call)?.['prevLogIndex'];
+  const recent = own.filter((call) => messageOf(call) !== undefined).slice(-REPEATS);
+  const always = (test: (call: HandlerRan) => boolean): boolean =>
+    recent.length === REPEATS && recent.every(test);
+  const isRepeated = request && always((call) => previous(call) === previous(request));
+  const values = { member: member.id, count: REPEATS };
+  return firstOf(
+    excessiveMatch(cluster, last, member.id),
+    stalledSnapshot(last, member.id, agreed, own.findLast(receivesSnapshot)),
+    reply && isRepeated ? whyRejected(cluster, { request, reply }) : [],
+    always(isEmpty) ? [fact('entries-not-sent', last, values)] : [],
+  );
 }
 
 /** Describes why a member has not applied the entry at `index` of the leader's log. */

@@ -1,0 +1,44 @@
+/** Reads a message by its shape, so that a solution's own message types are understood too. */
+
+import { messageOf } from '#analysis/build-raft/rules/causes/history.ts';
+import type { Snapshot } from '#protocol/build-raft/handler.ts';
+import type { HandlerRan } from '#protocol/build-raft/run.ts';
+
+const partsOf = (call: HandlerRan): unknown[] => Object.values(messageOf(call) ?? {});
+
+const isSnapshot = (part: unknown): part is Snapshot =>
+  typeof part === 'object' &&
+  part !== null &&
+  'store' in part &&
+  'index' in part &&
+  typeof part.index === 'number' &&
+  'term' in part &&
+  typeof part.term === 'number';
+
+export const receivedSnapshot = (call: HandlerRan): Snapshot | undefined =>
+  partsOf(call).find(isSnapshot);
+
+export const receivesSnapshot = (call: HandlerRan): boolean =>
+  messageOf(call)?.type === 'InstallSnapshot' || receivedSnapshot(call) !== undefined;
+
+/** Whether a call's message has no room for entries or a snapshot. */
+export const isBare = (call: HandlerRan): boolean =>
+  partsOf(call).every((part) => typeof part !== 'object' || part === null) &&
+  messageOf(call)?.['prevLogIndex'] === undefined;
+
+/** Whether a call's message has neither entries nor a snapshot. */
+export const isEmpty = (call: HandlerRan): boolean =>
+  partsOf(call).every((part) => typeof part !== 'object' || Object.keys(part ?? {}).length === 0);
+
+/** Finds a field of a call's message, other than its term, that has this value. */
+export const fieldWith = (call: HandlerRan, value: number): string | undefined =>
+  Object.entries(messageOf(call) ?? {}).find(([key, own]) => key !== 'term' && own === value)?.[0];
+
+/** Returns the last index that a standard AppendEntries shows to match the leader's log. */
+export function coveredBy(call: HandlerRan): number | undefined {
+  const message = messageOf(call);
+  const [previous, entries] = [message?.['prevLogIndex'], message?.['entries']];
+  return typeof previous === 'number' && Array.isArray(entries)
+    ? previous + entries.length
+    : undefined;
+}
