@@ -137,10 +137,10 @@ const entersTerm: CallTest = ({ before, after }) =>
 const keptField = allOf(
   inNext(
     (call, { member, term }) => call.member === member && termAfter(call) === term,
-    allOf(newTerm, wrote('volatile.', 'omission'), wrote('persistent.votedFor', 'omission')),
+    top(7, wrote('persistent.currentTerm', 'reset')),
   ),
   top(2, wrote('volatile.extra.{field}', 'value')),
-  top(2, context),
+  top(1, context),
 );
 
 const restart = inLatest(({ event }) => event.type === 'start', wrote('persistent.'));
@@ -205,7 +205,7 @@ export const FINDERS: FinderTable<Record<FactKind, unknown>> = {
   'earlier-vote': allOf(
     inLast(
       (call, values) => call.member === values['leader'] && entersTerm(call, values),
-      allOf(newTerm, victory, wrote('persistent.votedFor', 'omission')),
+      allOf(top(3, newTerm), top(5, wrote('volatile.role', 'reset'))),
     ),
     context,
   ),

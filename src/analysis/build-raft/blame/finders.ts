@@ -39,6 +39,8 @@ const DOUBTS = {
   /** A statement that is missing next to it, or next to the call of its function. */
   omission: ({ callers, neighbors }) =>
     interleave(callers.slice(0, 1), neighbors.slice(0, NEIGHBORS)),
+  /** A statement that is missing anywhere in its function. */
+  reset: ({ neighbors }) => neighbors,
 } satisfies Record<string, (site: Site) => readonly number[]>;
 
 export type Doubt = keyof typeof DOUBTS;
