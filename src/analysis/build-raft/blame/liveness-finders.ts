@@ -62,6 +62,8 @@ export const stuckExchange = allOf(
 export const isMessage: CallTest = ({ event }) => event.type === 'message';
 const raisesMatch: CallTest = ({ before, after }) =>
   JSON.stringify(before.volatile.matchIndex) !== JSON.stringify(after.volatile.matchIndex);
+const learnsLeader: CallTest = ({ before, after }, { leader }) =>
+  before.volatile.leaderId !== leader && after.volatile.leaderId === leader;
 const isSuccess: CallTest = (call) => messageOf(call)?.['success'] === true;
 
 /** Finds the place where a call ended up, for a step that it should have taken there. */
@@ -109,7 +111,10 @@ export const LIVENESS_FINDERS: FinderTable<typeof LIVENESS> = {
     lacking('ctx.setTimer', allOf(victory, called('cancelTimer', 'omission'))),
     context,
   ),
-  'timer-not-renewed': 'context',
+  'timer-not-renewed': allOf(
+    lacking('ctx.setTimer', top(6, wrote('persistent.votedFor', 'reset'))),
+    context,
+  ),
   'follower-keeps-sending': allOf(sent('occasion'), expiredTimer, branch),
   'elections-without-winner': 'summary',
   'term-ignored': skipped('currentTerm'),
@@ -124,9 +129,15 @@ export const LIVENESS_FINDERS: FinderTable<typeof LIVENESS> = {
   ),
   'leaders-replaced': 'summary',
   'leader-gave-up': allOf(wrote('volatile.role', 'acceptance'), expiredTimer, leaderTimers),
-  'leader-timed-out': 'context',
+  'leader-timed-out': allOf(
+    context,
+    inLatest(becomesLeader, top(6, wrote('volatile.role', 'reset'))),
+  ),
   'leader-challenged': either(wrongRejection, timedOut),
-  'timer-not-reset': 'context',
+  'timer-not-reset': allOf(
+    lacking('ctx.setTimer', inLatest(learnsLeader, wrote('volatile.leaderId', 'omission'))),
+    context,
+  ),
   'leader-silent': 'context',
   'term-not-shared': inLatest(isMessage, skipped('currentTerm')),
 
