@@ -33,15 +33,6 @@ export const englishCheckRaft = defineNamespace('check-raft', {
   stopped: 'The check was stopped',
   timedOut: (seconds: number) =>
     `it took more than ${seconds} s. Use --timeout to allow more time.`,
-  tooSlow:
-    'the code ran out of time. If the machine was busy, try again. Otherwise, look for an ' +
-    'endless loop or a very slow operation.',
-  lastLine: (line: number) => `It was running line ${line}.`,
-  noAnswer: (seconds: number) =>
-    `the program did not answer within ${seconds} s. If the machine was busy, try again. ` +
-    'Otherwise, look for an endless loop, and flush after every line.',
-  lastCall: (member: string, event: string) =>
-    `The call was for ${member}, with the event ${event}`,
   score: (score: number, max: number) => `Score: ${score} of ${max}`,
   failedTests: 'Failed tests',
   unfinished: 'This test did not finish.',

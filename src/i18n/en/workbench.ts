@@ -174,7 +174,7 @@ export const englishWorkbench = defineNamespace('workbench', {
       command: 'Your program could not be started',
     },
     workerFailures: {
-      hung: 'The tests ran out of time, so there is no result. If your computer was busy, run them again. Otherwise, look for an endless loop or a very slow operation in your code.',
+      hung: 'The tests stopped responding. Look for an endless loop or a very slow operation in your code, which is unchanged.',
       died: 'The tests stopped unexpectedly. The browser may have run out of memory, or a download may have failed. Your code is unchanged, so you can try again.',
     },
   },

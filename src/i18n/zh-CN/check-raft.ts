@@ -27,11 +27,6 @@ export const messages: typeof englishCheckRaft = {
   notGraded: '以下条目未能完成评分：',
   stopped: '检查已中止',
   timedOut: (seconds) => `用时超过 ${seconds} 秒。可以用 --timeout 放宽时限。`,
-  tooSlow: '代码运行超时。如果刚才机器很忙，请重试；否则请检查是否有死循环或很慢的操作。',
-  lastLine: (line) => `当时正在执行第 ${line} 行。`,
-  noAnswer: (seconds) =>
-    `程序在 ${seconds} 秒内没有响应。如果刚才机器很忙，请重试；否则请检查是否有死循环，并在每行输出之后刷新缓冲区。`,
-  lastCall: (member, event) => `这次调用针对 ${member}，事件是 ${event}`,
   score: (score, max) => `得分：${score}（满分 ${max}）`,
   failedTests: '未通过的测试',
   unfinished: '这项测试没有运行完。',

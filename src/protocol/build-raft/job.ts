@@ -5,14 +5,12 @@ import type { LanguageConnection } from '#protocol/build-raft/language.ts';
 import type { LiveOptions, LiveCommand, LiveUpdate } from '#protocol/build-raft/live.ts';
 import type { CheckOptions, CheckProgress, CheckResult } from '#protocol/build-raft/verdict.ts';
 
-/** No verdict: the worker ran out of time (`hung`), or it crashed or could not be loaded. */
+/** The worker stopped reporting and was terminated, or it crashed or could not be loaded. */
 export interface WorkerFailure {
   readonly type: 'worker-failed';
   readonly reason: 'hung' | 'died';
   /** The browser's error message, which may be empty. */
   readonly detail: string;
-  /** The line of the solution that was running when its time ran out, if it is known. */
-  readonly line?: number | undefined;
 }
 
 export interface LoadFailure {

@@ -1,7 +1,7 @@
 /** The sandbox's limits, and the fixed texts with which it reports them. */
 
 export const MEMORY_MIB = 64;
-/** The time for one call, after which the check ends without a verdict. */
+/** The real time for one call, in the sandbox or in an external program. */
 export const CALL_SECONDS = 10;
 
 /**
@@ -10,7 +10,6 @@ export const CALL_SECONDS = 10;
  */
 export const LIMIT_DETAILS = {
   time: 'The code may contain an endless loop.',
-  // Only failure files of earlier releases contain the next two.
   deadline: `The code ran for more than ${CALL_SECONDS} seconds. Look for a slow operation, such as searching a huge array.`,
   budget:
     'The handlers together took far longer than Raft needs. Look for slow work that many calls repeat.',

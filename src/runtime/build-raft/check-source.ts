@@ -3,7 +3,6 @@
 import { checkSolution } from '#analysis/build-raft/check.ts';
 import type { CheckOutcome } from '#protocol/build-raft/job.ts';
 import type { CheckOptions, CheckProgress } from '#protocol/build-raft/verdict.ts';
-import { unlessOutOfTime } from '#runtime/build-raft/deadline/out-of-time.ts';
 import {
   watchedProgram,
   type Heartbeat,
@@ -19,7 +18,7 @@ export interface CheckRequest {
   readonly hang: KnownHang;
 }
 
-async function runCheck(
+export async function checkSource(
   { source, options, hang }: CheckRequest,
   onProgress: (progress: CheckProgress) => void,
   onHeartbeat: (heartbeat: Heartbeat) => void,
@@ -35,8 +34,8 @@ async function runCheck(
   for (let reportedAt = -Infinity; ;) {
     const next = check.next();
     if (next.done === true) {
-      // Reading the variables can run the solution's code, which may hang.
-      const isWanted = next.value.failure !== undefined;
+      // Reading the variables can run the solution's code, which may be what hung.
+      const isWanted = next.value.failure !== undefined && hang.call === undefined;
       if (isWanted) onHeartbeat({ call: lastCall, isExact: true });
       const changedVariables = isWanted ? loaded.changedVariables() : [];
       return { type: 'checked', result: next.value, changedVariables };
@@ -47,5 +46,3 @@ async function runCheck(
     onProgress(next.value);
   }
 }
-
-export const checkSource: typeof runCheck = (...args) => unlessOutOfTime(() => runCheck(...args));

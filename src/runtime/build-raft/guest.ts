@@ -3,7 +3,6 @@
 import { LIMIT_DETAILS } from '#protocol/build-raft/limits.ts';
 import { misplacedField } from '#runtime/build-raft/answer/check-state.ts';
 import { ProblemError, shorten } from '#runtime/build-raft/answer/problem.ts';
-import { OutOfTimeError } from '#runtime/build-raft/deadline/out-of-time.ts';
 import type { Repair } from '#runtime/build-raft/quickjs/data-reader.ts';
 import {
   GuestError,
@@ -290,15 +289,11 @@ export class Guest {
     return framesIn(this.#text('stack'));
   }
 
-  /**
-   * Explains an error that came out of `Machine.run`.
-   * @throws OutOfTimeError, after which the sandbox cannot be used
-   */
+  /** Explains an error that came out of `Machine.run`. */
   explain(error: unknown): ProblemError {
-    const { isFull, isInterrupted, isOutOfTime } = this.machine;
+    const { isFull, isInterrupted } = this.machine;
     const thrown = error instanceof GuestError ? this.#inspect(error.thrown) : undefined;
     const position = positionIn(thrown?.stack ?? '');
-    if (isOutOfTime) throw new OutOfTimeError(position.line);
     let problem: ProblemError;
     if (isFull) {
       problem = new ProblemError('out-of-memory', LIMIT_DETAILS.memory);

@@ -3,7 +3,6 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { newMember } from '#analysis/build-raft/simulator/member.ts';
 import { sampleSize, sampleEvery, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import type { HandlerCall, Json, RaftState } from '#protocol/build-raft/handler.ts';
-import { OutOfTimeError } from '#runtime/build-raft/deadline/out-of-time.ts';
 import { loadProgram } from '#runtime/build-raft/load-program.ts';
 
 const { state: INITIAL, peers } = newMember('s1', ['s1', 's2', 's3']);
@@ -297,7 +296,7 @@ it('stops a loop whose time goes into built-in functions', FULL_RUN_ONLY, async 
   const usage = vi.spyOn(process, 'cpuUsage');
   usage.mockImplementation(() => ({ user: 1000 * now, system: 0 }));
   onTestFinished(() => usage.mockRestore());
-  expect(() => problemOf(0)).toThrow(new OutOfTimeError(3));
+  expect(problemOf(0)).toMatchObject({ kind: 'too-slow', line: 3 });
 });
 
 it('allows a handler that does far more work than Raft needs', async () => {

@@ -136,7 +136,6 @@ export const chineseSandboxProblems: Readonly<Record<string, string>> = {
   // Programs in other languages
   'the program wrote {line}, which is not JSON. Use standard error for other output':
     '程序输出了 {line}，这不是 JSON。其他输出请写到标准错误',
-  // Only in failure files of earlier releases
   'no answer within {seconds} s. Check for an endless loop, and flush after every line':
     '{seconds} 秒内没有响应。请检查是否有死循环，并在每行输出之后刷新缓冲区',
 };

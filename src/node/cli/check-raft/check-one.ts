@@ -4,7 +4,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 
 import { checkSolution } from '#analysis/build-raft/check.ts';
 import type { CheckArguments } from '#node/cli/check-raft/arguments.ts';
-import { ExternalProgram, NoAnswerError } from '#node/cli/check-raft/external-program.ts';
+import { ExternalProgram } from '#node/cli/check-raft/external-program.ts';
 import type { SandboxThread } from '#node/cli/check-raft/sandbox-thread.ts';
 import type { Solution } from '#node/cli/check-raft/solution-files.ts';
 import { progressLine } from '#node/cli/check-raft/text-output.ts';
@@ -19,11 +19,10 @@ import {
 import { invocationOf } from '#node/cli/subcommand.ts';
 import type { SavedFailure } from '#protocol/build-raft/failure-file.ts';
 import type { CheckOutcome } from '#protocol/build-raft/job.ts';
-import { CALL_SECONDS } from '#protocol/build-raft/limits.ts';
+import { LIMIT_DETAILS } from '#protocol/build-raft/limits.ts';
 import type { CheckProgress, Failure, TestTally } from '#protocol/build-raft/verdict.ts';
 
 const CLEAR_LINE = '\r\u001b[K';
-const EVENT_CHARACTERS = 300;
 
 function showProgress(text: string): void {
   if (process.stderr.isTTY) process.stderr.write(CLEAR_LINE + text);
@@ -57,7 +56,10 @@ class Check {
     try {
       verdict = await this.#check(sandbox);
     } catch (error) {
-      verdict = this.#interrupted(error);
+      verdict =
+        error instanceof TimeLimitError
+          ? this.#stopped(this.args.labels.timedOut(this.args.timeoutSeconds))
+          : this.#internalError(error);
     }
     showProgress('');
     if (verdict.status !== 'passed' && this.#stderr !== undefined)
@@ -75,10 +77,7 @@ class Check {
     if (outcome.type === 'load-error') return errorVerdict(outcome.error, this.#setting);
     if (outcome.type === 'worker-failed') {
       if (outcome.reason === 'died') return this.#internalError(outcome.detail);
-      const { tooSlow, lastLine } = this.args.labels;
-      return this.#stopped(
-        outcome.line === undefined ? tooSlow : `${tooSlow}\n${lastLine(outcome.line)}`,
-      );
+      return this.#stopped(LIMIT_DETAILS.deadline);
     }
     const { result, changedVariables } = outcome;
     this.#save(result.failure, changedVariables);
@@ -120,16 +119,6 @@ class Check {
     if (endedTests(progress.tests) >= endedTests(this.#tests)) this.#tests = progress.tests;
     showProgress(progressLine(progress, this.args.labels));
   };
-
-  #interrupted(error: unknown): Verdict {
-    const { labels, timeoutSeconds } = this.args;
-    if (error instanceof TimeLimitError) return this.#stopped(labels.timedOut(timeoutSeconds));
-    if (!(error instanceof NoAnswerError)) return this.#internalError(error);
-    const { call } = error;
-    const place =
-      call && labels.lastCall(call.id, JSON.stringify(call.event).slice(0, EVENT_CHARACTERS));
-    return this.#stopped([labels.noAnswer(CALL_SECONDS), place ?? []].flat().join('\n'));
-  }
 
   #stopped(error: string): Verdict {
     return { status: 'error', ...this.#setting.subject, stepsPassed: 0, error, stopped: true };

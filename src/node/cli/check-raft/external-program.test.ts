@@ -3,11 +3,7 @@ import { expect, it } from 'vitest';
 
 import { newMember } from '#analysis/build-raft/simulator/member.ts';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
-import {
-  ExternalProgram,
-  NoAnswerError,
-  withSecondChance,
-} from '#node/cli/check-raft/external-program.ts';
+import { ExternalProgram, withSecondChance } from '#node/cli/check-raft/external-program.ts';
 import type { PipeResponse } from '#node/cli/check-raft/pipe-worker.ts';
 import type { HandlerCall } from '#protocol/build-raft/handler.ts';
 
@@ -91,19 +87,12 @@ it('stops a program that hangs, with the processes that it started', FULL_RUN_ON
     const [effect] = forked.type === 'ok' ? forked.effects : [];
     const pids = effect?.type === 'debug' ? effect.text.split(' ') : [];
     expect(pids.map(isAlive)).toEqual([true, true]);
-    expect(() => program.call(timer('hang'))).toThrow(NoAnswerError);
+    const hung = program.call(timer('hang'));
+    expect(hung).toMatchObject({ problem: { kind: 'too-slow' } });
+    expect(program.call(timer('hang'))).toBe(hung);
     await expect
       .poll(() => pids.map(isAlive), { timeout: PATIENCE_MILLIS })
       .toEqual([false, false]);
-  } finally {
-    program.dispose();
-  }
-});
-
-it('does not blame a program whose handshake is late after a restart', async () => {
-  const { program } = await ExternalProgram.load(node('setInterval(() => {}, 1000)'), 1);
-  try {
-    expect(() => program.call(timer('any'))).toThrow(NoAnswerError);
   } finally {
     program.dispose();
   }

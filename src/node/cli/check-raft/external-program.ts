@@ -99,22 +99,19 @@ export function withSecondChance(pipe: Pipe): Pipe {
   };
 }
 
-/** The program's work cannot be counted, and it may only be slow, so this is not a failure. */
-export class NoAnswerError extends Error {
-  /** @param call undefined if the handshake was late */
-  constructor(readonly call?: HandlerCall) {
-    super('The program did not answer in time.');
-  }
-}
-
 export class ExternalProgram implements Program {
   /** The last lines that the latest process wrote to standard error. Known once it has stopped. */
   stderr: readonly string[] = [];
   manualDisk = false;
   #isRunning = false;
+  /** The last call that timed out. The program is a pure function, so it would time out again. */
+  #late: { readonly line: string; readonly result: HandlerResult } | undefined;
   readonly #onExit = (): void => this.#stop();
 
-  private constructor(private readonly pipe: Pipe) {
+  private constructor(
+    private readonly pipe: Pipe,
+    private readonly timeoutMillis: number,
+  ) {
     process.once('exit', this.#onExit);
   }
 
@@ -126,31 +123,24 @@ export class ExternalProgram implements Program {
   ): Promise<{ readonly program: ExternalProgram; readonly error: LoadError | undefined }> {
     const program = new ExternalProgram(
       withSecondChance(await openPipe(command, timeoutMillis, place)),
+      timeoutMillis,
     );
-    let detail: string | undefined;
-    try {
-      detail = program.#start();
-    } catch (error) {
-      if (!(error instanceof NoAnswerError)) throw error;
-      detail = `the program did not write and flush ${HANDSHAKE} within ${timeoutMillis / 1000} s`;
-    }
+    const detail = program.#start();
     return { program, error: detail === undefined ? undefined : { kind: 'command', detail } };
   }
 
-  /** @throws NoAnswerError */
   call(call: HandlerCall): HandlerResult {
+    const line = JSON.stringify(call);
+    if (line === this.#late?.line) return this.#late.result;
     const detail = this.#isRunning ? undefined : this.#start();
     if (detail !== undefined) return { type: 'error', problem: { kind: 'exited', detail } };
-    const response = this.pipe.request({ type: 'call', line: JSON.stringify(call) });
-    if (response.type === 'late') {
-      this.#stop();
-      throw new NoAnswerError(call);
-    }
+    const response = this.pipe.request({ type: 'call', line });
     const answer = response.type === 'line' ? parseLine(response.line) : undefined;
     const result: HandlerResult =
       answer === undefined
         ? { type: 'error', problem: this.#problemOf(response) }
         : validateAnswer(call, answer);
+    if (response.type === 'late') this.#late = { line, result };
     if (result.type === 'ok') return result;
     // After these, the next line of output may not be the answer to the next call.
     if (answer === undefined || result.problem.kind === 'invalid-answer') this.#stop();
@@ -178,8 +168,9 @@ export class ExternalProgram implements Program {
     this.#stop();
     if (response.type === 'line')
       return `the program's first line must be ${HANDSHAKE}, not ${quote(response.line)}`;
-    if (response.type === 'late') throw new NoAnswerError();
-    return this.#problemOf(response).detail;
+    return response.type === 'late'
+      ? `the program did not write and flush ${HANDSHAKE} within ${this.timeoutMillis / 1000} s`
+      : this.#problemOf(response).detail;
   }
 
   #stop(): void {
@@ -190,11 +181,15 @@ export class ExternalProgram implements Program {
     this.stderr = text === '' ? [] : text.split(/\r?\n/).slice(-STDERR_LINES);
   }
 
-  #problemOf(response: Exclude<PipeResponse, { type: 'late' }>): HandlerProblem {
+  #problemOf(response: PipeResponse): HandlerProblem {
     switch (response.type) {
       case 'line': {
         const detail = `the program wrote ${quote(response.line)}, which is not JSON. Use standard error for other output`;
         return { kind: 'invalid-answer', detail };
+      }
+      case 'late': {
+        const detail = `no answer within ${this.timeoutMillis / 1000} s. Check for an endless loop, and flush after every line`;
+        return { kind: 'too-slow', detail };
       }
       case 'invalid':
         return { kind: 'invalid-answer', detail: response.detail };

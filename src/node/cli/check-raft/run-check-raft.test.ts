@@ -135,11 +135,11 @@ it(
     file('slow/b.js', USURPER.replace("ctx.setTimer('go', 100);", search));
     file('slow/c.ts', CORRECT);
     expect(await runJson(join(folder, 'slow'), '--step', '1', '--seeds', '1')).toMatchObject({
-      status: 2,
+      status: 1,
       json: {
         results: [
           { rule: 'election-safety' },
-          { status: 'error', stopped: true },
+          { rule: 'resource-limit', events: [{ text: 's1 starts' }] },
           { status: 'passed' },
         ],
       },

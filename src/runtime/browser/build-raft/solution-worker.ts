@@ -6,7 +6,6 @@ import { assertDefined } from '#base/assert.ts';
 import type { LiveAnswer, LoadFailure } from '#protocol/build-raft/job.ts';
 import type { LiveCommand, LiveOptions } from '#protocol/build-raft/live.ts';
 import { checkSource } from '#runtime/build-raft/check-source.ts';
-import { unlessOutOfTime } from '#runtime/build-raft/deadline/out-of-time.ts';
 import { watchedProgram } from '#runtime/build-raft/deadline/watched-program.ts';
 import { loadTracedProgram } from '#runtime/build-raft/trace/traced-program.ts';
 import { prepareSource } from '#runtime/build-raft/source/prepare-source.ts';
@@ -22,20 +21,22 @@ const api = {
 
   check: checkSource,
 
-  startLive: (source: string, options: LiveOptions, onHeartbeat: () => void): Promise<LiveAnswer> =>
-    unlessOutOfTime<LiveAnswer>(async () => {
-      const loaded = await loadTracedProgram(source, onHeartbeat);
-      if (loaded.type === 'error') return { type: 'load-error', error: loaded.error };
-      live = new LiveRun(watchedProgram(loaded.program, {}, onHeartbeat), options);
-      return live.takeUpdate();
-    }),
+  async startLive(
+    source: string,
+    options: LiveOptions,
+    onHeartbeat: () => void,
+  ): Promise<LiveAnswer> {
+    const loaded = await loadTracedProgram(source, onHeartbeat);
+    if (loaded.type === 'error') return { type: 'load-error', error: loaded.error };
+    live = new LiveRun(watchedProgram(loaded.program, {}, onHeartbeat), options);
+    return live.takeUpdate();
+  },
 
-  command: (command: LiveCommand): Promise<LiveAnswer> =>
-    unlessOutOfTime(() => {
-      const run = assertDefined(live, 'a live cluster');
-      run.perform(command);
-      return run.takeUpdate();
-    }),
+  command(command: LiveCommand): LiveAnswer {
+    const run = assertDefined(live, 'a live cluster');
+    run.perform(command);
+    return run.takeUpdate();
+  },
 };
 
 export type SolutionApi = typeof api;

@@ -5,8 +5,7 @@ import { callOf, newMember } from '#analysis/build-raft/simulator/member.ts';
 import { nativeProgram } from '#analysis/build-raft/testing/native-program.ts';
 import type { HandlerCall, Program } from '#protocol/build-raft/handler.ts';
 import type { CheckOutcome } from '#protocol/build-raft/job.ts';
-import { checkSource } from '#runtime/build-raft/check-source.ts';
-import { unlessOutOfTime } from '#runtime/build-raft/deadline/out-of-time.ts';
+import { LIMIT_DETAILS } from '#protocol/build-raft/limits.ts';
 import { startStopwatch } from '#runtime/build-raft/deadline/stopwatch.ts';
 import { superviseCheck } from '#runtime/build-raft/deadline/supervise-check.ts';
 import { SILENT_TICKS_MAX, startWatchdog } from '#runtime/build-raft/deadline/watchdog.ts';
@@ -51,78 +50,58 @@ async function supervise(
     attempts++;
     const watched = watchedProgram(program, known, onHeartbeat);
     const steps = checkSolution(watched, { step: 1, baseSeed: 1, seeds: 1 });
-    return unlessOutOfTime((): CheckOutcome => {
-      try {
-        let step = steps.next();
-        while (step.done !== true) step = steps.next();
-        return { type: 'checked', result: step.value, changedVariables: [] };
-      } catch (error) {
-        if (error !== hang) throw error;
-        return HUNG;
-      }
-    });
+    try {
+      let step = steps.next();
+      while (step.done !== true) step = steps.next();
+      return Promise.resolve({ type: 'checked', result: step.value, changedVariables: [] });
+    } catch (error) {
+      if (error !== hang) throw error;
+      return Promise.resolve(HUNG);
+    }
   }, clock);
-  if (outcome.type !== 'checked') return { verdict: 'none', attempts };
-  const { failure, tests } = outcome.result;
-  const isComplete = tests.every(({ passed, planned }) => passed === planned);
-  return { verdict: failure?.violation.rule ?? (isComplete ? 'passed' : 'incomplete'), attempts };
+  if (outcome.type !== 'checked') throw new Error(`no verdict: ${outcome.type}`);
+  return { failure: outcome.result.failure, attempts };
 }
 
 it.each([
-  ['an early call', 1, 1],
-  ['a late call', 3, 2],
-])('gives no verdict if %s hangs', async (_, term, attempts) => {
-  expect(
-    await supervise(({ state }) => (state.persistent.currentTerm === term ? Infinity : 0.1)),
-  ).toEqual({ verdict: 'none', attempts });
+  ['an early call', 1, 2],
+  ['a late call', 3, 3],
+])('blames %s that hangs', async (_, term, expectedAttempts) => {
+  const { failure, attempts } = await supervise(({ state }) =>
+    state.persistent.currentTerm === term ? Infinity : 0.1,
+  );
+  expect(attempts).toBe(expectedAttempts);
+  expect(failure?.violation).toMatchObject({
+    rule: 'resource-limit',
+    problem: { detail: LIMIT_DETAILS.deadline },
+  });
+  expect(failure?.isUnrepeatable).toBeUndefined();
+  expect(failure?.run.events.at(-1)).toMatchObject({
+    before: { persistent: { currentTerm: term } },
+  });
 });
 
-it('gives no verdict if all calls are slow, although each is within its limit', async () => {
-  expect(await supervise(() => 5000, 1, 'real')).toEqual({ verdict: 'none', attempts: 1 });
+it('stops calls that are all slow, although each is within its limit', async () => {
+  const { failure } = await supervise(() => 5000);
+  expect(failure?.violation.problem?.detail).toBe(LIMIT_DETAILS.budget);
+  expect(failure?.eventsBeforeShrinking).toBe(8);
 });
 
 it('tolerates a machine that is a hundred times as slow', async () => {
-  expect(await supervise(() => 10)).toEqual({ verdict: 'passed', attempts: 1 });
+  expect(await supervise(() => 10)).toEqual({ failure: undefined, attempts: 1 });
 });
 
 it('does not count the time that other programs use', async () => {
-  expect(await supervise(() => 5000, 0.001)).toEqual({ verdict: 'passed', attempts: 1 });
+  expect(await supervise(() => 5000, 0.001)).toEqual({ failure: undefined, attempts: 1 });
 });
 
 it.each([
-  [1, 'passed'],
-  [2, 'none'],
-])(
-  'repeats the check once if a call times out %i times in real time',
-  async (timeouts, verdict) => {
-    let left = timeouts;
-    const millisOf = (): number => (left-- > 0 ? Infinity : 0.1);
-    expect(await supervise(millisOf, 1, 'real')).toEqual({ verdict, attempts: 2 });
-  },
-);
-
-/** Checks a solution in the sandbox, on a clock that advances whenever it is read. */
-function checkInSandbox(source: string, millisPerReading: number): Promise<CheckOutcome> {
-  let now = 0;
-  vi.spyOn(performance, 'now').mockImplementation(() => (now += millisPerReading));
-  shareProcessor(1);
-  const handlers = 'export function onTimer() {} export function onMessage() {}';
-  const options = { step: 1, baseSeed: 1 } as const;
-  const ignore = (): void => undefined;
-  return checkSource({ source: `${source}\n${handlers}`, options, hang: {} }, ignore, ignore);
-}
-
-it.each([
-  ['a handler', 'export function onStart() {\n  for (let i = 0; i < 40000; i++);\n}'],
-  ['top-level code', 'export function onStart() {}\nfor (let i = 0; i < 40000; i++);'],
-])('gives no verdict if the clock interrupts %s, and names the line', async (_, source) => {
-  expect(await checkInSandbox(source, 3000)).toEqual({ ...HUNG, line: 2 });
-});
-
-it('finds an endless loop by its work, on a clock that stands still', async () => {
-  expect(await checkInSandbox('export function onStart() { for (;;); }', 0)).toMatchObject({
-    result: { failure: { violation: { rule: 'resource-limit' } } },
-  });
+  [1, undefined],
+  [2, 'resource-limit'],
+])('judges a call that times out %i times in real time', async (timeouts, rule) => {
+  let left = timeouts;
+  const { failure } = await supervise(() => (left-- > 0 ? Infinity : 0.1), 1, 'real');
+  expect(failure?.violation.rule).toBe(rule);
 });
 
 it.each<[string, number, Heartbeat, number]>([
@@ -142,7 +121,7 @@ it.each<[string, number, Heartbeat, number]>([
   expect(onSilence).toHaveBeenCalledOnce();
 });
 
-it('does not repeat a check that went silent outside the solution', async () => {
+it('does not blame a call that has returned', async () => {
   const outcome = await superviseCheck((known, onHeartbeat) => {
     expect(known).toEqual({});
     const call = callOf(newMember('s1', ['s1', 's2', 's3']), 1, { type: 'start' }, undefined);
@@ -152,11 +131,19 @@ it('does not repeat a check that went silent outside the solution', async () => 
   expect(outcome).toBe(HUNG);
 });
 
+it('reports top-level code that hangs as a load error', async () => {
+  const outcome = await superviseCheck((_, onHeartbeat) => {
+    onHeartbeat({ call: 0, isExact: true });
+    return Promise.resolve(HUNG);
+  }, 'processor');
+  expect(outcome).toMatchObject({ type: 'load-error', error: { kind: 'limit' } });
+});
+
 it.each([true, false])('gives up on a hang that it cannot avoid (exact: %s)', async (isExact) => {
   let attempts = 0;
   const outcome = await superviseCheck((_, onHeartbeat) => {
     onHeartbeat({ call: ++attempts, isExact });
     return Promise.resolve(HUNG);
-  }, 'real');
+  }, 'processor');
   expect([outcome, attempts]).toEqual([HUNG, 2]);
 });

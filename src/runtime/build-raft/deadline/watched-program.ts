@@ -1,8 +1,7 @@
 /** The worker's side of the deadline: reports its calls to the thread that can terminate it. */
 
-import type { Program } from '#protocol/build-raft/handler.ts';
-import { CALL_SECONDS } from '#protocol/build-raft/limits.ts';
-import { OutOfTimeError } from '#runtime/build-raft/deadline/out-of-time.ts';
+import type { HandlerResult, Program } from '#protocol/build-raft/handler.ts';
+import { CALL_SECONDS, LIMIT_DETAILS } from '#protocol/build-raft/limits.ts';
 import { startStopwatch } from '#runtime/build-raft/deadline/stopwatch.ts';
 
 /** A message for every call would slow down the check and the page. */
@@ -23,13 +22,14 @@ export interface Heartbeat {
   readonly hasReturned?: true;
 }
 
-/** The place at which an earlier attempt at the same check went silent. */
+/** What earlier attempts at the same check have found out. */
 export interface KnownHang {
   /** Every call from this one on is reported. */
   readonly notBefore?: number;
+  /** This call fails without being made. */
+  readonly call?: number;
 }
 
-/** Its calls throw an `OutOfTimeError` once they have taken too long together. */
 export function watchedProgram(
   program: Program,
   hang: KnownHang,
@@ -40,8 +40,10 @@ export function watchedProgram(
   let spentMillis = 0;
   const stopwatch = startStopwatch();
   const isExactNow = (): boolean => calls < EARLY_CALLS || calls >= (hang.notBefore ?? Infinity);
+  /** The call that was stopped. It fails again whenever the shrinker repeats it. */
+  let stopped: { readonly input: string; readonly result: HandlerResult } | undefined;
   const runawayCost = program.runawayCost?.bind(program);
-  return {
+  const watched: Program = {
     ...(runawayCost && { runawayCost }),
     manualDisk: program.manualDisk,
     reload() {
@@ -52,11 +54,19 @@ export function watchedProgram(
       if (isExactNow()) onHeartbeat({ ...heartbeat, hasReturned: true });
     },
     call(call, isTraced) {
-      calls++;
+      const stop = (detail: string): HandlerResult => {
+        const result = { type: 'error', problem: { kind: 'too-slow', detail } } as const;
+        stopped = { input: JSON.stringify(call), result };
+        // The shrinker must not try other calls, which may be just as slow.
+        delete watched.runawayCost;
+        return result;
+      };
+      if (++calls === hang.call) return stop(LIMIT_DETAILS.deadline);
+      if (stopped !== undefined && stopped.input === JSON.stringify(call)) return stopped.result;
       const budget = BUDGET_MILLIS + BUDGET_MILLIS_PER_CALL * calls;
       const isOverBudget = spentMillis > budget && stopwatch() > budget;
       // A traced call belongs to the report of a failure that has already been found.
-      if (isOverBudget && !isTraced) throw new OutOfTimeError();
+      if (isOverBudget && !isTraced && stopped === undefined) return stop(LIMIT_DETAILS.budget);
 
       const startedAt = performance.now();
       const isExact = isExactNow();
@@ -71,4 +81,5 @@ export function watchedProgram(
       return result;
     },
   };
+  return watched;
 }

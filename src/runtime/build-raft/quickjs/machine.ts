@@ -86,8 +86,6 @@ export class Machine {
   readonly reader: DataReader;
   /** The interrupts during the current `run`. QuickJS makes one per 10,000 jumps and calls. */
   interrupts = 0;
-  /** Whether the current `run` was interrupted by the clock, before its work reached the limit. */
-  isOutOfTime = false;
   #maxInterrupts = Infinity;
   #stopwatch = startStopwatch();
   #snapshot: Uint8Array | undefined;
@@ -146,7 +144,7 @@ export class Machine {
   }
 
   get isInterrupted(): boolean {
-    return this.isOutOfTime || this.interrupts > this.#maxInterrupts;
+    return this.interrupts > this.#maxInterrupts;
   }
 
   get hasPendingJob(): boolean {
@@ -159,7 +157,6 @@ export class Machine {
    */
   run<T>(maxInterrupts: number, task: () => T): T {
     this.interrupts = 0;
-    this.isOutOfTime = false;
     this.#maxInterrupts = maxInterrupts;
     this.reader.resetSize();
     let outcome: { readonly value: T } | { readonly error: unknown } | undefined;
@@ -243,7 +240,7 @@ export class Machine {
   #shouldInterrupt(): boolean {
     // The deadline is for loops around slow built-in functions, whose work QuickJS does not count.
     if (++this.interrupts === 1) this.#stopwatch = startStopwatch();
-    else if (!this.isInterrupted) this.isOutOfTime = this.#stopwatch() > 1000 * CALL_SECONDS;
+    else if (this.#stopwatch() > 1000 * CALL_SECONDS) this.#maxInterrupts = 0;
     return this.isInterrupted || this.isFull;
   }
 

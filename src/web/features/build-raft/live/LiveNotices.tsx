@@ -73,7 +73,7 @@ export function FailureNotice({ failure, onMarks }: FailureNoticeProps): JSX.Ele
   const text = useMessages(englishRunViewer);
   const translate = useProblemText();
   const isLoadError = failure.type === 'load-error';
-  const line = isLoadError ? failure.error.line : failure.line;
+  const line = isLoadError ? failure.error.line : undefined;
   return (
     <div className="live-notice live-notice-grave" role="alert">
       <strong>{text.live[isLoadError ? 'loadError' : failure.reason]}</strong>

@@ -75,17 +75,11 @@ function Outcome({
   const { tests } = useMessages(englishWorkbench);
   const translate = useProblemText();
   const { outcome, step, code } = check;
-  const lineButton = (line: number | undefined): JSX.Element | false =>
-    line !== undefined &&
-    actions.onGoToLine !== undefined && (
-      <Button onClick={() => actions.onGoToLine?.(line)}>{tests.goToLine(line)}</Button>
-    );
   if (outcome.type === 'worker-failed') {
     return (
       <div className="raft-verdict raft-failed">
         <p>{tests.workerFailures[outcome.reason]}</p>
         {outcome.detail !== '' && <pre>{outcome.detail}</pre>}
-        {lineButton(outcome.line)}
       </div>
     );
   }
@@ -95,7 +89,9 @@ function Outcome({
       <div className="raft-verdict raft-failed">
         <h3>{tests.loadErrors[kind]}</h3>
         <pre>{translate(detail)}</pre>
-        {lineButton(line)}
+        {line !== undefined && actions.onGoToLine !== undefined && (
+          <Button onClick={() => actions.onGoToLine?.(line)}>{tests.goToLine(line)}</Button>
+        )}
       </div>
     );
   }
