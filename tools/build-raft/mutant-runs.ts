@@ -7,6 +7,7 @@ import { Visitor, type ESTree } from 'vite';
 import { runTest, type RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { nativeProgram } from '#analysis/build-raft/testing/native-program.ts';
 import type { HandlerCall, HandlerResult, Program } from '#protocol/build-raft/handler.ts';
+import { validateAnswer } from '#runtime/build-raft/validate-answer.ts';
 import { insertProbes, parse } from './source-edits.ts';
 import type { Mutant } from './source-mutants.ts';
 
@@ -35,7 +36,7 @@ Object.assign(globalThis, {
   },
 });
 
-function withLoopLimit(source: string): Program {
+function withChecks(source: string): Program {
   const probes = new Map<ESTree.Node, string>();
   const limit = ({ body }: { body: ESTree.Node }): void =>
     void probes.set(body, 'mutantIterated()');
@@ -49,7 +50,11 @@ function withLoopLimit(source: string): Program {
   return {
     call(call) {
       iterations = 0;
-      return program.call(call, false);
+      const result = program.call(call, false);
+      // The sandbox rejects a malformed reply, which `nativeProgram` lets through.
+      const hasReply = result.type === 'ok' && result.effects.some(({ type }) => type === 'reply');
+      const validated = hasReply ? validateAnswer(call, result) : result;
+      return validated.type === 'error' ? validated : result;
     },
   };
 }
@@ -89,7 +94,7 @@ export class MutantRuns {
       throw new Error(`The original violates ${violation.rule} in ${test.id} with seed ${seed}.`);
 
     return (mutant, stopsStorms) => {
-      const program = this.#programs.get(mutant) ?? withLoopLimit(mutant.source);
+      const program = this.#programs.get(mutant) ?? withChecks(mutant.source);
       this.#programs.set(mutant, program);
       const differs = callsBySite[this.#sites.indexOf(mutant.node)]?.some(
         ({ call, result }) => !isDeepStrictEqual(program.call(call, false), result),

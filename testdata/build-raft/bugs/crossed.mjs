@@ -9,6 +9,7 @@ const manual = bugOf('lab-plain.ts', [
   'export const manualDisk = true;\nexport function onStart',
 ]);
 const background = bugOf('lab-async.ts');
+const preVote = bugOf('lab-pre-vote.ts');
 
 const STORE = '  let index = rpc.prevLogIndex;';
 const acceptsIf = (condition) => [
@@ -33,6 +34,8 @@ const SLOW = [
   'rejects-inside-snapshot',
   'background-accepts-inside-snapshot',
   'snapshot-within-log',
+  'probe-inside-snapshot-rejected',
+  'full-batch-of-earlier-term',
 ];
 
 /** Names the test that must catch these bugs. */
@@ -40,6 +43,23 @@ const caughtBy = (test, ...bugs) =>
   bugs.map((bug) => ({ ...bug, test, isSlow: SLOW.some((end) => bug.name.endsWith(end)) }));
 
 export default [
+  ...caughtBy(
+    'deposed-leaders',
+    preVote('step1-crossed-timer-lapses-while-leading', ["'leader') checkQuorum();", "'leader') return;"]),
+  ),
+  ...caughtBy(
+    'late-messages',
+    preVote('step2-crossed-late-rejection-goes-below-match', ['Math.max(progress.match, possibleMatch(rpc))', 'possibleMatch(rpc)']),
+  ),
+  ...caughtBy(
+    'figure-8',
+    preVote('step3-crossed-commits-full-batch-of-earlier-term', [' && termOf(index) === hard.currentTerm; index--', '; index--']),
+  ),
+  ...caughtBy(
+    'late-snapshot',
+    background('step6-crossed-background-installs-outdated-snapshot', ['snapshot.index > commitIndex', 'snapshot.index > baseIndex(raft)']),
+    plain('step6-crossed-installs-outdated-snapshot', [IS_NEWS, '  if (snapshot.index > snapshotIndex(raft)) {']),
+  ),
   ...caughtBy(
     'lagging-follower',
     plain(
@@ -55,6 +75,8 @@ export default [
   ),
   ...caughtBy(
     'matching-snapshot',
+    preVote('step6-crossed-probe-inside-snapshot-rejected', ['rpc.index < soft.commitIndex', 'false']),
+    preVote('step6-crossed-fresh-snapshot-discards-suffix', [' || termOf(snapshot.index) === snapshot.term', '']),
     plain('step6-crossed-accepts-inside-snapshot', acceptsIf(INSIDE)),
     plain(
       'step6-crossed-accepts-inside-snapshot-without-pipelining',

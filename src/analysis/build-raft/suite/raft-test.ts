@@ -20,7 +20,7 @@ export interface RaftTest {
   readonly needsManualDisk?: boolean;
   /** The default number of runs. */
   readonly seeds: number;
-  /** If given, a run's seed selects one of these in place of `sizes` and `play`. */
+  /** If given, a run's seed selects one of these in place of `sizes`, `maxLogs` and `play`. */
   readonly variants?: readonly Variant[];
   /** The measure that a test of step 7 reports to `onMeasured`. */
   readonly measure?: Measure;
@@ -37,7 +37,7 @@ export interface RaftTest {
   ): readonly string[] | undefined;
 }
 
-export type Variant = Pick<RaftTest, 'sizes' | 'play'>;
+export type Variant = Pick<RaftTest, 'sizes' | 'maxLogs' | 'play'>;
 
 /** Seeds 1, 2, 3, … go through the variants in order. */
 export function variantOf(test: RaftTest, seed: number): Variant {
@@ -64,7 +64,8 @@ export function runTest(
   const random = createPrng(seed, test.id);
   const variant = variantOf(test, seed);
   const size = elementAt(variant.sizes, random.nextBelow(variant.sizes.length));
-  const maxLog = test.maxLogs?.[random.nextBelow(test.maxLogs.length)];
+  const { maxLogs = test.maxLogs } = variant;
+  const maxLog = maxLogs?.[random.nextBelow(maxLogs.length)];
   const cluster = new Cluster(program, { step: test.step, size, maxLog, manualDisk });
   const simulation = new Simulation(cluster, seed);
   for (const member of cluster.ids) simulation.perform({ type: 'start', member });

@@ -20,7 +20,7 @@ import {
   snapshotForLeader,
   snapshotFromEarlierTerm,
 } from '#analysis/build-raft/suite/steps/leftovers.ts';
-import { overlappingEntries } from '#analysis/build-raft/suite/steps/overlap.ts';
+import { overlappingEntries, repeatedOverlaps } from '#analysis/build-raft/suite/steps/overlap.ts';
 import { randomFaults } from '#analysis/build-raft/suite/steps/random-faults.ts';
 import {
   compactAfterElection,
@@ -32,6 +32,7 @@ import {
   followerBehindSnapshot,
   lateSnapshot,
   matchingSnapshot,
+  outdatedSnapshot,
   restartFromSnapshot,
   retryAfterSnapshot,
 } from '#analysis/build-raft/suite/steps/snapshots.ts';
@@ -60,10 +61,16 @@ export const SNAPSHOT_TESTS: readonly RaftTest[] = [
       sizes: [3],
       play: directed((director) => snapshotFromEarlierTerm(director, deliveries)),
     })),
+    [5, 8].map((maxLog) => ({ sizes: [3], maxLogs: [maxLog], play: directed(outdatedSnapshot) })),
   ),
   withVariants(
     test('matching-snapshot', 24, [3], directed(matchingSnapshot)),
     repeated(12, { sizes: [3], play: directed(overlappingEntries) }),
+    [0, 1].map((shift) => ({
+      sizes: [3],
+      maxLogs: [4],
+      play: directed((director) => repeatedOverlaps(director, shift)),
+    })),
   ),
   test('conflicting-snapshot', 10, [5], directed(conflictingSnapshot)),
   withVariants(

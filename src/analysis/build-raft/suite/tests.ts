@@ -3,6 +3,7 @@
 import {
   duplicates,
   formerLeaders,
+  longTerms,
   reads,
   restarts,
 } from '#analysis/build-raft/suite/crossing/conditions.ts';
@@ -40,6 +41,7 @@ import {
   laggingFollower,
   lateConflict,
   lateMessages,
+  lateRejection,
   returningLeader,
 } from '#analysis/build-raft/suite/steps/replication.ts';
 import {
@@ -62,6 +64,8 @@ import type { Step } from '#protocol/build-raft/run.ts';
 import type { CheckOptions } from '#protocol/build-raft/verdict.ts';
 
 const ANY_SIZE = [3, 4, 5];
+/** More entries than the common limits on a batch, such as 64 and 100. */
+const LONG_LOG = 104;
 
 /** Injects no faults, so only the liveness check remains. */
 const noFaults: RaftTest['play'] = ({ cluster }) => cluster.ids;
@@ -82,12 +86,17 @@ export const TESTS: readonly RaftTest[] = [
   test(1, 'first-election', 2, ANY_SIZE, noFaults),
   test(1, 'rival-candidates', 150, ANY_SIZE, directed(rivalCandidates)),
   test(1, 'split-vote', 8, ANY_SIZE, directed(splitVote)),
-  test(1, 'deposed-leaders', 2, [3], directed(deposedLeaders)),
+  withVariants(
+    test(1, 'deposed-leaders', 2, [3], directed(deposedLeaders)),
+    crossed([[deposedLeaders, [3]]], [longTerms]),
+  ),
   test(1, 'changing-leaders', 30, ANY_SIZE, directed(shortLeaderships)),
   test(1, 'random-elections', 4, ANY_SIZE, randomFaults),
 
   test(2, 'first-writes', 1, [3], noFaults),
-  test(2, 'late-messages', 50, ANY_SIZE, directed(lateMessages)),
+  withVariants(test(2, 'late-messages', 50, ANY_SIZE, directed(lateMessages)), [
+    { sizes: [3], play: directed(lateRejection) },
+  ]),
   test(2, 'conflicting-logs', 80, [3, 3, 5], directed(conflictingLogs)),
   test(2, 'returning-leader', 6, [5], directed(returningLeader)),
   withVariants(
@@ -97,11 +106,13 @@ export const TESTS: readonly RaftTest[] = [
   test(2, 'partial-replication', 50, ANY_SIZE, directed(shortLeaderships)),
   // The shorter log comes first, because its failure is easier to read.
   test(2, 'late-conflict', 1, [3], conflictAfter(12)),
-  test(2, 'long-logs', 1, [3], conflictAfter(104)),
+  test(2, 'long-logs', 1, [3], conflictAfter(LONG_LOG)),
   test(2, 'random-writes', 4, ANY_SIZE, randomFaults),
 
   test(3, 'outdated-candidate', 50, [3, 3, 4, 5], directed(outdatedCandidate)),
-  test(3, 'figure-8', 70, [3, 3, 5], directed(figure8)),
+  withVariants(test(3, 'figure-8', 70, [3, 3, 5], directed(figure8)), [
+    { sizes: [3], play: directed((director) => figure8(director, LONG_LOG)) },
+  ]),
   test(3, 'one-eligible-candidate', 2, [3], directed(oneEligibleCandidate)),
   test(3, 'overtaken-candidate', 6, [3, 3, 5], directed(overtakenCandidate)),
   test(3, 'longer-log-lower-term', 12, [3], directed(longerLogLowerTerm)),

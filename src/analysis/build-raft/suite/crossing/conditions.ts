@@ -4,7 +4,8 @@
  */
 
 import type { Director } from '#analysis/build-raft/suite/director/director.ts';
-import { oneWay } from '#analysis/build-raft/suite/director/held-links.ts';
+import { bothWays, oneWay } from '#analysis/build-raft/suite/director/held-links.ts';
+import { runClocks } from '#analysis/build-raft/suite/director/run-clocks.ts';
 import { isLeader, isSaved, termOf } from '#analysis/build-raft/suite/public-state.ts';
 import { setDisks } from '#analysis/build-raft/suite/steps/disk.ts';
 import { outrunCommits } from '#analysis/build-raft/suite/steps/overlap.ts';
@@ -14,6 +15,9 @@ export type Condition = (director: Director) => void;
 
 /** The linearizability search is exponential in the number of unfinished requests. */
 const PENDING_MAX = 6;
+/** The longest election timeout that the contract allows, with a margin. */
+const LONG_TERM_MS = 2500;
+const EXCHANGE_INTERVAL_MS = 50;
 
 /** Messages arrive twice in a row, so each handler also meets a request that it has just served. */
 export const duplicates: Condition = ({ links }) => {
@@ -28,6 +32,22 @@ export const formerLeaders: Condition = (director) => {
     for (let left = director.dice.between(1, 2); left > 0; left--)
       director.serve(leader, director.except(leader), director.read(leader));
   }
+};
+
+/** Each leader keeps its voters until the timers that it set before its election have expired. */
+export const longTerms: Condition = ({ interludes, links, members, simulation }) => {
+  let latest = 0;
+  interludes.push(() => {
+    const leader = members.find((member) => isLeader(member) && termOf(member) > latest);
+    if (leader === undefined) return;
+    latest = termOf(leader);
+    const voters = members.filter((member) => termOf(member) === latest);
+    for (let ms = 0; ms < LONG_TERM_MS; ms += EXCHANGE_INTERVAL_MS) {
+      runClocks(simulation, [leader], EXCHANGE_INTERVAL_MS);
+      links.deliver(bothWays(leader, voters));
+    }
+    links.setAside();
+  });
 };
 
 /**

@@ -13,6 +13,50 @@ export function establish(director: Director, leader: Member, count: number): vo
   director.catchUp(leader);
 }
 
+/**
+ * Sends a write that overtakes the leader's waiting messages to these followers. Their replies stay
+ * held, and are rejections if the leader sends ahead.
+ */
+export function writeOutOfOrder(
+  director: Director,
+  leader: Member,
+  followers: readonly Member[],
+): void {
+  const { links, simulation } = director;
+  const countWaiting = (): number =>
+    simulation.network.held.filter(oneWay([leader], followers)).length;
+  const waiting = countWaiting();
+  director.write(leader);
+  // A needless heartbeat would take the write's place, and some followers never reject one.
+  if (countWaiting() === waiting) director.wake(leader);
+  for (const follower of followers) links.overtake(oneWay([leader], [follower]));
+}
+
+/** A rejection arrives after the follower has committed some of the entries that it asked for. */
+export function lateRejection(director: Director): void {
+  const { links } = director;
+  const [leader, follower] = [director.member(0), director.member(1)];
+  const [out, back] = [oneWay([leader], [follower]), oneWay([follower], [leader])];
+  establish(director, leader, 1);
+  links.deliver(everywhere);
+  for (let left = 2; left > 0; left--) {
+    director.write(leader);
+    director.wake(leader);
+  }
+  writeOutOfOrder(director, leader, [follower]);
+  const since = links.bookmark;
+  links.setAside(back);
+  const until = links.bookmark;
+  links.deliver(out, undefined, 1);
+  director.acknowledge(leader, [follower]);
+  links.setAside();
+  director.wake(leader);
+  links.deliver(out);
+  links.setAside();
+  links.replay(back, 2, until, since);
+  director.commit(leader, [follower]);
+}
+
 /** Acknowledgments arrive after further writes, and old messages arrive again. */
 export function lateMessages(director: Director): void {
   const { dice, links } = director;

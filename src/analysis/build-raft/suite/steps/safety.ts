@@ -37,8 +37,11 @@ export function oneEligibleCandidate(director: Director): Member[] {
   return [outdated, leader];
 }
 
-/** An entry of an earlier term reaches a majority, and can still be overwritten. */
-export function figure8(director: Director): void {
+/**
+ * An entry of an earlier term reaches a majority, and can still be overwritten.
+ * @param backlog the number of such entries
+ */
+export function figure8(director: Director, backlog?: number): void {
   const { dice, links } = director;
   const [first, rival] = [director.member(0), director.member(1)];
   const others = director.except(first, rival);
@@ -46,7 +49,7 @@ export function figure8(director: Director): void {
   establish(director, first, dice.pick([0, 0, 1]));
   const oldest = lastIndexOf(first) + 1;
   // With many old entries, a limited batch leaves out the entries of the leader's own term.
-  director.writeAlone(first, dice.pick([1, 1, 1, 2, 2, 3, 11, 34]));
+  director.writeAlone(first, backlog ?? dice.pick([1, 1, 1, 2, 2, 3, 11, 34]));
   if (dice.chance(0.5)) director.replicate(first, early);
 
   director.elect(rival, others);

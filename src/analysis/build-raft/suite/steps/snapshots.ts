@@ -7,7 +7,8 @@ import type { Member } from '#analysis/build-raft/simulator/member.ts';
 import type { Director } from '#analysis/build-raft/suite/director/director.ts';
 import { bothWays, everywhere, oneWay } from '#analysis/build-raft/suite/director/held-links.ts';
 import { lastIndexOf, snapshotIndexOf } from '#analysis/build-raft/suite/public-state.ts';
-import { establish } from '#analysis/build-raft/suite/steps/replication.ts';
+import { staggerSnapshots } from '#analysis/build-raft/suite/steps/overlap.ts';
+import { establish, writeOutOfOrder } from '#analysis/build-raft/suite/steps/replication.ts';
 import { changeLeaders } from '#analysis/build-raft/suite/steps/short-leaderships.ts';
 import { assertDefined } from '#base/assert.ts';
 
@@ -119,6 +120,25 @@ function fillLog(director: Director, leader: Member): void {
 }
 
 /**
+ * Delivers the oldest reply of each follower, and holds back the snapshot that the leader sends in
+ * return while the other replies arrive. Returns a function that delivers the snapshot.
+ */
+function delaySnapshot(director: Director, leader: Member, slow: readonly Member[]): () => void {
+  const { links } = director;
+  const toSlow = oneWay([leader], slow);
+  const since = links.bookmark;
+  director.flush([leader]);
+  director.wake(leader);
+  links.deliver(oneWay(slow, [leader]), undefined, slow.length);
+  director.wake(leader);
+  links.setAside(toSlow);
+  const until = links.bookmark;
+  director.acknowledge(leader, slow);
+  links.setAside(toSlow);
+  return () => links.replay(toSlow, 6, until, since);
+}
+
+/**
  * A follower's acknowledgments are so late that the leader sends it a snapshot of entries that it
  * already has. Before that arrives, the leader commits `ahead` later entries with its help.
  * @param isApplied whether the follower learns of that commit before the snapshot arrives
@@ -131,24 +151,15 @@ function sendNeedlessSnapshot(director: Director, ahead: number, isApplied: bool
   const toSlow = oneWay([leader], slow);
   fillLog(director, leader);
   director.replicate(leader, fast);
-  for (let left = ahead; left > 0; left--) director.write(leader);
-  director.wake(leader);
+  for (let left = ahead - 1; left > 0; left--) director.write(leader);
   // A leader that sends ahead falls back on its snapshot only after a rejection.
-  for (const follower of slow) links.overtake(oneWay([leader], [follower]));
+  writeOutOfOrder(director, leader, slow);
   links.deliver(toSlow);
 
-  const since = links.bookmark;
   director.acknowledge(leader, fast);
-  director.flush([leader]);
-  director.wake(leader);
-  links.deliver(oneWay(slow, [leader]), undefined, slow.length);
-  director.wake(leader);
-  links.setAside(toSlow);
-  const until = links.bookmark;
-  director.acknowledge(leader, slow);
-  links.setAside(toSlow);
+  const deliverSnapshot = delaySnapshot(director, leader, slow);
   if (isApplied) director.catchUp(leader, slow);
-  links.replay(toSlow, 6, until, since);
+  deliverSnapshot();
   director.catchUp(leader);
   links.deliver(everywhere);
 }
@@ -160,6 +171,32 @@ export function matchingSnapshot(director: Director): void {
   const isApplied = dice.chance(0.5);
   sendNeedlessSnapshot(director, dice.between(2, 3), isApplied);
   sendNeedlessSnapshot(director, 1, isApplied);
+}
+
+/**
+ * A snapshot ends between a follower's own snapshot and its commit index. The follower compacts two
+ * entries after the leader, and learns of each commit separately, which leaves room for that.
+ */
+export function outdatedSnapshot(director: Director): void {
+  const { links } = director;
+  const [leader, slow, fast] = [director.member(0), director.member(1), director.member(2)];
+  const toSlow = oneWay([leader], [slow]);
+  staggerSnapshots(director, leader, [slow], 2);
+  const index = snapshotIndexOf(leader);
+  director.write(leader);
+  director.wake(leader);
+  writeOutOfOrder(director, leader, [slow]);
+  for (let left = maxLogOf(director); left > 0; left--) {
+    links.deliver(toSlow);
+    director.commit(leader, [fast]);
+    if (snapshotIndexOf(leader) > index) break;
+    director.write(leader);
+    director.wake(leader);
+  }
+  const deliverSnapshot = delaySnapshot(director, leader, [slow]);
+  advance(director, leader, [slow], 1);
+  deliverSnapshot();
+  advance(director, leader, [slow], 1);
 }
 
 /** A restarted leader's log matches its successor's snapshot, but conflicts after it. */
