@@ -8,7 +8,7 @@ const STALE_SNAPSHOT =
 
 export default [
   background('step4-disk-wins-again-after-restart', [" && raft.volatile.role === 'candidate'", '']),
-  plain('step6-follows-stale-snapshot', [STALE_SNAPSHOT, '']),
+  { ...plain('step6-follows-stale-snapshot', [STALE_SNAPSHOT, '']), test: 'late-snapshot' },
   plain('step6-acknowledges-stale-snapshot', [
     STALE_SNAPSHOT,
     'if (term < raft.persistent.currentTerm) return accept(raft, ctx, leaderId, snapshot.index);',
