@@ -70,8 +70,8 @@ const LONG_LOG = 104;
 /** Injects no faults, so only the liveness check remains. */
 const noFaults: RaftTest['play'] = ({ cluster }) => cluster.ids;
 
-const conflictAfter = (shared: number): RaftTest['play'] =>
-  directed((director) => lateConflict(director, shared));
+const conflictAfter = (shared: number, newer?: number): RaftTest['play'] =>
+  directed((director) => lateConflict(director, shared, newer));
 
 const test = (
   step: Step,
@@ -106,7 +106,9 @@ export const TESTS: readonly RaftTest[] = [
   test(2, 'partial-replication', 50, ANY_SIZE, directed(shortLeaderships)),
   // The shorter log comes first, because its failure is easier to read.
   test(2, 'late-conflict', 1, [3], conflictAfter(12)),
-  test(2, 'long-logs', 1, [3], conflictAfter(LONG_LOG)),
+  withVariants(test(2, 'long-logs', 1, [3], conflictAfter(LONG_LOG)), [
+    { sizes: [3], play: conflictAfter(56, 65) },
+  ]),
   test(2, 'random-writes', 4, ANY_SIZE, randomFaults),
 
   test(3, 'outdated-candidate', 50, [3, 3, 4, 5], directed(outdatedCandidate)),

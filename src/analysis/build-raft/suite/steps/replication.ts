@@ -130,13 +130,15 @@ export function conflictingLogs(director: Director): void {
 /**
  * A conflict follows `shared` entries of one term. If a repair skips back to the start of that
  * term and a batch holds fewer entries, the first messages end before the conflict.
+ * @param newer the leader's entries from the conflict on. A leader that doubles its stride
+ * overshoots by almost as many, if their number is just above a power of two.
  */
-export function lateConflict(director: Director, shared: number): void {
+export function lateConflict(director: Director, shared: number, newer = 2): void {
   const [old, first, leader] = [director.member(0), director.member(1), director.member(2)];
   establish(director, old, shared);
   director.writeAlone(old, 2);
   director.elect(first, [leader]);
-  director.writeAlone(first, 2);
+  director.writeAlone(first, newer);
   director.commit(first, [leader]);
   director.catchUp(first, [leader]);
   // Unlike its predecessor, this leader starts probing beyond the conflict.
