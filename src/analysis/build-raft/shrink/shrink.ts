@@ -11,6 +11,7 @@ import {
 import { excerpt, gapsIn } from '#analysis/build-raft/shrink/excerpt.ts';
 import { movesOf, recordedProgram, replay, type Move } from '#analysis/build-raft/shrink/replay.ts';
 import { explainAgain, reportExchange, stormOnset } from '#analysis/build-raft/shrink/storm.ts';
+import { tracedEvents } from '#analysis/build-raft/shrink/traced-events.ts';
 import type { Action } from '#analysis/build-raft/simulator/action.ts';
 import { Cluster } from '#analysis/build-raft/simulator/cluster.ts';
 import { Simulation } from '#analysis/build-raft/simulator/simulation.ts';
@@ -171,7 +172,7 @@ function trace(program: Program, { cluster: run, stalledFrom }: FailingRun): Shr
   const isExchange = violation.facts[0]?.kind === 'endless-exchange';
   const dependsOnTime =
     isMeasurement(violation) || isLiveness(violation) || (isStorm(violation) && !isExchange);
-  const events = new Set(excerpt(run.events, violation, stalledFrom));
+  const events = tracedEvents(excerpt(run.events, violation, stalledFrom), violation);
   const actions = dependsOnTime ? run.actions : retime(movesOf(run), run.ids.length);
   const traced = perform(run, recordedProgram(run, { program, events }), actions);
   if (failsLike(traced, violation)) return reportRun({ cluster: traced }, violationOf(traced));
