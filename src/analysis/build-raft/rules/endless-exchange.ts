@@ -6,6 +6,8 @@
  *   traffic keeps growing.
  * - The same few messages recur, and neither state changes, except that nextIndex may alternate.
  * - Neither member is waiting for its disk or for an earlier timer.
+ * A leader may also count its heartbeats in `extra`, or accept requests. A counter can act as a
+ * timer, so the exchanges must then be far more numerous, and outlast the longest election timeout.
  */
 
 import {
@@ -21,11 +23,16 @@ import type { Violation } from '#protocol/build-raft/verdict.ts';
 
 const MESSAGES = 40;
 const EXCHANGES = 2;
+const EXCHANGES_WITH_COUNTER = 12;
+const LONGEST_TIMEOUT_MS = 2000;
 /** The number of different deliveries. With more, the members may be searching for an index. */
 const VARIETY = 8;
 
-const withoutNextIndex = ({ persistent, volatile }: RaftState): string =>
-  JSON.stringify([persistent, { ...volatile, nextIndex: undefined }]);
+const summaryOf = ({ persistent, volatile }: RaftState, hasExtra: boolean): string =>
+  JSON.stringify([
+    persistent,
+    { ...volatile, nextIndex: undefined, extra: hasExtra && volatile.extra },
+  ]);
 
 function isBehind(follower: RaftState, { persistent, volatile }: RaftState): boolean {
   const { log, currentTerm } = persistent;
@@ -36,8 +43,16 @@ function isBehind(follower: RaftState, { persistent, volatile }: RaftState): boo
   );
 }
 
-/** Returns the latest calls of two members, as far back as they only repeat themselves. */
-function idleCalls({ events }: RunSoFar, leader: string, follower: string): HandlerRan[] {
+/**
+ * Returns the latest calls of two members, as far back as they only repeat themselves.
+ * @param mayCount whether a call may carry a counter, or advance one of the leader's
+ */
+function idleCalls(
+  { events }: RunSoFar,
+  leader: string,
+  follower: string,
+  mayCount: (call: HandlerRan) => boolean,
+): HandlerRan[] {
   const pair = [leader, follower];
   const calls: HandlerRan[] = [];
   const deliveries = new Set<string>();
@@ -46,8 +61,11 @@ function idleCalls({ events }: RunSoFar, leader: string, follower: string): Hand
     if (call.type !== 'handler' || !pair.includes(call.member)) continue;
     const { event, before, after } = call;
     if (event.type === 'start' || event.type === 'persisted') break;
-    if (withoutNextIndex(before) !== withoutNextIndex(after)) break;
-    if (event.type === 'message' && pair.includes(event.from))
+    // A client that keeps retrying makes the leader's log grow.
+    const isRetry = event.type === 'request' && call.member === leader && mayCount(call);
+    const hasExtra = call.member === follower || !mayCount(call);
+    if (!isRetry && summaryOf(before, hasExtra) !== summaryOf(after, hasExtra)) break;
+    if (event.type === 'message' && !mayCount(call) && pair.includes(event.from))
       deliveries.add(JSON.stringify([event, before.volatile.nextIndex[follower]]));
     if (deliveries.size > VARIETY) break;
     calls.push(call);
@@ -92,9 +110,15 @@ export class EndlessExchange {
     if (!pair.some(({ id, state }) => id !== leader && isBehind(state, call.after)))
       return undefined;
     if (pair.some(({ id }) => this.#writes.get(id) !== 0)) return undefined;
-    const calls = idleCalls(run, leader, event.from);
+    const calls = idleCalls(run, leader, event.from, (one) => this.#precedesRepetition(one));
+    const unchanged = idleCalls(run, leader, event.from, () => false);
     this.#nextLookAt = run.events.length + calls.length / 2;
-    const roots = longExchanges(calls, leader);
+    const all = longExchanges(calls, leader);
+    const first = Math.min(...all);
+    const startedAt = calls.find(({ id }) => id === first)?.at ?? call.at;
+    const hasOutlasted =
+      all.length >= EXCHANGES_WITH_COUNTER && call.at - startedAt > LONGEST_TIMEOUT_MS;
+    const roots = hasOutlasted ? all : longExchanges(unchanged, leader);
     const since = Math.min(...roots);
     const isWaiting = pair.some(({ timers }) =>
       [...timers.values()].some(({ setBy }) => setBy < since),
@@ -102,6 +126,11 @@ export class EndlessExchange {
     if (roots.length < EXCHANGES || isWaiting) return undefined;
     const exchange = exchangeEndingWith(call, new Map(calls.map((one) => [one.id, one])));
     return exchange && endlessExchange(run, exchange);
+  }
+
+  /** Whether a call handles anything other than the third or a later message of an exchange. */
+  #precedesRepetition({ event, cause }: HandlerRan): boolean {
+    return event.type !== 'message' || (this.#lengths.get(cause) ?? 0) < 2;
   }
 
   #countWrites({ member, event, effects }: HandlerRan): void {
