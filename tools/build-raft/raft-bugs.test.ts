@@ -3,6 +3,7 @@ import { checkSolution } from '#analysis/build-raft/check.ts';
 import { DISK_TESTS } from '#analysis/build-raft/suite/disk-tests.ts';
 import { runTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
+import { seedOf } from '#analysis/build-raft/suite/variants.ts';
 import { assertDefined } from '#base/assert.ts';
 import { sampleEvery } from '#base/testing/sampling.ts';
 import { BUGS, detect, editedExample, loadStyles } from './raft-bugs.ts';
@@ -66,6 +67,28 @@ describe('the Build Raft tests', () => {
     const { violation, run } = assertDefined(next.value.failure, 'failure');
     expect(violation.facts.map(({ kind }) => kind)).toContain(cause);
     expect(run.events.length).toBeLessThan(40);
+  });
+
+  it.each([
+    ['step2-commits-past-batch', 'committed-unmatched'],
+    ['step3-sends-current-term-as-last', 'misreported-log'],
+    ['step4-disk-marks-current-state-saved', 'write-predates-change'],
+    ['step6-crossed-probe-inside-snapshot-rejected', 'endless-exchange'],
+  ])('report %s with the fact %s before shrinking', (name, kind) => {
+    const bug = assertDefined(
+      BUGS.find((one) => one.name === name),
+      name,
+    );
+    const test = assertDefined(
+      TESTS.find(({ id }) => id === bug.test),
+      'test',
+    );
+    let kinds: string[] | undefined;
+    for (let round = 0; round < test.seeds && kinds === undefined; round++) {
+      const { cluster } = runTest(bug.program, test, seedOf(DEFAULT_BASE_SEED, test, round));
+      kinds = cluster.violation?.facts.map((fact) => fact.kind);
+    }
+    expect(kinds).toContain(kind);
   });
 
   it('name a forgotten term as the reason for a matchIndex that is too high', () => {

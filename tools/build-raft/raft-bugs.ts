@@ -35,6 +35,7 @@ const LISTS = [
   'bugs/disk.mjs',
   'bugs/independent.mjs',
   'bugs/leftovers.mjs',
+  'bugs/misleading.mjs',
   'bugs/storms.mjs',
   ...[1, 2, 3, 4, 5, 6, 7].map((step) => `bugs/step${step}.mjs`),
 ];

@@ -50,6 +50,7 @@ it('names an ignored term, and marks nothing if no code adopts terms', async () 
 });
 
 it.each([
+  ['step2-announces-last-index-as-commit', 'late-messages', 'misreported-commit'],
   ['step4-disk-vote-not-saved', 'unsaved-vote', 'write-not-started'],
   ['step4-disk-write-covers-later-entries', 'unsaved-entries', 'write-was-earlier'],
   ['step6-compares-with-own-snapshot', 'matching-snapshot', 'installed-old-snapshot'],

@@ -99,6 +99,7 @@ export const DISK_FINDERS: FinderTable<typeof DISK_FACTS> = {
     together(skippedSave, postponedSave),
     top(2, change('occasion')),
   ),
+  'write-predates-change': 'context',
   'write-unfinished': unfinishedWrite,
   'answered-during-write': didNotWait,
   'write-was-earlier': unfinishedWrite,

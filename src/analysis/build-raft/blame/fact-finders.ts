@@ -244,6 +244,7 @@ export const FINDERS: FinderTable<Record<FactKind, unknown>> = {
   'failed-beyond-log': allOf(commit, context),
   'previous-beyond-log': 'context',
   'committed-ahead': commit,
+  'misreported-commit': sent('value', ({ to }, { member }) => to === member),
   'committed-without-leader': commit,
   'counted-wrongly': matchIndex,
   'acknowledged-past-message': allOf(sent('value'), top(3, context)),

@@ -71,6 +71,7 @@ export const FACT_LINKS: Readonly<
   'committed-old-term': { target: 'commit', section: '§5.4.2', lesson: 'figure-8' },
   'committed-unmatched': { target: 'commit', ...LOG_MATCHING },
   'committed-ahead': { target: 'commit' },
+  'misreported-commit': { target: 'message', ...REPLICATION },
   'kept-conflict': { target: 'write', ...LOG_MATCHING },
   'counted-wrongly': { target: 'message' },
   'counted-old-reply': { target: 'message' },

@@ -196,6 +196,10 @@ export const CAUSES = {
     text: '{member} 根据 {sender} 的消息提交了条目 {index}，而发送者自己的 commitIndex 只有 {commitIndex}。',
     question: '跟随者如何得知一个条目已经提交？',
   },
+  'misreported-commit': {
+    text: '{leader} 把这条消息的 {field} 设成了 {claimed}，但它自己的 commitIndex 只有 {commitIndex}。',
+    question: '领导者可以把哪个索引宣布为已提交？',
+  },
   'committed-without-leader': {
     text: '{member} 提交条目 {index} 时不是领导者，也没有在处理来自领导者的消息。',
     question: '不是领导者的成员怎样才能知道一个条目已经提交？',

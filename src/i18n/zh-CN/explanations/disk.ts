@@ -56,6 +56,10 @@ export const DISK_FACTS = {
     text: '那次修改之后，{member} 既没有调用 persist，也没有调用 persistLater。',
     question: '哪些修改必须先由 {member} 保存，才能被任何成员依赖？',
   },
+  'write-predates-change': {
+    text: '标记为 {tag} 的写盘完成后，{member} 就继续往下执行了，但这次写盘在该修改之前就已开始。',
+    question: '完成的写盘包含的是哪个时刻的状态？写盘开始之后的修改又由谁来保存？',
+  },
   'write-unfinished': {
     text: '{member} 已经用 persistLater 发起写盘，但写盘尚未完成。',
     question: '{member} 如何得知这次写盘已经完成？哪些事情必须等到那时再做？',

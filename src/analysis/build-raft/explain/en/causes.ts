@@ -210,6 +210,10 @@ export const CAUSES = {
     text: '{member} committed entry {index} on a message from {sender}, whose own commitIndex was only {commitIndex}.',
     question: 'How does a follower learn that an entry is committed?',
   },
+  'misreported-commit': {
+    text: '{leader} set {field} to {claimed} in that message, although its own commitIndex was {commitIndex}.',
+    question: 'Which index may a leader announce as committed?',
+  },
   'committed-without-leader': {
     text: '{member} was not a leader when it committed entry {index}, and was not handling a message from one.',
     question: 'How can a member that is not the leader know that an entry is committed?',

@@ -58,6 +58,11 @@ export const DISK_FACTS = {
     text: '{member} had called neither persist nor persistLater since that change.',
     question: 'Which changes must {member} save before any member relies on them?',
   },
+  'write-predates-change': {
+    text: '{member} went ahead after its write with tag {tag} completed, but that write began before the change.',
+    question:
+      'Which state does a completed write contain, and what starts a write for the changes made since it began?',
+  },
   'write-unfinished': {
     text: '{member} had started the write with persistLater, but it had not completed.',
     question:

@@ -14,6 +14,7 @@ import {
   trigger,
 } from '#analysis/build-raft/rules/causes/history.ts';
 import { fieldWith } from '#analysis/build-raft/rules/causes/messages.ts';
+import { misreportedCommit } from '#analysis/build-raft/rules/causes/misreports.ts';
 import { faultyChange, faultyOrigin } from '#analysis/build-raft/rules/causes/writes.ts';
 import { entryText, isSameEntry } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
@@ -82,7 +83,11 @@ function faultyFollowerCommit(run: RunSoFar, commit: Commit): readonly Fact[] {
     ]);
   }
   const { commitIndex } = sent.after.volatile;
-  return commitIndex < index ? [fact('committed-ahead', call, { ...values, commitIndex })] : [];
+  if (commitIndex >= index) return [];
+  return [
+    fact('committed-ahead', call, { ...values, commitIndex }),
+    ...misreportedCommit(call, sent),
+  ];
 }
 
 /** Explains why a leader's `matchIndex` counts a member that lacks the entry, if it does. */

@@ -11,6 +11,7 @@ import {
   senderOf,
 } from '#analysis/build-raft/rules/causes/history.ts';
 import { fieldWith, receivesSnapshot } from '#analysis/build-raft/rules/causes/messages.ts';
+import { misreportedPrevious } from '#analysis/build-raft/rules/causes/misreports.ts';
 import { stalledSnapshot } from '#analysis/build-raft/rules/causes/snapshots.ts';
 import { unsavedAcknowledgment } from '#analysis/build-raft/rules/causes/unsaved-entries.ts';
 import { lostTerm } from '#analysis/build-raft/rules/causes/unsaved-terms.ts';
@@ -106,11 +107,9 @@ export function whyRejected(run: RunSoFar, exchange: Exchange): readonly Fact[] 
   if (index === undefined) return [];
   const values = { leader: reply.member, member: request.member, agreed, index };
   if (index <= agreed) {
-    const [sent, sentTerm] = [senderOf(run, request), messageOf(request)?.['prevLogTerm']];
-    const term = logAfter(reply)[index]?.term;
-    return sent && typeof sentTerm === 'number' && term !== undefined && sentTerm !== term
-      ? [fact('misreported-previous', sent, { ...values, sentTerm, term })]
-      : [fact('rejects-matching', request, values)];
+    return firstOf(misreportedPrevious(request, senderOf(run, request)), [
+      fact('rejects-matching', request, values),
+    ]);
   }
   const stuck = fact('next-index-stuck', reply, values);
   // A hint may name the next index or the one before it.

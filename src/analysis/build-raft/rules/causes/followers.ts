@@ -14,6 +14,7 @@ import {
   isBare,
   receivedSnapshot,
 } from '#analysis/build-raft/rules/causes/messages.ts';
+import { misreportedPrevious } from '#analysis/build-raft/rules/causes/misreports.ts';
 import { firstDifference } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import { termAfter, type RunSoFar } from '#analysis/build-raft/rules/run-so-far.ts';
@@ -72,7 +73,7 @@ export function overcommitted(
   const covered = coveredBy(call);
   if (covered === undefined) return [];
   if (commitIndex > covered) return [fact('committed-past-message', call, { ...values, covered })];
-  return uncheckedPrevious(call);
+  return firstOf(uncheckedPrevious(call), misreportedPrevious(call, sent));
 }
 
 /** Compares the entry before those of a standard AppendEntries with the follower's. */
@@ -97,5 +98,6 @@ export function overclaimed(run: RunSoFar, call: HandlerRan, claimed: number): r
     keptFromOldTerm(run, call, claimed),
     claimed > covered ? [fact('acknowledged-past-message', call, values)] : [],
     uncheckedPrevious(call),
+    misreportedPrevious(call, senderOf(run, call)),
   );
 }

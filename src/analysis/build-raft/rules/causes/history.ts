@@ -5,13 +5,19 @@
  */
 
 import { isSameEntry, type Log } from '#analysis/build-raft/rules/entries.ts';
-import { fact } from '#analysis/build-raft/rules/fact.ts';
+import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
 import type { RunSoFar } from '#analysis/build-raft/rules/run-so-far.ts';
+import { elementAt } from '#base/assert.ts';
 import type { LogEntry, RaftMessage, RaftState } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan, RunEvent } from '#protocol/build-raft/run.ts';
 import type { Fact } from '#protocol/build-raft/verdict.ts';
 
 export const logAfter = (call: HandlerRan): Log => call.after.persistent.log;
+
+export function lastEntryOf(call: HandlerRan): { readonly index: number; readonly term: number } {
+  const index = logAfter(call).length - 1;
+  return { index, term: elementAt(logAfter(call), index).term };
+}
 
 export const messageOf = ({ event }: HandlerRan): RaftMessage | undefined =>
   event.type === 'message' ? event.message : undefined;
@@ -54,6 +60,27 @@ export const nextCrashAfter = (
 
 export const startsWrite = ({ effects }: HandlerRan): boolean =>
   effects.some(({ type }) => type === 'persistLater');
+
+/**
+ * Says that no write followed a change, and names an older write that may have been taken for one.
+ * @param used the call that relied on the change
+ */
+export function missingWrite(
+  run: RunSoFar,
+  change: HandlerRan,
+  used: HandlerRan,
+  values: Fact['values'],
+): WordedFact[] {
+  const { member } = used;
+  const missing = fact('write-not-started', change, { ...values, member });
+  const calls = callsUpTo(run, used, member);
+  const completed = calls
+    .slice(calls.indexOf(change) + 1)
+    .findLast(({ event }) => event.type === 'persisted');
+  return completed?.event.type === 'persisted'
+    ? [missing, fact('write-predates-change', completed, { member, tag: completed.event.tag })]
+    : [missing];
+}
 
 export function matchIndexOf({ volatile }: RaftState, member: string): number {
   const value = volatile.matchIndex[member];

@@ -7,6 +7,7 @@ import {
   logAfter,
   matchIndexOf,
   messageOf,
+  missingWrite,
   nextCrashAfter,
   senderOf,
   startsWrite,
@@ -22,13 +23,24 @@ import {
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
 
 /** Says why an entry that was in a member's memory after a call was not on its disk. */
-function whyUnsaved(run: RunSoFar, call: HandlerRan, index: number): WordedFact {
-  const { member, event } = call;
-  const values = { member, index };
+function whyUnsaved(run: RunSoFar, call: HandlerRan, index: number): WordedFact[] {
+  const { member } = call;
   const change = lastChange(run, call, member, index) ?? call;
   const calls = callsUpTo(run, call, member);
-  if (!calls.slice(calls.indexOf(change)).some(startsWrite))
-    return fact('write-not-started', change, values);
+  return calls.slice(calls.indexOf(change)).some(startsWrite)
+    ? [unfinishedWrite(run, call, change, index)]
+    : missingWrite(run, change, call, { index });
+}
+
+/** Says how a call came to rely on a change whose write had begun but not completed. */
+function unfinishedWrite(
+  run: RunSoFar,
+  call: HandlerRan,
+  change: HandlerRan,
+  index: number,
+): WordedFact {
+  const { member, event } = call;
+  const values = { member, index };
   if (event.type === 'persisted') {
     const started = callWithId(run, call.cause);
     const written = started && logAfter(started)[index];
@@ -77,7 +89,7 @@ export function unsavedAcknowledgment(
   const isLost = crash !== undefined && !isSameEntry(crash.disk?.log[index], entry);
   return [
     fact('acknowledged-unsaved', sent, values),
-    whyUnsaved(run, sent, index),
+    ...whyUnsaved(run, sent, index),
     ...(isLost ? [fact('entry-lost', crash, values)] : []),
   ];
 }
@@ -125,7 +137,7 @@ export function unsavedCopies(
   const needsOwnCopy = unsaved.length === 1 || counted.length + 1 === majorityOf(run);
   const replier = unsaved.find((id) => id === senderOf(run, call)?.member);
   return unsaved.includes(member) && needsOwnCopy
-    ? [fact('own-copy-unsaved', call, { member, index }), whyUnsaved(run, call, index)]
+    ? [fact('own-copy-unsaved', call, { member, index }), ...whyUnsaved(run, call, index)]
     : [
         fact('only-in-memory', call, { members: unsaved.join(), index }),
         ...(replier === undefined ? [] : neverSaved(run, call, replier, index)),

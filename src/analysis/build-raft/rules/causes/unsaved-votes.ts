@@ -2,6 +2,7 @@
 
 import {
   callsUpTo,
+  missingWrite,
   nextCrashAfter,
   startsWrite,
 } from '#analysis/build-raft/rules/causes/history.ts';
@@ -46,7 +47,9 @@ export function lostVote(run: RunSoFar, election: HandlerRan, member: string): r
   const values = { member, candidate, term };
   return [
     fact(member === candidate ? 'won-unsaved' : 'voted-unsaved', used, values),
-    isWriting ? fact('write-unfinished', used, values) : fact('write-not-started', cast, values),
+    ...(isWriting
+      ? [fact('write-unfinished', used, values)]
+      : missingWrite(run, cast, used, values)),
     fact('vote-lost', crash, { member, savedTerm, savedVote: votedFor ?? 'null' }),
   ];
 }

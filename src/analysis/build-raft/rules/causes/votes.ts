@@ -4,15 +4,15 @@ import {
   callsUpTo,
   isBefore,
   lastCrashBefore,
-  logAfter,
+  lastEntryOf,
   messageOf,
   senderOf,
 } from '#analysis/build-raft/rules/causes/history.ts';
+import { misreportedLog } from '#analysis/build-raft/rules/causes/misreports.ts';
 import { shiftedLog } from '#analysis/build-raft/rules/causes/snapshots.ts';
 import { isWithheld, lostVote } from '#analysis/build-raft/rules/causes/unsaved-votes.ts';
-import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
+import { fact } from '#analysis/build-raft/rules/fact.ts';
 import { majorityOf, termAfter, type RunSoFar } from '#analysis/build-raft/rules/run-so-far.ts';
-import { elementAt } from '#base/assert.ts';
 import type { RaftMessage } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
 import type { Fact } from '#protocol/build-raft/verdict.ts';
@@ -182,22 +182,6 @@ export function earlierVote(run: RunSoFar, call: HandlerRan, candidate: string):
     (one) => termAfter(one) === term && one.after.persistent.votedFor === candidate,
   );
   return vote === undefined ? [] : [fact('vote-cast', vote, { member, candidate, term })];
-}
-
-function lastEntryOf(call: HandlerRan): { readonly index: number; readonly term: number } {
-  const index = logAfter(call).length - 1;
-  return { index, term: elementAt(logAfter(call), index).term };
-}
-
-/** Compares the standard vote request behind a vote with the log of its sender. */
-export function misreportedLog(vote: HandlerRan, sent: HandlerRan | undefined): WordedFact[] {
-  const request = messageOf(vote);
-  if (request?.type !== 'RequestVote' || sent === undefined) return [];
-  const { lastLogIndex: sentIndex, lastLogTerm: sentTerm } = request;
-  if (typeof sentIndex !== 'number' || typeof sentTerm !== 'number') return [];
-  const { index, term } = lastEntryOf(sent);
-  if (sentIndex === index && sentTerm === term) return [];
-  return [fact('misreported-log', sent, { leader: sent.member, sentIndex, sentTerm })];
 }
 
 /** Compares each voter's log with the candidate's (§5.4.1). */

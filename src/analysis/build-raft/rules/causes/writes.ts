@@ -9,6 +9,7 @@ import {
   logAfter,
   senderOf,
 } from '#analysis/build-raft/rules/causes/history.ts';
+import { misreportedPrevious } from '#analysis/build-raft/rules/causes/misreports.ts';
 import {
   faultyCut,
   faultyInstall,
@@ -75,7 +76,12 @@ export function faultyChange(run: RunSoFar, call: HandlerRan, index: number): re
   return firstOf(
     faultyInstall(call, index),
     faultyCut(run, call, index),
-    found === undefined ? [] : [found, ...(copy === undefined ? [] : shiftedLog(call))],
+    found === undefined
+      ? []
+      : [
+          found,
+          ...(copy === undefined ? [] : firstOf(shiftedLog(call), misreportedPrevious(call, sent))),
+        ],
   );
 }
 

@@ -1,6 +1,6 @@
 /** Finds the member that keeps an election from starting or from succeeding. */
 
-import { misreportedLog } from '#analysis/build-raft/rules/causes/votes.ts';
+import { misreportedLog } from '#analysis/build-raft/rules/causes/misreports.ts';
 import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
 import type { HealthyGroup } from '#analysis/build-raft/suite/progress/healthy-group.ts';
 import { elementAt } from '#base/assert.ts';
