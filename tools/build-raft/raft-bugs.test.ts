@@ -91,6 +91,58 @@ describe('the Build Raft tests', () => {
     expect(kinds).toContain(kind);
   });
 
+  it.each([
+    [
+      'sessions-ahead',
+      'lab-outbox.js',
+      'retry-after-snapshot',
+      'extra: { ...x.clients }',
+      'extra: x.clients',
+    ],
+    [
+      'sessions-not-restored',
+      'lab-outbox.js',
+      'retry-after-snapshot',
+      'x.clients = { ...p.snapshot.extra };',
+      '',
+    ],
+    ['repeat-unanswered', 'lab-outbox.js', 'lost-reply', 'known?.seq === request.seq', 'false'],
+    ['constant-backup', 'lab-ticks.js', 'repair-messages', 'link.stride *= 2;', ''],
+    [
+      'postponed-by',
+      'lab-ticks.js',
+      'starvation',
+      'if (this.isLeader) this.postponeElection',
+      'this.postponeElection',
+    ],
+    [
+      'leader-remembered',
+      'lab-pre-vote.ts',
+      'random-elections',
+      "ctx.setTimer('contact', ELECTION_MS);",
+      '',
+    ],
+    [
+      'timer-outlived-leader',
+      'lab-async.ts',
+      'deposed-leaders',
+      "ctx.cancelTimer('broadcast');",
+      '',
+    ],
+  ])('state the fact %s for a mistake in %s', (kind, base, id, before, after) => {
+    const program = editedExample(kind, [[before, after]], base);
+    const test = assertDefined(
+      TESTS.find((one) => one.id === id),
+      id,
+    );
+    let kinds: string[] | undefined;
+    for (let round = 0; round < test.seeds && kinds === undefined; round++) {
+      const { cluster } = runTest(program, test, seedOf(DEFAULT_BASE_SEED, test, round));
+      kinds = cluster.violation?.facts.map((fact) => fact.kind);
+    }
+    expect(kinds).toContain(kind);
+  });
+
   it('name a forgotten term as the reason for a matchIndex that is too high', () => {
     const { program } = assertDefined(
       BUGS.find(({ name }) => name === 'step4-crossed-term-not-saved'),

@@ -160,7 +160,7 @@ const bugs = [
     name: 'step7-no-conflict-index.ts',
     bug: 'Rejections have no conflictIndex, so the leader goes back one entry at a time.',
     test: 'repair-messages',
-    cause: 'slow-backup',
+    cause: 'constant-backup',
     edits: [DECREMENTS, NO_HINT, NO_PIPELINE],
   },
   {

@@ -112,6 +112,7 @@ export const EFFICIENCY_FINDERS: FinderTable<typeof EFFICIENCY> = {
   'endless-repair': 'summary',
   'repair-stalled': 'summary',
   'slow-backup': inNext(retries, allOf(top(5, progress), top(5, received('value')))),
+  'constant-backup': 'context',
   'probe-repeated': progress,
   'hint-ignored': progress,
   'hint-too-short': sent('value'),
@@ -124,5 +125,6 @@ export const EFFICIENCY_FINDERS: FinderTable<typeof EFFICIENCY> = {
   'slow-first-put': allOf(victory, called('setTimer', 'value')),
   starved: 'summary',
   'futile-campaigns': allOf(postponement, top(4, electionTimeout)),
+  'postponed-by': 'context',
   'reset-without-vote': called('setTimer', 'occasion'),
 };

@@ -250,6 +250,7 @@ export const FINDERS: FinderTable<Record<FactKind, unknown>> = {
   'acknowledged-past-message': allOf(sent('value'), top(3, context)),
   'counted-past-reply': 'context',
   'counted-too-few': 'context',
+  'match-indexes': 'context',
   'counted-old-reply': together(wrote('volatile.matchIndex.{member}', 'acceptance'), termCheck),
   'counted-in-old-term': inLast(
     (call, { leader }) => call.member === leader && becomesLeader(call),

@@ -102,6 +102,8 @@ export const LIVENESS_FINDERS: FinderTable<typeof LIVENESS> = {
   'no-stable-leader': 'summary',
   'no-campaign': 'summary',
   'asks-without-campaign': 'several-members',
+  'refused-without-leader': skipped('ctx.send'),
+  'leader-remembered': allOf(top(6, wrote('volatile.{field}', 'reset')), context),
   'no-timer': lacking(
     'ctx.setTimer',
     allOf(called('cancelTimer', 'occasion'), skipped('ctx.setTimer'), branch),
@@ -116,6 +118,7 @@ export const LIVENESS_FINDERS: FinderTable<typeof LIVENESS> = {
     context,
   ),
   'follower-keeps-sending': allOf(sent('occasion'), expiredTimer, branch),
+  'timer-outlived-leader': allOf(top(8, wrote('volatile.role', 'reset')), top(2, context)),
   'elections-without-winner': 'summary',
   'term-ignored': skipped('currentTerm'),
   'split-vote': allOf(called('setTimer', 'value'), expiredTimer),
@@ -174,6 +177,7 @@ export const LIVENESS_FINDERS: FinderTable<typeof LIVENESS> = {
       lacking('ctx.reply', wrote('volatile.lastApplied', 'omission')),
     ),
   ),
+  'repeat-unanswered': 'context',
   'read-unanswered': heldRead,
   'read-before-commit': allOf(
     top(2, heldRead),

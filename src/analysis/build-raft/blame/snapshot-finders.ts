@@ -95,6 +95,8 @@ export const SNAPSHOT_FINDERS: FinderTable<typeof SNAPSHOT_FACTS> = {
   ),
   'first-in-snapshot': lostSessions,
   'restored-sessions': lostSessions,
+  'sessions-ahead': 'context',
+  'sessions-not-restored': 'context',
   'snapshot-needed': stuckExchange,
   'snapshot-ignored': allOf(skipped('ctx.restore'), stuckExchange),
   'snapshot-not-recorded': stuckExchange,

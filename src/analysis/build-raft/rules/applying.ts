@@ -6,6 +6,7 @@ import {
   isBefore,
   lastCrashBefore,
 } from '#analysis/build-raft/rules/causes/history.ts';
+import { sessionsNotRestored } from '#analysis/build-raft/rules/causes/sessions.ts';
 import { restoredSessions, unrestored } from '#analysis/build-raft/rules/causes/snapshots.ts';
 import {
   commandText,
@@ -154,7 +155,10 @@ export class ExactlyOnce {
       const earlier = { member, index: first.index };
       const causes =
         first.isRestored === true
-          ? [fact('first-in-snapshot', first.call, earlier)]
+          ? [
+              fact('first-in-snapshot', first.call, earlier),
+              ...sessionsNotRestored(first.call, call, client),
+            ]
           : [
               fact('first-applied', first.call, earlier),
               ...electedBetween(run, first.call, call),

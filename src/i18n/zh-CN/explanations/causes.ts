@@ -99,11 +99,11 @@ export const CAUSES = {
   },
   'voted-for-older-log': {
     text: '{voter} 投票给了 {leader}，但它自己最后一个条目（索引 {voterIndex}，任期 {voterTerm}）的任期高于候选者的（索引 {lastIndex}，任期 {lastTerm}）。',
-    question: '这两份日志中哪一份比较新？你的代码是如何判断的？',
+    question: '你的代码在每次投票之前都比较了两份日志吗？它如何判断哪一份比较新？',
   },
   'voted-for-shorter-log': {
     text: '{voter} 投票给了 {leader}，但两份日志都以任期 {lastTerm} 结尾，而它自己的更长（最后的索引是 {voterIndex}，候选者是 {lastIndex}）。',
-    question: '这两份日志中哪一份比较新？你的代码是如何判断的？',
+    question: '你的代码在每次投票之前都比较了两份日志吗？它如何判断哪一份比较新？',
   },
   'misreported-log': {
     text: '{leader} 的投票请求声称最后一个条目是索引 {sentIndex}、任期 {sentTerm}，这与它日志的结尾不符。',
@@ -223,6 +223,9 @@ export const CAUSES = {
   'counted-too-few': {
     text: '按照 {leader} 自己的 matchIndex，算上它自己，{size} 个成员中只有 {count} 个拥有条目 {index}，而多数派需要 {majority} 个。',
     question: '{leader} 如何算出 {size} 个成员中多数派都已拥有的最高索引？',
+  },
+  'match-indexes': {
+    text: '它的各个 matchIndex 为 {indexes:list}，它自己的日志截至索引 {lastIndex}。',
   },
   'counted-old-reply': {
     text: '{leader} 在任期 {term} 把 {member} 的 matchIndex 设为 {matchIndex}，依据的却是 {member} 在任期 {replyTerm} 发出的响应。',

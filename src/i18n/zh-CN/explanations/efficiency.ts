@@ -100,6 +100,9 @@ export const EFFICIENCY = {
     question:
       '拒绝消息可以告诉领导者什么，让它一次跳过许多条目？日志太短和任期冲突这两种情况都要考虑。',
   },
+  'constant-backup': {
+    text: '每次拒绝只让 {member} 在日志中后退 {step} 个条目：请求中的 {field} 从 {from} 变为 {to}，依此类推。',
+  },
   'probe-repeated': {
     text: '{follower} 拒绝了 prevLogIndex {index} 之后，{member} 又发送了相同的 prevLogIndex。',
     question:
@@ -143,6 +146,9 @@ export const EFFICIENCY = {
   },
   'futile-campaigns': {
     text: '{outdated} 发起了 {count} 次选举，{member} 发起了 {own} 次。',
+  },
+  'postponed-by': {
+    text: '{member} 收到 {outdated} 的 {type} 消息时，推迟了自己的选举。',
   },
   'reset-without-vote': {
     text: '{member} 有 {count} 次在收到 {outdated} 的消息时重置了选举计时器，却并没有投票给它。',

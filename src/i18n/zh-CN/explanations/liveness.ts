@@ -20,6 +20,13 @@ export const LIVENESS = {
     text: '{member} 超时并发送 {type} 消息共 {count} 次，却始终没有成为新任期的候选者。',
     question: '{member} 在等待什么响应？其他成员为什么没有发送？',
   },
+  'refused-without-leader': {
+    text: '距离上次收到领导者的消息已有 {seconds} 秒，{member} 仍然忽略或拒绝了 {sender} 的 {type}，尽管 {sender} 的日志至少和它自己的一样新。',
+    question: '是哪个条件让 {member} 拒绝的？领导者不再发来消息之后，应该由什么来改变这个条件？',
+  },
+  'leader-remembered': {
+    text: '自那个领导者的最后一条消息以来，{member} 的 {field} 一直是 true，没有任何计时器清除它。',
+  },
   'no-timer': {
     text: '{member} 没有设置任何计时器，因此在收到消息之前什么也不会做。',
     question: '{member} 上最后执行的是哪个处理函数？在那之后，本应由什么来唤醒它？',
@@ -39,6 +46,9 @@ export const LIVENESS = {
   'follower-keeps-sending': {
     text: '{member} 不是领导者，却不断向 {receiver} 发送 {type} 消息，后者每次都会重新设置计时器。',
     question: '{member} 会通过哪些途径不再是领导者？每一种都应该发生吗？还有什么必须随之停止？',
+  },
+  'timer-outlived-leader': {
+    text: '{member} 已不再是领导者，但它的计时器“{name}”仍在运行，并继续发送这些消息。',
   },
   'elections-without-winner': {
     text: '连续 {count} 次选举都无人当选。',
@@ -141,6 +151,10 @@ export const LIVENESS = {
   'applied-not-answered': {
     text: '领导者 {leader} 已在索引 {index} 应用了这个请求，但客户端没有收到成功的响应。',
     question: '你的代码在哪里响应客户端？重复的请求也会走到那里吗？',
+  },
+  'repeat-unanswered': {
+    text: '应用这个请求之后，{leader} 又收到 {count} 次重复的请求，却始终没有用之前的结果作出响应。',
+    question: '如果第一次响应丢失了，你的代码在哪里响应被识别为重复的请求？',
   },
   'read-unanswered': {
     text: '领导者 {leader} 没有响应这次读取。',

@@ -125,6 +125,13 @@ export const SNAPSHOT_FACTS = {
     question:
       '恢复之后，{member} 记录的各客户端最新请求及其结果，是否恰好是应用完条目 {index} 时的样子？',
   },
+  'sessions-ahead': {
+    text: '该快照已经记录了客户端 {client} 的请求 {seq}，而这个请求位于之后的索引 {later}。快照中的客户端表包含了应用条目 {index} 之后才发生的修改。',
+    question: '快照中的客户端表是何时复制的？应用之后的条目时，还会修改这个对象吗？',
+  },
+  'sessions-not-restored': {
+    text: '快照中有客户端 {client} 的记录，但恢复快照的那次调用没有把它复制到 {field}，而 {member} 应用写入时更新的正是这个字段。',
+  },
   'snapshot-needed': {
     text: '{leader} 已经用快照替换了截至索引 {covered} 的条目，所以 {member} 只有安装快照才能赶上。',
     question:

@@ -103,11 +103,13 @@ export const CAUSES = {
   },
   'voted-for-older-log': {
     text: '{voter} voted for {leader}, although its own last entry (index {voterIndex}, term {voterTerm}) is from a later term than the candidate’s (index {lastIndex}, term {lastTerm}).',
-    question: 'Which of these two logs is more up to date, and how does your code decide that?',
+    question:
+      'Does your code compare the two logs before every vote that it grants, and how does it decide which is more up to date?',
   },
   'voted-for-shorter-log': {
     text: '{voter} voted for {leader}, although both logs end in term {lastTerm} and its own is longer (last index {voterIndex}, against {lastIndex}).',
-    question: 'Which of these two logs is more up to date, and how does your code decide that?',
+    question:
+      'Does your code compare the two logs before every vote that it grants, and how does it decide which is more up to date?',
   },
   'misreported-log': {
     text: 'The vote request of {leader} gave its last entry as index {sentIndex}, term {sentTerm}, which is not where its log ends.',
@@ -241,6 +243,9 @@ export const CAUSES = {
   'counted-too-few': {
     text: 'According to its own matchIndex, {leader} knew that entry {index} was on {count} of {size} members, including itself, but a majority is {majority}.',
     question: 'How does {leader} work out the highest index that a majority of {size} members has?',
+  },
+  'match-indexes': {
+    text: 'Its matchIndex values were {indexes:list}, and its own log ended at index {lastIndex}.',
   },
   'counted-old-reply': {
     text: 'In term {term}, {leader} set its matchIndex for {member} to {matchIndex} on a reply that {member} sent in term {replyTerm}.',

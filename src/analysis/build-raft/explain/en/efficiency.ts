@@ -106,6 +106,9 @@ export const EFFICIENCY = {
     question:
       'What could a rejection tell the leader, so that it can skip many entries at once? Consider both a log that is too short and a log with a conflicting term.',
   },
+  'constant-backup': {
+    text: 'Each rejection moved {member} back by only {step} in its log: {field} in its requests went from {from} to {to}, and so on.',
+  },
   'probe-repeated': {
     text: 'After {follower} had rejected prevLogIndex {index}, {member} sent the same prevLogIndex again.',
     question:
@@ -154,6 +157,9 @@ export const EFFICIENCY = {
   },
   'futile-campaigns': {
     text: '{outdated} started {count} of the elections, and {member} started {own}.',
+  },
+  'postponed-by': {
+    text: '{member} postponed its own election when it received the {type} message from {outdated}.',
   },
   'reset-without-vote': {
     text: '{member} reset its election timer for {count} of {outdated}’s messages, without granting its vote.',

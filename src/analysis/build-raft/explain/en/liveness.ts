@@ -20,6 +20,14 @@ export const LIVENESS = {
     text: '{member} timed out and sent {type} messages {count} times, but never became a candidate in a new term.',
     question: 'Which replies is {member} waiting for, and why do the other members not send them?',
   },
+  'refused-without-leader': {
+    text: '{member} ignored or refused {type} from {sender} {seconds} s after its last message from a leader, although the log of {sender} is at least as up to date as its own.',
+    question:
+      'Which condition makes {member} refuse, and what should change it once the leader is silent?',
+  },
+  'leader-remembered': {
+    text: '{field} has been true on {member} ever since that leader’s last message. No timer has cleared it.',
+  },
   'no-timer': {
     text: '{member} has no timer set, so it does nothing until a message arrives.',
     question:
@@ -42,6 +50,9 @@ export const LIVENESS = {
     text: '{member} is not a leader, but keeps sending {type} messages to {receiver}, which sets a timer again each time.',
     question:
       'In which ways can {member} stop being the leader? Should each of them happen, and what else must stop with it?',
+  },
+  'timer-outlived-leader': {
+    text: '{member} stepped down as leader, but its timer "{name}" kept running and still sends these messages.',
   },
   'elections-without-winner': {
     text: '{count} elections in a row had no winner.',
@@ -154,6 +165,11 @@ export const LIVENESS = {
     text: 'The leader, {leader}, applied the request at index {index}, but the client received no successful reply.',
     question:
       'Where does your code reply to the client, and does a repeated request get there too?',
+  },
+  'repeat-unanswered': {
+    text: 'After applying the request, {leader} received {count} repeats of it and never answered them with the earlier result.',
+    question:
+      'If the first reply is lost, where does your code answer a request that it recognizes as a duplicate?',
   },
   'read-unanswered': {
     text: 'The leader, {leader}, did not answer the read.',

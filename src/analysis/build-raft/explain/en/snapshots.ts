@@ -135,6 +135,14 @@ export const SNAPSHOT_FACTS = {
     question:
       'After that restore, does {member} have each client’s latest request and result exactly as of entry {index}?',
   },
+  'sessions-ahead': {
+    text: 'That snapshot already records request {seq} of client {client}, which comes later, at index {later}. Its client table includes changes made after entry {index} was applied.',
+    question:
+      'When is the client table copied for a snapshot, and can applying later entries still change that object?',
+  },
+  'sessions-not-restored': {
+    text: 'The snapshot has a record of client {client}, but the call that restored it did not copy that record into {field}, which {member} updates when it applies a write.',
+  },
   'snapshot-needed': {
     text: '{leader} has replaced its entries up to index {covered} with a snapshot, so {member} can catch up only by installing one.',
     question:

@@ -207,5 +207,5 @@ describe('a follower with a conflicting entry', () => {
 it('notices a commit that the leader’s own matchIndex does not justify', () => {
   const run = ledByS1();
   run.call('s1', { log: [A], matchIndex: { s2: 0, s3: 0 }, commitIndex: 1 });
-  expect(causesOf(run)).toEqual(['counted-too-few']);
+  expect(causesOf(run)).toEqual(['counted-too-few', 'match-indexes']);
 });

@@ -131,7 +131,12 @@ function tooFewCounted(run: RunSoFar, { call, index }: Commit): readonly Fact[] 
   if (peers.some(({ id }) => typeof after.volatile.matchIndex[id] !== 'number')) return [];
   const count = 1 + peers.filter(({ id }) => matchIndexOf(after, id) >= index).length;
   const values = { leader, index, count, size: run.members.length, majority: majorityOf(run) };
-  return count < values.majority ? [fact('counted-too-few', call, values)] : [];
+  if (count >= values.majority) return [];
+  const indexes = peers.map(({ id }) => `${id}=${matchIndexOf(after, id)}`).join();
+  return [
+    fact('counted-too-few', call, values),
+    fact('match-indexes', call, { indexes, lastIndex: logAfter(call).length - 1 }),
+  ];
 }
 
 function faultyLeaderCommit(run: RunSoFar, commit: Commit): readonly Fact[] {

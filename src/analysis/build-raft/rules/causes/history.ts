@@ -61,6 +61,27 @@ export const nextCrashAfter = (
 export const startsWrite = ({ effects }: HandlerRan): boolean =>
   effects.some(({ type }) => type === 'persistLater');
 
+function changedParts({
+  before: { persistent: old },
+  after: { persistent },
+}: HandlerRan): string[] {
+  const { log } = persistent;
+  return Object.entries({
+    term: old.currentTerm !== persistent.currentTerm,
+    vote: old.votedFor !== persistent.votedFor,
+    log: old.log.length !== log.length || !isSameEntry(old.log.at(-1), log.at(-1)),
+  }).flatMap(([part, isChanged]) => (isChanged ? part : []));
+}
+
+/** Whether the run shows that the solution starts a write for this kind of change. */
+function isUsuallySaved(run: RunSoFar, change: HandlerRan, last: HandlerRan): boolean {
+  const parts = changedParts(change);
+  return callsUpTo(run, last)
+    .filter(startsWrite)
+    .map(changedParts)
+    .some((saved) => saved.length > 0 && saved.every((part) => parts.includes(part)));
+}
+
 /**
  * Says that no write followed a change, and names an older write that may have been taken for one.
  * @param used the call that relied on the change
@@ -77,7 +98,7 @@ export function missingWrite(
   const completed = calls
     .slice(calls.indexOf(change) + 1)
     .findLast(({ event }) => event.type === 'persisted');
-  return completed?.event.type === 'persisted'
+  return completed?.event.type === 'persisted' && isUsuallySaved(run, change, used)
     ? [missing, fact('write-predates-change', completed, { member, tag: completed.event.tag })]
     : [missing];
 }

@@ -8,6 +8,7 @@ import {
   senderOf,
 } from '#analysis/build-raft/rules/causes/history.ts';
 import { receivesSnapshot } from '#analysis/build-raft/rules/causes/messages.ts';
+import { sessionsAhead } from '#analysis/build-raft/rules/causes/sessions.ts';
 import { isSameEntry } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import type { RunSoFar } from '#analysis/build-raft/rules/run-so-far.ts';
@@ -113,7 +114,7 @@ export function restoredSessions(run: RunSoFar, last: HandlerRan, covering = 0):
   );
   const index = call && restoredBy(call).at(-1)?.index;
   if (call === undefined || index === undefined || index < covering) return [];
-  return [fact('restored-sessions', call, { member, index })];
+  return [fact('restored-sessions', call, { member, index }), ...sessionsAhead(call, last, index)];
 }
 
 /**

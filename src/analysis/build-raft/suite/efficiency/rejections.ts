@@ -1,8 +1,6 @@
-/**
- * Explains a slow search for the last matching entry. It reads the fields of the API's messages, so
- * it finds nothing in other formats, and has no influence on the verdict.
- */
+/** Explains a slow search for the last matching entry. It has no influence on the verdict. */
 
+import { leavesOf } from '#analysis/build-raft/rules/causes/own-fields.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import type { Sent } from '#analysis/build-raft/suite/efficiency/traffic.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
@@ -32,6 +30,25 @@ function rejectionsIn(sent: readonly Sent[], calls: readonly HandlerRan[]): Reje
   });
 }
 
+/** Finds a number in the leader's requests, in any format, that keeps falling by the same step. */
+function constantBackup(search: readonly Sent[], member: string): Fact[] {
+  const requests = search
+    .filter(({ call }) => call.member === member)
+    .map(({ call, message }) => ({ call, fields: new Map(leavesOf(message)) }));
+  const moves = requests.flatMap(({ call, fields }, at) =>
+    [...fields].flatMap(([field, to]) => {
+      const from = requests[at - 1]?.fields.get(field);
+      const falls = typeof from === 'number' && typeof to === 'number' && to < from;
+      return falls ? { call, values: { member, field, from, to, step: from - to } } : [];
+    }),
+  );
+  const move = moves.find(({ values: { field, step } }) => {
+    const same = moves.filter(({ values }) => values.field === field && values.step === step);
+    return same.length > 0.8 * requests.length;
+  });
+  return move === undefined ? [] : [fact('constant-backup', move.call, move.values)];
+}
+
 /** Tells a leader that does not follow the rejections apart from rejections that say too little. */
 export function searchMistakes(
   search: readonly Sent[],
@@ -47,6 +64,7 @@ export function searchMistakes(
   const short = typical(({ hint, index }) => hint >= index);
   const valuesOf = ({ index, next, hint }: Rejection) => ({ ...names, index, next, hint });
   return [
+    ...constantBackup(search, names.member),
     repeated && fact('probe-repeated', repeated.receiver, valuesOf(repeated)),
     ignored && fact('hint-ignored', ignored.receiver, valuesOf(ignored)),
     short && fact('hint-too-short', short.sender, valuesOf(short)),

@@ -2,6 +2,7 @@
 
 import type { Benchmark } from '#analysis/build-raft/suite/efficiency/bench.ts';
 import { callsIn } from '#analysis/build-raft/suite/efficiency/traffic.ts';
+import { extraOf, leavesOf } from '#analysis/build-raft/rules/causes/own-fields.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import { startsElection } from '#analysis/build-raft/suite/progress/stalled-election.ts';
 import { isLeader } from '#analysis/build-raft/suite/public-state.ts';
@@ -11,6 +12,32 @@ import type { HandlerRan } from '#protocol/build-raft/run.ts';
 import type { Fact } from '#protocol/build-raft/verdict.ts';
 
 const CLOCK_RATE = 3;
+
+function numericChanges({ before, after }: HandlerRan): [field: string, change: number][] {
+  const old = new Map(leavesOf(extraOf(before)));
+  return leavesOf(extraOf(after)).flatMap(([field, value]): [string, number][] => {
+    const from = old.get(field);
+    return typeof value === 'number' && typeof from === 'number' && value !== from
+      ? [[field, value - from]]
+      : [];
+  });
+}
+
+/** Returns a test for a call that winds back a number with which a follower counts its ticks. */
+function restartsCount(
+  calls: readonly HandlerRan[],
+  member: string,
+): (call: HandlerRan) => boolean {
+  const tick = calls.findLast(
+    (call) =>
+      call.member === member &&
+      call.event.type === 'timer' &&
+      call.before.volatile.role === 'follower' &&
+      call.effects.every(({ type }) => type !== 'send'),
+  );
+  const steps = new Map(tick === undefined ? [] : numericChanges(tick));
+  return (call) => numericChanges(call).some(([field, by]) => by * (steps.get(field) ?? 0) < 0);
+}
 
 /** @param member the only member that can win */
 function obstacles(calls: readonly HandlerRan[], member: string, outdated: string): Fact[] {
@@ -22,21 +49,21 @@ function obstacles(calls: readonly HandlerRan[], member: string, outdated: strin
   const timers = new Set(
     campaigns.flatMap(({ event }) => (event.type === 'timer' ? event.name : [])),
   );
+  const restarts = restartsCount(calls, member);
   const resets = calls.filter(
     (call) =>
       call.member === member &&
       call.event.type === 'message' &&
       call.before.volatile.role === 'follower' &&
       call.after.persistent.votedFor !== outdated &&
-      call.effects.some((effect) => effect.type === 'setTimer' && timers.has(effect.name)),
+      (call.effects.some((effect) => effect.type === 'setTimer' && timers.has(effect.name)) ||
+        restarts(call)),
   );
-  if (resets.length > own)
+  const [reset] = resets;
+  if (resets.length > own && reset?.event.type === 'message')
     facts.push(
-      fact('reset-without-vote', elementAt(resets, 0), {
-        member,
-        outdated,
-        count: amount(resets.length),
-      }),
+      fact('postponed-by', reset, { member, outdated, type: reset.event.message.type }),
+      fact('reset-without-vote', reset, { member, outdated, count: amount(resets.length) }),
     );
   return facts;
 }

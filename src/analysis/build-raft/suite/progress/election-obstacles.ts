@@ -1,10 +1,15 @@
 /** Finds the member that keeps an election from starting or from succeeding. */
 
+import { actsAsLeader } from '#analysis/build-raft/rules/causes/history.ts';
 import { misreportedLog } from '#analysis/build-raft/rules/causes/misreports.ts';
+import { extraOf, leavesOf } from '#analysis/build-raft/rules/causes/own-fields.ts';
 import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
 import type { HealthyGroup } from '#analysis/build-raft/suite/progress/healthy-group.ts';
 import { elementAt } from '#base/assert.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
+
+/** A member may rightly turn down candidates for one election timeout after a heartbeat. */
+const LONG_SILENCE_MS = 10_000;
 
 /** Finds a member without any timer. */
 export function idleMember({ members, cluster }: HealthyGroup): WordedFact[] {
@@ -47,7 +52,18 @@ export function straySender(group: HealthyGroup): WordedFact[] {
   if (call?.event.type !== 'message' || sent?.event.type !== 'timer') return [];
   if (sent.after.volatile.role === 'leader') return [];
   const values = { member: sent.member, receiver: call.member, type: call.event.message.type };
-  return [fact('follower-keeps-sending', sent, values)];
+  const resigned = group.cluster.events
+    .filter((one) => one.type === 'handler')
+    .findLast((one) => one.member === sent.member && one.before.volatile.role === 'leader');
+  const { name } = sent.event;
+  const keepsSending = fact('follower-keeps-sending', sent, values);
+  const isLeftRunning =
+    resigned !== undefined &&
+    resigned.after.volatile.role !== 'leader' &&
+    !resigned.effects.some((effect) => 'name' in effect && effect.name === name);
+  return isLeftRunning
+    ? [keepsSending, fact('timer-outlived-leader', resigned, { member: sent.member, name })]
+    : [keepsSending];
 }
 
 /** Finds a member that keeps asking for something, such as pre-votes, and never campaigns. */
@@ -61,7 +77,53 @@ export function fruitlessSender(group: HealthyGroup): WordedFact[] {
   if (last === undefined) return [];
   const { call, member, type } = last;
   const count = sends.filter((send) => send.member === member && send.type === type).length;
-  return count < 2 ? [] : [fact('asks-without-campaign', call, { member, type, count })];
+  if (count < 2) return [];
+  const requests = sends.filter((send) => send.type === type).map((send) => send.call);
+  return [
+    fact('asks-without-campaign', call, { member, type, count }),
+    ...refusalWithoutLeader(group, requests, type),
+  ];
+}
+
+const refuses = ({ effects }: HandlerRan): boolean =>
+  effects.every(
+    (effect) =>
+      effect.type !== 'send' ||
+      Object.entries(effect.message).some(([key, value]) => /grant/i.test(key) && value === false),
+  );
+
+/** Finds a member that turns down an up-to-date sender long after its leader went silent. */
+function refusalWithoutLeader(
+  { cluster }: HealthyGroup,
+  requests: readonly HandlerRan[],
+  type: string,
+): WordedFact[] {
+  const calls = cluster.events.filter((one) => one.type === 'handler');
+  const senders = new Map(
+    requests.map((call): [number | undefined, HandlerRan] => [call.id, call]),
+  );
+  const refusal = calls.findLast((call) => {
+    const sent = senders.get(call.cause);
+    if (sent === undefined || call.event.type !== 'message' || !refuses(call)) return false;
+    const [[index, term], [ownIndex, ownTerm]] = [lastEntryOf(sent), lastEntryOf(call)];
+    const isCurrent = sent.after.persistent.currentTerm >= call.before.persistent.currentTerm;
+    return isCurrent && (term - ownTerm || index - ownIndex) >= 0;
+  });
+  if (refusal?.event.type !== 'message') return [];
+  const { member } = refusal;
+  const leaders = new Set<number | undefined>(calls.filter(actsAsLeader).map(({ id }) => id));
+  const own = calls.filter((call) => call.member === member && call.id <= refusal.id);
+  const heard = own.findLast(({ event, cause }) => event.type === 'message' && leaders.has(cause));
+  if (heard === undefined || refusal.at - heard.at < LONG_SILENCE_MS) return [];
+  const seconds = Math.floor((refusal.at - heard.at) / 1000);
+  const flags = own.slice(own.indexOf(heard)).map(({ after }) => new Map(leavesOf(extraOf(after))));
+  const field = [...elementAt(flags, 0).keys()].find(
+    (path) => /leader/i.test(path) && flags.every((one) => one.get(path) === true),
+  );
+  return [
+    fact('refused-without-leader', refusal, { member, type, sender: refusal.event.from, seconds }),
+    ...(field === undefined ? [] : [fact('leader-remembered', heard, { member, field })]),
+  ];
 }
 
 /** Finds a timer that starts every election, and that is always set to the same time. */

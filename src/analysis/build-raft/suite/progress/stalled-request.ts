@@ -110,15 +110,44 @@ function unrecordedCopy(group: HealthyGroup, leader: Member, index: number): Wor
 const didNothing = ({ before, after, effects }: HandlerRan): boolean =>
   effects.length === 0 && JSON.stringify(before) === JSON.stringify(after);
 
-const wasAnswered = (group: HealthyGroup, { clientId, seq }: ClientRequest): boolean =>
+const wasAnswered = (group: HealthyGroup, { clientId, seq }: ClientRequest, since = 0): boolean =>
   group
     .calls()
+    .filter(({ id }) => id >= since)
     .some(({ effects }) =>
       effects.some(
         (one) =>
           one.type === 'reply' && one.reply.ok && one.clientId === clientId && one.seq === seq,
       ),
     );
+
+/** Finds a leader that does not answer the repeats of a request whose first reply was lost. */
+function unansweredRepeats(
+  group: HealthyGroup,
+  receipts: readonly HandlerRan[],
+  index: number,
+): Fact[] {
+  const repeats = receipts.filter(({ before }) => before.volatile.lastApplied >= index);
+  const [first] = repeats;
+  if (first === undefined || repeats.length < 2) return [];
+  if (
+    repeats.some(
+      ({ event }) => event.type === 'request' && wasAnswered(group, event.request, first.id),
+    )
+  )
+    return [];
+  const { member: leader } = first;
+  const wasAnsweredOnce = group.cluster.events
+    .filter((one) => one.type === 'handler')
+    .some(
+      ({ effects }) =>
+        effects.some((one) => one.type === 'apply' && one.index === index) &&
+        effects.some((one) => one.type === 'reply' && one.reply.ok),
+    );
+  return wasAnsweredOnce
+    ? [fact('repeat-unanswered', first, { leader, count: repeats.length })]
+    : [];
+}
 
 /** Follows a request through the leader to the first stage that it did not pass. */
 function traceRequest(
@@ -151,7 +180,10 @@ function traceRequest(
     return [{ kind, values: { ...values, term }, event: received?.id }];
   }
   if (leader.state.volatile.lastApplied >= index)
-    return [{ kind: 'applied-not-answered', values: { ...values, index }, event: received?.id }];
+    return [
+      { kind: 'applied-not-answered', values: { ...values, index }, event: received?.id },
+      ...unansweredRepeats(group, receipts, index),
+    ];
   const behind = group.members.filter((member) => agreedIndex(member, leader) < index);
   const isReplicated = group.isMajority(group.members.length - behind.length);
   const missing = leader.state.volatile.commitIndex < index ? missingReplicationField(group) : [];
