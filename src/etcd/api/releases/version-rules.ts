@@ -1,7 +1,7 @@
 /** How members differ between etcd releases. The values are in rules.ts. */
 
-import type { Code } from '#etcd/api/errors.ts';
-import type { GatewayRelease } from '#etcd/api/json/gateway.ts';
+import type { Code } from "#etcd/api/errors.ts";
+import type { GatewayRelease } from "#etcd/api/json/gateway.ts";
 
 export interface VersionRules {
   /** The reported server version, and the cluster version that a leader sets. */
@@ -43,11 +43,30 @@ export interface VersionRules {
   /** Alarm: whether the response has a header, and whether auth errors keep their status codes. */
   readonly alarmHasHeader: boolean;
   readonly alarmErrorsHaveCodes: boolean;
-  /**
-   * Whether the methods added in 3.5 exist: Auth.AuthStatus, Maintenance.Downgrade, and a separate
-   * gateway path for HashKV.
-   */
-  readonly hasNewMethods: boolean;
+  /** Whether Auth.AuthStatus exists. */
+  readonly hasAuthStatus: boolean;
+  /** Whether Maintenance.Downgrade exists. */
+  readonly hasDowngradeMethod: boolean;
+  /** Whether HashKV has a gateway path of its own. */
+  readonly gatewayHasHashKv: boolean;
+  /** Whether the leader can compare the members' compaction hashes. */
+  readonly checksCompactionHashes: boolean;
+  /** Log: whether a rejected configuration change is reported. */
+  readonly logsInvalidConfChanges: boolean;
+  /** Log: whether changes of the gRPC health status are reported. */
+  readonly logsGrpcStatus: boolean;
+  /** Log: whether a finished compaction has its hash and the database size. */
+  readonly logsCompactionHash: boolean;
+  /** Log: whether the revision of a restored store is reported. */
+  readonly logsRestoredRevision: boolean;
+  /** Log: whether each step of opening the listeners is reported. */
+  readonly logsServingSteps: boolean;
+  /** Log: whether the TLS settings include the client certificate and key. */
+  readonly logsClientKeyPair: boolean;
+  /** Log: whether a rejected connection names the client or peer endpoint. */
+  readonly namesRejectingPort: boolean;
+  /** Log: whether a slow read-only transaction is labeled as one, not as a range. */
+  readonly labelsSlowTxn: boolean;
   /** Snapshot: whether a learner serves it. */
   readonly learnerGivesSnapshots: boolean;
   /** MemberList: whether `linearizable` is supported. */
@@ -86,7 +105,7 @@ export interface VersionRules {
   readonly confirmsLeadership: boolean;
   /** The log line at the end of a defragmentation. */
   readonly defragmentedText: string;
-  /** Backend: whether it records a storage version, which the server reports (3.6). */
+  /** Backend: whether it records a storage version, which follows the cluster version. */
   readonly hasStorageVersion: boolean;
   /** Whether member attributes and the cluster version are proposed as v3 requests. */
   readonly proposesByV3: boolean;
@@ -117,11 +136,22 @@ export interface VersionRules {
   readonly countsNestedPuts: boolean;
   /** Whether raising and disarming alarms is logged. */
   readonly logsAlarms: boolean;
-  /**
-   * Log: whether it has the lines and fields added in 3.6 for bootstrap, feature gates and
-   * learners.
-   */
+  /** Log: whether the stages of bootstrapping and recovery are reported. */
   readonly logsBootstrap: boolean;
+  /** Status: whether it has the storage version, the quota and the downgrade state. */
+  readonly statusHasStorage: boolean;
+  /** HashKV: whether the response names the revision that was hashed. */
+  readonly reportsHashRevision: boolean;
+  /** Whether a snapshot's status counts live keys, and can hash them. */
+  readonly inspectsSnapshotKeys: boolean;
+  /** Log: whether it reports the limit on learners, their progress and their IDs. */
+  readonly logsLearners: boolean;
+  /** Log: whether a member that a replayed entry adds is reported as already added. */
+  readonly logsReplayedMembers: boolean;
+  /** Log: whether the configuration includes `experimental-local-address`. */
+  readonly logsLocalAddress: boolean;
+  /** Log: whether the configuration includes `v2-deprecation`. */
+  readonly logsV2Stage: boolean;
   /** Metrics: whether feature gates, known peers and alarms are exported. */
   readonly measuresGates: boolean;
   /** Whether a downgrade can be enabled. 3.5 only validates it. */
@@ -169,5 +199,5 @@ export interface VersionRules {
   /** JSON gateway release of a member that was built with a newer one. */
   readonly newerGateway: GatewayRelease;
   /** The Go TLS library that the server was built with. */
-  readonly tlsLibrary: 'go-1.19' | 'go';
+  readonly tlsLibrary: "go-1.19" | "go";
 }
