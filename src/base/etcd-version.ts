@@ -3,7 +3,7 @@
 import { elementAt } from '#base/assert.ts';
 
 /** Oldest first. */
-export const PROFILES = ['3.4.23', '3.5', '3.6'] as const;
+export const PROFILES = ['3.4.23', '3.5', '3.6', '3.7'] as const;
 export type EtcdVersion = (typeof PROFILES)[number];
 
 /**
@@ -27,6 +27,7 @@ const RELEASES = {
   '3.4.23': { version: '3.4.23', api: '3.4', hasV2: true, preVote: false, snapshotCount: 100_000 },
   '3.5': { version: '3.5.16', api: '3.5', hasV2: true, preVote: true, snapshotCount: 100_000 },
   '3.6': { version: '3.6.14', api: '3.6', hasV2: false, preVote: true, snapshotCount: 10_000 },
+  '3.7': { version: '3.7.1', api: '3.7', hasV2: false, preVote: true, snapshotCount: 10_000 },
 } as const satisfies Readonly<Record<EtcdVersion, Release>>;
 
 /** The short or the full name of a release, as a user may write it. */

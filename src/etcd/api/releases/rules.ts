@@ -358,6 +358,14 @@ const ETCD_3_6 = withChanges(ETCD_3_5, {
   },
 });
 
+const ETCD_3_7 = withChanges(ETCD_3_6, {
+  server: {
+    buildGoVersion: 'go1.26.10',
+  },
+  process: {},
+  client: {},
+});
+
 const RULES: Readonly<Record<EtcdVersion, Rules>> = {
   "3.4.23": ETCD_3_4,
   "3.5": ETCD_3_5,
