@@ -3,15 +3,15 @@
  * a rule by name and never compares profiles, so a new release needs no change there.
  */
 
-import { byProfile, forProfile, releaseOf, type EtcdVersion } from "#base/etcd-version.ts";
-import { Code } from "#etcd/api/errors.ts";
-import type { ClientRules } from "#etcd/api/releases/client-rules.ts";
-import type { ProcessRules } from "#etcd/api/releases/process-rules.ts";
-import type { VersionRules } from "#etcd/api/releases/version-rules.ts";
+import { byProfile, forProfile, releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
+import { Code } from '#etcd/api/errors.ts';
+import type { ClientRules } from '#etcd/api/releases/client-rules.ts';
+import type { ProcessRules } from '#etcd/api/releases/process-rules.ts';
+import type { VersionRules } from '#etcd/api/releases/version-rules.ts';
 
 interface Rules {
   /** The version strings are derived from the profile, so that no release inherits them. */
-  readonly server: Omit<VersionRules, "serverVersion" | "clusterVersion">;
+  readonly server: Omit<VersionRules, 'serverVersion' | 'clusterVersion'>;
   readonly process: ProcessRules;
   readonly client: ClientRules;
 }
@@ -26,8 +26,8 @@ const withChanges = (previous: Rules, changes: Changes): Rules => ({
 
 const ETCD_3_4: Rules = {
   server: {
-    buildGoVersion: "go1.19.8",
-    settingVersionText: "setting up initial cluster version",
+    buildGoVersion: 'go1.19.8',
+    settingVersionText: 'setting up initial cluster version',
     noLeaderWriteCode: Code.Unknown,
     looksAtTokensWhileOff: true,
     findsRoleFirst: true,
@@ -59,11 +59,11 @@ const ETCD_3_4: Rules = {
     progressWaitsForStart: false,
     healthIsRead: false,
     hasProbes: false,
-    gateway: "3.4",
+    gateway: '3.4',
     hasLogLevelPage: true,
     storesCheckpoints: false,
     confirmsLeadership: false,
-    defragmentedText: "defragmented",
+    defragmentedText: 'defragmented',
     hasStorageVersion: false,
     proposesByV3: false,
     asksForVersions: false,
@@ -99,22 +99,22 @@ const ETCD_3_4: Rules = {
     hashesForOwnCluster: false,
     promotesWithToken: false,
     keepsCompactedTombstones: false,
-    newerGateway: "3.5 of Debian",
-    tlsLibrary: "go-1.19",
+    newerGateway: '3.5 of Debian',
+    tlsLibrary: 'go-1.19',
   },
   process: {
-    flagSet: "3.4",
+    flagSet: '3.4',
     hasFeatureGates: false,
     checksFlagCombinations: false,
-    listenFlagPrefix: "--client-listen",
-    firstV2Stage: "not-yet",
+    listenFlagPrefix: '--client-listen',
+    firstV2Stage: 'not-yet',
     hasV3Discovery: false,
     hasV2Proxy: true,
     readsDurationStrings: false,
     namesEmbeddedStructs: false,
     logsWithZap: false,
     warnsOfDefaultName: false,
-    initializedText: "server has been already initialized",
+    initializedText: 'server has been already initialized',
     logsEmptyDirectory: false,
     logsServingErrors: false,
     logsStoppedMonitors: false,
@@ -124,15 +124,15 @@ const ETCD_3_4: Rules = {
     hasSizeFlags: false,
     repeatsUsageErrors: true,
     completionTakesShell: false,
-    unsupportedApiText: "unsupported API version",
+    unsupportedApiText: 'unsupported API version',
     v2BadArgumentsCode: 1,
     unknownVariableCaller: undefined,
     logsConflictsAsJson: false,
-    tlsLibrary: "go-1.19",
+    tlsLibrary: 'go-1.19',
     reauthenticates: false,
     hasClientLogger: false,
-    retryCaller: "clientv3/retry_interceptor.go:62",
-    retryTarget: "endpoint://client-00000000-0000-4000-8000-000000000000",
+    retryCaller: 'clientv3/retry_interceptor.go:62',
+    retryTarget: 'endpoint://client-00000000-0000-4000-8000-000000000000',
     logsRetriedCall: false,
     connectionErrorPrefix: undefined,
     usesProtoOneofNames: false,
@@ -147,12 +147,12 @@ const ETCD_3_4: Rules = {
     txnHasDetailedUsage: false,
     keepsSingleQuotedWords: false,
     hasProgressNotify: false,
-    watchEofText: "Error reading watch request line: EOF",
+    watchEofText: 'Error reading watch request line: EOF',
     lockPassesExitCode: false,
     listsMembersLinearizably: false,
     hasMemberConsistency: false,
     hasHexMemberJson: false,
-    hexClientUrlsKey: "clientURLS",
+    hexClientUrlsKey: 'clientURLS',
     namesAddedLearners: false,
     healthLogsInFirst: false,
     healthChecksAlarms: false,
@@ -184,8 +184,8 @@ const ETCD_3_4: Rules = {
 
 const ETCD_3_5 = withChanges(ETCD_3_4, {
   server: {
-    buildGoVersion: "go1.24.0",
-    settingVersionText: "setting up initial cluster version using v2 API",
+    buildGoVersion: 'go1.24.0',
+    settingVersionText: 'setting up initial cluster version using v2 API',
     noLeaderWriteCode: Code.DeadlineExceeded,
     looksAtTokensWhileOff: false,
     findsRoleFirst: false,
@@ -216,40 +216,40 @@ const ETCD_3_5 = withChanges(ETCD_3_4, {
     progressIsImmediate: false,
     healthIsRead: true,
     hasProbes: true,
-    gateway: "3.5",
+    gateway: '3.5',
     hasLogLevelPage: false,
     storesCheckpoints: true,
     confirmsLeadership: true,
-    defragmentedText: "finished defragmenting directory",
+    defragmentedText: 'finished defragmenting directory',
     backendHasRaftState: true,
     storesClientUrls: false,
     hashesForOwnCluster: true,
     keepsCompactedTombstones: true,
-    tlsLibrary: "go",
+    tlsLibrary: 'go',
   },
   process: {
-    flagSet: "3.5",
+    flagSet: '3.5',
     checksFlagCombinations: true,
     namesEmbeddedStructs: true,
     logsWithZap: true,
   },
   client: {
-    unsupportedApiText: "unsupported API version:",
+    unsupportedApiText: 'unsupported API version:',
     v2BadArgumentsCode: 128,
-    unknownVariableCaller: "flags/flag.go:93",
+    unknownVariableCaller: 'flags/flag.go:93',
     logsConflictsAsJson: true,
-    tlsLibrary: "go",
+    tlsLibrary: 'go',
     reauthenticates: true,
     hasClientLogger: true,
-    retryCaller: "v3/retry_interceptor.go:63",
-    retryTarget: "etcd-endpoints://0xc000126000",
-    connectionErrorPrefix: "last connection error: ",
+    retryCaller: 'v3/retry_interceptor.go:63',
+    retryTarget: 'etcd-endpoints://0xc000126000',
+    connectionErrorPrefix: 'last connection error: ',
     usesProtoOneofNames: true,
     hasCountOnly: true,
     hasDelRangeFlag: true,
     txnHasDetailedUsage: true,
     hasProgressNotify: true,
-    watchEofText: "error reading watch request line: EOF",
+    watchEofText: 'error reading watch request line: EOF',
     lockPassesExitCode: true,
     listsMembersLinearizably: true,
     hasHexMemberJson: true,
@@ -265,11 +265,11 @@ const ETCD_3_5 = withChanges(ETCD_3_4, {
 
 const ETCD_3_6 = withChanges(ETCD_3_5, {
   server: {
-    buildGoVersion: "go1.25.12",
-    settingVersionText: "setting up initial cluster version using v3 API",
+    buildGoVersion: 'go1.25.12',
+    settingVersionText: 'setting up initial cluster version using v3 API',
     namesCorruptMember: true,
     progressWaitsForStart: true,
-    gateway: "3.6",
+    gateway: '3.6',
     hasStorageVersion: true,
     proposesByV3: true,
     asksForVersions: true,
@@ -302,18 +302,18 @@ const ETCD_3_6 = withChanges(ETCD_3_5, {
     refusesUnknownSorts: true,
     peerPortHasGrpc: false,
     promotesWithToken: true,
-    newerGateway: "3.6",
+    newerGateway: '3.6',
   },
   process: {
-    flagSet: "3.6",
+    flagSet: '3.6',
     hasFeatureGates: true,
-    listenFlagPrefix: "--listen-client",
-    firstV2Stage: "write-only-skip-check",
+    listenFlagPrefix: '--listen-client',
+    firstV2Stage: 'write-only-skip-check',
     hasV3Discovery: true,
     hasV2Proxy: false,
     readsDurationStrings: true,
     warnsOfDefaultName: true,
-    initializedText: "server has already been initialized",
+    initializedText: 'server has already been initialized',
     logsEmptyDirectory: true,
     logsServingErrors: true,
     logsStoppedMonitors: true,
@@ -323,10 +323,10 @@ const ETCD_3_6 = withChanges(ETCD_3_5, {
     hasSizeFlags: true,
     repeatsUsageErrors: false,
     completionTakesShell: true,
-    unknownVariableCaller: "flags/flag.go:94",
-    retryCaller: "v3/retry_interceptor.go:68",
+    unknownVariableCaller: 'flags/flag.go:94',
+    retryCaller: 'v3/retry_interceptor.go:68',
     logsRetriedCall: true,
-    connectionErrorPrefix: "",
+    connectionErrorPrefix: '',
     hasHexFields: true,
     printsZeroRevision: false,
     hasArrowProgressBar: true,
@@ -335,7 +335,7 @@ const ETCD_3_6 = withChanges(ETCD_3_5, {
     txnHasDelRangeFlag: true,
     keepsSingleQuotedWords: true,
     hasMemberConsistency: true,
-    hexClientUrlsKey: "clientURLs",
+    hexClientUrlsKey: 'clientURLs',
     namesAddedLearners: true,
     healthLogsInFirst: true,
     hasStorageStatus: true,
@@ -367,9 +367,10 @@ const ETCD_3_7 = withChanges(ETCD_3_6, {
 });
 
 const RULES: Readonly<Record<EtcdVersion, Rules>> = {
-  "3.4.23": ETCD_3_4,
-  "3.5": ETCD_3_5,
-  "3.6": ETCD_3_6,
+  '3.4.23': ETCD_3_4,
+  '3.5': ETCD_3_5,
+  '3.6': ETCD_3_6,
+  '3.7': ETCD_3_7,
 };
 
 export const SERVER_RULES = byProfile((profile): VersionRules => {

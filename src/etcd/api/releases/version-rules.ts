@@ -1,7 +1,7 @@
 /** How members differ between etcd releases. The values are in rules.ts. */
 
-import type { Code } from "#etcd/api/errors.ts";
-import type { GatewayRelease } from "#etcd/api/json/gateway.ts";
+import type { Code } from '#etcd/api/errors.ts';
+import type { GatewayRelease } from '#etcd/api/json/gateway.ts';
 
 export interface VersionRules {
   /** The reported server version, and the cluster version that a leader sets. */
@@ -199,5 +199,5 @@ export interface VersionRules {
   /** JSON gateway release of a member that was built with a newer one. */
   readonly newerGateway: GatewayRelease;
   /** The Go TLS library that the server was built with. */
-  readonly tlsLibrary: "go-1.19" | "go";
+  readonly tlsLibrary: 'go-1.19' | 'go';
 }

@@ -7,26 +7,26 @@
  * configuration in step with the applied one.
  */
 
-import { simTime, type EventId, type SimTime } from "#base/brand.ts";
-import type { Entry } from "#etcd/raft/log/entry.ts";
-import type { Message } from "#etcd/raft/message.ts";
-import { MaintenanceService } from "#etcd/api/rpc.ts";
-import { respondWithoutHeader } from "#etcd/server/responses/respond.ts";
-import { applyEntries } from "#etcd/server/apply/entries.ts";
-import { IDLE, defragmentedAt } from "#etcd/server/state/backend.ts";
-import { hitCrashPoint } from "#etcd/server/contract/crash-points.ts";
-import type { OpenCall } from "#etcd/server/state/calls.ts";
-import { goDuration } from "#base/text/go-duration.ts";
-import { serveRead } from "#etcd/server/kv/local-reads.ts";
-import type { ServerState } from "#etcd/server/state/server-state.ts";
-import { backendPath, sizeFields } from "#etcd/server/logging/backend-fields.ts";
-import { isSlow, warnOfSlowApply } from "#etcd/server/logging/slow-request.ts";
-import { settingsOf } from "#etcd/server/contract/settings.ts";
-import { versionRules } from "#etcd/server/contract/versions.ts";
-import { humanBytes } from "#base/text/human-bytes.ts";
-import { THRESHOLDS } from "#base/thresholds.ts";
-import { notifyHealthWatchers } from "#etcd/server/responses/grpc-health.ts";
-import { recordBackend } from "#etcd/server/backend/stored.ts";
+import { simTime, type EventId, type SimTime } from '#base/brand.ts';
+import type { Entry } from '#etcd/raft/log/entry.ts';
+import type { Message } from '#etcd/raft/message.ts';
+import { MaintenanceService } from '#etcd/api/rpc.ts';
+import { respondWithoutHeader } from '#etcd/server/responses/respond.ts';
+import { applyEntries } from '#etcd/server/apply/entries.ts';
+import { IDLE, defragmentedAt } from '#etcd/server/state/backend.ts';
+import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
+import type { OpenCall } from '#etcd/server/state/calls.ts';
+import { goDuration } from '#base/text/go-duration.ts';
+import { serveRead } from '#etcd/server/kv/local-reads.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
+import { backendPath, sizeFields } from '#etcd/server/logging/backend-fields.ts';
+import { isSlow, warnOfSlowApply } from '#etcd/server/logging/slow-request.ts';
+import { settingsOf } from '#etcd/server/contract/settings.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+import { humanBytes } from '#base/text/human-bytes.ts';
+import { THRESHOLDS } from '#base/thresholds.ts';
+import { notifyHealthWatchers } from '#etcd/server/responses/grpc-health.ts';
+import { recordBackend } from '#etcd/server/backend/stored.ts';
 
 /**
  * Applies committed entries, or queues them while the backend is busy.
@@ -38,13 +38,13 @@ export function scheduleApply(
   cause: EventId,
   responses: readonly Message[] = [],
 ): void {
-  const isFree = server.loop.backend.type === "idle" && server.loop.applyQueue.length === 0;
+  const isFree = server.loop.backend.type === 'idle' && server.loop.applyQueue.length === 0;
   if (!isFree && entries.length === 0 && responses.length === 0) return;
   server.loop.applyQueue.push({ entries, responses, cause, since: server.out.now });
   // A member finishes its recovered entries before it does anything else.
   const isRecovering = server.machine.appliedIndex < server.loop.recoveredCommit;
   const hasTime = isFree && (server.out.appliedNanos < THRESHOLDS.instantNanos || isRecovering);
-  if (hasTime || entries.some(({ type }) => type !== "EntryNormal")) drainApplyQueue(server);
+  if (hasTime || entries.some(({ type }) => type !== 'EntryNormal')) drainApplyQueue(server);
 }
 
 /** Applies queued entries, until those of this step have cost `nanosMax`. */
@@ -67,13 +67,13 @@ export function drainApplyQueue(server: ServerState, nanosMax = Infinity): void 
  */
 export function startBackendCommit(server: ServerState): boolean {
   const { loop, machine, out } = server;
-  if (loop.backend.type !== "idle") return false;
-  hitCrashPoint(server, "beforeCommit");
+  if (loop.backend.type !== 'idle') return false;
+  hitCrashPoint(server, 'beforeCommit');
   server.disk.reserve();
   const bytes = machine.kv.size.commit();
   const op = ++loop.lastOp;
-  loop.backend = { type: "committing", op, since: out.now };
-  out.save({ op, target: "backend", bytes, event: out.cause });
+  loop.backend = { type: 'committing', op, since: out.now };
+  out.save({ op, target: 'backend', bytes, event: out.cause });
   return true;
 }
 
@@ -83,16 +83,16 @@ export function startBackendCommit(server: ServerState): boolean {
  */
 export function onBackendSaved(server: ServerState, op: number): boolean {
   const { backend } = server.loop;
-  if (backend.type === "idle" || backend.op !== op) return false;
-  if (backend.type === "defragmenting") {
+  if (backend.type === 'idle' || backend.op !== op) return false;
+  if (backend.type === 'defragmenting') {
     server.loop.backend = { ...backend, op: 0 };
     finishDefragmentIfDue(server);
     return true;
   }
   recordBackend(server);
-  hitCrashPoint(server, "afterCommit");
-  server.metrics.observe("backendCommit", server.out.now - backend.since);
-  server.out.emit("backend-committed", { bytes: server.machine.kv.size.bytes });
+  hitCrashPoint(server, 'afterCommit');
+  server.metrics.observe('backendCommit', server.out.now - backend.since);
+  server.out.emit('backend-committed', { bytes: server.machine.kv.size.bytes });
   release(server);
   return true;
 }
@@ -104,19 +104,19 @@ export function onBackendSaved(server: ServerState, op: number): boolean {
 export function startDefragment(server: ServerState, call: OpenCall): void {
   const { loop, out, machine } = server;
   const { size } = machine.kv;
-  hitCrashPoint(server, "defragBeforeCopy");
-  out.log("starting-defragment", {}, call.event);
+  hitCrashPoint(server, 'defragBeforeCopy');
+  out.log('starting-defragment', {}, call.event);
   if (settingsOf(server.config).stopGrpcOnDefrag === true)
     out.log(
-      "grpc-stopped",
-      { service: "", status: "NOT_SERVING", reason: "defrag is active" },
+      'grpc-stopped',
+      { service: '', status: 'NOT_SERVING', reason: 'defrag is active' },
       call.event,
     );
-  out.log("defragmenting", { path: backendPath(server.config), ...sizeFields(size) }, call.event);
+  out.log('defragmenting', { path: backendPath(server.config), ...sizeFields(size) }, call.event);
   const op = ++loop.lastOp;
-  out.save({ op, target: "backend", bytes: size.bytesInUse, event: call.event });
+  out.save({ op, target: 'backend', bytes: size.bytesInUse, event: call.event });
   loop.backend = {
-    type: "defragmenting",
+    type: 'defragmenting',
     op,
     call: call.id,
     since: out.now,
@@ -129,34 +129,34 @@ export function startDefragment(server: ServerState, call: OpenCall): void {
 export function finishDefragmentIfDue(server: ServerState): void {
   const { loop, out, machine } = server;
   const { backend } = loop;
-  if (backend.type !== "defragmenting") return;
+  if (backend.type !== 'defragmenting') return;
   const { size } = machine.kv;
   if (backend.op !== 0 || out.now < backend.doneAt) return size.prepareDefragment();
-  hitCrashPoint(server, "defragBeforeRename");
+  hitCrashPoint(server, 'defragBeforeRename');
   const before = { total: size.bytes, inUse: size.bytesInUse };
   size.defragment();
   recordBackend(server);
-  server.metrics.observeRare("defragment", out.now - backend.since);
+  server.metrics.observeRare('defragment', out.now - backend.since);
   const took = goDuration(out.now - backend.since);
   const fields = {
     path: backendPath(server.config),
-    "current-db-size-bytes-diff": size.bytes - before.total,
-    "current-db-size-bytes": size.bytes,
-    "current-db-size": humanBytes(size.bytes),
-    "current-db-size-in-use-bytes-diff": size.bytesInUse - before.inUse,
-    "current-db-size-in-use-bytes": size.bytesInUse,
-    "current-db-size-in-use": humanBytes(size.bytesInUse),
+    'current-db-size-bytes-diff': size.bytes - before.total,
+    'current-db-size-bytes': size.bytes,
+    'current-db-size': humanBytes(size.bytes),
+    'current-db-size-in-use-bytes-diff': size.bytesInUse - before.inUse,
+    'current-db-size-in-use-bytes': size.bytesInUse,
+    'current-db-size-in-use': humanBytes(size.bytesInUse),
     took,
   };
   const event = out.log(
-    "defragmented",
+    'defragmented',
     fields,
     out.cause,
     versionRules(server.config).defragmentedText,
   );
-  out.log("finished-defragment", {}, event);
+  out.log('finished-defragment', {}, event);
   if (versionRules(server.config).logsGrpcStatus)
-    out.log("grpc-status", { service: "", status: "SERVING" }, event);
+    out.log('grpc-status', { service: '', status: 'SERVING' }, event);
   respondWithoutHeader(
     server,
     backend.call,
@@ -183,4 +183,4 @@ function release(server: ServerState): void {
  * will wake it.
  */
 export const nextBackendTimer = ({ loop: { backend } }: ServerState): SimTime =>
-  backend.type === "defragmenting" && backend.op === 0 ? backend.doneAt : simTime(0);
+  backend.type === 'defragmenting' && backend.op === 0 ? backend.doneAt : simTime(0);

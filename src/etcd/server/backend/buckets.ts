@@ -1,16 +1,16 @@
 /** Builds the contents of the backend buckets, for the backend hash and database files. */
 
-import { compareBytes, encodeLossless, utf8, type Bytes } from "#base/bytes.ts";
-import { Role, User } from "#etcd/api/gen/auth.ts";
-import type { ConfState } from "#etcd/raft/state.ts";
-import { backendBuckets, type BackendBucket, type BucketView } from "#etcd/mvcc/hash.ts";
-import { BinaryWriter } from "#etcd/api/wire.ts";
-import { formatId } from "#etcd/server/contract/ids.ts";
-import type { MemberConfig } from "#etcd/server/contract/step.ts";
-import { versionRules } from "#etcd/server/contract/versions.ts";
-import { OLDEST_STORAGE, type StateMachine } from "#etcd/server/state/server-state.ts";
+import { compareBytes, encodeLossless, utf8, type Bytes } from '#base/bytes.ts';
+import { Role, User } from '#etcd/api/gen/auth.ts';
+import type { ConfState } from '#etcd/raft/state.ts';
+import { backendBuckets, type BackendBucket, type BucketView } from '#etcd/mvcc/hash.ts';
+import { BinaryWriter } from '#etcd/api/wire.ts';
+import { formatId } from '#etcd/server/contract/ids.ts';
+import type { MemberConfig } from '#etcd/server/contract/step.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+import { OLDEST_STORAGE, type StateMachine } from '#etcd/server/state/server-state.ts';
 
-type Pair = BackendBucket["pairs"][number];
+type Pair = BackendBucket['pairs'][number];
 
 const text = (key: string, value: string): Pair => ({ key: utf8(key), value: utf8(value) });
 
@@ -42,18 +42,18 @@ const withId = (id: bigint, rest: object): string =>
 
 /** Encodes the Raft configuration as 3.5 stores it. */
 function confStateJson({ voters, learners }: ConfState): string {
-  const list = (ids: readonly bigint[]): string => `[${ids.join(",")}]`;
-  const more = learners.length === 0 ? "" : `,"learners":${list(learners)}`;
+  const list = (ids: readonly bigint[]): string => `[${ids.join(',')}]`;
+  const more = learners.length === 0 ? '' : `,"learners":${list(learners)}`;
   return `{"voters":${list(voters)}${more},"auto_leave":false}`;
 }
 
 /** Returns every bucket of a member's database, sorted by name. */
 export function allBuckets(machine: StateMachine, config: MemberConfig): readonly BucketView[] {
   const rules = versionRules(config);
-  const { version = "" } = machine.cluster;
+  const { version = '' } = machine.cluster;
   return backendBuckets(machine.kv.state(), otherBuckets(machine, rules), [
     ...metaPairs(machine, rules.backendHasRaftState),
-    ...(version > OLDEST_STORAGE ? [text("storageVersion", version)] : []),
+    ...(version > OLDEST_STORAGE ? [text('storageVersion', version)] : []),
   ]);
 }
 
@@ -71,7 +71,7 @@ export function otherBuckets(
       withId(id, {
         peerURLs: peerUrls,
         ...(isLearner ? { isLearner } : {}),
-        ...(name === "" ? {} : { name }),
+        ...(name === '' ? {} : { name }),
         // 3.5 stores a member as it was added, without the client URLs that it publishes later.
         ...(storesClientUrls && clientUrls.length > 0 ? { clientURLs: clientUrls } : {}),
       }),
@@ -79,28 +79,28 @@ export function otherBuckets(
   );
   const { users, roles } = auth.contents();
   const enabled: readonly Pair[] = auth.isEnabled
-    ? [{ key: utf8("authEnabled"), value: Uint8Array.of(1) }]
+    ? [{ key: utf8('authEnabled'), value: Uint8Array.of(1) }]
     : [];
   const buckets: readonly BackendBucket[] = [
     {
-      name: "alarm",
+      name: 'alarm',
       pairs: alarms
         .list()
-        .map(({ memberId, type }) => ({ key: twoFields(memberId, BigInt(type)), value: utf8("") })),
+        .map(({ memberId, type }) => ({ key: twoFields(memberId, BigInt(type)), value: utf8('') })),
     },
     {
-      name: "auth",
-      pairs: [...enabled, { key: utf8("authRevision"), value: bigEndian(BigInt(auth.revision)) }],
+      name: 'auth',
+      pairs: [...enabled, { key: utf8('authRevision'), value: bigEndian(BigInt(auth.revision)) }],
     },
     {
-      name: "authRoles",
+      name: 'authRoles',
       pairs: roles.map(([role, keyPermission]) => {
         const name = encodeLossless(role);
         return { key: name, value: Role.encode({ name, keyPermission }).finish() };
       }),
     },
     {
-      name: "authUsers",
+      name: 'authUsers',
       pairs: users.map(([user, { hash, noPassword, roles: granted }]) => {
         const name = encodeLossless(user);
         const record = { name, password: utf8(hash), roles: granted, options: { noPassword } };
@@ -108,20 +108,20 @@ export function otherBuckets(
       }),
     },
     {
-      name: "cluster",
-      pairs: cluster.version === undefined ? [] : [text("clusterVersion", cluster.version)],
+      name: 'cluster',
+      pairs: cluster.version === undefined ? [] : [text('clusterVersion', cluster.version)],
     },
     {
-      name: "lease",
+      name: 'lease',
       pairs: lessor.list().map(({ id, ttl, storedRemaining }) => ({
         key: bigEndian(id),
         value: leaseFields(id, ttl, storedRemaining),
       })),
     },
-    { name: "members", pairs: members },
+    { name: 'members', pairs: members },
     {
-      name: "members_removed",
-      pairs: cluster.removed().map((id) => text(formatId(id), "removed")),
+      name: 'members_removed',
+      pairs: cluster.removed().map((id) => text(formatId(id), 'removed')),
     },
   ];
   return buckets.map(({ name, pairs }) => ({
@@ -137,17 +137,17 @@ export function otherBuckets(
  */
 function metaPairs(machine: StateMachine, hasRaftState: boolean): readonly Pair[] {
   const index = {
-    key: utf8("consistent_index"),
+    key: utf8('consistent_index'),
     value: bigEndian(BigInt(hasRaftState ? machine.appliedIndex : machine.changedIndex)),
   };
   if (!hasRaftState) return [index];
   return [
     ...hashedMetaPairs(machine, hasRaftState),
     index,
-    { key: utf8("term"), value: bigEndian(BigInt(machine.appliedTerm)) },
+    { key: utf8('term'), value: bigEndian(BigInt(machine.appliedTerm)) },
   ];
 }
 
 /** Returns the subset of these pairs included in the backend hash. */
 export const hashedMetaPairs = (machine: StateMachine, hasRaftState: boolean): readonly Pair[] =>
-  hasRaftState ? [text("confState", confStateJson(machine.confState))] : [];
+  hasRaftState ? [text('confState', confStateJson(machine.confState))] : [];

@@ -1,41 +1,41 @@
 /** Maintenance calls that a member serves locally (server/etcdserver/api/v3rpc/maintenance.go). */
 
-import { AlarmType, HashKVRequest, type StatusResponse } from "#etcd/api/gen/rpc.ts";
-import { MaintenanceService } from "#etcd/api/rpc.ts";
-import { ERRORS } from "#etcd/api/errors.ts";
-import { NO_NODE, revision } from "#base/brand.ts";
-import type { Bytes } from "#base/bytes.ts";
-import { mapWork, type Work } from "#base/work.ts";
-import { fail, headerOf, respondUnary } from "#etcd/server/responses/respond.ts";
-import { hashedMetaPairs, otherBuckets } from "#etcd/server/backend/buckets.ts";
-import { callKey, type OpenCall } from "#etcd/server/state/calls.ts";
-import type { Alarm } from "#etcd/server/state/alarms.ts";
-import { toApiError } from "#etcd/server/responses/kv-messages.ts";
+import { AlarmType, HashKVRequest, type StatusResponse } from '#etcd/api/gen/rpc.ts';
+import { MaintenanceService } from '#etcd/api/rpc.ts';
+import { ERRORS } from '#etcd/api/errors.ts';
+import { NO_NODE, revision } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { mapWork, type Work } from '#base/work.ts';
+import { fail, headerOf, respondUnary } from '#etcd/server/responses/respond.ts';
+import { hashedMetaPairs, otherBuckets } from '#etcd/server/backend/buckets.ts';
+import { callKey, type OpenCall } from '#etcd/server/state/calls.ts';
+import type { Alarm } from '#etcd/server/state/alarms.ts';
+import { toApiError } from '#etcd/server/responses/kv-messages.ts';
 import {
   coreOf,
   serverVersion,
   storageVersion,
   type ServerState,
-} from "#etcd/server/state/server-state.ts";
-import { quotaOf } from "#etcd/server/contract/settings.ts";
-import { versionRules } from "#etcd/server/contract/versions.ts";
-import { hashKv, type HashKvResult } from "#etcd/mvcc/hash.ts";
-import type { MvccError } from "#etcd/mvcc/errors.ts";
-import type { ResultOf } from "#etcd/server/state/jobs.ts";
+} from '#etcd/server/state/server-state.ts';
+import { quotaOf } from '#etcd/server/contract/settings.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+import { hashKv, type HashKvResult } from '#etcd/mvcc/hash.ts';
+import type { MvccError } from '#etcd/mvcc/errors.ts';
+import type { ResultOf } from '#etcd/server/state/jobs.ts';
 
 export const ALARM_NAMES: ReadonlyMap<AlarmType, string> = new Map<AlarmType, string>([
-  [AlarmType.NOSPACE, "NOSPACE"],
-  [AlarmType.CORRUPT, "CORRUPT"],
+  [AlarmType.NOSPACE, 'NOSPACE'],
+  [AlarmType.CORRUPT, 'CORRUPT'],
 ]);
 
 /** Formats an alarm type as Go does: by name if known, otherwise by number. */
 // A request can contain any number.
 export const alarmName = (type: number): string =>
-  type === AlarmType.NONE ? "NONE" : (ALARM_NAMES.get(type as AlarmType) ?? `${type}`);
+  type === AlarmType.NONE ? 'NONE' : (ALARM_NAMES.get(type as AlarmType) ?? `${type}`);
 
 /** Formats an alarm as Go does, omitting zero-valued fields. */
 export const formatAlarm = ({ memberId, type }: Alarm): string =>
-  `${memberId === 0n ? "" : `memberID:${memberId} `}${type === AlarmType.NONE ? "" : `alarm:${alarmName(type)} `}`;
+  `${memberId === 0n ? '' : `memberID:${memberId} `}${type === AlarmType.NONE ? '' : `alarm:${alarmName(type)} `}`;
 
 export function status(server: ServerState, call: OpenCall): void {
   const core = coreOf(server);
@@ -72,14 +72,14 @@ export function status(server: ServerState, call: OpenCall): void {
 /** Returns the status fields added in 3.6. */
 function storageFields(
   server: ServerState,
-): Pick<StatusResponse, "storageVersion" | "dbSizeQuota" | "downgradeInfo"> {
+): Pick<StatusResponse, 'storageVersion' | 'dbSizeQuota' | 'downgradeInfo'> {
   if (!versionRules(server.config).statusHasStorage)
-    return { storageVersion: "", dbSizeQuota: 0n, downgradeInfo: undefined };
+    return { storageVersion: '', dbSizeQuota: 0n, downgradeInfo: undefined };
   const { downgradeTo } = server.machine.cluster;
   return {
-    storageVersion: storageVersion(server) ?? "",
+    storageVersion: storageVersion(server) ?? '',
     dbSizeQuota: server.config.quotaBackendBytes < 0 ? 0n : BigInt(quotaOf(server.config)),
-    downgradeInfo: { enabled: downgradeTo !== undefined, targetVersion: downgradeTo ?? "" },
+    downgradeInfo: { enabled: downgradeTo !== undefined, targetVersion: downgradeTo ?? '' },
   };
 }
 
@@ -99,7 +99,7 @@ export function* hashAt(server: ServerState, at: number): Work<HashKvResult | Mv
   if (stored === undefined) return yield* hashKv(kv.state(), at);
   const { hash, compactRevision } = stored;
   return {
-    type: "hash",
+    type: 'hash',
     hash,
     compactRevision,
     currentRevision: kv.currentRevision,
@@ -115,16 +115,16 @@ export function startHashKv(
   const asked = Number(HashKVRequest.decode(body).revision);
   const done = server.jobs.start(
     callKey(call),
-    mapWork(hashAt(server, asked), (hashed) => ({ type: "hash-kv", cause, call, asked, hashed })),
+    mapWork(hashAt(server, asked), (hashed) => ({ type: 'hash-kv', cause, call, asked, hashed })),
   );
   if (done !== undefined) finishHashKv(server, done);
 }
 
 export function finishHashKv(
   server: ServerState,
-  { call, cause, asked, hashed }: ResultOf<"hash-kv">,
+  { call, cause, asked, hashed }: ResultOf<'hash-kv'>,
 ): void {
-  if (hashed.type !== "hash") return fail(server, call, toApiError(hashed), cause);
+  if (hashed.type !== 'hash') return fail(server, call, toApiError(hashed), cause);
   respondUnary(
     server,
     call,
@@ -152,7 +152,7 @@ export function startBackendHash(server: ServerState, { id: call, event: cause }
   const done = server.jobs.start(
     callKey(call),
     mapWork(work, (hash) => ({
-      type: "backend-hash",
+      type: 'backend-hash',
       cause,
       call,
       revision: currentRevision,
@@ -162,7 +162,7 @@ export function startBackendHash(server: ServerState, { id: call, event: cause }
   if (done !== undefined) finishBackendHash(server, done);
 }
 
-export function finishBackendHash(server: ServerState, done: ResultOf<"backend-hash">): void {
+export function finishBackendHash(server: ServerState, done: ResultOf<'backend-hash'>): void {
   const header = headerOf(server, BigInt(done.revision));
   respondUnary(server, done.call, MaintenanceService.Hash, { header, hash: done.hash }, done.cause);
 }

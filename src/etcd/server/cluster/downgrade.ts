@@ -4,18 +4,18 @@
  * simulator rejects a valid request as unsupported. 3.4 does not have this method.
  */
 
-import { DowngradeRequest, DowngradeRequest_DowngradeAction } from "#etcd/api/gen/rpc.ts";
-import { MaintenanceService } from "#etcd/api/rpc.ts";
-import { Code, ERRORS, unimplemented, type ApiError } from "#etcd/api/errors.ts";
-import type { EventId } from "#base/brand.ts";
-import type { Bytes } from "#base/bytes.ts";
-import { respondUnary, fail } from "#etcd/server/responses/respond.ts";
-import { shortVersion } from "#etcd/server/cluster/version-monitor.ts";
-import { proposeCall } from "#etcd/server/proposals/propose.ts";
-import type { CallId } from "#etcd/server/contract/step.ts";
-import type { OpenCall } from "#etcd/server/state/calls.ts";
-import type { ServerState } from "#etcd/server/state/server-state.ts";
-import { versionRules } from "#etcd/server/contract/versions.ts";
+import { DowngradeRequest, DowngradeRequest_DowngradeAction } from '#etcd/api/gen/rpc.ts';
+import { MaintenanceService } from '#etcd/api/rpc.ts';
+import { Code, ERRORS, unimplemented, type ApiError } from '#etcd/api/errors.ts';
+import type { EventId } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { respondUnary, fail } from '#etcd/server/responses/respond.ts';
+import { shortVersion } from '#etcd/server/cluster/version-monitor.ts';
+import { proposeCall } from '#etcd/server/proposals/propose.ts';
+import type { CallId } from '#etcd/server/contract/step.ts';
+import type { OpenCall } from '#etcd/server/state/calls.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
 
 /** Parses `major.minor` or `major.minor.patch`. */
 function parseVersion(
@@ -37,7 +37,7 @@ export function downgrade(server: ServerState, call: OpenCall, body: Bytes): voi
     return proposeCall(
       server,
       call.id,
-      { downgradeInfoSet: { enabled: false, ver: "" } },
+      { downgradeInfoSet: { enabled: false, ver: '' } },
       call.event,
     );
   }
@@ -46,13 +46,13 @@ export function downgrade(server: ServerState, call: OpenCall, body: Bytes): voi
     return fail(
       server,
       call.id,
-      { code: Code.Unknown, message: "etcdserver: unknown method" },
+      { code: Code.Unknown, message: 'etcdserver: unknown method' },
       call.event,
     );
   const refusal = validateDowngrade(server, version);
   if (refusal !== undefined) return fail(server, call.id, refusal, call.event);
   if (isEnable && !downgrades) {
-    const message = "a downgrade is not supported here: no older version can be run";
+    const message = 'a downgrade is not supported here: no older version can be run';
     return fail(server, call.id, { code: Code.Unimplemented, message }, call.event);
   }
   if (isEnable) {
@@ -81,7 +81,7 @@ function validateDowngrade(server: ServerState, version: string): ApiError | und
 
 /** Responds with success and the current cluster version, which only changes later. */
 export function respondToDowngrade(server: ServerState, id: CallId, cause: EventId): void {
-  const version = server.machine.cluster.version ?? "";
+  const version = server.machine.cluster.version ?? '';
   const reported = versionRules(server.config).downgrades ? shortVersion(version) : version;
   respondUnary(
     server,

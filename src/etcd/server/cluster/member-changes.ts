@@ -3,47 +3,47 @@
  * (--strict-reconfig-check), checks at apply time, and responses.
  */
 
-import { majorityOf } from "#base/majority.ts";
-import * as rpc from "#etcd/api/gen/rpc.ts";
-import { ClusterService } from "#etcd/api/rpc.ts";
-import { ERRORS, type ApiError } from "#etcd/api/errors.ts";
-import { parseUrls } from "#base/text/member-urls.ts";
-import { nodeId, type EventId, type NodeId } from "#base/brand.ts";
-import { EMPTY_BYTES, type Bytes } from "#base/bytes.ts";
+import { majorityOf } from '#base/majority.ts';
+import * as rpc from '#etcd/api/gen/rpc.ts';
+import { ClusterService } from '#etcd/api/rpc.ts';
+import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
+import { parseUrls } from '#base/text/member-urls.ts';
+import { nodeId, type EventId, type NodeId } from '#base/brand.ts';
+import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import {
   encodeConfChange,
   type ConfChangeSingle,
-} from "#etcd/raft/membership/conf-change-entry.ts";
-import { progressOf } from "#etcd/raft/status.ts";
+} from '#etcd/raft/membership/conf-change-entry.ts';
+import { progressOf } from '#etcd/raft/status.ts';
 import {
   respondUnary,
   fail,
   failIfError,
   headerWithoutRevision,
-} from "#etcd/server/responses/respond.ts";
-import { checkMembershipPermission } from "#etcd/server/auth/permissions.ts";
-import type { OpenCall } from "#etcd/server/state/calls.ts";
-import type { CallId } from "#etcd/server/contract/step.ts";
-import { versionRules } from "#etcd/server/contract/versions.ts";
-import { formatId, memberIdOf } from "#etcd/server/contract/ids.ts";
-import { toMemberMessage } from "#etcd/server/kv/local-reads.ts";
-import { decodeMember, encodeMember, type ClusterMember } from "#etcd/server/state/membership.ts";
+} from '#etcd/server/responses/respond.ts';
+import { checkMembershipPermission } from '#etcd/server/auth/permissions.ts';
+import type { OpenCall } from '#etcd/server/state/calls.ts';
+import type { CallId } from '#etcd/server/contract/step.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+import { formatId, memberIdOf } from '#etcd/server/contract/ids.ts';
+import { toMemberMessage } from '#etcd/server/kv/local-reads.ts';
+import { decodeMember, encodeMember, type ClusterMember } from '#etcd/server/state/membership.ts';
 import {
   coreOf,
   isLeader,
   startupDatabase,
   type ServerState,
-} from "#etcd/server/state/server-state.ts";
+} from '#etcd/server/state/server-state.ts';
 import {
   sendPromotionRequest,
   sendPromotionResponse,
   forwardPromotion,
-} from "#etcd/server/cluster/promotion.ts";
-import type { Waiter } from "#etcd/server/state/proposals.ts";
-import { registerProposal } from "#etcd/server/proposals/propose.ts";
-import { wallMillis } from "#etcd/server/contract/wall-clock.ts";
-import { removeForwarded } from "#etcd/server/proposals/forwarded-calls.ts";
-import type { ForwardedCall } from "#etcd/server/state/waits.ts";
+} from '#etcd/server/cluster/promotion.ts';
+import type { Waiter } from '#etcd/server/state/proposals.ts';
+import { registerProposal } from '#etcd/server/proposals/propose.ts';
+import { wallMillis } from '#etcd/server/contract/wall-clock.ts';
+import { removeForwarded } from '#etcd/server/proposals/forwarded-calls.ts';
+import type { ForwardedCall } from '#etcd/server/state/waits.ts';
 
 export type MembershipCheckResult = ApiError | undefined;
 type Handler = (server: ServerState, call: OpenCall, body: Bytes) => void;
@@ -53,7 +53,7 @@ const READY_SHARE = 0.9;
 
 const voters = (server: ServerState): readonly ClusterMember[] =>
   server.machine.cluster.list().filter((member) => !member.isLearner);
-const isStarted = ({ name }: ClusterMember): boolean => name !== "";
+const isStarted = ({ name }: ClusterMember): boolean => name !== '';
 
 /** Counts the voters that have been connected for etcd's HealthInterval, including this member. */
 const connectedVoters = (server: ServerState): number =>
@@ -108,9 +108,9 @@ function validatePromote(server: ServerState, id: NodeId): MembershipCheckResult
     return ERRORS.MemberNotFound;
   if (learner !== undefined && learner.match < own * READY_SHARE) {
     if (versionRules(server.config).logsLearners)
-      server.out.log("learner-not-ready", {
-        "learner-ready-percent": learner.match / own,
-        "ready-percent-threshold": READY_SHARE,
+      server.out.log('learner-not-ready', {
+        'learner-ready-percent': learner.match / own,
+        'ready-percent-threshold': READY_SHARE,
       });
     return ERRORS.MemberLearnerNotReady;
   }
@@ -129,13 +129,13 @@ function proposeChange(
 ): void {
   const id = server.ids.next();
   const data = encodeConfChange({ version: 1, id, change, context });
-  registerProposal(server, { id, waiter, data, entry: "EntryConfChange" }, cause);
+  registerProposal(server, { id, waiter, data, entry: 'EntryConfChange' }, cause);
 }
 
-const waiterOf = ({ id }: OpenCall): Waiter => ({ type: "call", call: id });
+const waiterOf = ({ id }: OpenCall): Waiter => ({ type: 'call', call: id });
 
 const NO_MAJORITY_TEXT =
-  "rejecting member add request; local member has not been connected to majority peers, reconfigure breaks active quorum";
+  'rejecting member add request; local member has not been connected to majority peers, reconfigure breaks active quorum';
 
 const memberAdd: Handler = (server, call, body) => {
   const { peerURLs, isLearner } = rpc.MemberAddRequest.decode(body);
@@ -144,28 +144,28 @@ const memberAdd: Handler = (server, call, body) => {
   if (failIfError(server, call, checkMembershipPermission(server, call))) return;
   const peerUrls = parsed.urls;
   const seconds = Math.floor(wallMillis(server) / 1000);
-  const id = memberIdOf(peerUrls, "", seconds);
+  const id = memberIdOf(peerUrls, '', seconds);
   const refusal = strictly(server, () => validateAdd(server, isLearner));
   if (refusal !== undefined) {
     const line =
-      refusal === ERRORS.UnhealthyCluster ? "member-add-rejected" : "member-add-unhealthy";
-    const asked = `{ID:${formatId(id)} RaftAttributes:{PeerURLs:[${peerUrls.join(" ")}] IsLearner:${isLearner}} Attributes:{Name: ClientURLs:[]}}`;
+      refusal === ERRORS.UnhealthyCluster ? 'member-add-rejected' : 'member-add-unhealthy';
+    const asked = `{ID:${formatId(id)} RaftAttributes:{PeerURLs:[${peerUrls.join(' ')}] IsLearner:${isLearner}} Attributes:{Name: ClientURLs:[]}}`;
     const fields = {
-      "local-member-id": formatId(server.self),
-      "requested-member-add": asked,
+      'local-member-id': formatId(server.self),
+      'requested-member-add': asked,
       error: refusal.message,
     };
     const text =
-      line === "member-add-rejected" && versionRules(server.config).addsByQuorum
+      line === 'member-add-rejected' && versionRules(server.config).addsByQuorum
         ? NO_MAJORITY_TEXT
         : undefined;
     return fail(server, call.id, refusal, server.out.log(line, fields, call.event, text));
   }
-  const context = encodeMember({ id, name: "", peerUrls, clientUrls: [], isLearner });
+  const context = encodeMember({ id, name: '', peerUrls, clientUrls: [], isLearner });
   proposeChange(
     server,
     waiterOf(call),
-    { type: isLearner ? "add-learner-node" : "add-node", nodeId: id },
+    { type: isLearner ? 'add-learner-node' : 'add-node', nodeId: id },
     context,
     call.event,
   );
@@ -184,7 +184,7 @@ const memberRemove: Handler = (server, call, body) => {
   proposeChange(
     server,
     waiterOf(call),
-    { type: "remove-node", nodeId: id },
+    { type: 'remove-node', nodeId: id },
     EMPTY_BYTES,
     call.event,
   );
@@ -196,12 +196,12 @@ const memberUpdate: Handler = (server, call, body) => {
   const id = nodeId(ID);
   const context = encodeMember({
     id,
-    name: "",
+    name: '',
     peerUrls: peerURLs,
     clientUrls: [],
     isLearner: false,
   });
-  proposeChange(server, waiterOf(call), { type: "update-node", nodeId: id }, context, call.event);
+  proposeChange(server, waiterOf(call), { type: 'update-node', nodeId: id }, context, call.event);
 };
 
 export const memberPromote: Handler = (server, call, body) => {
@@ -227,7 +227,7 @@ export function retryPromotion(server: ServerState, waiting: ForwardedCall, id: 
 
 /** Proposes a promotion: an add-node change with no context makes an existing member a voter. */
 const promote = (server: ServerState, waiter: Waiter, id: NodeId, cause: EventId): void =>
-  proposeChange(server, waiter, { type: "add-node", nodeId: id }, EMPTY_BYTES, cause);
+  proposeChange(server, waiter, { type: 'add-node', nodeId: id }, EMPTY_BYTES, cause);
 
 /** Handles a promotion forwarded by another member. */
 export function handleForwardedPromotion(
@@ -238,7 +238,7 @@ export function handleForwardedPromotion(
   cause: EventId,
 ): void {
   const refusal = validatePromote(server, id);
-  if (refusal === undefined) promote(server, { type: "peer", from, call }, id, cause);
+  if (refusal === undefined) promote(server, { type: 'peer', from, call }, id, cause);
   else sendPromotionResponse(server, from, call, refusal, cause);
 }
 
@@ -264,8 +264,8 @@ export function validateConfChange(
   if (cluster.isRemoved(id)) return ERRORS.MemberNotFound;
   const known = cluster.get(id);
   switch (type) {
-    case "add-node":
-    case "add-learner-node": {
+    case 'add-node':
+    case 'add-learner-node': {
       if (context.length === 0)
         return known === undefined
           ? ERRORS.MemberNotFound
@@ -275,13 +275,13 @@ export function validateConfChange(
       if (known !== undefined) return ERRORS.MemberExist;
       const member = decodeMember(context);
       if (hasTakenUrl(server, member)) return ERRORS.PeerURLExist;
-      return type === "add-learner-node" && !hasRoomForLearner(server, id, index)
+      return type === 'add-learner-node' && !hasRoomForLearner(server, id, index)
         ? ERRORS.TooManyLearners
         : undefined;
     }
-    case "remove-node":
+    case 'remove-node':
       return known === undefined ? ERRORS.MemberNotFound : undefined;
-    case "update-node":
+    case 'update-node':
       if (known === undefined) return ERRORS.MemberNotFound;
       return hasTakenUrl(server, { ...decodeMember(context), id })
         ? ERRORS.PeerURLExist

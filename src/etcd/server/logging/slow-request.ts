@@ -4,7 +4,7 @@
  * and distinguishes them by a prefix.
  */
 
-import type { AppliedRequest, RequestResponse } from "#etcd/server/responses/applied.ts";
+import type { AppliedRequest, RequestResponse } from '#etcd/server/responses/applied.ts';
 import {
   AlarmResponse,
   CompactionResponse,
@@ -17,28 +17,28 @@ import {
   ResponseHeader,
   TxnRequest,
   TxnResponse,
-} from "#etcd/api/gen/rpc.ts";
-import type { InternalRaftRequest } from "#etcd/api/gen/raft-internal.ts";
-import { KVService } from "#etcd/api/rpc.ts";
-import type { ApiError } from "#etcd/api/errors.ts";
-import type { Bytes } from "#base/bytes.ts";
-import type { EventId, SimTime } from "#base/brand.ts";
-import { goDuration } from "#base/text/go-duration.ts";
-import type { ServerState } from "#etcd/server/state/server-state.ts";
-import type { MessageCodec } from "#etcd/api/wire.ts";
+} from '#etcd/api/gen/rpc.ts';
+import type { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
+import { KVService } from '#etcd/api/rpc.ts';
+import type { ApiError } from '#etcd/api/errors.ts';
+import type { Bytes } from '#base/bytes.ts';
+import type { EventId, SimTime } from '#base/brand.ts';
+import { goDuration } from '#base/text/go-duration.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
+import type { MessageCodec } from '#etcd/api/wire.ts';
 import {
   formatRangeRequest,
   formatRaftRequest,
   formatTxnRequest,
-} from "#etcd/server/logging/format-request.ts";
-import { settingsOf } from "#etcd/server/contract/settings.ts";
-import { versionRules } from "#etcd/server/contract/versions.ts";
+} from '#etcd/server/logging/format-request.ts';
+import { settingsOf } from '#etcd/server/contract/settings.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
 
 interface SlowRequest {
   readonly prefix: string;
   readonly request: string;
   readonly response: string;
-  readonly error: Pick<ApiError, "message"> | undefined;
+  readonly error: Pick<ApiError, 'message'> | undefined;
 }
 
 /** Reports whether work that started at `since` has exceeded the warning threshold. */
@@ -51,17 +51,17 @@ function warnOfSlow(
   { prefix, request, response, error }: SlowRequest,
   cause: EventId,
 ): void {
-  server.metrics.add("slowApplies");
+  server.metrics.add('slowApplies');
   const expected = goDuration(settingsOf(server.config).warningApplyMicros);
   const fields = {
     took: goDuration(server.out.now - since),
-    "expected-duration": expected,
+    'expected-duration': expected,
     prefix,
     request,
     response,
   };
   server.out.log(
-    "slow-apply",
+    'slow-apply',
     error === undefined ? fields : { ...fields, error: innerText(error.message) },
     cause,
   );
@@ -70,13 +70,13 @@ function warnOfSlow(
 /** Converts an API error message back to the store's internal wording. */
 const innerText = (message: string): string =>
   message
-    .replace(/^etcdserver: mvcc:/, "mvcc:")
-    .replace(/^etcdserver: requested lease not found$/, "lease not found");
+    .replace(/^etcdserver: mvcc:/, 'mvcc:')
+    .replace(/^etcdserver: requested lease not found$/, 'lease not found');
 
 /** An applied request and its outcome. */
 export interface AppliedEntry {
   readonly request: InternalRaftRequest;
-  readonly outcome: AppliedRequest["outcome"];
+  readonly outcome: AppliedRequest['outcome'];
 }
 
 /** Warns about a slow apply. Called for the first entry applied after a held lock. */
@@ -86,12 +86,12 @@ export function warnOfSlowApply(
   { request, outcome }: AppliedEntry,
   cause: EventId,
 ): void {
-  const response = outcome.ok ? applyResult(server, outcome.response) : "";
+  const response = outcome.ok ? applyResult(server, outcome.response) : '';
   warnOfSlow(
     server,
     since,
     {
-      prefix: "",
+      prefix: '',
       request: formatRaftRequest(request),
       response,
       error: outcome.ok ? undefined : outcome.error,
@@ -105,8 +105,8 @@ const CODECS = {
   delete: DeleteRangeResponse,
   txn: TxnResponse,
   compact: CompactionResponse,
-  "lease-grant": LeaseGrantResponse,
-  "lease-revoke": LeaseRevokeResponse,
+  'lease-grant': LeaseGrantResponse,
+  'lease-revoke': LeaseRevokeResponse,
   alarm: AlarmResponse,
 } as const;
 
@@ -117,7 +117,7 @@ const withRevision = <R extends object>(server: ServerState, response: R): R => 
 });
 
 function applyResult(server: ServerState, response: RequestResponse): string {
-  if (!("value" in response)) return "";
+  if (!('value' in response)) return '';
   const codec: MessageCodec<unknown> = CODECS[response.type];
   return `size:${codec.encode(withRevision(server, response.value)).finish().length}`;
 }
@@ -130,21 +130,21 @@ export function warnOfSlowRead(
   server: ServerState,
   since: SimTime,
   { method, body }: { readonly method: string; readonly body: Bytes },
-  outcome: { readonly response: object } | { readonly error: Pick<ApiError, "message"> },
+  outcome: { readonly response: object } | { readonly error: Pick<ApiError, 'message'> },
   cause: EventId,
 ): void {
   if (!isSlow(server, since)) return;
-  const error = "error" in outcome ? outcome.error : undefined;
+  const error = 'error' in outcome ? outcome.error : undefined;
   if (method === KVService.Range.path) {
     const response =
-      "response" in outcome
+      'response' in outcome
         ? rangeResult(RangeResponse.create(withRevision(server, outcome.response)))
-        : "";
+        : '';
     warnOfSlow(
       server,
       since,
       {
-        prefix: "read-only range ",
+        prefix: 'read-only range ',
         request: formatRangeRequest(RangeRequest.decode(body)),
         response,
         error,
@@ -153,13 +153,13 @@ export function warnOfSlowRead(
     );
   } else if (method === KVService.Txn.path) {
     const response =
-      "response" in outcome
+      'response' in outcome
         ? txnResult(TxnResponse.create(withRevision(server, outcome.response)))
-        : "";
+        : '';
     // 3.4 labels a read-only transaction as a range.
     const prefix = versionRules(server.config).labelsSlowTxn
-      ? "read-only txn "
-      : "read-only range ";
+      ? 'read-only txn '
+      : 'read-only range ';
     warnOfSlow(
       server,
       since,
@@ -174,7 +174,7 @@ const rangeResult = (response: RangeResponse): string =>
 
 function txnResult(response: TxnResponse): string {
   const counts = response.responses.flatMap(({ response: one }) =>
-    one?.type === "responseRange" ? [`range_response_count:${one.value.kvs.length}`] : [],
+    one?.type === 'responseRange' ? [`range_response_count:${one.value.kvs.length}`] : [],
   );
-  return `responses:<${counts.join(" ")}> size:${TxnResponse.encode(response).finish().length}`;
+  return `responses:<${counts.join(' ')}> size:${TxnResponse.encode(response).finish().length}`;
 }

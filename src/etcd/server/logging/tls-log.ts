@@ -1,12 +1,12 @@
 /** TLS log lines for startup and rejected connections. */
 
-import type { Serializable } from "#base/serializable.ts";
-import type { InboxItem, MemberConfig } from "#etcd/server/contract/step.ts";
-import { settingsOf, type ServerSettings } from "#etcd/server/contract/settings.ts";
-import { versionRules } from "#etcd/server/contract/versions.ts";
-import type { Outbox } from "#etcd/server/state/outbox.ts";
+import type { Serializable } from '#base/serializable.ts';
+import type { InboxItem, MemberConfig } from '#etcd/server/contract/step.ts';
+import { settingsOf, type ServerSettings } from '#etcd/server/contract/settings.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+import type { Outbox } from '#etcd/server/state/outbox.ts';
 
-type PortKind = "client" | "peer";
+type PortKind = 'client' | 'peer';
 
 interface PortTls {
   readonly cert: string | undefined;
@@ -17,7 +17,7 @@ interface PortTls {
 }
 
 const portTls = (s: ServerSettings, kind: PortKind): PortTls =>
-  kind === "client"
+  kind === 'client'
     ? {
         cert: s.certFile,
         key: s.keyFile,
@@ -39,32 +39,32 @@ function tlsOf(config: MemberConfig, kind: PortKind): PortTls | undefined {
   return tls.cert === undefined && tls.key === undefined && !tls.isAuto ? undefined : tls;
 }
 
-const isSecure = (url: string): boolean => url.startsWith("https://");
+const isSecure = (url: string): boolean => url.startsWith('https://');
 
 /** Reports whether a client URL is served over TLS. */
 export const isServedSecurely = (config: MemberConfig, url: string): boolean =>
-  isSecure(url) && tlsOf(config, "client") !== undefined;
+  isSecure(url) && tlsOf(config, 'client') !== undefined;
 
 /** Logs a port's TLS configuration. `--auto-tls` certificates are stored in the data directory. */
 export function logTls(config: MemberConfig, out: Outbox, kind: PortKind): void {
   const tls = tlsOf(config, kind);
-  const urls = kind === "peer" ? config.listenPeerUrls : config.listenClientUrls;
-  if (tls === undefined || (kind === "peer" && !urls.some(isSecure))) return;
+  const urls = kind === 'peer' ? config.listenPeerUrls : config.listenClientUrls;
+  if (tls === undefined || (kind === 'peer' && !urls.some(isSecure))) return;
   const folder = `${config.dataDir}/fixtures/${kind}`;
   const isMade = tls.isAuto && tls.cert === undefined;
   const {
-    cert = isMade ? `${folder}/cert.pem` : "",
-    key = isMade ? `${folder}/key.pem` : "",
-    trusted = "",
+    cert = isMade ? `${folder}/cert.pem` : '',
+    key = isMade ? `${folder}/key.pem` : '',
+    trusted = '',
     asksClients,
   } = tls;
-  const [clientCert, clientKey] = isMade ? [cert, key] : ["", ""];
+  const [clientCert, clientKey] = isMade ? [cert, key] : ['', ''];
   const own = versionRules(config).logsClientKeyPair
     ? ` client-cert=${clientCert}, client-key=${clientKey},`
-    : "";
-  out.log(kind === "peer" ? "peer-tls" : "client-tls", {
-    "tls-info": `cert = ${cert}, key = ${key},${own} trusted-ca = ${trusted}, client-cert-auth = ${asksClients}, crl-file = `,
-    "cipher-suites": [],
+    : '';
+  out.log(kind === 'peer' ? 'peer-tls' : 'client-tls', {
+    'tls-info': `cert = ${cert}, key = ${key},${own} trusted-ca = ${trusted}, client-cert-auth = ${asksClients}, crl-file = `,
+    'cipher-suites': [],
   });
 }
 
@@ -80,26 +80,26 @@ export function logCertificates(
 ): void {
   const tls = tlsOf(config, kind);
   if (tls === undefined) return;
-  const urls = kind === "peer" ? config.listenPeerUrls : config.listenClientUrls;
+  const urls = kind === 'peer' ? config.listenPeerUrls : config.listenClientUrls;
   for (const url of urls)
     if (!isSecure(url)) {
       const text =
-        "scheme is HTTP while key and cert files are present; ignoring key and cert files";
+        'scheme is HTTP while key and cert files are present; ignoring key and cert files';
       out.log(
-        "certificates-ignored",
+        'certificates-ignored',
         { [`${kind}-url`]: url },
         out.cause,
-        kind === "peer" ? text : undefined,
+        kind === 'peer' ? text : undefined,
       );
     }
   if (!tls.isAuto || tls.cert !== undefined || isInitialized) return;
   const folder = `${config.dataDir}/fixtures/${kind}`;
-  out.log("automatic-certificates");
-  out.log("created-certificate", { path: `${folder}/cert.pem` });
-  out.log("created-key", { path: `${folder}/key.pem` });
+  out.log('automatic-certificates');
+  out.log('created-certificate', { path: `${folder}/cert.pem` });
+  out.log('created-key', { path: `${folder}/key.pem` });
 }
 
-type ConnectionErrorItem = Extract<InboxItem, { readonly type: "complaint" }>;
+type ConnectionErrorItem = Extract<InboxItem, { readonly type: 'complaint' }>;
 
 /** Logs a failed connection. 3.4 uses the same message for client and peer ports. */
 export function logConnectionError(
@@ -107,7 +107,7 @@ export function logConnectionError(
   out: Outbox,
   { line, fields, cause }: ConnectionErrorItem,
 ): void {
-  const isUnnamed = !versionRules(config).namesRejectingPort && line.startsWith("rejected-");
+  const isUnnamed = !versionRules(config).namesRejectingPort && line.startsWith('rejected-');
   const known: Readonly<Record<string, Serializable>> = fields;
-  out.log(line, known, cause, isUnnamed ? "rejected connection" : undefined);
+  out.log(line, known, cause, isUnnamed ? 'rejected connection' : undefined);
 }

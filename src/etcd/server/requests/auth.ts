@@ -3,17 +3,17 @@
  * never enter the log.
  */
 
-import * as rpc from "#etcd/api/gen/rpc.ts";
-import { AuthService } from "#etcd/api/rpc.ts";
-import { Code } from "#etcd/api/errors.ts";
-import { passwordHash } from "#etcd/auth/auth-store.ts";
-import type { Bytes } from "#base/bytes.ts";
-import { fail } from "#etcd/server/responses/respond.ts";
-import type { OpenCall } from "#etcd/server/state/calls.ts";
-import type { ServerState } from "#etcd/server/state/server-state.ts";
-import { proposeCall, type RequestBody } from "#etcd/server/proposals/propose.ts";
-import { requestRead } from "#etcd/server/kv/read-index.ts";
-import { versionRules } from "#etcd/server/contract/versions.ts";
+import * as rpc from '#etcd/api/gen/rpc.ts';
+import { AuthService } from '#etcd/api/rpc.ts';
+import { Code } from '#etcd/api/errors.ts';
+import { passwordHash } from '#etcd/auth/auth-store.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { fail } from '#etcd/server/responses/respond.ts';
+import type { OpenCall } from '#etcd/server/state/calls.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
+import { proposeCall, type RequestBody } from '#etcd/server/proposals/propose.ts';
+import { requestRead } from '#etcd/server/kv/read-index.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
 
 type Handler = (server: ServerState, call: OpenCall, body: Bytes) => void;
 
@@ -26,7 +26,7 @@ const proposing =
 function hashed<
   R extends { readonly name: string; readonly password: string; readonly hashedPassword: string },
 >(r: R): R {
-  return { ...r, password: "", hashedPassword: passwordHash(r.name, r.password) };
+  return { ...r, password: '', hashedPassword: passwordHash(r.name, r.password) };
 }
 
 /** 3.4 does not have this method. */
@@ -37,7 +37,7 @@ const authStatus: Handler = (server, call) => {
       call.id,
       {
         code: Code.Unimplemented,
-        message: "unknown method AuthStatus for service etcdserverpb.Auth",
+        message: 'unknown method AuthStatus for service etcdserverpb.Auth',
       },
       call.event,
     );

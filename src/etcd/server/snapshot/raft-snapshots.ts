@@ -4,23 +4,23 @@
  * state, which replaces its entire state machine.
  */
 
-import { logIndex, simTime, type EventId, type LogIndex } from "#base/brand.ts";
-import { assert } from "#base/assert.ts";
-import { EMPTY_BYTES } from "#base/bytes.ts";
-import { copyDeferred } from "#base/deferred-bytes.ts";
-import { COST, mapWork } from "#base/work.ts";
-import { THRESHOLDS } from "#base/thresholds.ts";
-import type { Snapshot } from "#etcd/raft/state.ts";
-import { saveSnapshotFile, purgeSnapshots } from "#etcd/wal/snapshot-files.ts";
-import { hitCrashPoint } from "#etcd/server/contract/crash-points.ts";
-import { formatId } from "#etcd/server/contract/ids.ts";
-import { captureMachine, decodeImage, installImage } from "#etcd/server/snapshot/image.ts";
-import type { ServerState, StateMachine } from "#etcd/server/state/server-state.ts";
-import { versionRules } from "#etcd/server/contract/versions.ts";
-import type { ResultOf } from "#etcd/server/state/jobs.ts";
-import type { Message } from "#etcd/raft/message.ts";
-import { sealSnapshotMessage } from "#etcd/server/contract/envelope.ts";
-import { PacedWork } from "#etcd/server/state/paced-work.ts";
+import { logIndex, simTime, type EventId, type LogIndex } from '#base/brand.ts';
+import { assert } from '#base/assert.ts';
+import { EMPTY_BYTES } from '#base/bytes.ts';
+import { copyDeferred } from '#base/deferred-bytes.ts';
+import { COST, mapWork } from '#base/work.ts';
+import { THRESHOLDS } from '#base/thresholds.ts';
+import type { Snapshot } from '#etcd/raft/state.ts';
+import { saveSnapshotFile, purgeSnapshots } from '#etcd/wal/snapshot-files.ts';
+import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
+import { formatId } from '#etcd/server/contract/ids.ts';
+import { captureMachine, decodeImage, installImage } from '#etcd/server/snapshot/image.ts';
+import type { ServerState, StateMachine } from '#etcd/server/state/server-state.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+import type { ResultOf } from '#etcd/server/state/jobs.ts';
+import type { Message } from '#etcd/raft/message.ts';
+import { sealSnapshotMessage } from '#etcd/server/contract/envelope.ts';
+import { PacedWork } from '#etcd/server/state/paced-work.ts';
 
 /** Takes a snapshot if enough entries were applied since the last one. */
 export function snapshotIfDue(server: ServerState): void {
@@ -41,12 +41,12 @@ export function takeSnapshot(
 ): void {
   const { machine, loop, config } = server;
   const { appliedIndex: index } = machine;
-  const cause = server.out.log("triggering-snapshot", {
-    "local-member-id": formatId(server.self),
-    "local-member-applied-index": index,
-    "local-member-snapshot-index": loop.snapshotIndex,
-    "local-member-snapshot-count": config.snapshotCount,
-    ...(versionRules(config).downgrades ? { "snapshot-forced": loop.isSnapshotForced } : {}),
+  const cause = server.out.log('triggering-snapshot', {
+    'local-member-id': formatId(server.self),
+    'local-member-applied-index': index,
+    'local-member-snapshot-index': loop.snapshotIndex,
+    'local-member-snapshot-count': config.snapshotCount,
+    ...(versionRules(config).downgrades ? { 'snapshot-forced': loop.isSnapshotForced } : {}),
   });
   loop.isSnapshotForced = false;
   const bytes = saveFile(server);
@@ -55,16 +55,16 @@ export function takeSnapshot(
   // A forced snapshot can have the same index as the last in-memory trim.
   const isMarked =
     !created.ok &&
-    created.error === "snapshot-out-of-date" &&
+    created.error === 'snapshot-out-of-date' &&
     versionRules(config).trimsLogInMemory;
-  assert(created.ok || isMarked, () => `snapshot at ${index}: ${created.ok ? "" : created.error}`);
+  assert(created.ok || isMarked, () => `snapshot at ${index}: ${created.ok ? '' : created.error}`);
   loop.snapshotIndex = index;
-  server.out.emit("snapshot-taken", { index, bytes }, cause);
+  server.out.emit('snapshot-taken', { index, bytes }, cause);
   server.out.log(
-    "saved-snapshot",
-    { "snapshot-index": index },
+    'saved-snapshot',
+    { 'snapshot-index': index },
     cause,
-    versionRules(config).trimsLogInMemory ? "saved snapshot to disk" : undefined,
+    versionRules(config).trimsLogInMemory ? 'saved snapshot to disk' : undefined,
   );
   compactLog(server, index, cause, kept);
 }
@@ -92,7 +92,7 @@ function trimIfDue(server: ServerState): void {
 function saveFile(server: ServerState): number {
   const { appliedIndex: index, appliedTerm: term } = server.machine;
   const mark = { index, term };
-  const data = captureMachine(server.machine, "replicated");
+  const data = captureMachine(server.machine, 'replicated');
   const bytes = saveSnapshotFile(server.disk, { mark, data });
   const markBytes = server.wal.saveSnapshotMark(mark);
   server.disk.flush();
@@ -113,10 +113,10 @@ function compactLog(
   if (upTo < server.log.firstIndex() || isNeededAfterSnapshot(server, upTo)) return;
   const error = server.log.compact(upTo);
   assert(error === undefined, () => `compaction of the log at ${upTo}: ${error}`);
-  server.out.emit("log-compacted", { index: upTo }, cause);
+  server.out.emit('log-compacted', { index: upTo }, cause);
   // 3.6 logs this at debug level.
   if (!versionRules(server.config).trimsLogInMemory)
-    server.out.log("compacted-raft-log", { "compact-index": upTo }, cause);
+    server.out.log('compacted-raft-log', { 'compact-index': upTo }, cause);
 }
 
 /** etcd's releaseDelayAfterSnapshot. */
@@ -139,22 +139,22 @@ export const lowestMatch = (server: ServerState): number =>
  */
 export function encodeSnapshotMessage(
   server: ServerState,
-  message: Extract<Message, { readonly type: "MsgSnap" }>,
+  message: Extract<Message, { readonly type: 'MsgSnap' }>,
   cause: EventId,
-): ResultOf<"snapshot-message"> | undefined {
+): ResultOf<'snapshot-message'> | undefined {
   const { machine, out } = server;
   const { appliedIndex: index, appliedTerm: term, confState } = machine;
-  const data = captureMachine(machine, "replicated");
+  const data = captureMachine(machine, 'replicated');
   out.log(
-    "sending-database-snapshot",
-    { "snapshot-index": index, "remote-peer-id": formatId(message.to), bytes: data.length },
+    'sending-database-snapshot',
+    { 'snapshot-index': index, 'remote-peer-id': formatId(message.to), bytes: data.length },
     cause,
   );
   const snapshot = { index, term, confState, data: EMPTY_BYTES };
   const work = copyDeferred(sealSnapshotMessage(out.clusterId, { ...message, snapshot }, data));
   const done = server.jobs.start(
     `snapshot for ${message.to}`,
-    mapWork(work, (sealed) => ({ type: "snapshot-message", cause, sealed })),
+    mapWork(work, (sealed) => ({ type: 'snapshot-message', cause, sealed })),
   );
   if (done === undefined || machine.kv.storedRevisions * COST.indexKey > THRESHOLDS.instantNanos)
     server.loop.keepsLogUntil = simTime(out.now + CATCH_UP_MICROS);
@@ -195,24 +195,24 @@ export function installSnapshot(
 ): void {
   const { index, term, confState } = snapshot;
   server.out.log(
-    "applying-snapshot",
+    'applying-snapshot',
     {
-      "current-snapshot-index": server.loop.snapshotIndex,
-      "current-applied-index": server.machine.appliedIndex,
-      "incoming-leader-snapshot-index": index,
+      'current-snapshot-index': server.loop.snapshotIndex,
+      'current-applied-index': server.machine.appliedIndex,
+      'incoming-leader-snapshot-index': index,
     },
     cause,
   );
-  hitCrashPoint(server, "raftBeforeApplySnap");
+  hitCrashPoint(server, 'raftBeforeApplySnap');
   const error = server.log.applySnapshot({ index, term, confState, data: EMPTY_BYTES });
   assert(error === undefined, () => `snapshot at ${index}: ${error}`);
-  hitCrashPoint(server, "raftAfterApplySnap");
+  hitCrashPoint(server, 'raftAfterApplySnap');
   server.wal.release(index);
-  hitCrashPoint(server, "raftAfterWALRelease");
-  hitCrashPoint(server, "applyBeforeOpenSnapshot");
+  hitCrashPoint(server, 'raftAfterWALRelease');
+  hitCrashPoint(server, 'applyBeforeOpenSnapshot');
   installImage(server, image);
   server.loop.snapshotIndex = index;
   purgeSnapshots(server.disk);
-  server.out.emit("snapshot-applied", { index, bytes: snapshot.data.length }, cause);
-  server.out.log("applied-snapshot", { "current-snapshot-index": index }, cause);
+  server.out.emit('snapshot-applied', { index, bytes: snapshot.data.length }, cause);
+  server.out.log('applied-snapshot', { 'current-snapshot-index': index }, cause);
 }

@@ -3,19 +3,19 @@
  * revision, the key count and the size.
  */
 
-import type { Bytes } from "#base/bytes.ts";
-import { finish } from "#base/work.ts";
-import { hashBuckets } from "#etcd/mvcc/hash.ts";
-import { counterAt } from "#etcd/server/snapshot/load-buckets.ts";
-import type { MemberConfig } from "#etcd/server/contract/step.ts";
-import { decodeSnapshotFile } from "#etcd/server/snapshot/read-file.ts";
-import { versionRules } from "#etcd/server/contract/versions.ts";
-import { toApiError } from "#etcd/server/responses/kv-messages.ts";
-import { OLDEST_STORAGE } from "#etcd/server/state/server-state.ts";
+import type { Bytes } from '#base/bytes.ts';
+import { finish } from '#base/work.ts';
+import { hashBuckets } from '#etcd/mvcc/hash.ts';
+import { counterAt } from '#etcd/server/snapshot/load-buckets.ts';
+import type { MemberConfig } from '#etcd/server/contract/step.ts';
+import { decodeSnapshotFile } from '#etcd/server/snapshot/read-file.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+import { toApiError } from '#etcd/server/responses/kv-messages.ts';
+import { OLDEST_STORAGE } from '#etcd/server/state/server-state.ts';
 
 export type SnapshotStatus =
   | {
-      readonly type: "status";
+      readonly type: 'status';
       /**
        * CRC-32C of the names, keys and values of all buckets. Unlike Hash, it includes the
        * consistent index.
@@ -34,7 +34,7 @@ export type SnapshotStatus =
           | string;
       };
     }
-  | { readonly type: "error"; readonly message: string };
+  | { readonly type: 'error'; readonly message: string };
 
 /**
  * Computes the status of a snapshot file. A trailing hash is optional and is not verified.
@@ -43,12 +43,12 @@ export type SnapshotStatus =
  */
 export function snapshotStatus(file: Bytes, config: MemberConfig, at = 0): SnapshotStatus {
   const read = decodeSnapshotFile(file, config, true);
-  if (read.type === "error") return read;
+  if (read.type === 'error') return read;
   const { machine, buckets } = read;
   const { kv } = machine;
-  const newest = buckets.find(({ name }) => name === "key")?.pairs.at(-1);
+  const newest = buckets.find(({ name }) => name === 'key')?.pairs.at(-1);
   const status = {
-    type: "status",
+    type: 'status',
     hash: finish(hashBuckets(buckets)),
     revision: newest === undefined ? 0 : counterAt(newest.key),
     totalKeys: buckets.reduce((sum, { pairs }) => sum + pairs.length, 0),
@@ -57,19 +57,19 @@ export function snapshotStatus(file: Bytes, config: MemberConfig, at = 0): Snaps
   if (!versionRules(config).inspectsSnapshotKeys) return status;
   const hashed = kv.hashKv(at);
   const keysHash =
-    hashed.type === "hash"
+    hashed.type === 'hash'
       ? {
           hash: hashed.hash,
           revision: at === 0 ? kv.currentRevision : at,
           compactRevision: hashed.compactRevision,
         }
       : toApiError(hashed).message;
-  const { version = "" } = machine.cluster;
+  const { version = '' } = machine.cluster;
   // 3.6 counts live keys. A 3.5 database does not record its version.
   const keys = kv.range({ key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), countOnly: true });
   return {
     ...status,
-    totalKeys: keys.type === "range" ? keys.count : 0,
-    newer: { version: version > OLDEST_STORAGE ? version : "", keysHash },
+    totalKeys: keys.type === 'range' ? keys.count : 0,
+    newer: { version: version > OLDEST_STORAGE ? version : '', keysHash },
   };
 }
