@@ -43,8 +43,12 @@ export interface VersionRules {
   /** Alarm: whether the response has a header, and whether auth errors keep their status codes. */
   readonly alarmHasHeader: boolean;
   readonly alarmErrorsHaveCodes: boolean;
+  /** Whether an alarm that is formatted as text has a space after its last field. */
+  readonly alarmTextEndsWithSpace: boolean;
   /** Whether Auth.AuthStatus exists. */
   readonly hasAuthStatus: boolean;
+  /** AuthStatus: whether it requires the root role while auth is enabled. */
+  readonly authStatusNeedsRoot: boolean;
   /** Whether Maintenance.Downgrade exists. */
   readonly hasDowngradeMethod: boolean;
   /** Whether HashKV has a gateway path of its own. */
@@ -113,11 +117,18 @@ export interface VersionRules {
   readonly asksForVersions: boolean;
   /** Interval between the leader's cluster version checks, in µs (monitorVersionInterval). */
   readonly versionCheckMicros: number;
-  /**
-   * Auth: whether every call requires a user, nested transactions are checked, and maintenance
-   * errors keep their status codes.
-   */
-  readonly guardsAllCalls: boolean;
+  /** Auth: whether compaction, status, membership and lease calls require a user or root. */
+  readonly guardsMethods: boolean;
+  /** Auth: whether renewing or listing leases requires permission on their keys. */
+  readonly guardsLeaseUse: boolean;
+  /** Auth: whether the lease and `prev_kv` of a put are also checked in a transaction. */
+  readonly guardsPutOptionsInTxn: boolean;
+  /** Auth: whether the operations of a nested transaction are checked. */
+  readonly guardsNestedTxns: boolean;
+  /** Auth: whether an open-ended watch is checked for its whole range, not only its first key. */
+  readonly guardsOpenEndedWatches: boolean;
+  /** Maintenance: whether auth errors keep their status codes. */
+  readonly maintenanceErrorsHaveCodes: boolean;
   /**
    * Whether requests forbidden by member or cluster state fail with FailedPrecondition instead of
    * Unavailable.
@@ -182,6 +193,8 @@ export interface VersionRules {
   readonly startsFromDatabase: boolean;
   /** Range: whether an unknown sort order or sort target is rejected. */
   readonly refusesUnknownSorts: boolean;
+  /** Range: whether a keys-only read that is not sorted by value omits the leases. */
+  readonly keysOnlyOmitsLeases: boolean;
   /** Whether the peer port also serves gRPC. */
   readonly peerPortHasGrpc: boolean;
   /** Peer port: whether hash requests with a different cluster ID are rejected. */

@@ -28,7 +28,7 @@ export function applyAlarm(server: ServerState, r: AlarmRequest): AlarmResponse 
       alarms.raise(alarm);
       if (isFirst && !isReplaying(server)) {
         if (versionRules(server.config).logsAlarms) server.out.log('alarm-raised', fields);
-        if (!isKnown) server.out.log('alarm-unimplemented', { alarm: formatAlarm(alarm) });
+        if (!isKnown) server.out.log('alarm-unimplemented', { alarm: formatAlarm(server, alarm) });
       }
       return { header: undefined, alarms: [message] };
     }
@@ -38,7 +38,7 @@ export function applyAlarm(server: ServerState, r: AlarmRequest): AlarmResponse 
         if (isKnown && versionRules(server.config).logsAlarms)
           server.out.log('alarm-disarmed', fields);
         else if (!isKnown)
-          server.out.log('alarm-disarm-unimplemented', { alarm: formatAlarm(alarm) });
+          server.out.log('alarm-disarm-unimplemented', { alarm: formatAlarm(server, alarm) });
       }
       return { header: undefined, alarms: [message] };
     }

@@ -34,7 +34,7 @@ export function checkMethodAccess(
   call: OpenCall,
   body: Bytes,
 ): ApiError | undefined {
-  if (!server.machine.auth.isEnabled || !versionRules(server.config).guardsAllCalls)
+  if (!server.machine.auth.isEnabled || !versionRules(server.config).guardsMethods)
     return undefined;
   const need = requiredAccessOf(call.method, body);
   if (need === undefined) return undefined;
@@ -77,7 +77,7 @@ function checkLeasesPermission(
   ids: readonly bigint[],
   what: 'read' | 'write',
 ): ApiError | undefined {
-  if (!server.machine.auth.isEnabled || !versionRules(server.config).guardsAllCalls)
+  if (!server.machine.auth.isEnabled || !versionRules(server.config).guardsLeaseUse)
     return undefined;
   const who = resolveCaller(server, call);
   if (!who.ok) return who.error;

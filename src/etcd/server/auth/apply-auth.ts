@@ -140,7 +140,7 @@ function applyAuthQuery(
       'auth-status',
       AuthService.AuthStatus,
       { header: undefined, enabled: auth.isEnabled, authRevision: BigInt(auth.revision) },
-      denied,
+      versionRules(server.config).authStatusNeedsRoot ? denied : undefined,
     );
   return undefined;
 }

@@ -64,14 +64,14 @@ function checkOpPermission(
     case 'requestRange':
       return checkRangePermission(server, who, request.value);
     case 'requestPut':
-      if (versionRules(server.config).guardsAllCalls)
+      if (versionRules(server.config).guardsPutOptionsInTxn)
         return checkPutPermission(server, who, request.value);
       return server.machine.auth.refuse(who, 'write', request.value.key, EMPTY_BYTES);
     case 'requestDeleteRange':
       return checkDeletePermission(server, who, request.value);
     // 3.4.23 and 3.5.16 do not check nested transactions, so any user's are applied.
     case 'requestTxn':
-      return versionRules(server.config).guardsAllCalls
+      return versionRules(server.config).guardsNestedTxns
         ? checkTxnPermission(server, who, request.value)
         : undefined;
     case undefined:
@@ -150,7 +150,7 @@ export function checkWatchPermission(
   const isFirstOnly =
     range.rangeEnd.length === 1 &&
     range.rangeEnd[0] === 0 &&
-    !versionRules(server.config).guardsAllCalls;
+    !versionRules(server.config).guardsOpenEndedWatches;
   return who.ok
     ? checkRangePermission(
         server,
@@ -178,7 +178,7 @@ export function checkMaintenancePermission(
   call: Pick<OpenCall, 'token'>,
 ): PermissionResult {
   const refusal = checkMembershipPermission(server, call);
-  return refusal === undefined || versionRules(server.config).guardsAllCalls
+  return refusal === undefined || versionRules(server.config).maintenanceErrorsHaveCodes
     ? refusal
     : rawAuthError(refusal);
 }

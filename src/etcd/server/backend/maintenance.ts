@@ -34,15 +34,18 @@ export const alarmName = (type: number): string =>
   type === AlarmType.NONE ? 'NONE' : (ALARM_NAMES.get(type as AlarmType) ?? `${type}`);
 
 /** Formats an alarm as Go does, omitting zero-valued fields. */
-export const formatAlarm = ({ memberId, type }: Alarm): string =>
-  `${memberId === 0n ? '' : `memberID:${memberId} `}${type === AlarmType.NONE ? '' : `alarm:${alarmName(type)} `}`;
+export function formatAlarm({ config }: ServerState, { memberId, type }: Alarm): string {
+  const member = memberId === 0n ? '' : `memberID:${memberId} `;
+  const text = type === AlarmType.NONE ? member : `${member}alarm:${alarmName(type)} `;
+  return versionRules(config).alarmTextEndsWithSpace ? text : text.trimEnd();
+}
 
 export function status(server: ServerState, call: OpenCall): void {
   const core = coreOf(server);
   const { kv, alarms } = server.machine;
   const { total, inUse } = dbSizeOf(server);
   const errors = core.lead === NO_NODE ? [ERRORS.NoLeader.message] : [];
-  for (const alarm of alarms.list()) errors.push(formatAlarm(alarm));
+  for (const alarm of alarms.list()) errors.push(formatAlarm(server, alarm));
   respondUnary(
     server,
     call.id,

@@ -13,6 +13,7 @@ import type {
 import { utf8 } from '#base/bytes.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import { toEventMessage } from '#etcd/server/responses/kv-messages.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
 import { rangeIn } from '#etcd/server/kv/put-range-delete.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 
@@ -76,7 +77,7 @@ export function corruptRangeResponse(
     call % 2 === 0
   )
     return response;
-  const stale = rangeIn(kv, { ...request, revision: BigInt(past) });
+  const stale = rangeIn(kv, { ...request, revision: BigInt(past) }, versionRules(server.config));
   const header = {
     clusterId: server.clusterId,
     memberId: server.self,

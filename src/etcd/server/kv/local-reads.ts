@@ -69,7 +69,7 @@ export function serveRead(server: ServerState, read: CallRead): void {
           : checkReadPermission(server, call, { range: request });
       if (refusal !== undefined) return fail(server, id, refusal, cause);
       server.metrics.add('ranges');
-      const result = rangeIn(server.machine.kv, request);
+      const result = rangeIn(server.machine.kv, request, versionRules(server.config));
       server.metrics.worked('Range', result.ok, server.out.now - read.since);
       warnOfSlowRead(server, read.since, { method: call.method, body }, result, cause);
       if (result.ok)

@@ -13,6 +13,7 @@ import type {
   RangeRequest,
   RangeResponse,
 } from '#etcd/api/gen/rpc.ts';
+import type { VersionRules } from '#etcd/api/releases/version-rules.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import { leaseId, type LeaseId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -90,9 +91,18 @@ export function deleteIn(txn: WriteTxn, r: DeleteRangeRequest): DeleteRangeRespo
   };
 }
 
-export function rangeIn(view: ReadView, r: RangeRequest): Applied<RangeResponse> {
-  const result = view.range(toEngineRange(r));
-  return result.type === 'range'
-    ? applied(toRangeResponse(result))
-    : applyFailure(toApiError(result));
+export function rangeIn(
+  view: ReadView,
+  r: RangeRequest,
+  { keysOnlyOmitsLeases }: VersionRules,
+): Applied<RangeResponse> {
+  const request = toEngineRange(r);
+  const result = view.range(request);
+  if (result.type !== 'range') return applyFailure(toApiError(result));
+  const response = toRangeResponse(result);
+  // etcd serves such a read from its in-memory index, which has neither values nor leases.
+  const isFromIndex = keysOnlyOmitsLeases && r.keysOnly && request.sortTarget !== 'value';
+  return applied(
+    isFromIndex ? { ...response, kvs: response.kvs.map((kv) => ({ ...kv, lease: 0n })) } : response,
+  );
 }

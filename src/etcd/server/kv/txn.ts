@@ -64,11 +64,11 @@ export function applyTxn(
   if (refusal !== undefined) return applyFailure(refusal);
   if (isReadOnlyTxn(r))
     return applied({
-      ...executeReads(store, r, path),
+      ...executeReads(store, r, path, rules),
       header: revisionHeader(store.currentRevision),
     });
   const txn = store.writeTxn();
-  const response = execute(txn, r, path);
+  const response = execute(txn, r, path, rules);
   const { revision } = txn.end();
   return applied(extended(response, { header: revisionHeader(revision) }));
 }
@@ -195,23 +195,28 @@ function walk(r: TxnRequest, path: TxnPath, run: Run): TxnResponse {
   return { header: revisionHeader(0), succeeded: path.succeeded, responses };
 }
 
-function readOp(view: ReadView, request: RangeRequest): ResponseOp {
-  const result = rangeIn(view, request);
+function readOp(view: ReadView, request: RangeRequest, rules: VersionRules): ResponseOp {
+  const result = rangeIn(view, request, rules);
   assert(result.ok, () => `a checked range is refused: ${result.ok ? '' : result.error.message}`);
   return { response: { type: 'responseRange', value: result.response } };
 }
 
-const executeReads = (store: MvccStore, r: TxnRequest, path: TxnPath): TxnResponse =>
+const executeReads = (
+  store: MvccStore,
+  r: TxnRequest,
+  path: TxnPath,
+  rules: VersionRules,
+): TxnResponse =>
   walk(r, path, ({ request }) => {
     assert(request?.type === 'requestRange', 'a write in a read-only transaction');
-    return readOp(store, request.value);
+    return readOp(store, request.value, rules);
   });
 
-const execute = (txn: WriteTxn, r: TxnRequest, path: TxnPath): TxnResponse =>
+const execute = (txn: WriteTxn, r: TxnRequest, path: TxnPath, rules: VersionRules): TxnResponse =>
   walk(r, path, ({ request }) => {
     switch (request?.type) {
       case 'requestRange':
-        return readOp(txn, request.value);
+        return readOp(txn, request.value, rules);
       case 'requestPut':
         return { response: { type: 'responsePut', value: putIn(txn, request.value) } };
       case 'requestDeleteRange':
