@@ -8,6 +8,9 @@ import { JOIN_SUBCOMMAND, REQUEST_MICROS, URL_PHASES } from '#terminal/discovery
 import { encodeLossless } from '#base/bytes.ts';
 import { releaseOf } from '#base/etcd-version.ts';
 import { TOKEN_PHASES } from '#terminal/discovery-v3-program.ts';
+import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
+import { readCommandLine } from '#terminal/etcd-flags/flag-values.ts';
+import { USAGE } from '#terminal/etcd-flags/help.ts';
 import { launch, readsInput, resume } from '#terminal/etcdctl/runner.ts';
 
 interface ProgramOutput {
@@ -30,12 +33,23 @@ const immediateProgram = (
   step: (state) => ({ state, effects: [] }),
 });
 
+/** Returns the result of a command line that etcd cannot parse. */
+function usageError(args: readonly string[], profile: string): ProgramOutput | undefined {
+  try {
+    readCommandLine(args, profile);
+  } catch (error) {
+    if (!(error instanceof ServerStartError)) throw error;
+    if (error.kind === 'usage') return { stderr: `${error.message}\n${USAGE}`, code: 2 };
+  }
+  return undefined;
+}
+
 const version = immediateProgram((args, s) =>
   args.includes('--version')
-    ? {
+    ? (usageError(args, s.profile) ?? {
         stdout: `etcd Version: ${releaseOf(s.profile).version}\nGit SHA: none\nGo Version: none\nGo OS/Arch: none\n`,
         code: 0,
-      }
+      })
     : {
         stderr: 'etcd: a member is started by the terminal itself, not by a program in it\n',
         code: 1,

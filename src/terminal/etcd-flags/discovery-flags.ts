@@ -26,14 +26,14 @@ const OF_V3 = ['token', 'endpoints', 'cert', 'key', 'cacert', 'user', 'password'
 );
 
 function problemOf(text: (name: string) => string, profile: string): string | undefined {
-  const { hasV2Proxy, hasV3Discovery } = processRules(profile);
+  const { hasV2Proxy, hasV2Discovery, hasV3Discovery } = processRules(profile);
   const has = (name: string): boolean => text(name) !== '';
   if (!hasV2Proxy && text('discovery-fallback') === 'proxy')
     return `v2 proxy is deprecated, and --discovery-fallback can't be configured as "proxy"`;
   if (
     ['initial-cluster', 'discovery', 'discovery-endpoints', 'discovery-srv'].filter(has).length > 1
   )
-    return `multiple discovery or bootstrap flags are set. Choose one of "initial-cluster", "discovery"${hasV3Discovery ? ', "discovery-endpoints"' : ''} or "discovery-srv"`;
+    return `multiple discovery or bootstrap flags are set. Choose one of "initial-cluster"${hasV2Discovery ? ', "discovery"' : ''}${hasV3Discovery ? ', "discovery-endpoints"' : ''} or "discovery-srv"`;
   if (OF_V2.some(has) && OF_V3.some(has))
     return `both v2 discovery settings (${OF_V2.join(', ')}) and v3 discovery settings (${OF_V3.join(', ')}) are set`;
   if (has('discovery-token') !== has('discovery-endpoints'))

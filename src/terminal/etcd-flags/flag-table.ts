@@ -201,13 +201,19 @@ const OF_36: ReadonlyMap<string, EtcdFlagKind> = new Map([
   ...NOOP_FLAGS_3_6,
 ]);
 
-const FLAG_SETS = { '3.4': OF_34, '3.5': OF_35, '3.6': OF_36 };
+/** 3.7 removed the experimental flags and v2 discovery. */
+const OF_37: ReadonlyMap<string, EtcdFlagKind> = new Map(
+  [...OF_36].filter(([name]) => !/^experimental-|^discovery(?:-proxy)?$/.test(name)),
+);
+
+const FLAG_SETS = { '3.4': OF_34, '3.5': OF_35, '3.6': OF_36, '3.7': OF_37 };
 
 /** The flags of {@link FLAG_SETS} that the real release rejects. */
 const BORROWED = {
   '3.4': /^experimental-(?:max-learners|snapshot-catchup-|compact-hash-check-|compaction-sleep-)/,
   '3.5': /^experimental-max-learners/,
   '3.6': undefined,
+  '3.7': undefined,
 };
 
 export const isBorrowedFlag = (name: string, profile: string): boolean =>

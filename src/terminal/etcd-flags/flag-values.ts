@@ -8,6 +8,8 @@ import { processRules } from '#etcd/api/releases/rules.ts';
 import { parseDuration } from '#terminal/text/duration.ts';
 import { findUrlError } from '#base/text/member-urls.ts';
 import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
+import { featureGatesOf } from '#etcd/api/settings/gates.ts';
+import { readGates } from '#terminal/etcd-flags/feature-gates.ts';
 import { flagNames, flagKindOf } from '#terminal/etcd-flags/flag-table.ts';
 import { parseBool } from '#base/text/go-bool.ts';
 
@@ -86,6 +88,7 @@ export function readCommandLine(args: readonly string[], profile: string): Parse
         `${what} ${goQuote(value)} for ${kind === 'bool' ? '' : 'flag '}-${name}: ${problem}`,
       );
     }
+    if (name === 'feature-gates') readGates(value, featureGatesOf(profile));
     values.set(name, value);
   }
   const extra = args[i];

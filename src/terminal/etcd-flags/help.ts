@@ -7,6 +7,7 @@ import {
   flagKindOf,
   type EtcdFlagKind,
 } from '#terminal/etcd-flags/flag-table.ts';
+import { featureGatesOf } from '#etcd/api/settings/gates.ts';
 import { SETTINGS } from '#etcd/api/settings/values.ts';
 
 /** Printed to stderr when the command line cannot be parsed. */
@@ -52,15 +53,22 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   'auto-compaction-retention':
     'how much history is kept: hours or a time, or revisions; 0 keeps all',
   'log-outputs': 'where the log goes: stderr, stdout or files, with commas between them',
-  'feature-gates':
-    'A=true,B=false: CompactHashCheck, InitialCorruptCheck, LeaseCheckpoint, LeaseCheckpointPersist …',
 };
+
+const gateList = (profile: string): string =>
+  [
+    'A=true,B=false, with these gates:',
+    ...featureGatesOf(profile).map(
+      ({ name, stage }) => `${name} (${stage}, default ${stage === 'beta'})`,
+    ),
+  ].join('\n        ');
 
 /** Formats the flag list for stdout. */
 export function flagList(profile: string): string {
   const line = (name: string): string => {
     const kind = flagKindOf(name, profile) ?? 'string';
     const head = `  --${name}${PLACEHOLDERS[kind] === '' ? '' : ` ${PLACEHOLDERS[kind]}`}`;
+    if (name === 'feature-gates') return `${head}\n      ${gateList(profile)}`;
     const help = SETTINGS.find(({ flag }) => flag === name)?.help ?? DESCRIPTIONS[name];
     if (help === undefined) return head;
     return `${head}\n      ${typeof help === 'string' ? help : help(releaseOf(profile))}`;

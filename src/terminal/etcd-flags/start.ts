@@ -15,7 +15,7 @@ import {
   withEnvironment,
   type FlagValues,
 } from '#terminal/etcd-flags/flag-values.ts';
-import { normalizeV36Flags } from '#terminal/etcd-flags/flags-3.6.ts';
+import { normalizeStableFlags } from '#terminal/etcd-flags/stable-flags.ts';
 import { launchFlags } from '#terminal/etcd-flags/launch-flags.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
@@ -94,7 +94,7 @@ export function knownValues(
   profile: string,
 ): { readonly values: FlagValues; readonly lines: readonly ServerLine[] } {
   const { values, warnings } = processRules(profile).hasFeatureGates
-    ? normalizeV36Flags(given)
+    ? normalizeStableFlags(given, profile)
     : { values: given, warnings: [] };
   return {
     values,

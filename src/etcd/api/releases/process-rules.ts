@@ -4,8 +4,8 @@
  */
 
 export interface ProcessRules {
-  /** The set of flags in src/terminal/etcd-flags/flag-table.ts. */
-  readonly flagSet: '3.4' | '3.5' | '3.6';
+  /** The set of flags in src/terminal/etcd-flags/flag-table.ts, and of feature gates. */
+  readonly flagSet: '3.4' | '3.5' | '3.6' | '3.7';
   /** Whether feature gates and stable names replace the experimental flags. */
   readonly hasFeatureGates: boolean;
   /** Whether the checkpoint, hash check, TLS and listener flags are checked for consistency. */
@@ -14,6 +14,8 @@ export interface ProcessRules {
   readonly listenFlagPrefix: string;
   /** The earliest stage that `--v2-deprecation` accepts. */
   readonly firstV2Stage: string;
+  /** Whether `--discovery` exists. */
+  readonly hasV2Discovery: boolean;
   /** Whether `--discovery-endpoints` exists. */
   readonly hasV3Discovery: boolean;
   /** Whether discovery can fall back to the v2 proxy, as it then does by default. */

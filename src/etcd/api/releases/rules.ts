@@ -116,6 +116,7 @@ const ETCD_3_4: Rules = {
     checksFlagCombinations: false,
     listenFlagPrefix: '--client-listen',
     firstV2Stage: 'not-yet',
+    hasV2Discovery: true,
     hasV3Discovery: false,
     hasV2Proxy: true,
     readsDurationStrings: false,
@@ -378,7 +379,10 @@ const ETCD_3_7 = withChanges(ETCD_3_6, {
     authStatusNeedsRoot: false,
     keysOnlyOmitsLeases: true,
   },
-  process: {},
+  process: {
+    flagSet: '3.7',
+    hasV2Discovery: false,
+  },
   client: {},
 });
 

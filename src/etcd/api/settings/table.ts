@@ -273,4 +273,18 @@ export const EXTRA_SETTINGS = {
     type: 'jwt',
     help: 'simple (the default), or jwt,sign-method=RS256,priv-key=FILE,ttl=5m',
   },
+  /** The leader renews a known lease without waiting for its applied index to catch up (3.7). */
+  fastLeaseKeepAlive: {
+    flag: 'fast-lease-keep-alive',
+    type: 'gate',
+    gate: 'FastLeaseKeepAlive',
+    default: true,
+  },
+  /** Lease revocations are still proposed when applying lags too far for other requests (3.7). */
+  priorityRequest: {
+    flag: 'priority-request',
+    type: 'gate',
+    gate: 'PriorityRequest',
+    default: false,
+  },
 } satisfies SettingTable;

@@ -6,6 +6,7 @@
 import type { Serializable } from '#base/serializable.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import { processRules } from '#etcd/api/releases/rules.ts';
+import { featureGatesOf } from '#etcd/api/settings/gates.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
 import { backendPath } from '#etcd/server/logging/backend-fields.ts';
 import { humanBytes } from '#base/text/human-bytes.ts';
@@ -66,18 +67,11 @@ const DISCOVERY: Readonly<Record<string, Serializable>> = {
 };
 
 /** Formats the explicitly set feature gates, sorted by name. */
-function gatesOf({ settings = {} }: MemberConfig): string {
-  const gates = {
-    CompactHashCheck: settings.compactHashCheck,
-    InitialCorruptCheck: settings.initialCorruptCheck,
-    LeaseCheckpoint: settings.leaseCheckpoint,
-    LeaseCheckpointPersist: settings.leaseCheckpointPersist,
-    SetMemberLocalAddr: settings.memberLocalAddr,
-    StopGRPCServiceOnDefrag: settings.stopGrpcOnDefrag,
-    TxnModeWriteWithSharedBuffer: settings.sharedTxnBuffer,
-  };
-  return Object.entries(gates)
-    .flatMap(([name, isOn]) => (isOn === undefined ? [] : [`${name}=${isOn}`]))
+function gatesOf({ settings = {}, profile }: MemberConfig): string {
+  return featureGatesOf(profile)
+    .flatMap(({ name, field }) =>
+      settings[field] === undefined ? [] : [`${name}=${settings[field]}`],
+    )
     .join(',');
 }
 
@@ -99,7 +93,7 @@ function settingFields(
     logsLocalAddress,
     logsV2Stage,
   } = versionRules(config);
-  const { hasFeatureGates, hasV3Discovery } = processRules(config.profile);
+  const { hasFeatureGates, hasV2Discovery, hasV3Discovery } = processRules(config.profile);
   const cluster = config.initialCluster.flatMap(({ name, peerUrls }) =>
     peerUrls.map((url) => `${name}=${url}`),
   );
@@ -151,8 +145,7 @@ function settingFields(
         }
       : {}),
     ...compactionFields(settings),
-    'discovery-url': '',
-    'discovery-proxy': '',
+    ...(hasV2Discovery ? { 'discovery-url': '', 'discovery-proxy': '' } : {}),
     ...(hasV3Discovery ? DISCOVERY : {}),
     ...(hasDowngradeMethod ? { 'downgrade-check-interval': '5s' } : {}),
     ...(logsLearners ? { 'max-learners': config.learnersMax } : {}),

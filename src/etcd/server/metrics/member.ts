@@ -1,5 +1,6 @@
 /** Metrics that describe the member: its role, store, settings and process. */
 
+import { featureGatesOf } from '#etcd/api/settings/gates.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { alarmName, dbSizeOf } from '#etcd/server/backend/maintenance.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
@@ -28,13 +29,10 @@ function newerMetrics(server: ServerState): readonly Metric[] {
   const gates: readonly (readonly [name: string, stage: string, isOn: boolean])[] = [
     ['AllAlpha', 'ALPHA', false],
     ['AllBeta', 'BETA', false],
-    ['CompactHashCheck', 'ALPHA', settings.compactHashCheck],
-    ['InitialCorruptCheck', 'ALPHA', settings.initialCorruptCheck],
-    ['LeaseCheckpoint', 'ALPHA', settings.leaseCheckpoint],
-    ['LeaseCheckpointPersist', 'ALPHA', settings.leaseCheckpointPersist],
-    ['SetMemberLocalAddr', 'ALPHA', settings.memberLocalAddr ?? false],
-    ['StopGRPCServiceOnDefrag', 'ALPHA', settings.stopGrpcOnDefrag ?? false],
-    ['TxnModeWriteWithSharedBuffer', 'BETA', settings.sharedTxnBuffer ?? true],
+    ...featureGatesOf(server.config.profile).map(
+      ({ name, stage, field }) =>
+        [name, stage.toUpperCase(), settings[field] ?? stage === 'beta'] as const,
+    ),
   ];
   const labelled = (name: string, help: string, samples: Metric['samples']): Metric => ({
     name,

@@ -1,5 +1,6 @@
 /** Finds the etcd flags that have no effect on a headless cluster, and says why. */
 
+import { EXTRA_SETTINGS } from '#etcd/api/settings/table.ts';
 import { SHARED_SETTINGS, type FlatSettings } from '#etcd/api/settings/values.ts';
 import { settingFlags } from '#terminal/etcd-flags/flag-table.ts';
 import type { FlagValues } from '#terminal/etcd-flags/flag-values.ts';
@@ -10,6 +11,8 @@ const APPLIED: ReadonlySet<string> = new Set([
   ...SHARED_SETTINGS.filter(({ isListedAsNoop }) => isListedAsNoop !== true)
     .flatMap(settingFlags)
     .map(([name]) => name),
+  EXTRA_SETTINGS.fastLeaseKeepAlive.flag,
+  EXTRA_SETTINGS.priorityRequest.flag,
   ...Object.keys(TLS_FLAGS),
 ]);
 
