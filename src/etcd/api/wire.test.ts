@@ -123,10 +123,11 @@ describe('wire format', () => {
 });
 
 test('lists every etcd method with its streaming kind', () => {
-  expect(METHODS.size).toBe(5 + 1 + 5 + 5 + 8 + 17 + 2 + 5);
+  expect(METHODS.size).toBe(6 + 1 + 5 + 5 + 8 + 17 + 2 + 5);
   expect(
     [...METHODS.values()].filter((m) => m.kind !== 'unary').map((m) => `${m.path} ${m.kind}`),
   ).toEqual([
+    '/etcdserverpb.KV/RangeStream server-stream',
     '/etcdserverpb.Watch/Watch bidi',
     '/etcdserverpb.Lease/LeaseKeepAlive bidi',
     '/etcdserverpb.Maintenance/Snapshot server-stream',

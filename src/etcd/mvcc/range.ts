@@ -19,6 +19,8 @@ export interface RangeRequest {
   readonly revision?: number;
   /** Zero or less means no limit. */
   readonly limit?: number;
+  /** Whether to stop at the limit instead of counting the rest, which leaves `count` too low. */
+  readonly stopsAtLimit?: boolean;
   readonly countOnly?: boolean;
   readonly keysOnly?: boolean;
   /** For an `unknown` order, etcd fetches every key as if to sort, but does not sort. */
@@ -66,10 +68,11 @@ export function evaluateRange(source: RangeSource, request: RangeRequest): Range
   let kvs: KeyValue[] = [];
   source.index.visit(keyRange(request.key, request.rangeEnd), (history) => {
     const found = keyAt(history, bound);
-    if (found === undefined) return;
+    if (found === undefined) return true;
     count++;
     if (request.countOnly !== true && kvs.length < fetchMax)
       kvs.push(source.log.get(found).toKeyValue());
+    return request.stopsAtLimit !== true || count < fetchMax;
   });
 
   if (needsAll(request) || (request.sortTarget ?? 'key') !== 'key')

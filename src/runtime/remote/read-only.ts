@@ -13,6 +13,7 @@ import {
 const READ_ONLY_METHODS: ReadonlySet<string> = new Set(
   [
     KVService.Range,
+    KVService.RangeStream,
     WatchService.Watch,
     LeaseService.LeaseLeases,
     LeaseService.LeaseTimeToLive,

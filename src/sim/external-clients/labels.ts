@@ -17,6 +17,7 @@ const DATA_CHARS_MAX = 16 * 1024;
 const VERBS: ReadonlyMap<string, string> = new Map([
   [KVService.Put.path, 'put'],
   [KVService.Range.path, 'get'],
+  [KVService.RangeStream.path, 'get --stream'],
   [KVService.DeleteRange.path, 'del'],
 ]);
 

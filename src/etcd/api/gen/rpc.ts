@@ -75,6 +75,11 @@ export interface RangeResponse {
   readonly count: bigint;
 }
 
+/** One chunk of a range. Only the last has a header, more and count. */
+export interface RangeStreamResponse {
+  readonly rangeResponse: RangeResponse | undefined;
+}
+
 export interface PutRequest {
   readonly key: Uint8Array;
   readonly value: Uint8Array;
@@ -897,6 +902,51 @@ export const RangeResponse: MessageCodec<RangeResponse> = {
           }
           case 32: {
             message.count = reader.int64();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      reader.depth = previousRecursionDepth;
+    }
+  },
+};
+
+export const RangeStreamResponse: MessageCodec<RangeStreamResponse> = {
+  create(fields?: Partial<RangeStreamResponse>): RangeStreamResponse {
+    return {
+      rangeResponse: undefined,
+      ...fields,
+    };
+  },
+
+  encode(message: RangeStreamResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.rangeResponse !== undefined) {
+      RangeResponse.encode(message.rangeResponse, writer.uint32(10).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): RangeStreamResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = reader.depth;
+    if (previousRecursionDepth >= DEPTH_MAX) {
+      throw new WireError("protobuf decode recursion limit exceeded");
+    }
+    reader.depth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = RangeStreamResponse.create() as Draft<RangeStreamResponse>;
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag) {
+          case 10: {
+            message.rangeResponse = RangeResponse.decode(reader, reader.uint32());
             continue;
           }
         }

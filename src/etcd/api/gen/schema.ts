@@ -76,6 +76,9 @@ export const MESSAGES: MessageSchemas = /* @__PURE__ */ withProps({
     { name: 'more', kind: 'bool' },
     { name: 'count', kind: 'int64' },
   ],
+  'etcdserverpb.RangeStreamResponse': [
+    { name: 'range_response', kind: 'message', type: 'etcdserverpb.RangeResponse' },
+  ],
   'etcdserverpb.PutRequest': [
     { name: 'key', kind: 'bytes' },
     { name: 'value', kind: 'bytes' },

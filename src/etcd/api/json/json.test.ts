@@ -248,7 +248,8 @@ describe('gateway', () => {
     expect(gatewayMethod('/v3beta/kv/put')).toBe(KVService.Put);
     expect(gatewayMethod('/v3alpha/kv/put')).toBeUndefined();
     expect(gatewayMethod('/v3/kv/nosuch')).toBeUndefined();
-    expect(new Set(GATEWAY_ROUTES.values()).size).toBe(METHODS.size);
+    const routed = new Set(GATEWAY_ROUTES.values());
+    expect([...METHODS.values()].filter((m) => !routed.has(m))).toEqual([KVService.RangeStream]);
   });
   test('formats error bodies for each release', () => {
     expect(errorBody(ERRORS.EmptyKey, '3.4')).toBe(

@@ -44,6 +44,7 @@ const ETCD_3_4: Rules = {
     hasAuthStatus: false,
     authStatusNeedsRoot: true,
     hasDowngradeMethod: false,
+    hasRangeStream: false,
     gatewayHasHashKv: false,
     checksCompactionHashes: false,
     logsInvalidConfChanges: false,
@@ -374,6 +375,7 @@ const ETCD_3_6 = withChanges(ETCD_3_5, {
 
 const ETCD_3_7 = withChanges(ETCD_3_6, {
   server: {
+    hasRangeStream: true,
     buildGoVersion: 'go1.26.10',
     alarmTextEndsWithSpace: false,
     authStatusNeedsRoot: false,

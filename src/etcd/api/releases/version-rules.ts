@@ -51,6 +51,8 @@ export interface VersionRules {
   readonly authStatusNeedsRoot: boolean;
   /** Whether Maintenance.Downgrade exists. */
   readonly hasDowngradeMethod: boolean;
+  /** Whether KV.RangeStream exists. */
+  readonly hasRangeStream: boolean;
   /** Whether HashKV has a gateway path of its own. */
   readonly gatewayHasHashKv: boolean;
   /** Whether the leader can compare the members' compaction hashes. */

@@ -4,12 +4,17 @@ import { Code, ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import type { GatewayRelease } from '#etcd/api/json/gateway.ts';
 import { SERVER_RULES } from '#etcd/api/releases/rules.ts';
 import type { VersionRules } from '#etcd/api/releases/version-rules.ts';
+import { KVService } from '#etcd/api/rpc.ts';
 import { releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
 import { settingsOf, type ServerSettings } from '#etcd/server/contract/settings.ts';
 
 /** Returns the rules for a member's etcd version. */
 export const versionRules = ({ profile }: { readonly profile: EtcdVersion }): VersionRules =>
   SERVER_RULES[profile];
+
+/** Reports whether a member's release predates a gRPC method, which its server never registers. */
+export const lacksMethod = (config: { readonly profile: EtcdVersion }, path: string): boolean =>
+  path === KVService.RangeStream.path && !versionRules(config).hasRangeStream;
 
 const BY_STATE: ReadonlySet<string> = new Set(
   [ERRORS.NotCapable, ERRORS.NotSupportedForLearner, ERRORS.ClusterVersionUnavailable].map(

@@ -18,6 +18,7 @@ import { proposeCall } from '#etcd/server/proposals/propose.ts';
 import { respondUnary, fail, headerWithoutRevision } from '#etcd/server/responses/respond.ts';
 import { checkReadPermission } from '#etcd/server/auth/permissions.ts';
 import { rangeIn } from '#etcd/server/kv/put-range-delete.ts';
+import { startRangeStream } from '#etcd/server/kv/range-stream.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { applyTxn } from '#etcd/server/kv/txn.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
@@ -82,6 +83,13 @@ export function serveRead(server: ServerState, read: CallRead): void {
         );
       else fail(server, id, result.error, cause);
       return;
+    }
+    case KVService.RangeStream.path: {
+      if (deferIfBackendBusy(server, read)) return;
+      const request = RangeRequest.decode(body);
+      const refusal = checkReadPermission(server, call, { range: request });
+      if (refusal !== undefined) return fail(server, id, refusal, cause);
+      return startRangeStream(server, call, request, cause);
     }
     case KVService.Txn.path: {
       if (deferIfBackendBusy(server, read)) return;

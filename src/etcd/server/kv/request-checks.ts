@@ -37,6 +37,23 @@ export function checkRange(r: RangeRequest, rules: VersionRules): RequestCheckRe
     : undefined;
 }
 
+const unsupportedInStream = (feature: string): ApiError => ({
+  code: Code.Unimplemented,
+  message: `RangeStream does not support ${feature}`,
+  effect: 'definite',
+});
+
+export function checkRangeStream(r: RangeRequest, rules: VersionRules): RequestCheckResult {
+  const refusal = checkRange(r, rules);
+  if (refusal !== undefined) return refusal;
+  const isAscendingByKey =
+    r.sortOrder === RangeRequest_SortOrder.ASCEND && r.sortTarget === RangeRequest_SortTarget.KEY;
+  if (r.sortOrder !== RangeRequest_SortOrder.NONE && !isAscendingByKey)
+    return unsupportedInStream('custom sort orders');
+  const bounds = [r.minModRevision, r.maxModRevision, r.minCreateRevision, r.maxCreateRevision];
+  return bounds.some((bound) => bound !== 0n) ? unsupportedInStream('revision filters') : undefined;
+}
+
 export function checkPut(r: PutRequest): RequestCheckResult {
   if (r.key.length === 0) return ERRORS.EmptyKey;
   if (r.ignoreValue && r.value.length > 0) return ERRORS.ValueProvided;

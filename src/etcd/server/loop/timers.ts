@@ -28,6 +28,7 @@ import { failProposal, proposalTimeoutError } from '#etcd/server/apply/outcome.t
 import { revokeExpired } from '#etcd/server/lease/expiry.ts';
 import { publish } from '#etcd/server/cluster/publish.ts';
 import { armSync, onSyncTimer } from '#etcd/server/v2/apply-v2.ts';
+import { nextChunkTimer } from '#etcd/server/kv/range-stream.ts';
 import { nextReadTimer, onReadTimers } from '#etcd/server/kv/read-index.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { onCallDeadlines } from '#etcd/server/requests/dispatch.ts';
@@ -156,6 +157,7 @@ export function nextWake(server: ServerState): SimTime {
   let at: number = sooner(loop.nextTickAt, loop.forwardTicksAt);
   at = sooner(at, server.proposals.nextDeadline());
   at = sooner(at, nextReadTimer(server));
+  at = sooner(at, nextChunkTimer(server));
   at = sooner(at, nextForwardTimer(server));
   at = sooner(at, server.leaseWaits[0]?.deadline);
   at = sooner(at, nextTransferTimer(server));

@@ -4,6 +4,7 @@
  */
 
 import { AutoCompactor } from '#etcd/server/state/compactor.ts';
+import { RangeStreams } from '#etcd/server/state/range-streams.ts';
 import { SnapshotStreams, WatchStreams } from '#etcd/server/state/streams.ts';
 import type { ForwardedCall, LeaseQuery, LeaseWait } from '#etcd/server/state/waits.ts';
 import { sha256 } from '@noble/hashes/sha2.js';
@@ -61,6 +62,7 @@ import { Proposals } from '#etcd/server/state/proposals.ts';
 import { readCallRead, ReadLoop, writeRead } from '#etcd/server/state/reads.ts';
 import { RequestIds } from '#etcd/server/state/request-ids.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
 import { raftEventSink, raftSettings } from '#etcd/server/start/start.ts';
 import { V2Calls } from '#etcd/server/state/v2-calls.ts';
 import { PeerStats } from '#etcd/server/state/v2-stats.ts';
@@ -120,6 +122,7 @@ export function saveServerState(server: ServerState, blocks?: Bytes[]): Bytes {
   server.jobs.save(w);
   w.varint(server.loop.sliceAt).varint(server.loop.keepsLogUntil);
   writeOptional(w, server.loop.incoming, (out, { slices }) => out.varint(slices));
+  if (versionRules(server.config).hasRangeStream) server.rangeStreams.save(w);
   return w.finish();
 }
 
@@ -183,6 +186,7 @@ export function restoreServerState(
     inner: InnerCalls.restore(r),
     watches: WatchStreams.restore(r),
     snapshots: SnapshotStreams.restore(r),
+    rangeStreams: new RangeStreams(),
     jobs: new Jobs(),
     peers: Peers.restore(r),
     tokens: SimpleTokenStore.restore(r, settingsOf(config).authTokenTtlSeconds * MICROS_PER_SECOND),
@@ -213,6 +217,7 @@ export function restoreServerState(
     loop.blockedCalls = readList(r, readCallRead);
   }
   if (format >= SINCE.jobs) readBackgroundWork(r, server);
+  if (versionRules(config).hasRangeStream) server.rangeStreams.load(r);
   if (!r.done) throw new DecodeError(`${bytes.length - r.offset} bytes after a member checkpoint`);
   return server;
 }

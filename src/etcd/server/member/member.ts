@@ -14,6 +14,7 @@ import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
 import { advanceRecipe } from '#etcd/server/requests/lock-protocol.ts';
 import { trimLog } from '#etcd/server/snapshot/trim.ts';
 import { deliverSnapshots } from '#etcd/server/snapshot/stream.ts';
+import { deliverRangeChunks } from '#etcd/server/kv/range-stream.ts';
 import { deliverV2Watches } from '#etcd/server/v2/keys.ts';
 import { deliverWatches } from '#etcd/server/watch/streams.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
@@ -78,6 +79,7 @@ function settle(server: ServerState): void {
     deliverWatches(server);
     deliverV2Watches(server);
     deliverSnapshots(server);
+    deliverRangeChunks(server);
     armVictims(server);
     if (!runInner(server)) return;
     drive(server);

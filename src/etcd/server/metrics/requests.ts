@@ -3,7 +3,7 @@
 import { Code, codeName } from '#etcd/api/errors.ts';
 import { METHODS, methodByPath } from '#etcd/api/rpc.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
-import { versionRules } from '#etcd/server/contract/versions.ts';
+import { lacksMethod, versionRules } from '#etcd/server/contract/versions.ts';
 import { samplesOf, type Metric, type Sample } from '#etcd/server/metrics/format.ts';
 import {
   CALL_BUCKETS_MICROS,
@@ -64,7 +64,9 @@ const UNCALLED: MethodCounts = { started: 0, received: 0, sent: 0, handled: new 
 /** Returns the gRPC library's counters, by method and status code. */
 export function callMetrics(server: ServerState): readonly Metric[] {
   const { metrics } = server;
-  const uncalled = Array.from(METHODS.keys(), (path) => [path, UNCALLED] as const);
+  const uncalled = [...METHODS.keys()]
+    .filter((path) => !lacksMethod(server.config, path))
+    .map((path) => [path, UNCALLED] as const);
   const calls = [...new Map([...uncalled, ...metrics.calls])].sort(([a], [b]) => (a < b ? -1 : 1));
   const labelsOf = (path: string, code?: number): string => {
     const [, service = '', method = ''] = path.split('/');

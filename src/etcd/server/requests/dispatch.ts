@@ -18,7 +18,7 @@ import { Code, ERRORS, unimplemented } from '#etcd/api/errors.ts';
 import { BinaryReader, WireError } from '#etcd/api/wire.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { extended } from '#base/serializable.ts';
-import { fail, failIfError, isCounted } from '#etcd/server/responses/respond.ts';
+import { fail, failIfError, isCounted, rejectUnopened } from '#etcd/server/responses/respond.ts';
 import { checkMaintenancePermission } from '#etcd/server/auth/permissions.ts';
 import { AUTH_HANDLERS } from '#etcd/server/requests/auth.ts';
 import { startDefragment } from '#etcd/server/apply/queue.ts';
@@ -51,6 +51,7 @@ import {
   checkDelete,
   checkPut,
   checkRange,
+  checkRangeStream,
   checkTxn,
   type RequestCheckResult,
 } from '#etcd/server/kv/request-checks.ts';
@@ -59,7 +60,7 @@ import { sendSnapshot } from '#etcd/server/snapshot/stream.ts';
 import { dropV2 } from '#etcd/server/responses/v2.ts';
 import { closeWatchStream, openWatchStream, watchMessage } from '#etcd/server/watch/streams.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
-import { versionRules } from '#etcd/server/contract/versions.ts';
+import { lacksMethod, versionRules } from '#etcd/server/contract/versions.ts';
 import {
   checkHealth,
   HEALTH_CHECK,
@@ -123,6 +124,9 @@ export function openCall(
     { client: id.client, call: id.call, method, key: keyOf(method, body), bytes: body.length },
     cause,
   );
+  // gRPC rejects an unknown method before etcd's interceptors run.
+  if (lacksMethod(server.config, method))
+    return rejectUnopened(server, id, unimplemented(method), event);
   const plain = requireLeader
     ? { id, method, token, event, requireLeader }
     : { id, method, token, event };
@@ -225,6 +229,7 @@ function keyOf(method: string, body: Bytes): Bytes {
 const NO_KEY = new Uint8Array(0);
 const KEYED: ReadonlySet<string> = new Set([
   KVService.Range.path,
+  KVService.RangeStream.path,
   KVService.Put.path,
   KVService.DeleteRange.path,
 ]);
@@ -278,7 +283,8 @@ function dropWork(server: ServerState, call: OpenCall, cause: EventId): void {
 
 function range(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = rpc.RangeRequest.decode(body);
-  if (failIfError(server, call, checkRange(request, versionRules(server.config)))) return;
+  const check = call.method === KVService.RangeStream.path ? checkRangeStream : checkRange;
+  if (failIfError(server, call, check(request, versionRules(server.config)))) return;
   if (request.serializable)
     serveRead(server, {
       type: 'call',
@@ -389,6 +395,7 @@ const HANDLERS: ReadonlyMap<string, Handler> = new Map<string, Handler>([
   ...CLUSTER_HANDLERS,
   ...CONCURRENCY_HANDLERS,
   [KVService.Range.path, range],
+  [KVService.RangeStream.path, range],
   [KVService.Put.path, put],
   [KVService.DeleteRange.path, deleteRange],
   [KVService.Txn.path, txn],

@@ -130,6 +130,21 @@ export function fail(
   server.calls.close(id);
 }
 
+/** Rejects a call that was never opened, so that it counts in no metric. */
+export function rejectUnopened(
+  server: ServerState,
+  id: CallId,
+  { code, message }: Pick<ApiError, 'code' | 'message'>,
+  cause: EventId,
+): void {
+  const event = server.out.emit(
+    'request-answered',
+    { client: id.client, call: id.call, code, message, revision: 0 },
+    cause,
+  );
+  server.out.reply({ type: 'end', id, code, message }, event);
+}
+
 /** Fails the call if there is an error, and returns whether it did. */
 export function failIfError(
   server: ServerState,
@@ -140,19 +155,26 @@ export function failIfError(
   return error !== undefined;
 }
 
-/** Sends one response on an open stream. */
+/**
+ * Sends one response on an open stream.
+ * @returns its encoded size, or 0 for a call over HTTP
+ */
 export function stream<Response extends object>(
   server: ServerState,
   call: OpenCall,
   method: ResponseEncoder<Response>,
   response: Response,
   event: EventId,
-): void {
+): number {
   // Reload the call, since its HTTP head may have been sent.
   const now = server.calls.get(call.id) ?? call;
   if (isCounted(call)) server.metrics.callsOf(call.method).sent++;
-  if (now.http !== undefined) return httpMessage(server, now, now.http, response, event);
+  if (now.http !== undefined) {
+    httpMessage(server, now, now.http, response, event);
+    return 0;
+  }
   const body = method.response.encode(response).finish();
   if (call.id.client !== INNER_CLIENT) server.calls.sent(call.id, body.length);
   sendMessage(server, call.id, body, event);
+  return body.length;
 }

@@ -5,6 +5,7 @@
 
 import { releaseOf } from '#base/etcd-version.ts';
 import { AutoCompactor } from '#etcd/server/state/compactor.ts';
+import { RangeStreams } from '#etcd/server/state/range-streams.ts';
 import { SnapshotStreams, WatchStreams } from '#etcd/server/state/streams.ts';
 import {
   MICROS_PER_SECOND,
@@ -281,6 +282,7 @@ export function startServerState(
     inner: new InnerCalls(),
     watches: new WatchStreams(),
     snapshots: new SnapshotStreams(),
+    rangeStreams: new RangeStreams(),
     jobs: new Jobs(),
     peers: new Peers(),
     metrics: new Metrics(),

@@ -47,6 +47,7 @@ import type { Peers } from '#etcd/server/state/peers.ts';
 import type { PendingSave } from '#etcd/server/state/saves.ts';
 import type { Proposals } from '#etcd/server/state/proposals.ts';
 import type { CallRead, ReadLoop } from '#etcd/server/state/reads.ts';
+import type { RangeStreams } from '#etcd/server/state/range-streams.ts';
 import type { RequestIds } from '#etcd/server/state/request-ids.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import type { Jobs } from '#etcd/server/state/jobs.ts';
@@ -244,6 +245,7 @@ export interface ServerState {
   readonly inner: InnerCalls;
   readonly watches: WatchStreams;
   readonly snapshots: SnapshotStreams;
+  readonly rangeStreams: RangeStreams;
   readonly jobs: Jobs;
   readonly peers: Peers;
   readonly tokens: SimpleTokenStore;
@@ -291,6 +293,7 @@ export const normalizeServerState = (from: ServerState): ServerState => ({
   inner: from.inner,
   watches: from.watches,
   snapshots: from.snapshots,
+  rangeStreams: from.rangeStreams,
   jobs: from.jobs,
   peers: from.peers,
   tokens: from.tokens,
