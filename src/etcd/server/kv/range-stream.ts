@@ -9,6 +9,7 @@ import type { Bytes } from '#base/bytes.ts';
 import { Code, type ApiError } from '#etcd/api/errors.ts';
 import { RangeRequest, RangeRequest_SortOrder, RangeResponse } from '#etcd/api/gen/rpc.ts';
 import { KVService } from '#etcd/api/rpc.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
 import { corruptRangeResponse } from '#etcd/server/kv/injected-bugs.ts';
 import { rangeIn, type ReadView } from '#etcd/server/kv/put-range-delete.ts';
 import { fail, headerOf, stream } from '#etcd/server/responses/respond.ts';
@@ -72,7 +73,7 @@ function sendChunk(server: ServerState, call: OpenCall, cursor: RangeCursor): vo
   const { request, event } = cursor;
   const { kv } = server.machine;
   const uncounted: ReadView = { range: (r) => kv.range({ ...r, stopsAtLimit: true }) };
-  const result = rangeIn(request.countOnly ? kv : uncounted, request);
+  const result = rangeIn(request.countOnly ? kv : uncounted, request, versionRules(server.config));
   server.metrics.add('ranges');
   server.metrics.worked('Range', result.ok, 0);
   if (!result.ok) return end(server, cursor, result.error);
