@@ -17,6 +17,13 @@ import {
   type BarKey,
 } from '#web/features/terminal/use-line-editor.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import '#web/shared/styles/box-table.css';
+
+/** Returns the classes that keep the columns of an output line aligned. */
+function tableClasses(text: string): string {
+  if (/^[┌│├└]/.test(text)) return ' tline-table box-table';
+  return /^[+|]| {2}/.test(text) ? ' tline-table' : '';
+}
 
 function Line({
   line,
@@ -27,9 +34,7 @@ function Line({
 }): JSX.Element {
   if (line.kind === 'output' || line.kind === 'error')
     return (
-      <div
-        className={`tline tline-${line.kind}${/^[+|]| {2}/.test(line.text) ? ' tline-table' : ''}`}
-      >
+      <div className={`tline tline-${line.kind}${tableClasses(line.text)}`}>
         {line.text === '' ? ' ' : line.text}
       </div>
     );

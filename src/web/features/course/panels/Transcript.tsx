@@ -21,6 +21,7 @@ import { isGenericClient } from '#i18n/user.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/course/panels/panels.css';
 import '#web/features/course/panels/transcript.css';
+import '#web/shared/styles/box-table.css';
 
 function Input({ entry }: { readonly entry: TranscriptEntry }): JSX.Element | undefined {
   const messages = useMessages(englishLessonPanels).transcript;
@@ -69,7 +70,8 @@ function Command({ entry, isLatest }: CommandProps): JSX.Element {
         <pre
           key={at}
           data-error={isError || undefined}
-          data-table={/^\+--/m.test(text) || undefined}
+          data-table={/^(?:\+--|┌)/m.test(text) || undefined}
+          className={/^┌/m.test(text) ? 'box-table' : undefined}
         >
           {isError && <span className="visually-hidden">{messages.error} </span>}
           {text.trimEnd()}
