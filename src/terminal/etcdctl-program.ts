@@ -28,7 +28,9 @@ import {
 } from '#terminal/etcdctl/command.ts';
 import { downgradeCommand } from '#terminal/etcdctl/commands/downgrade.ts';
 import { flagValue, isList, variableOf, type FlagSpec } from '#terminal/etcdctl/flags.ts';
-import { helpText } from '#terminal/etcdctl/help.ts';
+import { flagUsages } from '#terminal/etcdctl/cobra-help.ts';
+import { globalFlags } from '#terminal/etcdctl/global-flags.ts';
+import { usageOutput } from '#terminal/etcdctl/usage.ts';
 import { kvCommands } from '#terminal/etcdctl/commands/kv.ts';
 import { leaseCommand } from '#terminal/etcdctl/commands/lease.ts';
 import { lockCommands } from '#terminal/etcdctl/commands/lock.ts';
@@ -44,120 +46,11 @@ import { txnCommand } from '#terminal/etcdctl/commands/txn.ts';
 import { watchCommand } from '#terminal/etcdctl/commands/watch.ts';
 import { startV2, V2_PHASES } from '#terminal/etcdctl-v2/program.ts';
 
-/** Global flags, in the order of etcdctl's help. */
-const GLOBAL_FLAGS: readonly FlagSpec[] = [
-  {
-    name: 'cacert',
-    type: 'string',
-    defaultValue: '',
-    usage: 'file of the authorities whose servers are trusted',
-  },
-  {
-    name: 'cert',
-    type: 'string',
-    defaultValue: '',
-    usage: 'file of a certificate to show to the server',
-  },
-  {
-    name: 'command-timeout',
-    type: 'duration',
-    defaultValue: '5s',
-    usage: 'how long a short command may take',
-  },
-  { name: 'debug', type: 'bool', defaultValue: 'false', usage: 'print the settings first' },
-  {
-    name: 'dial-timeout',
-    type: 'duration',
-    defaultValue: '2s',
-    usage: 'accepted and without effect',
-  },
-  {
-    name: 'discovery-srv',
-    shorthand: 'd',
-    type: 'string',
-    defaultValue: '',
-    usage: 'domain whose SRV records name the endpoints',
-  },
-  {
-    name: 'discovery-srv-name',
-    type: 'string',
-    defaultValue: '',
-    usage: 'added to the name of the service',
-  },
-  {
-    name: 'endpoints',
-    type: 'strings',
-    defaultValue: '127.0.0.1:2379',
-    usage: 'where members answer clients',
-  },
-  {
-    name: 'hex',
-    type: 'bool',
-    defaultValue: 'false',
-    usage: 'print keys and values in hexadecimal',
-  },
-  {
-    name: 'insecure-discovery',
-    type: 'bool',
-    defaultValue: 'true',
-    usage: 'take records of endpoints without TLS too',
-  },
-  {
-    name: 'insecure-skip-tls-verify',
-    type: 'bool',
-    defaultValue: 'false',
-    usage: 'trust every server; needs TLS by another flag',
-  },
-  {
-    name: 'insecure-transport',
-    type: 'bool',
-    defaultValue: 'true',
-    usage: 'no TLS, unless certificates are given',
-  },
-  {
-    name: 'keepalive-time',
-    type: 'duration',
-    defaultValue: '2s',
-    usage: 'accepted and without effect',
-  },
-  {
-    name: 'keepalive-timeout',
-    type: 'duration',
-    defaultValue: '6s',
-    usage: 'accepted and without effect',
-  },
-  { name: 'key', type: 'string', defaultValue: '', usage: 'file of the key of --cert' },
-  { name: 'password', type: 'string', defaultValue: '', usage: 'password of --user' },
-  { name: 'user', type: 'string', defaultValue: '', usage: 'name[:password] to log in with' },
-  {
-    name: 'write-out',
-    shorthand: 'w',
-    type: 'string',
-    defaultValue: 'simple',
-    usage: 'output format: fields, json, protobuf, simple, table',
-  },
-];
-
-/** Added in 3.6. */
-const SIZE_FLAGS: readonly FlagSpec[] = [
-  {
-    name: 'max-recv-bytes',
-    type: 'int64',
-    defaultValue: '0',
-    usage: 'largest answer to a single call; 0: any',
-  },
-  {
-    name: 'max-request-bytes',
-    type: 'int64',
-    defaultValue: '0',
-    usage: 'largest request of a single call; 0: 2 MiB',
-  },
-];
-
-const globalFlags = (profile: string): readonly FlagSpec[] =>
-  clientRules(profile).hasSizeFlags
-    ? [...GLOBAL_FLAGS, ...SIZE_FLAGS].toSorted((a, b) => (a.name < b.name ? -1 : 1))
-    : GLOBAL_FLAGS;
+function* options(ctx: ScriptContext): Script {
+  const flags = flagUsages(globalFlags(ctx.start.profile));
+  ctx.stdout(`The following options can be passed to any command:\n\n${flags}`);
+  return exit();
+}
 
 function* version(ctx: ScriptContext): Script {
   const { version: number, api } = releaseOf(ctx.start.profile);
@@ -208,6 +101,9 @@ function buildTree(profile: EtcdVersion): Command {
     ...lockCommands,
     ...authCommands(profile),
     ...(clientRules(profile).hasDowngrade ? [downgradeCommand] : []),
+    ...(clientRules(profile).hasOptionsCommand
+      ? [{ name: 'options', use: '', short: 'Lists the global flags', flags: [], run: options }]
+      : []),
   ];
   return {
     name: 'etcdctl',
@@ -271,13 +167,9 @@ function startEtcdctl(start: ProgramStart): ProgramStep {
   const tree = forProfile(TREES, start.profile);
   const globals = globalsFromEnv(start);
   const found = resolve(tree, start.argv.slice(1), globals);
-  const note = found.type === 'run' ? '' : noteOn(start, found);
-  if (found.type === 'error')
-    return finished(start, '', `${problemText(start.profile, found.stderr)}${note}`, found.code);
-  if (found.type === 'help') {
-    const { version: number, api: apiVersion } = releaseOf(start.profile);
-    const help = helpText(tree, found.path, globalFlags(start.profile), number, apiVersion);
-    return finished(start, help, `${problemText(start.profile, found.stderr)}${note}`, found.code);
+  if (found.type !== 'run') {
+    const { stdout, stderr } = usageOutput(start.profile, tree, found);
+    return finished(start, stdout, `${stderr}${noteOn(start, found)}`, found.code);
   }
   const { endpoints, 'command-timeout': timeout } = found.flags;
   const hasNoTimeout = found.path.some(
@@ -296,12 +188,6 @@ function startEtcdctl(start: ProgramStart): ProgramStep {
   });
 }
 
-/** Removes the duplicate of a usage error, unless the release prints it twice. */
-const problemText = (profile: string, stderr: string): string =>
-  clientRules(profile).repeatsUsageErrors
-    ? stderr
-    : stderr.replace(/^(Error: [^]*?)\n(|Run '.*' for usage\.)\n\1\n$/, '$1\n$2\n');
-
 /** Returns a note if another release has the unknown command or flag. Only shown at a terminal. */
 function noteOn(
   { argv, profile, columns, env }: ProgramStart,
@@ -309,12 +195,12 @@ function noteOn(
 ): string {
   if (columns === 0) return '';
   if (env['ETCDCTL_API'] === '2' && !releaseOf(profile).hasV2)
-    return 'note: etcd 3.6 has no v2 API, and ETCDCTL_API is not read any more: `play new --enable-v2` makes a cluster of 3.5 that has it\n';
+    return `note: etcd ${releaseOf(profile).api} has no v2 API, and ETCDCTL_API is not read any more: \`play new --enable-v2\` makes a cluster of 3.5 that has it\n`;
   const own = profileOf(profile) ?? DEFAULT_PROFILE;
-  const flag = /^Error: unknown flag: --([\w-]+)/.exec(found.stderr)?.[1];
-  if (found.type === 'help' && flag !== undefined)
-    return missingFlagNote(TREES, own, found.path, flag);
-  return missingCommandNote(TREES, own, argv.slice(1), MOVED);
+  return (
+    missingFlagNote(TREES, globalFlags, own, found) ??
+    missingCommandNote(TREES, own, argv.slice(1), MOVED)
+  );
 }
 
 /** The `etcdctl` program. */

@@ -21,8 +21,9 @@ interface RecordedCommand {
 const IN_TEXT =
   /authorization ?:|password\\?"\s*:\s*\\?"[^"\\]|:\/\/[^\s/@"]+@|PRIVATE KEY-----\s+M/i;
 const FLAG =
-  /^--(?:new-user-|dest-|discovery-|proxy-)?(?:password|user|username|oauth2-bearer)(?:=|$)/;
-const VARIABLE = /^(?:\w{0,40}(?:passw|secret)\w{0,40}|ETCDCTL_USER(?:NAME)?)=[^=]/i;
+  /^--(?:new-user-|dest-|discovery-|proxy-)?(?:password|user|username|oauth2-bearer|auth-jwt-token)(?:=|$)/;
+const VARIABLE =
+  /^(?:\w{0,40}(?:passw|secret)\w{0,40}|ETCDCTL_(?:USER|USERNAME|AUTH_JWT_TOKEN))=[^=]/i;
 const USER_AT_HOST = /^[^/:@]+:[^/@]*@/;
 /**
  * In the JSON lines that record an external client. Request bodies are base64 there, so the method

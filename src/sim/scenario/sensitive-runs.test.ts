@@ -27,6 +27,8 @@ describe('typed lines', () => {
     'etcdctl get a --user=root --password=pw',
     'echo pw | etcdctl --user root get a',
     'ETCDCTL_USER=root:pw etcdctl get a',
+    'etcdctl get a --auth-jwt-token=abc.1',
+    'ETCDCTL_AUTH_JWT_TOKEN=abc.1 etcdctl get a',
     'export ETCDCTL_PASSWORD=pw; etcdctl get a',
     'ETCDCTL_API=2 etcdctl -u root:pw ls',
     'ETCDCTL_API=2 ETCDCTL_USERNAME=root:pw etcdctl ls',

@@ -25,7 +25,7 @@ function listed(command: Command, path: readonly string[]): readonly (readonly [
     });
 }
 
-const HELP_FLAG: FlagSpec = {
+export const HELP_FLAG: FlagSpec = {
   name: 'help',
   shorthand: 'h',
   type: 'bool',
@@ -38,12 +38,8 @@ export function typedFlagLine(f: FlagSpec): readonly [string, string] {
   const left = `${f.shorthand === undefined ? '      ' : `  -${f.shorthand}, `}--${f.name}${f.type === 'bool' ? '' : ` ${f.type === 'int64' ? 'int' : f.type}`}`;
   const isNothing =
     ['', '0', 'false'].includes(f.defaultValue) && !(f.type === 'string' && f.defaultValue !== '');
-  return [
-    left,
-    isNothing
-      ? f.usage
-      : `${f.usage} (default ${f.type === 'string' ? `"${f.defaultValue}"` : f.defaultValue})`,
-  ];
+  const shown = f.type === 'bool' ? f.defaultValue : formatFlagDefault(f);
+  return [left, isNothing ? f.usage : `${f.usage} (default ${shown})`];
 }
 
 /** Formats the usage of a request inside a transaction, shown when one of its flags is invalid. */

@@ -13,20 +13,18 @@ import {
   type Release,
 } from '#base/etcd-version.ts';
 import { clientRules } from '#etcd/api/releases/rules.ts';
-import { alignedRows, typedFlagLine } from '#terminal/etcdctl/help.ts';
+import { cobraUsage } from '#terminal/etcdctl/cobra-help.ts';
 import type { Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
-import {
-  collectPhases,
-  resolve,
-  commandAt,
-  type Command,
-  type Phase,
-} from '#terminal/etcdctl/command.ts';
+import { collectPhases, resolve, type Command, type Phase } from '#terminal/etcdctl/command.ts';
 import { completionCommand } from '#terminal/etcdctl/commands/completion.ts';
 import { DATA_DIR, defragDirectory } from '#terminal/etcdctl/defrag-directory.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { migrateCommand } from '#terminal/etcdutl/migrate.ts';
-import { missingCommandNote, profileOfState } from '#terminal/etcdctl/commands/other-versions.ts';
+import {
+  missingCommandNote,
+  missingFlagNote,
+  profileOfState,
+} from '#terminal/etcdctl/commands/other-versions.ts';
 import { launch, resume } from '#terminal/etcdctl/runner.ts';
 import { exit, Exit, fail, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
 import {
@@ -46,6 +44,17 @@ const GLOBAL_FLAGS: readonly FlagSpec[] = [
     usage: 'output format: fields, json, protobuf, simple, table',
   },
 ];
+
+/** Added in 3.7. A running member's database is refused at once here, so nothing waits. */
+const TIMEOUT_FLAG: FlagSpec = {
+  name: 'timeout',
+  type: 'duration',
+  defaultValue: '10s',
+  usage: 'time to wait for the lock on the database file; has no effect here',
+};
+
+const globalFlags = (profile: string): readonly FlagSpec[] =>
+  clientRules(profile).utlHasTimeout ? [...GLOBAL_FLAGS, TIMEOUT_FLAG] : GLOBAL_FLAGS;
 
 /** Returns the etcdutl release for a profile. A 3.4 cluster uses the earliest one, 3.5. */
 const utilityOf = (profile: string): Release =>
@@ -168,56 +177,21 @@ function say(start: ProgramStart, stdout: string, stderr: string, code: number):
   };
 }
 
-const flagList = (flags: readonly FlagSpec[]): string =>
-  alignedRows(flags.toSorted((a, b) => (a.name < b.name ? -1 : 1)).map(typedFlagLine), 3);
-
-/**
- * etcdutl's usage text, with cobra's layout and our own wording. etcdctl uses a different layout
- * (`src/terminal/etcdctl/help.ts`).
- * @param path The command path, or [] for etcdutl itself.
- */
-function usageOf(root: Command, path: readonly string[], globals: readonly FlagSpec[]): string {
-  const command = commandAt(root, path) ?? root;
-  const name = [root.name, ...path].join(' ');
-  const help: FlagSpec = {
-    name: 'help',
-    shorthand: 'h',
-    type: 'bool',
-    defaultValue: 'false',
-    usage: `help for ${command.name}`,
-  };
-  const { children } = command;
-  if (children === undefined)
-    return `Usage:\n  ${[name, command.use, '[flags]'].filter((word) => word !== '').join(' ')}\n\nFlags:\n${flagList([...command.flags, help])}\nGlobal Flags:\n${flagList(globals)}`;
-  const known: readonly (readonly [string, string])[] = children
-    .filter(({ isHidden }) => isHidden !== true)
-    .map((child) => [child.name, child.short]);
-  const listed = path.length > 0 ? known : [...known, ['help', 'Explains a command'] as const];
-  const width = Math.max(11, ...listed.map(([left]) => left.length));
-  const commands = listed
-    .toSorted(([a], [b]) => (a < b ? -1 : 1))
-    .map(([left, right]) => `  ${left.padEnd(width)} ${right}\n`)
-    .join('');
-  const flags =
-    path.length === 0
-      ? `Flags:\n${flagList([...globals, help])}`
-      : `Flags:\n${flagList([help])}\nGlobal Flags:\n${flagList(globals)}`;
-  return `Usage:\n  ${name} [command]\n\nAvailable Commands:\n${commands}\n${flags}\nUse "${name} [command] --help" for more information about a command.\n`;
-}
-
 /** The `etcdutl` program. */
 export const etcdutl: Program = {
   start: (start) => {
     const profile = profileOf(start.profile) ?? DEFAULT_PROFILE;
     const tree = TREES[profile];
-    const found = resolve(tree, start.argv.slice(1), GLOBAL_FLAGS);
+    const globals = globalFlags(profile);
+    const found = resolve(tree, start.argv.slice(1), globals);
     const note =
       found.type === 'run' || start.columns === 0
         ? ''
-        : missingCommandNote(TREES, profile, start.argv.slice(1));
+        : (missingFlagNote(TREES, globalFlags, profile, found) ??
+          missingCommandNote(TREES, profile, start.argv.slice(1)));
     if (found.type === 'error') return say(start, '', `${found.stderr}${note}`, found.code);
     if (found.type === 'help') {
-      const usage = usageOf(tree, found.path, GLOBAL_FLAGS);
+      const usage = cobraUsage(tree, found.path, { globals });
       const [problem = ''] = found.stderr.split('\n');
       // Unlike etcdctl, etcdutl prints the error before and after the usage in 3.6 too.
       return problem.startsWith('Error: ')

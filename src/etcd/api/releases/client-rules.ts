@@ -3,8 +3,16 @@
 export interface ClientRules {
   /** Whether `--max-request-bytes` and `--max-recv-bytes` exist. */
   readonly hasSizeFlags: boolean;
+  /** Whether `--auth-jwt-token` exists. */
+  readonly hasTokenFlag: boolean;
   /** Whether a usage error is printed twice. */
   readonly repeatsUsageErrors: boolean;
+  /** Whether the usage text follows an error on standard error instead of going to the output. */
+  readonly printsUsageToStderr: boolean;
+  /** Whether help has cobra's layout, with command groups, instead of etcdctl's own. */
+  readonly hasCobraHelp: boolean;
+  /** Whether `options` exists, which lists the global flags. */
+  readonly hasOptionsCommand: boolean;
   /** completion: whether the shell is an argument instead of a subcommand. */
   readonly completionTakesShell: boolean;
   /** The error for an invalid `ETCDCTL_API`, up to the value. */
@@ -35,6 +43,10 @@ export interface ClientRules {
   readonly hasHexFields: boolean;
   /** Fields output: whether a header's revision is printed when it is 0. */
   readonly printsZeroRevision: boolean;
+  /** Table output: whether borders are box-drawing characters instead of ASCII. */
+  readonly drawsBoxTables: boolean;
+  /** Table output: whether long cells wrap at spaces. */
+  readonly wrapsTableCells: boolean;
   /** Whether progress is an arrow on standard error instead of a bar on standard output. */
   readonly hasArrowProgressBar: boolean;
   /** get: whether `--count-only` exists. */
@@ -53,6 +65,10 @@ export interface ClientRules {
   readonly keepsSingleQuotedWords: boolean;
   /** watch: whether `--progress-notify` exists. */
   readonly hasProgressNotify: boolean;
+  /** watch: whether JSON output has `CancelReason`. */
+  readonly printsCancelReason: boolean;
+  /** watch: whether JSON output has `null` instead of an empty list of events. */
+  readonly printsNullEvents: boolean;
   /** Interactive watch: the error at the end of the input. */
   readonly watchEofText: string;
   /** lock: whether it exits with its command's exit code. */
@@ -65,6 +81,10 @@ export interface ClientRules {
   readonly hasHexMemberJson: boolean;
   /** member list: the key of the client URLs in that output. */
   readonly hexClientUrlsKey: string;
+  /** member: whether `--hex` changes only the IDs in JSON output, and not the set of fields. */
+  readonly hexKeepsMemberFields: boolean;
+  /** member add, remove, update and promote: whether `--hex` applies to JSON output. */
+  readonly hasHexMemberChanges: boolean;
   /** member add: whether it says that a member was added as a learner. */
   readonly namesAddedLearners: boolean;
   /** endpoint health: whether `--cluster` authenticates before it lists the members. */
@@ -77,6 +97,8 @@ export interface ClientRules {
   readonly hasStorageStatus: boolean;
   /** endpoint hashkv: whether it shows the revision of the hash. */
   readonly printsHashRevision: boolean;
+  /** alarm: whether an alarm's line ends with a space. */
+  readonly alarmsEndWithSpace: boolean;
   /** defrag: whether it reports how long it took. */
   readonly printsDefragTime: boolean;
   /** defrag: whether etcdctl has `--data-dir`. */
@@ -122,4 +144,6 @@ export interface ClientRules {
   readonly utlRequiresDataDir: boolean;
   /** etcdutl: whether `hashkv` and `migrate` exist. */
   readonly utlHasStorageCommands: boolean;
+  /** etcdutl: whether `--timeout` exists. */
+  readonly utlHasTimeout: boolean;
 }

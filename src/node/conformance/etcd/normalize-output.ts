@@ -46,8 +46,8 @@ function sortLines(text: string): string {
   return lines.join('\n') + (isWhole ? '\n' : '');
 }
 
-const MEMBER_ROW = /^(?:[0-9a-f]{12,16}(?:: name|, |: |\[)|\| [0-9a-f]{12,16} )/;
-const withoutId = (row: string): string => row.replace(/^(?:\| )?[0-9a-f]+/, '');
+const MEMBER_ROW = /^(?:[0-9a-f]{12,16}(?:: name|, |: |\[)|[|│] [0-9a-f]{12,16} )/;
+const withoutId = (row: string): string => row.replace(/^(?:[|│] )?[0-9a-f]+/, '');
 
 function sortMembers(text: string): string {
   const named = text.replace(

@@ -69,6 +69,8 @@ describe('output normalization', () => {
     expect(normalizeOutput(text, new Set(['sortmembers']))).toBe(
       '{"members":[{"ID":2,"peerURLs":["a"]},{"ID":10276657743932975437,"peerURLs":["b"]}]}',
     );
+    const [a, b] = ['│ 47a42fb96a975854 │ a │\n', '│ 470f778210a711ed │ b │\n'];
+    expect(normalizeOutput(`${b}${a}`, new Set(['sortmembers']))).toBe(`${a}${b}`);
     expect(normalizeOutput('b\na\n', new Set(['sortlines']))).toBe('a\nb\n');
     expect(normalizeOutput('attached keys([b a])', new Set(['sortkeys']))).toBe(
       'attached keys([a b])',

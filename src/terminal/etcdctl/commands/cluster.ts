@@ -27,7 +27,13 @@ import {
   idField,
 } from '#terminal/etcdctl/output/display.ts';
 import { parseGoInt, type FlagSpec } from '#terminal/etcdctl/flags.ts';
-import { hexId, jsonObject, type Json } from '#terminal/etcdctl/output/go-text.ts';
+import {
+  hexId,
+  JsonObject,
+  jsonObject,
+  messageJson,
+  type Json,
+} from '#terminal/etcdctl/output/go-text.ts';
 import { findUrlError } from '#base/text/member-urls.ts';
 import {
   exit,
@@ -66,7 +72,8 @@ function* list(ctx: ScriptContext): Script {
   const r = yield* mustCall(ClusterService.MemberList, MemberListRequest.create({ linearizable }));
   const format = outputFormat(ctx);
   if (format === 'simple') for (const m of r.members) ctx.stdout(`${memberRow(m).join(', ')}\n`);
-  else if (format === 'table') ctx.stdout(table(HEADER, r.members.map(memberRow)));
+  else if (format === 'table')
+    ctx.stdout(table(ctx.start.profile, HEADER, r.members.map(memberRow)));
   else if (
     format === 'json' &&
     flagBool(ctx, 'hex') &&
@@ -88,12 +95,29 @@ function* list(ctx: ScriptContext): Script {
   return exit();
 }
 
+const ID_KEYS: ReadonlySet<string> = new Set(['cluster_id', 'member_id', 'ID']);
+
+/** Replaces the cluster and member IDs with hex strings. */
+function withHexIds(json: Json): Json {
+  if (typeof json !== 'object' || json === null) return json;
+  if (!(json instanceof JsonObject)) return json.map(withHexIds);
+  return new JsonObject(
+    json.entries.map(([key, value]) => [
+      key,
+      ID_KEYS.has(key) && typeof value === 'bigint' ? hexId(value) : withHexIds(value),
+    ]),
+  );
+}
+
 /**
- * Builds the JSON for `member list --hex`: IDs as hex strings, and only these member fields, even
- * if empty. 3.5 spells the last one `clientURLS`.
+ * Builds the JSON for `member list --hex`, with IDs as hex strings. Before 3.7, it has only these
+ * member fields, even if empty. 3.5 spells the last one `clientURLS`.
  */
-function hexMembersJson(ctx: ScriptContext, { header, members }: MemberListResponse): Json {
-  const urls = clientRules(ctx.start.profile).hexClientUrlsKey;
+function hexMembersJson(ctx: ScriptContext, response: MemberListResponse): Json {
+  const { hexKeepsMemberFields, hexClientUrlsKey: urls } = clientRules(ctx.start.profile);
+  if (hexKeepsMemberFields)
+    return withHexIds(messageJson('etcdserverpb.MemberListResponse', response));
+  const { header, members } = response;
   const orNull = (list: readonly string[]): Json => (list.length === 0 ? null : list);
   return jsonObject(
     [
@@ -121,6 +145,12 @@ function hexMembersJson(ctx: ScriptContext, { header, members }: MemberListRespo
 const printChange = (ctx: ScriptContext, type: string, message: object, simple: string): void => {
   const format = outputFormat(ctx);
   if (format === 'simple') ctx.stdout(simple);
+  else if (
+    format === 'json' &&
+    flagBool(ctx, 'hex') &&
+    clientRules(ctx.start.profile).hasHexMemberChanges
+  )
+    printJson(ctx, withHexIds(messageJson(type, message)));
   else if (format === 'json' || format === 'fields') printMessage(ctx, type, message);
   else printProtobufOrFail(ctx, format, type, message);
 };

@@ -159,6 +159,7 @@ function printHealth(ctx: ScriptContext, results: readonly Health[]): void {
   else if (format === 'table')
     ctx.stdout(
       table(
+        ctx.start.profile,
         ['ENDPOINT', 'HEALTH', 'TOOK', 'ERROR'],
         results.map((r) => [r.endpoint, String(r.healthy), r.took, r.error]),
       ),
@@ -274,7 +275,13 @@ function printStatus(ctx: ScriptContext, found: readonly EndpointStatus[]): void
   const row = hasStorageStatus ? newerStatusRow : statusRow;
   if (format === 'simple') for (const s of found) ctx.stdout(`${row(s).join(', ')}\n`);
   else if (format === 'table')
-    ctx.stdout(table(hasStorageStatus ? NEWER_STATUS_HEADER : STATUS_HEADER, found.map(row)));
+    ctx.stdout(
+      table(
+        ctx.start.profile,
+        hasStorageStatus ? NEWER_STATUS_HEADER : STATUS_HEADER,
+        found.map(row),
+      ),
+    );
   else if (format === 'json')
     printJson(
       ctx,
@@ -335,7 +342,11 @@ function* hashkv(ctx: ScriptContext): Script {
   if (format === 'simple') for (const h of found) ctx.stdout(`${row(h).join(', ')}\n`);
   else if (format === 'table')
     ctx.stdout(
-      table(['ENDPOINT', 'HASH', ...(printsHashRevision ? ['HASH REVISION'] : [])], found.map(row)),
+      table(
+        ctx.start.profile,
+        ['ENDPOINT', 'HASH', ...(printsHashRevision ? ['HASH REVISION'] : [])],
+        found.map(row),
+      ),
     );
   else if (format === 'json')
     printJson(

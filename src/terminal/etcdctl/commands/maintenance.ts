@@ -39,12 +39,13 @@ const ALARM_NAMES: ReadonlyMap<number, string> = new Map(
 );
 
 function printAlarms(ctx: ScriptContext, r: AlarmResponse): void {
+  const end = clientRules(ctx.start.profile).alarmsEndWithSpace ? ' \n' : '\n';
   const format = outputFormat(ctx);
   if (format === 'json') printMessage(ctx, 'etcdserverpb.AlarmResponse', r);
   else if (format === 'simple')
     for (const a of r.alarms)
       ctx.stdout(
-        `${a.memberID === 0n ? '' : `memberID:${a.memberID} `}alarm:${ALARM_NAMES.get(a.alarm) ?? a.alarm} \n`,
+        `${a.memberID === 0n ? '' : `memberID:${a.memberID} `}alarm:${ALARM_NAMES.get(a.alarm) ?? a.alarm}${end}`,
       );
   else if (format === 'fields') {
     printHeader(ctx, r.header);

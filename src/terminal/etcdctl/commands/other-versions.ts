@@ -3,7 +3,8 @@
  * a guide written for that release.
  */
 
-import { commandAt, type Command } from '#terminal/etcdctl/command.ts';
+import { commandAt, type Command, type Invocation } from '#terminal/etcdctl/command.ts';
+import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { PROFILES_DEFAULT_FIRST, releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
 
@@ -45,22 +46,25 @@ export function missingCommandNote(
 }
 
 /**
- * Returns a note about a flag that the command has in a different release.
- * @param name The flag name without dashes.
+ * Returns a note about an unknown flag that exists in a different release.
+ * @returns '' if no release has the flag, or undefined if the problem is not an unknown flag.
  */
 export function missingFlagNote(
   releases: CommandTreesByRelease,
+  globalsOf: (profile: EtcdVersion) => readonly FlagSpec[],
   profile: EtcdVersion,
-  path: readonly string[],
-  name: string,
-): string {
-  const other = otherWith(
-    releases,
-    (root) => commandAt(root, path)?.flags.some((flag) => flag.name === name) ?? false,
-  );
-  return other === undefined
-    ? ''
-    : `note: \`--${name}\` of \`${path.join(' ')}\` ${availabilityHint(other, profile, undefined)}`;
+  found: Invocation,
+): string | undefined {
+  if (found.type !== 'help') return undefined;
+  const name = /^Error: unknown flag: --([\w-]+)/.exec(found.stderr)?.[1];
+  if (name === undefined) return undefined;
+  const hasIt = (flags: readonly FlagSpec[] = []): boolean =>
+    flags.some((flag) => flag.name === name);
+  const local = otherWith(releases, (root) => hasIt(commandAt(root, found.path)?.flags));
+  const other = local ?? PROFILES_DEFAULT_FIRST.find((each) => hasIt(globalsOf(each)));
+  if (other === undefined) return '';
+  const owner = local === undefined ? releases[profile].name : found.path.join(' ');
+  return `note: \`--${name}\` of \`${owner}\` ${availabilityHint(other, profile, undefined)}`;
 }
 
 /** Finds a release that satisfies `has`, preferring the default release. */

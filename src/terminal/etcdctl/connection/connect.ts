@@ -44,7 +44,7 @@ function warnOfVariables(ctx: ScriptContext): void {
   const { unknownVariableCaller, hasSizeFlags } = clientRules(start.profile);
   if (unknownVariableCaller === undefined) return;
   const known = [
-    ...GLOBAL_NAMES,
+    ...globalNames(start.profile),
     'watch-key',
     'watch-range-end',
     ...(hasSizeFlags ? ['max-request-bytes', 'max-recv-bytes'] : []),
@@ -105,7 +105,9 @@ function printSettings(ctx: ScriptContext): void {
       : typeof value === 'number'
         ? formatDuration(value)
         : String(value ?? '');
-  const lines = GLOBAL_NAMES.map((name) => `${variableOf(name)}=${shown(ctx.flags[name])}\n`);
+  const lines = globalNames(ctx.start.profile).map(
+    (name) => `${variableOf(name)}=${shown(ctx.flags[name])}\n`,
+  );
   ctx.stderr(lines.join(''));
 }
 
@@ -130,6 +132,9 @@ const GLOBAL_NAMES = [
   'write-out',
 ] as const;
 
+const globalNames = (profile: string): readonly string[] =>
+  clientRules(profile).hasTokenFlag ? ['auth-jwt-token', ...GLOBAL_NAMES] : GLOBAL_NAMES;
+
 /** Runs the checks that every command makes before dialing. */
 export function* prepare(ctx: ScriptContext): Generator<IoRequest, void, IoResult> {
   rejectShadowedEnv(ctx);
@@ -142,18 +147,21 @@ export function* prepare(ctx: ScriptContext): Generator<IoRequest, void, IoResul
     if (found.length > 0) ctx.setFound(found);
   }
   if (ctx.endpoints.length === 0) fail(Exit.BadConnection, 'etcdclient: no available endpoints');
-  if (canLogin(ctx)) ctx.setOffer(yield* loadClientTlsConfig(ctx));
+  if (!canLogin(ctx)) return;
+  ctx.setOffer(yield* loadClientTlsConfig(ctx));
+  const token = flagString(ctx, 'auth-jwt-token');
+  if (token !== '') ctx.setToken(token);
 }
 
 /**
  * Returns the credentials from `--user` and `--password`. Returns undefined if the user or password
- * is empty, in which case the client does not authenticate.
+ * is empty or a token is given, in which case the client does not authenticate.
  */
 function* credentials(
   ctx: ScriptContext,
 ): Generator<IoRequest, AuthenticateRequest | undefined, IoResult> {
   const user = flagString(ctx, 'user');
-  if (user === '' || !canLogin(ctx)) return undefined;
+  if (user === '' || flagString(ctx, 'auth-jwt-token') !== '' || !canLogin(ctx)) return undefined;
   const given = flagString(ctx, 'password');
   const colon = user.indexOf(':');
   let name = colon < 0 || given !== '' ? user : user.slice(0, colon);

@@ -55,6 +55,7 @@ export function* status(ctx: ScriptContext): Script {
   else if (format === 'table')
     ctx.stdout(
       table(
+        ctx.start.profile,
         [
           'HASH',
           'REVISION',
@@ -107,7 +108,7 @@ export function* hashFile(ctx: ScriptContext): Script {
   const row = [hash, revision, compactRevision].map(String);
   if (format === 'simple') ctx.stdout(`${row.join(', ')}\n`);
   else if (format === 'table')
-    ctx.stdout(table(['HASH', 'HASH REVISION', 'COMPACT REVISION'], [row]));
+    ctx.stdout(table(ctx.start.profile, ['HASH', 'HASH REVISION', 'COMPACT REVISION'], [row]));
   else if (format === 'json')
     printJson(
       ctx,

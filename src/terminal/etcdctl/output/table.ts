@@ -1,5 +1,7 @@
 /** Tables in etcdctl's style, with centered uppercase headers and right-aligned cells. */
 
+import { clientRules } from '#etcd/api/releases/rules.ts';
+
 /** Returns the terminal width of a string. Wide East Asian characters take two columns. */
 function displayWidth(text: string): number {
   let width = 0;
@@ -41,17 +43,50 @@ function wrapped(text: string): readonly string[] {
   return best[0]?.lines ?? [text];
 }
 
+/** The characters of a horizontal border. */
+type Border = readonly [left: string, line: string, crossing: string, right: string];
+
+interface Borders {
+  readonly top: Border;
+  readonly middle: Border;
+  readonly bottom: Border;
+  readonly vertical: string;
+}
+
+const ASCII_BORDER: Border = ['+', '-', '+', '+'];
+const ASCII: Borders = {
+  top: ASCII_BORDER,
+  middle: ASCII_BORDER,
+  bottom: ASCII_BORDER,
+  vertical: '|',
+};
+const BOX: Borders = {
+  top: ['┌', '─', '┬', '┐'],
+  middle: ['├', '─', '┼', '┤'],
+  bottom: ['└', '─', '┴', '┘'],
+  vertical: '│',
+};
+
 /** @param header Column titles, already uppercase. */
-export function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
+export function table(
+  profile: string,
+  header: readonly string[],
+  rows: readonly (readonly string[])[],
+): string {
+  const { drawsBoxTables, wrapsTableCells } = clientRules(profile);
+  const { top, middle, bottom, vertical } = drawsBoxTables ? BOX : ASCII;
   const cells = rows.map((row) =>
-    row.map((text) => (displayWidth(text) > CELL_WIDTH ? wrapped(text) : [text])),
+    row.map((text) =>
+      wrapsTableCells && displayWidth(text) > CELL_WIDTH ? wrapped(text) : [text],
+    ),
   );
   const widthOf = (lines: readonly string[]): number =>
     Math.max(lines.length > 1 ? CELL_WIDTH : 0, ...lines.map((line) => displayWidth(line)));
   const widths = header.map((h, i) =>
     Math.max(displayWidth(h), ...cells.map((row) => widthOf(row[i] ?? []))),
   );
-  const rule = `+${widths.map((w) => '-'.repeat(w + 2)).join('+')}+\n`;
+  const rule = ([start, dash, crossing, end]: Border): string =>
+    `${start}${widths.map((w) => dash.repeat(w + 2)).join(crossing)}${end}\n`;
   const centred = (text: string, width: number): string => {
     const gap = width - displayWidth(text);
     return `${' '.repeat(Math.floor(gap / 2))}${text}${' '.repeat(Math.ceil(gap / 2))}`;
@@ -59,7 +94,7 @@ export function table(header: readonly string[], rows: readonly (readonly string
   const right = (text: string, width: number): string =>
     `${' '.repeat(width - displayWidth(text))}${text}`;
   const line = (texts: readonly string[], align: (text: string, width: number) => string): string =>
-    `| ${widths.map((w, i) => align(texts[i] ?? '', w)).join(' | ')} |\n`;
+    `${vertical}${widths.map((w, i) => ` ${align(texts[i] ?? '', w)} ${vertical}`).join('')}\n`;
   const rowText = (row: readonly (readonly string[])[]): string =>
     Array.from({ length: Math.max(1, ...row.map((lines) => lines.length)) }, (_, k) =>
       line(
@@ -67,5 +102,8 @@ export function table(header: readonly string[], rows: readonly (readonly string
         right,
       ),
     ).join('');
-  return rule + line(header, centred) + rule + cells.map(rowText).join('') + rule;
+  // A box without rows closes directly below its header.
+  const body =
+    drawsBoxTables && rows.length === 0 ? '' : rule(middle) + cells.map(rowText).join('');
+  return rule(top) + line(header, centred) + body + rule(bottom);
 }

@@ -1,6 +1,7 @@
 /** Printers for watch responses. */
 
 import { ResponseHeader, type WatchResponse } from '#etcd/api/gen/rpc.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import {
   eventName,
   field,
@@ -17,14 +18,17 @@ import type { ScriptContext } from '#terminal/etcdctl/script.ts';
 export function printWatch(ctx: ScriptContext, r: WatchResponse): void {
   const format = outputFormat(ctx);
   if (format === 'json') {
+    const { printsCancelReason, printsNullEvents } = clientRules(ctx.start.profile);
+    const events = r.events.map((e) => messageJson('mvccpb.Event', e));
     printJson(
       ctx,
       jsonObject(
         ['Header', messageJson('etcdserverpb.ResponseHeader', r.header ?? ResponseHeader.create())],
-        ['Events', r.events.map((e) => messageJson('mvccpb.Event', e))],
+        ['Events', printsNullEvents && events.length === 0 ? null : events],
         ['CompactRevision', r.compactRevision],
         ['Canceled', r.canceled],
         ['Created', r.created],
+        ['CancelReason', printsCancelReason ? r.cancelReason : undefined],
       ),
     );
   } else if (format === 'simple') {
