@@ -76,12 +76,15 @@ const REVISION_FLAGS: readonly FlagSpec[] = [
   defaultValue: '0',
   usage: `only keys ${name.includes('create') ? 'created' : 'changed last'} at this revision or ${name.startsWith('min') ? 'after' : 'before'}`,
 }));
+/** Added in 3.7. A transaction accepts and ignores it. */
+const STREAM_FLAG: FlagSpec = bool('stream', 'receive the result in chunks, through RangeStream');
 
 /** Returns the flags of get for a release. */
 export const getFlags = (profile: string): readonly FlagSpec[] => [
   ...GET_FLAGS,
   ...(clientRules(profile).hasCountOnly ? [COUNT_ONLY_FLAG] : []),
   ...(clientRules(profile).hasRevisionFilters ? REVISION_FLAGS : []),
+  ...(clientRules(profile).hasStreamFlag ? [STREAM_FLAG] : []),
 ];
 
 export const DEL_FLAGS: readonly FlagSpec[] = [

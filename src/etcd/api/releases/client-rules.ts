@@ -53,6 +53,8 @@ export interface ClientRules {
   readonly hasCountOnly: boolean;
   /** get: whether keys can be filtered by their create and mod revisions. */
   readonly hasRevisionFilters: boolean;
+  /** get: whether `--stream` exists. */
+  readonly hasStreamFlag: boolean;
   /** del: whether `--range` exists, and deleting a range without it prints a warning. */
   readonly hasDelRangeFlag: boolean;
   /** del: whether that warning is followed by a delay in which to cancel. */

@@ -19,6 +19,7 @@ import {
   putRequest,
 } from '#terminal/etcdctl/kv-ops.ts';
 import { printDelete, printPut, printRange } from '#terminal/etcdctl/output/kv-print.ts';
+import { streamRange } from '#terminal/etcdctl/range-stream.ts';
 import { warnAboutRangeDelete } from '#terminal/etcdctl/range-warning.ts';
 import {
   exit,
@@ -45,7 +46,9 @@ function* put(ctx: ScriptContext): Script {
 function* get(ctx: ScriptContext): Script {
   const request = getRequest(ctx.args, ctx.flags);
   yield* connect(ctx);
-  const response = yield* mustCall(KVService.Range, request);
+  const response = flagBool(ctx, 'stream')
+    ? yield* streamRange(ctx, request)
+    : yield* mustCall(KVService.Range, request);
   const format = outputFormat(ctx);
   if (flagBool(ctx, 'count-only') && format !== 'fields')
     fail(Exit.BadArgs, '--count-only is only for `--write-out=fields`');

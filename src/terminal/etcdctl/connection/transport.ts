@@ -5,7 +5,7 @@
 
 import type { SimTime } from '#base/brand.ts';
 import { encodeLossless, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
-import { Code, errorFromStatus } from '#etcd/api/errors.ts';
+import { errorFromStatus, type ApiError } from '#etcd/api/errors.ts';
 import { AuthService, WatchService } from '#etcd/api/rpc.ts';
 import type { CallEvent, ProgramEffect } from '#terminal/program.ts';
 import {
@@ -18,6 +18,7 @@ import {
 } from '#terminal/etcdctl/connection/client.ts';
 import { failureLine } from '#terminal/etcdctl/connection/client-log.ts';
 import { dial } from '#terminal/etcdctl/connection/secure.ts';
+import { requestSizeError, responseSizeError } from '#terminal/etcdctl/connection/size-limits.ts';
 import type { HttpOutcome, HttpRequest } from '#terminal/etcdctl/connection/http-call.ts';
 import type {
   ScriptOperation,
@@ -33,16 +34,8 @@ import type { IoResult, IoRequest, UnaryCallOptions } from '#terminal/etcdctl/sc
 const STREAM_TIMERS = 5_000;
 const HTTP_TIMERS = 8_000;
 const CALL_TIMERS = 10_000;
-/** The Go client's request size limit. */
-const SEND_BYTES_MAX = 2 << 20;
 
 const endpointsOf = ({ found, endpoints }: RunnerState): readonly string[] => found ?? endpoints;
-
-/** Returns the size limit set by a 3.6 flag. */
-function limitOf({ flags }: RunnerState, name: string): number | undefined {
-  const bytes = flags[name];
-  return typeof bytes === 'bigint' && bytes > 0n ? Number(bytes) : undefined;
-}
 
 /** Returns a call's timeout in µs, if it has one. Logging in is part of dialing. */
 function timeoutOf(state: RunnerState, { method, manner }: UnaryCall): number | undefined {
@@ -52,21 +45,12 @@ function timeoutOf(state: RunnerState, { method, manner }: UnaryCall): number | 
   return manner?.patient === true || state.hasNoTimeout === true ? undefined : state.timeoutMicros;
 }
 
-function tooLarge(
-  call: UnaryCall,
-  what: 'request' | 'answer',
-  bytes: number,
-  limit: number,
-): CallStep {
-  const message = `${what === 'request' ? 'trying to send' : 'grpc: received'} message larger than max (${bytes} vs. ${limit})`;
-  const effect = what === 'request' ? 'definite' : 'unknown';
-  return {
-    type: 'done',
-    call,
-    body: EMPTY_BYTES,
-    error: { code: Code.ResourceExhausted, message, effect },
-  };
-}
+const tooLarge = (call: UnaryCall, error: ApiError): CallStep => ({
+  type: 'done',
+  call,
+  body: EMPTY_BYTES,
+  error,
+});
 
 /** Operates on the state of a single step and must not outlive it. */
 export class Transport {
@@ -150,8 +134,8 @@ export class Transport {
       ...(manner === undefined ? {} : { manner }),
     };
     s.calls = [...s.calls, call];
-    const limit = limitOf(s, 'max-request-bytes') ?? SEND_BYTES_MAX;
-    if (body.length > limit) return this.#applyStep(tooLarge(call, 'request', body.length, limit));
+    const sizeError = requestSizeError(s, body);
+    if (sizeError !== undefined) return this.#applyStep(tooLarge(call, sizeError));
     const afterMicros = timeoutOf(s, call);
     if (afterMicros !== undefined) {
       if (afterMicros <= 0) return this.#applyStep(onDeadline(call));
@@ -189,9 +173,8 @@ export class Transport {
       s.calls = s.calls.map((c) => (c.id === id ? call : c));
       return;
     }
-    const limit = limitOf(s, 'max-recv-bytes') ?? Infinity;
-    if (step.body.length > limit)
-      return this.#applyStep(tooLarge(call, 'answer', step.body.length, limit));
+    const sizeError = responseSizeError(s, step.body);
+    if (sizeError !== undefined) return this.#applyStep(tooLarge(call, sizeError));
     s.calls = s.calls.filter((c) => c.id !== id);
     this.#emit({ type: 'cancel-timer', timer: CALL_TIMERS + 2 * id });
     if (call.attempt === 0) this.#emit({ type: 'cancel-timer', timer: CALL_TIMERS + 2 * id + 1 });
