@@ -43,6 +43,7 @@ import {
   type FlatSettings,
   type GivenSettings,
 } from '#etcd/api/settings/values.ts';
+import { isOlder } from '#etcd/api/releases/minor-versions.ts';
 
 /** Maximum number of machines in a simulation. */
 export const MACHINES_MAX = 9;
@@ -103,9 +104,23 @@ export function checkRestart(slot: SimMember, etcd: EtcdVersion | undefined): st
   const { profile } = slot.config;
   if (etcd === profile && isRunning(slot))
     return `${slot.name} runs etcd ${releaseOf(etcd).version} already`;
+  return PROFILES.indexOf(etcd) > PROFILES.indexOf(profile) ? checkUpgrade(slot, etcd) : undefined;
+}
+
+/** Returns an error if an upgrade skips a release, or if the previous upgrade is incomplete. */
+function checkUpgrade(slot: SimMember, etcd: EtcdVersion): string | undefined {
+  const { profile } = slot.config;
+  const [from, to] = [releaseOf(profile).api, releaseOf(etcd).api];
+  const needed = versionRules({ profile: etcd }).oldestUpgradableCluster;
+  const stored = isDataDirInitialized(slot) ? databaseIn(slot).database?.version : undefined;
+  const isComparable = needed !== undefined && stored !== undefined;
+  // The data decides, so that a member can return after it failed to start on an older release.
+  if (isComparable && !isOlder(stored, needed)) return undefined;
   const next = PROFILES.indexOf(profile) + 1;
-  return PROFILES.indexOf(etcd) > next
-    ? `${slot.name}: cannot upgrade from ${releaseOf(profile).api} directly to ${releaseOf(etcd).api} (use --etcd ${PROFILES[next]} first)`
+  if (PROFILES.indexOf(etcd) > next)
+    return `${slot.name}: cannot upgrade from ${from} directly to ${to} (use --etcd ${PROFILES[next]} first)`;
+  return isComparable
+    ? `${slot.name}: cannot upgrade to ${to} while its cluster version is ${stored} (run every member on ${from} and wait for ${needed})`
     : undefined;
 }
 

@@ -1,6 +1,7 @@
 /** `etcdutl migrate` (3.6 and later), which changes a data directory's storage version. */
 
 import { releaseOf } from '#base/etcd-version.ts';
+import { isOlder, migrationSteps } from '#etcd/api/releases/minor-versions.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { requestFile } from '#terminal/etcdctl/file-request.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
@@ -18,14 +19,6 @@ import {
 const MINIMAL = '3.5';
 const PLACE = 'etcdutl/migrate_command.go';
 
-const isBelow = (a: string, b: string): boolean => {
-  const [[majorA = 0, minorA = 0], [majorB = 0, minorB = 0]] = [
-    a.split('.').map(Number),
-    b.split('.').map(Number),
-  ];
-  return majorA < majorB || (majorA === majorB && minorA < minorB);
-};
-
 /** Returns the reason a migration needs `--force`, if any. */
 function migrationError(
   from: string,
@@ -33,10 +26,10 @@ function migrationError(
   logVersion: string,
   newest: string,
 ): string | undefined {
-  const unknown = [from, to].find((version) => isBelow(newest, version));
+  const unknown = [from, to].find((version) => isOlder(newest, version));
   if (unknown !== undefined)
     return `cannot create migration plan: version "${unknown}" is not supported`;
-  if (!isBelow(to, logVersion)) return undefined;
+  if (!isOlder(to, logVersion)) return undefined;
   return `cannot downgrade storage, WAL contains newer entries, as the target version (${to}) is lower than the version (${logVersion}) detected from WAL logs`;
 }
 
@@ -44,7 +37,7 @@ function* migrate(ctx: ScriptContext): Script {
   const [dir, target] = [flagString(ctx, 'data-dir'), flagString(ctx, 'target-version')];
   if (!/^\d+\.\d+$/.test(target))
     return fail(Exit.BadArgs, `wrong target version format, expected "X.Y", got "${target}"`);
-  if (isBelow(target, MINIMAL))
+  if (isOlder(target, MINIMAL))
     return fail(Exit.BadArgs, `target version "${target}" not supported. Minimal "${MINIMAL}"`);
   const found = yield* requestFile({ type: 'storage-version', path: dir });
   if (found.type === 'error' && found.code === 'EINVAL') return fail(Exit.Error, found.message);
@@ -68,9 +61,10 @@ function* migrate(ctx: ScriptContext): Script {
   const written = yield* requestFile({ type: 'storage-version', path: dir, set: wanted });
   if (written.type === 'error') return fail(Exit.Error, written.message);
   if (error === undefined)
-    logLine(ctx, 'schema/migration.go:66', 'updated storage version', {
-      'new-storage-version': wanted,
-    });
+    for (const step of migrationSteps(found.version, wanted))
+      logLine(ctx, 'schema/migration.go:66', 'updated storage version', {
+        'new-storage-version': step,
+      });
   else {
     logLine(ctx, `${PLACE}:148`, 'normal migrate failed, trying with force', { error });
     if (target === MINIMAL)

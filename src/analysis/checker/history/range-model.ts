@@ -7,7 +7,10 @@ import type {
   Selection,
 } from '#analysis/checker/history/operations.ts';
 
-type ModelRead = Extract<ActionResult, { readonly type: 'range' }>;
+export type ModelRead = Extract<ActionResult, { readonly type: 'range' }> & {
+  /** Whether the response may omit all leases, as a keys-only read of etcd 3.7 does. */
+  readonly mayOmitLeases?: boolean;
+};
 
 export const compareValues = <T extends string | number | bigint>(a: T, b: T): number =>
   a < b ? -1 : a > b ? 1 : 0;
@@ -18,8 +21,10 @@ export function readResult(action: ReadAction, all: readonly KeyVersion[]): Mode
   const selected = countOnly ? [] : selection === undefined ? all : select(all, selection, limit);
   const more = limit > 0 && selected.length > limit;
   const kept = more ? selected.slice(0, limit) : selected;
-  const kvs = keysOnly ? kept.map((kv) => ({ ...kv, value: '' })) : kept;
-  return { type: 'range', kvs, count: all.length, more };
+  const result = { type: 'range', kvs: kept, count: all.length, more } as const;
+  if (!keysOnly) return result;
+  const kvs = kept.map((kv) => ({ ...kv, value: '' }));
+  return { ...result, kvs, mayOmitLeases: selection?.target !== 'value' };
 }
 
 const isWithin = (revision: number, min: number, max: number): boolean =>

@@ -13,7 +13,11 @@ import type {
   KeyVersion,
 } from '#analysis/checker/history/operations.ts';
 import { isSameVersion, type RevisionChanges } from '#analysis/checker/history/change-log.ts';
-import { compareValues, readResult } from '#analysis/checker/history/range-model.ts';
+import {
+  compareValues,
+  readResult,
+  type ModelRead,
+} from '#analysis/checker/history/range-model.ts';
 
 /** The keyspace at some point in time. */
 export interface KeyState {
@@ -30,7 +34,11 @@ export interface ModelChange {
 }
 
 /** Undefined if the result cannot be known. */
-export type ModelResult = Exclude<ActionResult, { readonly type: 'txn' }> | ModelTxn | undefined;
+export type ModelResult =
+  | Exclude<ActionResult, { readonly type: 'txn' | 'range' }>
+  | ModelRead
+  | ModelTxn
+  | undefined;
 
 export interface ModelTxn {
   readonly type: 'txn';
@@ -154,6 +162,17 @@ function currentRange(
 const isSameList = (a: readonly KeyVersion[], b: readonly KeyVersion[]): boolean =>
   a.length === b.length && a.every((version, i) => isSameVersion(version, b[i]));
 
+const isSameRead = (
+  { kvs, mayOmitLeases = false }: ModelRead,
+  real: readonly KeyVersion[],
+): boolean =>
+  isSameList(kvs, real) ||
+  (mayOmitLeases &&
+    isSameList(
+      kvs.map((kv) => ({ ...kv, lease: 0n })),
+      real,
+    ));
+
 export function isSameResult(model: ModelResult, real: ActionResult | undefined): boolean {
   if (model === undefined) return true;
   if (model.type === 'txn' && real?.type === 'txn')
@@ -163,9 +182,7 @@ export function isSameResult(model: ModelResult, real: ActionResult | undefined)
       model.results.every((result, i) => isSameResult(result, real.results[i]))
     );
   if (model.type === 'range' && real?.type === 'range')
-    return (
-      model.count === real.count && model.more === real.more && isSameList(model.kvs, real.kvs)
-    );
+    return model.count === real.count && model.more === real.more && isSameRead(model, real.kvs);
   if (model.type === 'put' && real?.type === 'put')
     return isSameVersion(model.previous, real.previous);
   return (

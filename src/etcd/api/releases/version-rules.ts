@@ -28,11 +28,14 @@ export interface VersionRules {
   readonly guardsKeysOfLeases: boolean;
   /** MemberPromote: whether the leader checks that the member exists before proposing. */
   readonly findsLearnerFirst: boolean;
-  /**
-   * Metrics: whether the legacy put, delete and storage metric names are exported instead of the
-   * client request counter.
-   */
-  readonly hasOlderMetrics: boolean;
+  /** Metrics: whether the legacy put, delete, txn and size metrics of `etcd_debugging` exist. */
+  readonly hasDebugStoreMetrics: boolean;
+  /** Metrics: whether requests are counted by client version. */
+  readonly countsClientRequests: boolean;
+  /** Metrics: whether apply durations are exported. */
+  readonly measuresApplyDuration: boolean;
+  /** Metrics: whether the time of the last compaction is exported. */
+  readonly measuresLastCompaction: boolean;
   /** Whether a CORRUPT alarm includes the member ID. 3.5.16 always reports 0. */
   readonly namesCorruptMember: boolean;
   /**
@@ -113,6 +116,8 @@ export interface VersionRules {
   readonly defragmentedText: string;
   /** Backend: whether it records a storage version, which follows the cluster version. */
   readonly hasStorageVersion: boolean;
+  /** The lowest cluster version from which a member can be upgraded to this release, if any. */
+  readonly oldestUpgradableCluster: string | undefined;
   /** Whether member attributes and the cluster version are proposed as v3 requests. */
   readonly proposesByV3: boolean;
   /** Whether a leader polls its peers' versions before setting the initial cluster version. */
@@ -167,8 +172,20 @@ export interface VersionRules {
   readonly logsV2Stage: boolean;
   /** Metrics: whether feature gates, known peers and alarms are exported. */
   readonly measuresGates: boolean;
+  /** Metrics: whether range durations are exported. */
+  readonly measuresRangeDuration: boolean;
+  /** Metrics: whether the legacy range counter of `etcd_debugging` exists. */
+  readonly hasDebugRangeCounter: boolean;
+  /** Metrics: whether request durations are exported by request type. */
+  readonly measuresRequestDuration: boolean;
+  /** Metrics: whether the durations of the watch send loop are exported. */
+  readonly measuresWatchSendLoop: boolean;
   /** Whether a downgrade can be enabled. 3.5 only validates it. */
   readonly downgrades: boolean;
+  /** Downgrade: whether the version in the response omits the patch. */
+  readonly shortensDowngradeVersion: boolean;
+  /** Log: whether the start of a snapshot says if it was forced. */
+  readonly logsForcedSnapshots: boolean;
   /** /readyz: whether a learner is reported as not ready. */
   readonly probesLearners: boolean;
   /**
@@ -193,6 +210,8 @@ export interface VersionRules {
    * before replaying the log.
    */
   readonly startsFromDatabase: boolean;
+  /** Whether startup loads the v2 store from a snapshot file, and so can object to its keys. */
+  readonly loadsV2Snapshots: boolean;
   /** Range: whether an unknown sort order or sort target is rejected. */
   readonly refusesUnknownSorts: boolean;
   /** Range: whether a keys-only read that is not sorted by value omits the leases. */

@@ -41,3 +41,13 @@ const GATE_SETS: Readonly<Record<ProcessRules['flagSet'], readonly FeatureGate[]
 /** Returns a release's gates, sorted by name. */
 export const featureGatesOf = (profile: string): readonly FeatureGate[] =>
   GATE_SETS[processRules(profile).flagSet];
+
+/** Reports whether a release has a gate, and whether it is on in these settings. */
+export const isGateOn = (
+  profile: string,
+  settings: Readonly<Partial<Record<FeatureGate['field'], boolean | undefined>>>,
+  field: FeatureGate['field'],
+): boolean =>
+  featureGatesOf(profile).some(
+    (gate) => gate.field === field && (settings[field] ?? gate.stage === 'beta'),
+  );

@@ -30,6 +30,7 @@ import type { AppliedEntry } from '#etcd/server/logging/slow-request.ts';
 import { finishRenewal } from '#etcd/server/lease/forwarding.ts';
 import { finishPublish } from '#etcd/server/cluster/publish.ts';
 import { isReplaying, recordBackend, restoreBackendIfDue } from '#etcd/server/backend/stored.ts';
+import { observeRequest } from '#etcd/server/metrics/request-times.ts';
 
 /** Requests that write to the database without changing keys, users or roles. */
 const SMALL_WRITES: ReadonlySet<string> = new Set(['lease-grant', 'lease-revoke', 'compact']);
@@ -71,6 +72,10 @@ const operationName = (request: InternalRaftRequest): string =>
   request.v2?.Method ??
   NAMES[FIELDS.findIndex((field) => request[field] !== undefined)] ??
   'unknown';
+
+/** Returns the request metric's `type` label. */
+export const requestType = (request: InternalRaftRequest): string =>
+  request.authStatus === undefined ? operationName(request) : 'AuthStatus';
 
 /**
  * Applies committed entries.
@@ -162,6 +167,9 @@ export function applyEntry(
   hitCrashPoint(server, 'playAfterApply');
   if (server.config.broken.length > 0) corruptHistory(server);
   const proposal = server.proposals.take(id);
+  // etcd counts an applied proposal as a success, even if the state machine rejected it.
+  if (proposal !== undefined)
+    observeRequest(server, requestType(request), true, proposal.startedAt);
   // Until a leader is known, the member is replaying entries from before its restart.
   const isNews =
     coreOf(server).lead !== NO_NODE &&

@@ -1,6 +1,6 @@
 /**
- * Maintenance.Downgrade (server/etcdserver/v3_server.go). 3.6 downgrades to 3.5 by lowering the
- * cluster version, after which members can be replaced. 3.5 runs the same validation, but the
+ * Maintenance.Downgrade (server/etcdserver/v3_server.go). Since 3.6, it lowers the cluster version
+ * by one release, after which members can be replaced. 3.5 runs the same validation, but the
  * simulator rejects a valid request as unsupported. 3.4 does not have this method.
  */
 
@@ -82,7 +82,9 @@ function validateDowngrade(server: ServerState, version: string): ApiError | und
 /** Responds with success and the current cluster version, which only changes later. */
 export function respondToDowngrade(server: ServerState, id: CallId, cause: EventId): void {
   const version = server.machine.cluster.version ?? '';
-  const reported = versionRules(server.config).downgrades ? shortVersion(version) : version;
+  const reported = versionRules(server.config).shortensDowngradeVersion
+    ? shortVersion(version)
+    : version;
   respondUnary(
     server,
     id,

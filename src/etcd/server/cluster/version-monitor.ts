@@ -27,6 +27,7 @@ import { proposeV2 } from '#etcd/server/proposals/propose-v2.ts';
 import { VERSION_KEY } from '#etcd/server/state/v2-store.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { checkpointing } from '#etcd/server/snapshot/image.ts';
+import { isOlder, migrationSteps, minorOf } from '#etcd/api/releases/minor-versions.ts';
 
 /** Leading byte of version messages. No Raft message starts with it. */
 export const VERSION_MESSAGE = 0xf4;
@@ -34,12 +35,8 @@ export const VERSION_MESSAGE = 0xf4;
 /** Initial cluster version when the leader cannot reach every member. */
 const LOWEST = '3.0.0';
 
-const minorOf = (version: string): number => Number(version.split('.')[1] ?? 0);
 /** Drops the patch for log output: `3.6.0` becomes `3.6`. */
 export const shortVersion = (version: string): string => version.slice(0, version.lastIndexOf('.'));
-
-/** Compares minor versions only. The major version is always 3. */
-export const isOlder = (version: string, than: string): boolean => minorOf(version) < minorOf(than);
 
 /** etcd's error message for a member that is older than the cluster version. */
 export const OLDER_THAN_CLUSTER =
@@ -232,7 +229,8 @@ export function logStorageChange(server: ServerState, stored: string): void {
     'cluster-version': server.machine.cluster.version,
     'storage-version': stored,
   });
-  server.out.log('storage-updated', { 'new-storage-version': next });
+  for (const step of migrationSteps(stored, next))
+    server.out.log('storage-updated', { 'new-storage-version': step });
 }
 
 function haltOlderThanCluster(server: ServerState, version: string): void {

@@ -28,6 +28,7 @@ import type { CallRead } from '#etcd/server/state/reads.ts';
 import { corruptRangeResponse } from '#etcd/server/kv/injected-bugs.ts';
 import { warnOfSlowRead } from '#etcd/server/logging/slow-request.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
+import { observeRequest } from '#etcd/server/metrics/request-times.ts';
 
 const TOKEN_LETTERS = 16;
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
@@ -72,6 +73,7 @@ export function serveRead(server: ServerState, read: CallRead): void {
       server.metrics.add('ranges');
       const result = rangeIn(server.machine.kv, request, versionRules(server.config));
       server.metrics.worked('Range', result.ok, server.out.now - read.since);
+      observeRequest(server, 'Range', result.ok, read.since);
       warnOfSlowRead(server, read.since, { method: call.method, body }, result, cause);
       if (result.ok)
         respondUnary(
@@ -98,6 +100,7 @@ export function serveRead(server: ServerState, read: CallRead): void {
       const refusal = checkReadPermission(server, call, { txn: request });
       if (refusal !== undefined) return fail(server, id, refusal, cause);
       const result = applyTxn(kv, request, lessor, versionRules(server.config));
+      observeRequest(server, 'ReadonlyTxn', result.ok, read.since);
       warnOfSlowRead(server, read.since, { method: call.method, body }, result, cause);
       if (result.ok) respondUnary(server, id, KVService.Txn, result.response, cause);
       else fail(server, id, result.error, cause);

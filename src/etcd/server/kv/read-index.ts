@@ -19,6 +19,8 @@ import { serveRead } from '#etcd/server/kv/local-reads.ts';
 import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 import { warnOfSlowRead } from '#etcd/server/logging/slow-request.ts';
 import type { PendingRead } from '#etcd/server/state/reads.ts';
+import { observeRequest } from '#etcd/server/metrics/request-times.ts';
+import { KVService } from '#etcd/api/rpc.ts';
 
 /** ReadIndex retry interval, in µs. */
 export const READ_INDEX_RETRY_MICROS = 500_000;
@@ -183,6 +185,7 @@ function onUnconfirmed(
   switch (read.type) {
     case 'call': {
       const method = server.calls.get(read.call)?.method;
+      if (method === KVService.Range.path) observeRequest(server, 'Range', false, read.since);
       if (method !== undefined)
         warnOfSlowRead(server, read.since, { method, body: read.body }, { error }, cause);
       return fail(server, read.call, error, cause);

@@ -11,8 +11,16 @@ import { proposeInternal } from '#etcd/server/proposals/propose.ts';
 import { respondUnary, headerOf, stream } from '#etcd/server/responses/respond.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
+import { isGateOn } from '#etcd/api/settings/gates.ts';
+import { settingsOf } from '#etcd/server/contract/settings.ts';
 
 const APPLY_TIMEOUT_MICROS = 1_000_000;
+
+/** Reports whether a renewal can skip the wait, which only matters if the lease is unknown. */
+const isFastRenewal = ({ config, machine }: ServerState, { type, id }: LeaseQuery): boolean =>
+  type === 'renew' &&
+  isGateOn(config.profile, settingsOf(config), 'fastLeaseKeepAlive') &&
+  machine.lessor.get(leaseId(id)) !== undefined;
 
 /**
  * Serves a lease request on the leader once all committed entries are applied. Another member may
@@ -27,7 +35,8 @@ export function serveLeaseRequest(
   asker: LeaseRequester,
 ): LeaseQueryResult | undefined {
   const index = server.loop.knownCommit;
-  if (server.machine.appliedIndex >= index) return serveLeaseRequestNow(server, question, asker);
+  if (server.machine.appliedIndex >= index || isFastRenewal(server, question))
+    return serveLeaseRequestNow(server, question, asker);
   server.leaseWaits.push({
     question,
     ...asker,

@@ -196,16 +196,17 @@ export function logRecovered(
   commit: number,
   bytes?: number,
 ): void {
-  const { logsBootstrap } = versionRules(config);
+  const { logsBootstrap, loadsV2Snapshots } = versionRules(config);
   logConsistentIndex(config, out, commit);
   if (bytes === undefined) {
     out.log('no-snapshot');
     if (!logsBootstrap) return;
   } else {
-    out.log('recovered-v2-store', {
-      'snapshot-index': appliedIndex,
-      'snapshot-size': humanBytes(bytes),
-    });
+    if (loadsV2Snapshots)
+      out.log('recovered-v2-store', {
+        'snapshot-index': appliedIndex,
+        'snapshot-size': humanBytes(bytes),
+      });
     if (logsBootstrap)
       out.log('snapshot-backend-skipped', {
         'consistent-index': commit,

@@ -40,6 +40,9 @@ import { onProgressTimers } from '#etcd/server/watch/streams.ts';
 import { nextForwardTimer, takeDueForwarded } from '#etcd/server/proposals/forwarded-calls.ts';
 import { retryPromotion } from '#etcd/server/cluster/member-changes.ts';
 import { armSlice, onSliceTimer } from '#etcd/server/loop/background.ts';
+import { observeRequest } from '#etcd/server/metrics/request-times.ts';
+import { requestType } from '#etcd/server/apply/entries.ts';
+import { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 
 /** Delay before retrying a commit while the backend is busy, in µs. */
 const BUSY_RETRY_MICROS = 1000;
@@ -64,6 +67,13 @@ export function onTimers(server: ServerState): void {
     const error = proposalTimeoutError(server, proposal, server.proposals.isQueued(proposal.id));
     server.proposals.take(proposal.id);
     server.metrics.add('proposalsFailed');
+    if (proposal.entry === 'EntryNormal')
+      observeRequest(
+        server,
+        requestType(InternalRaftRequest.decode(proposal.data)),
+        false,
+        proposal.startedAt,
+      );
     if (proposal.waiter.type === 'publish') {
       server.out.log(
         'publish-failed',

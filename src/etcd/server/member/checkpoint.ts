@@ -96,7 +96,7 @@ export function saveServerState(server: ServerState, blocks?: Bytes[]): Bytes {
   server.snapshots.save(w);
   server.peers.save(w);
   server.tokens.save(w);
-  server.metrics.save(w);
+  server.metrics.save(w, versionRules(server.config));
   server.compactor.save(w);
   server.checks.save(w);
   server.v2.save(w);
@@ -190,7 +190,7 @@ export function restoreServerState(
     jobs: new Jobs(),
     peers: Peers.restore(r),
     tokens: SimpleTokenStore.restore(r, settingsOf(config).authTokenTtlSeconds * MICROS_PER_SECOND),
-    metrics: Metrics.restore(r, format),
+    metrics: Metrics.restore(r, format, versionRules(config)),
     compactor: AutoCompactor.restore(r),
     checks: CorruptionChecks.restore(r),
     v2: V2Calls.restore(r),

@@ -70,7 +70,7 @@ function newerMetrics(server: ServerState): readonly Metric[] {
 }
 
 function rareMetrics({ metrics, config, info }: ServerState): readonly Metric[] {
-  const { buildGoVersion, hasOlderMetrics } = versionRules(config);
+  const { buildGoVersion, measuresLastCompaction } = versionRules(config);
   const { leaseTtl } = metrics.rare;
   const startedAt =
     wallMicrosOf(config, { at: info.now, wallOffset: info.wallOffset ?? 0 }) / MICROS_PER_SECOND;
@@ -81,15 +81,15 @@ function rareMetrics({ metrics, config, info }: ServerState): readonly Metric[] 
       leaseTtl,
       OWN_BUCKETS_MICROS.leaseTtl,
     ),
-    ...(hasOlderMetrics
-      ? []
-      : [
+    ...(measuresLastCompaction
+      ? [
           gauge(
             'etcd_debugging_mvcc_db_compaction_last',
             'When the last compaction ended.',
             metrics.compactedAt,
           ),
-        ]),
+        ]
+      : []),
     {
       ...gauge(
         'etcd_server_learner_promote_successes',

@@ -8,6 +8,7 @@ import { counterMetrics } from '#etcd/server/metrics/counters.ts';
 import { formatMetric } from '#etcd/server/metrics/format.ts';
 import { memberMetrics } from '#etcd/server/metrics/member.ts';
 import { networkMetrics } from '#etcd/server/metrics/network.ts';
+import { requestTimeMetrics } from '#etcd/server/metrics/request-times.ts';
 import { callMetrics, workMetrics } from '#etcd/server/metrics/requests.ts';
 import { storageMetrics } from '#etcd/server/metrics/storage.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
@@ -29,13 +30,16 @@ const SUBJECTS = [
   networkMetrics,
   callMetrics,
   workMetrics,
+  requestTimeMetrics,
 ];
 
 /** Renders the `/metrics` page, sorted by name, with HELP and TYPE lines. */
 export function formatMetrics(server: ServerState): string {
-  const { measuresGates, hasOlderMetrics } = versionRules(server.config);
+  const { hasDebugRangeCounter, hasDebugStoreMetrics } = versionRules(server.config);
   const isRemoved = (name: string): boolean =>
-    name === REMOVED_IN_36 ? measuresGates : !hasOlderMetrics && REMOVED_IN_35.has(name);
+    name === REMOVED_IN_36
+      ? !hasDebugRangeCounter
+      : !hasDebugStoreMetrics && REMOVED_IN_35.has(name);
   return SUBJECTS.flatMap((subject) => subject(server))
     .filter(({ name, samples }) => samples.length > 0 && !isRemoved(name))
     .sort((a, b) => (a.name < b.name ? -1 : 1))

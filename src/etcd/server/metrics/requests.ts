@@ -15,7 +15,7 @@ import { serverVersion, type ServerState } from '#etcd/server/state/server-state
 
 /** Returns histograms of apply duration (3.5 and later) and range duration (3.6). */
 export function workMetrics({ metrics, config }: ServerState): readonly Metric[] {
-  const { hasOlderMetrics, measuresGates } = versionRules(config);
+  const { measuresApplyDuration, measuresRangeDuration } = versionRules(config);
   const applies: Sample[] = [];
   const ranges: Sample[] = [];
   for (const op of new Set([...metrics.failed.keys(), ...metrics.succeeded.keys()].sort())) {
@@ -41,13 +41,13 @@ export function workMetrics({ metrics, config }: ServerState): readonly Metric[]
       name: 'etcd_server_apply_duration_seconds',
       type,
       help: 'How long entries took to apply.',
-      samples: hasOlderMetrics ? [] : applies,
+      samples: measuresApplyDuration ? applies : [],
     },
     {
       name: 'etcd_server_range_duration_seconds',
       type,
       help: 'How long ranges took to read.',
-      samples: measuresGates ? ranges : [],
+      samples: measuresRangeDuration ? ranges : [],
     },
   ];
 }
@@ -132,13 +132,13 @@ export function callMetrics(server: ServerState): readonly Metric[] {
     counter(
       'etcd_server_client_requests_total',
       'Requests by the version of the client.',
-      versionRules(server.config).hasOlderMetrics
-        ? []
-        : byType.flatMap(([type, value]) =>
+      versionRules(server.config).countsClientRequests
+        ? byType.flatMap(([type, value]) =>
             value === 0
               ? []
               : [{ labels: `{client_api_version="${version}",type="${type}"}`, value }],
-          ),
+          )
+        : [],
     ),
   ];
 }

@@ -6,7 +6,7 @@
 import { rawAuthError, resolveCaller } from '#etcd/server/proposals/caller-identity.ts';
 import { InternalRaftRequest, RequestHeader } from '#etcd/api/gen/raft-internal.ts';
 import { ERRORS } from '#etcd/api/errors.ts';
-import { AuthService, MaintenanceService } from '#etcd/api/rpc.ts';
+import { AuthService, LeaseService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { BinaryWriter } from '#etcd/api/wire.ts';
 import { NO_NODE, simTime, type EventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -17,6 +17,8 @@ import type { CallId } from '#etcd/server/contract/step.ts';
 import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 import { NO_DEADLINE, type PendingProposal, type Waiter } from '#etcd/server/state/proposals.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
+import { isGateOn } from '#etcd/api/settings/gates.ts';
+import { settingsOf } from '#etcd/server/contract/settings.ts';
 
 /**
  * Maximum number of committed but unapplied entries before writes are rejected (etcd's
@@ -101,17 +103,28 @@ export function proposeBody(
   proposeEncoded(server, call, encode, cause);
 }
 
+/** The `PriorityRequest` gate doubles the limit for lease revocations. */
+function isTooFarBehind(
+  { config, loop, machine }: ServerState,
+  method: string | undefined,
+): boolean {
+  const hasPriority =
+    method === LeaseService.LeaseRevoke.path &&
+    isGateOn(config.profile, settingsOf(config), 'priorityRequest');
+  return loop.knownCommit - machine.appliedIndex > (hasPriority ? 2 : 1) * APPLY_GAP_MAX;
+}
+
 function proposeEncoded(
   server: ServerState,
   call: CallId,
   encode: (id: bigint, who: AuthInfo) => Bytes,
   cause: EventId,
 ): void {
-  if (server.loop.knownCommit > server.machine.appliedIndex + APPLY_GAP_MAX) {
+  const open = server.calls.get(call);
+  if (isTooFarBehind(server, open?.method)) {
     fail(server, call, ERRORS.TooManyRequests, cause);
     return;
   }
-  const open = server.calls.get(call);
   const isLogin =
     open?.method === AuthService.Authenticate.path &&
     !versionRules(server.config).checksTokenOfLogin;

@@ -46,7 +46,9 @@ export function takeSnapshot(
     'local-member-applied-index': index,
     'local-member-snapshot-index': loop.snapshotIndex,
     'local-member-snapshot-count': config.snapshotCount,
-    ...(versionRules(config).downgrades ? { 'snapshot-forced': loop.isSnapshotForced } : {}),
+    ...(versionRules(config).logsForcedSnapshots
+      ? { 'snapshot-forced': loop.isSnapshotForced }
+      : {}),
   });
   loop.isSnapshotForced = false;
   const bytes = saveFile(server);

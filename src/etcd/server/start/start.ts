@@ -42,7 +42,6 @@ import type { Outbox } from '#etcd/server/state/outbox.ts';
 import {
   normalizeLoopState,
   normalizeStateMachine,
-  OLDEST_STORAGE,
   normalizeServerState,
   type LoopState,
   type ServerState,
@@ -61,7 +60,8 @@ import {
 } from '#etcd/server/start/data-directory.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
-import { isOlder, OLDER_THAN_CLUSTER } from '#etcd/server/cluster/version-monitor.ts';
+import { isOlder } from '#etcd/api/releases/minor-versions.ts';
+import { OLDER_THAN_CLUSTER } from '#etcd/server/cluster/version-monitor.ts';
 import { StartError } from '#etcd/server/start/checks.ts';
 import { electionTicks, fastForwardTicks, tickFields } from '#etcd/server/loop/storage-loop.ts';
 import { readWallClock, wallMicrosOf } from '#etcd/server/contract/wall-clock.ts';
@@ -167,15 +167,12 @@ function failBootstrap(out: Outbox, error: string): never {
   throw new StartError(error);
 }
 
-function checkStorageVersion(config: MemberConfig, { migratedTo }: StartInfo, out: Outbox): void {
+/** Rejects a database whose storage version is newer than the binary (schema.Validate). */
+function checkStorageVersion(config: MemberConfig, info: StartInfo, out: Outbox): void {
   const { hasStorageVersion, clusterVersion } = versionRules(config);
-  if (
-    !hasStorageVersion ||
-    migratedTo === undefined ||
-    [OLDEST_STORAGE, clusterVersion].includes(migratedTo)
-  )
-    return;
-  const error = `version "${migratedTo}" is not supported`;
+  const stored = info.migratedTo ?? info.database?.version;
+  if (!hasStorageVersion || stored === undefined || !isOlder(clusterVersion, stored)) return;
+  const error = `version "${stored}" is not supported`;
   out.log('schema-invalid', { error });
   failBootstrap(out, error);
 }
@@ -211,7 +208,8 @@ export function startServerState(
   const { version } = machine.cluster;
   if (version !== undefined && isOlder(versionRules(config).serverVersion, version))
     throw new StartError(OLDER_THAN_CLUSTER);
-  if (!releaseOf(config.profile).hasV2 && hasUserKeys(machine.v2)) {
+  const { loadsV2Snapshots } = versionRules(config);
+  if (loadsV2Snapshots && !releaseOf(config.profile).hasV2 && hasUserKeys(machine.v2)) {
     if (settingsOf(config).skipV2Check !== true) {
       out.log('illegal-v2-content', { error: DISALLOWED_V2 });
       failBootstrap(out, DISALLOWED_V2);

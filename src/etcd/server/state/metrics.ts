@@ -8,6 +8,7 @@ import type { Reader, Writer } from '#base/codec.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { CONNECTION_SILENCE_MICROS } from '#etcd/server/state/peers.ts';
 import { SINCE } from '#etcd/server/state/checkpoint-format.ts';
+import type { VersionRules } from '#etcd/api/releases/version-rules.ts';
 
 /** The order determines the encoding. */
 const COUNTERS = [
@@ -126,6 +127,11 @@ function readPerPeer(r: Reader, ...all: readonly Map<NodeId, number>[]): void {
     for (let n = r.varint(); n > 0; n--) counts.set(nodeId(r.u64()), r.varint());
 }
 
+const keyedFamilies = (rules: VersionRules): readonly (keyof Metrics['keyed'])[] => [
+  ...(rules.measuresRequestDuration ? (['requests'] as const) : []),
+  ...(rules.measuresWatchSendLoop ? (['watchSends'] as const) : []),
+];
+
 /** Call counts for one gRPC method. */
 export interface MethodCounts {
   started: number;
@@ -163,6 +169,11 @@ export class Metrics {
     compactionPause: fresh(OWN_BUCKETS_MICROS.compactionPause),
     defragment: fresh(OWN_BUCKETS_MICROS.defragment),
     leaseTtl: fresh(OWN_BUCKETS_MICROS.leaseTtl),
+  };
+  /** Histograms that are created on first use. Only releases that export them save them. */
+  readonly keyed = {
+    requests: new Map<string, Observed>(),
+    watchSends: new Map<string, Observed>(),
   };
   /** Number of learners that this member promoted as leader. */
   promotions = 0;
@@ -231,6 +242,12 @@ export class Metrics {
     observeIn(histogram, BUCKETS_MICROS, micros);
   }
 
+  observeKeyed(family: keyof Metrics['keyed'], key: string, micros: number): void {
+    let times = this.keyed[family].get(key);
+    if (times === undefined) this.keyed[family].set(key, (times = fresh()));
+    observeIn(times, BUCKETS_MICROS, micros);
+  }
+
   callsOf(method: string): MethodCounts {
     const known = this.calls.get(method);
     if (known !== undefined) return known;
@@ -268,7 +285,7 @@ export class Metrics {
     return this.#histograms.get(name) ?? fresh();
   }
 
-  save(w: Writer): void {
+  save(w: Writer, rules: VersionRules): void {
     for (const name of COUNTERS) w.varint(this.value(name));
     for (const name of HISTOGRAMS) saveHistogram(w, this.histogram(name));
     savePerPeer(w, this.sentTo, this.receivedFrom);
@@ -290,10 +307,14 @@ export class Metrics {
     for (const name of COMPACTION) saveHistogram(w, this.rare[name]);
     w.varint(this.handling.size);
     for (const [method, times] of this.handling) saveHistogram(w.text(method), times);
+    for (const family of keyedFamilies(rules)) {
+      w.varint(this.keyed[family].size);
+      for (const [key, times] of this.keyed[family]) saveHistogram(w.text(key), times);
+    }
   }
 
   /** @throws DecodeError */
-  static restore(r: Reader, format: number): Metrics {
+  static restore(r: Reader, format: number, rules: VersionRules): Metrics {
     const metrics = new Metrics();
     for (const name of COUNTERS) metrics.add(name, r.varint());
     for (const name of HISTOGRAMS) metrics.#histograms.set(name, readHistogram(r, BUCKETS_MICROS));
@@ -319,6 +340,9 @@ export class Metrics {
     for (const name of COMPACTION) metrics.rare[name] = readHistogram(r, OWN_BUCKETS_MICROS[name]);
     for (let n = r.varint(); n > 0; n--)
       metrics.handling.set(r.text(), readHistogram(r, CALL_BUCKETS_MICROS));
+    for (const family of keyedFamilies(rules))
+      for (let n = r.varint(); n > 0; n--)
+        metrics.keyed[family].set(r.text(), readHistogram(r, BUCKETS_MICROS));
     return metrics;
   }
 }

@@ -52,6 +52,7 @@ import type { RequestIds } from '#etcd/server/state/request-ids.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import type { Jobs } from '#etcd/server/state/jobs.ts';
 import type { PacedWork } from '#etcd/server/state/paced-work.ts';
+import { isOlder } from '#etcd/api/releases/minor-versions.ts';
 
 /**
  * The replicated state machine, identical on all members that have applied the same entries.
@@ -342,8 +343,7 @@ export const OLDEST_STORAGE = '3.5.0';
 export function storageVersion(server: ServerState): string | undefined {
   const { version } = server.machine.cluster;
   if (version === undefined || !versionRules(server.config).hasStorageVersion) return undefined;
-  // String comparison is safe because 3.6 is the newest version modeled.
-  return version < OLDEST_STORAGE ? OLDEST_STORAGE : version;
+  return isOlder(version, OLDEST_STORAGE) ? OLDEST_STORAGE : version;
 }
 
 /** Returns the cluster version that this member sets as leader. */

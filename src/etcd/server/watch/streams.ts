@@ -28,6 +28,7 @@ import { corruptWatchResponse } from '#etcd/server/kv/injected-bugs.ts';
 import { fragmentLimit, fragmentsOf } from '#etcd/server/watch/fragments.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
+import { observeWatchSend } from '#etcd/server/metrics/request-times.ts';
 
 const ZERO_KEY = Uint8Array.of(0);
 
@@ -62,6 +63,7 @@ export function watchMessage(server: ServerState, call: OpenCall, body: Bytes): 
       if (stream.cancel(id) !== undefined) return;
       client.progress.delete(id);
       client.fragments.delete(id);
+      observeWatchSend(server, 'control_stream_duration');
       sendCanceled(server, call, id, '', { revision: server.machine.kv.currentRevision });
       return;
     }
@@ -135,6 +137,7 @@ function create(
     },
     event,
   );
+  observeWatchSend(server, 'control_stream_duration');
   if (!isMade) return;
   if (r.progressNotify) client.progress.set(watchId, true);
   if (r.fragment) client.fragments.add(watchId);
@@ -221,6 +224,8 @@ function deliver(
   client: ClientStream,
   { watchId, events, revision, compactRevision }: WatchResponse,
 ): void {
+  observeWatchSend(server, 'watch_stream_duration');
+  if (events.length > 0) observeWatchSend(server, 'watch_stream_duration_per_event');
   if (compactRevision !== 0) {
     sendCanceled(server, call, watchId, 'compacted', { revision: 0, compactRevision });
     return;
@@ -256,6 +261,7 @@ export function onProgressTimers(server: ServerState): void {
     client.progressAt = simTime(
       server.out.now + settingsOf(server.config).watchProgressNotifyMicros,
     );
+    observeWatchSend(server, 'progress_duration');
     const stream = server.machine.kv.stream(client.stream);
     for (const [id, isQuiet] of client.progress) {
       if (isQuiet) stream.requestProgress(id, versionRules(server.config).progressWaitsForStart);
