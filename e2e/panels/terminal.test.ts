@@ -22,13 +22,27 @@ test.describe('the terminal', () => {
     await expect(playground.output).toContainText(/etcdctl del foo\s*1/);
   });
 
-  test("lists members with the IDs from etcd's documentation", async ({ playground }) => {
+  test("lists members with the IDs from etcd's documentation, in aligned tables", async ({
+    playground,
+  }) => {
     await playground.type('etcdctl member list');
     await expect(playground.output).toContainText(
       '47a42fb96a975854, started, etcd-1, http://127.0.0.1:2380, http://127.0.0.1:2379, false',
     );
     await playground.type('etcdctl endpoint status -w table');
     await expect(playground.output).toContainText('| 127.0.0.1:2379 | 47a42fb96a975854 |');
+    // etcdctl 3.7 draws its borders with characters that the page's font lacks.
+    await playground.type("printf '%s\\n' '┌──────┐' '│ abcd │' '└──────┘'");
+    const rows = playground.output.locator('.box-table');
+    await expect(rows).toHaveCount(3);
+    const widths = await rows.evaluateAll((lines) =>
+      lines.map((line) => {
+        const range = document.createRange();
+        range.selectNodeContents(line);
+        return Math.round(range.getBoundingClientRect().width);
+      }),
+    );
+    expect(new Set(widths).size).toBe(1);
   });
 
   test('watches until Ctrl-C', async ({ playground, page }) => {
