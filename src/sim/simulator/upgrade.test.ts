@@ -184,6 +184,8 @@ it('a cluster under traffic upgrades from 3.5 to 3.7 and downgrades again, a rel
 
   lab.line('play traffic stop; sleep 1');
   expect(lab.line('etcdctl get steps -w fields').stdout).toContain('"Version" : 12\n');
+  const [, revision] = /"Revision" : (\d+)/.exec(lab.line('etcdctl get x -w fields').stdout) ?? [];
+  expect(Number(revision)).toBeGreaterThan(100);
   const hashes = lab.line('etcdctl endpoint hashkv --cluster').stdout.match(/, \d+/g);
   expect([hashes?.length, new Set(hashes).size]).toEqual([3, 1]);
 });
@@ -241,4 +243,16 @@ it('a snapshot of 3.6 starts on 3.7, and one of 3.7 starts on 3.6 only after a m
   lab.line('play restart default --etcd 3.6; sleep 1');
   expect(runOn('kept')).toMatch(/Failed to validate schema.*3\.7\.0/);
   expect(runOn('migrated')).toMatch(/^1\n/);
+});
+
+it('3.7 does not object to v2 keys, because it does not load them', () => {
+  const lab = new ShellFixture({ nodes: 1, enableV2: true, snapshotCount: 2 });
+  // The puts trigger a snapshot, so that no v2 entry is left to replay.
+  lab.line('curl -s -X PUT localhost:2379/v2/keys/k; for i in 1 2 3 4; do etcdctl put a $i; done');
+  lab.line('play restart default --etcd 3.6; sleep 1');
+  expect(lab.sim.core.slots[0]?.crash).toContain('v2store');
+  lab.line('etcd --v2-deprecation write-only-skip-check 2> log & sleep 6; kill $!; sleep 1');
+  lab.line('play restart default --etcd 3.7; sleep 1; play kill default; etcd 2> log & sleep 6');
+  expect(lab.line('curl -s localhost:2379/version').stdout).toContain('"etcdcluster":"3.7.0"');
+  expect(lab.line('cat log').stdout).not.toContain('v2store');
 });
