@@ -1,5 +1,8 @@
 /** Converts {@link LaunchFlags} back to an `etcd` command line. */
 
+import { DEFAULT_PROFILE } from '#base/etcd-version.ts';
+import { processRules } from '#etcd/api/releases/rules.ts';
+import { gateOf } from '#terminal/etcd-flags/stable-flags.ts';
 import type { LaunchFlags } from '#terminal/launch.ts';
 import type { AutoCompaction, SettingValue } from '#etcd/api/settings/definition.ts';
 import {
@@ -27,8 +30,14 @@ const PRINTED_SETTINGS = SETTINGS.filter(({ field }) => !MOVED.includes(field)).
     : [setting],
 );
 
-/** Returns the command line for the given flags, starting with `etcd`. */
-export function launchArgv(flags: LaunchFlags): readonly string[] {
+/**
+ * Returns the command line for the given flags, starting with `etcd`.
+ * @param profile The release that has to accept the flags.
+ */
+export function launchArgv(
+  flags: LaunchFlags,
+  profile: string = DEFAULT_PROFILE,
+): readonly string[] {
   const words = ['etcd'];
   const add = (name: string, value: string | undefined): void => {
     if (value !== undefined) words.push(`--${name}`, value);
@@ -49,7 +58,17 @@ export function launchArgv(flags: LaunchFlags): readonly string[] {
   add('initial-cluster-state', flags.initialClusterState);
   if (flags.forceNewCluster === true) words.push('--force-new-cluster');
   const values = flattenSettings(flags);
-  return [...words, ...PRINTED_SETTINGS.flatMap((s) => settingArgs(s, values[s.field]))];
+  const args = PRINTED_SETTINGS.flatMap((s) => settingArgs(s, values[s.field]));
+  return [...words, ...(processRules(profile).hasExperimentalFlags ? args : args.map(stableArg))];
+}
+
+/** Rewrites `--experimental-NAME=VALUE` with the flag or the gate that replaced it. */
+function stableArg(arg: string): string {
+  const [, flag = '', value] = /^--([^=]+)=(.*)/s.exec(arg) ?? [];
+  const gate = gateOf(flag);
+  return gate === undefined
+    ? arg.replace(/^--experimental-/, '--')
+    : `--feature-gates=${gate}=${value}`;
 }
 
 function settingArgs(setting: Setting, value: SettingValue | undefined): readonly string[] {
@@ -62,6 +81,8 @@ function settingArgs(setting: Setting, value: SettingValue | undefined): readonl
   switch (setting.type) {
     case 'choice':
       return value === true ? [`--${setting.flag}=${setting.choice}`] : [];
+    case 'name':
+      return [];
     case 'gate':
       return [`--feature-gates=${setting.gate}=${value}`];
     case 'millis':

@@ -26,6 +26,7 @@ const KINDS: Readonly<Record<SettingType, Kind>> = {
   file: 'text',
   urls: 'text',
   jwt: 'text',
+  name: 'text',
   compaction: 'compaction',
 };
 

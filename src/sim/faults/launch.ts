@@ -9,6 +9,7 @@
  */
 
 import { isRunning } from '#base/process-status.ts';
+import { processRules } from '#etcd/api/releases/rules.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { planError, type Plan } from '#sim/state/plan.ts';
 import type { LaunchFlags } from '#terminal/launch.ts';
@@ -94,14 +95,25 @@ function planNewSimMember(core: SimState, config: MemberConfig): Plan {
   };
 }
 
+interface RestartChanges {
+  readonly etcd?: EtcdVersion;
+  readonly stableFlags?: boolean;
+}
+
 /**
  * Returns the reason a member cannot be restarted, if any. A running member is only restarted to
- * switch etcd versions.
+ * switch etcd versions or flags.
  */
-export function checkRestart(slot: SimMember, etcd: EtcdVersion | undefined): string | undefined {
+export function checkRestart(
+  slot: SimMember,
+  { etcd, stableFlags = false }: RestartChanges,
+): string | undefined {
+  const { profile } = slot.config;
+  if (stableFlags && !processRules(etcd ?? profile).hasFeatureGates)
+    return `${slot.name}: --stable-flags needs etcd 3.6 or later, not ${releaseOf(etcd ?? profile).api}`;
+  if (stableFlags && (etcd ?? profile) === profile) return undefined;
   if (etcd === undefined)
     return isRunning(slot) ? `${slot.name} is running: kill it first` : undefined;
-  const { profile } = slot.config;
   if (etcd === profile && isRunning(slot))
     return `${slot.name} runs etcd ${releaseOf(etcd).version} already`;
   return PROFILES.indexOf(etcd) > PROFILES.indexOf(profile) ? checkUpgrade(slot, etcd) : undefined;
@@ -124,19 +136,21 @@ function checkUpgrade(slot: SimMember, etcd: EtcdVersion): string | undefined {
     : undefined;
 }
 
+/** Returns `config` with each experimental flag replaced by the equivalent flag or feature gate. */
+function withStableFlags(config: MemberConfig): MemberConfig {
+  const { experimentalFlag, ...settings } = config.settings ?? {};
+  return experimentalFlag === undefined ? config : { ...config, settings };
+}
+
 /** Restarts a member with its last configuration, optionally on a different etcd version. */
 export function restartSimMember(
   core: SimState,
   slot: SimMember,
   cause: EventId,
-  etcd: EtcdVersion = slot.config.profile,
+  { etcd = slot.config.profile, stableFlags = false }: RestartChanges,
 ): void {
-  startIn(
-    core,
-    slot,
-    etcd === slot.config.profile ? slot.config : { ...slot.config, profile: etcd },
-    cause,
-  );
+  const config = stableFlags ? withStableFlags(slot.config) : slot.config;
+  startIn(core, slot, { ...config, profile: etcd }, cause);
 }
 
 /**
@@ -181,18 +195,21 @@ function configOf(core: SimState, flags: LaunchFlags): MemberConfig {
   const { name } = flags;
   return withSettings(
     {
-      ...memberConfig(
-        core.seed,
-        core.options,
-        {
-          name,
-          peerUrls,
-          clientUrls,
-          initialCluster: flags.initialCluster ?? [{ name, peerUrls }],
-          initialClusterToken: flags.initialClusterToken ?? 'etcd-cluster',
-          initialClusterState: flags.initialClusterState ?? 'new',
-        },
-        newestRelease(core),
+      // The member has its own command line, whatever the run's other members were started with.
+      ...withStableFlags(
+        memberConfig(
+          core.seed,
+          core.options,
+          {
+            name,
+            peerUrls,
+            clientUrls,
+            initialCluster: flags.initialCluster ?? [{ name, peerUrls }],
+            initialClusterToken: flags.initialClusterToken ?? 'etcd-cluster',
+            initialClusterState: flags.initialClusterState ?? 'new',
+          },
+          newestRelease(core),
+        ),
       ),
       dataDir: flags.dataDir ?? `${name}.etcd`,
       listenPeerUrls: flags.listenPeerUrls ?? peerUrls,
@@ -373,7 +390,10 @@ function joiningConfig(
     (slot?.actor ?? core.slots.length + 1) - 1,
     core.options.clientPort,
   );
-  return withSettings({ ...config, ...ports }, inheritedSettings(other.config));
+  const valid = processRules(config.profile).hasExperimentalFlags
+    ? config
+    : withStableFlags(config);
+  return withSettings({ ...valid, ...ports }, inheritedSettings(other.config));
 }
 
 /** Other unstarted members have no name yet, so any placeholder works. */

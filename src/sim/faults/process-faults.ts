@@ -170,9 +170,14 @@ const restart = defineFault({
   help: [
     'play restart|freeze|thaw|wipe NODE…            start again, suspend, resume, erase the disk; NODE: etcd-1, 1, leader, followers, all',
     'play restart NODE… --etcd 3.6                  change the etcd version',
+    'play restart NODE… --stable-flags              replace the --experimental-* flags, which etcd 3.7 rejects',
   ],
   menu: [{ id: 'restart', when: ['stopped'] }],
-  fields: { nodes, etcd: flag('etcd', 'text', profileSchema) },
+  fields: {
+    nodes,
+    etcd: flag('etcd', 'text', profileSchema),
+    stableFlags: flag('stable-flags', 'switch', on),
+  },
   ...onMembers,
   parse({ words, flags }, head, context) {
     const read = readNodes(words, head, context);
@@ -191,12 +196,12 @@ const restart = defineFault({
       core,
       command.nodes,
       'restart',
-      (slot) => checkRestart(slot, command.etcd),
+      (slot) => checkRestart(slot, command),
       (slot, cause) => {
         // To real clients, an upgrade is a graceful stop.
         if (slot.life === 'up') slot.terminatedAs = slot.startedAs;
         if (slot.life === 'up' || slot.life === 'frozen') killMember(core, slot, false, cause);
-        restartSimMember(core, slot, cause, command.etcd);
+        restartSimMember(core, slot, cause, command);
       },
     ),
   disrupts: () => false,

@@ -52,6 +52,8 @@ export function settingSchema(setting: SettingDefinition): v.GenericSchema {
     case 'file':
     case 'urls':
       return text;
+    case 'name':
+      return name;
     case 'jwt':
       return v.pipe(
         text,

@@ -97,7 +97,13 @@ function formatClusterStatus(sim: Simulator): string {
   const retries = [...sim.core.clients.values()].flatMap(({ name, retry }) =>
     retry === 'none' ? [] : [`client ${name} retry ${retry}\n`],
   );
-  return `${table.join('\n')}\ntime ${(sim.now / 1000).toFixed(3)} ms, leader ${leader}\n${faults.join('')}${retries.join('')}`;
+  // Only this reason is listed, because existing scenarios expect the output for the others.
+  const refusals = slots.flatMap(({ name, config, ended, crash }) =>
+    ended === 'start' && config.settings?.experimentalFlag !== undefined
+      ? [`${name} did not start: ${crash}\n`]
+      : [],
+  );
+  return `${table.join('\n')}\ntime ${(sim.now / 1000).toFixed(3)} ms, leader ${leader}\n${faults.join('')}${retries.join('')}${refusals.join('')}`;
 }
 
 function rowOf(slot: SimMember, nameOf: (id: bigint) => string): readonly string[] {

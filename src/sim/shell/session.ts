@@ -119,7 +119,7 @@ const memberProcesses = (core: SimState): readonly MemberProcess[] =>
   core.slots.filter(isRunning).map(({ name, startedAs, config }) => ({
     pid: String(FIRST_PID + startedAs),
     name,
-    command: launchArgv(config).join(' '),
+    command: launchArgv(config, config.profile).join(' '),
   }));
 
 /** Mutable; owned by the simulator's driver. */

@@ -76,6 +76,8 @@ function anySettingValue(setting: Setting, least: number): fc.Arbitrary<SettingV
       return fc
         .integer({ min: setting.range[0] / 1000, max: setting.range[1] / 1000 })
         .map((millis) => millis * 1000);
+    case 'name':
+      return fc.constant('experimental-memory-mlock');
     case 'jwt':
       return fc.constant('jwt,sign-method=RS256,ttl=1000000us');
     case 'file':

@@ -2,13 +2,16 @@
 
 import { parseBool } from '#base/text/go-bool.ts';
 import { goQuote } from '#base/text/go-quote.ts';
-import type { FeatureGate } from '#etcd/api/settings/gates.ts';
+import { featureGatesOf, type FeatureGate } from '#etcd/api/settings/gates.ts';
 import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
 
 const STAGES: ReadonlyMap<string, FeatureGate['stage']> = new Map([
   ['AllAlpha', 'alpha'],
   ['AllBeta', 'beta'],
 ]);
+
+export const hasFeatureGate = (name: string, profile: string): boolean =>
+  featureGatesOf(profile).some((gate) => gate.name === name);
 
 /**
  * Parses `A=true,B=false`. `AllAlpha` and `AllBeta` apply to gates that are not set individually.

@@ -27,6 +27,7 @@ export function settingFlags({
 }: Setting): readonly (readonly [string, EtcdFlagKind])[] {
   switch (type) {
     case 'gate':
+    case 'name':
       return [];
     case 'compaction':
       return kinds('string', 'auto-compaction-mode auto-compaction-retention');

@@ -88,8 +88,10 @@ export function readCommandLine(args: readonly string[], profile: string): Parse
         `${what} ${goQuote(value)} for ${kind === 'bool' ? '' : 'flag '}-${name}: ${problem}`,
       );
     }
-    if (name === 'feature-gates') readGates(value, featureGatesOf(profile));
-    values.set(name, value);
+    const isGates = name === 'feature-gates';
+    if (isGates) readGates(value, featureGatesOf(profile));
+    // Unlike other flags, this one adds to its earlier value.
+    values.set(name, isGates && values.has(name) ? `${values.get(name)},${value}` : value);
   }
   const extra = args[i];
   if (extra !== undefined) throw new ServerStartError('verify', `'${extra}' is not a valid flag`);

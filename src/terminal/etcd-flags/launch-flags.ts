@@ -163,6 +163,8 @@ function readSetting(setting: Setting, values: FlagValues, cwd: string): Setting
       const token = readAuthToken(text);
       return token.type === 'jwt' ? token.stored : undefined;
     }
+    case 'name':
+      return text;
     case 'file':
       return directory(text, cwd);
     case 'urls':

@@ -4,6 +4,7 @@
  */
 
 import { processRules } from '#etcd/api/releases/rules.ts';
+import { EXTRA_SETTINGS } from '#etcd/api/settings/table.ts';
 import type { LaunchFlags } from '#terminal/launch.ts';
 import { JWT_KEYS_NOTE } from '#terminal/etcd-flags/auth-token.ts';
 import { readConfigFile } from '#terminal/etcd-flags/config-file.ts';
@@ -107,6 +108,17 @@ export function knownValues(
 }
 
 /**
+ * Records the first experimental flag of a command line, for a later upgrade. Variables and keys of
+ * a configuration file do not count, because etcd ignores those that it does not know.
+ */
+export function withExperimentalFlag(values: FlagValues, commandLine: FlagValues): FlagValues {
+  const first = [...commandLine.keys()].find((name) => name.startsWith('experimental-'));
+  return first === undefined
+    ? values
+    : new Map(values).set(EXTRA_SETTINGS.experimentalFlag.flag, first);
+}
+
+/**
  * Parses the command line and the environment.
  * @throws ServerStartError
  */
@@ -133,7 +145,8 @@ export function prepareServerStart(
       message: 'recognized and used environment variable',
       fields: { 'variable-name': variableOf(name), 'variable-value': values.get(name) },
     }));
-  return { type: 'ready', start: startWith(values, { cwd, profile }, [...used, ...lines], []) };
+  const start = startWith(values, { cwd, profile }, [...used, ...lines], [], asked.values);
+  return { type: 'ready', start };
 }
 
 /** @throws ServerStartError */
@@ -142,9 +155,10 @@ function startWith(
   { cwd, profile }: CommandContext,
   lines: readonly ServerLine[],
   notes: readonly string[],
+  commandLine: FlagValues = new Map(),
 ): ServerStart {
   const known = knownValues(values, profile);
-  const flags = launchFlags(known.values, cwd);
+  const flags = launchFlags(withExperimentalFlag(known.values, commandLine), cwd);
   return {
     lines: [...lines, ...known.lines],
     style: styleOf(values, cwd),

@@ -14,6 +14,8 @@ export interface ProcessRules {
   readonly listenFlagPrefix: string;
   /** The earliest stage that `--v2-deprecation` accepts. */
   readonly firstV2Stage: string;
+  /** Whether the `--experimental-*` flags exist. */
+  readonly hasExperimentalFlags: boolean;
   /** Whether `--discovery` exists. */
   readonly hasV2Discovery: boolean;
   /** Whether `--discovery-endpoints` exists. */

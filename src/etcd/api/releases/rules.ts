@@ -128,6 +128,7 @@ const ETCD_3_4: Rules = {
     checksFlagCombinations: false,
     listenFlagPrefix: '--client-listen',
     firstV2Stage: 'not-yet',
+    hasExperimentalFlags: true,
     hasV2Discovery: true,
     hasV3Discovery: false,
     hasV2Proxy: true,
@@ -419,6 +420,7 @@ const ETCD_3_7 = withChanges(ETCD_3_6, {
   },
   process: {
     flagSet: '3.7',
+    hasExperimentalFlags: false,
     hasV2Discovery: false,
   },
   client: {

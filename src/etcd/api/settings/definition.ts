@@ -32,6 +32,8 @@ interface ValueByType {
   compaction: AutoCompaction;
   /** Matches `JWT_OPTIONS`. */
   jwt: string;
+  /** The name of a flag. It describes the command line, and is not a flag of etcd itself. */
+  name: string;
 }
 
 export type SettingType = keyof ValueByType;
@@ -73,7 +75,7 @@ export type SettingDefinition =
   | (Row<'bool'> & PlayFlag)
   | (Row<'choice'> & { readonly choice: string })
   | (Row<'gate'> & { readonly gate: string })
-  | Row<'file' | 'urls' | 'jwt'>
+  | Row<'file' | 'urls' | 'jwt' | 'name'>
   | Row<'compaction'>;
 
 export type SettingTable = Readonly<Record<string, SettingDefinition>>;

@@ -287,4 +287,6 @@ export const EXTRA_SETTINGS = {
     gate: 'PriorityRequest',
     default: false,
   },
+  /** The first `--experimental-*` flag on the command line, at which 3.7 refuses to start. */
+  experimentalFlag: { flag: 'first-experimental-flag', type: 'name' },
 } satisfies SettingTable;

@@ -34,7 +34,12 @@ export function haltOf(error: unknown, out: Outbox): Halt {
   const { message } = error;
   // The etcd command logs these lines for any server failure.
   out.log('failed-to-start', { error: message }, cause);
-  return { type: 'start', message, event: out.log('start-failed', { error: message }, cause) };
+  const hint = error instanceof StartError && error.hint !== undefined ? ` (${error.hint})` : '';
+  return {
+    type: 'start',
+    message: `${message}${hint}`,
+    event: out.log('start-failed', { error: message }, cause),
+  };
 }
 
 /** Returns etcd's fatal log line for a disk error. */

@@ -11,6 +11,7 @@ import { decodeAs, encodePlain } from '#base/serializable.ts';
 import { SLICE_MICROS } from '#base/thresholds.ts';
 import type { InboxItem, MemberConfig, StartInfo, StepInput } from '#etcd/server/contract/step.ts';
 import { restoreServerState, saveServerState } from '#etcd/server/member/checkpoint.ts';
+import { checkCommandLine } from '#etcd/server/start/checks.ts';
 import { loadDataDir, type LoadedDataDir } from '#etcd/server/start/data-directory.ts';
 import { isReplayLong, replaySlice, type ReplayProgress } from '#etcd/server/start/replay.ts';
 import { announceStart, restartTicks, startServerState } from '#etcd/server/start/start.ts';
@@ -73,6 +74,7 @@ export class Startup {
    */
   begin(): ServerState | undefined {
     this.out.wallOffset = this.#info.wallOffset ?? 0;
+    checkCommandLine(this.config);
     announceStart(this.config, this.#info, this.#disk, this.out);
     this.#load();
     return this.server === undefined || isReplayLong(this.server) ? undefined : this.server;

@@ -5,6 +5,7 @@
  */
 
 import { nodeId, type NodeId } from '#base/brand.ts';
+import { processRules } from '#etcd/api/releases/rules.ts';
 import type {
   InitialMember,
   MemberConfig,
@@ -22,6 +23,25 @@ import {
 /** A startup failure. `message` matches etcd's error text. */
 export class StartError extends Error {
   override readonly name = 'StartError';
+  /** The playground's advice. It follows the message in the member's status, but not in its log. */
+  readonly hint: string | undefined;
+  constructor(message: string, hint?: string) {
+    super(message);
+    this.hint = hint;
+  }
+}
+
+/**
+ * Rejects a command line that was written for an earlier release.
+ * @throws StartError
+ */
+export function checkCommandLine({ name, profile, settings }: MemberConfig): void {
+  const flag = settings?.experimentalFlag;
+  if (flag !== undefined && !processRules(profile).hasExperimentalFlags)
+    throw new StartError(
+      `flag provided but not defined: -${flag}`,
+      `replace the experimental flags with: play restart ${name} --stable-flags`,
+    );
 }
 
 /** Member and cluster IDs, fixed when the data directory is created. */

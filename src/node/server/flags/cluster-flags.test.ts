@@ -53,7 +53,8 @@ describe.each(PROFILES)('etcd %s', (profile) => {
   const membersOf = (cluster: RunOptionsInput) =>
     memberConfigs(1, optionsFromInput(cluster).options).map((config) => ({
       ...config,
-      settings: settingsOf(config),
+      // Recording the spelling of a flag does not count as applying it.
+      settings: { ...settingsOf(config), experimentalFlag: undefined },
     }));
 
   function outcomeOf(name: string, value: string): string {
@@ -90,6 +91,19 @@ describe.each(PROFILES)('etcd %s', (profile) => {
       const names = nonEmpty(help.match(/(?<=^\s+--)[\w-]+/gm) ?? [], 'flags');
       expect(flagNames(profile)).toEqual(expect.arrayContaining([...names]));
     });
+});
+
+it('records an experimental flag for a later upgrade, and refuses it in 3.7', () => {
+  const line = '--experimental-compaction-batch-limit=7';
+  expect(apply(line, { profile: '3.6' }).cluster.settings).toEqual({
+    compactionBatchLimit: 7,
+    experimentalFlag: 'experimental-compaction-batch-limit',
+  });
+  expect(() => apply(line, { profile: '3.7' })).toThrow('flag provided but not defined');
+  expect(apply('--feature-gates=PriorityRequest=true', { profile: '3.7' })).toEqual({
+    cluster: { profile: '3.7', settings: { priorityRequest: true } },
+    warnings: '',
+  });
 });
 
 it.each([

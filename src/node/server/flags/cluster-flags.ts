@@ -13,7 +13,7 @@ import { isBorrowedFlag } from '#terminal/etcd-flags/flag-table.ts';
 import { isTrue, readCommandLine, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
 import { gateOf } from '#terminal/etcd-flags/stable-flags.ts';
 import { readSettings } from '#terminal/etcd-flags/launch-flags.ts';
-import { knownValues } from '#terminal/etcd-flags/start.ts';
+import { knownValues, withExperimentalFlag } from '#terminal/etcd-flags/start.ts';
 import { HOME } from '#terminal/file-request.ts';
 import { omitUndefined } from '#terminal/play/play-flags.ts';
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
@@ -45,11 +45,16 @@ const formatFlags = (names: readonly string[]): string =>
 const noEffect = (names: readonly string[], reason: string): string =>
   `${formatFlags(names)} ${names.length === 1 ? 'has' : 'have'} no effect: ${reason}`;
 
-function readValues(flags: readonly string[], profile: string, warn: Warn): FlagValues {
+function readArguments(flags: readonly string[], profile: string): FlagValues {
   const command = readCommandLine(flags, profile);
-  if (command.type !== 'start') refuse(`--${command.type} does not start a cluster`);
-  const path = command.values.get('config-file');
-  if (path === undefined || path === '') return command.values;
+  return command.type === 'start'
+    ? command.values
+    : refuse(`--${command.type} does not start a cluster`);
+}
+
+function readValues(commandLine: FlagValues, profile: string, warn: Warn): FlagValues {
+  const path = commandLine.get('config-file');
+  if (path === undefined || path === '') return commandLine;
   let file: Buffer;
   try {
     file = readFileSync(path);
@@ -63,7 +68,7 @@ function readValues(flags: readonly string[], profile: string, warn: Warn): Flag
       `${path}: move ${misplaced.join(', ')} to client-transport-security or peer-transport-security`,
     );
   if (unknown.length > 0) warn(`${path}: unknown keys have no effect: ${unknown.join(', ')}`);
-  const others = [...command.values.keys()].filter((name) => name !== 'config-file');
+  const others = [...commandLine.keys()].filter((name) => name !== 'config-file');
   if (others.length > 0) warn(noEffect(others, 'etcd ignores other flags if it has --config-file'));
   return values;
 }
@@ -110,13 +115,14 @@ function nameAsGiven(name: string, given: FlagValues): string {
 /** @throws ServerStartError */
 function apply(flags: readonly string[], setup: Setup, run: RunOptionsInput, warn: Warn): Setup {
   const { profile = DEFAULT_PROFILE } = run;
-  const given = readValues(flags, profile, warn);
+  const commandLine = readArguments(flags, profile);
+  const given = readValues(commandLine, profile, warn);
   const borrowed = [...given.keys()].find((name) => isBorrowedFlag(name, profile));
   if (borrowed !== undefined) refuse(`flag provided but not defined: -${borrowed}`);
   const { values, lines } = knownValues(given, profile);
   for (const { message } of lines) warn(message);
   checkAuthToken(values.get('auth-token'), warn);
-  const all = readSettings(values, HOME);
+  const all = readSettings(withExperimentalFlag(values, commandLine), HOME);
   const settings = collectSettings(SHARED_SETTINGS, ({ field }) => all[field]);
   const effective = { ...CORE_DEFAULTS, ...run, ...run.settings, ...settings };
   const problem = explainSettings(settings) ?? refuseSettings(effective);
