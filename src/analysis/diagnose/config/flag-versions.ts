@@ -8,6 +8,8 @@ import {
   type EtcdVersion,
 } from '#base/etcd-version.ts';
 import { flagKindOf, type EtcdFlagKind } from '#terminal/etcd-flags/flag-table.ts';
+import { hasFeatureGate } from '#terminal/etcd-flags/feature-gates.ts';
+import { REMOVED_FLAGS } from '#terminal/etcd-flags/removed-flags.ts';
 
 /** Removed in 3.4. */
 const ONLY_33 = /^(?:peer-)?ca-file$/;
@@ -30,16 +32,28 @@ export function isUndefinedFlag(name: string, version: string | undefined): bool
     return (
       name !== 'next-cluster-version-compatible' && name !== 'experimental-set-member-localaddr'
     );
-  return profile !== undefined && flagKindOf(name, profile) === undefined && !BACKPORTED.test(name);
+  if (profile === undefined || flagKindOf(name, profile) !== undefined) return false;
+  // No patch release brings back a flag that an earlier release had.
+  const earlier = PROFILES.slice(0, PROFILES.indexOf(profile));
+  const isRemoved =
+    REMOVED_FLAGS.has(name) && earlier.some((one) => flagKindOf(name, one) !== undefined);
+  return isRemoved || !BACKPORTED.test(name);
 }
 
-/** Returns the simulated release for the version or, without one, for the most flags. */
-export function profileFor(version: string | undefined, flags: readonly string[]): EtcdVersion {
+/**
+ * Returns the simulated release for the version or, without one, for the most flags and gates.
+ * @param gates the value of `--feature-gates`
+ */
+export function profileFor(
+  version: string | undefined,
+  flags: readonly string[],
+  gates = '',
+): EtcdVersion {
   if (isBefore34(version)) return '3.4.23';
+  const gateNames = gates.split(',').map((pair) => pair.replace(/=.*/s, '').trim());
   const missing = (profile: EtcdVersion): number =>
-    flags.filter((name) => flagKindOf(name, profile) === undefined).length;
-  const fitting = PROFILES_DEFAULT_FIRST.find(
-    (profile) => missing(profile) < missing(DEFAULT_PROFILE),
-  );
+    flags.filter((name) => flagKindOf(name, profile) === undefined).length +
+    gateNames.filter((name) => !hasFeatureGate(name, profile)).length;
+  const [fitting] = PROFILES_DEFAULT_FIRST.toSorted((a, b) => missing(a) - missing(b));
   return profileOfVersion(version ?? '') ?? fitting ?? DEFAULT_PROFILE;
 }

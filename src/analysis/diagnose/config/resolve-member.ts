@@ -138,7 +138,7 @@ export function resolveMember(process: EtcdProcess): ConfiguredMember {
     );
   const flags = texts(true);
   const version = versionOfImage(process.container?.image ?? '');
-  const profile = profileFor(version, [...settings.all.keys()]);
+  const profile = profileFor(version, [...settings.all.keys()], flags['feature-gates']);
   const label =
     process.label !== undefined && isResolved(process.label) ? process.label : undefined;
   const isChecked = !isTemplate && process.isRunning !== true;

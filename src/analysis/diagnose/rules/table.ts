@@ -16,6 +16,7 @@ import { TLS_RULES } from '#analysis/diagnose/rules/peers/tls.ts';
 import { PERFORMANCE_RULES } from '#analysis/diagnose/rules/performance.ts';
 import { REQUESTS_RULES } from '#analysis/diagnose/rules/requests.ts';
 import { quotingFreeForm, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import { REMOVED_FLAG_RULE } from '#analysis/diagnose/rules/startup/removed-flags.ts';
 import { STARTUP_RULES } from '#analysis/diagnose/rules/startup.ts';
 import { BITNAMI_RULES } from '#analysis/diagnose/rules/startup/bitnami.ts';
 import { AVAILABILITY_RULES } from '#analysis/diagnose/rules/status/availability.ts';
@@ -66,6 +67,7 @@ export const RULES: readonly Rule[] = [
   ...REQUESTS_RULES,
   ...STATUS_RULES,
   ...CONFIG_RULES,
+  REMOVED_FLAG_RULE,
   ...[
     RESOURCE_RULES,
     STOP_RULES,

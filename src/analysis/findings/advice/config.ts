@@ -11,7 +11,11 @@ export const CONFIG_STEPS = {
   'config-variable-conflict': { check: ['readStartupLog'], fix: ['removeFlag'] },
   'config-undefined-flag': {
     check: [{ id: 'listInstalledFlags', command: 'etcd --help' }],
-    fix: ['correctFlag'],
+    fix: ['renameFlags', 'useFeatureGates', 'removeV2Discovery', 'correctFlag'],
+  },
+  'config-removed-flag': {
+    check: [{ id: 'showVersion', command: 'etcd --version' }],
+    fix: ['renameFlags', 'useFeatureGates', 'removeV2Discovery'],
   },
   'config-listen-host-name': { check: ['readStartupLog'], fix: ['listenOnIpAddress'] },
   'config-no-advertised-url': { check: ['readStartupLog'], fix: ['advertiseUrl'] },

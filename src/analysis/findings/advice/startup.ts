@@ -79,7 +79,10 @@ export const STARTUP_STEPS = {
   'script-headless-service': { check: ['checkPods', 'resolveService'], fix: ['correctService'] },
   'script-cannot-join': { check: ['checkOthersHealth', 'readOtherLogs'], fix: [] },
   'script-invalid-setting': { check: [], fix: ['followMessage'] },
-  'start-unknown-flag': { check: ['listFlags', 'showSettings'], fix: ['correctFlag'] },
+  'start-unknown-flag': {
+    check: ['listFlags', 'showSettings'],
+    fix: ['renameFlags', 'useFeatureGates', 'removeV2Discovery', 'correctFlag'],
+  },
   'start-invalid-value': { check: ['listFlags', 'showSettings'], fix: ['correctValue'] },
   'start-invalid-variable': { check: ['showSettings', 'lookForQuotes'], fix: ['correctValue'] },
   'start-stray-argument': { check: ['showSettings'], fix: ['correctSyntax'] },

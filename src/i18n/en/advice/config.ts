@@ -44,13 +44,32 @@ export const config: AreaText<'config'> = {
       '{member} is started with a flag that etcd does not have',
       'etcd is started with a flag that it does not have',
     ],
-    what: [EXITS, 'The image contains etcd {imageVersion}.'],
+    what: [EXITS, 'The image contains etcd {imageVersion}.', 'etcd 3.7 removed `{removed}`.'],
     steps: {
       listInstalledFlags: 'List the flags of the installed version.',
       correctFlag:
         'Correct the flag’s spelling, or remove the flag if this version no longer has it. In a ' +
         'YAML list, write each item as `--flag=value`.',
     },
+  },
+  'config-removed-flag': {
+    title: [
+      '{member} is started with a flag that etcd {rejectingVersion} no longer has',
+      '{member} has a setting that etcd {ignoringVersion} ignores',
+      '{member} has a setting that etcd 3.7 removes',
+      'etcd 3.7 removes a setting of this configuration',
+    ],
+    what: [
+      'etcd 3.7 removes all `--experimental-*` flags and v2 discovery.',
+      'With `{rejected}` on its command line, 3.7 exits with `flag provided but not defined`.',
+      '3.7 starts with `{ignored}`, but ignores the value and uses the default.',
+      'etcd {earlierVersion} accepts both the old and the new names, so make the change before ' +
+        'you upgrade.',
+    ],
+    doubt:
+      'The input does not show the etcd version. Before 3.7, these settings work, and before ' +
+      '3.6, their replacements do not exist.',
+    steps: { showVersion: 'Check which version is installed.' },
   },
   'config-listen-host-name': {
     title: ['{member} has a host name in `--{flag}`', 'A listen URL contains a host name'],

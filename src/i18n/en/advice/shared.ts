@@ -58,6 +58,12 @@ export const sharedSteps: AdviceCatalog['sharedSteps'] = {
   showSettings:
     'Find where the setting comes from: the unit, an environment file, a manifest or ' +
     '`--config-file`. With a configuration file, etcd ignores flags and variables.',
+  renameFlags: 'Rename `{renamed}` to `{newNames}`. The values stay the same.',
+  useFeatureGates:
+    'Replace `{gated}` with `{gates}`. If you already set feature gates, add to that list.',
+  removeV2Discovery:
+    'Remove `{obsolete}`. v2 discovery has no direct replacement, and a member with data does ' +
+    'not need it. A new cluster can use `--discovery-token` and `--discovery-endpoints`.',
   listFlags: 'List the flags of this release.',
   listenLocally:
     'Use a local IP address or `0.0.0.0` in `--listen-peer-urls` and `--listen-client-urls`. ' +

@@ -270,17 +270,22 @@ export const startup: AreaText<'startup'> = {
     steps: { followMessage: 'Correct the variable or chart value that the message is about.' },
   },
   'start-unknown-flag': {
-    title: titles('{member} was started with a flag that it does not know.'),
+    title: titles(
+      '{member} was started with `{removed}`, which 3.7 removed.',
+      '{member} was started with a flag that it does not know.',
+    ),
     what: [
       'This release has no `--{flag}`.',
-      'The flag is misspelled, or belongs to a different release. For example, 3.6 removed ' +
-        '`--enable-v2` and the `--proxy` flags.',
+      'etcd 3.7 removed all `--experimental-*` flags and v2 discovery, including `{removed}`. ' +
+        'It reports only the first unknown flag, so look for others too.',
+      '`--{otherFlag}` is misspelled, or belongs to a different release. For example, 3.6 ' +
+        'removed `--enable-v2` and the `--proxy` flags, and 3.7 the `--experimental-*` flags.',
       ...LATER_START,
     ],
     steps: {
       correctFlag:
-        'Correct or remove the flag. The upgrade guide of each release lists the flags that ' +
-        'changed.',
+        'Correct or remove `--{otherFlag}`. The upgrade guide of each release lists the flags ' +
+        'that changed.',
     },
   },
   'start-invalid-value': {

@@ -36,13 +36,29 @@ export const config: AreaText<'config'> = {
   },
   'config-undefined-flag': {
     title: ['{member} 的启动参数中有 etcd 不支持的参数', '启动参数中有 etcd 不支持的参数'],
-    what: [EXITS, '镜像中的 etcd 版本是 {imageVersion}。'],
+    what: [EXITS, '镜像中的 etcd 版本是 {imageVersion}。', 'etcd 3.7 移除了 `{removed}`。'],
     steps: {
       listInstalledFlags: '列出已安装版本支持的参数。',
       correctFlag:
         '更正参数的拼写；如果此版本已不再支持该参数，请删除它。在 YAML 列表中，' +
         '每一项应写成 `--flag=value`。',
     },
+  },
+  'config-removed-flag': {
+    title: [
+      '{member} 的启动参数中有 etcd {rejectingVersion} 已移除的参数',
+      '{member} 的一项设置会被 etcd {ignoringVersion} 忽略',
+      '{member} 的一项设置在 etcd 3.7 中已被移除',
+      '此配置中的一项设置在 etcd 3.7 中已被移除',
+    ],
+    what: [
+      'etcd 3.7 移除了所有 `--experimental-*` 参数和 v2 发现服务。',
+      '命令行中带有 `{rejected}` 时，3.7 会报告 `flag provided but not defined` 并退出。',
+      '设置了 `{ignored}` 时，3.7 仍能启动，但会忽略该值并使用默认值。',
+      'etcd {earlierVersion} 同时支持新旧两种名称，因此请在升级前完成修改。',
+    ],
+    doubt: '输入中没有 etcd 的版本信息。这些设置在 3.7 之前仍然有效，而替代设置从 3.6 起才可用。',
+    steps: { showVersion: '确认已安装的版本。' },
   },
   'config-listen-host-name': {
     title: ['{member} 的 `--{flag}` 中使用了主机名', '监听 URL 中使用了主机名'],

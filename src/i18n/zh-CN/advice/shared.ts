@@ -42,6 +42,11 @@ export const sharedSteps: AdviceCatalog['sharedSteps'] = {
   showSettings:
     '找出该设置的来源：unit 文件、环境变量文件、清单或 `--config-file`。使用配置文件时，' +
     'etcd 会忽略命令行参数和环境变量。',
+  renameFlags: '把 `{renamed}` 改名为 `{newNames}`，取值不变。',
+  useFeatureGates: '把 `{gated}` 替换为 `{gates}`。如果已经设置了特性门控，请追加到现有列表中。',
+  removeV2Discovery:
+    '删除 `{obsolete}`。v2 发现服务没有直接的替代参数，已有数据的成员也不需要它。' +
+    '新集群可以使用 `--discovery-token` 和 `--discovery-endpoints`。',
   listFlags: '列出该版本支持的参数。',
   listenLocally:
     '在 `--listen-peer-urls` 和 `--listen-client-urls` 中使用本机 IP 地址或 `0.0.0.0`。' +

@@ -226,13 +226,19 @@ export const startup: AreaText<'startup'> = {
     steps: { followMessage: '修正该消息所指的变量或 chart 值。' },
   },
   'start-unknown-flag': {
-    title: titles('{member} 启动时带有它不认识的参数。'),
+    title: titles(
+      '{member} 启动时带有 3.7 已移除的 `{removed}`。',
+      '{member} 启动时带有它不认识的参数。',
+    ),
     what: [
       '该版本没有 `--{flag}`。',
-      '该参数拼写有误，或者属于其他版本。例如 3.6 移除了 `--enable-v2` 和 `--proxy` 系列参数。',
+      'etcd 3.7 移除了所有 `--experimental-*` 参数和 v2 发现服务，其中包括 `{removed}`。' +
+        'etcd 只报告第一个不认识的参数，因此请一并检查其他参数。',
+      '`--{otherFlag}` 拼写有误，或者属于其他版本。例如 3.6 移除了 `--enable-v2` 和 `--proxy` ' +
+        '系列参数，3.7 移除了 `--experimental-*` 系列参数。',
       ...LATER_START,
     ],
-    steps: { correctFlag: '更正或删除该参数。各版本的升级指南列出了有变化的参数。' },
+    steps: { correctFlag: '更正或删除 `--{otherFlag}`。各版本的升级指南列出了有变化的参数。' },
   },
   'start-invalid-value': {
     title: titles('{member} 不接受某个参数的值。'),

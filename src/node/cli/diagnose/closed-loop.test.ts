@@ -89,6 +89,14 @@ describe.each(sampleEvery(3, CLUSTERS))('$size members of $profile', ({ profile,
   });
 });
 
+it('reproduces a 3.6 binary that is too old in a 3.7 cluster', () => {
+  const cause = 'version-mismatch';
+  const from = bareDiagnosis(3, { version: '3.6' });
+  expect(reproduceFinding(bareFinding(cause), from)).toContain('--profile 3.7');
+  const [first] = runAndDiagnose(bareFinding(cause), from, false).findings;
+  expect(first).toMatchObject({ cause, member: 'etcd-2' });
+});
+
 it.each(sampleEvery(8, Object.keys(FAULTS_BY_RULE)))(
   'finds the rule %s in its own scenario',
   (rule) => {

@@ -22,7 +22,10 @@ import {
 } from '#analysis/diagnose/config/checks/problem.ts';
 import type { ConfiguredMember } from '#analysis/diagnose/config/configured-member.ts';
 import { isBitnami } from '#analysis/diagnose/config/readers/container.ts';
+import { removedSettingsOf, replacementValues } from '#analysis/diagnose/config/replacements.ts';
+import type { Values } from '#analysis/findings/diagnosis.ts';
 import { goQuote } from '#base/text/go-quote.ts';
+import { REMOVED_FLAGS } from '#terminal/etcd-flags/removed-flags.ts';
 import { defaultClusterError } from '#terminal/etcd-flags/tolerated.ts';
 
 const START_ERRORS = {
@@ -33,6 +36,10 @@ const START_ERRORS = {
   'no-advertised-url': /^--advertise-client-urls is required/,
   'no-certificate': /^cannot listen on TLS|^TLS key\/cert/,
 } as const;
+
+/** etcd stops at the first unknown flag, so the advice also covers those that would follow. */
+const undefinedFlagValues = (member: ConfiguredMember, flag = ''): Values =>
+  REMOVED_FLAGS.has(flag) ? replacementValues(removedSettingsOf(member)) : {};
 
 /** Reports one kind of error from etcd's validation, or all others. */
 export const rejectedBy =
@@ -56,6 +63,7 @@ export const rejectedBy =
         certFlag: isPeer ? 'peer-cert-file' : 'cert-file',
         keyFlag: isPeer ? 'peer-key-file' : 'key-file',
         imageVersion: member.version,
+        ...(kind === 'undefined-flag' && undefinedFlagValues(member, flags[0])),
       };
       const isMissing = kind === 'no-certificate' || kind === 'no-advertised-url';
       const isCertain = !isMissing || member.process.hiddenSettings === 'none';

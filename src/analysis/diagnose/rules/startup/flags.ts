@@ -1,15 +1,41 @@
 /** Flags, variables and configuration files that etcd rejects before it touches its data. */
 
-import type { Rule } from '#analysis/diagnose/rules/rule.ts';
+import { replacementValues } from '#analysis/diagnose/config/replacements.ts';
+import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import type { Detection, Rule } from '#analysis/diagnose/rules/rule.ts';
 import { ANY_PROGRAM as speakers, failure } from '#analysis/diagnose/rules/startup/failed-start.ts';
+import { releaseOrder } from '#analysis/findings/setup.ts';
+import { REMOVED_FLAGS } from '#terminal/etcd-flags/removed-flags.ts';
+
+const UNKNOWN_FLAG = failure({
+  id: 'start-unknown-flag',
+  cause: 'bad-config',
+  // Go's flag package. A simulated member logs the message as the reason for a failed start.
+  messages: [
+    {
+      pattern:
+        /^(?:failed to start etcd: )?flag provided but not defined: --?(?<flag>[\w.][\w.-]*)/,
+    },
+  ],
+});
+
+/** Names the replacement if 3.7 removed the flag. */
+function withReplacement({ members }: Facts, found: Detection): Detection {
+  const name = String(found.values?.['flag']);
+  // The failed start logs no version, so this is the version that the member ran before.
+  const version = members.find((member) => member.name === found.member)?.version;
+  // Before 3.6, the flag is more likely too new than too old.
+  const isOld = releaseOrder(version) < releaseOrder('3.6');
+  const isRemoved = REMOVED_FLAGS.has(name) && !isOld;
+  const values = isRemoved ? replacementValues([{ name, source: 'flag' }]) : { otherFlag: name };
+  return { ...found, values: { ...found.values, ...values } };
+}
 
 export const FLAG_RULES: readonly Rule[] = [
-  failure({
-    id: 'start-unknown-flag',
-    cause: 'bad-config',
-    // Go's flag package
-    messages: [{ pattern: /^flag provided but not defined: --?(?<flag>[\w.][\w.-]*)/ }],
-  }),
+  {
+    ...UNKNOWN_FLAG,
+    detect: (facts) => UNKNOWN_FLAG.detect(facts).map((one) => withReplacement(facts, one)),
+  },
   failure({
     id: 'start-invalid-value',
     cause: 'bad-config',
