@@ -48,6 +48,8 @@ export const VIOLATION_TEMPLATES = {
   futureRead: 'showed {key} of revision {modified} in a read at revision {revision}',
   staleRead:
     'read {key} as {value} at revision {revision}, after it had been changed at revision {changed}',
+  streamOutOfOrder: 'the stream sent {key} after {previous}',
+  streamMiscounted: 'the stream sent {sent} of the {expected} keys that it had to send',
   leaseExpiredEarly: 'lease {id} expired before its deadline of {millis} ms',
   // Watches
   revisionSplit: 'revision {revision} was split across two responses',

@@ -186,7 +186,7 @@ function firstDifference(model: ModelTxn, real: TxnResult, revision: number): st
   const i = model.results.findIndex((result, k) => !isSameResult(result, real.results[k]));
   const [wanted, got] = [model.results[i], real.results[i]];
   if (wanted?.type === 'txn' && got?.type === 'txn') return firstDifference(wanted, got, revision);
-  if (wanted?.type !== 'range' || got?.type !== 'range') return undefined;
+  if (wanted?.type !== 'range' || got?.type !== 'range' || wanted.isSample) return undefined;
   if (got.count !== wanted.count)
     return `counted ${got.count} keys at revision ${revision}, expected ${wanted.count}`;
   const at = wanted.kvs.findIndex((kv, k) => formatKeyVersion(kv) !== formatKeyVersion(got.kvs[k]));

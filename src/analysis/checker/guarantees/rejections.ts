@@ -24,6 +24,21 @@ const revisionsRead = (actions: readonly KeyAction[]): readonly number[] =>
   );
 
 /**
+ * Returns the oldest revision that a stream of the latest data can have, or nothing for other
+ * requests. A compaction can pass that revision while the stream is open.
+ */
+function streamRevisions(
+  op: Operation,
+  floors: ReadonlyMap<Operation, RevisionFloor>,
+): readonly number[] {
+  const { request } = op;
+  if (request.type !== 'txn') return [];
+  const [action] = request.success;
+  if (action?.type !== 'range' || action.isStreamed !== true || action.revision !== 0) return [];
+  return [Math.max(1, request.serializable ? 0 : (floors.get(op)?.revision ?? 0))];
+}
+
+/**
  * Returns the highest revision that could have been compacted by a given time (virtual µs), or 0.
  */
 export type CompactionBound = (moment: number) => number;
@@ -86,7 +101,7 @@ export function checkRejections(
     if (message === ERRORS.Compacted.message) {
       const compacted = compactedBefore(op.returnedAt);
       const oldest = request.type === 'compact' ? compacted + 1 : compacted;
-      if (asked.every((revision) => revision >= oldest))
+      if ([...asked, ...streamRevisions(op, floors)].every((revision) => revision >= oldest))
         violations.push(
           operationViolation(
             'linearizability',

@@ -237,6 +237,10 @@ function knownRequest(method: string, body: Bytes, shortens: boolean): Request |
       const request = KVService.Range.request.decode(body);
       return single(rangeAction(request), request.serializable);
     }
+    case KVService.RangeStream.path: {
+      const request = KVService.RangeStream.request.decode(body);
+      return single({ ...rangeAction(request), isStreamed: true }, request.serializable);
+    }
     case KVService.Put.path:
       return single(
         putAction(KVService.Put.request.decode(new BinaryReader(body, 'view')), shortens),

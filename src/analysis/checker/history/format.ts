@@ -50,7 +50,7 @@ function actionText(action: TxnAction): string {
     case 'delete':
       return `delete ${formatKeyRange(action.range)}`;
     case 'range':
-      return `get ${formatKeyRange(action.range)}${action.revision > 0 ? ` at ${action.revision}` : ''}`;
+      return `get ${action.isStreamed ? '--stream ' : ''}${formatKeyRange(action.range)}${action.revision > 0 ? ` at ${action.revision}` : ''}`;
     case 'txn':
       return `(${txnText(action)})`;
   }

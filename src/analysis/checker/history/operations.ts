@@ -29,6 +29,21 @@ export interface ReadAction {
   readonly keysOnly: boolean;
   /** Missing if the request neither sorts nor filters. */
   readonly selection?: Selection;
+  /** Set for KV.RangeStream. */
+  readonly isStreamed?: true;
+}
+
+/**
+ * Returns whether etcd sorts each chunk of a stream separately, which can repeat and miss keys.
+ */
+export const isSortedByChunk = ({ isStreamed, selection, countOnly }: ReadAction): boolean =>
+  isStreamed === true && !countOnly && selection !== undefined && selection.target !== 'key';
+
+/** A summary of all keys that a stream sent. */
+export interface StreamedKeys {
+  readonly sent: number;
+  /** The first key that was not greater than the one before it. */
+  readonly misplaced: { readonly key: string; readonly after: string } | undefined;
 }
 
 export interface Selection {
@@ -100,6 +115,8 @@ export type ActionResult =
       readonly kvs: readonly KeyVersion[];
       readonly count: number;
       readonly more: boolean;
+      /** Set for a stream. Unless the history is kept, `kvs` may have only its first keys. */
+      readonly streamed?: StreamedKeys;
     }
   | { readonly type: 'put'; readonly previous: KeyVersion | undefined }
   | { readonly type: 'delete'; readonly deleted: number; readonly previous: readonly KeyVersion[] }

@@ -1,16 +1,22 @@
 /** Reference model of a range request's filters, sorting and limit. */
 
-import type {
-  ActionResult,
-  KeyVersion,
-  ReadAction,
-  Selection,
+import { isSameVersion } from '#analysis/checker/history/change-log.ts';
+import {
+  isSortedByChunk,
+  type ActionResult,
+  type KeyVersion,
+  type ReadAction,
+  type Selection,
 } from '#analysis/checker/history/operations.ts';
 
-export type ModelRead = Extract<ActionResult, { readonly type: 'range' }> & {
-  /** Whether the response may omit all leases, as a keys-only read of etcd 3.7 does. */
+type ReadResult = Extract<ActionResult, { readonly type: 'range' }>;
+
+export interface ModelRead extends ReadResult {
+  /** Set if `kvs` is the whole range, of which a response may repeat and miss keys. */
+  readonly isSample?: true;
+  /** Set for a keys-only read that etcd 3.7 serves from its index, which has no leases. */
   readonly mayOmitLeases?: boolean;
-};
+}
 
 export const compareValues = <T extends string | number | bigint>(a: T, b: T): number =>
   a < b ? -1 : a > b ? 1 : 0;
@@ -18,14 +24,30 @@ export const compareValues = <T extends string | number | bigint>(a: T, b: T): n
 /** @param all the keys in the range, sorted by key */
 export function readResult(action: ReadAction, all: readonly KeyVersion[]): ModelRead {
   const { limit, countOnly, keysOnly, selection } = action;
+  const shown = (kvs: readonly KeyVersion[]): readonly KeyVersion[] =>
+    keysOnly ? kvs.map((kv) => ({ ...kv, value: '' })) : kvs;
+  const mayOmitLeases = keysOnly && selection?.target !== 'value';
+  const common = { type: 'range', count: all.length, mayOmitLeases } as const;
+  if (isSortedByChunk(action)) return { ...common, kvs: shown(all), more: false, isSample: true };
   const selected = countOnly ? [] : selection === undefined ? all : select(all, selection, limit);
   const more = limit > 0 && selected.length > limit;
-  const kept = more ? selected.slice(0, limit) : selected;
-  const result = { type: 'range', kvs: kept, count: all.length, more } as const;
-  if (!keysOnly) return result;
-  const kvs = kept.map((kv) => ({ ...kv, value: '' }));
-  return { ...result, kvs, mayOmitLeases: selection?.target !== 'value' };
+  return { ...common, kvs: shown(more ? selected.slice(0, limit) : selected), more };
 }
+
+/** Returns whether a response matches the model. */
+export function isSameRead(model: ModelRead, real: ReadResult): boolean {
+  const omitsLeases = model.mayOmitLeases === true && real.kvs.every(({ lease }) => lease === 0n);
+  const kvs = omitsLeases ? model.kvs.map((kv) => ({ ...kv, lease: 0n })) : model.kvs;
+  if (model.isSample === undefined)
+    return model.count === real.count && model.more === real.more && isSameList(kvs, real.kvs);
+  const byKey = new Map(kvs.map((kv) => [kv.key, kv]));
+  return real.kvs.length === 0
+    ? kvs.length === 0
+    : real.kvs.every((kv) => isSameVersion(byKey.get(kv.key), kv));
+}
+
+export const isSameList = (a: readonly KeyVersion[], b: readonly KeyVersion[]): boolean =>
+  a.length === b.length && a.every((version, i) => isSameVersion(version, b[i]));
 
 const isWithin = (revision: number, min: number, max: number): boolean =>
   revision >= min && (max === 0 || revision <= max);

@@ -10,7 +10,7 @@ import {
   WatchResponse,
   type WatchCreateRequest,
 } from '#etcd/api/gen/rpc.ts';
-import { LeaseService, WatchService } from '#etcd/api/rpc.ts';
+import { KVService, LeaseService, WatchService } from '#etcd/api/rpc.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { keyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { ClientCallEvent } from '#sim/state/sim-state.ts';
@@ -31,6 +31,12 @@ import type {
   RecordedWatchResponse,
   WatchedEvent,
 } from '#analysis/checker/history/operations.ts';
+import {
+  LIVE_STREAM_BYTES_MAX,
+  mergeChunk,
+  noChunks,
+  type MergedChunks,
+} from '#analysis/checker/history/range-chunks.ts';
 
 /** Maximum number of operations and watch responses to keep. */
 const RECORDS_MAX = 200_000;
@@ -47,6 +53,8 @@ interface OpenCall {
   readonly operation: Omit<Operation, 'outcome' | 'returnedAt'>;
   readonly method: string;
   answer: OperationResponse | undefined;
+  /** Set by the first chunk of a streamed range. */
+  chunks?: MergedChunks;
 }
 
 interface OpenWatch extends Watch {
@@ -225,7 +233,14 @@ export class HistoryRecorder {
     if (open === undefined) return;
     switch (event.type) {
       case 'message':
-        open.answer = toOperationResponse(open.method, event.body);
+        open.answer =
+          open.method === KVService.RangeStream.path
+            ? mergeChunk(
+                (open.chunks ??= noChunks()),
+                event.body,
+                this.#keeps ? Infinity : LIVE_STREAM_BYTES_MAX,
+              )
+            : toOperationResponse(open.method, event.body);
         // A keep-alive stream stays open, so its first response completes the operation. A TTL of 0
         // means that the lease is gone.
         if (open.method === LeaseService.LeaseKeepAlive.path)

@@ -15,6 +15,8 @@ import type {
 import { isSameVersion, type RevisionChanges } from '#analysis/checker/history/change-log.ts';
 import {
   compareValues,
+  isSameList,
+  isSameRead,
   readResult,
   type ModelRead,
 } from '#analysis/checker/history/range-model.ts';
@@ -159,20 +161,6 @@ function currentRange(
   return merged.sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
-const isSameList = (a: readonly KeyVersion[], b: readonly KeyVersion[]): boolean =>
-  a.length === b.length && a.every((version, i) => isSameVersion(version, b[i]));
-
-const isSameRead = (
-  { kvs, mayOmitLeases = false }: ModelRead,
-  real: readonly KeyVersion[],
-): boolean =>
-  isSameList(kvs, real) ||
-  (mayOmitLeases &&
-    isSameList(
-      kvs.map((kv) => ({ ...kv, lease: 0n })),
-      real,
-    ));
-
 export function isSameResult(model: ModelResult, real: ActionResult | undefined): boolean {
   if (model === undefined) return true;
   if (model.type === 'txn' && real?.type === 'txn')
@@ -181,8 +169,7 @@ export function isSameResult(model: ModelResult, real: ActionResult | undefined)
       model.results.length === real.results.length &&
       model.results.every((result, i) => isSameResult(result, real.results[i]))
     );
-  if (model.type === 'range' && real?.type === 'range')
-    return model.count === real.count && model.more === real.more && isSameRead(model, real.kvs);
+  if (model.type === 'range' && real?.type === 'range') return isSameRead(model, real);
   if (model.type === 'put' && real?.type === 'put')
     return isSameVersion(model.previous, real.previous);
   return (

@@ -25,6 +25,7 @@ import { CallKeys } from '#analysis/checker/history/call-keys.ts';
 import { formatOperation, formatKeyVersion } from '#analysis/checker/history/format.ts';
 import { describeOperation, type Description } from '#analysis/checker/live/description.ts';
 import { KnownChanges } from '#analysis/checker/live/known-changes.ts';
+import { streamFault } from '#analysis/checker/live/range-stream.ts';
 import type { SavedBlock, SavedMap } from '#analysis/checker/report/block-queue.ts';
 import { BoundedMap } from '#analysis/checker/report/bounded-map.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
@@ -280,6 +281,8 @@ export class ClientChecks {
     // A transaction reads its own writes, and otherwise the revision before them.
     const at = action.revision > 0 ? action.revision : writes ? answered - 1 : answered;
     this.#tracker.checked(property, op.returnedAt);
+    const fault = streamFault(action, result);
+    if (fault !== undefined) this.#reportOperation(property, op, fault);
     let by: string | undefined;
     for (const kv of result.kvs) {
       if (writes && action.revision <= 0 && kv.mod === answered) continue;

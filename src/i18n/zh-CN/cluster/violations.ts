@@ -37,6 +37,8 @@ export const chineseViolations: ViolationCatalog = {
   valueChanged: '显示修订版本 {revision} 的 {key} 是 {value}，而先前看到的是 {previous}',
   futureRead: '在修订版本 {revision} 读到了修订版本 {modified} 的 {key}',
   staleRead: '在修订版本 {revision} 读到 {key} 是 {value}，而它在修订版本 {changed} 已被修改',
+  streamOutOfOrder: '流式读取在 {previous} 之后又返回了 {key}',
+  streamMiscounted: '流式读取应返回 {expected} 个键，实际返回了 {sent} 个',
   leaseExpiredEarly: '租约 {id} 在 {millis} ms 的期限之前就过期了',
   // Watches
   revisionSplit: '修订版本 {revision} 被拆到两次推送里',

@@ -6,7 +6,7 @@ import { messageFromJson } from '#etcd/api/json/decode.ts';
 import { messageToJson } from '#etcd/api/json/encode.ts';
 import { gatewayMethod } from '#etcd/api/json/gateway.ts';
 import { jsonValues } from '#etcd/api/json/scan.ts';
-import { WatchService, type Method } from '#etcd/api/rpc.ts';
+import { KVService, WatchService, type Method } from '#etcd/api/rpc.ts';
 import { substituteCaptures, type Captures } from '#node/differential/compare.ts';
 import type { RequestOperation } from '#node/differential/operation.ts';
 import { encodeExternalInput, type ExternalInput } from '#sim/external-clients/input.ts';
@@ -18,6 +18,8 @@ import type { ClientCallEvent } from '#sim/state/sim-state.ts';
 export interface Routing {
   usesGateway(): boolean;
   opensWatchStream(): boolean;
+  /** Whether a range is sent as KV.RangeStream. By default, none is. */
+  streamsRange?(): boolean;
 }
 
 /** Long input is split, because the size of a command is limited. */
@@ -60,8 +62,8 @@ export class GrammarClient {
 
   /** Queues a request. It is made as root unless it has its own token. */
   queue({ path, body = '', headers, capture }: RequestOperation): void {
-    const method = gatewayMethod(path);
-    if (method === undefined) return;
+    const routed = gatewayMethod(path);
+    if (routed === undefined) return;
     const json = substituteCaptures(body, this.#captures);
     const [header] = headers;
     const token = header
@@ -78,6 +80,8 @@ export class GrammarClient {
       });
       return;
     }
+    const isStreamed = routed === KVService.Range && this.#routing.streamsRange?.() === true;
+    const method: Method = isStreamed ? KVService.RangeStream : routed;
     const isWatch = method.path === WatchService.Watch.path;
     let call = isWatch && !this.#routing.opensWatchStream() ? this.#watchStream : undefined;
     for (const message of encodeMessages(method, json)) {

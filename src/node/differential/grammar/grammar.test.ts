@@ -93,6 +93,7 @@ const FEATURES: Readonly<Record<string, Feature>> = {
   'a limit': read(({ limit }) => limit === 1),
   count_only: read(({ countOnly }) => countOnly),
   keys_only: read(({ keysOnly }) => keysOnly),
+  'a streamed range': read(({ isStreamed }) => isStreamed),
   'a past read': read(({ revision }) => revision > 0),
   'a watch without puts': watch((one) => one.noPut && hasEvents(one)),
   'a watch without deletes': watch((one) => one.noDelete && hasEvents(one)),

@@ -68,7 +68,13 @@ const optionsOf = (plan: GrammarPlan): RunOptions => ({
 
 export function runGrammar(plan: GrammarPlan, tamper?: Tamper): CheckedRun {
   const d = new RandomSource(plan.seed, 'grammar');
-  const routing = { usesGateway: () => d.chance(0.1), opensWatchStream: () => d.chance(0.1) };
+  // A separate source, so that this choice does not affect the requests.
+  const streams = new RandomSource(plan.seed, 'grammar/streams');
+  const routing = {
+    usesGateway: () => d.chance(0.1),
+    opensWatchStream: () => d.chance(0.1),
+    streamsRange: () => SERVER_RULES[plan.profile].hasRangeStream && streams.chance(0.5),
+  };
   const cluster = new CheckedCluster(plan.seed, optionsOf(plan), routing, tamper);
   const { sim, clients } = cluster;
   const sendInTurn = (operations: readonly DifferentialOperation[]): void => {
