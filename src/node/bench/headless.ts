@@ -3,23 +3,17 @@
  * runs one of them, and `REQUESTS=N` changes its length.
  */
 
-import { fork } from 'node:child_process';
-import { once } from 'node:events';
 import { devNull } from 'node:os';
-import { createInterface } from 'node:readline';
-import type { Readable } from 'node:stream';
 
 import { PutRequest, RangeRequest, WatchCreateRequest } from '#etcd/api/gen/rpc.ts';
 import { KVService, LeaseService, WatchService } from '#etcd/api/rpc.ts';
 import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
 import type { MemoryReading } from '#node/bench/measure/memory-probe.ts';
+import { answer, MEBIBYTE, withProbedCluster } from '#node/bench/measure/probed-cluster.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
-import { GrpcClient, type Reply } from '#node/server/testing/grpc-client.ts';
+import type { GrpcClient } from '#node/server/testing/grpc-client.ts';
 
 const SAMPLES = 20;
-const MEBIBYTE = 1024 * 1024;
-const PROGRAM = new URL('../cli/etcd-playground.ts', import.meta.url);
-const PROBE = new URL('./measure/memory-probe.ts', import.meta.url);
 
 interface Workload {
   readonly name: string;
@@ -29,13 +23,6 @@ interface Workload {
   readonly compactEvery?: number;
   readonly flags?: readonly string[];
   readonly send: (client: GrpcClient) => Promise<unknown>;
-}
-
-async function answer<Response>(reply: Promise<Reply<Response>>): Promise<Response> {
-  const { status, text, messages } = await reply;
-  if (status !== 0 || messages[0] === undefined)
-    throw new Error(`a request failed with status ${status}: ${text}`);
-  return messages[0];
 }
 
 const key = utf8('a');
@@ -83,14 +70,6 @@ const WORKLOADS: readonly Workload[] = [
   },
 ];
 
-async function firstEndpoint(output: Readable | null): Promise<string> {
-  for await (const line of output === null ? [] : createInterface(output)) {
-    const endpoint = /--endpoints=([^,]+)/.exec(line)?.[1];
-    if (endpoint !== undefined) return endpoint;
-  }
-  throw new Error('the cluster opened no client ports');
-}
-
 async function measure({
   name,
   requests,
@@ -99,14 +78,8 @@ async function measure({
   flags = [],
   send,
 }: Workload): Promise<readonly Row[]> {
-  const cluster = fork(PROGRAM, ['--headless', '--seed', '7', '--client-port', '0', ...flags], {
-    execArgv: ['--expose-gc', '--import', 'tsx', '--import', PROBE.href],
-    stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
-  });
-  const exited = once(cluster, 'exit');
   const readings: MemoryReading[] = [];
-  try {
-    const client = new GrpcClient(await firstEndpoint(cluster.stdout));
+  await withProbedCluster(flags, async (client, readMemory) => {
     await put(10)(client);
     for (let sent = concurrency; readings.length < SAMPLES; sent += concurrency) {
       await Promise.all(Array.from({ length: concurrency }, () => send(client)));
@@ -118,18 +91,13 @@ async function measure({
           }),
         );
       if (sent < ((readings.length + 1) * requests) / SAMPLES) continue;
-      cluster.send('read');
-      const [reading] = (await once(cluster, 'message')) as [MemoryReading]; // sent by the probe
+      const reading = await readMemory('collect');
       readings.push(reading);
       console.error(
         `${name} ${sent}: ${Math.round(reading.resident / MEBIBYTE)} MiB resident, ${Math.round(reading.retained / MEBIBYTE)} MiB retained`,
       );
     }
-    client.close();
-  } finally {
-    cluster.kill();
-    await exited;
-  }
+  });
   const halves = { first: readings.slice(0, SAMPLES / 2), second: readings.slice(SAMPLES / 2) };
   return (['resident', 'retained'] as const).flatMap((kind) =>
     Object.entries(halves).map(([half, part]) =>

@@ -3,18 +3,23 @@
  * process uses.
  */
 
+/** Whether to collect garbage, which takes long on a large heap. */
+export type ProbeRequest = 'collect' | 'peek';
+
 /** In bytes. */
 export interface MemoryReading {
   readonly resident: number;
-  /** Heap and buffers after garbage collection. */
+  /** Heap and buffers. After a `peek`, this includes garbage. */
   readonly retained: number;
 }
 
-process.on('message', () => {
+process.on('message', (request: ProbeRequest) => {
   const resident = process.memoryUsage.rss();
-  // The second collection finishes freeing the buffers that the first one found.
-  globalThis.gc?.();
-  globalThis.gc?.();
+  if (request === 'collect') {
+    // The second collection finishes freeing the buffers that the first one found.
+    globalThis.gc?.();
+    globalThis.gc?.();
+  }
   const { heapUsed, external } = process.memoryUsage();
   process.send?.({ resident, retained: heapUsed + external } satisfies MemoryReading);
 });
