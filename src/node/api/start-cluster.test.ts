@@ -12,6 +12,10 @@ import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { ClusterOptions, StartCluster } from '#node/api/public-types.ts';
 import { elementAt } from '#base/assert.ts';
 import { PROFILES, releaseOf, VERSION_NAMES } from '#base/etcd-version.ts';
+import { RangeRequest } from '#etcd/api/gen/rpc.ts';
+import { KVService } from '#etcd/api/rpc.ts';
+import { putKeys } from '#node/server/testing/fill-etcd.ts';
+import { GrpcClient } from '#node/server/testing/grpc-client.ts';
 
 // The worker cannot load TypeScript, so this tests the bundle.
 const folder = mkdtempSync(join(tmpdir(), 'start cluster-'));
@@ -155,6 +159,17 @@ describe('startCluster', () => {
     const check = [join(folder, 'etcd-playground.cjs'), 'scenario', file, '--check'];
     const { stdout } = spawnSync(process.execPath, check, { encoding: 'utf8' });
     expect(stdout).toContain(elementAt(message.split('\n'), 1).trim());
+  });
+
+  it('streams a range in chunks on etcd 3.7', async () => {
+    const endpoint = elementAt((await start({ nodes: 1, profile: '3.7' })).endpoints, 0);
+    await putKeys(endpoint, Array.from('abcdefghijkl'));
+    const client = new GrpcClient(endpoint);
+    onTestFinished(() => client.close());
+    const all = RangeRequest.create({ key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) });
+    const { status, messages } = await client.ask(KVService.RangeStream, all);
+    expect(status).toBe(0);
+    expect(messages.map(({ rangeResponse }) => rangeResponse?.kvs.length)).toEqual([10, 2]);
   });
 
   it.each(PROFILES.map(releaseOf))('starts etcd $version by both of its names', async (release) => {
