@@ -22,7 +22,7 @@ function afterWrite(flags: string, ...lines: readonly string[]): string {
 }
 
 describe('the paper preset', () => {
-  it.each(['3.4.23', '3.5', '3.6'])('writes no internal entries but no-ops on %s', (profile) => {
+  it.each(['3.4.23', '3.5', '3.6', '3.7'])('writes no internal entries but no-ops on %s', (profile) => {
     const printed = afterWrite(
       `--profile ${profile}`,
       'play kill all --power-loss',

@@ -251,7 +251,7 @@ export function readArguments(args: readonly string[], env: Environment = {}): A
       );
     if (values['enable-v2'] === true && profile !== undefined && !releaseOf(profile).hasV2)
       throw new UsageError(
-        '--enable-v2 is not available in etcd 3.6, which removed the v2 API. Use --profile 3.5.',
+        `--enable-v2 is not available in etcd ${releaseOf(profile).api}, which has no v2 API. Use --profile 3.5.`,
       );
     const tls = tlsOptionsOf(values);
     const tlsError = tls && flags.length === 0 ? tlsOptionsError(tls) : undefined;

@@ -11,7 +11,7 @@ import { rewriting } from '#node/differential/grammar/tamper.ts';
 import type { CheckedRun } from '#node/differential/grammar/cluster.ts';
 import { grammarPlan, runGrammar } from '#node/differential/grammar/run.ts';
 
-const SEEDS = Array.from({ length: IS_SAMPLED ? 6 : 24 }, (_, i) => 23 + i);
+const SEEDS = Array.from({ length: IS_SAMPLED ? 2 * PROFILES.length : 24 }, (_, i) => 23 + i);
 
 type Feature = (run: CheckedRun) => boolean;
 

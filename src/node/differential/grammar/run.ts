@@ -38,9 +38,9 @@ export interface GrammarPlan extends Workload {
   readonly compactsAutomatically: boolean;
 }
 
-/** Any six consecutive seeds cover every release with and without faults. */
+/** Any eight consecutive seeds cover every release with and without faults. */
 export function grammarPlan(seed: number): GrammarPlan {
-  const profile = elementAt(PROFILES, seed % PROFILES.length);
+  const profile = elementAt(PROFILES, Math.floor(seed / 2) % PROFILES.length);
   return {
     seed,
     profile,
