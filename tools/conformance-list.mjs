@@ -38,6 +38,8 @@ const SUITES = [
   { name: 'gateway-3.5', kind: 'gateway', path: join(DATA, '3.5.16', 'random') },
   { name: 'etcd-3.6', kind: 'etcd', path: join(DATA, '3.6.14', 'transcripts') },
   { name: 'gateway-3.6', kind: 'gateway', path: join(DATA, '3.6.14', 'random') },
+  { name: 'etcd-3.7', kind: 'etcd', path: join(DATA, '3.7.1', 'transcripts') },
+  { name: 'gateway-3.7', kind: 'gateway', path: join(DATA, '3.7.1', 'random') },
 ];
 
 /** Returns the paths of a suite's cases. */
