@@ -17,3 +17,19 @@ it.each([
   ).finish();
   expect(describeEntry({ type: 'EntryNormal', data }, () => '').label).toBe(label);
 });
+
+it.each([
+  [{ clusterVersionSet: { ver: '3.7.0' } }, 'version 3.7.0'],
+  [
+    { clusterMemberAttrSet: { memberID: 1n, memberAttributes: { name: 'a', clientUrls: [] } } },
+    'publish a',
+  ],
+  [{ downgradeInfoSet: { enabled: true, ver: '3.6.0' } }, 'downgrade 3.6.0'],
+  [{ downgradeInfoSet: { enabled: false, ver: '' } }, 'downgrade off'],
+])('labels a v3 request about the cluster: %#', (request, label) => {
+  const data = InternalRaftRequest.encode(InternalRaftRequest.create(request)).finish();
+  expect(describeEntry({ type: 'EntryNormal', data }, () => '')).toEqual({
+    kind: 'cluster',
+    label,
+  });
+});

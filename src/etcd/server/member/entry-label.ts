@@ -10,6 +10,8 @@ import type { LogCellInspection } from '#etcd/server/contract/inspection.ts';
 import { parseAttributes } from '#etcd/server/cluster/publish.ts';
 import { KEYS, VERSION_KEY } from '#etcd/server/state/v2-store.ts';
 
+type EntryLabel = Pick<LogCellInspection, 'kind' | 'label'>;
+
 const TEXT_MAX = 24;
 
 /** Replaces unprintable bytes with U+FFFD, so that the label cannot be mistaken for another key. */
@@ -48,7 +50,7 @@ const SIGNS = {
 export function describeEntry(
   entry: Pick<Entry, 'type' | 'data'>,
   nameOf: (id: bigint) => string,
-): Pick<LogCellInspection, 'kind' | 'label'> {
+): EntryLabel {
   if (entry.type !== 'EntryNormal') {
     const [change] = toV2(decodeConfChange(entry.type, entry.data)).changes;
     if (change === undefined) return { kind: 'conf-change', label: 'leave joint' };
@@ -73,11 +75,17 @@ export function describeEntry(
 export function describeRequest(
   r: Partial<InternalRaftRequest>,
   nameOf: (id: bigint) => string,
-): Pick<LogCellInspection, 'kind' | 'label'> {
-  const normal = (label: string): Pick<LogCellInspection, 'kind' | 'label'> => ({
+): EntryLabel {
+  const normal = (label: string): EntryLabel => ({
     kind: 'normal',
     label,
   });
+  const cluster = (label: string): EntryLabel => ({
+    kind: 'cluster',
+    label,
+  });
+  const publish = (name: string, id: bigint): EntryLabel =>
+    cluster(`publish ${name === '' ? nameOf(id) : name}`);
   if (r.put !== undefined) return normal(`${shortKey(r.put.key)}=${shortText(r.put.value)}`);
   if (r.deleteRange !== undefined)
     return normal(
@@ -91,16 +99,18 @@ export function describeRequest(
   if (r.leaseCheckpoint !== undefined)
     return normal(`checkpoint ${r.leaseCheckpoint.checkpoints.length}`);
   if (r.alarm !== undefined) return normal('alarm');
+  if (r.clusterVersionSet !== undefined) return cluster(`version ${r.clusterVersionSet.ver}`);
+  if (r.clusterMemberAttrSet !== undefined) {
+    const { memberID, memberAttributes } = r.clusterMemberAttrSet;
+    return publish(memberAttributes?.name ?? '', memberID);
+  }
+  if (r.downgradeInfoSet !== undefined)
+    return cluster(`downgrade ${r.downgradeInfoSet.enabled ? r.downgradeInfoSet.ver : 'off'}`);
   if (r.v2 !== undefined) {
     const path = decodeLossless(r.v2.Path);
-    if (path === VERSION_KEY)
-      return { kind: 'cluster', label: `version ${decodeLossless(r.v2.Val)}` };
+    if (path === VERSION_KEY) return cluster(`version ${decodeLossless(r.v2.Val)}`);
     const attributes = parseAttributes(r.v2);
-    if (attributes !== undefined)
-      return {
-        kind: 'cluster',
-        label: `publish ${attributes.name === '' ? nameOf(attributes.id) : attributes.name}`,
-      };
+    if (attributes !== undefined) return publish(attributes.name, attributes.id);
     const key = path.startsWith(KEYS) ? ` ${path.slice(KEYS.length) || '/'}` : '';
     return normal(shortText(encodeLossless(`v2 ${r.v2.Method}${key}`)));
   }
