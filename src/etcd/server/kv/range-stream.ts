@@ -7,7 +7,7 @@
 import { simTime, type EventId, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { Code, type ApiError } from '#etcd/api/errors.ts';
-import { RangeRequest, RangeRequest_SortOrder, RangeResponse } from '#etcd/api/gen/rpc.ts';
+import { RangeRequest_SortOrder, RangeResponse, type RangeRequest } from '#etcd/api/gen/rpc.ts';
 import { KVService } from '#etcd/api/rpc.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { corruptRangeResponse } from '#etcd/server/kv/injected-bugs.ts';

@@ -32,10 +32,10 @@ async function firstEndpoint(output: Readable | null): Promise<string> {
   throw new Error('the cluster opened no client ports');
 }
 
-/** Starts a cluster, connects a client to its first member, and stops both after `use`. */
+/** Starts a cluster, connects a client to its first member, and stops both after `measure`. */
 export async function withProbedCluster<T>(
   flags: readonly string[],
-  use: (client: GrpcClient, readMemory: ReadMemory) => Promise<T>,
+  measure: (client: GrpcClient, readMemory: ReadMemory) => Promise<T>,
 ): Promise<T> {
   const cluster = fork(PROGRAM, ['--headless', '--seed', '7', '--client-port', '0', ...flags], {
     execArgv: ['--expose-gc', '--import', 'tsx', '--import', PROBE.href],
@@ -50,7 +50,7 @@ export async function withProbedCluster<T>(
   let client: GrpcClient | undefined;
   try {
     client = new GrpcClient(await firstEndpoint(cluster.stdout));
-    return await use(client, readMemory);
+    return await measure(client, readMemory);
   } finally {
     client?.close();
     cluster.kill();
