@@ -29,7 +29,7 @@ const HELP = `Usage: etcd-playground incident FILE… [--json | --explain | --sc
 Builds a timeline from the logs of one or more members of a real etcd cluster, with one event per line.
 A question mark precedes events that are inferred rather than logged.
 
-Reads logs of etcd 3.4 to 3.6, including the output of journalctl, kubectl logs and docker compose logs.
+Reads logs of etcd 3.3 to 3.7, including the output of journalctl, kubectl logs and docker compose logs.
 A file may be gzipped and may contain several members. Pass a folder to read the log files in it.
 
 Options:
