@@ -5,7 +5,7 @@ import type { History } from '#analysis/checker/history/operations.ts';
 import {
   HistoryRecorder,
   type HistoryHooks,
-  type RenewalRule,
+  type MemberRules,
   type SavedRecorder,
 } from '#analysis/checker/history/recorder.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
@@ -71,9 +71,9 @@ export class GatewayRecorder {
     hooks: HistoryHooks,
     saved: SavedGateway | undefined,
     keeps = false,
-    holds?: RenewalRule,
+    rules?: MemberRules,
   ) {
-    this.#recorder = new HistoryRecorder(hooks, keeps, holds);
+    this.#recorder = new HistoryRecorder(hooks, keeps, rules);
     this.#paths = new Map(saved?.paths);
     if (saved !== undefined) this.#recorder.load(saved.recorder);
   }

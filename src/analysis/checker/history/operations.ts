@@ -31,6 +31,8 @@ export interface ReadAction {
   readonly selection?: Selection;
   /** Set for KV.RangeStream. */
   readonly isStreamed?: true;
+  /** Set for a keys-only read of a member that serves it from its index, which has no leases. */
+  readonly readsIndex?: true;
 }
 
 /**

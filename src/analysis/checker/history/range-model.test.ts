@@ -14,7 +14,9 @@ const BY_VALUE: Selection = {
 };
 
 /** Returns the leases that a response to the read may have. */
-function acceptedLeases(options: Pick<ReadAction, 'keysOnly' | 'selection'>): readonly bigint[] {
+function acceptedLeases(
+  options: Pick<ReadAction, 'keysOnly' | 'selection' | 'readsIndex'>,
+): readonly bigint[] {
   const range = { start: 'a', end: 'b' };
   const model = readResult(
     { type: 'range', range, revision: 0, limit: 0, countOnly: false, ...options },
@@ -25,8 +27,9 @@ function acceptedLeases(options: Pick<ReadAction, 'keysOnly' | 'selection'>): re
   );
 }
 
-it('only a keys-only read that is not sorted by value may omit leases', () => {
-  expect(acceptedLeases({ keysOnly: true })).toEqual([0n, 7n]);
-  expect(acceptedLeases({ keysOnly: true, selection: BY_VALUE })).toEqual([7n]);
+it('only a keys-only read from the index, not sorted by value, omits leases', () => {
+  expect(acceptedLeases({ keysOnly: true, readsIndex: true })).toEqual([0n]);
+  expect(acceptedLeases({ keysOnly: true })).toEqual([7n]);
+  expect(acceptedLeases({ keysOnly: true, readsIndex: true, selection: BY_VALUE })).toEqual([7n]);
   expect(acceptedLeases({ keysOnly: false })).toEqual([7n]);
 });

@@ -14,8 +14,6 @@ type ReadResult = Extract<ActionResult, { readonly type: 'range' }>;
 export interface ModelRead extends ReadResult {
   /** Set if `kvs` is the whole range, of which a response may repeat and miss keys. */
   readonly isSample?: true;
-  /** Set for a keys-only read that etcd 3.7 serves from its index, which has no leases. */
-  readonly mayOmitLeases?: boolean;
 }
 
 export const compareValues = <T extends string | number | bigint>(a: T, b: T): number =>
@@ -24,10 +22,10 @@ export const compareValues = <T extends string | number | bigint>(a: T, b: T): n
 /** @param all the keys in the range, sorted by key */
 export function readResult(action: ReadAction, all: readonly KeyVersion[]): ModelRead {
   const { limit, countOnly, keysOnly, selection } = action;
+  const omitsLeases = action.readsIndex === true && selection?.target !== 'value';
   const shown = (kvs: readonly KeyVersion[]): readonly KeyVersion[] =>
-    keysOnly ? kvs.map((kv) => ({ ...kv, value: '' })) : kvs;
-  const mayOmitLeases = keysOnly && selection?.target !== 'value';
-  const common = { type: 'range', count: all.length, mayOmitLeases } as const;
+    keysOnly ? kvs.map((kv) => ({ ...kv, value: '', lease: omitsLeases ? 0n : kv.lease })) : kvs;
+  const common = { type: 'range', count: all.length } as const;
   if (isSortedByChunk(action)) return { ...common, kvs: shown(all), more: false, isSample: true };
   const selected = countOnly ? [] : selection === undefined ? all : select(all, selection, limit);
   const more = limit > 0 && selected.length > limit;
@@ -36,8 +34,7 @@ export function readResult(action: ReadAction, all: readonly KeyVersion[]): Mode
 
 /** Returns whether a response matches the model. */
 export function isSameRead(model: ModelRead, real: ReadResult): boolean {
-  const omitsLeases = model.mayOmitLeases === true && real.kvs.every(({ lease }) => lease === 0n);
-  const kvs = omitsLeases ? model.kvs.map((kv) => ({ ...kv, lease: 0n })) : model.kvs;
+  const { kvs } = model;
   if (model.isSample === undefined)
     return model.count === real.count && model.more === real.more && isSameList(kvs, real.kvs);
   const byKey = new Map(kvs.map((kv) => [kv.key, kv]));

@@ -37,6 +37,7 @@ import {
   noChunks,
   type MergedChunks,
 } from '#analysis/checker/history/range-chunks.ts';
+import { withIndexReads } from '#analysis/checker/history/txn-actions.ts';
 
 /** Maximum number of operations and watch responses to keep. */
 const RECORDS_MAX = 200_000;
@@ -109,14 +110,20 @@ export interface HistoryHooks {
   watchEnded?(watch: Watch, reason: WatchEnd): void;
 }
 
-/** Returns whether a lease renewed in a term is guaranteed to live for its reported TTL. */
-export type RenewalRule = (term: number, member: number) => boolean;
+/** What a client cannot tell from a member's responses. */
+export interface MemberRules {
+  /** Returns whether a lease renewed in a term is guaranteed to live for its reported TTL. */
+  readonly isRenewalBinding: (term: number, member: number) => boolean;
+  readonly keysOnlyOmitsLeases: (member: number) => boolean;
+}
+
+const USUAL_RULES: MemberRules = { isRenewalBinding: () => true, keysOnlyOmitsLeases: () => false };
 
 /** Records the history of one run. */
 export class HistoryRecorder {
   readonly #hooks: HistoryHooks;
   readonly #keeps: boolean;
-  readonly #holds: RenewalRule;
+  readonly #rules: MemberRules;
   readonly #operations: (Operation | undefined)[] = [];
   readonly #keys = new CallKeys();
   readonly #calls = new PendingMap<number, OpenCall>();
@@ -127,10 +134,10 @@ export class HistoryRecorder {
   #records = 0;
 
   /** @param keeps if false, nothing is stored and {@link history} is empty */
-  constructor(hooks: HistoryHooks, keeps = true, holds: RenewalRule = () => true) {
+  constructor(hooks: HistoryHooks, keeps = true, rules: MemberRules = USUAL_RULES) {
     this.#hooks = hooks;
     this.#keeps = keeps;
-    this.#holds = holds;
+    this.#rules = rules;
   }
 
   get isFull(): boolean {
@@ -217,11 +224,11 @@ export class HistoryRecorder {
       return;
     }
     this.#records++;
-    const request: Request = toRequest(
-      method,
-      body,
-      !this.#keeps && this.#hooks.acceptsShortValues === true,
-    );
+    const asked = toRequest(method, body, !this.#keeps && this.#hooks.acceptsShortValues === true);
+    const request: Request =
+      asked.type === 'txn' && this.#rules.keysOnlyOmitsLeases(member)
+        ? withIndexReads(asked)
+        : asked;
     const operation = { client, call, member, request, invokedAt: at };
     this.#calls.set(key, { index: this.#operations.length, operation, method, answer: undefined });
     if (this.#keeps) this.#operations.push(undefined);
@@ -247,7 +254,10 @@ export class HistoryRecorder {
           this.#close(
             key,
             open,
-            renewal(open.answer, this.#holds(termOf(event.body), open.operation.member)),
+            renewal(
+              open.answer,
+              this.#rules.isRenewalBinding(termOf(event.body), open.operation.member),
+            ),
             at,
           );
         return;

@@ -5,6 +5,7 @@ import type {
   KeyAction,
   Request,
   Txn,
+  TxnAction,
   TxnResult,
 } from '#analysis/checker/history/operations.ts';
 
@@ -33,6 +34,15 @@ export const possibleActions = ({ guards, success, failure }: Txn): readonly Key
   (guards.length === 0 ? success : [...success, ...failure]).flatMap((action) =>
     action.type === 'txn' ? possibleActions(action) : action,
   );
+
+/** Marks a transaction's keys-only reads as served from the index. */
+export function withIndexReads<T extends Txn>(txn: T): T {
+  const mark = (action: TxnAction): TxnAction => {
+    if (action.type === 'txn') return withIndexReads(action);
+    return action.type === 'range' && action.keysOnly ? { ...action, readsIndex: true } : action;
+  };
+  return { ...txn, success: txn.success.map(mark), failure: txn.failure.map(mark) };
+}
 
 export const hasWritten = ({ action, result }: PerformedAction): boolean =>
   action.type === 'put' || (result?.type === 'delete' && result.deleted > 0);

@@ -19,7 +19,7 @@ import { GatewayRecorder, revokedLease } from '#analysis/checker/history/gateway
 import {
   HistoryRecorder,
   type HistoryHooks,
-  type RenewalRule,
+  type MemberRules,
   type SavedRecorder,
 } from '#analysis/checker/history/recorder.ts';
 import { operationName, type History } from '#analysis/checker/history/operations.ts';
@@ -104,9 +104,16 @@ export class LiveChecks {
       rules.keeps,
     );
     this.#watches = new WatchChecks(this.tracker, forProfile(SERVER_RULES, profile));
-    const holds: RenewalRule = (term, member) =>
-      this.#clusterOf(member)?.isRenewalBinding(term, sim()?.now ?? 0) ?? true;
-    this.#gateway = rules.keeps ? new GatewayRecorder(NO_HOOKS, undefined, true, holds) : undefined;
+    const members: MemberRules = {
+      isRenewalBinding: (term, member) =>
+        this.#clusterOf(member)?.isRenewalBinding(term, sim()?.now ?? 0) ?? true,
+      keysOnlyOmitsLeases: (member) =>
+        forProfile(SERVER_RULES, sim()?.core.slots[member - 1]?.config.profile ?? profile)
+          .keysOnlyOmitsLeases,
+    };
+    this.#gateway = rules.keeps
+      ? new GatewayRecorder(NO_HOOKS, undefined, true, members)
+      : undefined;
     this.#recorder = new HistoryRecorder(
       {
         acceptsShortValues: also === undefined,
@@ -126,7 +133,7 @@ export class LiveChecks {
         watchEnded: (watch, reason) => also?.watchEnded?.(watch, reason),
       },
       rules.keeps,
-      holds,
+      members,
     );
   }
 
