@@ -22,18 +22,21 @@ function afterWrite(flags: string, ...lines: readonly string[]): string {
 }
 
 describe('the paper preset', () => {
-  it.each(['3.4.23', '3.5', '3.6', '3.7'])('writes no internal entries but no-ops on %s', (profile) => {
-    const printed = afterWrite(
-      `--profile ${profile}`,
-      'play kill all --power-loss',
-      'play restart all',
-      'play timeout 2',
-      'play run 8s',
-      until('last = 3 on all and entry 3 = 2 on all and key "x" = "fig" on all'),
-      'etcdctl member list',
-    );
-    expect(printed.match(/, started, etcd-\d, http\S+, http/g)).toHaveLength(5);
-  });
+  it.each(['3.4.23', '3.5', '3.6', '3.7'])(
+    'writes no internal entries but no-ops on %s',
+    (profile) => {
+      const printed = afterWrite(
+        `--profile ${profile}`,
+        'play kill all --power-loss',
+        'play restart all',
+        'play timeout 2',
+        'play run 8s',
+        until('last = 3 on all and entry 3 = 2 on all and key "x" = "fig" on all'),
+        'etcdctl member list',
+      );
+      expect(printed.match(/, started, etcd-\d, http\S+, http/g)).toHaveLength(5);
+    },
+  );
 
   it.each(['', 'play trim all'])('adds and removes members after "%s"', (line) => {
     afterWrite(

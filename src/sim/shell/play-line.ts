@@ -1,6 +1,7 @@
 /** Runs a `play` command, which acts on the simulator or waits for it. */
 
 import { fromSerializable } from '#base/serializable.ts';
+import { processRules } from '#etcd/api/releases/rules.ts';
 import { parsePlay } from '#sim/commands/play-command.ts';
 import { PLAY_HELP } from '#sim/commands/play-help.ts';
 import { activeFaults } from '#sim/faults/registry.ts';
@@ -99,7 +100,9 @@ function formatClusterStatus(sim: Simulator): string {
   );
   // Only this reason is listed, because existing scenarios expect the output for the others.
   const refusals = slots.flatMap(({ name, config, ended, crash }) =>
-    ended === 'start' && config.settings?.experimentalFlag !== undefined
+    ended === 'start' &&
+    config.settings?.experimentalFlag !== undefined &&
+    !processRules(config.profile).hasExperimentalFlags
       ? [`${name} did not start: ${crash}\n`]
       : [],
   );

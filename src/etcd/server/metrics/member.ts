@@ -1,6 +1,6 @@
 /** Metrics that describe the member: its role, store, settings and process. */
 
-import { featureGatesOf } from '#etcd/api/settings/gates.ts';
+import { featureGatesOf, isGateOn } from '#etcd/api/settings/gates.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { alarmName, dbSizeOf } from '#etcd/server/backend/maintenance.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
@@ -31,7 +31,7 @@ function newerMetrics(server: ServerState): readonly Metric[] {
     ['AllBeta', 'BETA', false],
     ...featureGatesOf(server.config.profile).map(
       ({ name, stage, field }) =>
-        [name, stage.toUpperCase(), settings[field] ?? stage === 'beta'] as const,
+        [name, stage.toUpperCase(), isGateOn(server.config.profile, settings, field)] as const,
     ),
   ];
   const labelled = (name: string, help: string, samples: Metric['samples']): Metric => ({
