@@ -15,6 +15,8 @@ it(
     expect(runSeeds(3, 1, 16, EVERY_FAULT, seen).violations).toEqual([]);
     expect(runSeeds(3, 1, 6, RARE_FAULTS, seen).violations).toEqual([]);
     expect(runSeeds(3, 1, 6, POINTS_MIX, seen).violations).toEqual([]);
+    // Few seeds reach the crash point before a snapshot is applied.
+    expect(runSeeds(3, 13, 13, POINTS_MIX, seen).violations).toEqual([]);
     expect(seen.missing()).toEqual([]);
     expect(PROFILES.filter((profile) => seen.count('profile', profile) === 0)).toEqual([]);
     expect(BUSY_STATES.filter((busy) => seen.count('restored while', busy) === 0)).toEqual([]);
