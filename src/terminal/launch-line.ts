@@ -2,7 +2,7 @@
 
 import { DEFAULT_PROFILE } from '#base/etcd-version.ts';
 import { processRules } from '#etcd/api/releases/rules.ts';
-import { gateOf } from '#terminal/etcd-flags/stable-flags.ts';
+import { gateOf } from '#etcd/api/settings/gates.ts';
 import type { LaunchFlags } from '#terminal/launch.ts';
 import type { AutoCompaction, SettingValue } from '#etcd/api/settings/definition.ts';
 import {

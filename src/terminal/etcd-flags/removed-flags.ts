@@ -1,7 +1,7 @@
 /** The flags that etcd 3.7 removed, and their replacements. Those already work in 3.6. */
 
 import { flagKindOf, flagNames } from '#terminal/etcd-flags/flag-table.ts';
-import { gateOf } from '#terminal/etcd-flags/stable-flags.ts';
+import { gateOf } from '#etcd/api/settings/gates.ts';
 
 export type Replacement =
   | { readonly type: 'flag' | 'gate'; readonly name: string }

@@ -4,7 +4,7 @@
  * and errors.
  */
 
-import { FEATURE_GATES, featureGatesOf, type FeatureGate } from '#etcd/api/settings/gates.ts';
+import { featureGatesOf, flagOfGate, type FeatureGate } from '#etcd/api/settings/gates.ts';
 import { EXTRA_SETTINGS } from '#etcd/api/settings/table.ts';
 import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
 import { FLAGS_RENAMED_IN_3_6 } from '#terminal/etcd-flags/flag-table.ts';
@@ -13,13 +13,6 @@ import { readGates } from '#terminal/etcd-flags/feature-gates.ts';
 
 /** Renamed flags that log no deprecation warning. */
 const SILENT = new Set(['peer-skip-client-san-verification']);
-
-/** Returns the flag that a gate replaces. For a new gate, it is the key that holds its value. */
-const flagOf = ({ field }: FeatureGate): string => EXTRA_SETTINGS[field].flag;
-
-/** Returns the feature gate that replaces a flag, if there is one. */
-export const gateOf = (name: string): string | undefined =>
-  FEATURE_GATES.find((gate) => flagOf(gate) === name)?.name;
 
 const UNARY = 'warning-unary-request-duration';
 
@@ -89,11 +82,11 @@ function applyFeatureGates(
   gates: readonly FeatureGate[],
 ): void {
   for (const gate of gates)
-    if (values.has(flagOf(gate)) && /hash-check|txn-mode/.test(flagOf(gate)))
-      warnings.push(deprecation(flagOf(gate), `feature-gates=${gate.name}=true`));
+    if (values.has(flagOfGate(gate)) && /hash-check|txn-mode/.test(flagOfGate(gate)))
+      warnings.push(deprecation(flagOfGate(gate), `feature-gates=${gate.name}=true`));
   for (const [definition, isOn] of readGates(values.get('feature-gates') ?? '', gates)) {
     const gate = definition.name;
-    const flag = flagOf(definition);
+    const flag = flagOfGate(definition);
     const old = values.get(flag);
     if (old !== undefined)
       throw new ServerStartError(

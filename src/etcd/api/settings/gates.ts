@@ -2,6 +2,7 @@
 
 import type { ProcessRules } from '#etcd/api/releases/process-rules.ts';
 import { processRules } from '#etcd/api/releases/rules.ts';
+import { EXTRA_SETTINGS } from '#etcd/api/settings/table.ts';
 import type { ExtraSettings } from '#etcd/api/settings/values.ts';
 
 export interface FeatureGate {
@@ -51,3 +52,10 @@ export const isGateOn = (
   featureGatesOf(profile).some(
     (gate) => gate.field === field && (settings[field] ?? gate.stage === 'beta'),
   );
+
+/** Returns the flag that a gate replaces. For a new gate, it is the key that holds its value. */
+export const flagOfGate = ({ field }: FeatureGate): string => EXTRA_SETTINGS[field].flag;
+
+/** Returns the feature gate that replaces a flag, if there is one. */
+export const gateOf = (name: string): string | undefined =>
+  FEATURE_GATES.find((gate) => flagOfGate(gate) === name)?.name;

@@ -11,7 +11,7 @@ import { readConfigFile } from '#terminal/etcd-flags/config-file.ts';
 import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
 import { isBorrowedFlag } from '#terminal/etcd-flags/flag-table.ts';
 import { isTrue, readCommandLine, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
-import { gateOf } from '#terminal/etcd-flags/stable-flags.ts';
+import { gateOf } from '#etcd/api/settings/gates.ts';
 import { readSettings } from '#terminal/etcd-flags/launch-flags.ts';
 import { knownValues, withExperimentalFlag } from '#terminal/etcd-flags/start.ts';
 import { HOME } from '#terminal/file-request.ts';
