@@ -14,6 +14,7 @@ import {
   endlessExchange,
   exchangeEndingWith,
 } from '#analysis/build-raft/rules/causes/exchanges.ts';
+import { timeoutSet } from '#analysis/build-raft/rules/causes/history.ts';
 import { isSameEntry } from '#analysis/build-raft/rules/entries.ts';
 import type { Observation, RunSoFar } from '#analysis/build-raft/rules/run-so-far.ts';
 import { elementAt } from '#base/assert.ts';
@@ -87,6 +88,20 @@ function longExchanges(calls: readonly HandlerRan[], leader: string): number[] {
   return [...roots];
 }
 
+/** Returns the time that a member's timers have measured since a call. Its clock may be slow. */
+function ownTimeSince(calls: readonly HandlerRan[], member: string, first: number): number {
+  const own = calls.filter((call) => call.member === member && call.id >= first);
+  const byId = new Map<number | undefined, HandlerRan>(own.map((call) => [call.id, call]));
+  const totals = new Map<string, number>();
+  for (const { event, cause } of own) {
+    if (event.type !== 'timer') continue;
+    const set = byId.get(cause);
+    const ms = set && timeoutSet(set, event.name);
+    if (ms !== undefined) totals.set(event.name, (totals.get(event.name) ?? 0) + ms);
+  }
+  return Math.max(0, ...totals.values());
+}
+
 export class EndlessExchange {
   /** For each call that answered a message, the number of messages in a row that led to it. */
   readonly #lengths = new Map<number | undefined, number>();
@@ -114,10 +129,9 @@ export class EndlessExchange {
     const unchanged = idleCalls(run, leader, event.from, () => false);
     this.#nextLookAt = run.events.length + calls.length / 2;
     const all = longExchanges(calls, leader);
-    const first = Math.min(...all);
-    const startedAt = calls.find(({ id }) => id === first)?.at ?? call.at;
     const hasOutlasted =
-      all.length >= EXCHANGES_WITH_COUNTER && call.at - startedAt > LONGEST_TIMEOUT_MS;
+      all.length >= EXCHANGES_WITH_COUNTER &&
+      ownTimeSince(calls, leader, Math.min(...all)) > LONGEST_TIMEOUT_MS;
     const roots = hasOutlasted ? all : longExchanges(unchanged, leader);
     const since = Math.min(...roots);
     const isWaiting = pair.some(({ timers }) =>

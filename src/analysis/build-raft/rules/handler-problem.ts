@@ -33,8 +33,10 @@ function beyondLog(run: RunSoFar, call: HandlerRan): readonly Fact[] {
       fact('failed-beyond-log', call, { member, commitIndex, lastIndex }),
       ...overcommitted(run, call, commitIndex),
     ];
-  const index = Number(messageOf(call)?.['prevLogIndex']);
-  return index > lastIndex && trace?.failed?.names.inputs.includes('prevLogIndex') === true
+  const index = messageOf(call)?.['prevLogIndex'];
+  return typeof index === 'number' &&
+    index > lastIndex &&
+    trace?.failed?.names.inputs.includes('prevLogIndex') === true
     ? [fact('previous-beyond-log', call, { member, index, lastIndex })]
     : [];
 }

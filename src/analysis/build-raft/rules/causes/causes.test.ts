@@ -193,6 +193,19 @@ describe('a follower with a conflicting entry', () => {
     expect(causesOf(run)).toEqual(['committed-unmatched', kind]);
   });
 
+  it('does not take a message with null entries for a bare heartbeat', () => {
+    const { run } = receive({ type: 'Append', entries: null, upTo: 1 }, { commitIndex: 1 });
+    expect(causesOf(run)).toEqual(['committed-unmatched']);
+  });
+
+  it('is not called unconfirmed if the leader handles its reply on a later tick', () => {
+    const reply = send('s1', { type: 'AppendEntriesReply', success: true, matchIndex: 1 });
+    const { run, received } = receive(append(0, 0), { effects: [reply] });
+    run.deliver('s1', received);
+    run.call('s1', { matchIndex: { s2: 1 }, commitIndex: 1 });
+    expect(causesOf(run)).not.toContain('counted-unconfirmed');
+  });
+
   it.each([
     ['acknowledged-past-message', 1],
     ['counted-past-reply', 0],

@@ -6,6 +6,7 @@ import {
   callsUpTo,
   firstOf,
   holdersAt,
+  isDeferred,
   lastChange,
   logAfter,
   matchIndexOf,
@@ -90,6 +91,21 @@ function faultyFollowerCommit(run: RunSoFar, commit: Commit): readonly Fact[] {
   ];
 }
 
+/** Whether a call may have handled a member's reply that the leader had queued earlier. */
+function mayUseQueuedReply(run: RunSoFar, call: HandlerRan, member: string): boolean {
+  if (becomesLeader(call) || !isDeferred(call)) return false;
+  const earlier = callsUpTo(run, call, call.member).slice(0, -1);
+  const changed = earlier.findLastIndex(
+    ({ before, after }) => matchIndexOf(before, member) !== matchIndexOf(after, member),
+  );
+  return earlier
+    .slice(changed + 1)
+    .some(
+      ({ event }) =>
+        event.type === 'message' && event.from === member && event.message['success'] !== false,
+    );
+}
+
 /** Explains why a leader's `matchIndex` counts a member that lacks the entry, if it does. */
 export function miscounted(run: RunSoFar, commit: Commit, member: string): readonly Fact[] {
   const { call, index, entry, term } = commit;
@@ -107,6 +123,7 @@ export function miscounted(run: RunSoFar, commit: Commit, member: string): reado
   const values = { leader: call.member, member, index, matchIndex, term: termAfter(raised) };
   const counted = matchIndexOf(raised.after, member);
   if (termAfter(raised) < term) return [fact('counted-in-old-term', raised, values)];
+  if (mayUseQueuedReply(run, raised, member)) return [];
   const sent = senderOf(run, raised);
   const reply = messageOf(raised);
   if (sent?.member !== member || reply?.['success'] === false || becomesLeader(raised))

@@ -47,7 +47,7 @@ export function keptFromOldTerm(run: RunSoFar, call: HandlerRan, index: number):
 /** Finds a received snapshot that conflicts with the log, and that the call did not install. */
 function assumedSnapshot(call: HandlerRan): readonly Fact[] {
   const snapshot = receivedSnapshot(call);
-  if (snapshot === undefined) return [];
+  if (snapshot === undefined || call.effects.some(({ type }) => type === 'restore')) return [];
   const { index, term } = snapshot;
   const ownTerm = logAfter(call)[index]?.term ?? term;
   return ownTerm === term

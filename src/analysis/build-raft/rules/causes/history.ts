@@ -58,6 +58,13 @@ export const nextCrashAfter = (
     .filter((event) => event.type === 'crash')
     .find(({ member }) => member === call.member);
 
+export const timeoutSet = ({ effects }: HandlerRan, timer: string): number | undefined =>
+  effects.filter((effect) => effect.type === 'setTimer').findLast(({ name }) => name === timer)?.ms;
+
+/** Whether a call handles a timer or a finished write, where a solution may do queued work. */
+export const isDeferred = ({ event }: HandlerRan): boolean =>
+  event.type === 'timer' || event.type === 'persisted';
+
 export const startsWrite = ({ effects }: HandlerRan): boolean =>
   effects.some(({ type }) => type === 'persistLater');
 

@@ -21,9 +21,9 @@ export const receivedSnapshot = (call: HandlerRan): Snapshot | undefined =>
 export const receivesSnapshot = (call: HandlerRan): boolean =>
   messageOf(call)?.type === 'InstallSnapshot' || receivedSnapshot(call) !== undefined;
 
-/** Whether a call's message has no room for entries or a snapshot. */
+/** Whether a call's message has no room for entries or a snapshot. Go sends no entries as null. */
 export const isBare = (call: HandlerRan): boolean =>
-  partsOf(call).every((part) => typeof part !== 'object' || part === null) &&
+  partsOf(call).every((part) => typeof part !== 'object') &&
   messageOf(call)?.['prevLogIndex'] === undefined;
 
 /** Whether a call's message has neither entries nor a snapshot. */

@@ -4,6 +4,7 @@ import {
   callsUpTo,
   callWithId,
   isBefore,
+  isDeferred,
   logAfter,
   senderOf,
 } from '#analysis/build-raft/rules/causes/history.ts';
@@ -73,8 +74,10 @@ function unconfirmed(run: RunSoFar, call: HandlerRan, request: ClientRequest): F
   const [last] = answered(call);
   if (last?.isFresh === false)
     return [fact('read-on-old-reply', call, { member, peer: last.reply.member })];
-  const peers = calls
-    .slice(calls.indexOf(arrival))
+  const since = calls.slice(calls.indexOf(arrival));
+  // A reply that was sent later cannot be traced to its request, so the count would be too low.
+  if (since.flatMap((one) => senderOf(run, one) ?? []).some(isDeferred)) return [];
+  const peers = since
     .flatMap(answered)
     .filter(({ reply, isFresh }) => isFresh && termAfter(reply) === termAfter(arrival))
     .map(({ reply }) => reply.member);

@@ -1,11 +1,12 @@
 /** Finds the member that keeps an election from starting or from succeeding. */
 
-import { actsAsLeader } from '#analysis/build-raft/rules/causes/history.ts';
+import { actsAsLeader, callWithId, timeoutSet } from '#analysis/build-raft/rules/causes/history.ts';
 import { misreportedLog } from '#analysis/build-raft/rules/causes/misreports.ts';
 import { extraOf, leavesOf } from '#analysis/build-raft/rules/causes/own-fields.ts';
 import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
 import type { HealthyGroup } from '#analysis/build-raft/suite/progress/healthy-group.ts';
 import { elementAt } from '#base/assert.ts';
+import type { RaftMessage } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
 
 /** A member may rightly turn down candidates for one election timeout after a heartbeat. */
@@ -41,6 +42,9 @@ function lastTimer(calls: readonly HandlerRan[]): WordedFact[] {
     : [];
 }
 
+const isExpiry = ({ event }: HandlerRan, name: string): boolean =>
+  event.type === 'timer' && event.name === name;
+
 /** Finds a member whose messages put off another one's timer. The group must have no leader. */
 export function straySender(group: HealthyGroup): WordedFact[] {
   const calls = group.calls();
@@ -57,8 +61,13 @@ export function straySender(group: HealthyGroup): WordedFact[] {
     .findLast((one) => one.member === sent.member && one.before.volatile.role === 'leader');
   const { name } = sent.event;
   const keepsSending = fact('follower-keeps-sending', sent, values);
+  let origin: HandlerRan | undefined = sent;
+  while (origin !== undefined && isExpiry(origin, name) && origin.id > (resigned?.id ?? Infinity))
+    origin = callWithId(group.cluster, origin.cause);
   const isLeftRunning =
     resigned !== undefined &&
+    origin !== undefined &&
+    origin.id <= resigned.id &&
     resigned.after.volatile.role !== 'leader' &&
     !resigned.effects.some((effect) => 'name' in effect && effect.name === name);
   return isLeftRunning
@@ -85,12 +94,34 @@ export function fruitlessSender(group: HealthyGroup): WordedFact[] {
   ];
 }
 
-const refuses = ({ effects }: HandlerRan): boolean =>
-  effects.every(
-    (effect) =>
-      effect.type !== 'send' ||
-      Object.entries(effect.message).some(([key, value]) => /grant/i.test(key) && value === false),
+const deniesVote = (message: RaftMessage): boolean =>
+  Object.entries(message).some(([key, value]) => /grant/i.test(key) && value === false);
+
+/**
+ * A reply may be queued, so silence counts only if the sender has asked again, and the member has
+ * sent it nothing since but requests of the same type.
+ */
+function refuses(
+  calls: readonly HandlerRan[],
+  call: HandlerRan,
+  sender: string,
+  type: string,
+): boolean {
+  const sends = call.effects.filter((effect) => effect.type === 'send');
+  if (sends.length > 0) return sends.every(({ message }) => deniesVote(message));
+  const later = calls.filter(({ id, member }) => member === call.member && id > call.id);
+  return (
+    later.some(
+      ({ event }) =>
+        event.type === 'message' && event.from === sender && event.message.type === type,
+    ) &&
+    !later.some(({ effects }) =>
+      effects.some(
+        (effect) => effect.type === 'send' && effect.to === sender && effect.message.type !== type,
+      ),
+    )
   );
+}
 
 /** Finds a member that turns down an up-to-date sender long after its leader went silent. */
 function refusalWithoutLeader(
@@ -104,7 +135,8 @@ function refusalWithoutLeader(
   );
   const refusal = calls.findLast((call) => {
     const sent = senders.get(call.cause);
-    if (sent === undefined || call.event.type !== 'message' || !refuses(call)) return false;
+    if (sent === undefined || call.event.type !== 'message') return false;
+    if (call.event.message.type !== type || !refuses(calls, call, sent.member, type)) return false;
     const [[index, term], [ownIndex, ownTerm]] = [lastEntryOf(sent), lastEntryOf(call)];
     const isCurrent = sent.after.persistent.currentTerm >= call.before.persistent.currentTerm;
     return isCurrent && (term - ownTerm || index - ownIndex) >= 0;
@@ -136,9 +168,6 @@ export function fixedTimeout(starts: readonly HandlerRan[]): WordedFact[] {
   return times.size === 1 && ms !== undefined ? [fact('fixed-timeout', last, { name, ms })] : [];
 }
 
-const timeoutSet = ({ effects }: HandlerRan, timer: string): number | undefined =>
-  effects.filter((effect) => effect.type === 'setTimer').findLast(({ name }) => name === timer)?.ms;
-
 /** Explains why a follower's timer expired although it had a leader. */
 export function earlyTimeout(
   calls: readonly HandlerRan[],
@@ -148,6 +177,12 @@ export function earlyTimeout(
   const { member, event } = expired;
   const set = calls.find(({ id }) => id === expired.cause);
   if (event.type !== 'timer' || set === undefined) return [];
+  // A timer that expires without an election counts ticks, and no message needs to reset it.
+  if (
+    isExpiry(set, event.name) &&
+    set.after.persistent.currentTerm === set.before.persistent.currentTerm
+  )
+    return [];
   const isFromLeader = (call: HandlerRan): boolean =>
     call.member === member && call.event.type === 'message' && call.event.from === leader;
   const since = calls.filter(({ id }) => id > set.id && id < expired.id);
