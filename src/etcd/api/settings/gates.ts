@@ -28,7 +28,7 @@ const ADDED_IN_37: readonly FeatureGate[] = [
 ];
 
 /** The gates of all releases, sorted by name. */
-export const FEATURE_GATES: readonly FeatureGate[] = [...OF_36, ...ADDED_IN_37].toSorted((a, b) =>
+const FEATURE_GATES: readonly FeatureGate[] = [...OF_36, ...ADDED_IN_37].toSorted((a, b) =>
   a.name < b.name ? -1 : 1,
 );
 
