@@ -30,6 +30,9 @@ const LOST: Readonly<Record<FactOf<'message-lost'>['reason'], string>> = {
   dropped: 'you dropped it',
 };
 
+/** A request has no label if the run was restored while it was in progress. */
+const request = ({ label }: { readonly label: string }): string => label || 'a request';
+
 const who = (client: string): string => (isUser(client) ? 'you' : client);
 const whose = (client: string): string => (isUser(client) ? 'your' : `${client}’s`);
 
@@ -221,25 +224,25 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'forwarded':
       return {
         actor,
-        text: `is not the leader, so it forwarded ${fact.label} to ${fact.to}`,
+        text: `is not the leader, so it forwarded ${request(fact)} to ${fact.to}`,
         rule: RULE.clients,
       };
     case 'request':
       return {
         actor: fact.client,
-        text: `sent ${fact.label}${item.member === undefined ? '' : ` to ${item.member}`}`,
-        short: item.member && `${item.member} received ${fact.label} from ${who(fact.client)}`,
+        text: `sent ${request(fact)}${item.member === undefined ? '' : ` to ${item.member}`}`,
+        short: item.member && `${item.member} received ${request(fact)} from ${who(fact.client)}`,
       };
     case 'answered':
       return fact.ok
         ? {
             actor,
-            text: `responded to ${who(fact.client)}: ${fact.label} succeeded${fact.revision > 0 ? `, revision ${fact.revision}` : ''}`,
-            short: isUser(fact.client) ? `Your ${fact.label} succeeded` : undefined,
+            text: `responded to ${who(fact.client)}: ${request(fact)} succeeded${fact.revision > 0 ? `, revision ${fact.revision}` : ''}`,
+            short: isUser(fact.client) ? `Your ${fact.label || 'request'} succeeded` : undefined,
           }
         : {
             actor,
-            text: `could not complete ${fact.label} for ${who(fact.client)}: ${fact.error}`,
+            text: `could not complete ${request(fact)} for ${who(fact.client)}: ${fact.error}`,
           };
     case 'watch-created':
       return {

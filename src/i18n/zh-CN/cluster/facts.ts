@@ -29,6 +29,9 @@ const LOST: Readonly<Record<FactOf<'message-lost'>['reason'], string>> = {
   dropped: '你丢弃了它',
 };
 
+/** Names a request, with the spaces that Latin text needs around it. */
+const request = ({ label }: { readonly label: string }): string => (label ? ` ${label} ` : '请求');
+
 /** Formats a client name for use mid-sentence, with spaces around Latin names only. */
 const who = (client: string): string => (isUser(client) ? '你' : ` ${client} `);
 
@@ -215,21 +218,23 @@ export function chineseFact(item: FeedItem): FactSentence {
         rule: RULE.persistence,
       };
     case 'forwarded':
-      return { actor, text: `不是领导者，把 ${fact.label} 转发给 ${fact.to}`, rule: RULE.clients };
+      return { actor, text: `不是领导者，把${request(fact)}转发给 ${fact.to}`, rule: RULE.clients };
     case 'request':
       return {
         actor: fact.client === 'you' ? '你' : fact.client,
-        text: `${item.member === undefined ? '' : `向 ${item.member} `}发送 ${fact.label}`,
-        short: item.member && `${item.member} 收到${who(fact.client)}的请求：${fact.label}`,
+        text: `${item.member === undefined ? '' : `向 ${item.member} `}发送${request(fact).trimEnd()}`,
+        short:
+          item.member &&
+          `${item.member} 收到${who(fact.client)}的请求${fact.label && `：${fact.label}`}`,
       };
     case 'answered':
       return fact.ok
         ? {
             actor,
-            text: `响应${who(fact.client)}的请求：${fact.label} 已完成${fact.revision > 0 ? `，修订版本 ${fact.revision}` : ''}`,
-            short: isUser(fact.client) ? `你的 ${fact.label} 已完成` : undefined,
+            text: `响应${who(fact.client)}的请求：${request(fact).trimStart()}已完成${fact.revision > 0 ? `，修订版本 ${fact.revision}` : ''}`,
+            short: isUser(fact.client) ? `你的${request(fact)}已完成` : undefined,
           }
-        : { actor, text: `未能为${who(fact.client)}完成 ${fact.label}：${fact.error}` };
+        : { actor, text: `未能为${who(fact.client)}完成${request(fact).trimEnd()}：${fact.error}` };
     case 'watch-created':
       return {
         actor,
