@@ -4,52 +4,19 @@
  * passwords or certificates.
  */
 
-import { deleteDB, openDB, type DBSchema, type IDBPDatabase } from 'idb';
+import { deleteDB, openDB, type IDBPDatabase } from 'idb';
 
 import type { RemoteClusterView } from '#protocol/remote.ts';
-import type { SampleStore, Sample } from '#web/features/remote/sample-history.ts';
+import { NAME, OLD_NAME, readOldSamples, STORE, type Samples } from '#web/app/sample-database.ts';
+import type { SampleStore } from '#web/features/remote/sample-history.ts';
 
 /**
  * Schema version. Increment it when {@link RemoteClusterView} changes incompatibly, which discards
  * older samples.
  */
 const SCHEMA_VERSION = 1;
-const NAME = 'etcd-playground/real-clusters';
-/** Used by earlier releases. Another site on the same origin could have a database of this name. */
-const OLD_NAME = 'real-clusters';
-const STORE = 'samples';
 /** Samples expire after a week. */
 const OLD_MILLIS = 7 * 86_400_000;
-
-interface Stored extends Sample {
-  readonly addresses: string;
-}
-
-interface Samples extends DBSchema {
-  readonly samples: {
-    readonly key: [string, number];
-    readonly value: Stored;
-    readonly indexes: { readonly at: number };
-  };
-}
-
-/**
- * Returns the samples of an earlier release; undefined if there is no such database or it belongs
- * to another site.
- */
-async function readOldSamples(): Promise<readonly Stored[] | undefined> {
-  // Opening a database would create it.
-  if (!(await indexedDB.databases()).some(({ name }) => name === OLD_NAME)) return undefined;
-  const old = await openDB<Samples>(OLD_NAME);
-  try {
-    const isOurs =
-      Array.from(old.objectStoreNames).join() === STORE &&
-      String(old.transaction(STORE).store.keyPath) === 'addresses,at';
-    return isOurs ? await old.getAll(STORE) : undefined;
-  } finally {
-    old.close();
-  }
-}
 
 async function moveOldSamples(database: IDBPDatabase<Samples>): Promise<void> {
   const samples = await readOldSamples();
@@ -57,11 +24,6 @@ async function moveOldSamples(database: IDBPDatabase<Samples>): Promise<void> {
   const { store, done } = database.transaction(STORE, 'readwrite');
   await Promise.all([...samples.map((sample) => store.put(sample)), done]);
   await deleteDB(OLD_NAME);
-}
-
-export async function deleteSamples(): Promise<void> {
-  await deleteDB(NAME);
-  if ((await readOldSamples()) !== undefined) await deleteDB(OLD_NAME);
 }
 
 async function open(): Promise<IDBPDatabase<Samples>> {

@@ -3,7 +3,7 @@
  * all of an owner's GitHub Pages do, and so may another deployment of the playground.
  */
 
-import { deleteSamples } from '#web/app/sample-store.ts';
+import { deleteSamples } from '#web/app/sample-database.ts';
 
 /** Applies the same rule of ownership as the service worker in tools/vite/offline.ts. */
 async function deleteCaches(): Promise<void> {
