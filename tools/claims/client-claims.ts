@@ -116,6 +116,7 @@ export const checkClient = fieldChecker<ClientShape>('client results', {
   lines: 'layout',
   link: 'layout',
   isHidden: 'layout',
+  settled: 'layout',
 });
 
 /** The history shows times in tenths of a second. */

@@ -162,4 +162,5 @@ export const checkMember = fieldChecker<MemberShape, ShapeScope>('roles and crow
   tilt: 'layout',
   hidesLabel: 'layout',
   hidesButton: 'layout',
+  settled: 'layout',
 });

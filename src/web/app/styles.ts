@@ -14,12 +14,8 @@ import '#web/features/cluster/cluster-view.css';
 import '#web/features/cluster/drawing/flight/flight.css';
 import '#web/shared/styles/terminal.css';
 import '#web/shared/styles/presentation-mode.css';
-import { FONTS } from '#web/shared/styles/font-files.ts';
+import { loadFonts } from '#web/shared/styles/font-files.ts';
 
 // Chromium rebuilds a stylesheet's `@font-face` fonts whenever one of its media queries changes.
-for (const { family, weight, address } of FONTS) {
-  const font = new FontFace(family, `url("${address}")`, { weight, display: 'swap' });
-  document.fonts.add(font);
-  // Preloading would delay the simulator's download, and the first layout would find them late.
-  font.load().catch(() => undefined);
-}
+// Preloading would delay the simulator's download, and the first layout would find them late.
+void loadFonts(document.fonts);

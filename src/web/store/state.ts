@@ -387,3 +387,7 @@ export function initialPlaygroundState(
     theme,
   };
 }
+
+/** Returns whether the first election is over, so that optional work cannot delay it. */
+export const isPastStartup = ({ frame }: PlaygroundState): boolean =>
+  frame !== undefined && (frame.headline.type === 'leader' || frame.now > 1_000_000);

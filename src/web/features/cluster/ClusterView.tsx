@@ -3,7 +3,7 @@
  * network.
  */
 
-import { useMemo, useState, type JSX } from 'react';
+import { useMemo, useRef, useState, type JSX } from 'react';
 import type { ClientView, MemberView } from '#protocol/frame.ts';
 import { isUser } from '#i18n/user.ts';
 import {
@@ -16,6 +16,8 @@ import { useLayout, useAppState, useMessages } from '#web/shared/hooks/playgroun
 import { InteractiveFlights } from '#web/features/cluster/LiveFlights.tsx';
 import { useStroke, type Stroke } from '#web/features/cluster/use-stroke.ts';
 import { useKeepUnchanged } from '#web/shared/hooks/use-keep-unchanged.ts';
+import { useMotion } from '#web/shared/hooks/use-motion.ts';
+import type { FlightHandle } from '#web/features/cluster/drawing/flight/FlightLayer.tsx';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { TOUCH } from '#web/shared/styles/breakpoints.ts';
 import type { Size } from '#web/shared/hooks/use-size.ts';
@@ -25,7 +27,7 @@ import {
   USUAL_DETAILS,
   type ClusterExtra,
 } from '#web/features/cluster/drawing/cluster-data.ts';
-import { CLUSTER_VIEW_PARTS } from '#web/features/cluster/ClusterViewParts.tsx';
+import { CLUSTER_VIEW_PARTS, STEADY_PARTS } from '#web/features/cluster/ClusterViewParts.tsx';
 import { useUserOutcome } from '#web/features/cluster/use-user-outcome.ts';
 
 /** The user's client, which is shown even before the first request. */
@@ -36,12 +38,14 @@ export const USER: ClientView = {
   endpoint: undefined,
 };
 
+const loadMotion = () => import('#web/features/cluster/ClusterMotion.tsx');
+
 /** In square pixels. */
 const ROOMY_AREA = 160_000;
 
 /**
  * Returns the members without the parts that change with every heartbeat or are slow to compare, so
- * that an idle cluster keeps its scene. The `Timer` part reads each timer by itself.
+ * that an idle cluster keeps its scene. The `Timer` and `Marks` parts read the rest by themselves.
  */
 function useSteadyMembers(): readonly MemberView[] | undefined {
   const keep = useKeepUnchanged<readonly MemberView[] | undefined>();
@@ -50,6 +54,7 @@ function useSteadyMembers(): readonly MemberView[] | undefined {
       frame?.members.map((member) => ({
         ...member,
         timer: undefined,
+        saving: false,
         progress: [],
         log: { ...member.log, cells: [] },
       })),
@@ -167,22 +172,34 @@ export function ClusterView({ scene }: { readonly scene: ClusterViewScene }): JS
   const [svg, setSvg] = useState<SVGSVGElement | null>(null);
   const stroke = useStroke(svg, scene.glide?.destination ?? scene);
   const menu = useMenu({ type: 'stage' });
+  // During a glide, a canvas would lag behind the members. It would also cover a stroke's text.
+  const { loaded, controls, isPainted } = useMotion(loadMotion, !scene.glide && !stroke);
+  const flights = useRef<FlightHandle>(null);
+  const [isPointing, onPointing] = useState(false);
   return (
-    <ClusterDrawing
-      scene={scene}
-      parts={CLUSTER_VIEW_PARTS}
-      ref={setSvg}
-      className="cluster-view-drawing"
-      width={scene.width}
-      height={scene.height}
-      // Unlike a smaller size, zoom is accounted for in pointer positions.
-      style={{ zoom: scene.scale }}
-      role="group"
-      aria-label={messages.stage.ring}
-      onContextMenu={menu.onContextMenu}
-    >
-      <InteractiveFlights scene={scene} />
-      {stroke !== undefined && <StrokeLine stroke={stroke} width={scene.width} />}
-    </ClusterDrawing>
+    <>
+      <ClusterDrawing
+        scene={scene}
+        parts={isPainted ? STEADY_PARTS : CLUSTER_VIEW_PARTS}
+        ref={setSvg}
+        className="cluster-view-drawing"
+        data-painted={isPainted || undefined}
+        width={scene.width}
+        height={scene.height}
+        // Unlike a smaller size, zoom is accounted for in pointer positions.
+        style={{ zoom: scene.scale }}
+        role="group"
+        aria-label={messages.stage.ring}
+        onContextMenu={menu.onContextMenu}
+      >
+        <InteractiveFlights
+          scene={scene}
+          handle={flights}
+          omitsMessages={isPainted && !isPointing}
+        />
+        {stroke !== undefined && <StrokeLine stroke={stroke} width={scene.width} />}
+      </ClusterDrawing>
+      {loaded && <loaded.ClusterMotion {...{ scene, svg, flights, onPointing }} {...controls} />}
+    </>
   );
 }

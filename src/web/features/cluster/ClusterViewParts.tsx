@@ -2,10 +2,12 @@
 
 import type { ComponentProps, JSX } from 'react';
 import { memberLabel } from '#i18n/member-status.ts';
+import type { Frame, MemberView } from '#protocol/frame.ts';
 import { selectedMember } from '#protocol/selection.ts';
 import type { ClientShape } from '#web/features/cluster/drawing/client-layout.ts';
 import { timerShape, type MemberShape } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import type { ClusterParts, PartProps } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
+import { RingMarks, type MemberProps } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import { LinkHit } from '#web/features/cluster/LinkHit.tsx';
 import { LiveTimer } from '#web/features/cluster/LiveTimer.tsx';
 import { classNames } from '#web/shared/components/class-names.ts';
@@ -132,11 +134,20 @@ function Client({
   );
 }
 
+/** Returns a member with the details that its scene omits. */
+export const memberIn = (frame: Frame | undefined, member: MemberView): MemberView | undefined =>
+  frame?.members.find(({ name }) => name === member.name);
+
 function Timer({ member, radius }: Pick<MemberShape, 'member' | 'radius'>): JSX.Element {
-  const timer = useAppState(
-    ({ frame }) => frame?.members.find(({ name }) => name === member.name)?.timer,
-  );
+  const timer = useAppState(({ frame }) => memberIn(frame, member)?.timer);
   return <LiveTimer timer={timerShape(timer)} radius={radius} />;
 }
 
-export const CLUSTER_VIEW_PARTS: ClusterParts = { Member, Client, Link: LinkHit, Timer };
+function Marks({ shape, look }: MemberProps): JSX.Element {
+  const saving = useAppState(({ frame }) => memberIn(frame, shape.member)?.saving === true);
+  return <RingMarks shape={{ ...shape, member: { ...shape.member, saving } }} look={look} />;
+}
+
+export const CLUSTER_VIEW_PARTS: ClusterParts = { Member, Client, Link: LinkHit, Timer, Marks };
+/** The parts while a canvas shows the timers and the marks. */
+export const STEADY_PARTS: ClusterParts = { Member, Client, Link: LinkHit, Marks: () => undefined };

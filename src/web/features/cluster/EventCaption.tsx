@@ -11,8 +11,8 @@ import { Button } from '#web/shared/components/Button.tsx';
 import {
   useActions,
   useAppState,
-  usePage,
   useMessages,
+  useShownStore,
 } from '#web/shared/hooks/playground-context.ts';
 import { useShrinkToFit } from '#web/shared/hooks/use-shrink-to-fit.ts';
 import type { CaptionEvent } from '#web/features/cluster/newest-event.ts';
@@ -25,7 +25,7 @@ const POLL_MILLIS = 200;
 
 /** Returns the event to show in the caption. */
 function useNewestEvent(): CaptionEvent | undefined {
-  const { store } = usePage().playground;
+  const store = useShownStore();
   const [event, setEvent] = useState<CaptionEvent>();
   const hasFrame = useAppState(({ frame }) => frame !== undefined);
   useEffect(() => {

@@ -1,6 +1,6 @@
 /** Connects the layer of messages and tallies to the live run. */
 
-import { useMemo, useRef, type JSX } from 'react';
+import { useMemo, useRef, type JSX, type RefObject } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { labelsAt } from '#protocol/example-labels.ts';
@@ -16,28 +16,41 @@ import { useNow } from '#web/shared/hooks/use-now.ts';
 import type { PartProps } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
 import {
   FlightLayer,
+  type FlightHandle,
   type FlightLayerProps,
-  type MoveFlights,
 } from '#web/features/cluster/drawing/flight/FlightLayer.tsx';
 import { recentLosses, withFailure } from '#web/features/cluster/drawing/flight/feed-marks.ts';
 
-type LiveProps = Pick<FlightLayerProps, 'scene'> & Partial<Omit<FlightLayerProps, 'now' | 'ref'>>;
+interface LiveProps
+  extends
+    Pick<FlightLayerProps, 'scene'>,
+    Partial<Omit<FlightLayerProps, 'scene' | 'now' | 'ref'>> {
+  readonly handle?: RefObject<FlightHandle | null>;
+  /** Set while a canvas shows the messages, which it draws through `handle`. */
+  readonly omitsMessages?: boolean;
+}
+
+const NONE = [] as const;
 
 /** Selects the parts of a frame that the layer draws. Most frames change none of them. */
-const flightsOf = ({ frame }: PlaygroundState) =>
+const flightsOf = ({ frame }: PlaygroundState, omitsMessages: boolean) =>
   frame && {
-    messages: frame.messages,
-    crowd: frame.crowd,
+    messages: omitsMessages ? NONE : frame.messages,
+    crowd: omitsMessages ? NONE : frame.crowd,
     tallies: frame.tallies,
     playing: frame.playing,
-    rate: frame.rate,
+    rate: omitsMessages ? 0 : frame.rate,
   };
 
 /** Draws the current frame on every animation frame. The props replace the frame's own data. */
-export function LiveFlights(props: LiveProps): JSX.Element | undefined {
+export function LiveFlights({
+  handle,
+  omitsMessages = false,
+  ...props
+}: LiveProps): JSX.Element | undefined {
   const words = useMessages();
   const { ticker } = usePage();
-  const frame = useAppState(useShallow(flightsOf));
+  const frame = useAppState(useShallow((state) => flightsOf(state, omitsMessages)));
   const feed = useAppState((state) => state.feed);
   const losses = useMemo(() => recentLosses(feed), [feed]);
   const kept = useAppState(
@@ -51,8 +64,9 @@ export function LiveFlights(props: LiveProps): JSX.Element | undefined {
     [live, kept],
   );
   const tallies = useMemo(() => counted?.map((each) => withFailure(each, feed)), [counted, feed]);
-  const move = useRef<MoveFlights>(null);
-  const now = useNow((props.messages ?? frame?.messages ?? []).length > 0, move);
+  const ownHandle = useRef<FlightHandle>(null);
+  const ref = handle ?? ownHandle;
+  const now = useNow((props.messages ?? frame?.messages ?? []).length > 0, ref);
   if (frame === undefined) return undefined;
   const { messages, crowd, playing, rate } = frame;
   return (
@@ -61,7 +75,7 @@ export function LiveFlights(props: LiveProps): JSX.Element | undefined {
       rate={playing ? rate : undefined}
       // Nothing moves in a paused frame, so it shows the true positions even with reduced motion.
       still={playing && ticker.still()}
-      ref={move}
+      ref={ref}
       {...props}
       tallies={tallies}
     />
@@ -90,14 +104,16 @@ function MessageHit({ shape: { id }, children }: PartProps<MessageView>): JSX.El
 }
 
 /** Adds selection and menus, and marks the causes and effects of the selected item. */
-export function InteractiveFlights({ scene }: Pick<LiveProps, 'scene'>): JSX.Element {
+export function InteractiveFlights(
+  props: Pick<LiveProps, 'scene' | 'handle' | 'omitsMessages'>,
+): JSX.Element {
   const { causes, effects } = useAppState((state) => state.related);
   const selected = useAppState((state) =>
     state.selected?.type === 'message' ? state.selected.id : undefined,
   );
   return (
     <LiveFlights
-      scene={scene}
+      {...props}
       Message={MessageHit}
       emphasisOf={(id) =>
         id === selected

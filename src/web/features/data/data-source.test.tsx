@@ -39,6 +39,8 @@ function render(flags: DataFlags, element: React.JSX.Element): string {
       subscribe: () => () => undefined,
       now: () => 0,
       still: () => true,
+      beforePaint: () => () => undefined,
+      isBusy: () => false,
       stagger: (update: () => void) => update(),
     },
   };

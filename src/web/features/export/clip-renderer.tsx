@@ -97,6 +97,8 @@ function contextAt(
       now: () => shown.frame.now,
       subscribe: () => () => undefined,
       still: () => false,
+      beforePaint: () => () => undefined,
+      isBusy: () => false,
       stagger: (update) => update(),
     },
   };

@@ -1,21 +1,19 @@
 /** Timeline scrubber. */
 
-import { memo, useMemo, useRef, type JSX, type KeyboardEvent } from 'react';
+import { memo, useMemo, type JSX, type KeyboardEvent } from 'react';
 import type { BranchView } from '#protocol/controller.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { decisionPointScene } from '#web/features/timeline/drawing/decision-point-scene.ts';
-import {
-  moveHead,
-  TIMELINE_ROWS,
-  TimelineDrawing,
-} from '#web/features/timeline/drawing/TimelineDrawing.tsx';
+import { TIMELINE_ROWS, TimelineDrawing } from '#web/features/timeline/drawing/TimelineDrawing.tsx';
 import {
   timelineHighlights,
   coarseTimes,
+  playheadSpeed,
   timelineScene,
 } from '#web/features/timeline/drawing/timeline-scene.ts';
-import { useEachFrame, useReadableNow } from '#web/shared/hooks/use-now.ts';
+import { useMotion } from '#web/shared/hooks/use-motion.ts';
+import { stepOfMotion, useReadableNow } from '#web/shared/hooks/use-now.ts';
 import {
   useLayout,
   useActions,
@@ -35,6 +33,7 @@ const PAGE_MICROS = 1_000_000;
 /** Wall time between changes of the slider's accessible value while time runs, in ms. */
 const VALUE_MILLIS = 250;
 
+const loadMotion = () => import('#web/features/timeline/TimelineMotion.tsx');
 const Strip = memo(TimelineStripDrawing);
 const branchesOf = (state: PlaygroundState): readonly BranchView[] => state.branches;
 const timelineOf = (state: PlaygroundState): readonly TimelineItem[] => state.timeline;
@@ -49,12 +48,16 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
   const isPresenting = useLayout().largeText;
   const { seek, step, stepBack, goToBranch } = useActions();
   const { ticker } = usePage();
-  // At the head of the run, only the playhead has to follow every animation frame.
-  const now = useReadableNow(
-    (next, shown) =>
-      recorded > 0 || coarseTimes(next, next).join() !== coarseTimes(shown, shown).join(),
-    VALUE_MILLIS,
-  );
+  const { loaded, controls, isPainted } = useMotion(loadMotion, recorded === 0);
+  // With a canvas for the playhead, only a new layout has to render at once.
+  const now = useReadableNow((next, shown) => {
+    const speed = playheadSpeed(next, width);
+    return (
+      recorded > 0 ||
+      (!isPainted && stepOfMotion(next, speed) !== stepOfMotion(shown, speed)) ||
+      coarseTimes(next, next).join() !== coarseTimes(shown, shown).join()
+    );
+  }, VALUE_MILLIS);
   const latestHead = (): number => Math.max(ticker.now(), recorded);
   const head = Math.max(now, recorded);
   const since = useAppState(({ frame }) => frame?.since ?? 0);
@@ -80,13 +83,6 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
     () =>
       answer?.type === 'decided' ? decisionPointScene(answer, view, TIMELINE_ROWS) : undefined,
     [answer, view],
-  );
-  const drawing = useRef<SVGSVGElement>(null);
-  useEachFrame(
-    (at) => {
-      if (drawing.current !== null) moveHead(drawing.current, scene, at, Math.max(at, recorded));
-    },
-    scene.scale(1) - scene.scale(0),
   );
   const ref = useScrubbing(
     (x) => Math.round(Math.min(latestHead(), Math.max(0, scene.scale.invert(x)))),
@@ -125,7 +121,7 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
         onKeyDown={onKeyDown}
       >
         <TimelineDrawing
-          ref={drawing}
+          hasPlayhead={!isPainted}
           scene={scene}
           messages={messages}
           now={now}
@@ -133,6 +129,7 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
           lit={lit}
           decided={decided}
         />
+        {loaded && <loaded.TimelineMotion scene={scene} {...controls} />}
       </div>
       {strip.taken.length > 0 && (
         <Strip strip={strip} messages={messages} onBookmark={seek} onBranch={goToBranch} />

@@ -8,9 +8,14 @@ const FRAME_MILLIS = 16;
 beforeEach(() => {
   vi.useFakeTimers();
   vi.stubGlobal('window', { matchMedia: () => ({ matches: false }), setTimeout, clearTimeout });
-  vi.stubGlobal('requestAnimationFrame', (run: () => void) => setTimeout(run, FRAME_MILLIS));
+  vi.stubGlobal('requestAnimationFrame', (run: (at: number) => void) => {
+    // A frame keeps its time if a long task delays it.
+    const due = performance.now() + FRAME_MILLIS;
+    setTimeout(() => run(due), FRAME_MILLIS);
+  });
 });
 afterEach(() => {
+  vi.restoreAllMocks();
   vi.useRealTimers();
   vi.unstubAllGlobals();
 });
@@ -44,23 +49,57 @@ it('reports the time of a paused frame immediately and then stops', () => {
   expect(vi.getTimerCount()).toBe(0);
 });
 
-it('runs staggered updates one per animation frame, after the one that shows a new frame', () => {
-  const { ticker, receive } = start();
-  const started = performance.now();
-  const ranAt: number[] = [];
-  receive(0, false);
-  for (let i = 0; i < 2; i++) ticker.stagger(() => ranAt.push(performance.now() - started));
-  vi.runAllTimers();
-  expect(ranAt).toEqual([2 * FRAME_MILLIS, 3 * FRAME_MILLIS]);
+/** Makes the clock show that some work has taken time, without running any timers. */
+function slowClock() {
+  const now = performance.now.bind(performance);
+  const clock = { lag: 0 };
+  vi.spyOn(performance, 'now').mockImplementation(() => now() + clock.lag);
+  return clock;
+}
+
+it('runs cheap staggered updates together, and each only once', () => {
+  const { ticker } = start();
+  const [one, other] = [vi.fn<() => void>(), vi.fn<() => void>()];
+  for (const update of [one, other, one]) ticker.stagger(update);
+  expect([one.mock.calls.length, ticker.isBusy()]).toEqual([0, true]);
+  vi.advanceTimersByTime(FRAME_MILLIS);
+  expect([one.mock.calls.length, other.mock.calls.length, ticker.isBusy()]).toEqual([1, 1, false]);
 });
 
-it('runs a staggered update even if every animation frame shows a new frame', () => {
+it('leaves a staggered update to the next frame once this one is used up', () => {
+  const clock = slowClock();
+  const { ticker } = start();
+  const next = vi.fn<() => void>();
+  ticker.stagger(() => (clock.lag += 10));
+  ticker.stagger(next);
+  vi.advanceTimersByTime(FRAME_MILLIS);
+  expect(next).not.toHaveBeenCalled();
+  clock.lag = 0;
+  vi.advanceTimersByTime(FRAME_MILLIS);
+  expect(next).toHaveBeenCalledOnce();
+});
+
+it('runs overdue updates one per frame even if every frame is late', () => {
+  const clock = slowClock();
   const { ticker, receive } = start();
-  const update = vi.fn<() => void>();
-  ticker.stagger(update);
-  for (const millis of [0, FRAME_MILLIS]) {
-    receive(millis);
-    vi.advanceTimersByTime(FRAME_MILLIS);
-  }
-  expect(update).toHaveBeenCalledOnce();
+  ticker.subscribe(() => (clock.lag += 10));
+  receive(0);
+  const ranAt: number[] = [];
+  vi.advanceTimersByTime(FRAME_MILLIS);
+  const started = performance.now();
+  for (let i = 0; i < 2; i++) ticker.stagger(() => ranAt.push(performance.now() - started));
+  vi.advanceTimersByTime(20 * FRAME_MILLIS);
+  expect(ranAt).toEqual([260, 286]);
+});
+
+it('paints after the staggered updates of each frame, until the painter leaves', () => {
+  const { ticker, receive } = start();
+  const calls: string[] = [];
+  receive(0);
+  const leave = ticker.beforePaint(() => calls.push('paint'));
+  ticker.stagger(() => calls.push('update'));
+  vi.advanceTimersByTime(2 * FRAME_MILLIS);
+  leave();
+  vi.advanceTimersByTime(FRAME_MILLIS);
+  expect(calls).toEqual(['update', 'paint', 'paint']);
 });

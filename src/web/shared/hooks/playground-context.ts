@@ -4,7 +4,7 @@
  */
 
 import { createContext, use } from 'react';
-import { useStore } from 'zustand';
+import { useStore, type StoreApi } from 'zustand';
 import { assertDefined } from '#base/assert.ts';
 import type { PuzzleRunner } from '#protocol/puzzle.ts';
 import type { SolutionRunner } from '#protocol/build-raft/job.ts';
@@ -32,13 +32,22 @@ export interface PageContext {
 
 export const PlaygroundContext = createContext<PageContext | undefined>(undefined);
 
+/** Inside `Staggered`, a copy of the store that may be a few frames behind. */
+export const ShownStore = createContext<StoreApi<PlaygroundState> | undefined>(undefined);
+
 export function usePage(): PageContext {
   return assertDefined(use(PlaygroundContext), 'the page context above this component');
 }
 
+/** Returns the store whose state this part of the page shows. It is only for reading. */
+export function useShownStore(): StoreApi<PlaygroundState> {
+  const { store } = usePage().playground;
+  return use(ShownStore) ?? store;
+}
+
 /** Selects part of the state and rerenders when it changes. */
 export function useAppState<T>(selector: (state: PlaygroundState) => T): T {
-  return useStore(usePage().playground.store, selector);
+  return useStore(useShownStore(), selector);
 }
 
 /** Returns the options of the layout that the component is in. */

@@ -11,11 +11,17 @@ import { useAppState, usePage } from '#web/shared/hooks/playground-context.ts';
 
 /** Wall time between changes of a number that follows the clock. Faster is unreadable. */
 const READABLE_MILLIS = 60;
+/** The same on a page that has no time to spare. */
+const BUSY_MILLIS = 300;
 
 /** While time runs, a smaller movement (px) is not worth a repaint. */
 const VISIBLE_PIXELS = 0.5;
 
-const useIsRunning = (): boolean =>
+/** Drawings of the same speed reach their next step together, and so share a repaint. */
+export const stepOfMotion = (now: number, pixelsPerMicro: number): number =>
+  Math.floor((now * pixelsPerMicro) / VISIBLE_PIXELS);
+
+export const useIsRunning = (): boolean =>
   useAppState(({ frame }) => frame?.playing === true && frame.rate > 0);
 
 const never = (): (() => void) => () => undefined;
@@ -27,13 +33,13 @@ const never = (): (() => void) => () => undefined;
  */
 export function useNow(
   live: boolean,
-  shortcut?: RefObject<((now: number) => boolean) | null>,
+  shortcut?: RefObject<{ readonly move: (now: number) => boolean } | null>,
 ): number {
   const { ticker } = usePage();
   const subscribe = useCallback(
     (render: () => void) =>
       ticker.subscribe(() => {
-        if (shortcut?.current?.(ticker.now()) !== true) render();
+        if (shortcut?.current?.move(ticker.now()) !== true) render();
       }),
     [ticker, shortcut],
   );
@@ -55,7 +61,10 @@ export function useReadableNow(
     let [shown, shownAt] = [0, -Infinity];
     return (now: number, mayWait: (shown: number) => boolean): number => {
       const wall = performance.now();
-      if (now !== shown && (wall - shownAt >= millis || !mayWait(shown)))
+      if (
+        now !== shown &&
+        (wall - shownAt >= (ticker.isBusy() ? BUSY_MILLIS : millis) || !mayWait(shown))
+      )
         [shown, shownAt] = [now, wall];
       return shown;
     };
@@ -76,8 +85,7 @@ export function useEachFrame(draw: (now: number) => void, pixelsPerMicro: number
   // Pausing renders the component, so a paused drawing is exact.
   const isRunning = useIsRunning();
   useLayoutEffect(() => {
-    // Drawings of the same speed reach their next step together, and so share a repaint.
-    const stepAt = (now: number): number => Math.floor((now * pixelsPerMicro) / VISIBLE_PIXELS);
+    const stepAt = (now: number): number => stepOfMotion(now, pixelsPerMicro);
     let drawn = ticker.now();
     draw(drawn);
     return ticker.subscribe(() => {

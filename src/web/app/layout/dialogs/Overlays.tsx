@@ -7,6 +7,7 @@ import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { ErrorBoundary, LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { GlossaryTooltip } from '#web/shared/glossary/GlossaryTooltip.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { isPastStartup } from '#web/store/state.ts';
 import { FileDropZone } from '#web/features/share/OpenFile.tsx';
 import { LiveAnnouncer } from '#web/app/layout/parts/LiveAnnouncer.tsx';
 
@@ -84,6 +85,20 @@ function FailedOverlay(): undefined {
 const inDialog = (message: JSX.Element): JSX.Element => <FailedDialog message={message} />;
 const asNotice = (): JSX.Element => <FailedOverlay />;
 
+/**
+ * Renders the menu while it is still empty. If it suspended when it opens, React would delay it by
+ * 300 ms. A load failure is reported when the menu is needed.
+ */
+function MenuPreload(): JSX.Element | false {
+  return (
+    useAppState(isPastStartup) && (
+      <LazyPart wrap={() => undefined}>
+        <ContextMenu />
+      </LazyPart>
+    )
+  );
+}
+
 export function Overlays(): JSX.Element {
   const dialog = useAppState((state) => state.dialog);
   const isLit = useAppState((state) => state.hasSpotlight && state.route.page === 'playground');
@@ -103,6 +118,7 @@ export function Overlays(): JSX.Element {
           <ContextMenu />
         </LazyPart>
       )}
+      {!menu && <MenuPreload />}
       <ErrorBoundary wrap={asNotice}>
         <FileDropZone />
         <LiveAnnouncer />

@@ -9,6 +9,7 @@ import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW, UPRIGHT_PHONE } from '#web/shared/styles/breakpoints.ts';
+import { Staggered } from '#web/shared/components/Staggered.tsx';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
 import { ClusterCard, PresetSwitch, StatusBar } from '#web/app/layout/parts/ClusterCard.tsx';
 import { LogSection, ShowLogButton } from '#web/app/layout/parts/LogSection.tsx';
@@ -22,9 +23,13 @@ function Panels(): JSX.Element {
     <PanelCard panels={['client', 'terminal', 'details']} />
   ) : (
     <>
-      <PanelCard panels={['client', 'terminal']} />
+      <Staggered>
+        <PanelCard panels={['client', 'terminal']} />
+      </Staggered>
       <UpperPanelSplitter />
-      <PanelCard panels={['details']} />
+      <Staggered>
+        <PanelCard panels={['details']} />
+      </Staggered>
     </>
   );
 }
@@ -86,9 +91,13 @@ export function PlaygroundLayout(): JSX.Element {
           settings={<PresetSwitch />}
           action={<SuggestedAction />}
         />
-        <LogSection whenClosed={<ShowLogButton />} />
+        <Staggered>
+          <LogSection whenClosed={<ShowLogButton />} />
+        </Staggered>
       </Workspace>
-      <TimelineSection />
+      <Staggered>
+        <TimelineSection />
+      </Staggered>
     </>
   );
 }

@@ -10,6 +10,7 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import { ClusterViewArea } from '#web/features/cluster-area/ClusterViewArea.tsx';
 import { EventCaption } from '#web/features/cluster/EventCaption.tsx';
 import { FaultToolbar } from '#web/features/faults/FaultToolbar.tsx';
+import { Staggered } from '#web/shared/components/Staggered.tsx';
 import { Headline } from '#web/app/layout/parts/Headline.tsx';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 
@@ -167,17 +168,19 @@ export function ClusterCard({ hasStatus = true, settings, action }: ClusterCardP
   );
   return (
     <ClusterFrame>
-      <header className="cluster-header">
-        {hasStatus && <Status />}
-        <div className="cluster-bar">
-          <FaultToolbar />
-          <ViewSwitch />
-          <div className="cluster-settings">
-            {settings}
-            <RunButton />
+      <Staggered>
+        <header className="cluster-header">
+          {hasStatus && <Status />}
+          <div className="cluster-bar">
+            <FaultToolbar />
+            <ViewSwitch />
+            <div className="cluster-settings">
+              {settings}
+              <RunButton />
+            </div>
           </div>
-        </div>
-      </header>
+        </header>
+      </Staggered>
       <ClusterContent />
       {hasObjects && (
         <LazyPart>
@@ -187,8 +190,10 @@ export function ClusterCard({ hasStatus = true, settings, action }: ClusterCardP
       <div
         className={action === undefined ? 'cluster-footer' : 'cluster-footer cluster-footer-shared'}
       >
-        <EventCaption />
-        {action}
+        <Staggered>
+          <EventCaption />
+          {action}
+        </Staggered>
       </div>
     </ClusterFrame>
   );

@@ -16,6 +16,7 @@ import {
   MemberDrawing,
   TextLines,
   TimerArc,
+  type MemberProps,
 } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 
 export interface PartProps<Shape> {
@@ -31,6 +32,8 @@ export interface ClusterParts {
   readonly Link?: ComponentType<PartProps<LinkShape>>;
   /** A timer that follows a clock, so that nothing else renders on animation frames. */
   readonly Timer?: ComponentType<Pick<MemberShape, 'member' | 'timer' | 'radius'>>;
+  /** Replaces `RingMarks`, such as to follow disk writes without a new scene. */
+  readonly Marks?: ComponentType<MemberProps>;
 }
 
 interface LayerProps {
@@ -127,16 +130,40 @@ const Network = memo(function Network({
   );
 });
 
-const ClientFigure = memo(function ClientFigure({
+type ClientProps = LayerProps & { readonly shape: ClientShape };
+
+const ClientBody = memo(function ClientBody({
   shape,
   highlights,
   parts: { Client = Unwrapped },
-}: LayerProps & { readonly shape: ClientShape }): JSX.Element {
-  const { name, title, state, box, lines, link, request, result } = shape;
+}: ClientProps): JSX.Element {
+  const { name, title, box, lines, request, result } = shape;
+  return (
+    <Client shape={shape}>
+      <title>{[title, request, result].filter(Boolean).join(' · ')}</title>
+      <rect
+        className="halo"
+        rx={6}
+        {...rectOf(grow(box, 2))}
+        {...highlightProps(highlights, isPartOf('client', name))}
+      />
+      <path
+        className="client-mark"
+        transform={`translate(${box.left + 11} ${box.top + 2})`}
+        d={CLIENT_PATH}
+      />
+      <TextLines lines={lines} />
+    </Client>
+  );
+});
+
+const ClientFigure = memo(function ClientFigure({ shape, ...layer }: ClientProps): JSX.Element {
+  const { name, state, box, link, settled = shape } = shape;
   const dimmed = isDimmed(
     name,
-    highlights.filter(({ kind }) => kind === 'client'),
+    layer.highlights.filter(({ kind }) => kind === 'client'),
   );
+  const offset = [box.left - settled.box.left, box.top - settled.box.top].map(round).join(' ');
   return (
     <g
       className={dimmed ? 'client dimmed' : 'client'}
@@ -146,21 +173,9 @@ const ClientFigure = memo(function ClientFigure({
       {link.length > 0 && (
         <polyline className="client-link" points={link.map(({ x, y }) => `${x},${y}`).join(' ')} />
       )}
-      <Client shape={shape}>
-        <title>{[title, request, result].filter(Boolean).join(' · ')}</title>
-        <rect
-          className="halo"
-          rx={6}
-          {...rectOf(grow(box, 2))}
-          {...highlightProps(highlights, isPartOf('client', name))}
-        />
-        <path
-          className="client-mark"
-          transform={`translate(${box.left + 11} ${box.top + 2})`}
-          d={CLIENT_PATH}
-        />
-        <TextLines lines={lines} />
-      </Client>
+      <g transform={settled === shape ? undefined : `translate(${offset})`}>
+        <ClientBody shape={settled} {...layer} />
+      </g>
     </g>
   );
 });
@@ -171,17 +186,35 @@ interface PlacedMemberProps extends LayerProps {
   readonly now: number | undefined;
 }
 
-const PlacedMember = memo(function PlacedMember({
-  shape,
+const MemberBody = memo(function MemberBody({
+  shape: settled,
+  radius,
+  hidesLabel,
   look,
   now,
   highlights,
-  parts: { Member = Unwrapped, Timer },
+  parts: { Member = Unwrapped, Timer, Marks },
+}: PlacedMemberProps & { readonly radius: number; readonly hidesLabel: boolean }): JSX.Element {
+  const shape = { ...settled, radius, hidesLabel };
+  const { member, timer } = shape;
+  return (
+    <Member shape={shape}>
+      <MemberDrawing shape={shape} look={look} highlights={highlights} Marks={Marks}>
+        {Timer && <Timer {...{ member, timer, radius }} />}
+        {timer && now !== undefined && <TimerArc timer={timer} radius={radius} now={now} />}
+      </MemberDrawing>
+    </Member>
+  );
+});
+
+const PlacedMember = memo(function PlacedMember({
+  shape,
+  ...body
 }: PlacedMemberProps): JSX.Element {
-  const { member, place, timer, radius } = shape;
+  const { member, place, radius, hidesLabel = false, settled = shape } = shape;
   const dimmed = isDimmed(
     member.name,
-    highlights.filter(({ kind }) => MEMBER_KINDS.has(kind)),
+    body.highlights.filter(({ kind }) => MEMBER_KINDS.has(kind)),
   );
   return (
     <g
@@ -189,12 +222,7 @@ const PlacedMember = memo(function PlacedMember({
       data-member={member.name}
       style={{ transform: `translate(${place.x}px, ${place.y}px)` }}
     >
-      <Member shape={shape}>
-        <MemberDrawing shape={shape} look={look} highlights={highlights}>
-          {Timer && <Timer {...{ member, timer, radius }} />}
-          {timer && now !== undefined && <TimerArc timer={timer} radius={radius} now={now} />}
-        </MemberDrawing>
-      </Member>
+      <MemberBody shape={settled} {...{ radius, hidesLabel }} {...body} />
     </g>
   );
 });
@@ -204,6 +232,9 @@ interface ClusterDrawingProps extends Partial<LayerProps>, ComponentProps<'svg'>
   /** The time (µs) at which the election timers are drawn, unless there is a `Timer` part. */
   readonly now?: number;
 }
+
+export const drawingClass = ({ regions }: ClusterViewScene): string =>
+  regions.length > 0 ? 'cluster-drawing cluster-split' : 'cluster-drawing';
 
 /** The children are drawn on top, in the scene's coordinates. */
 export function ClusterDrawing({
@@ -220,9 +251,7 @@ export function ClusterDrawing({
   const sidesOpacity = scene.glide?.sidesOpacity;
   return (
     <svg
-      className={['cluster-drawing', regions.length > 0 && 'cluster-split', className]
-        .filter(Boolean)
-        .join(' ')}
+      className={[drawingClass(scene), className].filter(Boolean).join(' ')}
       data-gliding={scene.glide && true}
       width={round(width * scale)}
       height={round(height * scale)}

@@ -1,6 +1,6 @@
 /** Draws a member: a disc with its term, a ring for its role, marks for its state, and a label. */
 
-import { memo, type JSX, type ReactNode } from 'react';
+import { memo, type ComponentType, type JSX, type ReactNode } from 'react';
 import type { LessonHighlight } from '#protocol/lesson-picture.ts';
 import { highlightProps, isPartOf } from '#web/shared/drawing/highlight.ts';
 import { round } from '#web/shared/drawing/point.ts';
@@ -86,7 +86,7 @@ export const TextLines = memo(function TextLines({
   );
 });
 
-interface MemberProps {
+export interface MemberProps {
   readonly shape: Omit<MemberShape, 'label' | 'timer'>;
   readonly look: MemberLook;
 }
@@ -138,13 +138,44 @@ function DiscText({ shape: { text, radius }, look }: MemberProps): JSX.Element {
   );
 }
 
+const cornerOf = (radius: number): number => round(radius * 0.8);
+
+/** Draws the marks that lie on top of a member's election timer. */
+export function RingMarks({
+  shape: { member, text, radius, lines },
+  look,
+}: MemberProps): JSX.Element {
+  const corner = cornerOf(radius);
+  const hasUntoldFault =
+    text.notes.some(({ kind }) => kind === 'fault') &&
+    !lines.some(({ kind }) => kind === 'member-faults');
+  return (
+    <>
+      {member.saving && text.life === 'up' && look.showsDisk && (
+        <g className="member-saving" transform={`translate(${corner} ${corner})`}>
+          <rect x={-6} y={-6} width={12} height={12} rx={2} />
+          <path d="M0 -3.5V1M-2.5 -1L0 1.5L2.5 -1M-3.5 3.8H3.5" />
+        </g>
+      )}
+      {hasUntoldFault && <MemberAlert radius={radius} />}
+    </>
+  );
+}
+
+export function memberClass({ text: { life, role, term } }: MemberProps['shape']): string {
+  const color = termClass(life === 'up' || life === 'frozen' ? (term ?? 0) : 0);
+  return `member ${color} life-${life} role-${role ?? 'none'}`;
+}
+
 /** Draws a member around the origin. The children are its election timer. */
 export function MemberDrawing({
   shape,
   look,
   highlights,
+  Marks = RingMarks,
   children,
 }: MemberProps & {
+  readonly Marks?: ComponentType<MemberProps> | undefined;
   readonly highlights: readonly LessonHighlight[];
   readonly children: ReactNode;
 }): JSX.Element {
@@ -152,14 +183,10 @@ export function MemberDrawing({
   const { role, life, lacksQuorum } = text;
   const marks = (kind: LessonHighlight['kind']) =>
     highlightProps(highlights, isPartOf(kind, member.name));
-  const term = life === 'up' || life === 'frozen' ? (text.term ?? 0) : 0;
   const tag = lines.find(({ kind }) => kind === 'member-value');
-  const corner = round(radius * 0.8);
-  const hasUntoldFault =
-    text.notes.some(({ kind }) => kind === 'fault') &&
-    !lines.some(({ kind }) => kind === 'member-faults');
+  const corner = cornerOf(radius);
   return (
-    <g className={`member ${termClass(term)} life-${life} role-${role ?? 'none'}`}>
+    <g className={memberClass(shape)}>
       <circle className="halo" r={radius + RING_GAP} {...marks('member')} />
       <g {...marks('timer')}>
         <circle
@@ -187,12 +214,6 @@ export function MemberDrawing({
         </>
       )}
       <DiscText shape={shape} look={look} />
-      {member.saving && life === 'up' && look.showsDisk && (
-        <g className="member-saving" transform={`translate(${corner} ${corner})`}>
-          <rect x={-6} y={-6} width={12} height={12} rx={2} />
-          <path d="M0 -3.5V1M-2.5 -1L0 1.5L2.5 -1M-3.5 3.8H3.5" />
-        </g>
-      )}
       {(life === 'crashed' || life === 'dead') && (
         <path
           className="crashed-mark"
@@ -200,7 +221,7 @@ export function MemberDrawing({
           d={life === 'dead' ? 'M-5 -5L5 5M5 -5L-5 5' : 'M2 -9L-4 1H4L-2 9'}
         />
       )}
-      {hasUntoldFault && <MemberAlert radius={radius} />}
+      <Marks shape={shape} look={look} />
       {role === 'leader' && (
         <g
           transform={`rotate(${shape.tilt}) translate(0 ${-radius - RING_GAP}) scale(${round(crownHeight(radius) / 15)})`}

@@ -34,6 +34,8 @@ export interface ClientShape extends DrawnClient {
   readonly link: readonly Point[];
   /** Set during a glide, while the client would cover something. */
   readonly isHidden?: boolean;
+  /** During a glide, the shape at its destination. */
+  readonly settled?: ClientShape;
 }
 
 /** The width of the figure, with the gap beside it, in pixels. */

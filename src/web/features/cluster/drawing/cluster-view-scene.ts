@@ -69,6 +69,8 @@ export interface MemberShape extends MemberSlot, MemberDisc {
   /** Set during a glide, while the label or the button would cover something. */
   readonly hidesLabel?: boolean;
   readonly hidesButton?: boolean;
+  /** During a glide, the shape at its destination. Moving that is cheaper than a new drawing. */
+  readonly settled?: MemberShape;
 }
 
 export const timerShape = (timer: MemberView['timer'], fullMicros?: number): MemberShape['timer'] =>

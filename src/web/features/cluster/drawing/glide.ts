@@ -132,7 +132,7 @@ export function sceneDuring(glide: Glide, to: ClusterViewScene, share: number): 
     const disc = discAt(path, end, to, share);
     const [{ box, anchor, button }, by] = [end.label, minus(disc.place, end.place)];
     const label = { anchor, box: shift(box, by), button: button && shift(button, by) };
-    return { ...end, ...disc, label, lines: shiftLines(end.lines, by) };
+    return { ...end, ...disc, label, lines: shiftLines(end.lines, by), settled: end };
   });
   let space: Space = {
     width: to.width,
@@ -157,7 +157,7 @@ export function sceneDuring(glide: Glide, to: ClusterViewScene, share: number): 
     const by = minus(between(glide.clients.get(end.name) ?? last, last, ease(share)), last);
     const [box, place] = [shift(end.box, by), { x: end.place.x + by.x, y: end.place.y + by.y }];
     const [lines, link] = [shiftLines(end.lines, by), clientLink(end, place, members)];
-    return { ...end, box, place, lines, link, isHidden: !claim([box]) };
+    return { ...end, box, place, lines, link, isHidden: !claim([box]), settled: end };
   });
   const links = to.links.map((link) => {
     const [one, other] = [discOf(link.from), discOf(link.to)];

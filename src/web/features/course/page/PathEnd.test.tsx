@@ -13,6 +13,8 @@ function render(name: string): string {
     subscribe: () => () => undefined,
     now: () => 0,
     still: () => true,
+    beforePaint: () => () => undefined,
+    isBusy: () => false,
     stagger: (update: () => void) => update(),
   };
   return renderToStaticMarkup(

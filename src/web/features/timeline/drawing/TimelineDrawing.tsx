@@ -1,6 +1,6 @@
 /** Renders the timeline as SVG. */
 
-import { memo, useId, type JSX, type Ref } from 'react';
+import { memo, useId, type JSX } from 'react';
 import { round } from '#web/shared/drawing/point.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { placeBandLabels } from '#web/features/timeline/drawing/band-label.ts';
@@ -9,7 +9,6 @@ import type {
   TimelineHighlight,
   TimelineScene,
 } from '#web/features/timeline/drawing/timeline-scene.ts';
-import { updateAttribute } from '#web/shared/drawing/update-attribute.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import '#web/features/timeline/drawing/timeline-drawing.css';
 
@@ -20,6 +19,8 @@ const AXIS_TEXT = HEIGHT - 3;
 /** Top and bottom (px) of curves drawn over the bands, inset so that strokes are not clipped. */
 export const TIMELINE_ROWS = [1, BAND - 1] as const;
 
+/** Half the width of a command's diamond, in px. */
+export const DIAMOND_RADIUS = 4;
 const DIAMOND = 'M0,-4L4,0L0,4L-4,0Z';
 
 /** Width needed for the label on discarded history, in px. */
@@ -97,6 +98,19 @@ const Bands = memo(function Bands({ scene, messages, decided }: LayerProps): JSX
   );
 });
 
+export function Commands({ commands }: Pick<TimelineScene, 'commands'>): JSX.Element[] {
+  return commands.map(({ x, label }) => (
+    <path
+      key={x}
+      className="timeline-command"
+      d={DIAMOND}
+      transform={`translate(${x} ${BAND - 1})`}
+    >
+      <title>{label}</title>
+    </path>
+  ));
+}
+
 /** Draws the axis, the markers and everything else that lies over the bands. */
 const Markers = memo(function Markers({ scene, messages, decided }: LayerProps): JSX.Element {
   const { marks, forgotten, forgottenExplained } = messages.transport;
@@ -130,16 +144,7 @@ const Markers = memo(function Markers({ scene, messages, decided }: LayerProps):
         </g>
       ))}
       {decided !== undefined && <OutcomeCurves scene={decided} />}
-      {scene.commands.map(({ x, label }) => (
-        <path
-          key={x}
-          className="timeline-command"
-          d={DIAMOND}
-          transform={`translate(${x} ${BAND - 1})`}
-        >
-          <title>{label}</title>
-        </path>
-      ))}
+      <Commands commands={scene.commands} />
       {since !== undefined && (
         <g className="timeline-forgotten">
           <title>{forgottenExplained}</title>
@@ -178,51 +183,62 @@ interface TimelineDrawingProps extends LayerProps {
   readonly head?: number;
   /** Causes and effects of the hovered or selected item. */
   readonly lit?: readonly TimelineHighlight[];
-  readonly ref?: Ref<SVGSVGElement>;
+  /** False if the track and the playhead are painted on top. */
+  readonly hasPlayhead?: boolean;
 }
 
 const PLAYHEAD_WIDTH = 3;
 
-/** Returns the positions of the playhead and of the end of the run, in px. */
-const positionsOf = ({ scale, width }: TimelineScene, now: number, head: number) =>
-  [round(scale(now)), round(Math.min(width, scale(head)))] as const;
+const xOf = ({ scale, width }: TimelineScene, at: number): number =>
+  round(Math.min(width, scale(at)));
 
-/** Moves the playhead and the end of the run in a drawing, without rendering it. */
-export function moveHead(
-  svg: SVGSVGElement,
-  scene: TimelineScene,
-  now: number,
-  head: number,
-): void {
-  const [playhead, end] = positionsOf(scene, now, head);
-  const track = svg.querySelector('.timeline-track');
-  updateAttribute(track, 'x', end);
-  updateAttribute(track, 'width', round(scene.width - end));
-  updateAttribute(svg.querySelector('.playhead'), 'x', playhead - PLAYHEAD_WIDTH / 2);
+/** Returns the part of a drawing that the track and the playhead may cover. */
+export const playheadArea = ({ width }: TimelineScene) => ({
+  left: -2,
+  top: -2,
+  width: width + 4,
+  height: BAND + 4,
+});
+
+interface HeadProps {
+  readonly scene: TimelineScene;
+  /** Virtual µs. */
+  readonly at: number;
+}
+
+/** The bands are laid out ahead of time, so this covers the part that has not happened yet. */
+export function Track({ scene, at }: HeadProps): JSX.Element {
+  const end = xOf(scene, at);
+  return <rect className="timeline-track" x={end} width={round(scene.width - end)} height={BAND} />;
+}
+
+export function Playhead({ scene, at }: HeadProps): JSX.Element {
+  const x = round(scene.scale(at)) - PLAYHEAD_WIDTH / 2;
+  return (
+    <rect className="playhead" x={x} y={-2} width={PLAYHEAD_WIDTH} height={BAND + 4} rx={1.5} />
+  );
 }
 
 export function TimelineDrawing({
   now,
   head = now,
   lit = NOTHING_LIT,
-  ref,
+  hasPlayhead = true,
   ...layer
 }: TimelineDrawingProps): JSX.Element {
-  const { width } = layer.scene;
+  const { scene } = layer;
   const { transport } = layer.messages;
-  const [playhead, end] = positionsOf(layer.scene, now, head);
+  const [playhead, end] = [round(scene.scale(now)), xOf(scene, head)];
   return (
     <svg
-      ref={ref}
       className="timeline-drawing"
-      width={width}
+      width={scene.width}
       height={HEIGHT}
       role="img"
       aria-label={`${transport.timeline}: ${transport.now(now)}`}
     >
       <Bands {...layer} />
-      {/* The bands are laid out ahead of time, so cover the part that has not happened yet. */}
-      <rect className="timeline-track" x={end} width={round(width - end)} height={BAND} />
+      {hasPlayhead && <Track scene={scene} at={head} />}
       <Markers {...layer} />
       {end > playhead && (
         <rect
@@ -233,14 +249,7 @@ export function TimelineDrawing({
         />
       )}
       <Highlights lit={lit} />
-      <rect
-        className="playhead"
-        x={playhead - PLAYHEAD_WIDTH / 2}
-        y={-2}
-        width={PLAYHEAD_WIDTH}
-        height={BAND + 4}
-        rx={1.5}
-      />
+      {hasPlayhead && <Playhead scene={scene} at={now} />}
     </svg>
   );
 }

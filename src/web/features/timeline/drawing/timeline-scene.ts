@@ -89,6 +89,9 @@ export function coarseTimes(head: number, now: number): readonly [head: number, 
   return [Math.ceil(head / step) * step, Math.floor(now / PAGE) * PAGE];
 }
 
+/** Returns the playhead's speed at the end of a run, in px per virtual µs. */
+export const playheadSpeed = (head: number, width: number): number => width / spanOf(head);
+
 /** Maps virtual time (µs) to px. */
 interface TimeScale {
   (at: number): number;

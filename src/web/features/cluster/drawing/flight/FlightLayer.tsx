@@ -8,7 +8,7 @@ import {
   type JSX,
   type Ref,
 } from 'react';
-import type { MessageOverflowView, MessageView, TallyView } from '#protocol/frame.ts';
+import type { Frame, MessageOverflowView, MessageView, TallyView } from '#protocol/frame.ts';
 import type { LessonHighlight } from '#protocol/lesson-picture.ts';
 import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import { distinctKeys } from '#web/shared/drawing/distinct-keys.ts';
@@ -17,9 +17,14 @@ import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-vie
 import type { Loss } from '#web/features/cluster/drawing/flight/feed-marks.ts';
 import {
   labelMessages,
+  type LabeledMessage,
   type LabelOptions,
 } from '#web/features/cluster/drawing/flight/message-label.ts';
-import { placeLosses, placeMessages } from '#web/features/cluster/drawing/flight/message-place.ts';
+import {
+  placeLosses,
+  placeMessages,
+  type BundleShape,
+} from '#web/features/cluster/drawing/flight/message-place.ts';
 import {
   BundleDrawing,
   LostMark,
@@ -31,8 +36,17 @@ import { isOnlyMoved, moveMessages } from '#web/features/cluster/drawing/flight/
 import { placeMeters } from '#web/features/cluster/drawing/flight/tally-layout.ts';
 import { TallyMeter } from '#web/features/cluster/drawing/flight/TallyMeter.tsx';
 
-/** Moves the drawn messages to a time (µs). Returns false if that takes a render instead. */
-export type MoveFlights = (now: number) => boolean;
+type Flights = Pick<Frame, 'messages' | 'crowd'> & Pick<LabelOptions, 'rate'>;
+
+/** Shows later times (µs) without a render. */
+export interface FlightHandle {
+  /** Moves the drawn messages. Returns false if that takes a render instead. */
+  readonly move: (now: number) => boolean;
+  /** Returns a drawing of other messages than the layer's, in the room that the layer leaves. */
+  readonly draw: (flights: Flights, now: number) => JSX.Element;
+  /** Returns the messages of the last `draw`. */
+  readonly shown: () => readonly LabeledMessage[];
+}
 
 export interface FlightLayerProps
   extends
@@ -48,10 +62,67 @@ export interface FlightLayerProps
   /** Whether the user prefers reduced motion. */
   readonly still?: boolean;
   readonly highlights?: readonly LessonHighlight[];
-  readonly emphasisOf?: (id: number) => Emphasis;
+  readonly emphasisOf?: ((id: number) => Emphasis) | undefined;
   /** Wraps each message, such as to make it clickable. */
-  readonly Message?: ComponentType<PartProps<MessageView>>;
-  readonly ref?: Ref<MoveFlights>;
+  readonly Message?: ComponentType<PartProps<MessageView>> | undefined;
+  readonly ref?: Ref<FlightHandle>;
+}
+
+interface Layout {
+  readonly labeled: readonly LabeledMessage[];
+  readonly bundles: readonly BundleShape[];
+}
+
+interface MessagesProps extends Pick<
+  FlightLayerProps,
+  'scene' | 'words' | 'emphasisOf' | 'Message'
+> {
+  readonly layout: Layout;
+}
+
+function Messages({
+  layout: { labeled, bundles },
+  scene,
+  words,
+  emphasisOf,
+  Message,
+}: MessagesProps): JSX.Element {
+  const keys = distinctKeys(labeled.map(({ message }) => message.id));
+  const titleOf = (name: string): string =>
+    scene.clients.find((each) => each.name === name)?.title ?? name;
+  const endsOf = ({ from, to }: Pick<MessageView, 'from' | 'to'>) =>
+    [titleOf(from), titleOf(to)] as const;
+  return (
+    <>
+      {bundles.map((bundle) => (
+        <BundleDrawing
+          key={bundle.key}
+          bundle={bundle}
+          label={words.stage.bundle(bundle.count, ...endsOf(bundle))}
+        />
+      ))}
+      {labeled.map((shape, at) => {
+        const { message } = shape;
+        const title = words.stage.message(
+          message.name ?? words.kinds[message.kind],
+          ...endsOf(message),
+        );
+        const drawing = (
+          <MessageDrawing
+            shape={shape}
+            label={title}
+            emphasis={emphasisOf?.(message.id) ?? 'none'}
+          />
+        );
+        return (
+          <g key={keys[at]}>
+            {Message === undefined ? drawing : <Message shape={message}>{drawing}</Message>}
+            <MessageLabel shape={shape} />
+          </g>
+        );
+      })}
+    </>
+  );
 }
 
 export function FlightLayer({ ref, ...props }: FlightLayerProps): JSX.Element {
@@ -72,29 +143,38 @@ export function FlightLayer({ ref, ...props }: FlightLayerProps): JSX.Element {
     ));
     return [drawn, placed.space] as const;
   }, [scene, losses, space]);
-  const layOut = (at: number) => {
-    const { shapes, bundles } = placeMessages(scene, { messages, crowd }, at, { still });
-    const options = { words, rate, hasTerms, partsOf, isCompact: scene.isCompact };
+  const shown = useRef<readonly LabeledMessage[]>([]);
+  const layOut = (flights: Flights, at: number): Layout => {
+    const { shapes, bundles } = placeMessages(scene, flights, at, { still });
+    const options = { words, rate: flights.rate, hasTerms, partsOf, isCompact: scene.isCompact };
     return { labeled: labelMessages(shapes, labelSpace, options), bundles };
   };
-  const { labeled, bundles } = layOut(now);
+  const own = { messages, crowd, rate };
+  const { labeled, bundles } = layOut(own, now);
   const layer = useRef<SVGGElement>(null);
   useImperativeHandle(ref, () => {
     // React does not know about earlier moves, so it cannot undo them.
     moveMessages(layer.current, labeled, labeled);
-    return (at) => {
-      if (bundles.length > 0) return false;
-      const next = layOut(at);
-      const canMove = next.bundles.length === 0 && isOnlyMoved(labeled, next.labeled);
-      if (canMove) moveMessages(layer.current, labeled, next.labeled);
-      return canMove;
+    return {
+      move: (at) => {
+        if (bundles.length > 0) return false;
+        const next = layOut(own, at);
+        const canMove = next.bundles.length === 0 && isOnlyMoved(labeled, next.labeled);
+        if (canMove) moveMessages(layer.current, labeled, next.labeled);
+        return canMove;
+      },
+      draw: (flights, at) => {
+        const layout = layOut(flights, at);
+        shown.current = layout.labeled;
+        return (
+          <g className="messages">
+            <Messages {...{ layout, scene, words, emphasisOf }} />
+          </g>
+        );
+      },
+      shown: () => shown.current,
     };
   });
-  const keys = distinctKeys(labeled.map(({ message }) => message.id));
-  const titleOf = (name: string): string =>
-    scene.clients.find((each) => each.name === name)?.title ?? name;
-  const endsOf = ({ from, to }: Pick<MessageView, 'from' | 'to'>) =>
-    [titleOf(from), titleOf(to)] as const;
   return (
     <>
       {pointers !== '' && <path className="tally-pointer" d={pointers} />}
@@ -108,33 +188,7 @@ export function FlightLayer({ ref, ...props }: FlightLayerProps): JSX.Element {
         )}
       >
         {marks}
-        {bundles.map((bundle) => (
-          <BundleDrawing
-            key={bundle.key}
-            bundle={bundle}
-            label={words.stage.bundle(bundle.count, ...endsOf(bundle))}
-          />
-        ))}
-        {labeled.map((shape, at) => {
-          const { message } = shape;
-          const title = words.stage.message(
-            message.name ?? words.kinds[message.kind],
-            ...endsOf(message),
-          );
-          const drawing = (
-            <MessageDrawing
-              shape={shape}
-              label={title}
-              emphasis={emphasisOf?.(message.id) ?? 'none'}
-            />
-          );
-          return (
-            <g key={keys[at]}>
-              {Message === undefined ? drawing : <Message shape={message}>{drawing}</Message>}
-              <MessageLabel shape={shape} />
-            </g>
-          );
-        })}
+        <Messages layout={{ labeled, bundles }} {...{ scene, words, emphasisOf, Message }} />
       </g>
       {meters}
     </>

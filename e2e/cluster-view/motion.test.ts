@@ -1,0 +1,149 @@
+/** A running cluster's moving parts are on a canvas. They must look and act as they do in SVG. */
+import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
+import sharp from 'sharp';
+import type { Frame } from '#protocol/frame.ts';
+import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
+import { etcdctlAt, pausedLink } from '../support/paused-link.ts';
+import { expect, Playground, test } from '../support/playground.ts';
+
+/** The value would be a ligature in the font of entries. */
+const LINK = pausedLink(
+  {
+    ...newRunSpec(7, { ...defaultRunOptions(), nodes: 3 }),
+    commands: [etcdctlAt(2_500_000, 'put', 'a', '==>b')],
+  },
+  2_508_000,
+  {},
+);
+
+declare global {
+  interface Window {
+    painter: Worker;
+  }
+}
+
+interface ComlinkMessage {
+  readonly type?: string;
+  readonly argumentList?: readonly { readonly value?: { readonly frame?: Frame } }[];
+}
+
+/**
+ * Stops a running page halfway through the first frame with a message of a kind. The simulation
+ * worker sends no frame until the page has answered the previous one.
+ */
+function holdAt(kind: string): void {
+  let isHeld = false;
+  const watch = ({ data }: MessageEvent<ComlinkMessage | null>): void => {
+    const frame = data?.argumentList?.[0]?.value?.frame;
+    if (!frame?.rate || !frame.messages.some((message) => message.kind === kind)) return;
+    isHeld = true;
+    let wall = performance.now();
+    performance.now = () => wall;
+    setTimeout(() => {
+      wall += (frame.until - frame.now) / frame.rate / 2000;
+      document.documentElement.dataset['held'] = '';
+    });
+  };
+  const port = MessagePort.prototype;
+  const [start, post] = [Reflect.get(port, 'start'), Reflect.get(port, 'postMessage')];
+  port.start = function (this: MessagePort) {
+    this.addEventListener('message', watch);
+    start.call(this);
+  };
+  port.postMessage = function (this: MessagePort, ...args: [ComlinkMessage | null]) {
+    if (!isHeld || args[0]?.type !== 'RAW') Reflect.apply(post, this, args);
+  };
+  window.Worker = class extends Worker {
+    constructor(address: string | URL, options?: WorkerOptions) {
+      super(address, options);
+      if (String(address).includes('painter')) window.painter = this;
+    }
+  };
+}
+
+/** Resolves once the painter has painted everything that it has been sent. */
+const untilPainted = (): Promise<void> =>
+  new Promise((resolve) => {
+    window.painter.addEventListener('message', () => resolve(), { once: true });
+    window.painter.postMessage([{ type: 'confirm', id: 1 }]);
+  });
+
+async function openHeld(browser: Browser, kind: string, options: BrowserContextOptions = {}) {
+  const context = await browser.newContext({ reducedMotion: 'no-preference', ...options });
+  const page = await context.newPage();
+  await page.addInitScript(holdAt, kind);
+  await page.goto(`./#${LINK}`);
+  await expect(page.locator('.timeline-slider[aria-valuetext^="2.50"]')).toBeVisible({
+    timeout: 60_000,
+  });
+  await page.getByLabel(/^(?:Speed|速度)$/).selectOption('0.001');
+  await page.keyboard.press('Escape');
+  await page.locator('.transport-buttons button').nth(1).click();
+  await expect(page.locator('[data-held] [data-painted]')).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator('.playhead, .timer, .msg')).toHaveCount(0);
+  await new Playground(page).drawn();
+  await page.evaluate(untilPainted);
+  return page;
+}
+
+/** Returns the pixels of the cluster view and the timeline. Blurring hides the antialiasing. */
+async function pixelsOf(page: Page, style = ''): Promise<Buffer[]> {
+  await new Playground(page).drawn();
+  const areas = await page.locator('.cluster-view-area, .timeline-place').all();
+  const shots = [];
+  for (const area of areas) shots.push(await area.screenshot({ style }));
+  return Promise.all(shots.map((shot) => sharp(shot).blur(1).raw().toBuffer()));
+}
+
+const differences = (a: Buffer[], b: Buffer[]): number[] =>
+  a.map(
+    (one, area) => one.filter((value, at) => Math.abs(value - (b[area]?.[at] ?? 0)) > 24).length,
+  );
+
+for (const [name, kind, options] of [
+  ['entries on a laptop', 'append', {}],
+  [
+    'answers in Chinese on a dark phone',
+    'append-ack',
+    {
+      colorScheme: 'dark',
+      locale: 'zh-CN',
+      viewport: { width: 390, height: 844 },
+      deviceScaleFactor: 2,
+    },
+  ],
+] as const)
+  test(`paints ${name} as the drawing does once the painter fails`, async ({ browser }) => {
+    const page = await openHeld(browser, kind, { ...options, bypassCSP: true });
+    const painted = await pixelsOf(page);
+    const inked = differences(painted, await pixelsOf(page, '.motion-canvas { opacity: 0 }'));
+    await page.evaluate(() => window.painter.dispatchEvent(new Event('error')));
+    await expect(page.locator('.motion-canvas > canvas')).toHaveCount(0);
+    await expect(page.locator('.msg').first()).toBeVisible();
+    const wrong = differences(painted, await pixelsOf(page));
+    expect(inked).toHaveLength(2);
+    for (const [area, count] of inked.entries()) expect(wrong[area]).toBeLessThan(count / 100);
+    await page.context().close();
+  });
+
+test('a moving message can be clicked', async ({ browser }) => {
+  const page = await openHeld(browser, 'append');
+  const centerOf = (selector: string) =>
+    page
+      .locator(selector)
+      .first()
+      .evaluate((disc) => {
+        const { x, y, width } = disc.getBoundingClientRect();
+        return { x: x + width / 2, y: y + width / 2 };
+      });
+  const [from, to] = [await centerOf('.role-leader .disc'), await centerOf('.role-follower .disc')];
+  const message = page.locator('[data-hit="message"]');
+  let step = 0;
+  await expect(async () => {
+    const share = (step++ % 12) / 12;
+    await page.mouse.move(from.x + share * (to.x - from.x), from.y + share * (to.y - from.y));
+    await message.first().click({ timeout: 500 });
+  }).toPass({ intervals: [0], timeout: 60_000 });
+  await expect(page.getByRole('region', { name: 'Selected message' })).toContainText('MsgApp');
+  await page.context().close();
+});
