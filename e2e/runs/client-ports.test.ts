@@ -49,7 +49,9 @@ async function npmStart(...args: readonly string[]): Promise<string> {
   };
   let printed = '';
   child.stdout.on('data', (part: Buffer) => (printed += part.toString()));
-  await expect.poll(() => printed, { timeout: 60_000 }).toMatch(/\nhttp:\S+\n$/);
+  // It first compiles the engine, which takes over a minute on a busy machine.
+  test.slow();
+  await expect.poll(() => printed, { timeout: 300_000 }).toMatch(/\nhttp:\S+\n$/);
   return printed.trim().split('\n').at(-1) ?? '';
 }
 
