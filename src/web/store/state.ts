@@ -388,6 +388,5 @@ export function initialPlaygroundState(
   };
 }
 
-/** Returns whether the first election is over, so that optional work cannot delay it. */
-export const isPastStartup = ({ frame }: PlaygroundState): boolean =>
-  frame !== undefined && (frame.headline.type === 'leader' || frame.now > 1_000_000);
+/** Returns whether the first election has had its time, so that optional work may start. */
+export const isPastStartup = ({ frame }: PlaygroundState): boolean => (frame?.now ?? 0) > 1_000_000;
