@@ -36,6 +36,7 @@ function holdAt(kind: string): void {
   const watch = ({ data }: MessageEvent<ComlinkMessage | null>): void => {
     const frame = data?.argumentList?.[0]?.value?.frame;
     if (!frame?.rate || !frame.messages.some((message) => message.kind === kind)) return;
+    if (isHeld) throw new Error('a frame arrived during the hold');
     isHeld = true;
     let wall = performance.now();
     performance.now = () => wall;
@@ -45,10 +46,11 @@ function holdAt(kind: string): void {
     });
   };
   const port = MessagePort.prototype;
-  const [start, post] = [Reflect.get(port, 'start'), Reflect.get(port, 'postMessage')];
-  port.start = function (this: MessagePort) {
-    this.addEventListener('message', watch);
-    start.call(this);
+  const [listen, post] = [Reflect.get(port, 'addEventListener'), Reflect.get(port, 'postMessage')];
+  // The page answers in its own listener, so this one must come first.
+  port.addEventListener = function (this: MessagePort, ...args: unknown[]) {
+    Reflect.apply(listen, this, ['message', watch]);
+    Reflect.apply(listen, this, args);
   };
   port.postMessage = function (this: MessagePort, ...args: [ComlinkMessage | null]) {
     if (!isHeld || args[0]?.type !== 'RAW') Reflect.apply(post, this, args);
@@ -71,6 +73,7 @@ const untilPainted = (): Promise<void> =>
 async function openHeld(browser: Browser, kind: string, options: BrowserContextOptions = {}) {
   const context = await browser.newContext({ reducedMotion: 'no-preference', ...options });
   const page = await context.newPage();
+  page.on('pageerror', (error) => expect.soft(error).toBeUndefined());
   await page.addInitScript(holdAt, kind);
   await page.goto(`./#${LINK}`);
   await expect(page.locator('.timeline-slider[aria-valuetext^="2.50"]')).toBeVisible({
