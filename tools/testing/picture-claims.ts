@@ -15,7 +15,7 @@ import { playPanelRun } from '../claims/check-panel-run.ts';
 import { checkChaosRun, checkUserRun } from '../claims/check-random-run.ts';
 import { Verdicts } from '../claims/checks.ts';
 import { readPlayFiles } from '../docs/content-problems.ts';
-import { checkRandomAttempts, Findings, loadPuzzle } from './puzzle-claims/check-attempt.ts';
+import { checkRandomAttempts, Findings, loadPuzzle } from '../claims/puzzles/check-attempt.ts';
 
 const CHAOS_MICROS = 6_000_000;
 const USER_ACTIONS = 14;

@@ -83,5 +83,5 @@ export const SLOW_TESTS: readonly string[] = [
   'tools/lint/docs.test.ts',
   'tools/testing/file-fuzz.test.ts',
   'tools/vite/catalogs.test.ts',
-  'tools/testing/puzzle-claims/puzzle-claims.test.ts',
+  'tools/claims/puzzles/puzzle-claims.test.ts',
 ];
