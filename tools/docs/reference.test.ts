@@ -8,6 +8,8 @@ import { parseSketch } from '#analysis/reachability/read-sketch.ts';
 import { BROKEN_RULES } from '#base/broken-rule.ts';
 import { DECISIONS } from '#base/manual-action.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { OPTIONS } from '#node/cli/playground/arguments.ts';
+import { SUBCOMMANDS } from '#node/cli/subcommand-table.ts';
 import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
@@ -60,6 +62,27 @@ describe('generated regions', () => {
       `before\n<!-- generated: a -->\n\n${content}\n\n<!-- end generated -->\nafter\n`;
     expect(fillRegions(page('stale'), { a: 'costs $1' })).toBe(page('costs $1'));
     expect(() => fillRegions(page('stale'), {})).toThrow('Unknown region "a"');
+  });
+});
+
+describe('cli.md', () => {
+  const sections = readPage('cli.md').split(/^## /m);
+
+  /** Returns the flags of a parser that the text blocks in its own section do not list. */
+  function missingFlags(region: string, options: object): string[] {
+    const listed = sections
+      .filter((section) => regionNames(section).includes(region))
+      .flatMap((section) => codeBlocks(section, 'text'))
+      .flatMap((block) => captures(block, /--([\w-]+)/g));
+    return Object.keys(options).filter((flag) => !listed.includes(flag));
+  }
+
+  it('lists every flag of etcd-playground', () => {
+    expect(missingFlags('cli-help', OPTIONS)).toEqual([]);
+  });
+
+  it.each(SUBCOMMANDS)('lists every flag of $name', async ({ name, load }) => {
+    expect(missingFlags(`${name}-help`, (await load()).options)).toEqual([]);
   });
 });
 

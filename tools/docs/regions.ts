@@ -1,8 +1,11 @@
 /** The parts of the reference that are generated from the source. */
 
 import { CRASH_POINT_NAMES, type CrashPoint } from '#etcd/server/contract/crash-points.ts';
+import { USAGE } from '#node/cli/playground/arguments.ts';
+import { SUBCOMMANDS } from '#node/cli/subcommand-table.ts';
 import { TUTORIAL_SECTIONS } from '#node/tutorials/examples.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
+import { SHELL_HELP } from '#terminal/shell/commands/shell-help.ts';
 import { english } from '#i18n/en/page.ts';
 import { commandLabel, COMMANDS, PAGE_COMMANDS } from '#web/shared/commands/page-commands.ts';
 
@@ -38,6 +41,7 @@ const CRASH_POINT_PLACES: Readonly<Record<CrashPoint, string>> = {
 };
 
 const code = (text: string): string => `\`${text}\``;
+const codeBlock = (text: string): string => `\`\`\`text\n${text.trimEnd()}\n\`\`\``;
 const wrap = (text: string): string => text.replaceAll(/(.{1,100})(?: |$)/g, '$1\n').trimEnd();
 
 type Row = readonly [string, string];
@@ -74,9 +78,19 @@ function tutorialResults(): string {
   );
 }
 
+const subcommandHelp = await Promise.all(
+  SUBCOMMANDS.map(async ({ name, load }): Promise<Row> => [
+    `${name}-help`,
+    codeBlock((await load()).help),
+  ]),
+);
+
 export const REGIONS: Regions = {
+  'cli-help': codeBlock(USAGE),
+  ...Object.fromEntries(subcommandHelp),
   'crash-points': crashPoints(),
   'event-kinds': wrap(EVENT_KINDS.map(code).join(', ')),
+  'shell-help': codeBlock(SHELL_HELP),
   shortcuts: shortcuts(),
   'tutorial-results': tutorialResults(),
 };

@@ -30,8 +30,10 @@ interface SubcommandDefinition<O extends Options> {
   readonly onUsageError?: (message: string, args: readonly string[]) => void;
 }
 
-/** Runs a subcommand with the arguments after its name, and returns the exit code. */
-export type Subcommand = (args: readonly string[]) => Promise<number>;
+export interface Subcommand extends Pick<SubcommandDefinition<Options>, 'options' | 'help'> {
+  /** Runs with the arguments after the subcommand's name, and returns the exit code. */
+  (args: readonly string[]): Promise<number>;
+}
 
 /** Rewrites `--trace -x` as `--trace=-x`, because `parseArgs` refuses the first form. */
 function withAttachedValues(options: Options, args: readonly string[]): string[] {
@@ -68,7 +70,7 @@ export function defineSubcommand<const O extends Options>(
   definition: SubcommandDefinition<O>,
 ): Subcommand {
   const { name, options, help, run, onUsageError } = definition;
-  return async (args) => {
+  const parseAndRun = async (args: readonly string[]): Promise<number> => {
     const end = args.includes('--') ? args.indexOf('--') : args.length;
     const own = args.slice(0, end);
     if (own.includes('--help') || own.includes('-h')) {
@@ -87,6 +89,7 @@ export function defineSubcommand<const O extends Options>(
       return 2;
     }
   };
+  return Object.assign(parseAndRun, { options, help });
 }
 
 /** Returns what to type to run a subcommand: its npm script if `running` was started by one. */

@@ -97,7 +97,7 @@ const SITE = {
 } as const;
 /** Loopback addresses. */
 const LOCAL = ['127.0.0.1', 'localhost', '::1'];
-const OPTIONS = {
+export const OPTIONS = {
   headless: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean' },
