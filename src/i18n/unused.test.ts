@@ -1,8 +1,9 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { englishNewCluster } from '#i18n/en/new-cluster.ts';
 import { english } from '#i18n/en/page.ts';
 import { englishShareDialog } from '#i18n/en/share-dialog.ts';
+import { listTree } from '#node/files/list-folder.ts';
 
 /** Returns all keys in a catalog, including group keys. */
 const namesOf = (messages: object): readonly string[] =>
@@ -12,7 +13,7 @@ const namesOf = (messages: object): readonly string[] =>
   ]);
 
 it('every message key is referenced in the source', () => {
-  const files = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter(
+  const files = listTree('src').filter(
     (file) =>
       /\.tsx?$/.test(file) && !/i18n[\\/].*[\\/]|\b(?:en|zh-CN)\b|unused\.test\.ts$/.test(file),
   );

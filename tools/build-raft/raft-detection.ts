@@ -10,11 +10,12 @@
  * - `rates`: the share of N runs of each test that catches each bug, for choosing default seeds.
  * - `goals`: the share of N runs in which each test reaches its goals, and its calls per run.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { runTest, type RaftTest, type TestRun } from '#analysis/build-raft/suite/raft-test.ts';
 import { nativeProgram } from '#analysis/build-raft/testing/native-program.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 import type { Program } from '#protocol/build-raft/handler.ts';
 import { DEFAULT_BASE_SEED } from '#protocol/build-raft/verdict.ts';
 import { loadProgram } from '#runtime/build-raft/load-program.ts';
@@ -66,7 +67,7 @@ function reportBug({ name, step, program }: KnownBug): void {
 
 /** A file's name may start with the step that must catch it, as in `step3-`. */
 const bugsIn = (folder: string): KnownBug[] =>
-  readdirSync(folder).map((name) => ({
+  listFolder(folder).map((name) => ({
     name,
     step: Number(/^step(\d)/.exec(name)?.[1] ?? 7),
     program: nativeProgram(readFileSync(join(folder, name), 'utf8')),

@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { chineseApiDocs } from '#i18n/zh-CN/build-raft/api-docs.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 import type { LanguageService } from '#protocol/build-raft/language.ts';
 import { STAGES } from '#web/features/build-raft/saved/saved-work.ts';
 import { codeFromTemplate } from '#web/features/build-raft/steps/code-template.ts';
@@ -25,7 +26,7 @@ describe('the language service', FULL_RUN_ONLY, () => {
     ({ languageService: service } = await import('./raft-language.ts'));
   });
 
-  it.each(readdirSync(CORRECT))('has no warnings for the correct solution %s', (name) => {
+  it.each(listFolder(CORRECT))('has no warnings for the correct solution %s', (name) => {
     expect(service.warnings(readFileSync(`${CORRECT}/${name}`, 'utf8'))).toEqual([]);
   });
 

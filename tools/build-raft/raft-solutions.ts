@@ -1,6 +1,7 @@
 /** The Build Raft solutions that the checker must never fail. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { nativeProgram } from '#analysis/build-raft/testing/native-program.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 import type { Program } from '#protocol/build-raft/handler.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 
@@ -14,7 +15,7 @@ interface KnownSolution {
 
 export const SOLUTIONS: readonly KnownSolution[] = ['correct', 'partial'].flatMap((kind) => {
   const folder = new URL(`../../testdata/build-raft/${kind}/`, import.meta.url);
-  return readdirSync(folder)
+  return listFolder(folder)
     .sort()
     .map((name) => {
       const source = readFileSync(new URL(name, folder), 'utf8');

@@ -1,11 +1,12 @@
 /** Checks the examples' promises, and that the generated lists are up to date. */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { BREAK_RECIPES } from '#analysis/chaos/break-recipes.ts';
 import { ViolationMonitor } from '#analysis/checker/live/violation-monitor.ts';
 import { sampleEvery } from '#base/testing/sampling.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 import { EXPERIMENT_IDS, type ExampleSummary } from '#protocol/examples.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
@@ -43,8 +44,8 @@ describe('the generated lists (to update them, run npm run docs)', () => {
   it('have every example', () => {
     expect(Object.keys(examples)).toEqual(EXAMPLE_IDS);
     const files = (ids: readonly string[]) => ids.map((id) => `${id}.play`).sort();
-    expect(readdirSync('content/scenarios').sort()).toEqual(files(SCENARIO_IDS));
-    expect(readdirSync('content/experiments').sort()).toEqual(files(EXPERIMENT_IDS));
+    expect(listFolder('content/scenarios').sort()).toEqual(files(SCENARIO_IDS));
+    expect(listFolder('content/experiments').sort()).toEqual(files(EXPERIMENT_IDS));
   });
 
   it('give every example a different picture', () => {

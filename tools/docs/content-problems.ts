@@ -1,8 +1,9 @@
 /** Finds lessons and lectures that do not play. Editorial rules are left to the tests. */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 
+import { listTree } from '#node/files/list-folder.ts';
 import { namedScenes, type Lecture, type Scene } from '#protocol/course/lecture.ts';
 import { isCourseLesson, RENAMED_LESSONS } from '#protocol/course/outline.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
@@ -15,9 +16,9 @@ const ROOT = new URL('../../', import.meta.url);
 /** Maps the path of each `.play` file in `content` to its text. */
 export const readPlayFiles = (): ReadonlyMap<string, string> =>
   new Map(
-    readdirSync(new URL('content', ROOT), { recursive: true, encoding: 'utf8' })
+    listTree(new URL('content', ROOT))
       .filter((path) => path.endsWith('.play'))
-      .map((path) => `content/${path.replaceAll('\\', '/')}`)
+      .map((path) => `content/${path}`)
       .map((path) => [path, readFileSync(new URL(path, ROOT), 'utf8')]),
   );
 

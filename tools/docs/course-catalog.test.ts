@@ -1,9 +1,10 @@
 /** Checks content/course.json against the lesson files and the generated lists. */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
+import { listTree } from '#node/files/list-folder.ts';
 import { readTranslation } from '#protocol/lesson-text.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 
@@ -95,7 +96,7 @@ it('estimates reading time without the explanations of wrong answers', () => {
 });
 
 describe('translation files', () => {
-  const files = readdirSync('content', { recursive: true, encoding: 'utf8' });
+  const files = listTree('content');
 
   /** Returns the originals in a translation file that its source no longer contains. */
   function staleTexts(name: string, translation: string): readonly string[] {

@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import * as v from 'valibot';
 
+import { listFolder } from '#node/files/list-folder.ts';
 import type { CourseCatalog, CourseLesson, CourseOutline } from '#protocol/course/catalog.ts';
 import type { Lecture } from '#protocol/course/lecture.ts';
 import { translationsIn, withTranslations, type LessonText } from '#protocol/lesson-text.ts';
@@ -77,7 +78,7 @@ export function readCourseLesson(name: string): Lesson | undefined {
 
 /** Returns the IDs of the lesson files. */
 export const lessonFileNames = (): readonly string[] =>
-  readdirSync(LESSONS).flatMap((file) => /^(.+)\.play$/.exec(file)?.[1] ?? []);
+  listFolder(LESSONS).flatMap((file) => /^(.+)\.play$/.exec(file)?.[1] ?? []);
 
 function summarizeLesson(name: string): readonly CourseLesson[] {
   const lesson = readCourseLesson(name);
@@ -165,7 +166,7 @@ export function parseLecture(file: string, json: string): Lecture {
 }
 
 export const readLectures = (): readonly Lecture[] =>
-  readdirSync(LECTURES)
+  listFolder(LECTURES)
     .filter((file) => file.endsWith('.json'))
     .toSorted()
     .map((file) => parseLecture(file, readFileSync(new URL(file, LECTURES), 'utf8')));

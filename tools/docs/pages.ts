@@ -1,6 +1,8 @@
 /** Reads the reference pages and fills their generated regions. */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+
+import { listFolder } from '../../src/node/files/list-folder.ts';
 
 export const REFERENCE_FOLDER = new URL('../../docs/reference/', import.meta.url);
 
@@ -10,7 +12,7 @@ export type Regions = Readonly<Record<string, string>>;
 const REGION = /^<!-- generated: ([\w-]+) -->\n[\s\S]*?^<!-- end generated -->$/gm;
 
 export const referencePages = (): string[] =>
-  readdirSync(REFERENCE_FOLDER).filter((name) => name.endsWith('.md'));
+  listFolder(REFERENCE_FOLDER).filter((name) => name.endsWith('.md'));
 
 export const readPage = (name: string): string =>
   readFileSync(new URL(name, REFERENCE_FOLDER), 'utf8').replaceAll('\r\n', '\n');

@@ -1,6 +1,8 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 
 import { expect, it } from 'vitest';
+
+import { listFolder } from '#node/files/list-folder.ts';
 
 import { OUTLINE } from './course-catalog.ts';
 import { PUZZLE_CATALOG, puzzleCatalog } from './puzzle-catalog.ts';
@@ -15,7 +17,7 @@ it('is up to date (npm run docs)', () => {
 
 it('lists every puzzle file once', () => {
   expect([...catalog.map(({ id }) => `${id}.puzzle`), 'order.json'].toSorted()).toEqual(
-    readdirSync(new URL('content/puzzles', ROOT)).toSorted(),
+    listFolder(new URL('content/puzzles', ROOT)).toSorted(),
   );
 });
 

@@ -1,10 +1,12 @@
 /** Checks that the Chinese catalogs, lessons and README use consistent terminology. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+
+import { listTree } from '#node/files/list-folder.ts';
 
 const ROOT = new URL('../../', import.meta.url);
 const under = (folder: string, name: RegExp): readonly string[] =>
-  readdirSync(new URL(folder, ROOT), { recursive: true, encoding: 'utf8' })
+  listTree(new URL(folder, ROOT))
     .filter((path) => name.test(path))
     .map((path) => `${folder}/${path}`);
 

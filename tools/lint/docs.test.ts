@@ -9,10 +9,11 @@
  * - `play` is a scenario or lesson file.
  * - `sh` is for the reader's own shell, and is not run.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { sampleEvery } from '#base/testing/sampling.ts';
+import { listTree } from '#node/files/list-folder.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { isLesson } from '#runtime/lessons/lesson-lines.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
@@ -29,9 +30,9 @@ const read = (path: string | URL): string => readFileSync(new URL(path, ROOT), '
 const all = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].map((match) => match[1] ?? '');
 
-const PAGES = readdirSync(new URL('docs', ROOT), { recursive: true, encoding: 'utf8' })
+const PAGES = listTree(new URL('docs', ROOT))
   .filter((path) => path.endsWith('.md'))
-  .map((path) => `docs/${path.replaceAll('\\', '/')}`);
+  .map((path) => `docs/${path}`);
 const DOCUMENTS = ['README.md', 'testdata/README.md', ...PAGES];
 const TUTORIALS = ['README.md', ...PAGES.filter((path) => path.startsWith('docs/guide/'))];
 

@@ -1,8 +1,9 @@
 /** Checks that the imports in `src` follow the architecture that the documentation describes. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { listTree } from '#node/files/list-folder.ts';
 import { DETERMINISTIC_MODULES, moduleOf, MODULES } from '../modules.mjs';
 
 const ROOT = new URL('../../', import.meta.url);
@@ -21,10 +22,7 @@ const referencesOf = (name: string): readonly string[] =>
   tsconfig(`src/${name}/tsconfig.json`).references.map(({ path }) => posix.join(name, path));
 const groupOf = (path: string): string => path.split('/')[0] ?? '';
 
-const filesIn = (folder: string): string[] =>
-  readdirSync(new URL(folder, ROOT), { recursive: true, encoding: 'utf8' }).map((path) =>
-    path.replaceAll('\\', '/'),
-  );
+const filesIn = (folder: string): string[] => listTree(new URL(folder, ROOT));
 const FILES = filesIn('src');
 
 /** Includes type-only and dynamic imports, which oxlint's rule against cycles lets through. */

@@ -2,16 +2,16 @@
  * Catches code and file names that work on Linux but break on Windows, on macOS, or in a path with
  * spaces.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 
+import { listTree } from '#node/files/list-folder.ts';
+
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const FILES = ['src', 'content', 'e2e', 'tools', 'docs', 'public'].flatMap((top) =>
-  readdirSync(join(ROOT, top), { recursive: true, encoding: 'utf8' }).map(
-    (path) => `${top}/${path.replaceAll('\\', '/')}`,
-  ),
+  listTree(join(ROOT, top)).map((path) => `${top}/${path}`),
 );
 const SOURCES = FILES.filter((path) => /\.(?:tsx?|mjs)$/.test(path)).map((path) => ({
   path,

@@ -1,12 +1,12 @@
 /** Keeps the screenshot baselines few and small, because a clone downloads every version. */
-import { readdirSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { expect, it } from 'vitest';
+
+import { listTree } from '#node/files/list-folder.ts';
 import { SCREENSHOTS } from '../../e2e/visual/screenshots.ts';
 
 const FOLDER = new URL('../../e2e/visual/baselines/screenshots/', import.meta.url);
-const FILES = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
-  .filter((path) => path.endsWith('.png'))
-  .map((path) => path.replaceAll('\\', '/'));
+const FILES = listTree(FOLDER).filter((path) => path.endsWith('.png'));
 
 it('has exactly the listed screenshots', () => {
   const names = FILES.map((path) => path.slice(path.indexOf('/') + 1, -'.png'.length));

@@ -1,10 +1,11 @@
 /** Checks that stylesheets are imported where they are needed, and keep to the design scales. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { listTree } from '#node/files/list-folder.ts';
 import { BREAKPOINTS } from '#web/shared/styles/breakpoints.ts';
 
-const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
-  .map((path) => `src/${path.replaceAll('\\', '/')}`)
+const files = listTree('src')
+  .map((path) => `src/${path}`)
   .filter((path) => /\.(?:css|tsx?)$/.test(path) && !/\.test\./.test(path));
 const texts = new Map(files.map((path) => [path, readFileSync(path, 'utf8')] as const));
 const textOf = (path: string): string => texts.get(path) ?? '';

@@ -1,14 +1,14 @@
 /** Checks that files mentioned in docs and comments exist. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+
+import { listFolder, listTree } from '#node/files/list-folder.ts';
 
 const ROOT = new URL('../../', import.meta.url);
 const FILES = [
-  ...readdirSync(ROOT),
+  ...listFolder(ROOT),
   ...['src', 'content', 'e2e', 'tools', 'docs', 'examples', 'testdata/build-raft'].flatMap((top) =>
-    readdirSync(new URL(top, ROOT), { recursive: true, encoding: 'utf8' }).map(
-      (path) => `${top}/${path.replaceAll('\\', '/')}`,
-    ),
+    listTree(new URL(top, ROOT)).map((path) => `${top}/${path}`),
   ),
 ];
 const CODE = FILES.filter(

@@ -1,5 +1,6 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { listFolder } from '#node/files/list-folder.ts';
 import type { DocumentNode } from '#web/features/docs/document-tree.ts';
 import { formatRoute } from '#web/store/navigation/route.ts';
 import { renderDocs } from './docs-render.ts';
@@ -82,7 +83,7 @@ it('the Docs page includes every page of the guide and the reference', () => {
   const groups = renderDocs({ read: (file) => readFileSync(file, 'utf8'), exists: existsSync });
   const listed = groups.flatMap(({ documents }) => documents.map(({ path }) => `${path}.md`));
   const present = ['guide', 'reference'].flatMap((folder) =>
-    readdirSync(`docs/${folder}`).map((name) => `${folder}/${name}`),
+    listFolder(`docs/${folder}`).map((name) => `${folder}/${name}`),
   );
   expect(listed.toSorted()).toEqual(present.toSorted());
 });

@@ -1,8 +1,10 @@
 /** Finds the language folders, and adds their text to the notices that need no JavaScript. */
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import type { Plugin } from 'vite';
+
+import { listFolder } from '../../src/node/files/list-folder.ts';
 
 const I18N = new URL('../../src/i18n/', import.meta.url);
 
@@ -12,10 +14,10 @@ const LOCALE_FILE = v.strictObject({
   notices: v.optional(v.record(v.string(), v.string()), {}),
 });
 
-const fileCount = (tag: string): number => readdirSync(new URL(tag, I18N)).length;
+const fileCount = (tag: string): number => listFolder(new URL(tag, I18N)).length;
 
 /** Every language other than English. The language button offers the most complete one first. */
-export const TRANSLATED_LOCALES = readdirSync(I18N)
+export const TRANSLATED_LOCALES = listFolder(I18N)
   .toSorted()
   .flatMap((tag) => {
     const file = new URL(`${tag}/locale.json`, I18N);

@@ -1,11 +1,12 @@
 /** Checks that the diagnosis and the incident analysis agree on who logged each line. */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { causesOf, diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
 import { capnslog, zap } from '#analysis/diagnose/testing/timed-lines.ts';
 import { analyzeAll } from '#analysis/incident/testing/analyze-all.ts';
 import { utf8 } from '#base/bytes.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 
 const read = (path: string) => readFileSync(`testdata/${path}`, 'utf8');
 const report = (name: string) => read(`diagnose/reports/${name}.log`);
@@ -15,7 +16,7 @@ const eventsOf = (text: string) =>
   incidentOf(text).events.map(({ what, member }) => `${what} ${member}`);
 
 const linesIn = (folder: string) =>
-  readdirSync(`testdata/${folder}`)
+  listFolder(`testdata/${folder}`)
     .filter((name) => name.endsWith('.log'))
     .flatMap((name) => read(`${folder}/${name}`).trimEnd().split('\n'));
 

@@ -1,16 +1,17 @@
 /** Checks every case in `testdata/diagnose`. Its README explains the columns. */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
 import { filesAt } from '#analysis/diagnose/testing/recordings.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 
 const FOLDER = 'testdata/diagnose';
 
 const causes = (cell = '-') => (cell === '-' ? [] : cell.split(','));
 
-const REPORT_TABLES = readdirSync(`${FOLDER}/reports`)
+const REPORT_TABLES = listFolder(`${FOLDER}/reports`)
   .filter((name) => name.endsWith('.tsv'))
   .map((name) => `reports/${name}`);
 

@@ -4,7 +4,7 @@
  * key, count and revision must match, as must the final backend hash.
  */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
 import { leaseId } from '#base/brand.ts';
@@ -17,6 +17,7 @@ import { MvccStore } from '#etcd/mvcc/store.ts';
 import type { WriteTxn } from '#etcd/mvcc/write-txn.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 import { finish } from '#base/work.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 
 const FOLDER = new URL('../../../testdata/etcd/random/', import.meta.url);
 
@@ -234,7 +235,7 @@ class Replay {
 }
 
 const files = nonEmpty(
-  readdirSync(FOLDER).filter((f) => f.endsWith('.jsonl')),
+  listFolder(FOLDER).filter((f) => f.endsWith('.jsonl')),
   'recorded requests',
 );
 for (const file of files) {

@@ -3,7 +3,7 @@
  * (`testdata/etcd/random`).
  */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { sampleEvery } from '#base/testing/sampling.ts';
@@ -13,10 +13,11 @@ import { messageToJson } from '#etcd/api/json/encode.ts';
 import { errorBody, gatewayMethod } from '#etcd/api/json/gateway.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 
 const FOLDER = resolve(import.meta.dirname, '../../../testdata/etcd/random');
 const FILES = nonEmpty(
-  readdirSync(FOLDER).filter((name) => name.endsWith('.jsonl')),
+  listFolder(FOLDER).filter((name) => name.endsWith('.jsonl')),
   'recorded requests',
 );
 

@@ -1,9 +1,10 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { concatBytes, fromUtf8 } from '#base/bytes.ts';
 import { NO_EVENT } from '#base/brand.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 
 const FOLDER = new URL('../../../testdata/responses/', import.meta.url);
 /** Recordings spell out the method and full path of anything but a gateway POST. */
@@ -34,7 +35,7 @@ function replayRequest(c: TestCluster, request: string, tokens: Map<string, stri
 }
 
 describe('a single member matches responses recorded from 3.4.23', () => {
-  it.each(nonEmpty(readdirSync(FOLDER), 'recordings'))('%s', (file) => {
+  it.each(nonEmpty(listFolder(FOLDER), 'recordings'))('%s', (file) => {
     const c = new TestCluster({ nodes: 1, config: { profile: '3.4.23' } }).boot();
     const tokens = new Map<string, string>();
     const exchanges = readFileSync(new URL(file, FOLDER), 'utf8')

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { englishData } from '#i18n/en/data.ts';
 import { english } from '#i18n/en/page.ts';
@@ -9,6 +9,7 @@ import { namespaces } from '#i18n/registry/namespaces.ts';
 import { showLanguage, shownMessages, shownTranslation } from '#web/store/shown-language.ts';
 import { loadMessages } from '#i18n/registry/translations.ts';
 import { TRANSLATION_FILES } from '#i18n/translation-files.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 import { readPreferences } from '#web/store/saved/preferences.ts';
 
 const messages = { header: { share: 'Partager' } };
@@ -95,12 +96,12 @@ describe('a newly registered language', () => {
 
 describe('language folders', () => {
   const namesIn = (tag: string): string[] =>
-    readdirSync(`src/i18n/${tag}`).flatMap((file) => /^([\w-]+)\.ts$/.exec(file)?.[1] ?? []);
+    listFolder(`src/i18n/${tag}`).flatMap((file) => /^([\w-]+)\.ts$/.exec(file)?.[1] ?? []);
 
   beforeAll(() => Promise.all(namesIn('en').map((name) => import(`../en/${name}.ts`))));
 
   it('are all registered (to fix, run npm run docs)', () => {
-    const tags = readdirSync('src/i18n').filter((tag) => existsSync(`src/i18n/${tag}/page.ts`));
+    const tags = listFolder('src/i18n').filter((tag) => existsSync(`src/i18n/${tag}/page.ts`));
     expect(LOCALES.map(({ tag }) => tag).toSorted()).toEqual(tags.toSorted());
   });
 

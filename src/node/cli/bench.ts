@@ -4,10 +4,10 @@
  * exports `rows` is a benchmark and needs no registration.
  */
 import { fork } from 'node:child_process';
-import { readdirSync } from 'node:fs';
 import { cpus, platform, release } from 'node:os';
 import { errorMessage } from '#base/error-message.ts';
 import type { Row } from '#node/bench/measure/bench-row.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 
 const FOLDER = new URL('../bench/', import.meta.url);
 const RUNNER = new URL('measure/bench-process.ts', FOLDER);
@@ -17,7 +17,7 @@ const ALIASES: Readonly<Record<string, string>> = { browser: 'page', 'first-scre
 
 /** Returns the sorted names of all benchmarks. */
 function benchNames(): string[] {
-  return readdirSync(FOLDER)
+  return listFolder(FOLDER)
     .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts'))
     .map((file) => file.slice(0, -'.ts'.length))
     .concat(Object.keys(ALIASES))

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { fromUtf8 } from '#base/bytes.ts';
@@ -7,10 +7,11 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 
 const FOLDER = new URL('../../../testdata/scenarios/', import.meta.url);
 const FILES = nonEmpty(
-  readdirSync(FOLDER).filter((file) => file.endsWith('.play')),
+  listFolder(FOLDER).filter((file) => file.endsWith('.play')),
   'scenarios',
 );
 

@@ -1,12 +1,13 @@
 /** The suite's measurements run solutions natively, which is valid only if the runs are equal. */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { runTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
 import { nativeProgram } from '#analysis/build-raft/testing/native-program.ts';
 import { assertDefined } from '#base/assert.ts';
 import { sampleEvery } from '#base/testing/sampling.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 import { loadProgram } from '#runtime/build-raft/load-program.ts';
 
 const FOLDER = new URL('../../../testdata/build-raft/correct/', import.meta.url);
@@ -16,7 +17,7 @@ const TEST = assertDefined(
   'test',
 );
 
-it.each(sampleEvery(4, readdirSync(FOLDER)))(
+it.each(sampleEvery(4, listFolder(FOLDER)))(
   '%s gives the same run in the sandbox as natively',
   async (file) => {
     const source = readFileSync(new URL(file, FOLDER), 'utf8');

@@ -1,8 +1,9 @@
 /** Runs each known etcd issue and checks that it produces the behavior it describes. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { sampleEvery } from '#base/testing/sampling.ts';
+import { listTree } from '#node/files/list-folder.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
@@ -21,9 +22,7 @@ const FORBIDDEN_OUTPUT: Readonly<Record<string, RegExp>> = { 'issue-18089': /DEL
 
 describe('known issues', () => {
   it('lists every file in the known-issues directory', () => {
-    const files = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).map((file) =>
-      file.replace('\\', '/'),
-    );
+    const files = listTree(FOLDER).map((file) => file.replace('\\', '/'));
     expect(files.toSorted()).toEqual(['fixed', ...KNOWN_ISSUE_IDS.map(knownIssueFile)].toSorted());
   });
 

@@ -1,5 +1,5 @@
 /** Runs the bundled lessons and checks that each run matches its questions, goals and claims. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { sampleEvery } from '#base/testing/sampling.ts';
@@ -19,10 +19,11 @@ import {
 } from '#node/cli/testing/course-files.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 import { readTranslation } from '#protocol/lesson-text.ts';
 
 const ROOT = new URL('../../../', import.meta.url);
-const RELEASED = nonEmpty(readdirSync(new URL('testdata/lessons', ROOT)), 'released lessons');
+const RELEASED = nonEmpty(listFolder(new URL('testdata/lessons', ROOT)), 'released lessons');
 
 function expectValid(lesson: Lesson, played: PlayedLesson): void {
   expect(played.problem).toBeUndefined();

@@ -1,9 +1,10 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { assertDefined, elementAt } from '#base/assert.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { createPrng } from '#base/prng.ts';
 import { sampleSize } from '#base/testing/sampling.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import type { ManualStep, Move } from '#protocol/manual-run.ts';
 import { formatMoves } from '#protocol/move-text.ts';
@@ -15,7 +16,7 @@ import { readPuzzle } from '#runtime/puzzles/read-puzzle.ts';
 import { movesOf, randomMove } from '#runtime/testing/manual-moves.ts';
 
 const FOLDER = new URL('../../../content/puzzles/', import.meta.url);
-const IDS = readdirSync(FOLDER).flatMap((name) => /^(.*)\.puzzle$/.exec(name)?.[1] ?? []);
+const IDS = listFolder(FOLDER).flatMap((name) => /^(.*)\.puzzle$/.exec(name)?.[1] ?? []);
 const sourceOf = (id: string): string => readFileSync(new URL(`${id}.puzzle`, FOLDER), 'utf8');
 
 function load(id: string): Puzzle {

@@ -1,10 +1,11 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, it } from 'vitest';
+import { listTree } from '#node/files/list-folder.ts';
 import { SIDE_PANEL_TABS } from '#web/store/side-panels.ts';
 
 it('has exactly one component for each side panel', () => {
-  const files = readdirSync('src/web/features', { recursive: true, encoding: 'utf8' });
+  const files = listTree('src/web/features');
   for (const id of SIDE_PANEL_TABS) {
     const name = `${id.charAt(0).toUpperCase()}${id.slice(1)}Tab`;
     const sources = files

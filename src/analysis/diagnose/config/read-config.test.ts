@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { findProblems } from '#analysis/diagnose/config/checks/table.ts';
@@ -15,6 +15,7 @@ import {
   type Files,
 } from '#analysis/diagnose/config/testing/sample-configs.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 
 const unit = (lines: string): string => `[Unit]\nDescription=etcd\n\n[Service]\n${lines}\n`;
 const wrapped = (line: string): string => line.replaceAll(' --', ' \\\n  --');
@@ -247,7 +248,7 @@ it.each([
 const EXCERPTS = 'testdata/diagnose/excerpts';
 
 it.each([
-  ...nonEmpty(readdirSync(EXCERPTS), 'excerpts').map((name) =>
+  ...nonEmpty(listFolder(EXCERPTS), 'excerpts').map((name) =>
     readFileSync(`${EXCERPTS}/${name}`, 'utf8'),
   ),
   `$ ${command('a')}\n2021-03-04 05:06:07.080910 C | etcdmain: no space left on device`,

@@ -1,10 +1,11 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
 import { envFile, read, type Files } from '#analysis/diagnose/config/testing/sample-configs.ts';
 import { configurationToScenario } from '#analysis/diagnose/config/to-scenario.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { isRunning } from '#base/process-status.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -14,7 +15,7 @@ const FOLDER = 'testdata/diagnose/configs';
 function sample(name: string): Files {
   const path = `${FOLDER}/${name}`;
   const paths = statSync(path).isDirectory()
-    ? readdirSync(path).map((one) => `${path}/${one}`)
+    ? listFolder(path).map((one) => `${path}/${one}`)
     : [path];
   return Object.fromEntries(paths.map((one) => [one, readFileSync(one, 'utf8')]));
 }
@@ -107,7 +108,7 @@ it.each(SAMPLES)('starts %s as %s', (name, names, settings, output) => {
 });
 
 it('covers every sample', () => {
-  expect(SAMPLES.map(([name]) => name).toSorted()).toEqual(readdirSync(FOLDER).toSorted());
+  expect(SAMPLES.map(([name]) => name).toSorted()).toEqual(listFolder(FOLDER).toSorted());
 });
 
 it.each<[string, string | Files]>([

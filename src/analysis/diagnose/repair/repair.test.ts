@@ -1,6 +1,6 @@
 /** Checks which platform and values the advice takes from the input. */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
@@ -11,13 +11,14 @@ import { markdownReport } from '#analysis/findings/markdown-report.ts';
 import { elementAt } from '#base/assert.ts';
 import { toPlainText } from '#base/text/text-span.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 
 const FOLDER = 'testdata/diagnose/advice';
 
 const read = (path: string) => readFileSync(`${FOLDER}/${path}`, 'utf8');
 const logsIn = (folder: string) =>
   Object.fromEntries(
-    readdirSync(`${FOLDER}/${folder}`).map((name) => [name, read(`${folder}/${name}`)]),
+    listFolder(`${FOLDER}/${folder}`).map((name) => [name, read(`${folder}/${name}`)]),
   );
 
 const findingsOf = (input: Parameters<typeof diagnoseText>[0]) => diagnoseText(input).findings;

@@ -1,6 +1,8 @@
 /** Loads the recorded inputs in `testdata/diagnose`. */
 
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
+
+import { listFolder } from '#node/files/list-folder.ts';
 
 export type Files = Readonly<Record<string, string>>;
 
@@ -8,7 +10,7 @@ export type Files = Readonly<Record<string, string>>;
 export function filesAt(input: string): Files {
   const path = `testdata/diagnose/${input}`;
   const paths = statSync(path).isDirectory()
-    ? readdirSync(path).map((name) => `${path}/${name}`)
+    ? listFolder(path).map((name) => `${path}/${name}`)
     : [path];
   return Object.fromEntries(paths.map((one) => [one, readFileSync(one, 'utf8')]));
 }

@@ -83,6 +83,15 @@ it.each(['', 'section/'])('grades a student whose name ends in .d, in "%s"', (se
   expect(skipped).toEqual(['api.d.ts', 'raft-api.d.ts'].map((name) => join(folder, section, name)));
 });
 
+it('skips a backup only if its original is beside it', () => {
+  const names = ['ann.ts', 'ann.ts~', '#ann.ts#', 'ann.ts.bak', 'bob.ts.bak'];
+  const folder = folderOf(Object.fromEntries(names.map((name) => [name, SOLUTION])));
+  expect(readSolutions([folder]).map(({ submission }) => submission)).toEqual([
+    'ann.ts',
+    'bob.ts.bak',
+  ]);
+});
+
 it('gives each misnamed solution a row in a section that has no other', () => {
   const folder = folderOf({ 'monday/bob.txt': SOLUTION, 'monday/cy.txt': SOLUTION });
   expect(readSolutions([folder])).toMatchObject([

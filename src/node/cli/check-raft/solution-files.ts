@@ -8,6 +8,7 @@ import { formatFileReadError } from '#base/files/read-error.ts';
 import { readText } from '#base/files/text.ts';
 import { shellWords } from '#node/cli/check-raft/shell-words.ts';
 import { invocationOf } from '#node/cli/subcommand.ts';
+import { isMetadata, originalOf } from '#node/files/list-folder.ts';
 
 const BYTES_MAX = 2 ** 20;
 const LISTED_NAMES_MAX = 5;
@@ -21,9 +22,9 @@ const COMMENT_LINE = /^\s*(?:\*|\/[*/])/;
 const FUNCTION_BODY = /\)(?:: ?\w+)?(?: ?=>)?\s*\{/;
 /** Reports and the files of tools, which may quote a solution without being one. */
 const QUOTES_CODE = /\.(?:md|tex|html?|pdf|map|diff|patch)$|~$/i;
-/** Hidden files, and the files that tools and operating systems add. */
+/** Hidden files, and the files that development tools add. */
 const IGNORED_NAME =
-  /^\.|^(?:node_modules|__MACOSX|__pycache__|Thumbs\.db|desktop\.ini|README\.md|LICENSE|(?:package|package-lock|tsconfig)\.json)$/;
+  /^\.|^(?:node_modules|__pycache__|README\.md|LICENSE|(?:package|package-lock|tsconfig)\.json)$/;
 
 export type Solution = {
   readonly file?: string;
@@ -104,8 +105,12 @@ function containsSolution(file: string): boolean {
 }
 
 /** The `.d` of a declaration file may also be a student's initial, so the content decides. */
-function whyIgnored(file: string, entry: Dirent): string | undefined {
-  if (IGNORED_NAME.test(entry.name)) return 'it is hidden, or belongs to a tool';
+function whyIgnored(file: string, entry: Dirent, all: readonly Dirent[]): string | undefined {
+  if (IGNORED_NAME.test(entry.name) || isMetadata(entry.name))
+    return 'it is hidden, or belongs to a tool';
+  const original = entry.isFile() ? originalOf(entry.name) : undefined;
+  // Without its original, a backup may be a student's only file.
+  if (all.some(({ name }) => name === original)) return 'it is a backup of another file';
   return entry.isFile() && DECLARATIONS_NAME.test(entry.name) && !containsSolution(file)
     ? 'it is a declaration file that implements no handlers'
     : undefined;
@@ -129,7 +134,7 @@ function inFolder(
   const entries: Dirent[] = [];
   for (const entry of all) {
     const file = join(folder, entry.name);
-    const reason = whyIgnored(file, entry);
+    const reason = whyIgnored(file, entry, all);
     if (reason === undefined) entries.push(entry);
     else onSkip?.(file, reason);
   }

@@ -1,12 +1,13 @@
 /** Reads the files, folders and standard input that the command line names. */
 
-import { createReadStream, readdirSync, readFileSync, statSync } from 'node:fs';
+import { createReadStream, readdirSync, readFileSync, statSync, type Dirent } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { getSystemErrorMap } from 'node:util';
 
 import type { LogFile } from '#analysis/logs/log-file.ts';
 import { formatFileReadError, LOG_BYTES_MAX } from '#base/files/read-error.ts';
 import { InputError } from '#node/cli/subcommand.ts';
+import { isMetadata } from '#node/files/list-folder.ts';
 
 export interface InputFile extends LogFile {
   /** A file that was only found in a folder is skipped if it is unusable. */
@@ -42,12 +43,16 @@ function readFile(name: string, isFromFolder: boolean): InputFile {
   return { name, bytes: new Uint8Array(readFileSync(name)), isFromFolder, modified };
 }
 
+/** Keeps backups, because the kubelet also runs a copy of a manifest. */
+const entriesOf = (folder: string): Dirent[] =>
+  readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !isMetadata(name));
+
 /** Lists a folder. If it has only subfolders, such as one for each member, lists those instead. */
 function listFolder(path: string): string[] {
-  const entries = readdirSync(path, { withFileTypes: true });
+  const entries = entriesOf(path);
   const names = entries.map(({ name }) => join(path, name));
   return entries.every((entry) => entry.isDirectory())
-    ? names.flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)))
+    ? names.flatMap((folder) => entriesOf(folder).map(({ name }) => join(folder, name)))
     : names;
 }
 

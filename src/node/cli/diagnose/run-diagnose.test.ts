@@ -105,6 +105,7 @@ it('reads a folder, and skips the files in it that are unusable', async () => {
 it('reads a folder that has one subfolder for each member', async () => {
   mkdirSync(join(folder, 'members', 'a'), { recursive: true });
   file('members/a/alarms.txt', ALARM);
+  file('members/.DS_Store', '\0');
   const { status, stdout } = await run(join(folder, 'members'));
   expect([status, findingLines(stdout).length]).toEqual([0, 1]);
 });

@@ -23,6 +23,7 @@ import {
   UsageError,
   type ParsedArguments,
 } from '#node/cli/subcommand.ts';
+import { isMetadata } from '#node/files/list-folder.ts';
 
 const HELP = `Usage: etcd-playground incident FILE… [--json | --explain | --scenario [--part N]] [--lang ID]
 
@@ -73,7 +74,7 @@ function filesOf(path: string): readonly InputFile[] {
   if (status === undefined) throw new InputError(`${path}: no such file`);
   if (!status.isDirectory()) return [{ file: path, isFound: false }];
   const names = readdirSync(path).filter(
-    (name) => LOG_NAME.test(name) && statSync(join(path, name)).isFile(),
+    (name) => LOG_NAME.test(name) && !isMetadata(name) && statSync(join(path, name)).isFile(),
   );
   if (names.length === 0) throw new InputError(`${path}: no log files in this folder`);
   return names.toSorted().map((name) => ({ file: join(path, name), isFound: true }));

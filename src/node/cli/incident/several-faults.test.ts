@@ -3,7 +3,7 @@
  * has the logs, the injected faults and the leaders that the members reported. The clusters ran on
  * one busy machine, with partitions created by a relay that held back traffic.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 
@@ -18,6 +18,7 @@ import { partStartTimes, partOf, reproduciblePart } from '#analysis/incident/par
 import { analyzeAll } from '#analysis/incident/testing/analyze-all.ts';
 import { englishIncident } from '#i18n/en/incident.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 
 const FOLDER = new URL('../../../../testdata/incidents/faults/', import.meta.url);
 
@@ -33,7 +34,7 @@ const UNSEEN: Readonly<Record<string, readonly string[]>> = {
   'majority-lost': ['freeze etcd-1', 'thaw etcd-1'],
 };
 
-describe.each(sampleEvery(4, nonEmpty(readdirSync(FOLDER), 'recordings').map(read)))(
+describe.each(sampleEvery(4, nonEmpty(listFolder(FOLDER), 'recordings').map(read)))(
   'the logs of $name',
   (recording) => {
     const incident = analyzeAll(plainLogs(recording));

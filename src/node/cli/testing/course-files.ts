@@ -1,8 +1,9 @@
 /** Reads the course's lessons for tests. */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 import { withTranslations } from '#protocol/lesson-text.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
@@ -10,7 +11,7 @@ import { readLesson } from '#runtime/lessons/read-lesson.ts';
 const FOLDER = new URL('../../../../content/lessons/', import.meta.url);
 
 export const COURSE_LESSONS: readonly string[] = nonEmpty(
-  readdirSync(FOLDER).flatMap((file) => /^(.+)\.play$/.exec(file)?.[1] ?? []),
+  listFolder(FOLDER).flatMap((file) => /^(.+)\.play$/.exec(file)?.[1] ?? []),
   'lessons',
 );
 

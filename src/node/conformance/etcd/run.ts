@@ -1,6 +1,6 @@
 /** `conformance etcd`: replays recorded sessions of real etcd against the simulated cluster. */
 
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { errorMessage } from '#base/error-message.ts';
 import {
@@ -23,6 +23,7 @@ import {
 import { diffLines } from '#node/conformance/raft/diff.ts';
 import type { ConformanceCount } from '#node/conformance/raft/run.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 
 /** Limits on the differences shown. Further failing steps are only counted. */
 const STEPS_SHOWN_MAX = 8;
@@ -37,7 +38,7 @@ const SIGNAL_MICROS = 400_000;
  */
 export function filesUnder(path: string, ending: string): string[] {
   if (!statSync(path).isDirectory()) return [path];
-  return readdirSync(path)
+  return listFolder(path)
     .sort()
     .flatMap((name) => {
       const inner = join(path, name);

@@ -1,8 +1,9 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runRaftConformance, runScript } from '#node/conformance/raft/run.ts';
 import { parseScript } from '#node/conformance/raft/script.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 
 const UPSTREAM = '../shared/conformance/raft';
 const OWN = 'src/etcd/raft/testdata';
@@ -71,7 +72,7 @@ describe('Raft conformance scripts', () => {
 
   it("covers every command and argument in this project's scripts", () => {
     const used = new Set<string>();
-    for (const name of readdirSync(OWN)) {
+    for (const name of listFolder(OWN)) {
       for (const { command, args } of parseScript(readFileSync(`${OWN}/${name}`, 'utf8'))) {
         used.add(command);
         for (const { key, hasValue } of args) if (hasValue) used.add(`${command} ${key}`);

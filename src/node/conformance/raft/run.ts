@@ -1,6 +1,6 @@
 /** Runs etcd-io/raft's data-driven scripts against our Raft implementation. */
 
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describeError } from '#base/error-message.ts';
 import { CONFCHANGE_COMMANDS, confChangeRunner } from '#node/conformance/raft/confchange-script.ts';
@@ -8,6 +8,7 @@ import { diffLines } from '#node/conformance/raft/diff.ts';
 import { interactionRunner } from '#node/conformance/raft/interaction-script.ts';
 import { QUORUM_COMMANDS, quorumRunner } from '#node/conformance/raft/quorum-script.ts';
 import { parseScript, UnknownCommandError, type Directive } from '#node/conformance/raft/script.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 
 /** Number of files that passed and failed. */
 export interface ConformanceCount {
@@ -18,7 +19,7 @@ export interface ConformanceCount {
 /** Returns the path itself if it is a file. Otherwise returns all `.txt` files below it, sorted. */
 function scriptsUnder(path: string): string[] {
   if (!statSync(path).isDirectory()) return [path];
-  const names = readdirSync(path).sort();
+  const names = listFolder(path).sort();
   return names.flatMap((name) => {
     const inner = join(path, name);
     if (statSync(inner).isDirectory()) return scriptsUnder(inner);

@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 
 type Input = string | Readonly<Record<string, string>>;
 
@@ -42,7 +43,7 @@ const elections = (from: number, count: number, extra = (_second: number) => '')
 
 const logsIn = (folder: string) =>
   Object.fromEntries(
-    readdirSync(folder)
+    listFolder(folder)
       .filter((file) => file.endsWith('.log'))
       .map((file) => [file, readFileSync(`${folder}/${file}`, 'utf8')]),
   );

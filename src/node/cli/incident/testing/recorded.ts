@@ -3,11 +3,12 @@
  * injected.
  */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 
 import type { LogFile } from '#analysis/logs/log-file.ts';
 import { utf8 } from '#base/bytes.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { listFolder } from '#node/files/list-folder.ts';
 
 const FOLDER = new URL('../../../../../testdata/real-logs/', import.meta.url);
 
@@ -36,7 +37,7 @@ function readRecording(name: string): Recording {
     'version' | 'members' | 'events'
   >;
   const files = nonEmpty(
-    readdirSync(folder).filter((file) => file.endsWith('.log')),
+    listFolder(folder).filter((file) => file.endsWith('.log')),
     `logs of ${name}`,
   );
   const logs = files.map((file) => ({
@@ -51,7 +52,7 @@ function readRecording(name: string): Recording {
  * incident.
  */
 export const recordings: readonly Recording[] = nonEmpty(
-  readdirSync(FOLDER).filter((name) => /^\d\d-/.test(name) && !name.includes('pasted')),
+  listFolder(FOLDER).filter((name) => /^\d\d-/.test(name) && !name.includes('pasted')),
   'recorded incidents',
 ).map(readRecording);
 

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename, extname } from 'node:path';
 import { expect, it } from 'vitest';
 import { nonEmpty } from '#base/testing/non-empty.ts';
@@ -6,6 +6,7 @@ import { COURSE_LESSONS } from '#protocol/course/outline.ts';
 import { courseTerms, findTerm } from '#web/features/course/glossary/course-terms.ts';
 import { messages as chineseEtcdTerms } from '#i18n/zh-CN/etcd-terms.ts';
 import { messages as chineseRaftTerms } from '#i18n/zh-CN/raft-terms.ts';
+import { listTree } from '#node/files/list-folder.ts';
 
 const english = courseTerms({});
 const chinese = courseTerms({ ...chineseRaftTerms, ...chineseEtcdTerms });
@@ -28,7 +29,7 @@ it('finds every term by its name in the lesson that teaches it', () => {
 });
 
 it('defines every bold term of the lessons and their translations', () => {
-  const files = readdirSync('content/lessons', { recursive: true, encoding: 'utf8' });
+  const files = listTree('content/lessons');
   const bold = files
     .filter(extname)
     .flatMap((file) =>
