@@ -1,6 +1,6 @@
 /**
  * Measures the built site (dist, built if missing) in Chromium. The name by which the benchmark is
- * run selects its rows: `page`, `browser` or `first-screen`.
+ * run selects its rows: `page`, `browser`, `first-screen` or `slow-device`.
  */
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -29,6 +29,7 @@ import {
   PAINT_VISITS,
   paintsAndClicks,
 } from '#node/bench/page/loading.ts';
+import { slowLine, slowVisits } from '#node/bench/page/slow-device.ts';
 
 const REPETITIONS = 5;
 const WRITERS = { clients: 100, valueBytes: 256, wallMillis: 2000 };
@@ -116,7 +117,8 @@ export async function rows(name: string): Promise<readonly Row[]> {
   const browser = await chromium.launch(CHROMIUM);
   const resources: { close(): Promise<void> }[] = [browser];
   const openSite = async (folder: string): Promise<Site> => {
-    const server = await serve({ configFile: false, build: { outDir: resolve(folder) } });
+    const plugins = name === 'slow-device' ? [slowLine(folder)] : [];
+    const server = await serve({ configFile: false, plugins, build: { outDir: resolve(folder) } });
     resources.push(server);
     return { browser, folder, address: addressOf(server), server: server.httpServer };
   };
@@ -124,6 +126,8 @@ export async function rows(name: string): Promise<readonly Row[]> {
     const site = await openSite('dist');
     if (name === 'browser') return await browserRows(site);
     if (name === 'first-screen') return await firstScreenRows(site, openSite);
+    if (name === 'slow-device')
+      return summarize('slow device', await repeat(REPETITIONS, () => slowVisits(site)));
     return await pageRows(site);
   } finally {
     for (const resource of resources) await resource.close();

@@ -13,7 +13,11 @@ const FOLDER = new URL('../bench/', import.meta.url);
 const RUNNER = new URL('measure/bench-process.ts', FOLDER);
 
 /** Further names of a benchmark, each of which selects different rows. */
-const ALIASES: Readonly<Record<string, string>> = { browser: 'page', 'first-screen': 'page' };
+const ALIASES: Readonly<Record<string, string>> = {
+  browser: 'page',
+  'first-screen': 'page',
+  'slow-device': 'page',
+};
 
 /** Returns the sorted names of all benchmarks. */
 function benchNames(): string[] {

@@ -3,7 +3,7 @@
  * toggle buttons instead of tabs, so that they can serve as a baseline.
  */
 import type { EventEmitter } from 'node:events';
-import type { Browser, Page } from '@playwright/test';
+import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import * as v from 'valibot';
 import { frameTimes, type FrameTimes } from '#node/bench/measure/frame-times.ts';
 
@@ -27,12 +27,16 @@ const WATCH_HEADLINE = `new MutationObserver((_, observer) => {
 }).observe(document, { subtree: true, childList: true, characterData: true })`;
 
 /** Opens a tab with an empty cache and no stored data. */
-export async function newPage(browser: Browser): Promise<Page> {
+export async function newPage(
+  browser: Browser,
+  options: BrowserContextOptions = {},
+): Promise<Page> {
   // The page's CSP would block evaluated strings.
   const context = await browser.newContext({
     viewport: { width: 1440, height: 900 },
     locale: 'en-US',
     bypassCSP: true,
+    ...options,
   });
   context.setDefaultTimeout(60_000);
   const page = await context.newPage();
