@@ -18,7 +18,10 @@ if (process.env['npm_package_resolved'] !== undefined || process.argv.includes('
     console.error(
       'The build tools are not installed. In a checkout, run `npm ci` first. For a global command from a git address:',
     );
-    console.error('  npm pack git+ADDRESS && npm install --global ./etcd-playground-*.tgz');
+    console.error('  npm pack git+ADDRESS');
+    console.error(
+      `  npm install --global ./etcd-playground-${process.env['npm_package_version'] ?? 'VERSION'}.tgz`,
+    );
     process.exit(1);
   }
   const { build } = await import('vite');

@@ -105,7 +105,7 @@ export async function readArguments(
   const labels = await loadLabels(readLanguage(values.lang));
   if (each !== undefined && command.length === 0)
     reject(
-      '--each needs a command after --. For .ts and .js files, name the folder without --each',
+      "--each needs a command after -- (in PowerShell, '--'). For .ts and .js files, name the folder without --each",
     );
   if (paths.length === 0 && command.length === 0)
     reject('name a file or a folder, or give a command after --');

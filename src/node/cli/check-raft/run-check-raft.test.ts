@@ -274,6 +274,11 @@ it.each([
   expect(await runJson(...args)).toMatchObject({ status: 2, json: { status: 'error', error } });
 });
 
+it('explains how to keep -- in PowerShell when a command arrives as files', async () => {
+  const { status, stderr } = await run('python3', 'examples/build-raft/python/raft.py');
+  expect([status, stderr]).toEqual([2, expect.stringContaining("PowerShell, write '--'")]);
+});
+
 it('warns of a report beside a solution, and lists it when grading', FULL_RUN_ONLY, async () => {
   file('reported/report.pdf', 'x');
   const args = [dirname(file('reported/raft.ts', CORRECT)), '--step', '1', '--seeds', '1'];

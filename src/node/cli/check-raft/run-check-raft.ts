@@ -1,5 +1,7 @@
 /** `etcd-playground check-raft`: tests a student's implementation of Raft. */
 
+import { extname } from 'node:path';
+
 import { printable } from '#analysis/findings/report/lines.ts';
 import { elementAt } from '#base/assert.ts';
 import {
@@ -15,6 +17,7 @@ import { OutputFiles } from '#node/cli/check-raft/grades/output-files.ts';
 import { SandboxThread } from '#node/cli/check-raft/sandbox-thread.ts';
 import {
   commandInEach,
+  isFolder,
   isUnrelated,
   NOT_A_SCRIPT,
   readOnlySolution,
@@ -24,6 +27,7 @@ import {
 } from '#node/cli/check-raft/solution-files.ts';
 import { classSummary, fullReport, shortReport } from '#node/cli/check-raft/text-output.ts';
 import type { Verdict } from '#node/cli/check-raft/verdict.ts';
+import { DASHES_HINT } from '#node/cli/dashes-hint.ts';
 import { exitOnSignals } from '#node/cli/exit-on-signals.ts';
 import { defineSubcommand } from '#node/cli/subcommand.ts';
 import { formatFailureFile } from '#protocol/build-raft/failure-file.ts';
@@ -97,6 +101,11 @@ async function run(args: CheckArguments): Promise<number> {
   if (!args.isBatch) reportOne(elementAt(results, 0), args, files);
   else if (args.isJson) printJson({ status, results });
   else console.log(classSummary(results, labels));
+  const [first] = args.paths;
+  // Without its `--`, a command such as `python3 raft.py` or `./raft` arrives as files.
+  const mayBeCommand =
+    first !== undefined && !isFolder(first) && /^(?:\.exe)?$/.test(extname(first));
+  if (status === 'error' && mayBeCommand) console.error(DASHES_HINT);
   return EXIT_CODES[files.hasFailed ? 'error' : status];
 }
 

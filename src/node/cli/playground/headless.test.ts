@@ -345,3 +345,8 @@ play ready
     expect(replayed()).not.toEqual([]);
   });
 });
+
+it('explains how to keep -- in PowerShell when a command arrives as the file', async () => {
+  expect(await run('pytest')).toBe(2);
+  expect(said).toMatch(/cannot read pytest.*PowerShell, write '--'/s);
+});

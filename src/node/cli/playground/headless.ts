@@ -29,6 +29,7 @@ import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
 import { readScript } from '#base/files/script.ts';
 import { SensitiveContent, sensitiveWarning } from '#base/files/sensitive-content.ts';
 import { hostPortsFrom } from '#base/text/host-ports.ts';
+import { DASHES_HINT } from '#node/cli/dashes-hint.ts';
 import type { HeadlessArguments } from '#node/cli/playground/arguments.ts';
 import { controlActions } from '#node/server/control/actions.ts';
 import { openControlPort, type ControlPort } from '#node/server/control/control-port.ts';
@@ -50,6 +51,7 @@ function readFile(file: string): string | undefined {
     console.error(`${file}: ${read.message}`);
   } catch (error) {
     console.error(`cannot read ${file}: ${errorMessage(error)}`);
+    if (!file.endsWith('.play')) console.error(DASHES_HINT);
   }
   return undefined;
 }
