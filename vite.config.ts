@@ -3,6 +3,7 @@ import { defineConfig } from 'vitest/config';
 import { asciiScripts } from './tools/vite/ascii.ts';
 import { contentCatalogs } from './tools/vite/catalogs.ts';
 import { PAGE_CHUNKS, WORKER_CHUNKS } from './tools/vite/chunks.ts';
+import { withoutClutter } from './tools/vite/clutter.ts';
 import { contentSecurityPolicy } from './tools/vite/csp.ts';
 import { courseBuild } from './tools/vite/course.ts';
 import { docsPages } from './tools/vite/docs.ts';
@@ -27,6 +28,7 @@ export default defineConfig({
   plugins: [
     react(),
     contentCatalogs(),
+    withoutClutter(),
     courseBuild(),
     translatedNotices(),
     realPage(),
@@ -57,7 +59,7 @@ export default defineConfig({
       output: { codeSplitting: { groups: PAGE_CHUNKS } },
     },
     target: 'es2023',
-    // It would be one more file to wait for, and only Safari 16 would use it.
+    // Every supported browser has module preloading.
     modulePreload: { polyfill: false },
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 1024,

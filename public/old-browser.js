@@ -1,16 +1,8 @@
-// Says so where the browser is older than what the page needs (README.md); itself it runs in any.
+// Shows a notice in browsers older than those in tools/vite/browsers.ts. It must stay ES5.
 (function () {
-  function understands() {
-    try {
-      new RegExp('(?<=a)b');
-      return (
-        'toSorted' in Array.prototype &&
-        CSS.supports('selector(:has(a))') &&
-        CSS.supports('color', 'color-mix(in srgb, red, blue)')
-      );
-    } catch {
-      return false;
-    }
-  }
-  if (!understands()) document.getElementById('old-browser').removeAttribute('hidden');
+  // These are the newest features that the page needs in Chrome, Safari and Firefox.
+  if (window.URL && URL.canParse && HTMLElement.prototype.showPopover && CSS.supports('zoom', '2'))
+    return;
+  document.getElementById('root').style.display = 'none';
+  document.getElementById('old-browser').removeAttribute('hidden');
 })();

@@ -7,9 +7,12 @@
  * each new case the first line of the runner's report, so review the result before you commit it.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { tsImport } from 'tsx/esm/api';
 import { ROOT } from './setup.mjs';
+
+const { listTree } = await tsImport('../src/node/files/list-folder.ts', import.meta.url);
 
 /**
  * Relative to the root, so that spaces or version numbers in the checkout's path cannot confuse the
@@ -46,9 +49,7 @@ const SUITES = [
 function casesOf({ kind, path }) {
   const folder = join(ROOT, path);
   const ending = kind === 'gateway' ? '.jsonl' : '.txt';
-  const names = existsSync(folder)
-    ? readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    : [];
+  const names = existsSync(folder) ? listTree(folder) : [];
   return names
     .filter((name) => name.endsWith(ending))
     .map((name) => join(path, name))

@@ -15,6 +15,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import spawn from 'cross-spawn';
+import { tsImport } from 'tsx/esm/api';
+
+const { listFolder } = await tsImport('../src/node/files/list-folder.ts', import.meta.url);
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const proto = join(root, 'src/etcd/api/proto');
@@ -59,7 +62,7 @@ function runBuf(work, out) {
     JSON.stringify({ version: 'v2', modules: [{ path: '.' }] }),
   );
   const template = { version: 'v2', plugins: [{ local: TS_PROTO, out, opt: options }] };
-  for (const name of readdirSync(proto))
+  for (const name of listFolder(proto))
     writeFileSync(join(work, name), readFileSync(join(proto, name)));
   writeFileSync(join(work, 'buf.gen.yaml'), JSON.stringify(template));
   buf(['generate'], work);

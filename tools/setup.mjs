@@ -15,39 +15,84 @@ function readJson(...path) {
   return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined;
 }
 
-/** Compares npm's record of the installed packages with the lock file. */
-function isInstalled() {
-  const locked = readJson('package-lock.json')?.packages;
-  const installed = readJson('node_modules', '.package-lock.json')?.packages;
-  if (locked === undefined || installed === undefined) return false;
-  return Object.entries(locked).every(
-    ([path, entry]) =>
-      path === '' || entry.optional === true || installed[path]?.version === entry.version,
-  );
+/** The build tools need these. The installed package has none, so its `engines` allows more. */
+export const NODE_VERSIONS = '22.12 or later, or 20.x from 20.19';
+
+/** @param {string} version */
+export function isSupportedNode(version) {
+  const [major = 0, minor = 0] = version.split('.').map(Number);
+  return major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19);
+}
+
+/** @typedef {{ os: string, cpu: string, libc?: string }} Platform */
+
+/** @returns {Platform} */
+function thisPlatform() {
+  const { platform: os, arch: cpu, report } = process;
+  if (os !== 'linux') return { os, cpu };
+  return { os, cpu, libc: report.getReport().header.glibcVersionRuntime ? 'glibc' : 'musl' };
+}
+
+const lockedPackages = () => readJson('package-lock.json')?.packages ?? {};
+
+/**
+ * Returns the paths of the locked packages that a platform needs. npm calls the native ones
+ * optional, and skips them silently after a failed download or on an unsupported Node.
+ * @param {Platform} platform
+ */
+export function requiredPackages(platform) {
+  const isNative = (entry) =>
+    entry.os !== undefined &&
+    Object.entries(platform).every(([key, value]) => entry[key]?.includes(value) ?? true);
+  return Object.entries(lockedPackages())
+    .filter(([path, entry]) => path !== '' && (entry.optional !== true || isNative(entry)))
+    .map(([path]) => path);
+}
+
+/** Returns the required packages that are absent, or whose version differs from the lock file. */
+function missingPackages(installed) {
+  const locked = lockedPackages();
+  return requiredPackages(thisPlatform())
+    .filter(
+      (path) => installed[path]?.version !== locked[path].version || !existsSync(join(ROOT, path)),
+    )
+    .map((path) => path.replace('node_modules/', ''));
 }
 
 function npm(command) {
   // On Windows, npm is a batch file that only a shell can start.
   return (
-    spawnSync(`npm ${command} --no-audit --no-fund --loglevel=error`, {
-      cwd: ROOT,
-      stdio: 'inherit',
-      shell: true,
-    }).status === 0
+    spawnSync(
+      `npm ${command} --include=dev --include=optional --no-audit --no-fund --loglevel=error`,
+      {
+        cwd: ROOT,
+        stdio: 'inherit',
+        shell: true,
+      },
+    ).status === 0
   );
 }
 
 /**
  * Installs the dependencies unless they already match the lock file. Falls back to `npm install`
  * when the local version of npm rejects the lock file.
- * @throws Error if the installation fails or Node is too old
+ * @throws Error if the installation fails or this version of Node is not supported
  */
 export function ensureDependencies() {
-  const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-  if (major < 20 || (major === 20 && minor < 19))
-    throw new Error(`Node ${process.versions.node} is too old. Install 20.19 or later.`);
-  if (isInstalled()) return;
-  console.log('Installing npm dependencies into node_modules…');
+  const { node } = process.versions;
+  if (!isSupportedNode(node))
+    throw new Error(
+      `Node.js ${node} is not supported. Install ${NODE_VERSIONS}: https://nodejs.org/en/download`,
+    );
+  // npm writes this record when an installation is complete.
+  const installed = readJson('node_modules', '.package-lock.json')?.packages;
+  if (installed !== undefined) {
+    const [first, ...others] = missingPackages(installed);
+    if (first === undefined) return;
+    const more = others.length > 0 ? ` and ${others.length} more` : '';
+    console.log(`Missing or outdated packages: ${first}${more}.`);
+  }
+  console.log('Installing npm dependencies into node_modules. This can take a minute…');
   if (!npm('ci') && !npm('install'))
     throw new Error('npm could not install the dependencies. See its messages above.');
 }

@@ -232,13 +232,18 @@ test.describe('startup', FRESH_BROWSER, () => {
       .toHaveLength(1);
   });
 
-  test('shows a message in an unsupported browser', async ({ page }) => {
-    await page.addInitScript(() => {
-      Reflect.deleteProperty(Array.prototype, 'toSorted');
+  for (const [feature, path, remove] of [
+    ['URL.canParse', './real.html', () => Reflect.deleteProperty(URL, 'canParse')],
+    ['popovers', './', () => Reflect.deleteProperty(HTMLElement.prototype, 'showPopover')],
+    ['CSS zoom', './', () => Reflect.set(CSS, 'supports', (name: string) => name !== 'zoom')],
+  ] as const) {
+    test(`asks for a newer browser in one without ${feature}`, async ({ page }) => {
+      await page.addInitScript(remove);
+      await page.goto(path);
+      await expect(page.getByText(/needs a newer browser: Chrome or Edge \d+/)).toBeInViewport();
+      await expect(page.locator('#root')).toBeHidden();
     });
-    await page.goto('./');
-    await expect(page.getByText('etcd playground needs a newer browser')).toBeVisible();
-  });
+  }
 });
 
 test.describe('a shared link', () => {

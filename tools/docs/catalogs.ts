@@ -4,7 +4,6 @@
  */
 
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 
 import {
   exampleSectionOf,
@@ -18,6 +17,7 @@ import type { Lesson } from '#runtime/lessons/lesson.ts';
 import type { PlayedStep } from '#runtime/lessons/played-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 
+import { readContentFile } from './content-file.ts';
 import { translationFiles, updateCourseCatalog } from './course-catalog.ts';
 import { updateGeneratedFile } from './generated-file.ts';
 import { PUZZLE_CATALOG, puzzleCatalog } from './puzzle-catalog.ts';
@@ -27,7 +27,7 @@ export const EXAMPLE_CATALOG = 'src/web/features/examples/catalog.json';
 const EXAMPLE_HASHES = 'tools/docs/example-hashes.json';
 
 const CONTENT = new URL('../../content/', import.meta.url);
-const readContent = (path: string): string => readFileSync(new URL(path, CONTENT), 'utf8');
+const readContent = (path: string): string => readContentFile(new URL(path, CONTENT));
 
 /** Silent reading at 200 words per minute. */
 const WORDS_PER_SECOND = 200 / 60;

@@ -1,6 +1,5 @@
 /** Finds lessons and lectures that do not play. Editorial rules are left to the tests. */
 
-import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 
 import { listTree } from '#node/files/list-folder.ts';
@@ -9,6 +8,7 @@ import { isCourseLesson, RENAMED_LESSONS } from '#protocol/course/outline.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { readLesson, type LessonResult } from '#runtime/lessons/read-lesson.ts';
 
+import { readContentFile } from './content-file.ts';
 import { translationFiles } from './course-catalog.ts';
 
 const ROOT = new URL('../../', import.meta.url);
@@ -19,7 +19,7 @@ export const readPlayFiles = (): ReadonlyMap<string, string> =>
     listTree(new URL('content', ROOT))
       .filter((path) => path.endsWith('.play'))
       .map((path) => `content/${path}`)
-      .map((path) => [path, readFileSync(new URL(path, ROOT), 'utf8')]),
+      .map((path) => [path, readContentFile(new URL(path, ROOT))]),
   );
 
 const idOf = (path: string): string => basename(path, '.play');

@@ -1,6 +1,6 @@
 /** Derives the course page's list and the page's lesson IDs from content/course.json. */
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import * as v from 'valibot';
 
 import { listFolder } from '#node/files/list-folder.ts';
@@ -11,6 +11,7 @@ import { isQuiz, type Lesson, type LessonStep } from '#runtime/lessons/lesson.ts
 import { classSecondsOf } from '#runtime/lessons/lesson-sheet.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 
+import { readContentFile } from './content-file.ts';
 import { updateGeneratedFile } from './generated-file.ts';
 
 export const COURSE_CATALOG = 'src/web/shared/course/catalog.json';
@@ -29,7 +30,7 @@ export const translationFiles = (name: string): readonly string[] =>
     .filter((entry) => entry.isDirectory())
     .map((folder) => new URL(`${folder.name}/${name}.txt`, LESSONS))
     .filter((path) => existsSync(path))
-    .map((path) => readFileSync(path, 'utf8'));
+    .map((path) => readContentFile(path));
 
 /** Reads content/course.json. Its inline translations take precedence over those in the files. */
 export function readOutline(translations: readonly string[]): CourseOutline {
@@ -38,7 +39,7 @@ export function readOutline(translations: readonly string[]): CourseOutline {
     typeof value === 'object' && value !== null && 'en' in value && typeof value.en === 'string'
       ? { ...value, ...Object.fromEntries(translationsOf(value.en)), ...value }
       : value;
-  const json = readFileSync(new URL('../course.json', LESSONS), 'utf8');
+  const json = readContentFile(new URL('../course.json', LESSONS));
   // The assertion is checked by course-catalog.test.ts.
   return JSON.parse(json, translate) as CourseOutline;
 }
@@ -71,7 +72,7 @@ export function estimateMinutes({ steps }: Lesson): number {
 export function readCourseLesson(name: string): Lesson | undefined {
   const file = new URL(`${name}.play`, LESSONS);
   if (!existsSync(file)) return undefined;
-  const read = readLesson(withTranslations(readFileSync(file, 'utf8'), translationFiles(name)));
+  const read = readLesson(withTranslations(readContentFile(file), translationFiles(name)));
   if (read.type === 'error') throw new Error(`${name}.play:${read.line}: ${read.message}`);
   return read.lesson;
 }
@@ -169,7 +170,7 @@ export const readLectures = (): readonly Lecture[] =>
   listFolder(LECTURES)
     .filter((file) => file.endsWith('.json'))
     .toSorted()
-    .map((file) => parseLecture(file, readFileSync(new URL(file, LECTURES), 'utf8')));
+    .map((file) => parseLecture(file, readContentFile(new URL(file, LECTURES))));
 
 export async function updateCourseCatalog(): Promise<void> {
   await updateGeneratedFile(LECTURE_CATALOG, JSON.stringify(readLectures()));

@@ -1,14 +1,14 @@
 /** Derives the list of puzzles from content/puzzles, so that it shows without running any. */
 
-import { readFileSync } from 'node:fs';
-
 import type { PuzzleSummary } from '#protocol/puzzle.ts';
 import { readPuzzle } from '#runtime/puzzles/read-puzzle.ts';
+
+import { readContentFile } from './content-file.ts';
 
 export const PUZZLE_CATALOG = 'src/web/shared/course/puzzles.json';
 
 const readFile = (name: string): string =>
-  readFileSync(new URL(`../../content/puzzles/${name}`, import.meta.url), 'utf8');
+  readContentFile(new URL(`../../content/puzzles/${name}`, import.meta.url));
 
 function summarize(id: string): PuzzleSummary {
   const read = readPuzzle(readFile(`${id}.puzzle`));

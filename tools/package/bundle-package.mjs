@@ -19,7 +19,7 @@ const CHUNKS = [
   { name: 'code-cache', test: /cli[\\/]playground[\\/]code-cache\.ts$/, priority: 1 },
   // It computes large tables when it loads, and most clusters never need it.
   { name: 'fflate', test: /node_modules[\\/]fflate[\\/]/, priority: 1 },
-  { name: 'core', test: /cli[\\/]playground[\\/]main\.ts$/ },
+  { name: 'core', test: /cli[\\/]playground[\\/](?:main|headless)\.ts$/ },
 ];
 const PRELOAD = `require('./code-cache.cjs').preload(require.resolve('./core.cjs'));`;
 

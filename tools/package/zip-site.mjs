@@ -4,7 +4,10 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { zipSync } from 'fflate';
+import { tsImport } from 'tsx/esm/api';
 import { ROOT } from '../setup.mjs';
+
+const { isClutter } = await tsImport('../../src/node/files/list-folder.ts', import.meta.url);
 
 const DIST = join(ROOT, 'dist');
 if (!existsSync(join(DIST, 'index.html'))) {
@@ -13,7 +16,7 @@ if (!existsSync(join(DIST, 'index.html'))) {
 }
 
 const files = readdirSync(DIST, { recursive: true, withFileTypes: true })
-  .filter((entry) => entry.isFile())
+  .filter((entry) => entry.isFile() && !isClutter(entry.name))
   .map((entry) => join(entry.parentPath, entry.name))
   .sort();
 

@@ -4,9 +4,12 @@
  * command to reproduce it and exits with 1.
  */
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { tsImport } from 'tsx/esm/api';
 import { ROOT } from '../setup.mjs';
+
+const { listTree } = await tsImport('../../src/node/files/list-folder.ts', import.meta.url);
 
 const VITEST = join(ROOT, 'node_modules', 'vitest', 'vitest.mjs');
 
@@ -18,11 +21,7 @@ if (!Number.isInteger(rounds) || rounds < 1 || !Number.isInteger(first)) {
 }
 
 const files = ['src', 'tools']
-  .flatMap((top) =>
-    readdirSync(top, { recursive: true, encoding: 'utf8' }).map(
-      (name) => `${top}/${name.replaceAll('\\', '/')}`,
-    ),
-  )
+  .flatMap((top) => listTree(top).map((name) => `${top}/${name}`))
   .filter((name) => /\.test\.tsx?$/.test(name))
   .filter((name) => readFileSync(name, 'utf8').includes('fc.assert('));
 

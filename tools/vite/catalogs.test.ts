@@ -135,7 +135,10 @@ it('builds the lists from the edited content', FULL_RUN_ONLY, async () => {
   edit(LESSON, /^lesson: .*/m, 'lesson: My own lesson');
   edit('content/scenarios/leader-killed.play', /^lesson: .*/m, 'lesson: My own example');
   edit('content/lectures/raft.json', /(?<="notes": \[\s*\{\s*"en": ")/, 'My own note. ');
-  writeFileSync(join(root, 'content/lectures/week-6.json'), lectureFile());
+  writeFileSync(join(root, 'content/lectures/week-6.json'), `\uFEFF${lectureFile()}`);
+  for (const path of ['content/course.json', 'content/puzzles/order.json'])
+    edit(path, /^\uFEFF?/, '\uFEFF');
+  writeFileSync(join(root, 'content/lectures/._week-6.json'), '\0');
 
   const input = [COURSE_CATALOG, EXAMPLE_CATALOG, LECTURE_CATALOG].map((path) => join(root, path));
   const result = await build({

@@ -1,33 +1,74 @@
 /** Generates the page's lists of lessons, lectures, puzzles and examples from `content`. */
 
 import { execFile } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
 import { promisify } from 'node:util';
 import { normalizePath, type Plugin } from 'vite';
 
-/** Uses a new process, because Vite's configuration cannot load the engine's TypeScript. */
-async function generate(root: string): Promise<void> {
+import { listTree } from '../../src/node/files/list-folder.ts';
+
+/** The fingerprints of the last successful run. Reinstalling the dependencies removes it. */
+const STAMP = 'node_modules/.cache/catalogs.stamp';
+/** The generator's code, and the lists that it writes. */
+const SOURCES = ['src', 'tools'];
+
+/** Returns a hash that changes when a file in the folders is added, removed or written. */
+function fingerprint(root: string, folders: readonly string[]): string {
+  const hash = createHash('sha256');
+  for (const folder of folders) {
+    for (const name of listTree(join(root, folder))) {
+      const path = join(root, folder, name);
+      const status = statSync(path, { throwIfNoEntry: false });
+      if (status?.isFile() === true)
+        hash.update(`${path} ${status.size} ${status.mtimeMs} ${status.ctimeMs}\n`);
+    }
+  }
+  return hash.digest('hex');
+}
+
+async function generateIfChanged(root: string): Promise<void> {
+  const stamp = join(root, STAMP);
+  // This is read first, so that a lesson saved during the run causes another one.
+  const content = fingerprint(root, ['content']);
+  const state = (): string => content + fingerprint(root, SOURCES);
+  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === state()) return;
+  console.error('Updating the lists of lessons and examples…');
+  // This needs a new process, because Vite's configuration cannot load the engine's TypeScript.
   const args = ['--import', 'tsx', 'tools/generate-catalogs.ts'];
   await promisify(execFile)(process.execPath, args, { cwd: root });
+  mkdirSync(dirname(stamp), { recursive: true });
+  writeFileSync(stamp, state());
 }
 
 export function contentCatalogs(): Plugin {
-  let updates = Promise.resolve();
   return {
     name: 'playground:catalogs',
     apply: (_config, { mode }) => mode !== 'test' && process.env['KEEP_CATALOGS'] !== '1',
     async buildStart() {
-      if (this.environment.mode === 'build') await generate(this.environment.config.root);
+      if (this.environment.mode === 'build') await generateIfChanged(this.environment.config.root);
     },
     async configureServer({ watcher, config: { root, logger } }) {
-      // A half-written lesson must not stop the server.
-      const update = (): Promise<void> =>
-        (updates = updates
-          .then(() => generate(root))
-          .catch((error) => logger.error(String(error))));
+      let updates = Promise.resolve();
+      let isQueued = false;
+      const update = (): void => {
+        // A run that has not started yet will see this change too.
+        if (isQueued) return;
+        isQueued = true;
+        updates = updates
+          .then(() => {
+            isQueued = false;
+            return generateIfChanged(root);
+          })
+          // A half-written lesson must not stop the server.
+          .catch((error) => logger.error(String(error)));
+      };
       watcher.on('all', (_event, file) => {
-        if (normalizePath(file).startsWith(`${root}/content/`)) void update();
+        if (normalizePath(relative(root, file)).startsWith('content/')) update();
       });
-      await update();
+      update();
+      await updates;
     },
   };
 }

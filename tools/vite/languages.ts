@@ -1,10 +1,12 @@
 /** Finds the language folders, and adds their text to the notices that need no JavaScript. */
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import * as v from 'valibot';
 import type { Plugin } from 'vite';
 
 import { listFolder } from '../../src/node/files/list-folder.ts';
+import { readContentFile } from '../docs/content-file.ts';
+import { withBrowserVersions } from './browsers.ts';
 
 const I18N = new URL('../../src/i18n/', import.meta.url);
 
@@ -22,7 +24,7 @@ export const TRANSLATED_LOCALES = listFolder(I18N)
   .flatMap((tag) => {
     const file = new URL(`${tag}/locale.json`, I18N);
     if (!existsSync(file)) return [];
-    const { id = tag, ...locale } = v.parse(LOCALE_FILE, JSON.parse(readFileSync(file, 'utf8')));
+    const { id = tag, ...locale } = v.parse(LOCALE_FILE, JSON.parse(readContentFile(file)));
     return [{ id, tag, ...locale }];
   })
   .toSorted((a, b) => fileCount(b.tag) - fileCount(a.tag));
@@ -31,7 +33,9 @@ export const TRANSLATED_LOCALES = listFolder(I18N)
 export const translatedNotices = (): Plugin => ({
   name: 'playground:translated-notices',
   transformIndexHtml: (html) =>
-    html.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) =>
-      ['', ...TRANSLATED_LOCALES.flatMap(({ notices }) => notices[name] ?? [])].join(' / '),
+    withBrowserVersions(
+      html.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) =>
+        ['', ...TRANSLATED_LOCALES.flatMap(({ notices }) => notices[name] ?? [])].join(' / '),
+      ),
     ),
 });

@@ -347,6 +347,6 @@ play ready
 });
 
 it('explains how to keep -- in PowerShell when a command arrives as the file', async () => {
-  expect(await run('pytest')).toBe(2);
+  expect(await run('pytest')).toBe(1);
   expect(said).toMatch(/cannot read pytest.*PowerShell, write '--'/s);
 });

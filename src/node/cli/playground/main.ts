@@ -9,7 +9,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { runHeadless } from '#node/cli/playground/headless.ts';
+import { DASHES_HINT } from '#node/cli/dashes-hint.ts';
 import { findPackageFolder } from '#node/cli/playground/package-folder.ts';
 import type { PageSource } from '#node/cli/playground/site.ts';
 import { readArguments, USAGE } from '#node/cli/playground/arguments.ts';
@@ -46,7 +46,9 @@ export async function main(args: readonly string[], page: PageSource = BUILT): P
   const read = readArguments(args, process.env);
   switch (read.type) {
     case 'error':
-      console.error(`etcd-playground: ${read.message}\nTry: etcd-playground --help`);
+      console.error(`etcd-playground: ${read.message}`);
+      if (args.includes('--headless') && !args.includes('--')) console.error(DASHES_HINT);
+      console.error('Try: etcd-playground --help');
       return 2;
     case 'help':
       process.stdout.write(USAGE);
@@ -55,8 +57,11 @@ export async function main(args: readonly string[], page: PageSource = BUILT): P
       console.log(version());
       return 0;
     case 'headless': {
-      if (read.chaos === undefined) return runHeadless(read);
-      // The other modes load on demand, because tests wait for a headless cluster to start.
+      // Each mode loads on demand, so that none waits for the code of the others.
+      if (read.chaos === undefined) {
+        const { runHeadless } = await import('#node/cli/playground/headless.ts');
+        return runHeadless(read);
+      }
       const { runChaos } = await import('#node/cli/playground/chaos/run-chaos.ts');
       return runChaos(read, read.chaos, args);
     }
