@@ -82,6 +82,16 @@ describe.each(DOCUMENTS)('%s', (document) => {
     expect(missing.map(([link]) => link)).toEqual([]);
   });
 
+  it('shows commands that survive pasting into zsh and PowerShell', () => {
+    const { version } = JSON.parse(read('package.json')) as { readonly version: string };
+    const lines = blocks(text, 'sh').flatMap((block) => block.split('\n'));
+    const commands = lines.filter((line) => /^\s*(?:np[mx]|etcd-playground) /.test(line));
+    // Interactive zsh passes a comment on as arguments, and PowerShell splits a list at its commas.
+    expect(commands.filter((line) => / #|,/.test(line.replaceAll(/'.*?'/g, '')))).toEqual([]);
+    // Shells on Windows do not expand `*`.
+    expect(all(text, /etcd-playground-(\S+)\.tgz/g).filter((one) => one !== version)).toEqual([]);
+  });
+
   it('names only npm scripts that exist', () => {
     const { scripts } = JSON.parse(read('package.json')) as {
       readonly scripts: Readonly<Record<string, string>>;
