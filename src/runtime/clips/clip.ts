@@ -106,7 +106,8 @@ export class Clip {
     playback.pace = pace;
     playback.tempo = tempo && ((now) => rateAt(tempo, now));
     playback.until = to;
-    playback.forClip();
+    // In a clip, members change places at once.
+    playback.reducesMotion = true;
     playback.inLesson = views !== undefined;
     let turn = this.#environment.now();
     const afterStep = async (): Promise<boolean> => {

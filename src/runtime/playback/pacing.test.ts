@@ -49,14 +49,14 @@ class Visit {
 }
 
 describe.each([1, 2, 3, 4, 5])('a first visit with seed %i', (seed) => {
-  it('shows the timeout, the pre-vote and the vote, and has a leader within 1.1 s', async () => {
+  it('shows the timeout, the pre-vote and the vote, and has a leader within 2 s', async () => {
     const visit = new Visit(seed);
     const timeout = await visit.untilRole('pre-candidate');
     const preVote = await visit.untilRole('candidate');
     const vote = await visit.untilRole('leader');
     expect(timeout).toBeGreaterThan(150);
-    expect(Math.min(preVote, vote)).toBeGreaterThan(180);
-    expect(timeout + preVote + vote).toBeLessThan(1100);
+    expect(Math.min(preVote, vote)).toBeGreaterThan(480);
+    expect(timeout + preVote + vote).toBeLessThan(2000);
   });
 
   it('applies the bootstrap entries within half a second of the election', async () => {

@@ -142,12 +142,6 @@ export class Playback {
     this.#adaptive.welcome();
   }
 
-  /** Plays for a clip, in which members change places at once and no election is hurried. */
-  forClip(): void {
-    this.reducesMotion = true;
-    this.#adaptive.followsDownload = false;
-  }
-
   /** Stops the clock. */
   halt(): void {
     this.#lastWall = undefined;

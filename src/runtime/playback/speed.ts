@@ -6,8 +6,7 @@
  *
  * Targets, in wall time:
  * - A followed message is in flight for at least 250 ms, and a write or vote request for 450 ms.
- *   In a new cluster's election, 100 ms is enough.
- * - Unless the vote is split, the first leader appears within 1.1 s, and a new one within 5 s of a
+ * - Unless the vote is split, the first leader appears within 2 s, and a new one within 5 s of a
  *   kill.
  * - A client timeout or lease expiry is reached within 5 s.
  */
@@ -60,8 +59,6 @@ const USUAL: Slowdown = {
   requestRate: 1 / 20,
   requestMicros: 60_000,
 };
-/** For a new cluster's election, which follows the wait for the download. */
-const ARRIVAL: Slowdown = { ...USUAL, flightWallMicros: 100_000 };
 /** For a user's first election and first request, so that each message can be read. */
 const FIRST: Slowdown = { flightWallMicros: 600_000, requestRate: 1 / 60, requestMicros: 30_000 };
 /** The same in a lesson, where the user reads a text as well. */
@@ -97,9 +94,6 @@ export class AdaptiveSpeed {
   /** Virtual time of a new cluster's first leader, or Infinity while it waits for one. */
   #firstLeaderAt: number | undefined;
 
-  /** Whether the viewer has waited for the download, so that the first election should be brief. */
-  followsDownload = true;
-
   /** Enables the slowdown for a user who has not seen an election or a request yet. */
   welcome(): void {
     this.#first = { election: true, request: true };
@@ -120,8 +114,7 @@ export class AdaptiveSpeed {
     // The bootstrap entries teach nothing, and the cluster serves no requests until they apply.
     if (startup === 'bootstrap') return IDLE_RATE;
     // The user has just arrived. The slow election is saved for the first one that they cause.
-    const slowdown =
-      startup === 'election' && this.followsDownload ? ARRIVAL : this.#slowdown(scene);
+    const slowdown = startup === 'election' ? USUAL : this.#slowdown(scene);
     let rate = this.#quietRate(scene, wall);
     if (
       startup === undefined &&
