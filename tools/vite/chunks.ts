@@ -47,7 +47,6 @@ export const PAGE_CHUNKS = [
   // Lessons share the next four chunks with panels and pages that must not load the whole player.
   chunk('panel-parts', [
     'web/shared/components/TableHead.tsx',
-    'web/shared/menu/MenuList.tsx',
     'web/features/objects/use-objects.ts',
     'web/features/data/parts/use-data.ts',
     'protocol/data/key-range.ts',

@@ -15,7 +15,11 @@ import {
   useShownStore,
 } from '#web/shared/hooks/playground-context.ts';
 import { useShrinkToFit } from '#web/shared/hooks/use-shrink-to-fit.ts';
-import type { CaptionEvent } from '#web/features/cluster/newest-event.ts';
+import {
+  EMPTY_CAPTION,
+  updateCaption,
+  type CaptionEvent,
+} from '#web/features/cluster/newest-event.ts';
 import { GlossaryText } from '#web/shared/glossary/GlossaryText.tsx';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { shortEventText } from '#web/shared/text/event-text.ts';
@@ -27,34 +31,22 @@ const POLL_MILLIS = 200;
 function useNewestEvent(): CaptionEvent | undefined {
   const store = useShownStore();
   const [event, setEvent] = useState<CaptionEvent>();
-  const hasFrame = useAppState(({ frame }) => frame !== undefined);
   useEffect(() => {
-    if (!hasFrame) return undefined;
-    const controller = new AbortController();
-    const { signal } = controller;
-    // The first screen does not need this code. If it fails to load, the caption stays empty.
-    import('#web/features/cluster/newest-event.ts').then(
-      ({ EMPTY_CAPTION, updateCaption }) => {
-        if (signal.aborted) return;
-        let telling = EMPTY_CAPTION;
-        const look = ({ frame, feed }: PlaygroundState): void => {
-          if (frame === undefined) return;
-          const input = { ...frame, generation: frame.run.generation, feed };
-          telling = updateCaption(telling, input, performance.now());
-          setEvent(telling.event);
-        };
-        look(store.getState());
-        const leave = store.subscribe(look);
-        const timer = window.setInterval(() => look(store.getState()), POLL_MILLIS);
-        signal.addEventListener('abort', () => {
-          leave();
-          window.clearInterval(timer);
-        });
-      },
-      () => undefined,
-    );
-    return () => controller.abort();
-  }, [store, hasFrame]);
+    let caption = EMPTY_CAPTION;
+    const update = ({ frame, feed }: PlaygroundState): void => {
+      if (frame === undefined) return;
+      const input = { ...frame, generation: frame.run.generation, feed };
+      caption = updateCaption(caption, input, performance.now());
+      setEvent(caption.event);
+    };
+    update(store.getState());
+    const unsubscribe = store.subscribe(update);
+    const timer = window.setInterval(() => update(store.getState()), POLL_MILLIS);
+    return () => {
+      unsubscribe();
+      window.clearInterval(timer);
+    };
+  }, [store]);
   return event;
 }
 

@@ -7,7 +7,7 @@ import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { ErrorBoundary, LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { GlossaryTooltip } from '#web/shared/glossary/GlossaryTooltip.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { isPastStartup } from '#web/store/state.ts';
+import { ContextMenu } from '#web/features/menus/ContextMenu.tsx';
 import { FileDropZone } from '#web/features/share/OpenFile.tsx';
 import { LiveAnnouncer } from '#web/app/layout/parts/LiveAnnouncer.tsx';
 
@@ -16,9 +16,6 @@ const HelpDialog = lazy(async () => ({
 }));
 const Palette = lazy(async () => ({
   default: (await import('#web/features/menus/Palette.tsx')).Palette,
-}));
-const ContextMenu = lazy(async () => ({
-  default: (await import('#web/features/menus/ContextMenu.tsx')).ContextMenu,
 }));
 const BranchesDialog = lazy(async () => ({
   default: (await import('#web/features/timeline/BranchesDialog.tsx')).BranchesDialog,
@@ -85,20 +82,6 @@ function FailedOverlay(): undefined {
 const inDialog = (message: JSX.Element): JSX.Element => <FailedDialog message={message} />;
 const asNotice = (): JSX.Element => <FailedOverlay />;
 
-/**
- * Renders the menu while it is still empty. If it suspended when it opens, React would delay it by
- * 300 ms. A load failure is reported when the menu is needed.
- */
-function MenuPreload(): JSX.Element | false {
-  return (
-    useAppState(isPastStartup) && (
-      <LazyPart wrap={() => undefined}>
-        <ContextMenu />
-      </LazyPart>
-    )
-  );
-}
-
 export function Overlays(): JSX.Element {
   const dialog = useAppState((state) => state.dialog);
   const isLit = useAppState((state) => state.hasSpotlight && state.route.page === 'playground');
@@ -114,11 +97,10 @@ export function Overlays(): JSX.Element {
         </LazyPart>
       )}
       {menu && (
-        <LazyPart wrap={asNotice}>
+        <ErrorBoundary wrap={asNotice}>
           <ContextMenu />
-        </LazyPart>
+        </ErrorBoundary>
       )}
-      {!menu && <MenuPreload />}
       <ErrorBoundary wrap={asNotice}>
         <FileDropZone />
         <LiveAnnouncer />
