@@ -63,12 +63,12 @@ const pageRows = async (site: Site): Promise<Row[]> => [
 ];
 
 /** Returns a baseline's row for the same measurement and the ratio to it, if it has one. */
-function compare(row: Row, label: string, baseline: readonly Sample[]): readonly Row[] {
+function compare(row: Row, baseline: readonly Sample[]): readonly Row[] {
   const other = summarize('first screen', baseline).find(({ name }) => name === row.name);
   if (other === undefined) return [];
   return [
-    { ...other, name: `${row.name}: ${label}` },
-    ratioRow(`${row.name}: ratio to ${label}`, row, other),
+    { ...other, name: `${row.name}: baseline` },
+    ratioRow(`${row.name}: ratio to baseline`, row, other),
   ];
 }
 
@@ -89,24 +89,20 @@ async function firstScreenRows(
   const baseline = folder === undefined ? undefined : await openSite(folder);
   const ours: Sample[] = [];
   const theirs: Sample[] = [];
-  const theirsWithPanels: Sample[] = [];
   for (let round = 0; round < rounds; round++) {
     for (let visit = 0; visit < VISITS_PER_ROUND; visit++) {
       ours.push(...(await firstLeader(site)), ...(await lessonLinks(site)));
       if (baseline !== undefined) theirs.push(...(await firstLeader(baseline)));
     }
     ours.push(...(await cpuPerFrame(site)));
-    if (baseline === undefined) continue;
-    theirs.push(...(await cpuPerFrame(baseline)));
-    theirsWithPanels.push(...(await cpuPerFrame(baseline, { allPanels: true })));
+    if (baseline !== undefined) theirs.push(...(await cpuPerFrame(baseline)));
   }
   ours.push(...(await minuteUnderLoad(site)));
   if (baseline !== undefined) theirs.push(...(await minuteUnderLoad(baseline)));
   return summarize('first screen', ours).flatMap((row, _, all) => [
     row,
     ...compareLink(row, all),
-    ...compare(row, 'baseline', theirs),
-    ...compare(row, 'baseline with panels', theirsWithPanels),
+    ...compare(row, theirs),
   ]);
 }
 

@@ -1,7 +1,4 @@
-/**
- * Drives the page for benchmarks. It also drives builds of engine 15 that have other labels and
- * toggle buttons instead of tabs, so that they can serve as a baseline.
- */
+/** Drives the page for benchmarks. */
 import type { EventEmitter } from 'node:events';
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import * as v from 'valibot';
@@ -21,7 +18,7 @@ const SETTLE_MILLIS = 2000;
 
 /** Records when the headline first names a leader, in ms since the start of the navigation. */
 const WATCH_HEADLINE = `new MutationObserver((_, observer) => {
-  if (!/(is leader in|leads) term/.test(document.querySelector('.headline')?.textContent)) return;
+  if (!/is leader in term/.test(document.querySelector('.headline')?.textContent)) return;
   window.leaderAt = performance.now();
   observer.disconnect();
 }).observe(document, { subtree: true, childList: true, characterData: true })`;
@@ -69,12 +66,10 @@ export async function timeToElement(
   return millis;
 }
 
-const toggle = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const showTab = (page: Page, name: string): Promise<void> =>
+  page.getByRole('tab', { name, exact: true }).click();
 
-export async function showTerminal(page: Page): Promise<void> {
-  const tab = page.getByRole('tab', { name: 'Terminal', exact: true });
-  await tab.or(toggle(page, 'Terminal')).click();
-}
+export const showTerminal = (page: Page): Promise<void> => showTab(page, 'Terminal');
 
 export async function typeCommand(page: Page, line: string): Promise<void> {
   await page.getByRole('textbox', { name: 'Command line' }).fill(line);
@@ -85,14 +80,7 @@ export async function typeCommand(page: Page, line: string): Promise<void> {
 async function run(page: Page, line: string): Promise<void> {
   await showTerminal(page);
   await typeCommand(page, line);
-  const client = page.getByRole('tab', { name: 'Client', exact: true });
-  await client.or(toggle(page, 'Terminal')).click();
-}
-
-/** Opens the panels of a build that hides them at first. */
-export async function openHiddenPanels(page: Page): Promise<void> {
-  for (const name of ['Log', 'Details'])
-    if (await toggle(page, name).isVisible()) await toggle(page, name).click();
+  await showTab(page, 'Client');
 }
 
 /** Opens the first screen with an idle cluster at 1× speed. */
@@ -101,8 +89,8 @@ export async function openCluster({ browser, address }: Site, members: number): 
   await page.goto(address);
   await run(page, `play new --nodes ${members} --seed 7`);
   await page.getByText(`${members} members`).first().waitFor();
-  await page.getByRole('combobox', { name: /^(Speed|Pace)/ }).selectOption({ label: '1×' });
-  await page.getByRole('status', { name: /(is leader in|leads) term/ }).waitFor();
+  await page.getByRole('combobox', { name: /^Speed/ }).selectOption({ label: '1×' });
+  await page.getByRole('status', { name: /is leader in term/ }).waitFor();
   await page.waitForTimeout(SETTLE_MILLIS);
   return page;
 }

@@ -6,7 +6,6 @@ import type { FrameTimes } from '#node/bench/measure/frame-times.ts';
 import {
   countCommits,
   openCluster,
-  openHiddenPanels,
   showTerminal,
   startLoad,
   traceFrames,
@@ -123,9 +122,8 @@ export async function minuteUnderLoad(site: Site): Promise<Sample[]> {
 }
 
 /** Measures seven members in CPU time, which a busy machine affects less. */
-export async function cpuPerFrame(site: Site, { allPanels = false } = {}): Promise<Sample[]> {
+export async function cpuPerFrame(site: Site): Promise<Sample[]> {
   const page = await openCluster(site, 7);
-  if (allPanels) await openHiddenPanels(page);
   const idle = await traceFrames(site.browser, page, WINDOW_MILLIS);
   await startLoad(page);
   const progress = await countCommits(page);
