@@ -17,11 +17,12 @@ import { AuthService } from '#etcd/api/rpc.ts';
 import { decodeLossless } from '#base/bytes.ts';
 import {
   requireArgCount,
+  requireName,
   group,
   leaf,
-  printDone,
+  applyChange,
   printNames,
-} from '#terminal/etcdctl/output/auth-helpers.ts';
+} from '#terminal/etcdctl/commands/auth-helpers.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect } from '#terminal/etcdctl/connection/connect.ts';
 import {
@@ -104,11 +105,7 @@ function* readPassword(ctx: ScriptContext, name: string): Generator<IoRequest, s
 }
 
 function* userAdd(ctx: ScriptContext): Script {
-  const [argument = ''] = requireArgCount(
-    ctx,
-    1,
-    'user add command requires user name as its argument',
-  );
+  const argument = requireName(ctx, 'user', 'add');
   const given = flagString(ctx, 'new-user-password');
   const colon = argument.indexOf(':');
   const noPassword = flagBool(ctx, 'no-password');
@@ -122,37 +119,26 @@ function* userAdd(ctx: ScriptContext): Script {
       if (name === '') fail(Exit.BadArgs, 'empty user name is not allowed');
     }
   }
-  yield* connect(ctx);
-  const r = yield* mustCall(
+  return yield* applyChange(
+    ctx,
     AuthService.UserAdd,
     AuthUserAddRequest.create({ name, password, options: { noPassword } }),
+    `User ${name} created`,
   );
-  printDone(ctx, 'AuthUserAddResponse', r, `User ${name} created`);
-  return exit();
 }
 
 function* userDelete(ctx: ScriptContext): Script {
-  const [name = ''] = requireArgCount(
+  const name = requireName(ctx, 'user', 'delete');
+  return yield* applyChange(
     ctx,
-    1,
-    'user delete command requires user name as its argument',
-  );
-  yield* connect(ctx);
-  printDone(
-    ctx,
-    'AuthUserDeleteResponse',
-    yield* mustCall(AuthService.UserDelete, AuthUserDeleteRequest.create({ name })),
+    AuthService.UserDelete,
+    AuthUserDeleteRequest.create({ name }),
     `User ${name} deleted`,
   );
-  return exit();
 }
 
 function* userGet(ctx: ScriptContext): Script {
-  const [name = ''] = requireArgCount(
-    ctx,
-    1,
-    'user get command requires user name as its argument',
-  );
+  const name = requireName(ctx, 'user', 'get');
   yield* connect(ctx);
   const r = yield* mustCall(AuthService.UserGet, AuthUserGetRequest.create({ name }));
   const format = outputFormat(ctx);
@@ -182,23 +168,14 @@ function* userList(ctx: ScriptContext): Script {
 }
 
 function* userPasswd(ctx: ScriptContext): Script {
-  const [name = ''] = requireArgCount(
-    ctx,
-    1,
-    'user passwd command requires user name as its argument',
-  );
+  const name = requireName(ctx, 'user', 'passwd');
   const password = yield* readPassword(ctx, name);
-  yield* connect(ctx);
-  printDone(
+  return yield* applyChange(
     ctx,
-    'AuthUserChangePasswordResponse',
-    yield* mustCall(
-      AuthService.UserChangePassword,
-      AuthUserChangePasswordRequest.create({ name, password }),
-    ),
+    AuthService.UserChangePassword,
+    AuthUserChangePasswordRequest.create({ name, password }),
     'Password updated',
   );
-  return exit();
 }
 
 function* userGrantRole(ctx: ScriptContext): Script {
@@ -207,14 +184,12 @@ function* userGrantRole(ctx: ScriptContext): Script {
     2,
     'user grant command requires user name and role name as its argument',
   );
-  yield* connect(ctx);
-  printDone(
+  return yield* applyChange(
     ctx,
-    'AuthUserGrantRoleResponse',
-    yield* mustCall(AuthService.UserGrantRole, AuthUserGrantRoleRequest.create({ user, role })),
+    AuthService.UserGrantRole,
+    AuthUserGrantRoleRequest.create({ user, role }),
     `Role ${role} is granted to user ${user}`,
   );
-  return exit();
 }
 
 function* userRevokeRole(ctx: ScriptContext): Script {
@@ -223,14 +198,12 @@ function* userRevokeRole(ctx: ScriptContext): Script {
     2,
     'user revoke-role requires user name and role name as its argument',
   );
-  yield* connect(ctx);
-  printDone(
+  return yield* applyChange(
     ctx,
-    'AuthUserRevokeRoleResponse',
-    yield* mustCall(AuthService.UserRevokeRole, AuthUserRevokeRoleRequest.create({ name, role })),
+    AuthService.UserRevokeRole,
+    AuthUserRevokeRoleRequest.create({ name, role }),
     `Role ${role} is revoked from user ${name}`,
   );
-  return exit();
 }
 
 const INTERACTIVE = {
@@ -239,7 +212,7 @@ const INTERACTIVE = {
   defaultValue: 'true',
   usage: 'ask for the password twice; false reads one line',
 } as const;
-/** @param newer Whether the simulated release is 3.5 or later. */
+
 export const authCommands = (profile: string): readonly Command[] => [
   group('auth', 'Turns authentication on and off', [
     leaf('disable', '', 'Turns it off', authDisable),

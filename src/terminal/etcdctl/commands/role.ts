@@ -16,11 +16,12 @@ import { AuthService } from '#etcd/api/rpc.ts';
 import { encodeLossless, equalBytes, decodeLossless, prefixEnd, type Bytes } from '#base/bytes.ts';
 import {
   requireArgCount,
+  requireName,
   group,
   leaf,
-  printDone,
+  applyChange,
   printNames,
-} from '#terminal/etcdctl/output/auth-helpers.ts';
+} from '#terminal/etcdctl/commands/auth-helpers.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect } from '#terminal/etcdctl/connection/connect.ts';
 import {
@@ -41,35 +42,23 @@ import {
 } from '#terminal/etcdctl/script.ts';
 
 function* roleAdd(ctx: ScriptContext): Script {
-  const [name = ''] = requireArgCount(
+  const name = requireName(ctx, 'role', 'add');
+  return yield* applyChange(
     ctx,
-    1,
-    'role add command requires role name as its argument',
-  );
-  yield* connect(ctx);
-  printDone(
-    ctx,
-    'AuthRoleAddResponse',
-    yield* mustCall(AuthService.RoleAdd, AuthRoleAddRequest.create({ name })),
+    AuthService.RoleAdd,
+    AuthRoleAddRequest.create({ name }),
     `Role ${name} created`,
   );
-  return exit();
 }
 
 function* roleDelete(ctx: ScriptContext): Script {
-  const [role = ''] = requireArgCount(
+  const role = requireName(ctx, 'role', 'delete');
+  return yield* applyChange(
     ctx,
-    1,
-    'role delete command requires role name as its argument',
-  );
-  yield* connect(ctx);
-  printDone(
-    ctx,
-    'AuthRoleDeleteResponse',
-    yield* mustCall(AuthService.RoleDelete, AuthRoleDeleteRequest.create({ role })),
+    AuthService.RoleDelete,
+    AuthRoleDeleteRequest.create({ role }),
     `Role ${role} deleted`,
   );
-  return exit();
 }
 
 function* roleList(ctx: ScriptContext): Script {
@@ -81,11 +70,7 @@ function* roleList(ctx: ScriptContext): Script {
 }
 
 function* roleGet(ctx: ScriptContext): Script {
-  const [role = ''] = requireArgCount(
-    ctx,
-    1,
-    'role get command requires role name as its argument',
-  );
+  const role = requireName(ctx, 'role', 'get');
   yield* connect(ctx);
   printRole(ctx, role, yield* mustCall(AuthService.RoleGet, AuthRoleGetRequest.create({ role })));
   return exit();
@@ -180,17 +165,12 @@ function* roleGrant(ctx: ScriptContext): Script {
   );
   if (permType === undefined) return fail(Exit.BadArgs, `invalid permission type: ${kind}`);
   const perm = { permType, ...permissionRange(ctx, range) };
-  yield* connect(ctx);
-  printDone(
+  return yield* applyChange(
     ctx,
-    'AuthRoleGrantPermissionResponse',
-    yield* mustCall(
-      AuthService.RoleGrantPermission,
-      AuthRoleGrantPermissionRequest.create({ name, perm }),
-    ),
+    AuthService.RoleGrantPermission,
+    AuthRoleGrantPermissionRequest.create({ name, perm }),
     `Role ${name} updated`,
   );
-  return exit();
 }
 
 function* roleRevoke(ctx: ScriptContext): Script {
@@ -201,18 +181,12 @@ function* roleRevoke(ctx: ScriptContext): Script {
       'role revoke-permission command requires role name and key [endkey] as its argument',
     );
   const { key, rangeEnd } = permissionRange(ctx, range);
-  yield* connect(ctx);
-  const r = yield* mustCall(
+  return yield* applyChange(
+    ctx,
     AuthService.RoleRevokePermission,
     AuthRoleRevokePermissionRequest.create({ role, key, rangeEnd }),
-  );
-  printDone(
-    ctx,
-    'AuthRoleRevokePermissionResponse',
-    r,
     `Permission of ${rangeEnd.length === 0 ? 'key' : 'range'} ${rangeText(encodeLossless(range[0] ?? ''), rangeEnd)} is revoked from role ${role}`,
   );
-  return exit();
 }
 
 const RANGE_FLAGS = [
