@@ -75,11 +75,14 @@ describe('the language service', FULL_RUN_ONLY, () => {
 
     it('tells the API’s documentation from the student’s own', () => {
       const hover = (body: string) => service.hover(...atCursor(wrap(body)));
-      expect(hover('ctx.se|nd')).toMatchObject({ apiName: 'Context.send', isOwn: false });
-      expect(hover('const { log } = state.persistent; lo|g')?.isOwn).toBe(false);
+      expect(hover('ctx.se|nd')).toMatchObject({
+        apiName: 'Context.send',
+        isStudentComment: false,
+      });
+      expect(hover('const { log } = state.persistent; lo|g')?.isStudentComment).toBe(false);
       expect(hover('/** Mine. */ const ab = 1; a|b')).toMatchObject({
         documentation: 'Mine.',
-        isOwn: true,
+        isStudentComment: true,
       });
     });
   });

@@ -84,7 +84,7 @@ function describeProcedure(
   const { id, targets } = plan;
   const { platform } = finding.setup;
   const { title, when } = text.headings[id];
-  const isOwn = !plan.isManaged;
+  const isSelfHosted = !plan.isManaged;
   const controlsMember = plan.steps.some((step) => step.id === 'copyData');
   const open = plan.steps
     .flatMap(({ command = '' }) => placeholdersIn(command))
@@ -93,9 +93,9 @@ function describeProcedure(
     when,
     ...(plan.isManaged || controlsMember ? [text.platforms[platform]] : []),
     ...(hasTools ? [] : toolsFor(plan.steps, finding, text)),
-    ...(plan.isOnEveryMember ? [text.notes[isOwn ? 'everyMember' : 'everyNode']] : []),
-    ...(isOwn && controlsMember ? [text.notes.member] : []),
-    ...(isOwn && open.length > 0 ? [text.notes.placeholders] : []),
+    ...(plan.isOnEveryMember ? [text.notes[isSelfHosted ? 'everyMember' : 'everyNode']] : []),
+    ...(isSelfHosted && controlsMember ? [text.notes.member] : []),
+    ...(isSelfHosted && open.length > 0 ? [text.notes.placeholders] : []),
     ...(open.includes('allEndpoints') ? [text.notes.allEndpoints] : []),
     ...(plan.steps.some(({ command }) => command?.includes('etcdctl --')) ? [text.notes.auth] : []),
   ];

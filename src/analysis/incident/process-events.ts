@@ -204,10 +204,11 @@ export const LIFE: ReadonlySet<IncidentEvent['what']> = new Set([
  * started.
  */
 export function isDown(lives: readonly IncidentEvent[], member: string, at: number): boolean {
-  const isOwn = (event: IncidentEvent): boolean => event.member === member && LIFE.has(event.what);
+  const isLifeEventOfMember = (event: IncidentEvent): boolean =>
+    event.member === member && LIFE.has(event.what);
   for (let place = firstFrom(lives, at, true) - 1; place >= 0; place--) {
     const event = lives[place];
-    if (event !== undefined && isOwn(event)) return event.what !== 'start';
+    if (event !== undefined && isLifeEventOfMember(event)) return event.what !== 'start';
   }
-  return lives.find(isOwn)?.what === 'start';
+  return lives.find(isLifeEventOfMember)?.what === 'start';
 }

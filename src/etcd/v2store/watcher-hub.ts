@@ -114,11 +114,11 @@ export class WatcherHub {
    * non-recursive watchers
    */
   notifyAt(event: V2Event, path: string, isRemoved: boolean): void {
-    const isOwn = event.node.key === path;
+    const isWatchedKey = event.node.key === path;
     for (const watcher of this.#byPath.get(path) ?? []) {
-      if (!isOwn && isHiddenBelow(path, event.node.key)) continue;
+      if (!isWatchedKey && isHiddenBelow(path, event.node.key)) continue;
       if (
-        (!watcher.recursive && !isOwn && !isRemoved) ||
+        (!watcher.recursive && !isWatchedKey && !isRemoved) ||
         event.node.modifiedIndex < watcher.sinceIndex
       )
         continue;

@@ -9,6 +9,7 @@ import { readText } from '#base/files/text.ts';
 import { checkHistoryFile } from '#analysis/jepsen/check-history-file.ts';
 import { MODELS, type ModelName } from '#analysis/jepsen/model.ts';
 import { formatClientOperation } from '#analysis/jepsen/format-operation.ts';
+import type { JepsenOperation } from '#analysis/jepsen/operation.ts';
 import { parseTypedValue } from '#analysis/jepsen/value.ts';
 import { defineSubcommand, UsageError, type ParsedArguments } from '#node/cli/subcommand.ts';
 
@@ -34,7 +35,23 @@ interface CheckOptions {
   readonly initial: string | undefined;
 }
 
-/** What is said of a file, and its verdict; throws what is wrong with the file. */
+/** Introduces a minimal set of conflicting operations, out of `total`. */
+function describeConflict(part: readonly JepsenOperation[], total: number): string {
+  if (part.length > 1) {
+    const detail = part.some(({ revision }) => revision !== undefined)
+      ? 'with their revisions'
+      : 'and removing any one of them (with the reads of its value) makes them linearizable';
+    return `no order explains these ${part.length} of ${total} operations, ${detail}`;
+  }
+  const summary = `no order explains this one of ${total} operations`;
+  const readsValue = part.some(({ steps }) =>
+    steps.some(({ type }) => type === 'read' || type === 'cas'),
+  );
+  if (!readsValue) return summary;
+  return `${summary}: it read a value that was never written. Set the initial value with --initial, or use --initial '?' if it is unknown`;
+}
+
+/** Returns a file's verdict and report. Throws if the file is not a readable history. */
 function checkFile(
   file: string,
   { model, initial }: CheckOptions,
@@ -74,18 +91,7 @@ function checkFile(
       };
     case 'not linearizable': {
       const { part } = verdict;
-      const [only, ...others] = part;
-      const isStrange =
-        others.length === 0 &&
-        only?.steps.some(({ type }) => type === 'read' || type === 'cas') === true;
-      const rest = part.some(({ revision }) => revision !== undefined)
-        ? 'with their revisions'
-        : 'and removing any one of them (with the reads of its value) makes them linearizable';
-      const which =
-        others.length > 0
-          ? `no order explains these ${part.length} of ${operations.length} operations, ${rest}:`
-          : `no order explains this one of ${operations.length} operations${isStrange ? `: it read a value that was never written. Set the initial value with --initial, or use --initial '?' if it is unknown` : ''}:`;
-      const head = `  as a ${judged.model}, ${which}`;
+      const head = `  as a ${judged.model}, ${describeConflict(part, operations.length)}:`;
       return {
         lines: [
           `${file}: not linearizable`,
@@ -116,7 +122,8 @@ function run({ values, positionals: files }: ParsedArguments<typeof OPTIONS>): n
     }
   }
   console.log(`${files.length} histories, ${wrong} violations`);
-  return wrong > 0 ? 1 : unchecked > 0 ? 2 : 0;
+  if (wrong > 0) return 1;
+  return unchecked > 0 ? 2 : 0;
 }
 
 export const runLinearizable = defineSubcommand({

@@ -208,14 +208,17 @@ function page(d: RandomSource): RequestOperation {
     [1, () => d.of('HEAD', 'PATCH', 'OPTIONS')],
   ]);
   const where = d.of(...PAGES);
-  const isOwn = where.endsWith('8e9e05c52164694d');
+  const targetsRunningMember = where.endsWith('8e9e05c52164694d');
   const hasBody = method === 'PUT' || method === 'POST';
   return {
     type: 'request',
-    method: isOwn ? 'GET' : method,
+    method: targetsRunningMember ? 'GET' : method,
     path: where,
-    headers: hasBody && !isOwn && d.chance(0.8) ? [['Content-Type', 'application/json']] : [],
-    body: hasBody && !isOwn ? d.of(...BODIES) : undefined,
+    headers:
+      hasBody && !targetsRunningMember && d.chance(0.8)
+        ? [['Content-Type', 'application/json']]
+        : [],
+    body: hasBody && !targetsRunningMember ? d.of(...BODIES) : undefined,
     isLoose: true,
     ...(where.includes('/stats/store') ? { headOnly: true } : {}),
   };

@@ -130,12 +130,12 @@ function withoutUselessHashes(
   operations: readonly DifferentialOperation[],
   fromStart: boolean,
 ): readonly DifferentialOperation[] {
-  let isOwn = fromStart;
+  let hasServerChosenData = fromStart;
   return operations.filter((op) => {
     if (op.type !== 'request') return true;
-    isOwn ||=
+    hasServerChosenData ||=
       (op.capture !== undefined && op.capture.name !== 'granted') ||
       /\/auth\/user\/(add|changepw)$/.test(op.path);
-    return !isOwn || !op.path.endsWith('/maintenance/hash');
+    return !hasServerChosenData || !op.path.endsWith('/maintenance/hash');
   });
 }

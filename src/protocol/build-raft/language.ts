@@ -14,7 +14,7 @@ export interface SymbolInfo {
   readonly signature: string;
   readonly documentation: string;
   /** Whether the documentation is the student's own comment. All others are in English. */
-  readonly isOwn: boolean;
+  readonly isStudentComment: boolean;
   /** The name in the API, such as `State` or `Context.send`. */
   readonly apiName: string | undefined;
 }

@@ -206,10 +206,10 @@ export function whyCandidate(context: ExplainContext, known: IndexedEvent): read
     ['votes-counted'],
     (event) => event.message === 'MsgPreVoteResp' && event.result === 'won',
   );
-  const isOwn = counted !== undefined && counted.known.cause === known.cause;
+  const followsPreVote = counted !== undefined && counted.known.cause === known.cause;
   const voters = countAt(context, known);
   const won =
-    isOwn && voters > 0
+    followsPreVote && voters > 0
       ? [
           eventReason(
             {

@@ -97,19 +97,19 @@ export class Takeover implements ManualControl {
     const [question, run] = [this.#question, this.#run];
     if (question?.event !== event) return;
     const { kind, own, message, standing } = question;
-    const isOwn = chosen === undefined || isSameDecision(chosen, own.decision);
-    if (!isOwn) {
+    const followsRaft = chosen === undefined || isSameDecision(chosen, own.decision);
+    if (!followsRaft) {
       run.catchUp();
       const submitted = run.sim.submit({ type: 'decide', event, ...chosen });
       if (submitted.type === 'error') throw new Error(submitted.message);
       run.saveCommands();
     }
-    const risk = isOwn ? undefined : guaranteeAtRisk(kind, chosen, own, message, standing);
+    const risk = followsRaft ? undefined : guaranteeAtRisk(kind, chosen, own, message, standing);
     const asked = decisionPromptOf(question, run.actorNames);
     this.#last = {
       asked,
       chosen,
-      isRight: isOwn && chosen !== undefined,
+      isRight: followsRaft && chosen !== undefined,
       own: own.decision,
       reason: own.reason,
       risk,

@@ -38,7 +38,7 @@ export function decisionKindOf(
     case 'MsgApp':
     case 'MsgHeartbeat':
     case 'MsgSnap':
-      return ofLeader(message, standing.status);
+      return promptForLeaderMessage(message, standing.status);
     case 'MsgAppResp':
       if (message.term > term) return canStepDown(role) ? 'other-leader' : undefined;
       return message.term === term && role === 'leader' ? ofAnswer(message, standing) : undefined;
@@ -68,7 +68,7 @@ function ofVotes(message: MsgVoteResp, { role, term }: MemberStatus): ManualProm
   return role === 'candidate' && message.term === term ? 'votes' : undefined;
 }
 
-function ofLeader(
+function promptForLeaderMessage(
   message: MsgApp | MsgHeartbeat | MsgSnap,
   status: MemberStatus,
 ): ManualPromptKind | undefined {

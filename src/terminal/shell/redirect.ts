@@ -57,10 +57,10 @@ export function* openRedirects<W>(
   return {
     streams,
     *close() {
-      const isOwn =
+      const ownsStdin =
         streams.stdin !== frame.streams.stdin &&
         ![...(frame.streams.more?.values() ?? [])].includes(streams.stdin);
-      if (isOwn) streams.stdin.close(); // remaining writers get a broken pipe
+      if (ownsStdin) streams.stdin.close(); // remaining writers get a broken pipe
       yield* closeOutputSubstitutions(streams, frame);
       for (const file of files) {
         if (file.fresh) yield* writeTo({ type: 'file', file }, EMPTY_BYTES, write);

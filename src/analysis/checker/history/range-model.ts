@@ -16,18 +16,26 @@ export interface ModelRead extends ReadResult {
   readonly isSample?: true;
 }
 
-export const compareValues = <T extends string | number | bigint>(a: T, b: T): number =>
-  a < b ? -1 : a > b ? 1 : 0;
+export function compareValues<T extends string | number | bigint>(a: T, b: T): number {
+  if (a < b) return -1;
+  return a > b ? 1 : 0;
+}
 
 /** @param all the keys in the range, sorted by key */
 export function readResult(action: ReadAction, all: readonly KeyVersion[]): ModelRead {
   const { limit, countOnly, keysOnly, selection } = action;
   const omitsLeases = action.readsIndex === true && selection?.target !== 'value';
+  const withoutValue = (kv: KeyVersion): KeyVersion => ({
+    ...kv,
+    value: '',
+    lease: omitsLeases ? 0n : kv.lease,
+  });
   const shown = (kvs: readonly KeyVersion[]): readonly KeyVersion[] =>
-    keysOnly ? kvs.map((kv) => ({ ...kv, value: '', lease: omitsLeases ? 0n : kv.lease })) : kvs;
+    keysOnly ? kvs.map(withoutValue) : kvs;
   const common = { type: 'range', count: all.length } as const;
   if (isSortedByChunk(action)) return { ...common, kvs: shown(all), more: false, isSample: true };
-  const selected = countOnly ? [] : selection === undefined ? all : select(all, selection, limit);
+  if (countOnly) return { ...common, kvs: [], more: false };
+  const selected = selection === undefined ? all : select(all, selection, limit);
   const more = limit > 0 && selected.length > limit;
   return { ...common, kvs: shown(more ? selected.slice(0, limit) : selected), more };
 }

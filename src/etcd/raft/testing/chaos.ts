@@ -115,13 +115,13 @@ function act(run: Run, peer: Peer): void {
  * Returns whether a message is self-addressed or from a storage thread. These are never dropped,
  * duplicated or reordered.
  */
-const isOwn = (message: Message): boolean =>
+const isLocal = (message: Message): boolean =>
   message.from === message.to || isStorageThread(message.from);
 
 function dropOne({ network, prng }: Run): void {
   const at = prng.nextBelow(Math.max(1, network.queue.length));
   const message = network.queue[at];
-  if (message !== undefined && !isOwn(message)) network.queue.splice(at, 1);
+  if (message !== undefined && !isLocal(message)) network.queue.splice(at, 1);
 }
 
 /** Delivers a random queued message after round-tripping it through the codec. */
@@ -130,8 +130,8 @@ function deliverOne({ network, prng }: Run): void {
   const candidate = network.queue[chosen];
   // A node's own messages are delivered in order.
   const at =
-    candidate !== undefined && isOwn(candidate)
-      ? network.queue.findIndex((message) => isOwn(message) && message.to === candidate.to)
+    candidate !== undefined && isLocal(candidate)
+      ? network.queue.findIndex((message) => isLocal(message) && message.to === candidate.to)
       : chosen;
   const [message] = network.queue.splice(at, 1);
   if (message !== undefined) network.deliver(decodeMessage(encodeMessage(message)));
@@ -139,7 +139,7 @@ function deliverOne({ network, prng }: Run): void {
 
 function duplicateOne({ network, prng }: Run): void {
   const message = network.queue[prng.nextBelow(Math.max(1, network.queue.length))];
-  if (message !== undefined && !isOwn(message)) network.queue.push(message);
+  if (message !== undefined && !isLocal(message)) network.queue.push(message);
 }
 
 function work(network: Network, peer: Peer): void {

@@ -203,8 +203,8 @@ export class Network {
   send(message: Message): void {
     const sender = this.peers.get(message.from);
     if (sender !== undefined) checkDurableBeforeSend(sender, message);
-    const isOwn = message.from === message.to || isStorageThread(message.from);
-    if (isOwn || this.filter(message)) this.queue.push(message);
+    const isLocal = message.from === message.to || isStorageThread(message.from);
+    if (isLocal || this.filter(message)) this.queue.push(message);
   }
 
   deliver(message: Message): void {

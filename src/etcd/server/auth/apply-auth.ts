@@ -107,9 +107,9 @@ function applyAuthQuery(
   if (r.authRoleGet !== undefined) {
     const { role } = r.authRoleGet;
     const perm = auth.permissionsOf(role);
-    const isOwn = auth.rolesOf(who.username)?.includes(role) ?? false;
+    const hasRole = auth.rolesOf(who.username)?.includes(role) ?? false;
     const refusal =
-      denied !== undefined && !isOwn
+      denied !== undefined && !hasRole
         ? denied
         : perm === undefined
           ? ERRORS.RoleNotFound

@@ -19,7 +19,7 @@ const inSession = (server: ServerState, call: OpenCall, fields: Partial<Recipe>)
   openSession(server, newRecipe(call, 'session', fields), call.event);
 
 /** Starts a session from the leader key that the client received. */
-function ofLeader(
+function startLeaderSession(
   server: ServerState,
   call: OpenCall,
   leader: election.LeaderKey | undefined,
@@ -74,12 +74,13 @@ export const CONCURRENCY_HANDLERS: readonly (readonly [string, Handler])[] = [
     ElectionService.Proclaim.path,
     (server, call, body) => {
       const { leader, value } = election.ProclaimRequest.decode(body);
-      ofLeader(server, call, leader, { value: value.slice() });
+      startLeaderSession(server, call, leader, { value: value.slice() });
     },
   ],
   [
     ElectionService.Resign.path,
-    (server, call, body) => ofLeader(server, call, election.ResignRequest.decode(body).leader),
+    (server, call, body) =>
+      startLeaderSession(server, call, election.ResignRequest.decode(body).leader),
   ],
   [
     ElectionService.Leader.path,

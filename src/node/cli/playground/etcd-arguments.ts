@@ -18,8 +18,8 @@ export function splitEtcdFlags(
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     const [, dashes, name = '', equals] = /^(--?)([^=]+)(=)?/.exec(word) ?? [];
     const type = dashes === '--' ? ownValue(options, name)?.type : undefined;
-    const isOwn = type === 'string' || (type === 'boolean' && equals === undefined);
-    const kind = isOwn
+    const isPlaygroundFlag = type === 'string' || (type === 'boolean' && equals === undefined);
+    const kind = isPlaygroundFlag
       ? undefined
       : PROFILES.map((profile) => flagKindOf(name, profile)).find(Boolean);
     const takesValue =

@@ -56,7 +56,8 @@ function symbolInfo(
     signature: shortenTypes(ts.displayPartsToString(displayParts)).replace(/^\([a-z ]+\) /, ''),
     documentation: text,
     // A destructured variable inherits the documentation of its property.
-    isOwn: file?.isDeclarationFile === false && file.text.includes(text.replace(/\n[^]*/, '')),
+    isStudentComment:
+      file?.isDeclarationFile === false && file.text.includes(text.replace(/\n[^]*/, '')),
     apiName: declaration && file?.fileName === API_FILE ? qualifiedName(declaration) : undefined,
   };
 }

@@ -192,7 +192,7 @@ export const ELECTION_CLAIMS: Claims<
     const appended = m
       .core('entries-appended')
       .findLast(({ actor, place }) => actor === m.actor(voter) && place < (m.recorded?.place ?? 0));
-    const isOwn =
+    const matchesVoterLog =
       (appended?.at === m.at &&
         appended.event.last === own.index &&
         appended.event.term === own.term) ||
@@ -203,7 +203,7 @@ export const ELECTION_CLAIMS: Claims<
     const asked = m
       .journeys(candidate, voter, ['MsgVote', 'MsgPreVote'])
       .some(({ sent }) => sent.event.index === theirs.index && sent.event.logTerm === theirs.term);
-    return isOwn && asked && behind === isOlder(theirs, own);
+    return matchesVoterLog && asked && behind === isOlder(theirs, own);
   },
   'in-lease': ({ voter, leader, micros }, m) => {
     if (leader === voter) return m.memberWas(voter, ({ status }) => status?.role === 'leader');

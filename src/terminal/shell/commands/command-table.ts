@@ -37,10 +37,10 @@ import { wget } from '#terminal/shell/tools/wget.ts';
 
 /**
  * Implements `which`, `type`, `hash` and `command -v`.
- * @param isOwn Returns whether the shell implements a command.
+ * @param isShellCommand Returns whether the shell implements a command.
  */
 const whichCommand = (
-  isOwn: (name: string) => boolean,
+  isShellCommand: (name: string) => boolean,
   isBuiltin: (name: string) => boolean,
 ): ShellCommand =>
   function* (frame, args, tool) {
@@ -66,7 +66,12 @@ const whichCommand = (
       const isScript =
         name !== bare &&
         (yield* shared.host.file({ type: 'list', path: resolvePath(name, cwd) })).type === 'names';
-      if (kind === 'file' && !shared.host.programs.includes(bare) && !isOwn(bare) && !isScript) {
+      if (
+        kind === 'file' &&
+        !shared.host.programs.includes(bare) &&
+        !isShellCommand(bare) &&
+        !isScript
+      ) {
         code = 1;
         if (isVerbose || tool === 'hash') yield* printError(frame, `${tool}: ${name}: not found\n`);
       } else if (tool !== 'hash' && !flags.has('s')) {

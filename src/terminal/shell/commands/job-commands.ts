@@ -71,9 +71,9 @@ const wait: ShellCommand = function* (frame, args) {
   const { jobs: all } = frame.state.shared;
   const { flags, rest: names } = readOptions('wait', args, 'nf');
   const { state } = frame;
-  const isOwn = (job: ShellJob): boolean =>
+  const isChildJob = (job: ShellJob): boolean =>
     state.script === undefined ? !state.within.includes(job.group) : job.parent === state;
-  const own = all.list().filter((job) => job.isDisowned !== true && isOwn(job));
+  const own = all.list().filter((job) => job.isDisowned !== true && isChildJob(job));
   const chosen = names.length === 0 ? own : names.map((name) => all.find(name));
   if (flags.has('n')) {
     while (chosen.some((job) => job !== undefined)) {

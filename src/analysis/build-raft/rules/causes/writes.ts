@@ -70,8 +70,8 @@ function faultyOwnChange(run: RunSoFar, call: HandlerRan, index: number): Fact |
 export function faultyChange(run: RunSoFar, call: HandlerRan, index: number): readonly Fact[] {
   const sent = senderOf(run, call);
   const copy = sent && faultyCopy(call, sent, index);
-  const isOwn = sent === undefined || call.after.volatile.role === 'leader';
-  const found = copy ?? (isOwn ? faultyOwnChange(run, call, index) : undefined);
+  const isLocalChange = sent === undefined || call.after.volatile.role === 'leader';
+  const found = copy ?? (isLocalChange ? faultyOwnChange(run, call, index) : undefined);
   if (found?.kind === 'obeyed-old-term') return [found];
   return firstOf(
     faultyInstall(call, index),

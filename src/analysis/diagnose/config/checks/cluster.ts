@@ -167,9 +167,10 @@ export const tooFewReplicas: Check = (members) =>
     const [first] = replicas;
     if (name === undefined || first === undefined) return [];
     const size = clusterSize(first);
-    const isOwn = listedPeers(first)?.every((peer) => peer.name.startsWith(`${name}-`)) === true;
+    const listsOnlyReplicas =
+      listedPeers(first)?.every((peer) => peer.name.startsWith(`${name}-`)) === true;
     const quorum = majorityOf(size);
-    return isOwn && replicas.length < quorum
+    return listsOnlyReplicas && replicas.length < quorum
       ? [
           {
             member: undefined,

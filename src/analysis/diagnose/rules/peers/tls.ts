@@ -103,7 +103,7 @@ function failureOf(occurrence: Occurrence, { members }: Facts, isClient: boolean
     : findMemberAt(members, url);
   const other = peerId === undefined ? atAddress?.name : nameOfMember(members, peerId);
   // "remote error" is the other side's alert. etcd's gRPC gateway connects to its own member.
-  const isOwn =
+  const isLocalFault =
     fault === 'tls-files' ||
     text.includes('remote error') ||
     (!isInbound && peerId === undefined && url === undefined);
@@ -112,7 +112,7 @@ function failureOf(occurrence: Occurrence, { members }: Facts, isClient: boolean
     ...occurrence,
     member,
     fault,
-    suspect: isOwn ? member : other,
+    suspect: isLocalFault ? member : other,
     remote: remote && hostOf(remote),
     isPeer,
     isClient:

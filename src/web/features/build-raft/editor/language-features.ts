@@ -12,10 +12,10 @@ type ApiDocs = Readonly<Record<string, string>>;
 
 /** A language that translates the API leaves out the English documentation of everything else. */
 function documentationOf(
-  { documentation, isOwn, apiName = '' }: SymbolInfo,
+  { documentation, isStudentComment, apiName = '' }: SymbolInfo,
   docs: ApiDocs,
 ): string {
-  if (isOwn || Object.keys(docs).length === 0)
+  if (isStudentComment || Object.keys(docs).length === 0)
     return documentation.replaceAll(/(?<!\n)\n(?![\n-])/g, ' ');
   return ownValue(docs, apiName) ?? '';
 }
