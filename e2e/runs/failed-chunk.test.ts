@@ -1,6 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { Playground } from '../support/playground.ts';
 import { FRESH_BROWSER, test } from '../support/shared-tab.ts';
-import { expect, type Route } from '@playwright/test';
+import { expect, type Page, type Route } from '@playwright/test';
 
 test(
   'the page keeps working when a dialog and a panel fail to load, and a reload recovers',
@@ -122,6 +123,135 @@ test(
     await expect(summary).toBeHidden();
     await held[0]?.fulfill({ status: 404 });
     await expect(summary).toBeVisible();
+    await expect(page.getByRole('alert')).toContainText('加载失败');
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   },
 );
+
+const click = (page: Page, name: string | RegExp): Promise<void> =>
+  page.getByRole('button', { name }).click();
+
+/** Makes the assets fail whose names start with one of `names`. */
+const block = (page: Page, ...names: readonly string[]) =>
+  page.route(new RegExp(`/assets/(?:${names.join('|')})`), (route) => route.abort());
+
+const failureNotice = (page: Page) =>
+  page.getByRole('alert').filter({ hasText: 'Part of the page could not be loaded' }).last();
+
+/** Dismisses the notice, so that the next failure has to raise it again. */
+async function expectNotice(page: Page): Promise<void> {
+  const notice = failureNotice(page);
+  await expect(notice.getByRole('button', { name: 'Reload' })).toBeVisible();
+  await notice.getByRole('button', { name: 'Dismiss' }).click();
+  await expect(notice).toBeHidden();
+}
+
+test('the page is not blank if its own scripts fail to load', FRESH_BROWSER, async ({ page }) => {
+  await block(page, 'first-screen-.*js$');
+  await page.goto('./');
+  const advice = page.getByText('check your connection');
+  await expect(advice).toBeVisible();
+  await page.unrouteAll();
+  await page.reload();
+  await expect(page.getByRole('banner')).toBeVisible();
+  await expect(advice).toBeHidden();
+});
+
+test(
+  'the narration, watches and partition menu need no later download',
+  FRESH_BROWSER,
+  async ({ page }) => {
+    const html = await (await page.request.get('./')).text();
+    const ofEngine = /-(?:worker|thread)-|^(?:calls|commands)-/;
+    await page.route('**/assets/*.js', (route) => {
+      const name = route.request().url().replace(/.*\//, '');
+      return html.includes(name) || ofEngine.test(name) ? route.continue() : route.abort();
+    });
+    const playground = new Playground(page);
+    await playground.open();
+    await expect(page.locator('.what-happened')).toContainText('etcd-');
+    await expect(await playground.request('watch', 'a')).toBeVisible();
+    await click(page, 'Partition the network');
+    await expect(page.getByRole('menuitem').first()).toBeVisible();
+  },
+);
+
+test(
+  'a language that fails to load is reported, and a reload shows it',
+  FRESH_BROWSER,
+  async ({ page }) => {
+    await block(page, 'page-');
+    await page.goto('./');
+    await click(page, 'Language: 中文');
+    await expect(failureNotice(page)).toBeVisible();
+    await page.reload();
+    await expect(failureNotice(page)).toBeVisible();
+    await page.unrouteAll();
+    await click(page, 'Reload');
+    await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+  },
+);
+
+test('a file is not blamed if its reader fails to load', FRESH_BROWSER, async ({ page }) => {
+  await block(page, 'check-history-', 'read-snapshot-');
+  await page.goto('./?page=analyze/history');
+  await page
+    .locator('input[type=file]')
+    .first()
+    .setInputFiles('src/runtime/share/testdata/etcd-3.5.db.gz');
+  await expectNotice(page);
+  await click(page, 'Try the sample history');
+  await expectNotice(page);
+  await page.unrouteAll();
+  await click(page, 'Try the sample history');
+  await expect(page.getByText(/not linearizable/i).first()).toBeVisible();
+});
+
+test(
+  'field names and the fonts of an export are reported if they fail to load',
+  FRESH_BROWSER,
+  async ({ page }) => {
+    const [pod = ''] = readFileSync('testdata/kubernetes/objects.jsonl', 'utf8').split('\n');
+    const { key, value } = JSON.parse(pod);
+    await block(page, 'schema-', '.*woff2$');
+    const playground = new Playground(page);
+    await playground.open();
+    await playground.type(`echo ${value} | base64 -d | etcdctl put ${key}`);
+    await playground.openPanel('Details');
+    await page.getByRole('tab', { name: 'Data' }).click();
+    await page.getByRole('treeitem').filter({ hasText: 'Pod default/web' }).click();
+    await expectNotice(page);
+    await click(page, /^Share$/);
+    await click(page, 'Export for slides');
+    await expect(page.getByRole('dialog').getByRole('button', { name: 'Reload' })).toBeVisible();
+  },
+);
+
+test('speaker notes are reported if they fail to load', FRESH_BROWSER, async ({ page }) => {
+  await block(page, 'NotesWindow-');
+  await page.goto('./?lesson=quorum&lecture=quorum');
+  await click(page, /notes/i);
+  await expectNotice(page);
+});
+
+for (const [worker, path, button] of [
+  ['puzzle-worker', 'course/puzzles/two-leaders', 'Reload'],
+  ['job-worker', 'course/practice/election-1-0', 'Try again'],
+] as const) {
+  test(`${path} can be retried if its worker fails to load`, FRESH_BROWSER, async ({ page }) => {
+    await block(page, worker);
+    await page.goto(`./?page=${path}`);
+    await expect(page.getByText('could not be loaded')).toBeVisible();
+    await expect(page.getByRole('button', { name: button })).toBeVisible();
+  });
+}
+
+test('the type checker can be retried if it fails to load', FRESH_BROWSER, async ({ page }) => {
+  await block(page, 'typescript-worker');
+  await page.goto('./?page=build-raft');
+  const retry = page.getByRole('button', { name: 'No type checks. Retry' });
+  await expect(retry).toBeVisible();
+  await page.unrouteAll();
+  await retry.click();
+  await expect(page.getByRole('button', { name: 'Format' })).toBeEnabled({ timeout: 60_000 });
+});

@@ -36,9 +36,8 @@ export const englishWorkbench = defineNamespace('workbench', {
     warning: (line: number, detail: string, count: number): string =>
       `${count === 1 ? 'Warning' : `${count} warnings, the first`} on line ${line}: ${detail}`,
     format: 'Format',
-    noTypes: 'No type checks',
-    noTypesReason:
-      'The type checker could not be loaded. The tests still work. Reload the page to try again.',
+    noTypes: 'No type checks. Retry',
+    noTypesReason: 'The type checker could not be loaded, but you can still run the tests.',
     /** Translations of CodeMirror's own English phrases. */
     phrases: {},
   },

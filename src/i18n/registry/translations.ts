@@ -17,7 +17,11 @@ function withFallback(fallback: unknown, translated: unknown): unknown {
 }
 
 /** Returns a namespace in a language, or `english` itself if its file is missing or unreachable. */
-export async function loadMessages<T extends object>(english: T, language: Language): Promise<T> {
+export async function loadMessages<T extends object>(
+  english: T,
+  language: Language,
+  onError?: (error: unknown) => void,
+): Promise<T> {
   const name = assertDefined(namespaces.getState().get(english), 'a call to defineNamespace');
   const { loadPage } = localeOf(language);
   if (loadPage === undefined) return english;
@@ -28,7 +32,8 @@ export async function loadMessages<T extends object>(english: T, language: Langu
       : (await import('#i18n/translation-files.ts')).TRANSLATION_FILES[language]?.(name));
     // The merge keeps every English key, and each translation declares its type.
     return withFallback(english, file?.messages ?? {}) as T;
-  } catch {
+  } catch (error) {
+    onError?.(error);
     return english;
   }
 }

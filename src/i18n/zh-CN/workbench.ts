@@ -39,8 +39,8 @@ export const messages: WorkbenchMessages = {
     warning: (line, detail, count) =>
       `${count === 1 ? '警告，' : `${count} 个警告，第一个在`}第 ${line} 行：${detail}`,
     format: '格式化',
-    noTypes: '无类型检查',
-    noTypesReason: '无法加载类型检查器，但仍可运行测试。请重新加载页面再试。',
+    noTypes: '无类型检查，重试',
+    noTypesReason: '无法加载类型检查器，但仍可运行测试。',
     phrases: {
       Find: '查找',
       Replace: '替换为',

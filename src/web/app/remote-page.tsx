@@ -25,7 +25,7 @@ import { createPlayground, type Playground } from '#web/store/playground.ts';
 import { RemoteClusterPage } from '#web/features/remote/RemoteClusterPage.tsx';
 import { remoteFrame } from '#web/features/remote/remote-frame.ts';
 import { remoteDataSource } from '#web/features/remote/remote-data-source.ts';
-import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
+import { ErrorBoundary, LoadFailureMessage } from '#web/shared/components/ErrorBoundary.tsx';
 import { createFrameTicker } from '#web/shared/hooks/frame-ticker.ts';
 import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
 import { openCopy } from '#web/app/cluster-copy.ts';
@@ -97,6 +97,7 @@ export function openRemotePage(element: HTMLElement): RemotePageHandle {
       root.render(
         <StrictMode>
           <PlaygroundContext value={{ playground, ticker }}>
+            <LoadFailureMessage />
             <ErrorBoundary>{content}</ErrorBoundary>
           </PlaygroundContext>
         </StrictMode>,

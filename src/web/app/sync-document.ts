@@ -1,7 +1,7 @@
 import type { Playground } from '#web/store/playground.ts';
 import { localeOf } from '#i18n/registry/language.ts';
 import { presentationZoom } from '#web/shared/styles/breakpoints.ts';
-import { showLanguage, shownTranslation } from '#web/store/shown-language.ts';
+import { catalogDownloads, showLanguage, shownTranslation } from '#web/store/shown-language.ts';
 
 export const PREFERS_DARK = window.matchMedia('(prefers-color-scheme: dark)');
 
@@ -26,6 +26,7 @@ export function syncDocument(
   apply();
   window.addEventListener('resize', () => store.getState().mode === 'room' && apply(), listening);
   shownTranslation.subscribe(apply);
+  catalogDownloads.addEventListener('error', () => actions.setLoadFailed(true), listening);
   PREFERS_DARK.addEventListener(
     'change',
     ({ matches }) => actions.setSystemTheme(matches ? 'dark' : 'light'),

@@ -6,6 +6,14 @@ import type { Language } from '#i18n/locales.ts';
 import { DEFAULT_LOCALE } from '#i18n/registry/language.ts';
 import { namespaces } from '#i18n/registry/namespaces.ts';
 import { loadMessages } from '#i18n/registry/translations.ts';
+import { isLoadFailure } from '#web/store/load-failure.ts';
+
+/** Dispatches `error` when a catalog fails to download. A partial translation is not a failure. */
+export const catalogDownloads = new EventTarget();
+
+function reportFailure(error: unknown): void {
+  if (isLoadFailure(error)) catalogDownloads.dispatchEvent(new Event('error'));
+}
 
 /** A language's namespaces. React needs the same promise and messages in every render. */
 class Translation {
@@ -22,7 +30,7 @@ class Translation {
     if (this.language === DEFAULT_LOCALE.id) return undefined;
     const download: Promise<unknown> =
       this.#downloads.get(english) ??
-      loadMessages(english, this.language).then((messages) => {
+      loadMessages(english, this.language, reportFailure).then((messages) => {
         this.#loaded.set(english, messages);
         // Without this mark, React's `use` suspends once even for a promise that has resolved.
         void Object.assign(download, { status: 'fulfilled' });

@@ -4,7 +4,6 @@ import { proxy, type Remote } from 'comlink';
 import type { DiagnosedFiles } from '#analysis/findings/diagnosed-files.ts';
 import type { ReplayedResult } from '#analysis/reachability/check.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
-import { errorMessage } from '#base/error-message.ts';
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
 import type { DecisionPointResult, DecisionPointInput } from '#protocol/explain/decision-point.ts';
@@ -25,15 +24,6 @@ function start<T>(call: (jobs: Remote<Jobs>) => Promise<T>): WorkerJob<T> {
   return runJob({ connect: () => worker, lost, close: () => worker.terminate() }, call);
 }
 
-/** Turns a job's failure into a result. */
-const recover = <T>(
-  { answer, end }: WorkerJob<T>,
-  toResult: (message: string) => T,
-): WorkerJob<T> => ({
-  answer: answer.catch((error: unknown) => toResult(errorMessage(error))),
-  end,
-});
-
 /** Replays the run that it finds, so it needs a worker with the whole engine. */
 export const startSketchCheck = (sketch: StateSketch): WorkerJob<ReplayedResult> =>
   runJob<Replayer, ReplayedResult>(startEngine(), (replayer) => replayer.checkSketch(sketch));
@@ -42,10 +32,7 @@ export const startHistoryCheck = (
   file: Uint8Array,
   options: HistoryOptions,
 ): WorkerJob<HistoryCheckResult> =>
-  recover(
-    start<HistoryCheckResult>((jobs) => jobs.checkHistory(file, options)),
-    (message) => ({ type: 'error', line: 0, message }),
-  );
+  start<HistoryCheckResult>((jobs) => jobs.checkHistory(file, options));
 
 export const startDiagnosis = (
   files: readonly File[],
@@ -54,11 +41,7 @@ export const startDiagnosis = (
   start<DiagnosedFiles>((jobs) => jobs.diagnoseFiles(files, proxy(onProgress)));
 
 export const startSnapshotImport = (file: File, prefix: string): WorkerJob<SnapshotImportResult> =>
-  recover(
-    start<SnapshotImportResult>((jobs) => jobs.readSnapshot(file, prefix)),
-    // The worker most likely ran out of memory.
-    (detail) => ({ type: 'error', problem: 'unreadable', detail }),
-  );
+  start<SnapshotImportResult>((jobs) => jobs.readSnapshot(file, prefix));
 
 export const practiceJobs: PracticeJobs = {
   problem: (id) => start((jobs) => jobs.generateProblem(id)),

@@ -9,10 +9,15 @@ export interface EmbeddedFont {
   readonly base64: string;
 }
 
-export async function fetchAsset(address: string): Promise<Response> {
-  const response = await fetch(address);
-  if (!response.ok) throw new Error(`${address}: HTTP ${response.status}`);
-  return response;
+/** Fails with a message that `isLoadFailure` recognizes, also if the download breaks off. */
+export async function fetchAsset(address: string): Promise<Blob> {
+  try {
+    const response = await fetch(address);
+    if (!response.ok) throw new Error(`HTTP ${response.status}`);
+    return await response.blob();
+  } catch (cause) {
+    throw new Error(`${address} could not be loaded`, { cause });
+  }
 }
 
 export const loadFonts = (): Promise<readonly EmbeddedFont[]> =>

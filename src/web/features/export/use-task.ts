@@ -1,5 +1,7 @@
 import { useEffect, useState } from 'react';
 import { errorMessage } from '#base/error-message.ts';
+import { useActions } from '#web/shared/hooks/playground-context.ts';
+import { isLoadFailure } from '#web/store/load-failure.ts';
 
 type Task<T> = (signal: AbortSignal) => Promise<T>;
 
@@ -13,6 +15,7 @@ export interface TaskState<T> {
 /** Runs a task whenever its identity changes, and aborts the previous one's signal. */
 export function useTask<T>(task: Task<T>): TaskState<T> {
   const [done, setDone] = useState<TaskState<T> & { readonly task: Task<T> }>();
+  const { setLoadFailed } = useActions();
   useEffect(() => {
     const controller = new AbortController();
     const settle = (result: Omit<TaskState<T>, 'isPending'>): void => {
@@ -20,9 +23,12 @@ export function useTask<T>(task: Task<T>): TaskState<T> {
     };
     task(controller.signal).then(
       (value) => settle({ value }),
-      (error: unknown) => settle({ error: errorMessage(error) }),
+      (error: unknown) => {
+        if (isLoadFailure(error)) setLoadFailed(true);
+        settle({ error: errorMessage(error) });
+      },
     );
     return () => controller.abort();
-  }, [task]);
+  }, [task, setLoadFailed]);
   return done?.task === task ? done : { value: done?.value, isPending: true };
 }

@@ -1,8 +1,8 @@
 import { useEffect, useRef, type JSX, type ReactNode } from 'react';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Modal } from '#web/shared/components/Modal.tsx';
-import { FailureMessage } from '#web/shared/components/ErrorBoundary.tsx';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { LoadFailureMessage } from '#web/shared/components/ErrorBoundary.tsx';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { PHONE } from '#web/shared/styles/breakpoints.ts';
 
 const FIRST_FIELD = 'form :is(input:checked, input:not([type=radio]))';
@@ -30,7 +30,6 @@ export function Dialog({
   const { show } = useActions();
   const close = onClose ?? (() => show(undefined));
   // The page's own notice is out of reach behind a modal dialog.
-  const loadFailed = useAppState((state) => state.loadFailed);
   const ref = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     // Focus the first field so that Enter submits the form. By default, the browser would focus the
@@ -55,7 +54,7 @@ export function Dialog({
             ×
           </Button>
         </header>
-        {loadFailed && <FailureMessage messages={messages.failedPart} />}
+        <LoadFailureMessage />
         {children}
       </div>
     </Modal>

@@ -7,7 +7,7 @@ import { Loadable } from '#web/shared/components/Loadable.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
-import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface FailureProps {
   readonly messages: LocaleMessages['failedPart'];
@@ -31,6 +31,11 @@ export function FailureMessage({ messages, retry, className = '' }: FailureProps
 
 function Failure(props: Omit<FailureProps, 'messages'>): JSX.Element {
   return <FailureMessage messages={useMessages().failedPart} {...props} />;
+}
+
+/** Reports a failed download where the page's notices are covered or absent. */
+export function LoadFailureMessage(): JSX.Element | false {
+  return useAppState((state) => state.loadFailed) && <Failure />;
 }
 
 interface BoundaryProps {

@@ -28,6 +28,7 @@ export function useMotion<T extends object>(load: () => Promise<T>, mayPaint: bo
   const isActive =
     useAppState(isPastStartup) && isRunning && mayPaint && !isExport && !ticker.still();
   useEffect(() => {
+    // If the download fails, the drawing shows the same picture, so there is nothing to report.
     if (isActive) load().then(setLoaded, () => undefined);
   }, [isActive, load]);
   return { loaded, controls: { isActive, onPainted }, isPainted: isActive && isPainted };

@@ -6,6 +6,7 @@
 import { errorMessage } from '#base/error-message.ts';
 import type { QueriedOutcome } from '#protocol/explain/decision-point.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { isLoadFailure } from '#web/store/load-failure.ts';
 import type { DecisionPointState } from '#web/store/state.ts';
 
 export function decisionPointActions({ env, store }: ActionContext) {
@@ -43,14 +44,10 @@ export function decisionPointActions({ env, store }: ActionContext) {
         end = found.end;
         set({ answer: await found.answer });
       };
-      find().catch((error: unknown) =>
-        set({
-          answer: {
-            type: 'failed',
-            detail: errorMessage(error),
-          },
-        }),
-      );
+      find().catch((error: unknown) => {
+        if (isLoadFailure(error)) store.setState({ loadFailed: true });
+        set({ answer: { type: 'failed', detail: errorMessage(error) } });
+      });
     },
   };
 }

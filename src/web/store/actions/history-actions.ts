@@ -3,8 +3,10 @@
  * is cleared or replaced.
  */
 
-import type { HistoryOptions } from '#protocol/explain/client-history.ts';
+import { errorMessage } from '#base/error-message.ts';
+import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { isLoadFailure } from '#web/store/load-failure.ts';
 import { showTool } from '#web/store/navigation/analyze-route.ts';
 
 export function historyActions({ env, store }: ActionContext) {
@@ -15,11 +17,15 @@ export function historyActions({ env, store }: ActionContext) {
     end = asked.end;
     const history = { name, file, options, answer: undefined };
     store.setState({ ...showTool('history'), history, unopened: undefined });
-    void asked.answer.then((answer) => {
+    const show = (answer: HistoryCheckResult): void => {
       // Ignore the result if a newer check has started.
       store.setState((state) =>
         state.history === history ? { history: { ...history, answer } } : {},
       );
+    };
+    asked.answer.then(show, (error: unknown) => {
+      if (isLoadFailure(error)) store.setState({ history: undefined, loadFailed: true });
+      else show({ type: 'error', line: 0, message: errorMessage(error) });
     });
   };
   return {

@@ -5,6 +5,7 @@ import { FILE_BYTES_MAX, LOG_BYTES_MAX } from '#base/files/read-error.ts';
 import type { BookmarkView } from '#protocol/controller.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { isLoadFailure } from '#web/store/load-failure.ts';
 import { joinProgress, NO_PROGRESS, writeProgress } from '#web/store/saved/course-progress.ts';
 import { isProgressFile, readProgressFile } from '#web/store/saved/progress-file.ts';
 import { diagnosisActions } from '#web/store/actions/diagnosis-actions.ts';
@@ -51,8 +52,12 @@ export function pageActions(tools: ActionContext) {
   /** Short excerpts and status output have no format that `detectFileType` knows. */
   const isDiagnosable = async (file: File): Promise<boolean> => {
     if (/\.(?:play|sh)$/.test(file.name)) return false;
-    const answer = await env.diagnoseFiles([file], () => undefined).answer.catch(() => undefined);
-    return answer?.diagnosis !== undefined;
+    try {
+      return (await env.diagnoseFiles([file], () => undefined).answer).diagnosis !== undefined;
+    } catch (error) {
+      if (isLoadFailure(error)) store.setState({ loadFailed: true });
+      return false;
+    }
   };
   const openFile = async (file: File): Promise<void> => {
     if (await isSnapshot(file)) return openSnapshot(file);

@@ -3,9 +3,12 @@
  * cluster keeps running until it is replaced.
  */
 
+import { errorMessage } from '#base/error-message.ts';
 import { isGzip } from '#base/files/is-gzip.ts';
 import { looksLikeBolt } from '#base/files/bolt.ts';
+import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { isLoadFailure } from '#web/store/load-failure.ts';
 
 /** Number of leading bytes used to detect the file type, compressed or not. */
 const HEAD_BYTES = 16 * 1024;
@@ -36,11 +39,17 @@ export function snapshotActions({ env, store }: ActionContext) {
     end = asked.end;
     const snapshot = { file, prefix, answer: undefined };
     store.setState({ snapshot, dialog: 'snapshot', unopened: undefined });
-    void asked.answer.then((answer) => {
+    const show = (answer: SnapshotImportResult): void => {
       // Ignore the result if a newer read has started.
       store.setState((state) =>
         state.snapshot === snapshot ? { snapshot: { ...snapshot, answer } } : {},
       );
+    };
+    asked.answer.then(show, (error: unknown) => {
+      if (isLoadFailure(error))
+        store.setState({ snapshot: undefined, dialog: undefined, loadFailed: true });
+      // The worker most likely ran out of memory.
+      else show({ type: 'error', problem: 'unreadable', detail: errorMessage(error) });
     });
   };
   return {

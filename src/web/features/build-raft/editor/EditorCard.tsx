@@ -107,7 +107,7 @@ export function EditorCard(props: EditorCardProps): JSX.Element {
   const [opened, setOpened] = useState<readonly Tab[]>([tab]);
   if (!opened.includes(tab)) setOpened([...opened, tab]);
   const view = useRef<EditableHandle>(null);
-  const { service, isUnavailable } = useLanguageService();
+  const { service, isUnavailable, retry } = useLanguageService();
   const extensions = useExtensions(service);
   const warnings = useTypeWarnings(service, code);
   const translate = useProblemText();
@@ -202,7 +202,11 @@ export function EditorCard(props: EditorCardProps): JSX.Element {
         <span role="status">
           <FirstProblem problem={shownProblem} warnings={warnings} onGoToLine={goToLine} />
         </span>
-        {isUnavailable === true && <span title={editor.noTypesReason}>{editor.noTypes}</span>}
+        {isUnavailable === true && (
+          <Button variant="link" size="inline" title={editor.noTypesReason} onClick={retry}>
+            {editor.noTypes}
+          </Button>
+        )}
         <span className="raft-editor-keys">{editor.leave}</span>
         <span>{isSaved ? editor.saved : editor.notSaved}</span>
       </div>

@@ -15,10 +15,11 @@ interface ServiceState {
   readonly isUnavailable?: boolean;
 }
 
-export function useLanguageService(): ServiceState {
+export function useLanguageService(): ServiceState & { readonly retry: () => void } {
   const runner = useSolutionRunner();
   const { tag } = localeOf(useAppState((state) => state.language));
   const [state, setState] = useState<ServiceState>({});
+  const [attempt, setAttempt] = useState(0);
   useEffect(() => {
     const service = runner.connectLanguageService(tag);
     let isCurrent = true;
@@ -30,8 +31,9 @@ export function useLanguageService(): ServiceState {
       service.close();
       setState({});
     };
-  }, [runner, tag]);
-  return state;
+  }, [runner, tag, attempt]);
+  // A new worker does not remember the failed download.
+  return { ...state, retry: () => setAttempt(attempt + 1) };
 }
 
 const NONE: readonly TypeWarning[] = [];

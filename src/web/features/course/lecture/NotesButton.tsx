@@ -22,7 +22,10 @@ export function NotesButton(): JSX.Element | undefined {
   const fill = (popup: Window): void => {
     import('#web/features/course/lecture/NotesWindow.tsx').then(
       ({ showNotes }) => showNotes(popup, page, messages.waiting),
-      () => popup.close(),
+      () => {
+        popup.close();
+        page.playground.actions.setLoadFailed(true);
+      },
     );
   };
   const open = (): void => {
