@@ -19,6 +19,8 @@ const LINK = pausedLink(
 declare global {
   interface Window {
     painter: Worker;
+    /** The last picture of each canvas, as JSON. */
+    pictures: Map<number, string>;
   }
 }
 
@@ -55,10 +57,20 @@ function holdAt(kind: string): void {
   port.postMessage = function (this: MessagePort, ...args: [ComlinkMessage | null]) {
     if (!isHeld || args[0]?.type !== 'RAW') Reflect.apply(post, this, args);
   };
+  window.pictures = new Map();
   window.Worker = class extends Worker {
     constructor(address: string | URL, options?: WorkerOptions) {
       super(address, options);
-      if (String(address).includes('painter')) window.painter = this;
+      if (!String(address).includes('painter')) return;
+      window.painter = this;
+      const send = this.postMessage.bind(this);
+      this.postMessage = (
+        requests: readonly { id: number; picture?: string }[],
+        ...rest: unknown[]
+      ) => {
+        for (const { id, picture } of requests) if (picture) window.pictures.set(id, picture);
+        Reflect.apply(send, this, [requests, ...rest]);
+      };
     }
   };
 }
@@ -70,12 +82,17 @@ const untilPainted = (): Promise<void> =>
     window.painter.postMessage([{ type: 'confirm', id: 1 }]);
   });
 
-async function openHeld(browser: Browser, kind: string, options: BrowserContextOptions = {}) {
+async function openHeld(
+  browser: Browser,
+  kind: string,
+  options: BrowserContextOptions = {},
+  link = LINK,
+) {
   const context = await browser.newContext({ reducedMotion: 'no-preference', ...options });
   const page = await context.newPage();
   page.on('pageerror', (error) => expect.soft(error).toBeUndefined());
   await page.addInitScript(holdAt, kind);
-  await page.goto(`./#${LINK}`);
+  await page.goto(`./#${link}`);
   await expect(page.locator('.timeline-slider[aria-valuetext^="2.50"]')).toBeVisible({
     timeout: 60_000,
   });
@@ -129,6 +146,25 @@ for (const [name, kind, options] of [
     await page.context().close();
   });
 
+/** Repaints each canvas with all of its shapes stretched over the whole drawing. */
+function floodCanvases(): void {
+  for (const [id, text] of window.pictures) {
+    const picture: { shapes: unknown[][] } = JSON.parse(text);
+    picture.shapes = picture.shapes.map(([paint]) => [paint, '', ['rect', 0, 0, 2000, 2000, 0]]);
+    window.painter.postMessage([{ type: 'paint', id, picture: JSON.stringify(picture) }]);
+  }
+}
+
+test('nothing is painted over a tally', async ({ browser }) => {
+  const page = await openHeld(browser, 'append');
+  const shotOf = (selector: string): Promise<Buffer> => page.locator(selector).first().screenshot();
+  const [disc, cell] = [await shotOf('.disc'), await shotOf('.tally-cell')];
+  await page.evaluate(floodCanvases);
+  await expect.poll(async () => disc.equals(await shotOf('.disc'))).toBe(false);
+  expect(cell.equals(await shotOf('.tally-cell'))).toBe(true);
+  await page.context().close();
+});
+
 test('a moving message can be clicked', async ({ browser }) => {
   const page = await openHeld(browser, 'append');
   const centerOf = (selector: string) =>
@@ -148,5 +184,23 @@ test('a moving message can be clicked', async ({ browser }) => {
     await message.first().click({ timeout: 500 });
   }).toPass({ intervals: [0], timeout: 60_000 });
   await expect(page.getByRole('region', { name: 'Selected message' })).toContainText('MsgApp');
+  await page.context().close();
+});
+
+test('a bundle of messages has its tooltip while the cluster runs', async ({ browser }) => {
+  const commands = Array.from({ length: 60 }, (_, at) => etcdctlAt(2_500_000 + at, 'get', 'a'));
+  const link = pausedLink({ ...newRunSpec(7, defaultRunOptions()), commands }, 2_500_100, {});
+  const page = await openHeld(browser, 'call', {}, link);
+  const { x, y } = await page.locator('svg[data-painted]').evaluate((svg: SVGSVGElement) => {
+    const count = /translate\(([\d.]+) ([\d.]+)\)",\["text",\d+,\d+,"×/.exec(
+      [...window.pictures.values()].join(),
+    );
+    if (count === null) throw new Error('no bundle is painted');
+    const box = svg.getBoundingClientRect();
+    const scale = box.width / svg.viewBox.baseVal.width;
+    return { x: box.x + scale * Number(count[1]), y: box.y + scale * Number(count[2]) };
+  });
+  await page.mouse.move(x, y);
+  await expect(page.locator('.msg-bundle:hover > title')).toContainText('messages');
   await page.context().close();
 });

@@ -10,11 +10,17 @@ import {
   type MemberLook,
   type MemberShape,
 } from '#web/features/cluster/drawing/cluster-view-scene.ts';
-import { contains, discBox, grow } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import {
+  contains,
+  discBox,
+  grow,
+  rectOf,
+} from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import type { FlightHandle } from '#web/features/cluster/drawing/flight/FlightLayer.tsx';
-import { bodyBox } from '#web/features/cluster/drawing/flight/message-label.ts';
+import { CARD_RADIUS } from '#web/features/cluster/drawing/flight/TallyMeter.tsx';
 import { memberClass, RingMarks, TimerArc } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import { MotionCanvas } from '#web/shared/canvas/MotionCanvas.tsx';
+import type { Shape } from '#web/shared/canvas/picture.ts';
 import type { Point } from '#web/shared/drawing/point.ts';
 import { usePage } from '#web/shared/hooks/playground-context.ts';
 import { pointOn } from '#web/shared/hooks/pointer-position.ts';
@@ -42,8 +48,7 @@ function useWatchPointer({ svg, flights, onPointing }: ClusterMotionProps): void
     const check = (): void => {
       if (pointer === undefined) return;
       const tip = discBox(pointer, 0);
-      if (!flights.current?.shown().some((each) => contains(grow(bodyBox(each), REACH), tip)))
-        return;
+      if (!flights.current?.shown().some((each) => contains(grow(each, REACH), tip))) return;
       onPointing(true);
       window.clearTimeout(timer);
       timer = window.setTimeout(() => onPointing(false), LINGER_MILLIS);
@@ -103,6 +108,11 @@ export function ClusterMotion(props: ClusterMotionProps): JSX.Element {
       </svg>
     );
   };
+  const holes = (): readonly Shape[] =>
+    (flights.current?.cards ?? []).map((box) => {
+      const { x, y, width, height } = rectOf(box);
+      return ['rect', x, y, width, height, CARD_RADIUS];
+    });
   const area = { left: 0, top: 0, width: scene.width, height: scene.height };
-  return <MotionCanvas {...{ area, draw, isActive, onPainted }} zoom={scene.scale} />;
+  return <MotionCanvas {...{ area, draw, holes, isActive, onPainted }} zoom={scene.scale} />;
 }

@@ -5,7 +5,7 @@
 
 import { useEffect, useLayoutEffect, useRef, useState, type JSX, type RefObject } from 'react';
 import { flattenSvg } from '#web/shared/canvas/flatten-svg.ts';
-import type { Area, Picture } from '#web/shared/canvas/picture.ts';
+import type { Area, Picture, Shape } from '#web/shared/canvas/picture.ts';
 import { painter, type Painter } from '#web/shared/canvas/painter.ts';
 import { createStyleTree, type StyleNode } from '#web/shared/canvas/svg-styles.ts';
 import { useAppState, usePage } from '#web/shared/hooks/playground-context.ts';
@@ -22,6 +22,8 @@ interface MotionCanvasProps extends MotionControls {
   readonly pixelsPerMicro?: number;
   /** Returns an `svg` element for a time (µs), within the limits of `flattenSvg`. */
   readonly draw: (now: number) => JSX.Element;
+  /** Returns the parts of the drawing that the canvas must not paint over. */
+  readonly holes?: () => readonly Shape[];
 }
 
 interface Surface extends Painter {
@@ -95,7 +97,8 @@ export function MotionCanvas(props: MotionCanvasProps): JSX.Element {
         isActive && styles.current ? flattenSvg(draw(ticker.now()), styles.current) : [];
       const scale =
         devicePixelRatio * totalZoom.current * Math.min(PINCH_MAX, visualViewport?.scale ?? 1);
-      const picture = JSON.stringify({ area, scale, shapes } satisfies Picture);
+      const holes = props.holes?.() ?? [];
+      const picture = JSON.stringify({ area, scale, shapes, holes } satisfies Picture);
       if (picture !== sent.current) surface.send({ type: 'paint', id: surface.id, picture });
       sent.current = picture;
     };

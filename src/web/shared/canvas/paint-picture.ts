@@ -37,7 +37,7 @@ function paintShape(context: Context, shape: Shape, paint: Paint): void {
 
 export function paintPicture(
   context: Context,
-  { area, scale, shapes }: Picture,
+  { area, scale, shapes, holes }: Picture,
   paints: readonly Paint[],
 ): void {
   const { canvas } = context;
@@ -45,10 +45,19 @@ export function paintPicture(
   if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
   context.resetTransform();
   context.clearRect(0, 0, width, height);
-  for (const [paint, transform, shape] of shapes) {
+  const resetTransform = (): void => {
     context.setTransform(width / area.width, 0, 0, height / area.height, 0, 0);
     context.translate(-area.left, -area.top);
+  };
+  context.globalCompositeOperation = 'source-over';
+  for (const [paint, transform, shape] of shapes) {
+    resetTransform();
     applyTransform(context, transform);
     paintShape(context, shape, elementAt(paints, paint));
   }
+  resetTransform();
+  context.globalCompositeOperation = 'destination-out';
+  context.globalAlpha = 1;
+  context.fillStyle = 'black';
+  for (const hole of holes) trace(context, hole, 'fill');
 }

@@ -30,6 +30,8 @@ export interface Picture {
   /** Device pixels per unit. */
   readonly scale: number;
   readonly shapes: readonly PaintedShape[];
+  /** These stay transparent. */
+  readonly holes: readonly Shape[];
 }
 
 /** A request about the canvas with an ID. */

@@ -13,9 +13,12 @@ import type { LessonHighlight } from '#protocol/lesson-picture.ts';
 import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import { distinctKeys } from '#web/shared/drawing/distinct-keys.ts';
 import type { PartProps } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
+import type { Box } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import { discBox } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import type { Loss } from '#web/features/cluster/drawing/flight/feed-marks.ts';
 import {
+  bodyBox,
   labelMessages,
   type LabeledMessage,
   type LabelOptions,
@@ -36,6 +39,9 @@ import { isOnlyMoved, moveMessages } from '#web/features/cluster/drawing/flight/
 import { placeMeters } from '#web/features/cluster/drawing/flight/tally-layout.ts';
 import { TallyMeter } from '#web/features/cluster/drawing/flight/TallyMeter.tsx';
 
+/** Covers a bundle's glyph and the start of its count, in px. */
+const BUNDLE_RADIUS = 20;
+
 type Flights = Pick<Frame, 'messages' | 'crowd'> & Pick<LabelOptions, 'rate'>;
 
 /** Shows later times (µs) without a render. */
@@ -44,8 +50,10 @@ export interface FlightHandle {
   readonly move: (now: number) => boolean;
   /** Returns a drawing of other messages than the layer's, in the room that the layer leaves. */
   readonly draw: (flights: Flights, now: number) => JSX.Element;
-  /** Returns the messages of the last `draw`. */
-  readonly shown: () => readonly LabeledMessage[];
+  /** Returns the boxes of the messages and bundles in the last `draw`. */
+  readonly shown: () => readonly Box[];
+  /** The boxes of the tallies, which cover the messages. */
+  readonly cards: readonly Box[];
 }
 
 export interface FlightLayerProps
@@ -129,13 +137,14 @@ export function FlightLayer({ ref, ...props }: FlightLayerProps): JSX.Element {
   const { scene, now, messages, tallies, words, rate, partsOf, emphasisOf, Message } = props;
   const { crowd = [], losses, highlights = [], still = false, hasTerms = true } = props;
   // The meters do not render again when only the time changes.
-  const [meters, pointers, space] = useMemo(() => {
+  const [meters, { meters: meterShapes, space }] = useMemo(() => {
     const placed = placeMeters(scene, tallies ?? []);
     const drawn = placed.meters.map((meter) => (
       <TallyMeter key={meter.tally.member} {...{ meter, words, hasTerms }} />
     ));
-    return [drawn, placed.meters.map(({ pointer }) => pointer).join(''), placed.space] as const;
+    return [drawn, placed] as const;
   }, [scene, tallies, words, hasTerms]);
+  const pointers = meterShapes.map(({ pointer }) => pointer).join('');
   const [marks, labelSpace] = useMemo(() => {
     const placed = placeLosses(scene, losses ?? [], space);
     const drawn = placed.marks.map((mark) => (
@@ -143,7 +152,7 @@ export function FlightLayer({ ref, ...props }: FlightLayerProps): JSX.Element {
     ));
     return [drawn, placed.space] as const;
   }, [scene, losses, space]);
-  const shown = useRef<readonly LabeledMessage[]>([]);
+  const shown = useRef<Layout>({ labeled: [], bundles: [] });
   const layOut = (flights: Flights, at: number): Layout => {
     const { shapes, bundles } = placeMessages(scene, flights, at, { still });
     const options = { words, rate: flights.rate, hasTerms, partsOf, isCompact: scene.isCompact };
@@ -165,14 +174,18 @@ export function FlightLayer({ ref, ...props }: FlightLayerProps): JSX.Element {
       },
       draw: (flights, at) => {
         const layout = layOut(flights, at);
-        shown.current = layout.labeled;
+        shown.current = layout;
         return (
           <g className="messages">
             <Messages {...{ layout, scene, words, emphasisOf }} />
           </g>
         );
       },
-      shown: () => shown.current,
+      shown: () => [
+        ...shown.current.labeled.map((each) => bodyBox(each)),
+        ...shown.current.bundles.map(({ place }) => discBox(place, BUNDLE_RADIUS)),
+      ],
+      cards: meterShapes.map(({ box }) => box),
     };
   });
   return (

@@ -9,6 +9,7 @@ import { rectOf, textWidth, truncate } from '#web/features/cluster/drawing/clust
 import { METER_LINE, type MeterShape } from '#web/features/cluster/drawing/flight/tally-layout.ts';
 
 const FONT = 12.5;
+export const CARD_RADIUS = 7;
 
 /** Returns a tally's state in a short and a long form. */
 function stateOf(tally: TallyView, words: LocaleMessages['tally']): readonly [string, string] {
@@ -126,7 +127,7 @@ export function TallyMeter({ meter, words, hasTerms }: MeterProps): JSX.Element 
       role="img"
       aria-label={words.clauses([tallyText(tally, words), tally.member])}
     >
-      <rect className="tally-card" {...{ x, y, width, height }} rx={7} />
+      <rect className="tally-card" {...{ x, y, width, height }} rx={CARD_RADIUS} />
       <g transform={`translate(${x + (width - cells) / 2} ${top})`}>
         <TallyCells tally={tally} width={cells} height={cellHeight} />
       </g>
