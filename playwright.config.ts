@@ -50,7 +50,7 @@ const HARNESS = {
 export default defineConfig({
   testDir: 'e2e',
   // These have their own config.
-  testIgnore: 'engines/**',
+  testIgnore: ['engines/**', '.[_#]*'],
   outputDir: 'test-results',
   snapshotPathTemplate: 'e2e/visual/baselines/{arg}{ext}',
   fullyParallel: true,

@@ -7,7 +7,9 @@ import { LESSON_PATIENCE, LessonCard } from '../support/lesson-card.ts';
 import { expect, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
-const LECTURE = JSON.parse(readFileSync('content/lectures/raft.json', 'utf8')) as Lecture;
+const LECTURE = JSON.parse(
+  new TextDecoder().decode(readFileSync('content/lectures/raft.json')),
+) as Lecture;
 const { steps } = placeIn(LECTURE, undefined);
 
 test.use({ serviceWorkers: 'allow', viewport: { width: 1024, height: 768 } });

@@ -9,6 +9,8 @@ const SOCKET_TESTS = [
   'src/node/conformance/**/ports*.test.ts',
   'src/node/cli/check-raft/starters.test.ts',
 ];
+/** macOS and Emacs leave files whose names are a test's name after `._` or `.#`. */
+const HIDDEN_FILES = '**/.[_#]*';
 const SKIPPED_TESTS = process.env['SKIP_SLOW_TESTS'] === '1' ? SLOW_TESTS : [];
 const LOADER = new URL('unit-loader.mjs', import.meta.url).href;
 
@@ -41,11 +43,19 @@ export const unitTestConfig: TestUserConfig = {
       test: {
         name: 'unit',
         include: TESTS,
-        exclude: [...SOCKET_TESTS, ...SKIPPED_TESTS],
+        exclude: [...SOCKET_TESTS, ...SKIPPED_TESTS, HIDDEN_FILES],
         ...PROJECT_DEFAULTS,
       },
     },
-    { extends: true, test: { name: 'sockets', include: SOCKET_TESTS, ...PROJECT_DEFAULTS } },
+    {
+      extends: true,
+      test: {
+        name: 'sockets',
+        include: SOCKET_TESTS,
+        exclude: [HIDDEN_FILES],
+        ...PROJECT_DEFAULTS,
+      },
+    },
   ],
   // These limits only catch hangs, even on a heavily loaded machine. No test measures its own time.
   testTimeout: 600_000,

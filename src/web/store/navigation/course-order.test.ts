@@ -5,7 +5,9 @@ import { expect, it, vi } from 'vitest';
 import type { CourseOutline } from '#protocol/course/catalog.ts';
 import { PATIENCE, testPlayground } from '#web/store/testing/test-playground.ts';
 
-const { renamed } = JSON.parse(readFileSync('content/course.json', 'utf8')) as CourseOutline;
+const { renamed } = JSON.parse(
+  new TextDecoder().decode(readFileSync('content/course.json')),
+) as CourseOutline;
 const lessons = { text: async (name: string) => `lesson: ${name}` };
 
 it.each(Object.entries(renamed))('%s opens the first step of %s', async (old, name) => {
