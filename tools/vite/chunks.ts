@@ -40,6 +40,7 @@ export const PAGE_CHUNKS = [
     'web/app/styles.ts',
     'web/app/layout/App.tsx',
     'web/store/playground.ts',
+    'web/app/offline-copy.ts',
     'web/app/sample-database.ts',
     'web/shared/hooks/frame-ticker.ts',
     'base/text/base64.ts',

@@ -547,6 +547,7 @@ export const english = defineNamespace('page', {
     copied: 'Copied',
     dismiss: 'Dismiss',
     update: 'A new version is available. Reload to update. Your cluster will be preserved.',
+    updateEmbedded: 'A new version is available. Reload to update.',
     reload: 'Reload',
     badParameter: {
       page: (_name: string, value: string): string =>

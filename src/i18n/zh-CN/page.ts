@@ -475,6 +475,7 @@ export const messages: LocaleMessages = {
     copied: '已复制',
     dismiss: '知道了',
     update: '本页有了新版本。刷新后即可使用，集群会停在原来的时刻。',
+    updateEmbedded: '本页有了新版本。刷新后即可使用。',
     reload: '刷新',
     badParameter: {
       page: (_name, value) => `链接指向的页面不存在：“${value}”。`,

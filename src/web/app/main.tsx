@@ -10,6 +10,7 @@ import { FailureMessage } from '#web/shared/components/ErrorBoundary.tsx';
 import { engine } from '#web/app/engine.ts';
 import { PREFERS_DARK } from '#web/app/sync-document.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
+import { keepOfflineCopy } from '#web/app/offline-copy.ts';
 import { showPlayground } from '#web/app/show-playground.tsx';
 import { languageFor } from '#i18n/registry/language.ts';
 
@@ -36,6 +37,7 @@ function showLoadFailure(root: HTMLElement): void {
 }
 
 function main(): void {
+  keepOfflineCopy();
   // public/old-browser.js has already shown the unsupported browser notice.
   if (document.getElementById('old-browser')?.hidden === false) return;
   const root = document.getElementById('root');

@@ -31,6 +31,7 @@ import { PREFERS_DARK, syncDocument } from '#web/app/sync-document.ts';
 import { syncAddress } from '#web/app/sync-address.ts';
 import { clientPortOf, findBadParameter } from '#web/app/link-parameters.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
+import { onUpdateReady } from '#web/app/offline-copy.ts';
 import { persistRunInTab, loadTabRun } from '#web/app/tab-run.ts';
 import { deleteSiteData } from '#web/app/site-data.ts';
 
@@ -226,10 +227,7 @@ export function showPlayground(place: HTMLElement): void {
   playground.actions.setBadParameter(findBadParameter(location));
   const hasClients =
     secret === null ? () => false : connectExternalClients(controller, secret, clientPort);
-  const update = (): void => playground.actions.setUpdateReady(true);
-  // The service worker may have found an update before this script ran.
-  if (document.documentElement.dataset['update'] === 'ready') update();
-  window.addEventListener('site-update', update, { signal });
+  onUpdateReady(() => playground.actions.setUpdateReady(true));
   const updateVisibility = (): void => {
     const isSeen = document.visibilityState === 'visible' && showsRun(playground.store.getState());
     // External clients use the cluster from another window.

@@ -3,23 +3,18 @@
  * all of an owner's GitHub Pages do, and so may another deployment of the playground.
  */
 
+import { ownCaches, siteUrl } from '#web/app/offline-caches.ts';
 import { deleteSamples } from '#web/app/sample-database.ts';
 
-/** Applies the same rule of ownership as the service worker in tools/vite/offline.ts. */
 async function deleteCaches(): Promise<void> {
-  for (const name of await caches.keys()) {
-    if (!name.startsWith('etcd-playground-')) continue;
-    const cache = await caches.open(name);
-    if ((await cache.match('./offline.js')) !== undefined || (await cache.keys()).length === 0)
-      await caches.delete(name);
-  }
+  for (const name of await ownCaches()) await caches.delete(name);
 }
 
 /** A worker that stayed registered would not fill its cache again until the next release. */
 async function unregisterWorker(): Promise<void> {
   const registration = await navigator.serviceWorker.getRegistration();
   // The registration that matches may be that of a site further up the path.
-  if (registration?.scope === new URL('./', location.href).href) await registration.unregister();
+  if (registration?.scope === siteUrl()) await registration.unregister();
 }
 
 async function deleteLearnerWork(): Promise<void> {

@@ -14,6 +14,8 @@ import type { Duplex } from 'node:stream';
 import compression from '@polka/compression';
 import sirv from 'sirv';
 
+import { COMMAND_HEADER } from '#protocol/command-header.ts';
+
 export interface ServedSite {
   readonly port: number;
   close(): Promise<void>;
@@ -46,6 +48,7 @@ export function builtFiles(folder: string): PageFiles {
     etag: true,
     setHeaders: (response, pathname) => {
       response.setHeader('cache-control', cacheControlFor(pathname));
+      response.setHeader(COMMAND_HEADER, '1');
       response.setHeader('vary', 'Accept-Encoding');
     },
   });

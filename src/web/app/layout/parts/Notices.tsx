@@ -103,9 +103,10 @@ function ReloadButton(): JSX.Element {
 function UpdateBar(): JSX.Element {
   const messages = useMessages();
   const { setUpdateReady } = useActions();
+  const keepsRun = useAppState((state) => state.mode !== 'embed');
   return (
     <div className="notice" role="status">
-      <p>{messages.notices.update}</p>
+      <p>{keepsRun ? messages.notices.update : messages.notices.updateEmbedded}</p>
       <ReloadButton />
       <Button variant="text" onClick={() => setUpdateReady(false)}>
         {messages.notices.dismiss}
@@ -226,6 +227,8 @@ export function useNotice(): JSX.Element | undefined {
       </div>
     );
   if (loadFailed) return <LoadFailureBar />;
+  // A link, file or stored run that did not open may need the newer version.
+  if (updateReady) return <UpdateBar />;
   if (unopened !== undefined)
     return (
       <div className="notice notice-grave" role="alert">
@@ -239,7 +242,6 @@ export function useNotice(): JSX.Element | undefined {
   const grave = notices.findLast(isSevere);
   if (grave === undefined && badParameter !== undefined)
     return <BadParameterBar {...badParameter} />;
-  if (grave === undefined && updateReady) return <UpdateBar />;
   if (grave === undefined && needsTime && showsRun) return <PausedBar />;
   const first = grave ?? newestNotice(notices, isLessonOpening);
   return first === undefined ? undefined : <NoticeBar key={first.id} entry={first} />;
