@@ -22,6 +22,7 @@ export type ClaimKind = (typeof CLAIM_KINDS)[number];
 export class Verdicts {
   frames = 0;
   rewound = 0;
+  rendered = 0;
   readonly counts = new Map<ClaimKind, number>();
   readonly falseClaims: { readonly kind: ClaimKind; readonly text: string }[] = [];
   /** The run and the step that are being checked. */
@@ -51,8 +52,9 @@ export interface Scope {
  * - `subject`: it says what the other fields describe, so their checks fail if it is wrong.
  * - `input`: it is not drawn, or only through other data that is checked.
  * - `playback`: it describes the player or the settings, and not the run.
+ * - `rendered`: it is checked only on the rendered page.
  */
-type NoClaim = 'layout' | 'subject' | 'input' | 'playback';
+type NoClaim = 'layout' | 'subject' | 'input' | 'playback' | 'rendered';
 
 /** Returns whether a claim is true, or nothing if there is none or it was passed on. */
 type Check<T, S> = (drawn: T, scope: S) => boolean | undefined | void;

@@ -1,5 +1,6 @@
-/** Checks that everything the page draws is true of the run. `npm run claims` checks many more. */
+/** Checks the page's claims against the run. `npm run claims` checks many more. */
 
+import type { Element } from 'happy-dom';
 import { describe, expect, it } from 'vitest';
 import { sampleEvery } from '#base/testing/sampling.ts';
 import { readPlayFiles } from '../docs/content-problems.ts';
@@ -15,10 +16,10 @@ const FILES = [...readPlayFiles()]
   .filter(([, text]) => /^lesson:/m.test(text))
   .sort(([a], [b]) => (a < b ? -1 : 1));
 
-async function checkFile(name: string, tamper?: CheckOptions['tamper']): Promise<Verdicts> {
+async function checkFile(name: string, options?: Partial<CheckOptions>): Promise<Verdicts> {
   const [, text = ''] = FILES.find(([path]) => path.endsWith(`${name}.play`)) ?? [];
   const verdicts = new Verdicts();
-  await checkLesson(name, text, { verdicts, framesPerStep: 4, ...(tamper && { tamper }) });
+  await checkLesson(name, text, { verdicts, framesPerStep: 4, renderEvery: Infinity, ...options });
   return verdicts;
 }
 
@@ -44,7 +45,7 @@ it.each([
   ['etcd', 2],
 ])('random runs with the %s preset draw only true claims, of every kind', async (_, seed) => {
   const verdicts = new Verdicts();
-  const options = { verdicts, framesPerStep: 150 };
+  const options = { verdicts, framesPerStep: 150, renderEvery: 40 };
   await checkChaosRun(seed, 600_000, options);
   await checkUserRun(seed, 10, options);
   expect(verdicts.falseClaims).toEqual([]);
@@ -72,7 +73,7 @@ play kill etcd-1 --at playAfterApply
 play run 500ms
 &ben at etcd-2: etcdctl put fruit plum
 play run 1s`;
-  await checkLesson('crash', text, { verdicts, framesPerStep: 0 });
+  await checkLesson('crash', text, { verdicts, framesPerStep: 0, renderEvery: 1 });
   expect(verdicts.falseClaims).toEqual([]);
 });
 
@@ -147,7 +148,69 @@ describe('the check fails', () => {
     ];
 
   it.each(FAULTS)('if %s', async (_, name, kind, tamper) => {
-    const { falseClaims } = await checkFile(name, tamper);
+    const { falseClaims } = await checkFile(name, { tamper });
     expect([...new Set(falseClaims.map((each) => each.kind))]).toEqual([kind]);
+  });
+});
+
+describe('the rendered page', () => {
+  it.each(['lessons/figure-8', 'scenarios/two-leaders'])('is true in %s', async (name) => {
+    const { rendered, falseClaims } = await checkFile(name, { framesPerStep: 0, renderEvery: 2 });
+    expect(falseClaims).toEqual([]);
+    expect(rendered).toBeGreaterThan(0);
+  });
+
+  it('fails the check of each part that is falsified, in both languages', async () => {
+    const text = `lesson: Minority
+picture: value fruit
+play new --nodes 3 --seed 1 --preset paper
+play timeout etcd-1
+play run 1s
+etcdctl put fruit v1
+play isolate etcd-1
+see: The leader appends an entry alone.
+&anna at etcd-1: etcdctl put fruit v2
+play run 50ms`;
+    const tamperRendered = (body: Element): Element => {
+      const copy = body.cloneNode(true);
+      for (const each of copy.querySelectorAll('.crown, .entry-chip path, .tally-cell'))
+        each.remove();
+      for (const each of copy.querySelectorAll('.headline, .log-status, text:not(.timeline-tick)'))
+        each.textContent = each.textContent.replace(
+          /(?<!-)\d+/,
+          (digits) => `${Number(digits) + 1}`,
+        );
+      return copy;
+    };
+    const falseParts = async (options?: Partial<CheckOptions>): Promise<readonly string[]> => {
+      const verdicts = new Verdicts();
+      await checkLesson('minority', text, {
+        verdicts,
+        framesPerStep: 0,
+        renderEvery: 1,
+        ...options,
+      });
+      return verdicts.falseClaims.map(
+        (each) => /rendered ([^,]+)/.exec(each.text)?.[1] ?? each.text,
+      );
+    };
+    expect(await falseParts()).toEqual([]);
+    const found = await falseParts({ tamperRendered });
+    const parts = [
+      'headline',
+      '.crown',
+      '.term-number',
+      '.member-indexes',
+      'value',
+      'side',
+      'check mark',
+      'entry',
+      'column',
+      'summary',
+      'meter',
+      'label',
+    ];
+    const expected = parts.flatMap((part) => [`${part} (en)`, `${part} (zh)`]);
+    expect(expected.filter((part) => !found.includes(part))).toEqual([]);
   });
 });

@@ -61,21 +61,27 @@ const TITLE_PARTS: Wordings<CountScope> = [
   [/^Different configuration$/, (_, { run }) => hasTwoConfigurations(run)],
 ];
 
+export function isTrueSideTitle(
+  title: string,
+  group: readonly SimMember[],
+  scope: Scope,
+): boolean | undefined {
+  const parts = title.split(/ · | (?=\d+ of|cannot)/).filter((part) => /\w/.test(part));
+  const counts = countsOf(group, scope.run);
+  if (parts.length === 0 || counts.length === 0) return undefined;
+  return counts.some((count) =>
+    parts.every((part) => isTrueText(TITLE_PARTS, part, { ...scope, ...count })),
+  );
+}
+
 const checkRegion = fieldChecker<RegionShape, Scope & { readonly group: readonly SimMember[] }>(
   'majority labels',
   {
     hidesTitle: 'layout',
     // The members that are drawn inside the box can reach each other.
     box: (_, { group, run }) => group.every((a) => group.every((b) => !run.isAcross(a, b))),
-    lines: ({ lines }, scope) => {
-      const title = lines.map(({ text }) => text).join(' ');
-      const parts = title.split(/ · | (?=\d+ of|cannot)/).filter((part) => /\w/.test(part));
-      const counts = countsOf(scope.group, scope.run);
-      if (parts.length === 0 || counts.length === 0) return undefined;
-      return counts.some((count) =>
-        parts.every((part) => isTrueText(TITLE_PARTS, part, { ...scope, ...count })),
-      );
-    },
+    lines: ({ lines }, scope) =>
+      isTrueSideTitle(lines.map(({ text }) => text).join(' '), scope.group, scope),
   },
 );
 
@@ -137,21 +143,14 @@ const BANNERS: Wordings<CountScope> = [
   [/^Members disagree/, (_, { run }) => hasTwoConfigurations(run)],
 ];
 
-export interface QuorumBanner {
-  readonly text: string;
-  readonly isEnough: boolean;
+/** @param isEnough whether the banner has the color of a healthy cluster */
+export function isTrueBanner(text: string, isEnough: boolean, scope: Scope): boolean {
+  const counts = countsOf(scope.run.members, scope.run);
+  return (
+    counts.some((count) => isTrueText(BANNERS, text, { ...scope, ...count })) &&
+    (!isEnough || counts.some(({ reachable, voters }) => reachable * 2 > voters))
+  );
 }
-
-export const checkBanner = fieldChecker<QuorumBanner>('majority labels', {
-  text: ({ text }, scope) =>
-    countsOf(scope.run.members, scope.run).some((count) =>
-      isTrueText(BANNERS, text, { ...scope, ...count }),
-    ),
-  isEnough: ({ isEnough }, { run }) =>
-    isEnough
-      ? countsOf(run.members, run).some(({ reachable, voters }) => reachable * 2 > voters)
-      : undefined,
-});
 
 /** The peer messages of each kind, and whether they are rejections. Clients have the others. */
 const MESSAGES: Readonly<Record<MessageView['kind'], readonly [RegExp, boolean?] | undefined>> = {

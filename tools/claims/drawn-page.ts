@@ -1,18 +1,19 @@
-/** Produces the plain data that the page draws for a frame, with the page's own functions. */
+/**
+ * Produces the data behind the drawings, with the page's own functions. This is cheap enough for
+ * every frame, and covers parts that the checks in `rendered` do not read.
+ */
 
 import { summarizeCluster, type ClusterSummary } from '#i18n/cluster-summary.ts';
 import { english } from '#i18n/en/page.ts';
 import { englishPicture } from '#i18n/en/picture.ts';
-import type { Update } from '#protocol/controller.ts';
 import type { KeyCopies } from '#protocol/data/key-copies.ts';
 import { labelsAt } from '#protocol/example-labels.ts';
 import type { FaultRow, RequestRow } from '#protocol/examples.ts';
-import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
+import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame, TallyView } from '#protocol/frame.ts';
-import type { GuidedView, LessonPicture } from '#protocol/lesson-picture.ts';
+import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { isAtStepEnd, showsRules, viewerOf, type LessonView } from '#protocol/lesson.ts';
 import { namedRefusals, ruleQueryOf, stepRules } from '#protocol/step-ending.ts';
-import { trimFeed } from '#protocol/trim-feed.ts';
 import type { ControllerMethods } from '#runtime/calls.ts';
 import {
   drawnClients,
@@ -30,29 +31,20 @@ import {
   updateCaption,
   type CaptionEvent,
 } from '#web/features/cluster/newest-event.ts';
-import { countCopies } from '#web/features/course/panels/log/count-copies.ts';
 import { clientTexts } from '#web/features/course/picture/drawing/client-text.ts';
 import { stepTallies } from '#web/features/course/picture/drawing/lesson-flights.ts';
-import {
-  memberNotes,
-  quorumBanner,
-  storedValues,
-} from '#web/features/course/picture/drawing/member-text.ts';
+import { memberNotes } from '#web/features/course/picture/drawing/member-text.ts';
 import {
   clientsWithOutcomes,
   faultRows,
   requestRows,
 } from '#web/features/examples/picture/request-history.ts';
-import { logScene, type LogScene } from '#web/features/log/drawing/log-scene.ts';
-import { canCompareLogs, logStatus } from '#web/features/log/log-agreement.ts';
 import { membersApplying, rankRules } from '#web/features/rules/rank-rules.ts';
 import {
   timelineScene,
   type TimelineScene,
 } from '#web/features/timeline/drawing/timeline-scene.ts';
-import { FEED_MAX } from '#web/store/state.ts';
-import type { QuorumBanner } from './cluster-claims.ts';
-import type { CountedCopies } from './log-claims.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
 import type { RuleBadge } from './rule-claims.ts';
 import type { KeptTally } from './tally-claims.ts';
 
@@ -63,10 +55,6 @@ export interface DrawnPage {
   readonly cluster: ClusterViewScene | undefined;
   readonly tallies: readonly TallyView[];
   readonly keptTallies: readonly KeptTally[];
-  readonly banner: QuorumBanner | undefined;
-  readonly log: LogScene | undefined;
-  readonly logStatus: string | undefined;
-  readonly copies: readonly CountedCopies[];
   readonly timeline: TimelineScene | undefined;
   readonly status: ClusterSummary | undefined;
   readonly caption: CaptionEvent | undefined;
@@ -78,8 +66,6 @@ export interface DrawnPage {
 
 const WORDS = { page: english, picture: englishPicture };
 const SIZE = { width: 900, height: 480, messages: english };
-/** The number of columns of the playground's log on a laptop. */
-const COLUMNS = 12;
 /** The side panels are expensive to query, so they are open in one of this many frames. */
 const PANEL_PERIOD = 25;
 /** Wall-clock time between frames, as in slow motion. */
@@ -100,24 +86,9 @@ function lastResult<T>(): (key: unknown, compute: () => T) => T {
   };
 }
 
-function drawLog({ members }: Frame, count: number): LogScene {
-  const ends = members.map(({ lastIndex }) => lastIndex);
-  const last = Math.max(0, ...ends);
-  const newest = Array.from({ length: Math.min(count, last) }, (_, at) => last - at);
-  const columns = [...new Set([...newest, ...ends])]
-    .filter((index) => index > 0)
-    .toSorted((a, b) => a - b)
-    .map((index, x) => ({ type: 'entry' as const, from: index, to: index, x, width: 1 }));
-  return logScene(members, columns, 24);
-}
-
-/** Mutable. Keeps the state that the page's store and components keep between frames. */
+/** Mutable. Keeps the state that the page's components keep between frames. */
 export class PagePainter {
   readonly #controller: ControllerMethods;
-  #frame: Frame | undefined;
-  #lesson: LessonView | undefined;
-  #feed: readonly FeedItem[] = [];
-  #timeline: readonly TimelineItem[] = [];
   #caption = EMPTY_CAPTION;
   #count = 0;
   readonly #lastCluster = lastResult<ClusterViewScene>();
@@ -127,22 +98,13 @@ export class PagePainter {
     this.#controller = controller;
   }
 
-  receive({ frame, feed, feedReset, timeline, lesson }: Update): void {
-    const isFresh = frame.run.generation !== this.#frame?.run.generation;
-    if (isFresh || feedReset) this.#feed = [];
-    if (feed.length > 0) this.#feed = trimFeed([...this.#feed, ...feed], FEED_MAX);
-    this.#timeline = timeline ?? (isFresh ? [] : this.#timeline);
-    this.#lesson = lesson === 'none' ? undefined : (lesson ?? this.#lesson);
-    this.#frame = frame;
-  }
-
-  async draw(): Promise<DrawnPage> {
-    const [frame, lesson] = [this.#frame, this.#lesson];
+  async draw(state: PlaygroundState): Promise<DrawnPage> {
+    const { frame, lesson } = state;
     if (frame === undefined) throw new Error('the page has no frame yet');
     this.#count++;
     return lesson?.guided === undefined
-      ? this.#playground(frame, lesson)
-      : this.#guided(frame, lesson, lesson.guided);
+      ? this.#playground(frame, state)
+      : this.#guided(frame, state.feed, lesson, lesson.guided);
   }
 
   #cluster(data: ClusterData, options: SceneOptions): ClusterViewScene {
@@ -160,23 +122,16 @@ export class PagePainter {
     return this.#lastCluster(key, () => clusterViewScene(data, options));
   }
 
-  async #values(picture: LessonPicture | undefined): Promise<ClusterData['values']> {
-    const key = picture?.valueKey;
-    if (key === undefined) return undefined;
-    return storedValues(key, (await this.#controller.memberStates(key)).values, englishPicture);
-  }
-
   /** Draws the playground, with the additions of an example. */
-  async #playground(frame: Frame, lesson: LessonView | undefined): Promise<DrawnPage> {
+  async #playground(frame: Frame, { lesson, feed, timeline }: PlaygroundState): Promise<DrawnPage> {
     const { members, membership, links, partition, now, run } = frame;
-    const [feed, timeline, view] = [this.#feed, this.#timeline, lesson?.illustration];
+    const view = lesson?.illustration;
     const words = { ...englishPicture.client, waiting: english.stage.waiting };
     const requests = requestRows(view?.transcript ?? [], frame, words);
     const faults = view === undefined ? [] : faultRows(timeline, now);
     const cutAt = partition.length > 1 ? faults.findLast(({ kind }) => kind === 'cut')?.at : 0;
     const idle = drawnClients(frame, english);
     const clients = view === undefined ? idle : clientsWithOutcomes(idle, requests, cutAt);
-    const values = await this.#values(view?.picture);
     const input = { ...frame, generation: run.generation, feed };
     this.#caption = updateCaption(this.#caption, input, this.#count * FRAME_MILLIS);
     const hasPanels = this.#count % PANEL_PERIOD === 0 || lesson?.phase === 'standing';
@@ -187,15 +142,11 @@ export class PagePainter {
       frame,
       lesson,
       cluster: this.#cluster(
-        { members, membership, links, partition, clients, values },
+        { members, membership, links, partition, clients },
         { ...SIZE, details: USUAL_DETAILS, hidesVerdict: run.ignoresQuorum === true },
       ),
       tallies: (frame.tallies ?? []).map((tally) => withFailure(tally, feed)),
       keptTallies: labelsAt(view, now).flatMap(({ tally, at }) => (tally ? { ...tally, at } : [])),
-      banner: undefined,
-      log: drawLog(frame, COLUMNS),
-      logStatus: logStatus(members, english, canCompareLogs(frame.safety)),
-      copies: [],
       // The page lays out the bands ahead of the playhead too.
       timeline: this.#lastTimeline(timeline, () =>
         timelineScene(timeline, now, 1e12, 1e12, 0, [], MICROS_AS_PIXELS),
@@ -215,11 +166,16 @@ export class PagePainter {
   }
 
   /** Draws a step of a guided lesson, which is also a slide of a lecture. */
-  async #guided(frame: Frame, lesson: LessonView, guided: GuidedView): Promise<DrawnPage> {
+  async #guided(
+    frame: Frame,
+    feed: readonly FeedItem[],
+    lesson: LessonView,
+    guided: GuidedView,
+  ): Promise<DrawnPage> {
     const { members, membership, links, partition, run } = frame;
     const { picture, highlights, ending } = guided;
-    const { details, hasCluster, panel } = picture;
-    const [feed, seenBy] = [this.#feed, viewerOf(lesson)];
+    const { details, hasCluster } = picture;
+    const seenBy = viewerOf(lesson);
     const refusals = namedRefusals(lesson.phase === 'asking' ? [] : ending.tallies, members, feed);
     const context = {
       members,
@@ -234,32 +190,21 @@ export class PagePainter {
       members.map((each) => [each.name, memberNotes(each, context)]),
     );
     const clients = clientTexts(frame, guided, WORDS);
-    const values = await this.#values(picture);
     const entries = highlights.flatMap(({ kind, index }) =>
       kind === 'entry' ? (index ?? []) : [],
     );
-    const voters = membership?.voters ?? [];
     const tallies = hasCluster ? stepTallies(lesson, guided, frame, feed) : [];
     return {
       frame,
       lesson,
       cluster: hasCluster
         ? this.#cluster(
-            { members, membership, links, partition, seenBy, clients, values, notes },
+            { members, membership, links, partition, seenBy, clients, notes },
             { ...SIZE, details, noteLines: 1, hidesVerdict: run.ignoresQuorum === true },
           )
         : undefined,
       tallies: tallies.map((tally) => withFailure(tally, feed)),
       keptTallies: [],
-      banner:
-        hasCluster && details.includes('quorum')
-          ? membership && quorumBanner(frame, membership, englishPicture)
-          : undefined,
-      log: panel === 'log' ? drawLog(frame, 2 * COLUMNS) : undefined,
-      logStatus: undefined,
-      copies: (panel === 'log' && membership ? [...entries, ...ending.copies] : []).flatMap(
-        (index) => countCopies(members, voters, index).map((each) => ({ ...each, index, voters })),
-      ),
       timeline: undefined,
       status: undefined,
       caption: undefined,

@@ -1,32 +1,19 @@
-/** Checks the drawn logs, their commit marks and the line that compares them. */
+/** Checks the logs in a frame, and the sentences that compare them. */
 
 import type { SimMember } from '#sim/state/sim-member.ts';
-import type { Copies } from '#web/features/course/panels/log/count-copies.ts';
-import type {
-  DrawnCell,
-  LogRowShape,
-  LogScene,
-  RowPart,
-} from '#web/features/log/drawing/log-scene.ts';
-import {
-  fieldChecker,
-  isTrueCase,
-  isTrueText,
-  type Scope,
-  type UnionChecks,
-  type Wordings,
-} from './checks.ts';
+import type { LogCell, MemberView } from '#protocol/frame.ts';
+import { fieldChecker, isTrueText, type Scope, type Wordings } from './checks.ts';
 import type { Evidence } from './evidence.ts';
-import { statusOf } from './member-claims.ts';
+import { isRemoved, statusOf } from './member-claims.ts';
 import { isLabel } from './tally-claims.ts';
 
 interface RowScope extends Scope {
   readonly member: SimMember;
 }
 
-const lastIndexOf = (member: SimMember): number => statusOf(member)?.lastIndex ?? 0;
+export const lastIndexOf = (member: SimMember): number => statusOf(member)?.lastIndex ?? 0;
 
-const checkCell = fieldChecker<DrawnCell, RowScope>('commit marks', {
+const checkCell = fieldChecker<LogCell, RowScope>('commit marks', {
   index: ({ index }, { member }) => index <= lastIndexOf(member),
   term: (cell, { member, run }) => {
     const own = run.entry(member, cell.index);
@@ -46,66 +33,45 @@ const checkCell = fieldChecker<DrawnCell, RowScope>('commit marks', {
   },
 });
 
-const PARTS: UnionChecks<RowPart, RowScope> = {
-  entry: ({ cell, from }, scope) => {
-    checkCell(cell, scope);
-    return cell.index === from;
-  },
-  compacted: ({ to }, { member }) => to < (member.status?.firstIndex ?? 0),
-  missing: ({ from }, { member }) => from > lastIndexOf(member),
-  elided: ({ from }, { member }) => from <= lastIndexOf(member),
-  bootstrap: ({ from, to }, { member, run }) => {
-    const last = run.entry(member, to);
-    return from <= lastIndexOf(member) && (typeof last === 'string' || last.kind !== 'normal');
-  },
-};
-
-const checkRow = fieldChecker<LogRowShape, RowScope>('commit marks', {
-  member: ({ member: { life, commit, lastIndex } }, { member }) =>
-    life === member.life &&
-    lastIndex === lastIndexOf(member) &&
-    commit === (statusOf(member)?.commit ?? 0),
-  parts: ({ parts }, scope) => parts.every((part) => isTrueCase(PARTS, part, scope)),
-  struck: ({ struck }, { member, run }) =>
-    struck.length === 0
-      ? undefined
-      : struck.every(({ cell }) => {
-          const own = run.entry(member, cell.index);
-          return (
-            (typeof own === 'string' || own.term !== cell.term) &&
-            (run.lastCore(member, 'conflict-found', ({ index }) => index <= cell.index) ??
-              run.lastCore(member, 'snapshot-restored')) !== undefined
-          );
-        }),
-  y: 'layout',
-});
+export function wasOverwritten(
+  cell: Pick<LogCell, 'index' | 'term'>,
+  member: SimMember,
+  run: Evidence,
+): boolean {
+  const own = run.entry(member, cell.index);
+  return (
+    (typeof own === 'string' || own.term !== cell.term) &&
+    (run.lastCore(member, 'conflict-found', ({ index }) => index <= cell.index) ??
+      run.lastCore(member, 'snapshot-restored')) !== undefined
+  );
+}
 
 /** Returns whether all entries that are marked as committed at an index are the same. */
-function agreeOnCommits(rows: readonly LogRowShape[]): boolean {
+function agreeOnCommits(members: readonly MemberView[]): boolean {
   const terms = new Map<number, number>();
-  for (const { parts } of rows)
-    for (const part of parts) {
-      if (part.type !== 'entry' || part.cell.committed !== true) continue;
-      if ((terms.get(part.from) ?? part.cell.term) !== part.cell.term) return false;
-      terms.set(part.from, part.cell.term);
+  for (const { log } of members)
+    for (const { index, term, committed } of log.cells) {
+      if (!committed) continue;
+      if ((terms.get(index) ?? term) !== term) return false;
+      terms.set(index, term);
     }
   return true;
 }
 
-export const checkLog = fieldChecker<LogScene>('commit marks', {
-  rows: ({ rows }, { run, verdicts }) => {
-    for (const row of rows) {
-      const member = run.member(row.member.name);
-      if (member === undefined) return false;
-      checkRow(row, { run, verdicts, member });
-    }
-    return run.isSound ? agreeOnCommits(rows) : undefined;
-  },
-  columns: 'subject',
-  height: 'layout',
-  row: 'layout',
-  pitch: 'layout',
-});
+export function checkFrameLogs(members: readonly MemberView[], { run, verdicts }: Scope): void {
+  for (const { name, life, commit, lastIndex, log } of members) {
+    const member = run.member(name);
+    const isTrue =
+      life === member?.life &&
+      lastIndex === lastIndexOf(member) &&
+      commit === (statusOf(member)?.commit ?? 0);
+    verdicts.add('commit marks', 'member', isTrue, { name, life, commit, lastIndex }, run.at);
+    if (member !== undefined)
+      for (const cell of log.cells) checkCell(cell, { run, verdicts, member });
+  }
+  if (run.isSound)
+    verdicts.add('commit marks', 'agreement', agreeOnCommits(members), 'logs', run.at);
+}
 
 const endOf = (member: SimMember): string =>
   `${lastIndexOf(member)} ${statusOf(member)?.lastTerm ?? 0}`;
@@ -133,7 +99,20 @@ const holdsFor =
       .length >= Number(count ?? 1);
 
 const STATUS: Wordings<Evidence> = [
-  [/^(?:Both|All \d+) logs match$/, (_, { members }) => new Set(members.map(endOf)).size === 1],
+  [
+    /^(?:Both|All (\d+)) logs match$/,
+    ([count = '2'], run) =>
+      // The logs of removed members need not be among them.
+      run.members.some((one) => {
+        const others = run.members.filter((each) => endOf(each) !== endOf(one));
+        const kept = run.members.filter((each) => !isRemoved(each, run));
+        return (
+          others.every((each) => !kept.includes(each)) &&
+          kept.length <= Number(count) &&
+          Number(count) <= run.members.length - others.length
+        );
+      }),
+  ],
   [/^(?:(\S+) is|(\d+) logs are) behind$/, holdsFor(isBehind)],
   [/^(?:(\S+) has|(\d+) logs have) diverged$/, holdsFor(hasDiverged)],
   [/^Logs conflict$/, (_, run) => run.members.some((each) => hasDiverged(each, run))],
@@ -152,27 +131,33 @@ const STATUS: Wordings<Evidence> = [
 export const isTrueLogStatus = (text: string, run: Evidence): boolean =>
   text.split(' · ').every((part) => isTrueText(STATUS, part, run));
 
-/** The line below a lesson's log that counts the copies of an entry. */
-export interface CountedCopies extends Copies {
-  readonly index: number;
-  readonly voters: readonly string[];
-}
+const COPIES: Wordings<{ readonly members: readonly SimMember[]; readonly run: Evidence }> = [
+  [
+    /^Entry (\d+) is compacted on (\d+) of \d+ \w+$/,
+    ([index, count], { members }) =>
+      Number(count) ===
+      members.filter((each) => Number(index) < (statusOf(each)?.firstIndex ?? 0)).length,
+  ],
+  [
+    /^Entry (\d+)(?: \(term (\d+)\))? is on (\d+) of (\d+) \w+(?:, (a|no) majority)?$/,
+    ([index, term, said, all, verdict], { members, run }) => {
+      const cells = members.map((each) => run.entry(each, Number(index)));
+      const known = cells.filter(
+        (cell) => typeof cell !== 'string' && cell.term === Number(term ?? cell.term),
+      );
+      const unknown = cells.filter((cell) => cell === 'unknown');
+      const count = Number(said);
+      return (
+        known.length <= count &&
+        count <= known.length + unknown.length &&
+        verdict !== (count * 2 > Number(all) ? 'no' : 'a')
+      );
+    },
+  ],
+];
 
-export const checkCopies = fieldChecker<CountedCopies>('tallies', {
-  voters: ({ voters }, { run }) =>
-    run.members.some(({ status }) => status?.voters.length === voters.length),
-  count: ({ type, index, term, count, voters }, { run }) => {
-    const members = voters.flatMap((name) => run.member(name) ?? []);
-    if (type === 'compacted')
-      return count === members.filter((each) => index < (statusOf(each)?.firstIndex ?? 0)).length;
-    const cells = members.map((each) => run.entry(each, index));
-    const known = cells.filter(
-      (cell) => typeof cell !== 'string' && cell.term === (term ?? cell.term),
-    );
-    const unknown = cells.filter((cell) => cell === 'unknown');
-    return known.length <= count && count <= known.length + unknown.length;
-  },
-  type: 'subject',
-  term: 'subject',
-  index: 'subject',
-});
+/** Checks the line below a lesson's log that counts the copies of an entry. */
+export const isTrueCopyCount = (text: string, voters: readonly string[], run: Evidence): boolean =>
+  text.includes(` of ${voters.length} `) &&
+  run.members.some(({ status }) => status?.voters.length === voters.length) &&
+  isTrueText(COPIES, text, { members: voters.flatMap((name) => run.member(name) ?? []), run });

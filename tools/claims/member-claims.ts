@@ -7,9 +7,8 @@ import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-sce
 import type { MemberText } from '#web/features/cluster/drawing/member-label.ts';
 import { fieldChecker, isTrueText, type Scope, type Wordings } from './checks.ts';
 import { hasQuorum, isAlive, type Evidence } from './evidence.ts';
-import { isTrueValue, type ValueScope } from './value-claims.ts';
 
-interface MemberScope extends ValueScope {
+interface MemberScope extends Scope {
   readonly member: SimMember;
 }
 
@@ -20,7 +19,7 @@ export const statusOf = (member: SimMember): SimMember['status'] =>
     ? undefined
     : member.status;
 
-const roleOf = (member: SimMember): string => statusOf(member)?.role ?? 'follower';
+export const roleOf = (member: SimMember): string => statusOf(member)?.role ?? 'follower';
 
 export const isRemoved = ({ ended, status }: SimMember, run: Evidence): boolean =>
   ended === 'removed' ||
@@ -28,7 +27,7 @@ export const isRemoved = ({ ended, status }: SimMember, run: Evidence): boolean 
     cluster?.members.every(({ id }) => BigInt(`0x${id}`) !== status?.id),
   );
 
-const leadsAlone = ({ member, run }: MemberScope): boolean =>
+export const leadsAlone = ({ member, run }: MemberScope): boolean =>
   member.life === 'up' && roleOf(member) === 'leader' && !hasQuorum(member, run.still);
 
 const STATUSES: Wordings<MemberScope> = [
@@ -92,6 +91,18 @@ const BADGES: Readonly<Record<NonNullable<MemberView['badge']>, (member: SimMemb
 };
 const BADGE_TEXTS = new Map<string, string>(Object.entries(english.stage.badges));
 
+const isTrueBadge = (text: string, member: SimMember): boolean =>
+  Object.entries(BADGES).some(([id, is]) => BADGE_TEXTS.get(id) === text && is(member));
+
+/** Checks the word beside a member's name, which is a status or a badge. */
+export const isTrueStatus = (text: string, scope: MemberScope): boolean =>
+  isTrueText(STATUSES, text, scope) || isTrueBadge(text, scope.member);
+
+export function isTrueIndexes(text: string, member: SimMember): boolean {
+  const { lastIndex = 0, commit = 0 } = statusOf(member) ?? {};
+  return text === `log ${lastIndex} · commit ${commit}`;
+}
+
 const checkText = fieldChecker<MemberText, MemberScope & { readonly showsQuorum: boolean }>(
   'roles and crowns',
   {
@@ -99,9 +110,7 @@ const checkText = fieldChecker<MemberText, MemberScope & { readonly showsQuorum:
     status: ({ status }, scope) =>
       status === undefined ? undefined : isTrueText(STATUSES, status, scope),
     badge: ({ badge }, { member }) =>
-      badge === undefined
-        ? undefined
-        : Object.entries(BADGES).some(([id, is]) => BADGE_TEXTS.get(id) === badge && is(member)),
+      badge === undefined ? undefined : isTrueBadge(badge, member),
     life: ({ life }, { member, run }) => {
       if (life === 'unknown') return undefined;
       if (life !== 'absent') return life === member.life;
@@ -115,15 +124,9 @@ const checkText = fieldChecker<MemberText, MemberScope & { readonly showsQuorum:
         : undefined,
     term: ({ term }, { member }) =>
       term === undefined ? undefined : term === (statusOf(member)?.term ?? 0),
-    value: ({ value }, scope) => {
-      const isTrue = value && isTrueValue(value, scope.member, scope);
-      if (isTrue !== undefined)
-        scope.verdicts.add('stale values', scope.member.name, isTrue, value, scope.run.at);
-    },
-    indexes: ({ indexes }, { member }) => {
-      const { lastIndex = 0, commit = 0 } = statusOf(member) ?? {};
-      return indexes === undefined ? undefined : indexes === `log ${lastIndex} · commit ${commit}`;
-    },
+    value: 'rendered',
+    indexes: ({ indexes }, { member }) =>
+      indexes === undefined ? undefined : isTrueIndexes(indexes, member),
     notes: ({ notes }, scope) =>
       notes.length === 0
         ? undefined
@@ -133,23 +136,21 @@ const checkText = fieldChecker<MemberText, MemberScope & { readonly showsQuorum:
   },
 );
 
-export interface ShapeScope extends ValueScope {
+export interface ShapeScope extends Scope {
   readonly showsQuorum: boolean;
 }
 
 export const checkMember = fieldChecker<MemberShape, ShapeScope>('roles and crowns', {
-  text: ({ text, member: { name } }, scope: ShapeScope & Scope) => {
+  text: ({ text, member: { name } }, scope) => {
     const member = scope.run.member(name);
     if (member !== undefined) return checkText(text, { ...scope, member });
     // A member that was added but has never started has no state to claim.
-    return text.role === undefined && text.term === undefined && text.value === undefined;
+    return text.role === undefined && text.term === undefined;
   },
   // The fitted lines must not say more than the text that was checked.
   lines: ({ lines, text: { name, status, badge, indexes, notes } }) => {
     const said = [name, status, badge, indexes, ...notes.map(({ text }) => text)].join('\n');
-    return lines.every(
-      ({ kind, text }) => kind === 'member-value' || said.includes(text.replace(/ ?…$/, '')),
-    );
+    return lines.every(({ text }) => said.includes(text.replace(/ ?…$/, '')));
   },
   timer: ({ timer, member: { name } }, { run }) => {
     const member = run.member(name);

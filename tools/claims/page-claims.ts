@@ -4,10 +4,10 @@ import type { Frame } from '#protocol/frame.ts';
 import { viewerOf } from '#protocol/lesson.ts';
 import { fieldChecker, isTrueCase, type Verdicts } from './checks.ts';
 import { checkRequestRow } from './client-claims.ts';
-import { checkBanner, checkScene, isTrueMessage } from './cluster-claims.ts';
+import { checkScene, isTrueMessage } from './cluster-claims.ts';
 import type { DrawnPage } from './drawn-page.ts';
 import type { Evidence } from './evidence.ts';
-import { checkCopies, checkLog, isTrueLogStatus } from './log-claims.ts';
+import { checkFrameLogs } from './log-claims.ts';
 import { checkBadge } from './rule-claims.ts';
 import { CAPTIONS, checkStatus } from './status-claims.ts';
 import { checkKeptTally, checkTally } from './tally-claims.ts';
@@ -21,7 +21,7 @@ const checkFrame = fieldChecker<Frame>('links and messages', {
       verdicts.add('links and messages', 'message', isTrueMessage(each, run), each, run.at);
   },
   crowd: 'layout',
-  members: 'input',
+  members: ({ members }, scope) => checkFrameLogs(members, scope),
   membership: 'input',
   tallies: 'input',
   clients: 'input',
@@ -57,13 +57,6 @@ const checkParts = fieldChecker<DrawnPage, ValueScope>('commit marks', {
   },
   keptTallies: ({ keptTallies }, scope) =>
     keptTallies.forEach((each) => checkKeptTally(each, scope)),
-  banner: ({ banner }, scope) => banner && checkBanner(banner, scope),
-  log: ({ log }, scope) => log && checkLog(log, scope),
-  logStatus: ({ logStatus }, { run, verdicts }) => {
-    if (logStatus !== undefined)
-      verdicts.add('commit marks', 'summary', isTrueLogStatus(logStatus, run), logStatus, run.at);
-  },
-  copies: ({ copies }, scope) => copies.forEach((each) => checkCopies(each, scope)),
   timeline: ({ timeline }, scope) => timeline && checkTimeline(timeline, scope),
   status: ({ status }, scope) => status && checkStatus(status, scope),
   caption: ({ caption }, { run, verdicts }) =>
@@ -80,7 +73,7 @@ const checkParts = fieldChecker<DrawnPage, ValueScope>('commit marks', {
 
 /** Checks that the parts of a page say the same about the leader and about each entry. */
 function checkAgreement(page: DrawnPage, { run, verdicts }: ValueScope): void {
-  const { cluster, status, timeline, tallies, log } = page;
+  const { cluster, status, timeline, tallies, frame } = page;
   const crowns = cluster?.members.filter(({ text }) => text.role === 'leader') ?? [];
   if (status?.headline.type === 'leader') {
     const { headline } = status;
@@ -96,25 +89,16 @@ function checkAgreement(page: DrawnPage, { run, verdicts }: ValueScope): void {
     }
   }
   for (const tally of tallies) {
-    const row = log?.rows.find(({ member }) => member.name === tally.member);
-    const part = row?.parts.find(({ from }) => from === tally.entry?.index);
-    if (part?.type !== 'entry') continue;
+    const log = frame.members.find(({ name }) => name === tally.member)?.log;
+    const cell = log?.cells.find(({ index }) => index === tally.entry?.index);
+    if (cell === undefined) continue;
     const isCommitted = tally.outcome === 'reached' || tally.outcome === 'failed';
-    verdicts.add(
-      'tallies',
-      'agrees with the log',
-      isCommitted === part.cell.committed,
-      tally,
-      run.at,
-    );
+    verdicts.add('tallies', 'agrees with the log', isCommitted === cell.committed, tally, run.at);
   }
 }
 
 export async function checkPage(page: DrawnPage, run: Evidence, verdicts: Verdicts): Promise<void> {
-  const keys = new Set([
-    ...(page.cluster?.members.flatMap(({ text }) => text.value?.key ?? []) ?? []),
-    ...(page.keyTable?.rows.map(({ key }) => key) ?? []),
-  ]);
+  const keys = page.keyTable?.rows.map(({ key }) => key) ?? [];
   const copies = new Map<string, Awaited<ReturnType<typeof readCopies>>>();
   // A key that is shortened or escaped for display cannot be read back.
   for (const key of keys) if (!/[…\\]/.test(key)) copies.set(key, await readCopies(key, run));

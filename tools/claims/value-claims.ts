@@ -1,9 +1,8 @@
-/** Checks the stored values that are drawn in members, and the key table's stale marks. */
+/** Reads the members' stored values, and checks the key table's stale marks. */
 
 import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import type { KeyCopies, KeyCopy } from '#protocol/data/key-copies.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
-import type { StoredValue } from '#web/features/cluster/drawing/cluster-data.ts';
 import { fieldChecker, isTrueCase, type Scope, type UnionChecks } from './checks.ts';
 import { isAlive, type Evidence } from './evidence.ts';
 
@@ -49,19 +48,9 @@ export async function readCopies(key: string, run: Evidence): Promise<readonly C
 }
 
 /** Long values are shortened, and unprintable characters are escaped. */
-const isShownAs = (value: string | undefined, shown: string): boolean =>
+export const isShownAs = (value: string | undefined, shown: string): boolean =>
   value === shown ||
   (/[…\\]/.test(shown) && value?.startsWith(shown.replace(/[…\\].*/su, '')) === true);
-
-export function isTrueValue(
-  { key, text, isSet }: StoredValue,
-  member: SimMember,
-  { copies }: ValueScope,
-): boolean | undefined {
-  const copy = copies.get(key)?.find((each) => each.member === member);
-  if (text === 'no data' && !isSet) return !isAlive(member) || copy === undefined;
-  return copy && (isSet ? isShownAs(copy.value, text) : copy.value === undefined);
-}
 
 interface Comparison {
   readonly own: Copy;

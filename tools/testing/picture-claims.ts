@@ -1,7 +1,9 @@
 /**
- * `npm run claims -- [NAME…] [--frames N] [--jobs N] [--from SEED] [--per-step N]`: checks that the
- * page draws only true claims. It plays the files in `content` whose path contains a NAME, or all
- * of them. Random runs and random attempts at puzzles then share the rest of the N frames equally.
+ * `npm run claims -- [NAME…] [--frames N] [--jobs N] [--from SEED] [--per-step N]
+ * [--render-every N]`: checks the page's claims against the run, in the data of each frame and in
+ * the rendered output of a sample. `docs/internals/testing.md` lists the parts that it leaves out.
+ * It plays the files in `content` whose path contains a NAME, or all of them. Random runs and random
+ * attempts at puzzles then share the rest of the N frames equally.
  * Exits with 1 if any claim is false.
  */
 import { fork } from 'node:child_process';
@@ -29,6 +31,7 @@ const { values, positionals } = parseArgs({
     jobs: { type: 'string', default: '1' },
     from: { type: 'string', default: '1' },
     'per-step': { type: 'string', default: '200' },
+    'render-every': { type: 'string', default: '1' },
     // Set for the child processes, which each take a share of the files and seeds.
     job: { type: 'string', default: '0' },
   },
@@ -48,7 +51,13 @@ const [jobs, job, firstSeed] = [
 ];
 const frames = wholeNumber('frames', 0) / jobs;
 const verdicts = new Verdicts();
-const options = { verdicts, framesPerStep: wholeNumber('per-step', 0) };
+const options = {
+  verdicts,
+  framesPerStep: wholeNumber('per-step', 0),
+  renderEvery: wholeNumber('render-every', 1),
+};
+/** Under steady traffic, almost every frame of a random run shows a new situation. */
+const sparse = { ...options, renderEvery: 25 * options.renderEvery };
 
 type Source = 'content' | 'random runs' | 'puzzles';
 const SOURCES: readonly Source[] = ['content', 'random runs', 'puzzles'];
@@ -106,8 +115,8 @@ async function checkShare(): Promise<void> {
       const seed = runSeed;
       runSeed += jobs;
       await report('random runs', `seed ${seed}`, async () => {
-        await checkChaosRun(seed, CHAOS_MICROS, options);
-        await checkUserRun(seed, USER_ACTIONS, { verdicts, framesPerStep: Infinity });
+        await checkChaosRun(seed, CHAOS_MICROS, sparse);
+        await checkUserRun(seed, USER_ACTIONS, { ...sparse, framesPerStep: Infinity });
         const { responses, check } = await playPanelRun(seed, PANEL_REQUESTS);
         check(responses, verdicts);
       });
@@ -119,6 +128,7 @@ async function checkShare(): Promise<void> {
           checkRandomAttempts(puzzle, createPrng(seed, id), PUZZLE_ATTEMPTS, findings);
       });
     }
+  count('rendered frames', verdicts.rendered);
   count('rewound frames', verdicts.rewound);
   for (const [kind, claims] of verdicts.counts) count(`claims of ${kind}`, claims);
 }
