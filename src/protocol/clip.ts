@@ -3,6 +3,7 @@
 import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
 import type { Frame } from '#protocol/frame.ts';
 import type { LessonView } from '#protocol/lesson.ts';
+import type { StoredValues } from '#protocol/data/stored-values.ts';
 
 /** A GIF's delays are hundredths of a second, so this must divide 100. */
 export const FRAMES_PER_SECOND = 20;
@@ -33,6 +34,7 @@ export type ClipSource =
 /** The parts of the page's state that a picture reads. */
 export interface ClipFrame {
   readonly frame: Frame;
+  readonly stored: StoredValues;
   readonly feed: readonly FeedItem[];
   readonly timeline: readonly TimelineItem[];
   readonly lesson: LessonView | undefined;
@@ -41,7 +43,7 @@ export interface ClipFrame {
 /** The message with which `openClip` rejects a clip that could exhaust the tab's memory. */
 export const CLIP_TOO_LARGE = 'the cluster holds too much data';
 
-export type ClipQuery = 'data' | 'keyCopies' | 'persistentStates' | 'memberStates' | 'objects';
+export type ClipQuery = 'data' | 'persistentStates' | 'objects';
 
 /** The caller chooses a clip's ID, so that it can close one that is still being opened. */
 export interface ClipControls {

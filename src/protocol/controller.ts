@@ -28,6 +28,7 @@ import type {
   ViewOptions,
 } from '#protocol/shared-run.ts';
 import type { ObjectChoice, ObjectView } from '#protocol/data/objects.ts';
+import type { StoredValues } from '#protocol/data/stored-values.ts';
 
 /** Options for a new run. Omitted options keep their defaults. Times are in µs. */
 export interface NewRunOptions {
@@ -162,6 +163,8 @@ export type Notice =
 /** State pushed to the page, at most once per animation frame. */
 export interface Update {
   readonly frame: Frame;
+  /** The values at the frame's time. Omitted if unchanged. */
+  readonly stored?: StoredValues;
   /** New events since the last update, oldest first. The page keeps a bounded number. */
   readonly feed: readonly FeedItem[];
   /** The full timeline, or undefined if unchanged. */
@@ -472,6 +475,8 @@ export interface RunQueries {
   readonly data: (query: DataQuery) => Promise<DataResponse>;
   /** Returns each member's copy of the most recently written keys. */
   readonly keyCopies: (query: KeyCopiesQuery) => Promise<KeyCopies>;
+  /** Adds the result of `keyCopies` to the updates from now on, or stops doing so. */
+  readonly followKeys: (query: KeyCopiesQuery | undefined) => Promise<void>;
   /** Returns each member's term, vote and last log index, in memory and on disk. */
   readonly persistentStates: () => Promise<readonly MemberPersistence[]>;
   /** Returns each member's own value for a key. */

@@ -4,8 +4,8 @@
 export const COPIED_KEYS_MAX = 5;
 
 export interface KeyCopiesQuery {
-  /** Any member of the cluster to compare. */
-  readonly member: string;
+  /** Any member of the cluster to compare. `followKeys` defaults to the leader. */
+  readonly member: string | undefined;
   /** The key to list first, if it exists. */
   readonly key: string;
 }

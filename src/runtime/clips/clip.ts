@@ -21,6 +21,7 @@ import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { replayTo, type ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
+import { readStoredValues } from '#runtime/client-panel/stored-values.ts';
 
 const FRAME_MICROS = 1_000_000 / FRAMES_PER_SECOND;
 const FRAMES_MAX = CLIP_MINUTES_MAX * 60 * FRAMES_PER_SECOND;
@@ -147,11 +148,13 @@ export class Clip {
         run.overwritten.detailsSince(overwrittenSince ?? run.sim.lastCommandAt),
         run.safety.view(),
       );
+      const lesson = views?.[playing ? 0 : 1];
       return {
         frame,
+        stored: await readStoredValues(run, lesson),
         feed: run.recentFacts,
         timeline: this.#timeline,
-        lesson: views?.[playing ? 0 : 1],
+        lesson,
       };
     });
   }

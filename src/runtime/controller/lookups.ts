@@ -9,11 +9,29 @@ import { readPersistentStates } from '#runtime/data/read-persistent-states.ts';
 import type { ClipQuery } from '#protocol/clip.ts';
 import type { RunQueries } from '#protocol/controller.ts';
 import { readObjects } from '#runtime/objects/read-objects.ts';
+import { StoredValuesReader } from '#runtime/client-panel/stored-values.ts';
 
 export function lookups(session: Session): RunQueries {
+  const storedValues = new StoredValuesReader();
+  session.updates.storedValues = storedValues;
   return {
+    followKeys: (query) =>
+      session.turn(() => {
+        storedValues.query = query;
+      }),
     log: (query) => session.ask(() => readLogWindow(session.shown, query)),
     history: (query) => session.ask(() => session.travel.whole.historyOf(session.run, query)),
+    keyCopies: (query) =>
+      session.ask(() => {
+        const run = session.shown;
+        return run === undefined ? { members: [], rows: [] } : readKeyCopies(run, query);
+      }),
+    memberStates: (key) =>
+      session.ask(() => {
+        const run = session.shown;
+        if (run === undefined) throw new Error('there is no run yet');
+        return readMemberStates(run, key);
+      }),
     ...stateLookups(session),
   };
 }
@@ -29,22 +47,11 @@ export function stateLookups(session: Pick<Session, 'ask' | 'shown'>): Pick<RunQ
       }),
     persistentStates: () =>
       session.ask(() => (session.shown === undefined ? [] : readPersistentStates(session.shown))),
-    keyCopies: (query) =>
-      session.ask(() => {
-        const run = session.shown;
-        return run === undefined ? { members: [], rows: [] } : readKeyCopies(run, query);
-      }),
     objects: (choices) =>
       session.ask(() => {
         const run = session.shown;
         if (run === undefined) return [];
         return readObjects(run, run.safety.clients.known, choices);
-      }),
-    memberStates: (key) =>
-      session.ask(() => {
-        const run = session.shown;
-        if (run === undefined) throw new Error('there is no run yet');
-        return readMemberStates(run, key);
       }),
   };
 }

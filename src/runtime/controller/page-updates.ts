@@ -15,6 +15,7 @@ import type { Notice, TerminalEvent, Update } from '#protocol/controller.ts';
 import type { BreakpointHit } from '#protocol/breakpoint.ts';
 import type { ViewOptions } from '#protocol/shared-run.ts';
 import type { Frame } from '#protocol/frame.ts';
+import type { StoredValuesReader } from '#runtime/client-panel/stored-values.ts';
 
 /** Relative speed changes below this threshold do not trigger an update. */
 const RATE_CHANGE_THRESHOLD = 0.02;
@@ -33,6 +34,8 @@ export class PageUpdates {
   onUpdate: (update: Update) => void | Promise<void> = () => undefined;
   /** A lesson shows the entries overwritten since this time, instead of since the last command. */
   overwrittenSince: number | undefined;
+  /** Undefined until the controller's methods have loaded. */
+  storedValues: StoredValuesReader | undefined;
   readonly #travel: TimeTravel;
   readonly #playback: Playback;
   readonly #storage: () => OpenStorageResult;
@@ -49,6 +52,7 @@ export class PageUpdates {
   #stopped: BreakpointHit | undefined;
   #opened: ViewOptions | undefined;
   #lesson: Update['lesson'];
+  #openLesson: LessonView | undefined;
   #takeover: Update['takeover'];
   readonly #breakpoints: Breakpoints;
 
@@ -67,6 +71,7 @@ export class PageUpdates {
   /** Sets the lesson panel's contents, or undefined if there is no lesson. */
   set lesson(lesson: LessonView | undefined) {
     this.#lesson = lesson ?? 'none';
+    this.#openLesson = lesson;
   }
 
   /** Sets the state of the manually controlled member, or undefined if there is none. */
@@ -136,7 +141,14 @@ export class PageUpdates {
       const shown = this.#travel.viewedPast ?? run;
       await shown.refreshDetails();
       const update = this.#update(run, shown, time);
-      void Promise.resolve(this.onUpdate(update)).finally(() => {
+      const { frame, feedReset } = update;
+      const stored = await this.storedValues?.readChanged(
+        shown,
+        frame,
+        this.#openLesson,
+        feedReset,
+      );
+      void Promise.resolve(this.onUpdate(stored ? { ...update, stored } : update)).finally(() => {
         this.#pushing = false;
       });
     } catch (error) {

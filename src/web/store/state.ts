@@ -32,6 +32,7 @@ import { INITIAL_TABS, type TerminalTabs } from '#web/store/terminal/terminal-ta
 import type { Language } from '#i18n/locales.ts';
 import type { Panel, SidePanel } from '#web/store/navigation/panel.ts';
 import { PLAYGROUND_ROUTE, type Route } from '#web/store/navigation/route.ts';
+import type { StoredValues } from '#protocol/data/stored-values.ts';
 
 /** Maximum number of feed items. */
 export const FEED_MAX = 600;
@@ -207,6 +208,7 @@ export interface PlaygroundState {
   readonly frame: Frame | undefined;
   readonly feed: readonly FeedItem[];
   readonly timeline: readonly TimelineItem[];
+  readonly stored: StoredValues;
   readonly branches: readonly BranchView[];
   readonly bookmarks: readonly BookmarkView[];
   readonly breakpoints: readonly BreakpointView[];
@@ -333,6 +335,7 @@ export function initialPlaygroundState(
     frame: undefined,
     feed: [],
     timeline: [],
+    stored: {},
     branches: [],
     bookmarks: [],
     breakpoints: [],

@@ -322,6 +322,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     ...state,
     phase: 'ready',
     frame,
+    stored: keepUnchanged(state.stored, update.stored ?? state.stored),
     given: frame.run.storage === 'memory' && (state.given || update.opened !== undefined),
     branches: update.branches ?? state.branches,
     bookmarks: update.bookmarks ?? state.bookmarks,

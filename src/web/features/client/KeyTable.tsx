@@ -1,12 +1,7 @@
 /** A table of each member's copy of the most recent keys, in which outdated values stand out. */
 
-import { useMemo, type JSX } from 'react';
-import {
-  COPIED_KEYS_MAX,
-  type KeyCopies,
-  type KeyCopy,
-  type KeyCopiesQuery,
-} from '#protocol/data/key-copies.ts';
+import { useEffect, type JSX } from 'react';
+import { COPIED_KEYS_MAX, type KeyCopies, type KeyCopy } from '#protocol/data/key-copies.ts';
 import { summarizeCluster } from '#i18n/cluster-summary.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
@@ -17,9 +12,6 @@ import {
   useQueries,
 } from '#web/shared/hooks/playground-context.ts';
 import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
-import { useThrottledQuery } from '#web/features/client/use-throttled-query.ts';
-import type { PlaygroundState } from '#web/store/state.ts';
-import { currentBranch } from '#web/store/terminal/recorded-output.ts';
 
 const isOutdated = ({ type }: KeyCopy): boolean => type === 'stale' || type === 'missing';
 
@@ -69,48 +61,25 @@ function Cell(props: CellProps): JSX.Element {
   );
 }
 
-/** Returns undefined until a member has data, so that startup loads no query code. */
-function keyCopiesQuery(state: PlaygroundState): KeyCopiesQuery | undefined {
-  const { frame, endpoint, requestDraft } = state;
-  const written = frame?.members.find(({ revision }) => revision > 1);
-  if (frame === undefined || written === undefined) return undefined;
-  const leader = frame.headline.type === 'leader' ? frame.headline.leader : undefined;
-  return { member: endpoint ?? leader ?? written.name, key: requestDraft.key };
-}
-
-/** Returns a string that changes whenever the table may have changed. */
-function keyCopiesVersion(state: PlaygroundState): string {
-  const { frame, branches } = state;
-  return JSON.stringify([
-    keyCopiesQuery(state),
-    frame?.run.generation,
-    currentBranch(branches),
-    frame?.members.map((each) => [
-      each.life,
-      each.isStarting,
-      each.incarnation,
-      each.revision,
-      each.compactRevision,
-    ]),
-  ]);
+/** Has the table sent with each frame while it is shown. */
+function useKeyCopies(): KeyCopies | undefined {
+  const { followKeys } = useQueries();
+  const member = useAppState(({ endpoint }) => endpoint);
+  const key = useAppState(({ requestDraft }) => requestDraft.key);
+  // Engine failures are reported by their own banner.
+  useEffect(
+    () => void followKeys({ member, key }).catch(() => undefined),
+    [followKeys, member, key],
+  );
+  useEffect(() => () => void followKeys(undefined).catch(() => undefined), [followKeys]);
+  return useAppState(({ stored }) => stored.table);
 }
 
 export function KeyTable(): JSX.Element | undefined {
   const { client } = useMessages();
   const { showData } = useActions();
-  const { keyCopies } = useQueries();
-  const table = useThrottledQuery(
-    useMemo(
-      () => ({
-        versionOf: keyCopiesVersion,
-        ask: async (state) => {
-          const query = keyCopiesQuery(state);
-          return query && keyCopies(query);
-        },
-      }),
-      [keyCopies],
-    ),
-  );
+  const table = useKeyCopies();
+  const hasData = useAppState(({ frame }) => frame?.members.some(({ revision }) => revision > 1));
   const isPutting = useShownRequests().some(
     ({ input, output }) => input.method === 'put' && output.busy,
   );
@@ -123,6 +92,7 @@ export function KeyTable(): JSX.Element | undefined {
   const isLoading = useAppState(
     ({ frame }) => frame?.members.some(({ isStarting }) => isStarting === true) === true,
   );
+  if (table === undefined && hasData === true) return undefined;
   const { members = [], rows = [] } = table ?? {};
   if (rows.length === 0) {
     if (isLoading) return <p className="key-table quiet">{client.copies.loading}</p>;

@@ -3,7 +3,7 @@
  * when something happens.
  */
 
-import { useEffect, useState, type JSX } from 'react';
+import { useMemo, useSyncExternalStore, type JSX } from 'react';
 import { isPosition, type PlaygroundState } from '#web/store/state.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import type { Selection } from '#protocol/selection.ts';
@@ -12,7 +12,7 @@ import {
   useActions,
   useAppState,
   useMessages,
-  useShownStore,
+  usePage,
 } from '#web/shared/hooks/playground-context.ts';
 import { useShrinkToFit } from '#web/shared/hooks/use-shrink-to-fit.ts';
 import {
@@ -27,27 +27,33 @@ import { shortEventText } from '#web/shared/text/event-text.ts';
 /** Wall-clock interval for rechecking events that were held back. */
 const POLL_MILLIS = 200;
 
-/** Returns the event to show in the caption. */
+/** Returns the event to show in the caption. It changes in the same render as the frame. */
 function useNewestEvent(): CaptionEvent | undefined {
-  const store = useShownStore();
-  const [event, setEvent] = useState<CaptionEvent>();
-  useEffect(() => {
+  const { store } = usePage().playground;
+  const [subscribe, read] = useMemo(() => {
     let caption = EMPTY_CAPTION;
     const update = ({ frame, feed }: PlaygroundState): void => {
       if (frame === undefined) return;
       const input = { ...frame, generation: frame.run.generation, feed };
       caption = updateCaption(caption, input, performance.now());
-      setEvent(caption.event);
     };
     update(store.getState());
-    const unsubscribe = store.subscribe(update);
-    const timer = window.setInterval(() => update(store.getState()), POLL_MILLIS);
-    return () => {
-      unsubscribe();
-      window.clearInterval(timer);
+    const follow = (render: () => void): (() => void) => {
+      const refresh = (): void => {
+        update(store.getState());
+        render();
+      };
+      refresh();
+      const unsubscribe = store.subscribe(refresh);
+      const timer = window.setInterval(refresh, POLL_MILLIS);
+      return () => {
+        unsubscribe();
+        window.clearInterval(timer);
+      };
     };
+    return [follow, () => caption.event] as const;
   }, [store]);
-  return event;
+  return useSyncExternalStore(subscribe, read, read);
 }
 
 function sentence(event: CaptionEvent, messages: LocaleMessages): string {

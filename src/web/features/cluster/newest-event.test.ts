@@ -93,11 +93,24 @@ describe('latest event caption', () => {
       item(5, COMMITTED),
     ];
     let state = updateCaption(EMPTY_CAPTION, seen(feed.slice(0, 1)), 0);
-    const told = [3, 3, 5].map((count, at) => {
+    const told = [2, 3, 5].map((count, at) => {
       state = updateCaption(state, seen(feed.slice(0, count)), 100 + at * 2_000);
       return captionType(state);
     });
     expect(told).toEqual(['became-candidate', 'became-leader', 'became-leader']);
+  });
+
+  it('names a new leader, and its death, in the frame that shows them', () => {
+    const feed = [
+      item(1, { type: 'became-candidate' }),
+      item(2, { type: 'became-leader', votes: 2, voters: 3 }),
+      item(3, { type: 'killed', powerLoss: false }),
+    ];
+    let state = EMPTY_CAPTION;
+    for (const { seq, fact } of feed) {
+      state = updateCaption(state, seen(feed.slice(0, seq)), 0);
+      expect(captionType(state)).toBe(fact.type);
+    }
   });
 
   it('keeps the outcome when the run is paused, or opened, after it', () => {

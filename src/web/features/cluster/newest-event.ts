@@ -68,6 +68,20 @@ const CAMPAIGNING: ReadonlySet<FeedEvent['type']> = new Set([
   'became-pre-candidate',
   'became-candidate',
 ]);
+/** These change who leads or takes part, so an older caption would contradict the drawing. */
+const TURNING_POINTS: ReadonlySet<FeedEvent['type']> = new Set([
+  'became-leader',
+  'stepped-down',
+  'killed',
+  'crashed',
+  'stopped',
+  'started',
+  'frozen',
+  'thawed',
+  'partitioned',
+  'healed',
+  'violated',
+]);
 /** Events that are this close, in virtual µs, belong to the same election or request. */
 const EPISODE_MICROS = 200_000;
 
@@ -162,6 +176,8 @@ function upcoming(
   items: readonly FeedItem[],
   shownMillis: number,
 ): FeedItem | undefined {
+  const turn = items.findLast(({ fact }) => TURNING_POINTS.has(fact.type));
+  if (turn !== undefined) return turn;
   // An election can be over before the previous caption has been read, so its start does not wait.
   const start = items.findLast(({ fact }) => fact.type === 'became-candidate');
   if (start !== undefined && shown?.fact.type !== 'became-candidate') return start;
@@ -250,12 +266,13 @@ export function updateCaption(
       : withoutAftermath(shown, unseen);
   if (playing) {
     const next = upcoming(shown, fresh, wall - state.since);
-    // The events after the start of an election, or after an outcome, are still to be told.
-    if (next !== undefined)
-      return showing(
-        next,
-        next.fact.type === 'became-candidate' || OUTCOMES.has(next.fact.type) ? next.seq : seen.seq,
-      );
+    if (next !== undefined) {
+      // The events after one of these are still to be told.
+      const { type } = next.fact;
+      const hasSequel =
+        type === 'became-candidate' || OUTCOMES.has(type) || TURNING_POINTS.has(type);
+      return showing(next, hasSequel ? next.seq : seen.seq);
+    }
     const rest = shown && wall - state.since >= READ_MILLIS ? restAfter(shown, input) : undefined;
     if (rest !== undefined) return { event: rest, since: wall, seen };
     return { ...state, event, seen: fresh.length > 0 ? { ...seen, seq: previous.seq } : seen };

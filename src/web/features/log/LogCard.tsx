@@ -1,14 +1,12 @@
 /** The Raft log's card: a title, a key, and a row of entries for each member. */
 
-import { memo, type JSX } from 'react';
+import { memo, useState, type JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { GlossaryText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { useDeferredWhilePaused } from '#web/shared/hooks/use-deferred-while-paused.ts';
-import { useThrottledState } from '#web/shared/hooks/use-throttled-state.ts';
 import { canCompareLogs, logStatus } from '#web/features/log/log-agreement.ts';
 import { LogMatrix } from '#web/features/log/LogMatrix.tsx';
 import '#web/features/log/log.css';
@@ -24,6 +22,9 @@ const DRAWN = [
   'role',
   'incarnation',
   'log',
+  'term',
+  'lastIndex',
+  'lastTerm',
   'commit',
   'applied',
   'progress',
@@ -32,13 +33,18 @@ const isSameLog = (a: readonly MemberView[], b: readonly MemberView[]): boolean 
   a.length === b.length &&
   a.every((member, at) => DRAWN.every((field) => member[field] === b[at]?.[field]));
 
-/** Startup is fast, so a delayed log would contradict the members' labels. */
-const isStarting = (members: readonly MemberView[]): boolean =>
-  members.every(({ lastIndex, log }) => lastIndex <= log.bootstrapTo);
-
 /** Returns the members, and renders again only when something that a log shows has changed. */
-export const useLogMembers = (): readonly MemberView[] =>
-  useThrottledState(membersOf, isSameLog, isStarting);
+export function useLogMembers(): readonly MemberView[] {
+  const [select] = useState(() => {
+    let shown = NO_MEMBERS;
+    return (state: PlaygroundState): readonly MemberView[] => {
+      const members = membersOf(state);
+      if (!isSameLog(shown, members)) shown = members;
+      return shown;
+    };
+  });
+  return useAppState(select);
+}
 
 interface HeaderProps {
   readonly leader: string | undefined;
@@ -76,7 +82,7 @@ const Header = memo(function Header({ leader, detailed, status }: HeaderProps): 
 
 export function LogCard(): JSX.Element {
   const messages = useMessages();
-  const members = useDeferredWhilePaused(useLogMembers());
+  const members = useLogMembers();
   const leader = useAppState((state) =>
     state.frame?.headline.type === 'leader' ? state.frame.headline.leader : undefined,
   );

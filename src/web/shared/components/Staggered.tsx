@@ -1,6 +1,7 @@
 /**
- * Lets a part of the page take its turn to show a running cluster's new frame. On a slow machine,
+ * Lets a secondary panel take its turn to show a running cluster's new frame. On a slow machine,
  * rendering all parts together would stall the picture. Every other change shows at once.
+ * Never use it for the members, headline, caption, log or stored values, which must agree.
  */
 
 import { useLayoutEffect, useState, type JSX, type ReactNode } from 'react';

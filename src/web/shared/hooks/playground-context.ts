@@ -39,15 +39,10 @@ export function usePage(): PageContext {
   return assertDefined(use(PlaygroundContext), 'the page context above this component');
 }
 
-/** Returns the store whose state this part of the page shows. It is only for reading. */
-export function useShownStore(): StoreApi<PlaygroundState> {
-  const { store } = usePage().playground;
-  return use(ShownStore) ?? store;
-}
-
 /** Selects part of the state and rerenders when it changes. */
 export function useAppState<T>(selector: (state: PlaygroundState) => T): T {
-  return useStore(useShownStore(), selector);
+  const { store } = usePage().playground;
+  return useStore(use(ShownStore) ?? store, selector);
 }
 
 /** Returns the options of the layout that the component is in. */

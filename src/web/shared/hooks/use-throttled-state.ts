@@ -1,4 +1,4 @@
-/** Reads state that can change faster than anyone can read, such as the log under load. */
+/** Reads state that can change faster than anyone can read, for a secondary panel. */
 
 import { useEffect, useState } from 'react';
 import { createThrottle } from '#web/shared/hooks/throttle.ts';
@@ -10,14 +10,10 @@ const HEAVY_COST = 3;
 
 /**
  * Returns a selected value. Changes render promptly while the simulation is paused or slow, and
- * otherwise a few times per second. The functions must keep their identity between renders.
- * @param isUrgent whether a value must render at once
+ * otherwise a few times per second.
+ * @param select must keep its identity between renders
  */
-export function useThrottledState<T>(
-  select: (state: PlaygroundState) => T,
-  isSame: (a: T, b: T) => boolean = Object.is,
-  isUrgent?: (value: T) => boolean,
-): T {
+export function useThrottledState<T>(select: (state: PlaygroundState) => T): T {
   const { playground, ticker } = usePage();
   const { store } = playground;
   const [value, setValue] = useState(() => select(store.getState()));
@@ -33,15 +29,14 @@ export function useThrottledState<T>(
     );
     show();
     const unsubscribe = store.subscribe((state) => {
-      const next = select(state);
-      if (isSame(shown, next)) return;
-      if (state.frame?.playing === true && isUrgent?.(next) !== true) throttle.request();
+      if (select(state) === shown) return;
+      if (state.frame?.playing === true) throttle.request();
       else show();
     });
     return () => {
       unsubscribe();
       throttle.cancel();
     };
-  }, [store, ticker, select, isSame, isUrgent]);
+  }, [store, ticker, select]);
   return value;
 }

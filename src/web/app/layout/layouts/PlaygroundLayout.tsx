@@ -23,9 +23,7 @@ function Panels(): JSX.Element {
     <PanelCard panels={['client', 'terminal', 'details']} />
   ) : (
     <>
-      <Staggered>
-        <PanelCard panels={['client', 'terminal']} />
-      </Staggered>
+      <PanelCard panels={['client', 'terminal']} />
       <UpperPanelSplitter />
       <Staggered>
         <PanelCard panels={['details']} />
@@ -91,9 +89,7 @@ export function PlaygroundLayout(): JSX.Element {
           settings={<PresetSwitch />}
           action={<SuggestedAction />}
         />
-        <Staggered>
-          <LogSection whenClosed={<ShowLogButton />} />
-        </Staggered>
+        <LogSection whenClosed={<ShowLogButton />} />
       </Workspace>
       <Staggered>
         <TimelineSection />

@@ -10,7 +10,6 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import { ClusterViewArea } from '#web/features/cluster-area/ClusterViewArea.tsx';
 import { EventCaption } from '#web/features/cluster/EventCaption.tsx';
 import { FaultToolbar } from '#web/features/faults/FaultToolbar.tsx';
-import { Staggered } from '#web/shared/components/Staggered.tsx';
 import { Headline } from '#web/app/layout/parts/Headline.tsx';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 
@@ -168,19 +167,17 @@ export function ClusterCard({ hasStatus = true, settings, action }: ClusterCardP
   );
   return (
     <ClusterFrame>
-      <Staggered>
-        <header className="cluster-header">
-          {hasStatus && <Status />}
-          <div className="cluster-bar">
-            <FaultToolbar />
-            <ViewSwitch />
-            <div className="cluster-settings">
-              {settings}
-              <RunButton />
-            </div>
+      <header className="cluster-header">
+        {hasStatus && <Status />}
+        <div className="cluster-bar">
+          <FaultToolbar />
+          <ViewSwitch />
+          <div className="cluster-settings">
+            {settings}
+            <RunButton />
           </div>
-        </header>
-      </Staggered>
+        </div>
+      </header>
       <ClusterContent />
       {hasObjects && (
         <LazyPart>
@@ -190,10 +187,8 @@ export function ClusterCard({ hasStatus = true, settings, action }: ClusterCardP
       <div
         className={action === undefined ? 'cluster-footer' : 'cluster-footer cluster-footer-shared'}
       >
-        <Staggered>
-          <EventCaption />
-          {action}
-        </Staggered>
+        <EventCaption />
+        {action}
       </div>
     </ClusterFrame>
   );

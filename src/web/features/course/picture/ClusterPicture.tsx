@@ -20,7 +20,6 @@ import {
 import { MemberButtons } from '#web/features/course/picture/MemberButtons.tsx';
 import { LiveFlights } from '#web/features/cluster/LiveFlights.tsx';
 import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
-import { useMemberStates } from '#web/features/course/picture/use-member-states.ts';
 import { ClusterDrawing } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
 import type { MemberNote } from '#web/features/cluster/drawing/cluster-data.ts';
 import {
@@ -102,7 +101,7 @@ function useScene(
   const { picture, highlights } = guided;
   const { details, valueKey } = picture;
   const { members, membership, links, partition } = frame;
-  const states = useMemberStates(valueKey);
+  const states = useAppState(({ stored }) => stored.pictured);
   const showsTime = highlights.some(({ kind }) => kind === 'timer');
   const now = useNow(showsTime);
   const keep = useKeepUnchanged<ClusterViewScene>();

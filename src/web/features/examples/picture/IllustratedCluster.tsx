@@ -9,7 +9,6 @@ import { drawnClients, type ClusterExtra } from '#web/features/cluster/drawing/c
 import { storedValues } from '#web/features/course/picture/drawing/member-text.ts';
 import { PicturePanel } from '#web/features/course/picture/LessonPicture.tsx';
 import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
-import { useMemberStates } from '#web/features/course/picture/use-member-states.ts';
 import {
   clientsWithOutcomes,
   requestRows,
@@ -34,7 +33,7 @@ export function useIllustration(
   frame: Frame,
 ): { readonly requests: readonly RequestRow[]; readonly extra: ClusterExtra } {
   const words = usePictureWords();
-  const states = useMemberStates(picture.valueKey);
+  const states = useAppState(({ stored }) => stored.pictured);
   const requests = requestRows(transcript, frame, {
     ...words.picture.client,
     waiting: words.page.stage.waiting,

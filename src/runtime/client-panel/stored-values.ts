@@ -1,0 +1,66 @@
+/** Reads the stored values that accompany a frame. */
+
+import type { KeyCopiesQuery } from '#protocol/data/key-copies.ts';
+import type { StoredValues } from '#protocol/data/stored-values.ts';
+import type { Frame } from '#protocol/frame.ts';
+import type { LessonView } from '#protocol/lesson.ts';
+import { readKeyCopies } from '#runtime/client-panel/read-key-copies.ts';
+import { readMemberStates } from '#runtime/client-panel/read-member-states.ts';
+import type { ReadableRun } from '#runtime/frame/readable-run.ts';
+
+const picturedKey = (lesson: LessonView | undefined): string | undefined =>
+  (lesson?.guided ?? lesson?.illustration)?.picture.valueKey;
+
+export async function readStoredValues(
+  run: ReadableRun,
+  lesson: LessonView | undefined,
+  query?: KeyCopiesQuery,
+): Promise<StoredValues> {
+  const key = picturedKey(lesson);
+  return {
+    table: query && (await readKeyCopies(run, query)),
+    pictured: key === undefined ? undefined : await readMemberStates(run, key),
+  };
+}
+
+/** Returns no member until one has data, so that startup waits for no reads. */
+function comparedMember({ members, headline }: Frame, chosen?: string): string | undefined {
+  const written = members.find(({ revision }) => revision > 1);
+  return written && (chosen ?? (headline.type === 'leader' ? headline.leader : written.name));
+}
+
+/** Mutable; owned by the session's page updates. */
+export class StoredValuesReader {
+  query: KeyCopiesQuery | undefined;
+  #version = '';
+
+  /**
+   * Returns undefined if nothing can have changed since the last call, as after a heartbeat.
+   * @param hasJumped whether a different run, branch or time is now displayed
+   */
+  async readChanged(
+    run: ReadableRun,
+    frame: Frame,
+    lesson: LessonView | undefined,
+    hasJumped: boolean,
+  ): Promise<StoredValues | undefined> {
+    const query = this.query && { ...this.query, member: comparedMember(frame, this.query.member) };
+    const version = JSON.stringify([
+      query,
+      picturedKey(lesson),
+      run.sim.lastCommandAt,
+      frame.members.map((each) => [
+        each.life,
+        each.isStarting,
+        each.isLost,
+        each.incarnation,
+        each.applied,
+        each.revision,
+        each.compactRevision,
+      ]),
+    ]);
+    if (version === this.#version && !hasJumped) return undefined;
+    this.#version = version;
+    return readStoredValues(run, lesson, query);
+  }
+}
