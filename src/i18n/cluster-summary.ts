@@ -5,14 +5,14 @@
 
 import type { Frame, Headline, MemberView } from '#protocol/frame.ts';
 import { isVoter, shownLeaderOf } from '#protocol/member-roles.ts';
-import type { SafetyProperty } from '#protocol/safety.ts';
+import { firstViolation, type SafetyProperty } from '#protocol/safety.ts';
 
 /** The facts needed for the headline above the cluster view. */
 export interface ClusterSummary {
   readonly headline: Headline;
   /**
-   * The first violated property, its time (virtual µs), and the number of other properties violated
-   * since.
+   * The first violated property, its time (virtual µs), and the number of other violated
+   * properties.
    */
   readonly broken:
     | { readonly property: SafetyProperty; readonly at: number; readonly others: number }
@@ -58,10 +58,8 @@ export function summarizeCluster(frame: SummaryInput): ClusterSummary {
     sides.find((side) => side.filter(isVoter).length * 2 > members.filter(isVoter).length) ??
     sides.find((side) => side.some(({ name }) => name === leader)) ??
     sides.toSorted((a, b) => b.length - a.length)[0];
-  const found = frame.safety
-    .filter(({ state }) => state === 'violated')
-    .sort((a, b) => (a.since ?? 0) - (b.since ?? 0));
-  const [first] = found;
+  const found = frame.safety.filter(({ state }) => state === 'violated');
+  const first = firstViolation(found);
   // A member that is down never learns of its removal.
   const removed = named(
     ({ name, life, ended }) =>

@@ -77,3 +77,11 @@ export interface SafetyView {
   /** The first violation. */
   readonly violation: SafetyViolation | undefined;
 }
+
+/** An early message may be harmless, so a violation that shows the damage takes precedence. */
+const rankOf = ({ property, since = 0 }: SafetyView): number =>
+  property === 'durable-before-sent' ? Infinity : since;
+
+/** Returns the violation that the page names, because one bug often violates several properties. */
+export const firstViolation = (safety: readonly SafetyView[]): SafetyView | undefined =>
+  safety.filter(({ state }) => state === 'violated').toSorted((a, b) => rankOf(a) - rankOf(b))[0];

@@ -18,9 +18,8 @@ const asking = (names: readonly string[]): RichText =>
 
 /** Returns up to two problems, most severe first. */
 function troubles(situation: ClusterSummary): readonly RichText[] {
-  const { headline, crashed, dead, frozen, rivals, removed } = situation;
+  const { headline, crashed, dead, frozen, rivals, removed, cutOff } = situation;
   const { stale = [], separate = [] } = headline.type === 'leader' ? headline : {};
-  const cutOff = situation.cutOff.filter((name) => !stale.includes(name));
   const all: RichText[] = [];
   if (rivals.length > 0)
     all.push(are(rivals, rivals.length === 1 ? 'also leader' : 'also leaders'));
@@ -38,7 +37,7 @@ function troubles(situation: ClusterSummary): readonly RichText[] {
         ? richText`${englishList(stale)} is a stale leader.`
         : richText`${englishList(stale)} are stale leaders.`,
     );
-  if (cutOff.length > 0) all.push(are(cutOff, 'partitioned'));
+  if (cutOff.some((name) => !stale.includes(name))) all.push(are(cutOff, 'partitioned'));
   if (dead.length > 0) all.push(are(dead, 'down'));
   if (frozen.length > 0) all.push(are(frozen, 'frozen'));
   if (removed.length > 0) all.push(are(removed, 'no longer in the cluster'));

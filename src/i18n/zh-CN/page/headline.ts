@@ -8,15 +8,15 @@ import type { ClusterSummary } from '#i18n/cluster-summary.ts';
 
 /** Returns up to two problems, most severe first. */
 function troubles(situation: ClusterSummary): readonly RichText[] {
-  const { headline, crashed, dead, frozen, rivals, removed } = situation;
+  const { headline, crashed, dead, frozen, rivals, removed, cutOff } = situation;
   const { stale = [], separate = [] } = headline.type === 'leader' ? headline : {};
-  const cutOff = situation.cutOff.filter((name) => !stale.includes(name));
   const all: RichText[] = [];
   if (rivals.length > 0) all.push(richText`${chineseList(rivals)} 也是领导者。`);
   if (separate.length > 0) all.push(richText`${chineseList(separate)} 是其他集群的领导者。`);
   if (crashed.length > 0) all.push(richText`${chineseList(crashed)} 已崩溃。`);
   if (stale.length > 0) all.push(richText`${chineseList(stale)} 仍以为自己是领导者。`);
-  if (cutOff.length > 0) all.push(richText`${chineseList(cutOff)} 被切断。`);
+  if (cutOff.some((name) => !stale.includes(name)))
+    all.push(richText`${chineseList(cutOff)} 被切断。`);
   if (dead.length > 0) all.push(richText`${chineseList(dead)} 已停止。`);
   if (frozen.length > 0) all.push(richText`${chineseList(frozen)} 被冻结。`);
   if (removed.length > 0) all.push(richText`${chineseList(removed)} 已被移出集群。`);

@@ -69,7 +69,7 @@ describe('at the end of an example', () => {
     ],
     [
       'scenarios/two-leaders',
-      'etcd-3 is leader in term 2. etcd-1 is a stale leader. etcd-2 is partitioned.',
+      'etcd-3 is leader in term 2. etcd-1 is a stale leader. etcd-1 and etcd-2 are partitioned.',
       'term 2 · leader etcd-3',
     ],
   ])(

@@ -31,6 +31,7 @@ const seen = (feed: readonly FeedItem[], rest: Partial<CaptionInput> = {}): Capt
   playing: true,
   messages: [],
   members: [],
+  safety: [],
   headline: { type: 'booting' },
   ...rest,
 });

@@ -6,6 +6,7 @@
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { Frame, MessageView } from '#protocol/frame.ts';
 import { writeOutcome, type WriteOutcome } from '#web/features/cluster/write-outcome.ts';
+import { firstViolation } from '#protocol/safety.ts';
 
 /** Wall-clock time that a caption stays while the simulation runs. */
 const READ_MILLIS = 1_600;
@@ -104,7 +105,7 @@ function withoutAftermath(
 /** The parts of the run that the caption depends on. */
 export interface CaptionInput extends Pick<
   Frame,
-  'now' | 'playing' | 'messages' | 'members' | 'membership' | 'headline'
+  'now' | 'playing' | 'messages' | 'members' | 'membership' | 'headline' | 'safety'
 > {
   readonly generation: number;
   readonly feed: readonly FeedItem[];
@@ -213,9 +214,13 @@ function restAfter(item: FeedItem, input: CaptionInput): CaptionEvent | undefine
   return cause && { type: 'fact', item: cause };
 }
 
-const lastNews = ({ feed, now }: CaptionInput): FeedItem | undefined =>
+/** Returns whether an event names a different guarantee than the headline does. */
+const isOtherViolation = ({ fact }: FeedItem, safety: Frame['safety']): boolean =>
+  fact.type === 'violated' && fact.property !== firstViolation(safety)?.property;
+
+const lastNews = ({ feed, now, safety }: CaptionInput): FeedItem | undefined =>
   latest(
-    feed.filter((item) => !isRoutine(item)),
+    feed.filter((item) => !isRoutine(item) && !isOtherViolation(item, safety)),
     now,
   );
 
@@ -251,7 +256,8 @@ export function updateCaption(
     const event = item && item.at < now ? restAfter(item, input) : undefined;
     return event === undefined ? showing(item) : { event, since: wall, seen };
   };
-  const isTold = (item: FeedItem): boolean => !isLoss(item) || (!playing && item.at === now);
+  const isTold = (item: FeedItem): boolean =>
+    !isOtherViolation(item, input.safety) && (!isLoss(item) || (!playing && item.at === now));
   if (generation !== previous.generation || now < previous.now)
     return stopped(latest(feed.filter(isTold), now));
 

@@ -9,6 +9,7 @@ import { TIMELINE_ROWS, TimelineDrawing } from '#web/features/timeline/drawing/T
 import {
   timelineHighlights,
   coarseTimes,
+  leastSpanOf,
   playheadSpeed,
   timelineScene,
 } from '#web/features/timeline/drawing/timeline-scene.ts';
@@ -42,6 +43,7 @@ const timelineOf = (state: PlaygroundState): readonly TimelineItem[] => state.ti
 export function Timeline({ width }: { readonly width: number }): JSX.Element {
   const messages = useMessages();
   const timeline = useThrottledState(timelineOf);
+  const leastSpan = useMemo(() => leastSpanOf(timeline), [timeline]);
   // Track the head only while viewing the past. Otherwise the timeline would render twice per
   // frame.
   const recorded = useAppState(({ frame }) => (isPast(frame) ? frame.head : 0));
@@ -51,20 +53,20 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
   const { loaded, controls, isPainted } = useMotion(loadMotion, recorded === 0);
   // With a canvas for the playhead, only a new layout has to render at once.
   const now = useReadableNow((next, shown) => {
-    const speed = playheadSpeed(next, width);
+    const speed = playheadSpeed(next, width, leastSpan);
     return (
       recorded > 0 ||
       (!isPainted && stepOfMotion(next, speed) !== stepOfMotion(shown, speed)) ||
-      coarseTimes(next, next).join() !== coarseTimes(shown, shown).join()
+      coarseTimes(next, next, leastSpan).join() !== coarseTimes(shown, shown, leastSpan).join()
     );
   }, VALUE_MILLIS);
   const latestHead = (): number => Math.max(ticker.now(), recorded);
   const head = Math.max(now, recorded);
   const since = useAppState(({ frame }) => frame?.since ?? 0);
-  const [coarseHead, coarseNow] = coarseTimes(head, now);
+  const [coarseHead, coarseNow] = coarseTimes(head, now, leastSpan);
   const view = useMemo(
-    () => ({ head: coarseHead, now: coarseNow, width }),
-    [coarseHead, coarseNow, width],
+    () => ({ head: coarseHead, now: coarseNow, width, leastSpan }),
+    [coarseHead, coarseNow, width, leastSpan],
   );
   const branches = useThrottledState(branchesOf);
   const bookmarks = useAppState((state) => state.bookmarks);

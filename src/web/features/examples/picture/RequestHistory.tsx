@@ -7,9 +7,10 @@ import { isGenericClient } from '#i18n/user.ts';
 import { labelsAt } from '#protocol/example-labels.ts';
 import type { RequestRow } from '#protocol/examples.ts';
 import type { Frame } from '#protocol/frame.ts';
-import { faultRows, firstViolation } from '#web/features/examples/picture/request-history.ts';
+import { faultRows } from '#web/features/examples/picture/request-history.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
+import { firstViolation } from '#protocol/safety.ts';
 
 const seconds = (micros: number): string => (micros / 1e6).toFixed(1);
 
@@ -81,7 +82,7 @@ export function RequestHistory({ requests, now }: RequestHistoryProps): JSX.Elem
 export function Failure({ frame }: { readonly frame: Frame }): JSX.Element | undefined {
   const { violated, resultsDiffer } = useMessages(englishExamples);
   const { found } = useMessages(englishInspect).safety;
-  const first = firstViolation(frame);
+  const first = firstViolation(frame.safety);
   const crashed = frame.members.find(({ life }) => life === 'crashed');
   const members = [...new Set(first?.violation?.members)];
   const [title, detail] = first?.violation

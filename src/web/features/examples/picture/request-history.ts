@@ -5,7 +5,6 @@ import type { FaultRow, RequestRow } from '#protocol/examples.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { shownClientName, type TranscriptEntry } from '#protocol/lesson-picture.ts';
-import type { SafetyView } from '#protocol/safety.ts';
 import type { DrawnClient } from '#web/features/cluster/drawing/cluster-data.ts';
 import {
   outputBlocks,
@@ -38,7 +37,8 @@ const withoutVariables = (request: string): string =>
 
 /** Returns undefined for lines such as assignments, whose output is not etcd's response. */
 function requestText(entry: TranscriptEntry): string | undefined {
-  const [, count, body] = /^for \w+ in \$\(seq (\d+)\); do ([^;]*); done$/.exec(entry.line) ?? [];
+  const [, variable, count, body] =
+    /^for (\w+) in \$\(seq (\d+)\); do ([^;]*); done$/.exec(entry.line) ?? [];
   const line = body ?? entry.line;
   if (!/^(?:etcdctl|curl) [^|]*$/.test(line)) return undefined;
   const path = /^curl .*?:\d+(\/[^\s']*)/.exec(line)?.[1];
@@ -50,7 +50,13 @@ function requestText(entry: TranscriptEntry): string | undefined {
   const flags = line.match(SIGNIFICANT_FLAGS) ?? [];
   const inner = requestOf(/ -- sh -c '([^']*)/.exec(line)?.[1] ?? '');
   if (inner !== undefined) return `${request}; ${inner}`;
-  return `${count === undefined ? '' : `${count} × `}${withoutVariables(request)}${flags.join('')}`;
+  const text = `${withoutVariables(request)}${flags.join('')}`;
+  if (count === undefined) return text;
+  // A word with the loop's variable becomes its first and last value, as in `k1…k16`.
+  const counter = new RegExp(String.raw`\$(?:${variable}\b|\{${variable}\})`, 'g');
+  const asRange = (word: string): string =>
+    [...new Set(['1', count].map((value) => word.replaceAll(counter, value)))].join('…');
+  return `${count} × ${text.replaceAll(/\S+/g, asRange)}`;
 }
 
 /** Returns the gist of a command's output. There is room for more of it than on a client. */
@@ -152,11 +158,3 @@ export function faultRows(timeline: readonly TimelineItem[], now: number): reado
   }
   return [...rows.values()];
 }
-
-/** An early message may be harmless, so a violation that shows the damage takes precedence. */
-const rankOf = ({ property, since = 0 }: SafetyView): number =>
-  property === 'durable-before-sent' ? Infinity : since;
-
-/** Returns the property that was violated first. One bug often violates several. */
-export const firstViolation = ({ safety }: Frame): SafetyView | undefined =>
-  safety.filter(({ state }) => state === 'violated').toSorted((a, b) => rankOf(a) - rankOf(b))[0];

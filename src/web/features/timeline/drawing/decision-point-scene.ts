@@ -6,7 +6,11 @@
 import type { DecisionPointResult, ReplayVariant } from '#protocol/explain/decision-point.ts';
 import { round, pathThrough } from '#web/shared/drawing/point.ts';
 import type { LinePoints } from '#web/features/timeline/drawing/band-label.ts';
-import { timelineDomain, timelineScale } from '#web/features/timeline/drawing/timeline-scene.ts';
+import {
+  timelineDomain,
+  timelineScale,
+  type TimelineView,
+} from '#web/features/timeline/drawing/timeline-scene.ts';
 
 type Decided = Extract<DecisionPointResult, { readonly type: 'decided' }>;
 
@@ -23,11 +27,11 @@ export interface DecisionPointScene {
 /** @param rows top and bottom of the timeline's bands, in px */
 export function decisionPointScene(
   { curves, steps }: Decided,
-  { head, now, width }: { readonly head: number; readonly now: number; readonly width: number },
+  view: TimelineView,
   rows: readonly [top: number, bottom: number],
 ): DecisionPointScene {
-  const scale = timelineScale(head, now, width);
-  const [from, to] = timelineDomain(head, now);
+  const scale = timelineScale(view);
+  const [from, to] = timelineDomain(view.head, view.now, view.leastSpan);
   const x = (at: number): number => scale(Math.max(from, Math.min(at, to)));
   const y = (share: number): number => rows[1] * (1 - share) + rows[0] * share;
   return {

@@ -55,7 +55,8 @@ export type Extent = readonly [left: number, right: number];
 
 /** The visible time range grows through these lengths, and then moves by `PAGE` at a time. */
 const SPAN_MAX = 60 * MICROS_PER_SECOND;
-const SPANS = [5, 10, 15, 20, 30, 40].map((seconds) => seconds * MICROS_PER_SECOND);
+const SPANS = [0.5, 1, 2, 5, 10, 15, 20, 30, 40].map((seconds) => seconds * MICROS_PER_SECOND);
+const USUAL_SPAN = 5 * MICROS_PER_SECOND;
 const PAGE = 15 * MICROS_PER_SECOND;
 /** The layout is recomputed this many times while the playhead crosses the timeline. */
 const STEPS = 20;
@@ -66,8 +67,22 @@ const MARK_GAP = 6;
 /** Right padding for the last tick label, in px. */
 export const TIMELINE_EDGE = 16;
 
-const spanOf = (head: number): number =>
-  SPANS.find((span) => head <= span - span / STEPS) ?? SPAN_MAX;
+/** Returns the shortest range to show. Several quick elections are unreadable in the usual one. */
+export const leastSpanOf = (timeline: readonly TimelineItem[]): number =>
+  timeline.filter((item) => item.type === 'term' && item.leader !== undefined).length > 1
+    ? 0
+    : USUAL_SPAN;
+
+const spanOf = (head: number, leastSpan = USUAL_SPAN): number =>
+  SPANS.find((span) => span >= leastSpan && head <= span - span / STEPS) ?? SPAN_MAX;
+
+/** The inputs of the time axis. Times are in µs. */
+export interface TimelineView {
+  readonly head: number;
+  readonly now: number;
+  readonly width: number;
+  readonly leastSpan?: number;
+}
 
 /**
  * Returns the visible time range: the whole run at first, then the latest minute, or the minute
@@ -75,8 +90,12 @@ const spanOf = (head: number): number =>
  * @param head end of the run, in µs
  * @param now displayed time, at most `head`
  */
-export function timelineDomain(head: number, now = head): readonly [number, number] {
-  const span = spanOf(head);
+export function timelineDomain(
+  head: number,
+  now = head,
+  leastSpan?: number,
+): readonly [number, number] {
+  const span = spanOf(head, leastSpan);
   if (span < SPAN_MAX) return [0, span];
   const newest = Math.max(0, Math.ceil((head + span / STEPS) / PAGE) * PAGE - span);
   const from = now >= newest ? newest : Math.max(0, Math.floor(now / PAGE) * PAGE - span / 2);
@@ -84,13 +103,18 @@ export function timelineDomain(head: number, now = head): readonly [number, numb
 }
 
 /** Rounds both times so that they change rarely but still select the same visible range. */
-export function coarseTimes(head: number, now: number): readonly [head: number, now: number] {
-  const step = spanOf(head) / STEPS;
+export function coarseTimes(
+  head: number,
+  now: number,
+  leastSpan?: number,
+): readonly [head: number, now: number] {
+  const step = spanOf(head, leastSpan) / STEPS;
   return [Math.ceil(head / step) * step, Math.floor(now / PAGE) * PAGE];
 }
 
 /** Returns the playhead's speed at the end of a run, in px per virtual µs. */
-export const playheadSpeed = (head: number, width: number): number => width / spanOf(head);
+export const playheadSpeed = (head: number, width: number, leastSpan?: number): number =>
+  width / spanOf(head, leastSpan);
 
 /** Maps virtual time (µs) to px. */
 interface TimeScale {
@@ -106,8 +130,8 @@ export const timeScale = ([from, to]: readonly [number, number], width: number):
     ticks: (count: number) => roundTicks(from, to, count),
   });
 
-export const timelineScale = (head: number, now: number, width: number): TimeScale =>
-  timeScale(timelineDomain(head, now), Math.max(1, width - TIMELINE_EDGE));
+export const timelineScale = ({ head, now, width, leastSpan }: TimelineView): TimeScale =>
+  timeScale(timelineDomain(head, now, leastSpan), Math.max(1, width - TIMELINE_EDGE));
 
 function bandsOf(
   terms: readonly Term[],
@@ -179,7 +203,7 @@ export function timelineScene(
   head = now,
   since = 0,
   taken: readonly Extent[] = [],
-  scale = timelineScale(head, now, width),
+  scale = timelineScale({ head, now, width, leastSpan: leastSpanOf(timeline) }),
 ): TimelineScene {
   const events = timeline.filter((item) => item.type === 'mark').sort((a, b) => a.at - b.at);
   const everyTerm = timeline.filter((item) => item.type === 'term').sort((a, b) => a.from - b.from);

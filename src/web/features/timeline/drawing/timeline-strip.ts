@@ -6,7 +6,11 @@
 import { pairs } from 'd3';
 import type { BookmarkView, BranchView } from '#protocol/controller.ts';
 import { round } from '#web/shared/drawing/point.ts';
-import { timelineScale, type Extent } from '#web/features/timeline/drawing/timeline-scene.ts';
+import {
+  timelineScale,
+  type Extent,
+  type TimelineView,
+} from '#web/features/timeline/drawing/timeline-scene.ts';
 
 export interface StripFlag {
   readonly bookmark: BookmarkView;
@@ -39,16 +43,13 @@ export interface TimelineStrip {
 /** Height of the strip, and the width of an item with and without its name, in px. */
 export const STRIP = { height: 16, named: 104, unnamed: 16 } as const;
 
-/**
- * @param head end of the run, in µs
- * @param now displayed time
- */
 export function timelineStrip(
   branches: readonly BranchView[],
   bookmarks: readonly BookmarkView[],
-  { head, now, width }: { readonly head: number; readonly now: number; readonly width: number },
+  view: TimelineView,
 ): TimelineStrip {
-  const scale = timelineScale(head, now, width);
+  const { width } = view;
+  const scale = timelineScale(view);
   const current = branches.find((branch) => branch.current);
   const flags = bookmarks
     .map((bookmark) => ({ bookmark, x: round(scale(bookmark.at)) }))

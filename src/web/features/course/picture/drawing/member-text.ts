@@ -98,14 +98,14 @@ export function storedValues(
   values: MemberStates['values'],
   words: PictureMessages,
 ): Readonly<Record<string, StoredValue>> {
-  const texts = { absent: words.empty, unknown: words.noData };
+  const texts = { absent: words.absent, unknown: words.noData };
   return Object.fromEntries(
     Object.entries(values).map(([name, value]) => [
       name,
       {
         key,
         isSet: value.type === 'value',
-        text: value.type === 'value' ? value.text : texts[value.type],
+        text: value.type === 'value' ? value.text || words.empty : texts[value.type],
       },
     ]),
   );
