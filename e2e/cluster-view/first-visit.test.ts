@@ -163,14 +163,17 @@ test('the suggestions lead through a write, a crash and a partition in the paper
   await button('Raft paper').click();
   await expect(playground.member('etcd-5')).toBeVisible();
   await playground.setSpeed('2×');
+  await button('Try it: write a key').focus();
   for (const name of [
     'Try it: write a key',
     'Now kill this leader',
     'Now bring it back',
     'Now split the network',
     'Now write a new value',
-  ])
-    await button(name).click();
+  ]) {
+    await expect(button(name)).toBeFocused();
+    await page.keyboard.press('Enter');
+  }
   const copies = page.locator('.key-table').getByRole('cell');
   await expect(copies.filter({ hasText: 'fig stale' })).toHaveCount(2);
   await expect(page.locator('.event-list')).not.toContainText('healed');

@@ -1,6 +1,5 @@
 /** Checks the document after every change, so the result does not depend on the frame rate. */
-import { expect, test } from '../support/playground.ts';
-import { FULL_MOTION } from '../support/shared-tab.ts';
+import { expect, FULL_MOTION, test } from '../support/playground.ts';
 
 test.use(FULL_MOTION);
 

@@ -110,3 +110,11 @@ test('a watch from before a reload does not block new requests', async ({ playgr
   await playground.resume();
   await expect(await playground.request('get', 'fruit')).toContainText('pear', { timeout: 30_000 });
 });
+
+test('a value keeps its lines', async ({ playground, page }) => {
+  await playground.openCluster(7);
+  const value = playground.requestForm.getByLabel('Value');
+  await value.fill('a\nb');
+  for (const key of ['Shift+Enter', 'c', 'Enter']) await value.press(key);
+  await expect(page.locator('.key-table').getByRole('cell').first()).toHaveText(/^a\S+b\S+c$/);
+});

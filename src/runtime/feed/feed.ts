@@ -79,6 +79,8 @@ export class FeedBuilder {
   #seq: number;
   /** Whether to decode fewer routine events, because playback needs the time. */
   isHurried = false;
+  /** Whether the network is known to have no faults, so that healing it is not worth an item. */
+  isNetworkHealthy = false;
 
   /**
    * @param seq sequence number to continue from
@@ -299,6 +301,9 @@ export class FeedBuilder {
     member: string | undefined,
     term: number | undefined,
   ): void {
+    if (fact.type === 'healed' && this.isNetworkHealthy) return;
+    if (fact.type === 'healed' || fact.type === 'partitioned' || fact.type === 'link-changed')
+      this.isNetworkHealthy = fact.type === 'healed';
     const last = this.#pending.at(-1);
     if (
       fact.type === 'replicated' &&

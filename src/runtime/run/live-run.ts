@@ -205,6 +205,7 @@ export class LiveRun {
     this.paused = resumed?.paused ?? false;
     this.#notedCommands = spec.commands.length;
     if (resumed !== undefined) this.#resume(resumed);
+    this.feed.isNetworkHealthy = this.sim.core.links.isHealthy();
   }
 
   #resume(resumed: ResumedRunState): void {
@@ -254,6 +255,8 @@ export class LiveRun {
       this.timeline.add(item);
       this.#recent.push(item);
       this.lastFacts++;
+      if (item.fact.type === 'link-changed')
+        this.feed.isNetworkHealthy = this.sim.core.links.isHealthy();
     }
     if (this.#recent.length > 2 * RECENT_MAX) this.#recent = [...this.recentFacts];
   }

@@ -181,6 +181,17 @@ export class Links {
     link.bandwidth = settings.bandwidth ?? link.bandwidth;
   }
 
+  /** Returns whether `heal` would change nothing. */
+  isHealthy(): boolean {
+    return (
+      this.#sides.length === 0 &&
+      this.all().every(
+        ({ cut, latency, loss, duplicate, reorder, bandwidth }) =>
+          !cut && latency === undefined && loss + duplicate + reorder + bandwidth === 0,
+      )
+    );
+  }
+
   /** Resets every link and removes the partition. */
   heal(): void {
     this.#sides = [];

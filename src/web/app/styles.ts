@@ -14,6 +14,8 @@ import '#web/features/cluster/cluster-view.css';
 import '#web/features/cluster/drawing/flight/flight.css';
 import '#web/shared/styles/terminal.css';
 import '#web/shared/styles/presentation-mode.css';
+import '#web/shared/styles/forced-colors.css';
+import '#web/shared/styles/print.css';
 import { loadFonts } from '#web/shared/styles/font-files.ts';
 
 // Chromium rebuilds a stylesheet's `@font-face` fonts whenever one of its media queries changes.

@@ -4,6 +4,7 @@ import { presentationZoom } from '#web/shared/styles/breakpoints.ts';
 import { catalogDownloads, showLanguage, shownTranslation } from '#web/store/shown-language.ts';
 
 export const PREFERS_DARK = window.matchMedia('(prefers-color-scheme: dark)');
+const FORCED_COLORS = window.matchMedia('(forced-colors: active)');
 
 /**
  * Applies the language and theme to the document, loads a newly selected language, and
@@ -16,7 +17,9 @@ export function syncDocument(
   const apply = (): void => {
     const { theme, mode } = store.getState();
     document.documentElement.lang = localeOf(shownTranslation.getState().language).tag;
-    document.documentElement.dataset['theme'] = theme;
+    // Drawings keep their colors on a forced background, so they need the theme that suits it.
+    const systemTheme = PREFERS_DARK.matches ? 'dark' : 'light';
+    document.documentElement.dataset['theme'] = FORCED_COLORS.matches ? systemTheme : theme;
     document.documentElement.dataset['mode'] = mode;
     document.documentElement.style.setProperty(
       '--room',
@@ -25,6 +28,8 @@ export function syncDocument(
   };
   apply();
   window.addEventListener('resize', () => store.getState().mode === 'room' && apply(), listening);
+  for (const media of [FORCED_COLORS, PREFERS_DARK])
+    media.addEventListener('change', apply, listening);
   shownTranslation.subscribe(apply);
   catalogDownloads.addEventListener('error', () => actions.setLoadFailed(true), listening);
   PREFERS_DARK.addEventListener(

@@ -12,6 +12,7 @@ import { timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts'
 import { summarizeCluster } from '#i18n/cluster-summary.ts';
 import { english } from '#i18n/en/page.ts';
 import { toPlainText } from '#base/text/text-span.ts';
+import { EMPTY_CAPTION, updateCaption } from '#web/features/cluster/newest-event.ts';
 
 const START = `play timeout etcd-1
 play until "leader = etcd-1 and commit >= 8 on all" --within 10s`;
@@ -171,4 +172,33 @@ it('a forgotten vote is still on disk, as the example says', async () => {
     disk: { vote: 'etcd-1' },
   });
   expect(story).toContain('do not reload their votes');
+});
+
+it.each([
+  ['play kill etcd-2', 0],
+  ['play disk etcd-2 --latency 400ms', 0],
+  ['play isolate etcd-2', 1],
+  ['play link etcd-1 > etcd-2 --loss 10%', 1],
+])('repairing after “%s” heals the network %i times', async (fault, count) => {
+  const { timeline = [] } = await after(`${fault}\nplay run 5ms\nplay heal --all\nplay run 5ms`);
+  expect(timeline.filter((item) => item.type === 'mark' && item.kind === 'heal')).toHaveLength(
+    count,
+  );
+});
+
+it('the timeline spreads out the quick terms of Figure 8', async () => {
+  const { timeline = [], frame } = await atEndOfExample('scenarios/paper-figure-8');
+  expect(timelineScene(timeline, frame.now, 1000).scale(frame.now)).toBeGreaterThan(500);
+});
+
+it('the caption names no other guarantee than the headline', async () => {
+  const { feed, frame } = await atEndOfExample('experiments/break-ack-before-flush');
+  const named = feed.flatMap(({ at }, index) => {
+    const input = { ...frame, now: at, generation: 1, feed: feed.slice(0, index + 1) };
+    const { event } = updateCaption(EMPTY_CAPTION, input, 0);
+    return event?.type === 'fact' && event.item.fact.type === 'violated'
+      ? event.item.fact.property
+      : [];
+  });
+  expect([...new Set(named)]).toEqual([summarizeCluster(frame).broken?.property]);
 });

@@ -20,6 +20,7 @@ import {
 } from '#web/shared/hooks/playground-context.ts';
 import { inputOf, previewOf } from '#web/features/client/request-draft.ts';
 import { sendAndSuggest } from '#web/features/client/suggested-value.ts';
+import { ValueInput } from '#web/shared/components/ValueInput.tsx';
 
 const METHODS: readonly RequestDraft['method'][] = ['put', 'get', 'watch', 'del'];
 
@@ -64,10 +65,12 @@ function DraftField({ field }: { readonly field: 'key' | 'value' }): JSX.Element
   const label = useMessages().client[field];
   const { editRequest } = useActions();
   const value = useAppState((state) => state.requestDraft[field]);
+  const Input = field === 'key' ? 'input' : ValueInput;
   return (
     <label className="request-field">
       <span>{label}</span>
-      <input
+      <Input
+        aria-label={label}
         className="mono"
         name={field}
         value={value}

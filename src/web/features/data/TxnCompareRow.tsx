@@ -59,6 +59,7 @@ export function TxnCompareRow({
       <TextField
         label={messages.txn.operand}
         value={compare.operand}
+        multiline
         onChange={(operand) => {
           onChange({ ...compare, operand });
         }}

@@ -39,6 +39,7 @@ export function SimpleFields({
         <TextField
           label={messages.keys.value}
           value={op.value}
+          multiline
           onChange={(value) => {
             onChange({ ...op, value });
           }}

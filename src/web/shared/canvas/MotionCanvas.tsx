@@ -12,6 +12,7 @@ import { useAppState, usePage } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import type { MotionControls } from '#web/shared/hooks/use-motion.ts';
 import { stepOfMotion } from '#web/shared/hooks/use-now.ts';
+import { useMedia } from '#web/shared/hooks/use-media.ts';
 
 interface MotionCanvasProps extends MotionControls {
   /** The part of the drawing that the canvas covers, from the corner of a positioned ancestor. */
@@ -75,6 +76,11 @@ export function MotionCanvas(props: MotionCanvasProps): JSX.Element {
   const styles = useRef<StyleNode>(undefined);
   const totalZoom = useRef(1);
   const sent = useRef('');
+  // A forced palette overrides the theme.
+  const palette = [
+    useMedia('(forced-colors: active)'),
+    useMedia('(prefers-color-scheme: dark)'),
+  ].join();
   const styleKey = useAppState(({ theme, language, mode }) => `${theme} ${language} ${mode}`);
   useLayoutEffect(() => {
     if (surface === undefined) return;
@@ -85,7 +91,7 @@ export function MotionCanvas(props: MotionCanvasProps): JSX.Element {
     totalZoom.current = boxInWindow(canvas).zoom;
     sent.current = '';
     // Media queries can change the styles and the zoom, and then they resize the drawing too.
-  }, [surface, styleKey, zoom, area.width, area.height]);
+  }, [surface, styleKey, palette, zoom, area.width, area.height]);
   useLayoutEffect(() => {
     if (surface === undefined) return undefined;
     let drawnStep: number | undefined;

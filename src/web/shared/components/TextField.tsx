@@ -2,6 +2,7 @@
 
 import type { JSX } from 'react';
 import { Select } from '#web/shared/components/Select.tsx';
+import { ValueInput } from '#web/shared/components/ValueInput.tsx';
 
 interface TextFieldProps {
   readonly label: string;
@@ -10,6 +11,7 @@ interface TextFieldProps {
   readonly required?: boolean;
   readonly numeric?: boolean;
   readonly small?: boolean;
+  readonly multiline?: boolean;
   readonly placeholder?: string;
 }
 
@@ -20,12 +22,15 @@ export function TextField({
   required,
   numeric,
   small,
+  multiline,
   placeholder,
 }: TextFieldProps): JSX.Element {
+  const Input = multiline === true ? ValueInput : 'input';
   return (
     <label className={`field ${small === true ? 'field-small' : 'field-grow'}`}>
       <span>{label}</span>
-      <input
+      <Input
+        aria-label={label}
         className="mono"
         value={value}
         required={required === true}

@@ -50,7 +50,15 @@ export function useSize<T extends HTMLElement>({
       width = element.clientWidth;
     });
     observer.observe(element);
+    // Printing does not wait for a render, so print.css keeps the size that was drawn for.
+    const noteSize = (): void => {
+      element.dataset['measured'] = '';
+      element.style.setProperty('--measured-width', String(element.offsetWidth));
+      element.style.setProperty('--measured-height', String(element.offsetHeight));
+    };
+    window.addEventListener('beforeprint', noteSize);
     return () => {
+      window.removeEventListener('beforeprint', noteSize);
       observer.disconnect();
     };
   }, [isSecondPass, isUrgent]);

@@ -1,6 +1,6 @@
 /** Leads a first visitor through a write, a crash and a partition, and then to the course. */
 
-import type { ComponentProps, JSX } from 'react';
+import { useCallback, useRef, type ComponentProps, type JSX, type RefCallback } from 'react';
 import { shownLeaderOf } from '#protocol/member-roles.ts';
 import { freshValue, sendAndSuggest } from '#web/features/client/suggested-value.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
@@ -15,7 +15,7 @@ const FIRST_LESSON = 'what-is-etcd';
 
 /** Starts the short course. */
 export function ShortCourseLink(
-  props: Pick<ComponentProps<'a'>, 'className' | 'children'>,
+  props: Pick<ComponentProps<'a'>, 'className' | 'children' | 'ref'>,
 ): JSX.Element {
   return <OpenLessonLink name={FIRST_LESSON} path="short" {...props} />;
 }
@@ -44,6 +44,18 @@ function perform(suggestion: Exclude<Suggestion, 'course'>, playground: Playgrou
   }
 }
 
+/** Passes the keyboard's focus to the next suggestion, unless the user has moved it meanwhile. */
+function useHandedFocus(): RefCallback<HTMLElement> {
+  const hadFocus = useRef(false);
+  return useCallback((element) => {
+    if (hadFocus.current && document.activeElement === document.body)
+      element?.focus({ preventScroll: true });
+    return () => {
+      hadFocus.current = element?.matches(':focus-visible') === true;
+    };
+  }, []);
+}
+
 export function SuggestedAction(): JSX.Element | undefined {
   const { suggestions } = useMessages().navigation;
   const { playground } = usePage();
@@ -55,15 +67,17 @@ export function SuggestedAction(): JSX.Element | undefined {
       : suggestionFor(preferences.seen, frame);
   });
   const hasStartedCourse = useAppState(({ course }) => FIRST_LESSON in course.lessons);
+  const ref = useHandedFocus();
   if (suggestion === 'course')
     return hasStartedCourse ? undefined : (
-      <ShortCourseLink className={`${buttonClass('link')} suggested-action`}>
+      <ShortCourseLink ref={ref} className={`${buttonClass('link')} suggested-action`}>
         {suggestions.course}
       </ShortCourseLink>
     );
   return (
     suggestion && (
       <Button
+        ref={ref}
         variant="link"
         className="suggested-action"
         onClick={() => perform(suggestion, playground)}

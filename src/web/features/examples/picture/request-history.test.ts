@@ -45,6 +45,7 @@ it.each([
     'curl /v2/keys/x: failed, Key not found',
   ],
   ['for i in $(seq 3); do etcdctl put x fig > /dev/null; done', '', '3 × put x fig: idle, done'],
+  ['for i in $(seq 3); do etcdctl put k$i fig; done', '', '3 × put k1…k3 fig: idle, done'],
   ['etcdctl member remove $ETCD_3', 'Member removed\n', 'member remove etcd-3: idle, done'],
   ['etcdctl compact $REV', 'compacted revision 9\n', 'compact: idle, compacted revision 9'],
   ['ID=$(etcdctl member list)', '', ''],
