@@ -20,7 +20,7 @@ test('the playground stays legible in other media', FRESH_BROWSER, async ({ play
     await expect.soft(crown).not.toHaveCSS('fill', onWhite);
     for (const [on, off, name] of [
       [button('Put'), button('Get'), 'background-color'],
-      [tab('Client'), tab('Terminal'), 'border-bottom-color'],
+      [tab('Client'), tab('Terminal'), 'border-bottom-style'],
     ] as const)
       expect.soft(await styleOf(on, name)).not.toBe(await styleOf(off, name));
     await page.emulateMedia({ forcedColors: 'none', colorScheme: 'light' });

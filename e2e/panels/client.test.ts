@@ -116,5 +116,6 @@ test('a value keeps its lines', async ({ playground, page }) => {
   const value = playground.requestForm.getByLabel('Value');
   await value.fill('a\nb');
   for (const key of ['Shift+Enter', 'c', 'Enter']) await value.press(key);
-  await expect(page.locator('.key-table').getByRole('cell').first()).toHaveText(/^a\S+b\S+c$/);
+  await expect(page.locator('.key-table').getByRole('cell').first()).toHaveText('a⏎b⏎c');
+  await expect(page.locator('.log-card')).toContainText('a⏎b⏎c');
 });

@@ -6,7 +6,7 @@ export const englishPicture = defineNamespace('picture', {
   title: 'Picture',
   term: (term: number): string => `term ${term}`,
   voters: (count: number): string => (count === 1 ? '1 voter' : `${count} voters`),
-  absent: 'not set',
+  absent: 'unset',
   empty: '(empty)',
   noData: 'no data',
   timeLeft: (millis: number): string => `${millis} ms left`,

@@ -6,7 +6,7 @@ export const messages: PictureMessages = {
   title: '图示',
   term: (term) => `任期 ${term}`,
   voters: (count) => `${count} 个投票成员`,
-  absent: '不存在',
+  absent: '无',
   empty: '（空）',
   noData: '无数据',
   timeLeft: (millis) => `还剩 ${millis} ms`,

@@ -16,7 +16,9 @@ const TEXT_MAX = 24;
 
 /** Replaces unprintable bytes with U+FFFD, so that the label cannot be mistaken for another key. */
 const printable = (bytes: Bytes, from: number, to: number): string =>
-  fromUtf8Between(bytes, from, to).replace(/[^\x20-\x7e\u00a0-\u{10ffff}]/gu, '\ufffd');
+  fromUtf8Between(bytes, from, to)
+    .replaceAll('\n', '⏎')
+    .replace(/[^\x20-\x7e\u00a0-\u{10ffff}]/gu, '\ufffd');
 
 function shortText(bytes: Bytes): string {
   const text = printable(bytes, 0, Math.min(bytes.length, TEXT_MAX * 4));

@@ -101,7 +101,7 @@ describe('a member', () => {
         values,
       }),
     ).toEqual([
-      'etcd-1, frozen, leader, term 2, color: not set',
+      'etcd-1, frozen, leader, term 2, color: unset',
       'etcd-2, down, term 2, color: blue',
       'etcd-3, follower, term 3, color: no data',
     ]);
