@@ -59,12 +59,12 @@ async function checkValues(
   members: readonly DrawnMember[],
   page: Reader,
 ): Promise<void> {
-  const { empty, noData } = PICTURE_WORDS[page.language];
+  const { absent, empty, noData } = PICTURE_WORDS[page.language];
   const copies = await readCopies(key, page.run);
   for (const { element, member } of members) {
     const copy = copies.find((each) => each.member === member);
     if (copy === undefined) continue;
-    const truths = [copy.value ?? empty, ...(isAlive(member) ? [] : [noData])];
+    const truths = [(copy.value ?? absent) || empty, ...(isAlive(member) ? [] : [noData])];
     // The value is in the disc, below the key, or else in the label.
     for (const { textContent } of all(
       element,
