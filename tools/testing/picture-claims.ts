@@ -2,8 +2,8 @@
  * `npm run claims -- [NAME…] [--frames N] [--jobs N] [--from SEED] [--per-step N]
  * [--render-every N]`: checks the page's claims against the run, in the data of each frame and in
  * the rendered output of a sample. `docs/internals/testing.md` lists the parts that it leaves out.
- * It plays the files in `content` whose path contains a NAME, or all of them. Random runs and random
- * attempts at puzzles then share the rest of the N frames equally.
+ * It plays the files in `content` whose path contains a NAME, or all of them. Random runs and
+ * random attempts at puzzles then share the rest of the N frames equally.
  * Exits with 1 if any claim is false.
  */
 import { fork } from 'node:child_process';

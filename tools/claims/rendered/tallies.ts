@@ -1,8 +1,9 @@
 /** Compares the rendered meters with the tallies that were checked against the run. */
 
+import type { Element } from 'happy-dom';
 import type { TallyView } from '#protocol/frame.ts';
 import { isTrueText, type Wordings } from '../checks.ts';
-import { all, type Reader } from './reader.ts';
+import { all, numberAt, type Reader } from './reader.ts';
 
 const NOUNS: Readonly<Record<TallyView['subject'], RegExp>> = {
   'pre-vote': /^pre-votes?$/,
@@ -35,6 +36,16 @@ const STATES: Wordings<TallyView> = [
   ],
 ];
 
+const leftOf = (shape: Element | null): number =>
+  Number(shape?.getAttribute('x') ?? shape?.getAttribute('d')?.match(/[\d.]+/)?.[0]);
+
+function cellsBeforeQuorumLine(meter: Element): number {
+  const line = leftOf(meter.querySelector('.tally-quorum'));
+  return all(meter, '.tally-cell, .msg-cross').filter(
+    (cell) => leftOf(cell) + numberAt(cell, 'width') < line,
+  ).length;
+}
+
 export function checkMeters(page: Reader, tallies: readonly TallyView[]): void {
   for (const meter of all(page.body, '.cluster-drawing .tally')) {
     const label = page.label(meter);
@@ -49,6 +60,7 @@ export function checkMeters(page: Reader, tallies: readonly TallyView[]): void {
       (tally) =>
         tally.member === name &&
         cells.join() === [tally.counted, tally.uncounted, tally.refused, tally.voters].join() &&
+        cellsBeforeQuorumLine(meter) === tally.quorum &&
         isTrueText(STATES, state, tally),
     );
     page.claim('tallies', 'meter', isTrue, [label, cells]);
