@@ -49,7 +49,7 @@ jobs:
     container:
       image: node:20-bookworm
       options: --init --ipc=host
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
       # The container runs as root, but the runner owns the checkout and the home directory.

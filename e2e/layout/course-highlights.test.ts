@@ -1,6 +1,11 @@
-/** Steps through every course lesson, and checks each step's highlights and projector layout. */
+/**
+ * Steps through lessons, and checks each step's highlights and projector layout. It covers the short
+ * path and the lessons that differ from `origin/main`, or the whole course with `ALL_LESSONS=1`.
+ */
+import { spawnSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
 import { COURSE_LESSONS, courseLesson } from '#node/cli/testing/course-files.ts';
+import { SHORT_PATH_LESSONS } from '#protocol/course/outline.ts';
 import { highlightId } from '#protocol/lesson-picture.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { guidedViewOf, NO_MOVES } from '#runtime/lessons/guided/guided-view.ts';
@@ -39,9 +44,16 @@ const hiddenOf = (page: Page, ids: readonly string[]): Promise<string[]> =>
     return wanted.filter((_, i) => seen[i] !== true);
   }, ids);
 
+const diff = spawnSync('git', ['diff', '--name-only', 'origin/main', '--', 'content']);
+const editedFiles = diff.status === 0 ? diff.stdout.toString() : '';
+const isChecked = (name: string): boolean =>
+  process.env['ALL_LESSONS'] === '1' ||
+  SHORT_PATH_LESSONS.includes(name) ||
+  editedFiles.includes(`/${name}.`);
+
 test.use({ reusesLessonPage: true });
 
-for (const name of COURSE_LESSONS)
+for (const name of COURSE_LESSONS.filter(isChecked))
   test(`${name} shows its highlights on a laptop and a phone, and fits a projector`, async ({
     page,
   }) => {

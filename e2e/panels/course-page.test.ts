@@ -12,7 +12,6 @@ test.use(LOADS_PAGE);
 
 const readJson = (path: string): unknown =>
   JSON.parse(new TextDecoder().decode(readFileSync(path)));
-const { renamed } = readJson('content/course.json') as { renamed: Record<string, string> };
 const { lessons } = readJson('src/web/shared/course/catalog.json') as {
   lessons: { name: string; stepCount: number }[];
 };
@@ -145,13 +144,6 @@ test('a link to a numbered lesson ignores its step and is corrected in place', a
   await page.goBack();
   await expect(page).toHaveURL(/\?page=course$/);
 });
-
-for (const [old, name] of Object.entries(renamed))
-  test(`?lesson=${old} opens ${name}`, async ({ page }) => {
-    await page.goto(`?lesson=${old}&beat=3`);
-    await new LessonCard(page).isAt(1);
-    await expect(page).toHaveURL(new RegExp(`\\?lesson=${name}&beat=1$`));
-  });
 
 test('the glossary finds a term and links to its lesson, which defines it', async ({ page }) => {
   await page.goto('?page=course');

@@ -1,6 +1,7 @@
 /** Checks the page's claims against the run. `npm run claims` checks many more. */
 
 import type { Element } from 'happy-dom';
+import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { sampleEvery } from '#base/testing/sampling.ts';
 import { readPlayFiles } from '../docs/content-problems.ts';
@@ -34,8 +35,9 @@ const REPORTED = [
   'figure-8',
 ];
 const NAMES = FILES.map(([path]) => path.replace(/^content\/|\.play$/g, ''));
+const SAMPLE = NAMES.filter((name, index) => index % 4 === 0 && !REPORTED.includes(basename(name)));
 
-it.each([...REPORTED.map((name) => `/${name}`), ...sampleEvery(16, NAMES)])(
+it.each([...REPORTED.map((name) => `/${name}`), ...sampleEvery(4, SAMPLE)])(
   'every step of %s draws only true claims',
   async (name) => expect((await checkFile(name)).falseClaims).toEqual([]),
 );

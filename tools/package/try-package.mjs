@@ -2,7 +2,7 @@
  * Installs the package into a temporary folder, once from a tarball built as in the Dockerfile and
  * once from a git URL (the last commit). Checks that each installation serves the page, runs a
  * cluster for a client and runs every subcommand, then removes it. The tarball also has to pass the
- * guide's Vitest example.
+ * guide's Vitest example. `--no-git` leaves out the git URL, which repeats the whole build.
  */
 import { once } from 'node:events';
 import {
@@ -276,7 +276,7 @@ try {
   writeFileSync(join(work, 'client.mjs'), CLIENT);
   // Run both in parallel, so one builds while the other installs. Both must finish before the
   // folder is removed.
-  const tries = [tryTarball(), tryGit()];
+  const tries = process.argv.includes('--no-git') ? [tryTarball()] : [tryTarball(), tryGit()];
   await Promise.allSettled(tries);
   await Promise.all(tries);
 } finally {

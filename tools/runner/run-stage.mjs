@@ -51,9 +51,6 @@ export function countResults({ name, report }, problem, log) {
  */
 export async function runStage(stage, { prepare, onOutput }) {
   const logFile = join('reports', `${stage.name.replaceAll(' ', '-')}.log`);
-  const skipReason = stage.skipReason?.();
-  if (skipReason !== undefined) return { ...NOTHING, skips: [skipReason], seconds: 0, logFile };
-
   const logPath = join(ROOT, logFile);
   mkdirSync(join(ROOT, 'reports'), { recursive: true });
   writeFileSync(logPath, '');

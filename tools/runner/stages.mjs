@@ -1,5 +1,4 @@
 /** The stages of `npm test`, and the tiers that run them. */
-import { spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { ROOT } from '../setup.mjs';
@@ -20,7 +19,6 @@ import { playwrightReport, vitestReport } from './reports.mjs';
  * @property {number} [priority] Stages with the same priority run in order, in parallel with those
  *   of other priorities. Stages that mostly wait for a cluster keep the normal priority, so that
  *   they are not starved.
- * @property {() => string | undefined} [skipReason]
  */
 
 const EVERY_TIER = ['quick', 'default', 'all'];
@@ -90,7 +88,14 @@ export const STAGES = [
     env: LAZY_GO_GC,
     priority: LOWEST,
   },
-  { name: 'dead code', tiers: DEFAULT_AND_ALL, steps: [['dead-code']], priority: LOWEST },
+  {
+    name: 'dead code',
+    tiers: DEFAULT_AND_ALL,
+    steps: [['dead-code']],
+    // From Node 22, knip would reserve 6 GiB, which can fail on Windows.
+    env: { KNIP_DISABLE_RAW_TRANSFER: '1' },
+    priority: LOWEST,
+  },
   { name: 'lock file', tiers: DEFAULT_AND_ALL, steps: [['lock', '--check']], priority: LOWEST },
   {
     name: 'conformance list',
@@ -107,13 +112,7 @@ export const STAGES = [
     // cores only add work. The main browser tests free theirs early.
     envBesideBrowser: { VITEST_MAX_WORKERS: String(Math.ceil(availableParallelism() / 2)) },
   },
-  {
-    name: 'package',
-    tiers: ['all'],
-    steps: [['try-package']],
-    skipReason: () =>
-      spawnSync('git', ['--version']).status === 0 ? undefined : 'git is not installed',
-  },
+  { name: 'package', tiers: ['all'], steps: [['try-package', '--no-git']] },
   {
     ...vitestStage('sockets', 'sockets'),
     tiers: ['all'],

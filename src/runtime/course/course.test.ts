@@ -1,7 +1,10 @@
 /** Plays every course lesson through the controller, as a learner would. */
 import { describe, expect, it } from 'vitest';
 
+import { assertDefined } from '#base/assert.ts';
 import { sampleEvery } from '#base/testing/sampling.ts';
+import { ruleQueryOf } from '#protocol/step-ending.ts';
+import { endingProblems } from '#runtime/course/check-ending.ts';
 import { solutionOf } from '#runtime/lessons/guided/attempt.ts';
 import { COURSE_LESSONS, courseLesson, courseText } from '#node/cli/testing/course-files.ts';
 import { Page } from '#runtime/testing/test-page.ts';
@@ -28,8 +31,14 @@ async function decideCorrectly(page: Page): Promise<number> {
   return decisions;
 }
 
+async function expectPromisedEnding(page: Page): Promise<void> {
+  const guided = assertDefined(page.lesson?.guided, 'a guided step');
+  const { recent } = await page.controller.ruleActivity(ruleQueryOf(guided.ending));
+  expect(endingProblems(guided, page.frame, recent)).toEqual([]);
+}
+
 describe.each(sampleEvery(42, COURSE_LESSONS))('%s', (name) => {
-  it('can be finished with no long wait, and no task completes without the right action', async () => {
+  it('ends each step as it says, with no long wait and only after the right action', async () => {
     const lesson = courseLesson(name);
     const page = await new Page(new FakeStorage()).boot();
     const { controller } = page;
@@ -62,6 +71,7 @@ describe.each(sampleEvery(42, COURSE_LESSONS))('%s', (name) => {
       }
       await waitForTurn(page);
       expect(page.lesson).toMatchObject({ stepIndex, phase: 'standing', isAnew: false });
+      await expectPromisedEnding(page);
       await controller.nextStep();
     }
     expect(page.lesson).toBeUndefined();

@@ -5,7 +5,6 @@ import { describe, expect, it } from 'vitest';
 import { sampleEvery } from '#base/testing/sampling.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
 import { checkRules, playLessonSync } from '#runtime/lessons/check-lesson.ts';
-import { rehearseLesson } from '#runtime/course/rehearse-lesson.ts';
 import { checkGuided } from '#runtime/lessons/guided/check-guided.ts';
 import { isGuided, isQuiz, type Lesson } from '#runtime/lessons/lesson.ts';
 import type { PlayedLesson } from '#runtime/lessons/played-lesson.ts';
@@ -45,10 +44,6 @@ describe('the course', () => {
         : [],
     );
     expect(questionsOf(lesson, 'en').map(({ right }) => right)).toEqual(rights);
-  });
-
-  it.each(sampleEvery(23, COURSE_LESSONS))('%s ends each step as it says', async (name) => {
-    expect(await rehearseLesson(courseLesson(name))).toEqual([]);
   });
 
   it.each(COURSE_LESSONS)('%s is complete', (name) => {
@@ -113,12 +108,10 @@ it('scores a cue, its avoidance, and a cue that never occurs', () => {
   });
 });
 
-it.each(
-  sampleEvery(8, [
-    ...SCENARIO_IDS.map((id) => `content/scenarios/${id}.play`),
-    ...RELEASED.map((file) => `testdata/lessons/${file}`),
-  ]),
-)('%s matches its run', (file) => {
+it.each([
+  ...sampleEvery(8, SCENARIO_IDS).map((id) => `content/scenarios/${id}.play`),
+  ...RELEASED.map((file) => `testdata/lessons/${file}`),
+])('%s matches its run', (file) => {
   const read = readLesson(readFileSync(new URL(file, ROOT), 'utf8'));
   if (read.type === 'error') throw new Error(`${file}:${read.line}: ${read.message}`);
   expect(isGuided(read.lesson)).toBe(false);

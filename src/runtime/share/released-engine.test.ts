@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { sampleEvery } from '#base/testing/sampling.ts';
 import { unpack } from '#runtime/testing/packed-files.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
@@ -24,62 +23,59 @@ async function answer(page: Page, line: string): Promise<string> {
   return page.output('second').slice(before);
 }
 
-describe.each(sampleEvery(6, RECORDINGS))(
-  'a run of etcd $profile from engine $engine',
-  ({ engine, profile }) => {
-    const folder = new URL(`../../../e2e/released/version-engine-${engine}/`, import.meta.url);
-    const read = (suffix: string): Buffer => readFileSync(new URL(profile + suffix, folder));
-    const now = RECORDED_AT[profile];
+describe.each(RECORDINGS)('a run of etcd $profile from engine $engine', ({ engine, profile }) => {
+  const folder = new URL(`../../../e2e/released/version-engine-${engine}/`, import.meta.url);
+  const read = (suffix: string): Buffer => readFileSync(new URL(profile + suffix, folder));
+  const now = RECORDED_AT[profile];
 
-    /** Checks everything that tools/testing/record-engine.ts left in the run. */
-    async function expectWhole(page: Page): Promise<void> {
-      expect(page.frame).toMatchObject({ now, playing: false });
-      await page.controller.play();
-      expect(await answer(page, 'etcdctl get key/ --prefix --print-value-only')).toBe(
-        'changed\nvalue-3\nvalue-4\nvalue-5\nvalue-6\nlate\n',
-      );
-      expect(await answer(page, 'etcdctl get key/1 --rev 3')).toContain('has been compacted');
-      expect(
-        await answer(page, 'etcdctl lease timetolive $(etcdctl lease list | tail -1) --keys'),
-      ).toContain('keys([session])');
-      expect(await answer(page, 'etcdctl user list')).toBe('ann\n');
-      const tool = profile === '3.4.23' ? 'etcdctl' : 'etcdutl';
-      expect(await answer(page, `${tool} snapshot status backup.db -w json`)).toContain(
-        '"revision":10,',
-      );
-      await answer(
-        page,
-        'play kill etcd-2; play restart etcd-2; play run 4s; etcdctl put key/8 seen',
-      );
-      await page.until(() => page.output().includes('key/8\nseen'), 10 * SECOND);
-      await page.tab.passUntil(() => false, SECOND);
-      expect(await page.keys('etcd-2', 'key/')).toHaveLength(7);
-    }
+  /** Checks everything that tools/testing/record-engine.ts left in the run. */
+  async function expectWhole(page: Page): Promise<void> {
+    expect(page.frame).toMatchObject({ now, playing: false });
+    await page.controller.play();
+    expect(await answer(page, 'etcdctl get key/ --prefix --print-value-only')).toBe(
+      'changed\nvalue-3\nvalue-4\nvalue-5\nvalue-6\nlate\n',
+    );
+    expect(await answer(page, 'etcdctl get key/1 --rev 3')).toContain('has been compacted');
+    expect(
+      await answer(page, 'etcdctl lease timetolive $(etcdctl lease list | tail -1) --keys'),
+    ).toContain('keys([session])');
+    expect(await answer(page, 'etcdctl user list')).toBe('ann\n');
+    const tool = profile === '3.4.23' ? 'etcdctl' : 'etcdutl';
+    expect(await answer(page, `${tool} snapshot status backup.db -w json`)).toContain(
+      '"revision":10,',
+    );
+    await answer(
+      page,
+      'play kill etcd-2; play restart etcd-2; play run 4s; etcdctl put key/8 seen',
+    );
+    await page.until(() => page.output().includes('key/8\nseen'), 10 * SECOND);
+    await page.tab.passUntil(() => false, SECOND);
+    expect(await page.keys('etcd-2', 'key/')).toHaveLength(7);
+  }
 
-    it('resumes from its stored checkpoint', async () => {
-      const page = await new Page(new FakeStorage(unpack(read('.storage')))).boot();
-      expect(page.notices).toEqual([{ type: 'restored', now, older: 'goes-on' }]);
-      await expectWhole(page);
+  it('resumes from its stored checkpoint', async () => {
+    const page = await new Page(new FakeStorage(unpack(read('.storage')))).boot();
+    expect(page.notices).toEqual([{ type: 'restored', now, older: 'goes-on' }]);
+    await expectWhole(page);
+  });
+
+  it('resumes from the state in its run file', async () => {
+    const page = await new Page(new FakeStorage()).boot();
+    await page.controller.openRun(read('.run.json').toString());
+    expect(page.notices).toEqual([
+      { type: 'other-engine', made: engine, present: ENGINE_VERSION, isWhole: true },
+    ]);
+    await expectWhole(page);
+  });
+
+  it('is replayed from its link', async () => {
+    const page = await new Page(new FakeStorage()).boot(read('.link.txt').toString());
+    expect(page.notices[0]).toEqual({
+      type: 'other-engine',
+      made: engine,
+      present: ENGINE_VERSION,
     });
-
-    it('resumes from the state in its run file', async () => {
-      const page = await new Page(new FakeStorage()).boot();
-      await page.controller.openRun(read('.run.json').toString());
-      expect(page.notices).toEqual([
-        { type: 'other-engine', made: engine, present: ENGINE_VERSION, isWhole: true },
-      ]);
-      await expectWhole(page);
-    });
-
-    it('is replayed from its link', async () => {
-      const page = await new Page(new FakeStorage()).boot(read('.link.txt').toString());
-      expect(page.notices[0]).toEqual({
-        type: 'other-engine',
-        made: engine,
-        present: ENGINE_VERSION,
-      });
-      await page.controller.seek(now);
-      await expectWhole(page);
-    });
-  },
-);
+    await page.controller.seek(now);
+    await expectWhole(page);
+  });
+});

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
-import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { RunStore } from '#runtime/run/store.ts';
 import { unpack } from '#runtime/testing/packed-files.ts';
 import { Page } from '#runtime/testing/test-page.ts';
@@ -22,7 +21,7 @@ it('reads both checkpoints of a run in format 3', async () => {
   expect(run?.newest?.at).toBeGreaterThan(run?.checkpoint?.at ?? Infinity);
 });
 
-it('opens a run in format 3 with all of its values, and continues it', FULL_RUN_ONLY, async () => {
+it('opens a run in format 3 with all of its values, and continues it', async () => {
   const page = await new Page(new FakeStorage(RECORDS)).boot();
   expect(page.notices).toMatchObject([{ type: 'restored', now: 24_656_283 }]);
   await page.controller.play();

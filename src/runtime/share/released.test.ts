@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
-import { sampleEvery, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { unpack } from '#runtime/testing/packed-files.ts';
 import { resetEngine, setEngine } from '#runtime/testing/other-engine.ts';
 import { parseSharedRun } from '#runtime/share/parse-run.ts';
@@ -50,7 +49,7 @@ async function answer(page: Page, line: string): Promise<string> {
   return page.output('second').slice(before);
 }
 
-describe.each(sampleEvery(3, ENGINES))(
+describe.each(ENGINES)(
   'data stored by the first release, opened by $engine',
   ({ version, isOther }) => {
     const reopen = async (session: string): Promise<Page> => {
@@ -61,37 +60,33 @@ describe.each(sampleEvery(3, ENGINES))(
       return page;
     };
 
-    it(
-      'keeps the time, keys, leases, users, members, branches, bookmarks, files and running commands',
-      FULL_RUN_ONLY,
-      async () => {
-        const page = await reopen('everything');
-        expect(page.frame).toMatchObject({ now: 460_105_000, playing: false });
-        expect(page.branches).toMatchObject([
-          { head: 379_610_000 },
-          { forkedAt: 366_501_000, current: true },
-        ]);
-        expect(page.bookmarks).toMatchObject([{ name: 'Bookmark 1', at: 334_100_000, here: true }]);
-        await page.controller.play();
-        const keys = (await answer(page, `${ROOT} get "" --prefix --keys-only | grep .`))
-          .trim()
-          .split('\n');
-        // key/1 to key/30 minus the deleted one, plus after, branch and session.
-        expect(keys).toHaveLength(32);
-        expect(await answer(page, `${ROOT} get key/7 --print-value-only`)).toBe('changed\n');
-        expect(await answer(page, `${ROOT} lease timetolive $(cat lease.txt) --keys`)).toMatch(
-          /remaining\([23]\d{3}s\), attached keys\(\[session\]\)/,
-        );
-        expect(await answer(page, `${ROOT} user list`)).toBe('ann\nroot\n');
-        expect(await answer(page, 'etcdctl --user ann:pass put key/1 x')).toContain(
-          'permission denied',
-        );
-        expect(await answer(page, `${ROOT} member list`)).toMatch(/etcd-4, .*, true\n/);
-        // The watch that was running when the tab closed is still running.
-        await answer(page, `${ROOT} put key/1 seen`);
-        await page.until(() => page.output().includes('seen'), 10 * SECOND);
-      },
-    );
+    it('keeps the time, keys, leases, users, members, branches, bookmarks, files and running commands', async () => {
+      const page = await reopen('everything');
+      expect(page.frame).toMatchObject({ now: 460_105_000, playing: false });
+      expect(page.branches).toMatchObject([
+        { head: 379_610_000 },
+        { forkedAt: 366_501_000, current: true },
+      ]);
+      expect(page.bookmarks).toMatchObject([{ name: 'Bookmark 1', at: 334_100_000, here: true }]);
+      await page.controller.play();
+      const keys = (await answer(page, `${ROOT} get "" --prefix --keys-only | grep .`))
+        .trim()
+        .split('\n');
+      // key/1 to key/30 minus the deleted one, plus after, branch and session.
+      expect(keys).toHaveLength(32);
+      expect(await answer(page, `${ROOT} get key/7 --print-value-only`)).toBe('changed\n');
+      expect(await answer(page, `${ROOT} lease timetolive $(cat lease.txt) --keys`)).toMatch(
+        /remaining\([23]\d{3}s\), attached keys\(\[session\]\)/,
+      );
+      expect(await answer(page, `${ROOT} user list`)).toBe('ann\nroot\n');
+      expect(await answer(page, 'etcdctl --user ann:pass put key/1 x')).toContain(
+        'permission denied',
+      );
+      expect(await answer(page, `${ROOT} member list`)).toMatch(/etcd-4, .*, true\n/);
+      // The watch that was running when the tab closed is still running.
+      await answer(page, `${ROOT} put key/1 seen`);
+      await page.until(() => page.output().includes('seen'), 10 * SECOND);
+    });
 
     it("keeps a loop's writes when the tab was closed mid-loop at the fastest speed", async () => {
       const page = await reopen('loop');

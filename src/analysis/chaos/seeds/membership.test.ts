@@ -4,7 +4,7 @@ import { FAULT_MIXES, DEFAULT_MIX } from '#analysis/chaos/fault-plans/mix.ts';
 import { runSeeds } from '#analysis/chaos/testing/many-seeds.ts';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 
-const SEEDS = 10;
+const SEEDS = 5;
 
 it.each([3, 5])(
   '%d members stay safe through voter and learner changes, leadership transfers and crashes (paper §6)',

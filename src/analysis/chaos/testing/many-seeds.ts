@@ -7,7 +7,6 @@ import {
   usesTinyThresholds,
   type SeedOutcome,
 } from '#analysis/chaos/testing/suite-seed.ts';
-import { IS_SAMPLED } from '#base/testing/sampling.ts';
 
 const SECONDS = 60;
 /** With its replay and its invariant checks, a run this short costs as much as a normal one. */
@@ -70,18 +69,4 @@ export function runSeeds(
     installs += result.installs;
   }
   return { violations, acknowledged, changes, transfers, joins, installs };
-}
-
-type SeedRange = readonly [from: number, to: number];
-
-/**
- * Splits a seed range into blocks of twenty, one per test.
- * @param sample the only block of a sampled run. It needs a leadership transfer and a snapshot.
- */
-export function blocksOf(from: number, to: number, sample?: SeedRange): readonly SeedRange[] {
-  if (IS_SAMPLED && sample !== undefined) return [sample];
-  return Array.from({ length: Math.ceil((to - from + 1) / 20) }, (_, i) => [
-    from + 20 * i,
-    Math.min(to, from + 20 * i + 19),
-  ]);
 }

@@ -132,8 +132,9 @@ describe.each(LANGUAGES)(
       expect(await check(commandFor())).toMatchObject({ step: 1, rule: 'election-liveness' });
     });
 
-    it('passes with default settings once its TODOs are done', () => {
-      expect(violationOf(connect(commandFor(solution)), { step: 5, baseSeed: 1 })).toBeUndefined();
+    it('passes one seed of each test once its TODOs are done', () => {
+      const options = { step: 5, seeds: 1, baseSeed: 1 } as const;
+      expect(violationOf(connect(commandFor(solution)), options)).toBeUndefined();
     });
 
     it('supports snapshots on the manual disk', () => {

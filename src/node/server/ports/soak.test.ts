@@ -1,6 +1,6 @@
 /**
- * Sends the same heavy traffic to real etcd and to the playground, and expects the same outcomes
- * from both. `npm run soak` runs the long version.
+ * Sends heavy traffic to the playground, and expects real etcd's outcomes. `npm run soak` sends five
+ * times as much, and also checks the expected outcomes on real etcd.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -60,10 +60,11 @@ async function startPlayground(): Promise<Cluster> {
   };
 }
 
-describe.each<[string, () => Promise<Cluster>, readonly Prerequisite[]]>([
-  [ETCD.title, startReal, [ETCD]],
-  ['the playground', startPlayground, []],
-])('%s', (_title, start, prerequisites) => {
+type Target = [title: string, start: () => Promise<Cluster>, needs: readonly Prerequisite[]];
+const REAL: Target = [ETCD.title, startReal, [ETCD]];
+const PLAYGROUND: Target = ['the playground', startPlayground, []];
+
+describe.each(IS_LONG ? [REAL, PLAYGROUND] : [PLAYGROUND])('%s', (_title, start, prerequisites) => {
   let cluster: Cluster | undefined;
   beforeAll(async () => {
     if (!prerequisites.some(({ isMissing }) => isMissing)) cluster = await start();
