@@ -10,8 +10,7 @@ import { LOADS_PAGE } from '../support/shared-tab.ts';
 // A reused page has a `scope` parameter, which would appear in the addresses checked here.
 test.use(LOADS_PAGE);
 
-const readJson = (path: string): unknown =>
-  JSON.parse(new TextDecoder().decode(readFileSync(path)));
+const readJson = (path: string): unknown => JSON.parse(readFileSync(path, 'utf8'));
 const { lessons } = readJson('src/web/shared/course/catalog.json') as {
   lessons: { name: string; stepCount: number }[];
 };

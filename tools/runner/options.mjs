@@ -10,7 +10,7 @@ export const USAGE = `Usage: npm test -- [--quick | --all] [--only STAGE,...] [-
              and the main journeys and visual tests in Chromium. Long searches run
              only a sample of their seeds and cases.
   --quick    Run only types, lint and the fast unit tests. Same as npm run test:quick.
-  --all      Run everything: all seeds, all browser tests, Firefox, WebKit, live etcd,
+  --all      Run every stage without sampling: all browser tests, Firefox, WebKit, live etcd,
              real clients and the package. Lists the missing programs, then installs them.
   --only     Run only the named stages, whichever tier they belong to.
   --strict   Fail if a test is skipped because a program is missing.
