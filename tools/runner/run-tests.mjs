@@ -34,7 +34,7 @@ async function startInstalling({ stages, installsExtras }, progress) {
   return async (stage) => {
     if (stage.needs !== undefined) await extras;
     if (stage.needs?.includes('chromium') === true) return { CHROMIUM_PATH: await chromium };
-    return stages.some(({ name }) => name === 'browser') ? stage.envBesideBrowser : {};
+    return {};
   };
 }
 

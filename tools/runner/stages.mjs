@@ -1,5 +1,4 @@
 /** The stages of `npm test`, and the tiers that run them. */
-import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { ROOT } from '../setup.mjs';
 import { playwrightReport, vitestReport } from './reports.mjs';
@@ -11,8 +10,6 @@ import { playwrightReport, vitestReport } from './reports.mjs';
  * @property {string[][]} steps npm scripts with their arguments; the stage stops at the first that
  *   fails
  * @property {Record<string, string>} [env]
- * @property {Record<string, string>} [envBesideBrowser] added to `env` if the run includes
- *   all browser tests
  * @property {{ file: string, read: (json: any) => import('./reports.mjs').Count }} [report] if it
  *   has tests to count
  * @property {string[]} [needs] programs that it uses; see `tools/install/extras.mjs`
@@ -24,13 +21,10 @@ import { playwrightReport, vitestReport } from './reports.mjs';
 const EVERY_TIER = ['quick', 'default', 'all'];
 const DEFAULT_AND_ALL = ['default', 'all'];
 
-/**
- * A priority for Node's `os.setPriority`, chosen so that the unit and browser tests end at about
- * the same time.
- */
-const LOW = 2;
-/** Short checks fill the gaps in which a core would be idle. */
-const LOWEST = 10;
+/** Priorities for Node's `os.setPriority`. The unit tests can use any core that becomes idle. */
+const NORMAL = 0;
+/** Any lower, and the short checks would still be running on one core after everything else. */
+const LOW = 3;
 
 /** The browser tests that `npm test` runs without `--all`, unless they are tagged `@full`. */
 export const MAIN_BROWSER_TESTS = ['e2e/visual/', 'e2e/cluster-view/journeys.test.ts'];
@@ -78,15 +72,15 @@ export const STAGES = [
     steps: [['build'], ['size']],
     env: { KEEP_CATALOGS: '1' },
   },
-  { name: 'lint', tiers: EVERY_TIER, steps: [['lint']], env: LAZY_GO_GC, priority: LOWEST },
-  { name: 'format', tiers: DEFAULT_AND_ALL, steps: [['format:check']], priority: LOWEST },
+  { name: 'lint', tiers: EVERY_TIER, steps: [['lint']], env: LAZY_GO_GC, priority: LOW },
+  { name: 'format', tiers: DEFAULT_AND_ALL, steps: [['format:check']], priority: LOW },
   // Each additional checker would recompute the shared types.
   {
     name: 'types and layers',
     tiers: EVERY_TIER,
     steps: [['typecheck', '--checkers', '1']],
     env: LAZY_GO_GC,
-    priority: LOWEST,
+    priority: LOW,
   },
   {
     name: 'dead code',
@@ -94,24 +88,17 @@ export const STAGES = [
     steps: [['dead-code']],
     // From Node 22, knip would reserve 6 GiB, which can fail on Windows.
     env: { KNIP_DISABLE_RAW_TRANSFER: '1' },
-    priority: LOWEST,
+    priority: LOW,
   },
-  { name: 'lock file', tiers: DEFAULT_AND_ALL, steps: [['lock', '--check']], priority: LOWEST },
+  { name: 'lock file', tiers: DEFAULT_AND_ALL, steps: [['lock', '--check']], priority: LOW },
   {
     name: 'conformance list',
     tiers: DEFAULT_AND_ALL,
     steps: [['conformance-list']],
-    priority: LOWEST,
+    priority: LOW,
   },
   { ...vitestStage('fast unit', 'unit'), tiers: ['quick'], env: { SKIP_SLOW_TESTS: '1' } },
-  {
-    ...vitestStage('unit', 'unit'),
-    tiers: DEFAULT_AND_ALL,
-    priority: LOW,
-    // Each worker spends a minute loading and optimizing the engine, so more workers than free
-    // cores only add work. The main browser tests free theirs early.
-    envBesideBrowser: { VITEST_MAX_WORKERS: String(Math.ceil(availableParallelism() / 2)) },
-  },
+  { ...vitestStage('unit', 'unit'), tiers: DEFAULT_AND_ALL, priority: NORMAL },
   { name: 'package', tiers: ['all'], steps: [['try-package', '--no-git']] },
   {
     ...vitestStage('sockets', 'sockets'),

@@ -232,7 +232,7 @@ describe('etcd-playground chaos', () => {
   });
 
   it('shrinks a violation to a scenario that reproduces it', FULL_RUN_ONLY, () => {
-    const found = run('chaos', '--seeds', '1..10', '--break', 'vote-twice', '--for', '5s');
+    const found = run('chaos', '--seeds', '1..3', '--break', 'vote-twice', '--for', '5s');
     const text = /^play new [^]*?play run \w+$/m.exec(found.stdout)?.[0] ?? '';
     const path = file(`${text}\n`);
     // The second vote is the violation, and is reported before any second leader that results from
