@@ -172,7 +172,7 @@ test('the suggestions lead through a write, a crash and a partition in the paper
     'Now write a new value',
   ]) {
     await expect(button(name)).toBeFocused();
-    await page.keyboard.press('Enter');
+    await button(name).press('Enter');
   }
   const copies = page.locator('.key-table').getByRole('cell');
   await expect(copies.filter({ hasText: 'fig stale' })).toHaveCount(2);
