@@ -40,14 +40,6 @@ export interface NewRunOptions {
   readonly broken?: readonly BrokenRule[];
 }
 
-/** A watch from the Client panel that is running in a restored run. */
-export interface RestoredWatch {
-  readonly key: string;
-  readonly prefix: boolean;
-  /** The members at its endpoints. */
-  readonly members: readonly string[];
-}
-
 /** Output of a command run from a terminal or form. */
 export type TerminalEvent =
   | {
@@ -70,8 +62,6 @@ export type TerminalEvent =
   | { readonly type: 'more'; readonly terminal: string }
   /** Sets the prompt for subsequent lines. */
   | { readonly type: 'prompt'; readonly terminal: string; readonly text: string }
-  /** The terminal took over a watch after a reload, a change of branch or a replay. */
-  | { readonly type: 'watch-restored'; readonly terminal: string; readonly watch: RestoredWatch }
   /** The command cannot proceed while the simulation is paused, so the page offers to resume. */
   | { readonly type: 'needs-time'; readonly terminal: string };
 
@@ -313,8 +303,9 @@ export interface RunControls {
   /**
    * Exports the run as a URL fragment and as file contents.
    * @param view the page's current view options
+   * @param isPresent whether to open at the run's end, which may be later than the page's frame
    */
-  share(view?: ViewOptions): Promise<SharedRun>;
+  share(view?: ViewOptions, isPresent?: boolean): Promise<SharedRun>;
   /**
    * Opens a saved run, trace, link or scenario. For any other file, reports its type and keeps the
    * current run.

@@ -5,6 +5,7 @@
  */
 
 import type { Disruption, ProcessStatus } from '#base/process-status.ts';
+import type { PanelRequests } from '#protocol/panel-request.ts';
 import type { SafetyView } from '#protocol/safety.ts';
 
 export type MemberRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
@@ -357,6 +358,8 @@ export interface Frame {
   /** At most one for each candidate or leader. Omitted if there are none. */
   readonly tallies?: readonly TallyView[];
   readonly clients: readonly ClientView[];
+  /** Omitted unless the Client panel has something to show. */
+  readonly requests?: PanelRequests;
   readonly messages: readonly MessageView[];
   /**
    * In-flight messages omitted from `messages` because there are too many, counted by link and

@@ -1,14 +1,13 @@
 /** Sends random requests between faults as the Client panel does, and checks their results. */
 
-import { assert, elementAt } from '#base/assert.ts';
-import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
+import { assert, assertDefined, elementAt } from '#base/assert.ts';
 import { createPrng } from '#base/prng.ts';
 import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { resultOf } from '#web/features/client/request-result.ts';
-import { requestLine, type RequestInput } from '#web/store/command-lines.ts';
-import { EMPTY_TERMINAL, withOutput } from '#web/store/terminal/terminal-history.ts';
+import type { RequestInput } from '#protocol/panel-request.ts';
+import { requestLine } from '#web/store/command-lines.ts';
 import { recordWitness } from './check-lesson.ts';
 import type { Verdicts } from './checks.ts';
 import { checkResponses, type DrawnResponse } from './panel-claims.ts';
@@ -17,20 +16,12 @@ const KEY = 'fruit';
 const WAIT_MICROS = 60_000_000;
 
 async function send(page: Page, input: RequestInput, url: string): Promise<DrawnResponse> {
-  const [sentAt, known] = [Math.floor(page.frame.now), page.terminal.length];
-  await page.run(requestLine(input, url), WAIT_MICROS);
-  const printed = page.terminal
-    .slice(known)
-    .reduce(
-      (state, each) => (each.type === 'output' ? withOutput(state, each.text, each.stderr) : state),
-      EMPTY_TERMINAL,
-    );
-  const isSerializable = input.method === 'get' && input.serializable === true;
-  const staleRange = isSerializable ? { key: utf8(KEY), rangeEnd: EMPTY_BYTES } : undefined;
-  const terminal = 'main';
-  const outcome = await page.controller.requestProgress({ terminal, since: sentAt, staleRange });
-  const output = { ...printed, code: page.exits().at(-1) };
-  const request = { id: 0, terminal, input, endpoint: undefined, output, versions: [], outcome };
+  const terminal = 'request-1';
+  const [sentAt, ended] = [Math.floor(page.frame.now), page.exits(terminal).length];
+  await page.controller.execute(terminal, requestLine(input, url));
+  await page.until(() => page.exits(terminal).length > ended, WAIT_MICROS);
+  const request = assertDefined(page.frame.requests?.list.at(-1), 'the request');
+  const outcome = request.progress;
   await page.run('sleep 0.01', WAIT_MICROS);
   return { input, sentAt, endedAt: Math.floor(page.frame.now), result: resultOf(request), outcome };
 }

@@ -25,6 +25,7 @@ const checkFrame = fieldChecker<Frame>('links and messages', {
   membership: 'input',
   tallies: 'input',
   clients: 'input',
+  requests: 'input',
   links: 'input',
   partition: 'input',
   headline: 'input',

@@ -1,10 +1,9 @@
 /** Checks the results in the Client panel against the trace. All requests are for one key. */
 
-import type { RequestProgress } from '#protocol/explain/request-progress.ts';
+import type { RequestInput, RequestProgress } from '#protocol/panel-request.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import type { RecordedEvent, Witness } from '#runtime/explain/testing/witness.ts';
 import type { RequestResult } from '#web/features/client/request-result.ts';
-import type { RequestInput } from '#web/store/command-lines.ts';
 import { isTrueCase, type UnionChecks, type Verdicts } from './checks.ts';
 
 /** A finished request. No other request ran between its two times, which are in virtual µs. */

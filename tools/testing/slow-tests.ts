@@ -75,6 +75,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/web/app/layout/summaries.test.ts',
   'src/web/store/requests/rewind.test.ts',
   'tools/build-raft/raft-bugs.test.ts',
+  'src/web/store/requests/same-moment.test.ts',
   'tools/claims/claims.test.ts',
   'tools/docs/catalogs.test.ts',
   'tools/lint/docs.test.ts',

@@ -19,3 +19,9 @@ export const FULL_RUN_ONLY: { readonly skip: boolean; readonly meta: object } = 
   skip: IS_SAMPLED,
   meta: { skipReason: 'the slowest tests run only with --all' },
 };
+
+/** Returns the seeds that an environment variable names, as `7` or `1-100`. */
+export function seedRange(variable: string, usual: string): readonly number[] {
+  const [first = 1, last = first] = (process.env[variable] ?? usual).split('-').map(Number);
+  return Array.from({ length: last - first + 1 }, (_, at) => first + at);
+}

@@ -8,7 +8,6 @@ import type {
 } from '#protocol/explain/member-inspection.ts';
 import type { Operations, OperationsQuery } from '#protocol/explain/operations.ts';
 import type { RequestLifecycle, RequestSummary } from '#protocol/explain/request-lifecycle.ts';
-import type { RequestProgress, RequestProgressQuery } from '#protocol/explain/request-progress.ts';
 import type { RuleActivity, RuleQuery } from '#protocol/explain/rule-activity.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { RelatedEvents, WhyExplanation } from '#protocol/explain/why.ts';
@@ -22,8 +21,6 @@ export interface Explainer {
   requests(): Promise<readonly RequestSummary[]>;
   /** Returns the stages of a request, or undefined if it is no longer retained. */
   requestLife(id: number): Promise<RequestLifecycle | undefined>;
-  /** Returns the progress of a terminal's request, or undefined if it is not in the trace. */
-  requestProgress(query: RequestProgressQuery): Promise<RequestProgress | undefined>;
   /** Returns the rules on the rule card that members have just applied. */
   ruleActivity(query: RuleQuery): Promise<RuleActivity>;
   /** Returns a member's detailed state, or undefined if it is not running. */

@@ -1,7 +1,6 @@
 /** Tests the Client panel's queries against a cluster in a test page. */
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '#base/assert.ts';
-import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import { FULL_RUN_ONLY, sampleEvery } from '#base/testing/sampling.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
@@ -135,9 +134,9 @@ describe('the copies of the keys', () => {
   });
 });
 
-describe('after a reload', () => {
-  const restored = (page: Page) => page.terminal.filter(({ type }) => type === 'watch-restored');
+const lastRequest = (page: Page) => page.frame.requests?.list.at(-1);
 
+describe('after a reload', () => {
   it.each(
     sampleEvery(3, [
       ['etcdctl watch a -w json', { key: 'a', prefix: false, members: ['etcd-1'] }],
@@ -156,11 +155,11 @@ describe('after a reload', () => {
     await before.run('sleep 1');
     const page = await before.reload();
     await page.run(`etcdctl put -- ${watch.key || 'b'} 1; sleep 1`, 60 * SECOND);
-    expect(restored(page)).toEqual([{ type: 'watch-restored', terminal: 'request-1', watch }]);
-    expect(page.output('request-1')).toContain('"mod_revision":2');
+    const { members, ...input } = watch;
+    expect(lastRequest(page)).toMatchObject({ input, members, events: [{ revision: 2 }] });
     await page.controller.interrupt('request-1');
     await page.run('sleep 1', 60 * SECOND);
-    expect(page.exits('request-1')).toEqual([130]);
+    expect(lastRequest(page)).toBeUndefined();
   });
 
   it('a pending put is not taken for a watch, and does not delay the next request', async () => {
@@ -171,19 +170,16 @@ describe('after a reload', () => {
     await page.run('true');
     await page.controller.execute('request-1', 'echo next');
     await page.run('true');
-    expect(restored(page)).toEqual([]);
+    expect(lastRequest(page)?.input).toEqual({ method: 'put', key: 'watch', value: '1' });
     expect(page.output('request-1')).toBe('next\n');
   });
 });
 
 describe('the progress of a request', () => {
-  async function progressOf(page: Page, line: string, staleKey?: string) {
-    const since = page.frame.now;
+  async function progressOf(page: Page, line: string) {
     await page.controller.execute('request-1', line);
     await page.run('sleep 0.5', 60 * SECOND);
-    const staleRange =
-      staleKey === undefined ? undefined : { key: utf8(staleKey), rangeEnd: EMPTY_BYTES };
-    return page.controller.requestProgress({ terminal: 'request-1', since, staleRange });
+    return lastRequest(page)?.progress;
   }
 
   it.each(
@@ -203,7 +199,7 @@ describe('the progress of a request', () => {
       'etcdctl put a 1; etcdctl put b 1; sleep 1',
       'play isolate etcd-2; etcdctl put a 2',
     );
-    const read = (key: string) => progressOf(page, `${AT_2} get ${key} --consistency=s`, key);
+    const read = (key: string) => progressOf(page, `${AT_2} get ${key} --consistency=s`);
     expect(await read('a')).toMatchObject({
       member: 'etcd-2',
       revision: 3,

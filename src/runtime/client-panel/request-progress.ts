@@ -1,22 +1,27 @@
-/** Derives the current step of a terminal's request from the trace. */
+/** Derives the current step of a request from the trace. */
 
 import { NO_NODE } from '#base/brand.ts';
-import { equalBytes } from '#base/bytes.ts';
+import { EMPTY_BYTES, equalBytes, prefixEnd, utf8 } from '#base/bytes.ts';
 import { majorityOf } from '#base/majority.ts';
 import { isDown } from '#base/process-status.ts';
 import { clusterOf, freshestOf } from '#runtime/client-panel/cluster-members.ts';
 import { nameOf, simMemberAt, type ExplainContext } from '#runtime/explain/context.ts';
 import type { EventMatch, TraceOf } from '#runtime/explain/event-index.ts';
 import { traceRequest, type RequestTrace } from '#runtime/explain/request-trace.ts';
-import { terminalOf } from '#runtime/frame/actor-names.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { routeTo } from '#sim/state/sim-state.ts';
 import type {
   RequestProgress,
-  RequestProgressQuery,
+  RequestInput,
   RequestStep,
   OutdatedRead,
-} from '#protocol/explain/request-progress.ts';
+} from '#protocol/panel-request.ts';
+
+export interface StartedRequest {
+  readonly process: string;
+  /** Each member's revision at the start, because the trace before it is not at hand. */
+  readonly revisions: readonly number[];
+}
 
 /** Counts the voters that have the entry on disk. */
 function replicationOf(context: ExplainContext, trace: RequestTrace, leader: number): RequestStep {
@@ -51,14 +56,14 @@ function stepOf(context: ExplainContext, trace: RequestTrace, member: SimMember)
 /** Maximum number of keys to compare. */
 const COMPARED_MAX = 100;
 
-/** Returns the revision that a member had applied at a position in the trace. */
-function revisionAt(context: ExplainContext, member: SimMember, place: number): number {
+/** Returns the last revision that a member applied before a position, if the trace has one. */
+function revisionAt(context: ExplainContext, member: SimMember, place: number): number | undefined {
   const applied = context.index.lastTrace(
     place,
     ['applied'],
     (event, { actor }) => actor === member.actor && event.revision > 0,
   );
-  return applied?.event.revision ?? member.status?.revision ?? 0;
+  return applied?.event.revision;
 }
 
 /** Returns undefined if the read's result was current when it was served. */
@@ -66,12 +71,19 @@ async function outdatedRead(
   context: ExplainContext,
   member: SimMember,
   { known, event }: EventMatch<TraceOf<'request-answered'>>,
-  range: NonNullable<RequestProgressQuery['staleRange']>,
+  input: Extract<RequestInput, { method: 'get' }>,
+  revisions: StartedRequest['revisions'],
 ): Promise<OutdatedRead | undefined> {
   const members = clusterOf(context.run, member);
-  const latest = Math.max(...members.map((each) => revisionAt(context, each, known.place)));
+  const latest = Math.max(
+    ...members.map(
+      (each) => revisionAt(context, each, known.place) ?? revisions[each.actor - 1] ?? 0,
+    ),
+  );
   if (latest <= event.revision) return undefined;
   const { actor } = freshestOf(members) ?? member;
+  const start = utf8(input.key);
+  const range = { key: start, rangeEnd: input.prefix ? prefixEnd(start) : EMPTY_BYTES };
   const [served, current] = await Promise.all(
     [event.revision, latest].map((revision) =>
       context.run.ask(actor, { type: 'keys', ...range, revision, limit: COMPARED_MAX }),
@@ -91,14 +103,15 @@ async function outdatedRead(
 /** Returns undefined if the request has not been sent yet or is no longer retained. */
 export async function requestProgressOf(
   context: ExplainContext,
-  { terminal, since, staleRange }: RequestProgressQuery,
+  { process, revisions }: StartedRequest,
+  input: RequestInput,
 ): Promise<RequestProgress | undefined> {
   const opened = context.index.lastTrace(
     context.end,
     ['call-opened'],
-    (event, { at }) => at < since || terminalOf(event.process) === terminal,
+    (event) => event.process === process,
   );
-  if (opened === undefined || opened.known.at < since) return undefined;
+  if (opened === undefined) return undefined;
   const trace = traceRequest(context, opened.known.id);
   const member = simMemberAt(context, routeTo(context.run.sim.core, opened.event.endpoint));
   if (trace === undefined || member === undefined) return undefined;
@@ -108,8 +121,8 @@ export async function requestProgressOf(
     step: stepOf(context, trace, member),
     revision: answered?.event.revision ?? 0,
     outdated:
-      staleRange !== undefined && answered?.event.code === 0
-        ? await outdatedRead(context, member, answered, staleRange)
+      input.method === 'get' && input.serializable === true && answered?.event.code === 0
+        ? await outdatedRead(context, member, answered, input, revisions)
         : undefined,
   };
 }

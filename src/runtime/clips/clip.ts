@@ -150,7 +150,7 @@ export class Clip {
       );
       const lesson = views?.[playing ? 0 : 1];
       return {
-        frame,
+        frame: { ...frame, ...run.requests.view() },
         stored: await readStoredValues(run, lesson),
         feed: run.recentFacts,
         timeline: this.#timeline,

@@ -38,10 +38,6 @@ export function explainer(session: Session): Explainer {
       ),
     requests: () => inquire([], (answers, q) => answers.requests(q)),
     requestLife: (id) => inquire(undefined, (answers, q) => answers.life(q, id)),
-    requestProgress: async (query) => {
-      const { requestProgressOf } = await import('#runtime/client-panel/request-progress.ts');
-      return inquire(undefined, (_, q) => requestProgressOf(q, query));
-    },
     ruleActivity: async (query) => {
       const { ruleActivity } = await import('#runtime/rules/rule-activity.ts');
       return inquire({ applied: [], recent: [] }, (_, q) => ruleActivity(q, query));

@@ -4,12 +4,14 @@ import { errorMessage } from '#base/error-message.ts';
 import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
 import { LiveRun, type LiveRunSetup } from '#runtime/run/live-run.ts';
 import { WorkerMemberHost } from '#runtime/workers/members.ts';
-import { replayOlder, replayStored, parseCheckpointView } from '#runtime/run/reopen.ts';
+import { parseCheckpointView } from '#runtime/run/checkpoint-view.ts';
+import { adoptBranchHistory } from '#runtime/time-travel/branch-history-cache.ts';
+import { replayStored } from '#runtime/time-travel/replay/replica.ts';
 import type { RunStore } from '#runtime/run/store.ts';
 import { engineVersionOf, type StoredRun, type EngineHandover } from '#runtime/run/stored-run.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
-import { restoreInfo, type Checkpoint } from '#sim/simulator/checkpoint.ts';
+import { restoreInfo } from '#sim/simulator/checkpoint.ts';
 
 /** The environment and the tab's callbacks for run events. */
 export type OpenSetup = { readonly environment: WorkerEnvironment } & Omit<
@@ -30,11 +32,48 @@ function liveRun(
   });
 }
 
-/** Restores a run's members from a checkpoint. */
-async function restoreMembers(run: LiveRun, members: Checkpoint['members']): Promise<void> {
-  for (const member of members) {
+/** Returns a live run that continues from a replica's time. */
+async function continueFrom(
+  setup: OpenSetup,
+  replica: LiveRun,
+  store: RunStore | undefined,
+  paused: boolean,
+): Promise<LiveRun> {
+  const { checkpoint, view } = await replica.checkpoint();
+  const resumed = {
+    world: checkpoint.world,
+    played: replica.played,
+    now: replica.playhead,
+    paused,
+    ...parseCheckpointView(view),
+  };
+  const run = liveRun(setup, { spec: replica.sim.spec(), store, resumed });
+  for (const member of checkpoint.members) {
     const how = restoreInfo(run.sim, member.actor);
     if (how !== undefined) await run.host.restore(member, how);
+  }
+  return run;
+}
+
+/**
+ * Replays a run from another engine version, starting at its latest checkpoint. If this engine
+ * cannot continue from that state, the older engine's results are discarded and all commands are
+ * replayed.
+ */
+async function replayOlder(
+  environment: WorkerEnvironment,
+  stored: StoredRun,
+): Promise<{ readonly replica: LiveRun; readonly takeOver: EngineHandover }> {
+  const { newest, origin, takeOver } = stored;
+  try {
+    return {
+      replica: await replayStored(environment, stored, newest),
+      takeOver: { by: ENGINE_VERSION, from: newest, isPastLost: takeOver?.isPastLost ?? false },
+    };
+  } catch (error) {
+    if (newest === undefined) throw error;
+    const replica = await replayStored(environment, stored, origin);
+    return { replica, takeOver: { by: ENGINE_VERSION, from: undefined, isPastLost: false } };
   }
 }
 
@@ -70,14 +109,17 @@ export async function reopenRun(
       run: openNewRun(setup, { ...spec, engine: ENGINE_VERSION }, store),
       takeOver: undefined,
     };
-  const { programs, memberKind } = setup.environment;
+  const { environment } = setup;
   try {
-    const { replayed, takeOver } =
+    const { replica, takeOver } =
       engineVersionOf(stored) === ENGINE_VERSION
-        ? { replayed: replayStored(stored, programs, memberKind), takeOver: undefined }
-        : replayOlder(stored, programs, memberKind);
-    const run = liveRun(setup, { spec, store, resumed: replayed.resumed });
-    await restoreMembers(run, replayed.members);
+        ? {
+            replica: await replayStored(environment, stored, stored.checkpoint),
+            takeOver: undefined,
+          }
+        : await replayOlder(environment, stored);
+    const run = await continueFrom(setup, replica, store, present.paused);
+    adoptBranchHistory(run, replica);
     if (takeOver !== undefined) store?.takeOver(takeOver);
     return { type: 'open', run, takeOver };
   } catch (error) {
@@ -92,17 +134,7 @@ export async function moveTo(
   replica: LiveRun,
   store: RunStore | undefined,
 ): Promise<LiveRun> {
-  const { checkpoint, view } = await replica.checkpoint();
-  const resumed = {
-    world: checkpoint.world,
-    played: replica.played,
-    now: replica.playhead,
-    paused: true,
-    trace: [],
-    ...parseCheckpointView(view),
-  };
-  const run = liveRun(setup, { spec: replica.sim.spec(), store, resumed });
-  await restoreMembers(run, checkpoint.members);
+  const run = await continueFrom(setup, replica, store, true);
   await from.host.dispose();
   return run;
 }

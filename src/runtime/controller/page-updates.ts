@@ -161,7 +161,6 @@ export class PageUpdates {
   #update(run: LiveRun, shown: LiveRun, time: PlayState): Update {
     const [news, timeline] = [shown.feed.take(), run.timeline.take()];
     const isWhole = this.#travel.whole.recordedHead < 0;
-    if (!isWhole) run.terminals.adoptWatches();
     for (const notice of [this.#travel.takeEvictionNotice(), this.#travel.takeSizeNotice()])
       if (notice !== undefined) this.tell(notice);
     const update: Update = {
@@ -235,6 +234,7 @@ export class PageUpdates {
     );
     return {
       ...frame,
+      ...shown.requests.view(),
       ...(shown.safety.clients.hasObjects(shown.sim.core.slots) && { hasObjects: true }),
       ...(rate > 0 && this.#playback.hasHeavyTraffic && { hasHeavyTraffic: true }),
     };

@@ -39,7 +39,7 @@ export function runControls(session: Session): RunControls {
     startOver: () => session.runs.startOver(() => keeper.startOver()),
     deleteStored: () => session.runs.startOver(() => keeper.deleteAll()),
     bringBack: (id) => session.turn(() => session.runs.restoreEarlierRun(id)),
-    share: (view = {}) =>
+    share: (view = {}, isPresent = false) =>
       session.ask(async () => {
         requireCommandsLead();
         const { run } = session;
@@ -53,7 +53,8 @@ export function runControls(session: Session): RunControls {
         const state = hasState
           ? stateToText({ at: run.played, ...(await run.checkpoint()) })
           : undefined;
-        return shareRun(spec, { head, view, bookmarks, state });
+        const opening = isPresent && head !== undefined ? { ...view, at: String(head.at) } : view;
+        return shareRun(spec, { head, view: opening, bookmarks, state });
       }),
     /**
      * Runs outside the queue, because replaying a long run takes seconds and must not block the

@@ -1,6 +1,7 @@
 /** Resolves actor numbers and Raft IDs to display names. */
 
 import { eventActor, type EventId, type NodeId } from '#base/brand.ts';
+import { REQUEST_TERMINAL } from '#protocol/panel-request.ts';
 
 export interface ActorNames {
   /** Returns a member's or client's name, or its number if it has no name yet. */
@@ -24,3 +25,10 @@ export function memberOfEvent(actorNames: ActorNames, id: EventId): string | und
 /** Returns a process's terminal. Terminal processes are named `TERMINAL/NUMBER`. */
 export const terminalOf = (process: string): string =>
   process.slice(0, Math.max(0, process.lastIndexOf('/')));
+
+/** Returns the number of a terminal's process, or 0 for any other process. */
+export const processNumber = (process: string): number =>
+  Number(/\/(\d+)$/.exec(process)?.[1] ?? 0);
+
+export const isPanelProcess = (process: string): boolean =>
+  process.startsWith(REQUEST_TERMINAL) && processNumber(process) > 0;

@@ -138,7 +138,7 @@ function clientView(client: ClientActor): ClientView {
   return {
     name: client.name,
     frozen: client.frozen,
-    activity: process === undefined ? undefined : activityOf(process.argv),
+    activity: process === undefined ? undefined : activityOf(process.name, process.argv),
     endpoint: calls.at(-1)?.endpoint,
     ...(client.retry === 'none' ? {} : { retry: client.retry }),
     ...(clock === undefined ? {} : { clock }),

@@ -5,6 +5,7 @@
  */
 
 import type { EventId } from '#base/brand.ts';
+import { isPanelProcess } from '#runtime/frame/actor-names.ts';
 import { externalActivity } from '#sim/external-clients/labels.ts';
 
 const LABELS_MAX = 20_000;
@@ -43,7 +44,7 @@ const shorten = (text: string): string =>
  * Summarizes a command line by dropping the program name and global flags. For example, `etcdctl
  * --endpoints=… put foo bar` becomes `put foo bar`.
  */
-export function activityOf(argv: readonly string[]): string {
+export function activityOf(process: string, argv: readonly string[]): string {
   const words: string[] = [];
   let skip = false;
   for (const word of argv.slice(1)) {
@@ -52,5 +53,7 @@ export function activityOf(argv: readonly string[]): string {
       skip = true;
     else if (!word.startsWith('-') || words.length > 0) words.push(word);
   }
+  // The Client panel adds `-w json` to a watch for its own use.
+  if (isPanelProcess(process) && words[0] === 'watch') words.splice(-2);
   return shorten(externalActivity(argv) ?? words.join(' '));
 }

@@ -5,12 +5,15 @@
  */
 
 import type { InspectResult } from '#etcd/server/contract/inspection.ts';
+import { RequestLog, type SavedRequests } from '#runtime/client-panel/request-log.ts';
+import type { Process } from '#sim/state/client.ts';
+import { isLoaded } from '#sim/state/sim-member.ts';
 import { actorNamesOf } from '#runtime/frame/build.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import { FeedBuilder } from '#runtime/feed/feed.ts';
 import { HistoryBuilder } from '#runtime/feed/diagram.ts';
 import type { MemberDetail } from '#runtime/frame/member-detail.ts';
-import { kills, MemberDetails } from '#runtime/run/member-details.ts';
+import { halts, kills, MemberDetails } from '#runtime/run/member-details.ts';
 import { OverwrittenEntries, type OverwrittenEntry } from '#runtime/run/overwritten-entries.ts';
 import type { WorkerMemberHost } from '#runtime/workers/members.ts';
 import type { RunStore } from '#runtime/run/store.ts';
@@ -54,11 +57,7 @@ export interface ResumedRunState extends SavedSafety {
   /** Last known details of stopped members. */
   readonly details: readonly (readonly [actor: number, detail: MemberDetail])[];
   readonly overwritten?: readonly OverwrittenEntry[];
-  /**
-   * The trace blocks between the checkpoint and the present, and the violations found in them, in
-   * order.
-   */
-  readonly trace: readonly (Bytes | Violation)[];
+  readonly requests?: SavedRequests;
 }
 
 /** Number of feed items saved in a checkpoint. */
@@ -108,6 +107,7 @@ export class LiveRun {
   readonly actorNames: ActorNames;
   readonly flights: RunFlights;
   readonly overwritten: OverwrittenEntries;
+  readonly requests: RequestLog;
   readonly #details: MemberDetails;
   readonly #store: RunStore | undefined;
   readonly #onAssertion: LiveRunSetup['onAssertion'];
@@ -157,6 +157,7 @@ export class LiveRun {
     this.flights = new RunFlights(this);
     this.#details = new MemberDetails(this);
     this.overwritten = new OverwrittenEntries(this, resumed?.overwritten);
+    this.requests = new RequestLog(this);
     this.safety = new SafetyMonitor(() => this.sim, spec.options.profile, resumed);
     const starts = spec.commands.flatMap(({ command }) =>
       command.type === 'start' ? [command.process] : [],
@@ -181,8 +182,12 @@ export class LiveRun {
       programs: setup.programs,
       sink: { block: (bytes: Bytes): void => this.#block(bytes) },
       listener: {
-        output: (process: string, stderr: boolean, data: Bytes): void =>
-          this.terminals.output(process, stderr, data),
+        started: (process: Process): void => this.requests.started(process),
+        output: (process: string, stderr: boolean, data: Bytes): void => {
+          this.terminals.output(process, stderr, data);
+          this.requests.output(process, stderr, data);
+        },
+        exited: (process: string, code: number): void => this.requests.exited(process, code),
         member: (actor: number, trace: Bytes): void => {
           this.terminals.memberTrace(actor, trace);
           this.safety.listener.member(actor, trace);
@@ -210,10 +215,7 @@ export class LiveRun {
 
   #resume(resumed: ResumedRunState): void {
     this.#details.resume(resumed.details);
-    for (const each of resumed.trace) {
-      if (each instanceof Uint8Array) this.#block(each);
-      else this.#violated(each);
-    }
+    this.requests.resume(resumed.requests);
     if (resumed.now > this.sim.now) this.sim.advanceTo(simTime(resumed.now));
     for (const client of this.sim.core.clients.values())
       for (const process of client.processes.values()) this.terminals.adopt(process);
@@ -229,9 +231,10 @@ export class LiveRun {
     return this.#details.known;
   }
 
-  /** Re-queries the details of members that have changed. */
-  refreshDetails(): Promise<void> {
-    return this.#details.refresh();
+  /** Re-queries the details of members that have changed, and the progress of requests. */
+  async refreshDetails(): Promise<void> {
+    await this.#details.refresh();
+    await this.requests.refresh();
   }
 
   /** Members that ran in the last step. */
@@ -251,6 +254,7 @@ export class LiveRun {
 
   #block(bytes: Bytes): void {
     this.window.add(bytes);
+    this.requests.addTrace(bytes);
     for (const item of this.feed.add(bytes)) {
       this.timeline.add(item);
       this.#recent.push(item);
@@ -288,6 +292,8 @@ export class LiveRun {
     const logs = this.safety.logsDue(next);
     if (logs.length > 0) await this.#checkLogs(logs);
     for (const violation of this.safety.take()) this.#violated(violation);
+    if (results.some(halts)) await this.#details.afterHalts(results);
+    if (this.requests.hasEnded) await this.requests.refresh();
     if (this.terminals.busy) {
       await this.terminals.pump(1);
     }
@@ -380,9 +386,7 @@ export class LiveRun {
     );
     const timeline = asSerializable(this.timeline.save());
     const feed = asSerializable(this.recentFacts);
-    const silent = this.sim.core.slots
-      .filter((slot) => slot.life !== 'up' && slot.life !== 'frozen')
-      .map((slot) => slot.actor);
+    const silent = this.sim.core.slots.filter((slot) => !isLoaded(slot)).map((slot) => slot.actor);
     const details = asSerializable([...this.details].filter(([actor]) => silent.includes(actor)));
     const overwritten = this.overwritten.all;
     return {
@@ -393,6 +397,7 @@ export class LiveRun {
         feed,
         details,
         ...(overwritten.length > 0 && { overwritten: asSerializable(overwritten) }),
+        requests: asSerializable(this.requests.save()),
         ...this.safety.save(),
         violationFormat: VIOLATION_FORMAT,
       },

@@ -1,6 +1,6 @@
 /**
  * Caches member details for the UI. A member is queried again whenever its details may have
- * changed, and one last time before it is killed.
+ * changed, and one last time when it is killed or exits.
  */
 
 import { queryMemberDetail } from '#runtime/frame/query-detail.ts';
@@ -8,7 +8,7 @@ import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { MemberDetail } from '#runtime/frame/member-detail.ts';
 import { isReading } from '#runtime/frame/tallies.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
-import type { MemberWork } from '#sim/state/member-host.ts';
+import type { MemberResult, MemberWork } from '#sim/state/member-host.ts';
 
 /** As both ends of a range, a zero byte selects all keys. */
 const ZERO = Uint8Array.of(0);
@@ -22,6 +22,12 @@ interface Run extends ReadableRun {
 }
 
 export const kills = ({ ops }: MemberWork): boolean => ops.some((op) => op.type === 'kill');
+
+/** Returns whether a member exited by itself, with a state that can still be read. */
+export function halts({ outputs }: MemberResult): boolean {
+  const type = outputs.at(-1)?.halt?.type;
+  return type !== undefined && type !== 'start' && type !== 'assertion';
+}
 
 /** Mutable. One per run. */
 export class MemberDetails {
@@ -59,6 +65,11 @@ export class MemberDetails {
       const { readAcks: _, ...lasting } = detail;
       this.#known.set(actor, { ...lasting, lastKeys: { keys, more: found.more } });
     }
+  }
+
+  /** Queries members that have just exited, so that their logs do not depend on earlier frames. */
+  async afterHalts(results: readonly MemberResult[]): Promise<void> {
+    for (const { actor } of results.filter(halts)) await this.#ask(actor);
   }
 
   /** Re-queries the members whose fingerprint changed. */

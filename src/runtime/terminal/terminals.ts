@@ -4,9 +4,8 @@
  * {@link Terminals.pump} after each step.
  */
 
-import { terminalOf } from '#runtime/frame/actor-names.ts';
+import { isPanelProcess, processNumber, terminalOf } from '#runtime/frame/actor-names.ts';
 import { HOME } from '#terminal/file-request.ts';
-import { argvFlag } from '#terminal/load-settings.ts';
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
 import { resolveWait, type WaitSources } from '#runtime/terminal/resolve-wait.ts';
 import type { Process } from '#sim/state/client.ts';
@@ -18,10 +17,10 @@ import type { JobWait } from '#sim/conditions/waits.ts';
 import type { readsInput } from '#sim/shell/standard-input.ts';
 import type { RunningLine, ShellSessionOptions, ShellSession } from '#sim/shell/session.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
-import type { TerminalEvent, RestoredWatch } from '#protocol/controller.ts';
+import type { TerminalEvent } from '#protocol/controller.ts';
 
 /** etcdctl's default endpoint. */
-const DEFAULT_ENDPOINT = '127.0.0.1:2379';
+export const DEFAULT_ENDPOINT = '127.0.0.1:2379';
 /** Maximum number of queued lines. */
 const QUEUE_MAX = 100;
 const INTERRUPTED = 130;
@@ -80,26 +79,6 @@ export interface TerminalsSetup extends WaitSources {
   readonly violations: () => readonly string[];
   /** Returns whether the run started from non-empty disks. */
   readonly isFromDisks: () => boolean;
-}
-
-/**
- * Reads a watch back from the command line that the Client panel built. Returns undefined for other
- * requests.
- */
-function restoredWatch(
-  { argv, env }: Process,
-  { core: { slots } }: Simulator,
-  defaultEndpoint: string,
-): RestoredWatch | undefined {
-  const [, verb, key = ''] = argv.filter((word) => !word.startsWith('-'));
-  if (verb !== 'watch') return undefined;
-  const endpoints = (argvFlag(argv, 'endpoints') ?? defaultEndpoint).split(',');
-  return {
-    // A key that looks like a flag is passed in the environment.
-    key: env['ETCDCTL_WATCH_KEY'] ?? key,
-    prefix: argv.includes('--prefix'),
-    members: endpoints.flatMap((endpoint) => slots[memberAt(slots, endpoint) - 1]?.name ?? []),
-  };
 }
 
 /** Mutable. Owned by the controller, and lives as long as its run. */
@@ -213,6 +192,7 @@ export class Terminals {
   interrupt(name: string): void {
     const terminal = this.#terminals.get(name);
     const { run, adopted } = terminal?.foreground ?? {};
+    if (run === undefined) this.#interruptRequest(name);
     if (terminal === undefined) return;
     terminal.queue.length = 0;
     if (terminal.partial !== '') {
@@ -273,25 +253,20 @@ export class Terminals {
    * parents.
    */
   adopt(process: Process): void {
-    if (!/\/\d+$/.test(process.name)) return;
-    const name = terminalOf(process.name);
-    const isRequest = isRequestTerminal(name);
-    const watch = isRequest
-      ? restoredWatch(process, this.#setup.sim(), DEFAULT_ENDPOINT)
-      : undefined;
-    // The Client panel's other requests end on their own, and must not delay new ones.
-    if (isRequest && watch === undefined) return;
-    const terminal = this.#terminal(name);
+    // The Client panel reads its output from the run.
+    if (processNumber(process.name) === 0 || isPanelProcess(process.name)) return;
+    const terminal = this.#terminal(terminalOf(process.name));
     if (terminal === undefined || terminal.foreground !== undefined) return;
     terminal.foreground = { run: undefined, adopted: process.name };
-    if (watch !== undefined) this.#events.push({ type: 'watch-restored', terminal: name, watch });
   }
 
-  /** Attaches the Client panel's watches that replayed commands have started. */
-  adoptWatches(): void {
-    for (const client of this.#setup.sim().core.clients.values())
-      for (const process of client.processes.values())
-        if (isRequestTerminal(terminalOf(process.name))) this.adopt(process);
+  /** Interrupts a restored or replayed request of the Client panel, which has no shell. */
+  #interruptRequest(terminal: string): void {
+    const sim = this.#setup.sim();
+    for (const client of sim.core.clients.values())
+      for (const process of client.processes.keys())
+        if (isPanelProcess(process) && terminalOf(process) === terminal)
+          sim.submit({ type: 'signal', process, signal: 'INT' });
   }
 
   /** Lines typed after the command that requested a new run. */
@@ -458,8 +433,6 @@ export class Terminals {
   }
 }
 
-const isRequestTerminal = (name: string): boolean => name.startsWith('request-');
-
 /** Splits input into lines, including a non-empty unterminated last line. */
 function linesOf(text: string): readonly string[] {
   const lines = text.split('\n');
@@ -498,7 +471,6 @@ function adoptedWait(process: string, sim: () => Simulator): JobWait {
 /** Returns the next unused process number, given the process names in a run's commands. */
 export function nextProcessNumber(processes: readonly string[]): number {
   let next = 1;
-  for (const process of processes)
-    next = Math.max(next, Number(/\/(\d+)$/.exec(process)?.[1] ?? 0) + 1);
+  for (const process of processes) next = Math.max(next, processNumber(process) + 1);
   return next;
 }

@@ -93,6 +93,7 @@ export function launchProcess(
   });
   client.processes.set(process.name, process);
   core.owners.delete(process.name);
+  core.listener.started?.(process);
   const epochMillis = core.options.epochMillis + Math.floor(client.clock.offset / 1000);
   applyProgramStep(
     core,

@@ -10,7 +10,7 @@ import type { Bytes } from '#base/bytes.ts';
 import { TraceBuffer } from '#etcd/trace/buffer.ts';
 import { TraceWriter } from '#etcd/trace/event.ts';
 import { EventQueue } from '#sim/state/event-queue.ts';
-import { createClient, type ClientActor } from '#sim/state/client.ts';
+import { createClient, type ClientActor, type Process } from '#sim/state/client.ts';
 import { memberAt } from '#sim/state/endpoint.ts';
 import { Files } from '#sim/state/files.ts';
 import { FIRST_CLIENT, Links, isClient } from '#sim/state/links.ts';
@@ -35,6 +35,7 @@ export type ClientCallEvent =
 
 /** Observes process output and rejected commands. Must not modify the simulator. */
 export interface SimListener {
+  started?(process: Process): void;
   output?(process: string, stderr: boolean, data: Bytes): void;
   /** Called with a member's trace output as a step completes. The bytes are never overwritten. */
   member?(actor: number, trace: Bytes): void;

@@ -5,6 +5,7 @@
 
 import { endpointOf } from '#base/text/member-urls.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
+import type { RequestInput } from '#protocol/panel-request.ts';
 
 /** Builds the command that points a shell's etcdctl at these client URLs. */
 export const endpointsLine = (clientUrls: readonly string[]): string =>
@@ -15,20 +16,6 @@ function endpointFlag(...clientUrls: readonly string[]): readonly string[] {
   const hosts = clientUrls.map(endpointOf).join(',');
   return ['', '127.0.0.1:2379', 'localhost:2379'].includes(hosts) ? [] : [`--endpoints=${hosts}`];
 }
-
-/**
- * Input from the request form. `prefix` makes get, delete and watch apply to all keys that start
- * with `key`.
- */
-export type RequestInput =
-  | { readonly method: 'put'; readonly key: string; readonly value: string }
-  | { readonly method: 'del' | 'watch'; readonly key: string; readonly prefix: boolean }
-  | {
-      readonly method: 'get';
-      readonly key: string;
-      readonly prefix: boolean;
-      readonly serializable?: boolean;
-    };
 
 /** Builds the etcdctl command that sends a request to the first of `clientUrls` that is up. */
 export function requestLine(input: RequestInput, ...clientUrls: readonly string[]): string {

@@ -20,14 +20,13 @@ import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { RelatedEntry, RelatedTime } from '#protocol/explain/why.ts';
-import type { RequestProgress } from '#protocol/explain/request-progress.ts';
-import type { RequestInput } from '#web/store/command-lines.ts';
+import type { RequestInput } from '#protocol/panel-request.ts';
 import type { CourseProgress, FirstAnswers } from '#web/store/saved/course-progress.ts';
 import { INITIAL_DATA_STATE, type DataState } from '#web/store/data-state.ts';
 import type { Preferences, Theme } from '#web/store/saved/preferences.ts';
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import { INITIAL_GAME, type TakeoverGame } from '#web/store/takeover-game.ts';
-import type { RecordedOutput } from '#web/store/terminal/recorded-output.ts';
+import type { UnsentRequest } from '#web/store/requests/shown-requests.ts';
 import { INITIAL_TABS, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';
 import type { Language } from '#i18n/locales.ts';
 import type { Panel, SidePanel } from '#web/store/navigation/panel.ts';
@@ -36,9 +35,7 @@ import type { StoredValues } from '#protocol/data/stored-values.ts';
 
 /** Maximum number of feed items. */
 export const FEED_MAX = 600;
-/** Maximum number of finished requests that the Client panel retains. */
-export const REQUESTS_MAX = 8;
-/** Maximum number of its watches and requests in progress. */
+/** Maximum number of the Client panel's watches and requests in progress. */
 export const ACTIVE_REQUESTS_MAX = 12;
 
 /** The contents of the Client panel's form. */
@@ -60,20 +57,6 @@ export const FIRST_REQUEST: RequestDraft = {
   prefix: false,
   serializable: false,
 };
-
-/** A request from the Client panel, with its output. */
-export interface RequestState extends RecordedOutput {
-  readonly id: number;
-  /** Name of its terminal. */
-  readonly terminal: string;
-  readonly input: RequestInput;
-  /** The member that the user selected, if any. */
-  readonly endpoint: string | undefined;
-  /** Its virtual time in µs and its endpoints. Omitted while it waits for an election. */
-  readonly sent?: { readonly at: number; readonly members: readonly string[] };
-  /** Its progress at the time it finished. */
-  readonly outcome?: RequestProgress | undefined;
-}
 
 /** Trace event IDs, as used by feed items, messages and flights. */
 export interface Related {
@@ -234,7 +217,10 @@ export interface PlaygroundState {
   /** A newer version of the site was found while this page was open. */
   readonly updateReady: boolean;
   readonly terminals: TerminalTabs;
-  readonly requests: readonly RequestState[];
+  /** The frame has all other requests. */
+  readonly unsentRequests: readonly UnsentRequest[];
+  /** The IDs of ended watches that the user has closed. */
+  readonly dismissedWatches: readonly number[];
   readonly requestDraft: RequestDraft;
   readonly data: DataState;
   readonly lastCommand: LastCommand | undefined;
@@ -355,7 +341,8 @@ export function initialPlaygroundState(
     decided: undefined,
     updateReady: false,
     terminals: INITIAL_TABS,
-    requests: [],
+    unsentRequests: [],
+    dismissedWatches: [],
     requestDraft: FIRST_REQUEST,
     data: INITIAL_DATA_STATE,
     lastCommand: undefined,

@@ -6,7 +6,7 @@ import { partitionLine, requestLine } from '#web/store/command-lines.ts';
 import { readPreferences } from '#web/store/saved/preferences.ts';
 import { FEED_MAX } from '#web/store/state.ts';
 import { keepUnchanged } from '#web/store/structural-share.ts';
-import { linesOf, outputText } from '#web/store/terminal/terminal-history.ts';
+import { linesOf } from '#web/store/terminal/terminal-history.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { createVirtualClock } from '#web/store/virtual-clock.ts';
 import {
@@ -167,7 +167,7 @@ describe('clicks', () => {
     expect(store.getState().lastCommand?.line).toBe(kept);
   });
 
-  it('in the request form go to the chosen member, each with its own output', () => {
+  it('in the request form go to the chosen member, each in its own terminal', () => {
     const { store, actions, sent } = testPlayground();
     actions.receive(update());
     actions.request({ method: 'put', key: 'a', value: 'b c' }, 'etcd-2');
@@ -176,19 +176,7 @@ describe('clicks', () => {
       "execute request-1 etcdctl --endpoints=127.0.0.1:2479 put a 'b c'",
       'execute request-2 etcdctl watch a --prefix -w json',
     ]);
-    actions.receive(
-      update({
-        terminal: [
-          { type: 'output', terminal: 'request-1', stderr: false, text: 'OK\n' },
-          { type: 'exit', terminal: 'request-1', code: 0 },
-        ],
-      }),
-    );
-    const [put, watch] = store.getState().requests;
-    expect(put?.output.busy).toBe(false);
-    expect(put === undefined ? '' : outputText(put.output)).toBe('OK');
-    expect(watch?.output.busy).toBe(true);
-    actions.stopRequest(2);
+    actions.stopRequest(store.getState().unsentRequests[1]?.id ?? 0);
     expect(sent.at(-1)).toBe('interrupt request-2');
   });
 

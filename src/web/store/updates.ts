@@ -1,6 +1,6 @@
 /** Applies updates from the simulation worker to the state. */
 
-import type { Notice, TerminalEvent, Update, RestoredWatch } from '#protocol/controller.ts';
+import type { Notice, TerminalEvent, Update } from '#protocol/controller.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { isCourseLesson } from '#protocol/course/outline.ts';
 import type { LessonView } from '#protocol/lesson.ts';
@@ -16,26 +16,16 @@ import {
   type FirstAnswers,
 } from '#web/store/saved/course-progress.ts';
 import { withChangedRun } from '#web/store/data-state.ts';
-import {
-  FEED_MAX,
-  isPosition,
-  type NoticeState,
-  type PlaygroundState,
-  type RequestState,
-} from '#web/store/state.ts';
+import { FEED_MAX, isPosition, type NoticeState, type PlaygroundState } from '#web/store/state.ts';
 import {
   currentBranch,
   recorded,
-  outputSoFar,
   type RecordedOutput,
 } from '#web/store/terminal/recorded-output.ts';
+import { stillUnsent } from '#web/store/requests/shown-requests.ts';
 import { keepUnchanged } from '#web/store/structural-share.ts';
 import { withTakeoverUpdate } from '#web/store/takeover-game.ts';
-import {
-  withOutput,
-  EMPTY_TERMINAL,
-  type TerminalState,
-} from '#web/store/terminal/terminal-history.ts';
+import { withOutput, type TerminalState } from '#web/store/terminal/terminal-history.ts';
 import { withScreen, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';
 
 /** Terminal that runs the commands of clicks. */
@@ -52,7 +42,6 @@ function withEvent(terminal: TerminalState, event: TerminalEvent): TerminalState
     case 'prompt':
       return { ...terminal, prompt: event.text };
     case 'needs-time':
-    case 'watch-restored':
       return terminal;
   }
 }
@@ -78,41 +67,7 @@ function withClickEvent(state: PlaygroundState, event: TerminalEvent): Playgroun
   };
 }
 
-/**
- * Lists a watch that is still running in a restored run, so that the user can stop it. If the panel
- * already knows the watch, it continues from the events that it had received by the displayed time.
- */
-function withRestoredWatch(
-  state: PlaygroundState,
-  terminal: string,
-  { key, prefix, members }: RestoredWatch,
-): PlaygroundState {
-  const known = state.requests.findLast(
-    (each) =>
-      each.terminal === terminal &&
-      each.input.method === 'watch' &&
-      each.input.key === key &&
-      each.input.prefix === prefix &&
-      outputSoFar(each, state).output?.busy === true,
-  );
-  const watch: RequestState = known ?? {
-    // The form counts up from 1, so these count down.
-    id: Math.min(0, ...state.requests.map(({ id }) => id)) - 1,
-    terminal,
-    input: { method: 'watch', key, prefix },
-    endpoint: members.length === 1 ? members[0] : undefined,
-    sent: { at: Math.floor(state.frame?.now ?? 0), members },
-    output: { ...EMPTY_TERMINAL, busy: true },
-    versions: [],
-  };
-  const output = outputSoFar(watch, state).output ?? watch.output;
-  // It goes last, because a terminal's output belongs to its latest request.
-  const others = state.requests.filter((each) => each !== known);
-  return { ...state, requests: [...others, recorded(watch, output, state)] };
-}
-
 function withTerminalEvent(state: PlaygroundState, event: TerminalEvent): PlaygroundState {
-  if (event.type === 'watch-restored') return withRestoredWatch(state, event.terminal, event.watch);
   // Any non-output event sets or clears `needsTime`. Terminal tabs show their own notice instead.
   const isSeen = state.terminals.tabs.some(({ name }) => name === event.terminal);
   const asked =
@@ -127,11 +82,7 @@ function withTerminalEvent(state: PlaygroundState, event: TerminalEvent): Playgr
   const data = withChangedRun(asked.data, event.terminal, (run) =>
     withRecordedEvent(run, event, state),
   );
-  if (data !== asked.data) return { ...asked, data };
-  const at = asked.requests.findLastIndex((request) => request.terminal === event.terminal);
-  const request = asked.requests[at];
-  if (request === undefined) return asked;
-  return { ...asked, requests: asked.requests.with(at, withRecordedEvent(request, event, state)) };
+  return data === asked.data ? asked : { ...asked, data };
 }
 
 /** Marks a terminal as idle. Programs end with their run, even if they send no exit event. */
@@ -351,7 +302,8 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
       fresh ? withEnded(state.terminals) : state.terminals,
       frame.members[0]?.name,
     ),
-    requests: fresh ? [] : state.requests,
+    unsentRequests: fresh ? [] : stillUnsent(state.unsentRequests, update),
+    dismissedWatches: fresh || isOtherBranch(state, update) ? [] : state.dismissedWatches,
     data: fresh ? { ...state.data, member: undefined, runs: [] } : state.data,
     endpoint: frame.members.some((member) => member.name === state.endpoint)
       ? state.endpoint

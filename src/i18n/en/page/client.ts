@@ -1,6 +1,6 @@
 /** Text of the Client panel. */
 
-import type { RequestStep } from '#protocol/explain/request-progress.ts';
+import type { RequestStep } from '#protocol/panel-request.ts';
 import { englishList } from '#i18n/en/cluster/facts.ts';
 
 function step(current: RequestStep, member: string): string {
@@ -67,6 +67,8 @@ export const englishClient = {
 
   responses: 'Responses',
   earlier: (count: number) => `${count} earlier`,
+  droppedResponses: 'Older responses are not kept. Rewind to see them.',
+  droppedEvents: 'Older events are not kept. Rewind to see them.',
   awaitsLeader: 'Waiting for a leader to be elected.',
   sending: 'Sending…',
   step,

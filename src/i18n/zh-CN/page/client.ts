@@ -1,6 +1,6 @@
 /** Chinese text of the Client panel. */
 
-import type { RequestStep } from '#protocol/explain/request-progress.ts';
+import type { RequestStep } from '#protocol/panel-request.ts';
 import type { englishClient } from '#i18n/en/page/client.ts';
 
 function step(current: RequestStep, member: string): string {
@@ -65,6 +65,8 @@ export const chineseClient: typeof englishClient = {
 
   responses: '响应',
   earlier: (count) => `之前 ${count} 条`,
+  droppedResponses: '更早的响应未保留，可回退查看。',
+  droppedEvents: '更早的事件未保留，可回退查看。',
   awaitsLeader: '等待选出领导者。',
   sending: '正在发送…',
   step,

@@ -9,8 +9,8 @@ import { LiveRun, type ResumedRunState } from '#runtime/run/live-run.ts';
 import { WorkerMemberHost } from '#runtime/workers/members.ts';
 import { CheckpointSpacing } from '#runtime/time-travel/checkpoint-spacing.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
-import { parseCheckpointView } from '#runtime/run/reopen.ts';
-import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
+import { parseCheckpointView } from '#runtime/run/checkpoint-view.ts';
+import type { StoredCheckpoint, StoredRun } from '#runtime/run/stored-run.ts';
 import { simTime } from '#base/brand.ts';
 import { equalBytes } from '#base/bytes.ts';
 import { encodePlain } from '#base/serializable.ts';
@@ -55,7 +55,6 @@ async function replicaAt(
           played: base.at,
           now: base.at,
           paused: true,
-          trace: [],
           ...parseCheckpointView(base.view),
         };
   const nothing = (): void => undefined;
@@ -76,6 +75,29 @@ async function replicaAt(
     const how = restoreInfo(run.sim, member.actor);
     if (how !== undefined) await host.restore(member, how);
   }
+  return run;
+}
+
+async function replayStep(run: LiveRun): Promise<void> {
+  const before = run.played;
+  await run.runNextStep();
+  run.terminals.take();
+  // The feed skips details once its backlog is too large, and no frame drains it during a replay.
+  if (Math.floor(before / FEED_MICROS) !== Math.floor(run.played / FEED_MICROS)) run.feed.take();
+}
+
+/**
+ * Replays a stored run from a checkpoint to the last step that the page showed.
+ * @throws DecodeError if the checkpoint is incompatible
+ */
+export async function replayStored(
+  environment: ReplayEnvironment,
+  { spec, present }: StoredRun,
+  base: StoredCheckpoint | undefined,
+): Promise<LiveRun> {
+  const run = await replicaAt(environment, spec, base);
+  while ((run.sim.nextStepAt() ?? Infinity) <= present.played) await replayStep(run);
+  run.playhead = present.now;
   return run;
 }
 
@@ -173,10 +195,7 @@ async function advanceReplica(
     next = run.sim.nextStepAt()
   ) {
     const before = run.played;
-    await run.runNextStep();
-    run.terminals.take();
-    // The feed skips details once its backlog is too large, and no frame drains it during a replay.
-    if (Math.floor(before / FEED_MICROS) !== Math.floor(run.played / FEED_MICROS)) run.feed.take();
+    await replayStep(run);
     const missed = past.marks.missed(before, run.played, () => run.sim.traceHash().hash);
     if (missed !== undefined)
       onDiffers?.(`replay to ${missed.at} µs: the trace differs from the original`);

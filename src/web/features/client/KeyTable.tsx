@@ -11,7 +11,7 @@ import {
   useMessages,
   useQueries,
 } from '#web/shared/hooks/playground-context.ts';
-import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
+import { isPutting } from '#web/store/requests/shown-requests.ts';
 
 const isOutdated = ({ type }: KeyCopy): boolean => type === 'stale' || type === 'missing';
 
@@ -80,9 +80,7 @@ export function KeyTable(): JSX.Element | undefined {
   const { showData } = useActions();
   const table = useKeyCopies();
   const hasData = useAppState(({ frame }) => frame?.members.some(({ revision }) => revision > 1));
-  const isPutting = useShownRequests().some(
-    ({ input, output }) => input.method === 'put' && output.busy,
-  );
+  const hasPendingPut = useAppState(isPutting);
   // A put to a leader in the minority would not commit, so no copy would become stale.
   const canLeaveBehind = useAppState(({ frame }) => {
     if (frame?.headline.type !== 'leader' || frame.partition.length < 2) return false;
@@ -99,7 +97,7 @@ export function KeyTable(): JSX.Element | undefined {
     const isAllDown = members.length > 0 && members.every(({ isDown }) => isDown);
     return (
       <p className="key-table quiet">
-        {client.copies[isAllDown ? 'allDown' : isPutting ? 'pending' : 'empty']}
+        {client.copies[isAllDown ? 'allDown' : hasPendingPut ? 'pending' : 'empty']}
       </p>
     );
   }

@@ -4,17 +4,15 @@ import type { JSX } from 'react';
 import { MemberSelect } from '#web/features/client/RequestForm.tsx';
 import { freshValue } from '#web/features/client/suggested-value.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
-import { ACTIVE_REQUESTS_MAX } from '#web/store/state.ts';
+import { useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
+import { useIsFull } from '#web/features/client/use-shown-requests.ts';
 
 const PUT = { method: 'put', key: 'x', value: '' } as const;
 
 export function QuickPut(): JSX.Element {
   const { client } = useMessages();
   const { store, actions } = usePage().playground;
-  const isFull = useAppState(
-    ({ requests }) => requests.filter(({ output }) => output.busy).length >= ACTIVE_REQUESTS_MAX,
-  );
+  const isFull = useIsFull();
   const put = (): void => {
     const state = store.getState();
     actions.request({ ...PUT, value: freshValue(state, PUT.key) }, state.endpoint);

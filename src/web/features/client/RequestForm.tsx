@@ -9,9 +9,10 @@ import { Select } from '#web/shared/components/Select.tsx';
 import { Segmented } from '#web/shared/components/Segmented.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
-import type { RequestInput } from '#web/store/command-lines.ts';
+import type { RequestInput } from '#protocol/panel-request.ts';
 import { requestTarget } from '#web/store/requests/request-target.ts';
-import { ACTIVE_REQUESTS_MAX, type RequestDraft } from '#web/store/state.ts';
+import { useIsFull } from '#web/features/client/use-shown-requests.ts';
+import type { RequestDraft } from '#web/store/state.ts';
 import {
   useActions,
   useAppState,
@@ -154,9 +155,7 @@ export function RequestForm(): JSX.Element {
   const draft = useAppState((state) => state.requestDraft);
   const endpoint = useAppState((state) => state.endpoint);
   const isReady = useAppState((state) => state.frame !== undefined);
-  const isFull = useAppState(
-    ({ requests }) => requests.filter(({ output }) => output.busy).length >= ACTIVE_REQUESTS_MAX,
-  );
+  const isFull = useIsFull();
   return (
     <>
       <form

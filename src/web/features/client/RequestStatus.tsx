@@ -1,14 +1,14 @@
 /** Describes a request in words: its progress while it runs, and then its result. */
 
 import { useMemo, type JSX } from 'react';
-import type { RequestState } from '#web/store/state.ts';
+import type { PanelRequest } from '#protocol/panel-request.ts';
+import { awaitsLeader } from '#web/store/requests/shown-requests.ts';
 import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { resultOf } from '#web/features/client/request-result.ts';
-import { useThrottledQuery } from '#web/features/client/use-throttled-query.ts';
 
 interface Props {
-  readonly request: RequestState;
+  readonly request: PanelRequest;
 }
 
 export function PausedNote(): JSX.Element | false {
@@ -19,17 +19,8 @@ export function PausedNote(): JSX.Element | false {
 
 export function Progress({ request }: Props): JSX.Element {
   const { client } = useMessages();
-  const { requestProgress } = useActions();
-  const progress = useThrottledQuery(
-    useMemo(
-      () => ({
-        versionOf: ({ frame }) => request.sent && frame,
-        ask: () => requestProgress(request),
-      }),
-      [request, requestProgress],
-    ),
-  );
-  if (request.sent === undefined) return <span>{client.awaitsLeader}</span>;
+  const { progress } = request;
+  if (awaitsLeader(request)) return <span>{client.awaitsLeader}</span>;
   return (
     <span>
       <JargonText text={progress ? client.step(progress.step, progress.member) : client.sending} />
@@ -40,7 +31,7 @@ export function Progress({ request }: Props): JSX.Element {
 export function Result({ request }: Props): JSX.Element {
   const { client } = useMessages();
   const result = useMemo(() => resultOf(request), [request]);
-  const { outcome, input } = request;
+  const { progress, input } = request;
   if (result.type === 'stopped') return <span className="quiet">{client.stopped}</span>;
   if (result.type === 'error')
     return (
@@ -53,7 +44,7 @@ export function Result({ request }: Props): JSX.Element {
         )}
       </>
     );
-  const outdated = outcome?.outdated;
+  const outdated = progress?.outdated;
   return (
     <>
       <strong>
@@ -62,10 +53,10 @@ export function Result({ request }: Props): JSX.Element {
         {result.type === 'deleted' && client.deleted(result.count)}
         {result.type === 'value' && (result.text ? <code>{result.text}</code> : client.emptyValue)}
       </strong>
-      {outcome !== undefined && (
+      {progress !== undefined && (
         <span className="quiet">
-          {input.method === 'get' && ` · ${client.from(outcome.member)}`}
-          <JargonText text={` · ${client.revision(outcome.revision)}`} />
+          {input.method === 'get' && ` · ${client.from(progress.member)}`}
+          <JargonText text={` · ${client.revision(progress.revision)}`} />
         </span>
       )}
       {result.type === 'keys' && <pre>{result.text}</pre>}

@@ -3,7 +3,8 @@
 import { useState, type JSX } from 'react';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
-import type { RequestState } from '#web/store/state.ts';
+import type { PanelRequest } from '#protocol/panel-request.ts';
+import { isRunning } from '#web/store/requests/shown-requests.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
@@ -15,10 +16,10 @@ import { useReveal } from '#web/features/client/use-reveal.ts';
 
 const LABEL_MAX = 40;
 
-function Response({ request }: { readonly request: RequestState }): JSX.Element {
+function Response({ request }: { readonly request: PanelRequest }): JSX.Element {
   const { client } = useMessages();
   const { stopRequest } = useActions();
-  const { input, output, id } = request;
+  const { input, id } = request;
   // A request in the past is only being replayed.
   const isReplayed = useAppState(({ frame }) => isPast(frame));
   const label = [input.method, input.key, ...(input.method === 'put' ? [input.value] : [])];
@@ -27,9 +28,9 @@ function Response({ request }: { readonly request: RequestState }): JSX.Element 
       <div>
         <code>{shortened(label.join(' '), LABEL_MAX)}</code>
         <span aria-hidden="true"> → </span>
-        {output.busy ? <Progress request={request} /> : <Result request={request} />}
+        {isRunning(request) ? <Progress request={request} /> : <Result request={request} />}
       </div>
-      {output.busy && !isReplayed && (
+      {isRunning(request) && !isReplayed && (
         <Button variant="link" size="inline" onClick={() => stopRequest(id)}>
           {client.stop}
         </Button>
@@ -44,14 +45,13 @@ export function Responses(): JSX.Element {
   const requests = useShownRequests()
     .filter(({ input }) => input.method !== 'watch')
     .toReversed();
-  const current = requests.filter(({ output }, at) => at === 0 || output.busy);
-  const isBusy = current.some(({ output }) => output.busy);
-  const finished = requests.find(({ output }) => !output.busy);
+  const hasDropped = useAppState(({ frame }) => frame?.requests?.hasDropped === true);
+  const current = requests.filter((each, at) => at === 0 || isRunning(each));
+  const isBusy = current.some(isRunning);
+  const finished = requests.find((each) => !isRunning(each));
   // On a phone, the first line is directly below the form, so only a long result needs scrolling.
   const sent = useMedia(NARROW) ? undefined : requests[0]?.id;
-  const list = useReveal<HTMLUListElement>(
-    [sent, finished?.id, finished?.outcome?.revision].join(),
-  );
+  const list = useReveal<HTMLUListElement>([sent, finished?.id].join());
   return (
     <>
       <Row align="baseline" className="client-responses client-item">
@@ -72,6 +72,9 @@ export function Responses(): JSX.Element {
           </Button>
         )}
       </Row>
+      {hasDropped && (showsAll || current.length === requests.length) && (
+        <p className="quiet">{client.droppedResponses}</p>
+      )}
       {isBusy && <PausedNote />}
     </>
   );

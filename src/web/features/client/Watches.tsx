@@ -1,25 +1,24 @@
 /** Active watches with their events, and watches that ended with an error. */
 
-import { useMemo, useState, type JSX } from 'react';
+import { useState, type JSX } from 'react';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
-import type { RequestState } from '#web/store/state.ts';
+import type { PanelRequest, WatchEvent } from '#protocol/panel-request.ts';
+import { awaitsLeader, isRunning } from '#web/store/requests/shown-requests.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { resultOf, shortened } from '#web/features/client/request-result.ts';
-import { latestEvents, type WatchEvent } from '#web/features/client/watch-events.ts';
 import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
 import { useReveal } from '#web/features/client/use-reveal.ts';
 
-const EVENTS_MAX = 10;
 const KEY_MAX = 40;
 
 interface Props {
-  readonly watch: RequestState;
+  readonly watch: PanelRequest;
 }
 
-const isPrefix = ({ input }: RequestState): boolean => input.method === 'watch' && input.prefix;
+const isPrefix = ({ input }: PanelRequest): boolean => input.method === 'watch' && input.prefix;
 
 function EventText({ watch, event }: Props & { readonly event: WatchEvent }): JSX.Element {
   const { client } = useMessages();
@@ -33,21 +32,21 @@ function EventText({ watch, event }: Props & { readonly event: WatchEvent }): JS
 }
 
 /** Explains why an active watch receives no events. */
-function WatchNotes({ watch, hasEvents }: Props & { readonly hasEvents: boolean }): JSX.Element {
+function WatchNotes({ watch }: Props): JSX.Element {
   const { client } = useMessages();
-  const { output, sent } = watch;
+  const { members, events, hasDroppedEvents, stderr } = watch;
   const isOffline = useAppState(
     ({ frame }) =>
-      !frame?.members.some(({ name, life }) => life === 'up' && sent?.members.includes(name)),
+      !frame?.members.some(({ name, life }) => life === 'up' && members.includes(name)),
   );
-  if (sent === undefined) return <p>{client.awaitsLeader}</p>;
-  // The terminal reports on stderr when it stops passing on a command's output.
-  const last = output.blocks.at(-1)?.lines.at(-1);
+  if (awaitsLeader(watch)) return <p>{client.awaitsLeader}</p>;
   return (
     <>
       {isOffline && <p className="client-warning">{client.watchOffline}</p>}
-      {last?.kind === 'error' && <p className="client-warning">{last.text}</p>}
-      {!hasEvents && !isOffline && <p className="quiet">{client.noEvents}</p>}
+      {stderr !== '' && <p className="client-warning">{stderr}</p>}
+      {events.length === 0 && !hasDroppedEvents && !isOffline && (
+        <p className="quiet">{client.noEvents}</p>
+      )}
     </>
   );
 }
@@ -55,22 +54,21 @@ function WatchNotes({ watch, hasEvents }: Props & { readonly hasEvents: boolean 
 function Watch({ watch }: Props): JSX.Element {
   const { client } = useMessages();
   const { request, stopRequest } = useActions();
-  const { id, input, endpoint, output } = watch;
-  const result = output.busy ? undefined : resultOf(watch);
+  const { id, input, members } = watch;
+  const endpoint = members.length === 1 ? members[0] : undefined;
+  const isOpen = isRunning(watch);
+  const result = isOpen ? undefined : resultOf(watch);
   const [showsAll, setShowsAll] = useState(false);
-  const [latest, ...earlier] = useMemo(
-    () => (output.busy ? latestEvents(output, EVENTS_MAX) : []),
-    [output],
-  );
+  const [latest, ...earlier] = isOpen ? watch.events : [];
   const restart = (): void => {
     stopRequest(id);
     request(input, endpoint);
   };
   return (
-    <li className={output.busy ? undefined : 'watch-ended'}>
+    <li className={isOpen ? undefined : 'watch-ended'}>
       <Row align="baseline" className="client-item">
         <div title={result?.type === 'error' ? result.text : undefined}>
-          <strong>{output.busy ? client.watching : client.watchEnded}</strong>{' '}
+          <strong>{isOpen ? client.watching : client.watchEnded}</strong>{' '}
           <code>
             {shortened(input.key, KEY_MAX)}
             {isPrefix(watch) && '*'}
@@ -81,7 +79,7 @@ function Watch({ watch }: Props): JSX.Element {
               · {result.advice === 'no-leader' ? client.watchNoLeader : result.text}
             </span>
           )}
-          {output.busy && endpoint !== undefined && <span className="quiet"> · {endpoint}</span>}
+          {isOpen && endpoint !== undefined && <span className="quiet"> · {endpoint}</span>}
           {latest !== undefined && (
             <>
               <span aria-hidden="true"> →</span>{' '}
@@ -102,16 +100,16 @@ function Watch({ watch }: Props): JSX.Element {
             {client.earlier(earlier.length)}
           </Button>
         )}
-        {!output.busy && (
+        {!isOpen && (
           <Button variant="link" size="inline" onClick={restart}>
             {client.watchAgain}
           </Button>
         )}
         <Button variant="link" size="inline" onClick={() => stopRequest(id)}>
-          {output.busy ? client.stop : client.dismiss}
+          {isOpen ? client.stop : client.dismiss}
         </Button>
       </Row>
-      {output.busy && <WatchNotes watch={watch} hasEvents={latest !== undefined} />}
+      {isOpen && <WatchNotes watch={watch} />}
       {showsAll && earlier.length > 0 && (
         <ol aria-label={client.watchEvents}>
           {earlier.map((event, at) => (
@@ -121,6 +119,9 @@ function Watch({ watch }: Props): JSX.Element {
           ))}
         </ol>
       )}
+      {isOpen && watch.hasDroppedEvents && (showsAll || earlier.length === 0) && (
+        <p className="quiet">{client.droppedEvents}</p>
+      )}
       {result?.type === 'error' && result.advice === 'auth' && <p>{client.advice.auth}</p>}
     </li>
   );
@@ -129,12 +130,15 @@ function Watch({ watch }: Props): JSX.Element {
 export function Watches(): JSX.Element | false {
   const { client } = useMessages();
   const requests = useShownRequests();
+  const dismissed = useAppState((state) => state.dismissedWatches);
   const watches = requests.filter(
     (each) =>
-      each.input.method === 'watch' && (each.output.busy || resultOf(each).type === 'error'),
+      each.input.method === 'watch' &&
+      !dismissed.includes(each.id) &&
+      (isRunning(each) || resultOf(each).type === 'error'),
   );
   const write = requests.findLast(
-    ({ input, output }) => (input.method === 'put' || input.method === 'del') && !output.busy,
+    (each) => ['put', 'del'].includes(each.input.method) && !isRunning(each),
   );
   // On a phone, a write's response can push the event that it causes off the screen.
   const cause = useMedia(NARROW) ? write?.id : undefined;

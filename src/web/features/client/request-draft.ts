@@ -1,6 +1,7 @@
 /** Derives the request, its command and any warning from the form's contents. */
 
-import { requestLine, type RequestInput } from '#web/store/command-lines.ts';
+import type { RequestInput } from '#protocol/panel-request.ts';
+import { requestLine } from '#web/store/command-lines.ts';
 import { isCutOff, requestTarget } from '#web/store/requests/request-target.ts';
 import type { PlaygroundState, RequestDraft } from '#web/store/state.ts';
 

@@ -1,10 +1,9 @@
 /** Interprets the output of a finished etcdctl command. */
 
 import type { LocaleMessages } from '#i18n/en/page.ts';
-import type { RequestState } from '#web/store/state.ts';
-import { linesOf, type TerminalLineKind } from '#web/store/terminal/terminal-history.ts';
+import { STOPPED_CODE, type PanelRequest } from '#protocol/panel-request.ts';
+import { EMPTY_TERMINAL, linesOf, withOutput } from '#web/store/terminal/terminal-history.ts';
 
-const INTERRUPTED = 130;
 /** Limits on the text that is shown. The terminal and the Data tab show more. */
 const LINES_MAX = 12;
 const CHARACTERS_MAX = 300;
@@ -27,11 +26,11 @@ const REJECTIONS: readonly (readonly [RegExp, Advice])[] = [
 /** Errors after which the client cannot know whether the request took effect. */
 const NO_RESPONSE = /deadline exceeded|timed out|leader changed|Unavailable|closing|EOF|stopped/;
 
-function adviceFor(error: string, { input, outcome }: RequestState): Advice | undefined {
+function adviceFor(error: string, { input, progress }: PanelRequest): Advice | undefined {
   const rejection = REJECTIONS.find(([pattern]) => pattern.test(error));
   if (rejection !== undefined) return rejection[1];
   if (!NO_RESPONSE.test(error)) return undefined;
-  const step = outcome?.step.type;
+  const step = progress?.step.type;
   if (step === 'unreachable') return 'unreachable';
   if (input.method === 'put' || input.method === 'del') return 'write-unknown';
   return step === 'confirming' || step === 'no-leader' ? 'read-timeout' : 'no-response';
@@ -42,19 +41,18 @@ export function shortened(text: string, max = CHARACTERS_MAX): string {
   return start === text ? text : `${start}…`;
 }
 
-export function resultOf(request: RequestState): RequestResult {
-  const { input, output } = request;
-  const printed = (kind: TerminalLineKind): readonly string[] =>
-    linesOf(output).flatMap((line) => (line.kind === kind ? [line.text] : []));
-  if (output.code === INTERRUPTED) return { type: 'stopped' };
-  if (output.code !== 0) {
-    // The client's JSON log lines repeat the error.
-    const text = printed('error')
-      .filter((line) => !line.startsWith('{'))
-      .join('\n');
+/** Returns the lines that a terminal would show. */
+const printed = (output: string): readonly string[] =>
+  output === '' ? [] : linesOf(withOutput(EMPTY_TERMINAL, output, false)).map(({ text }) => text);
+
+export function resultOf(request: PanelRequest): RequestResult {
+  const { input, code, stdout, stderr } = request;
+  if (code === STOPPED_CODE) return { type: 'stopped' };
+  if (code !== 0) {
+    const text = printed(stderr).join('\n');
     return { type: 'error', text: shortened(text), advice: adviceFor(text, request) };
   }
-  const lines = printed('output');
+  const lines = printed(stdout);
   if (input.method === 'del') return { type: 'deleted', count: Number(lines[0]) };
   if (input.method !== 'get') return { type: 'ok' };
   if (lines.length === 0) return { type: 'no-key' };

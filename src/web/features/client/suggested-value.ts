@@ -1,7 +1,8 @@
 /** Suggests values for puts. A repeated value would hide which copies are stale. */
 
-import type { RequestInput } from '#web/store/command-lines.ts';
+import type { RequestInput } from '#protocol/panel-request.ts';
 import type { Playground } from '#web/store/playground.ts';
+import { shownRequests } from '#web/store/requests/shown-requests.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 
 /** Numbers would look like terms and indexes. */
@@ -9,16 +10,14 @@ const FRUITS = ['fig', 'pear', 'kiwi', 'mango', 'melon', 'plum', 'lime', 'apple'
 
 /**
  * Returns a value that the key has not had, trying `preferred` first. It checks the logs too,
- * because a reload forgets the requests.
+ * because only the latest requests are kept.
  */
-export function freshValue(
-  { frame, requests }: PlaygroundState,
-  key: string,
-  preferred?: string,
-): string {
+export function freshValue(state: PlaygroundState, key: string, preferred?: string): string {
   const writes = new Set([
-    ...requests.map(({ input }) => (input.method === 'put' ? `${input.key}=${input.value}` : '')),
-    ...(frame?.members ?? []).flatMap(({ log }) => log.cells.map(({ label }) => label)),
+    ...shownRequests(state).map(({ input }) =>
+      input.method === 'put' ? `${input.key}=${input.value}` : '',
+    ),
+    ...(state.frame?.members ?? []).flatMap(({ log }) => log.cells.map(({ label }) => label)),
   ]);
   const isFresh = (value: string): boolean => !writes.has(`${key}=${value}`);
   if (preferred !== undefined && isFresh(preferred)) return preferred;

@@ -96,9 +96,7 @@ export function useClusterViewScene(
     const present = drawnClients(
       { members, clients: shown.length === 0 ? [USER] : shown },
       messages,
-    ).map((each) =>
-      each.name === USER.name && each.state === 'idle' ? { ...each, ...outcome } : each,
-    );
+    ).map((each) => (each.name === USER.name ? { ...each, ...outcome } : each));
     const statuses = Object.fromEntries(
       (choosing ?? []).map((name) => [name, messages.stage.sideB]),
     );

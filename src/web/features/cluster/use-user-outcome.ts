@@ -2,8 +2,9 @@
 
 import { useMemo, useState } from 'react';
 import type { LocaleMessages } from '#i18n/en/page.ts';
+import type { PanelRequest } from '#protocol/panel-request.ts';
 import { resultOf, type RequestResult } from '#web/features/client/request-result.ts';
-import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
+import { isRunning, shownRequests } from '#web/store/requests/shown-requests.ts';
 import { isEndpoint, type DrawnClient } from '#web/features/cluster/drawing/cluster-data.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
@@ -77,33 +78,48 @@ function useTypedOutcome(network: string, after: number | undefined): Outcome | 
   }, [sent, after, line, network, result, isFailed]);
 }
 
+const latestRequest = (state: PlaygroundState): PanelRequest | undefined =>
+  shownRequests(state).findLast(({ input }) => input.method !== 'watch');
+
 /**
  * Returns the latest finished request while the network is as it was then. Inside a later
  * partition, an earlier OK would look like a write that a minority has committed.
  */
+function currentResponse(state: PlaygroundState): PanelRequest | undefined {
+  const [latest, { frame }] = [latestRequest(state), state];
+  if (latest === undefined || isRunning(latest) || latest.id < (frame?.requests?.activeId ?? 0))
+    return undefined;
+  return JSON.stringify(latest.partition) === JSON.stringify(frame?.partition) ? latest : undefined;
+}
+
+/** Returns whether the figure has something more urgent to show than an open watch. */
+const isUserBusy = ({ frame }: PlaygroundState): boolean =>
+  frame?.clients.some(
+    ({ name, frozen, activity }) =>
+      name === 'you' && (frozen || activity?.startsWith('watch') === false),
+  ) === true;
+
+/** Returns the outcome to show in place of the user's activity, if any. */
 export function useUserOutcome(): Outcome | undefined {
   const messages = useMessages();
   const network = useAppState(({ frame, branches }) =>
     JSON.stringify([frame?.run.generation, currentBranch(branches), frame?.partition]),
   );
-  const latest = useShownRequests().findLast(({ input }) => input.method !== 'watch');
-  const finished = latest?.output.busy === false ? latest : undefined;
-  const [seen, setSeen] = useState({
-    id: finished?.id ?? -1,
-    network: finished ? undefined : network,
-  });
-  if (finished !== undefined && finished.id > seen.id) setSeen({ id: finished.id, network });
-  const shown = finished?.id === seen.id && network === seen.network ? finished : undefined;
-  const typed = useTypedOutcome(network, latest?.id);
+  const shown = useAppState(currentResponse);
+  const isBusy = useAppState(isUserBusy);
+  const latestId = useAppState((state) => latestRequest(state)?.id);
+  const typed = useTypedOutcome(network, latestId);
   return useMemo(() => {
-    if (typed !== undefined || shown === undefined) return typed;
-    const { input, outcome } = shown;
+    if (isBusy) return undefined;
+    if (typed !== undefined) return typed.result === undefined ? undefined : typed;
+    if (shown === undefined) return undefined;
+    const { input, progress } = shown;
     const result = resultOf(shown);
     return {
       state: result.type === 'error' ? 'failed' : 'idle',
       request: `${input.method} ${input.key}${input.method === 'put' ? ` ${input.value}` : ''}`,
       result: gistOf(result, messages),
-      member: outcome?.member,
+      member: progress?.member,
     };
-  }, [typed, shown, messages]);
+  }, [isBusy, typed, shown, messages]);
 }

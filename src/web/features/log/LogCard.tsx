@@ -92,7 +92,8 @@ export function LogCard(): JSX.Element {
   );
   const height = useAppState((state) => state.preferences.sizes.log);
   const canCompare = useAppState(({ frame }) => canCompareLogs(frame?.safety ?? []));
-  const status = logStatus(members, messages, canCompare);
+  const removed = useAppState(({ frame }) => frame?.membership?.removed);
+  const status = logStatus(members, messages, canCompare, removed);
   return (
     <Card
       as="section"

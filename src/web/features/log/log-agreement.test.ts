@@ -57,6 +57,14 @@ describe('logStatus', () => {
     expect(logStatus(logs('12', ''), english)).toBe('etcd-2 is behind');
   });
 
+  it('leaves out a removed member, with or without a leader', () => {
+    const [removed] = logs('1', '1', '1').slice(2);
+    for (const members of [logs('*122', '122'), logs('122', '122')])
+      expect(logStatus(members.concat(removed ?? []), english, true, ['etcd-3'])).toBe(
+        'Both logs match',
+      );
+  });
+
   it('does not say that logs match after a violation', () => {
     expect(logStatus(logs('12', '12'), english, false)).toBeUndefined();
   });

@@ -52,12 +52,15 @@ function compareLogs(members: readonly MemberView[]): LogDifferences | undefined
 /**
  * Summarizes whether the logs match. Returns undefined if that is unknown.
  * @param canCompare the result of {@link canCompareLogs}
+ * @param removed former members, which are no longer meant to keep up
  */
 export function logStatus(
-  members: readonly MemberView[],
+  all: readonly MemberView[],
   { log }: LocaleMessages,
   canCompare = true,
+  removed: readonly string[] = [],
 ): string | undefined {
+  const members = all.filter(({ name }) => !removed.includes(name));
   const conflict = min(conflictingIndexes(members));
   if (!canCompare) return conflict === undefined ? undefined : log.conflictAt(conflict);
   const found = compareLogs(members);

@@ -34,7 +34,12 @@ export function clusterActions(tools: ActionContext) {
   const names = (): readonly string[] =>
     store.getState().frame?.members.map((member) => member.name) ?? [];
   const newRun = (input: NewClusterInput): void => {
-    store.setState({ dialog: undefined, selected: undefined, choosing: undefined, requests: [] });
+    store.setState({
+      dialog: undefined,
+      selected: undefined,
+      choosing: undefined,
+      unsentRequests: [],
+    });
     click(newClusterLine(input));
   };
   return {

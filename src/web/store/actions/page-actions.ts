@@ -127,6 +127,10 @@ export function pageActions(tools: ActionContext) {
     if (reason === undefined) store.setState({ ...SHOW_RUN, unopened: undefined });
     else refuse(name, reason);
   };
+  const share = (playing: boolean) => {
+    const state = store.getState();
+    return env.controller.share(viewOf(state, playing), state.frame?.now === state.frame?.head);
+  };
   return {
     /**
      * Starts a cluster with keys copied from a real one.
@@ -170,9 +174,7 @@ export function pageActions(tools: ActionContext) {
      * from its commands alone.
      */
     sharedRun: async (playing: boolean) => {
-      const { fragment, fragmentLength, file } = await env.controller.share(
-        viewOf(store.getState(), playing),
-      );
+      const { fragment, fragmentLength, file } = await share(playing);
       return {
         address: fragment === undefined ? undefined : env.addressWith(fragment),
         length: fragmentLength,
@@ -182,7 +184,7 @@ export function pageActions(tools: ActionContext) {
     /** Opens the current view as a full page in a new tab. */
     openWhole: () => {
       const { frame } = store.getState();
-      const shared = env.controller.share(viewOf(store.getState(), frame?.playing ?? false));
+      const shared = share(frame?.playing ?? false);
       env.openTab(shared.then(({ fragment = '' }) => env.addressWith(fragment)));
     },
     /**
@@ -234,7 +236,7 @@ export function pageActions(tools: ActionContext) {
         course: NO_PROGRESS,
         dialog: undefined,
         notices: [],
-        requests: [],
+        unsentRequests: [],
         terminals: INITIAL_TABS,
       });
       // After the change of state, which is itself stored.

@@ -2,7 +2,7 @@
 
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import { isVoter, shownLeaderOf } from '#protocol/member-roles.ts';
-import type { RequestInput } from '#web/store/command-lines.ts';
+import type { RequestInput } from '#protocol/panel-request.ts';
 
 /** Number of endpoints that a watch can fail over between. More would only lengthen the command. */
 const WATCH_ENDPOINTS = 3;

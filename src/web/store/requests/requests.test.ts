@@ -1,7 +1,6 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import { previewOf } from '#web/features/client/request-draft.ts';
-import { ACTIVE_REQUESTS_MAX, REQUESTS_MAX } from '#web/store/state.ts';
 import { frame, member, testPlayground, update } from '#web/store/testing/test-playground.ts';
 
 const PUT = { method: 'put', key: 'a', value: '1' } as const;
@@ -79,7 +78,7 @@ describe('a request without a chosen member', () => {
     const { actions, executed } = opened(leaderless(true));
     actions.request(PUT, undefined);
     actions.receive(update({ frame: { ...ELECTED, isRewound: true } }));
-    actions.stopRequest(1);
+    actions.stopRequest(-1);
     actions.receive(update({ frame: ELECTED }));
     expect(executed()).toEqual([]);
   });
@@ -91,38 +90,19 @@ describe('a request without a chosen member', () => {
   });
 });
 
-it('keeps a watch and its terminal however many requests follow', () => {
-  const { store, actions, executed } = opened();
+it('shows why the simulator refused a request, until the next one', () => {
+  const { store, actions } = opened();
+  actions.request(PUT, undefined);
+  const terminal = 'request-1';
+  actions.receive(
+    update({
+      terminal: [
+        { type: 'output', terminal, stderr: true, text: 'too long' },
+        { type: 'exit', terminal, code: 1 },
+      ],
+    }),
+  );
+  expect(store.getState().unsentRequests).toMatchObject([{ code: 1, stderr: 'too long' }]);
   actions.request(WATCH, undefined);
-  for (let i = 0; i < 3 * ACTIVE_REQUESTS_MAX; i++) {
-    actions.request(PUT, undefined);
-    const terminal = store.getState().requests.at(-1)?.terminal ?? '';
-    actions.receive(update({ terminal: [{ type: 'exit', terminal, code: 0 }] }));
-  }
-  const { requests } = store.getState();
-  expect(requests[0]).toMatchObject({ input: WATCH, output: { busy: true } });
-  expect(requests).toHaveLength(REQUESTS_MAX + 2);
-  expect(executed().filter((call) => call.includes(' request-1 '))).toHaveLength(1);
-});
-
-it('saves the outcome of a request when it finishes', async () => {
-  const { store, actions, controller } = opened(frame({ now: 1000.5 }));
-  const outcome = { member: 'etcd-1', step: { type: 'responding' }, revision: 7 } as const;
-  controller.requestProgress = async ({ since }) => (since <= 1000 ? outcome : undefined);
-  actions.request(PUT, undefined);
-  actions.receive(update({ terminal: [{ type: 'exit', terminal: 'request-1', code: 0 }] }));
-  await vi.waitFor(() => expect(store.getState().requests[0]?.outcome).toEqual(outcome));
-});
-
-it('lists a restored watch, keeps its terminal free of new requests, and stops it', () => {
-  const { actions, store, sent, executed } = opened();
-  const watch = { key: 'a', prefix: false, members: ['etcd-2'] };
-  actions.receive(update({ terminal: [{ type: 'watch-restored', terminal: 'request-1', watch }] }));
-  actions.request(PUT, undefined);
-  expect(executed()).toEqual(['execute request-2 etcdctl put a 1']);
-  const [restored, put] = store.getState().requests;
-  expect(restored).toMatchObject({ input: WATCH, endpoint: 'etcd-2', output: { busy: true } });
-  expect(restored?.id).not.toBe(put?.id);
-  actions.stopRequest(restored?.id ?? 0);
-  expect(sent.at(-1)).toBe('interrupt request-1');
+  expect(store.getState().unsentRequests).toMatchObject([{ input: WATCH }]);
 });

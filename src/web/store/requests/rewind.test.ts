@@ -5,8 +5,8 @@ import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { createController } from '#runtime/controller.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { lastShownRun } from '#web/store/data-state.ts';
-import { shownOutput } from '#web/store/terminal/recorded-output.ts';
-import { outputText } from '#web/store/terminal/terminal-history.ts';
+import { shownRequests } from '#web/store/requests/shown-requests.ts';
+import { ACTIVE_REQUESTS_MAX } from '#web/store/state.ts';
 import { testPlayground } from '#web/store/testing/test-playground.ts';
 
 const SECOND = 1_000_000;
@@ -42,13 +42,9 @@ async function opened() {
     },
     /** Lists the requests that the Client panel shows, with the number of a watch's events. */
     shown: (): readonly string[] =>
-      store.getState().requests.flatMap((request) => {
-        const output = shownOutput(request, store.getState());
-        if (output === undefined) return [];
-        const { input } = request;
-        const events = outputText(output).split('mod_revision').length - 1;
-        const name = input.method === 'put' ? input.value : `watch(${events})`;
-        return `${name} ${output.busy ? 'running' : `exit ${output.code}`}`;
+      shownRequests(store.getState()).map(({ input, events, code }) => {
+        const name = input.method === 'put' ? input.value : `watch(${events.length})`;
+        return `${name} ${code === undefined ? 'running' : `exit ${code}`}`;
       }),
   };
 }
@@ -64,7 +60,9 @@ it('shows the requests and watch events of the viewed time', async () => {
   expect(shown()).toEqual([]);
   await controller.seek(afterBlue - 0.1 * SECOND);
   expect(shown()).toEqual(['watch(1) running', 'blue exit 0']);
-  await controller.seek((store.getState().requests[2]?.sent?.at ?? 0) + 1000);
+  await controller.seek(
+    (store.getState().timeline.findLast((item) => item.type === 'mark')?.at ?? 0) + 1000,
+  );
   expect(shown()).toEqual(['watch(1) running', 'blue exit 0', 'red running']);
   await controller.seek(end);
   expect(shown()).toEqual(['watch(2) running', 'blue exit 0', 'red exit 0']);
@@ -106,11 +104,51 @@ it('lists a replayed watch once, and can stop it', async () => {
   await pass(0.1 * SECOND);
   expect(shown()).toEqual([]);
   await pass(end - start);
-  expect(shown()).toEqual(['blue exit 0', 'watch(1) running']);
+  expect(shown()).toEqual(['watch(1) running', 'blue exit 0']);
   actions.stopRequest(1);
   await pass();
-  expect(shown()).toEqual(['blue exit 0', 'watch(1) exit 130']);
+  expect(shown()).toEqual(['blue exit 0']);
   expect(store.getState().frame?.clients.flatMap(({ activity }) => activity ?? [])).toEqual([]);
+});
+
+it('keeps a watch however many requests follow, and notes that history was dropped', async () => {
+  const { actions, store, pass, put } = await opened();
+  actions.request(WATCH, undefined);
+  await pass();
+  expect(store.getState().frame?.clients[0]?.activity).toBe('watch color');
+  for (let i = 0; i < ACTIVE_REQUESTS_MAX; i++) await put(`-${i}`);
+  actions.request({ ...WATCH, method: 'del' }, undefined);
+  await pass();
+  const [watch, ...responses] = shownRequests(store.getState());
+  expect(watch?.events.slice(0, 2)).toEqual([
+    { type: 'DELETE', key: 'color', value: '', revision: 14 },
+    { type: 'PUT', key: 'color', value: '-11', revision: 13 },
+  ]);
+  expect([watch?.events.length, watch?.hasDroppedEvents]).toEqual([10, true]);
+  expect([responses.length, store.getState().frame?.requests?.hasDropped]).toEqual([9, true]);
+  expect(responses.at(-2)).toMatchObject({ input: { value: '-11' }, progress: { revision: 13 } });
+});
+
+it('stops one pending put, and reports the timeout of another without log lines', async () => {
+  const { actions, store, pass } = await opened();
+  actions.say('play kill etcd-1');
+  for (const value of ['blue', 'red'])
+    actions.request({ method: 'put', key: 'a', value }, 'etcd-1');
+  await pass();
+  actions.stopRequest(1);
+  await pass(5 * SECOND);
+  expect(shownRequests(store.getState())).toMatchObject([
+    { code: 130 },
+    { stderr: 'Error: context deadline exceeded\n', progress: { step: { type: 'unreachable' } } },
+  ]);
+});
+
+it('shares the present even if the frame on the page is older', async () => {
+  const { actions, store, pass } = await opened();
+  const { frame } = store.getState();
+  await pass();
+  store.setState({ frame });
+  expect((await actions.sharedRun(false)).address).toMatch(/&head=(\d+)\.\w+&view\.at=\1&/);
 });
 
 it('hides the response to a command that was undone', FULL_RUN_ONLY, async () => {

@@ -44,7 +44,7 @@ export function recorded<T extends RecordedOutput>(
 }
 
 /** Returns a command's latest output up to the displayed time, and whether any follows. */
-export function outputSoFar(
+function outputSoFar(
   { versions }: RecordedOutput,
   { frame, branches }: TimelineState,
 ): { readonly output: TerminalState | undefined; readonly hasMore: boolean } {

@@ -4,6 +4,7 @@ import { useCallback, useRef, type ComponentProps, type JSX, type RefCallback } 
 import { shownLeaderOf } from '#protocol/member-roles.ts';
 import { freshValue, sendAndSuggest } from '#web/features/client/suggested-value.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
+import { isPutting } from '#web/store/requests/shown-requests.ts';
 import { Button, buttonClass } from '#web/shared/components/Button.tsx';
 import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import { suggestionFor, type Suggestion } from '#web/store/milestones.ts';
@@ -59,8 +60,9 @@ function useHandedFocus(): RefCallback<HTMLElement> {
 export function SuggestedAction(): JSX.Element | undefined {
   const { suggestions } = useMessages().navigation;
   const { playground } = usePage();
-  const suggestion = useAppState(({ frame, preferences, course, requests }) => {
-    const isWaiting = requests.some(({ input, output }) => input.method === 'put' && output.busy);
+  const suggestion = useAppState((state) => {
+    const { frame, preferences, course } = state;
+    const isWaiting = isPutting(state);
     // Dismissing the introduction also ends the suggestions.
     return frame === undefined || course.declined || isWaiting
       ? undefined

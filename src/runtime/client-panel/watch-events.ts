@@ -1,18 +1,11 @@
 /** Reads events from the output of `etcdctl watch -w json`. */
 
 import { showLine } from '#protocol/data/byte-text.ts';
-import type { TerminalState } from '#web/store/terminal/terminal-history.ts';
+import type { WatchEvent } from '#protocol/panel-request.ts';
 
 const TEXT_MAX = 60;
 /** `mvccpb.Event.EventType.DELETE`. The type of a put is 0, which the JSON output omits. */
 const DELETE = 1;
-
-export interface WatchEvent {
-  readonly type: 'PUT' | 'DELETE';
-  readonly key: string;
-  readonly value: string;
-  readonly revision: number;
-}
 
 interface PrintedResponse {
   readonly Events: readonly {
@@ -38,19 +31,17 @@ function eventsIn(line: string, limit: number): readonly WatchEvent[] {
       revision: kv.mod_revision,
     }));
   } catch {
-    // The line is still incomplete, or reports a cancellation instead of events.
+    // The line reports a cancellation instead of events.
     return [];
   }
 }
 
-/** Returns up to `limit` events, newest first. Older output is not parsed. */
-export function latestEvents(output: TerminalState, limit: number): readonly WatchEvent[] {
-  return output.blocks
-    .slice(-2)
-    .flatMap(({ lines }) => lines)
-    .filter(({ kind }) => kind === 'output')
-    .slice(-limit - 1)
-    .flatMap(({ text }) => eventsIn(text, limit))
+/** Returns up to `limit` events from whole lines, newest first. */
+export function latestEvents(output: string, limit: number): readonly WatchEvent[] {
+  return output
+    .trimEnd()
+    .split('\n')
+    .flatMap((line) => eventsIn(line, limit))
     .slice(-limit)
     .toReversed();
 }

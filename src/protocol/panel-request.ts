@@ -1,0 +1,91 @@
+/** The Client panel's requests, as the run knows them. Checkpoints store these fields. */
+
+/** Starts the names of the panel's terminals, which is how a run recognizes its requests. */
+export const REQUEST_TERMINAL = 'request-';
+/** The exit code of a request that the user stopped. */
+export const STOPPED_CODE = 130;
+
+/**
+ * Input from the request form. `prefix` makes get, delete and watch apply to all keys that start
+ * with `key`.
+ */
+export type RequestInput =
+  | { readonly method: 'put'; readonly key: string; readonly value: string }
+  | { readonly method: 'del' | 'watch'; readonly key: string; readonly prefix: boolean }
+  | {
+      readonly method: 'get';
+      readonly key: string;
+      readonly prefix: boolean;
+      readonly serializable?: boolean;
+    };
+
+export interface WatchEvent {
+  readonly type: 'PUT' | 'DELETE';
+  readonly key: string;
+  readonly value: string;
+  readonly revision: number;
+}
+
+export interface PanelRequest {
+  /** Increases along a branch. */
+  readonly id: number;
+  readonly terminal: string;
+  /** A long value is cut off, as is long output. */
+  readonly input: RequestInput;
+  /** The members at its endpoints. */
+  readonly members: readonly string[];
+  readonly stdout: string;
+  readonly stderr: string;
+  /** etcdctl's exit code. Omitted while it runs. */
+  readonly code?: number;
+  /** How far it has come. Unknown for a watch, and for a slow request under heavy traffic. */
+  readonly progress?: RequestProgress | undefined;
+  /** The sides of the partition when it ended. */
+  readonly partition?: readonly (readonly string[])[];
+  /** A watch's latest events, newest first. */
+  readonly events: readonly WatchEvent[];
+  /** Whether the watch may have had earlier events. */
+  readonly hasDroppedEvents: boolean;
+}
+
+export interface PanelRequests {
+  /** Oldest first. */
+  readonly list: readonly PanelRequest[];
+  /** Whether there were earlier responses. */
+  readonly hasDropped: boolean;
+  /** The ID of the user's newest running command, typed or not, or 0 if there is none. */
+  readonly activeId: number;
+}
+
+/** The furthest step that a request has reached. */
+export type RequestStep =
+  | {
+      readonly type:
+        | 'sent'
+        | 'unreachable'
+        | 'received'
+        | 'no-leader'
+        | 'confirming'
+        | 'confirmed'
+        | 'committed'
+        | 'responding';
+    }
+  | { readonly type: 'forwarded' | 'forward-lost'; readonly leader: string }
+  | { readonly type: 'replicating'; readonly written: number; readonly quorum: number };
+
+export interface RequestProgress {
+  /** The member that the request was sent to. */
+  readonly member: string;
+  readonly step: RequestStep;
+  /** Revision in the response, or 0 if there is none. */
+  readonly revision: number;
+  /** Set if a serializable read may have missed a write. */
+  readonly outdated?: OutdatedRead | undefined;
+}
+
+export interface OutdatedRead {
+  /** The cluster's latest revision when the read was served. */
+  readonly latest: number;
+  /** Whether the result differs at that revision. False if the two could not be compared. */
+  readonly isCertain: boolean;
+}

@@ -1,0 +1,51 @@
+/** Reads a request back from the command line that the Client panel built for it. */
+
+import type { PanelRequest, RequestInput } from '#protocol/panel-request.ts';
+import { isPanelProcess, processNumber, terminalOf } from '#runtime/frame/actor-names.ts';
+import { DEFAULT_ENDPOINT } from '#runtime/terminal/terminals.ts';
+import type { Process } from '#sim/state/client.ts';
+import { memberAt } from '#sim/state/endpoint.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+import { argvFlag } from '#terminal/load-settings.ts';
+
+/** More than the page shows of a value. */
+const VALUE_MAX = 200;
+
+function inputOf(
+  [, method, key = '', value = '']: readonly string[],
+  flags: readonly string[],
+  env: Process['env'],
+): RequestInput | undefined {
+  const prefix = flags.includes('--prefix');
+  if (method === 'put') return { method, key, value: value.slice(0, VALUE_MAX) };
+  if (method === 'get')
+    return { method, key, prefix, serializable: flags.includes('--consistency=s') };
+  // A key that looks like a flag is passed in the environment.
+  if (method === 'watch') return { method, key: env['ETCDCTL_WATCH_KEY'] ?? key, prefix };
+  return method === 'del' ? { method, key, prefix } : undefined;
+}
+
+/** Returns undefined if the process is not one of the panel's. */
+export function readRequest(
+  { name, argv, env }: Pick<Process, 'name' | 'argv' | 'env'>,
+  slots: readonly SimMember[],
+): PanelRequest | undefined {
+  if (!isPanelProcess(name)) return undefined;
+  const flagsEnd = argv.includes('--') ? argv.indexOf('--') : argv.length;
+  const isFlag = (word: string, at: number): boolean => at <= flagsEnd && word.startsWith('-');
+  const flags = argv.filter(isFlag);
+  const words = argv.filter((word, at) => !isFlag(word, at));
+  const input = inputOf(words, flags, env);
+  if (input === undefined) return undefined;
+  const endpoints = (argvFlag(argv.slice(0, flagsEnd), 'endpoints') ?? DEFAULT_ENDPOINT).split(',');
+  return {
+    id: processNumber(name),
+    terminal: terminalOf(name),
+    input,
+    members: endpoints.flatMap((endpoint) => slots[memberAt(slots, endpoint) - 1]?.name ?? []),
+    stdout: '',
+    stderr: '',
+    events: [],
+    hasDroppedEvents: false,
+  };
+}

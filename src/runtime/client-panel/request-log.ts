@@ -1,0 +1,175 @@
+/**
+ * Follows the Client panel's requests through a run. It sees only the simulator's steps, and
+ * checkpoints carry it, so every replay of a moment has the same responses and watch events.
+ */
+
+import { fromUtf8, type Bytes } from '#base/bytes.ts';
+import type { Frame } from '#protocol/frame.ts';
+import { STOPPED_CODE, type PanelRequest } from '#protocol/panel-request.ts';
+import { readRequest } from '#runtime/client-panel/read-request.ts';
+import { requestProgressOf, type StartedRequest } from '#runtime/client-panel/request-progress.ts';
+import { latestEvents } from '#runtime/client-panel/watch-events.ts';
+import { createExplainContext, type ExplainedRun } from '#runtime/explain/context.ts';
+import { TraceWindow } from '#runtime/explain/trace-window.ts';
+import { processNumber } from '#runtime/frame/actor-names.ts';
+import { TERMINAL_CLIENT } from '#runtime/terminal/terminals.ts';
+import type { Process } from '#sim/state/client.ts';
+
+/** Finished requests beyond this many are dropped when the next one starts. */
+const FINISHED_MAX = 8;
+const EVENTS_MAX = 10;
+/** More than the page shows of a response, in characters. Every frame has a copy. */
+const OUTPUT_MAX = 400;
+const TRACE_BYTES_MAX = 1024 * 1024;
+
+export interface SavedRequests {
+  readonly requests: readonly (readonly [process: string, request: PanelRequest])[];
+  readonly hasDropped: boolean;
+  readonly followed: readonly StartedRequest[];
+  readonly trace: readonly Bytes[];
+}
+
+function withOutput(request: PanelRequest, isError: boolean, text: string): PanelRequest {
+  const { input, stdout, stderr } = request;
+  // The client's JSON log lines repeat the error.
+  if (isError)
+    return {
+      ...request,
+      stderr: (stderr + text.replaceAll(/^\{.*\n?/gm, '')).slice(0, OUTPUT_MAX),
+    };
+  if (input.method !== 'watch')
+    return { ...request, stdout: (stdout + text).slice(0, input.key.length + OUTPUT_MAX) };
+  const events = [...latestEvents(text, EVENTS_MAX + 1), ...request.events];
+  return {
+    ...request,
+    events: events.slice(0, EVENTS_MAX),
+    hasDroppedEvents: request.hasDroppedEvents || events.length > EVENTS_MAX,
+  };
+}
+
+const isSameWatch = ({ input: a }: PanelRequest, { input: b }: PanelRequest): boolean =>
+  a.method === 'watch' && b.method === 'watch' && a.key === b.key && a.prefix === b.prefix;
+
+/** Mutable. One per run. */
+export class RequestLog {
+  readonly #run: ExplainedRun;
+  /** Keyed by process, oldest first. */
+  #requests = new Map<string, PanelRequest>();
+  #hasDropped = false;
+  /** The requests whose progress can still change, and the trace since they started. */
+  #followed: readonly StartedRequest[] = [];
+  #trace: TraceWindow;
+  #hasEnded = false;
+
+  constructor(run: ExplainedRun) {
+    this.#run = run;
+    this.#trace = new TraceWindow(run.actorNames, TRACE_BYTES_MAX);
+  }
+
+  /** @param saved undefined for the state in a run file, and for checkpoints of earlier releases */
+  resume(saved: SavedRequests | undefined): void {
+    if (saved === undefined) return this.#resumeWithoutHistory();
+    this.#requests = new Map(saved.requests);
+    this.#hasDropped = saved.hasDropped;
+    this.#followed = saved.followed;
+    for (const block of saved.trace) this.#trace.add(block);
+  }
+
+  #resumeWithoutHistory(): void {
+    const { sim } = this.#run;
+    const running = new Set(this.#runningProcesses());
+    for (const { at, command } of sim.spec().commands) {
+      if (at > sim.played || command.type !== 'start') continue;
+      const request = readRequest({ ...command, name: command.process }, sim.core.slots);
+      if (request === undefined) continue;
+      const isWatch = request.input.method === 'watch';
+      if (running.has(command.process))
+        this.#requests.set(command.process, { ...request, hasDroppedEvents: isWatch });
+      else this.#hasDropped ||= !isWatch;
+    }
+  }
+
+  save(): SavedRequests {
+    return {
+      requests: [...this.#requests],
+      hasDropped: this.#hasDropped,
+      followed: this.#followed,
+      trace: this.#trace.blocksUpTo(Infinity, Infinity).map(({ bytes }) => bytes),
+    };
+  }
+
+  started(process: Process): void {
+    const { slots } = this.#run.sim.core;
+    const request = readRequest(process, slots);
+    if (request === undefined) return;
+    const finished = [...this.#requests].filter(([, { code }]) => code !== undefined);
+    for (const [at, [name, old]] of finished.entries()) {
+      if (at >= finished.length - FINISHED_MAX && !isSameWatch(old, request)) continue;
+      this.#requests.delete(name);
+      this.#hasDropped ||= old.input.method !== 'watch';
+    }
+    this.#requests.set(process.name, request);
+    if (request.input.method === 'watch') return;
+    const revisions = slots.map(({ status }) => status?.revision ?? 0);
+    this.#followed = [...this.#followed, { process: process.name, revisions }];
+  }
+
+  addTrace(block: Bytes): void {
+    if (this.#followed.length > 0) this.#trace.add(block);
+  }
+
+  output(process: string, isError: boolean, data: Bytes): void {
+    const request = this.#requests.get(process);
+    if (request !== undefined)
+      this.#requests.set(process, withOutput(request, isError, fromUtf8(data)));
+  }
+
+  exited(process: string, code: number): void {
+    const request = this.#requests.get(process);
+    if (request === undefined) return;
+    const { sim, actorNames } = this.#run;
+    const partition = sim.core.links.sides.map((side) =>
+      side.map((actor) => actorNames.actorName(actor)),
+    );
+    if (request.input.method === 'watch' && code === STOPPED_CODE) this.#requests.delete(process);
+    else this.#requests.set(process, { ...request, code, partition });
+    this.#hasEnded = true;
+  }
+
+  /** Whether a request has just ended, so that {@link refresh} is due before the next step. */
+  get hasEnded(): boolean {
+    return this.#hasEnded;
+  }
+
+  /** Updates each request's progress, for the last time if it has ended. */
+  async refresh(): Promise<void> {
+    this.#hasEnded = false;
+    if (this.#followed.length === 0) return;
+    const context = createExplainContext(this.#run, this.#trace, () => undefined);
+    const running: StartedRequest[] = [];
+    for (const started of this.#followed) {
+      const request = this.#requests.get(started.process);
+      if (request === undefined) continue;
+      const progress = await requestProgressOf(context, started, request.input);
+      this.#requests.set(started.process, { ...request, progress });
+      if (request.code === undefined) running.push(started);
+    }
+    this.#followed = running;
+    if (running.length === 0) this.#trace = new TraceWindow(this.#run.actorNames, TRACE_BYTES_MAX);
+  }
+
+  view(): Pick<Frame, 'requests'> {
+    if (this.#requests.size === 0 && !this.#hasDropped) return {};
+    const activeId = Math.max(0, ...this.#runningProcesses().map(processNumber));
+    return {
+      requests: { list: [...this.#requests.values()], hasDropped: this.#hasDropped, activeId },
+    };
+  }
+
+  #runningProcesses(): readonly string[] {
+    const user = [...this.#run.sim.core.clients.values()].find(
+      ({ name }) => name === TERMINAL_CLIENT,
+    );
+    return [...(user?.processes.keys() ?? [])];
+  }
+}

@@ -1,0 +1,73 @@
+/** The Client panel's requests: those in the frame, and those that have not reached the run. */
+
+import { historyOf, type BranchTime } from '#protocol/branch-history.ts';
+import type { TerminalEvent, Update } from '#protocol/controller.ts';
+import type { PanelRequest } from '#protocol/panel-request.ts';
+import { currentBranch, type TimelineState } from '#web/store/terminal/recorded-output.ts';
+
+/**
+ * A request that waits for an election, is on its way to the simulator, or was refused by it. Its
+ * ID is negative.
+ */
+export interface UnsentRequest extends PanelRequest, BranchTime {
+  /** The member that the user selected, if any. */
+  readonly endpoint: string | undefined;
+  /** The ID of the run's newest request when this one was made. */
+  readonly after: number;
+  readonly isWaiting: boolean;
+}
+
+interface RequestsState extends TimelineState {
+  readonly unsentRequests: readonly UnsentRequest[];
+}
+
+export const isRunning = ({ code }: PanelRequest): boolean => code === undefined;
+
+export const awaitsLeader = (request: PanelRequest): boolean =>
+  'isWaiting' in request && request.isWaiting === true;
+
+/** Returns whether a request was made on this branch, no later than the displayed time. */
+export function wasMade(request: UnsentRequest, { frame, branches }: TimelineState): boolean {
+  const branch = currentBranch(branches);
+  return (
+    request.at <= (frame?.now ?? 0) &&
+    (branch === undefined || historyOf(branches, branch)(request))
+  );
+}
+
+/** Returns the requests at the displayed time, oldest first. */
+export const shownRequests = (state: RequestsState): readonly PanelRequest[] => [
+  ...(state.frame?.requests?.list ?? []),
+  ...state.unsentRequests.filter((request) => wasMade(request, state)),
+];
+
+/** Only its terminal knows why a request could not start. */
+function withRefusal(request: UnsentRequest, event: TerminalEvent): UnsentRequest {
+  if (event.terminal !== request.terminal) return request;
+  if (event.type === 'output' && event.stderr)
+    return { ...request, stderr: request.stderr + event.text };
+  return event.type === 'exit' && request.stderr !== ''
+    ? { ...request, code: event.code }
+    : request;
+}
+
+/** Returns the requests that the run still lacks after an update. */
+export function stillUnsent(
+  unsent: readonly UnsentRequest[],
+  { frame, terminal: events, feedReset }: Update,
+): readonly UnsentRequest[] {
+  if (unsent.length === 0) return unsent;
+  return unsent.flatMap((request) => {
+    if (request.isWaiting || !isRunning(request)) return [request];
+    const { terminal, after } = request;
+    if (frame.requests?.list.some((each) => each.terminal === terminal && each.id > after))
+      return [];
+    const next = events.reduce(withRefusal, request);
+    const isOver =
+      feedReset || events.some((each) => each.type === 'exit' && each.terminal === terminal);
+    return isOver && isRunning(next) ? [] : [next];
+  });
+}
+
+export const isPutting = (state: RequestsState): boolean =>
+  shownRequests(state).some((each) => each.input.method === 'put' && isRunning(each));
