@@ -139,7 +139,7 @@ export class PageUpdates {
     this.#late = false;
     try {
       const shown = this.#travel.viewedPast ?? run;
-      await shown.refreshDetails();
+      await shown.refreshDetails(!time.running);
       const update = this.#update(run, shown, time);
       const { frame, feedReset } = update;
       const stored = await this.storedValues?.readChanged(
@@ -195,7 +195,7 @@ export class PageUpdates {
 
   /** Returns the frame that the page gets while the run is paused. */
   async pausedFrame(run: LiveRun): Promise<Frame> {
-    await run.refreshDetails();
+    await run.refreshDetails(true);
     return this.#frame(run, run, { playing: false, running: false });
   }
 

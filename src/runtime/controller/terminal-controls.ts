@@ -13,7 +13,8 @@ const PAUSED_COMMANDS_MAX = 50;
 export function terminalControls(session: Session): TerminalControls {
   /** Saves submitted commands and, if paused, runs the steps that apply them. */
   const settle = async (run: LiveRun): Promise<void> => {
-    for (let n = 0; n < PAUSED_COMMANDS_MAX && run.saveCommands() > 0 && !session.isPlaying; n++) {
+    if (run.saveCommands() === 0 || session.isPlaying) return;
+    for (let n = 0; n < PAUSED_COMMANDS_MAX && run.sim.hasPendingCommand; n++) {
       if (await run.runNextStep()) await session.loop.stops(run);
       run.savePosition();
     }

@@ -232,8 +232,8 @@ export class LiveRun {
   }
 
   /** Re-queries the details of members that have changed, and the progress of requests. */
-  async refreshDetails(): Promise<void> {
-    await this.#details.refresh();
+  async refreshDetails(isExact = false): Promise<void> {
+    await this.#details.refresh(isExact);
     await this.requests.refresh();
   }
 

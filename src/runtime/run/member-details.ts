@@ -72,14 +72,18 @@ export class MemberDetails {
     for (const { actor } of results.filter(halts)) await this.#ask(actor);
   }
 
-  /** Re-queries the members whose fingerprint changed. */
-  async refresh(): Promise<void> {
+  /**
+   * Re-queries the members whose fingerprint changed.
+   * @param isExact whether to also catch a heartbeat's effect on the leader's progress, which would
+   *   cost a query in most frames of a running cluster
+   */
+  async refresh(isExact: boolean): Promise<void> {
     const { sim, feed } = this.#run;
     // The confirmations of a read are not items in the feed, or even events of the leader.
-    const hasRead = isReading(sim.core);
+    const followsTrace = isExact || isReading(sim.core);
     const asked = sim.core.slots.filter((slot) => {
       if (slot.life !== 'up' && slot.life !== 'frozen') return false;
-      const now = fingerprint(slot, hasRead ? `read ${sim.traceBytes}` : String(feed.seq));
+      const now = fingerprint(slot, followsTrace ? `trace ${sim.traceBytes}` : String(feed.seq));
       const changed = this.#askedAt.get(slot.actor) !== now;
       this.#askedAt.set(slot.actor, now);
       return changed;

@@ -90,7 +90,8 @@ async function journey({ store, actions, controller, frame, play }: Visit, seed:
   for (const { id } of store.getState().unsentRequests) actions.stopRequest(id);
 }
 
-it.each(seedRange('ROUTE_SEEDS', '1-3'))(
+// Seed 35 ends with several commands in one line, and 37 with a change that only a heartbeat makes.
+it.each(seedRange('ROUTE_SEEDS', '35-37'))(
   'journey %i ends in the same state by every route',
   async (seed) => {
     const storage = new FakeStorage();
