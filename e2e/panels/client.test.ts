@@ -98,13 +98,17 @@ test('n focuses the form, whose draft survives a change of tab', async ({ playgr
   await expect(page.locator('.request-command')).toContainText("put 'my key' fig");
 });
 
-test('a watch from before a reload does not block new requests', async ({ playground, page }) => {
+test('a reload keeps a watch, its events and the last result', async ({ playground, page }) => {
   await playground.open();
   const watch = await playground.request('watch', 'fruit');
   await playground.request('put', 'fruit', { value: 'pear' });
   await expect(watch).toContainText('PUT pear');
+  const figure = page.locator('.client-button');
+  await expect(figure).toContainText(/put fruit pear.*OK/);
   await playground.pause();
   await page.reload();
+  await expect(watch).toContainText('PUT pear');
+  await expect(figure).toContainText(/put fruit pear.*OK/);
   await playground.waitForLeader();
   await playground.pause();
   await playground.resume();

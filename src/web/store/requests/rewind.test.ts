@@ -143,6 +143,18 @@ it('stops one pending put, and reports the timeout of another without log lines'
   ]);
 });
 
+it('admits the missing history when a run continues from a state without requests', async () => {
+  const { actions, controller, store, put } = await opened();
+  actions.request(WATCH, undefined);
+  await put('blue');
+  const { file } = await controller.share();
+  await controller.openRun(file.replace(/"engine": "[^"]*"/, '"engine": "1"'));
+  expect(store.getState().frame?.requests).toMatchObject({
+    list: [{ input: WATCH, events: [], hasDroppedEvents: true }],
+    hasDropped: true,
+  });
+});
+
 it('shares the present even if the frame on the page is older', async () => {
   const { actions, store, pass } = await opened();
   const { frame } = store.getState();
