@@ -23,36 +23,41 @@ import {
 import { GlossaryText } from '#web/shared/glossary/GlossaryText.tsx';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { shortEventText } from '#web/shared/text/event-text.ts';
+import type { Playground } from '#web/store/playground.ts';
 
 /** Wall-clock interval for rechecking events that were held back. */
 const POLL_MILLIS = 200;
 
+function followCaption(
+  store: Playground['store'],
+): readonly [subscribe: (render: () => void) => () => void, read: () => CaptionEvent | undefined] {
+  let caption = EMPTY_CAPTION;
+  const update = ({ frame, feed }: PlaygroundState): void => {
+    if (frame === undefined) return;
+    const input = { ...frame, generation: frame.run.generation, feed };
+    caption = updateCaption(caption, input, performance.now());
+  };
+  update(store.getState());
+  const follow = (render: () => void): (() => void) => {
+    const refresh = (): void => {
+      update(store.getState());
+      render();
+    };
+    refresh();
+    const unsubscribe = store.subscribe(refresh);
+    const timer = window.setInterval(refresh, POLL_MILLIS);
+    return () => {
+      unsubscribe();
+      window.clearInterval(timer);
+    };
+  };
+  return [follow, () => caption.event];
+}
+
 /** Returns the event to show in the caption. It changes in the same render as the frame. */
 function useNewestEvent(): CaptionEvent | undefined {
   const { store } = usePage().playground;
-  const [subscribe, read] = useMemo(() => {
-    let caption = EMPTY_CAPTION;
-    const update = ({ frame, feed }: PlaygroundState): void => {
-      if (frame === undefined) return;
-      const input = { ...frame, generation: frame.run.generation, feed };
-      caption = updateCaption(caption, input, performance.now());
-    };
-    update(store.getState());
-    const follow = (render: () => void): (() => void) => {
-      const refresh = (): void => {
-        update(store.getState());
-        render();
-      };
-      refresh();
-      const unsubscribe = store.subscribe(refresh);
-      const timer = window.setInterval(refresh, POLL_MILLIS);
-      return () => {
-        unsubscribe();
-        window.clearInterval(timer);
-      };
-    };
-    return [follow, () => caption.event] as const;
-  }, [store]);
+  const [subscribe, read] = useMemo(() => followCaption(store), [store]);
   return useSyncExternalStore(subscribe, read, read);
 }
 

@@ -3,8 +3,8 @@ import type { ComponentProps, JSX } from 'react';
 const ROWS_MAX = 4;
 
 /**
- * A field for a key's value. Unlike an `input`, it keeps pasted line breaks. Enter submits its form,
- * and Shift+Enter adds a line.
+ * A field for a key's value. Unlike an `input`, it keeps pasted line breaks. Enter submits its
+ * form, and Shift+Enter adds a line.
  */
 export function ValueInput(
   props: ComponentProps<'textarea'> & { readonly value: string },
