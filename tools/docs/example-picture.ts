@@ -6,11 +6,8 @@ import type { ExamplePicture, ExampleSummary } from '#protocol/examples.ts';
 import type { LessonPicture, TranscriptEntry } from '#protocol/lesson-picture.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
-import {
-  faultRows,
-  firstViolation,
-  requestRows,
-} from '#web/features/examples/picture/request-history.ts';
+import { faultRows, requestRows } from '#web/features/examples/picture/request-history.ts';
+import { firstViolation } from '#protocol/safety.ts';
 
 /** The lines of text that fit below a card's picture. */
 const LINES = 2;
@@ -97,7 +94,7 @@ export async function captureExample(
   await page.controller.openLesson('', text, 0);
   await page.controller.skipStep();
   const view = assertDefined(page.lesson?.illustration, 'a picture: in the header');
-  const violated = firstViolation(page.frame)?.property;
+  const violated = firstViolation(page.frame.safety)?.property;
   const history = view.picture.objects ? undefined : historyOf(page, view.transcript);
   const output = history
     ? []
