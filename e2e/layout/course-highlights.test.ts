@@ -1,6 +1,6 @@
 /**
- * Steps through lessons, and checks each step's highlights and projector layout. It covers the short
- * path and the lessons that differ from `origin/main`, or the whole course with `ALL_LESSONS=1`.
+ * Steps through lessons, and checks each step's highlights and projector layout. It covers the
+ * short path and the lessons that differ from `origin/main`, or all with `ALL_LESSONS=1`.
  */
 import { spawnSync } from 'node:child_process';
 import type { Page } from '@playwright/test';

@@ -1,6 +1,6 @@
 /**
- * Sends heavy traffic to the playground, and expects real etcd's outcomes. `npm run soak` sends five
- * times as much, and also checks the expected outcomes on real etcd.
+ * Sends heavy traffic to the playground, and expects real etcd's outcomes. `npm run soak` sends
+ * five times as much, and also checks the expected outcomes on real etcd.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
