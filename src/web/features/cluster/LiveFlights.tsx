@@ -1,6 +1,6 @@
 /** Connects the layer of messages and tallies to the live run. */
 
-import { useMemo, type JSX, type RefObject } from 'react';
+import { useMemo, useRef, type JSX, type RefObject } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { labelsAt } from '#protocol/example-labels.ts';
@@ -64,7 +64,9 @@ export function LiveFlights({
     [live, kept],
   );
   const tallies = useMemo(() => counted?.map((each) => withFailure(each, feed)), [counted, feed]);
-  const now = useNow((props.messages ?? frame?.messages ?? []).length > 0);
+  const ownHandle = useRef<FlightHandle>(null);
+  const ref = handle ?? ownHandle;
+  const now = useNow((props.messages ?? frame?.messages ?? []).length > 0, ref);
   if (frame === undefined) return undefined;
   const { messages, crowd, playing, rate } = frame;
   return (
@@ -73,7 +75,7 @@ export function LiveFlights({
       rate={playing ? rate : undefined}
       // Nothing moves in a paused frame, so it shows the true positions even with reduced motion.
       still={playing && ticker.still()}
-      ref={handle}
+      ref={ref}
       {...props}
       tallies={tallies}
     />

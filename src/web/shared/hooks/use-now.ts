@@ -1,6 +1,12 @@
 /** Ways to follow virtual time, from the most to the least expensive. */
 
-import { useLayoutEffect, useState, useSyncExternalStore } from 'react';
+import {
+  useCallback,
+  useLayoutEffect,
+  useState,
+  useSyncExternalStore,
+  type RefObject,
+} from 'react';
 import { useAppState, usePage } from '#web/shared/hooks/playground-context.ts';
 
 /** Wall time between changes of a number that follows the clock. Faster is unreadable. */
@@ -23,10 +29,21 @@ const never = (): (() => void) => () => undefined;
 /**
  * Returns the virtual time (µs) and rerenders on each animation frame in which it changes. If
  * `live` is false, reads it without subscribing.
+ * @param shortcut shows a time without a render, or returns false if it cannot
  */
-export function useNow(live: boolean): number {
+export function useNow(
+  live: boolean,
+  shortcut?: RefObject<{ readonly move: (now: number) => boolean } | null>,
+): number {
   const { ticker } = usePage();
-  return useSyncExternalStore(live ? ticker.subscribe : never, ticker.now);
+  const subscribe = useCallback(
+    (render: () => void) =>
+      ticker.subscribe(() => {
+        if (shortcut?.current?.move(ticker.now()) !== true) render();
+      }),
+    [ticker, shortcut],
+  );
+  return useSyncExternalStore(live ? subscribe : never, ticker.now);
 }
 
 /**

@@ -35,6 +35,7 @@ import {
   MessageLabel,
   type Emphasis,
 } from '#web/features/cluster/drawing/flight/MessageDrawing.tsx';
+import { isOnlyMoved, moveMessages } from '#web/features/cluster/drawing/flight/move-messages.ts';
 import { placeMeters } from '#web/features/cluster/drawing/flight/tally-layout.ts';
 import { TallyMeter } from '#web/features/cluster/drawing/flight/TallyMeter.tsx';
 
@@ -43,8 +44,10 @@ const BUNDLE_RADIUS = 20;
 
 type Flights = Pick<Frame, 'messages' | 'crowd'> & Pick<LabelOptions, 'rate'>;
 
-/** Lets a canvas show the messages without a render. */
+/** Shows later times (µs) without a render. */
 export interface FlightHandle {
+  /** Moves the drawn messages. Returns false if that takes a render instead. */
+  readonly move: (now: number) => boolean;
   /** Returns a drawing of other messages than the layer's, in the room that the layer leaves. */
   readonly draw: (flights: Flights, now: number) => JSX.Element;
   /** Returns the boxes of the messages and bundles in the last `draw`. */
@@ -70,7 +73,7 @@ export interface FlightLayerProps
   readonly emphasisOf?: ((id: number) => Emphasis) | undefined;
   /** Wraps each message, such as to make it clickable. */
   readonly Message?: ComponentType<PartProps<MessageView>> | undefined;
-  readonly ref?: Ref<FlightHandle> | undefined;
+  readonly ref?: Ref<FlightHandle>;
 }
 
 interface Layout {
@@ -155,27 +158,41 @@ export function FlightLayer({ ref, ...props }: FlightLayerProps): JSX.Element {
     const options = { words, rate: flights.rate, hasTerms, partsOf, isCompact: scene.isCompact };
     return { labeled: labelMessages(shapes, labelSpace, options), bundles };
   };
-  const { labeled, bundles } = layOut({ messages, crowd, rate }, now);
-  useImperativeHandle(ref, () => ({
-    draw: (flights, at) => {
-      const layout = layOut(flights, at);
-      shown.current = layout;
-      return (
-        <g className="messages">
-          <Messages {...{ layout, scene, words, emphasisOf }} />
-        </g>
-      );
-    },
-    shown: () => [
-      ...shown.current.labeled.map((each) => bodyBox(each)),
-      ...shown.current.bundles.map(({ place }) => discBox(place, BUNDLE_RADIUS)),
-    ],
-    cards: meterShapes.map(({ box }) => box),
-  }));
+  const own = { messages, crowd, rate };
+  const { labeled, bundles } = layOut(own, now);
+  const layer = useRef<SVGGElement>(null);
+  useImperativeHandle(ref, () => {
+    // React does not know about earlier moves, so it cannot undo them.
+    moveMessages(layer.current, labeled, labeled);
+    return {
+      move: (at) => {
+        if (bundles.length > 0) return false;
+        const next = layOut(own, at);
+        const canMove = next.bundles.length === 0 && isOnlyMoved(labeled, next.labeled);
+        if (canMove) moveMessages(layer.current, labeled, next.labeled);
+        return canMove;
+      },
+      draw: (flights, at) => {
+        const layout = layOut(flights, at);
+        shown.current = layout;
+        return (
+          <g className="messages">
+            <Messages {...{ layout, scene, words, emphasisOf }} />
+          </g>
+        );
+      },
+      shown: () => [
+        ...shown.current.labeled.map((each) => bodyBox(each)),
+        ...shown.current.bundles.map(({ place }) => discBox(place, BUNDLE_RADIUS)),
+      ],
+      cards: meterShapes.map(({ box }) => box),
+    };
+  });
   return (
     <>
       {pointers !== '' && <path className="tally-pointer" d={pointers} />}
       <g
+        ref={layer}
         className="messages"
         aria-hidden
         {...highlightProps(

@@ -16,6 +16,7 @@ import { clusterViewScene, lineBox } from '#web/features/cluster/drawing/cluster
 import { bodyBox, labelMessages } from '#web/features/cluster/drawing/flight/message-label.ts';
 import { recentLosses, withFailure } from '#web/features/cluster/drawing/flight/feed-marks.ts';
 import { placeMessages } from '#web/features/cluster/drawing/flight/message-place.ts';
+import { isOnlyMoved } from '#web/features/cluster/drawing/flight/move-messages.ts';
 import { placeMeters } from '#web/features/cluster/drawing/flight/tally-layout.ts';
 import { tallyText } from '#web/features/cluster/drawing/flight/TallyMeter.tsx';
 
@@ -45,6 +46,19 @@ describe('a message', () => {
     expect(layOut([{ ...append, entries: 3 }], SLOW).labeled).toMatchObject([
       { chip: { term: 1, label: 'x=pear +2' }, label: { text: 'AppendEntries' } },
     ]);
+  });
+
+  it('moves without a render only while it looks the same', () => {
+    const lost = sampleMessage({ kind: 'vote', lost: { reason: 'cut', at: 0.5 } });
+    const at = (message: MessageView, share: number, rate = SLOW) =>
+      layOut([message], rate, { now: append.sentAt + share * (append.arrivesAt - append.sentAt) })
+        .labeled;
+    expect(at(append, 0.5)).not.toEqual(at(append, 0.55));
+    expect(isOnlyMoved(at(append, 0.5), at(append, 0.55))).toBe(true);
+    expect(isOnlyMoved(at(append, 0.5), at(append, 0.55, 1))).toBe(false);
+    expect(isOnlyMoved(at(append, 0.5), at(append, 1.1))).toBe(false);
+    expect(isOnlyMoved(at(append, -0.1), at(append, 0.5))).toBe(false);
+    expect(isOnlyMoved(at(lost, 0.45, 1), at(lost, 0.55, 1))).toBe(false);
   });
 
   it('has a neutral chip until a leader appends its entry', () => {
