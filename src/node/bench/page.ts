@@ -63,8 +63,8 @@ const pageRows = async (site: Site): Promise<Row[]> => [
 ];
 
 /** Returns a baseline's row for the same measurement and the ratio to it, if it has one. */
-function compare(row: Row, baseline: readonly Sample[]): readonly Row[] {
-  const other = summarize('first screen', baseline).find(({ name }) => name === row.name);
+function compare(row: Row, baseline: readonly Row[]): readonly Row[] {
+  const other = baseline.find(({ name }) => name === row.name);
   if (other === undefined) return [];
   return [
     { ...other, name: `${row.name}: baseline` },
@@ -72,21 +72,39 @@ function compare(row: Row, baseline: readonly Sample[]): readonly Row[] {
   ];
 }
 
+interface Turns {
+  readonly rounds: number;
+  readonly baseline: Site | undefined;
+}
+
 /**
  * `BASELINE=DIR` also measures the built site in DIR and reports ratios. The builds take turns, so
  * that a busy machine affects both alike. `ROUNDS=N` sets the number of turns.
  */
-async function firstScreenRows(
-  site: Site,
-  openSite: (folder: string) => Promise<Site>,
-): Promise<Row[]> {
+async function readTurns(openSite: (folder: string) => Promise<Site>): Promise<Turns> {
   const { BASELINE: folder, ROUNDS: wanted } = process.env;
   const rounds = Number(wanted ?? ROUNDS);
   if (!Number.isInteger(rounds) || rounds < 1)
     throw new Error(`ROUNDS=${wanted} must be a positive whole number`);
   if (folder !== undefined && !existsSync(join(folder, 'sw.js')))
     throw new Error(`BASELINE=${folder} is not a built site; name the dist folder of a build`);
-  const baseline = folder === undefined ? undefined : await openSite(folder);
+  return { rounds, baseline: folder === undefined ? undefined : await openSite(folder) };
+}
+
+async function slowDeviceRows(site: Site, { rounds, baseline }: Turns): Promise<Row[]> {
+  const ours: Sample[] = [];
+  const theirs: Sample[] = [];
+  for (let round = 0; round < rounds; round++) {
+    ours.push(...(await slowVisits(site)));
+    if (baseline !== undefined) theirs.push(...(await slowVisits(baseline)));
+  }
+  return summarize('slow device', ours).flatMap((row) => [
+    row,
+    ...compare(row, summarize('slow device', theirs)),
+  ]);
+}
+
+async function firstScreenRows(site: Site, { rounds, baseline }: Turns): Promise<Row[]> {
   const ours: Sample[] = [];
   const theirs: Sample[] = [];
   for (let round = 0; round < rounds; round++) {
@@ -102,7 +120,7 @@ async function firstScreenRows(
   return summarize('first screen', ours).flatMap((row, _, all) => [
     row,
     ...compareLink(row, all),
-    ...compare(row, theirs),
+    ...compare(row, summarize('first screen', theirs)),
   ]);
 }
 
@@ -121,9 +139,8 @@ export async function rows(name: string): Promise<readonly Row[]> {
   try {
     const site = await openSite('dist');
     if (name === 'browser') return await browserRows(site);
-    if (name === 'first-screen') return await firstScreenRows(site, openSite);
-    if (name === 'slow-device')
-      return summarize('slow device', await repeat(REPETITIONS, () => slowVisits(site)));
+    if (name === 'first-screen') return await firstScreenRows(site, await readTurns(openSite));
+    if (name === 'slow-device') return await slowDeviceRows(site, await readTurns(openSite));
     return await pageRows(site);
   } finally {
     for (const resource of resources) await resource.close();
