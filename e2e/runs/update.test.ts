@@ -121,6 +121,10 @@ test('an edited lesson reaches a returning visitor', async ({ page, context, hos
   await playground.waitForLeader();
   await expect(await playground.request('put', 'foo', { value: 'kept' })).toContainText('OK');
   await playground.pause();
+  await page.evaluate(
+    (progress) => localStorage.setItem('etcd-playground.course', progress),
+    readFileSync('testdata/progress/storage-1.json', 'utf8'),
+  );
   await untilCached(page);
   host.requested = [];
 
@@ -180,6 +184,7 @@ test('an edited lesson reaches a returning visitor', async ({ page, context, hos
     await playground.resume();
     await expect(await playground.request('get', 'foo')).toContainText('kept');
     await page.goto(`${site}?page=course`);
+    await expect(page.getByRole('link', { name: /^Continue: Replicating/ })).toBeVisible();
     await expect(await openFirstLesson(page)).toContainText('Revised:');
     await expect(page.getByText(NOTICE)).toBeHidden();
   });
