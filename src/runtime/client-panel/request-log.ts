@@ -22,7 +22,10 @@ const EVENTS_MAX = 10;
 const OUTPUT_MAX = 400;
 const TRACE_BYTES_MAX = 1024 * 1024;
 
+const REQUESTS_FORMAT = 1;
+
 export interface SavedRequests {
+  readonly format: number;
   readonly requests: readonly (readonly [process: string, request: PanelRequest])[];
   readonly hasDropped: boolean;
   readonly followed: readonly StartedRequest[];
@@ -68,7 +71,7 @@ export class RequestLog {
 
   /** @param saved undefined for the state in a run file, and for checkpoints of earlier releases */
   resume(saved: SavedRequests | undefined): void {
-    if (saved === undefined) return this.#resumeWithoutHistory();
+    if (saved?.format !== REQUESTS_FORMAT) return this.#resumeWithoutHistory();
     this.#requests = new Map(saved.requests);
     this.#hasDropped = saved.hasDropped;
     this.#followed = saved.followed;
@@ -91,6 +94,7 @@ export class RequestLog {
 
   save(): SavedRequests {
     return {
+      format: REQUESTS_FORMAT,
       requests: [...this.#requests],
       hasDropped: this.#hasDropped,
       followed: this.#followed,
