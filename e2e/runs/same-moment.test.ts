@@ -6,6 +6,7 @@ import type { Page } from '@playwright/test';
 import { seedRange } from '#base/testing/sampling.ts';
 import { collectPageErrors, expect, Playground, test } from '../support/playground.ts';
 import { caughtUp, randomJourney, step } from '../support/random-journey.ts';
+import { stopPainting } from '../support/without-painting.ts';
 
 const MOMENT = {
   time: '.clock',
@@ -64,8 +65,10 @@ test.beforeAll(async ({ browser }) => {
 });
 test.afterAll(() => recipient.page.close());
 
-for (const seed of seedRange('ROUTE_SEEDS', '1-2'))
+for (const seed of seedRange('ROUTE_SEEDS', '3-4'))
   test(`journey ${seed} looks the same by every route`, async ({ playground, page }) => {
+    await page.goto('./');
+    await stopPainting(page);
     await randomJourney(playground, seed);
     await playground.timeline.press('b');
     await page.getByRole('button', { name: 'Share' }).click();
@@ -78,6 +81,7 @@ for (const seed of seedRange('ROUTE_SEEDS', '1-2'))
 
     // Either page may still be rendering, so the first comparison reads both again.
     await recipient.page.goto(link);
+    await stopPainting(recipient.page);
     let live: Record<string, string[]> = {};
     await expect(async () => {
       live = await rendered(page, PRESENT);

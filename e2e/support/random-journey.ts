@@ -68,7 +68,6 @@ export async function randomJourney(playground: Playground, seed: number): Promi
     () => inMembersDialog(labeled('Remove etcd-'), dialog.locator('.data-note button')),
   ];
 
-  await page.goto('./');
   await playground.pause();
   await playground.begin(() => playground.type(`play new --seed ${seed}`));
   // The cluster has run for as long as this machine took, so branch off at time 0.
@@ -78,7 +77,7 @@ export async function randomJourney(playground: Playground, seed: number): Promi
   await request('Watch')();
   await playground.setStepSize('state');
   // etcd refuses membership changes in the first five seconds.
-  await step(playground, 28);
+  await step(playground, 18);
   for (let left = MOVES; left > 0; left--) {
     await any(moves)();
     await step(playground, any([1, 2, 4, 8]));

@@ -6,16 +6,20 @@ const FAINT = '0.0001';
 /** Playwright ignores a request for the size that it set last, so this one comes in between. */
 const UNUSED_SIZE = { width: 391, height: 665 };
 
+const setOpacity = (page: Page, opacity: string | null): Promise<void> =>
+  page.evaluate((value) => document.documentElement.style.setProperty('opacity', value), opacity);
+
+/** Stops painting until the page is reloaded. */
+export const stopPainting = (page: Page): Promise<void> => setOpacity(page, FAINT);
+
 /** @param check is given a function that resizes the page, but not the window behind it */
 export async function withoutPainting(
   page: Page,
   check: (resize: (size: ViewportSize) => Promise<void>) => Promise<void>,
 ): Promise<void> {
-  const setOpacity = (opacity: string | null): Promise<void> =>
-    page.evaluate((value) => document.documentElement.style.setProperty('opacity', value), opacity);
   const session = await page.context().newCDPSession(page);
   let finalSize = UNUSED_SIZE;
-  await setOpacity(FAINT);
+  await stopPainting(page);
   try {
     await check(async (size) => {
       // If the check fails, its screenshot is taken at this size.
@@ -31,6 +35,6 @@ export async function withoutPainting(
     await session.detach();
     await page.setViewportSize(UNUSED_SIZE);
     await page.setViewportSize(finalSize);
-    await setOpacity(null);
+    await setOpacity(page, null);
   }
 }
