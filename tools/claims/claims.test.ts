@@ -37,9 +37,12 @@ const REPORTED = [
 const NAMES = FILES.map(([path]) => path.replace(/^content\/|\.play$/g, ''));
 const SAMPLE = NAMES.filter((name, index) => index % 4 === 0 && !REPORTED.includes(basename(name)));
 
-it.each([...REPORTED.map((name) => `/${name}`), ...sampleEvery(4, SAMPLE)])(
-  'every step of %s draws only true claims',
-  async (name) => expect((await checkFile(name)).falseClaims).toEqual([]),
+it.each(REPORTED)('every step of %s renders only true claims', async (name) =>
+  expect((await checkFile(`/${name}`, { renderEvery: 1 })).falseClaims).toEqual([]),
+);
+
+it.each(sampleEvery(4, SAMPLE))('every step of %s has only true data', async (name) =>
+  expect((await checkFile(name)).falseClaims).toEqual([]),
 );
 
 it.each([

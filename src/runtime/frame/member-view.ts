@@ -71,8 +71,8 @@ const withName = (label: string, actorNames: ActorNames): string =>
 
 /**
  * Returns the queried entries that are known to be in the log. A member that fails an
- * assertion cannot be queried again, and a leader may have replaced them. By Log Matching (Raft §5.3),
- * they are intact if the newest is from the term of the log's last entry.
+ * assertion cannot be queried again, and a leader may have replaced them. By Log Matching
+ * (Raft §5.3), they are intact if the newest is from the term of the log's last entry.
  */
 function knownCells(
   slot: SimMember,

@@ -29,10 +29,10 @@ export class RenderedPage {
 
   constructor(controller: SimController, language: ReadLanguage) {
     const get =
-      (_: SimController, name: string) =>
+      (_: SimController, name: keyof SimController) =>
       (...args: readonly unknown[]): Promise<unknown> => {
         const query: Promise<unknown> = Promise.resolve(
-          Reflect.apply(Reflect.get(controller, name), controller, args),
+          Reflect.apply(controller[name], controller, args),
         ).finally(() => this.#queries.delete(query));
         this.#queries.add(query);
         return query;
