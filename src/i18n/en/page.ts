@@ -304,6 +304,7 @@ export const english = defineNamespace('page', {
     scrubHint: 'Drag the timeline to rewind',
     past: (now: number, head: number): string =>
       `In the past: ${formatTime(now)} s of ${formatTime(head)} s.`,
+    opening: 'Opening the run…',
     pastHint: 'Run to replay it, or change something to start a branch.',
     present: 'Return to present',
   },

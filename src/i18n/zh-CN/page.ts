@@ -258,6 +258,7 @@ export const messages: LocaleMessages = {
     recordedEnd: '记录到此结束。点“运行”继续。',
     scrubHint: '拖动时间线可回到过去',
     past: (now, head) => `过去：${formatTime(now)} s / ${formatTime(head)} s。`,
+    opening: '正在打开运行记录…',
     pastHint: '点“运行”可重演；做任何改动都会新建分支。',
     present: '回到现在',
   },

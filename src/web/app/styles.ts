@@ -20,4 +20,7 @@ import { loadFonts } from '#web/shared/styles/font-files.ts';
 
 // Chromium rebuilds a stylesheet's `@font-face` fonts whenever one of its media queries changes.
 // Preloading would delay the simulator's download, and the first layout would find them late.
-void loadFonts(document.fonts);
+void loadFonts(document.fonts).then(() =>
+  // Chromium positions the text of a select for the fallback font until its style changes.
+  document.documentElement.style.setProperty('--fonts-loaded', '1'),
+);

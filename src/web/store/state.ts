@@ -207,6 +207,8 @@ export interface PlaygroundState {
   readonly compared: number | undefined;
   /** A file or link that failed to open. */
   readonly unopened: { readonly name: string; readonly reason: OpenFileError } | undefined;
+  /** Whether a link or a run file is still being replayed to the moment that it shows. */
+  readonly isOpeningMoment: boolean;
   /** Imported history. `answer` is undefined until it has been checked. */
   readonly history: HistoryState | undefined;
   /** Imported etcd snapshot file. `answer` is undefined until it has been read. */
@@ -330,6 +332,7 @@ export function initialPlaygroundState(
     given: false,
     compared: undefined,
     unopened: undefined,
+    isOpeningMoment: false,
     history: undefined,
     snapshot: undefined,
     diagnosis: NO_DIAGNOSIS,

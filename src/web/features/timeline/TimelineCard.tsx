@@ -38,7 +38,9 @@ function PresentButton(): JSX.Element {
 function PastNotice(): JSX.Element {
   const { transport } = useMessages();
   const isRewound = useAppState(({ frame }) => frame?.isRewound ?? false);
-  const text = useAppState(({ frame }) => (frame ? transport.past(frame.now, frame.head) : ''));
+  const text = useAppState(({ frame, isOpeningMoment }) =>
+    isOpeningMoment ? transport.opening : frame && transport.past(frame.now, frame.head),
+  );
   return (
     <p className="one-row past-notice">
       <strong>{text}</strong>

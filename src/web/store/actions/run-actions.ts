@@ -27,7 +27,8 @@ function restoreSharedView(
     // any time passes.
     if (playing || takes !== undefined) send(controller.play());
   };
-  send(exclusively(arrive));
+  store.setState({ isOpeningMoment: true });
+  send(exclusively(arrive).finally(() => store.setState({ isOpeningMoment: false })));
 }
 
 export function runActions(tools: ActionContext) {
