@@ -95,6 +95,15 @@ export function collectLayoutDefects(
     );
   };
 
+  /** Firefox alone would include the outline of a client's text, which is invisible. */
+  const boxOfControl = (control: Element): Box => {
+    const texts = [...control.querySelectorAll<SVGTextElement>('.client text')];
+    for (const { style } of texts) style.stroke = 'none';
+    const box = control.getBoundingClientRect();
+    for (const { style } of texts) style.stroke = '';
+    return box;
+  };
+
   /** Returns why a control cannot be clicked even after scrolling to it, if there is a reason. */
   const faultOf = (control: Element): string | undefined => {
     const parents = clippersOf(control);
@@ -109,7 +118,7 @@ export function collectLayoutDefects(
         around.width / (parent instanceof HTMLElement ? parent.offsetWidth : around.width);
       parent.scrollBy({ left: (x - toX) / zoom, top: (y - toY) / zoom, behavior: 'instant' });
     }
-    const own = control.getBoundingClientRect();
+    const own = boxOfControl(control);
     const cutBy = parents.find((parent) => !isInside(own, parent.getBoundingClientRect()));
     // A member is clicked on its disc. Its Kill button may be between the disc and the label.
     const [x, y] = middleOf((control.querySelector('.disc') ?? control).getBoundingClientRect());
