@@ -46,7 +46,8 @@ interface CachedMessage {
 /** Mutable. Owned by the simulation worker. */
 export class FlightView {
   readonly #actorNames: ActorNames;
-  #known = new Map<number, CachedMessage>();
+  /** Not keyed by event ID, which a response shares with the end of its call. */
+  #known = new Map<InFlightMessage, CachedMessage>();
   /**
    * Highest index acknowledged between each pair of members. Used to avoid following repeated
    * acknowledgments.
@@ -66,21 +67,17 @@ export class FlightView {
     readonly crowd: readonly MessageOverflowView[];
     readonly followed: readonly FollowedMessage[];
   } {
-    const known = new Map<number, CachedMessage>();
+    const known = new Map<InFlightMessage, CachedMessage>();
     const messages: MessageView[] = [];
     const followed: FollowedMessage[] = [];
     for (const { at, item } of entries) {
       const flight = flightOf(item);
       if (flight === undefined) continue;
       const key = flight.sent * 2 + (flight.lost === undefined ? 0 : 1);
-      const one = this.#known.get(key) ?? this.#describe(item, flight, methodOf);
-      known.set(key, one);
+      const one = this.#known.get(flight) ?? this.#describe(item, flight, methodOf);
+      known.set(flight, one);
       if (one.view === undefined) continue;
-      messages.push(
-        one.view.arrivesAt === flight.arrivesAt
-          ? one.view
-          : { ...one.view, arrivesAt: flight.arrivesAt },
-      );
+      messages.push(one.view);
       if (one.followed) followed.push({ id: key, endsAt: at, isNotable: isNotable(one.view) });
     }
     this.#known = known;
@@ -112,8 +109,10 @@ export class FlightView {
     if (item.type === 'peer') return this.#describePeer(item.message, flight, base);
     const kind = segmentKind(item, methodOf);
     if (kind === undefined) return { view: undefined, followed: false };
+    // Slowing down for a successful response would only delay its result.
+    const isResponse = kind === 'reply' && item.type === 'reply' && item.reply.type === 'message';
     if (item.type !== 'call' || item.item.type !== 'call')
-      return { view: { ...base, kind }, followed: true };
+      return { view: { ...base, kind }, followed: !isResponse };
     const { method, body } = item.item;
     const entry = requestedEntry(method, body);
     return {
