@@ -59,6 +59,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/runtime/terminal/server-notes.test.ts',
   'src/runtime/time-travel/checkpoint-cache.test.ts',
   'src/runtime/time-travel/checkpoint-spacing.test.ts',
+  'src/runtime/time-travel/moments.test.ts',
   'src/runtime/time-travel/older-engine.test.ts',
   'src/runtime/time-travel/replay/checkpoint-backfill.test.ts',
   'src/runtime/time-travel/same-safety.test.ts',

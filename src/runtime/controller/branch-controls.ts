@@ -3,6 +3,15 @@
 import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import type { Session } from '#runtime/controller/session.ts';
 import type { BranchControls } from '#protocol/controller.ts';
+import type { Action } from '#runtime/run/actions.ts';
+
+const SHOWN_COMMANDS_MAX = 3;
+
+function formatAction({ commands }: Action): string {
+  const lines = commands.flatMap(({ command }) => formatSimCommand(command) ?? []);
+  const shown = lines.slice(0, SHOWN_COMMANDS_MAX).join('; ');
+  return lines.length > SHOWN_COMMANDS_MAX ? `${shown}; …` : shown;
+}
 
 export function branchControls(session: Session): BranchControls {
   const { travel } = session;
@@ -37,7 +46,7 @@ export function branchControls(session: Session): BranchControls {
         const undoTarget = session.runs.earlier.undoTarget(run);
         if (undoTarget !== undefined && session.guide?.endDetour === undefined)
           return session.runs.restoreEarlierRun(undoTarget);
-        const undone = await travel.beforeLastCommand(run);
+        const undone = await travel.beforeLastAction(run);
         if (undone === undefined) return;
         session.halt(run);
         let left = 0;
@@ -47,7 +56,7 @@ export function branchControls(session: Session): BranchControls {
         session.updates.tell({
           type: 'undone',
           left,
-          line: formatSimCommand(undone.last.command) ?? '',
+          line: formatAction(undone.action),
         });
       }),
     bookmark: (at, name) => change(() => travel.branches.bookmark(at, name)),

@@ -145,6 +145,9 @@ describe('controller', () => {
     expect(inFlight).toBeGreaterThan(0);
     await page.controller.execute('main', 'play kill leader');
     const term = Math.max(...page.frame.members.map((m) => m.term));
+    // The kill waits for the put, and a step stops at each action.
+    await page.controller.step('term');
+    expect(page.frame.members.map(({ life }) => life)).toContain('dead');
     await page.controller.step('term');
     expect(Math.max(...page.frame.members.map((m) => m.term))).toBe(term + 1);
   });

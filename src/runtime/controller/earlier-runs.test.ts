@@ -37,7 +37,7 @@ describe('replacing the cluster', () => {
       async (page: Page) =>
         void (await page.controller.openRun(SCENARIO_LINKS['two-leaders'] ?? '')),
     ],
-  ])('can be undone like a command: %s', async (_name, replace) => {
+  ])('can be undone like a command: %s', async (way, replace) => {
     const page = await withKey();
     const { now, run, members } = page.frame;
     await replace(page);
@@ -45,7 +45,8 @@ describe('replacing the cluster', () => {
     expect(page.notices.at(-1)).toMatchObject({ type: 'replaced', back: false });
     await page.controller.undo();
     expect(page.frame).toMatchObject({ playing: false, run: { seed: run.seed } });
-    expect(page.frame.now).toBe(Math.floor(now));
+    // Writing the file is a command, which takes the next microsecond.
+    expect(page.frame.now).toBe(way === 'play load' ? now + 1 : now);
     expect(page.frame.members.map(({ name, term, life }) => [name, term, life])).toEqual(
       members.map(({ name, term, life }) => [name, term, life]),
     );

@@ -120,12 +120,6 @@ export async function toStoredRun(
   run.catchUp();
   const { played } = run;
   const checkpoint = played < 0 ? undefined : { at: played, ...(await run.checkpoint()) };
-  // Time elapsed since the last step does not count toward the branch's head.
-  const head = travel.whole.recordedHead < 0 ? Math.max(0, played) : travel.whole.recordedHead;
-  const state = travel.save(run);
-  const branches = state.branches.map((branch) =>
-    branch.id === state.current ? { ...branch, head } : branch,
-  );
   const spec = run.sim.spec();
   return {
     spec,
@@ -133,7 +127,7 @@ export async function toStoredRun(
     checkpoint,
     newest: checkpoint,
     origin,
-    branches: { ...state, branches },
+    branches: travel.save(run),
     takeOver:
       spec.engine === ENGINE_VERSION
         ? undefined

@@ -171,7 +171,7 @@ class RelayedClients {
       this.#isWaitReported = false;
       if (this.#hasFormerClients) this.#endFormerClients(run);
       if (this.#clients.isWaiting) {
-        run.catchUp();
+        run.beginAction();
         this.#clients.submit(run.sim);
         run.saveCommands();
       }

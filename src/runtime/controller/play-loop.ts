@@ -8,6 +8,9 @@ import type { LiveRun } from '#runtime/run/live-run.ts';
 import { Checkpoints } from '#runtime/time-travel/checkpoints.ts';
 import { SizeGuard } from '#runtime/memory/size-guard.ts';
 
+/** Maximum commands that one line applies without time passing. */
+const APPLIED_AT_ONCE_MAX = 50;
+
 interface PlayedSession extends SessionState {
   readonly environment: WorkerEnvironment;
   readonly playback: Playback;
@@ -28,6 +31,8 @@ export class PlayLoop {
   #hasUnsentSteps = false;
   /** Whether the run's size paused it at the last step. */
   #isTooLarge = false;
+  /** Whether a breakpoint was hit during the current step. */
+  #isHit = false;
 
   constructor(session: PlayedSession) {
     this.#session = session;
@@ -58,12 +63,21 @@ export class PlayLoop {
     }
     if ((await session.guide?.played(run)) === true) return true;
     if (!session.breakpoints.isOn) return this.#isTooLarge;
+    await this.checkBreakpoints(run);
+    const isHit = this.#isHit;
+    this.#isHit = false;
+    return isHit || this.#isTooLarge;
+  };
+
+  /** Pauses at the end of the current step if a breakpoint's condition has just become true. */
+  async checkBreakpoints(run: LiveRun): Promise<void> {
+    const session = this.#session;
     const hit = await session.breakpoints.played(run, run.actors);
-    if (hit === undefined) return this.#isTooLarge;
+    if (hit === undefined) return;
+    this.#isHit = true;
     session.halt(run);
     session.updates.stopped(hit);
-    return true;
-  };
+  }
 
   /**
    * Runs all steps up to a virtual time (µs) as fast as possible, unless the run grows too large.
@@ -73,6 +87,17 @@ export class PlayLoop {
     while ((run.sim.nextStepAt() ?? Infinity) <= end && (await run.runNextStep()))
       if ((await this.stops(run)) && this.#isTooLarge) break;
     run.savePosition();
+  }
+
+  /** Runs the steps that apply the submitted commands. Must be called from the queue. */
+  async applySubmitted(run: LiveRun): Promise<void> {
+    const { isPlaying } = this.#session;
+    for (let n = 0; n < APPLIED_AT_ONCE_MAX && run.sim.hasSubmissions; n++) {
+      // A breakpoint has paused the run.
+      if (isPlaying && !this.#session.isPlaying) return;
+      if (await run.runNextStep()) await this.stops(run);
+      run.savePosition();
+    }
   }
 
   /** Schedules the next slice, which schedules the one after it. */

@@ -1,6 +1,7 @@
 /** Controller methods for creating, saving, sharing and restoring runs. */
 
 import type { Session } from '#runtime/controller/session.ts';
+import { spansUpTo } from '#runtime/run/actions.ts';
 import { stateToText } from '#runtime/share/shared-state.ts';
 import { readImportedFile } from '#runtime/controller/open-file.ts';
 import { shareRun } from '#runtime/share/export-run.ts';
@@ -44,7 +45,7 @@ export function runControls(session: Session): RunControls {
         requireCommandsLead();
         const { run } = session;
         const spec = run?.sim.spec() ?? newRunSpec(1, optionsFromInput({}).options);
-        const head = run && (await session.travel.whole.given(run, environment));
+        const head = run && (await session.travel.sharedHead(run));
         const bookmarks = session.travel.branches.bookmarks
           .filter((each) => each.here)
           .map(({ at, name }) => ({ at, name }));
@@ -54,7 +55,8 @@ export function runControls(session: Session): RunControls {
           ? stateToText({ at: run.played, ...(await run.checkpoint()) })
           : undefined;
         const opening = isPresent && head !== undefined ? { ...view, at: String(head.at) } : view;
-        return shareRun(spec, { head, view: opening, bookmarks, state });
+        const actions = spansUpTo(session.travel.branches.actions, spec.commands.at(-1)?.at ?? 0);
+        return shareRun(spec, { head, view: opening, bookmarks, actions, state });
       }),
     /**
      * Runs outside the queue, because replaying a long run takes seconds and must not block the
@@ -64,7 +66,7 @@ export function runControls(session: Session): RunControls {
       const run = session.shown;
       if (run === undefined) return '';
       requireCommandsLead();
-      return traceJson(environment, run.sim.spec(), Math.floor(run.playhead));
+      return traceJson(environment, run.sim.spec(), run.moment);
     },
     openFile: async (name, file, terminal, toEnd = false, lookFor) => {
       const read = readImportedFile(name, file, environment.programs);

@@ -23,7 +23,14 @@ import type { BootOptions, Notice } from '#protocol/controller.ts';
 /** Run callbacks, other than those for storage. */
 export type RunEvents = Pick<
   OpenSetup,
-  'onNewRun' | 'onBreak' | 'onRefused' | 'onAssertion' | 'onBranched' | 'head'
+  | 'onNewRun'
+  | 'onBreak'
+  | 'onRefused'
+  | 'onAssertion'
+  | 'onBranched'
+  | 'onAction'
+  | 'onMidStep'
+  | 'head'
 >;
 
 /** Callback invoked just before a shared run starts. */
@@ -114,7 +121,7 @@ export class RunManager {
     if (whole !== undefined) return whole;
     this.#resetHistory();
     if (given.head !== undefined) this.#travel.whole.reaches(given.head.at);
-    for (const { at, name } of given.bookmarks ?? []) this.#travel.branches.bookmark(at, name);
+    this.#annotate(given);
     const made = given.spec.engine;
     if (made !== ENGINE_VERSION)
       this.#notify({ type: 'other-engine', made, present: ENGINE_VERSION });
@@ -132,7 +139,7 @@ export class RunManager {
     if (stored === undefined || opened?.type !== 'open') return undefined;
     const { run, takeOver } = opened;
     this.#restoreEarlierRun({ ...stored, checkpoint: takeOver?.from, takeOver });
-    for (const { at, name } of given.bookmarks ?? []) this.#travel.branches.bookmark(at, name);
+    this.#annotate(given);
     this.#notify({
       type: 'other-engine',
       made: given.spec.engine,
@@ -141,6 +148,13 @@ export class RunManager {
     });
     this.#onSharedRun({ ...given, head: undefined });
     return run;
+  }
+
+  /** Gives the current branch the bookmarks and actions of a shared run. */
+  #annotate({ bookmarks = [], actions }: RunExport): void {
+    const { branches } = this.#travel;
+    for (const { at, name } of bookmarks) branches.bookmark(at, name);
+    if (actions !== undefined) branches.actions = actions;
   }
 
   async #openStorage(): Promise<void> {

@@ -9,6 +9,7 @@ import { PlayLoop } from '#runtime/controller/play-loop.ts';
 import { RunSwitcher } from '#runtime/controller/run-switcher.ts';
 import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
+import { withAction, type ActionSpan } from '#runtime/run/actions.ts';
 import { PageUpdates } from '#runtime/controller/page-updates.ts';
 import { Playback } from '#runtime/playback/playback.ts';
 import {
@@ -58,7 +59,9 @@ export class Session {
     );
     const events: RunEvents & SharedRunEvents = {
       onSharedRun: (given) => void (this.#given = given),
-      onBranched: (before) => this.#branch(before),
+      onBranched: (before, at) => this.#branch(before, at),
+      onAction: (action) => this.#recordAction(action),
+      onMidStep: (run) => this.loop.checkBreakpoints(run),
       head: () => this.travel.whole.recordedHead,
       onNewRun: (next) =>
         void this.runs.startNew(() =>
@@ -217,6 +220,7 @@ export class Session {
       await this.#moveToViewedTime();
       if (this.#run === undefined) return;
       await act(this.#run);
+      if (this.travel.whole.arrive(this.#run)) this.updates.timelineChanged();
       this.saveNewBranches();
     });
   }
@@ -255,20 +259,26 @@ export class Session {
     this.keeper.saveBranches(this.#run);
   }
 
-  /** Saves the branches if a command has created one. */
+  /** Saves the branches if a command has changed them. */
   saveNewBranches(): void {
     if (this.#hasUnsavedBranches) this.saveBranches();
   }
 
   /** Creates a branch after a command was accepted in the past. */
-  #branch(before: readonly TimedCommand[]): void {
-    const run = this.#run;
-    if (run === undefined) return;
-    const pending = before.filter((command) => command.at > run.playhead).length;
-    const at = Math.max(run.played, Math.floor(run.sim.now));
+  #branch(before: readonly TimedCommand[], at: number): void {
+    const pending = before.filter((command) => command.at > at).length;
     const left = this.travel.branched(before, at);
-    this.updates.tell({ type: 'branched', left: left.id, pending, at });
+    this.updates.tell({ type: 'branched', left: left.id, pending, at: Math.max(0, at) });
     this.updates.timelineChanged();
+    this.#hasUnsavedBranches = true;
+  }
+
+  #recordAction(action: ActionSpan): void {
+    const { branches } = this.travel;
+    const before = branches.actions;
+    const after = withAction(before, action);
+    if (after === before) return;
+    branches.actions = after;
     this.#hasUnsavedBranches = true;
   }
 
@@ -281,6 +291,7 @@ export class Session {
   halt(run: LiveRun): void {
     this.#playing = false;
     run.paused = true;
+    run.playhead = run.moment;
     this.playback.halt();
   }
 

@@ -7,41 +7,26 @@ import type { Session } from '#runtime/controller/session.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { TerminalControls } from '#protocol/controller.ts';
 
-/** Maximum commands that one line may submit while paused. */
-const PAUSED_COMMANDS_MAX = 50;
-
 export function terminalControls(session: Session): TerminalControls {
-  /** Saves submitted commands and, if paused, runs the steps that apply them. */
-  const settle = async (run: LiveRun): Promise<void> => {
-    if (run.saveCommands() === 0 || session.isPlaying) return;
-    for (let n = 0; n < PAUSED_COMMANDS_MAX && run.sim.hasPendingCommand; n++) {
-      if (await run.runNextStep()) await session.loop.stops(run);
-      run.savePosition();
-    }
+  /** Applies the commands of a user's input at once, so that the next input comes after them. */
+  const act = async (run: LiveRun, send: () => Promise<void> | void): Promise<void> => {
+    run.beginAction();
+    await send();
+    if (run.saveCommands() > 0) await session.loop.applySubmitted(run);
   };
 
   const submit = (terminal: string, input: QueuedInput): Promise<void> =>
     session.withRun(async (run) => {
-      run.catchUp();
-      await run.terminals.submit(terminal, [input]);
-      await settle(run);
+      await act(run, () => run.terminals.submit(terminal, [input]));
       if (!session.isPlaying && run === session.run) run.terminals.reportNeedsTime();
     });
 
   return {
     execute: (terminal, text) => submit(terminal, { type: 'typed', text }),
     input: (terminal, text, end) =>
-      session.withRun(async (run) => {
-        run.catchUp();
-        await run.terminals.input(terminal, text, end);
-        await settle(run);
-      }),
+      session.withRun((run) => act(run, () => run.terminals.input(terminal, text, end))),
     interrupt: (terminal) =>
-      session.withRun(async (run) => {
-        run.catchUp();
-        run.terminals.interrupt(terminal);
-        await settle(run);
-      }),
+      session.withRun((run) => act(run, () => run.terminals.interrupt(terminal))),
     complete: (terminal, line, cursor) =>
       session.ask(() => {
         const run = session.shown;

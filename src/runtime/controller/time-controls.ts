@@ -2,16 +2,15 @@
 
 import type { Session } from '#runtime/controller/session.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import { playStep } from '#runtime/playback/playback.ts';
+import { playStep } from '#runtime/playback/step.ts';
 import type { TimeControls } from '#protocol/controller.ts';
 
 export function timeControls(session: Session): TimeControls {
   const { travel } = session;
 
   /** Pauses and displays a different time. */
-  const look = (at: (run: LiveRun, lookNumber: number) => Promise<void>): Promise<void> => {
-    const lookNumber = travel.startSeek();
-    return session.turn(async () => {
+  const look = (at: (run: LiveRun) => Promise<void>): Promise<void> =>
+    session.turn(async () => {
       const { run } = session;
       if (run === undefined || session.hasFailed) return;
       const before = travel.viewedPast;
@@ -19,10 +18,9 @@ export function timeControls(session: Session): TimeControls {
         session.halt(run);
         run.savePosition();
       }
-      await at(run, lookNumber);
+      await at(run);
       if (before !== undefined || travel.viewedPast !== undefined) session.updates.resetView();
     });
-  };
 
   return {
     play: () =>
@@ -41,12 +39,20 @@ export function timeControls(session: Session): TimeControls {
     step: (size) =>
       session.withRun(async (run) => {
         session.halt(run);
-        await playStep(run, size, session.loop.stops);
+        const from = run.moment;
+        await playStep(run, size, session.loop.stops, () => travel.lastAction(run));
+        travel.trail.add({ size, from, to: run.moment });
         run.savePosition();
-        if (travel.whole.arrive(run)) session.updates.timelineChanged();
       }),
-    seek: (at) => look((run, lookNumber) => travel.look(run, at, lookNumber)),
-    stepBack: (size) => look((run, lookNumber) => travel.lookBack(run, size, lookNumber)),
+    seek: (at) => {
+      const seekId = travel.startSeek();
+      return look((run) => travel.look(run, at, seekId));
+    },
+    // Each press counts, so it does not cancel the one before it.
+    stepBack: (size) => {
+      const seekId = travel.continueSeek();
+      return look((run) => travel.lookBack(run, size, seekId));
+    },
     setSpeed: (pace) =>
       session.turn(() => {
         session.playback.pace = pace;

@@ -11,7 +11,6 @@ import { loadRate } from '#sim/traffic/load-commands.ts';
 import { initialTerm } from '#runtime/frame/build.ts';
 import { isQuorumPossible } from '#runtime/frame/possible-quorum.ts';
 import { leaderName } from '#sim/conditions/evaluate-on-sim.ts';
-import type { StepSize } from '#protocol/controller.ts';
 import { GLIDE_MILLIS, REDUCED_MOTION_MILLIS, type PlaybackSpeed } from '#protocol/frame.ts';
 
 /** Wall time between slices, in ms. */
@@ -35,10 +34,6 @@ const SLOW_MOTION_RATE = 1 / 4;
 const ELAPSED_MAX = 100_000;
 /** The same under traffic, where playback makes up for checkpoints and garbage collections. */
 const LAG_MAX = 1_000_000;
-/** Maximum number of simulation steps in one manual step. */
-const SIM_STEPS_MAX = 20_000;
-/** Maximum virtual time that one manual step advances, in µs. */
-const STEP_MICROS_MAX = 60_000_000;
 
 /** Wall µs for which a lesson waits while the members move. The page starts a little later. */
 const SETTLE_MICROS = (GLIDE_MILLIS + 150) * 1000;
@@ -215,6 +210,11 @@ export class Playback {
     // A breakpoint may have stopped the clock.
     if (this.#lastWall !== undefined) this.#recordLoad(run, wall, elapsed);
     if (run.terminals.busy) await run.pump();
+    // A command that follows a sleep belongs to the moment that the page is about to show.
+    if (run.isStepDue && (await run.runNextStep())) {
+      played++;
+      await stops(run);
+    }
     return played;
   }
 
@@ -282,67 +282,5 @@ function speedInputsOf(run: LiveRun, inLesson: boolean): SpeedInputs {
     callOpenedAt: run.flights.callOpenedAt,
     fresh: run.sim.core.slots.every(({ status }) => (status?.term ?? 0) <= initialTerm(run.sim)),
     inLesson,
-  };
-}
-
-/**
- * Time limit for stepping to the next state change. An idle cluster has none, and the user would
- * not expect to skip a full minute.
- */
-const STATE_MICROS_MAX = 2_000_000;
-
-/** Advances the run by one manual step of the given size. */
-export async function playStep(
-  run: LiveRun,
-  size: StepSize,
-  stops: StopPredicate = async () => false,
-): Promise<void> {
-  const limit = run.playhead + (size === 'state' ? STATE_MICROS_MAX : STEP_MICROS_MAX);
-  const isDone = stepCondition(run, size);
-  for (let n = 0; n < SIM_STEPS_MAX; n++) {
-    const next = run.sim.nextStepAt();
-    if (next === undefined || next > limit) return;
-    if (!(await run.runNextStep()) || (await stops(run)) || isDone()) return;
-  }
-}
-
-/**
- * Serializes the state that a state-change step compares: network partitions and each member's
- * lifecycle, role, term, vote, leader and commit index.
- */
-function statesOf(run: LiveRun): string {
-  const { slots, links } = run.sim.core;
-  const members = slots.map(({ life, status }) =>
-    status === undefined
-      ? life
-      : [life, status.role, status.term, status.vote, status.lead, status.commit].join('/'),
-  );
-  return [...members, links.sides.map((side) => side.join(',')).join('|')].join(' ');
-}
-
-/**
- * Returns the IDs of individually drawn messages. Heartbeats count, because an idle cluster has
- * nothing else to step to.
- */
-const drawnMessages = (run: LiveRun): ReadonlySet<number> =>
-  new Set(run.flights.look().messages.map((message) => message.id));
-
-/**
- * Returns a predicate, called after each simulation step, that reports whether the manual step is
- * done.
- */
-function stepCondition(run: LiveRun, size: StepSize): () => boolean {
-  const termOf = (): number => Math.max(0, ...run.sim.core.slots.map((s) => s.status?.term ?? 0));
-  const term = termOf();
-  const states = statesOf(run);
-  let before = drawnMessages(run);
-  return () => {
-    if (size === 'term') return termOf() > term;
-    if (size === 'state') return statesOf(run) !== states;
-    const now = drawnMessages(run);
-    const arrived = [...before].some((id) => !now.has(id));
-    const sent = [...now].some((id) => !before.has(id));
-    before = now;
-    return size === 'message' ? arrived : arrived || sent || run.lastFacts > 0;
   };
 }

@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import { assertDefined } from '#base/assert.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { historyOf } from '#protocol/branch-history.ts';
+import { actionSpansSchema, spansUpTo, type ActionSpan } from '#runtime/run/actions.ts';
 import { validateRunSpec, type RunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 
 /**
@@ -24,9 +25,11 @@ export interface Branch {
   readonly name: string;
   /** The branch that this one forked from. Undefined for the root. */
   readonly parent: number | undefined;
-  /** Time at which it diverges from its parent, in virtual µs. */
+  /** The last moment that it shares with its parent, in virtual µs. */
   readonly forkedAt: number;
   readonly commands: readonly TimedCommand[];
+  /** The actions that have several commands. Absent in older runs. */
+  readonly actions?: readonly ActionSpan[];
   /**
    * How far the branch has run, in virtual µs. For a branch that never ran to its end, the time of
    * its last command.
@@ -72,6 +75,7 @@ const stateSchema = v.object({
         parent: v.optional(number),
         forkedAt: number,
         commands: v.array(v.unknown()),
+        actions: v.exactOptional(actionSpansSchema),
         head: number,
       }),
     ),
@@ -132,6 +136,15 @@ export class BranchTree {
 
   get current(): Branch {
     return assertDefined(this.find(this.#current), 'the current branch');
+  }
+
+  /** The current branch's actions that have several commands. */
+  get actions(): readonly ActionSpan[] {
+    return this.current.actions ?? [];
+  }
+
+  set actions(actions: readonly ActionSpan[]) {
+    this.#change(this.#current, (branch) => ({ ...branch, actions }));
   }
 
   get all(): readonly Branch[] {
@@ -210,6 +223,7 @@ export class BranchTree {
     const id = ++this.#lastBranch;
     this.#branches.push({ id, name: '', parent: left.id, forkedAt: at, commands: [], head: at });
     this.#current = id;
+    if (left.actions !== undefined) this.actions = spansUpTo(left.actions, at);
     return { left, forgotten: this.#makeRoom(left.id) };
   }
 
@@ -223,12 +237,21 @@ export class BranchTree {
   }
 
   /**
-   * Deletes a branch other than the current one and moves its children to its parent.
+   * Deletes a branch other than the current one and moves its children to its parent. A bookmark
+   * that a child has inherited moves to that child, preferably one that leads to the current branch.
    * @returns whether it was deleted
    */
   delete(id: number): boolean {
     const branch = this.find(id);
     if (branch === undefined || id === this.#current) return false;
+    const isHere = historyOf(this.#branches, this.#current);
+    this.#bookmarks = this.#bookmarks.flatMap((bookmark) => {
+      if (bookmark.branch !== id) return [bookmark];
+      const inherited = this.#branches
+        .filter(({ parent, forkedAt }) => parent === id && bookmark.at <= forkedAt)
+        .map((child) => ({ ...bookmark, branch: child.id }));
+      return inherited.find(isHere) ?? inherited.slice(0, 1);
+    });
     this.#branches = this.#branches
       .filter((each) => each !== branch)
       .map((each) =>
@@ -236,7 +259,6 @@ export class BranchTree {
           ? { ...each, parent: branch.parent, forkedAt: Math.min(each.forkedAt, branch.forkedAt) }
           : each,
       );
-    this.#bookmarks = this.#bookmarks.filter((each) => each.branch !== id);
     return true;
   }
 

@@ -16,6 +16,7 @@ import type { MemberDetail } from '#runtime/frame/member-detail.ts';
 import { halts, kills, MemberDetails } from '#runtime/run/member-details.ts';
 import { OverwrittenEntries, type OverwrittenEntry } from '#runtime/run/overwritten-entries.ts';
 import type { WorkerMemberHost } from '#runtime/workers/members.ts';
+import type { ActionSpan } from '#runtime/run/actions.ts';
 import type { RunStore } from '#runtime/run/store.ts';
 import { RunFlights } from '#runtime/frame/run-flights.ts';
 import { SafetyMonitor, type LogRead, type SavedSafety } from '#runtime/run/safety-monitor.ts';
@@ -35,6 +36,7 @@ import type { Checkpoint } from '#sim/simulator/checkpoint.ts';
 import type { BreakCommandResult } from '#sim/conditions/waits.ts';
 import type { MemberResult } from '#sim/state/member-host.ts';
 import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import { trimFeed } from '#protocol/trim-feed.ts';
@@ -58,6 +60,8 @@ export interface ResumedRunState extends SavedSafety {
 
 /** Number of feed items saved in a checkpoint. */
 const RECENT_MAX = 200;
+/** Without any latency, a busy client could keep one microsecond from ever ending. */
+const BATCHES_MAX = 1000;
 
 export interface LiveRunSetup {
   readonly spec: RunSpec;
@@ -79,15 +83,16 @@ export interface LiveRunSetup {
    * starts a new branch.
    */
   readonly head: () => number;
-  /** Called when a new branch starts. `before` holds the old branch's commands. */
-  readonly onBranched: (before: readonly TimedCommand[]) => void;
+  /** Called when a new branch starts after `at`. `before` holds the old branch's commands. */
+  readonly onBranched: (before: readonly TimedCommand[], at: number) => void;
+  /** Called when an action has recorded a command. */
+  readonly onAction?: ((action: ActionSpan) => void) | undefined;
+  /** Called between the batches of one microsecond, in a state that is never displayed. */
+  readonly onMidStep?: ((run: LiveRun) => Promise<void>) | undefined;
   /** Called when an assertion fails inside a member. */
   readonly onAssertion: (member: string, message: string) => void;
-  /**
-   * Called after a step, before any commands are submitted at that time. `before` is the previous
-   * step's time, or -1.
-   */
-  readonly onPlayed?: (run: LiveRun, before: number) => void;
+  /** Called after a step. `before` is the previous step's time, or -1. */
+  readonly onPlayed?: ((run: LiveRun, before: number) => void) | undefined;
 }
 
 /** Mutable. Owned by the controller. */
@@ -106,10 +111,13 @@ export class LiveRun {
   readonly requests: RequestLog;
   readonly #details: MemberDetails;
   readonly #store: RunStore | undefined;
-  readonly #onAssertion: LiveRunSetup['onAssertion'];
-  readonly #onBranched: LiveRunSetup['onBranched'];
-  readonly #onPlayed: LiveRunSetup['onPlayed'];
-  readonly #head: LiveRunSetup['head'];
+  readonly #events: Pick<
+    LiveRunSetup,
+    'onAssertion' | 'onBranched' | 'onAction' | 'onMidStep' | 'onPlayed' | 'head'
+  >;
+  /** Time of the current action's first command, once it has one. */
+  #actionFrom: number | undefined;
+  readonly #unsavedActions: ActionSpan[] = [];
   /** The command list from before the simulator branched. */
   #left: readonly TimedCommand[] | undefined;
   #recent: FeedItem[];
@@ -134,10 +142,8 @@ export class LiveRun {
     const { spec, resumed } = setup;
     this.host = setup.host;
     this.#store = setup.store;
-    this.#onAssertion = setup.onAssertion;
-    this.#onBranched = setup.onBranched;
-    this.#onPlayed = setup.onPlayed;
-    this.#head = setup.head;
+    const { onAssertion, onBranched, onAction, onMidStep, onPlayed, head } = setup;
+    this.#events = { onAssertion, onBranched, onAction, onMidStep, onPlayed, head };
     this.actorNames = actorNamesOf(() => this.sim);
     this.window = new TraceWindow(this.actorNames);
     this.history = new HistoryBuilder(this.actorNames);
@@ -165,6 +171,7 @@ export class LiveRun {
         playhead: () => this.playhead,
         ask: (q) => this.ask(q.actor, q.inspection),
         onNewRun: setup.onNewRun,
+        onLine: () => void (this.#actionFrom = undefined),
         onBreak:
           setup.onBreak ??
           (() => Promise.resolve({ text: 'not available while viewing the past', failed: true })),
@@ -191,6 +198,10 @@ export class LiveRun {
         simulator: (trace: Bytes): void => this.terminals.simulatorTrace(trace),
         call: this.safety.listener.call,
         refused: (_at: SimTime, message: string): void => setup.onRefused(message),
+        submitted: (_command: SimCommand, at: number): void => {
+          this.#actionFrom ??= at;
+          this.#unsavedActions.push({ from: this.#actionFrom, to: at });
+        },
         branched: (before: readonly TimedCommand[], kept: number): void => {
           this.#left ??= before;
           this.#notedCommands = Math.min(this.#notedCommands, kept);
@@ -212,6 +223,8 @@ export class LiveRun {
   #resume(resumed: ResumedRunState): void {
     this.#details.resume(resumed.details);
     this.requests.resume(resumed.requests);
+    // Earlier releases saved a checkpoint with the clock ahead of its time.
+    this.sim.returnToLastStep();
     if (resumed.now > this.sim.now) this.sim.advanceTo(simTime(resumed.now));
     for (const client of this.sim.core.clients.values())
       for (const process of client.processes.values()) this.terminals.adopt(process);
@@ -233,7 +246,7 @@ export class LiveRun {
     await this.requests.refresh();
   }
 
-  /** Members that ran in the last step. */
+  /** Members that ran in the last batch. */
   get actors(): readonly number[] {
     return this.#actors;
   }
@@ -246,6 +259,16 @@ export class LiveRun {
   /** Time of the last step, or -1 before the first. */
   get played(): number {
     return this.#played;
+  }
+
+  /** The run's position: every step up to this time (whole µs) has run, and none after it. */
+  get moment(): number {
+    return Math.max(this.#played, Math.floor(this.playhead));
+  }
+
+  /** Whether {@link moment} still lacks a step, as it does before the first. */
+  get isStepDue(): boolean {
+    return (this.sim.nextStepAt() ?? Infinity) <= this.moment;
   }
 
   #block(bytes: Bytes): void {
@@ -261,11 +284,28 @@ export class LiveRun {
     if (this.#recent.length > 2 * RECENT_MAX) this.#recent = [...this.recentFacts];
   }
 
-  /** Runs the next step. Returns false if it is held back or no events remain. */
+  /**
+   * Runs everything that happens in the next busy microsecond. With a latency of zero, that takes
+   * several batches. No command can come between them, so neither does a pause or a checkpoint.
+   * @returns false if the step is held back or no events remain
+   */
   async runNextStep(): Promise<boolean> {
-    const next = this.sim.nextStepAt();
-    if (next === undefined || (this.gate !== undefined && (await this.gate(this)))) return false;
-    this.lastFacts = 0;
+    const [before, next] = [this.#played, this.sim.nextStepAt()];
+    if (next === undefined) return false;
+    for (let batch = 0; batch < BATCHES_MAX; batch++) {
+      if (this.gate !== undefined && (await this.gate(this))) return false;
+      if (batch === 0) this.lastFacts = 0;
+      await this.#runBatch(next);
+      if (this.sim.nextStepAt() !== next) {
+        this.#events.onPlayed?.(this, before);
+        break;
+      }
+      await this.#events.onMidStep?.(this);
+    }
+    return true;
+  }
+
+  async #runBatch(next: SimTime): Promise<void> {
     const { work } = this.sim.collect();
     if (work.some(kills)) await this.#details.beforeKills(work);
     const atRisk = work.filter((each) => this.overwritten.isAtRisk(each));
@@ -276,9 +316,7 @@ export class LiveRun {
     if (tails !== undefined) await this.overwritten.after(tails, next);
     this.sim.complete(results);
     this.#report(results);
-    const before = this.#played;
     this.#played = next;
-    this.#onPlayed?.(this, before);
     this.playhead = Math.max(this.playhead, next);
     this.#actors = work.map(({ actor }) => actor);
     this.safety.look(
@@ -294,13 +332,16 @@ export class LiveRun {
       await this.terminals.pump(1);
     }
     this.saveCommands();
-    return true;
   }
 
-  /**
-   * Advances the simulator's clock to the playhead, so that commands apply at the time the UI
-   * shows.
-   */
+  /** Prepares for the user's next commands, which follow the displayed moment. */
+  beginAction(): void {
+    this.catchUp();
+    this.sim.seal();
+    this.#actionFrom = undefined;
+  }
+
+  /** Advances the simulator's clock to the playhead. */
   catchUp(): void {
     const next = this.sim.nextStepAt();
     const at = Math.min(Math.floor(this.playhead), next ?? Infinity);
@@ -332,7 +373,7 @@ export class LiveRun {
     for (const { actor, outputs } of results) {
       const halt = outputs.at(-1)?.halt;
       if (halt?.type === 'assertion')
-        this.#onAssertion(this.actorNames.actorName(actor), halt.message);
+        this.#events.onAssertion(this.actorNames.actorName(actor), halt.message);
     }
   }
 
@@ -355,13 +396,15 @@ export class LiveRun {
     const accepted = this.sim.commandCount - this.#notedCommands;
     if (accepted === 0) return 0;
     const { commands } = this.sim.spec();
+    const forkAt = elementAt(commands, this.#notedCommands).at - 1;
     const left =
       this.#left ??
-      (this.#played < this.#head() ? commands.slice(0, this.#notedCommands) : undefined);
+      (forkAt < this.#events.head() ? commands.slice(0, this.#notedCommands) : undefined);
     this.#store?.commands(commands, this.#left !== undefined);
     this.#notedCommands = commands.length;
     this.#left = undefined;
-    if (left !== undefined) this.#onBranched(left);
+    if (left !== undefined) this.#events.onBranched(left, forkAt);
+    for (const action of this.#unsavedActions.splice(0)) this.#events.onAction?.(action);
     return accepted;
   }
 
@@ -375,7 +418,7 @@ export class LiveRun {
     return this.host.inspect(actor, question);
   }
 
-  /** Captures the full state of the run, along with its UI state. */
+  /** Captures the full state of the run as of its last step, along with its UI state. */
   async checkpoint(): Promise<{ readonly checkpoint: Checkpoint; readonly view: Serializable }> {
     const members = await Promise.all(
       this.sim.core.slots.map((slot) => this.host.checkpoint(slot.actor)),
@@ -385,8 +428,13 @@ export class LiveRun {
     const silent = this.sim.core.slots.filter((slot) => !isLoaded(slot)).map((slot) => slot.actor);
     const details = asSerializable([...this.details].filter(([actor]) => silent.includes(actor)));
     const overwritten = this.overwritten.all;
+    // A branch can start anywhere after the last step, and shares this checkpoint.
+    const { now } = this.sim;
+    this.sim.returnToLastStep();
+    const world = this.sim.save();
+    this.sim.advanceTo(now);
     return {
-      checkpoint: { world: this.sim.save(), members },
+      checkpoint: { world, members },
       view: {
         feedSeq: this.feed.seq,
         tape: timeline,

@@ -4,6 +4,7 @@
  * - `head=…`: the position and the trace hash at that time
  * - `view.NAME=…`: view options
  * - `marks=…`: bookmarks
+ * - `actions=…`: the spans of actions with several commands
  *
  * A file has the same content as JSON, with one command per line. `parse-run.ts` reads both.
  */
@@ -12,6 +13,7 @@ import { deflateSync } from 'fflate';
 import { toBase64url } from '#runtime/share/base64url.ts';
 import { requireReadable } from '#runtime/share/file-size.ts';
 import { bookmarksToText, type SharedBookmark } from '#runtime/share/shared-bookmarks.ts';
+import type { ActionSpan } from '#runtime/run/actions.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';
 import { encodeRunSpec, type RunSpec } from '#sim/commands/spec.ts';
 import { LINK_CHARACTERS_MAX, type SharedRun, type ViewOptions } from '#protocol/shared-run.ts';
@@ -23,6 +25,8 @@ export interface RunExport {
   readonly view: ViewOptions;
   /** Omitted if there are none. */
   readonly bookmarks?: readonly SharedBookmark[];
+  /** Omitted if there are none. */
+  readonly actions?: readonly ActionSpan[];
   /** The saved state, in files only (see shared-state.ts). */
   readonly state?: string | undefined;
 }
@@ -31,33 +35,38 @@ export const RUN_PARAM = 'run=';
 export const HEAD_PARAM = 'head=';
 export const VIEW_PARAM_PREFIX = 'view.';
 export const BOOKMARKS_PARAM = 'marks=';
+export const ACTIONS_PARAM = 'actions=';
 /** Key that identifies a run file. Its value is the format version. */
 export const FILE_MARK = 'etcd-playground run';
 export const FILE_FORMAT_VERSION = 1;
+/** The format of a file with `actions`, which a reader of format 1 would reject. */
+export const ACTIONS_FORMAT_VERSION = 2;
 
-type ShareOptions = Pick<RunExport, 'head' | 'view' | 'bookmarks' | 'state'>;
+type ShareOptions = Pick<RunExport, 'head' | 'view' | 'bookmarks' | 'actions' | 'state'>;
 const BARE: ShareOptions = { head: undefined, view: {} };
 
 /** Returns the link fragment, without `#` and with no length limit. */
 export function encodeLink(
   spec: RunSpec,
-  { head, view, bookmarks = [] }: ShareOptions = BARE,
+  { head, view, bookmarks = [], actions = [] }: ShareOptions = BARE,
 ): string {
   const parts = [RUN_PARAM + toBase64url(deflateSync(encodeRunSpec(spec), { level: 9 }))];
   if (head !== undefined) parts.push(`${HEAD_PARAM}${head.at}.${head.trace}`);
   for (const [name, value] of Object.entries(view))
     parts.push(`${VIEW_PARAM_PREFIX}${name}=${encodeURIComponent(value)}`);
   if (bookmarks.length > 0) parts.push(BOOKMARKS_PARAM + bookmarksToText(bookmarks));
+  if (actions.length > 0)
+    parts.push(ACTIONS_PARAM + actions.map(({ from, to }) => `${from}-${to}`).join(','));
   return parts.join('&');
 }
 
 /** Formats the run as JSON for a file or bug report, with one command per line. */
 export function runToFile(
   spec: RunSpec,
-  { head, view, bookmarks = [], state }: ShareOptions = BARE,
+  { head, view, bookmarks = [], actions = [], state }: ShareOptions = BARE,
 ): string {
   const parts: [string, unknown][] = [
-    [FILE_MARK, FILE_FORMAT_VERSION],
+    [FILE_MARK, actions.length > 0 ? ACTIONS_FORMAT_VERSION : FILE_FORMAT_VERSION],
     ['engine', spec.engine],
     ['seed', spec.seed],
     ['options', spec.options],
@@ -65,6 +74,7 @@ export function runToFile(
   if (head !== undefined) parts.push(['head', head]);
   if (Object.keys(view).length > 0) parts.push(['view', view]);
   if (bookmarks.length > 0) parts.push(['bookmarks', bookmarks]);
+  if (actions.length > 0) parts.push(['actions', actions]);
   if (state !== undefined) parts.push(['state', state]);
   const lines = parts.map(
     ([name, value]) => ` ${JSON.stringify(name)}: ${JSON.stringify(value)},\n`,

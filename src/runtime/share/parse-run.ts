@@ -3,6 +3,7 @@
  * returned as values.
  */
 
+import * as v from 'valibot';
 import { isYamlTooDeep } from '#base/files/yaml-depth.ts';
 import { isRecord } from '#base/serializable.ts';
 import { profileOf } from '#base/etcd-version.ts';
@@ -10,6 +11,8 @@ import { bookmarksFromText, checkBookmarks } from '#runtime/share/shared-bookmar
 import { fromBase64url } from '#runtime/share/base64url.ts';
 import { FILE_CHARACTERS_MAX } from '#runtime/share/file-size.ts';
 import {
+  ACTIONS_FORMAT_VERSION,
+  ACTIONS_PARAM,
   FILE_FORMAT_VERSION,
   FILE_MARK,
   HEAD_PARAM,
@@ -19,6 +22,7 @@ import {
   type RunExport,
 } from '#runtime/share/export-run.ts';
 import { inflate } from '#runtime/share/inflate.ts';
+import { actionSpansSchema } from '#runtime/run/actions.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import {
@@ -95,7 +99,12 @@ export function decodeLink(fragment: string): SharedRunResult | undefined {
     marks === undefined
       ? NO_BOOKMARKS
       : bookmarksFromText(marks.slice(BOOKMARKS_PARAM.length), fromPercent);
-  return assembleRun(decoded.spec, head.head, checkView(view), parsedBookmarks);
+  const spans = parts.find((p) => p.startsWith(ACTIONS_PARAM))?.slice(ACTIONS_PARAM.length);
+  const actions = spans?.split(',').map((span) => {
+    const [from, to] = span.split('-').map(Number);
+    return { from, to };
+  });
+  return assembleRun(decoded.spec, head.head, checkView(view), parsedBookmarks, actions);
 }
 
 const NO_BOOKMARKS = checkBookmarks([]);
@@ -106,13 +115,22 @@ function assembleRun(
   head: RunHead | undefined,
   parsedView: ReturnType<typeof checkView>,
   parsedBookmarks: typeof NO_BOOKMARKS,
+  rawActions: unknown,
 ): SharedRunResult {
   if (parsedView.type === 'error') return parsedView;
   if (parsedBookmarks.type === 'error') return parsedBookmarks;
-  const { bookmarks } = parsedBookmarks;
+  const parsedActions = v.safeParse(actionSpansSchema, rawActions ?? []);
+  if (!parsedActions.success) return failed(parsedActions.issues[0].message, 'actions');
+  const [{ bookmarks }, actions] = [parsedBookmarks, parsedActions.output];
   return {
     type: 'ok',
-    run: { spec, head, view: parsedView.view, ...(bookmarks.length === 0 ? {} : { bookmarks }) },
+    run: {
+      spec,
+      head,
+      view: parsedView.view,
+      ...(bookmarks.length > 0 && { bookmarks }),
+      ...(actions.length > 0 && { actions }),
+    },
   };
 }
 
@@ -185,12 +203,21 @@ function lineOfPosition(text: string, message: string): string {
 function readFile(json: unknown): SharedRunResult {
   if (!isRecord(json)) return failed('not a run: expected a JSON object');
   if (json[TRACE_MARK] !== undefined) return readTraceFile(json);
-  const { [FILE_MARK]: form, head: rawHead, view, options, bookmarks, state, ...spec } = json;
+  const {
+    [FILE_MARK]: form,
+    head: rawHead,
+    view,
+    options,
+    bookmarks,
+    actions,
+    state,
+    ...spec
+  } = json;
   if (form === undefined) return failed(`not a run: "${FILE_MARK}" is missing`);
   if (typeof form === 'object') return failed('must be a number', FILE_MARK);
-  if (form !== FILE_FORMAT_VERSION)
+  if (form !== FILE_FORMAT_VERSION && form !== ACTIONS_FORMAT_VERSION)
     return failed(
-      `unsupported format ${JSON.stringify(form)}, expected ${FILE_FORMAT_VERSION}`,
+      `unsupported format ${JSON.stringify(form)}, expected ${FILE_FORMAT_VERSION} or ${ACTIONS_FORMAT_VERSION}`,
       FILE_MARK,
     );
   const checked = checkSpec(spec, options);
@@ -204,6 +231,7 @@ function readFile(json: unknown): SharedRunResult {
     head.head,
     checkView(view ?? {}),
     checkBookmarks(bookmarks ?? []),
+    actions,
   );
   return result.type === 'error' || state === undefined
     ? result

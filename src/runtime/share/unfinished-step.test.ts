@@ -1,4 +1,4 @@
-/** Shares runs that still have a step to run at the microsecond of their head. */
+/** Shares runs whose head is the microsecond of a command, or of several events. */
 
 import { expect, it } from 'vitest';
 
@@ -15,14 +15,13 @@ async function pageWithLeader(flags: string): Promise<Page> {
   return page;
 }
 
-it('replays to the shared hash if a command is waiting for its step', async () => {
+it('replays to the shared hash right after a command', async () => {
   const page = await pageWithLeader('');
   await page.controller.execute('main', 'play kill leader');
   await page.controller.pause();
   expect(await page.isReproducible()).toBe(true);
-  // Sharing must not run the step, and the file must still have the command.
   const { file } = await page.controller.share();
-  expect(page.leader).toBeDefined();
+  expect(page.leader).toBeUndefined();
   const other = await new Page(new FakeStorage()).boot();
   await other.controller.openFile('run.json', utf8(file), 'main');
   await other.controller.play();
@@ -30,7 +29,7 @@ it('replays to the shared hash if a command is waiting for its step', async () =
   expect(other.notices.map(({ type }) => type)).not.toContain('trace-compared');
 });
 
-it('replays to the shared hash between two steps of one microsecond', async () => {
+it('replays to the shared hash when stepping without disk latency', async () => {
   const page = await pageWithLeader('--disk-latency 0ms');
   await page.controller.pause();
   await page.controller.execute('main', 'etcdctl put a b');

@@ -99,7 +99,7 @@ export class Takeover implements ManualControl {
     const { kind, own, message, standing } = question;
     const followsRaft = chosen === undefined || isSameDecision(chosen, own.decision);
     if (!followsRaft) {
-      run.catchUp();
+      run.beginAction();
       const submitted = run.sim.submit({ type: 'decide', event, ...chosen });
       if (submitted.type === 'error') throw new Error(submitted.message);
       run.saveCommands();

@@ -48,6 +48,7 @@ interface TerminalHost {
   readonly sim: () => Simulator;
   readonly shell: () => Shell;
   readonly emit: (event: TerminalEvent) => void;
+  readonly onLine: () => void;
 }
 
 export class Terminal {
@@ -171,6 +172,7 @@ export class Terminal {
     this.#partial = '';
     this.#printed = 0;
     this.#isCut = false;
+    this.#host.onLine();
     const emitOutput = (stderr: boolean, data: Bytes): void => this.#print(stderr, data);
     const onExit = (): void => this.#dropPasted();
     const run = this.session.run({ text, stdin: undefined, say: emitOutput, onExit });

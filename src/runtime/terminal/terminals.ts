@@ -32,6 +32,8 @@ export interface TerminalsSetup extends WaitSources {
   readonly shell: () => Shell;
   /** Called when a command requests a new run. */
   readonly onNewRun: (next: NextRun) => void;
+  /** Called just before a command line starts. */
+  readonly onLine: () => void;
   /** Returns the violated properties, for use in conditions. */
   readonly violations: () => readonly string[];
   /** Returns whether the run started from non-empty disks. */

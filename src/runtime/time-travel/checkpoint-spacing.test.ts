@@ -9,7 +9,7 @@ import {
   CHECKPOINT_INTERVAL_MICROS,
   CheckpointCache,
 } from '#runtime/time-travel/checkpoint-cache.ts';
-import { playStep } from '#runtime/playback/playback.ts';
+import { playStep } from '#runtime/playback/step.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
 

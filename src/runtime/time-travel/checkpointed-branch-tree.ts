@@ -31,12 +31,12 @@ export class CheckpointedBranchTree extends BranchTree {
   }
 
   /**
-   * Forks a new branch from the current one at `at`.
+   * Forks a new branch from the current one after `at`, which is -1 if they share nothing.
    * @returns the old branch
    */
   leave(before: readonly TimedCommand[], at: number, memory: BranchHistory | undefined): Branch {
     const { past } = this;
-    const { left, forgotten } = this.fork(before, at);
+    const { left, forgotten } = this.fork(before, Math.max(0, at));
     this.#pasts.set(this.current.id, past.fork(at));
     if (memory !== undefined) this.#memories.keep(left.id, memory);
     for (const id of forgotten) this.#forget(id);

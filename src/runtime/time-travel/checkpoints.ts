@@ -42,7 +42,7 @@ export class Checkpoints {
    * @returns the size of that checkpoint in bytes
    */
   async played(run: LiveRun, past: CheckpointCache): Promise<number | undefined> {
-    past.marks.note(run.played, () => run.sim.traceHash().hash);
+    if (!run.isStepDue) past.marks.note(run.played, () => run.sim.traceHash().hash);
     const spacing = this.#spacing;
     if (spacing === undefined || !(spacing.isDue(run, past) || spacing.isInBurst(run)))
       return undefined;

@@ -457,8 +457,11 @@ describe('stepping by state change', () => {
   it("stops when a member's state changes", async () => {
     const { page, between } = await withHistory();
     await page.controller.seek(between);
+    // The first step stops at the recorded put.
+    await page.controller.step('state');
     const states = (): unknown =>
-      page.frame.members.map(({ role, term, commit, life, vote, lead }) => [
+      page.frame.members.map(({ role, term, commit, life, vote, lead, lastIndex }) => [
+        lastIndex,
         role,
         term,
         commit,

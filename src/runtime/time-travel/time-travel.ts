@@ -9,6 +9,9 @@
  *
  * - The commands are the only source of truth. A checkpoint just shortens a replay, so evicting one
  *   changes no result. The exception is a branch's floor, before which nothing is replayed.
+ * - A moment is a whole microsecond with all of its steps. The run rests only between microseconds,
+ *   and the user's commands go into the one after the displayed moment. A time therefore names one
+ *   position on a branch, whatever is done next.
  * - A branch's past never changes. A command before the head forks it, which is why checkpoints and
  *   trace marks up to the fork can be shared, and why none ever needs to be invalidated.
  * - A replica has no workers and no storage, so a seek can be abandoned at any step without
@@ -41,7 +44,8 @@ import {
 import { WholeBranch } from '#runtime/time-travel/whole-branch.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
-import { playStep } from '#runtime/playback/playback.ts';
+import { lastAction, type Action } from '#runtime/run/actions.ts';
+import { previousStop, StepTrail } from '#runtime/time-travel/step-back.ts';
 import type { TimedCommand } from '#sim/commands/spec.ts';
 import type { BranchView, Notice, StepSize } from '#protocol/controller.ts';
 import type { BranchComparison } from '#protocol/branch-comparison.ts';
@@ -56,12 +60,10 @@ export interface RestoredPast {
   readonly takenOver?: Pick<OlderSetup, 'spec' | 'from' | 'isPastLost'> | undefined;
 }
 
-/** A run with its last command undone. */
+/** A run with its last action undone. */
 export interface UndoResult {
   readonly replica: LiveRun;
-  readonly at: number;
-  readonly before: readonly TimedCommand[];
-  readonly last: TimedCommand;
+  readonly action: Action;
 }
 
 /** Idle wall time, in ms, before a viewed replay is verified against the next checkpoint. */
@@ -73,6 +75,7 @@ export class TimeTravel {
   #branches = new CheckpointedBranchTree();
   /** The current branch up to its head. */
   readonly whole = new WholeBranch(() => this.viewedPast);
+  readonly trail = new StepTrail();
   #replica: LiveRun | undefined;
   /** Checkpoints of a shared run that has been opened but not yet viewed. */
   #unseenPast: CheckpointCache | undefined;
@@ -114,6 +117,7 @@ export class TimeTravel {
   begin({ branches, checkpoint, origin, takenOver }: RestoredPast): void {
     this.#branches = new CheckpointedBranchTree(branches);
     this.whole.forget();
+    this.trail.forgetAfter(-1);
     this.#cachedReplay.forget();
     this.#origin = origin?.at ?? 0;
     this.#isEvictionReported = takenOver !== undefined;
@@ -257,10 +261,28 @@ export class TimeTravel {
       : this.#cachedReplay.at(at, this.#replay(run, { onDiffers: this.#onDiffers }));
   }
 
+  /** Returns the head to share the run with, which is at or after each of its bookmarks. */
+  async sharedHead(run: LiveRun): Promise<RunHead | undefined> {
+    const head = await this.whole.given(run, this.#environment);
+    const at = this.branches.bookmarks.findLast(({ here }) => here)?.at ?? 0;
+    if (head === undefined || at <= head.at || at > this.whole.recordedHead) return head;
+    const replica = await replayTo(
+      at,
+      this.#replay(run, { guardAfter: this.past.times.at(-1) ?? -1 }),
+    );
+    return replica && { at: replica.moment, trace: replica.sim.traceHash().hash };
+  }
+
   /** Starts a seek, canceling any replay in progress. */
   startSeek(): number {
     this.#lastSeekAt = this.#environment.now();
     return ++this.#seekId;
+  }
+
+  /** Returns an ID for a seek that follows the one in progress, and is canceled along with it. */
+  continueSeek(): number {
+    this.#lastSeekAt = this.#environment.now();
+    return this.#seekId;
   }
 
   #isOver(seekId: number): () => boolean {
@@ -288,13 +310,13 @@ export class TimeTravel {
     const now = Math.max(this.#earliest, Math.floor(at));
     if (at < now - 1) this.#isEvictionReported = false;
     if (seekId !== this.#seekId) return;
-    if (this.whole.recordedHead < 0 && now >= run.played) return this.leave();
+    if (this.whole.recordedHead < 0 && now >= run.moment) return this.leave();
     const replay = this.#replay(run, {
       known: this.#replica,
       isStale: this.#isOver(seekId),
       onDiffers: this.#onDiffers,
     });
-    const until = Math.min(now, this.whole.headOf(run));
+    const until = Math.min(now, Math.floor(this.whole.headOf(run)));
     // `replaySharedRun` adds checkpoints concurrently, and a replay from one of them knows less
     // about earlier events. Replay the first seek from the start, so that a link shows the same
     // page on fast and slow machines.
@@ -343,23 +365,17 @@ export class TimeTravel {
 
   /** Steps backward by the given size. */
   async lookBack(run: LiveRun, size: StepSize, seekId: number): Promise<void> {
-    const from = (this.viewedPast ?? run).played;
+    const shown = this.viewedPast ?? run;
     const replay = this.#replay(run, { isStale: this.#isOver(seekId) });
-    for (const base of [...this.past.times, this.#earliest]
-      .filter((time) => time < from)
-      .sort((a, b) => b - a)) {
-      const steps = await replayTo(base, replay);
-      if (steps === undefined) return;
-      let last: number | undefined;
-      for (let at = steps.played; at < from; at = steps.played) {
-        last = at;
-        await playStep(steps, size);
-        steps.terminals.take();
-        if (steps.played === at) break;
-      }
-      if (last !== undefined && (last > base || base === this.#earliest))
-        return this.look(run, last, seekId);
-    }
+    const moment =
+      this.trail.startOf(size, shown.moment) ??
+      (await previousStop(shown, size, this.lastAction(shown), replay));
+    if (moment !== undefined) await this.look(run, moment, seekId);
+  }
+
+  /** Returns the last action of a run or a replica on the current branch. */
+  lastAction(run: LiveRun): Action | undefined {
+    return lastAction(run.sim.spec().commands, this.branches.actions, run.moment);
   }
 
   /** Returns to the present. */
@@ -380,12 +396,13 @@ export class TimeTravel {
   }
 
   /**
-   * Forks the branch after a command was accepted at `at`, before the head.
+   * Forks the branch after the moment `at`.
    * @returns the old branch
    */
   branched(before: readonly TimedCommand[], at: number, memory = this.whole.memory): Branch {
     this.branches.update(before, this.whole.recordedHead);
     this.whole.forget();
+    this.trail.forgetAfter(at);
     return this.branches.leave(before, at, memory);
   }
 
@@ -421,35 +438,32 @@ export class TimeTravel {
   switched(id: number, from: LiveRun, run: LiveRun): void {
     const memory = this.branches.goTo(id, this.whole.memoryOf(from));
     if (memory !== undefined) adoptBranchHistory(run, memory);
+    this.trail.forgetAfter(-1);
     this.whole.forget();
     this.leave();
   }
 
-  /**
-   * Replays to just before the last executed command, dropping it and any others at the same time.
-   * They share one step, so no state lies between them. Returns undefined if there is no command.
-   * In the result, `before` is the original command list and `at` is the replica's time.
-   */
-  async beforeLastCommand(run: LiveRun): Promise<UndoResult | undefined> {
-    const spec = run.sim.spec();
-    const last = spec.commands.findLast((command) => command.at <= run.playhead);
-    if (last === undefined || last.at < this.#earliest) return undefined;
-    const first = spec.commands.findIndex((command) => command.at === last.at);
-    const at = Math.max(this.#earliest, last.at - 1);
-    const commands = spec.commands.slice(0, first);
-    const replica = await replayTo(at, this.#replay(run, { spec: { ...spec, commands } }));
-    return replica === undefined ? undefined : { replica, at, before: spec.commands, last };
+  /** Replays to the moment before the last action. Returns undefined if there is none in reach. */
+  async beforeLastAction(run: LiveRun): Promise<UndoResult | undefined> {
+    const action = this.lastAction(run);
+    const moment = Math.max(0, action?.before ?? 0);
+    if (action === undefined || moment < this.#earliest) return undefined;
+    const whole = run.sim.spec();
+    const spec = { ...whole, commands: whole.commands.filter(({ at }) => at <= action.before) };
+    const replica = await replayTo(moment, this.#replay(run, { spec, startBy: action.before }));
+    return replica && { replica, action };
   }
 
   /**
-   * Called when `run`, without the undone command, replaces the current run.
-   * @returns the branch that still has the command
+   * Called when `run`, without the undone action, replaces the current run.
+   * @returns the branch that still has the action
    */
-  undone(from: LiveRun, run: LiveRun, { before, at }: UndoResult): Branch {
+  undone(from: LiveRun, run: LiveRun, { action }: UndoResult): Branch {
+    const before = from.sim.spec().commands;
     const memory = this.whole.memoryOf(from);
     adoptBranchHistory(run, memory);
     this.branches.update(before, this.whole.headOf(from));
-    const left = this.branched(before, at, memory);
+    const left = this.branched(before, action.before, memory);
     this.leave();
     return left;
   }

@@ -44,8 +44,8 @@ const NO_HISTORY: SpaceTimeData = {
  * microsecond, so any that are still due run on a copy, which leaves a paused run as it is.
  */
 async function presentHead(run: LiveRun, environment: ReplayEnvironment): Promise<RunHead> {
-  const at = Math.max(run.played, Math.floor(run.playhead));
-  if ((run.sim.nextStepAt() ?? Infinity) > at) return { at, trace: run.sim.traceHash().hash };
+  const at = run.moment;
+  if (!run.isStepDue) return { at, trace: run.sim.traceHash().hash };
   const { checkpoint } = await run.checkpoint();
   const host = new InProcessHost(environment.memberKind);
   const setup = { spec: run.sim.spec(), programs: environment.programs };
@@ -101,9 +101,10 @@ export class WholeBranch {
   /** Returns the latest point on the branch with a known trace hash, for sharing. */
   async given(run: LiveRun, environment: ReplayEnvironment): Promise<RunHead | undefined> {
     const { head = -1, trace } = this.#recorded ?? {};
-    if (trace !== undefined && head >= run.played) return { at: head, trace };
+    if (trace !== undefined && head >= run.moment) return { at: head, trace };
     const looked = this.#viewedPast();
-    const furthest = looked !== undefined && looked.played > run.played ? looked : run;
+    const furthest =
+      looked !== undefined && (looked.moment > run.moment || run.played < 0) ? looked : run;
     return furthest.played < 0 ? undefined : presentHead(furthest, environment);
   }
 
@@ -161,7 +162,8 @@ export class WholeBranch {
    * @returns whether it just did
    */
   arrive(run: LiveRun): boolean {
-    if (this.#recorded === undefined || run.played < this.#recorded.head) return false;
+    if (this.#recorded === undefined || run.played < 0 || run.moment < this.#recorded.head)
+      return false;
     this.#recorded = undefined;
     return true;
   }
@@ -174,8 +176,8 @@ export class WholeBranch {
   /** Records the data of `from` up to its head before it is replaced by a rewound run. */
   keep(from: LiveRun): void {
     this.#recorded = {
-      head: Math.max(this.recordedHead, from.played),
-      trace: this.recordedHead >= from.played ? this.#recorded?.trace : undefined,
+      head: Math.max(this.recordedHead, from.moment),
+      trace: this.recordedHead >= from.moment ? this.#recorded?.trace : undefined,
       timeline: this.timelineOf(from),
       ...this.memoryOf(from),
     };

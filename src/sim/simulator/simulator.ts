@@ -54,8 +54,8 @@ import {
 
 /** Also observes changes to the run's commands. */
 export interface RunListener extends SimListener {
-  /** A command was accepted. */
-  submitted?(command: SimCommand): void;
+  /** A command was accepted, and will be applied at `at`. */
+  submitted?(command: SimCommand, at: number): void;
   /**
    * Called when a new command replaces future ones. Only the first `kept` commands of `before`
    * remain in the run.
@@ -138,6 +138,8 @@ export class Simulator {
   #commandWriter = new Writer();
   /** Time of the last step, or -1 before the first. */
   #playedAt = -1;
+  /** See {@link Simulator.seal}. */
+  #sealedAt: number | undefined;
   #awaiting: readonly MemberWork[] | undefined;
   readonly #endless: Endless | undefined;
   #appliedBytes = 0;
@@ -279,8 +281,7 @@ export class Simulator {
 
   /** Returns whether a process submitted now would be refused because its name is in use. */
   isProcessNameTaken(name: string): boolean {
-    const time = this.#commandTime();
-    for (let i = this.#applied; (this.#commands[i]?.at ?? Infinity) <= time; i++) {
+    for (let i = this.#applied, kept = this.#keptCount(); i < kept; i++) {
       const { command } = elementAt(this.#commands, i);
       if (command.type === 'start' && command.process === name) return true;
     }
@@ -289,8 +290,8 @@ export class Simulator {
 
   /**
    * Submits a command for the next step, which is now, or 1 µs later if the current step has
-   * already run. The command is recorded and applied in canonical form, and rejected if it violates
-   * the schema.
+   * already run or the time is sealed. The command is recorded and applied in canonical form, and
+   * rejected if it violates the schema.
    *
    * Submitting in the past starts a new branch: the spec's future commands are dropped and the
    * listener is notified.
@@ -317,9 +318,7 @@ export class Simulator {
     shortcut: Submission['shortcut'],
   ): SubmitResult {
     assert(this.#awaiting === undefined, 'cannot submit a command during a step');
-    const time = this.#commandTime();
-    let kept = this.#commands.length;
-    while (kept > this.#applied && elementAt(this.#commands, kept - 1).at > time) kept--;
+    let kept = this.#keptCount();
     if (kept >= COMMANDS_MAX && this.#endless !== undefined) {
       kept -= this.#applied;
       this.#discardApplied();
@@ -341,7 +340,7 @@ export class Simulator {
     const timed = { ...NO_COMMAND, at, command };
     this.#commands.push(timed);
     this.#submissions.push({ timed, onRefused, shortcut });
-    this.#listener.submitted?.(command);
+    this.#listener.submitted?.(command, at);
     return { type: 'ok', at: simTime(at) };
   }
 
@@ -365,9 +364,14 @@ export class Simulator {
     this.#tentative = [];
   }
 
-  /** Whether a submitted command is waiting. Without latency, several steps can come before it. */
+  /** Whether a command is waiting. Without latency, several steps can come before it. */
   get hasPendingCommand(): boolean {
     return (this.#commands[this.#applied]?.at ?? Infinity) <= this.#commandTime();
+  }
+
+  /** Whether a submitted command is waiting, as opposed to one that is being replayed. */
+  get hasSubmissions(): boolean {
+    return this.#submissions.length > 0;
   }
 
   /** Whether the run has commands beyond those of the next step, as it does after a rewind. */
@@ -387,8 +391,26 @@ export class Simulator {
     for (const slot of this.#core.slots) reseedSimMember(slot, seed);
   }
 
+  /**
+   * Makes the current microsecond final, because someone has seen it. A command that is submitted
+   * now runs in the next one, and replaces even the recorded commands of that microsecond.
+   */
+  seal(): void {
+    if ((this.nextStepAt() ?? Infinity) > this.#core.now) this.#sealedAt = this.#core.now;
+  }
+
   #commandTime(): number {
-    return this.#core.now > this.#playedAt ? this.#core.now : this.#playedAt + 1;
+    const { now } = this.#core;
+    return now === this.#sealedAt ? now + 1 : Math.max(now, this.#playedAt + 1);
+  }
+
+  /** Returns how many commands stay in the run if another is submitted now. */
+  #keptCount(): number {
+    if (this.#core.now === this.#sealedAt && !this.hasSubmissions) return this.#applied;
+    const time = this.#commandTime();
+    let kept = this.#commands.length;
+    while (kept > this.#applied && elementAt(this.#commands, kept - 1).at > time) kept--;
+    return kept;
   }
 
   /** Returns the time (µs) of the next step, or undefined if nothing is left to happen. */
@@ -417,6 +439,11 @@ export class Simulator {
         `cannot advance from ${this.#core.now} to ${at}: the next step is at ${next ?? 'never'}`,
     );
     this.#core.now = at;
+  }
+
+  /** Undoes {@link Simulator.advanceTo}. */
+  returnToLastStep(): void {
+    this.#core.now = Math.max(0, this.#playedAt);
   }
 
   /**

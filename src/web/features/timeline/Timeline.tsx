@@ -60,7 +60,6 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
       coarseTimes(next, next, leastSpan).join() !== coarseTimes(shown, shown, leastSpan).join()
     );
   }, VALUE_MILLIS);
-  const latestHead = (): number => Math.max(ticker.now(), recorded);
   const head = Math.max(now, recorded);
   const since = useAppState(({ frame }) => frame?.since ?? 0);
   const [coarseHead, coarseNow] = coarseTimes(head, now, leastSpan);
@@ -86,10 +85,7 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
       answer?.type === 'decided' ? decisionPointScene(answer, view, TIMELINE_ROWS) : undefined,
     [answer, view],
   );
-  const ref = useScrubbing(
-    (x) => Math.round(Math.min(latestHead(), Math.max(0, scene.scale.invert(x)))),
-    seek,
-  );
+  const ref = useScrubbing((x) => Math.round(Math.max(0, scene.scale.invert(x))), seek);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const act: Readonly<Record<string, () => void>> = {
@@ -100,7 +96,7 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
       PageDown: () => seek(Math.max(0, ticker.now() - PAGE_MICROS)),
       PageUp: () => seek(ticker.now() + PAGE_MICROS),
       Home: () => seek(0),
-      End: () => seek(latestHead()),
+      End: () => seek(Infinity),
     };
     const chosen = act[event.key];
     // Presentation clickers send PageUp and PageDown, which must step regardless of focus.

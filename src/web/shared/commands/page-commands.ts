@@ -145,7 +145,7 @@ export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {
   stepBack: { key: ',', run: ({ actions }) => actions.stepBack() },
   present: {
     key: 'End',
-    run: ({ store, actions }) => actions.seek(store.getState().frame?.head ?? 0),
+    run: ({ actions }) => actions.seek(Infinity),
   },
   start: { key: 'Home', run: ({ actions }) => actions.seek(0) },
   slower: changeSpeed('[', -1),

@@ -87,7 +87,7 @@ export function runActions(tools: ActionContext) {
     },
     renameBranch: (id: number, name: string) => send(env.controller.renameBranch(id, name)),
     deleteBranch: (id: number) => send(env.controller.deleteBranch(id)),
-    /** Rewinds to just before the last command. The original run is kept as a branch. */
+    /** Rewinds to just before the last action. The original run is kept as a branch. */
     undo: () => send(env.controller.undo()),
     /** Restores a run that was replaced by a different one. */
     bringBack: (id: number) => send(env.controller.bringBack(id)),
