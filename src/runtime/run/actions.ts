@@ -1,6 +1,6 @@
 /**
- * Actions as the user sees them. A click or a shell line can record several commands, which Undo and
- * the step buttons treat as one. Any command outside an {@link ActionSpan} is an action of its own.
+ * Actions as the user sees them. A click or a shell line can record several commands, which Undo
+ * and the step buttons treat as one. A command outside any {@link ActionSpan} is its own action.
  */
 
 import * as v from 'valibot';
@@ -14,7 +14,7 @@ export interface ActionSpan {
 
 /** Maximum number of spans per branch. The oldest is dropped first. */
 const SPANS_MAX = 100;
-/** The end of the latest action's span, so that a long loop does not change it with each command. */
+/** The end of the latest action's span, so that a loop does not change it with each command. */
 const OPEN_END = Number.MAX_SAFE_INTEGER;
 
 const time = v.pipe(v.number(), v.safeInteger(), v.minValue(0));

@@ -238,7 +238,7 @@ export class BranchTree {
 
   /**
    * Deletes a branch other than the current one and moves its children to its parent. A bookmark
-   * that a child has inherited moves to that child, preferably one that leads to the current branch.
+   * that a child has inherited moves to that child.
    * @returns whether it was deleted
    */
   delete(id: number): boolean {

@@ -105,7 +105,7 @@ describe('an action with several commands', () => {
 
   it('is the only reason for a newer file format', async () => {
     const page = await paused();
-    const format = async () => JSON.parse((await share(page)).file)['etcd-playground run'];
+    const format = async () => Number(/run": (\d+)/.exec((await share(page)).file)?.[1]);
     await page.controller.execute('main', 'etcdctl put a b');
     await play(page, SECOND);
     await page.controller.execute('main', 'play kill etcd-1');
