@@ -14,7 +14,7 @@ const IDLE_MICROS = 2_000_000;
 
 /** Returns how long to wait for a state change: long enough for any election timer to expire. */
 function stateMicrosMax({ sim: { options } }: LiveRun): number {
-  return Math.max(IDLE_MICROS, 2 * options.electionMicros + options.heartbeatMicros);
+  return Math.max(IDLE_MICROS, 2 * options.electionMicros);
 }
 
 /**
