@@ -82,12 +82,5 @@ export async function randomJourney(playground: Playground, seed: number): Promi
     await any(moves)();
     await step(playground, any([1, 2, 4, 8]));
   }
-  // A request that waits for an election is not part of the run yet.
-  await caughtUp(playground);
-  const waiting = page.locator('.client-panel li', { hasText: 'Waiting for a leader to be' });
-  await expect(async () => {
-    await clickAny(waiting.getByRole('button', { name: 'Stop' }));
-    expect(await waiting.count()).toBe(0);
-  }).toPass();
   await caughtUp(playground);
 }

@@ -38,6 +38,8 @@ export interface PanelRequest {
   readonly stderr: string;
   /** etcdctl's exit code. Omitted while it runs. */
   readonly code?: number;
+  /** Set while it waits for an election. */
+  readonly awaitsLeader?: true;
   /** How far it has come. Unknown for a watch, and for a slow request under heavy traffic. */
   readonly progress?: RequestProgress | undefined;
   /** The sides of the partition when it ended. */
@@ -53,8 +55,10 @@ export interface PanelRequests {
   readonly list: readonly PanelRequest[];
   /** Whether there were earlier responses. */
   readonly hasDropped: boolean;
-  /** The ID of the user's newest running command, typed or not, or 0 if there is none. */
-  readonly activeId: number;
+  /** The ID of the user's newest command that is running or was typed, or 0 if there is none. */
+  readonly latestId: number;
+  /** The last typed command, if a plain put, get or delete, with the member that it called. */
+  readonly typed?: PanelRequest | undefined;
 }
 
 /** The furthest step that a request has reached. */

@@ -1,4 +1,4 @@
-/** Reads a request back from the command line that the Client panel built for it. */
+/** Reads a request back from its command line. */
 
 import type { PanelRequest, RequestInput } from '#protocol/panel-request.ts';
 import { isPanelProcess, processNumber, terminalOf } from '#runtime/frame/actor-names.ts';
@@ -25,16 +25,36 @@ function inputOf(
   return method === 'del' ? { method, key, prefix } : undefined;
 }
 
-/** Returns undefined if the process is not one of the panel's. */
+/** Flags that take a value and do not change the form of the output. */
+const NEUTRAL_FLAG =
+  /^--(?:endpoints|consistency|lease|user|password|cacert|cert|key|\w+-timeout)(?:=|$)/;
+
+/** Returns whether a typed command prints its result as the panel's requests do. */
+const isPlain = (
+  words: readonly string[],
+  flags: readonly string[],
+  env: Process['env'],
+): boolean =>
+  words[0] === 'etcdctl' &&
+  words[1] !== 'watch' &&
+  words.length === (words[1] === 'put' ? 4 : 3) &&
+  flags.every((flag) => flag === '--' || flag === '--prefix' || NEUTRAL_FLAG.test(flag)) &&
+  env['ETCDCTL_API'] !== '2' &&
+  env['ETCDCTL_WRITE_OUT'] === undefined;
+
+/** Returns undefined unless the process is one of the panel's, or a plain put, get or delete. */
 export function readRequest(
   { name, argv, env }: Pick<Process, 'name' | 'argv' | 'env'>,
   slots: readonly SimMember[],
 ): PanelRequest | undefined {
-  if (!isPanelProcess(name)) return undefined;
   const flagsEnd = argv.includes('--') ? argv.indexOf('--') : argv.length;
   const isFlag = (word: string, at: number): boolean => at <= flagsEnd && word.startsWith('-');
   const flags = argv.filter(isFlag);
-  const words = argv.filter((word, at) => !isFlag(word, at));
+  const takesNext = (word = ''): boolean => NEUTRAL_FLAG.test(word) && !word.includes('=');
+  const words = argv.filter(
+    (word, at) => !isFlag(word, at) && !(at < flagsEnd && takesNext(argv[at - 1])),
+  );
+  if (!isPanelProcess(name) && !isPlain(words, flags, env)) return undefined;
   const input = inputOf(words, flags, env);
   if (input === undefined) return undefined;
   const endpoints = (argvFlag(argv.slice(0, flagsEnd), 'endpoints') ?? DEFAULT_ENDPOINT).split(',');

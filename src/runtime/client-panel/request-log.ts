@@ -11,9 +11,9 @@ import { requestProgressOf, type StartedRequest } from '#runtime/client-panel/re
 import { latestEvents } from '#runtime/client-panel/watch-events.ts';
 import { createExplainContext, type ExplainedRun } from '#runtime/explain/context.ts';
 import { TraceWindow } from '#runtime/explain/trace-window.ts';
-import { processNumber } from '#runtime/frame/actor-names.ts';
+import { isPanelProcess, processNumber } from '#runtime/frame/actor-names.ts';
 import { TERMINAL_CLIENT } from '#runtime/terminal/terminals.ts';
-import type { Process } from '#sim/state/client.ts';
+import type { ClientActor, Process } from '#sim/state/client.ts';
 
 /** Finished requests beyond this many are dropped when the next one starts. */
 const FINISHED_MAX = 8;
@@ -24,12 +24,23 @@ const TRACE_BYTES_MAX = 1024 * 1024;
 
 const REQUESTS_FORMAT = 1;
 
+/** The user's last command outside the panel. */
+interface TypedCommand {
+  readonly process: string;
+  /** Undefined if the page cannot summarize its output. */
+  readonly request?: PanelRequest | undefined;
+}
+
+const isTypedProcess = (name: string): boolean => processNumber(name) > 0 && !isPanelProcess(name);
+
 export interface SavedRequests {
   readonly format: number;
   readonly requests: readonly (readonly [process: string, request: PanelRequest])[];
   readonly hasDropped: boolean;
   readonly followed: readonly StartedRequest[];
   readonly trace: readonly Bytes[];
+  /** Null if nothing was typed. Absent in older checkpoints. */
+  readonly typed?: TypedCommand | null;
 }
 
 function withOutput(request: PanelRequest, isError: boolean, text: string): PanelRequest {
@@ -63,6 +74,7 @@ export class RequestLog {
   #followed: readonly StartedRequest[] = [];
   #trace: TraceWindow;
   #hasEnded = false;
+  #typed: TypedCommand | null = null;
 
   constructor(run: ExplainedRun) {
     this.#run = run;
@@ -75,14 +87,21 @@ export class RequestLog {
     this.#requests = new Map(saved.requests);
     this.#hasDropped = saved.hasDropped;
     this.#followed = saved.followed;
+    this.#typed = saved.typed === undefined ? this.#lastTypedProcess() : saved.typed;
     for (const block of saved.trace) this.#trace.add(block);
+  }
+
+  #lastTypedProcess(): TypedCommand | null {
+    const names = [...this.#run.sim.core.exits.keys(), ...this.#runningProcesses()];
+    const process = names.findLast(isTypedProcess);
+    return process === undefined ? null : { process };
   }
 
   #resumeWithoutHistory(): void {
     const { sim } = this.#run;
     const running = new Set(this.#runningProcesses());
     for (const { at, command } of sim.spec().commands) {
-      if (at > sim.played || command.type !== 'start') continue;
+      if (at > sim.played || command.type !== 'start' || !isPanelProcess(command.process)) continue;
       const request = readRequest({ ...command, name: command.process }, sim.core.slots);
       if (request === undefined) continue;
       const isWatch = request.input.method === 'watch';
@@ -98,13 +117,16 @@ export class RequestLog {
       requests: [...this.#requests],
       hasDropped: this.#hasDropped,
       followed: this.#followed,
+      typed: this.#typed,
       trace: this.#trace.blocksUpTo(Infinity, Infinity).map(({ bytes }) => bytes),
     };
   }
 
   started(process: Process): void {
     const { slots } = this.#run.sim.core;
-    const request = readRequest(process, slots);
+    if (isTypedProcess(process.name) && this.#user()?.processes.has(process.name) === true)
+      this.#typed = { process: process.name, request: readRequest(process, slots) };
+    const request = isPanelProcess(process.name) ? readRequest(process, slots) : undefined;
     if (request === undefined) return;
     const finished = [...this.#requests].filter(([, { code }]) => code !== undefined);
     for (const [at, [name, old]] of finished.entries()) {
@@ -120,24 +142,44 @@ export class RequestLog {
 
   addTrace(block: Bytes): void {
     if (this.#followed.length > 0) this.#trace.add(block);
+    this.#noteTypedMember();
+  }
+
+  /** Reads the member from the open call, since tracing every request would slow shell loops. */
+  #noteTypedMember(): void {
+    if (this.#typed?.request === undefined || this.#typed.request.code !== undefined) return;
+    const { process, request } = this.#typed;
+    const user = this.#user();
+    for (const call of user?.processes.get(process)?.calls.values() ?? []) {
+      const member = this.#run.sim.core.slots[(user?.calls.get(call)?.member ?? 0) - 1];
+      if (member !== undefined) this.#update(process, { ...request, members: [member.name] });
+    }
+  }
+
+  #find(process: string): PanelRequest | undefined {
+    return process === this.#typed?.process ? this.#typed.request : this.#requests.get(process);
+  }
+
+  #update(process: string, request: PanelRequest): void {
+    if (process === this.#typed?.process) this.#typed = { process, request };
+    else this.#requests.set(process, request);
   }
 
   output(process: string, isError: boolean, data: Bytes): void {
-    const request = this.#requests.get(process);
-    if (request !== undefined)
-      this.#requests.set(process, withOutput(request, isError, fromUtf8(data)));
+    const request = this.#find(process);
+    if (request !== undefined) this.#update(process, withOutput(request, isError, fromUtf8(data)));
   }
 
   exited(process: string, code: number): void {
-    const request = this.#requests.get(process);
+    const request = this.#find(process);
     if (request === undefined) return;
     const { sim, actorNames } = this.#run;
     const partition = sim.core.links.sides.map((side) =>
       side.map((actor) => actorNames.actorName(actor)),
     );
     if (request.input.method === 'watch' && code === STOPPED_CODE) this.#requests.delete(process);
-    else this.#requests.set(process, { ...request, code, partition });
-    this.#hasEnded = true;
+    else this.#update(process, { ...request, code, partition });
+    this.#hasEnded ||= isPanelProcess(process);
   }
 
   /** Whether a request has just ended, so that {@link refresh} is due before the next step. */
@@ -163,17 +205,22 @@ export class RequestLog {
   }
 
   view(): Pick<Frame, 'requests'> {
-    if (this.#requests.size === 0 && !this.#hasDropped) return {};
-    const activeId = Math.max(0, ...this.#runningProcesses().map(processNumber));
-    return {
-      requests: { list: [...this.#requests.values()], hasDropped: this.#hasDropped, activeId },
-    };
+    const [typed, hasDropped] = [this.#typed?.request, this.#hasDropped];
+    if (this.#requests.size === 0 && !hasDropped && typed === undefined) return {};
+    const { held } = this.#run.sim.core;
+    const list = [...this.#requests].map(([process, request]): PanelRequest =>
+      held.has(process) ? { ...request, awaitsLeader: true } : request,
+    );
+    const processes = [this.#typed?.process ?? '', ...this.#runningProcesses()];
+    const latestId = Math.max(...processes.map(processNumber));
+    return { requests: { list, hasDropped, latestId, typed } };
+  }
+
+  #user(): ClientActor | undefined {
+    return [...this.#run.sim.core.clients.values()].find(({ name }) => name === TERMINAL_CLIENT);
   }
 
   #runningProcesses(): readonly string[] {
-    const user = [...this.#run.sim.core.clients.values()].find(
-      ({ name }) => name === TERMINAL_CLIENT,
-    );
-    return [...(user?.processes.keys() ?? [])];
+    return [...(this.#user()?.processes.keys() ?? [])];
   }
 }

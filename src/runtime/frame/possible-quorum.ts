@@ -1,41 +1,17 @@
 /** Determines whether a quorum is possible and how to restore it. */
 
 import { isDown } from '#base/process-status.ts';
+import { canReachQuorum } from '#sim/state/reachable-quorum.ts';
 import { canRecoverFromDisk, type SimMember } from '#sim/state/sim-member.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { QuorumRemedy } from '#protocol/frame.ts';
-
-/**
- * Returns whether, with these members running, some voter has two-way connectivity to a quorum that
- * includes itself.
- * @param isHealed whether to ignore cut links
- */
-function canReachQuorum(
-  { core: { links, slots } }: Simulator,
-  running: readonly SimMember[],
-  isHealed = false,
-): boolean {
-  return running.some(({ actor, status }) => {
-    const near = running.filter(
-      (other) => isHealed || !(links.isCut(actor, other.actor) || links.isCut(other.actor, actor)),
-    );
-    // A member that has just started knows no voters yet, so count all members.
-    if (status === undefined || status.voters.length === 0) return near.length * 2 > slots.length;
-    const { id, voters } = status;
-    return (
-      voters.includes(id) &&
-      voters.filter((voter) => near.some((other) => other.status?.id === voter)).length * 2 >
-        voters.length
-    );
-  });
-}
 
 const living = (sim: Simulator): readonly SimMember[] =>
   sim.core.slots.filter(({ life }) => life === 'up');
 const isStartable = (slot: SimMember): boolean => isDown(slot) && canRecoverFromDisk(slot);
 
 /** Returns whether the running members could elect a leader. */
-export const isQuorumPossible = (sim: Simulator): boolean => canReachQuorum(sim, living(sim));
+export const isQuorumPossible = (sim: Simulator): boolean => canReachQuorum(sim.core, living(sim));
 
 /**
  * Returns the smallest subset of `able` that would restore quorum, or an empty array if there is
@@ -47,7 +23,7 @@ function smallestQuorumSubset(sim: Simulator, able: readonly SimMember[]): reado
     groups = groups.flatMap((group) =>
       able.slice(able.indexOf(group.at(-1) as SimMember) + 1).map((slot) => [...group, slot]),
     ); // For an empty group, indexOf returns -1.
-    const found = groups.find((group) => canReachQuorum(sim, [...living(sim), ...group]));
+    const found = groups.find((group) => canReachQuorum(sim.core, [...living(sim), ...group]));
     if (found !== undefined) return found;
   }
   return [];
@@ -65,9 +41,9 @@ export const membersToRestart = (sim: Simulator): readonly string[] =>
  * if nothing helps.
  */
 export function suggestRemedy(sim: Simulator): QuorumRemedy | undefined {
-  if (canReachQuorum(sim, living(sim), true)) return { type: 'heal' };
+  if (canReachQuorum(sim.core, living(sim), true)) return { type: 'heal' };
   const able = sim.core.slots.filter((slot) => slot.life === 'frozen' || isStartable(slot));
   const frozen = smallestQuorumSubset(sim, able).find(({ life }) => life === 'frozen');
   if (frozen !== undefined) return { type: 'thaw', member: frozen.name };
-  return canReachQuorum(sim, [...living(sim), ...able], true) ? { type: 'heal' } : undefined;
+  return canReachQuorum(sim.core, [...living(sim), ...able], true) ? { type: 'heal' } : undefined;
 }

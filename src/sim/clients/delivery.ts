@@ -13,7 +13,7 @@ import type { Reply } from '#etcd/server/contract/step.ts';
 import type { SimEvent, CallItem, InFlightMessage } from '#sim/state/event-queue.ts';
 import { WINDOW_UPDATE_BYTES, type ClientCall, type ClientActor } from '#sim/state/client.ts';
 import { startChild } from '#sim/clients/child-process.ts';
-import { stepProcess } from '#sim/clients/process.ts';
+import { releaseHeldProcesses, stepProcess } from '#sim/clients/process.ts';
 import { retryCall, scheduleCallRetry } from '#sim/network/retry-policy.ts';
 import { FROZEN_INBOX_MAX, type SimMember } from '#sim/state/sim-member.ts';
 import { urlAt } from '#sim/state/endpoint.ts';
@@ -51,6 +51,7 @@ function memberOf(item: SimEvent): number {
 
 /** Delivers an event at the current time. */
 export function deliver(core: SimState, item: SimEvent): void {
+  releaseHeldProcesses(core);
   if (item.type === 'swallowed') {
     reportLoss(core, item.flight, item.flight.lost?.reason ?? 'cut');
     return;

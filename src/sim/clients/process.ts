@@ -9,6 +9,7 @@ import { PendingMap } from '#base/pending-map.ts';
 import { encodePlain } from '#base/serializable.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import { sendToChild, spawnChild } from '#sim/clients/child-requests.ts';
+import { argvAfterElection, waitsForLeader } from '#sim/clients/leader-wait.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { CallItem } from '#sim/state/event-queue.ts';
 import {
@@ -26,6 +27,7 @@ import { canRetryCall } from '#sim/network/retry-policy.ts';
 import { plaintextPortFailure, anyMemberUsesTls } from '#sim/network/secure.ts';
 import { sendCallItem } from '#sim/network/sending.ts';
 import {
+  clientOf,
   getOrCreateClient,
   nowOf,
   rememberExit,
@@ -37,6 +39,8 @@ import {
 const REFUSE_MICROS = millis(1);
 /** Exit code of a process killed by SIGKILL. */
 const KILLED = 137;
+/** Exit codes of a process that gets a signal before its program has started. */
+const SIGNALED = { INT: 130, TERM: 143 };
 
 /** Starts a program. Its name was validated when the command was submitted. */
 export function startProcess(
@@ -47,6 +51,7 @@ export function startProcess(
   const client = getOrCreateClient(core, command.client);
   const stdin = command.stdin === undefined ? undefined : encodeLossless(command.stdin);
   launchProcess(core, client, { ...command, stdin }, undefined, cause);
+  releaseHeldProcesses(core);
   settleProcesses(core, client);
 }
 
@@ -69,10 +74,6 @@ export function launchProcess(
   parent: Parent | undefined,
   cause: EventId,
 ): void {
-  const program = assertDefined(
-    core.programs[command.argv[0] ?? ''],
-    () => `program ${command.argv[0] ?? ''}`,
-  );
   const event = client.events.emit('process-started', nowOf(core), cause, {
     process: command.process,
     argv: encodePlain(command.argv),
@@ -94,6 +95,23 @@ export function launchProcess(
   client.processes.set(process.name, process);
   core.owners.delete(process.name);
   core.listener.started?.(process);
+  if (waitsForLeader(process))
+    core.held.set(process.name, { client: client.actor, columns, cause: event, input: [] });
+  else startProgram(core, client, process, command, event);
+  if (command.stdin === undefined) return;
+  if (command.stdin.length > 0)
+    stepNow(core, client, process.name, { type: 'stdin', data: command.stdin }, event);
+  stepNow(core, client, process.name, { type: 'stdin-end' }, event);
+}
+
+function startProgram(
+  core: SimState,
+  client: ClientActor,
+  process: Process,
+  { argv, env, columns }: Pick<LaunchOptions, 'argv' | 'env' | 'columns'>,
+  cause: EventId,
+): void {
+  const program = assertDefined(core.programs[argv[0] ?? ''], () => `program ${argv[0] ?? ''}`);
   const epochMillis = core.options.epochMillis + Math.floor(client.clock.offset / 1000);
   applyProgramStep(
     core,
@@ -108,12 +126,26 @@ export function launchProcess(
       profile: newestRelease(core),
       ...(anyMemberUsesTls(core) ? { hasTls: true } : {}),
     }),
-    event,
+    cause,
   );
-  if (command.stdin === undefined) return;
-  if (command.stdin.length > 0)
-    stepNow(core, client, process.name, { type: 'stdin', data: command.stdin }, event);
-  stepNow(core, client, process.name, { type: 'stdin-end' }, event);
+}
+
+/**
+ * Starts the programs whose wait for a leader is over. It runs with each command and delivery,
+ * because polling with a timer would add steps to the election.
+ */
+export function releaseHeldProcesses(core: SimState): void {
+  if (core.held.size === 0) return;
+  for (const [name, { client: actor, columns, cause, input }] of core.held) {
+    const client = clientOf(core, actor);
+    const process = assertDefined(client.processes.get(name), 'a held process');
+    const argv = client.frozen ? undefined : argvAfterElection(core, process);
+    if (argv === undefined) continue;
+    core.held.delete(name);
+    startProgram(core, client, process, { argv, env: process.env, columns }, cause);
+    for (const event of input) stepNow(core, client, name, event, cause);
+    settleProcesses(core, client);
+  }
 }
 
 /** Delivers an event to a process. Does nothing if it has exited. */
@@ -146,6 +178,12 @@ function stepNow(
 ): void {
   const process = client.processes.get(name);
   if (process === undefined) return;
+  const held = core.held.get(name);
+  if (held !== undefined) {
+    if (event.type === 'signal') endProcess(core, client, process, SIGNALED[event.signal], cause);
+    else core.held.set(name, { ...held, input: [...held.input, event] });
+    return;
+  }
   const program = assertDefined(
     core.programs[process.argv[0] ?? ''],
     () => `program ${process.argv[0] ?? ''}`,
@@ -465,6 +503,7 @@ function endProcess(
     if (call !== undefined) cancelCall(core, client, call, cause);
   }
   client.processes.delete(process.name);
+  core.held.delete(process.name);
   core.owners.delete(process.name);
   for (const child of process.children.values()) {
     const running = client.processes.get(child.name);

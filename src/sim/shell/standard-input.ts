@@ -7,6 +7,7 @@ import type { SimState } from '#sim/state/sim-state.ts';
 
 /** Returns whether a process is currently waiting for standard input. */
 export function readsInput(core: SimState, name: string): boolean {
+  if (core.held.has(name)) return false;
   for (const { processes } of core.clients.values()) {
     const process = processes.get(name);
     if (process !== undefined)

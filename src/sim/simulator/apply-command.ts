@@ -5,7 +5,13 @@ import type { Serializable } from '#base/serializable.ts';
 import type { ProgramStep } from '#terminal/program.ts';
 import { encodeLossless } from '#base/bytes.ts';
 import { signalGroup } from '#sim/clients/child-process.ts';
-import { applyProgramStep, killProcess, startProcess, stepProcess } from '#sim/clients/process.ts';
+import {
+  applyProgramStep,
+  killProcess,
+  releaseHeldProcesses,
+  startProcess,
+  stepProcess,
+} from '#sim/clients/process.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { planFault } from '#sim/faults/registry.ts';
 import { refuseClient } from '#sim/faults/targets.ts';
@@ -30,6 +36,15 @@ export type StdinShortcut = (state: Serializable) => ProgramStep | undefined;
 
 /** Returns a function that applies a command, or the reason that it cannot be applied now. */
 export function planCommand(core: SimState, command: SimCommand, shortcut?: StdinShortcut): Plan {
+  const plan = planByType(core, command, shortcut);
+  if (plan.type !== 'ok' || core.held.size === 0) return plan;
+  return ok((cause) => {
+    plan.value(cause);
+    releaseHeldProcesses(core);
+  });
+}
+
+function planByType(core: SimState, command: SimCommand, shortcut?: StdinShortcut): Plan {
   switch (command.type) {
     case 'launch':
       return planLaunch(core, command.flags);

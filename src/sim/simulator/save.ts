@@ -13,7 +13,12 @@ import { restoreClient, saveClient, type ClientState } from '#sim/state/client.t
 import type { FilesState } from '#sim/state/files.ts';
 import type { LinksState } from '#sim/state/links.ts';
 import { restoreSimMember, saveSimMember, type SimMemberState } from '#sim/state/sim-member.ts';
-import { simMemberOf, type ProcessEnd, type SimState } from '#sim/state/sim-state.ts';
+import {
+  simMemberOf,
+  type HeldProcess,
+  type ProcessEnd,
+  type SimState,
+} from '#sim/state/sim-state.ts';
 
 const FORMAT = 5;
 
@@ -37,6 +42,8 @@ interface SavedSimState {
   readonly starts: number;
   readonly clients: readonly ClientState[];
   readonly exits: readonly (readonly [string, ProcessEnd])[];
+  /** Omitted if no process waits for a leader. */
+  readonly held?: readonly (readonly [string, HeldProcess])[];
   readonly files: FilesState;
   readonly trace: Bytes;
 }
@@ -59,6 +66,7 @@ export function saveSim(core: SimState, position: SimPosition): Bytes {
     starts: core.starts,
     clients: [...core.clients.values()].map(saveClient),
     exits: [...core.exits],
+    ...(core.held.size > 0 && { held: [...core.held] }),
     files: core.files.save(),
     trace: core.trace.save(),
   };
@@ -95,6 +103,7 @@ export function loadSim(core: SimState, bytes: Bytes): SimPosition {
   for (const [id, actor] of state.ids) core.slotById.set(id, simMemberOf(core, actor));
   core.starts = state.starts;
   for (const [process, end] of state.exits) core.exits.set(process, end);
+  for (const [process, held] of state.held ?? []) core.held.set(process, held);
   core.files.restore(state.files);
   core.trace.restore(state.trace);
   return state.position;

@@ -3,9 +3,9 @@
  * `Simulator` creates it.
  */
 
-import type { CallEvent, ProgramRegistry } from '#terminal/program.ts';
+import type { CallEvent, ProgramEvent, ProgramRegistry } from '#terminal/program.ts';
 import { assertDefined } from '#base/assert.ts';
-import { simTime, type NodeId, type SimTime } from '#base/brand.ts';
+import { simTime, type NodeId, type SimTime, type EventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { TraceBuffer } from '#etcd/trace/buffer.ts';
 import { TraceWriter } from '#etcd/trace/event.ts';
@@ -64,6 +64,14 @@ export interface ProcessEnd {
   readonly doubt: boolean;
 }
 
+/** A process whose program has not started, with the input that it has received so far. */
+export interface HeldProcess {
+  readonly client: number;
+  readonly columns: number;
+  readonly cause: EventId;
+  readonly input: readonly ProgramEvent[];
+}
+
 export interface SimState {
   readonly seed: number;
   readonly options: RunOptions;
@@ -83,6 +91,8 @@ export interface SimState {
   starts: number;
   /** Process exits by name. */
   readonly exits: Map<string, ProcessEnd>;
+  /** The processes that wait for a leader, by name, oldest first. */
+  readonly held: Map<string, HeldProcess>;
   readonly files: Files;
   readonly trace: TraceLog;
   /** The simulator's own events. */
@@ -112,6 +122,7 @@ export function createCore(seed: number, options: RunOptions, programs: ProgramR
     routes: new Map(),
     starts: 0,
     exits: new Map(),
+    held: new Map(),
     files: new Files(),
     trace: new TraceLog(),
     events: new TraceWriter(0, 1),

@@ -2,7 +2,6 @@
 
 import { useMemo, type JSX } from 'react';
 import type { PanelRequest } from '#protocol/panel-request.ts';
-import { awaitsLeader } from '#web/store/requests/shown-requests.ts';
 import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { resultOf } from '#web/features/client/request-result.ts';
@@ -20,7 +19,7 @@ export function PausedNote(): JSX.Element | false {
 export function Progress({ request }: Props): JSX.Element {
   const { client } = useMessages();
   const { progress } = request;
-  if (awaitsLeader(request)) return <span>{client.awaitsLeader}</span>;
+  if (request.awaitsLeader === true) return <span>{client.awaitsLeader}</span>;
   return (
     <span>
       <JargonText text={progress ? client.step(progress.step, progress.member) : client.sending} />

@@ -4,7 +4,7 @@ import { useState, type JSX } from 'react';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import type { PanelRequest, WatchEvent } from '#protocol/panel-request.ts';
-import { awaitsLeader, isRunning } from '#web/store/requests/shown-requests.ts';
+import { isDismissed, isRunning } from '#web/store/requests/shown-requests.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
@@ -39,7 +39,7 @@ function WatchNotes({ watch }: Props): JSX.Element {
     ({ frame }) =>
       !frame?.members.some(({ name, life }) => life === 'up' && members.includes(name)),
   );
-  if (awaitsLeader(watch)) return <p>{client.awaitsLeader}</p>;
+  if (watch.awaitsLeader === true) return <p>{client.awaitsLeader}</p>;
   return (
     <>
       {isOffline && <p className="client-warning">{client.watchOffline}</p>}
@@ -134,7 +134,7 @@ export function Watches(): JSX.Element | false {
   const watches = requests.filter(
     (each) =>
       each.input.method === 'watch' &&
-      !dismissed.includes(each.id) &&
+      !isDismissed(each, dismissed) &&
       (isRunning(each) || resultOf(each).type === 'error'),
   );
   const write = requests.findLast(

@@ -1,8 +1,7 @@
 /** Derives the request, its command and any warning from the form's contents. */
 
 import type { RequestInput } from '#protocol/panel-request.ts';
-import { requestLine } from '#web/store/command-lines.ts';
-import { isCutOff, requestTarget } from '#web/store/requests/request-target.ts';
+import { isCutOff, requestTarget, targetedLine } from '#web/store/requests/request-target.ts';
 import type { PlaygroundState, RequestDraft } from '#web/store/state.ts';
 
 export function inputOf({ method, key, value, prefix, serializable }: RequestDraft): RequestInput {
@@ -25,11 +24,8 @@ export function previewOf({
 }: Pick<PlaygroundState, 'frame' | 'requestDraft' | 'endpoint'>): DraftPreview {
   const input = inputOf(requestDraft);
   const target = frame && requestTarget(frame, input, endpoint);
-  if (target?.awaitsLeader === true && target.isToLeader)
-    return { line: requestLine(input, '$LEADER'), member: undefined, problem: undefined };
-  const members = target?.members ?? [];
-  const line = requestLine(input, ...members.map(({ clientUrl }) => clientUrl));
-  const [member] = members;
+  const line = targetedLine(input, target);
+  const member = target?.members[0];
   if (frame === undefined || member === undefined)
     return { line, member: undefined, problem: undefined };
   const preview = { line, member: member.name };

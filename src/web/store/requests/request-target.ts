@@ -1,14 +1,16 @@
 /** Chooses the members that a request from the Client panel is sent to. */
 
+import { WAIT_FOR_LEADER } from '#base/text/wait-for-leader.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import { isVoter, shownLeaderOf } from '#protocol/member-roles.ts';
 import type { RequestInput } from '#protocol/panel-request.ts';
+import { requestLine } from '#web/store/command-lines.ts';
 
 /** Number of endpoints that a watch can fail over between. More would only lengthen the command. */
 const WATCH_ENDPOINTS = 3;
 
 export interface RequestTarget {
-  /** The endpoints, in the order in which etcdctl tries them. */
+  /** The endpoints, in the order in which etcdctl tries them. Empty for the next leader. */
   readonly members: readonly MemberView[];
   /** Whether the request should wait for an election. */
   readonly awaitsLeader: boolean;
@@ -80,11 +82,17 @@ export function requestTarget(
       ? frame.headline.type !== 'no-leader' || frame.headline.quorumPossible
       : !isHealthy(leader) && cluster.filter(isHealthy).length * 2 > cluster.length;
   const needsLeader = input.method !== 'get' || input.serializable !== true;
-  // In the past, a request starts a branch at the displayed time, so it cannot wait.
-  const awaitsLeader = isElectionDue && needsLeader && !frame.isRewound;
+  const awaitsLeader = isElectionDue && needsLeader;
+  if (awaitsLeader && !isWatch) return { members: [], awaitsLeader, isToLeader: true };
   return {
     members: members.slice(0, isWatch ? WATCH_ENDPOINTS : 1),
     awaitsLeader,
-    isToLeader: awaitsLeader && !isWatch,
+    isToLeader: false,
   };
+}
+
+/** Builds the command that sends a request to its target. */
+export function targetedLine(input: RequestInput, target: RequestTarget | undefined): string {
+  const line = requestLine(input, ...(target?.members ?? []).map(({ clientUrl }) => clientUrl));
+  return target?.awaitsLeader === true ? `${WAIT_FOR_LEADER}=1 ${line}` : line;
 }

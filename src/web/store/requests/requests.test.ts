@@ -54,33 +54,22 @@ describe('a request without a chosen member', () => {
     expect(executed()).toEqual(['execute request-1 etcdctl --endpoints=127.0.0.1:2579 put a 1']);
   });
 
-  it('waits for the election if there is no leader, and is then sent once', () => {
-    const { actions, executed, store } = opened(leaderless(true));
-    expect(previewOf(store.getState()).line).toBe('etcdctl --endpoints=$LEADER put fruit fig');
-    actions.request(PUT, undefined);
-    actions.request(PUT, undefined);
-    expect(executed()).toEqual([]);
-    actions.receive(update({ frame: ELECTED }));
-    actions.receive(update({ frame: { ...ELECTED, now: 2000 } }));
-    expect(executed()).toEqual([
-      'execute request-1 etcdctl --endpoints=127.0.0.1:2579 put a 1',
-      'execute request-2 etcdctl --endpoints=127.0.0.1:2579 put a 1',
-    ]);
-  });
+  it.each([false, true])(
+    'reaches the run at once during an election (rewound: %s)',
+    (isRewound) => {
+      const { actions, executed, store } = opened({ ...leaderless(true), isRewound });
+      expect(previewOf(store.getState()).line).toBe('PLAY_WAIT_FOR_LEADER=1 etcdctl put fruit fig');
+      actions.request(PUT, undefined);
+      expect(executed()).toEqual(['execute request-1 PLAY_WAIT_FOR_LEADER=1 etcdctl put a 1']);
+      actions.receive(update({ frame: ELECTED }));
+      expect(executed()).toHaveLength(1);
+    },
+  );
 
   it('goes to a running member if no leader can be elected', () => {
     const { actions, executed } = opened(leaderless(false));
     actions.request(PUT, undefined);
     expect(executed()).toEqual(['execute request-1 etcdctl --endpoints=127.0.0.1:2479 put a 1']);
-  });
-
-  it('is not sent while the past is viewed, or after it was stopped', () => {
-    const { actions, executed } = opened(leaderless(true));
-    actions.request(PUT, undefined);
-    actions.receive(update({ frame: { ...ELECTED, isRewound: true } }));
-    actions.stopRequest(-1);
-    actions.receive(update({ frame: ELECTED }));
-    expect(executed()).toEqual([]);
   });
 
   it('watches through the followers before the leader', () => {

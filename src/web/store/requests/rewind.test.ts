@@ -5,7 +5,7 @@ import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { createController } from '#runtime/controller.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { lastShownRun } from '#web/store/data-state.ts';
-import { shownRequests } from '#web/store/requests/shown-requests.ts';
+import { currentResponse, isDismissed, shownRequests } from '#web/store/requests/shown-requests.ts';
 import { ACTIVE_REQUESTS_MAX } from '#web/store/state.ts';
 import { testPlayground } from '#web/store/testing/test-playground.ts';
 
@@ -35,6 +35,7 @@ async function opened() {
     actions,
     controller,
     pass,
+    until,
     start,
     put: (value: string): Promise<number> => {
       actions.request({ method: 'put', key: 'color', value }, undefined);
@@ -187,4 +188,85 @@ it('does not send a request that waits for a leader into the past', async () => 
   await controller.seek(start);
   await pass();
   expect([shown(), store.getState().branches.length]).toEqual([[], 1]);
+});
+
+/** Pauses, kills the leader and puts. */
+async function waitingPut() {
+  const page = await opened();
+  await page.controller.pause();
+  await page.controller.execute('main', 'play kill leader');
+  page.actions.request({ method: 'put', key: 'color', value: 'blue' }, undefined);
+  await page.pass(0.1 * SECOND);
+  expect(page.store.getState().frame).toMatchObject({
+    requests: { list: [{ awaitsLeader: true }] },
+    clients: [{ activity: 'put color blue' }],
+  });
+  return page;
+}
+
+it('replays a put that waited for a leader, and resumes it from a saved state', async () => {
+  const { controller, start, pass, shown } = await waitingPut();
+  const { file } = await controller.share();
+  await controller.seek(start - 0.1 * SECOND);
+  await pass(4 * SECOND);
+  expect(shown()).toEqual(['blue exit 0']);
+  await controller.openRun(file.replace(/"engine": "[^"]*"/, '"engine": "1"'));
+  expect(shown()).toEqual(['blue running']);
+  await pass(4 * SECOND);
+  expect(shown()).toEqual(['blue exit 0']);
+});
+
+it('undoes a waiting put, and keeps the kill before it', async () => {
+  const { controller, store, shown } = await waitingPut();
+  await controller.undo();
+  expect([shown(), store.getState().frame?.headline.type]).toEqual([[], 'no-leader']);
+});
+
+it('never sends a waiting put that was stopped, and starts a waiting watch', async () => {
+  const { actions, pass, put, shown } = await waitingPut();
+  actions.request(WATCH, undefined);
+  actions.stopRequest(1);
+  await pass(4 * SECOND);
+  await put('red');
+  expect(shown()).toEqual(['blue exit 130', 'watch(1) running', 'red exit 0']);
+});
+
+it('lets a waiting put time out once no leader can be elected', async () => {
+  const { actions, until, shown } = await waitingPut();
+  actions.say('play kill all');
+  await until(() => !shown().includes('blue running'));
+  expect(shown()).toEqual(['blue exit 1']);
+});
+
+it('shows the result of a typed request after reopening, and never an older one', async () => {
+  const { actions, controller, store, pass, put } = await opened();
+  await put('blue');
+  await controller.execute('main', 'ETCDCTL_ENDPOINTS=127.0.0.1:2479 etcdctl get color');
+  await pass();
+  const typed = { stdout: 'color\nblue\n', members: ['etcd-2'] };
+  expect(currentResponse(store.getState())).toMatchObject(typed);
+  await controller.openRun((await actions.sharedRun(false)).file);
+  await pass();
+  expect(currentResponse(store.getState())).toMatchObject(typed);
+  await controller.execute('main', 'etcdctl del color -w json');
+  await pass();
+  expect(currentResponse(store.getState())).toBeUndefined();
+  await put('red');
+  expect(currentResponse(store.getState())?.input).toMatchObject({ value: 'red' });
+});
+
+it('shows a dismissed watch at a time when it was running', async () => {
+  const { actions, controller, store, pass } = await opened();
+  const hidden = () =>
+    shownRequests(store.getState()).map((each) =>
+      isDismissed(each, store.getState().dismissedWatches),
+    );
+  actions.request(WATCH, undefined);
+  const watching = await pass();
+  actions.say('play partition 1 / 2 / 3');
+  await pass(10 * SECOND);
+  actions.stopRequest(1);
+  expect(hidden()).toEqual([true]);
+  await controller.seek(watching);
+  expect(hidden()).toEqual([false]);
 });

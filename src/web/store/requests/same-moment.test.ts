@@ -49,7 +49,7 @@ async function visit(storage: FakeStorage, fragment = '', seed = 1) {
 
 type Visit = Awaited<ReturnType<typeof visit>>;
 
-async function journey({ store, actions, controller, frame, play }: Visit, seed: number) {
+async function journey({ actions, controller, frame, play }: Visit, seed: number) {
   const random = createPrng(seed, 'journey');
   const any = <T>(list: readonly T[]): T => elementAt(list, random.nextBelow(list.length));
   const member = () => any(frame().members);
@@ -86,8 +86,6 @@ async function journey({ store, actions, controller, frame, play }: Visit, seed:
     if (any([true, false])) await play(any([0.1, 0.5, 3]) * SECOND);
     else for (let n = random.nextBelow(8); n >= 0; n--) await controller.step('event');
   }
-  // A request that waits for an election is not part of the run yet.
-  for (const { id } of store.getState().unsentRequests) actions.stopRequest(id);
 }
 
 // Seed 35 ends with several commands in one line, and 37 with a change that only a heartbeat makes.

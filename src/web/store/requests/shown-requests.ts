@@ -5,16 +5,10 @@ import type { TerminalEvent, Update } from '#protocol/controller.ts';
 import type { PanelRequest } from '#protocol/panel-request.ts';
 import { currentBranch, type TimelineState } from '#web/store/terminal/recorded-output.ts';
 
-/**
- * A request that waits for an election, is on its way to the simulator, or was refused by it. Its
- * ID is negative.
- */
+/** A request that is in transit to the simulator, or was refused by it. Its ID is negative. */
 export interface UnsentRequest extends PanelRequest, BranchTime {
-  /** The member that the user selected, if any. */
-  readonly endpoint: string | undefined;
   /** The ID of the run's newest request when this one was made. */
   readonly after: number;
-  readonly isWaiting: boolean;
 }
 
 interface RequestsState extends TimelineState {
@@ -23,11 +17,8 @@ interface RequestsState extends TimelineState {
 
 export const isRunning = ({ code }: PanelRequest): boolean => code === undefined;
 
-export const awaitsLeader = (request: PanelRequest): boolean =>
-  'isWaiting' in request && request.isWaiting === true;
-
 /** Returns whether a request was made on this branch, no later than the displayed time. */
-export function wasMade(request: UnsentRequest, { frame, branches }: TimelineState): boolean {
+function wasMade(request: UnsentRequest, { frame, branches }: TimelineState): boolean {
   const branch = currentBranch(branches);
   return (
     request.at <= (frame?.now ?? 0) &&
@@ -40,6 +31,25 @@ export const shownRequests = (state: RequestsState): readonly PanelRequest[] => 
   ...(state.frame?.requests?.list ?? []),
   ...state.unsentRequests.filter((request) => wasMade(request, state)),
 ];
+
+/**
+ * Returns the user's latest request, clicked or typed, if it has finished and the network is as it
+ * was then. Inside a later partition, an earlier OK would look like a write that a minority has
+ * committed.
+ */
+export function currentResponse(state: RequestsState): PanelRequest | undefined {
+  const { requests, partition } = state.frame ?? {};
+  const { typed, latestId = 0 } = requests ?? {};
+  const clicked = shownRequests(state).findLast(({ input }) => input.method !== 'watch');
+  if (clicked !== undefined && clicked.id < 0 && isRunning(clicked)) return undefined;
+  const latest = [clicked, typed].find((each) => each !== undefined && each.id >= latestId);
+  if (latest === undefined || isRunning(latest)) return undefined;
+  return JSON.stringify(latest.partition) === JSON.stringify(partition) ? latest : undefined;
+}
+
+/** Returns whether a watch is hidden. Dismissing it does not hide the time when it was running. */
+export const isDismissed = (watch: PanelRequest, dismissed: readonly number[]): boolean =>
+  !isRunning(watch) && dismissed.includes(watch.id);
 
 /** Only its terminal knows why a request could not start. */
 function withRefusal(request: UnsentRequest, event: TerminalEvent): UnsentRequest {
@@ -58,7 +68,7 @@ export function stillUnsent(
 ): readonly UnsentRequest[] {
   if (unsent.length === 0) return unsent;
   return unsent.flatMap((request) => {
-    if (request.isWaiting || !isRunning(request)) return [request];
+    if (!isRunning(request)) return [request];
     const { terminal, after } = request;
     if (frame.requests?.list.some((each) => each.terminal === terminal && each.id > after))
       return [];
