@@ -99,6 +99,20 @@ describe('compareBranches', () => {
     expect(found?.members.some(({ a, b }) => (b?.term ?? 0) > (a?.term ?? 0))).toBe(true);
   });
 
+  it.each([false, true])('reads stopped members from disk (power loss: %s)', async (powerLoss) => {
+    const shared = put(4 * SECOND, 'p/1', 'a', '1');
+    const kill: TimedCommand = {
+      at: 5 * SECOND,
+      command: { type: 'kill', nodes: ['etcd-1', 'etcd-2', 'etcd-3'], powerLoss },
+    };
+    const found = await compare(
+      branch(1, [shared, put(6 * SECOND, 'p/2', 'b', '2')]),
+      branch(2, [shared, kill]),
+    );
+    const onlyLaterPut = { entriesCount: 1, keys: [{ name: 'b', b: undefined }] };
+    expect(found?.members).toMatchObject([onlyLaterPut, onlyLaterPut, onlyLaterPut]);
+  });
+
   it('finds no difference if the commands match up to the earlier head', async () => {
     const found = await compare(
       branch(1, [put(7 * SECOND, 'p/1', 'a', '1')]),

@@ -4,7 +4,7 @@
  */
 
 import { isRunning } from '#base/process-status.ts';
-import { HeadlessRun } from '#runtime/time-travel/replay/headless-run.ts';
+import { HeadlessRun, type MemberReader } from '#runtime/time-travel/replay/headless-run.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
 import { traceLine } from '#runtime/time-travel/replay/trace-text.ts';
@@ -141,8 +141,9 @@ const rest = (left: Side, right: Side): Divergence => {
 function compareMembers(a: HeadlessRun, b: HeadlessRun): readonly MemberComparison[] {
   const longer = a.sim.core.slots.length >= b.sim.core.slots.length ? a : b;
   return longer.sim.core.slots.map(({ actor, name }) => {
-    const entries = differences(entriesOf(a, actor), entriesOf(b, actor));
-    const keys = differences(keysOf(a, actor), keysOf(b, actor));
+    const [readA, readB] = [a.readerOf(actor), b.readerOf(actor)];
+    const entries = entryDifferences(readA, readB);
+    const keys = differences(keysOf(readA), keysOf(readB));
     return {
       member: name,
       a: stateOf(a, actor),
@@ -170,15 +171,19 @@ function stateOf(run: HeadlessRun, actor: number): ComparedMember | undefined {
   };
 }
 
-/** Ordered values by name. Empty for a member that is not running. */
+/** Ordered values by name. Empty for a member without usable data. */
 type ValuesByName = ReadonlyMap<string, string>;
 
-function entriesOf(run: HeadlessRun, actor: number): ValuesByName {
-  const answer = run.ask(actor, {
-    type: 'log',
-    from: 0,
-    to: Number.MAX_SAFE_INTEGER,
-  });
+/** Skips the entries that a snapshot has replaced in either log, because they are not missing. */
+function entryDifferences(a: MemberReader, b: MemberReader): readonly BranchDifference[] {
+  const logs = [a, b].map((read) => read({ type: 'log', from: 0, to: Number.MAX_SAFE_INTEGER }));
+  const first = Math.max(...logs.map((log) => log?.firstIndex ?? 0));
+  return differences(entriesOf(logs[0]), entriesOf(logs[1])).filter(
+    ({ name }) => Number(name) >= first,
+  );
+}
+
+function entriesOf(answer: LogInspection | undefined): ValuesByName {
   return new Map(
     answer?.cells.map((cell) => [`${cell.index}`, `term ${cell.term}: ${entryText(cell)}`]),
   );
@@ -189,9 +194,9 @@ const entryText = ({
   label,
 }: Pick<LogInspection['cells'][number], 'kind' | 'label'>): string => (label === '' ? kind : label);
 
-function keysOf(run: HeadlessRun, actor: number): ValuesByName {
+function keysOf(read: MemberReader): ValuesByName {
   const all = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), revision: 0, limit: KEYS_MAX };
-  const answer = run.ask(actor, { type: 'keys', ...all });
+  const answer = read({ type: 'keys', ...all });
   return new Map(
     answer?.keys.map(({ key, value, modRevision, version, lease }) => {
       const leased = lease === 0n ? '' : `, lease ${BigInt.asUintN(64, lease).toString(16)}`;

@@ -17,6 +17,14 @@ import { runNextStep } from '#sim/hosts/player.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
 import { Simulator, type SubmitResult } from '#sim/simulator/simulator.ts';
 import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
+import { fromSerializable } from '#base/serializable.ts';
+import { inspect } from '#etcd/server/member/inspect.ts';
+import { recoverStopped } from '#etcd/server/member/recover-stopped.ts';
+import { databaseIn, isLoaded } from '#sim/state/sim-member.ts';
+
+export type MemberReader = <Query extends Extract<InspectQuery, { type: 'log' | 'keys' }>>(
+  question: Query,
+) => InspectResult<Query>;
 
 /** Wall time to run before yielding, in µs. */
 const TURN_MICROS = 40_000;
@@ -122,6 +130,15 @@ export class HeadlessRun {
   /** Submits a command, discarding the run's later commands. */
   submit(command: SimCommand): SubmitResult {
     return this.sim.submit(command);
+  }
+
+  /** Reads a member's data, from its disk if it is stopped or still starting. */
+  readerOf(actor: number): MemberReader {
+    const slot = this.sim.core.slots[actor - 1];
+    if (slot?.info === undefined || isLoaded(slot)) return (question) => this.ask(actor, question);
+    const info = { ...slot.info, ...databaseIn(slot) };
+    const server = recoverStopped(slot.config, info, this.#host.disk(actor));
+    return (question) => fromSerializable(server && inspect(server, question));
   }
 
   /** Queries a member. Returns undefined if it is not running. */

@@ -8,6 +8,7 @@ import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { BookmarkList } from '#web/features/timeline/BookmarkList.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { NameField } from '#web/features/timeline/NameField.tsx';
+import { useBranchHead } from '#web/features/timeline/use-branch-head.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Returns the branches in depth-first order, each with its depth. */
@@ -32,6 +33,7 @@ function BranchRow({
   const messages = useMessages();
   const comparing = useMessages(englishCompare);
   const { goToBranch, renameBranch, deleteBranch, showComparison } = useActions();
+  const head = useBranchHead(branch);
   const title = messages.branches.name(branch.id, branch.name);
   return (
     <li
@@ -41,7 +43,7 @@ function BranchRow({
     >
       <div>
         <strong>{title}</strong>{' '}
-        <span className="quiet">{messages.branches.span(branch.forkedAt, branch.head)}</span>
+        <span className="quiet">{messages.branches.span(branch.forkedAt, head)}</span>
       </div>
       <Row align="end" wrap className="branch-actions">
         <NameField

@@ -16,6 +16,7 @@ import type {
 import type { BranchView } from '#protocol/controller.ts';
 import { branchLanes } from '#web/features/timeline/drawing/branch-lanes.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { useBranchHead } from '#web/features/timeline/use-branch-head.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/timeline/compare.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
@@ -32,6 +33,7 @@ function Lanes({
   const messages = useMessages();
   const comparing = useMessages(englishCompare);
   const [a, b] = pair;
+  const heads = [useBranchHead(a), useBranchHead(b)] as const;
   const { divergence } = comparison;
   const parting =
     divergence === undefined
@@ -39,7 +41,7 @@ function Lanes({
       : Math.min(divergence.a?.at ?? Infinity, divergence.b?.at ?? Infinity);
   const scene = branchLanes(
     {
-      heads: [a.head, b.head],
+      heads,
       forkedAt: Math.min(parting ?? Infinity, Math.max(a.forkedAt, b.forkedAt)),
       parting,
     },
