@@ -248,6 +248,25 @@ const isOtherBranch = ({ branches: known }: PlaygroundState, { branches }: Updat
   return before !== undefined && before !== now;
 };
 
+/** Drops the notices about a run or branch that the user has left, or about a deleted branch. */
+function standingNotices(
+  state: PlaygroundState,
+  update: Update,
+  fresh: boolean,
+): readonly NoticeState[] {
+  if (fresh) return state.notices.filter(({ notice }) => !isOfRun(notice));
+  const { branches } = update;
+  if (branches === undefined) return state.notices;
+  // A notice can arrive before the list that has its new branch.
+  const isCurrent = (left: number): boolean =>
+    !isOtherBranch(state, update) || currentBranch(state.branches) === left;
+  return state.notices.filter(
+    ({ notice }) =>
+      (notice.type !== 'branched' && notice.type !== 'undone') ||
+      (isCurrent(notice.left) && branches.some(({ id }) => id === notice.left)),
+  );
+}
+
 /** Returns false if the last command was undone, or belongs to another branch or cluster. */
 function keepsLastCommand(state: PlaygroundState, update: Update, fresh: boolean): boolean {
   if (update.notices.some(({ type }) => type === 'undone')) return false;
@@ -294,10 +313,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
         : state.stopped),
     feed: update.feed.length === 0 ? before : trimFeed([...before, ...update.feed], FEED_MAX),
     timeline: update.timeline ?? (fresh ? [] : state.timeline),
-    notices: withNotices(
-      fresh ? state.notices.filter(({ notice }) => !isOfRun(notice)) : state.notices,
-      noticed,
-    ),
+    notices: withNotices(standingNotices(state, update, fresh), noticed),
     preferences:
       seen === state.preferences.seen ? state.preferences : { ...state.preferences, seen },
     needsTime: state.needsTime && !frame.playing && !frame.isRewound,

@@ -35,6 +35,9 @@ function handlesNavigationKeys(target: EventTarget | null): boolean {
   );
 }
 
+const hasOpenPopover = (): boolean =>
+  [...document.querySelectorAll('[popover]')].some((popover) => popover.matches(':popover-open'));
+
 /** Bindings for clickers and arrow keys in presentation mode. */
 const CLICKER: Readonly<Record<string, PageCommand>> = {
   PageDown: 'step',
@@ -124,6 +127,7 @@ export function useKeyboard(): void {
     const { store, actions } = playground;
     const isDoublePress = createDoublePressDetector();
     let isFocusFromPointer = false;
+    let closesPopover = false;
     const passesClicked = ({ key, target }: KeyboardEvent): boolean => {
       const state = store.getState();
       return (
@@ -136,6 +140,8 @@ export function useKeyboard(): void {
     };
     // Runs before the focused control, which would take Space as another click.
     const onKeyDownCapture = (event: KeyboardEvent): void => {
+      // A tooltip is gone by the time that the key bubbles.
+      closesPopover = event.key === 'Escape' && hasOpenPopover();
       if (event.key === 'Tab') isFocusFromPointer = false;
       if (event.key !== ' ' || !passesClicked(event)) return;
       event.preventDefault();
@@ -150,7 +156,8 @@ export function useKeyboard(): void {
       }
       if (event.ctrlKey || event.metaKey || event.altKey) return;
       if (event.key === 'Escape') {
-        // Let the browser close the topmost dialog.
+        // Let the browser close the topmost popover or dialog.
+        if (closesPopover) return;
         if (event.target instanceof Element && event.target.closest('dialog') !== null) return;
         if (isTyping(event.target) && event.target instanceof HTMLElement) event.target.blur();
         else if (store.getState().hasSpotlight) actions.setSpotlight(false);
