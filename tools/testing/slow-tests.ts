@@ -80,6 +80,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/web/app/layout/summaries.test.ts',
   'src/web/store/requests/rewind.test.ts',
   'src/web/store/requests/same-moment.test.ts',
+  'src/web/store/time-laws/time-laws.test.ts',
   'tools/build-raft/raft-bugs.test.ts',
   'tools/claims/claims.test.ts',
   'tools/claims/puzzles/puzzle-claims.test.ts',
