@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { LiveRun } from '#analysis/build-raft/live/live-run.ts';
 import { callOf, newMember } from '#analysis/build-raft/simulator/member.ts';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
@@ -12,7 +12,7 @@ async function load(source: string): Promise<Program> {
   return loaded.program;
 }
 
-const program = await load(`const cases = { writes(state) {
+const SOURCE = `const cases = { writes(state) {
   const { log } = state.persistent, entry = { term: 1, command: null }
   log.push(entry, { ...entry })
   entry.term = 2
@@ -34,10 +34,24 @@ const one = () => 1;
 function fail(state) { return state.no.field; }
 export function onTimer(state, ctx, name) { cases[name](state); }
 export function onStart() {}
-export function onMessage() {}`);
+export function onMessage() {}`;
+const program = await load(SOURCE);
 
-const run = (name: string, isTraced = true): HandlerResult =>
-  program.call(
+/** Makes each reading of a clock advance it, so that no test depends on the machine's speed. */
+function setClocks({ realMillis, processorMillis }) {
+  let [real, processor] = [0, 0];
+  vi.spyOn(performance, 'now').mockImplementation(() => (real += realMillis));
+  vi.spyOn(process, 'cpuUsage').mockImplementation(() => ({
+    user: 1000 * (processor += processorMillis),
+    system: 0,
+  }));
+}
+
+beforeEach(() => setClocks({ realMillis: 0, processorMillis: 0 }));
+afterEach(() => void vi.restoreAllMocks());
+
+const run = (name: string, isTraced = true, solution = program): HandlerResult =>
+  solution.call(
     callOf(newMember('s1', ['s1', 's2']), 1, { type: 'timer', name }, undefined),
     isTraced,
   );
@@ -73,6 +87,16 @@ it('gives an exception its call stack', () => {
 it.each(['long', 'reflects'])('keeps the answer of a call that it cannot trace: %s', (name) => {
   expect(run(name)).toEqual(run(name, false));
   expect(run('writes').trace).toBeDefined();
+});
+
+it.each([
+  ['a busy machine', 0, true],
+  ['slow code', 10_000, false],
+])('counts only its own time toward the budget: %s', async (_case, processorMillis, isTraced) => {
+  const solution = await load(SOURCE);
+  setClocks({ realMillis: 10_000, processorMillis });
+  const result = run('writes', true, solution);
+  expect([result.type, result.trace !== undefined]).toEqual(['ok', isTraced]);
 });
 
 const CORRECT = new URL('../../../../testdata/build-raft/correct/', import.meta.url);

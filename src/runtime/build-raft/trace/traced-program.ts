@@ -7,6 +7,7 @@ import { elementAt } from '#base/assert.ts';
 import type { HandlerCall, HandlerResult } from '#protocol/build-raft/handler.ts';
 import type { Trace } from '#protocol/build-raft/trace.ts';
 import { ProblemError } from '#runtime/build-raft/answer/problem.ts';
+import { startStopwatch } from '#runtime/build-raft/deadline/stopwatch.ts';
 import { Guest } from '#runtime/build-raft/guest.ts';
 import { evaluate, loadProgram, type LoadResult } from '#runtime/build-raft/load-program.ts';
 import { Machine } from '#runtime/build-raft/quickjs/machine.ts';
@@ -21,7 +22,7 @@ const MAX_PROBES = 5000;
 const BUDGET_MILLIS = 5000;
 const MILLIS_PER_CALL = 5;
 
-type Tracer = (call: HandlerCall, expected: HandlerResult, deadline: number) => Trace | undefined;
+type Tracer = (call: HandlerCall, expected: HandlerResult, isLate: () => boolean) => Trace | undefined;
 
 const NO_TRACER: Tracer = () => undefined;
 
@@ -45,12 +46,12 @@ function createTracer(machine: Machine, source: string): Tracer {
   const guest = new Guest(machine, prepared.original);
   const copy = new SandboxedProgram(guest);
   let active:
-    | { readonly recording: Recording; readonly deadline: number; probes: number }
+    | { readonly recording: Recording; readonly isLate: () => boolean; probes: number }
     | undefined;
   guest.connect({
     probe(argument) {
       if (active === undefined) return;
-      if (++active.probes > MAX_PROBES || performance.now() > active.deadline)
+      if (++active.probes > MAX_PROBES || active.isLate())
         throw new ProblemError('exception', 'The call is too long to trace.');
       const { reader } = machine;
       const { recording } = active;
@@ -64,9 +65,9 @@ function createTracer(machine: Machine, source: string): Tracer {
   });
   if (evaluate(guest, { ...prepared, code }) !== undefined) return NO_TRACER;
   machine.saveSnapshot();
-  return (call, expected, deadline) => {
+  return (call, expected, isLate) => {
     const recording = new Recording(call.state);
-    active = { recording, deadline, probes: 0 };
+    active = { recording, isLate, probes: 0 };
     const isSame = outcomeOf(copy.callOnce(call)) === outcomeOf(expected);
     return isSame ? recording.finish(expected, performers) : undefined;
   };
@@ -81,14 +82,14 @@ export async function loadTracedProgram(source: string, onReady?: () => void): P
   let tracer: Tracer | undefined;
   let budget = BUDGET_MILLIS;
   const tracedCall = (call: HandlerCall): HandlerResult => {
-    const deadline = performance.now() + budget;
+    const elapsed = startStopwatch();
+    const isLate = (): boolean => elapsed() >= budget;
     const result = program.call(call, true);
     if (machine === undefined || exceedsLimit(result)) return result;
-    const trace =
-      performance.now() < deadline
-        ? (tracer ??= createTracer(machine, source))(call, result, deadline)
-        : undefined;
-    budget = Math.min(BUDGET_MILLIS, Math.max(0, deadline - performance.now()) + MILLIS_PER_CALL);
+    const trace = isLate()
+      ? undefined
+      : (tracer ??= createTracer(machine, source))(call, result, isLate);
+    budget = Math.min(BUDGET_MILLIS, Math.max(0, budget - elapsed()) + MILLIS_PER_CALL);
     return trace === undefined ? result : { ...result, trace };
   };
   return {
