@@ -7,7 +7,7 @@ import type { OpenStorageResult } from '#runtime/workers/environment.ts';
 import { buildFrame } from '#runtime/frame/build.ts';
 import type { Breakpoints } from '#runtime/playback/breakpoints.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import type { Playback } from '#runtime/playback/playback.ts';
+import { idleFrameAt, type Playback } from '#runtime/playback/playback.ts';
 import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
@@ -204,8 +204,8 @@ export class PageUpdates {
     const rate = running && !isRewound ? this.#playback.rate : 0;
     this.#sentRate = rate;
     const now = shown.playhead;
-    const until =
-      rate === 0 ? now : Math.min(shown.sim.nextStepAt() ?? now, this.#playback.until ?? Infinity);
+    const next = shown.sim.nextStepAt() ?? idleFrameAt(now);
+    const until = rate === 0 ? now : Math.min(next, this.#playback.until ?? Infinity);
     const storage = this.#storage();
     const facts = {
       generation: this.#generation,

@@ -225,6 +225,18 @@ export class Session {
     });
   }
 
+  /**
+   * Moves a rewound run to its head if that is displayed. A viewed time is not saved, so a reload
+   * would otherwise leave the present. Must be called from the queue.
+   */
+  async returnToHead(): Promise<void> {
+    const { viewedPast, whole } = this.travel;
+    if (this.#run?.isKept !== true || whole.recordedHead < 0) return;
+    if (viewedPast === undefined || viewedPast.moment < Math.floor(whole.recordedHead)) return;
+    await this.#moveToViewedTime();
+    whole.arrive(this.#run);
+  }
+
   /** Moves the members to the displayed time. */
   async #moveToViewedTime(): Promise<void> {
     const [run, replica] = [this.#run, this.travel.viewedPast];

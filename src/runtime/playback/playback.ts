@@ -38,6 +38,13 @@ const LAG_MAX = 1_000_000;
 /** Wall µs for which a lesson waits while the members move. The page starts a little later. */
 const SETTLE_MICROS = (GLIDE_MILLIS + 150) * 1000;
 
+/** Virtual µs between frames while nothing is scheduled. */
+const IDLE_FRAME_MICROS = 100_000;
+
+/** Returns the time of the next frame if nothing is scheduled. */
+export const idleFrameAt = (now: number): number =>
+  (Math.floor(now / IDLE_FRAME_MICROS) + 1) * IDLE_FRAME_MICROS;
+
 /** Returns whether to pause after the step that just ran. */
 export type StopPredicate = (run: LiveRun) => Promise<boolean>;
 
@@ -186,7 +193,10 @@ export class Playback {
       }
       // Under traffic, the rate does not follow individual steps.
       if (played === 0 || !this.#catchesUp) this.#rate = this.#rateNow(run);
-      if (next === Infinity) break;
+      if (next === Infinity) {
+        played += this.#idle(run, elapsed);
+        break;
+      }
       const wait = Math.max(0, next - run.playhead) / this.#rate;
       if (wait > elapsed) {
         run.playhead = Math.min(next, run.playhead + elapsed * this.#rate);
@@ -216,6 +226,17 @@ export class Playback {
       await stops(run);
     }
     return played;
+  }
+
+  /**
+   * Lets time pass although nothing is scheduled, as when every member is down.
+   * @returns 1 if a frame is due, as it would be after a step
+   */
+  #idle(run: LiveRun, wallMicros: number): number {
+    if (!Number.isFinite(this.#rate)) this.#rate = 1;
+    const frameAt = idleFrameAt(run.playhead);
+    run.playhead += wallMicros * this.#rate;
+    return run.playhead < frameAt ? 0 : 1;
   }
 
   /** Returns whether a lesson must wait, so that nothing happens while the members move. */

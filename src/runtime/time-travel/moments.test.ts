@@ -80,6 +80,31 @@ it('counts each of several quick presses of Step back', async () => {
   expect(screen(page)).toEqual(before);
 });
 
+it('stays in the present after a rewind, a step, a return and a reload', async () => {
+  const page = await paused();
+  const present = screen(page);
+  await page.controller.seek(present.now - SECOND);
+  await page.controller.step('event');
+  await page.controller.seek(Infinity);
+  expect(page.frame.isRewound).toBe(false);
+  expect(screen(await page.reload())).toEqual(present);
+});
+
+it.each([
+  [{ type: 'fixed', rate: 2 }, 2],
+  [{ type: 'fastest' }, 1],
+] as const)('keeps the clock running with every member down at %o', async (speed, seconds) => {
+  const page = await paused();
+  await page.controller.execute('main', 'play kill etcd-1; play kill etcd-2; play kill etcd-3');
+  await play(page, SECOND);
+  const { now } = page.frame;
+  await page.controller.setSpeed(speed);
+  await page.controller.play();
+  await page.tab.passExactly(SECOND);
+  expect((page.frame.now - now) / SECOND / seconds).toBeGreaterThan(0.85);
+  expect((page.frame.now - now) / SECOND / seconds).toBeLessThanOrEqual(1);
+});
+
 describe('an action with several commands', () => {
   const share = (page: Page) => page.controller.share({ time: 'stands' });
 
