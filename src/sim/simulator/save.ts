@@ -21,6 +21,8 @@ import {
 } from '#sim/state/sim-state.ts';
 
 const FORMAT = 5;
+/** The format of a state with `held`. A reader of format 5 would take those processes as started. */
+const HELD_FORMAT = 6;
 
 /** The position in the command list and the time of the last step. */
 export interface SimPosition {
@@ -55,7 +57,7 @@ export function saveSim(core: SimState, position: SimPosition): Bytes {
     'cannot save with work pending',
   );
   const state: SavedSimState = {
-    format: FORMAT,
+    format: core.held.size > 0 ? HELD_FORMAT : FORMAT,
     position: position,
     now: core.now,
     nextEvent: core.events.next,
@@ -80,7 +82,7 @@ export function saveSim(core: SimState, position: SimPosition): Bytes {
 export function loadSim(core: SimState, bytes: Bytes): SimPosition {
   // Validated below, as far as corruption can be detected.
   const plain = decodeAs<Partial<SavedSimState>>(bytes);
-  if (typeof plain !== 'object' || plain.format !== FORMAT)
+  if (typeof plain !== 'object' || (plain.format !== FORMAT && plain.format !== HELD_FORMAT))
     throw new DecodeError('unsupported simulator state format');
   const state = plain as SavedSimState; // The format number shows that `saveSim` wrote it.
   if (state.seats.length < core.slots.length)
