@@ -20,6 +20,7 @@ import type { Bytes } from '#base/bytes.ts';
 import { Writer, type NativeUtf8 } from '#base/codec.ts';
 import { asSerializable, encodePlain, writePlain } from '#base/serializable.ts';
 import { checkCommand, planCommand, type StdinShortcut } from '#sim/simulator/apply-command.ts';
+import { canonicalTimed, CommandList, type Submission } from '#sim/simulator/command-list.ts';
 import { deliver } from '#sim/clients/delivery.ts';
 import { haltMember, startMember } from '#sim/faults/process-control.ts';
 import { canonicalCommand, type CommandError } from '#sim/commands/command-schema.ts';
@@ -90,24 +91,12 @@ export interface Endless {
   readonly recordedBytesMax: number;
 }
 
-interface Submission {
-  readonly timed: TimedCommand;
-  readonly onRefused: ((message: string) => void) | undefined;
-  readonly shortcut: StdinShortcut | undefined;
-}
-
 /**
  * Commands are copies of these, not literals. V8 learns that a literal's objects are long-lived
  * while the run is recorded, and would keep allocating them in the old generation afterward.
  */
 const NO_INPUT = { type: 'stdin', process: '', data: '', end: false } as const;
 const NO_COMMAND: TimedCommand = { at: 0, command: NO_INPUT };
-
-function canonicalTimed({ at, command }: TimedCommand): TimedCommand {
-  const canonical = canonicalCommand(command);
-  assert(canonical.type === 'ok', () => `the command at ${at} µs must be valid`);
-  return canonical.type === 'ok' ? { at, command: canonical.command } : { at, command };
-}
 
 function inOrderOf(
   work: readonly MemberWork[],
@@ -127,14 +116,7 @@ export class Simulator {
   readonly #spec: RunSpec;
   readonly #core: SimState;
   readonly #listener: RunListener;
-  /** All commands so far, plus the future ones during a replay. */
-  #commands: TimedCommand[];
-  /** Number of commands already applied. */
-  #applied = 0;
-  /** See {@link Simulator.scheduleTentative}. */
-  #tentative: readonly TimedCommand[] = [];
-  /** The commands that were submitted but have not been applied, in order. */
-  #submissions: Submission[] = [];
+  readonly #commands: CommandList;
   #commandWriter = new Writer();
   /** Time of the last step, or -1 before the first. */
   #playedAt = -1;
@@ -143,15 +125,12 @@ export class Simulator {
   #awaiting: readonly MemberWork[] | undefined;
   readonly #endless: Endless | undefined;
   #appliedBytes = 0;
-  /** The number of discarded `start` commands, by program. */
-  readonly #discardedStarts = new Map<string, number>();
-  #recorded = true;
 
-  private constructor(setup: SimSetup, core: SimState) {
+  private constructor(setup: SimSetup, core: SimState, applied = 0) {
     this.#spec = setup.spec;
     this.#endless = setup.endless;
     this.#core = core;
-    this.#commands = [...setup.spec.commands];
+    this.#commands = new CommandList(setup.spec.commands, applied);
     core.trace.sink = setup.sink;
     this.#listener = setup.listener ?? {};
     core.listener = this.#listener;
@@ -185,9 +164,8 @@ export class Simulator {
    */
   static restore(setup: SimSetup, bytes: Bytes): Simulator {
     const core = createCore(setup.spec.seed, setup.spec.options, setup.programs);
-    const sim = new Simulator(setup, core);
     const { applied, playedAt } = loadSim(core, bytes);
-    sim.#applied = applied;
+    const sim = new Simulator(setup, core, applied);
     sim.#playedAt = playedAt;
     return sim;
   }
@@ -195,7 +173,7 @@ export class Simulator {
   /** Serializes the simulator's own state between steps. Member state comes from the host. */
   save(): Bytes {
     assert(this.#awaiting === undefined, 'cannot save during a step');
-    return saveSim(this.#core, { applied: this.#applied, playedAt: this.#playedAt });
+    return saveSim(this.#core, { applied: this.#commands.applied, playedAt: this.#playedAt });
   }
 
   get now(): SimTime {
@@ -217,7 +195,7 @@ export class Simulator {
 
   /** Returns the run so far, including future commands during a replay. */
   spec(): RunSpec {
-    return { ...this.#spec, commands: [...this.#commands] };
+    return { ...this.#spec, commands: [...this.#commands.all] };
   }
 
   /** Adds a listener. External clients may connect long after the simulation has started. */
@@ -243,22 +221,22 @@ export class Simulator {
 
   /** Whether {@link Simulator.spec} contains every command of the run. */
   get isRecorded(): boolean {
-    return this.#recorded;
+    return this.#commands.isComplete;
   }
 
   /** Time of the last command that was applied, or 0 before the first. */
   get lastCommandAt(): number {
-    return this.#commands[this.#applied - 1]?.at ?? 0;
+    return this.#commands.all[this.#commands.applied - 1]?.at ?? 0;
   }
 
   /** Number of commands in {@link Simulator.spec}. */
   get commandCount(): number {
-    return this.#commands.length;
+    return this.#commands.all.length;
   }
 
   /** Returns how many starts of a program are missing from {@link Simulator.spec}. */
   discardedStarts(program: string): number {
-    return this.#discardedStarts.get(program) ?? 0;
+    return this.#commands.discardedStarts(program);
   }
 
   /** Returns the hex SHA-256 of the trace so far and its length in bytes. */
@@ -281,8 +259,8 @@ export class Simulator {
 
   /** Returns whether a process submitted now would be refused because its name is in use. */
   isProcessNameTaken(name: string): boolean {
-    for (let i = this.#applied, kept = this.#keptCount(); i < kept; i++) {
-      const { command } = elementAt(this.#commands, i);
+    for (let i = this.#commands.applied, kept = this.#keptCount(); i < kept; i++) {
+      const { command } = elementAt(this.#commands.all, i);
       if (command.type === 'start' && command.process === name) return true;
     }
     return hasProcess(this.#core, name);
@@ -318,28 +296,23 @@ export class Simulator {
     shortcut: Submission['shortcut'],
   ): SubmitResult {
     assert(this.#awaiting === undefined, 'cannot submit a command during a step');
+    const commands = this.#commands;
     let kept = this.#keptCount();
     if (kept >= COMMANDS_MAX && this.#endless !== undefined) {
-      kept -= this.#applied;
-      this.#discardApplied();
+      kept -= commands.applied;
+      commands.discardApplied();
     }
     if (kept >= COMMANDS_MAX)
       return { type: 'error', message: `a run has at most ${COMMANDS_MAX} commands` };
-    if (this.#applied === kept) {
+    if (commands.applied === kept) {
       // The current state is only valid for checking if no other command is pending. Otherwise, the
       // command is checked when it is applied.
       const refusal = checkCommand(this.#core, command);
       if (refusal !== undefined) return { type: 'error', message: refusal };
     }
-    if (kept < this.#commands.length) {
-      this.#listener.branched?.([...this.#commands], kept);
-      this.#commands.length = kept;
-    }
-    this.#tentative = [];
+    if (kept < commands.all.length) this.#listener.branched?.([...commands.all], kept);
     const at = this.#commandTime();
-    const timed = { ...NO_COMMAND, at, command };
-    this.#commands.push(timed);
-    this.#submissions.push({ timed, onRefused, shortcut });
+    commands.submit(kept, { timed: { ...NO_COMMAND, at, command }, onRefused, shortcut });
     this.#listener.submitted?.(command, at);
     return { type: 'ok', at: simTime(at) };
   }
@@ -350,33 +323,32 @@ export class Simulator {
    */
   scheduleTentative(commands: readonly TimedCommand[]): void {
     assert(!this.hasFutureCommands, 'cannot schedule commands before recorded ones');
-    this.#tentative = commands.map(canonicalTimed);
+    this.#commands.tentative = commands.map(canonicalTimed);
   }
 
   /** The tentative commands that have not run yet. */
   get tentative(): readonly TimedCommand[] {
-    return this.#tentative;
+    return this.#commands.tentative;
   }
 
   /** Makes the remaining tentative commands part of the run. */
   confirmTentative(): void {
-    this.#commands.push(...this.#tentative);
-    this.#tentative = [];
+    this.#commands.confirmTentative(Infinity);
   }
 
   /** Whether a command is waiting. Without latency, several steps can come before it. */
   get hasPendingCommand(): boolean {
-    return (this.#commands[this.#applied]?.at ?? Infinity) <= this.#commandTime();
+    return this.#commands.nextAt <= this.#commandTime();
   }
 
   /** Whether a submitted command is waiting, as opposed to one that is being replayed. */
   get hasSubmissions(): boolean {
-    return this.#submissions.length > 0;
+    return this.#commands.hasSubmissions;
   }
 
   /** Whether the run has commands beyond those of the next step, as it does after a rewind. */
   get hasFutureCommands(): boolean {
-    return (this.#commands.at(-1)?.at ?? 0) > this.#commandTime();
+    return (this.#commands.all.at(-1)?.at ?? 0) > this.#commandTime();
   }
 
   /**
@@ -385,8 +357,7 @@ export class Simulator {
    */
   divert(seed: number, stays: (command: TimedCommand) => boolean): void {
     assert(this.#awaiting === undefined, 'cannot branch during a step');
-    this.#commands.push(...this.#commands.splice(this.#applied).filter(stays));
-    this.#submissions = this.#submissions.filter(({ timed }) => this.#commands.includes(timed));
+    this.#commands.filterFuture(stays);
     this.#core.links.reseed(seed);
     for (const slot of this.#core.slots) reseedSimMember(slot, seed);
   }
@@ -406,11 +377,8 @@ export class Simulator {
 
   /** Returns how many commands stay in the run if another is submitted now. */
   #keptCount(): number {
-    if (this.#core.now === this.#sealedAt && !this.hasSubmissions) return this.#applied;
-    const time = this.#commandTime();
-    let kept = this.#commands.length;
-    while (kept > this.#applied && elementAt(this.#commands, kept - 1).at > time) kept--;
-    return kept;
+    if (this.#core.now === this.#sealedAt && !this.hasSubmissions) return this.#commands.applied;
+    return this.#commands.countUpTo(this.#commandTime());
   }
 
   /** Returns the time (µs) of the next step, or undefined if nothing is left to happen. */
@@ -418,10 +386,7 @@ export class Simulator {
     const core = this.#core;
     // The first step records the start of the run, even if it has no members.
     if (this.#playedAt < 0) return nowOf(core);
-    let next = Math.min(
-      this.#commands[this.#applied]?.at ?? Infinity,
-      this.#tentative[0]?.at ?? Infinity,
-    );
+    let next = Math.min(this.#commands.nextAt, this.#commands.tentative[0]?.at ?? Infinity);
     next = Math.min(next, core.agenda.nextAt ?? Infinity);
     for (const slot of core.slots) {
       if (slot.ops.length > 0) return nowOf(core);
@@ -456,11 +421,6 @@ export class Simulator {
     const at = this.nextStepAt();
     assert(at !== undefined, 'no step is scheduled');
     core.now = at ?? core.now;
-    if (this.#tentative.length > 0) {
-      const due = this.#tentative.filter((command) => command.at <= core.now);
-      this.#commands.push(...due);
-      this.#tentative = this.#tentative.slice(due.length);
-    }
     this.#applyCommands();
     for (
       let item = core.agenda.take(core.now);
@@ -480,49 +440,28 @@ export class Simulator {
   }
 
   #applyCommands(): void {
-    const core = this.#core;
-    let taken = 0;
-    for (
-      let next = this.#commands[this.#applied];
-      next !== undefined && next.at <= core.now;
-      next = this.#commands[this.#applied]
-    ) {
-      this.#applied++;
-      const { command } = next;
-      const submission =
-        this.#submissions[taken]?.timed === next ? this.#submissions[taken++] : undefined;
-      this.#commandWriter.reset();
-      writePlain(this.#commandWriter, asSerializable(command));
-      const bytes = this.#commandWriter.view();
-      this.#appliedBytes += bytes.length;
-      const event = core.events.emit('command', nowOf(core), NO_EVENT, { command: bytes });
-      const plan = planCommand(core, command, submission?.shortcut);
-      if (plan.type === 'ok') plan.value(event);
-      else {
-        core.listener.refused?.(nowOf(core), plan.message);
-        submission?.onRefused?.(plan.message);
-      }
-    }
-    if (taken > 0) this.#submissions = this.#submissions.slice(taken);
-    if (
-      this.#applied > 0 &&
-      (!this.#recorded || this.#appliedBytes > (this.#endless?.recordedBytesMax ?? Infinity))
-    )
-      this.#discardApplied();
+    const commands = this.#commands;
+    commands.confirmTentative(this.#core.now);
+    commands.applyDue(this.#core.now, this.#apply);
+    const bytesMax = this.#endless?.recordedBytesMax ?? Infinity;
+    if (commands.applied > 0 && (!commands.isComplete || this.#appliedBytes > bytesMax))
+      commands.discardApplied();
   }
 
-  #discardApplied(): void {
-    const discarded = this.#commands.slice(0, this.#applied);
-    // A new array frees the capacity of the old one.
-    this.#commands = this.#commands.slice(this.#applied);
-    this.#applied = 0;
-    this.#recorded = false;
-    for (const { command } of discarded) {
-      const program = command.type === 'start' ? command.argv[0] : undefined;
-      if (program !== undefined)
-        this.#discardedStarts.set(program, this.discardedStarts(program) + 1);
+  readonly #apply = ({ command }: TimedCommand, submission?: Submission): void => {
+    const core = this.#core;
+    this.#commandWriter.reset();
+    writePlain(this.#commandWriter, asSerializable(command));
+    const bytes = this.#commandWriter.view();
+    this.#appliedBytes += bytes.length;
+    const event = core.events.emit('command', nowOf(core), NO_EVENT, { command: bytes });
+    const plan = planCommand(core, command, submission?.shortcut);
+    if (plan.type === 'ok') plan.value(event);
+    else {
+      core.listener.refused?.(nowOf(core), plan.message);
+      submission?.onRefused?.(plan.message);
     }
-  }
+  };
 
   #workOf(slot: SimMember): MemberWork['ops'] | undefined {
     const core = this.#core;

@@ -22,7 +22,11 @@ const MAX_PROBES = 5000;
 const BUDGET_MILLIS = 5000;
 const MILLIS_PER_CALL = 5;
 
-type Tracer = (call: HandlerCall, expected: HandlerResult, isLate: () => boolean) => Trace | undefined;
+type Tracer = (
+  call: HandlerCall,
+  expected: HandlerResult,
+  isLate: () => boolean,
+) => Trace | undefined;
 
 const NO_TRACER: Tracer = () => undefined;
 
