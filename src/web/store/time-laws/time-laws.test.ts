@@ -158,7 +158,11 @@ async function visit(seed: number): Promise<Visitor> {
   };
 }
 
-it.each(seedRange('WALK_SEEDS', '1-12'))('walk %i keeps the laws of time travel', async (seed) => {
+/** Each of these found a fault in the playground or in the model. */
+const REGRESSION_SEEDS = [5262, 5880, 7016];
+const SEEDS = [...seedRange('WALK_SEEDS', '1-12'), ...REGRESSION_SEEDS];
+
+it.each(SEEDS)('walk %i keeps the laws of time travel', async (seed) => {
   const visitor = await visit(seed);
   await visitor.play(2_500_000);
   const choices = fc.sample(fc.noBias(fc.tuple(fc.nat(), fc.nat())), { seed, numRuns: 16 });

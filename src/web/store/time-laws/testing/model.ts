@@ -1,7 +1,7 @@
 /** Remembers what a visitor was shown and asked for, and checks each new screen against that. */
 
 import { assertDefined } from '#base/assert.ts';
-import type { Action, Screen } from '#web/store/time-laws/testing/visitor.ts';
+import type { Action, Screen, Size } from '#web/store/time-laws/testing/visitor.ts';
 
 const DIFFERENCES_MAX = 6;
 
@@ -51,6 +51,7 @@ export const checkSame = (law: string, got: Screen, wanted: Screen): void =>
 export class Model {
   readonly branches = new Map<number, Branch>();
   readonly bookmarks: Moment[] = [];
+  readonly steps: { readonly size: Size; readonly from: Screen; readonly to: Screen }[] = [];
   screen: Screen;
   /** How many of the branch's actions have happened on the screen. */
   done = 0;

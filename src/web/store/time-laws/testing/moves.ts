@@ -46,7 +46,9 @@ const put = (turn: Turn): Promise<void> =>
 
 async function step({ model, visitor, choice }: Turn): Promise<void> {
   const next = model.branch.actions[model.done];
-  const screen = await visitor.step(pick(SIZES, choice));
+  const size = pick(SIZES, choice);
+  const screen = await visitor.step(size);
+  model.steps.push({ size, from: model.screen, to: screen });
   check('law 2: Step goes forward', screen.now > model.screen.now);
   if (next !== undefined && screen.now > next.before.now)
     checkSame('law 2: Step stops at an action', screen, next.after);
@@ -55,7 +57,15 @@ async function step({ model, visitor, choice }: Turn): Promise<void> {
 
 async function stepBack({ model, visitor, choice }: Turn): Promise<void> {
   const last = model.branch.actions[model.done - 1];
-  const screen = await visitor.stepBack(pick(SIZES, choice));
+  const size = pick(SIZES, choice);
+  const screen = await visitor.stepBack(size);
+  const taken = model.steps.findLast(
+    (each) => each.size === size && each.to.now === model.screen.now,
+  );
+  if (taken?.to === model.screen) checkSame('law 2: Step back reverts Step', screen, taken.from);
+  // A Step that stopped at an action may have started well before it.
+  if (last?.after.now === model.screen.now && screen.now === taken?.from.now)
+    return model.show(screen, model.done - 1);
   if (last?.after.now === model.screen.now) {
     checkSame('law 2: Step back goes to just before an action', screen, last.before);
     return model.show(screen, model.done - 1);
