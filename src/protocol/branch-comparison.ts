@@ -1,24 +1,24 @@
 /**
- * Comparison of two branches of a run: where their traces diverge and how their members differ at a
- * given time.
+ * Comparison of two branches of a run: where their commands diverge and how their members differ at
+ * a given time.
  */
 
-/** Human-readable trace event. */
-export interface TraceLine {
+export interface ComparedCommand {
   /** Virtual µs. */
   readonly at: number;
-  /** Member or client where the event occurred, or `world`. */
-  readonly actor: string;
-  /** Trace event name, such as `message-sent`, `command` or `became-leader`. */
-  readonly kind: string;
-  /** Field names and values as text. */
-  readonly fields: readonly (readonly [name: string, value: string])[];
+  /** Undefined for input or a signal to a running program. */
+  readonly line: string | undefined;
 }
+
+/** A stopped member's data is `unreadable` if etcd would refuse to start on it. */
+export type DataStatus = 'readable' | 'empty' | 'unreadable';
 
 /** A member's state on one branch. */
 export interface ComparedMember {
   readonly alive: boolean;
-  readonly role: string;
+  /** Undefined unless it is running. */
+  readonly role: string | undefined;
+  readonly data: DataStatus;
   readonly term: number;
   readonly commit: number;
   readonly applied: number;
@@ -43,7 +43,10 @@ export interface MemberComparison {
   readonly entries: readonly BranchDifference[];
   /** The first {@link DIFFERENCES_MAX} differing keys, in key order. */
   readonly keys: readonly BranchDifference[];
-  /** Total number of differing entries and keys. Very large stores are only partly compared. */
+  /**
+   * Total number of differing entries and keys. Very large stores are only partly compared, and
+   * unreadable ones not at all.
+   */
   readonly entriesCount: number;
   readonly keysCount: number;
 }
@@ -55,11 +58,11 @@ export interface BranchComparison {
   readonly a: number;
   readonly b: number;
   /**
-   * First event at which the traces differ. One branch may have no such event. Undefined if the
-   * traces are equal up to `at`.
+   * The first command that differs on each branch, which may be later than `at`. One branch may
+   * have no further command. Undefined if the commands are the same.
    */
   readonly divergence:
-    | { readonly a: TraceLine | undefined; readonly b: TraceLine | undefined }
+    | { readonly a: ComparedCommand | undefined; readonly b: ComparedCommand | undefined }
     | undefined;
   /**
    * Time at which the members are compared, in virtual µs. This is the end of the shorter branch.

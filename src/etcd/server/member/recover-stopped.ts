@@ -12,18 +12,18 @@ import { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 import { hasWal } from '#etcd/wal/wal.ts';
 
 /**
- * Returns undefined if there is no data, or if etcd would refuse to start on it. It works on a copy
- * of the disk, because recovery repairs files.
+ * Returns `unreadable` if etcd would refuse to start on the data. It works on a copy of the disk,
+ * because recovery repairs files.
  */
 export function recoverStopped(
   config: MemberConfig,
   info: StartInfo,
   original: MemoryDisk,
-): ServerState | undefined {
+): ServerState | 'empty' | 'unreadable' {
   const copy = MemoryDisk.restore(original.save());
   copy.faults = NO_DISK_FAULTS;
   const disk = folderDisk(copy, config.folder);
-  if (!hasWal(disk)) return undefined;
+  if (!hasWal(disk)) return 'empty';
   const startup = new Startup({ ...config, forceNewCluster: false }, info, disk);
   try {
     startup.begin();
@@ -33,7 +33,7 @@ export function recoverStopped(
   } catch (error) {
     // Rethrows any error that would not halt a member.
     haltOf(error, startup.out);
-    return undefined;
+    return 'unreadable';
   }
 }
 

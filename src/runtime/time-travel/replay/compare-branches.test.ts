@@ -1,4 +1,4 @@
-/** Comparing branches finds the first differing event and the differences in member state. */
+/** Comparing branches finds the first differing command and the differences in member state. */
 import { describe, expect, it } from 'vitest';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import {
@@ -46,29 +46,19 @@ const branch = (
   head,
   past: CheckpointCache.begin(new ChunkPool()),
 });
-const compare = (a: ComparedBranch, b: ComparedBranch) =>
-  compareBranches(environment, newRunSpec(3, defaultRunOptions()), [a, b], () => false);
+const compare = (a: ComparedBranch, b: ComparedBranch, options = defaultRunOptions()) =>
+  compareBranches(environment, newRunSpec(3, options), [a, b], () => false);
 
 describe('compareBranches', () => {
-  it('finds the first event that differs', async () => {
+  it('finds the first command that differs', async () => {
     const first = put(4 * SECOND, 'p/1', 'a', '1');
     const found = await compare(
       branch(1, [first, put(5 * SECOND, 'p/2', 'b', 'left')]),
       branch(2, [first, put(5 * SECOND, 'p/2', 'b', 'right'), put(6 * SECOND, 'p/3', 'c', 'only')]),
     );
     expect(found?.divergence).toEqual({
-      a: {
-        at: 5 * SECOND,
-        actor: 'world',
-        kind: 'command',
-        fields: [['line', 'etcdctl put b left']],
-      },
-      b: {
-        at: 5 * SECOND,
-        actor: 'world',
-        kind: 'command',
-        fields: [['line', 'etcdctl put b right']],
-      },
+      a: { at: 5 * SECOND, line: 'etcdctl put b left' },
+      b: { at: 5 * SECOND, line: 'etcdctl put b right' },
     });
     expect(found?.at).toBe(8 * SECOND);
     for (const { a, b, keys, entries } of found?.members ?? []) {
@@ -90,12 +80,13 @@ describe('compareBranches', () => {
       command: { type: 'kill', nodes: ['leader'], powerLoss: false },
     };
     const found = await compare(branch(1, []), branch(2, [kill]));
-    expect(found?.divergence?.b).toMatchObject({
-      kind: 'command',
-      fields: [['line', 'play kill leader']],
+    expect(found?.divergence).toEqual({
+      a: undefined,
+      b: { at: 5 * SECOND, line: 'play kill leader' },
     });
-    expect(found?.divergence?.a).toMatchObject({ at: expect.any(Number) as number });
-    expect(found?.members.filter(({ b }) => b?.alive === false)).toHaveLength(1);
+    expect(found?.members.filter(({ b }) => b?.alive === false)).toMatchObject([
+      { a: { role: 'leader' }, b: { role: undefined } },
+    ]);
     expect(found?.members.some(({ a, b }) => (b?.term ?? 0) > (a?.term ?? 0))).toBe(true);
   });
 
@@ -113,12 +104,57 @@ describe('compareBranches', () => {
     expect(found?.members).toMatchObject([onlyLaterPut, onlyLaterPut, onlyLaterPut]);
   });
 
-  it('finds no difference if the commands match up to the earlier head', async () => {
+  it('does not report the keys and entries on a corrupt disk as missing', async () => {
+    const shared = put(4 * SECOND, 'p/1', 'a', '1');
+    const nodes = ['etcd-1'];
+    const faults: readonly TimedCommand[] = [
+      { at: 5 * SECOND, command: { type: 'kill', nodes, powerLoss: false } },
+      { at: 6 * SECOND, command: { type: 'disk', nodes, settings: { corrupt: 100 } } },
+    ];
+    const found = await compare(branch(1, [shared]), branch(2, [shared, ...faults]));
+    expect(found?.members[0]).toMatchObject({
+      entriesCount: 0,
+      keysCount: 0,
+      a: { data: 'readable' },
+      b: { data: 'unreadable' },
+    });
+  });
+
+  it('reports that a wiped member has nothing', async () => {
+    const shared = put(4 * SECOND, 'p/1', 'a', '1');
+    const wipe: TimedCommand = { at: 5 * SECOND, command: { type: 'wipe', nodes: ['etcd-1'] } };
+    const found = await compare(branch(1, [shared]), branch(2, [shared, wipe]));
+    expect(found?.members[0]).toMatchObject({
+      b: { term: 0, commit: 0, applied: 0, lastIndex: 0, revision: 0 },
+      keys: [{ name: 'a', b: undefined }],
+    });
+    expect(found?.members[0]?.entriesCount).toBe(found?.members[0]?.a?.lastIndex);
+  });
+
+  it('does not report compacted entries as missing', async () => {
+    const puts = Array.from({ length: 12 }, (_, i) => put(4 * SECOND + i, `p/${i}`, `k${i}`, '1'));
+    const options = { ...defaultRunOptions(), snapshotCount: 10, snapshotCatchUpEntries: 2 };
+    const found = await compare(branch(1, []), branch(2, puts), options);
+    expect(found?.members).toHaveLength(3);
+    for (const { entries } of found?.members ?? []) {
+      // Fewer entries than puts show that the log was compacted.
+      expect(entries.length).toBeLessThan(puts.length);
+      expect(entries.filter(({ b }) => b === undefined)).toEqual([]);
+    }
+  });
+
+  it('finds no divergence if the commands are the same', async () => {
+    const commands = [put(SECOND, 'p/1', 'a', '1')];
+    const found = await compare(branch(1, commands), branch(2, commands, SECOND));
+    expect(found).toMatchObject({ at: SECOND, divergence: undefined });
+  });
+
+  it('finds equal members if the commands match up to the earlier head', async () => {
     const found = await compare(
       branch(1, [put(7 * SECOND, 'p/1', 'a', '1')]),
       branch(2, [], 6 * SECOND),
     );
-    expect(found?.divergence).toBeUndefined();
+    expect(found?.divergence).toEqual({ a: { at: 7 * SECOND, line: 'etcdctl put a 1' } });
     expect(found?.at).toBe(6 * SECOND);
     expect(
       found?.members.every(({ entriesCount, keysCount }) => entriesCount === 0 && keysCount === 0),

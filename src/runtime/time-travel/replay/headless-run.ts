@@ -9,7 +9,6 @@ import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { simTime } from '#base/brand.ts';
-import type { Bytes } from '#base/bytes.ts';
 import { restoreCheckpoint } from '#sim/simulator/checkpoint.ts';
 import type { Condition } from '#sim/conditions/condition.ts';
 import { InProcessHost, type MemberMachine } from '#sim/hosts/in-process-host.ts';
@@ -20,11 +19,16 @@ import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 import { fromSerializable } from '#base/serializable.ts';
 import { inspect } from '#etcd/server/member/inspect.ts';
 import { recoverStopped } from '#etcd/server/member/recover-stopped.ts';
+import type { DataStatus } from '#protocol/branch-comparison.ts';
 import { databaseIn, isLoaded } from '#sim/state/sim-member.ts';
 
-export type MemberReader = <Query extends Extract<InspectQuery, { type: 'log' | 'keys' }>>(
-  question: Query,
-) => InspectResult<Query>;
+export interface MemberReader {
+  readonly data: DataStatus;
+  /** Returns undefined unless the data is readable. */
+  readonly read: <Query extends Extract<InspectQuery, { type: 'log' | 'keys' }>>(
+    question: Query,
+  ) => InspectResult<Query>;
+}
 
 /** Wall time to run before yielding, in µs. */
 const TURN_MICROS = 40_000;
@@ -35,16 +39,12 @@ export interface HeadlessRunSetup {
   readonly spec: RunSpec;
   /** Checkpoints of the same branch. */
   readonly past: CheckpointCache;
-  /** Receives trace blocks, starting with the first step after {@link HeadlessRun.begunAt}. */
-  readonly onTrace?: (block: Bytes) => void;
   readonly isStale?: () => boolean;
 }
 
 /** Mutable. Owned by its creator. */
 export class HeadlessRun {
   readonly sim: Simulator;
-  /** Time of the starting checkpoint in virtual µs, or -1 if it started from scratch. */
-  readonly begunAt: number;
   readonly #host: InProcessHost<MemberMachine, MemoryDisk>;
   readonly #setup: HeadlessRunSetup;
 
@@ -53,16 +53,11 @@ export class HeadlessRun {
    * @throws DecodeError
    */
   constructor(at: number, setup: HeadlessRunSetup) {
-    const { environment, spec, past, onTrace } = setup;
+    const { environment, spec, past } = setup;
     this.#setup = setup;
     this.#host = new InProcessHost(environment.memberKind);
-    const simSetup = {
-      spec,
-      programs: environment.programs,
-      ...(onTrace === undefined ? {} : { sink: { block: onTrace } }),
-    };
+    const simSetup = { spec, programs: environment.programs };
     const base = past.nearest(at);
-    this.begunAt = base?.at ?? -1;
     this.sim =
       base === undefined
         ? Simulator.begin(simSetup)
@@ -135,10 +130,12 @@ export class HeadlessRun {
   /** Reads a member's data, from its disk if it is stopped or still starting. */
   readerOf(actor: number): MemberReader {
     const slot = this.sim.core.slots[actor - 1];
-    if (slot?.info === undefined || isLoaded(slot)) return (question) => this.ask(actor, question);
+    if (slot?.info === undefined) return { data: 'empty', read: () => undefined };
+    if (isLoaded(slot)) return { data: 'readable', read: (question) => this.ask(actor, question) };
     const info = { ...slot.info, ...databaseIn(slot) };
     const server = recoverStopped(slot.config, info, this.#host.disk(actor));
-    return (question) => fromSerializable(server && inspect(server, question));
+    if (typeof server === 'string') return { data: server, read: () => undefined };
+    return { data: 'readable', read: (question) => fromSerializable(inspect(server, question)) };
   }
 
   /** Queries a member. Returns undefined if it is not running. */

@@ -1,4 +1,4 @@
-/** Formats a trace event for display, with its actor, kind and fields. */
+/** Formats trace events and recorded commands for display. */
 
 import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
@@ -7,10 +7,26 @@ import { fromUtf8, toHex, type Bytes } from '#base/bytes.ts';
 import { decodeAs } from '#base/serializable.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import { decodeTraceEvent } from '#etcd/trace/event.ts';
-import type { TraceLine } from '#protocol/branch-comparison.ts';
+
+interface TraceLine {
+  /** Virtual µs. */
+  readonly at: number;
+  /** Member or client where the event occurred, or `world`. */
+  readonly actor: string;
+  /** Trace event name, such as `message-sent`, `command` or `became-leader`. */
+  readonly kind: string;
+  /** Field names and values as text. */
+  readonly fields: readonly (readonly [name: string, value: string])[];
+}
 
 /** Maximum length of a formatted value. */
 const VALUE_MAX = 200;
+
+/** Returns the line that identifies a command on a branch, or undefined if it has none. */
+export function shortCommandLine(command: SimCommand): string | undefined {
+  const line = formatSimCommand(command);
+  return line !== undefined && line.length > VALUE_MAX ? `${line.slice(0, VALUE_MAX)}…` : line;
+}
 
 /**
  * @param record a trace record without its length prefix

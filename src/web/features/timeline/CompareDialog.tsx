@@ -8,10 +8,10 @@ import { englishCompare } from '#i18n/en/compare.ts';
 import { Stack } from '#web/shared/components/Flex.tsx';
 import type {
   BranchComparison,
+  ComparedCommand,
   ComparedMember,
   BranchDifference,
   MemberComparison,
-  TraceLine,
 } from '#protocol/branch-comparison.ts';
 import type { BranchView } from '#protocol/controller.ts';
 import { branchLanes } from '#web/features/timeline/drawing/branch-lanes.ts';
@@ -22,6 +22,12 @@ import '#web/features/timeline/compare.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
 const WIDTH = 620;
+
+/** Returns the time of the first difference, or undefined if the shorter branch ends before it. */
+function partingTime({ divergence, at }: BranchComparison): number | undefined {
+  const first = Math.min(divergence?.a?.at ?? Infinity, divergence?.b?.at ?? Infinity);
+  return first <= at ? first : undefined;
+}
 
 function Lanes({
   pair,
@@ -34,11 +40,7 @@ function Lanes({
   const comparing = useMessages(englishCompare);
   const [a, b] = pair;
   const heads = [useBranchHead(a), useBranchHead(b)] as const;
-  const { divergence } = comparison;
-  const parting =
-    divergence === undefined
-      ? undefined
-      : Math.min(divergence.a?.at ?? Infinity, divergence.b?.at ?? Infinity);
+  const parting = partingTime(comparison);
   const scene = branchLanes(
     {
       heads,
@@ -71,15 +73,26 @@ function Lanes({
   );
 }
 
-function Event({ line }: { readonly line: TraceLine | undefined }): JSX.Element {
-  const messages = useMessages();
+function FirstAction({
+  name,
+  command,
+}: {
+  readonly name: string;
+  readonly command: ComparedCommand | undefined;
+}): JSX.Element {
   const comparing = useMessages(englishCompare);
-  if (line === undefined) return <p className="quiet">{comparing.nothing}</p>;
   return (
-    <p className="mono compare-event">
-      {messages.transport.now(line.at)} {line.actor} <strong>{line.kind}</strong>{' '}
-      {line.fields.map(([name, value]) => `${name}=${value}`).join(' ')}
-    </p>
+    <div>
+      <h3>{name}</h3>
+      {command === undefined ? (
+        <p className="quiet">{comparing.nothing}</p>
+      ) : (
+        <p className="compare-action">
+          {command.line === undefined ? comparing.input : <code>{command.line}</code>}{' '}
+          <span className="quiet">{comparing.at(command.at)}</span>
+        </p>
+      )}
+    </div>
   );
 }
 
@@ -112,9 +125,13 @@ function Differences({
   );
 }
 
-/** Returns true if no compared field differs. */
+const isUnreadable = (member: ComparedMember | undefined): boolean => member?.data === 'unreadable';
+
+/** Returns true if everything could be compared and nothing differs. */
 const isEqual = ({ a, b, entriesCount, keysCount }: MemberComparison): boolean =>
-  entriesCount + keysCount === 0 && ROWS.every((row) => a?.[row] === b?.[row]);
+  entriesCount + keysCount === 0 &&
+  ![a, b].some(isUnreadable) &&
+  ROWS.every((row) => a?.[row] === b?.[row]);
 
 function MemberPart({
   compared,
@@ -128,10 +145,12 @@ function MemberPart({
   const text = (member: ComparedMember | undefined, row: (typeof ROWS)[number]): string => {
     if (member === undefined) return comparing.none;
     const value = member[row];
+    if (value === undefined) return comparing.noRole;
     if (row === 'role')
       return Object.entries(messages.roles).find(([role]) => role === value)?.[1] ?? String(value);
     return typeof value === 'boolean' ? (value ? comparing.yes : comparing.no) : String(value);
   };
+  const unreadable = names.filter((_, side) => isUnreadable(side === 0 ? compared.a : compared.b));
   return (
     <section>
       <table className="table compare-table">
@@ -152,13 +171,14 @@ function MemberPart({
           })}
         </tbody>
       </table>
+      {unreadable.length > 0 && <p>{comparing.unreadable(compared.member, unreadable)}</p>}
       <Differences title={comparing.entries(compared.entriesCount)} list={compared.entries} />
       <Differences title={comparing.keys(compared.keysCount)} list={compared.keys} />
     </section>
   );
 }
 
-function ComparisonResult({
+export function ComparisonResult({
   comparison,
   pair,
 }: {
@@ -168,6 +188,7 @@ function ComparisonResult({
   const messages = useMessages();
   const comparing = useMessages(englishCompare);
   const { divergence, at, members } = comparison;
+  const parting = partingTime(comparison);
   const alike = members.filter(isEqual);
   const differing = members.filter((compared) => !isEqual(compared));
   const names = [
@@ -177,25 +198,18 @@ function ComparisonResult({
   return (
     <>
       <Lanes pair={pair} comparison={comparison} />
-      {divergence === undefined ? (
-        <p>{comparing.same(at)}</p>
-      ) : (
-        <section>
-          <p>
-            {comparing.parted(Math.min(divergence.a?.at ?? Infinity, divergence.b?.at ?? Infinity))}
-          </p>
+      <section>
+        <p>
+          {parting === undefined ? comparing.same(at) : comparing.parted(parting)}{' '}
+          {divergence !== undefined && comparing.firstAction}
+        </p>
+        {divergence !== undefined && (
           <div className="compare-columns">
-            <div>
-              <h3>{names[0]}</h3>
-              <Event line={divergence.a} />
-            </div>
-            <div>
-              <h3>{names[1]}</h3>
-              <Event line={divergence.b} />
-            </div>
+            <FirstAction name={names[0]} command={divergence.a} />
+            <FirstAction name={comparing.current(names[1])} command={divergence.b} />
           </div>
-        </section>
-      )}
+        )}
+      </section>
       <h3>{comparing.membersAt(at)}</h3>
       {differing.length === 0 && <p>{comparing.equal}</p>}
       {differing.map((compared) => (
