@@ -524,7 +524,7 @@ export const english = defineNamespace('page', {
         case 'branched':
           return notice.pending === 0
             ? `You changed the past, so this is a new branch. The original run is kept as branch ${notice.left}.`
-            : `You acted before ${notice.pending === 1 ? 'a command' : `${notice.pending} commands`} in this run had executed, so this is a new branch. The original run is kept as branch ${notice.left}.`;
+            : `You changed the past, so this is a new branch. The original run, with its later commands, is kept as branch ${notice.left}.`;
         case 'undone':
           return `${englishControls.undone(notice.line)} The original run is kept as branch ${notice.left}.`;
         case 'look-for':

@@ -453,7 +453,7 @@ export const messages: LocaleMessages = {
         case 'branched':
           return notice.pending === 0
             ? `你改变了过去，因此新建了分支。原来的运行保留为分支 ${notice.left}。`
-            : `你在本次运行的 ${notice.pending} 条命令执行之前做了改动，因此新建了分支。带有这些命令的运行保留为分支 ${notice.left}。`;
+            : `你改变了过去，因此新建了分支。原来的运行及其后续命令保留为分支 ${notice.left}。`;
         case 'undone':
           return `${chineseControls.undone(notice.line)}原来的运行保留为分支 ${notice.left}。`;
         case 'look-for':

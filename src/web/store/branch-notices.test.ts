@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { BranchView, Notice } from '#protocol/controller.ts';
-import { testPlayground, update } from '#web/store/testing/test-playground.ts';
+import { frame, testPlayground, update } from '#web/store/testing/test-playground.ts';
 
 const listOf = (ids: readonly number[], current: number): readonly BranchView[] =>
   ids.map((id) => ({
@@ -28,4 +28,13 @@ describe.each<Notice>([
     actions.receive(update({ branches }));
     expect(store.getState().notices).toHaveLength(count);
   });
+});
+
+it('keeps the Undo notice as time passes, and drops it on a jump to an earlier moment', () => {
+  const { actions, store } = testPlayground();
+  actions.receive(update({ notices: [{ type: 'undone', left: 1, line: 'play kill etcd-1' }] }));
+  actions.receive(update({ frame: frame({ now: 2000 }) }));
+  expect(store.getState().notices).toHaveLength(1);
+  actions.receive(update({ frame: frame({ now: 500, isRewound: true }) }));
+  expect(store.getState().notices).toEqual([]);
 });

@@ -248,6 +248,12 @@ const isOtherBranch = ({ branches: known }: PlaygroundState, { branches }: Updat
   return before !== undefined && before !== now;
 };
 
+/** Drops the Undo notice when the user goes back in time, because it describes the moment left. */
+function afterRewind({ notices, frame }: PlaygroundState, update: Update): readonly NoticeState[] {
+  const wentBack = update.frame.isRewound && update.frame.now < (frame?.now ?? 0);
+  return wentBack ? notices.filter(({ notice }) => notice.type !== 'undone') : notices;
+}
+
 /** Drops the notices about a run or branch that the user has left, or about a deleted branch. */
 function standingNotices(
   state: PlaygroundState,
@@ -256,11 +262,12 @@ function standingNotices(
 ): readonly NoticeState[] {
   if (fresh) return state.notices.filter(({ notice }) => !isOfRun(notice));
   const { branches } = update;
-  if (branches === undefined) return state.notices;
+  const notices = afterRewind(state, update);
+  if (branches === undefined) return notices;
   // A notice can arrive before the list that has its new branch.
   const isCurrent = (left: number): boolean =>
     !isOtherBranch(state, update) || currentBranch(state.branches) === left;
-  return state.notices.filter(
+  return notices.filter(
     ({ notice }) =>
       (notice.type !== 'branched' && notice.type !== 'undone') ||
       (isCurrent(notice.left) && branches.some(({ id }) => id === notice.left)),
