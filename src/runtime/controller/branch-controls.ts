@@ -1,6 +1,6 @@
 /** Controller methods for branches and bookmarks. */
 
-import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
+import { formatShownCommand } from '#runtime/feed/shown-command.ts';
 import type { Session } from '#runtime/controller/session.ts';
 import type { BranchControls } from '#protocol/controller.ts';
 import type { Action } from '#runtime/run/actions.ts';
@@ -8,7 +8,7 @@ import type { Action } from '#runtime/run/actions.ts';
 const SHOWN_COMMANDS_MAX = 3;
 
 function formatAction({ commands }: Action): string {
-  const lines = commands.flatMap(({ command }) => formatSimCommand(command) ?? []);
+  const lines = commands.flatMap(({ command }) => formatShownCommand(command) ?? []);
   const shown = lines.slice(0, SHOWN_COMMANDS_MAX).join('; ');
   return lines.length > SHOWN_COMMANDS_MAX ? `${shown}; …` : shown;
 }

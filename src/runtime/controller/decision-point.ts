@@ -8,7 +8,7 @@ import {
   REPLAYS,
   type ReplayProgress,
 } from '#analysis/decision-point/decide.ts';
-import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
+import { formatShownCommand } from '#runtime/feed/shown-command.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { isTrace } from '#runtime/explain/event-index.ts';
@@ -98,7 +98,7 @@ export function findDecisionPoints(
     ...answer,
     steps: answer.steps.map(({ interventions, ...step }) => ({
       ...step,
-      commands: interventions.map(({ command }) => formatSimCommand(command) ?? ''),
+      commands: interventions.map(({ command }) => formatShownCommand(command) ?? ''),
     })),
   };
 }

@@ -1,6 +1,6 @@
 /** Watches the live run for the goal of a task that the learner solves by any means. */
 
-import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
+import { formatShownCommand } from '#runtime/feed/shown-command.ts';
 import { keysOf, lostKeys, type KeyRevisions } from '#runtime/course/preserved-keys.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { LessonCondition } from '#runtime/lessons/lesson.ts';
@@ -19,7 +19,7 @@ const LOSS_CHECK_MICROS = 100_000;
 const CATCH_UP_MICROS = 1_000_000;
 
 const linesOf = (commands: readonly TimedCommand[]): readonly string[] =>
-  commands.flatMap(({ command }) => formatSimCommand(command) ?? []);
+  commands.flatMap(({ command }) => formatShownCommand(command) ?? []);
 
 /** Mutable. One per attempt at a task. */
 export class LiveTask {

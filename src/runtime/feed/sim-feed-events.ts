@@ -7,7 +7,7 @@ import { eventActor, nodeId, type EventId } from '#base/brand.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { INNER_CLIENT } from '#etcd/server/state/outbox.ts';
 import { decodeAs } from '#base/serializable.ts';
-import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
+import { formatShownCommand } from '#runtime/feed/shown-command.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
@@ -79,7 +79,7 @@ function simFeedEvent(
   switch (event.type) {
     case 'command': {
       // Encoded by the simulator.
-      const line = formatSimCommand(decodeAs<SimCommand>(event.command));
+      const line = formatShownCommand(decodeAs<SimCommand>(event.command));
       return line === undefined ? undefined : { fact: { type: 'command', line } };
     }
     case 'member-started':

@@ -2,7 +2,7 @@
 
 import { REQUEST_TERMINAL, type RequestInput } from '#protocol/panel-request.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
-import { requestTarget, targetedLine } from '#web/store/requests/request-target.ts';
+import { executedLine, requestTarget, targetedLine } from '#web/store/requests/request-target.ts';
 import {
   isRunning,
   shownRequests,
@@ -53,7 +53,7 @@ export function requestActions({ env, store, send }: ActionContext) {
         lastCommand: { line, error: undefined },
         terminals: withClick(terminals, line),
       });
-      send(env.controller.execute(terminal, line));
+      send(env.controller.execute(terminal, executedLine(input, target)));
     },
     /** Interrupts a running request, or dismisses a watch that has ended. */
     stopRequest: (id: number) => {

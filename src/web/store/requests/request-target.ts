@@ -91,8 +91,12 @@ export function requestTarget(
   };
 }
 
-/** Builds the command that sends a request to its target. */
-export function targetedLine(input: RequestInput, target: RequestTarget | undefined): string {
-  const line = requestLine(input, ...(target?.members ?? []).map(({ clientUrl }) => clientUrl));
-  return target?.awaitsLeader === true ? `${WAIT_FOR_LEADER}=1 ${line}` : line;
+/** Builds the etcdctl command that the page shows for a request. */
+export const targetedLine = (input: RequestInput, target: RequestTarget | undefined): string =>
+  requestLine(input, ...(target?.members ?? []).map(({ clientUrl }) => clientUrl));
+
+/** Builds the line that the run records, which also says whether to wait for an election. */
+export function executedLine(input: RequestInput, target: RequestTarget): string {
+  const line = targetedLine(input, target);
+  return target.awaitsLeader ? `${WAIT_FOR_LEADER}=1 ${line}` : line;
 }

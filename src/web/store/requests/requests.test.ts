@@ -58,7 +58,7 @@ describe('a request without a chosen member', () => {
     'reaches the run at once during an election (rewound: %s)',
     (isRewound) => {
       const { actions, executed, store } = opened({ ...leaderless(true), isRewound });
-      expect(previewOf(store.getState()).line).toBe('PLAY_WAIT_FOR_LEADER=1 etcdctl put fruit fig');
+      expect(previewOf(store.getState()).line).toBe('etcdctl put fruit fig');
       actions.request(PUT, undefined);
       expect(executed()).toEqual(['execute request-1 PLAY_WAIT_FOR_LEADER=1 etcdctl put a 1']);
       actions.receive(update({ frame: ELECTED }));

@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+import { WAIT_FOR_LEADER } from '#base/text/wait-for-leader.ts';
 import { createController } from '#runtime/controller.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { lastShownRun } from '#web/store/data-state.ts';
@@ -203,6 +204,21 @@ async function waitingPut() {
   });
   return page;
 }
+
+it('shows a put that waits for a leader as a plain command', async () => {
+  const { controller, store, until } = await waitingPut();
+  const shownText = (): string => {
+    const { lastCommand, terminals, feed, timeline, notices } = store.getState();
+    return JSON.stringify([lastCommand, terminals, feed, timeline, notices], (_, value: unknown) =>
+      typeof value === 'bigint' ? String(value) : value,
+    );
+  };
+  expect(store.getState().lastCommand?.line).toBe('etcdctl put color blue');
+  expect(shownText()).not.toContain(WAIT_FOR_LEADER);
+  await controller.undo();
+  await until(() => store.getState().notices.length > 0);
+  expect(store.getState().notices.at(-1)?.notice).toMatchObject({ line: 'etcdctl put color blue' });
+});
 
 it('replays a put that waited for a leader, and resumes it from a saved state', async () => {
   const { controller, start, pass, shown } = await waitingPut();
