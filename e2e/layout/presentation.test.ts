@@ -3,7 +3,7 @@ import type { Locator } from '@playwright/test';
 import { axeViolations } from '../support/accessibility.ts';
 import { findLayoutDefects } from '../support/geometry.ts';
 import { LessonCard } from '../support/lesson-card.ts';
-import { expect, test } from '../support/playground.ts';
+import { expect, type Playground, test } from '../support/playground.ts';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { pausedLink } from '../support/paused-link.ts';
 import { expectToFitProjectors } from '../support/projector.ts';
@@ -168,6 +168,41 @@ test('a presentation clicker steps through an election one state change at a tim
   const there = await playground.seconds();
   await playground.stepUntilEarlier(() => page.keyboard.press('PageUp'));
   expect(await playground.seconds()).toBeLessThan(there);
+});
+
+/** Presents a paused, healthy cluster, and returns its leader. */
+async function presentPaused(playground: Playground): Promise<string> {
+  await playground.open(pausedLink(newRunSpec(3, defaultRunOptions()), 3_050_000, {}));
+  await expect.poll(() => playground.seconds()).toBe(3.05);
+  const { leader } = await playground.waitForLeader();
+  await playground.page.keyboard.press('w');
+  await expect(playground.page.locator('.presenter-row')).toBeVisible();
+  await expect(playground.page.locator('.log-card')).toBeVisible();
+  return leader;
+}
+
+test('the picture keeps its place while a put is stepped to its commit', async ({
+  playground,
+  page,
+}) => {
+  await presentPaused(playground);
+  const picture = page.getByRole('region', { name: 'Cluster view' });
+  await expect(picture.locator('.member-button')).toHaveCount(3);
+  await page.evaluate(() => document.fonts.ready.then(() => undefined));
+  await playground.drawn();
+  const before = await picture.boundingBox();
+  await page.locator('.presenter-row').getByRole('button', { name: 'Put' }).click();
+  const result = picture.locator('.client-result');
+  await expect(result).toHaveText('waiting…');
+  const places = new Set<string>();
+  const step = async (): Promise<readonly string[]> => {
+    places.add(JSON.stringify(await picture.boundingBox()));
+    await page.keyboard.press('PageDown');
+    await playground.drawn();
+    return result.allTextContents();
+  };
+  await expect.poll(step, { intervals: [50], timeout: 60_000 }).toEqual(['→ OK']);
+  expect([...places]).toEqual([JSON.stringify(before)]);
 });
 
 test(

@@ -5,6 +5,7 @@
 
 import { useEffect, useMemo, useState, type JSX } from 'react';
 import { Button } from '#web/shared/components/Button.tsx';
+import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
 import type { BadParameter, NoticeState } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -206,9 +207,14 @@ export function useNotice(): JSX.Element | undefined {
   // Notices about the run wait until it is shown again.
   const showsRun = useAppState((state) => state.route.page === 'playground');
   const notices = useAppState((state) => (showsRun ? state.notices : NO_NOTICES));
-  // A lesson or a takeover pauses time on purpose, and says so itself.
+  // A lesson or a takeover pauses time on purpose, and says so itself. A presenter steps
+  // through requests, and a notice for each one would resize the picture.
   const needsTime = useAppState(
-    (state) => state.needsTime && state.lesson === undefined && state.takeover === undefined,
+    (state) =>
+      state.needsTime &&
+      state.lesson === undefined &&
+      state.takeover === undefined &&
+      !layoutOptionsOf(state).hasAudience,
   );
   const updateReady = useAppState((state) => state.updateReady);
   const unopened = useAppState((state) => state.unopened);
