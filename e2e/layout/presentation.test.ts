@@ -205,6 +205,16 @@ test('the picture keeps its place while a put is stepped to its commit', async (
   expect([...places]).toEqual([JSON.stringify(before)]);
 });
 
+test('a put during an election says that it waits for a leader', async ({ playground, page }) => {
+  // The client's text has the least room on this projector.
+  await page.setViewportSize({ width: 1024, height: 768 });
+  const leader = await presentPaused(playground);
+  await page.keyboard.type(`${leader.slice(-1)}k`);
+  await expect(playground.member(leader)).toHaveAccessibleName(/down/);
+  await page.locator('.presenter-row').getByRole('button', { name: 'Put' }).click();
+  await expect(page.locator('.client-result')).toHaveText('needs a leader');
+});
+
 test(
   'two embeds on one page have separate clusters and do not capture the scroll wheel',
   FRESH_BROWSER,

@@ -244,6 +244,8 @@ export interface ClientView {
   readonly frozen: boolean;
   /** Current activity, such as `put foo bar`. */
   readonly activity: string | undefined;
+  /** Set while that activity waits for an election. */
+  readonly awaitsLeader?: true;
   readonly endpoint: string | undefined;
   /**
    * Set if the client retries every unanswered request. Omitted if it behaves like etcd's client.

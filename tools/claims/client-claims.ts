@@ -61,6 +61,13 @@ function wasPrinted(result: string, printed: string, run: Evidence): boolean {
 
 const RESULTS: Wordings<Outcome> = [
   [/^(?:waiting|watching|running)…$|^holds the lock$/, isBusy],
+  [
+    /^needs a leader$/,
+    (_, { client, run }) =>
+      clientsNamed(client, run).some(({ processes }) =>
+        [...processes.keys()].some((name) => run.run.sim.core.held.has(name)),
+      ),
+  ],
   [/^frozen$/, (_, { client, run }) => clientsNamed(client, run).some(({ frozen }) => frozen)],
   [/^crashed$/, hasEnded],
   [/^not found$/, (parts, outcome) => hasSucceeded(parts, outcome) && hasEnded(parts, outcome)],

@@ -181,6 +181,7 @@ export const english = defineNamespace('page', {
     newMember: 'new member',
     newLearner: 'new learner',
     waiting: 'waiting…',
+    awaitsLeader: 'needs a leader',
     side: {
       majority: 'Majority',
       minority: 'Minority',

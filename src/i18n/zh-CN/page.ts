@@ -143,6 +143,7 @@ export const messages: LocaleMessages = {
     newMember: '新成员',
     newLearner: '新学习者',
     waiting: '等待中…',
+    awaitsLeader: '等待选出领导者',
     side: {
       majority: '多数派',
       minority: '少数派',

@@ -21,7 +21,7 @@ import { membershipOf } from '#runtime/frame/membership.ts';
 import { talliesOf } from '#runtime/frame/tallies.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { isDefaultLink, type Link } from '#sim/state/links.ts';
-import { actorName } from '#sim/state/sim-state.ts';
+import { actorName, type SimState } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { SafetyView } from '#protocol/safety.ts';
 import type {
@@ -94,7 +94,7 @@ export function buildFrame(
     members,
     ...(membership.voters.length > 0 && { membership }),
     ...(tallies.length > 0 && { tallies }),
-    clients: [...core.clients.values()].map(clientView),
+    clients: [...core.clients.values()].map((client) => clientView(client, core.held)),
     messages,
     crowd,
     links: core.links
@@ -128,7 +128,7 @@ function runView({ options, seed, core }: Simulator, facts: RunMetadata): RunVie
   };
 }
 
-function clientView(client: ClientActor): ClientView {
+function clientView(client: ClientActor, held: SimState['held']): ClientView {
   const clock = clockView(client.clock);
   // A stopped load generator stays around for its measurements but sends no more requests.
   const process = [...client.processes.values()].findLast(
@@ -139,6 +139,7 @@ function clientView(client: ClientActor): ClientView {
     name: client.name,
     frozen: client.frozen,
     activity: process === undefined ? undefined : activityOf(process.name, process.argv),
+    ...(process !== undefined && held.has(process.name) && { awaitsLeader: true }),
     endpoint: calls.at(-1)?.endpoint,
     ...(client.retry === 'none' ? {} : { retry: client.retry }),
     ...(clock === undefined ? {} : { clock }),

@@ -91,15 +91,17 @@ export const drawnClients = (
   { clients, members }: Pick<Frame, 'clients' | 'members'>,
   messages: LocaleMessages,
 ): readonly DrawnClient[] =>
-  clients.map(({ name, frozen, activity, endpoint }) => ({
+  clients.map(({ name, frozen, activity, awaitsLeader, endpoint }) => ({
     name,
     title: isUser(name) ? messages.you : name,
     state: frozen ? 'frozen' : activity === undefined ? 'idle' : 'pending',
     request: activity,
     result: frozen
       ? messages.lives.frozen
-      : /^(put|get|del|txn)\b/.test(activity ?? '')
-        ? messages.stage.waiting
-        : undefined,
+      : awaitsLeader === true
+        ? messages.stage.awaitsLeader
+        : /^(put|get|del|txn)\b/.test(activity ?? '')
+          ? messages.stage.waiting
+          : undefined,
     member: members.find((member) => isEndpoint(member, endpoint))?.name,
   }));
