@@ -215,6 +215,18 @@ test('a put during an election says that it waits for a leader', async ({ playgr
   await expect(page.locator('.client-result')).toHaveText('needs a leader');
 });
 
+test('the link beside the QR code keeps the bookmarks', async ({ playground, page }) => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await presentPaused(playground);
+  await page.keyboard.press('b');
+  await expect(page.getByLabel('Go to Bookmark 1').first()).toBeAttached();
+  await page.keyboard.press('q');
+  await page.getByRole('button', { name: 'Copy link' }).click();
+  await expect
+    .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+    .toContain('&marks=3050000.');
+});
+
 test(
   'two embeds on one page have separate clusters and do not capture the scroll wheel',
   FRESH_BROWSER,

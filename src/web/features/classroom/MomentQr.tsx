@@ -50,6 +50,8 @@ export function MomentQr(): JSX.Element {
   }, [show]);
   const address =
     short ?? shortAddressOf(run?.address) ?? run?.address?.replaceAll(OPTIONAL_PARTS, '');
+  // A copied link need not be scanned, so it keeps the bookmarks.
+  const link = run?.address?.includes('&marks=') === true ? run.address : address;
   const warnings = [
     failure !== undefined && labels.failed(failure),
     run !== undefined && address === undefined && labels.linkTooLong(run.length),
@@ -78,7 +80,7 @@ export function MomentQr(): JSX.Element {
         ))}
         <Row wrap>
           <Button onClick={() => ref.current?.close()}>{qr.close}</Button>
-          {address !== undefined && <CopyButton label={share.copyLink} text={address} />}
+          {link !== undefined && <CopyButton label={share.copyLink} text={link} />}
         </Row>
       </div>
       {short !== undefined && (
