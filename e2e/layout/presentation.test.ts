@@ -227,6 +227,37 @@ test('the link beside the QR code keeps the bookmarks', async ({ playground, pag
     .toContain('&marks=3050000.');
 });
 
+test('Escape closes a pop-up, then the spotlight, and then the presentation', async ({
+  playground,
+  page,
+}) => {
+  await presentPaused(playground);
+  const [row, light] = [page.locator('.presenter-row'), page.locator('.spotlight')];
+  const closeOnly = async (popup: Locator, kept: Locator): Promise<void> => {
+    await expect(popup).toBeVisible();
+    // A pop-up loses the focus if its focused control is removed.
+    await page.locator(':focus').evaluateAll((all) => all.forEach((each) => each.blur()));
+    await page.keyboard.press('Escape');
+    await expect(popup).toBeHidden();
+    await expect(kept).toBeAttached();
+  };
+  await playground.toggleTimeMenu();
+  await closeOnly(page.getByLabel('Step size'), row);
+  await page.keyboard.press('s');
+  await expect(light).toBeAttached();
+  await playground.toggleTimeMenu();
+  await closeOnly(page.getByLabel('Step size'), light);
+  await row.locator('[aria-haspopup="menu"]').first().click();
+  await closeOnly(page.getByRole('menu'), light);
+  await page.keyboard.press('q');
+  await closeOnly(page.getByRole('dialog'), light);
+  await page.keyboard.press('Escape');
+  await expect(light).toHaveCount(0);
+  await expect(row).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(row).toBeHidden();
+});
+
 test(
   'two embeds on one page have separate clusters and do not capture the scroll wheel',
   FRESH_BROWSER,

@@ -5,6 +5,7 @@
 
 import { useEffect, useLayoutEffect, useRef, type JSX } from 'react';
 import { englishClassroom } from '#i18n/en/classroom.ts';
+import { TEXT_FIELD } from '#web/shared/commands/field-keys.ts';
 import type { Point } from '#web/shared/drawing/point.ts';
 import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/classroom/classroom.css';
@@ -60,19 +61,14 @@ export function Spotlight(): JSX.Element {
   useLayoutEffect(() => {
     const onPointer = ({ clientX: x, clientY: y }: PointerEvent): void =>
       actions.moveSpotlight(nearest({ x, y }));
+    // Escape is left to `useKeyboard`, which lets a pop-up close first.
     const onKey = (event: KeyboardEvent): void => {
       const { key, target } = event;
       if (event.ctrlKey || event.metaKey || event.altKey) return;
-      if (
-        target instanceof Element &&
-        target.closest(
-          'input:not(.lesson-hands *, [type="range"]), textarea, dialog, [role="menu"]',
-        )
-      )
+      if (target instanceof Element && target.closest(`${TEXT_FIELD}, dialog, [role="menu"]`))
         return;
       const direction = DIRECTIONS[key];
-      if (key === 'Escape') actions.setSpotlight(false);
-      else if (/^[1-9]$/.test(key))
+      if (/^[1-9]$/.test(key))
         actions.moveSpotlight(store.getState().frame?.members[Number(key) - 1]?.name);
       else if (direction === undefined) return;
       else {

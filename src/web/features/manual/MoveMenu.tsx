@@ -23,6 +23,7 @@ import {
 } from '#web/features/manual/drawing/message-text.ts';
 import { useManualWords } from '#web/features/manual/use-manual-words.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { useEscape } from '#web/shared/hooks/use-escape.ts';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 
 export type Subject =
@@ -220,17 +221,12 @@ export function MoveMenu({
     document.addEventListener('keyup', (event) => event.key === 'Tab' && closeIfOutside(event), {
       signal,
     });
-    document.addEventListener(
-      'keydown',
-      ({ key }) => {
-        if (key !== 'Escape') return;
-        opener.focus();
-        onClose();
-      },
-      { signal },
-    );
     return () => listening.abort();
   }, [opener, onClose]);
+  useEscape(() => {
+    opener.focus();
+    onClose();
+  });
   return (
     <div ref={ref} className="manual-menu" role="dialog" aria-label={label}>
       <Sections {...sections} />

@@ -1,5 +1,8 @@
 /** Decides which keys belong to the focused field, and are therefore not shortcuts. */
 
+/** The fields that keep their keys while the spotlight is on. */
+export const TEXT_FIELD = 'input:not(.lesson-hands *, [type="range"]), textarea';
+
 export function isTyping(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLElement &&

@@ -10,7 +10,7 @@ import { selectedMember } from '#protocol/selection.ts';
 import type { Playground } from '#web/store/playground.ts';
 import { commandOfKey, runCommand, type PageCommand } from '#web/shared/commands/page-commands.ts';
 import { createDoublePressDetector } from '#web/shared/commands/double-press.ts';
-import { isFieldKey, isTyping } from '#web/shared/commands/field-keys.ts';
+import { isFieldKey, isTyping, TEXT_FIELD } from '#web/shared/commands/field-keys.ts';
 import { isForwardKey, lessonKeyHandler } from '#web/shared/commands/lesson-keys.ts';
 import { usePage } from '#web/shared/hooks/playground-context.ts';
 import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
@@ -35,7 +35,9 @@ function handlesNavigationKeys(target: EventTarget | null): boolean {
   );
 }
 
-const hasOpenPopover = (): boolean =>
+/** Returns whether the page has a dialog or popover that the browser closes on Escape. */
+const hasNativePopup = (): boolean =>
+  document.querySelector('dialog[open]') !== null ||
   [...document.querySelectorAll('[popover]')].some((popover) => popover.matches(':popover-open'));
 
 /** Bindings for clickers and arrow keys in presentation mode. */
@@ -127,7 +129,7 @@ export function useKeyboard(): void {
     const { store, actions } = playground;
     const isDoublePress = createDoublePressDetector();
     let isFocusFromPointer = false;
-    let closesPopover = false;
+    let closesPopup = false;
     const passesClicked = ({ key, target }: KeyboardEvent): boolean => {
       const state = store.getState();
       return (
@@ -141,7 +143,7 @@ export function useKeyboard(): void {
     // Runs before the focused control, which would take Space as another click.
     const onKeyDownCapture = (event: KeyboardEvent): void => {
       // A tooltip is gone by the time that the key bubbles.
-      closesPopover = event.key === 'Escape' && hasOpenPopover();
+      closesPopup = event.key === 'Escape' && hasNativePopup();
       if (event.key === 'Tab') isFocusFromPointer = false;
       if (event.key !== ' ' || !passesClicked(event)) return;
       event.preventDefault();
@@ -157,10 +159,12 @@ export function useKeyboard(): void {
       if (event.ctrlKey || event.metaKey || event.altKey) return;
       if (event.key === 'Escape') {
         // Let the browser close the topmost popover or dialog.
-        if (closesPopover) return;
-        if (event.target instanceof Element && event.target.closest('dialog') !== null) return;
-        if (isTyping(event.target) && event.target instanceof HTMLElement) event.target.blur();
-        else if (store.getState().hasSpotlight) actions.setSpotlight(false);
+        if (closesPopup) return;
+        const { target } = event;
+        // The spotlight's keys also work in a count of hands, a slider or a list.
+        const isInText = target instanceof Element && target.matches(TEXT_FIELD);
+        if (store.getState().hasSpotlight && !isInText) actions.setSpotlight(false);
+        else if (isTyping(target) && target instanceof HTMLElement) target.blur();
         else actions.letGo();
         return;
       }

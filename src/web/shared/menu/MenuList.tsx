@@ -1,6 +1,7 @@
 /** Menu list with keyboard navigation: arrow keys, Home, End and first-letter typeahead. */
 
 import { useEffect, type JSX, type KeyboardEvent, type ReactNode, type RefObject } from 'react';
+import { useEscape } from '#web/shared/hooks/use-escape.ts';
 
 const OPEN_TRIGGER = '[aria-haspopup="menu"][aria-expanded="true"]';
 const ITEMS = '[role^="menuitem"]';
@@ -59,6 +60,8 @@ export function MenuList({
       document.removeEventListener('pointerdown', outside, true);
     };
   }, [menu, onClose]);
+  // Keys reach the handler below only while the menu has the focus.
+  useEscape(() => onClose(true));
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
     event.stopPropagation();
     if (event.key === 'Enter' || event.key === ' ') return;

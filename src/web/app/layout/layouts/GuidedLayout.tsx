@@ -6,6 +6,7 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { layoutOf } from '#web/store/navigation/layout.ts';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useEscape } from '#web/shared/hooks/use-escape.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { LessonHeader } from '#web/features/course/LessonHeader.tsx';
@@ -24,6 +25,7 @@ function ToolsMenu(): JSX.Element {
   const { navigation } = useMessages();
   const menu = useRef<HTMLDivElement>(null);
   const [isOpen, setOpen] = useState(false);
+  useEscape(() => setOpen(false), isOpen);
   useEffect(() => {
     const closeOutside = ({ target }: Event): void => {
       if (target instanceof Node && menu.current?.contains(target) !== true) setOpen(false);
