@@ -119,7 +119,7 @@ test('on a phone, the timeline keeps its height and has its other controls in a 
   await page.getByRole('button', { name: 'Kill the leader' }).click();
   await expect(playground.member(leader)).toHaveAccessibleName(/down/);
   await playground.pause();
-  await choose('Undo the last command');
+  await choose('Undo the last action');
   await expect(playground.member(leader)).toHaveAccessibleName(/up$/);
   await choose(/^Bookmark$/);
   await expect(card.getByRole('button', { name: 'Go to Bookmark 1' })).toBeVisible();

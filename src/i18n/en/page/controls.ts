@@ -109,7 +109,7 @@ export const englishControls = {
     start: 'Rewind to start',
     bookmark: 'Bookmark this moment',
     breakpoints: 'Breakpoints: pause when a condition is met',
-    undo: 'Undo the last command',
+    undo: 'Undo the last action',
     palette: 'Find a command',
     menu: 'Open menu for selection',
     sides: 'Draw a line or choose members',
@@ -195,7 +195,7 @@ export const englishControls = {
     terminal: 'Client and terminal height',
   },
   undone: (line: string): string =>
-    line === '' ? 'The last command was undone.' : `Undone: ${line}.`,
+    line === '' ? 'The last action was undone.' : `Undone: ${line}.`,
 };
 
 export type ControlMessages = typeof englishControls;

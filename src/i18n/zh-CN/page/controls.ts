@@ -104,7 +104,7 @@ export const chineseControls: ControlMessages = {
     start: '回到运行的开头',
     bookmark: '为此刻加书签',
     breakpoints: '断点：条件成立时暂停',
-    undo: '撤销上一条命令',
+    undo: '撤销上一个操作',
     palette: '查找命令',
     menu: '所选对象的菜单',
     sides: '画一条线或选择成员',
@@ -185,5 +185,5 @@ export const chineseControls: ControlMessages = {
   },
   narrator: '正在发生的事',
   resize: { side: '侧栏宽度', log: '日志高度', terminal: '客户端和终端高度' },
-  undone: (line) => (line === '' ? '已撤销上一条命令。' : `已撤销：${line}。`),
+  undone: (line) => (line === '' ? '已撤销上一个操作。' : `已撤销：${line}。`),
 };
