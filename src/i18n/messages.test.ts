@@ -249,6 +249,14 @@ describe('event and headline sentences', () => {
     },
   );
 
+  it.each([english, chinese])(
+    'name the members that lack an entry only once it is committed ($languageName)',
+    ({ caption }) => {
+      expect(caption.outcome('x=fig', false, ['etcd-1'])).not.toContain('etcd-1');
+      expect(caption.outcome('x=fig', true, ['etcd-1'])).toContain('etcd-1');
+    },
+  );
+
   it('include the actor, action, reason and citation', () => {
     expect(english.fact(item(FACTS['became-leader']))).toEqual({
       actor: 'etcd-1',

@@ -106,11 +106,14 @@ export const english = defineNamespace('page', {
     position: 'What will Raft do from this position?',
     label: 'Latest event',
     outcome: (write: string, isCommitted: boolean, lacking: readonly string[]): string =>
-      `${write} is ${isCommitted ? '' : 'not '}committed; ${
-        lacking.length === 0
-          ? 'every member has it'
-          : `${lacking.length > 3 ? `${lacking.length} members` : englishList(lacking)} ${lacking.length === 1 ? 'does' : 'do'} not have it`
-      }.`,
+      // Naming the members that lack an uncommitted entry would suggest that it needs them all.
+      !isCommitted && lacking.length > 0
+        ? `${write} is uncommitted and waiting for a quorum.`
+        : `${write} is ${isCommitted ? '' : 'not '}committed; ${
+            lacking.length === 0
+              ? 'every member has it'
+              : `${lacking.length > 3 ? `${lacking.length} members` : englishList(lacking)} ${lacking.length === 1 ? 'does' : 'do'} not have it`
+          }.`,
     arrived: (from: string, to: string, kind: string): string =>
       `From ${from} to ${to}: ${kind}, arrived.`,
     sent: (from: string, to: string, kind: string): string =>

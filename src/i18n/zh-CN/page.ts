@@ -52,11 +52,13 @@ export const messages: LocaleMessages = {
     position: '从这个局面开始，Raft 会怎么做？',
     label: '刚刚发生了什么',
     outcome: (write, isCommitted, lacking) =>
-      `${write} ${isCommitted ? '已提交' : '尚未提交'}；${
-        lacking.length === 0
-          ? '所有成员都有这个条目'
-          : `${lacking.length > 3 ? `${lacking.length} 个成员` : `${chineseList(lacking)} `}还没有这个条目`
-      }。`,
+      !isCommitted && lacking.length > 0
+        ? `${write} 尚未提交，正在等待多数派确认。`
+        : `${write} ${isCommitted ? '已提交' : '尚未提交'}；${
+            lacking.length === 0
+              ? '所有成员都有这个条目'
+              : `${lacking.length > 3 ? `${lacking.length} 个成员` : `${chineseList(lacking)} `}还没有这个条目`
+          }。`,
     arrived: (from, to, kind) =>
       ['从', from, '到', to, `的${kind}已到达。`].reduce(chineseSentence),
     sent: (from, to, kind) => ['从', from, '到', to, `的${kind}已发出。`].reduce(chineseSentence),
