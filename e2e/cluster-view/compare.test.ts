@@ -21,12 +21,16 @@ test('comparing two branches shows where they diverge and how they differ', asyn
   await expect(second).toContainText('OK');
   await playground.pause();
   await page.getByRole('button', { name: /branches/ }).click();
+  await expect(page.getByRole('dialog', { name: 'Branches' })).toContainText(
+    /put foo first.*put foo second/,
+  );
   await page
     .getByRole('button', { name: /^Compare with current/ })
     .first()
     .click();
   const dialog = page.getByRole('dialog', { name: 'Branch comparison' });
   await expect(dialog.getByText(/They diverge at/)).toBeVisible();
+  await expect(dialog.getByRole('code')).toHaveText([/put foo first$/, /put foo second$/]);
   await expect(dialog.getByRole('img', { name: /Both branches on one timeline/ })).toBeVisible();
   await expect(dialog.getByText(/log entr(y|ies) differ/).first()).toBeVisible();
   expect(await axeViolations(page)).toEqual([]);

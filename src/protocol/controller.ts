@@ -221,6 +221,8 @@ export interface BranchView {
   readonly forkedAt: number;
   readonly head: number;
   readonly current: boolean;
+  /** The first command line that sets it apart from its parent or one of its children. */
+  readonly firstAction?: string | undefined;
 }
 
 /** Tab completions. Each of `words` can replace the text between `from` and the cursor. */

@@ -5,13 +5,14 @@
 
 import type { OpenStorageResult } from '#runtime/workers/environment.ts';
 import { buildFrame } from '#runtime/frame/build.ts';
+import { firstActionOf } from '#runtime/controller/first-action.ts';
 import type { Breakpoints } from '#runtime/playback/breakpoints.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { idleFrameAt, type Playback } from '#runtime/playback/playback.ts';
 import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
-import type { Notice, TerminalEvent, Update } from '#protocol/controller.ts';
+import type { BranchView, Notice, TerminalEvent, Update } from '#protocol/controller.ts';
 import type { BreakpointHit } from '#protocol/breakpoint.ts';
 import type { ViewOptions } from '#protocol/shared-run.ts';
 import type { Frame } from '#protocol/frame.ts';
@@ -48,6 +49,8 @@ export class PageUpdates {
   #feedReset = false;
   #timelineStale = false;
   #branchesStale = false;
+  /** Whether the current branch had no first action when the branches were last sent. */
+  #awaitsFirstAction = false;
   #sentRate = 0;
   #stopped: BreakpointHit | undefined;
   #opened: ViewOptions | undefined;
@@ -157,6 +160,15 @@ export class PageUpdates {
     }
   }
 
+  #changedBranches(run: LiveRun): readonly BranchView[] | undefined {
+    const { branches } = this.#travel;
+    const actionOf = (id: number): string | undefined => firstActionOf(branches, id, run);
+    const isNamed = (): boolean => actionOf(branches.current.id) !== undefined;
+    if (!this.#branchesStale && !(this.#awaitsFirstAction && isNamed())) return undefined;
+    this.#awaitsFirstAction = branches.all.length > 1 && !isNamed();
+    return this.#travel.view(run).map((view) => ({ ...view, firstAction: actionOf(view.id) }));
+  }
+
   /** @param shown the current run, or a replica at a past time */
   #update(run: LiveRun, shown: LiveRun, time: PlayState): Update {
     const [news, timeline] = [shown.feed.take(), run.timeline.take()];
@@ -174,7 +186,7 @@ export class PageUpdates {
       terminal: [...this.#ended.splice(0), ...run.terminals.take()],
       notices: this.#notices,
       feedReset: this.#feedReset,
-      branches: this.#branchesStale ? this.#travel.view(run) : undefined,
+      branches: this.#changedBranches(run),
       bookmarks: this.#branchesStale ? this.#travel.branches.bookmarks : undefined,
       breakpoints: this.#breakpoints.take(),
       stopped: this.#stopped,

@@ -23,7 +23,7 @@ function inTreeOrder(
     .flatMap((branch) => [{ branch, depth }, ...inTreeOrder(branches, branch.id, depth + 1)]);
 }
 
-function BranchRow({
+export function BranchRow({
   branch,
   depth,
 }: {
@@ -45,6 +45,9 @@ function BranchRow({
         <strong>{title}</strong>{' '}
         <span className="quiet">{messages.branches.span(branch.forkedAt, head)}</span>
       </div>
+      {branch.firstAction !== undefined && (
+        <code className="branch-first-action">{branch.firstAction}</code>
+      )}
       <Row align="end" wrap className="branch-actions">
         <NameField
           label={messages.branches.rename}
