@@ -38,7 +38,7 @@ export function onMessage() {}`;
 const program = await load(SOURCE);
 
 /** Makes each reading of a clock advance it, so that no test depends on the machine's speed. */
-function setClocks({ realMillis, processorMillis }) {
+function setClocks(realMillis: number, processorMillis: number): void {
   let [real, processor] = [0, 0];
   vi.spyOn(performance, 'now').mockImplementation(() => (real += realMillis));
   vi.spyOn(process, 'cpuUsage').mockImplementation(() => ({
@@ -47,7 +47,7 @@ function setClocks({ realMillis, processorMillis }) {
   }));
 }
 
-beforeEach(() => setClocks({ realMillis: 0, processorMillis: 0 }));
+beforeEach(() => setClocks(0, 0));
 afterEach(() => void vi.restoreAllMocks());
 
 const run = (name: string, isTraced = true, solution = program): HandlerResult =>
@@ -94,7 +94,7 @@ it.each([
   ['slow code', 10_000, false],
 ])('counts only its own time toward the budget: %s', async (_case, processorMillis, isTraced) => {
   const solution = await load(SOURCE);
-  setClocks({ realMillis: 10_000, processorMillis });
+  setClocks(10_000, processorMillis);
   const result = run('writes', true, solution);
   expect([result.type, result.trace !== undefined]).toEqual(['ok', isTraced]);
 });
