@@ -1,6 +1,7 @@
 /** Formats trace events and recorded commands for display. */
 
 import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
+import { formatShownCommand } from '#runtime/feed/shown-command.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { eventActor, NO_EVENT } from '#base/brand.ts';
 import { fromUtf8, toHex, type Bytes } from '#base/bytes.ts';
@@ -24,7 +25,7 @@ const VALUE_MAX = 200;
 
 /** Returns the line that identifies a command on a branch, or undefined if it has none. */
 export function shortCommandLine(command: SimCommand): string | undefined {
-  const line = formatSimCommand(command);
+  const line = formatShownCommand(command);
   return line !== undefined && line.length > VALUE_MAX ? `${line.slice(0, VALUE_MAX)}…` : line;
 }
 
