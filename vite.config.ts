@@ -14,6 +14,7 @@ import { thirdPartyNotices } from './tools/vite/notices.mjs';
 import { offline } from './tools/vite/offline.ts';
 import { REAL_PAGE, realPage } from './tools/vite/real-page.ts';
 import { prebuiltTypeScript } from './tools/vite/typescript.ts';
+import { reloadOnChange } from './tools/start/reload.ts';
 import { unitTestConfig } from './tools/testing/vitest-config.ts';
 
 const notices = thirdPartyNotices();
@@ -35,6 +36,7 @@ export default defineConfig({
     docsPages(),
     asciiScripts(),
     earlyEngine(),
+    reloadOnChange(),
     contentSecurityPolicy(),
     linkPreview(process.env['SITE_URL']),
     notices.emit(),

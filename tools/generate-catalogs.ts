@@ -1,4 +1,4 @@
-/** Brings the page's lists up to date with `content`. The build and `npm start` run this. */
+/** Brings the page's lists up to date with `content`. Builds and `npm run dev` run this. */
 
 import { updateCatalogs } from './docs/catalogs.ts';
 

@@ -21,10 +21,12 @@ test.use(LOADS_PAGE);
 
 let stopStarted: (() => Promise<void>) | undefined;
 
-test.afterAll(async () => {
-  stopServers();
-  await stopStarted?.();
+test.afterEach(async () => {
+  const stop = stopStarted;
+  stopStarted = undefined;
+  await stop?.();
 });
+test.afterAll(() => stopServers());
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
@@ -35,11 +37,12 @@ const isHealthy = (port: number): Promise<boolean> =>
   );
 
 /**
- * Runs `npm start` until the tests end.
+ * Runs the script of `npm start` or `npm run dev` until the test ends.
  * @returns the URL on the last line of its startup output
  */
-async function npmStart(...args: readonly string[]): Promise<string> {
-  const child = spawn(process.execPath, ['tools/start.mjs', '--no-open', '--port', '0', ...args], {
+async function startFromSource(script: 'start' | 'dev', ...args: string[]): Promise<string> {
+  const flags = ['--no-open', '--port', '0', ...args];
+  const child = spawn(process.execPath, [`tools/${script}.mjs`, ...flags], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const exited = once(child, 'exit');
@@ -68,11 +71,31 @@ async function openWithPorts({ page }: Playground): Promise<readonly number[]> {
   return ports;
 }
 
+test('npm start opens a bundled page with client ports and the gallery', async ({ page }) => {
+  const port = await freeClientPort(3);
+  const address = await startFromSource('start', '--client-port', String(port));
+  test.setTimeout(900_000);
+  // The first release stored its data under this host name.
+  expect(new URL(address).host).toMatch(/^localhost:/);
+  await page.goto(address);
+  // A build takes minutes on a busy machine. The page must then open without our help.
+  await expect.poll(() => isHealthy(port), { timeout: 600_000 }).toBe(true);
+  await expect(page.locator('script[src^="./assets/"]').first()).toBeAttached();
+  // Without a version, the page registers no service worker.
+  await expect(page.locator('meta[itemprop=version]')).toHaveCount(0);
+  expect((await fetch(new URL('/sw.js', address))).status).toBe(404);
+  expect(await (await fetch(new URL('/real.html', address))).text()).toContain('./assets/real-');
+  await page.goto(new URL('/?gallery', address).href);
+  await expect(page.getByRole('figure').first().locator('svg').first()).toBeVisible();
+  // The page would keep polling the stopped server.
+  await page.goto('about:blank');
+});
+
 // Avoids a browser, which takes many seconds to load the unbundled sources.
-test('npm start serves the sources with hot reload, and opens client ports for its page', async () => {
+test('npm run dev serves the sources with hot reload, and opens client ports for its page', async () => {
   const port = await freeClientPort(1);
   const { href, host, origin, searchParams } = new URL(
-    await npmStart('--client-port', String(port)),
+    await startFromSource('dev', '--client-port', String(port)),
   );
   // The first release stored its data under this host name.
   expect(host).toMatch(/^localhost:/);

@@ -86,6 +86,7 @@ export const SLOW_TESTS: readonly string[] = [
   'tools/claims/puzzles/puzzle-claims.test.ts',
   'tools/docs/catalogs.test.ts',
   'tools/lint/docs.test.ts',
+  'tools/start/page-files.test.ts',
   'tools/testing/file-fuzz.test.ts',
   'tools/vite/catalogs.test.ts',
 ];

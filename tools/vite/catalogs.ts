@@ -1,34 +1,20 @@
 /** Generates the page's lists of lessons, lectures, puzzles and examples from `content`. */
 
 import { execFile } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative, sep } from 'node:path';
 import { promisify } from 'node:util';
-import { normalizePath, type Plugin } from 'vite';
+import type { Plugin } from 'vite';
 
-import { listTree } from '../../src/node/files/list-folder.ts';
+import { fingerprint } from './fingerprint.ts';
 
 /** The fingerprints of the last successful run. Reinstalling the dependencies removes it. */
 const STAMP = 'node_modules/.cache/catalogs.stamp';
 /** The generator's code, and the lists that it writes. */
 const SOURCES = ['src', 'tools'];
 
-/** Returns a hash that changes when a file in the folders is added, removed or written. */
-function fingerprint(root: string, folders: readonly string[]): string {
-  const hash = createHash('sha256');
-  for (const folder of folders) {
-    for (const name of listTree(join(root, folder))) {
-      const path = join(root, folder, name);
-      const status = statSync(path, { throwIfNoEntry: false });
-      if (status?.isFile() === true)
-        hash.update(`${path} ${status.size} ${status.mtimeMs} ${status.ctimeMs}\n`);
-    }
-  }
-  return hash.digest('hex');
-}
-
-async function generateIfChanged(root: string): Promise<void> {
+/** @throws Error if a file in `content` has a mistake */
+export async function generateIfChanged(root: string): Promise<void> {
   const stamp = join(root, STAMP);
   // This is read first, so that a lesson saved during the run causes another one.
   const content = fingerprint(root, ['content']);
@@ -65,7 +51,7 @@ export function contentCatalogs(): Plugin {
           .catch((error) => logger.error(String(error)));
       };
       watcher.on('all', (_event, file) => {
-        if (normalizePath(relative(root, file)).startsWith('content/')) update();
+        if (relative(root, file).startsWith(`content${sep}`)) update();
       });
       update();
       await updates;

@@ -29,13 +29,13 @@ export const TRANSLATED_LOCALES = listFolder(I18N)
   })
   .toSorted((a, b) => fileCount(b.tag) - fileCount(a.tag));
 
-/** Replaces `{{name}}` in the HTML files with all translations of that notice. */
+/** Replaces `{{name}}` with all translations of that notice. */
+export const withTranslations = (html: string): string =>
+  html.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) =>
+    ['', ...TRANSLATED_LOCALES.flatMap(({ notices }) => notices[name] ?? [])].join(' / '),
+  );
+
 export const translatedNotices = (): Plugin => ({
   name: 'playground:translated-notices',
-  transformIndexHtml: (html) =>
-    withBrowserVersions(
-      html.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) =>
-        ['', ...TRANSLATED_LOCALES.flatMap(({ notices }) => notices[name] ?? [])].join(' / '),
-      ),
-    ),
+  transformIndexHtml: (html) => withBrowserVersions(withTranslations(html)),
 });

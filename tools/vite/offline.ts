@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'vite';
 import { listTree } from '../../src/node/files/list-folder.ts';
+import { START_MODE } from '../start/reload.ts';
 import type { Site } from './service-worker.ts';
 
 const WORKER = 'sw.js';
@@ -40,7 +41,8 @@ function stampPage(path: string, version: string): void {
 export function offline(): Plugin {
   return {
     name: 'playground:offline',
-    apply: 'build',
+    // The offline copy would hide the next build of `npm start`.
+    apply: (_config, { command, mode }) => command === 'build' && mode !== START_MODE,
     async writeBundle({ dir }, bundle) {
       if (dir === undefined) throw new Error('the build has no output folder');
       const pages = Object.keys(bundle).filter((name) => name.endsWith('.html'));

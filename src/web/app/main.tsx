@@ -56,7 +56,7 @@ function main(): void {
   showPlayground(root);
 }
 
-/** Shows the drawing gallery. Development only. */
+/** Shows the drawing gallery, which the published site leaves out. */
 async function showGallery(): Promise<void> {
   const { Gallery } = await import('#web/app/gallery/Gallery.tsx');
   const root = document.getElementById('root');
@@ -64,5 +64,6 @@ async function showGallery(): Promise<void> {
   if (root !== null) createRoot(root).render(<Gallery />);
 }
 
-if (import.meta.env.DEV && new URLSearchParams(location.search).has('gallery')) void showGallery();
+const hasGallery = import.meta.env.DEV || import.meta.env.MODE === 'start';
+if (hasGallery && new URLSearchParams(location.search).has('gallery')) void showGallery();
 else main();

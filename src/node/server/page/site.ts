@@ -21,7 +21,7 @@ export interface ServedSite {
   close(): Promise<void>;
 }
 
-/** Source of the page's files: either the build output or the sources with hot reload. */
+/** Source of the page's files: a build, or the sources with hot reload. */
 export interface PageFiles {
   readonly serve: RequestListener;
   /** Returns whether it handles this WebSocket upgrade itself. */

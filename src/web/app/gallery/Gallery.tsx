@@ -1,4 +1,4 @@
-/** Shows all sample drawings side by side. Available at `?gallery` on the dev server. */
+/** Shows all sample drawings side by side, at `?gallery` under `npm start` or `npm run dev`. */
 
 import type { JSX } from 'react';
 import { english } from '#i18n/en/page.ts';
