@@ -31,6 +31,8 @@ const INPUTS = [
   'node_modules/.package-lock.json',
 ];
 const VITE = join(createRequire(import.meta.url).resolve('vite/package.json'), '../bin/vite.js');
+/** Minifying would take a quarter of the build's time, to save a local download. */
+const FLAGS = ['--mode', START_MODE, '--minify', 'false', '--logLevel', 'error'];
 
 export type BuildState =
   | { readonly type: 'building'; readonly id: string }
@@ -134,14 +136,17 @@ export class PageBuild {
   async #runVite(id: string): Promise<void> {
     mkdirSync(this.#folderOf(''), { recursive: true });
     const unfinished = mkdtempSync(this.#folderOf(`${UNFINISHED}${process.pid}-`));
-    const flags = ['--mode', START_MODE, '--outDir', unfinished, '--logLevel', 'error'];
     try {
       // A new process reads the current configuration, and leaves the client ports responsive.
-      await promisify(execFile)(process.execPath, [VITE, 'build', ...flags], {
-        cwd: this.#root,
-        env: { ...process.env, NODE_ENV: 'production', KEEP_CATALOGS: '1', BUILD_ID: id },
-        signal: this.#stop.signal,
-      });
+      await promisify(execFile)(
+        process.execPath,
+        [VITE, 'build', ...FLAGS, '--outDir', unfinished],
+        {
+          cwd: this.#root,
+          env: { ...process.env, NODE_ENV: 'production', KEEP_CATALOGS: '1', BUILD_ID: id },
+          signal: this.#stop.signal,
+        },
+      );
       if (this.#currentId() !== id || existsSync(this.#folderOf(id))) return;
       renameSync(unfinished, this.#folderOf(id));
       for (const name of listFolder(this.#folderOf('')))
