@@ -6,6 +6,7 @@
 import { elementAt } from '#base/assert.ts';
 import { parseMicros } from '#terminal/text/duration.ts';
 import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
+import { repairSpaces, SPECIAL_SPACE } from '#terminal/paste/repair.ts';
 import { parseShell } from '#terminal/shell/parse.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 
@@ -43,7 +44,7 @@ const NAME = /^[A-Za-z][A-Za-z0-9_-]*$/;
 
 /** Parses a line. Error columns are relative to the whole line. */
 export function parseScenarioLine(text: string): ScenarioLine {
-  const input = /^<(?: (.*))?$/s.exec(text);
+  const input = /^<(?:[ \u00a0](.*))?$/s.exec(text);
   if (input !== null)
     return {
       type: 'line',
@@ -118,6 +119,15 @@ function readInput(line: string): ScenarioBody | undefined {
   }
 }
 
+/**
+ * Accepts non-breaking spaces between words if one follows the command's name, since that line
+ * could not run otherwise. In other lines they may be part of a key, as in bash.
+ */
+function withSeparatedWords(line: string): string {
+  const separator = /^(?:\w+=\S*\setcdctl|[\w./-]+)(\s)/.exec(line)?.[1];
+  return separator !== undefined && SPECIAL_SPACE.test(separator) ? repairSpaces(line) : line;
+}
+
 function parseNamed(text: string): ScenarioBody | LineSyntaxError {
   const named = /^(\s*)&(\S*)(\s*)/.exec(text);
   const name = named?.[2];
@@ -128,7 +138,7 @@ function parseNamed(text: string): ScenarioBody | LineSyntaxError {
       column: text.indexOf('&') + 1,
     };
   const skipped = named?.[0].length ?? 0;
-  const line = text.slice(skipped).trim();
+  const line = withSeparatedWords(text.slice(skipped).trim());
   if (line === '')
     return name === undefined
       ? { type: 'blank' }

@@ -115,3 +115,31 @@ it('keeps spiky latencies in the script of a run', () => {
   const { sim } = play('play new --nodes 1 --disk-latency spiky:1ms..2s');
   expect(play(formatRunAsScenario(sim)).sim.options).toEqual(sim.options);
 });
+
+describe('non-breaking spaces', () => {
+  const copied = (text: string): string => text.replaceAll(' ', '\u00a0');
+
+  it('separate the words of a scenario that was copied from a web page', () => {
+    const text = `${START}@2s ETCDCTL_API=3 etcdctl put a b\nat etcd-1: etcdctl put c\n< d\netcdctl endpoint health\nexpect is healthy\n`;
+    const { failure, sim } = play(copied(text));
+    expect(failure).toBeUndefined();
+    expect(sim.traceHash()).toEqual(play(text).sim.traceHash());
+  });
+
+  it('stay as typed in a quoted value, and in a key on an ordinary line', () => {
+    const { printed } = play(
+      `${START}${copied('etcdctl put a "b c"')}\netcdctl put a\u00a0key d\netcdctl get --prefix a`,
+    );
+    expect(printed).toContain(copied('a\nb c\na key\nd\n'));
+  });
+
+  it.each([
+    ['play kill\u00a0etcd-1', 3, 10],
+    ['etcdctl get\u00a0a', 3, 12],
+    ['for i in 1; do\n  echo\u00a0a\ndone', 4, 7],
+  ])('are named when they break %j', (command, line, column) => {
+    expect(play(START + command).failure?.message).toContain(
+      `Line ${line} has a non-breaking or other special space in column ${column}.`,
+    );
+  });
+});

@@ -6,6 +6,7 @@
 
 import { elementAt } from '#base/assert.ts';
 import { parseScenarioLine, type ScenarioBody } from '#terminal/scenario-line.ts';
+import { repairSpaces, SPECIAL_SPACE } from '#terminal/paste/repair.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
@@ -114,6 +115,28 @@ const legacyOutput = ({ output, refusals }: Finished): string =>
       output,
     ),
   );
+
+function hasOutput(finished: Finished, text: string): boolean {
+  const wanted = [text, text.split(SPECIAL_SPACE).join(' ')];
+  const isIn = (output: string): boolean => wanted.some((one) => output.includes(one));
+  return isIn(finished.output) || isIn(legacyOutput(finished));
+}
+
+/** Names the first unquoted special space in the failed lines, which editors do not show. */
+function spaceHint(lines: readonly string[], firstLine: number): string {
+  for (const [at, line] of lines.entries()) {
+    if (!SPECIAL_SPACE.test(line)) continue;
+    const repaired = repairSpaces(line);
+    const column = line.split('').findIndex((unit, index) => unit !== repaired[index]) + 1;
+    if (column > 0)
+      return `\nLine ${firstLine + at} has a non-breaking or other special space in column ${column}. Use an ordinary space between words.`;
+  }
+  return '';
+}
+
+/** Returns whether a special space joined a command or a flag to the word next to it. */
+const hasJoinedWords = (line: string, output: string): boolean =>
+  SPECIAL_SPACE.test(line) && /command not found|unknown (?:command|flag)/.test(output);
 
 /** Maximum command output visible to expectations, in bytes. */
 const OUTPUT_BYTES_MAX = 4 * 1024 * 1024;
@@ -316,7 +339,9 @@ class Scenario {
         parsed.type === 'error'
           ? `${parsed.message} (at ${parsed.column})`
           : ((yield* this.#line(text, parsed.atMicros, parsed.body)) ?? this.#unexpectedRefusal());
-      if (message !== undefined) return { line: number + 1, text: text.trim(), message };
+      if (message === undefined) continue;
+      const hint = spaceHint(this.#lines.slice(number, this.#at + 1), number + 1);
+      return { line: number + 1, text: text.trim(), message: message + hint };
     }
     return undefined;
   }
@@ -357,7 +382,7 @@ class Scenario {
         return 'input must follow a command';
       case 'expect':
         if (this.#last === undefined) return 'no command has finished yet';
-        return this.#last.output.includes(body.text) || legacyOutput(this.#last).includes(body.text)
+        return hasOutput(this.#last, body.text)
           ? undefined
           : `expected ${JSON.stringify(body.text)} in the output:\n${this.#last.output}`;
       case 'expect-exit':
@@ -444,7 +469,8 @@ class Scenario {
     // A failed etcdctl is a valid result, but a failed `play` command fails the scenario unless it
     // is expected. So does a file that does not start with a valid command.
     const isPlay = /^play\b/.test(line) || this.#failedOnRefusal(run, said);
-    const isDone = run.task.code === 0 || (this.#isScenario && !isPlay);
+    const mayFail = this.#isScenario && !isPlay && !hasJoinedWords(line, said.text);
+    const isDone = run.task.code === 0 || mayFail;
     return isDone || this.#isExpected() ? undefined : said.text.trimEnd();
   }
 

@@ -26,10 +26,16 @@ function hyphensFor({ 0: dashes, 1: name = '', input }: RegExpExecArray): string
   return isLong && !/^\s*(?:find|openssl) /.test(input) ? '--' : '-';
 }
 
+/** The non-breaking and fixed-width spaces of web pages and word processors. */
+export const SPECIAL_SPACE = /[\u00a0\u2002-\u200a\u202f]/;
+
+const SPACE_REPAIR: Repair = { pattern: new RegExp(SPECIAL_SPACE, 'y'), replace: () => ' ' };
+
 const REPAIRS: readonly Repair[] = [
   { pattern: /(?<![^ -~])[\u200b\u2060\ufeff]+/y, replace: () => '' },
+  SPACE_REPAIR,
   // Between two Chinese words, a wide space is part of the text.
-  { pattern: /[\u00a0\u2002-\u200a\u202f]|(?<![^\s!-~])\u3000/y, replace: () => ' ' },
+  { pattern: /(?<![^\s!-~])\u3000/y, replace: () => ' ' },
   {
     pattern: /(?<!\S)(?:[‐-―−－][-‐-―−－]?|-[‐-―−－])(?=([a-z][\w-]*))/iy,
     replace: hyphensFor,
@@ -97,6 +103,11 @@ export class CommandRepair {
   readonly #open: string[] = [];
   readonly #hereDocuments: { readonly delimiter: string; readonly stripsTabs: boolean }[] = [];
   #isInHereDocument = false;
+  readonly #repairs: readonly Repair[];
+
+  constructor(repairs = REPAIRS) {
+    this.#repairs = repairs;
+  }
 
   /** Whether the next text is outside quotes, expansions and here-documents. */
   get isInCode(): boolean {
@@ -134,7 +145,7 @@ export class CommandRepair {
       if (straighten(word) !== word) this.notes.push({ id: 'fixed-quotes' });
       return [redirect, straighten(redirect)];
     }
-    for (const { pattern, replace, note } of REPAIRS) {
+    for (const { pattern, replace, note } of this.#repairs) {
       const match = matchAt(pattern, line, at);
       if (match === undefined) continue;
       if (note !== undefined) this.notes.push({ id: note });
@@ -157,3 +168,6 @@ export class CommandRepair {
     return [token, token];
   }
 }
+
+/** Replaces the special spaces outside a line's quotes. */
+export const repairSpaces = (line: string): string => new CommandRepair([SPACE_REPAIR]).line(line);
