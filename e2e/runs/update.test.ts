@@ -22,12 +22,19 @@ interface Host {
 const BASE = '/moved/here/';
 const EDITED = 'node_modules/.cache/edited-site';
 const NOTICE = 'A new version is available.';
+const DIVERTED = 'This site has moved or needs a sign-in.';
+const AWAITING = 'This link may need a newer version.';
 
 const deployed = (dir: string): RequestListener => filesOf({ dir, base: BASE, cachesAll: true });
 const html =
   (text: string, status = 200): RequestListener =>
   (_request, response) =>
     void response.writeHead(status, { 'content-type': 'text/html' }).end(text);
+
+const redirect =
+  (status: number, target: (path: string) => string): RequestListener =>
+  (request, response) =>
+    void response.writeHead(status, { location: target(String(request.url)) }).end();
 
 /** Serves the edited site, except for one file. */
 const editedExcept =
@@ -88,6 +95,29 @@ const tryUpdate = (page: Page): Promise<string | undefined> =>
       await new Promise((resolve) => worker.addEventListener('statechange', resolve));
     return worker?.state;
   });
+
+const untilOffered = (page: Page): Promise<void> =>
+  expect(async () => {
+    await page.evaluate(() => dispatchEvent(new Event('online')));
+    await expect(page.getByText(NOTICE)).toBeVisible({ timeout: 5000 });
+  }).toPass({ timeout: 90_000 });
+
+/** Runs in the page. Keeps the old worker busy until the page sends the new one a message. */
+async function delayTakeover(): Promise<void> {
+  const registration = await navigator.serviceWorker.ready;
+  registration.addEventListener('updatefound', () => {
+    const worker = registration.installing;
+    if (worker === null) return;
+    const timer = setInterval(() => {
+      if (worker.state === 'installed') void fetch('icon.svg');
+    }, 4);
+    const post = worker.postMessage.bind(worker);
+    worker.postMessage = (message: unknown) => {
+      clearInterval(timer);
+      setTimeout(() => post(message), 1000);
+    };
+  });
+}
 
 /** Clears the HTTP cache and any cached files that are not listed. Returns the previous keys. */
 async function keepOnly(page: Page, keys?: readonly string[]): Promise<string[]> {
@@ -163,17 +193,20 @@ test('an edited lesson reaches a returning visitor', async ({ page, context, hos
 
   const otherTab = await context.newPage();
   await otherTab.goto(`${site}?lesson=added-later`);
-  await expect(otherTab.getByRole('alert')).toContainText('does not exist');
+  await expect(otherTab.getByText(AWAITING)).toBeVisible();
+  await expect(otherTab.getByText('does not exist')).toBeHidden();
 
   await test.step('the update downloads only the changed files', async () => {
     host.respond = editedExcept('', html(`${editedPage}<!-- added by the host -->`));
     host.dropConnections();
-    await expect(async () => {
-      await page.evaluate(() => dispatchEvent(new Event('online')));
-      await expect(page.getByText(NOTICE)).toBeVisible({ timeout: 5000 });
-    }).toPass({ timeout: 90_000 });
+    await untilOffered(page);
     expect(new Set(host.requested)).toEqual(new Set(['sw.js', '', 'real.html', ...added]));
     expect(added.length).toBeLessThan(10);
+  });
+
+  await test.step('only the tab that saves its cluster promises to keep it', async () => {
+    await expect(page.getByText(NOTICE)).toContainText('will be preserved');
+    await expect(otherTab.getByText(NOTICE)).toContainText('Reloading discards');
   });
 
   await test.step('Reload opens the new version and the same run without the host', async () => {
@@ -207,6 +240,100 @@ test('an edited lesson reaches a returning visitor', async ({ page, context, hos
       await expect.poll(() => page.evaluate(isCached, name)).toBe(false);
     expect(await page.evaluate(isCached, lessonFile)).toBe(true);
   });
+
+  await test.step('a rollback is offered although requests delayed the takeover', async () => {
+    await page.evaluate(delayTakeover);
+    host.respond = deployed('dist');
+    await untilOffered(page);
+  });
+});
+
+test('a returning visitor can follow the host’s redirect, and keeps the offline copy', async ({
+  page,
+  host,
+}) => {
+  test.slow(); // fills the cache twice
+  const link = `${host.origin}${BASE}?lesson=added-later`;
+  const follow = page.getByRole('button', { name: 'Continue', exact: true });
+  const missing = page.getByRole('alert').filter({ hasText: 'does not exist' });
+  await page.goto(`${host.origin}${BASE}?page=course`);
+  await untilCached(page);
+
+  await test.step('a deleted cache is filled again', async () => {
+    const keys = await keepOnly(page);
+    await page.evaluate(async () => {
+      for (const name of await caches.keys()) await caches.delete(name);
+    });
+    await page.reload();
+    const countFiles = async (): Promise<number> => {
+      const [name] = await caches.keys();
+      return name === undefined ? 0 : (await (await caches.open(name)).keys()).length;
+    };
+    await expect.poll(() => page.evaluate(countFiles), { timeout: 120_000 }).toBe(keys.length);
+  });
+
+  // The same server under another name is another origin.
+  const other = host.origin.replace('127.0.0.1', 'localhost');
+  const diversions = [
+    ['a sign-in page', redirect(302, () => `${other}/sign-in`), `${other}/sign-in`],
+    ['a new address', redirect(301, (path) => other + path), link.replace(host.origin, other)],
+  ] as const;
+  for (const [place, divert, address] of diversions) {
+    await test.step(`Continue leads to ${place}`, async () => {
+      host.respond = (request, response) =>
+        (other.endsWith(`/${request.headers.host}`) ? html('Arrived') : divert)(request, response);
+      await page.goto(link);
+      await expect(page.getByText(DIVERTED)).toBeVisible();
+      await expect(page).toHaveURL(link);
+      await follow.click();
+      await expect(page.getByText('Arrived')).toBeVisible();
+      await expect(page).toHaveURL(address);
+    });
+  }
+
+  await test.step('Continue returns to the copy if the redirect has ended', async () => {
+    await page.goto(link);
+    await expect(follow).toBeVisible();
+    host.respond = html('Not found', 404);
+    await follow.click();
+    await expect(missing).toBeVisible();
+    await expect(page).toHaveURL(link);
+  });
+
+  await test.step('a lecture link waits for the check, and the copy opens offline', async () => {
+    host.respond = () => undefined;
+    await page.goto(`${host.origin}${BASE}?lecture=added-later`);
+    await expect(page.getByText(AWAITING)).toBeVisible();
+    host.respond = (request) => void request.socket.destroy();
+    host.dropConnections();
+    await expect(missing).toBeVisible();
+    await page.goto(host.origin + BASE);
+    await expect(new Playground(page).member('etcd-3')).toBeVisible();
+  });
+});
+
+test('a released service worker hands over to this version', async ({ page, host }) => {
+  const worker = readFileSync('e2e/released/worker-1/sw.txt');
+  host.respond = (request, response) =>
+    request.url === `${BASE}sw.js`
+      ? void response.writeHead(200, { 'content-type': 'text/javascript' }).end(worker)
+      : html('released-page')(request, response);
+  await page.goto(host.origin + BASE);
+  await page.evaluate(async () => void (await navigator.serviceWorker.register('./sw.js')));
+  await untilCached(page);
+  host.respond = deployed('dist');
+  // The released page offers a reload after this exchange.
+  const answer = await page.evaluate(async () => {
+    const workers = navigator.serviceWorker;
+    workers.oncontrollerchange = () => workers.controller?.postMessage('released-page');
+    const answered = new Promise((resolve) => (workers.onmessage = ({ data }) => resolve(data)));
+    await (await workers.ready).update();
+    return answered;
+  });
+  expect(answer).toBe('outdated');
+  host.respond = html('Unavailable', 503);
+  await page.reload();
+  await expect(new Playground(page).member('etcd-3')).toBeVisible();
 });
 
 test('the local command’s page gives way to the next server on its port', async ({

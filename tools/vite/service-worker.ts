@@ -5,7 +5,8 @@
  */
 
 import { COMMAND_HEADER } from '#protocol/command-header.ts';
-import { cacheName, ownCaches, siteUrl } from '#web/app/offline-caches.ts';
+import { FOLLOW_PARAMETER } from '#protocol/follow-parameter.ts';
+import { cacheName, isDiverted, ownCaches, siteUrl } from '#web/app/offline-caches.ts';
 
 export interface Site {
   readonly version: string;
@@ -110,8 +111,8 @@ async function completeCache(): Promise<void> {
 }
 
 /** Deletes the files of other versions, unless a second tab or an update may need them. */
-async function deleteOldFiles(lock: Lock | null): Promise<void> {
-  if (lock === null || (await self.clients.matchAll()).length > 1) return;
+async function deleteOldFiles(): Promise<void> {
+  if ((await self.clients.matchAll()).length > 1) return;
   if (self.registration.installing !== null || self.registration.waiting !== null) return;
   for (const name of await ownCaches()) {
     if (name === CACHE) {
@@ -122,11 +123,35 @@ async function deleteOldFiles(lock: Lock | null): Promise<void> {
   }
 }
 
+/** Another site on the same origin may have deleted the cache. */
+async function maintainCache(lock: Lock | null): Promise<void> {
+  if (lock === null) return;
+  await completeCache();
+  await deleteOldFiles();
+}
+
+/**
+ * Passes on the host's redirect, or returns to the cached page if there is none. The cache is kept,
+ * because the redirect may be temporary, and only this origin can read the visitor's saved work.
+ */
+async function followHost(request: Request): Promise<Response> {
+  const url = new URL(request.url);
+  url.searchParams.delete(FOLLOW_PARAMETER);
+  const response = await fetch(url, { redirect: 'manual', cache: 'no-store' }).catch(() =>
+    Response.error(),
+  );
+  if (!isDiverted(response)) return Response.redirect(url);
+  // Browsers ask for a password only during a navigation.
+  return response.status === 401 ? fetch(request) : response;
+}
+
 /** The local command's page must match the server on that port, which may now be `npm start`. */
 const isFromLocalCommand = (page: Response): boolean =>
   page.headers.has(COMMAND_HEADER) && /^(?:localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname);
 
 async function serve(file: SiteFile, request: Request): Promise<Response> {
+  if (file.isPage && new URL(request.url).searchParams.has(FOLLOW_PARAMETER))
+    return followHost(request);
   const cached = await caches.match(file.key, { cacheName: CACHE });
   if (cached !== undefined)
     return file.isPage && isFromLocalCommand(cached) ? fetch(request).catch(() => cached) : cached;
@@ -151,9 +176,11 @@ self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim(
 
 // Each page reports its version. See src/web/app/offline-copy.ts.
 self.addEventListener('message', (event) => {
-  if (event.data === version)
-    event.waitUntil(navigator.locks.request(CACHE, { ifAvailable: true }, deleteOldFiles));
-  else event.source?.postMessage('outdated');
+  if (event.data === 'take-over') return void self.skipWaiting();
+  const isCurrent = event.data === version;
+  event.source?.postMessage(isCurrent ? 'current' : 'outdated');
+  if (isCurrent)
+    event.waitUntil(navigator.locks.request(CACHE, { ifAvailable: true }, maintainCache));
 });
 
 self.addEventListener('fetch', (event) => {

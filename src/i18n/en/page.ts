@@ -551,8 +551,15 @@ export const english = defineNamespace('page', {
     copySensitiveReport: 'Copy report (contains credentials or real data)',
     copied: 'Copied',
     dismiss: 'Dismiss',
-    update: 'A new version is available. Reload to update. Your cluster will be preserved.',
-    updateEmbedded: 'A new version is available. Reload to update.',
+    update: {
+      kept: 'A new version is available. Reload to update. Your cluster will be preserved.',
+      lost: 'A new version is available. Reloading discards this tab’s cluster.',
+      reopened: 'A new version is available. Reload to update.',
+    },
+    awaitingUpdate: 'This link may need a newer version. Checking for an update…',
+    diverted: 'This site has moved or needs a sign-in. Save your work before you go.',
+    divertedEmbed: 'This site has moved or needs a sign-in.',
+    follow: 'Continue',
     reload: 'Reload',
     badParameter: {
       page: (_name: string, value: string): string =>

@@ -478,8 +478,15 @@ export const messages: LocaleMessages = {
     copySensitiveReport: '复制报告（含凭据或真实数据）',
     copied: '已复制',
     dismiss: '知道了',
-    update: '本页有了新版本。刷新后即可使用，集群会停在原来的时刻。',
-    updateEmbedded: '本页有了新版本。刷新后即可使用。',
+    update: {
+      kept: '本页有了新版本。刷新后即可使用，集群会停在原来的时刻。',
+      lost: '本页有了新版本。此标签页的集群没有保存，刷新后会丢失。',
+      reopened: '本页有了新版本。刷新后即可使用。',
+    },
+    awaitingUpdate: '此链接可能需要新版本。正在检查更新…',
+    diverted: '本站已迁移或需要登录。运行、进度和代码只留在当前地址，请先保存。',
+    divertedEmbed: '本站已迁移或需要登录。',
+    follow: '继续',
     reload: '刷新',
     badParameter: {
       page: (_name, value) => `链接指向的页面不存在：“${value}”。`,

@@ -1,9 +1,13 @@
 /**
- * Identifies this deployment's caches, for the page and the service worker. Other deployments may
- * share the origin.
+ * Definitions that the page and the service worker share. They identify this deployment's caches,
+ * because other deployments may share the origin.
  */
 
 export const siteUrl = (): string => new URL('./', location.href).href;
+
+/** Returns whether the host sends visitors to another address, or asks them to sign in. */
+export const isDiverted = ({ type, status }: Response): boolean =>
+  type === 'opaqueredirect' || status === 401;
 
 export const cacheName = (): string => `etcd-playground:${siteUrl()}`;
 

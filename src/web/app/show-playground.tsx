@@ -32,7 +32,7 @@ import { PREFERS_DARK, syncDocument } from '#web/app/sync-document.ts';
 import { syncAddress } from '#web/app/sync-address.ts';
 import { clientPortOf, findBadParameter } from '#web/app/link-parameters.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
-import { onUpdateReady } from '#web/app/offline-copy.ts';
+import { onUpdateStatus } from '#web/app/offline-copy.ts';
 import { persistRunInTab, loadTabRun } from '#web/app/tab-run.ts';
 import { deleteSiteData } from '#web/app/site-data.ts';
 
@@ -234,7 +234,7 @@ export function showPlayground(place: HTMLElement): void {
   playground.actions.setBadParameter(findBadParameter(location));
   const hasClients =
     secret === null ? () => false : connectExternalClients(controller, secret, clientPort);
-  onUpdateReady(() => playground.actions.setUpdateReady(true));
+  onUpdateStatus(playground.actions.setUpdate);
   const updateVisibility = (): void => {
     const isSeen = document.visibilityState === 'visible' && showsRun(playground.store.getState());
     // External clients use the cluster from another window.
@@ -246,11 +246,12 @@ export function showPlayground(place: HTMLElement): void {
       updateVisibility();
   });
   const openLink = (): void => {
-    const { phase, updateReady, loadFailed } = playground.store.getState();
+    const { phase, update, loadFailed } = playground.store.getState();
     shown.abort();
     // The engine may be lost, still opening its storage, outdated, incomplete, or connected to
     // client ports.
-    if (phase !== 'ready' || updateReady || loadFailed || secret !== null) return location.reload();
+    if (phase !== 'ready' || update === 'ready' || loadFailed || secret !== null)
+      return location.reload();
     root.unmount();
     showPlayground(place);
   };

@@ -10,7 +10,7 @@ async function deleteCaches(): Promise<void> {
   for (const name of await ownCaches()) await caches.delete(name);
 }
 
-/** A worker that stayed registered would not fill its cache again until the next release. */
+/** A worker that stayed registered would fill its cache again. */
 async function unregisterWorker(): Promise<void> {
   const registration = await navigator.serviceWorker.getRegistration();
   // The registration that matches may be that of a site further up the path.

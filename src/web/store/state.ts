@@ -178,6 +178,12 @@ export interface BadParameter {
   readonly problem: 'page' | 'lesson' | 'step' | 'port' | 'unknown';
 }
 
+/**
+ * The search for a newer version of the site. `checking` includes its download, and `ready` means
+ * that a reload opens it. `diverted` means that the host redirects or asks for a sign-in.
+ */
+export type UpdateStatus = 'none' | 'checking' | 'ready' | 'diverted';
+
 export interface PlaygroundState {
   readonly phase: 'opening' | 'ready' | 'failed';
   readonly failure: string | undefined;
@@ -216,8 +222,7 @@ export interface PlaygroundState {
   readonly possible: ReachabilityState;
   readonly decided: DecisionPointState | undefined;
   readonly diagnosis: DiagnosisState;
-  /** A newer version of the site was found while this page was open. */
-  readonly updateReady: boolean;
+  readonly update: UpdateStatus;
   readonly terminals: TerminalTabs;
   /** The frame has all other requests. */
   readonly unsentRequests: readonly UnsentRequest[];
@@ -342,7 +347,7 @@ export function initialPlaygroundState(
       answer: undefined,
     },
     decided: undefined,
-    updateReady: false,
+    update: 'none',
     terminals: INITIAL_TABS,
     unsentRequests: [],
     dismissedWatches: [],

@@ -11,6 +11,7 @@ import { PuzzlePlayer } from '#web/features/puzzles/PuzzlePlayer.tsx';
 import { PUZZLES } from '#web/shared/course/puzzle-catalog.ts';
 import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import { useFragment } from '#web/shared/hooks/use-fragment.ts';
+import { useLinkError } from '#web/shared/hooks/use-link-error.ts';
 import type { Route } from '#web/store/navigation/route.ts';
 import '#web/features/puzzles/puzzles.css';
 
@@ -50,6 +51,7 @@ function BuiltIn({
 function ListOrFile({ unknownId }: { readonly unknownId: string | undefined }): JSX.Element {
   const { errors } = useMessages(englishPuzzles);
   const loadRunner = useLoadRunner();
+  const linkError = useLinkError(unknownId && errors.unknown(unknownId));
   const route = useAppState((state) => state.route);
   const [opened, setOpened] = useState<{
     readonly route: Route;
@@ -72,7 +74,7 @@ function ListOrFile({ unknownId }: { readonly unknownId: string | undefined }): 
   if (typeof shown === 'object') return <PuzzlePlayer open={shown} />;
   return (
     <PuzzleList
-      notice={unknownId && errors.unknown(unknownId)}
+      notice={linkError}
       fileError={shown}
       onFile={(file) =>
         void openFile(file).then((result) => setOpened({ route, result }), setFailure)

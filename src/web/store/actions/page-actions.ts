@@ -149,9 +149,8 @@ export function pageActions(tools: ActionContext) {
     closeMenu: () => {
       if (store.getState().menu !== undefined) store.setState({ menu: undefined });
     },
-    /** Shows or dismisses the notice that a newer version of the site is available. */
-    setUpdateReady: (updateReady: boolean) => {
-      store.setState({ updateReady });
+    setUpdate: (update: PlaygroundState['update']) => {
+      store.setState({ update });
     },
     setLanguage: (language: Language) => {
       store.setState({ language });

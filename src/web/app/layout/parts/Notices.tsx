@@ -4,11 +4,13 @@
  */
 
 import { useEffect, useMemo, useState, type JSX } from 'react';
+import { FOLLOW_PARAMETER } from '#protocol/follow-parameter.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
-import type { BadParameter, NoticeState } from '#web/store/state.ts';
+import type { BadParameter, NoticeState, PlaygroundState } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { hasLesson } from '#web/store/actions/lesson-actions.ts';
 import { newestNotice } from '#web/app/layout/parts/newest-notice.ts';
 
 function CopyReport({ report }: { readonly report: string }): JSX.Element {
@@ -101,16 +103,44 @@ function ReloadButton(): JSX.Element {
   return <Button onClick={() => window.location.reload()}>{useMessages().notices.reload}</Button>;
 }
 
+/** Returns the effect of a reload. A lesson, an embed or a linked run reopens from its address. */
+function runAfterReload(state: PlaygroundState): 'kept' | 'lost' | 'reopened' {
+  if (state.frame === undefined || state.mode === 'embed' || state.given || hasLesson(state))
+    return 'reopened';
+  return state.frame.run.storage === 'browser' ? 'kept' : 'lost';
+}
+
 function UpdateBar(): JSX.Element {
   const messages = useMessages();
-  const { setUpdateReady } = useActions();
-  const keepsRun = useAppState((state) => state.mode !== 'embed');
+  const { setUpdate } = useActions();
+  const outcome = useAppState(runAfterReload);
   return (
     <div className="notice" role="status">
-      <p>{keepsRun ? messages.notices.update : messages.notices.updateEmbedded}</p>
+      <p>{messages.notices.update[outcome]}</p>
       <ReloadButton />
-      <Button variant="text" onClick={() => setUpdateReady(false)}>
+      <Button variant="text" onClick={() => setUpdate('none')}>
         {messages.notices.dismiss}
+      </Button>
+    </div>
+  );
+}
+
+function DivertedBar(): JSX.Element {
+  const { notices } = useMessages();
+  const { setUpdate } = useActions();
+  const isEmbedded = useAppState((state) => state.mode === 'embed');
+  const follow = (): void => {
+    const url = new URL(location.href);
+    url.searchParams.set(FOLLOW_PARAMETER, '1');
+    // Sign-in pages refuse to appear in a frame.
+    window.open(url, isEmbedded ? '_blank' : '_self');
+  };
+  return (
+    <div className="notice" role="status">
+      <p>{isEmbedded ? notices.divertedEmbed : notices.diverted}</p>
+      <Button onClick={follow}>{notices.follow}</Button>
+      <Button variant="text" onClick={() => setUpdate('none')}>
+        {notices.dismiss}
       </Button>
     </div>
   );
@@ -137,8 +167,18 @@ function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
   const messages = useMessages();
   const { setBadParameter, navigate } = useActions();
   const list = name.endsWith('scenario') ? 'examples' : 'course';
+  const isChecking = useAppState((state) => state.update === 'checking');
+  if (isChecking && problem !== 'port' && problem !== 'unknown')
+    return (
+      <div className="notice" role="status">
+        <p>{messages.notices.awaitingUpdate}</p>
+        <Button variant="text" onClick={() => setBadParameter(undefined)}>
+          {messages.notices.dismiss}
+        </Button>
+      </div>
+    );
   return (
-    <div className="notice notice-grave" role="alert">
+    <div key="error" className="notice notice-grave" role="alert">
       <p>
         {messages.notices.badParameter[problem](
           name.slice(0, QUOTED_MAX),
@@ -216,7 +256,7 @@ export function useNotice(): JSX.Element | undefined {
       state.takeover === undefined &&
       !layoutOptionsOf(state).hasAudience,
   );
-  const updateReady = useAppState((state) => state.updateReady);
+  const update = useAppState((state) => state.update);
   const unopened = useAppState((state) => state.unopened);
   const { dismissUnopened } = useActions();
   const failure = useAppState((state) => (state.phase === 'failed' ? state.failure : undefined));
@@ -232,9 +272,11 @@ export function useNotice(): JSX.Element | undefined {
         <CopyReport report={failure} />
       </div>
     );
+  // A redirect also makes downloads fail, and a reload would not help.
+  if (update === 'diverted') return <DivertedBar />;
   if (loadFailed) return <LoadFailureBar />;
   // A link, file or stored run that did not open may need the newer version.
-  if (updateReady) return <UpdateBar />;
+  if (update === 'ready') return <UpdateBar />;
   if (unopened !== undefined)
     return (
       <div className="notice notice-grave" role="alert">

@@ -16,6 +16,7 @@ import {
   useMessages,
   usePage,
 } from '#web/shared/hooks/playground-context.ts';
+import { useLinkError } from '#web/shared/hooks/use-link-error.ts';
 import { formatRoute } from '#web/store/navigation/route.ts';
 import { CopyButton } from '#web/shared/components/CopyButton.tsx';
 import {
@@ -173,13 +174,15 @@ export function Planner(): JSX.Element {
       </Row>
     );
   };
+  const unknown = linked.unknown.join(', ').slice(0, QUOTED_MAX);
+  const linkError = useLinkError(linked.unknown.length > 0 ? planner.unknown(unknown) : undefined);
   return (
     <Card ref={card} as="section" padding="normal" aria-label={planner.title}>
       <h2>{planner.title}</h2>
       <p>{planner.about}</p>
-      {linked.unknown.length > 0 && (
+      {linkError !== undefined && (
         <Card padding="compact" tone="danger" role="alert" className="lecture-error">
-          {planner.unknown(linked.unknown.join(', ').slice(0, QUOTED_MAX))}
+          {linkError}
         </Card>
       )}
       {names.length > 0 && <LectureButtons lecture={lecture} />}
