@@ -11,6 +11,7 @@ import {
   type Candidate,
 } from '#analysis/diagnose/rank-findings.ts';
 import { clientFiles, detectSetup, logSources } from '#analysis/diagnose/repair/detect-setup.ts';
+import { judgeHistory } from '#analysis/diagnose/repair/judge-history.ts';
 import { proveTargets } from '#analysis/diagnose/repair/prove-targets.ts';
 import { UNEXPLAINED_RULES, withFatalLines } from '#analysis/diagnose/rules/crashes/unexplained.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
@@ -165,7 +166,7 @@ export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
       ...(end !== undefined && { isOver: true }),
       ...(found.isClientOnly === true && { isClientOnly: true }),
       targets: proveTargets(found, current, facts, setup),
-      setup,
+      setup: { ...setup, history: judgeHistory(found, current, facts) },
       evidence: end === undefined ? evidence : [...evidence, ...quote([{ ...end, count: 1 }])],
     };
   });

@@ -64,6 +64,8 @@ export interface ProcedureText {
   readonly tools: Readonly<Partial<Record<Platform, string>>>;
   /** Says where etcd's flags go, if the platform builds its command line. */
   readonly flags: Readonly<Partial<Record<Platform, string>>>;
+  /** The heading of the comparison, where it is optional. */
+  readonly comparison: string;
   readonly notes: Readonly<
     Record<
       'member' | 'everyMember' | 'everyNode' | 'placeholders' | 'allEndpoints' | 'auth',

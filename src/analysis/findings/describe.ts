@@ -38,7 +38,12 @@ export interface DescribedProcedure {
   readonly title: RichText;
   /** Sentences that say when to choose it, and where to run its steps. */
   readonly intro: readonly RichText[];
+  /** All steps, in the order in which they are taken. */
   readonly steps: readonly (DescribedStep & { readonly id: StepId })[];
+  /** The steps that every reader takes. */
+  readonly mainSteps: readonly DescribedStep[];
+  /** The remaining steps, which are shown apart so that they do not interrupt the others. */
+  readonly aside: { readonly title: string; readonly steps: readonly DescribedStep[] } | undefined;
 }
 
 export interface Description {
@@ -128,6 +133,7 @@ function describeProcedure(
     link: step.link,
     ...describeStep(text.steps[step.id], step.command, targets, finding),
   }));
+  const optional = steps.filter((_, at) => plan.steps[at]?.isOptional === true);
   const intro = [
     when,
     ...(plan.isManaged || controlsMember ? [text.platforms[platform]] : []),
@@ -144,6 +150,8 @@ function describeProcedure(
     title: fill(title, targets),
     intro: intro.filter((one) => canFill(one, targets)).map((one) => fill(one, targets)),
     steps,
+    mainSteps: steps.filter((step) => !optional.includes(step)),
+    aside: optional.length === 0 ? undefined : { title: text.comparison, steps: optional },
   };
 }
 

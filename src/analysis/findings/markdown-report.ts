@@ -74,6 +74,9 @@ const stepList = (label: string, steps: readonly DescribedStep[], labels: Report
     ? []
     : [`**${label}**`, ...steps.flatMap((step) => stepItem(step, '- ', labels))];
 
+const numbered = (steps: readonly DescribedStep[], labels: ReportLabels): string[] =>
+  steps.flatMap((step, at) => stepItem(step, `${at + 1}. `, labels));
+
 function findingBlocks(
   finding: Finding,
   { files }: Diagnosis,
@@ -92,7 +95,10 @@ function findingBlocks(
     ...procedures.flatMap((procedure, index) => [
       `#### ${labels.procedure(index, procedures.length)}${labels.colon}${inline(procedure.title)}`,
       procedure.intro.map(inline).join(labels.space),
-      ...procedure.steps.flatMap((step, at) => stepItem(step, `${at + 1}. `, labels)),
+      ...numbered(procedure.mainSteps, labels),
+      ...(procedure.aside === undefined
+        ? []
+        : [`**${prose(procedure.aside.title)}**`, ...numbered(procedure.aside.steps, labels)]),
     ]),
   ];
 }

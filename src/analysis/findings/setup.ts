@@ -24,6 +24,11 @@ export interface Setup {
   readonly isPair: boolean;
   /** Whether so many voters have unusable data that the rest cannot form a quorum. */
   readonly hasLostMajority: boolean;
+  /**
+   * Whether the other members have every write that the finding's member acknowledged. `changed`
+   * means that the input shows a restore, a rollback, a wipe or a forced cluster.
+   */
+  readonly history: 'kept' | 'changed' | 'unknown';
 }
 
 export const isManaged = (platform: Platform): platform is ManagedPlatform =>

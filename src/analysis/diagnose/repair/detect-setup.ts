@@ -57,7 +57,7 @@ interface Membership {
 }
 
 /** Returns the membership in the last member list, or else in the last Raft configuration. */
-function lastMembership(facts: Facts): Membership | undefined {
+export function lastMembership(facts: Facts): Membership | undefined {
   const listed = facts.status.memberLists.at(-1);
   if (listed !== undefined) {
     const voters = listed.filter(({ isLearner }) => isLearner !== true).map(({ id }) => id);
@@ -113,6 +113,7 @@ export function detectSetup(facts: Facts, found: readonly Candidate[]): Setup {
     isOnlyMember: size === 1,
     isPair: size === 2,
     hasLostMajority: hasLostMajority(members, last, found),
+    history: 'unknown',
   };
 }
 

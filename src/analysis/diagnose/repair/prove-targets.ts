@@ -20,14 +20,14 @@ import type { ProvenTargets } from '#analysis/findings/procedures/targets.ts';
 import type { Setup } from '#analysis/findings/setup.ts';
 
 /** Causes with which a running member may have the wrong data. */
-const DIVERGED: readonly Cause[] = [
+export const DIVERGED: readonly Cause[] = [
   'cluster-id-mismatch',
   'separate-clusters',
   'data-inconsistent',
 ];
 
 /** Returns the member if its own log shows that its data is unusable, without contradiction. */
-function provenFaulty(found: Candidate, facts: Facts): KnownMember | undefined {
+export function provenFaulty(found: Candidate, facts: Facts): KnownMember | undefined {
   const { rule, errors = [], isCertain = true } = found;
   const member = findMember(facts.members, found.member);
   if (member === undefined || !isCertain || !UNUSABLE_DATA.includes(rule.cause)) return undefined;
@@ -43,7 +43,11 @@ function provenFaulty(found: Candidate, facts: Facts): KnownMember | undefined {
 }
 
 /** Returns whether most of a member's peers started empty when it already had data. */
-function hasEmptiedPeers({ name }: KnownMember, { errors = [] }: Candidate, facts: Facts): boolean {
+export function hasEmptiedPeers(
+  { name }: KnownMember,
+  { errors = [] }: Candidate,
+  facts: Facts,
+): boolean {
   const evidence = [...errors, ...signsOfData(facts, name)];
   const peers = facts.members.filter((one) => one.hasLog && one.name !== name);
   const emptied = peers

@@ -3,7 +3,7 @@
  *
  * Both sides list every key, with its revisions and value, as of the member's last revision.
  * Unlike `hashkv`, this works between sides that were compacted at different revisions, and names
- * the keys that differ. If the kept side does not have that revision, etcd refuses the read.
+ * the keys that differ. A listing holds every value in memory, so it only ever reads a copy.
  */
 
 import type { StepDefinition } from '#analysis/findings/procedures/step-definition.ts';
@@ -22,54 +22,76 @@ export const snapshotTool = (setup: Setup): string =>
 export const findLastKey = ({ hasWalDir }: Setup): string =>
   `grep -rlF -e {lastKey} {memberDataDir}/member${hasWalDir ? ' {memberWalDir}' : ''}`;
 
-/** A restore drops the member list, so the copy never dials the real peers. */
+/**
+ * A restore drops the member list, so the copy never dials the real peers. A damaged database
+ * makes it print a long stack trace, which goes to the log.
+ */
 const unpack = (file: string, side: Side) => (setup: Setup) =>
-  `${snapshotTool(setup)} snapshot restore ${file} --skip-hash-check --data-dir=${SCRATCH}/${side}`;
+  `${snapshotTool(setup)} snapshot restore ${file} --skip-hash-check --data-dir=${SCRATCH}/${side} ` +
+  `>${SCRATCH}/${side}.log 2>&1 && echo Unpacked`;
+
+const ownRevision = (folder: string): string =>
+  `$(grep -m 1 Revision ${folder}own.txt | tr -dc 0-9)`;
+
+/** If the kept side does not have the member's revision, its current keys are listed instead. */
+function requestKeys(setup: Setup, side: Side): string {
+  const get =
+    `${isBefore(setup, '3.4') ? 'ETCDCTL_API=3 ' : ''}etcdctl --endpoints=${SOCKET} ` +
+    `--dial-timeout=1m ${GET_ALL} >../${side}.txt`;
+  return side === 'own' ? get : `${get} --rev=${ownRevision('../')} 2>../kept.err || ${get}`;
+}
 
 /**
- * Serves a copy for one request, which leaves its leases little time to expire. After a failed
- * restore, etcd must not start, because an empty listing would match any cluster's first revision.
- * The shell's `ETCD*` variables could point both programs at the real member.
+ * Serves a copy only while it is listed, which leaves its leases little time to expire. After a
+ * failed restore, etcd must not start, because an empty listing would match any cluster's first
+ * revision. The shell's `ETCD*` variables could point both programs at the real member.
  */
-const listCopy = (setup: Setup, side: Side, flags = ''): string =>
+const listCopy = (side: Side) => (setup: Setup) =>
   `(unset \${!ETCD@}; cd ${SCRATCH}/${side} && test -d member/wal || exit; ` +
   'etcd --data-dir=. --listen-peer-urls=unix://peer:0 ' +
   `--listen-client-urls=${SOCKET} --advertise-client-urls=${SOCKET} 2>../${side}.log & ` +
-  `${isBefore(setup, '3.4') ? 'ETCDCTL_API=3 ' : ''}etcdctl --endpoints=${SOCKET} ` +
-  `--dial-timeout=1m ${GET_ALL}${flags} >../${side}.txt; kill $!; wait; ` +
-  `grep ${side === 'own' ? '-m 1 Revision' : "'^.Count'"} ../${side}.txt)`;
+  `${requestKeys(setup, side)}; kill $!; wait; grep '^.Count' ../${side}.txt)`;
 
 const linePerKey = (side: Side): string => `<(grep -A5 '^.Key' ${side}.txt | paste - - - - - -)`;
 
+/**
+ * Sorts the lines that differ, without printing values, which may be secrets. After a compaction
+ * (`old`), a key that was written after the member's revision or had a lease is a later change. A
+ * key that is just missing may have been deleted or lost. Any other difference is a second history.
+ */
+const CLASSIFY =
+  '/^</ { own[substr($1, 11)] = $6 } /^>/ { kept[substr($1, 11)] = substr($3, 17) + 0 } ' +
+  'END { for (k in kept) if (old && kept[k] > rev) later++; else { print "differs", k; forks++ } ' +
+  'for (k in own) if (!(k in kept)) { if (old && own[k] !~ / 0$/) later++; ' +
+  'else { print "missing", k; gone++ } } ' +
+  'print "Result:", (forks || gone && !old ? "diverged" : gone ? "missing keys" : ' +
+  'later ? "later changes" : "identical") }';
+
 export const COMPARISON_STEPS = {
+  askHistory: { effect: 'checks' },
+  compareIfUnsure: { effect: 'checks' },
   makeScratch: { effect: 'changes', command: `rm -rf ${SCRATCH} && mkdir -m 700 ${SCRATCH}` },
   unpackOwn: { effect: 'checks', command: unpack('{memberDataDir}/member/snap/db', 'own') },
   unpackDatabase: { effect: 'checks', command: unpack('{databaseCopy}', 'kept') },
   unpackSnapshot: { effect: 'checks', command: unpack('{snapshotFile}', 'kept') },
-  listOwn: {
+  unpackSaved: {
     effect: 'checks',
-    command: (setup) => listCopy(setup, 'own'),
-    reveals: ['memberRevision'],
+    command: unpack('{savedSnapshot}', 'kept'),
+    reveals: ['savedSnapshot'],
   },
-  listCluster: {
-    effect: 'checks',
-    command: `etcdctl --endpoints={healthyEndpoint} ${GET_ALL} --rev={memberRevision} >${SCRATCH}/kept.txt`,
-  },
-  listChosen: {
-    effect: 'checks',
-    command: (setup) => `rev={memberRevision} && ${listCopy(setup, 'kept', ' --rev=$rev')}`,
-  },
-  // The values are compared but not printed, because they may be secrets.
+  listOwn: { effect: 'checks', command: listCopy('own') },
+  listChosen: { effect: 'checks', command: listCopy('kept') },
   compareKeys: {
     effect: 'checks',
     command:
-      `(cd ${SCRATCH} && test -s own.txt -a -s kept.txt && ` +
-      `diff -s -L own -L kept ${linePerKey('own')} ${linePerKey('kept')} | cut -f1,3)`,
+      `(cd ${SCRATCH} && grep -q '^.Count' own.txt && grep -q '^.Count' kept.txt && ` +
+      `diff ${linePerKey('own')} ${linePerKey('kept')} | awk -F '\\t' ` +
+      `-v old=$(grep -c compacted kept.err) -v rev=${ownRevision('')} '${CLASSIFY}' | ` +
+      'tee result.txt | tail -n 20)',
   },
-  findLastInCluster: {
+  findLastInSaved: {
     effect: 'checks',
-    command: (setup) =>
-      `etcdctl --endpoints={healthyEndpoint} get {lastKey} --keys-only && ${findLastKey(setup)}`,
+    command: (setup) => `${findLastKey(setup)} {savedSnapshot}`,
     reveals: ['lastKey'],
   },
   findLastInSnapshot: {
@@ -82,17 +104,18 @@ export const COMPARISON_STEPS = {
 
 type ComparisonStep = keyof typeof COMPARISON_STEPS;
 
-export const compareWith = (...listKept: readonly ComparisonStep[]): ComparisonStep[] => [
+export const compareWith = (unpackKept: ComparisonStep): ComparisonStep[] => [
   'makeScratch',
   'unpackOwn',
   'listOwn',
-  ...listKept,
+  unpackKept,
+  'listChosen',
   'compareKeys',
 ];
 
 /** The comparison with each kind of kept data. A database has been chosen by its last key. */
 export const COMPARISONS = {
-  cluster: [...compareWith('listCluster'), 'findLastInCluster', 'acceptCluster'],
-  database: [...compareWith('unpackDatabase', 'listChosen'), 'acceptChosen'],
-  snapshot: [...compareWith('unpackSnapshot', 'listChosen'), 'findLastInSnapshot', 'acceptChosen'],
+  cluster: [...compareWith('unpackSaved'), 'findLastInSaved', 'acceptCluster'],
+  database: [...compareWith('unpackDatabase'), 'acceptChosen'],
+  snapshot: [...compareWith('unpackSnapshot'), 'findLastInSnapshot', 'acceptChosen'],
 } as const;

@@ -88,7 +88,7 @@ export const MANAGED_STEPS = {
   },
   resetOnTalos: {
     effect: 'destroys',
-    link: `${TALOS_ROOT}/configure-your-talos-cluster/lifecycle-management/resetting-a-machine`,
+    link: `${TALOS_DOCS}/disaster-recovery#prepare-control-plane-nodes`,
   },
   rebuildOnTalos: { effect: 'destroys', link: `${TALOS_DOCS}/disaster-recovery` },
   restoreOnTalos: { effect: 'destroys', link: `${TALOS_DOCS}/disaster-recovery` },

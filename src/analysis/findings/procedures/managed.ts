@@ -12,7 +12,7 @@ type Guide = Readonly<Partial<Record<ProcedureId, Procedure | 'etcd'>>>;
 const compareCopies = (choose: StepId, unpack: 'unpackSnapshot' | 'unpackDatabase'): StepId[] => [
   'gatherCopies',
   choose,
-  ...compareWith(unpack, 'listChosen'),
+  ...compareWith(unpack),
   'acceptOnPlatform',
 ];
 
@@ -20,7 +20,7 @@ const compareCopies = (choose: StepId, unpack: 'unpackSnapshot' | 'unpackDatabas
 function replacements(own: Procedure): Guide {
   const replace = {
     ...own,
-    repair: [...compareCopies('takeSavedSnapshot', 'unpackSnapshot'), ...own.repair],
+    comparison: compareCopies('takeSavedSnapshot', 'unpackSnapshot'),
   };
   return {
     'replace-member': replace,
@@ -55,7 +55,7 @@ const restores = (
 const rancher = (stop: 'stopOnK3s' | 'stopOnRke2'): Guide => ({
   ...replacements({
     premise: ['confirmFailed', 'confirmWorkloads'],
-    backup: ['saveOnRancher', stop, 'copyOnRancher'],
+    backup: [stop, 'saveOnRancher', 'copyOnRancher'],
     repair: ['deleteNode', 'resetOnRancher', 'joinOnRancher'],
     check: 'checkTolerance',
   }),
@@ -71,7 +71,7 @@ const rancher = (stop: 'stopOnK3s' | 'stopOnRke2'): Guide => ({
 const TALOS: Guide = {
   ...replacements({
     premise: ['confirmOnTalos', 'confirmWorkloads'],
-    backup: ['findOnTalos', 'saveOnTalos', 'copyOnTalos'],
+    backup: ['findOnTalos', 'copyOnTalos', 'saveOnTalos'],
     repair: ['removeOnTalos', 'resetOnTalos'],
     check: 'checkTalos',
   }),
@@ -97,7 +97,7 @@ const TALOS: Guide = {
 const OPENSHIFT: Guide = {
   ...replacements({
     premise: ['confirmOnOpenShift', 'confirmWorkloads'],
-    backup: ['saveOnOpenShift', 'copyOnOpenShift'],
+    backup: ['copyOnOpenShift', 'saveOnOpenShift'],
     repair: ['replaceOnOpenShift'],
     check: 'checkOpenShift',
   }),

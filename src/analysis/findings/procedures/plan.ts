@@ -21,6 +21,8 @@ interface PlannedStep {
   /** Its targets are not filled in yet. */
   readonly command: string | undefined;
   readonly link: string | undefined;
+  /** Whether it is taken only if the operator cannot rule out a changed history. */
+  readonly isOptional: boolean;
 }
 
 export interface Plan {
@@ -33,13 +35,27 @@ export interface Plan {
   readonly steps: readonly PlannedStep[];
 }
 
+/** These are for members whose data is known to differ. */
+const ALWAYS_COMPARED: readonly ProcedureId[] = ['move-member', 'replace-inconsistent-member'];
+
+/** Returns the steps in the order in which they are taken, and those that are optional. */
+function outline(
+  { premise, backup, comparison, repair, check }: Procedure,
+  history: Setup['history'],
+): { ids: readonly StepId[]; optional?: readonly StepId[] } {
+  const around = (...middle: StepId[]) => [...premise, ...backup, ...middle, ...repair, check];
+  if (comparison === undefined || history === 'kept') return { ids: around() };
+  if (history === 'changed') return { ids: around(...comparison) };
+  return { ids: ['askHistory', ...around('compareIfUnsure', ...comparison)], optional: comparison };
+}
+
 /** Leaves out each lookup whose results are proven, or that no later step needs. */
 function stepsOf(procedure: Procedure, setup: Setup, targets: ProvenTargets): PlannedStep[] {
-  const { premise, backup, repair, check } = procedure;
+  const { ids, optional = [] } = outline(procedure, setup.history);
   const proven = Object.entries(targets).flatMap(([name, value]) => (value ? [name] : []));
   const needed = new Set<string>();
   const steps: PlannedStep[] = [];
-  for (const id of [...premise, ...backup, ...repair, check].toReversed()) {
+  for (const id of ids.toReversed()) {
     const definition: StepDefinition = STEPS[id];
     const { effect, reveals = [] } = definition;
     if (effect === 'looks-up' && !reveals.some((name) => needed.has(name))) continue;
@@ -47,7 +63,7 @@ function stepsOf(procedure: Procedure, setup: Setup, targets: ProvenTargets): Pl
       typeof one === 'function' ? one(setup) : one,
     );
     for (const name of placeholdersIn(command ?? '')) if (!proven.includes(name)) needed.add(name);
-    steps.unshift({ id, command, link });
+    steps.unshift({ id, command, link, isOptional: optional.includes(id) });
   }
   return steps;
 }
@@ -89,7 +105,8 @@ function planOf(offered: ProcedureId, { setup, targets: all }: RepairContext): P
   const own = isOnEveryMember ? { allEndpoints: all.allEndpoints, unit: all.unit } : all;
   // A managed platform's steps read a copy of the data directory.
   const targets = adapted.isManaged ? { ...own, memberDataDir: undefined } : own;
-  const steps = stepsOf(procedure, setup, targets);
+  const history = ALWAYS_COMPARED.includes(id) ? 'changed' : setup.history;
+  const steps = stepsOf(procedure, { ...setup, history }, targets);
   return [{ id, isManaged: adapted.isManaged, isOnEveryMember, targets, steps }];
 }
 
@@ -97,7 +114,9 @@ function planOf(offered: ProcedureId, { setup, targets: all }: RepairContext): P
 export function planOnRequest(id: ProcedureId, context: RepairContext): Plan {
   // The operator may mean a different member than the finding does.
   const { allEndpoints, unit } = context.targets;
-  const general = { ...context, targets: { allEndpoints, unit } };
+  const { history } = context.setup;
+  const setup = { ...context.setup, history: history === 'kept' ? 'unknown' : history } as const;
+  const general = { ...context, setup, targets: { allEndpoints, unit } };
   return elementAt([...planOf(id, general), ...planOf('use-controller', general)], 0);
 }
 

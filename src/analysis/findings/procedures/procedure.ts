@@ -37,6 +37,8 @@ export interface Procedure {
     ...StepWith<'looks-up' | 'checks' | 'changes' | 'saves'>[],
     StepWith<'saves'>,
   ];
+  /** Needed only if the other members may lack some of the member's writes. */
+  readonly comparison?: readonly StepId[];
   readonly repair: readonly StepId[];
   readonly check: StepWith<'proves'>;
 }

@@ -48,7 +48,8 @@ function stepsOf(id: OfferedId, platform: SelfManagedPlatform, setup: Setup): St
   const { findSettings, stop, configure, start } = CONTROLS[platform];
   const { hasWalDir, isOnlyMember } = setup;
   const hasLearners = !isBefore(setup, '3.4');
-  const stopAndCopy = [...stop, ...when(hasWalDir, 'copyWal'), 'copyData'] as const;
+  const copy = [...when(hasWalDir, 'copyWal'), 'copyData'] as const;
+  const stopAndCopy = [...stop, ...copy] as const;
   const moveAside: StepId[] = ['moveDataAside', ...when(hasWalDir, 'moveWalAside')];
   // The settings change before the data moves. If something restarts etcd in between, it then
   // joins the cluster instead of creating an empty one.
@@ -60,15 +61,18 @@ function stepsOf(id: OfferedId, platform: SelfManagedPlatform, setup: Setup): St
     ...when(hasLearners, 'promote'),
   ];
   const rejoin = (premise: Procedure['premise'], ...repair: readonly StepId[]): Steps => ({
-    premise: hasLearners ? [...premise, 'confirmNoLearner'] : premise,
+    // Removing a failed member costs nothing, so `member add` can report another learner later.
+    premise: hasLearners && id !== 'replace-member' ? [...premise, 'confirmNoLearner'] : premise,
+    // A snapshot from before the stop would lack the last writes of a member that still runs.
     backup: [
-      'dropForceFlag',
       ...when(id === 'move-member', 'saveOtherCluster'),
-      'saveSnapshot',
       ...findSettings,
-      ...stopAndCopy,
+      ...stop,
+      'saveSnapshot',
+      ...copy,
     ],
-    repair: [...COMPARISONS.cluster, ...repair],
+    comparison: ['dropForceFlag', ...COMPARISONS.cluster],
+    repair,
   });
   const restore = (choose: StepId, kept: 'database' | 'snapshot', unpack: StepId): StepId[] => [
     'dropForceFlag',

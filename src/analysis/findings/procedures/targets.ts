@@ -29,7 +29,7 @@ export type Target =
   | 'newPeerUrl'
   | 'newToken'
   | 'lastKey'
-  | 'memberRevision'
+  | 'savedSnapshot'
   | 'memberEndpoint'
   | 'otherEndpoint'
   | 'leaderEndpoint'

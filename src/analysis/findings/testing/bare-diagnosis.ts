@@ -12,6 +12,7 @@ export const BARE_SETUP: Setup = {
   isOnlyMember: false,
   isPair: false,
   hasLostMajority: false,
+  history: 'unknown',
 };
 
 export const bareFinding = (cause: Cause, parts: Partial<Finding> = {}): Finding => ({

@@ -1,6 +1,7 @@
 /** Advice for authentication errors. */
 
 import type { AreaText } from '#analysis/findings/advice.ts';
+import { KEEP_QUORUM } from '#i18n/en/advice/cautions.ts';
 
 const HOW_OFTEN = 'This happened {count|time|times}.';
 
@@ -65,7 +66,8 @@ export const auth: AreaText<'auth'> = {
         'Compare the checksums of the key files that `--auth-token` names on all members.',
       shareKeys:
         'Give all members the same key files and `sign-method` in `--auth-token`, and restart' +
-        ' the changed members one at a time.',
+        ' the changed members one at a time.' +
+        KEEP_QUORUM,
     },
   },
   'auth-jwt': {

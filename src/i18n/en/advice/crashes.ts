@@ -1,6 +1,7 @@
 /** Advice for members that crash, are stopped, or fail to replace their database. */
 
 import { titles, type AreaText } from '#analysis/findings/advice.ts';
+import { KEEP_QUORUM } from '#i18n/en/advice/cautions.ts';
 import { LATER_START } from '#i18n/en/advice/shared.ts';
 
 const OMITTED = 'The input has {omitted|more fatal message|more fatal messages}.';
@@ -65,7 +66,8 @@ export const crashes: AreaText<'crashes'> = {
         'mismatch is the usual reason on a new node.',
       matchDrivers:
         'If only the kubelet uses `systemd`, set `SystemdCgroup = true` in containerd’s runc ' +
-        'options. Then restart containerd and the kubelet, one node at a time.',
+        'options. Then restart containerd and the kubelet, one node at a time.' +
+        KEEP_QUORUM,
       correctProbe:
         'If a probe fails, check its port, scheme and timeout. Keep the data directory.',
     },
@@ -199,7 +201,8 @@ export const crashes: AreaText<'crashes'> = {
       checkSpace: 'Check that the disk has space for the copy.',
       retryLonger:
         'If the database has not shrunk, fix the quoted error and try again, one member at a ' +
-        'time. After a timeout, give etcdctl a longer `--command-timeout`.',
+        'time. After a timeout, give etcdctl a longer `--command-timeout`.' +
+        KEEP_QUORUM,
     },
   },
 };

@@ -1,5 +1,7 @@
 /** The sentences of the steps in `findings/procedures/managed-steps.ts`. */
 
+import { KEEP_QUORUM, NOT_COMPARED } from '#i18n/en/advice/cautions.ts';
+
 export const managedSteps = {
   confirmWorkloads: {
     text: 'List the namespaces.',
@@ -16,8 +18,8 @@ export const managedSteps = {
   },
   gatherCopies: {
     text:
-      'Bring each copy to one machine that has Bash, and etcd, etcdctl and etcdutl from your ' +
-      'etcd release. Run the comparison below there, once per copy.',
+      'Bring each copy to one machine outside the control plane that has Bash, and etcd, ' +
+      'etcdctl and etcdutl from your etcd release. Run the comparison there, once per copy.',
     expect: 'In each copy, the directory that contains `member` is `<member-data-dir>`.',
   },
   takeSavedSnapshot: {
@@ -36,15 +38,16 @@ export const managedSteps = {
   },
   acceptOnPlatform: {
     text:
-      'Decide which data to keep. To keep a compared member’s instead, stop here and use ' +
+      'Continue if the result is `identical` or `later changes`, or if the `missing` keys ' +
+      'were deleted on purpose, because no write is known to be lost. Also continue if the ' +
+      'member’s database cannot be opened, because it offers no alternative. If it has ' +
+      'keys or values that you need and the kept data lacks, stop here and use ' +
       '`--procedure rebuild-from-member` with that member.',
-    expect:
-      'The lists are identical, or you accept the loss. Kubernetes compacts every five ' +
-      'minutes, so after a longer outage you often have to judge from the current keys.',
+    expect: NOT_COMPARED,
     warning:
-      'If the lists differ or you could not compare them, either choice can lose acknowledged ' +
-      'writes. Continuing drops those that only the member has. Rebuilding from it drops those ' +
-      'that it lacks. Writes that are only in its WAL were not compared.',
+      'If the histories diverged or keys were lost, both sides may hold acknowledged ' +
+      'writes. Continuing drops those that only the member has. Rebuilding from it drops ' +
+      'those that it lacks. Writes that are only in its WAL were not compared.',
   },
   saveOnRancher: {
     text: 'On a healthy server, save a snapshot.',
@@ -152,15 +155,16 @@ export const managedSteps = {
   },
   resetOnTalos: {
     text:
-      'Follow this page, in the version for your release, to reset only the partition with ' +
-      'this node’s etcd data.',
+      'On this page, in the version for your release, find “Prepare control plane nodes”. ' +
+      'Run only its `talosctl reset` command, and only for `<node-to-repair>`. The other ' +
+      'steps are for restoring a whole cluster.',
     expect:
       'The node joins after a reboot. Do not bootstrap it, because that creates an empty ' +
       'cluster.',
     warning:
-      'By default, a reset erases the disk and powers the machine off. Wiping `EPHEMERAL` ' +
-      'deletes local volumes. If a node has an `ETCD` partition (Talos 1.14 or later), ' +
-      'etcd’s data is there instead.',
+      'Keep all of its flags, or the reset erases the disk. Never wipe `STATE`, which ' +
+      'holds the machine’s configuration. Wiping `EPHEMERAL` deletes local volumes. If a ' +
+      'node has an `ETCD` partition (Talos 1.14 or later), etcd’s data is there instead.',
   },
   rebuildOnTalos: {
     text:
@@ -180,7 +184,7 @@ export const managedSteps = {
       'there instead.',
   },
   reclaimOnTalos: {
-    text: 'Follow this page, which defragments the members and clears the alarm.',
+    text: 'Follow this page, which defragments the members and clears the alarm.' + KEEP_QUORUM,
     expect: 'Each database is well below its quota. Otherwise, the alarm will return.',
   },
   checkTalos: {
@@ -226,7 +230,7 @@ export const managedSteps = {
     warning: 'Every write made after the backup is lost.',
   },
   reclaimOnOpenShift: {
-    text: 'Follow this page, in the version for your release.',
+    text: 'Follow this page, in the version for your release.' + KEEP_QUORUM,
     expect: 'Each database is well below its quota. Otherwise, the alarm will return.',
   },
   checkOpenShift: {

@@ -1,6 +1,7 @@
 /** Advice for problems between members. */
 
 import { titles, type AreaText } from '#analysis/findings/advice.ts';
+import { KEEP_QUORUM } from '#i18n/en/advice/cautions.ts';
 
 const OLDER_DATA =
   '{newerMembers} started without data when {olderMembers} already had some, so the older data ' +
@@ -61,7 +62,8 @@ export const peers: AreaText<'peers'> = {
       renewCertificate:
         'Correct the clock if it is wrong. Otherwise renew the certificate with the same CA. ' +
         'With kubeadm, run `kubeadm certs renew all` and restart the control plane pods, on one ' +
-        'control plane node at a time.',
+        'control plane node at a time.' +
+        KEEP_QUORUM,
     },
   },
   'tls-wrong-name': {

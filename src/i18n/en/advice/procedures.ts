@@ -1,17 +1,15 @@
 /** The sentences of the procedures in `findings/procedures`. */
 
 import type { ProcedureText } from '#analysis/findings/advice.ts';
+import { KEEP_QUORUM, NOT_COMPARED } from '#i18n/en/advice/cautions.ts';
 import { managedSteps } from '#i18n/en/advice/managed-procedures.ts';
 
 /** A member that ran on a copy of another's data has renamed that member in the member list. */
 const NAME_TWICE =
-  ' If the printed value has this member’s name twice, correct the other entry’s name, and ' +
-  'restart that other member.';
+  ' If this member’s name appears twice, correct the other entry. Restart that other ' +
+  'member only once this one is a healthy voter.';
 
-const NO_REVISION =
-  ' "future revision" means that the member has writes that this data lacks. "compacted" ' +
-  'means that the histories cannot be compared. In both cases, repeat this with revision ' +
-  '0, which lists the current keys.';
+const UNPACKED = 'It prints `Unpacked`. Otherwise, see `etcd-compare/kept.log`';
 
 const ONLY_IN_WAL =
   ' If that is in a `.wal` file and no usable database, try `--procedure replay-wal`.';
@@ -100,13 +98,16 @@ export const procedures: ProcedureText = {
   flags: {
     k3s:
       'To set an etcd flag, list it as `NAME=VALUE` under `etcd-arg` in ' +
-      '`/etc/rancher/k3s/config.yaml`. Then restart one server at a time.',
+      '`/etc/rancher/k3s/config.yaml`. Then restart one server at a time.' +
+      KEEP_QUORUM,
     rke2:
       'To set an etcd flag, list it as `NAME=VALUE` under `etcd-arg` in ' +
-      '`/etc/rancher/rke2/config.yaml`. Then restart one server at a time.',
+      '`/etc/rancher/rke2/config.yaml`. Then restart one server at a time.' +
+      KEEP_QUORUM,
     talos:
       'To set an etcd flag, add it to `cluster.etcd.extraArgs` in the machine configuration. ' +
-      'Then reboot one node at a time.',
+      'Then reboot one node at a time.' +
+      KEEP_QUORUM,
   },
   tools: {
     kubeadm:
@@ -127,6 +128,7 @@ export const procedures: ProcedureText = {
       'work without a quorum.',
     controller: 'Run etcdctl where it can reach the members, such as in a running etcd pod.',
   },
+  comparison: 'Comparison (only if you answered yes or not sure)',
   notes: {
     member: 'The commands are for {memberName}. Run them on its machine.',
     everyNode: 'Take the steps up to and including the copy on every control plane node.',
@@ -162,7 +164,12 @@ export const procedures: ProcedureText = {
         '`<healthy-endpoint>`, and the member that must move is `<other-endpoint>`. If yours ' +
         'has no quorum, stop here and use `--procedure rebuild-from-member`.',
     },
-    findLeader: 'Note which member is the leader, and the addresses and IDs of the followers.',
+    findLeader: {
+      text: 'Note which member is the leader, and the addresses and IDs of the followers.',
+      expect:
+        'Every member responds. If one is down, repair it first, or the cluster may have no ' +
+        'quorum while another is defragmented.',
+    },
     findInManifest:
       'On the member’s node, read its settings. `<member-data-dir>` is the `hostPath` that ' +
       'is mounted at its `--data-dir`.',
@@ -254,7 +261,7 @@ export const procedures: ProcedureText = {
     },
     saveSnapshot: {
       text: 'Save a snapshot, on a disk with enough room.',
-      expect: 'It prints `Snapshot saved`. Otherwise, stop here.',
+      expect: 'It prints `Snapshot saved` and the file’s name. Otherwise, stop here.',
     },
     dropForceFlag: {
       text:
@@ -263,6 +270,9 @@ export const procedures: ProcedureText = {
       expect:
         'No member will restart with it. If the member is running, that takes reloading its ' +
         'unit or recreating its container.',
+      warning:
+        'Editing a static pod or recreating a container restarts the member, and the cluster ' +
+        'may have no quorum until it is back. Leave members without the flag alone.',
     },
     stopClients: 'Stop the applications that write to etcd.',
     restartClients:
@@ -295,59 +305,71 @@ export const procedures: ProcedureText = {
       text: 'Wait for etcd to exit.',
       expect: 'The member is no longer listed.',
     },
+    askHistory:
+      'Answer this first: was any other member restored from a backup, rolled back or ' +
+      'emptied, or was any member started with `--force-new-cluster`? A later step uses ' +
+      'your answer.',
+    compareIfUnsure:
+      'If you answered no, continue. If you answered yes or are not sure, first take the ' +
+      'steps of the comparison below, because the cluster may lack writes that this member ' +
+      'has.',
     makeScratch: {
-      text: 'Create a directory for comparing the member’s data with the data that you keep.',
+      text:
+        'Create a directory for the comparison, on a machine where no working member runs. ' +
+        'If necessary, bring the saved files to another machine.',
       warning:
-        'This deletes any earlier `etcd-compare`. The new one will hold all keys and values, ' +
-        'so it needs several times the database’s size. Delete it after the repair.',
+        'The comparison needs up to 6 times the database’s size in memory, and 10 times plus ' +
+        '300 MB on disk. This deletes any earlier `etcd-compare`. The new one will hold all ' +
+        'keys and values, so delete it after the repair.',
     },
     unpackOwn: {
       text:
         'Unpack the member’s database there. If it has no `member` directory, it has nothing ' +
-        'to lose: skip this step and the key lists.',
+        'to lose: skip the comparison.',
       expect:
-        'There is no error. If the database is damaged or missing, the data cannot be ' +
-        'compared: skip the key lists.',
+        'It prints `Unpacked`. Otherwise, the database cannot be opened, and ' +
+        '`etcd-compare/own.log` says why. Skip the steps up to and including “Compare the ' +
+        'two key lists”.',
     },
     listOwn: {
       text:
         'List the member’s keys. This Bash command briefly runs `etcd` on the copy, with no ' +
         'network ports. Use the member’s release, and add no TLS flags.',
       expect:
-        'It prints a `Revision`, which is `<member-revision>`. Otherwise, the data cannot be ' +
-        'compared, and `etcd-compare/own.log` may say why.',
+        'It prints a `Count`. Otherwise, check `etcd-compare/own.log` and the free memory. ' +
+        'If it keeps failing, the database cannot be opened.',
     },
     unpackDatabase: {
       text: 'Unpack the chosen database too.',
-      expect: 'There is no error. Otherwise, choose a different file.',
+      expect: UNPACKED + ' and choose a different file.',
     },
     unpackSnapshot: {
       text: 'Unpack the chosen backup too.',
-      expect: 'There is no error. Otherwise, choose a different file.',
+      expect: UNPACKED + ' and choose a different file.',
     },
-    listCluster: {
-      text: 'List the cluster’s keys as they were at that revision.',
-      expect: 'It prints nothing.' + NO_REVISION,
+    unpackSaved: {
+      text: 'Unpack the snapshot that you saved, which is `<saved-snapshot>`.',
+      expect: UNPACKED + ' and save a new snapshot.',
     },
     listChosen: {
-      text: 'List the chosen file’s keys as they were at that revision. Add no TLS flags.',
-      expect: 'It prints a `Count`.' + NO_REVISION,
+      text: 'List that file’s keys in the same way.',
+      expect: 'It prints a `Count`.',
     },
     compareKeys: {
-      text: 'Compare the two key lists.',
+      text: 'Compare the two key lists. `etcd-compare/result.txt` gets the full output.',
       expect:
-        '`Files own and kept are identical` means that the member’s database has nothing to ' +
-        'lose. Otherwise, `<` marks a key or value that only the member has, and `>` one that ' +
-        'only the kept data had at that revision. Revision 0 also shows its later writes. No ' +
-        'output means that a list is missing.',
+        'The last line is the result. `identical` and `later changes` mean that no lost ' +
+        'write was found: later changes are newer values and expired leases. `missing keys` ' +
+        'lists keys that were either deleted later, as pods are, or lost. `diverged` means ' +
+        'that the member has a different history. No output means that a list is missing.',
     },
-    findLastInCluster: {
+    findLastInSaved: {
       text:
         'Look for the last key that you know was created before the failure, and not deleted ' +
         'or recreated. The lists omit writes that are only in the member’s WAL.',
       expect:
-        'The first line is the key. If only files are listed, the cluster lacks a write that ' +
-        'the member has.' +
+        'The snapshot is listed. If only other files are, the cluster lacks a write that the ' +
+        'member has.' +
         ONLY_IN_WAL,
     },
     findLastInSnapshot: {
@@ -358,24 +380,29 @@ export const procedures: ProcedureText = {
     },
     acceptCluster: {
       text:
-        'If the lists are identical and the cluster has your last key, continue. Otherwise, ' +
-        'choose a side. To keep the cluster’s data, continue. To keep the member’s, stop here ' +
-        'and use `--procedure rebuild-from-member`.',
+        'Keep the cluster’s data and continue, because it has all the writes since the ' +
+        'failure. Do so also if the member’s database cannot be opened, because nothing can ' +
+        'be rebuilt from it. The exception is a readable database that has your last key ' +
+        'while the snapshot does not, or `missing` keys that were never deleted. Then the ' +
+        'cluster has lost data: stop here and use `--procedure rebuild-from-member`.',
+      expect: NOT_COMPARED,
       warning:
-        'If the data differs or cannot be compared, either choice can lose acknowledged ' +
-        'writes. Continuing drops those that only the member has. Rebuilding drops those that ' +
-        'only the cluster has, including all its later writes. Keep both backups.',
+        'If the histories diverged or keys were lost, both sides may hold acknowledged ' +
+        'writes. Rebuilding drops the cluster’s later writes. If those matter more, continue ' +
+        'and recreate the lost keys from the member’s copy. Keep both backups.',
     },
     acceptChosen: {
       text:
-        'If every member’s lists are identical and the file has your last key, continue. ' +
-        'Otherwise, choose a side. To keep the file’s data, continue. To keep a member’s, ' +
-        'stop here, and take its database to the step “Choose one database” of ' +
-        '`--procedure rebuild-from-member`.',
+        'If the file has your last key, continue, because it has the history that your ' +
+        'applications last saw. If only a member’s database has that key, or has `missing` ' +
+        'keys that you need, stop here and take it to the step “Choose one database” of ' +
+        '`--procedure rebuild-from-member`. A database that cannot be opened offers no ' +
+        'alternative.',
+      expect: NOT_COMPARED,
       warning:
-        'If the data differs or cannot be compared, either choice can lose acknowledged ' +
-        'writes. Continuing drops those that only a member has. Using its database drops those ' +
-        'that only the file has. Keep all copies.',
+        'If the histories diverged or keys were lost, both sides may hold acknowledged ' +
+        'writes. Continuing drops those that only a member has. Using its database drops ' +
+        'those that only the file has. Keep all copies.',
     },
     startByHand: 'Start etcd again. For a static pod, put its manifest back.',
     removeMember: {
@@ -398,8 +425,9 @@ export const procedures: ProcedureText = {
     addLearner: {
       text: 'Add the member as a learner.',
       expect:
-        'It prints `<new-member-id>` and the member’s settings. If "unhealthy cluster" ' +
-        'persists, another member is down: repair that one, and then repeat this step.',
+        'It prints `<new-member-id>` and the member’s settings. If "unhealthy cluster" or ' +
+        '"too many learner members" persists, first repair or promote the other member that ' +
+        'is down or a learner.',
     },
     addVoter: {
       text: 'Add the member.',
@@ -498,7 +526,8 @@ export const procedures: ProcedureText = {
       expect:
         'Each is below 80% of the quota. Otherwise, current keys fill the database, and the ' +
         'alarm will return. First raise etcd’s `quota-backend-bytes` and restart one member at ' +
-        'a time, or delete keys and start over.',
+        'a time, or delete keys and start over.' +
+        KEEP_QUORUM,
     },
     useRestoredWal: 'If the member has a separate WAL directory, move the restored WAL there.',
     compact: {

@@ -1,6 +1,7 @@
 /** Advice for slow or rejected requests. */
 
 import type { AreaText } from '#analysis/findings/advice.ts';
+import { KEEP_QUORUM } from '#i18n/en/advice/cautions.ts';
 
 const HOW_MANY =
   '{count|request|requests} took longer than etcd expects, which is 100 ms by default.';
@@ -71,7 +72,8 @@ export const requests: AreaText<'requests'> = {
       compareSizes:
         'Compare `dbSize` with `dbSizeInUse`. Defragmentation only frees the difference.',
       defragmentLess:
-        'Defragment only when it frees much space, at a quiet time, and one member at a time.',
+        'Defragment only when it frees much space, at a quiet time, and one member at a time.' +
+        KEEP_QUORUM,
     },
   },
   'requests-slow-compaction': {

@@ -1,6 +1,7 @@
 /** Sentences that the advice of several rules shares. */
 
 import type { AdviceCatalog } from '#analysis/findings/advice.ts';
+import { KEEP_QUORUM } from '#i18n/en/advice/cautions.ts';
 
 /** At most one of these has its value. */
 export const LATER_START = [
@@ -109,7 +110,8 @@ export const sharedSteps: AdviceCatalog['sharedSteps'] = {
     'members.',
   reloadTls:
     'If you changed a flag or the CA file, restart the members one at a time. etcd reads a ' +
-    'replaced certificate and key for each new connection.',
+    'replaced certificate and key for each new connection.' +
+    KEEP_QUORUM,
   verifyChain: 'Check the certificate against the CA file that the other side trusts.',
   showCertificate: 'Show the subject, names and key usages of the certificate.',
 
@@ -175,7 +177,8 @@ export const sharedSteps: AdviceCatalog['sharedSteps'] = {
     'guide if it is already in use.',
   enableGateway:
     'If etcd starts with `--config-file`, set `enable-grpc-gateway: true` in that file, and ' +
-    'restart the members one at a time.',
+    'restart the members one at a time.' +
+    KEEP_QUORUM,
   shrinkRequest: 'Make the value or the batch smaller, or store large data outside etcd.',
   raiseRequestLimit:
     'Otherwise, raise `--max-request-bytes` on every member, and the message limit of the ' +
@@ -193,7 +196,8 @@ export const sharedSteps: AdviceCatalog['sharedSteps'] = {
   raiseFileLimit:
     'Raise the limit, for example with `LimitNOFILE=65536` in the unit, and restart the ' +
     'members one at a time. If the number keeps growing, fix the client that leaks ' +
-    'connections.',
+    'connections.' +
+    KEEP_QUORUM,
   searchMessage:
     'Search etcd’s issues and changelog for the message. A later patch release may fix it.',
   restartWithData:
@@ -204,7 +208,8 @@ export const sharedSteps: AdviceCatalog['sharedSteps'] = {
   raiseQuota:
     'If the machines have memory and disk space to spare, raise `--quota-backend-bytes` on every ' +
     'member and restart them one at a time. etcd suggests at most 8 GiB. An active alarm must ' +
-    'still be disarmed.',
+    'still be disarmed.' +
+    KEEP_QUORUM,
   checkSizeInUse: 'Compare `dbSize` with `dbSizeInUse`. Defragmentation frees the difference.',
   autoCompact:
     'Unless a client such as Kubernetes compacts the history, set `--auto-compaction-retention`.',

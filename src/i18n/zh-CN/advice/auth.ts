@@ -1,6 +1,7 @@
 /** Advice for authentication errors. */
 
 import type { AreaText } from '#analysis/findings/advice.ts';
+import { KEEP_QUORUM } from '#i18n/zh-CN/advice/cautions.ts';
 
 const HOW_OFTEN = '这种情况发生了 {count} 次。';
 
@@ -42,7 +43,8 @@ export const auth: AreaText<'auth'> = {
       compareKeys: '比较所有成员的 `--auth-token` 所指定密钥文件的校验和。',
       shareKeys:
         '让所有成员的 `--auth-token` 使用相同的密钥文件和 `sign-method`，' +
-        '然后逐个重启修改过的成员。',
+        '然后逐个重启修改过的成员。' +
+        KEEP_QUORUM,
     },
   },
   'auth-jwt': {

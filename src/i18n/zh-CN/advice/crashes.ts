@@ -1,6 +1,7 @@
 /** Advice for members that crash, are stopped, or fail to replace their database. */
 
 import { titles, type AreaText } from '#analysis/findings/advice.ts';
+import { KEEP_QUORUM } from '#i18n/zh-CN/advice/cautions.ts';
 import { LATER_START } from '#i18n/zh-CN/advice/shared.ts';
 
 const OMITTED = '输入中还有 {omitted} 条致命消息。';
@@ -60,7 +61,8 @@ export const crashes: AreaText<'crashes'> = {
       matchDrivers:
         '如果只有 kubelet 使用 `systemd`，' +
         '在 containerd 的 runc 选项中设置 `SystemdCgroup = true`。' +
-        '然后逐个节点重启 containerd 和 kubelet。',
+        '然后逐个节点重启 containerd 和 kubelet。' +
+        KEEP_QUORUM,
       correctProbe: '如果探针失败，检查它的端口、协议和超时时间。保留数据目录。',
     },
   },
@@ -156,7 +158,8 @@ export const crashes: AreaText<'crashes'> = {
       checkSpace: '确认磁盘有空间存放副本。',
       retryLonger:
         '如果数据库没有变小，先解决引用的错误，再逐个成员重试。如果是超时，' +
-        '给 etcdctl 设置更长的 `--command-timeout`。',
+        '给 etcdctl 设置更长的 `--command-timeout`。' +
+        KEEP_QUORUM,
     },
   },
 };

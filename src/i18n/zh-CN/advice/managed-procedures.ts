@@ -1,5 +1,7 @@
 /** The sentences of the steps in `findings/procedures/managed-steps.ts`. */
 
+import { KEEP_QUORUM, NOT_COMPARED } from '#i18n/zh-CN/advice/cautions.ts';
+
 export const managedSteps = {
   confirmWorkloads: {
     text: '列出命名空间。',
@@ -16,8 +18,8 @@ export const managedSteps = {
   },
   gatherCopies: {
     text:
-      '把每份副本放到同一台机器上，该机器需要有 Bash，以及与所用版本一致的 ' +
-      'etcd、etcdctl 和 etcdutl。在那里对每份副本各做一次下面的比较。',
+      '把每份副本放到控制平面之外的同一台机器上，该机器需要有 Bash，以及与所用版本一致的 ' +
+      'etcd、etcdctl 和 etcdutl。在那里对每份副本各做一次比较。',
     expect: '每份副本中包含 `member` 的目录就是 `<member-data-dir>`。',
   },
   takeSavedSnapshot: {
@@ -34,13 +36,13 @@ export const managedSteps = {
   },
   acceptOnPlatform: {
     text:
-      '决定保留哪一份数据。如需改为保留某个被比较成员的数据，请到此为止，' +
+      '如果结果是 `identical` 或 `later changes`，或标为 `missing` 的键是有意删除的，' +
+      '请继续，因为没有发现丢失的写入。该成员的数据库无法打开时也应继续，' +
+      '因为它无法用于重建。如果它有你需要、而要保留的数据中没有的键或值，请到此为止，' +
       '对该成员使用 `--procedure rebuild-from-member`。',
-    expect:
-      '两份列表相同，或者你接受这些损失。Kubernetes 每五分钟压缩一次，' +
-      '因此故障持续更久时，往往只能根据当前的键来判断。',
+    expect: NOT_COMPARED,
     warning:
-      '如果列表不同或无法比较，两种选择都可能丢失已确认的写入。继续操作会丢失该成员独有的写入，' +
+      '如果历史已分叉或有键丢失，双方都可能有已确认的写入。继续操作会丢失该成员独有的写入，' +
       '用它重建则会丢失它没有的写入。只存在于其 WAL 中的写入没有参与比较。',
   },
   saveOnRancher: {
@@ -126,11 +128,15 @@ export const managedSteps = {
     warning: '成员被移除后，不能再带着旧数据重新加入。切勿移除健康成员的 ID。',
   },
   resetOnTalos: {
-    text: '按照该页面（切换到所用的版本），只重置该节点上存放 etcd 数据的分区。',
+    text:
+      '在该页面（切换到所用的版本）中找到 “Prepare control plane nodes”，只对 ' +
+      '`<node-to-repair>` 执行其中的 `talosctl reset` 命令。其余步骤用于恢复整个集群，' +
+      '请不要执行。',
     expect: '节点重启后加入集群。不要对它执行 bootstrap，那样会创建一个空集群。',
     warning:
-      '默认情况下，重置会抹掉磁盘并关机。清除 `EPHEMERAL` 会删除本地卷。' +
-      '如果节点有 `ETCD` 分区（Talos 1.14 及以上），etcd 的数据则位于该分区。',
+      '请保留该命令的所有参数，否则重置会抹掉磁盘。切勿清除 `STATE`，其中保存着机器配置。' +
+      '清除 `EPHEMERAL` 会删除本地卷。如果节点有 `ETCD` 分区（Talos 1.14 及以上），etcd ' +
+      '的数据则位于该分区。',
   },
   rebuildOnTalos: {
     text: '用所选节点副本中的 `member/snap/db`，按照该页面操作，并切换到所用的版本。',
@@ -147,7 +153,7 @@ export const managedSteps = {
       '如果节点有 `ETCD` 分区（Talos 1.14 及以上），etcd 的数据则位于该分区。',
   },
   reclaimOnTalos: {
-    text: '按照该页面对各成员做碎片整理并解除告警。',
+    text: '按照该页面对各成员做碎片整理并解除告警。' + KEEP_QUORUM,
     expect: '每个数据库都明显低于配额，否则告警会再次出现。',
   },
   checkTalos: {
@@ -188,7 +194,7 @@ export const managedSteps = {
     warning: '备份之后的所有写入都会丢失。',
   },
   reclaimOnOpenShift: {
-    text: '按照该页面操作，并切换到所用的版本。',
+    text: '按照该页面操作，并切换到所用的版本。' + KEEP_QUORUM,
     expect: '每个数据库都明显低于配额，否则告警会再次出现。',
   },
   checkOpenShift: {

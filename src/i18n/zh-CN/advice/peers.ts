@@ -1,6 +1,7 @@
 /** Advice for problems between members. */
 
 import { titles, type AreaText } from '#analysis/findings/advice.ts';
+import { KEEP_QUORUM } from '#i18n/zh-CN/advice/cautions.ts';
 
 const OLDER_DATA =
   '{newerMembers} 启动时没有数据，而当时 {olderMembers} 已经有数据，' +
@@ -49,7 +50,8 @@ export const peers: AreaText<'peers'> = {
       compareClocks: '检查两台机器的时钟。',
       renewCertificate:
         '如果时钟不准，请先校准；否则用同一个 CA 重新签发证书。使用 kubeadm 时，' +
-        '逐个在控制平面节点上运行 `kubeadm certs renew all`，然后重启该节点的控制平面 Pod。',
+        '逐个在控制平面节点上运行 `kubeadm certs renew all`，然后重启该节点的控制平面 Pod。' +
+        KEEP_QUORUM,
     },
   },
   'tls-wrong-name': {

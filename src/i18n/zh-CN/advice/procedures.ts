@@ -1,13 +1,13 @@
 /** The sentences of the procedures in `findings/procedures`. */
 
 import type { ProcedureText } from '#analysis/findings/advice.ts';
+import { KEEP_QUORUM, NOT_COMPARED } from '#i18n/zh-CN/advice/cautions.ts';
 import { managedSteps } from '#i18n/zh-CN/advice/managed-procedures.ts';
 
-const NAME_TWICE = '如果输出的值中该成员的名称出现了两次，请改正另一项的名称，并重启那个成员。';
+const NAME_TWICE =
+  '如果该成员的名称出现了两次，请改正另一项。等该成员成为健康的投票成员后，' + '再重启那个成员。';
 
-const NO_REVISION =
-  '"future revision" 表示该成员拥有这份数据所缺少的写入；"compacted" ' +
-  '表示两段历史无法比较。这两种情况下，都请用修订版本 0 重做这一步，以列出当前的键。';
+const UNPACKED = '输出 `Unpacked`。否则请查看 `etcd-compare/kept.log`';
 
 const ONLY_IN_WAL =
   '如果它只在 `.wal` 文件中，而不在可用的数据库中，请尝试 `--procedure replay-wal`。';
@@ -89,14 +89,17 @@ export const procedures: ProcedureText = {
     k3s:
       '如需设置 etcd 参数，' +
       '请以 `NAME=VALUE` 的形式写在 `/etc/rancher/k3s/config.yaml` 的 `etcd-arg` 下，' +
-      '然后逐个重启节点。',
+      '然后逐个重启节点。' +
+      KEEP_QUORUM,
     rke2:
       '如需设置 etcd 参数，' +
       '请以 `NAME=VALUE` 的形式写在 `/etc/rancher/rke2/config.yaml` 的 `etcd-arg` 下，' +
-      '然后逐个重启节点。',
+      '然后逐个重启节点。' +
+      KEEP_QUORUM,
     talos:
       '如需设置 etcd 参数，请把它加到机器配置的 `cluster.etcd.extraArgs` 中，' +
-      '然后逐个重启节点。',
+      '然后逐个重启节点。' +
+      KEEP_QUORUM,
   },
   tools: {
     kubeadm:
@@ -115,6 +118,7 @@ export const procedures: ProcedureText = {
       '因此请通过 SSH 连接。',
     controller: '请在能访问各成员的位置运行 etcdctl，例如正在运行的 etcd Pod 中。',
   },
+  comparison: '数据比较（仅在回答“是”或“不确定”时执行）',
   notes: {
     member: '这些命令针对 {memberName}，请在它所在的机器上执行。',
     everyNode: '复制数据及其之前的步骤需要在每个控制平面节点上执行。',
@@ -144,7 +148,12 @@ export const procedures: ProcedureText = {
         '`<healthy-endpoint>`，待迁移成员的地址是 `<other-endpoint>`。如果所选集群没有多数派，' +
         '请到此为止，改用 `--procedure rebuild-from-member`。',
     },
-    findLeader: '记下哪个成员是领导者，以及各跟随者的地址和 ID。',
+    findLeader: {
+      text: '记下哪个成员是领导者，以及各跟随者的地址和 ID。',
+      expect:
+        '所有成员都有响应。如果有成员宕机，请先修复它，否则对其他成员做碎片整理期间，' +
+        '集群可能失去多数派。',
+    },
     findInManifest:
       '在该成员的节点上查看它的设置。' +
       '`<member-data-dir>` 是挂载到 `--data-dir` 的那个 `hostPath`。',
@@ -230,13 +239,16 @@ export const procedures: ProcedureText = {
     },
     saveSnapshot: {
       text: '在空间充足的磁盘上保存一份快照。',
-      expect: '输出 `Snapshot saved`。否则请到此为止。',
+      expect: '输出 `Snapshot saved` 和文件名。否则请到此为止。',
     },
     dropForceFlag: {
       text:
         '从每个成员（包括健康成员）的设置中删除 `--force-new-cluster` 或 ' +
         '`ETCD_FORCE_NEW_CLUSTER`（如果有）。它会在每次启动时移除其他所有成员。',
       expect: '没有成员会带着该参数重启。对于正在运行的成员，这需要重新加载 unit 或重建容器。',
+      warning:
+        '修改静态 Pod 或重建容器会重启该成员，在它恢复之前集群可能失去多数派。' +
+        '不要改动没有该参数的成员。',
     },
     stopClients: '停止向 etcd 写入的应用。',
     restartClients: '重启应用，包括所有缓存了键的应用，例如 Kubernetes API 服务器。',
@@ -262,55 +274,62 @@ export const procedures: ProcedureText = {
       text: '等待 etcd 退出。',
       expect: '不再列出该成员。',
     },
+    askHistory:
+      '请先回答：是否有其他成员从备份恢复过、被回滚或被清空过，或者有任何成员用 ' +
+      '`--force-new-cluster` 启动过？后面的步骤会用到你的回答。',
+    compareIfUnsure:
+      '如果回答“否”，请继续。如果回答“是”或“不确定”，请先执行下方数据比较中的步骤，' +
+      '因为集群可能缺少该成员拥有的写入。',
     makeScratch: {
-      text: '创建一个目录，用于比较该成员的数据和要保留的数据。',
+      text: '在没有正常成员运行的机器上创建用于比较的目录。必要时请把保存的文件复制到另一台机器。',
       warning:
-        '这会删除已有的 `etcd-compare`。新目录将存放所有键和值，需要数据库大小数倍的空间。' +
-        '修复后请删除它。',
+        '比较最多需要数据库大小 6 倍的内存，以及 10 倍再加 300 MB 的磁盘空间。这会删除已有的 ' +
+        '`etcd-compare`。新目录将存放所有键和值，修复后请删除它。',
     },
     unpackOwn: {
       text:
         '把该成员的数据库解包到该目录。如果它没有 `member` 目录，就没有可丢失的数据：' +
-        '请跳过这一步和键列表的步骤。',
-      expect: '没有报错。如果数据库损坏或缺失，则数据无法比较：请跳过键列表的步骤。',
+        '请跳过比较。',
+      expect:
+        '输出 `Unpacked`。否则说明数据库无法打开，原因见 `etcd-compare/own.log`。' +
+        '请跳过“比较两份键列表”及其之前的步骤。',
     },
     listOwn: {
       text:
         '列出该成员的键。这条 Bash 命令会在副本上短暂运行 `etcd`，不占用网络端口。' +
         '请使用与该成员相同的版本，不要添加 TLS 参数。',
       expect:
-        '输出 `Revision`，它就是 `<member-revision>`。否则数据无法比较，原因可查看 ' +
-        '`etcd-compare/own.log`。',
+        '输出 `Count`。否则请检查 `etcd-compare/own.log` 和可用内存。如果一直失败，' +
+        '说明数据库无法打开。',
     },
     unpackDatabase: {
       text: '把选定的数据库也解包。',
-      expect: '没有报错。否则请另选一个文件。',
+      expect: UNPACKED + '，并另选一个文件。',
     },
     unpackSnapshot: {
       text: '把选定的备份也解包。',
-      expect: '没有报错。否则请另选一个文件。',
+      expect: UNPACKED + '，并另选一个文件。',
     },
-    listCluster: {
-      text: '列出集群在该修订版本时的键。',
-      expect: '没有输出。' + NO_REVISION,
+    unpackSaved: {
+      text: '把刚才保存的快照（即 `<saved-snapshot>`）也解包。',
+      expect: UNPACKED + '，并重新保存快照。',
     },
     listChosen: {
-      text: '列出选定文件在该修订版本时的键。不要添加 TLS 参数。',
-      expect: '输出 `Count`。' + NO_REVISION,
+      text: '用同样的方法列出该文件的键。',
+      expect: '输出 `Count`。',
     },
     compareKeys: {
-      text: '比较两份键列表。',
+      text: '比较两份键列表。完整输出保存在 `etcd-compare/result.txt` 中。',
       expect:
-        '`Files own and kept are identical` 表示该成员的数据库没有会丢失的内容。' +
-        '否则，`<` 表示只有该成员才有的键或值，`>` 表示在该修订版本上只有保留的一方才有的键或值。' +
-        '使用修订版本 0 还会显示它之后的写入。' +
-        '没有输出表示缺少列表。',
+        '最后一行是结果。`identical` 和 `later changes` 表示没有发现丢失的写入，' +
+        '后者指较新的值和已过期的租约。`missing keys` 列出的键可能是之后被删除的（例如 ' +
+        'Pod），也可能已经丢失。`diverged` 表示该成员的历史不同。没有输出表示缺少列表。',
     },
-    findLastInCluster: {
+    findLastInSaved: {
       text:
-        '查找你所知的故障前最后创建、且未被删除或重新创建的键。键列表不包含只存在于该成员 WAL ' +
-        '中的写入。',
-      expect: '第一行是该键。如果只列出了文件，说明集群缺少该成员拥有的写入。' + ONLY_IN_WAL,
+        '查找你所知的故障前最后创建、且未被删除或重新创建的键。键列表不包含只存在于该成员 ' +
+        'WAL 中的写入。',
+      expect: '列出快照文件。如果只列出了其他文件，说明集群缺少该成员拥有的写入。' + ONLY_IN_WAL,
     },
     findLastInSnapshot: {
       text: '查找最后创建的那个键。键列表不包含只存在于该成员 WAL 中的写入。',
@@ -318,20 +337,24 @@ export const procedures: ProcedureText = {
     },
     acceptCluster: {
       text:
-        '如果两份列表相同，且集群拥有最后创建的键，请继续。否则请选择一方：要保留集群的数据，' +
-        '请继续；要保留该成员的数据，请到此为止，改用 `--procedure rebuild-from-member`。',
+        '请保留集群的数据并继续，因为它包含故障之后的所有写入。' +
+        '该成员的数据库无法打开时也应继续，因为它无法用于重建。例外情况是：数据库可以打开，' +
+        '且包含快照中没有的最后创建的键，或标为 `missing` 的键从未被删除过。' +
+        '这说明集群丢失了数据：请到此为止，改用 `--procedure rebuild-from-member`。',
+      expect: NOT_COMPARED,
       warning:
-        '如果数据不同或无法比较，两种选择都可能丢失已确认的写入。' +
-        '继续会丢弃只有该成员才有的写入；重建会丢弃只有集群才有的写入，包括它之后的所有写入。' +
-        '请保留两份备份。',
+        '如果历史已分叉或有键丢失，双方都可能有已确认的写入。重建会丢弃集群之后的写入；' +
+        '如果这些写入更重要，请继续，再根据该成员的副本补回丢失的键。请保留两份备份。',
     },
     acceptChosen: {
       text:
-        '如果每个成员的两份列表都相同，且该文件包含最后创建的键，请继续。否则请选择一方：' +
-        '要保留该文件的数据，请继续；要保留某个成员的数据，请到此为止，改从 ' +
-        '`--procedure rebuild-from-member` 中选择数据库的那一步继续，并选择它的数据库。',
+        '如果该文件包含最后创建的键，请继续，因为它的历史就是应用最后看到的历史。' +
+        '如果只有某个成员的数据库才有这个键，或有你需要的 `missing` 键，请到此为止，改从 ' +
+        '`--procedure rebuild-from-member` 中选择数据库的那一步继续，并选择它。' +
+        '无法打开的数据库不能用于重建。',
+      expect: NOT_COMPARED,
       warning:
-        '如果数据不同或无法比较，两种选择都可能丢失已确认的写入。继续会丢弃只有成员才有的写入；' +
+        '如果历史已分叉或有键丢失，双方都可能有已确认的写入。继续会丢弃只有成员才有的写入；' +
         '改用它的数据库会丢弃只有该文件才有的写入。请保留所有副本。',
     },
     startByHand: '重新启动 etcd。如果是静态 Pod，请把清单文件放回原处。',
@@ -351,8 +374,8 @@ export const procedures: ProcedureText = {
     addLearner: {
       text: '把该成员添加为学习者。',
       expect:
-        '输出 `<new-member-id>` 和该成员的设置。如果一直提示 "unhealthy cluster"，' +
-        '说明还有成员宕机：请先修复它，再重复这一步。',
+        '输出 `<new-member-id>` 和该成员的设置。如果一直提示 "unhealthy cluster" 或 "too ' +
+        'many learner members"，请先修复宕机的成员，或提升另一个学习者。',
     },
     addVoter: {
       text: '添加该成员。',
@@ -439,7 +462,8 @@ export const procedures: ProcedureText = {
       text: '把各成员的 DB SIZE 与配额（默认为 2 GiB）比较。',
       expect:
         '都低于配额的 80%。否则说明数据库被现有的键占满，告警还会出现。请先调高 etcd 的 ' +
-        '`quota-backend-bytes` 并逐个重启成员，或删除一些键后从头再来。',
+        '`quota-backend-bytes` 并逐个重启成员，或删除一些键后从头再来。' +
+        KEEP_QUORUM,
     },
     useRestoredWal: '如果该成员有单独的 WAL 目录，把恢复出的 WAL 移到那里。',
     compact: {

@@ -1,6 +1,7 @@
 /** Advice for slow or rejected requests. */
 
 import type { AreaText } from '#analysis/findings/advice.ts';
+import { KEEP_QUORUM } from '#i18n/zh-CN/advice/cautions.ts';
 
 const HOW_MANY = '有 {count} 个请求的耗时超出了 etcd 的预期（默认为 100 ms）。';
 
@@ -54,7 +55,7 @@ export const requests: AreaText<'requests'> = {
     what: [LONGEST, '碎片整理会阻塞该成员上的所有读写。', '整理最长耗时 {blockedFor}。'],
     steps: {
       compareSizes: '比较 `dbSize` 和 `dbSizeInUse`。碎片整理只能释放两者之差。',
-      defragmentLess: '只在能释放大量空间时才做碎片整理，并在低峰期逐个成员进行。',
+      defragmentLess: '只在能释放大量空间时才做碎片整理，并在低峰期逐个成员进行。' + KEEP_QUORUM,
     },
   },
   'requests-slow-compaction': {

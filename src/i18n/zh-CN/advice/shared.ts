@@ -1,6 +1,7 @@
 /** Sentences that the advice of several rules shares. */
 
 import type { AdviceCatalog } from '#analysis/findings/advice.ts';
+import { KEEP_QUORUM } from '#i18n/zh-CN/advice/cautions.ts';
 
 /** At most one of these has its value. */
 export const LATER_START = [
@@ -81,7 +82,8 @@ export const sharedSteps: AdviceCatalog['sharedSteps'] = {
     '无头 Service 需要设置 `publishNotReadyAddresses: true`，成员才能在就绪之前被解析。',
   checkRoundTrip: '查看 `etcd_network_peer_round_trip_time_seconds`，并检查成员之间是否丢包。',
   reloadTls:
-    '如果修改了参数或 CA 文件，请逐个重启成员。替换后的证书和私钥会在建立新连接时自动加载。',
+    '如果修改了参数或 CA 文件，请逐个重启成员。替换后的证书和私钥会在建立新连接时自动加载。' +
+    KEEP_QUORUM,
   verifyChain: '用对方信任的 CA 文件验证该证书。',
   showCertificate: '查看证书的主体、名称和密钥用途。',
 
@@ -130,7 +132,8 @@ export const sharedSteps: AdviceCatalog['sharedSteps'] = {
     '通过 v2 写入的键在 v3 中不可见，因此如果客户端已投入使用，请按它的迁移指南操作。',
   enableGateway:
     '如果 etcd 使用 `--config-file` 启动，在该文件中设置 `enable-grpc-gateway: true`，' +
-    '然后逐个重启成员。',
+    '然后逐个重启成员。' +
+    KEEP_QUORUM,
   shrinkRequest: '减小值或批次的大小，或把大块数据存到 etcd 之外。',
   raiseRequestLimit:
     '否则，调高每个成员的 `--max-request-bytes` 以及客户端的消息上限。' +
@@ -144,14 +147,16 @@ export const sharedSteps: AdviceCatalog['sharedSteps'] = {
   findConnections: '查看哪些客户端占用的连接最多。',
   raiseFileLimit:
     '调高上限，例如在 unit 中设置 `LimitNOFILE=65536`，然后逐个重启成员。' +
-    '如果数量持续增长，修复泄漏连接的客户端。',
+    '如果数量持续增长，修复泄漏连接的客户端。' +
+    KEEP_QUORUM,
   searchMessage: '在 etcd 的 issue 和变更日志中搜索这条消息。后续的补丁版本可能已经修复。',
   restartWithData: '在 etcd 停止时复制数据目录，然后重新启动它。不要仅凭这条消息就删除任何数据。',
 
   // Status output
   raiseQuota:
     '如果机器的内存和磁盘空间有富余，可以调大每个成员的 `--quota-backend-bytes` 并逐个重启。' +
-    'etcd 建议不超过 8 GiB。已触发的告警仍需手动解除。',
+    'etcd 建议不超过 8 GiB。已触发的告警仍需手动解除。' +
+    KEEP_QUORUM,
   checkSizeInUse: '比较 `dbSize` 和 `dbSizeInUse`，两者之差就是碎片整理能释放的空间。',
   autoCompact:
     '除非有 Kubernetes 这样的客户端负责压缩历史，否则请设置 `--auto-compaction-retention`。',

@@ -62,13 +62,17 @@ function chooseProcedure(described: readonly DescribedFinding[]): DescribedProce
   return isRestore(first.id) && !UNUSABLE_DATA.includes(finding.cause) ? undefined : first;
 }
 
+const numbered = (steps: readonly DescribedStep[], labels: ReportLabels): Line[] =>
+  steps.flatMap((step, at) => ['', ...stepLines(step, `${at + 1}. `, labels)]);
+
 const procedureLines = (
-  { title, intro, steps }: DescribedProcedure,
+  { title, intro, mainSteps, aside }: DescribedProcedure,
   labels: ReportLabels,
 ): Line[] =>
   section(labels.procedure(0, 1) + labels.colon + toPlainText(title), [
     ...intro.map((sentence) => prose(sentence)),
-    ...steps.flatMap((step, at) => ['', ...stepLines(step, `${at + 1}. `, labels)]),
+    ...numbered(mainSteps, labels),
+    ...(aside === undefined ? [] : ['', ...section(aside.title, numbered(aside.steps, labels))]),
     '',
   ]);
 

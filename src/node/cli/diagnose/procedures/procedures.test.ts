@@ -18,12 +18,14 @@ import {
   addNewcomer,
   addWithMistypedUrl,
   damageDatabase,
+  damageWal,
   fillDatabase,
   lose,
   removeMember,
   SMALL_QUOTA,
   wipe,
 } from '#node/cli/diagnose/procedures/testing/damage.ts';
+import { numbersOf } from '#node/cli/diagnose/procedures/testing/etcdctl-output.ts';
 import {
   eventually,
   HANG_MILLIS,
@@ -106,7 +108,51 @@ function acceptLoss(site: Site, key: string, { steps }: DescribedProcedure, anno
   site.acknowledged.delete(key);
 }
 
+/** Whether whole logs prove the history depends on when the members first met. */
+const withUnknownHistory = (finding: Finding): Finding => ({
+  ...finding,
+  setup: { ...finding.setup, history: 'unknown' },
+});
+
 describe.concurrent('a printed procedure', () => {
+  it('replaces a member by the routine if the others never stopped', async (context) => {
+    const site = await startSite(context, { platform: 'systemd' });
+    const broken = site.machine(3);
+    await damageWal(broken);
+    await site.put('while-down');
+    const finding = await eventually(
+      () => 'proof that the others kept their history',
+      async () => {
+        const found = await diagnose(site, 'wal-');
+        return found.setup.history === 'kept' ? found : undefined;
+      },
+    );
+    const { transcript, copies } = await repair(site, finding, 'replace-member', broken);
+    expect(transcript).not.toContain('etcd-compare');
+    expect(copies).toHaveLength(2);
+  });
+
+  it('tells later changes from lost writes after a compaction', async (context) => {
+    const site = await startSite(context, { platform: 'systemd' });
+    const [healthy, broken] = [site.machine(1), site.machine(3)];
+    const lease = (await site.etcdctl(healthy, 'lease grant 100000')).split(' ')[1];
+    await site.etcdctl(healthy, `put event --lease=${lease} expires`);
+    await site.etcdctl(broken, 'get event');
+    broken.setEnabled(false);
+    await broken.stop('SIGTERM');
+    await site.etcdctl(healthy, `lease revoke ${lease}`, /not found/);
+    for (const key of ['bread', 'while-down']) await site.put(key);
+    const [revision] = numbersOf(await site.etcdctl(healthy, 'get event -w json'), 'revision');
+    await site.etcdctl(healthy, `compact ${revision}`, /has been compacted/);
+    const finding = bareFinding('db-damaged', {
+      rule: 'db-header',
+      setup: { ...BARE_SETUP, platform: 'systemd' },
+    });
+    const { transcript, disclosures } = await repair(site, finding, 'replace-member', broken);
+    expect(transcript).toContain('\nResult: later changes\n');
+    expect(disclosures).toEqual([]);
+  });
+
   it('replaces the first kubeadm node while the kubelet keeps restarting it', async (context) => {
     const site = await startSite(context, { platform: 'kubeadm' });
     const [first, healthy] = [site.machine(1), site.machine(2)];
@@ -115,7 +161,12 @@ describe.concurrent('a printed procedure', () => {
     const finding = await diagnose(site, 'db-header');
     expect(finding.setup).toMatchObject({ platform: 'kubeadm', tls: 'mutual' });
     expect(finding.targets.memberName).toBe('cp1');
-    const { disclosures } = await repair(site, finding, 'replace-member', first);
+    const { disclosures } = await repair(
+      site,
+      withUnknownHistory(finding),
+      'replace-member',
+      first,
+    );
     expect(disclosures).toEqual([{ machine: 'cp1', result: 'unknown' }]);
   });
 
@@ -134,8 +185,8 @@ describe.concurrent('a printed procedure', () => {
     acceptLoss(site, 'stray', procedureOf(finding, 'move-member'), /only in the other cluster/);
     await site.etcdctl(healthy, 'compact 4', /has been compacted/);
     const { disclosures, transcript } = await repair(site, finding, 'move-member', first);
-    expect(disclosures).toEqual([{ machine: 'cp1', result: 'unknown' }]);
-    expect(transcript).toContain('< "Key" : "key/stray"');
+    expect(disclosures).toEqual([{ machine: 'cp1', result: 'differs' }]);
+    expect(transcript).toContain('missing "key/stray"');
   });
 
   it('replaces a corrupt leader, and keeps its healthy followers', async (context) => {
@@ -243,7 +294,7 @@ describe.concurrent('a printed procedure', () => {
     const operator = new Operator(site, HANG_MILLIS, known);
     const stop = await operator.follow(finding, 'replace-member', current);
     expect(stop).toMatchObject({ step: 'acceptCluster', alternative: 'rebuild-from-member' });
-    expect(operator.transcript).toContain('< "Key" : "key/after-backup"');
+    expect(operator.transcript).toContain('missing "key/after-backup"');
     const { disclosures } = await repair(site, finding, 'rebuild-from-member', undefined, known);
     expect(disclosures).toEqual(stale.map(({ name }) => ({ machine: name, result: 'differs' })));
   });

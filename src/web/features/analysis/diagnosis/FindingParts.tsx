@@ -126,7 +126,7 @@ function StepList({
 /** The steps stay closed, so that the alternatives can be compared before one is followed. */
 function Procedure({
   label,
-  procedure: { id, title, intro, steps },
+  procedure: { id, title, intro, mainSteps, aside },
 }: {
   readonly label: string;
   readonly procedure: DescribedProcedure;
@@ -142,12 +142,22 @@ function Procedure({
         sentences={[...intro.slice(0, 1), [{ type: 'code', text: `--procedure ${id}` }]]}
       />
       <details>
-        <summary>{messages.showProcedure(steps.length)}</summary>
+        <summary>{messages.showProcedure(mainSteps.length)}</summary>
         <div className="finding-details">
           {intro.length > 1 && <Paragraph sentences={intro.slice(1)} />}
           <ol>
-            <StepItems steps={steps} />
+            <StepItems steps={mainSteps} />
           </ol>
+          {aside !== undefined && (
+            <details>
+              <summary>{aside.title}</summary>
+              <div className="finding-details">
+                <ol>
+                  <StepItems steps={aside.steps} />
+                </ol>
+              </div>
+            </details>
+          )}
         </div>
       </details>
     </div>

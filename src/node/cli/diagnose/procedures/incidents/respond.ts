@@ -150,7 +150,9 @@ export async function respond(
         proceduresOf(one).some((procedure) => procedure.id === id) &&
         (isRestore(id) || subjectOf(site, diagnosis, one) === member),
     );
-    const general = { ...finding, targets: {} };
+    const { setup } = finding;
+    const history = setup.history === 'kept' ? 'unknown' : setup.history;
+    const general: Finding = { ...finding, targets: {}, setup: { ...setup, history } };
     const alternative = { finding: source ?? general, subject: member, what: id };
     if (isNew(alternative)) await take(alternative, diagnosis);
     return undefined;

@@ -2,7 +2,12 @@
 
 import type { COMPARISON_STEPS } from '#analysis/findings/procedures/comparison-steps.ts';
 import type { Machine } from '#node/cli/diagnose/procedures/testing/machine.ts';
-import type { Desk, Objection, Reading } from '#node/cli/diagnose/procedures/testing/desk.ts';
+import {
+  nothingToDo,
+  type Desk,
+  type Objection,
+  type Reading,
+} from '#node/cli/diagnose/procedures/testing/desk.ts';
 
 type Attempt = (machine: Machine, desk: Desk) => Promise<Objection | undefined>;
 
@@ -22,33 +27,18 @@ const succeed: Attempt = async (machine, desk) => {
   return isOk ? undefined : { reason: output.slice(-200) };
 };
 
-const listKept = onReadable((machine, desk) =>
-  desk.insist(async () => {
-    const notes = desk.notesOn(machine);
-    let outcome = await desk.run(machine, { 'member-revision': notes.revision ?? '' });
-    const [refusal] = /future revision|has been compacted/.exec(outcome.output) ?? [];
-    if (refusal !== undefined) {
-      notes.result = refusal === 'future revision' ? 'differs' : 'unknown';
-      outcome = await desk.run(machine, { 'member-revision': '0' });
-    }
-    return outcome.isOk ? undefined : { reason: outcome.output.slice(-200) };
-  }),
-);
+const listKept = onReadable((machine, desk) => desk.insist(() => succeed(machine, desk)));
 
-const findLast = onEach((machine, desk) =>
-  desk.insist(async () => {
-    const { stdout, output } = await desk.run(machine);
-    if (/^Error:/m.test(output)) return { reason: output.slice(-200) };
+const findLast = (kept: string): Reading =>
+  onEach(async (machine, desk) => {
+    const lines = (await desk.run(machine)).stdout.split('\n');
     const notes = desk.notesOn(machine);
-    const lines = stdout.split('\n');
-    const signs = [desk.values.get('last-key'), desk.values.get('snapshot-file')];
-    if (lines.some((line) => signs.includes(line))) return undefined;
+    if (lines.some((line) => line === desk.values.get(kept))) return undefined;
     if (notes.isReadable === true && lines.includes(machine.database))
       notes.rescue = 'rebuild-from-member';
     else if (lines.some((line) => line.endsWith('.wal'))) notes.rescue = 'replay-wal';
     return undefined;
-  }),
-);
+  });
 
 /** The operator gives up a member's data, unless only that side has the last key. */
 function accept(desk: Desk): Promise<Objection | undefined> {
@@ -65,6 +55,9 @@ function accept(desk: Desk): Promise<Objection | undefined> {
 }
 
 export const COMPARISON_READINGS: Record<keyof typeof COMPARISON_STEPS, Reading> = {
+  // The operator is never sure, so it takes the optional steps too.
+  askHistory: nothingToDo,
+  compareIfUnsure: nothingToDo,
   makeScratch: onEach(succeed),
   unpackOwn: onEach(async (machine, desk) => {
     if (!(await machine.shell(`ls ${machine.dataDir}/member`)).isOk) return undefined;
@@ -75,24 +68,22 @@ export const COMPARISON_READINGS: Record<keyof typeof COMPARISON_STEPS, Reading>
   }),
   unpackDatabase: onReadable(succeed),
   unpackSnapshot: onReadable(succeed),
+  unpackSaved: onReadable(succeed),
   listOwn: onReadable(async (machine, desk) => {
     const notes = desk.notesOn(machine);
-    notes.revision = /^"Revision" : (\d+)/.exec((await desk.run(machine)).stdout)?.[1];
-    notes.isReadable = notes.revision !== undefined;
+    notes.isReadable = (await desk.run(machine)).stdout.includes('"Count"');
     if (!notes.isReadable) notes.result = 'unknown';
     return undefined;
   }),
-  listCluster: listKept,
   listChosen: listKept,
   compareKeys: onReadable(async (machine, desk) => {
-    const notes = desk.notesOn(machine);
-    const { stdout } = await desk.run(machine);
-    if (stdout === 'Files own and kept are identical\n') delete notes.result;
-    else notes.result ??= stdout === '' ? 'unknown' : 'differs';
+    const result = /^Result: (.*)/m.exec((await desk.run(machine)).stdout)?.[1];
+    if (result !== 'identical' && result !== 'later changes')
+      desk.notesOn(machine).result = result === 'diverged' ? 'differs' : 'unknown';
     return undefined;
   }),
-  findLastInCluster: findLast,
-  findLastInSnapshot: findLast,
+  findLastInSaved: findLast('saved-snapshot'),
+  findLastInSnapshot: findLast('snapshot-file'),
   acceptCluster: accept,
   acceptChosen: accept,
 };

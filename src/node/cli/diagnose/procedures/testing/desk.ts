@@ -26,7 +26,6 @@ export interface Disclosure {
 /** The results of one member's comparison so far. */
 export interface Notes {
   isReadable?: boolean;
-  revision?: string | undefined;
   result?: Disclosure['result'];
   /** The procedure that saves the last key, if the kept data lacks it. */
   rescue?: ProcedureId;
@@ -54,3 +53,5 @@ export interface Desk {
 }
 
 export type Reading = (desk: Desk) => Promise<Response>;
+
+export const nothingToDo: Reading = () => Promise.resolve(undefined);

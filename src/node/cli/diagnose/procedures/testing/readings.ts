@@ -6,11 +6,12 @@ import { join } from 'node:path';
 import type { StepId } from '#analysis/findings/procedures/steps.ts';
 import { majorityOf } from '#base/majority.ts';
 import { COMPARISON_READINGS } from '#node/cli/diagnose/procedures/testing/comparison-readings.ts';
-import type {
-  Desk,
-  Objection,
-  Reading,
-  Response,
+import {
+  nothingToDo,
+  type Desk,
+  type Objection,
+  type Reading,
+  type Response,
 } from '#node/cli/diagnose/procedures/testing/desk.ts';
 import {
   numbersOf,
@@ -76,9 +77,6 @@ const byHand =
     return undefined;
   };
 
-/** A site has no running clients, and its machines can read each other's files. */
-const nothingToDo: Reading = () => Promise.resolve(undefined);
-
 const hasWalDir = ({ flags, walDir }: Machine): boolean => 'wal-dir' in flags && existsSync(walDir);
 
 const awaitStop: Reading = (desk) =>
@@ -93,8 +91,7 @@ const configure = byHand(async (machine, { site, values }) => {
     const misnamed = `${machine.name}=${other.peerUrl}`;
     if (other === machine || !cluster.includes(misnamed)) continue;
     cluster = cluster.replace(misnamed, `${other.name}=${other.peerUrl}`);
-    await other.stop('SIGTERM');
-    await other.supervise();
+    values.set('misnamed', other.name);
   }
   machine.configure({ 'initial-cluster': cluster, 'initial-cluster-state': 'existing' });
 });
@@ -176,13 +173,18 @@ const findRevision = inspect(({ stdout }, desk) => {
   return note(desk, 'revision', lowest);
 });
 
-const findLeader = inspect(({ stdout }, desk) => {
+const noteLeader = inspect(({ stdout }, desk) => {
   const rows = rowsOf(stdout);
   const followers = rows.filter((row) => row['IS LEADER'] === 'false');
   desk.values.set('followers', followers.map((row) => row['ENDPOINT']).join(' '));
   note(desk, 'follower-id', followers[0]?.['ID']);
   return note(desk, 'leader-endpoint', rows.find((row) => !followers.includes(row))?.['ENDPOINT']);
 });
+
+const findLeader: Reading = async (desk) => {
+  if (desk.site.machines.some((one) => !one.isRunning)) await desk.repairOther();
+  return noteLeader(desk);
+};
 
 // Member lists
 
@@ -225,17 +227,10 @@ const addOnce: Reading = (desk) => {
       const asked = site.machines.find((one) => one.clientUrl === values.get('healthy-endpoint'));
       return note(desk, 'new-member-id', asked && (await site.idOf(state.subject, asked)));
     }
-    if (!isOk) return failure(outcome);
+    if (!isOk) return { ...failure(outcome), isFinal: output.includes('too many learner') };
     note(desk, 'new-member-id', /Member +(\w+) added/.exec(output)?.[1]);
     return note(desk, 'printed-cluster', /^ETCD_INITIAL_CLUSTER="(.*)"/m.exec(output)?.[1]);
   })(desk);
-};
-
-const add: Reading = async (desk) => {
-  const objection = await addOnce(desk);
-  if (!/unhealthy cluster|too many learner/.test(objection?.reason ?? '')) return objection;
-  await desk.repairOther();
-  return addOnce(desk);
 };
 
 async function leaderOf(site: Site): Promise<string | undefined> {
@@ -276,6 +271,19 @@ const confirmNoLearner: Reading = async (desk) => {
   return promoteOthers(desk);
 };
 
+const add: Reading = async (desk) => {
+  const { site, values } = desk;
+  const objection = await addOnce(desk);
+  const reason = objection?.reason ?? '';
+  if (reason.includes('too many learner')) {
+    const run = () =>
+      site.request(site.machine(1), 'member list -w table', values.get('healthy-endpoint'));
+    await confirmNoLearner({ ...desk, run });
+  } else if (reason.includes('unhealthy cluster')) await desk.repairOther();
+  else return objection;
+  return addOnce(desk);
+};
+
 function bytesOf(row: Row): number {
   const [amount, unit = ''] = row['DB SIZE']?.split(' ') ?? [];
   return Number(amount) * 1000 ** ['B', 'kB', 'MB', 'GB'].indexOf(unit);
@@ -294,10 +302,18 @@ const checkRoom = inspect(async (outcome, { site }) => {
   return undefined;
 });
 
-const checkTolerance = read((output, { site }) => {
-  const rows = rowsOf(output);
+const checkTolerance = inspect(async (outcome, { site, values }) => {
+  if (!outcome.isOk) return failure(outcome);
+  const rows = rowsOf(outcome.stdout);
   const isWell = (row: Row): boolean =>
     row['STATUS'] === 'started' && row['IS LEARNER'] === 'false';
+  const misnamed = site.machines.find(({ name }) => name === values.get('misnamed'));
+  if (misnamed !== undefined && rows.every(isWell)) {
+    values.delete('misnamed');
+    await misnamed.stop('SIGTERM');
+    await misnamed.supervise();
+    return notYet(`${misnamed.name} is restarting`);
+  }
   const absent = site.machines.find(
     ({ name, peerUrl }) =>
       !rows.some((row) => row['NAME'] === name && row['PEER ADDRS'] === peerUrl),
@@ -400,7 +416,9 @@ const READINGS: Partial<Record<StepId, Reading>> = {
     return stdout.includes('NOSPACE') ? undefined : stop('the database is not full');
   }),
 
-  saveSnapshot: request(),
+  saveSnapshot: read((output, desk) =>
+    note(desk, 'saved-snapshot', /Snapshot saved at (\S+)/.exec(output)?.[1]),
+  ),
   saveOtherCluster: async (desk) => {
     if (desk.state.subject?.isRunning === true) await desk.run();
     return undefined;
@@ -413,6 +431,7 @@ const READINGS: Partial<Record<StepId, Reading>> = {
     for (const machine of site.machines)
       if ('force-new-cluster' in machine.flags) machine.configure({ 'force-new-cluster': 'false' });
   }),
+  // A site has no running clients, and its machines can read each other's files.
   stopClients: nothingToDo,
   restartClients: nothingToDo,
   shareChosen: nothingToDo,
