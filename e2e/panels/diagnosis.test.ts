@@ -130,6 +130,18 @@ test('alternative repairs have separate headings and numbered steps', async ({ p
   expect(await axeViolations(page)).toEqual([]);
 });
 
+test('a replacement asks one question, and keeps the comparison apart', async ({ page }) => {
+  await page.goto('./?page=analyze');
+  await page.getByLabel('Choose files…').setInputFiles('testdata/diagnose/advice/routine/cp3.log');
+  const procedure = causeOn(page).locator('.finding-procedure').first();
+  await procedure.locator('summary').first().click({ timeout: 60_000 });
+  await expect(procedure.getByRole('listitem').first()).toContainText('was any other member');
+  const comparison = procedure.getByText('Compare the two key lists.');
+  await expect(comparison).toBeHidden();
+  await procedure.getByText('Comparison (only if').click();
+  await expect(comparison).toBeVisible();
+});
+
 test('every procedure that a step refers to is on the page', async ({ page }) => {
   await page.goto('./?page=analyze');
   await page

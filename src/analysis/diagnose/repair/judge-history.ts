@@ -3,7 +3,15 @@
 import { perFacts, type Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember } from '#analysis/diagnose/facts/find-member.ts';
 import { connectionsTo } from '#analysis/diagnose/facts/repairs.ts';
-import { earliest, isAfter, latest, loggedBy, startsOf } from '#analysis/diagnose/facts/starts.ts';
+import {
+  earliest,
+  firstAfter,
+  isAfter,
+  latest,
+  loggedBy,
+  SERVING,
+  startsOf,
+} from '#analysis/diagnose/facts/starts.ts';
 import type { Candidate } from '#analysis/diagnose/rank-findings.ts';
 import { lastMembership } from '#analysis/diagnose/repair/detect-setup.ts';
 import {
@@ -54,7 +62,9 @@ function provesKept(found: Candidate, facts: Facts): boolean {
   const subject = provenFaulty(found, facts);
   if (subject === undefined) return false;
   const starts = startsOf(facts, subject.name);
-  const failure = latest(found.errors ?? []);
+  // In a crash loop, the latest error is often newer than the end of the other logs.
+  const served = latest(loggedBy(facts, subject.name, SERVING));
+  const failure = served && firstAfter(found.errors ?? [], served);
   const [first] = starts;
   if (first === undefined || first.kind === 'restart' || failure === undefined) return false;
   const { clusterId } = first.line.values;

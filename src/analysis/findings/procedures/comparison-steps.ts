@@ -60,9 +60,10 @@ const linePerKey = (side: Side): string => `<(grep -A5 '^.Key' ${side}.txt | pas
  * key that is just missing may have been deleted or lost. Any other difference is a second history.
  */
 const CLASSIFY =
-  '/^</ { own[substr($1, 11)] = $6 } /^>/ { kept[substr($1, 11)] = substr($3, 17) + 0 } ' +
+  '$1 ~ "^<" { own[substr($1, 11)] = $6 } ' +
+  '$1 ~ "^>" { kept[substr($1, 11)] = substr($3, 17) + 0 } ' +
   'END { for (k in kept) if (old && kept[k] > rev) later++; else { print "differs", k; forks++ } ' +
-  'for (k in own) if (!(k in kept)) { if (old && own[k] !~ / 0$/) later++; ' +
+  'for (k in own) if (!(k in kept)) { if (old && own[k] !~ " 0$") later++; ' +
   'else { print "missing", k; gone++ } } ' +
   'print "Result:", (forks || gone && !old ? "diverged" : gone ? "missing keys" : ' +
   'later ? "later changes" : "identical") }';

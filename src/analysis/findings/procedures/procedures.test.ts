@@ -20,6 +20,9 @@ const ALL = nonEmpty(everyProcedure(englishAdvice, PLATFORMS), 'procedures');
 const LOSES_DATA =
   /\b(?:rm|truncate|dd|del|compact|revoke|disarm|delete|reset|restore|remove-member|member (?:remove|update))\b|force-new|\.old-/;
 
+/** These need no comparison if the other members are proven to have kept their history. */
+const ROUTINES = ['replace-member', 'add-member', 'readd-learner'];
+
 const definitionOf = (id: StepId): StepDefinition => STEPS[id];
 
 function templateOf(id: StepId) {
@@ -37,7 +40,10 @@ it('prints every step somewhere', () => {
 
 it('warns of each loss, which follows a premise and a backup, and precedes a proof', () => {
   for (const { procedure } of ALL) {
-    const effects = procedure.steps.map(({ id }) => definitionOf(id).effect);
+    // The question comes before the premise, and has no command.
+    const effects = procedure.steps.flatMap(({ id }) =>
+      id === 'askHistory' ? [] : definitionOf(id).effect,
+    );
     expect(effects.join(' '), procedure.id).toMatch(
       /^(?:looks-up )*confirms (?:(?!destroys)\S+ )*saves .*proves$/,
     );
@@ -64,6 +70,7 @@ it('copies a member’s data before it removes the member or moves its files', (
 
 it('compares a member’s data with the kept data before it gives any up', () => {
   const replacing = everyProcedure(englishAdvice, SELF_MANAGED)
+    .filter(({ setup, procedure }) => setup.history !== 'kept' || !ROUTINES.includes(procedure.id))
     .map(({ procedure }) => procedure.steps.map(({ id }) => id))
     .filter((ids) => ids.includes('moveDataAside'));
   const comparisons = Object.values(COMPARISONS).map((ids) => ids.join());
@@ -74,6 +81,22 @@ it('compares a member’s data with the kept data before it gives any up', () =>
     );
     expect(ids.slice(0, first)).toContain('dropForceFlag');
   }
+});
+
+it('reads a range of keys only from a copy', () => {
+  const reads = commandsOf(ALL)
+    .flatMap((command) => command.split('etcdctl '))
+    .filter((request) => /--prefix|--from-key/.test(request));
+  for (const read of nonEmpty(reads, 'reads')) expect(read).toMatch(/^--endpoints=unix:/);
+});
+
+it('saves the snapshot for a comparison after the member has stopped', () => {
+  const outlines = ALL.map(({ procedure }) => procedure.steps.map(({ id }) => id).join());
+  for (const ids of nonEmpty(
+    outlines.filter((one) => one.includes('unpackSaved')),
+    'procedures',
+  ))
+    expect(ids).toMatch(/stop(?:Pod|Unit|Service|ByHand),.*saveSnapshot,/);
 });
 
 it('says when to stop in each step that confirms a premise', () => {

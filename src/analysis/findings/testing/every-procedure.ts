@@ -7,10 +7,9 @@ import { BARE_SETUP, bareFinding } from '#analysis/findings/testing/bare-diagnos
 
 const VARIANTS: readonly Partial<Setup>[] = [
   {},
-  { history: 'kept' },
-  { history: 'changed' },
-  { version: '3.3.27', tls: 'server' },
+  { version: '3.3.27', tls: 'server', history: 'changed' },
   { version: '3.4.23', hasWalDir: true },
+  { history: 'kept' },
   { version: '3.6.4', tls: 'mutual', isOnlyMember: true },
 ];
 

@@ -118,6 +118,11 @@ describe.concurrent('a printed procedure', () => {
   it('replaces a member by the routine if the others never stopped', async (context) => {
     const site = await startSite(context, { platform: 'systemd' });
     const broken = site.machine(3);
+    await eventually(
+      () => 'contact with both peers',
+      () =>
+        Promise.resolve(new Set(broken.log.match(/peer became active.*/g)).size > 1 || undefined),
+    );
     await damageWal(broken);
     await site.put('while-down');
     const finding = await eventually(
