@@ -22,10 +22,10 @@ import { assertDefined } from '#base/assert.ts';
 
 /** Only these programs can run, so that no command reaches the real service manager. */
 const PROGRAMS = [
+  'awk',
   'bash',
   'cat',
   'chown',
-  'cut',
   'date',
   'diff',
   'grep',
@@ -34,7 +34,10 @@ const PROGRAMS = [
   'mv',
   'paste',
   'rm',
+  'tail',
+  'tee',
   'touch',
+  'tr',
 ];
 
 const STAND_INS: Readonly<Record<string, string>> = {
