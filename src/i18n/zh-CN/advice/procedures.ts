@@ -118,7 +118,7 @@ export const procedures: ProcedureText = {
       '因此请通过 SSH 连接。',
     controller: '请在能访问各成员的位置运行 etcdctl，例如正在运行的 etcd Pod 中。',
   },
-  comparison: '数据比较（仅在回答“是”或“不确定”时执行）',
+  comparison: '数据比较（仅在答案为“是”或“不确定”时执行）',
   notes: {
     member: '这些命令针对 {memberName}，请在它所在的机器上执行。',
     everyNode: '复制数据及其之前的步骤需要在每个控制平面节点上执行。',
@@ -275,10 +275,10 @@ export const procedures: ProcedureText = {
       expect: '不再列出该成员。',
     },
     askHistory:
-      '请先回答：是否有其他成员从备份恢复过、被回滚或被清空过，或者有任何成员用 ' +
-      '`--force-new-cluster` 启动过？后面的步骤会用到你的回答。',
+      '请先确认：是否有其他成员从备份恢复过、被回滚或被清空过，或者有任何成员用 ' +
+      '`--force-new-cluster` 启动过？后面的步骤会用到你的答案。',
     compareIfUnsure:
-      '如果回答“否”，请继续。如果回答“是”或“不确定”，请先执行下方数据比较中的步骤，' +
+      '如果答案为“否”，请继续。如果答案为“是”或“不确定”，请先执行下方数据比较中的步骤，' +
       '因为集群可能缺少该成员拥有的写入。',
     makeScratch: {
       text: '在没有正常成员运行的机器上创建用于比较的目录。必要时请把保存的文件复制到另一台机器。',
