@@ -110,6 +110,15 @@ describe('imports', () => {
     expect(findCycle(folders)).toBeUndefined();
   });
 
+  it('never point up the table of groups, even in test helpers', () => {
+    const order = [...GROUPS.keys()];
+    const rank = (path: string): number => order.indexOf(groupOf(path));
+    const upward = [...IMPORTS].flatMap(([path, imports]) =>
+      imports.filter((other) => rank(other) > rank(path)).map((other) => `${path}: ${other}`),
+    );
+    expect(upward).toEqual([]);
+  });
+
   it('form no cycle between features, even through drawings and lazy parts', () => {
     const featureOf = (path: string) => /^src\/web\/features\/([^/]+)\//.exec(path)?.[1];
     const features = new Map<string, Set<string>>();

@@ -7,7 +7,7 @@ import { zipSync } from 'fflate';
 import { tsImport } from 'tsx/esm/api';
 import { ROOT } from '../setup.mjs';
 
-const { isClutter } = await tsImport('../../src/node/files/list-folder.ts', import.meta.url);
+const { isClutter } = await tsImport('../../src/base/files/clutter.ts', import.meta.url);
 
 const DIST = join(ROOT, 'dist');
 if (!existsSync(join(DIST, 'index.html'))) {

@@ -2,7 +2,7 @@ import { readdirSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Plugin } from 'vite';
 
-import { isClutter } from '../../src/node/files/list-folder.ts';
+import { isClutter } from '../../src/base/files/clutter.ts';
 
 /** Removes files such as `.DS_Store` from the build. Vite copies everything in `public`. */
 export const withoutClutter = (): Plugin => ({

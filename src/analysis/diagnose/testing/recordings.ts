@@ -1,8 +1,8 @@
 /** Loads the recorded inputs in `testdata/diagnose`. */
 
-import { readFileSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 
-import { listFolder } from '#node/files/list-folder.ts';
+import { isClutter } from '#base/files/clutter.ts';
 
 export type Files = Readonly<Record<string, string>>;
 
@@ -10,7 +10,9 @@ export type Files = Readonly<Record<string, string>>;
 export function filesAt(input: string): Files {
   const path = `testdata/diagnose/${input}`;
   const paths = statSync(path).isDirectory()
-    ? listFolder(path).map((name) => `${path}/${name}`)
+    ? readdirSync(path)
+        .filter((name) => !isClutter(name))
+        .map((name) => `${path}/${name}`)
     : [path];
   return Object.fromEntries(paths.map((one) => [one, readFileSync(one, 'utf8')]));
 }

@@ -8,7 +8,7 @@ import { formatFileReadError } from '#base/files/read-error.ts';
 import { readText } from '#base/files/text.ts';
 import { shellWords } from '#node/cli/check-raft/shell-words.ts';
 import { invocationOf } from '#node/cli/subcommand.ts';
-import { isMetadata, originalOf } from '#node/files/list-folder.ts';
+import { isMetadata, originalOf } from '#base/files/clutter.ts';
 
 const BYTES_MAX = 2 ** 20;
 const LISTED_NAMES_MAX = 5;

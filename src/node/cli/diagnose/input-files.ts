@@ -7,7 +7,7 @@ import { getSystemErrorMap } from 'node:util';
 import type { LogFile } from '#analysis/logs/log-file.ts';
 import { formatFileReadError, LOG_BYTES_MAX } from '#base/files/read-error.ts';
 import { InputError } from '#node/cli/subcommand.ts';
-import { isMetadata } from '#node/files/list-folder.ts';
+import { isMetadata } from '#base/files/clutter.ts';
 
 export interface InputFile extends LogFile {
   /** A file that was only found in a folder is skipped if it is unusable. */

@@ -23,7 +23,7 @@ import {
   UsageError,
   type ParsedArguments,
 } from '#node/cli/subcommand.ts';
-import { isMetadata } from '#node/files/list-folder.ts';
+import { isMetadata } from '#base/files/clutter.ts';
 
 const HELP = `Usage: etcd-playground incident FILE… [--json | --explain | --scenario [--part N]] [--lang ID]
 
