@@ -34,7 +34,7 @@ export function createController(
     return session.boot(options, onUpdate).finally(begin);
   };
   const later = (name: string): Call => {
-    // Every property of `Calls` is a method.
+    // Every property of `ControllerMethods` is a method.
     return async (...args) => ((await calls) as Readonly<Record<string, Call>>)[name]?.(...args);
   };
   // Hide `then`, or the proxy would be awaited as a promise.
@@ -42,6 +42,6 @@ export function createController(
     name in own || typeof name !== 'string' || name === 'then'
       ? Reflect.get(own, name)
       : later(name);
-  // The proxy provides `boot` and every method of `Calls`.
+  // The proxy provides `boot` and every method of `ControllerMethods`.
   return new Proxy<object>({ boot }, { get }) as SimController;
 }

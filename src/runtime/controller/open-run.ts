@@ -49,8 +49,8 @@ async function continueFrom(
   };
   const run = liveRun(setup, { spec: replica.sim.spec(), store, resumed });
   for (const member of checkpoint.members) {
-    const how = restoreInfo(run.sim, member.actor);
-    if (how !== undefined) await run.host.restore(member, how);
+    const startup = restoreInfo(run.sim, member.actor);
+    if (startup !== undefined) await run.host.restore(member, startup);
   }
   return run;
 }

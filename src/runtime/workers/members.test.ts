@@ -51,7 +51,7 @@ function between(host: MemberHost, act: () => Promise<void>): MemberHost {
     perform,
     inspect: (actor, question) => host.inspect(actor, question),
     checkpoint: (actor) => host.checkpoint(actor),
-    restore: (checkpoint, how) => host.restore(checkpoint, how),
+    restore: (checkpoint, startup) => host.restore(checkpoint, startup),
     dispose: () => host.dispose(),
   };
 }

@@ -40,7 +40,7 @@ export interface MembersSetup {
 /** Data needed to rebuild a member that is running in a worker. */
 interface RecoveryLog {
   readonly checkpoint: MemberCheckpoint;
-  readonly how: RestoreInfo | undefined;
+  readonly startup: RestoreInfo | undefined;
   /** Inputs since the checkpoint. */
   readonly since: MemberWork[];
   /** Total size of the messages and requests in `since`, in bytes. */
@@ -49,11 +49,11 @@ interface RecoveryLog {
 
 interface MemberLocation {
   readonly actor: number;
-  /** Hosts the member unless {@link known} is set. */
+  /** Hosts the member unless {@link recovery} is set. */
   readonly here: InProcessHost<MemberMachine, MemoryDisk>;
-  known: RecoveryLog | undefined;
+  recovery: RecoveryLog | undefined;
   /** Parameters of the member's last start. */
-  how: RestoreInfo | undefined;
+  startup: RestoreInfo | undefined;
   worker: NodeClient | undefined;
   isLoaded: boolean;
   losses: number;
@@ -87,11 +87,11 @@ export class WorkerMemberHost implements MemberHost {
     let isDone = true;
     let blocks = 0;
     for (const place of this.#places.values()) {
-      if (place.known !== undefined) continue;
+      if (place.recovery !== undefined) continue;
       if (place.worker === undefined) this.#load(place);
       else if (place.isLoaded && blocks < SPREAD_BLOCKS_MAX)
         blocks += await this.#send(place, place.worker);
-      isDone &&= place.known !== undefined; // Re-read, because `#send` may have set it.
+      isDone &&= place.recovery !== undefined; // Re-read, because `#send` may have set it.
     }
     return isDone;
   }
@@ -99,40 +99,41 @@ export class WorkerMemberHost implements MemberHost {
   /** Moves all members to this thread and terminates their workers. */
   async gather(): Promise<void> {
     for (const place of this.#places.values()) {
-      if (place.known !== undefined) await this.checkpoint(place.actor);
+      if (place.recovery !== undefined) await this.checkpoint(place.actor);
       if (place.worker !== undefined) this.#end(place);
     }
   }
 
   /** Performs a step without the cost of promises, unless one of its members is in a worker. */
   performHere(step: readonly MemberWork[]): readonly MemberResult[] | undefined {
-    if (step.some(({ actor }) => this.#place(actor).known !== undefined)) return undefined;
+    if (step.some(({ actor }) => this.#place(actor).recovery !== undefined)) return undefined;
     return step.map((work) => performWork(this.#prepare(work).here, work));
   }
 
   #prepare({ actor, ops }: MemberWork): MemberLocation {
     const place = this.#place(actor);
-    for (const op of ops) if (op.type === 'start') place.how = { config: op.config, info: op.info };
+    for (const op of ops)
+      if (op.type === 'start') place.startup = { config: op.config, info: op.info };
     return place;
   }
 
   perform(work: MemberWork): Promise<MemberResult> {
     const place = this.#prepare(work);
-    return place.known === undefined
+    return place.recovery === undefined
       ? Promise.resolve(performWork(place.here, work))
-      : this.#performInWorker(place, place.known, work);
+      : this.#performInWorker(place, place.recovery, work);
   }
 
   async #performInWorker(
     place: MemberLocation,
-    known: RecoveryLog,
+    recovery: RecoveryLog,
     work: MemberWork,
   ): Promise<MemberResult> {
     const reply = await this.#ask(place, { type: 'perform', ops: work.ops }, 'performed');
     if (reply === undefined) return performWork(place.here, work);
-    known.since.push(work);
-    known.size += sizeOf(work);
-    if (known.since.length > SINCE_MAX || known.size > SINCE_BYTES_MAX)
+    recovery.since.push(work);
+    recovery.size += sizeOf(work);
+    if (recovery.since.length > SINCE_MAX || recovery.size > SINCE_BYTES_MAX)
       await this.checkpoint(work.actor);
     return { actor: work.actor, outputs: reply.outputs };
   }
@@ -150,8 +151,8 @@ export class WorkerMemberHost implements MemberHost {
 
   /** Calls {@link MemoryDisk.encodeAhead} for the members in this thread, until one has work. */
   encodeAhead(): readonly Bytes[] | undefined {
-    for (const { actor, here, known } of this.#places.values()) {
-      const blocks = known === undefined ? here.disk(actor).encodeAhead() : undefined;
+    for (const { actor, here, recovery } of this.#places.values()) {
+      const blocks = recovery === undefined ? here.disk(actor).encodeAhead() : undefined;
       if (blocks !== undefined) return blocks;
     }
     return undefined;
@@ -159,10 +160,10 @@ export class WorkerMemberHost implements MemberHost {
 
   async checkpoint(actor: number): Promise<MemberCheckpoint> {
     const place = this.#place(actor);
-    const { how, known } = place;
+    const { startup, recovery } = place;
     const reply = await this.#ask(place, { type: 'checkpoint' }, 'checkpoint');
-    if (reply === undefined || known === undefined) return place.here.checkpoint(actor);
-    const before = [...known.checkpoint.stateBlocks, ...known.checkpoint.diskBlocks];
+    if (reply === undefined || recovery === undefined) return place.here.checkpoint(actor);
+    const before = [...recovery.checkpoint.stateBlocks, ...recovery.checkpoint.diskBlocks];
     const whole = (blocks: readonly SentBlock[]): readonly Bytes[] =>
       blocks.map((block) =>
         typeof block === 'number'
@@ -171,15 +172,15 @@ export class WorkerMemberHost implements MemberHost {
       );
     const { stateBlocks, diskBlocks, ...own } = reply.checkpoint;
     const checkpoint = { ...own, stateBlocks: whole(stateBlocks), diskBlocks: whole(diskBlocks) };
-    place.known = { checkpoint, how, since: [], size: 0 };
+    place.recovery = { checkpoint, startup, since: [], size: 0 };
     return checkpoint;
   }
 
-  restore(checkpoint: MemberCheckpoint, how: RestoreInfo): Promise<void> {
+  restore(checkpoint: MemberCheckpoint, startup: RestoreInfo): Promise<void> {
     const place = this.#place(checkpoint.actor);
-    place.here.restore(checkpoint, how);
-    place.how = how;
-    place.known = undefined;
+    place.here.restore(checkpoint, startup);
+    place.startup = startup;
+    place.recovery = undefined;
     return Promise.resolve();
   }
 
@@ -198,8 +199,8 @@ export class WorkerMemberHost implements MemberHost {
     request: NodeRequest,
     type: T,
   ): Promise<ReplyOf<T> | undefined> {
-    const { known, worker } = place;
-    if (known === undefined || worker === undefined) return undefined;
+    const { recovery, worker } = place;
+    if (recovery === undefined || worker === undefined) return undefined;
     try {
       const reply = await worker.request(request);
       assert(reply.type === type, () => `a worker answered ${reply.type} instead of ${type}`);
@@ -226,16 +227,16 @@ export class WorkerMemberHost implements MemberHost {
 
   /** @returns the number of checkpoint blocks that moved */
   async #send(place: MemberLocation, worker: NodeClient): Promise<number> {
-    const { here, how, actor } = place;
+    const { here, startup, actor } = place;
     const checkpoint = here.checkpoint(actor);
     try {
-      await worker.request({ type: 'restore', checkpoint, how });
+      await worker.request({ type: 'restore', checkpoint, startup });
     } catch (error) {
       if (!(error instanceof NodeError)) throw error;
       this.#lose(place, worker);
       return 0;
     }
-    place.known = { checkpoint, how, since: [], size: 0 };
+    place.recovery = { checkpoint, startup, since: [], size: 0 };
     here.dispose();
     return checkpoint.stateBlocks.length + checkpoint.diskBlocks.length;
   }
@@ -248,14 +249,14 @@ export class WorkerMemberHost implements MemberHost {
 
   /** Terminates a member's worker and restores the member in this thread. */
   #end(place: MemberLocation): void {
-    const { known, here, worker } = place;
+    const { recovery, here, worker } = place;
     place.worker = undefined;
     place.isLoaded = false;
     worker?.terminate();
-    if (known === undefined) return;
-    place.known = undefined;
-    here.restore(known.checkpoint, known.how);
-    for (const work of known.since) performWork(here, work);
+    if (recovery === undefined) return;
+    place.recovery = undefined;
+    here.restore(recovery.checkpoint, recovery.startup);
+    for (const work of recovery.since) performWork(here, work);
   }
 
   #place(actor: number): MemberLocation {
@@ -265,8 +266,8 @@ export class WorkerMemberHost implements MemberHost {
     const place: MemberLocation = {
       actor,
       here,
-      known: undefined,
-      how: undefined,
+      recovery: undefined,
+      startup: undefined,
       worker: undefined,
       isLoaded: false,
       losses: 0,

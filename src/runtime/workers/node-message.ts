@@ -39,11 +39,11 @@ export type NodeRequest =
   | { readonly type: 'perform'; readonly ops: readonly MemberOp[] }
   | { readonly type: 'inspect'; readonly question: InspectQuery }
   | { readonly type: 'checkpoint' }
-  /** Moves the member into the worker. `how` is undefined if it was never started. */
+  /** Moves the member into the worker. `startup` is undefined if it was never started. */
   | {
       readonly type: 'restore';
       readonly checkpoint: MemberCheckpoint;
-      readonly how: RestoreInfo | undefined;
+      readonly startup: RestoreInfo | undefined;
     };
 
 /**
@@ -183,10 +183,10 @@ export function encodeRequest(number: number, request: NodeRequest): Uint8Array<
       break;
     case 'restore':
       writeMemberCheckpoint(w, request.checkpoint);
-      w.bool(request.how !== undefined);
-      if (request.how === undefined) break;
-      writePlain(w, asSerializable(request.how.config));
-      writeInfo(w, request.how.info);
+      w.bool(request.startup !== undefined);
+      if (request.startup === undefined) break;
+      writePlain(w, asSerializable(request.startup.config));
+      writeInfo(w, request.startup.info);
       break;
     case 'checkpoint':
       break;
@@ -223,7 +223,7 @@ function readRequest(r: Reader): NodeRequest {
       return {
         type: 'restore',
         checkpoint: readMemberCheckpoint(r),
-        how: r.bool() ? { config: readConfig(r), info: readInfo(r) } : undefined,
+        startup: r.bool() ? { config: readConfig(r), info: readInfo(r) } : undefined,
       };
     default:
       throw new DecodeError(`unknown request ${tag}`);

@@ -52,7 +52,7 @@ export class NodeRuntime {
         };
       case 'restore':
         this.#actor = request.checkpoint.actor;
-        this.#host.restore(request.checkpoint, request.how);
+        this.#host.restore(request.checkpoint, request.startup);
         this.#know(request.checkpoint);
         return { type: 'done' };
       default:

@@ -30,7 +30,7 @@ describe('shell language', () => {
     ['echo {a,b}{1..3} {03..01}', 'a1 a2 a3 b1 b2 b3 03 02 01\n'],
     ['echo $(echo "a  b") "$(echo "a  b")" `echo q`', 'a b a  b q\n'],
     ['true && echo y || echo n; ! true; echo $?', 'y\n1\n'],
-    ['(cd /tmp; x=1; pwd); pwd; echo "[$x]"; unset x', '/tmp\n/home/you\n[2]\n'.replace('2', '5')],
+    ['(cd /tmp; x=1; pwd); pwd; echo "[$x]"; unset x', '/tmp\n/home/you\n[5]\n'],
     ['{ echo a; echo b; } | tail -1', 'b\n'],
     [
       'set -- a "b c"; for w in "$@"; do echo "<$w>"; done; shift; echo $# $1',

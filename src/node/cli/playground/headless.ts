@@ -173,7 +173,7 @@ export async function runHeadless(args: HeadlessArguments, hooks?: RunHooks): Pr
   let controlPort: ControlPort | undefined;
   let code: number | undefined;
   let isOver = false;
-  let beside: ChildCommand | undefined;
+  let child: ChildCommand | undefined;
   const start = async (control: string): Promise<void> => {
     if (!(await cluster.ready()) || isOver) return;
     scheduleCodeCache();
@@ -186,9 +186,9 @@ export async function runHeadless(args: HeadlessArguments, hooks?: RunHooks): Pr
       print(`To inject a fault:\n  curl -d 'kill leader' ${control}/play\n`);
     if (given.command.length === 0) return;
     const variables = { ETCD_PLAYGROUND_CONTROL: control, ...hooks?.env };
-    beside = runCommand(given.command, endpoints, undefined, variables);
-    hooks?.onCommandStart(beside);
-    code = await beside.done;
+    child = runCommand(given.command, endpoints, undefined, variables);
+    hooks?.onCommandStart(child);
+    code = await child.done;
     cluster.stop();
   };
   try {
@@ -198,14 +198,14 @@ export async function runHeadless(args: HeadlessArguments, hooks?: RunHooks): Pr
     isOver = true;
     hooks?.onEnd(end);
     // A command that stopped the cluster through the control port may still have work to do.
-    if (end.failure === undefined) await Promise.race([beside?.done, interruption.happened]);
+    if (end.failure === undefined) await Promise.race([child?.done, interruption.happened]);
     const wasEnded = code === undefined && end.failure !== undefined;
     const signal = interruption.signal();
     // The terminal sent Ctrl-C to the command too. Let it react before it gets SIGTERM.
-    if (signal === 'SIGINT' && beside !== undefined)
-      await Promise.race([beside.done, sleep(CTRL_C_MILLIS, undefined, { ref: false })]);
-    await beside?.end();
-    beside = undefined;
+    if (signal === 'SIGINT' && child !== undefined)
+      await Promise.race([child.done, sleep(CTRL_C_MILLIS, undefined, { ref: false })]);
+    await child?.end();
+    child = undefined;
     // Ignore the command's exit code if we killed it.
     if (!reportRun(given, end, await findings, announce)) return wasEnded ? 1 : code || 1;
     // A signal is the normal way to stop a cluster, but a command that was cut short has not
@@ -218,7 +218,7 @@ export async function runHeadless(args: HeadlessArguments, hooks?: RunHooks): Pr
   } finally {
     isOver = true;
     cluster.stop();
-    await beside?.end();
+    await child?.end();
     await controlPort?.close();
     await reserved?.release();
     await interruption.dispose();

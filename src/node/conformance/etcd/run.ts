@@ -20,7 +20,7 @@ import {
   type SortFlag,
   type TranscriptStep,
 } from '#node/conformance/etcd/transcript.ts';
-import { diffLines } from '#node/conformance/raft/diff.ts';
+import { diffLines } from '#node/conformance/diff.ts';
 import type { ConformanceCount } from '#node/conformance/raft/run.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { listFolder } from '#node/files/list-folder.ts';

@@ -4,7 +4,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describeError } from '#base/error-message.ts';
 import { CONFCHANGE_COMMANDS, confChangeRunner } from '#node/conformance/raft/confchange-script.ts';
-import { diffLines } from '#node/conformance/raft/diff.ts';
+import { diffLines } from '#node/conformance/diff.ts';
 import { interactionRunner } from '#node/conformance/raft/interaction-script.ts';
 import { QUORUM_COMMANDS, quorumRunner } from '#node/conformance/raft/quorum-script.ts';
 import { parseScript, UnknownCommandError, type Directive } from '#node/conformance/raft/script.ts';

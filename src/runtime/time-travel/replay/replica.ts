@@ -72,8 +72,8 @@ async function replicaAt(
     head: () => -1,
   });
   for (const member of base?.checkpoint.members ?? []) {
-    const how = restoreInfo(run.sim, member.actor);
-    if (how !== undefined) await host.restore(member, how);
+    const startup = restoreInfo(run.sim, member.actor);
+    if (startup !== undefined) await host.restore(member, startup);
   }
   return run;
 }
