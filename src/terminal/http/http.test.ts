@@ -125,11 +125,11 @@ describe('curl', () => {
       'http://127.0.0.1:2379/v2/keys/foo',
       '-XPUT',
       '-d',
-      'value=Hello world',
+      'value=Back soon',
       '-d',
       'ttl=5',
     ]);
-    expect(put).toMatchObject({ method: 'PUT', body: utf8('value=Hello world&ttl=5') });
+    expect(put).toMatchObject({ method: 'PUT', body: utf8('value=Back soon&ttl=5') });
     expect(put?.headers).toContainEqual(['Content-Type', 'application/x-www-form-urlencoded']);
     expect(
       requestOf(['curl', '-sd', '{"key":"Zm9v"}', 'localhost:2379/v3/kv/range']),
@@ -357,13 +357,13 @@ describe('http', () => {
       requestOf([
         'http',
         'PUT',
-        'http://127.0.0.1:2379/v2/keys/message',
-        'value==hello, etcd',
+        'http://127.0.0.1:2379/v2/keys/menu',
+        'value==soup, bread',
         'ttl==',
       ]),
     ).toMatchObject({
       method: 'PUT',
-      target: '/v2/keys/message?value=hello%2C+etcd&ttl=',
+      target: '/v2/keys/menu?value=soup%2C+bread&ttl=',
     });
     expect(
       requestOf(['http', ':2379/v2/members', 'peerURLs:=["http://h:1"]', 'X-A:b']),

@@ -135,10 +135,10 @@ describe('etcd in a shell', () => {
     const lab = new ShellFixture({ nodes: 1 }, {}, 100);
     lab.line('play kill all');
     lab.line(
-      'nohup ./etcd --data-dir ./data.etcd/ --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://0.0.0.0:2379 &',
+      'nohup ./etcd --advertise-client-urls http://0.0.0.0:2379 --listen-client-urls http://0.0.0.0:2379 --data-dir ./trial/ &',
     );
     lab.pass(2000);
-    expect(lab.line('grep -c "ready to serve" nohup.out; ls data.etcd/member').stdout).toBe(
+    expect(lab.line('grep -c "ready to serve" nohup.out; ls trial/member').stdout).toBe(
       '1\nsnap\nwal\n',
     );
     expect(lab.line('etcdctl put a 1').stdout).toBe('OK\n');
@@ -147,7 +147,7 @@ describe('etcd in a shell', () => {
   it('docker run -d starts etcd in the background and logs to a file', () => {
     const lab = freeLab();
     const { stderr, code } = lab.line(
-      'docker run -d --name box quay.io/coreos/etcd /usr/local/bin/etcd --name s1 --data-dir /etcd-data --log-level info',
+      'docker run -d --name box quay.io/coreos/etcd /usr/local/bin/etcd --name solo --data-dir /disk --log-level info',
     );
     expect(stderr).toBe(
       '# there are no containers here: etcd runs beside this shell, its log is written to box.log\n',
@@ -155,9 +155,8 @@ describe('etcd in a shell', () => {
     expect(code).toBe(0);
     lab.pass(2000);
     expect(
-      lab.line(
-        'docker exec box etcdctl put a 1; grep -c "ready to serve" box.log; ls /etcd-data/member',
-      ).stdout,
+      lab.line('docker exec box etcdctl put a 1; grep -c "ready to serve" box.log; ls /disk/member')
+        .stdout,
     ).toBe('OK\n1\nsnap\nwal\n');
     expect(lab.line('kill %1; wait; grep -c terminated box.log').stdout).toBe('1\n');
   });
