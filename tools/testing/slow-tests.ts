@@ -69,6 +69,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/sim/external-clients/external-clients.test.ts',
   'src/sim/faults/crash-points.test.ts',
   'src/sim/hosts/etcd-members.test.ts',
+  'src/sim/shell/output-formats.test.ts',
   'src/sim/shell/restart.test.ts',
   'src/sim/shell/runbooks.test.ts',
   'src/sim/shell/scripts.test.ts',

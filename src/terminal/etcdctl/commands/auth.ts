@@ -26,9 +26,7 @@ import {
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect } from '#terminal/etcdctl/connection/connect.ts';
 import {
-  field,
   outputFormat,
-  printHeader,
   printMessage,
   printProtobufOrFail,
 } from '#terminal/etcdctl/output/display.ts';
@@ -82,11 +80,7 @@ function* authStatus(ctx: ScriptContext): Script {
   const r = yield* mustCall(AuthService.AuthStatus, {});
   const format = outputFormat(ctx);
   if (format === 'json') printMessage(ctx, 'etcdserverpb.AuthStatusResponse', r);
-  else if (format === 'fields') {
-    printHeader(ctx, r.header);
-    field(ctx, 'Enabled', r.enabled);
-    field(ctx, 'AuthRevision', r.authRevision);
-  } else if (format === 'simple')
+  else if (format === 'simple')
     ctx.stdout(`Authentication Status: ${r.enabled}\nAuthRevision: ${r.authRevision}\n`);
   else printProtobufOrFail(ctx, format, 'etcdserverpb.AuthStatusResponse', r);
   return exit();

@@ -151,7 +151,7 @@ const printChange = (ctx: ScriptContext, type: string, message: object, simple: 
     clientRules(ctx.start.profile).hasHexMemberChanges
   )
     printJson(ctx, withHexIds(messageJson(type, message)));
-  else if (format === 'json' || format === 'fields') printMessage(ctx, type, message);
+  else if (format === 'json') printMessage(ctx, type, message);
   else printProtobufOrFail(ctx, format, type, message);
 };
 
