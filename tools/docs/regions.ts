@@ -71,9 +71,11 @@ function shortcuts(): string {
 
 function tutorialResults(): string {
   const examples = TUTORIAL_SECTIONS.flatMap((section) => section.examples);
-  const working = examples.filter(({ outcome }) => outcome === 'works').length;
+  const working = examples.filter(({ outcome }) => outcome === 'works');
+  const silent = working.filter(({ says }) => says.length === 0).length;
   return wrap(
-    `Of the ${examples.length} tutorial examples, ${working} behave as they do with real etcd. ` +
+    `Of the ${examples.length} examples, ${working.length - silent} print the expected text, and ` +
+      `${silent} are setup steps with no output to check. ` +
       'The rest, such as downloads and builds, print an explanation.',
   );
 }

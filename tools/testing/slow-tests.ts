@@ -29,6 +29,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/node/cli/incident/several-faults.test.ts',
   'src/node/cli/known-issues.test.ts',
   'src/node/conformance/etcd/recorded.test.ts',
+  'src/node/tutorials/third-party.test.ts',
   'src/node/tutorials/tutorials.test.ts',
   'src/runtime/build-raft/purity.test.ts',
   'src/runtime/controller/controller.test.ts',

@@ -4,11 +4,11 @@ import type { Example, TutorialSection } from '#node/tutorials/examples.ts';
 
 const HEAD = `# Tutorial examples
 
-These examples come from public etcd tutorials. A test pastes each one into the terminal verbatim,
-including prompts and line numbers, and checks its output.
+These examples were written in the style of etcd tutorials. A test pastes each one into the terminal,
+including prompts and line numbers, and looks for the expected text. It does not run real etcd.
 
-- \`works\`: the example behaves as it does with real etcd.
-- \`explained\`: it does not apply here or is wrong in the tutorial, and the terminal says why.
+- \`works\`: the example runs, and prints the expected text, if any.
+- \`explained\`: it does not apply here or contains a mistake, and the terminal says why.
 
 If an example's server conflicts with the running members, the test follows the terminal's note.
 `;

@@ -3,7 +3,7 @@ import { TUTORIAL_SECTIONS } from '#node/tutorials/examples.ts';
 import { tutorialsTable } from '#node/tutorials/table.ts';
 import { runSection } from '#node/tutorials/run-examples.ts';
 
-describe('tutorial examples pasted verbatim', () => {
+describe('examples in the style of tutorials', () => {
   it.each(TUTORIAL_SECTIONS.map((part) => [part.title, part] as const))('%s', async (_, part) => {
     const wrong = (await runSection(part)).filter(({ missing }) => missing.length > 0);
     expect(
