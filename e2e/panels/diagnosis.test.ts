@@ -140,6 +140,7 @@ test('a replacement asks one question, and keeps the comparison apart', async ({
   await expect(comparison).toBeHidden();
   await procedure.getByText('Comparison (only if').click();
   await expect(comparison).toBeVisible();
+  await expect(procedure.getByText('Warning: The comparison needs')).toBeVisible();
 });
 
 test('every procedure that a step refers to is on the page', async ({ page }) => {

@@ -13,7 +13,9 @@ interface DetailedText {
   readonly text: string;
   /** The expected result, and what to do if it differs. It is shown after the command. */
   readonly expect?: string;
-  /** What can be lost by taking the step. It is shown before the step. */
+  /** Is appended to `expect` if the step's `needsHint` holds. */
+  readonly hint?: string;
+  /** The risk of taking the step. It is shown before the step. */
   readonly warning?: string;
 }
 

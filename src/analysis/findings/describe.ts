@@ -67,6 +67,9 @@ const fill = (template: string, values: Values): RichText =>
 
 const sentenceOf = (words: StepText): string => (typeof words === 'string' ? words : words.text);
 
+const withHint = (words: StepText): StepText =>
+  typeof words === 'string' ? words : { ...words, expect: [words.expect, words.hint].join('') };
+
 function detailOf(
   words: StepText,
   name: 'warning' | 'expect',
@@ -128,12 +131,22 @@ function describeProcedure(
   const open = plan.steps
     .flatMap(({ command = '' }) => placeholdersIn(command))
     .filter((name) => !canFill(`{${name}}`, targets));
-  const steps = plan.steps.map((step) => ({
-    id: step.id,
-    link: step.link,
-    ...describeStep(text.steps[step.id], step.command, targets, finding),
-  }));
-  const optional = steps.filter((_, at) => plan.steps[at]?.isOptional === true);
+  const main = plan.steps.filter(({ isOptional }) => !isOptional);
+  const optional = plan.steps.filter(({ isOptional }) => isOptional);
+  // A step's number depends on whether the optional steps are listed with the others.
+  const describe = (some: Plan['steps'], numbered: Plan['steps']) =>
+    some.map((step) => {
+      const later = plan.steps.slice(plan.steps.indexOf(step) + 1);
+      const nextStep = numbered.findIndex((one) => later.includes(one)) + 1;
+      const words = step.hasHint ? withHint(text.steps[step.id]) : text.steps[step.id];
+      const values = { ...targets, nextStep, procedure: title };
+      return {
+        id: step.id,
+        link: step.link,
+        ...describeStep(words, step.command, values, finding),
+      };
+    });
+  const steps = describe(plan.steps, plan.steps);
   const intro = [
     when,
     ...(plan.isManaged || controlsMember ? [text.platforms[platform]] : []),
@@ -150,8 +163,11 @@ function describeProcedure(
     title: fill(title, targets),
     intro: intro.filter((one) => canFill(one, targets)).map((one) => fill(one, targets)),
     steps,
-    mainSteps: steps.filter((step) => !optional.includes(step)),
-    aside: optional.length === 0 ? undefined : { title: text.comparison, steps: optional },
+    mainSteps: describe(main, main),
+    aside:
+      optional.length === 0
+        ? undefined
+        : { title: text.comparison, steps: describe(optional, main) },
   };
 }
 

@@ -77,7 +77,7 @@ export const englishDiagnosis = defineNamespace('diagnosis', {
     expected: 'Expected:',
     alternative: (position: number): string => `Alternative ${position}: `,
     showProcedure: (steps: number): string => `Show ${steps} steps`,
-    warning: 'Risk of data loss:',
+    warning: 'Warning:',
     showLines: 'Show lines',
     hideLines: 'Hide lines',
     showSteps: 'Show checks and fixes',

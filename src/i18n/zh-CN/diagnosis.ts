@@ -72,7 +72,7 @@ export const messages: typeof englishDiagnosis = {
     expected: '预期结果：',
     alternative: (position) => `方案 ${position}：`,
     showProcedure: (steps) => `显示 ${steps} 个步骤`,
-    warning: '可能丢失数据：',
+    warning: '警告：',
     showLines: '显示相关行',
     hideLines: '隐藏相关行',
     showSteps: '显示检查和修复步骤',

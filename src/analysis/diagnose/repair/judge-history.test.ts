@@ -7,9 +7,14 @@ import {
   subsetsOf,
   type Files,
 } from '#analysis/diagnose/testing/recordings.ts';
-import { describeFinding, requestedProcedure } from '#analysis/findings/describe.ts';
+import {
+  describeFinding,
+  requestedProcedure,
+  type DescribedProcedure,
+} from '#analysis/findings/describe.ts';
 import { assertDefined, elementAt } from '#base/assert.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { toPlainText } from '#base/text/text-span.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
 
 /** cp3's WAL is damaged at 12:05:03, and the others never stop. */
@@ -61,6 +66,15 @@ describe('a member whose peers never stopped', () => {
       'promote',
       'checkTolerance',
     ]);
+  });
+
+  it('gets only the hints that apply to it', () => {
+    const hintsIn = ({ steps }: DescribedProcedure) =>
+      toPlainText(steps.flatMap((step) => step.expect ?? [])).match(/<healthy-endpoint>|twice/g);
+    expect(hintsIn(replacementIn(ROUTINE))).toBeNull();
+    expect(hintsIn(requestedProcedure('replace-member', damageIn(ROUTINE), englishAdvice))).toEqual(
+      ['<healthy-endpoint>', 'twice'],
+    );
   });
 
   it('proves nothing for a requested procedure, which may be for another member', () => {

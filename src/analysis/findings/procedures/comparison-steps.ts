@@ -106,7 +106,6 @@ export const COMPARISON_STEPS = {
 type ComparisonStep = keyof typeof COMPARISON_STEPS;
 
 export const compareWith = (unpackKept: ComparisonStep): ComparisonStep[] => [
-  'makeScratch',
   'unpackOwn',
   'listOwn',
   unpackKept,
@@ -116,7 +115,7 @@ export const compareWith = (unpackKept: ComparisonStep): ComparisonStep[] => [
 
 /** The comparison with each kind of kept data. A database has been chosen by its last key. */
 export const COMPARISONS = {
-  cluster: [...compareWith('unpackSaved'), 'findLastInSaved', 'acceptCluster'],
-  database: [...compareWith('unpackDatabase'), 'acceptChosen'],
-  snapshot: [...compareWith('unpackSnapshot'), 'findLastInSnapshot', 'acceptChosen'],
+  cluster: ['makeScratch', ...compareWith('unpackSaved'), 'findLastInSaved', 'acceptCluster'],
+  database: ['makeScratch', ...compareWith('unpackDatabase'), 'acceptChosen'],
+  snapshot: ['makeScratch', ...compareWith('unpackSnapshot'), 'findLastInSnapshot', 'acceptChosen'],
 } as const;

@@ -3,6 +3,7 @@
  * link against the platform's documentation when you change it.
  */
 
+import { COMPARISON_STEPS } from '#analysis/findings/procedures/comparison-steps.ts';
 import { STAMP, type StepDefinition } from '#analysis/findings/procedures/step-definition.ts';
 import type { Setup } from '#analysis/findings/setup.ts';
 
@@ -30,6 +31,7 @@ export const MANAGED_STEPS = {
   takeSavedSnapshot: { effect: 'checks', reveals: ['snapshotFile'] },
   chooseNode: { effect: 'checks', reveals: ['databaseCopy'] },
   chooseBackup: { effect: 'checks', reveals: ['snapshotFile'] },
+  makeScratchThere: COMPARISON_STEPS.makeScratch,
   acceptOnPlatform: { effect: 'confirms' },
 
   // k3s and RKE2

@@ -12,6 +12,7 @@ type Guide = Readonly<Partial<Record<ProcedureId, Procedure | 'etcd'>>>;
 const compareCopies = (choose: StepId, unpack: 'unpackSnapshot' | 'unpackDatabase'): StepId[] => [
   'gatherCopies',
   choose,
+  'makeScratchThere',
   ...compareWith(unpack),
   'acceptOnPlatform',
 ];

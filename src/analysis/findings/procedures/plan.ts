@@ -23,6 +23,7 @@ interface PlannedStep {
   readonly link: string | undefined;
   /** Whether it is taken only if the operator cannot rule out a changed history. */
   readonly isOptional: boolean;
+  readonly hasHint: boolean;
 }
 
 export interface Plan {
@@ -62,8 +63,9 @@ function stepsOf(procedure: Procedure, setup: Setup, targets: ProvenTargets): Pl
     const [command, link] = [definition.command, definition.link].map((one) =>
       typeof one === 'function' ? one(setup) : one,
     );
+    const hasHint = definition.needsHint?.(setup, needed) === true;
     for (const name of placeholdersIn(command ?? '')) if (!proven.includes(name)) needed.add(name);
-    steps.unshift({ id, command, link, isOptional: optional.includes(id) });
+    steps.unshift({ id, command, link, isOptional: optional.includes(id), hasHint });
   }
   return steps;
 }

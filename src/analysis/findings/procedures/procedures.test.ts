@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 
+import type { DescribedStep } from '#analysis/findings/describe.ts';
 import { COMPARISONS } from '#analysis/findings/procedures/comparison-steps.ts';
 import type { StepDefinition } from '#analysis/findings/procedures/step-definition.ts';
 import { STEPS, type StepId } from '#analysis/findings/procedures/steps.ts';
@@ -80,6 +81,19 @@ it('compares a member’s data with the kept data before it gives any up', () =>
       new RegExp(`copyData,.*(?:${comparisons.join('|')})`),
     );
     expect(ids.slice(0, first)).toContain('dropForceFlag');
+  }
+});
+
+it('ends a comparison with the number of the step that follows it', () => {
+  const isLast = ({ id }: { id: StepId }) => id === 'acceptCluster' || id === 'acceptOnPlatform';
+  const numberIn = (step?: DescribedStep) =>
+    Number(/go to step (\d+) of “\w/.exec(toPlainText(step?.text ?? []))?.[1]);
+  const comparing = ALL.map(({ procedure }) => procedure).filter(({ steps }) => steps.some(isLast));
+  for (const { steps, mainSteps, aside } of nonEmpty(comparing, 'procedures')) {
+    const last = steps.findIndex(isLast);
+    expect(numberIn(steps[last])).toBe(last + 2);
+    const shown = aside?.steps.at(-1) ?? mainSteps[last];
+    expect(mainSteps[numberIn(shown) - 1]).toEqual(steps[last + 1]);
   }
 });
 

@@ -17,6 +17,8 @@ export interface StepDefinition {
   readonly link?: string | ((setup: Setup) => string);
   /** The targets that its output shows, or that its sentence explains how to choose. */
   readonly reveals?: readonly Target[];
+  /** Whether its `hint` applies, given the placeholders that later commands leave open. */
+  readonly needsHint?: (setup: Setup, open: ReadonlySet<string>) => boolean;
 }
 
 /** Keeps a second attempt from overwriting what the first one saved. */

@@ -31,6 +31,11 @@ const restoreFrom = (source: string) => (setup: Setup) =>
   '--initial-cluster={initialCluster} --initial-cluster-token={newToken}' +
   (isBefore(setup, '3.5.10') ? '' : ' --bump-revision=1000000000 --mark-compacted');
 
+const CONFIGURE = {
+  effect: 'changes',
+  needsHint: ({ history }: Setup) => history !== 'kept',
+} as const;
+
 export const STEPS = {
   findHealthy: {
     effect: 'looks-up',
@@ -91,6 +96,7 @@ export const STEPS = {
     command: ({ platform }) =>
       `${ON_ALL} endpoint status ${isManaged(platform) ? '--cluster ' : ''}-w table`,
     reveals: ['healthyEndpoint'],
+    needsHint: (_, open) => open.has('healthyEndpoint'),
   },
   confirmDown: { effect: 'confirms', command: `${ON_ALL} endpoint health` },
   findOddHash: {
@@ -157,8 +163,8 @@ export const STEPS = {
     effect: 'changes',
     command: `${ETCDCTL} member add {memberName} --peer-urls={peerUrls}`,
   },
-  configurePod: { effect: 'changes' },
-  configure: { effect: 'changes' },
+  configurePod: CONFIGURE,
+  configure: CONFIGURE,
   moveDataAside: { effect: 'destroys', command: MOVE_ASIDE },
   moveWalAside: { effect: 'destroys', command: MOVE_WAL_ASIDE },
   moveDatabaseAside: {

@@ -1,6 +1,13 @@
 /** The sentences of the steps in `findings/procedures/managed-steps.ts`. */
 
-import { KEEP_QUORUM, NOT_COMPARED } from '#i18n/en/advice/cautions.ts';
+import {
+  KEEP_QUORUM,
+  NOT_COMPARED,
+  ORDINARY_RESULTS,
+  SCRATCH_NEEDS,
+  SNAPSHOT_MEMORY,
+  UNOPENED,
+} from '#i18n/en/advice/cautions.ts';
 
 export const managedSteps = {
   confirmWorkloads: {
@@ -18,13 +25,18 @@ export const managedSteps = {
   },
   gatherCopies: {
     text:
-      'Bring each copy to one machine outside the control plane that has Bash, and etcd, ' +
-      'etcdctl and etcdutl from your etcd release. Run the comparison there, once per copy.',
+      'Bring each copy to one machine outside the control plane, where a memory shortage ' +
+      'cannot kill a member. It needs Bash, and etcd, etcdctl and etcdutl from your etcd ' +
+      'release. Run the comparison there, once per copy.',
     expect: 'In each copy, the directory that contains `member` is `<member-data-dir>`.',
   },
   takeSavedSnapshot: {
     text: 'Bring the snapshot that you just saved there too. It has the data that you keep.',
     expect: 'The uncompressed file is `<snapshot-file>`.',
+  },
+  makeScratchThere: {
+    text: 'Create a directory for the comparison there.',
+    warning: SCRATCH_NEEDS,
   },
   chooseNode: {
     text:
@@ -38,19 +50,21 @@ export const managedSteps = {
   },
   acceptOnPlatform: {
     text:
-      'Continue if the result is `identical` or `later changes`, or if the `missing` keys ' +
-      'were deleted on purpose, because no write is known to be lost. Also continue if the ' +
-      'member’s database cannot be opened, because it offers no alternative. If it has ' +
-      'keys or values that you need and the kept data lacks, stop here and use ' +
-      '`--procedure rebuild-from-member` with that member.',
+      ORDINARY_RESULTS +
+      ' But if you know that a listed key was never deleted, treat that as `diverged`. ' +
+      '`diverged`: keep the side that has the last keys written before the failure, because ' +
+      'your applications rely on that history.' +
+      UNOPENED +
+      ' To continue after the last copy, go to step {nextStep} of “{procedure}”. To keep the ' +
+      'member’s data, stop here and use `--procedure rebuild-from-member` with that member.',
     expect: NOT_COMPARED,
     warning:
-      'If the histories diverged or keys were lost, both sides may hold acknowledged ' +
-      'writes. Continuing drops those that only the member has. Rebuilding from it drops ' +
-      'those that it lacks. Writes that are only in its WAL were not compared.',
+      'With `diverged`, both sides may hold acknowledged writes. Continuing drops those that ' +
+      'only the member has. Rebuilding from it drops those that it lacks. Writes that are ' +
+      'only in its WAL were not compared.',
   },
   saveOnRancher: {
-    text: 'On a healthy server, save a snapshot.',
+    text: 'On a healthy server, save a snapshot.' + SNAPSHOT_MEMORY,
     expect: 'The snapshot is reported as saved. Otherwise, stop here.',
   },
   stopOnK3s: {
@@ -137,7 +151,7 @@ export const managedSteps = {
       '`<node-to-repair>`.',
   },
   saveOnTalos: {
-    text: 'Save a snapshot.',
+    text: 'Save a snapshot.' + SNAPSHOT_MEMORY,
     expect: 'The snapshot is reported as saved. Otherwise, stop here.',
   },
   copyOnTalos: {
@@ -200,7 +214,9 @@ export const managedSteps = {
       'a quorum, `oc` does not respond, and you need `--procedure rebuild-from-member`.',
   },
   saveOnOpenShift: {
-    text: 'As root on a healthy control plane node, save a backup to a new directory.',
+    text:
+      'As root on a healthy control plane node, save a backup to a new directory.' +
+      SNAPSHOT_MEMORY,
     expect:
       'The backup is reported as saved. If the script aborts because an operator is ' +
       'progressing, put `--force` before the directory. The backup’s static pod resources ' +

@@ -1,13 +1,29 @@
 /** The sentences of the procedures in `findings/procedures`. */
 
 import type { ProcedureText } from '#analysis/findings/advice.ts';
-import { KEEP_QUORUM, NOT_COMPARED } from '#i18n/en/advice/cautions.ts';
+import {
+  KEEP_QUORUM,
+  NOT_COMPARED,
+  ORDINARY_RESULTS,
+  SCRATCH_NEEDS,
+  UNOPENED,
+} from '#i18n/en/advice/cautions.ts';
 import { managedSteps } from '#i18n/en/advice/managed-procedures.ts';
 
 /** A member that ran on a copy of another's data has renamed that member in the member list. */
 const NAME_TWICE =
   ' If this member’s name appears twice, correct the other entry. Restart that other ' +
   'member only once this one is a healthy voter.';
+
+const OWN_FAILED =
+  ' Otherwise, see `etcd-compare/own.log`. If a program was killed or ran out of memory ' +
+  'or disk space, start the comparison over on a larger machine. If the log shows a ' +
+  'panic or a damaged or missing file, the database cannot be opened: skip the steps up ' +
+  'to and including “Compare the two key lists”.';
+
+const KEY_SOURCE =
+  ' Take it from an application’s log, or use `/registry/namespaces/NAME` for your ' +
+  'newest Kubernetes namespace.';
 
 const UNPACKED = 'It prints `Unpacked`. Otherwise, see `etcd-compare/kept.log`';
 
@@ -176,35 +192,39 @@ export const procedures: ProcedureText = {
     findUnit: 'Find the member’s unit. A machine may run more than one etcd.',
     findInUnit:
       'On the member’s machine, read its name, peer URLs and directories from the unit or ' +
-      'the files that it names.',
+      'the files that it names. `<member-data-dir>` is its `data-dir`.',
     findService: 'Find the member’s service, with its name and peer URLs.',
     findMounts:
       'Find the data directory on the host, below the `Source` of its mount. If no mount ' +
       'contains it, stop here: recreating the container would delete the data.',
     findInLog:
       'Read the member’s name, peer URLs and directories from the log of its last start. ' +
-      'For a container, use the matching directories on the host.',
+      '`<member-data-dir>` is its `data-dir`. For a container, use the matching host ' +
+      'directories.',
     confirmFailed: {
       text:
         'Confirm that the member is missing, has errors, lags far behind or has another ' +
         'member’s ID. Otherwise, stop here. `--endpoints` must list every member.',
       expect:
-        'A majority responds without it and has a leader. One of them is `<healthy-endpoint>`. ' +
-        'If no such majority can be started, use `--procedure rebuild-from-member`.',
+        'A majority responds without it and has a leader. If no such majority can be started, ' +
+        'use `--procedure rebuild-from-member`.',
+      hint: ' Any member of that majority is `<healthy-endpoint>`.',
     },
     confirmDown: {
       text: 'Confirm that the member is still down.',
       expect: 'It is unhealthy. Otherwise, stop here.',
     },
     confirmKeys: {
-      text: 'Read the last key that you know was created before the failure.',
+      text: 'Read the last key that you know was created before the failure.' + KEY_SOURCE,
       expect:
         'The key is printed. Otherwise, stop here: these members may have empty or older data.',
     },
     confirmOutage: {
       text:
         'From each member’s client URL, read the last key that you know was created before the ' +
-        'failure. Choose one that your applications do not delete or recreate.',
+        'failure. Choose one that your applications do not delete or recreate.' +
+        KEY_SOURCE +
+        ' If a comparison sent you here, use a lost key that it listed.',
       expect:
         'Most members fail or print nothing. If a majority prints the key, stop here, unless ' +
         'it lacks other keys or you want to roll it back.',
@@ -260,7 +280,9 @@ export const procedures: ProcedureText = {
         'Otherwise, or if one reports CORRUPT, stop here.',
     },
     saveSnapshot: {
-      text: 'Save a snapshot, on a disk with enough room.',
+      text:
+        'Save a snapshot as your way back. It needs disk space, and a few hundred MB of free ' +
+        'memory on the member that sends it.',
       expect: 'It prints `Snapshot saved` and the file’s name. Otherwise, stop here.',
     },
     dropForceFlag: {
@@ -315,29 +337,24 @@ export const procedures: ProcedureText = {
       'has.',
     makeScratch: {
       text:
-        'Create a directory for the comparison, on a machine where no working member runs. ' +
-        'If necessary, bring the saved files to another machine.',
-      warning:
-        'The comparison needs up to 6 times the database’s size in memory, and 10 times plus ' +
-        '300 MB on disk. This deletes any earlier `etcd-compare`. The new one will hold all ' +
-        'keys and values, so delete it after the repair.',
+        'Create a directory for the comparison on the stopped member’s machine. If that has ' +
+        'too little memory, or runs a working member that a shortage could kill, use another ' +
+        'machine. Bring two things: the snapshot or database that you keep, and the copy of ' +
+        'the data directory with its WAL. In the comparison’s commands, use the paths of those ' +
+        'copies.',
+      warning: SCRATCH_NEEDS,
     },
     unpackOwn: {
       text:
         'Unpack the member’s database there. If it has no `member` directory, it has nothing ' +
         'to lose: skip the comparison.',
-      expect:
-        'It prints `Unpacked`. Otherwise, the database cannot be opened, and ' +
-        '`etcd-compare/own.log` says why. Skip the steps up to and including “Compare the ' +
-        'two key lists”.',
+      expect: 'It prints `Unpacked`.' + OWN_FAILED,
     },
     listOwn: {
       text:
         'List the member’s keys. This Bash command briefly runs `etcd` on the copy, with no ' +
         'network ports. Use the member’s release, and add no TLS flags.',
-      expect:
-        'It prints a `Count`. Otherwise, check `etcd-compare/own.log` and the free memory. ' +
-        'If it keeps failing, the database cannot be opened.',
+      expect: 'It prints a `Count`.' + OWN_FAILED,
     },
     unpackDatabase: {
       text: 'Unpack the chosen database too.',
@@ -353,20 +370,23 @@ export const procedures: ProcedureText = {
     },
     listChosen: {
       text: 'List that file’s keys in the same way.',
-      expect: 'It prints a `Count`.',
+      expect:
+        'It prints a `Count`. Otherwise, check `etcd-compare/kept.log`, memory and disk space.',
     },
     compareKeys: {
       text: 'Compare the two key lists. `etcd-compare/result.txt` gets the full output.',
       expect:
-        'The last line is the result. `identical` and `later changes` mean that no lost ' +
-        'write was found: later changes are newer values and expired leases. `missing keys` ' +
-        'lists keys that were either deleted later, as pods are, or lost. `diverged` means ' +
-        'that the member has a different history. No output means that a list is missing.',
+        'The last line is the result. Above it, `missing` marks keys that only the member has, ' +
+        'and `differs` marks keys on which the histories disagree. No output means that a list ' +
+        'is missing.',
     },
     findLastInSaved: {
       text:
-        'Look for the last key that you know was created before the failure, and not deleted ' +
-        'or recreated. The lists omit writes that are only in the member’s WAL.',
+        'Look for `<last-key>`, because the lists omit writes that are only in the member’s ' +
+        'WAL. It is the last key that you know was created before the failure, and not deleted ' +
+        'or recreated.' +
+        KEY_SOURCE +
+        ' If you know none, skip this step and rely on the result.',
       expect:
         'The snapshot is listed. If only other files are, the cluster lacks a write that the ' +
         'member has.' +
@@ -380,16 +400,18 @@ export const procedures: ProcedureText = {
     },
     acceptCluster: {
       text:
-        'Keep the cluster’s data and continue, because it has all the writes since the ' +
-        'failure. Do so also if the member’s database cannot be opened, because nothing can ' +
-        'be rebuilt from it. The exception is a readable database that has your last key ' +
-        'while the snapshot does not, or `missing` keys that were never deleted. Then the ' +
-        'cluster has lost data: stop here and use `--procedure rebuild-from-member`.',
+        ORDINARY_RESULTS +
+        ' But if the snapshot lacks a key that you know was never deleted, treat that as ' +
+        '`diverged`. `diverged`: keep the side that has your last key, or failing that the ' +
+        'listed keys that you need, because your applications rely on that history.' +
+        UNOPENED +
+        ' To continue with the cluster’s data, go to step {nextStep} of “{procedure}”. To keep ' +
+        'the member’s, stop here and use `--procedure rebuild-from-member`.',
       expect: NOT_COMPARED,
       warning:
-        'If the histories diverged or keys were lost, both sides may hold acknowledged ' +
-        'writes. Rebuilding drops the cluster’s later writes. If those matter more, continue ' +
-        'and recreate the lost keys from the member’s copy. Keep both backups.',
+        'With `diverged`, both sides may hold acknowledged writes. If the cluster’s later ' +
+        'writes matter more, continue and recreate the lost keys from the member’s copy. Keep ' +
+        'both backups.',
     },
     acceptChosen: {
       text:
@@ -423,11 +445,11 @@ export const procedures: ProcedureText = {
         'the ones that you need first.',
     },
     addLearner: {
-      text: 'Add the member as a learner.',
+      text: 'Add the member as a learner, so that a failed start cannot cost the quorum.',
       expect:
-        'It prints `<new-member-id>` and the member’s settings. If "unhealthy cluster" or ' +
-        '"too many learner members" persists, first repair or promote the other member that ' +
-        'is down or a learner.',
+        'It prints `<new-member-id>` and the member’s settings. If "unhealthy cluster" or "too ' +
+        'many learner members" persists, first repair or promote the other member that is down ' +
+        'or a learner.',
     },
     addVoter: {
       text: 'Add the member.',
@@ -440,14 +462,16 @@ export const procedures: ProcedureText = {
       text:
         'In `/etc/kubernetes/etcd.yaml`, set `--initial-cluster` to the printed value, with ' +
         '`--initial-cluster-state=existing`.',
-      expect: 'Each name appears once.' + NAME_TWICE,
+      expect: 'Each name appears once.',
+      hint: NAME_TWICE,
       warning: 'With its old settings, the member could start an empty cluster.',
     },
     configure: {
       text:
         'In the member’s settings, set `--initial-cluster` to the printed value, with ' +
         '`--initial-cluster-state=existing` and no discovery flags.',
-      expect: 'Each name appears once.' + NAME_TWICE,
+      expect: 'Each name appears once.',
+      hint: NAME_TWICE,
       warning: 'With its old settings, the member could start an empty cluster.',
     },
     moveDataAside: {

@@ -1,6 +1,13 @@
 /** The sentences of the steps in `findings/procedures/managed-steps.ts`. */
 
-import { KEEP_QUORUM, NOT_COMPARED } from '#i18n/zh-CN/advice/cautions.ts';
+import {
+  KEEP_QUORUM,
+  NOT_COMPARED,
+  ORDINARY_RESULTS,
+  SCRATCH_NEEDS,
+  SNAPSHOT_MEMORY,
+  UNOPENED,
+} from '#i18n/zh-CN/advice/cautions.ts';
 
 export const managedSteps = {
   confirmWorkloads: {
@@ -18,14 +25,15 @@ export const managedSteps = {
   },
   gatherCopies: {
     text:
-      '把每份副本放到控制平面之外的同一台机器上，该机器需要有 Bash，以及与所用版本一致的 ' +
-      'etcd、etcdctl 和 etcdutl。在那里对每份副本各做一次比较。',
+      '把每份副本放到控制平面之外的同一台机器上，以免成员因内存不足而被杀死。该机器需要有 ' +
+      'Bash，以及与所用版本一致的 etcd、etcdctl 和 etcdutl。在那里对每份副本各做一次比较。',
     expect: '每份副本中包含 `member` 的目录就是 `<member-data-dir>`。',
   },
   takeSavedSnapshot: {
     text: '把刚才保存的快照也放到那里，其中是要保留的数据。',
     expect: '解压后的文件就是 `<snapshot-file>`。',
   },
+  makeScratchThere: { text: '在那里创建用于比较的目录。', warning: SCRATCH_NEEDS },
   chooseNode: {
     text: '选择要保留其数据的节点。优先选择提供服务到最后，且没有被恢复、重置或回滚过的节点。',
     expect: '它的副本中的 `member/snap/db` 就是 `<database-copy>`。',
@@ -36,17 +44,19 @@ export const managedSteps = {
   },
   acceptOnPlatform: {
     text:
-      '如果结果是 `identical` 或 `later changes`，或标为 `missing` 的键是有意删除的，' +
-      '请继续，因为没有发现丢失的写入。该成员的数据库无法打开时也应继续，' +
-      '因为它无法用于重建。如果它有你需要、而要保留的数据中没有的键或值，请到此为止，' +
-      '对该成员使用 `--procedure rebuild-from-member`。',
+      ORDINARY_RESULTS +
+      '但如果你确定列出的某个键从未被删除，请按 `diverged` 处理。`diverged`：保留拥有故障前最' +
+      '后写入的键的一方，因为应用依赖的是那段历史。' +
+      UNOPENED +
+      '比较完所有副本后，要继续请转到“{procedure}”的第 {nextStep} 步。要保留该成员的数据，请' +
+      '到此为止，对该成员使用 `--procedure rebuild-from-member`。',
     expect: NOT_COMPARED,
     warning:
-      '如果历史已分叉或有键丢失，双方都可能有已确认的写入。继续操作会丢失该成员独有的写入，' +
-      '用它重建则会丢失它没有的写入。只存在于其 WAL 中的写入没有参与比较。',
+      '结果为 `diverged` 时，双方都可能有已确认的写入。继续操作会丢失该成员独有的写入，用它重' +
+      '建则会丢失它没有的写入。只存在于其 WAL 中的写入没有参与比较。',
   },
   saveOnRancher: {
-    text: '在健康的 server 节点上保存快照。',
+    text: '在健康的 server 节点上保存快照。' + SNAPSHOT_MEMORY,
     expect: '输出显示快照已保存，否则请到此为止。',
   },
   stopOnK3s: {
@@ -115,7 +125,7 @@ export const managedSteps = {
     expect: '待修复成员所在的行显示它的 ID，PEER URLS 列中的地址就是 `<node-to-repair>`。',
   },
   saveOnTalos: {
-    text: '保存快照。',
+    text: '保存快照。' + SNAPSHOT_MEMORY,
     expect: '输出显示快照已保存，否则请到此为止。',
   },
   copyOnTalos: {
@@ -169,7 +179,7 @@ export const managedSteps = {
       '需要改用 `--procedure rebuild-from-member`。',
   },
   saveOnOpenShift: {
-    text: '在健康的控制平面节点上，以 root 身份把备份保存到一个新目录。',
+    text: '在健康的控制平面节点上，以 root 身份把备份保存到一个新目录。' + SNAPSHOT_MEMORY,
     expect:
       '输出显示备份已保存。如果脚本因某个 Operator 正在更新而中止，请在目录前加上 `--force`，' +
       '此时备份中的静态 Pod 资源可能不一致。',

@@ -1,11 +1,26 @@
 /** The sentences of the procedures in `findings/procedures`. */
 
 import type { ProcedureText } from '#analysis/findings/advice.ts';
-import { KEEP_QUORUM, NOT_COMPARED } from '#i18n/zh-CN/advice/cautions.ts';
+import {
+  KEEP_QUORUM,
+  NOT_COMPARED,
+  ORDINARY_RESULTS,
+  SCRATCH_NEEDS,
+  UNOPENED,
+} from '#i18n/zh-CN/advice/cautions.ts';
 import { managedSteps } from '#i18n/zh-CN/advice/managed-procedures.ts';
 
 const NAME_TWICE =
   '如果该成员的名称出现了两次，请改正另一项。等该成员成为健康的投票成员后，' + '再重启那个成员。';
+
+const OWN_FAILED =
+  '否则请查看 `etcd-compare/own.log`。如果程序被杀死，或者内存、磁盘空间不足，请换一台资' +
+  '源更多的机器重新比较。如果日志显示 panic、文件损坏或缺失，说明数据库无法打开：请跳过“' +
+  '比较两份键列表”及其之前的步骤。';
+
+const KEY_SOURCE =
+  '可以从应用的日志中查找，或使用最新的 Kubernetes 命名空间对应的 ' +
+  '`/registry/namespaces/NAME`。';
 
 const UNPACKED = '输出 `Unpacked`。否则请查看 `etcd-compare/kept.log`';
 
@@ -158,37 +173,42 @@ export const procedures: ProcedureText = {
       '在该成员的节点上查看它的设置。' +
       '`<member-data-dir>` 是挂载到 `--data-dir` 的那个 `hostPath`。',
     findUnit: '找到该成员的 unit。一台机器上可能运行着不止一个 etcd。',
-    findInUnit: '在该成员的机器上，从 unit 文件或它引用的文件中查出成员的名称、peer URL 和目录。',
+    findInUnit:
+      '在该成员的机器上，从 unit 文件或它引用的文件中查出成员的名称、peer URL 和目录。' +
+      '`<member-data-dir>` 就是它的 `data-dir`。',
     findService: '找到该成员对应的服务，以及它的名称和 peer URL。',
     findMounts:
       '在挂载项的 `Source` 之下找到宿主机上的数据目录。如果它不在任何挂载项中，请到此为止，' +
       '因为重建容器会删除数据。',
     findInLog:
-      '从该成员最近一次启动的日志中查出它的名称、peer URL 和目录。如果使用容器，' +
-      '请换成宿主机上对应的目录。',
+      '从该成员最近一次启动的日志中查出它的名称、peer URL 和目录。`<member-data-dir>` 就是它' +
+      '的 `data-dir`。如果使用容器，请换成宿主机上对应的目录。',
     confirmFailed: {
       text:
         '确认该成员没有响应、报告错误、严重落后，或使用了其他成员的 ID，否则请到此为止。' +
         '`--endpoints` 必须列出所有成员。',
       expect:
-        '其余成员构成多数派且有领导者，其中任一成员的地址就是 `<healthy-endpoint>`。' +
-        '如果无法启动这样的多数派，请改用 `--procedure rebuild-from-member`。',
+        '其余成员构成多数派且有领导者。如果无法启动这样的多数派，请改用 ' +
+        '`--procedure rebuild-from-member`。',
+      hint: '多数派中任一成员的地址就是 `<healthy-endpoint>`。',
     },
     confirmDown: {
       text: '确认该成员仍未恢复。',
       expect: '它处于不健康状态。否则请到此为止。',
     },
     confirmKeys: {
-      text: '读取你所知的故障前最后创建的键。',
+      text: '读取你所知的故障前最后创建的键。' + KEY_SOURCE,
       expect: '输出该键。否则请到此为止：这些成员的数据可能为空或较旧。',
     },
     confirmOutage: {
       text:
-        '通过每个成员的客户端 URL，读取你所知的故障前最后创建的键。' +
-        '请选择应用不会删除或重新创建的键。',
+        '通过每个成员的客户端 URL，读取你所知的故障前最后创建的键。请选择应用不会删除或重新创建' +
+        '的键。' +
+        KEY_SOURCE +
+        '如果你是在比较之后转到这里的，请使用比较列出的某个丢失的键。',
       expect:
-        '大部分成员报错或没有输出。如果多数派都输出该键，请到此为止，除非它们缺少其他键，' +
-        '或你想回滚数据。',
+        '大部分成员报错或没有输出。如果多数派都输出该键，请到此为止，除非它们缺少其他键，或你想' +
+        '回滚数据。',
     },
     confirmDatabase: {
       text: '列出包含该键的文件。如果所有成员都没有，请换一个较早的键。',
@@ -238,7 +258,9 @@ export const procedures: ProcedureText = {
         'CORRUPT，请到此为止。',
     },
     saveSnapshot: {
-      text: '在空间充足的磁盘上保存一份快照。',
+      text:
+        '保存一份快照，以便出错时恢复。这需要足够的磁盘空间，发送快照的成员还需要几百 MB 的空闲' +
+        '内存。',
       expect: '输出 `Snapshot saved` 和文件名。否则请到此为止。',
     },
     dropForceFlag: {
@@ -281,26 +303,23 @@ export const procedures: ProcedureText = {
       '如果答案为“否”，请继续。如果答案为“是”或“不确定”，请先执行下方数据比较中的步骤，' +
       '因为集群可能缺少该成员拥有的写入。',
     makeScratch: {
-      text: '在没有正常成员运行的机器上创建用于比较的目录。必要时请把保存的文件复制到另一台机器。',
-      warning:
-        '比较最多需要数据库大小 6 倍的内存，以及 10 倍再加 300 MB 的磁盘空间。这会删除已有的 ' +
-        '`etcd-compare`。新目录将存放所有键和值，修复后请删除它。',
+      text:
+        '在已停止成员的机器上创建用于比较的目录。如果该机器内存不够，或者还运行着可能因内存不足' +
+        '而被杀死的正常成员，请换一台机器，并带上两样东西：要保留的快照或数据库，以及数据目录（' +
+        '连同 WAL）的副本。在比较的命令中，请改用这些副本的路径。',
+      warning: SCRATCH_NEEDS,
     },
     unpackOwn: {
       text:
-        '把该成员的数据库解包到该目录。如果它没有 `member` 目录，就没有可丢失的数据：' +
-        '请跳过比较。',
-      expect:
-        '输出 `Unpacked`。否则说明数据库无法打开，原因见 `etcd-compare/own.log`。' +
-        '请跳过“比较两份键列表”及其之前的步骤。',
+        '把该成员的数据库解包到该目录。如果它没有 `member` 目录，就没有可丢失的数据：请跳过比' +
+        '较。',
+      expect: '输出 `Unpacked`。' + OWN_FAILED,
     },
     listOwn: {
       text:
-        '列出该成员的键。这条 Bash 命令会在副本上短暂运行 `etcd`，不占用网络端口。' +
-        '请使用与该成员相同的版本，不要添加 TLS 参数。',
-      expect:
-        '输出 `Count`。否则请检查 `etcd-compare/own.log` 和可用内存。如果一直失败，' +
-        '说明数据库无法打开。',
+        '列出该成员的键。这条 Bash 命令会在副本上短暂运行 `etcd`，不占用网络端口。请使用与该成' +
+        '员相同的版本，不要添加 TLS 参数。',
+      expect: '输出 `Count`。' + OWN_FAILED,
     },
     unpackDatabase: {
       text: '把选定的数据库也解包。',
@@ -316,19 +335,20 @@ export const procedures: ProcedureText = {
     },
     listChosen: {
       text: '用同样的方法列出该文件的键。',
-      expect: '输出 `Count`。',
+      expect: '输出 `Count`。否则请检查 `etcd-compare/kept.log`、内存和磁盘空间。',
     },
     compareKeys: {
       text: '比较两份键列表。完整输出保存在 `etcd-compare/result.txt` 中。',
       expect:
-        '最后一行是结果。`identical` 和 `later changes` 表示没有发现丢失的写入，' +
-        '后者指较新的值和已过期的租约。`missing keys` 列出的键可能是之后被删除的（例如 ' +
-        'Pod），也可能已经丢失。`diverged` 表示该成员的历史不同。没有输出表示缺少列表。',
+        '最后一行是结果。在它之前，`missing` 标出只有该成员才有的键，`differs` 标出两段历史不一' +
+        '致的键。没有输出表示缺少列表。',
     },
     findLastInSaved: {
       text:
-        '查找你所知的故障前最后创建、且未被删除或重新创建的键。键列表不包含只存在于该成员 ' +
-        'WAL 中的写入。',
+        '查找 `<last-key>`，因为键列表不包含只存在于该成员 WAL 中的写入。它是你所知的故障前最后' +
+        '创建、且未被删除或重新创建的键。' +
+        KEY_SOURCE +
+        '如果不知道这样的键，请跳过这一步，以比较结果为准。',
       expect: '列出快照文件。如果只列出了其他文件，说明集群缺少该成员拥有的写入。' + ONLY_IN_WAL,
     },
     findLastInSnapshot: {
@@ -337,14 +357,16 @@ export const procedures: ProcedureText = {
     },
     acceptCluster: {
       text:
-        '请保留集群的数据并继续，因为它包含故障之后的所有写入。' +
-        '该成员的数据库无法打开时也应继续，因为它无法用于重建。例外情况是：数据库可以打开，' +
-        '且包含快照中没有的最后创建的键，或标为 `missing` 的键从未被删除过。' +
-        '这说明集群丢失了数据：请到此为止，改用 `--procedure rebuild-from-member`。',
+        ORDINARY_RESULTS +
+        '但如果快照缺少某个你确定从未删除的键，请按 `diverged` 处理。`diverged`：保留拥有最后创' +
+        '建的键的一方，无法判断时看哪一方有列出的键中你需要的那些，因为应用依赖的是那段历史。' +
+        UNOPENED +
+        '要保留集群的数据并继续，请转到“{procedure}”的第 {nextStep} 步。要保留该成员的数据，请' +
+        '到此为止，改用 `--procedure rebuild-from-member`。',
       expect: NOT_COMPARED,
       warning:
-        '如果历史已分叉或有键丢失，双方都可能有已确认的写入。重建会丢弃集群之后的写入；' +
-        '如果这些写入更重要，请继续，再根据该成员的副本补回丢失的键。请保留两份备份。',
+        '结果为 `diverged` 时，双方都可能有已确认的写入。如果集群之后的写入更重要，请继续，再根' +
+        '据该成员的副本补回丢失的键。请保留两份备份。',
     },
     acceptChosen: {
       text:
@@ -372,10 +394,10 @@ export const procedures: ProcedureText = {
       warning: '只存在于另一个集群中的键不会进入要保留的集群。请先复制需要的键。',
     },
     addLearner: {
-      text: '把该成员添加为学习者。',
+      text: '把该成员添加为学习者，这样即使它启动失败，集群也不会失去多数派。',
       expect:
-        '输出 `<new-member-id>` 和该成员的设置。如果一直提示 "unhealthy cluster" 或 "too ' +
-        'many learner members"，请先修复宕机的成员，或提升另一个学习者。',
+        '输出 `<new-member-id>` 和该成员的设置。如果一直提示 "unhealthy cluster" 或 "too many ' +
+        'learner members"，请先修复宕机的成员，或提升另一个学习者。',
     },
     addVoter: {
       text: '添加该成员。',
@@ -388,14 +410,16 @@ export const procedures: ProcedureText = {
       text:
         '在 `/etc/kubernetes/etcd.yaml` 中，把 `--initial-cluster` 设为刚才输出的值，并设置 ' +
         '`--initial-cluster-state=existing`。',
-      expect: '每个名称只出现一次。' + NAME_TWICE,
+      expect: '每个名称只出现一次。',
+      hint: NAME_TWICE,
       warning: '沿用旧设置可能会启动一个空集群。',
     },
     configure: {
       text:
         '在该成员的设置中，把 `--initial-cluster` 设为刚才输出的值，设置 ' +
         '`--initial-cluster-state=existing`，且不使用服务发现参数。',
-      expect: '每个名称只出现一次。' + NAME_TWICE,
+      expect: '每个名称只出现一次。',
+      hint: NAME_TWICE,
       warning: '沿用旧设置可能会启动一个空集群。',
     },
     moveDataAside: {
