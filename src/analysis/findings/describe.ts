@@ -131,22 +131,15 @@ function describeProcedure(
   const open = plan.steps
     .flatMap(({ command = '' }) => placeholdersIn(command))
     .filter((name) => !canFill(`{${name}}`, targets));
-  const main = plan.steps.filter(({ isOptional }) => !isOptional);
-  const optional = plan.steps.filter(({ isOptional }) => isOptional);
-  // A step's number depends on whether the optional steps are listed with the others.
-  const describe = (some: Plan['steps'], numbered: Plan['steps']) =>
-    some.map((step) => {
-      const later = plan.steps.slice(plan.steps.indexOf(step) + 1);
-      const nextStep = numbered.findIndex((one) => later.includes(one)) + 1;
-      const words = step.hasHint ? withHint(text.steps[step.id]) : text.steps[step.id];
-      const values = { ...targets, nextStep, procedure: title };
-      return {
-        id: step.id,
-        link: step.link,
-        ...describeStep(words, step.command, values, finding),
-      };
-    });
-  const steps = describe(plan.steps, plan.steps);
+  const describe = (step: Plan['steps'][number], nextStep: number) => {
+    const words = step.hasHint ? withHint(text.steps[step.id]) : text.steps[step.id];
+    const values = { ...targets, nextStep, procedure: title };
+    return { id: step.id, link: step.link, ...describeStep(words, step.command, values, finding) };
+  };
+  const steps = plan.steps.map((step, at) => describe(step, at + 2));
+  // When the optional steps are shown apart, the step after them takes the number of their first.
+  const resumeAt = plan.steps.findIndex(({ isOptional }) => isOptional) + 1;
+  const optional = plan.steps.flatMap((step) => (step.isOptional ? describe(step, resumeAt) : []));
   const intro = [
     when,
     ...(plan.isManaged || controlsMember ? [text.platforms[platform]] : []),
@@ -163,11 +156,8 @@ function describeProcedure(
     title: fill(title, targets),
     intro: intro.filter((one) => canFill(one, targets)).map((one) => fill(one, targets)),
     steps,
-    mainSteps: describe(main, main),
-    aside:
-      optional.length === 0
-        ? undefined
-        : { title: text.comparison, steps: describe(optional, main) },
+    mainSteps: steps.filter((_, at) => plan.steps[at]?.isOptional !== true),
+    aside: optional.length === 0 ? undefined : { title: text.comparison, steps: optional },
   };
 }
 

@@ -402,8 +402,9 @@ export const procedures: ProcedureText = {
       text:
         ORDINARY_RESULTS +
         ' But if the snapshot lacks a key that you know was never deleted, treat that as ' +
-        '`diverged`. `diverged`: keep the side that has your last key, or failing that the ' +
-        'listed keys that you need, because your applications rely on that history.' +
+        '`diverged`. `diverged`: keep the side that has your last key, because your ' +
+        'applications rely on that history. If both have it or you know none, keep the side ' +
+        'with the listed keys that you need.' +
         UNOPENED +
         ' To continue with the cluster’s data, go to step {nextStep} of “{procedure}”. To keep ' +
         'the member’s, stop here and use `--procedure rebuild-from-member`.',

@@ -359,7 +359,8 @@ export const procedures: ProcedureText = {
       text:
         ORDINARY_RESULTS +
         '但如果快照缺少某个你确定从未删除的键，请按 `diverged` 处理。`diverged`：保留拥有最后创' +
-        '建的键的一方，无法判断时看哪一方有列出的键中你需要的那些，因为应用依赖的是那段历史。' +
+        '建的键的一方，因为应用依赖的是那段历史。如果双方都有该键，或你不知道这样的键，请查看列' +
+        '出的键，保留有你所需数据的一方。' +
         UNOPENED +
         '要保留集群的数据并继续，请转到“{procedure}”的第 {nextStep} 步。要保留该成员的数据，请' +
         '到此为止，改用 `--procedure rebuild-from-member`。',
