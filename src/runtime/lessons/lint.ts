@@ -8,8 +8,8 @@ import type { LessonText } from '#protocol/lesson-text.ts';
 
 const STEPS_MAX = 10;
 const WORDS_MAX = 25;
-/** Maximum number of words in a step's opening text. */
-const STEP_WORDS_MAX = 40;
+/** Maximum words in a step's text or explanation. Most need 40, but a precise rule takes more. */
+const STEP_WORDS_MAX = 50;
 /** Characters that count as one word in languages written without spaces. */
 const CHARACTERS = 2;
 /** How much longer than the longest wrong answer the correct one may be, as a ratio. */
