@@ -164,7 +164,7 @@ export const englishEtcdTerms = defineNamespace('etcd-terms', {
   'rolling-restarts': {
     rollingRestart: term(
       'rolling restart',
-      'Restarting one member at a time, and waiting until it is healthy before the next, so that the cluster keeps its quorum.',
+      'Restarting one member at a time, and waiting until all members are healthy before the next, so that the cluster keeps its quorum.',
     ),
     gracefulShutdown: term(
       'graceful shutdown',
@@ -241,12 +241,12 @@ export const englishEtcdTerms = defineNamespace('etcd-terms', {
     ),
     snapshotRestore: term(
       'etcdutl snapshot restore',
-      'The command that creates a data directory for a new cluster from a backup. Writes made after the backup are lost.',
+      'The command that creates a data directory for a new cluster from a backup. Restore every member from the same file. Writes made after the backup are lost, and the revision goes backward unless you bump it.',
       'snapshot restore',
     ),
     forceNewCluster: term(
       '--force-new-cluster',
-      'The etcd flag that restarts a surviving member as a cluster of one. Writes that it did not know were committed are lost.',
+      'The etcd flag that restarts a surviving member as a cluster of one. Writes that it did not know were committed are lost. It is a last resort: copy the data directory first, and never let the other members return.',
     ),
   },
   'kubernetes-objects': {
@@ -342,7 +342,7 @@ export const englishEtcdTerms = defineNamespace('etcd-terms', {
   'revision-bump': {
     bumpRevision: term(
       '--bump-revision',
-      'The restore flag that adds a number to the backup’s revision, so that clients never see the revision go backward. It does not bring lost writes back.',
+      'The restore flag that adds a number to the backup’s revision, so that clients never see the revision go backward. Use a number well above the revisions since the backup, and add --mark-compacted. It does not bring lost writes back.',
       'revision bump',
     ),
     markCompacted: term(

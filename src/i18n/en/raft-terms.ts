@@ -41,7 +41,7 @@ export const englishRaftTerms = defineNamespace('raft-terms', {
     log: englishGlossary.log,
     stateMachine: term(
       'replicated state machine',
-      'Servers that start in the same state and apply the same log in the same order, so that they reach the same result.',
+      'Servers that start in the same state and apply the same log in the same order, so that they reach the same result. Applying an entry must be deterministic.',
       'state machine',
     ),
     majority: term(
@@ -107,7 +107,7 @@ export const englishRaftTerms = defineNamespace('raft-terms', {
     preCandidate: englishGlossary['pre-candidate'],
     checkQuorum: term(
       'CheckQuorum',
-      'The rule that a leader steps down if it has not heard from a quorum for an election timeout.',
+      'The rule that a leader steps down if it has not heard from a quorum for an election timeout. It also makes a member ignore candidates while it hears from a leader.',
     ),
   },
   'replicating-a-write': {
@@ -215,7 +215,7 @@ export const englishRaftTerms = defineNamespace('raft-terms', {
   persistence: {
     persistentState: term(
       'persistent state',
-      'A member’s term, vote and log. The member saves changes to them on disk before it responds.',
+      'A member’s term, vote and log. The member saves changes to them on disk before it responds or requests votes.',
     ),
     wal: term(
       'write-ahead log',
@@ -241,7 +241,7 @@ export const englishRaftTerms = defineNamespace('raft-terms', {
     ),
     readIndex: term(
       'ReadIndex',
-      'How etcd serves a linearizable read. The leader notes its commit index and confirms its leadership with a quorum. The member responds once it has applied that index.',
+      'How etcd serves a linearizable read. A new leader must first commit an entry from its own term. For each read, the leader notes its commit index, then waits for a quorum to accept new heartbeats. The member responds once it has applied that index.',
       'read index',
     ),
   },
@@ -252,7 +252,7 @@ export const englishRaftTerms = defineNamespace('raft-terms', {
     ),
     configurationChange: term(
       'configuration change',
-      'A log entry that adds, removes or promotes a member. etcd changes one member at a time, so that old and new majorities overlap.',
+      'A log entry that adds, removes or promotes a member. etcd changes one member at a time, so that old and new majorities overlap. A change must wait until the previous one is applied, and until the leader has committed an entry from its own term.',
       'membership change',
     ),
     voter: term(
@@ -313,11 +313,11 @@ export const englishRaftTerms = defineNamespace('raft-terms', {
   'clients-and-speed': {
     serialNumber: term(
       'serial number',
-      'A number that a client gives to a request and keeps for its retries, so that the state machine runs it only once.',
+      'A number that a client gives to a request and keeps for its retries, so that the state machine runs it only once. The client sends one request at a time, each with a higher number.',
     ),
     leaseRead: term(
       'lease read',
-      'A read that a leader answers alone, shortly after a quorum accepted its heartbeat. It is only safe if clock drift is bounded.',
+      'A read that a leader answers alone, within an election timeout of sending a heartbeat that a quorum accepted. It is only safe if those members refuse to vote for that long, and the leader allows for a bounded clock drift.',
     ),
     pipelining: term(
       'pipelining',

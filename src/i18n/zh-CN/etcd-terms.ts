@@ -135,7 +135,7 @@ export const messages: typeof englishEtcdTerms = {
   'rolling-restarts': {
     rollingRestart: term(
       '滚动重启',
-      '每次只重启一个成员，等它恢复健康再重启下一个，使集群始终有多数派。',
+      '每次只重启一个成员，等所有成员都健康再重启下一个，使集群始终有多数派。',
     ),
     gracefulShutdown: term(
       '优雅关闭',
@@ -201,11 +201,11 @@ export const messages: typeof englishEtcdTerms = {
     snapshotSave: term('etcdctl snapshot save', '为一个运行中的成员的数据库保存备份的命令。'),
     snapshotRestore: term(
       'etcdutl snapshot restore',
-      '用备份为新集群创建数据目录的命令。备份之后的写入会丢失。',
+      '用备份为新集群创建数据目录的命令。所有成员都要从同一个文件恢复。备份之后的写入会丢失；如果不提升修订版本，它还会倒退。',
     ),
     forceNewCluster: term(
       '--force-new-cluster',
-      '把幸存的成员作为单成员集群重启的 etcd 参数。该成员不知道已提交的那些写入会丢失。',
+      '把幸存的成员作为单成员集群重启的 etcd 参数。已提交的写入，只要该成员还不知道它已提交，就会丢失。这是最后的手段：请先复制数据目录，并且不要让其他成员再回来。',
     ),
   },
   'kubernetes-objects': {
@@ -277,7 +277,7 @@ export const messages: typeof englishEtcdTerms = {
   'revision-bump': {
     bumpRevision: term(
       '--bump-revision',
-      '恢复备份时的参数：给备份的修订版本加上一个数，使客户端不会看到修订版本倒退。它不能找回丢失的写入。',
+      '恢复备份时的参数：给备份的修订版本加上一个数，使客户端不会看到修订版本倒退。这个数要远大于备份之后新增的修订版本数，并且要同时使用 --mark-compacted。它不能找回丢失的写入。',
     ),
     markCompacted: term(
       '--mark-compacted',

@@ -24,7 +24,7 @@ export const messages: typeof englishRaftTerms = {
     log: chineseGlossary.log,
     stateMachine: term(
       '复制状态机',
-      '多台服务器从相同的状态开始，按相同的顺序应用相同的日志，因而得到相同的结果。',
+      '多台服务器从相同的状态开始，按相同的顺序应用相同的日志，因而得到相同的结果。应用条目的过程必须是确定性的。',
       '状态机',
     ),
     majority: term(
@@ -91,7 +91,7 @@ export const messages: typeof englishRaftTerms = {
     preCandidate: chineseGlossary['pre-candidate'],
     checkQuorum: term(
       'CheckQuorum',
-      '一条规则：领导者在一个选举超时内没有收到多数派的消息，就退位。',
+      '一条规则：领导者在一个选举超时内没有收到多数派的消息，就退位。它还让仍能收到领导者消息的成员忽略候选者。',
     ),
   },
   'replicating-a-write': {
@@ -170,7 +170,7 @@ export const messages: typeof englishRaftTerms = {
   persistence: {
     persistentState: term(
       '持久状态',
-      '成员的任期、投票和日志。成员先把它们的变化落盘，再作出响应。',
+      '成员的任期、投票和日志。成员先把它们的变化落盘，再作出响应或请求投票。',
       '持久化状态',
     ),
     wal: term('预写日志', '成员追加写入持久状态的文件（WAL），重启时从中读回。', '预写式日志'),
@@ -192,7 +192,7 @@ export const messages: typeof englishRaftTerms = {
     ),
     readIndex: term(
       'ReadIndex',
-      'etcd 实现线性一致读的方法：领导者记下提交索引，向多数派确认自己仍是领导者；成员应用到该索引后再响应。',
+      'etcd 实现线性一致读的方法。新领导者必须先提交一个本任期的条目。每次读取时，领导者记下提交索引，再发出新的心跳，等多数派接受。成员应用到该索引后才响应。',
       '读索引',
     ),
   },
@@ -200,7 +200,7 @@ export const messages: typeof englishRaftTerms = {
     configuration: term('配置', '集群中投票成员和学习者的名单，它决定多数派的大小。', '集群配置'),
     configurationChange: term(
       '配置变更',
-      '添加、移除或提升成员的日志条目。etcd 每次只变更一个成员，使新旧多数派必有交集。',
+      '添加、移除或提升成员的日志条目。etcd 每次只变更一个成员，使新旧多数派必有交集。要等上一次变更已应用，并且领导者提交过本任期的条目，才能开始变更。',
       '成员变更',
     ),
     voter: term(
@@ -245,10 +245,13 @@ export const messages: typeof englishRaftTerms = {
     chunk: term('分块', '在 Raft 论文中，一条 InstallSnapshot 消息所携带的那部分快照。'),
   },
   'clients-and-speed': {
-    serialNumber: term('序列号', '客户端给请求的编号，重试时保持不变，使状态机只执行一次。'),
+    serialNumber: term(
+      '序列号',
+      '客户端给请求的编号，重试时保持不变，使状态机只执行一次。客户端一次只发一个请求，编号逐个增大。',
+    ),
     leaseRead: term(
       '租约读',
-      '多数派接受心跳后的短时间内，由领导者独自响应的读取。只有时钟漂移有上限时才安全。',
+      '由领导者独自响应的读取，期限是一个选举超时，从发出多数派接受的那次心跳算起。只有这些成员在此期间拒绝投票，且时钟漂移有上限、领导者为它留出余量时才安全。',
     ),
     pipelining: term('流水线', '不等之前的条目得到确认，就继续发送后面的条目。'),
     batching: term('批处理', '用一条消息或一次 fsync 处理多个条目。'),
