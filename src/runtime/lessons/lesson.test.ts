@@ -207,17 +207,17 @@ describe('lessons', () => {
       /^2: play new must come before the first step/,
     ],
     [
-      'with a word that is none',
+      'with an unknown keyword',
       lessonOf('see: Look', 'becuase: No'),
       /^6: becuase: is not a keyword/,
     ],
     [
-      'with a word at the wrong place',
+      'with a keyword in the wrong kind of step',
       lessonOf('see: Look', 'goal: leader'),
       /^6: goal: is not allowed in the step see/,
     ],
     [
-      'with a word twice',
+      'with a repeated keyword',
       lessonOf('see: Look', 'because: One', 'because: Two'),
       /^7: because: appears twice/,
     ],
