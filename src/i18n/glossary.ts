@@ -42,7 +42,7 @@ export function localizeTerms(english: TermsById, translated: TermsById = {}): L
 }
 
 /** Words that look like common terms, but are not. A capitalized Lease is Kubernetes' object. */
-const OTHER_SENSE = /\b(applies (?:only )?to|logs an?|Leases?(?<=[a-z,] Leases?))\b/u;
+const OTHER_SENSE = /(\b(?:applies (?:only )?to|logs an?|Leases?(?<=[a-z,] Leases?))\b|应用程序)/u;
 
 const commonPhrases = ({ name, common = [] }: Term): readonly string[] =>
   common === true ? [name] : common;

@@ -1,10 +1,13 @@
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
+import { chineseOf } from '#node/cli/testing/course-files.ts';
+import { readTranslation } from '#protocol/lesson-text.ts';
 import { messages as chineseEtcdTerms } from '#i18n/zh-CN/etcd-terms.ts';
 import { messages as chineseRaftTerms } from '#i18n/zh-CN/raft-terms.ts';
 import { courseTerms, lessonMatcher } from '#web/features/course/glossary/course-terms.ts';
 import { parseMarkup } from '#web/shared/text/markup.ts';
 
 const terms = courseTerms({});
+const chinese = courseTerms({ ...chineseRaftTerms, ...chineseEtcdTerms });
 const markTerms = lessonMatcher(terms, 'leases');
 
 const termsIn = (text: string, ...earlier: string[]): readonly string[] =>
@@ -34,7 +37,6 @@ it('marks a longer term in place of the common term inside it', () => {
 });
 
 it('marks a longer term in Chinese, which has no spaces between words', () => {
-  const chinese = courseTerms({ ...chineseRaftTerms, ...chineseEtcdTerms });
   const spans = lessonMatcher(chinese, 'leases')(parseMarkup('预写日志和监听缓存都不是日志。'));
   expect(spans.flatMap(({ text, term }) => (term === undefined ? [] : [text]))).toEqual([
     '预写日志',
@@ -49,4 +51,22 @@ it.each([
   'The scheduler renews its Lease.',
 ])('does not mark a word that has another sense in "%s"', (text) => {
   expect(termsIn(text)).toEqual([]);
+});
+
+it.each([
+  ['partitions', 'Can a leader lose its majority', 'quorumLoss'],
+  ['log-matching', 'until the logs match', 'logMatching'],
+  ['joining-and-leaving', 'If the log matches', 'logMatching'],
+  ['leader-completeness', 'Both logs were copied', 'replication'],
+  ['quiz-safety', 'application', 'applied'],
+  ['nospace', 'Nobody can deploy anything', 'applied'],
+  ['revision-bump', 'hides the tool’s messages', 'log'],
+])('in %s, does not mark the Chinese for "%s" as the term %s', (lesson, english, id) => {
+  const entry = readTranslation(chineseOf(lesson)).find(({ original }) =>
+    original.includes(english),
+  );
+  assert(entry !== undefined);
+  const unwanted = chinese.find((term) => term.id === id);
+  const spans = lessonMatcher(chinese, lesson)(parseMarkup(entry.text));
+  expect(spans.filter(({ term }) => term === unwanted)).toEqual([]);
 });
