@@ -21,6 +21,7 @@ export type ClientNoteId =
   | 'unknown-member-id'
   | 'future-revision'
   | 'missing-snapshot'
+  | 'missing-directory'
   | 'no-kubernetes-keys'
   | 'needs-user'
   | 'needs-token'

@@ -22,7 +22,7 @@ const COMMANDS = { lines: 30, columns: 3000 };
 
 /** Returns a note that quotes the first of the user's lines, with their number as `count`. */
 export function excerptNote(id: NoteId, all: readonly string[]): TerminalNote {
-  const limit = id === 'paste-waits' || id === 'paste-dropped' ? COMMANDS : SAMPLE;
+  const limit = ['paste-waits', 'paste-dropped', 'repair-not-run'].includes(id) ? COMMANDS : SAMPLE;
   const lines = all
     .slice(0, limit.lines)
     .map((line) => (line.length > limit.columns ? `${line.slice(0, limit.columns)}…` : line));

@@ -55,6 +55,12 @@ const HINTS: readonly (readonly [string, NoteId, string, string?])[] = [
   ['etcdctl member remove 12', 'unknown-member-id', 'etcd-3'],
   ['etcdctl get zone --rev=99', 'future-revision', '"Revision" : 2'],
   ['etcdutl snapshot status /a/b.db', 'missing-snapshot', 'Snapshot saved'],
+  [
+    'etcdctl snapshot save /root/a.db',
+    'missing-directory',
+    'saved',
+    'etcdctl snapshot save /root/a.db',
+  ],
   ['etcdctl get /registry --prefix', 'no-kubernetes-keys', 'zone'],
   [`${AUTH}; etcdctl get zone`, 'needs-user', 'north', 'pw'],
 ];

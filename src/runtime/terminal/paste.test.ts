@@ -38,10 +38,41 @@ describe('pasting into a terminal', () => {
 
   it('does not give the next pasted command to a password prompt', async () => {
     const user = await TerminalUser.open();
-    await user.paste('$ etcdctl user add ann\nPassword of ann:\n$ etcdctl user list', {
-      seconds: 1,
-    });
+    const text = '$ etcdctl user add ann\nPassword of ann:\n$ etcdctl user list';
+    expect((await user.paste(text, { seconds: 5 })).notes).toEqual([]);
     expect((await user.paste('secret\nsecret')).output).toMatch(/User ann created\nann\n$/);
+  });
+
+  it('shows the same advice once per paste, and each different correction', async () => {
+    const user = await TerminalUser.open();
+    const text = 'ssh a\nscp a b:\ndocker logs a\ndocker logs b\netcdctl set a 1\netcdctl set b 2';
+    for (const _ of [1, 2])
+      expect((await user.paste(text)).notes.map(({ id }) => id)).toEqual([
+        'one-machine',
+        'member-logs',
+        'v2-command',
+        'v2-disabled',
+        'v2-command',
+      ]);
+  });
+
+  it('explains the paths of a real machine', async () => {
+    const user = await TerminalUser.open();
+    for (const [text, ...ids] of [
+      ['sudo cp etcd etcdutl /usr/local/bin/', 'already-installed'],
+      ['mv etcd* /usr/bin', 'already-installed'],
+      ['cp etcd-v3.5.16-linux-amd64/etcd /opt', 'already-installed'],
+      ['cat /etc/systemd/system/etcd.service', 'no-service'],
+      ['cat > /usr/lib/systemd/system/etcd.service <<END\n[Unit]\nEND', 'no-service'],
+      ['echo a | sudo tee /etc/systemd/system/etcd.service', 'no-service'],
+      ['touch etcd.service; mv etcd.service /etc/systemd/system/', 'no-service'],
+      ['echo a > /etc/etcd/etcd.conf', 'missing-directory'],
+      ['cat missing; cp missing /tmp; grep a etcd.service'],
+    ] as const)
+      expect(
+        (await user.paste(text)).notes.map(({ id }) => id),
+        text,
+      ).toEqual(ids);
   });
 
   it('saves a configuration file by following the note', async () => {

@@ -196,6 +196,8 @@ describe('a backup and restore', () => {
   it.each([
     ['the restore', 'true', NEW, 1],
     ['a service restart', NEW, 'sudo systemctl restart etcd', 1],
+    ['a read', `play kill all; ${NEW}`, 'etcdctl get state', 1],
+    ['a read in a container', `play kill all; ${NEW}`, 'docker exec etcd-1 etcdctl get state', 1],
     ['a kubelet restart', NEW, 'systemctl restart kubelet', 1],
     ['editing the manifest', NEW, 'vi /etc/kubernetes/manifests/etcd.yaml', 1],
     ['moving the data', `${NEW}; mv /var/lib/etcd /tmp/old`, 'mv /var/lib/new /var/lib/etcd', 1],

@@ -1,7 +1,7 @@
 /** One terminal. It runs one foreground command at a time, and queues typed and pasted input. */
 
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
-import { excerptNote, type TerminalNote } from '#base/notes/terminal-note.ts';
+import { excerptNote, type NoteId, type TerminalNote } from '#base/notes/terminal-note.ts';
 import { memberAt } from '#sim/state/endpoint.ts';
 import type { loadGuardedScenario } from '#runtime/memory/load-guarded-scenario.ts';
 import type { readsInput } from '#sim/shell/standard-input.ts';
@@ -16,6 +16,8 @@ import type { Paste, readPaste } from '#terminal/paste/read-paste.ts';
 export const DEFAULT_ENDPOINT = '127.0.0.1:2379';
 /** Virtual µs after which a note explains why pasted commands have not started. */
 const PATIENCE = 2_000_000;
+/** Each of these explains why the terminal is busy right now, so a paste may repeat it. */
+const WAITING_NOTES = new Set<NoteId>(['reads-keyboard', 'still-waiting', 'waits-for-leader']);
 const INTERRUPTED = 130;
 /** Maximum output shown per command line. Further output is dropped. */
 const OUTPUT_MAX = 4 * 1024 * 1024;
@@ -68,6 +70,8 @@ export class Terminal {
   /** Amount of output from the current line, and whether it has been truncated. */
   #printed = 0;
   #isCut = false;
+  /** The notes shown since the last paste or typed line. */
+  readonly #shownNotes = new Set<string>();
 
   constructor(name: string, host: TerminalHost, options: ShellSessionOptions) {
     this.name = name;
@@ -79,6 +83,7 @@ export class Terminal {
   readPaste(text: string): Paste {
     return this.#host.shell().readPaste(text, {
       isKnown: (word) => this.session.knows(word),
+      isDefined: (word) => this.session.defines(word),
       reader: this.#readsKeyboard() ? this.foreground?.text : undefined,
       unfinished: this.#partial || undefined,
     });
@@ -156,6 +161,7 @@ export class Terminal {
     if (next === undefined) return false;
     if (next.type === 'command')
       this.#host.emit({ type: 'entered', terminal: this.name, text: next.text });
+    if (next.type === 'typed') this.#shownNotes.clear();
     if (next.type === 'paste') this.#unpack(next.text);
     else this.#start(next.text, next.type === 'command' ? next.input : []);
     return true;
@@ -189,7 +195,9 @@ export class Terminal {
       const pasted = line === undefined ? queue.takePaste() : undefined;
       if (line !== undefined) this.#type(line);
       if (pasted !== undefined) this.#unpack(pasted);
-      if ((line ?? pasted) !== undefined) return true;
+      // The command is waiting for the user, who needs no other terminal.
+      if (foreground.remindAt < Infinity) foreground.remindAt = this.#host.sim().now + PATIENCE;
+      return (line ?? pasted) !== undefined;
     }
     if (this.#host.sim().now < foreground.remindAt || !queue.hasPasted) return false;
     // A sleep is expected to take its time.
@@ -207,6 +215,7 @@ export class Terminal {
   #unpack(text: string): void {
     const { queue, foreground } = this;
     const { draft, input, commands, notes } = this.readPaste(text);
+    this.#shownNotes.clear();
     for (const note of notes) this.#note(note);
     if (draft !== undefined) this.#note(excerptNote('paste-dropped', [draft]));
     if (foreground !== undefined) foreground.input = [...input];
@@ -251,7 +260,8 @@ export class Terminal {
       ...(isAbandoned && { isAbandoned }),
     });
     const prompt = promptOf(this.session, this.#host.sim());
-    if (prompt === this.#prompt) return;
+    // The next run has its own prompt.
+    if (this.isLeaving || prompt === this.#prompt) return;
     this.#prompt = prompt;
     this.#host.emit({ type: 'prompt', terminal: this.name, text: prompt });
   }
@@ -270,7 +280,10 @@ export class Terminal {
   }
 
   #note(note: TerminalNote): void {
-    this.#host.emit({ type: 'note', terminal: this.name, note });
+    // The advice is the same, whichever missing tool it names.
+    const key = JSON.stringify([note.id, { ...note.values, command: undefined }, note.lines]);
+    if (!this.#shownNotes.has(key)) this.#host.emit({ type: 'note', terminal: this.name, note });
+    if (!WAITING_NOTES.has(note.id)) this.#shownNotes.add(key);
     // The next commands would expect the member to be down, and show the wrong result.
     if (note.id === 'stop-members') this.#dropPasted();
   }

@@ -228,17 +228,21 @@ export class ShellSession {
     return this.#state.variables.get(name)?.value;
   }
 
+  /** Returns whether a word is a function or an alias. */
+  defines(word: string): boolean {
+    return this.#state.functions.has(word) || this.#state.aliases.has(word);
+  }
+
   /** Returns whether a word is a command's name, or `$` and the name of a variable that is set. */
   knows(word: string): boolean {
     if (word.startsWith('$')) return this.variable(word.slice(1)) !== undefined;
-    const { functions, aliases, cwd } = this.#state;
+    const { cwd } = this.#state;
     const { programs, sim } = this.#setting;
     const isIn = (folder: string): boolean =>
       sim().core.files.do({ type: 'list', path: resolvePath(`${folder}/${word}`, cwd) }).type ===
       'names';
     return (
-      functions.has(word) ||
-      aliases.has(word) ||
+      this.defines(word) ||
       programs.includes(word) ||
       DEPLOYMENT_TOOLS.has(word) ||
       findCommand(word) !== undefined ||

@@ -1,5 +1,6 @@
 /** Reads one pasted command, which may span several lines. */
 
+import { elementAt } from '#base/assert.ts';
 import type { TerminalNote } from '#base/notes/terminal-note.ts';
 import { CommandRepair } from '#terminal/paste/repair.ts';
 import { readCommand } from '#terminal/shell/parse.ts';
@@ -9,6 +10,8 @@ export interface CommandText {
   /** The index of the first line after the command. */
   readonly next: number;
   readonly isComplete: boolean;
+  /** The command as bash would read it, if it was repaired. */
+  readonly original: string | undefined;
   readonly notes: readonly TerminalNote[];
 }
 
@@ -16,8 +19,6 @@ export interface CommandText {
 const SECONDARY_PROMPT =
   /^(?:(?:heredoc|d?quote|for|while|if|then|else|pipe|cmdand|function) ?)*>(?: |$)/;
 const OPTION = /^\s*(?:--?|[–—])[a-z]/i;
-/** A command that a line of options can only belong to, because it prints none. */
-const TAKES_OPTIONS = /^(?!.*(?:[|;&#]|\s-h|help)).*(?:\b(?:etcd|etcd[cu]tl|curl|docker)\b|--\w)/;
 const LACKS_URL = /^\s*(?:curl|http)(?:\s+-?\w+)*\s*$/;
 
 function read(
@@ -28,31 +29,46 @@ function read(
 ): CommandText {
   const repair = new CommandRepair();
   let next = first + 1;
-  /** Blogs often lose the backslash before a line of options, or add blank lines after it. */
+  let isRepaired = false;
+  const withoutPrompt = (line: string): string =>
+    hasPrompts ? line.replace(SECONDARY_PROMPT, '') : line;
+  /** Blogs often add a blank line after a backslash, or wrap a request before its URL. */
   const continued = (line: string): string => {
     if (!repair.isInCode) return line;
-    const isOpen = line.endsWith('\\');
-    const hasGap = isOpen && lines[next]?.trim() === '' && OPTION.test(lines[next + 1] ?? '');
     const following = lines[next] ?? '';
-    // A pattern in `case` also starts with a dash.
-    const isCut =
-      !isOpen &&
-      ((OPTION.test(following) && !/^[^(]*\)/.test(following) && TAKES_OPTIONS.test(line)) ||
-        (LACKS_URL.test(line) && /^\s*<?https?:/.test(following)));
+    const hasGap =
+      line.endsWith('\\') && following.trim() === '' && OPTION.test(lines[next + 1] ?? '');
+    const isCut = LACKS_URL.test(line) && /^\s*<?https?:/.test(following);
     if (hasGap || isCut) repair.notes.push({ id: 'fixed-continuation' });
     if (hasGap) next++;
+    isRepaired ||= hasGap;
     return isCut ? `${line} \\` : line;
   };
+  const repairLine = (line: string): string => {
+    const text = continued(repair.line(line));
+    isRepaired ||= text !== line;
+    return text;
+  };
   function* repaired(): Generator<string> {
-    yield continued(repair.line(start));
+    yield repairLine(start);
     for (let line = lines[next]; line !== undefined; line = lines[next]) {
       if (hasPrompts && !SECONDARY_PROMPT.test(line)) return;
       next++;
-      yield continued(repair.line(hasPrompts ? line.replace(SECONDARY_PROMPT, '') : line));
+      yield repairLine(withoutPrompt(line));
     }
   }
+  function* unrepaired(): Generator<string> {
+    yield start;
+    for (let at = first + 1; at < lines.length; at++) yield withoutPrompt(elementAt(lines, at));
+  }
   const { source, error } = readCommand(repaired());
-  return { text: source, next, isComplete: error === undefined, notes: repair.notes };
+  return {
+    text: source,
+    next,
+    isComplete: error === undefined,
+    original: isRepaired ? readCommand(unrepaired()).source : undefined,
+    notes: repair.notes,
+  };
 }
 
 /**

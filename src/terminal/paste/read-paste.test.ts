@@ -75,9 +75,10 @@ describe('readPaste', () => {
     ['kubectl exec –it a – etcdctl', 'kubectl exec -it a -- etcdctl', 'fixed-dashes'],
     ['A="$(etcdctl get “a b”)"', 'A="$(etcdctl get "a b")"', 'fixed-quotes'],
     ['curl -d ‘{“key”: “YQ==”}’', `curl -d '{"key": "YQ=="}'`, 'fixed-quotes'],
-    ['etcdctl del a\n  --prefix', 'etcdctl del a \\\n  --prefix', 'fixed-continuation'],
-    ['etcdctl del a \\\n\n--prefix', 'etcdctl del a \\\n--prefix', 'fixed-continuation'],
-    ['etcdctl del a \\ # all\n--prefix', 'etcdctl del a \\\n--prefix', 'fixed-continuation'],
+    ['etcdctl del a\n  --prefix', 'etcdctl del a', 'skipped-options'],
+    ['$ etcdctl put a 1\n--lease=1 \\\n  ls\n-w json', 'etcdctl put a 1', 'skipped-options'],
+    ['etcdctl get a \\\n\n--prefix', 'etcdctl get a \\\n--prefix', 'fixed-continuation'],
+    ['etcdctl get a \\ # all\n--prefix', 'etcdctl get a \\\n--prefix', 'fixed-continuation'],
     ['etcdctl del a \\   --prefix', 'etcdctl del a --prefix', 'fixed-continuation'],
     ['etcdctl del a //删除', 'etcdctl del a #删除', 'fixed-comment'],
     ['etcdctl get <your key>', 'etcdctl get <your key>', 'placeholder'],
@@ -106,6 +107,30 @@ describe('readPaste', () => {
   ])('never uncomments the deletion in %j, even after Enter', (pasted) => {
     expect(meaning(pasted).replaceAll(/#.*/g, '')).not.toContain('del');
   });
+
+  it.each([
+    ['etcdctl del a –prefix', 'etcdctl del a --prefix'],
+    ['etcdctl del a \\\n\n--prefix', 'etcdctl del a \\\n--prefix'],
+    ['etcdctl del a \\ # all\n--prefix', 'etcdctl del a \\\n--prefix'],
+    ['etcdctl lease revoke “1”', 'etcdctl lease revoke "1"'],
+    ['cat “a” | etcdctl txn', 'cat "a" | etcdctl txn'],
+    ['rm –rf a', 'rm -rf a'],
+    ['bash “a.sh”', 'bash "a.sh"'],
+    ['etcdctl txn -i\n\ndel “a”', 'etcdctl txn -i\n\ndel "a"'],
+  ])('stops before the repaired removal in %j, and offers it', (pasted, offered) => {
+    const { commands, notes } = read(`etcdctl put “a” 1\n${pasted}\nls`);
+    expect(commands.map(({ text }) => text)).toEqual(['etcdctl put "a" 1']);
+    expect(notes.at(-1)).toMatchObject({ id: 'repair-not-run', lines: [offered, 'ls'] });
+    expect(read(`${offered}\nls`)).toMatchObject({ commands: { length: 2 }, notes: [] });
+  });
+
+  it.each([{ reader: 'etcdctl txn -i' }, { unfinished: 'etcdctl \\' }])(
+    'does not complete %j with a repaired removal',
+    (target) => {
+      const { input, commands, notes } = read('del “a”\nls', target);
+      expect([input, commands, notes.at(-1)?.id]).toEqual([[], [], 'repair-not-run']);
+    },
+  );
 
   it('offers an ambiguous read in the input line', () => {
     expect(read('# etcdctl member list \\\n  -w table')).toMatchObject({

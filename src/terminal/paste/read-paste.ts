@@ -8,6 +8,7 @@ import {
   startsCommand,
   type IsKnown,
 } from '#terminal/paste/line-shapes.ts';
+import { findRiskyRepair, mentionsRemoval } from '#terminal/paste/removals.ts';
 import { CommandRepair } from '#terminal/paste/repair.ts';
 import { isHarmless, readAsRootSession } from '#terminal/paste/root-prompt.ts';
 import {
@@ -24,11 +25,15 @@ import { onOneLine } from '#base/text/shell-quote.ts';
 export interface PasteTarget {
   /** Also receives `$NAME`, for which it returns whether the variable is set. */
   readonly isKnown: IsKnown;
+  /** Returns whether a word is a function or an alias. */
+  readonly isDefined?: IsKnown;
   /** The command that is waiting for keyboard input. */
   readonly reader?: string | undefined;
   /** The lines of a command that the user has not finished. */
   readonly unfinished?: string | undefined;
 }
+
+type Names = Required<Pick<PasteTarget, 'isKnown' | 'isDefined'>>;
 
 export interface Paste {
   /** Text for the input line, which runs only when the user presses Enter. */
@@ -45,7 +50,7 @@ const NOT_COMMANDS: Paste = { ...NOTHING, notes: [{ id: 'not-commands', lines: [
 const isFilled = (line: string): boolean => line.trim() !== '';
 
 /** Adds the functions, aliases and variables that the text defines. */
-function withDefinitions(text: string, isKnown: IsKnown): IsKnown {
+function withDefinitions(text: string, { isKnown, isDefined }: PasteTarget): Names {
   const found = text.matchAll(/\bfunction\s+([\w.:-]+)|(?<![\w.:-])([\w.:-]+)(?: *\(\)|(=))/g);
   const hasAliases = /\balias\s/.test(text);
   const names = new Set(
@@ -53,10 +58,17 @@ function withDefinitions(text: string, isKnown: IsKnown): IsKnown {
       equals === undefined ? [name] : hasAliases ? [name, `$${name}`] : [`$${name}`],
     ),
   );
-  return (name) => names.has(name) || isKnown(name);
+  return {
+    isKnown: (name) => names.has(name) || isKnown(name),
+    isDefined: (name) => (names.has(name) && !name.startsWith('$')) || isDefined?.(name) === true,
+  };
 }
 
-function toPaste({ commands, skipped, notes }: Split): Paste {
+/** Stops before a risky repair. The later commands may rely on that one, so they do not run. */
+function toPaste({ commands, skipped, notes }: Split, { isDefined }: Names): Paste {
+  const risky = findRiskyRepair(commands, isDefined);
+  const end = risky < 0 ? commands.length : risky;
+  const held = commands.slice(end).map(({ text, input }) => [text, ...input].join('\n'));
   const reasons = [...new Set(skipped.map(({ id }) => id))];
   const skips = reasons.map((id) =>
     excerptNote(
@@ -66,8 +78,8 @@ function toPaste({ commands, skipped, notes }: Split): Paste {
   );
   return {
     input: [],
-    commands: commands.map(({ text, input }) => ({ text, input })),
-    notes: [...skips, ...notes],
+    commands: commands.slice(0, end).map(({ text, input }) => ({ text, input })),
+    notes: [...skips, ...notes, ...(held.length > 0 ? [excerptNote('repair-not-run', held)] : [])],
   };
 }
 
@@ -91,13 +103,14 @@ function draftOf(line: string, earlier: readonly string[] = []): Paste {
   return { ...NOTHING, draft: repair.line(line), notes: repair.notes.slice(known) };
 }
 
-function forShell(numbered: readonly string[], isKnown: IsKnown): Paste {
+function forShell(numbered: readonly string[], names: Names): Paste {
+  const { isKnown } = names;
   const lines = withoutLineNumbers(
     numbered,
     (line) => afterPrompt(line, isKnown) !== undefined || startsCommand(line, isKnown),
   );
   const root = readAsRootSession(lines, isKnown);
-  const asRoot = root && (root.isProven ? toPaste(root) : rootDraft(root));
+  const asRoot = root && (root.isProven ? toPaste(root, names) : rootDraft(root));
   if (asRoot !== undefined) return asRoot;
   const [first = '', ...others] = lines.filter(isFilled);
   if (others.length === 0) return draftOf(afterPrompt(first, isKnown) ?? first);
@@ -105,26 +118,32 @@ function forShell(numbered: readonly string[], isKnown: IsKnown): Paste {
   const split = splitCommands(lines, isKnown, false);
   const isText =
     split.commands.length === 0 && split.skipped.every(({ id }) => id === 'skipped-text');
-  return isText ? NOT_COMMANDS : toPaste(split);
+  return isText ? NOT_COMMANDS : toPaste(split, names);
 }
 
-function forReader(lines: readonly string[], reader: string, isKnown: IsKnown): Paste {
+function forReader(lines: readonly string[], reader: string, names: Names): Paste {
   const isEtcdctl = interactiveCommand(reader) !== undefined;
   const [first = ''] = lines;
   if (lines.length === 1) return isEtcdctl ? draftOf(first) : { ...NOTHING, draft: first };
   const { input, next } = typedInput(reader, lines, 0);
   if (next === 0) return { ...NOTHING, input: lines };
   const typed = repairInput(input);
-  const rest = toPaste(splitCommands(lines.slice(next), isKnown, false));
+  const typedText = typed.input.join('\n');
+  if (typedText !== input.join('\n') && mentionsRemoval(typedText)) {
+    const held = excerptNote('repair-not-run', [typedText, ...lines.slice(next)]);
+    return { ...NOTHING, notes: [...typed.notes, held] };
+  }
+  const rest = toPaste(splitCommands(lines.slice(next), names.isKnown, false), names);
   return { input: typed.input, commands: rest.commands, notes: [...typed.notes, ...rest.notes] };
 }
 
 /** Reads the paste together with the typed lines, which may have opened a quote. */
-function forUnfinished(lines: readonly string[], unfinished: string, isKnown: IsKnown): Paste {
+function forUnfinished(lines: readonly string[], unfinished: string, names: Names): Paste {
   const typed = unfinished.split('\n');
   if (lines.length === 1) return draftOf(lines[0] ?? '', typed);
-  const paste = toPaste(splitCommands([...typed, ...lines], isKnown, false));
+  const paste = toPaste(splitCommands([...typed, ...lines], names.isKnown, false), names);
   const [first, ...others] = paste.commands;
+  if (first === undefined && paste.notes.some(({ id }) => id === 'repair-not-run')) return paste;
   const rest = first?.text.split('\n').slice(typed.length) ?? [];
   if (first === undefined || rest.length === 0)
     return { ...NOTHING, commands: [{ text: lines.join('\n'), input: [] }] };
@@ -135,7 +154,7 @@ export function readPaste(text: string, target: PasteTarget): Paste {
   if (text.length > SCRIPT_LENGTH_MAX)
     return { ...NOTHING, notes: [{ id: 'paste-too-long', values: { limit: SCRIPT_LENGTH_MAX } }] };
   const { reader, unfinished } = target;
-  const isKnown = withDefinitions(text, target.isKnown);
+  const names = withDefinitions(text, target);
   const lines = text
     .replace(/^[\u200b\ufeff]/, '')
     .replace(/\r\n?/g, '\n')
@@ -143,10 +162,10 @@ export function readPaste(text: string, target: PasteTarget): Paste {
     .split('\n');
   const paste =
     reader !== undefined
-      ? forReader(lines, reader, isKnown)
+      ? forReader(lines, reader, names)
       : unfinished !== undefined
-        ? forUnfinished(lines, unfinished, isKnown)
-        : forShell(lines, isKnown);
+        ? forUnfinished(lines, unfinished, names)
+        : forShell(lines, names);
   // One note of each kind is enough.
   const notes = new Map(paste.notes.toReversed().map((note) => [note.id, note]));
   return { ...paste, notes: [...notes.values()].toReversed() };

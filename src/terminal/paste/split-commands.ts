@@ -26,6 +26,8 @@ export interface FoundCommand extends PastedCommand {
   /** The indexes of its first line, and of the line after its last. */
   readonly first: number;
   readonly next: number;
+  /** The command as bash would read it, if it or its input was repaired. */
+  readonly original: string | undefined;
 }
 
 export interface Split {
@@ -37,6 +39,8 @@ export interface Split {
 /** With these, a script can notice an unknown command, or make one known. */
 const NEEDS_EVERY_LINE =
   /\$\{?(?:\?|PIPESTATUS)|\bset\s+-|\bPATH=|\b(?:source|eval|trap)\s|(?:^|[;&] ?)\. |^#!|\/bin\/\S+ *(?:<|$)/m;
+
+const OPTIONS = /^\s*(?:(?:--|[–—])[a-z]|-[a-z](?:\s|$))/i;
 
 /** Returns the index of the line after a JSON value that starts on line `at`, if there is one. */
 function afterJson(lines: readonly string[], at: number): number | undefined {
@@ -86,12 +90,16 @@ export function splitCommands(
   const needsEveryLine = NEEDS_EVERY_LINE.test(lines.join('\n'));
   /** The last prompt. Once it is known, it also marks a command that the shell lacks. */
   let prompt: string | undefined;
+  /** The index of the line after the last skipped options. */
+  let optionsEnd: number | undefined;
 
   const take = (start: string, first: number): number => {
     const command = commandText(start, lines, first);
     const typed = typedInput(command.text, lines, command.next);
     const { input, notes: inputNotes } = repairInput(typed.input);
-    commands.push({ text: command.text, input, first, next: typed.next });
+    const hasRepairedInput = input.some((line, at) => line !== typed.input[at]);
+    const original = command.original ?? (hasRepairedInput ? command.text : undefined);
+    commands.push({ text: command.text, input, first, next: typed.next, original });
     notes.push(command.notes, inputNotes, command.isComplete ? [] : [{ id: 'incomplete-paste' }]);
     if (command.isComplete && (prompt !== undefined || !hasSyntaxError(command.text)))
       return typed.next;
@@ -119,6 +127,13 @@ export function splitCommands(
     if (hashed !== undefined) return skip('skipped-comments', at, at + 1);
     if (/^\s*#/.test(line))
       return isHashPrompt && /#\s*[a-z]/.test(line) ? skip('skipped-comments', at, at + 1) : at + 1;
+    // These may have lost their backslash, but they may as well be output or an explanation.
+    const isBelowCommand = commands.at(-1)?.next === at || optionsEnd === at;
+    if (isBelowCommand && OPTIONS.test(line)) {
+      optionsEnd = at + 1;
+      while (lines[optionsEnd - 1]?.trimEnd().endsWith('\\') === true) optionsEnd++;
+      return skip('skipped-options', at, optionsEnd);
+    }
     if (prompt !== undefined)
       return looksLikeCommand(line, isKnown) ? skip('skipped-unprompted', at, at + 1) : at + 1;
     const isQuoted = line.startsWith('> ') && skipped.at(-1)?.line.startsWith('>') === true;

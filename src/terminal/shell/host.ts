@@ -43,6 +43,8 @@ export interface ServerAdvisor {
   readonly enter: (container: string, isShell: boolean) => boolean;
   /** Redirects a program's local addresses to the container's member. */
   readonly inContainer: (container: string, command: ExternalCommand) => ExternalCommand;
+  /** Explains a file that cannot be written, because its directory is missing. */
+  readonly cannotCreate: (path: string) => void;
   /** Looks at a finished command for restores and for paths that only real machines have. */
   readonly after: (argv: readonly string[], cwd: string, code: number) => void;
 }

@@ -268,8 +268,10 @@ export function* openFile<W>(
       type: 'list',
       path: resolvePath('..', path),
     });
-    if (above.type === 'error')
+    if (above.type === 'error') {
+      frame.state.shared.host.advisor?.cannotCreate(path);
       throw new CommandError(`${name}: ${capitalizeError(above.message)}`);
+    }
   }
   const isEmpty = isThere && (answer.entries[0]?.bytes ?? 0) === 0;
   return { path, name, exists: isThere, fresh: !(isThere && (append || isEmpty)) };

@@ -50,6 +50,7 @@ export const clientNotes: Readonly<Record<ClientNoteId, string>> = {
     'This cluster has not reached that revision. To see its current revision, run:',
   'missing-snapshot':
     '`{file}` does not exist here. To save a snapshot of this cluster under that name, run:',
+  'missing-directory': '`{path}` does not exist here. Create it, then repeat the command:',
   'no-kubernetes-keys':
     'No keys match. Kubernetes does not run here, so it has stored nothing under `/registry`.' +
     ' To list the existing keys, run:',

@@ -6,6 +6,12 @@ export const pasteNotes: Readonly<Record<PasteNoteId, string>> = {
   'fixed-continuation': 'Repaired a missing or misplaced `\\` in a long command.',
   'fixed-comment': 'Changed `//` to `#`, which starts a comment in the shell.',
   'fixed-variable': 'Changed a Windows variable assignment to `export`.',
+  'repair-not-run':
+    'These lines did not run, because a correction could change what they delete. Check them, ' +
+    'then paste them from here:',
+  'skipped-options':
+    'Skipped {count|line|lines} of options. To add options to a command, end the line above ' +
+    'them with `\\`:',
   placeholder: '`{text}` looks like a placeholder. Replace it with your own value.',
   'skipped-comments':
     'Skipped as comments. If `#` is the tutorial’s root prompt, run these lines without it:',

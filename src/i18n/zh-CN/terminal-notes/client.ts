@@ -29,6 +29,7 @@ export const clientNotes: Readonly<Record<ClientNoteId, string>> = {
   'unknown-member-id': '各集群的成员 ID 不同。此命令输出的第一列是你的成员 ID：',
   'future-revision': '此集群尚未达到该修订版本。要查看当前修订版本，请运行：',
   'missing-snapshot': '这里没有 `{file}`。要以该名称保存此集群的快照，请运行：',
+  'missing-directory': '这里没有 `{path}`。请先创建该目录，再重新运行命令：',
   'no-kubernetes-keys':
     '没有匹配的键。这里没有运行 Kubernetes，因此它没有在 `/registry` 下存储数据。要列出现有的键，请运行：',
   'needs-user':

@@ -6,6 +6,8 @@ export const pasteNotes: Readonly<Record<PasteNoteId, string>> = {
   'fixed-continuation': '已修正长命令中缺失或错位的 `\\`。',
   'fixed-comment': '已将 `//` 改为 shell 的注释符 `#`。',
   'fixed-variable': '已将 Windows 的变量赋值改为 `export`。',
+  'repair-not-run': '以下内容未运行，因为修正可能改变删除的范围。请检查后从这里复制并粘贴：',
+  'skipped-options': '已跳过 {count} 行选项。如需把选项加到命令中，请在上一行末尾加上 `\\`：',
   placeholder: '`{text}` 看起来是占位符，请换成实际的值。',
   'skipped-comments': '以下内容已作为注释跳过。如果 `#` 是教程中的 root 提示符，请去掉后再运行：',
   'skipped-text': '已跳过 {count} 行示例输出或未知命令（`help` 可列出所有命令）：',

@@ -5,6 +5,7 @@ import { isRunning } from '#base/process-status.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 import { redirected, type ClientLine } from '#sim/shell/notes/client-line.ts';
+import { restoreNote } from '#sim/shell/server/advice/restored-data.ts';
 import { hostOf, memberAt, urlAt } from '#sim/state/endpoint.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import { canRecoverFromDisk, type SimMember } from '#sim/state/sim-member.ts';
@@ -72,6 +73,9 @@ export function unreachableNote(core: SimState, line: ClientLine): TerminalNote 
   const [endpoint] = line.endpoints;
   if (endpoint === undefined) return undefined;
   if (!core.slots.some(isRunning)) {
+    // A restart would bring back the data from before the restore.
+    const restored = restoreNote(core);
+    if (restored !== undefined) return restored;
     const lines = restart(core.slots);
     return lines.length > 0
       ? { id: 'all-members-stopped', lines }

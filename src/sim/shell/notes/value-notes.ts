@@ -4,6 +4,12 @@ import type { TerminalNote } from '#base/notes/terminal-note.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 import { CONNECTION_FLAG, flagText, type ClientLine } from '#sim/shell/notes/client-line.ts';
 
+export const missingFolderNote = (path: string): TerminalNote => ({
+  id: 'missing-directory',
+  values: { path },
+  lines: [quoteWords(['mkdir', '-p', path])],
+});
+
 export function valueNote(
   line: ClientLine,
   output: string,
@@ -34,13 +40,13 @@ export function valueNote(
     return line.isHttp
       ? { id: 'needs-token' }
       : { id: 'needs-user', lines: [quoteWords(line.argv.toSpliced(1, 0, '--user=root'))] };
-  if (
-    command === 'snapshot' &&
-    operand !== 'save' &&
-    file !== undefined &&
-    output.includes(`${file}: no such file`)
-  ) {
-    const folder = /^(.+)\//.exec(file)?.[1];
+  if (command !== 'snapshot' || file === undefined) return undefined;
+  const folder = /^(.+)\//.exec(file)?.[1];
+  if (operand === 'save')
+    return folder !== undefined && output.includes('no such file') && output.includes(file)
+      ? missingFolderNote(folder)
+      : undefined;
+  if (output.includes(`${file}: no such file`)) {
     const prepare = folder === undefined ? [] : [quoteWords(['mkdir', '-p', folder])];
     return {
       id: 'missing-snapshot',

@@ -17,6 +17,7 @@ import { aimedAt } from '#sim/shell/server/advice/container-endpoints.ts';
 import { currentMembers, defaultMember, namesOf } from '#sim/shell/server/advice/members.ts';
 import { findRestored, restoreNote } from '#sim/shell/server/advice/restored-data.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
+import { missingFolderNote } from '#sim/shell/notes/value-notes.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 import { resolvePath } from '#terminal/file-request.ts';
@@ -42,8 +43,11 @@ const CONTAINERS = new WeakMap<SimState, Map<string, Container>>();
 
 const USUAL_DATA_DIR = '/var/lib/etcd';
 const FILE_TOOLS = new Set(
-  'cat less more head tail grep egrep sed awk ls cd mv cp rm du'.split(' '),
+  'cat less more head tail grep egrep sed awk ls cd mv cp rm du tee touch stat'.split(' '),
 );
+const UNIT_PATH = /\.service(?:\.d)?(?:\/|$)|^\/(?:etc|lib|usr\/lib)\/systemd(?:\/|$)/;
+/** A directory for programs, an unpacked release, or one of its tools. */
+const PROGRAM_PATH = /\/s?bin(?:\/|$)|\/etcd-v?\d+\.\d|\/etcd(?:[cu]tl|\*)$/;
 const CLIENTS = new Set(['etcdctl', 'curl', 'http']);
 
 function serviceNote(
@@ -153,6 +157,7 @@ export class Advisor implements ServerAdvisor {
       return !hasFailed;
     }
     const values = { member: slot.name };
+    if (isDown(slot) && !this.#sim().core.slots.some(isRunning) && this.restored()) return false;
     if (isDown(slot))
       this.#show({ id: 'container-stopped', values, lines: [`play restart ${slot.name}`] });
     else if (isShell)
@@ -182,6 +187,23 @@ export class Advisor implements ServerAdvisor {
       });
   }
 
+  /** Explains paths that only real machines have, and returns whether there were any. */
+  #explainPaths(command: string, paths: readonly string[]): boolean {
+    const hasManifest = paths.some(isManifest);
+    if (hasManifest || paths.some((path) => UNIT_PATH.test(path))) {
+      if (!this.restored())
+        this.#show(stubNote(hasManifest ? 'no-manifest' : 'no-service', command));
+      return true;
+    }
+    const hasProgram = paths.some((path) => PROGRAM_PATH.test(path));
+    if (hasProgram) this.#show({ id: 'already-installed' });
+    return hasProgram;
+  }
+
+  cannotCreate(path: string): void {
+    if (!this.#explainPaths('>', [path])) this.#show(missingFolderNote(resolvePath('..', path)));
+  }
+
   after([name = '', ...args]: readonly string[], cwd: string, code: number): void {
     if (
       /^etcd[cu]tl$/.test(name) &&
@@ -194,9 +216,12 @@ export class Advisor implements ServerAdvisor {
     const { core } = this.#sim();
     const paths = args.map((arg) => resolvePath(arg, cwd));
     const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(`${folder}/`);
-    if (paths.some(isManifest)) {
-      if (!this.restored()) this.#show(stubNote('no-manifest', name));
-    } else if (code !== 0) {
+    if (paths.some(isManifest)) this.#explainPaths(name, paths);
+    else if (code !== 0) {
+      const missing = paths.filter(
+        (path) => core.files.do({ type: 'list', path }).type === 'error',
+      );
+      if (this.#explainPaths(name, missing)) return;
       const used = core.slots.flatMap(ownDirectories);
       const isUsual = (path: string): boolean => isWithin(path, USUAL_DATA_DIR);
       if (

@@ -1,0 +1,41 @@
+/** Finds the repairs that could make a paste remove something that bash would keep. */
+
+import type { IsKnown } from '#terminal/paste/line-shapes.ts';
+import type { FoundCommand } from '#terminal/paste/split-commands.ts';
+
+/** Also matches these words in keys and comments, where a false alarm costs only a second paste. */
+const REMOVAL =
+  /(?<![\w-])(?:del|rm|rmdir|mv|remove|revoke|compact|compaction|disable|p?kill|killall|truncate|shred|unlink)\b|delete/i;
+const HIDDEN_COMMAND =
+  /(?:^|[;&|(]|\b(?:do|then|else|sudo) )[ \t]*(?:"?\$|\.\s)|\b(?:eval|source|(?:ba)?sh)(?:\s|$)/m;
+const PIPE_OR_FILE = /\||(?<!<)<(?!<)/;
+/** Sets or uses a variable or the working directory, and so affects or depends on other lines. */
+const SHARES_STATE = /\$|(?:^|[\s;&|(])(?:\w+\+?=|cd\s)/;
+
+const textOf = ({ text, input }: FoundCommand): string => [text, ...input].join('\n');
+
+/** Returns whether a text runs commands or requests that it does not show. */
+const hidesCommands = (text: string): boolean =>
+  HIDDEN_COMMAND.test(text.replaceAll('\\\n', ' ')) ||
+  (/\btxn\b/.test(text) && PIPE_OR_FILE.test(text));
+
+export const mentionsRemoval = (text: string): boolean => REMOVAL.test(text);
+
+/**
+ * Returns the index of the first repaired command that may lead to a removal, or -1.
+ * @param isDefined returns whether a word is a function or an alias
+ */
+export function findRiskyRepair(commands: readonly FoundCommand[], isDefined: IsKnown): number {
+  const hasRemoval = commands.some((command) => mentionsRemoval(textOf(command)));
+  return commands.findIndex((command) => {
+    const { text, original } = command;
+    return (
+      original !== undefined &&
+      // Without the repair, an open quote may have enclosed the next commands.
+      (mentionsRemoval(`${textOf(command)}\n${original}`) ||
+        hidesCommands(text) ||
+        text.split(/[\s;&|()`]+/).some(isDefined) ||
+        (hasRemoval && SHARES_STATE.test(text)))
+    );
+  });
+}
