@@ -108,10 +108,9 @@ const withEnded = (terminals: TerminalTabs): TerminalTabs => ({
   tabs: terminals.tabs.map((tab) => ({ ...tab, screen: ended(tab.screen) })),
 });
 
-/** Defaults prompts to the first member, which is etcdctl's default endpoint. */
-function withPrompts(terminals: TerminalTabs, first: string | undefined): TerminalTabs {
-  if (first === undefined || terminals.tabs.every((tab) => tab.screen.prompt !== ''))
-    return terminals;
+/** Defaults prompts to etcdctl's default endpoint, which belongs to the first member, if any. */
+function withPrompts(terminals: TerminalTabs, first = '127.0.0.1:2379'): TerminalTabs {
+  if (terminals.tabs.every((tab) => tab.screen.prompt !== '')) return terminals;
   const prompt = (screen: TerminalState): TerminalState =>
     screen.prompt === '' ? { ...screen, prompt: `${first} $` } : screen;
   return {

@@ -60,7 +60,7 @@ export function useLineEditor(
   const [back, setBack] = useState(0);
   const [search, setSearch] = useState<Search>();
   const [choices, setChoices] = useState<readonly string[]>([]);
-  const { onPaste, afterPastes } = usePaste(terminal, setText);
+  const { onPaste, afterPastes, endLine } = usePaste(terminal, setText);
   const typed = (): readonly string[] =>
     screenOf(playground.store.getState().terminals, terminal).typed;
   const set = (text: string): void => {
@@ -80,6 +80,7 @@ export function useLineEditor(
     if (found !== undefined) set(found);
   };
   const stop = (): void => {
+    endLine(value);
     set('');
     setSearch(undefined);
     setBack(0);
@@ -102,6 +103,7 @@ export function useLineEditor(
   };
   const enter = (): void => {
     const line = value;
+    endLine(line);
     set('');
     setBack(0);
     setSearch(undefined);

@@ -11,11 +11,21 @@ interface Pasting {
   readonly onPaste: (event: ClipboardEvent<HTMLInputElement>) => void;
   /** Calls `act` with the line as it is once earlier pastes are done, since Enter can be faster. */
   readonly afterPastes: (line: string, act: (line: string) => void) => void;
+  /** Starts a new line, which earlier pastes do not join. */
+  readonly endLine: (line: string) => void;
+}
+
+/** A paste that ended with a line break, and the line that it left waiting for Enter. */
+interface WholeLine {
+  readonly text: string;
+  line: string;
 }
 
 export function usePaste(terminal: string, setLine: Dispatch<SetStateAction<string>>): Pasting {
   const { paste } = useActions();
   const pending = useRef<Promise<Edit>>(undefined);
+  const whole = useRef<WholeLine>(undefined);
+  const lineNumber = useRef(0);
 
   const onPaste: Pasting['onPaste'] = (event) => {
     const { value, selectionStart, selectionEnd } = event.currentTarget;
@@ -23,24 +33,34 @@ export function usePaste(terminal: string, setLine: Dispatch<SetStateAction<stri
     if (pasted === '') return;
     const after = value.slice(selectionEnd ?? value.length);
     const inserted = after === '' ? pasted : pasted.replace(/\r?\n$/, '');
-    const text = value.slice(0, selectionStart ?? value.length) + inserted + after;
+    const before = value.slice(0, selectionStart ?? value.length);
+    const earlier = value !== '' && before === value ? whole.current : undefined;
+    const isNextLine = earlier?.line === value;
+    const text = (isNextLine ? earlier.text : before) + inserted + after;
     const isBlock = /[\r\n]/.test(text.trim());
     const shown = isBlock ? '' : text.replace(/[\r\n]/g, '');
     // Otherwise the browser inserts the text, which keeps the caret and the undo history.
-    if (/[\r\n]/.test(pasted)) {
+    if (isNextLine || /[\r\n]/.test(pasted)) {
       event.preventDefault();
       setLine(shown);
     }
+    const own =
+      isBlock || text.endsWith('\n') ? { text: `${text.trimEnd()}\n`, line: shown } : undefined;
+    whole.current = own;
+    const startedIn = lineNumber.current;
     const done = Promise.resolve(pending.current)
       .then(() => paste(terminal, text))
       // If the worker is lost, the page already says so.
       .catch(() => undefined)
-      .then((draft = value): Edit => {
+      .then((result): Edit => {
+        const draft = result ?? value;
+        if (own !== undefined) own.line = result ?? '';
         const edit: Edit = (line) =>
           line.startsWith(shown) ? draft + line.slice(shown.length) : line;
         if (pending.current === done) pending.current = undefined;
         // The next key must see the new line.
-        flushSync(() => setLine(edit));
+        if (isBlock) flushSync(() => setLine((line) => line || draft));
+        else if (startedIn === lineNumber.current) flushSync(() => setLine(edit));
         // An early Enter does not confirm a draft that was made from several lines.
         return isBlock ? (line) => line : edit;
       });
@@ -49,6 +69,11 @@ export function usePaste(terminal: string, setLine: Dispatch<SetStateAction<stri
 
   return {
     onPaste,
+    endLine: (line) => {
+      lineNumber.current++;
+      // Several lines may yet leave a draft in an empty line.
+      if (line !== '') whole.current = undefined;
+    },
     afterPastes: (line, act) => {
       if (pending.current === undefined) act(line);
       else void pending.current.then((edit) => act(edit(line)));

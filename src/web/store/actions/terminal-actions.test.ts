@@ -45,6 +45,11 @@ describe('terminal actions', () => {
     actions.type('main', 'secret');
     expect(sent.at(-1)).toContain('secret');
     expect(JSON.stringify(store.getState().terminals)).not.toContain('secret');
+    actions.receive(
+      update({ terminal: [{ type: 'note', terminal: 'main', note: { id: 'files-full' } }] }),
+    );
+    actions.type('main', 'secret');
+    expect(JSON.stringify(store.getState().terminals)).not.toContain('secret');
   });
 
   it('joins output that arrives in chunks', () => {

@@ -133,6 +133,13 @@ function extended(state: TerminalState, text: string): TerminalState {
   return { ...state, blocks: [...state.blocks.slice(0, -1), { ...block, lines }] };
 }
 
+function asksForPassword(state: TerminalState): boolean {
+  // A note may have appeared below the prompt.
+  if (!state.busy || !(state.open || lastLine(state)?.kind === 'note')) return false;
+  const asked = linesOf(state).findLast(({ kind }) => kind !== 'note')?.text ?? '';
+  return asked.endsWith(': ') && /password/i.test(asked);
+}
+
 /** Adds a typed or clicked command. Multiline text is split into separate lines. */
 export function withEntered(
   state: TerminalState,
@@ -140,8 +147,7 @@ export function withEntered(
   kind: 'input' | 'click',
 ): TerminalState {
   // etcdctl does not echo a password.
-  const asked = state.busy && state.open ? (lastLine(state)?.text ?? '') : '';
-  if (asked.endsWith(': ') && /password/i.test(asked)) return state;
+  if (asksForPassword(state)) return state;
   // The input line cannot edit line breaks.
   const recalled = onOneLine(text);
   const typed =
