@@ -15,16 +15,16 @@ describe('readPaste', () => {
   it.each([
     ['$ etcdctl put foo bar', 'etcdctl put foo bar'],
     ['# a comment', '# a comment'],
-    ['root@ubuntu:/opt/etcd# ./etcdctl get name', './etcdctl get name'],
+    ['root@depot:/srv/kv# ./etcdctl get name', './etcdctl get name'],
     ['[root@node1 ~]# etcdctl member list', 'etcdctl member list'],
     [
-      'xmge@xmge-Vostro-3667:~/show/etcd_cluster/etcd1$ ./etcdctl member list',
+      'mei@mei-Laptop-14:~/work/kv_trial/rack1$ ./etcdctl member list',
       './etcdctl member list',
     ],
     ['> $ etcdctl version', 'etcdctl version'],
     [
-      '→ client curl http://127.0.0.1:4001/v2/keys/message',
-      'curl http://127.0.0.1:4001/v2/keys/message',
+      '→ shop curl http://127.0.0.1:4001/v2/keys/sign',
+      'curl http://127.0.0.1:4001/v2/keys/sign',
     ],
     ['curl -L <http://127.0.0.1:2379/version>', 'curl -L http://127.0.0.1:2379/version'],
     ['curl [x](http://127.0.0.1:2379/version)', 'curl http://127.0.0.1:2379/version'],
@@ -36,7 +36,7 @@ describe('readPaste', () => {
     ['set -e', 'set -e'],
     ['echo $HOME', 'echo $HOME'],
     [
-      '1  ubuntu@VM-0-13-ubuntu:~$ http http://127.0.0.1:2379/version',
+      '1  mei@lab-2-41-debian:~$ http http://127.0.0.1:2379/version',
       'http http://127.0.0.1:2379/version',
     ],
     ['1 etcdctl put a 1\n2 etcdctl get a', 'etcdctl put a 1\netcdctl get a'],
