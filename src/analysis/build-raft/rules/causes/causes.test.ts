@@ -59,6 +59,44 @@ describe('a commit on a minority', () => {
     });
     expect(causesOf(run)).toEqual(['kept-conflict']);
   });
+
+  /** Has s1 count the reply of s2 to a heartbeat whose previous entry s2 lacks. */
+  function causesAfter(reply: object) {
+    const run = ledByS1();
+    run.call('s2', { log: [A] });
+    run.elect('s1', 2, ['s3']);
+    const heartbeat = { type: 'AppendEntries', prevLogIndex: 1, prevLogTerm: 2, entries: [] };
+    const sent = run.call('s1', { log: [B], effects: [send('s2', heartbeat)] });
+    const effects = [send('s1', { type: 'Reply', term: 2, ...reply })];
+    run.deliver('s1', run.deliver('s2', sent, { term: 2, effects }), {
+      ...COUNTED,
+      commitIndex: 1,
+    });
+    return causesOf(run);
+  }
+
+  it.each([
+    { success: true, matchIndex: 1 },
+    { success: true, args: { lastIndex: 1 } },
+    { success: true },
+    { ok: true, nextIndex: 2, isProbe: false },
+    { reject: false },
+    { type: 'AppendAck' },
+    { result: { status: 'accepted' } },
+    { range: [0, 1] },
+  ])('is traced to a follower that skipped the consistency check and replied %j', (reply) => {
+    expect(causesAfter(reply)).toEqual(['counted-wrongly', 'previous-unmatched']);
+  });
+
+  it.each([
+    { ok: false, hint: { lastIndex: 1 } },
+    { reject: true },
+    { type: 'AppendNack' },
+    { result: { status: 'mismatch', lastIndex: 1 } },
+    { stored: null },
+  ])('is not blamed on a follower that rejected the request with %j', (reply) => {
+    expect(causesAfter(reply)).toEqual(['counted-wrongly']);
+  });
 });
 
 it('points to a message of any type that won an election without a recorded vote', () => {

@@ -1,6 +1,10 @@
 /** Finds the mistake behind a commit. */
 
-import { overclaimed, overcommitted } from '#analysis/build-raft/rules/causes/followers.ts';
+import {
+  overclaimed,
+  overcommitted,
+  uncheckedPrevious,
+} from '#analysis/build-raft/rules/causes/followers.ts';
 import {
   actsAsLeader,
   callsUpTo,
@@ -14,7 +18,7 @@ import {
   senderOf,
   trigger,
 } from '#analysis/build-raft/rules/causes/history.ts';
-import { fieldWith } from '#analysis/build-raft/rules/causes/messages.ts';
+import { confirms, fieldWith } from '#analysis/build-raft/rules/causes/messages.ts';
 import { misreportedCommit } from '#analysis/build-raft/rules/causes/misreports.ts';
 import { faultyChange, faultyOrigin } from '#analysis/build-raft/rules/causes/writes.ts';
 import { entryText, isSameEntry } from '#analysis/build-raft/rules/entries.ts';
@@ -137,8 +141,9 @@ export function miscounted(run: RunSoFar, commit: Commit, member: string): reado
   const claimed = reply?.['matchIndex'];
   if (typeof claimed === 'number' && claimed < counted)
     return [wrong, fact('counted-past-reply', raised, { ...values, claimed })];
-  if (fieldWith(raised, counted) === undefined) return [wrong];
-  return [wrong, ...overclaimed(run, sent, counted)];
+  if (fieldWith(raised, counted) !== undefined) return [wrong, ...overclaimed(run, sent, counted)];
+  // The leader may have chosen the index itself, but the follower had to reject a mismatch.
+  return confirms(raised, counted) ? [wrong, ...uncheckedPrevious(sent)] : [wrong];
 }
 
 /** Finds a commit that the leader's own `matchIndex` does not justify, if it keeps one. */

@@ -77,7 +77,7 @@ export function overcommitted(
 }
 
 /** Compares the entry before those of a standard AppendEntries with the follower's. */
-function uncheckedPrevious(call: HandlerRan): readonly Fact[] {
+export function uncheckedPrevious(call: HandlerRan): readonly Fact[] {
   const message = messageOf(call);
   const [index, term] = [message?.['prevLogIndex'], message?.['prevLogTerm']];
   if (typeof index !== 'number' || typeof term !== 'number') return [];

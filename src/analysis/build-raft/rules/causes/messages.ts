@@ -1,6 +1,7 @@
 /** Reads a message by its shape, so that a solution's own message types are understood too. */
 
 import { messageOf } from '#analysis/build-raft/rules/causes/history.ts';
+import { leavesOf } from '#analysis/build-raft/rules/causes/own-fields.ts';
 import type { RaftMessage, Snapshot } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
 
@@ -42,6 +43,26 @@ export const receivesEntries = (call: HandlerRan): boolean =>
 /** Finds a field of a call's message, other than its term, that has this value. */
 export const fieldWith = (call: HandlerRan, value: number): string | undefined =>
   Object.entries(messageOf(call) ?? {}).find(([key, own]) => key !== 'term' && own === value)?.[0];
+
+const REJECTION = /reject|refus|fail|nack|mismatch|conflict/i;
+const ACCEPTANCE = /succe|accept|match|ok$|ack$/i;
+
+/**
+ * Whether a call's message accepts a request. Flags and words such as `ok: true` or `'rejected'`
+ * decide. A reply that has none must contain the index, at any depth.
+ */
+export function confirms(call: HandlerRan, index: number): boolean {
+  const leaves = leavesOf(messageOf(call));
+  const answers = leaves.flatMap(([path, value]) => {
+    const word = typeof value === 'boolean' ? path : value;
+    if (typeof word !== 'string') return [];
+    if (REJECTION.test(word)) return value === false;
+    return ACCEPTANCE.test(word) ? value !== false : [];
+  });
+  return answers.length > 0
+    ? answers.every(Boolean)
+    : leaves.some(([path, value]) => value === index && !/term$/i.test(path));
+}
 
 /** Returns the last index that a standard AppendEntries shows to match the leader's log. */
 export function coveredBy(call: HandlerRan): number | undefined {
