@@ -21,7 +21,7 @@ export function grantsOnOldWrite(run: RunSoFar, call: HandlerRan, election: Hand
     const terms = 'term' in message ? [message['term']] : Object.values(message);
     const isVote =
       isVoteReply(message, true) ||
-      (write.after.persistent.votedFor === leader && isLikeWinningVote(message, election));
+      (write.after.persistent.votedFor === leader && isLikeWinningVote(run, message, election));
     return isVote && terms.includes(term);
   });
 }

@@ -2,6 +2,8 @@
 
 import { messageOf } from '#analysis/build-raft/rules/causes/history.ts';
 import { leavesOf } from '#analysis/build-raft/rules/causes/own-fields.ts';
+import type { RunSoFar } from '#analysis/build-raft/rules/run-so-far.ts';
+import { shapeOf } from '#analysis/build-raft/simulator/message-shape.ts';
 import type { RaftMessage, Snapshot } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
 
@@ -86,13 +88,13 @@ export const isVoteReply = (message: RaftMessage | undefined, isGranted: boolean
   message['voteGranted'] === isGranted &&
   !isPreVote(message);
 
-/** Whether a message has the type and the flags of the one that decided an election. */
-export function isLikeWinningVote(message: RaftMessage, election: HandlerRan): boolean {
-  const last = messageOf(election);
-  return (
-    last !== undefined &&
-    Object.entries(last).every(
-      ([key, value]) => (key !== 'type' && typeof value !== 'boolean') || message[key] === value,
-    )
-  );
+/** Whether a message to an election's winner has the shape of the one that decided it. */
+export function isLikeWinningVote(
+  run: RunSoFar,
+  message: RaftMessage,
+  election: HandlerRan,
+): boolean {
+  const [last, ids] = [messageOf(election), run.members.map(({ id }) => id)];
+  const shape = (one: RaftMessage): string => shapeOf(one, election.member, ids);
+  return last !== undefined && shape(message) === shape(last);
 }

@@ -65,7 +65,7 @@ function isOwnVoteType(run: RunSoFar, call: HandlerRan, election: HandlerRan): b
   const sent = senderOf(run, call);
   const write = sent?.event.type === 'persisted' ? callWithId(run, sent.cause) : undefined;
   return (
-    isLikeWinningVote(message, election) &&
+    isLikeWinningVote(run, message, election) &&
     [sent, write].some((one) => one?.after.persistent.votedFor === election.member)
   );
 }
