@@ -23,6 +23,34 @@ import {
 import { elementAt } from '#base/assert.ts';
 import type { Operation } from '#protocol/build-raft/handler.ts';
 
+/**
+ * The odds of each random choice. They are rough weights that let both outcomes occur in a short
+ * search. Changing one changes every run, so check the result with `npm run raft-detection`.
+ */
+const ODDS = {
+  // Elections
+  restartOldLeader: 0.15,
+  skipTerm: 0.7,
+  rivalCampaigns: 0.4,
+  reorderMembers: 0.5,
+  // Replication
+  deliverAcknowledgment: 0.7,
+  loseMessagesBeforeCommit: 0.8,
+  announceCommit: 0.5,
+  deliverAllConsequences: 0.15,
+  // Clients. Most requests share one key, so that their order matters.
+  useMainKey: 0.8,
+  putInsteadOfAppend: 0.3,
+  emptyMainValue: 0.1,
+  emptyOtherValue: 0.6,
+  loseReply: 0.15,
+  repeatOnlyPending: 0.5,
+  // The target of a move. Otherwise, coverage chooses a member.
+  timerOnLeader: 0.6,
+  writeOnLeader: 0.8,
+  readOnLeader: 0.5,
+};
+
 export class Explorer {
   readonly #dice: Dice;
   readonly #cluster: Cluster;
@@ -47,7 +75,7 @@ export class Explorer {
   changeLeader(): void {
     const { director, leader: last } = this;
     const { members, votesNeeded } = director;
-    if (last !== undefined && this.#cluster.step >= 4 && this.#dice.chance(0.15))
+    if (last !== undefined && this.#cluster.step >= 4 && this.#dice.chance(ODDS.restartOldLeader))
       director.restart([last]);
     const candidates = members.filter((one) => one !== this.leader && director.isEligible(one));
     const candidate = this.coverage.choose(this.#dice.shuffle(candidates), ({ state }) =>
@@ -60,12 +88,12 @@ export class Explorer {
     const voters = others.filter((one) => isUpToDate(candidate, one));
     const quorum = voters.slice(0, votesNeeded);
     // A term without a leader leaves a gap in the logs, and vote requests that arrive too late.
-    if (!isLeader(candidate) && this.#dice.chance(0.7)) this.#skipTerm(candidate, quorum);
+    if (!isLeader(candidate) && this.#dice.chance(ODDS.skipTerm)) this.#skipTerm(candidate, quorum);
     // A member that enters the term by its own campaign takes a different path through the code.
     for (const rival of director.except(candidate, ...quorum))
-      if (this.#dice.chance(0.4)) director.campaign(rival, quorum);
+      if (this.#dice.chance(ODDS.rivalCampaigns)) director.campaign(rival, quorum);
     director.tryToElect(candidate, quorum);
-    if (this.#dice.chance(0.5)) this.#priorities = this.#dice.shuffle(members);
+    if (this.#dice.chance(ODDS.reorderMembers)) this.#priorities = this.#dice.shuffle(members);
   }
 
   /** Has a member ask a bare majority for votes, including a voter with a more up-to-date log. */
@@ -131,7 +159,7 @@ export class Explorer {
   }
 
   fireTimer(): void {
-    this.#onMember('timer', 0.6, (member) => this.director.wake(member));
+    this.#onMember('timer', ODDS.timerOnLeader, (member) => this.director.wake(member));
   }
 
   restart(): void {
@@ -152,21 +180,21 @@ export class Explorer {
   }
 
   write(): void {
-    this.#onMember('write', 0.8, (member) => this.#write(member));
+    this.#onMember('write', ODDS.writeOnLeader, (member) => this.#write(member));
   }
 
-  read(leaderChance = 0.5): void {
+  read(leaderChance = ODDS.readOnLeader): void {
     this.#onMember('read', leaderChance, (member) => this.#read(member));
   }
 
   /** Delivers another copy of a request, which may have finished long ago. */
   repeatRequest(): void {
     const { clients } = this.director;
-    const tickets = this.#dice.chance(0.5) ? clients.pending() : clients.tickets;
+    const tickets = this.#dice.chance(ODDS.repeatOnlyPending) ? clients.pending() : clients.tickets;
     if (tickets.length === 0) return;
     const ticket = this.#dice.pick(tickets);
     clients.setDeaf(ticket, false);
-    this.#onMember('repeat', 0.8, (member) => clients.deliver(ticket, member));
+    this.#onMember('repeat', ODDS.writeOnLeader, (member) => clients.deliver(ticket, member));
   }
 
   replicate(): void {
@@ -177,7 +205,7 @@ export class Explorer {
     );
     if (follower === undefined) return;
     director.replicate(leader, [follower]);
-    if (this.#dice.chance(0.7)) director.acknowledge(leader, [follower]);
+    if (this.#dice.chance(ODDS.deliverAcknowledgment)) director.acknowledge(leader, [follower]);
   }
 
   /** Commits a few writes with a bare majority. With `maxLog`, they often lead to a snapshot. */
@@ -189,9 +217,10 @@ export class Explorer {
       .slice(0, director.votesNeeded);
     for (let left = this.#dice.between(1, (this.#cluster.maxLog ?? 0) + 1); left > 0; left--)
       this.#write(leader);
-    if (this.#dice.chance(0.8)) director.links.setAside(oneWay([leader], director.members));
+    if (this.#dice.chance(ODDS.loseMessagesBeforeCommit))
+      director.links.setAside(oneWay([leader], director.members));
     director.commit(leader, followers);
-    if (this.#dice.chance(0.5)) director.catchUp(leader, followers);
+    if (this.#dice.chance(ODDS.announceCommit)) director.catchUp(leader, followers);
   }
 
   /** Has the leader write entries that reach only some members, and never learn which. */
@@ -214,14 +243,15 @@ export class Explorer {
 
   /** The key `y` is usually missing or empty. */
   #drawKey(): string {
-    return this.#dice.chance(0.8) ? 'x' : 'y';
+    return this.#dice.chance(ODDS.useMainKey) ? 'x' : 'y';
   }
 
   #drawWrite(): Operation {
     const { clients } = this.director;
     if (this.#cluster.step < 5) return clients.nextWrite();
-    const [key, type] = [this.#drawKey(), this.#dice.chance(0.3) ? 'put' : 'append'] as const;
-    const isEmpty = this.#dice.chance(key === 'y' ? 0.6 : 0.1);
+    const key = this.#drawKey();
+    const type = this.#dice.chance(ODDS.putInsteadOfAppend) ? 'put' : 'append';
+    const isEmpty = this.#dice.chance(key === 'y' ? ODDS.emptyOtherValue : ODDS.emptyMainValue);
     return isEmpty ? { type, key, value: '' } : { ...clients.nextWrite(type), key };
   }
 
@@ -249,7 +279,7 @@ export class Explorer {
     const { clients } = this.director;
     this.director.request(member, () => this.#drawWrite());
     const ticket = clients.tickets.at(-1);
-    if (ticket !== undefined && this.#cluster.step >= 5 && this.#dice.chance(0.15))
+    if (ticket !== undefined && this.#cluster.step >= 5 && this.#dice.chance(ODDS.loseReply))
       clients.setDeaf(ticket, true);
   }
 
@@ -273,7 +303,7 @@ export class Explorer {
     const waiting = new Set<object>(network.held);
     const isNew = (link: object): boolean => !waiting.has(link);
     action();
-    if (this.#dice.chance(0.15)) {
+    if (this.#dice.chance(ODDS.deliverAllConsequences)) {
       links.deliver(isNew, undefined, 12);
       return;
     }
