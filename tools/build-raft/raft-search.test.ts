@@ -90,6 +90,7 @@ describe('a run that breaks no rule', () => {
     ['unsaved-term-counted', 'step4-crossed-term-not-saved', 4],
     ['followed-old-leader', 'step2-accepts-old-leader', 2],
     ['removed-without-conflict', 'step2-always-truncates', 2],
+    ['acknowledged-without-leader', 'step6-acknowledges-stale-snapshot', 6],
   ] as const)('is only suspicious after %s', (kind, name, step) => {
     expect(find(name, step, kind, (run) => run.cluster.violation === undefined).isSuspicious).toBe(
       true,
