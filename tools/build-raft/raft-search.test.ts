@@ -112,6 +112,8 @@ describe('the schedule search', () => {
     ['step4-search-late-vote', 'election-safety'],
     ['step5-search-empty-result', 'exactly-once'],
     ['step5-search-figure-8-by-read', 'leader-completeness'],
+    ['step6-search-own-match-survives-election', 'durability'],
+    ['step6-search-own-match-index-survives-truncation', 'durability'],
   ])('catches %s with the default seed', (name, rule) => {
     expect(search(name).violation?.rule).toBe(rule);
   });

@@ -48,4 +48,21 @@ export function onStart`,
       '    enterTerm(raft, ctx, rpc.term);\n    raft.volatile.extra.verifiedIndex = 0;\n',
     ],
   ),
+  // A leader counts its own copy by an index from an earlier term, although its log was cut since.
+  bug('step6-search-own-match-survives-election', 'lab-versions.js', 'random-snapshots', [
+    '  v.extra.ownMatch = 0;\n',
+    '',
+  ]),
+  bug(
+    'step6-search-own-match-index-survives-truncation',
+    'lab-async.ts',
+    'random-snapshots',
+    ['[extra.savedIndex, ...ctx.peers', '[matchIndex[ctx.id] ?? 0, ...ctx.peers'],
+    [
+      "  if (role === 'leader') advanceCommitIndex(raft, ctx);",
+      `  if (role === 'leader') raft.volatile.matchIndex[ctx.id] = write.index;
+  if (role === 'leader') advanceCommitIndex(raft, ctx);`,
+    ],
+    ['    extra.writes = [];', '    extra.writes = [];\n    raft.volatile.matchIndex[ctx.id] = 0;'],
+  ),
 ];

@@ -87,6 +87,6 @@ export const SNAPSHOT_TESTS: readonly RaftTest[] = [
   ),
   test('bounded-state', 1, [3], boundedState, [10]),
   withVariants(test('random-snapshots', 4, [3, 4, 5], randomFaults, [4, 4, 6, 20]), [
-    { ...scheduleSearch(8000), maxLogs: [4, 4, 5] },
+    { ...scheduleSearch(8000, 4000), maxLogs: [4, 4, 5] },
   ]),
 ];

@@ -1,12 +1,14 @@
 /** The moves of the schedule search in one run. Most of them choose their targets by coverage. */
 
 import type { Cluster } from '#analysis/build-raft/simulator/cluster.ts';
+import { INSTANT_DISK, STALLED_DISK } from '#analysis/build-raft/simulator/disk-schedule.ts';
 import type { Member } from '#analysis/build-raft/simulator/member.ts';
 import type { Packet } from '#analysis/build-raft/simulator/network.ts';
 import type { Dice } from '#analysis/build-raft/suite/dice.ts';
 import type { Director } from '#analysis/build-raft/suite/director/director.ts';
 import { bothWays, oneWay } from '#analysis/build-raft/suite/director/held-links.ts';
 import {
+  entryTermOf,
   isLeader,
   isUpToDate,
   lastIndexOf,
@@ -20,6 +22,7 @@ import {
   situationOf,
   type Coverage,
 } from '#analysis/build-raft/suite/search/coverage.ts';
+import { setDisks } from '#analysis/build-raft/suite/steps/disk.ts';
 import { elementAt } from '#base/assert.ts';
 import type { Operation } from '#protocol/build-raft/handler.ts';
 
@@ -71,13 +74,18 @@ export class Explorer {
     return this.director.members.filter(isLeader).toSorted((a, b) => termOf(b) - termOf(a))[0];
   }
 
-  /** Elects a member with a bare majority, preferably one whose log differs in a new way. */
-  changeLeader(): void {
+  /**
+   * Elects a member with a bare majority, preferably one whose log differs in a new way.
+   * @param favorites the members to choose from, if any of them can win
+   */
+  changeLeader(favorites: readonly Member[] = []): void {
     const { director, leader: last } = this;
     const { members, votesNeeded } = director;
     if (last !== undefined && this.#cluster.step >= 4 && this.#dice.chance(ODDS.restartOldLeader))
       director.restart([last]);
-    const candidates = members.filter((one) => one !== this.leader && director.isEligible(one));
+    const eligible = members.filter((one) => one !== this.leader && director.isEligible(one));
+    const preferred = eligible.filter((one) => favorites.includes(one));
+    const candidates = preferred.length > 0 ? preferred : eligible;
     const candidate = this.coverage.choose(this.#dice.shuffle(candidates), ({ state }) =>
       situationOf(
         ...members.map((other) => ofLogs(state.persistent, other)).toSorted((a, b) => a - b),
@@ -177,6 +185,26 @@ export class Explorer {
       for (let left = this.#dice.pick([1, 1, 2, 4]); left > 0; left--)
         this.director.simulation.perform({ type: 'persisted', member: member.id });
     });
+  }
+
+  /** Lets all disks catch up, and then stalls some of them. */
+  changeDisks(stalled: readonly Member[]): void {
+    const { director } = this;
+    for (const { id } of director.members)
+      for (let left = this.#cluster.disk(id).writes.length; left > 0; left--)
+        director.simulation.perform({ type: 'persisted', member: id });
+    setDisks(director, director.members, INSTANT_DISK);
+    setDisks(director, stalled, STALLED_DISK);
+  }
+
+  /** Commits an entry of the leader's term everywhere, which removes all conflicting entries. */
+  settle(): void {
+    const { director, leader } = this;
+    if (leader === undefined) return;
+    if (entryTermOf(leader, lastIndexOf(leader)) !== termOf(leader)) this.#write(leader);
+    // The messages go first, because `commit` completes writes whenever it has to wait.
+    director.links.deliver(bothWays(leader, director.members));
+    director.commit(leader);
   }
 
   write(): void {

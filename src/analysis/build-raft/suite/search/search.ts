@@ -17,6 +17,8 @@ import { elementAt } from '#base/assert.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 
 const EVENTS_PER_RUN = 400;
+/** The odds of the choices in each term of `alternateLeaders`. */
+const TERM_ODDS = { stallReturningLeader: 0.7, settle: 0.8, otherMove: 0.3, shareLastEntries: 0.3 };
 /** How much longer the search lasts once a run has broken an invariant. */
 const SUSPICION_FACTOR = 15;
 /** Harm that is hard to reach often needs a minority of two members. */
@@ -127,24 +129,60 @@ function explore(
   return group;
 }
 
-/** @param events the budget, which is not a time, so that verdicts are the same on every machine */
-export const scheduleSearch = (events: number): Search => ({
+/**
+ * Has former leaders return again and again, while the disks change speed. Whatever a member
+ * remembers from its last leadership is then out of date.
+ */
+function alternateLeaders(explorer: Explorer, { moves }: Style): undefined {
+  const { director } = explorer;
+  const { dice, links, members, simulation } = director;
+  const former: Member[] = [];
+  links.hurriesDisks = true;
+  while (simulation.cluster.events.length < EVENTS_PER_RUN && !links.isExhausted) {
+    const returning = former.slice(-2, -1);
+    // A leader with the only slow disk gets its followers' replies before its own write completes.
+    explorer.changeDisks(
+      dice.chance(TERM_ODDS.stallReturningLeader) ? returning : dice.some(members, 0),
+    );
+    explorer.changeLeader(returning);
+    const { leader } = explorer;
+    if (leader === undefined || director.stall) break;
+    former.push(leader);
+    if (dice.chance(TERM_ODDS.settle)) explorer.settle();
+    if (moves.length > 0 && dice.chance(TERM_ODDS.otherMove)) dice.pick(moves)(explorer);
+    if (dice.chance(TERM_ODDS.shareLastEntries)) explorer.leaveEntries();
+    else director.writeAlone(leader, dice.between(0, 4));
+  }
+  director.hasMissedGoal = false;
+}
+
+/**
+ * @param events the budget, which is not a time, so that verdicts are the same on every machine
+ * @param diskEvents a further budget for `alternateLeaders`, which only the manual disk needs
+ */
+export const scheduleSearch = (events: number, diskEvents = 0): Search => ({
   sizes: [3, 3, 3, 3, 4, 5, 5, 5],
   search(playRun) {
     const coverage = new Coverage();
     const promising: Style[] = [];
     let style: Style | undefined;
     let spent = 0;
+    let isAlternating = false;
     const play = directed((director) => {
       const { dice } = director;
       style = promising.length > 0 && dice.chance(0.7) ? dice.pick(promising) : drawStyle(director);
-      return explore(new Explorer(director, coverage), style, 1 + spent / RARITY);
+      const explorer = new Explorer(director, coverage);
+      isAlternating ||= spent >= events && promising.length === 0;
+      return isAlternating
+        ? alternateLeaders(explorer, style)
+        : explore(explorer, style, 1 + spent / RARITY);
     });
     for (;;) {
       const run = playRun(play, promising.length > 0 ? SIZES_UNDER_SUSPICION : undefined);
       spent += run.cluster.events.length;
       if (run.isSuspicious && style !== undefined) promising.push(style);
-      const budget = promising.length > 0 ? SUSPICION_FACTOR * events : events;
+      const usual = run.cluster.manualDisk ? events + diskEvents : events;
+      const budget = promising.length > 0 ? SUSPICION_FACTOR * events : usual;
       if (run.cluster.violation !== undefined || spent >= budget) return run;
     }
   },
