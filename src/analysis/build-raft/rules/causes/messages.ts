@@ -3,7 +3,7 @@
 import { messageOf } from '#analysis/build-raft/rules/causes/history.ts';
 import { leavesOf } from '#analysis/build-raft/rules/causes/own-fields.ts';
 import type { RunSoFar } from '#analysis/build-raft/rules/run-so-far.ts';
-import { shapeOf } from '#analysis/build-raft/simulator/message-shape.ts';
+import { shapeOf } from '#analysis/build-raft/rules/message-shape.ts';
 import type { RaftMessage, Snapshot } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
 

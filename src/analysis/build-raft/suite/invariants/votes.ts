@@ -8,7 +8,7 @@ import {
 import { compareLogs } from '#analysis/build-raft/rules/entries.ts';
 import { becomesLeader, majorityOf, termAfter } from '#analysis/build-raft/rules/run-so-far.ts';
 import type { Member } from '#analysis/build-raft/simulator/member.ts';
-import { shapeOf } from '#analysis/build-raft/simulator/message-shape.ts';
+import { shapeOf } from '#analysis/build-raft/rules/message-shape.ts';
 import { packetsOf } from '#analysis/build-raft/simulator/network.ts';
 import type { Director } from '#analysis/build-raft/suite/director/director.ts';
 import { bothWays, oneWay } from '#analysis/build-raft/suite/director/held-links.ts';

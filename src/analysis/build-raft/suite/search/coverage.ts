@@ -3,7 +3,7 @@
 import { compareLogs } from '#analysis/build-raft/rules/entries.ts';
 import type { Cluster } from '#analysis/build-raft/simulator/cluster.ts';
 import type { Member } from '#analysis/build-raft/simulator/member.ts';
-import { shapeOf } from '#analysis/build-raft/simulator/message-shape.ts';
+import { shapeOf } from '#analysis/build-raft/rules/message-shape.ts';
 import type { Packet } from '#analysis/build-raft/simulator/network.ts';
 import {
   commitIndexOf,
