@@ -17,15 +17,9 @@ describe('readPaste', () => {
     ['# a comment', '# a comment'],
     ['root@depot:/srv/kv# ./etcdctl get name', './etcdctl get name'],
     ['[root@node1 ~]# etcdctl member list', 'etcdctl member list'],
-    [
-      'mei@mei-Laptop-14:~/work/kv_trial/rack1$ ./etcdctl member list',
-      './etcdctl member list',
-    ],
+    ['mei@mei-Laptop-14:~/work/kv_trial/rack1$ ./etcdctl member list', './etcdctl member list'],
     ['> $ etcdctl version', 'etcdctl version'],
-    [
-      '→ shop curl http://127.0.0.1:4001/v2/keys/sign',
-      'curl http://127.0.0.1:4001/v2/keys/sign',
-    ],
+    ['→ shop curl http://127.0.0.1:4001/v2/keys/sign', 'curl http://127.0.0.1:4001/v2/keys/sign'],
     ['curl -L <http://127.0.0.1:2379/version>', 'curl -L http://127.0.0.1:2379/version'],
     ['curl [x](http://127.0.0.1:2379/version)', 'curl http://127.0.0.1:2379/version'],
     ['etcdctl put “a b” ‘c’', 'etcdctl put "a b" \'c\''],
