@@ -68,6 +68,8 @@ describe('pasting into a terminal', () => {
       ['touch etcd.service; mv etcd.service /etc/systemd/system/', 'no-service'],
       ['echo a > /etc/etcd/etcd.conf', 'missing-directory'],
       ['cat missing; cp missing /tmp; grep a etcd.service'],
+      ['echo a | grep etcdctl; echo a | egrep web.service'],
+      ['ls /var/lib/etcd*; ls /tmp/etcd-2025.01.02.db; cat etcd-3.5.log'],
     ] as const)
       expect(
         (await user.paste(text)).notes.map(({ id }) => id),

@@ -47,7 +47,7 @@ const FILE_TOOLS = new Set(
 );
 const UNIT_PATH = /\.service(?:\.d)?(?:\/|$)|^\/(?:etc|lib|usr\/lib)\/systemd(?:\/|$)/;
 /** A directory for programs, an unpacked release, or one of its tools. */
-const PROGRAM_PATH = /\/s?bin(?:\/|$)|\/etcd-v?\d+\.\d|\/etcd(?:[cu]tl|\*)$/;
+const PROGRAM_PATH = /\/s?bin(?:\/|$)|\/etcd-v\d+\.\d|\/etcd[cu]tl$|(?<!^\/var\/lib)\/etcd\*$/;
 const CLIENTS = new Set(['etcdctl', 'curl', 'http']);
 
 function serviceNote(
@@ -221,7 +221,9 @@ export class Advisor implements ServerAdvisor {
       const missing = paths.filter(
         (path) => core.files.do({ type: 'list', path }).type === 'error',
       );
-      if (this.#explainPaths(name, missing)) return;
+      // grep also fails when nothing matches, and its pattern is not a path.
+      const isNoMatch = name.endsWith('grep') && code === 1;
+      if (!isNoMatch && this.#explainPaths(name, missing)) return;
       const used = core.slots.flatMap(ownDirectories);
       const isUsual = (path: string): boolean => isWithin(path, USUAL_DATA_DIR);
       if (
