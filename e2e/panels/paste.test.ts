@@ -117,7 +117,7 @@ const CASES: readonly Case[] = [
   },
   {
     name: 'a flag after a line that waits for Enter',
-    pastes: ['etcdctl del fruit\n', ' --prefix', 'etcdctl get fruit/1'],
+    pastes: ['etcdctl del fruit\n', ' --prefix', 'etcdctl del fruit/1\n', 'etcdctl get fruit/1'],
     shows: /^plum$/,
   },
   {
@@ -222,7 +222,10 @@ test('keeps pastes apart when Enter comes before the worker has read them', asyn
   });
   await expect(inputOf(page)).toHaveValue('etcdctl member list -w table');
   await paste(page, 'echo first');
+  await expect(inputOf(page)).toHaveValue('echo first');
+  await page.keyboard.press('Enter');
   await expect(playground.output.getByText('first', { exact: true })).toBeVisible();
+  await expect(playground.output).not.toContainText('PEER ADDRS');
   await whileWorkerWaits(page, async () => {
     for (const text of ['$ echo one', block]) {
       await paste(page, text);

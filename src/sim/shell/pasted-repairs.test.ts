@@ -19,6 +19,7 @@ const COMMANDS = [
   'etcdctl get k --prefix',
   'export K="k"\netcdctl del "${K:-none}" --prefix',
   'C=del\netcdctl $C "k" --prefix',
+  `U=${RANGE}\ncurl $U -d '{"key":"aw=="}'`,
   'wipe "k" --prefix',
   'drop() { etcdctl del "$@"; }\ndrop "k" --prefix',
   'echo "it\'s"\netcdctl del m\necho "it\'s"',
@@ -58,7 +59,7 @@ describe('a damaged paste', () => {
   const { session } = lab;
   const removedBy = (texts: readonly string[]): string[] => {
     const puts = KEYS.map((key) => `put ${key} v\n`).join('');
-    lab.line('unset K C; unset -f drop; wipe() { etcdctl del "$@"; }');
+    lab.line('unset K C U; unset -f drop; wipe() { etcdctl del "$@"; }');
     lab.line('etcdctl txn', `\n${puts}\n\n`);
     for (const text of texts) lab.line(text);
     const left = lab.line('etcdctl get "" --prefix --keys-only').stdout.split('\n');

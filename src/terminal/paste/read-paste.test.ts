@@ -118,6 +118,14 @@ describe('readPaste', () => {
     expect(read(`${offered}\nls`)).toMatchObject({ commands: { length: 2 }, notes: [] });
   });
 
+  it.each([
+    'ETCDCTL_API=3 etcdctl put k “v”',
+    'etcdctl –endpoints=$E get k',
+    'for i in 1 2; do\n\u00a0\u00a0etcdctl put k$i v\ndone',
+  ])('runs the repaired %j, which cannot affect a later removal', (pasted) => {
+    expect(read(`${pasted}\netcdctl del k`).commands).toHaveLength(2);
+  });
+
   it.each([{ reader: 'etcdctl txn -i' }, { unfinished: 'etcdctl \\' }])(
     'does not complete %j with a repaired removal',
     (target) => {

@@ -9,8 +9,10 @@ const REMOVAL =
 const HIDDEN_COMMAND =
   /(?:^|[;&|(]|\b(?:do|then|else|sudo) )[ \t]*(?:"?\$|\.\s)|\b(?:eval|source|(?:ba)?sh)(?:\s|$)/m;
 const PIPE_OR_FILE = /\||(?<!<)<(?!<)/;
-/** Sets or uses a variable or the working directory, and so affects or depends on other lines. */
-const SHARES_STATE = /\$|(?:^|[\s;&|(])(?:\w+\+?=|cd\s)/;
+/** Sets a variable or the working directory for later lines, unlike `NAME=value etcdctl …`. */
+const SETS_STATE = /(?:^|[\s;&|(])(?:\w+\+?=(?![\w.:/,-]* etcd[cu]tl )|(?:cd|read)\s)/;
+/** A variable that could hold a subcommand or a URL, and not just part of a key or a flag. */
+const VARIABLE_WORD = /\s"?\$|\$\{?\w+\}?\/v[23]/;
 
 const textOf = ({ text, input }: FoundCommand): string => [text, ...input].join('\n');
 
@@ -35,7 +37,7 @@ export function findRiskyRepair(commands: readonly FoundCommand[], isDefined: Is
       (mentionsRemoval(`${textOf(command)}\n${original}`) ||
         hidesCommands(text) ||
         text.split(/[\s;&|()`]+/).some(isDefined) ||
-        (hasRemoval && SHARES_STATE.test(text)))
+        (hasRemoval && (SETS_STATE.test(text) || VARIABLE_WORD.test(text))))
     );
   });
 }

@@ -15,9 +15,8 @@ interface Pasting {
   readonly endLine: (line: string) => void;
 }
 
-/** A paste that ended with a line break, and the line that it left waiting for Enter. */
+/** The line that a paste left waiting for Enter, if that paste ended with a line break. */
 interface WholeLine {
-  readonly text: string;
   line: string;
 }
 
@@ -34,18 +33,17 @@ export function usePaste(terminal: string, setLine: Dispatch<SetStateAction<stri
     const after = value.slice(selectionEnd ?? value.length);
     const inserted = after === '' ? pasted : pasted.replace(/\r?\n$/, '');
     const before = value.slice(0, selectionStart ?? value.length);
-    const earlier = value !== '' && before === value ? whole.current : undefined;
-    const isNextLine = earlier?.line === value;
-    const text = (isNextLine ? earlier.text : before) + inserted + after;
+    // The user has not confirmed that line, so it must neither run nor take this text as arguments.
+    const replacesLine = value !== '' && before === value && whole.current?.line === value;
+    const text = (replacesLine ? '' : before) + inserted + after;
     const isBlock = /[\r\n]/.test(text.trim());
     const shown = isBlock ? '' : text.replace(/[\r\n]/g, '');
     // Otherwise the browser inserts the text, which keeps the caret and the undo history.
-    if (isNextLine || /[\r\n]/.test(pasted)) {
+    if (replacesLine || /[\r\n]/.test(pasted)) {
       event.preventDefault();
       setLine(shown);
     }
-    const own =
-      isBlock || text.endsWith('\n') ? { text: `${text.trimEnd()}\n`, line: shown } : undefined;
+    const own = isBlock || text.endsWith('\n') ? { line: shown } : undefined;
     whole.current = own;
     const startedIn = lineNumber.current;
     const done = Promise.resolve(pending.current)
