@@ -102,6 +102,8 @@ export interface MenuState {
 export interface LastCommand {
   readonly line: string;
   readonly error: string | undefined;
+  /** Set if the command is a request that goes to the next leader. */
+  readonly held?: Pick<UnsentRequest, 'terminal' | 'after' | 'input'> | undefined;
 }
 
 export interface SnapshotState {

@@ -3,14 +3,16 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { lastCommandLine } from '#web/store/requests/last-command-line.ts';
 
 /** Shows the command equivalent to the last click, and its error if it failed. */
 export function LastCommand(): JSX.Element | undefined {
   const messages = useMessages();
-  const last = useAppState((state) => state.lastCommand);
+  const line = useAppState(lastCommandLine);
+  const error = useAppState((state) => state.lastCommand?.error);
   const { copy } = useActions();
   const [copied, setCopied] = useState('');
-  if (last === undefined) return undefined;
+  if (line === undefined) return undefined;
   return (
     <p className="last-command" title={messages.actions.lastCommand}>
       <span className="prompt" aria-hidden>
@@ -18,22 +20,22 @@ export function LastCommand(): JSX.Element | undefined {
       </span>
       {/* Scrolls on overflow, so it must be focusable. */}
       <code tabIndex={0}>
-        <CommandLine line={last.line} />
+        <CommandLine line={line} />
       </code>
       <Button
         variant="link"
         aria-label={messages.controls.copyLine}
         onClick={() => {
-          void copy(last.line).then((done) => {
-            setCopied(done ? last.line : '');
+          void copy(line).then((done) => {
+            setCopied(done ? line : '');
           });
         }}
       >
-        <CopyIcon done={copied === last.line} />
+        <CopyIcon done={copied === line} />
       </Button>
-      {last.error !== undefined && (
-        <span className="last-error" role="alert" title={last.error}>
-          {last.error}
+      {error !== undefined && (
+        <span className="last-error" role="alert" title={error}>
+          {error}
         </span>
       )}
     </p>

@@ -50,7 +50,11 @@ export function requestActions({ env, store, send }: ActionContext) {
       };
       store.setState({
         unsentRequests: [...unsentRequests.filter(isRunning), request],
-        lastCommand: { line, error: undefined },
+        lastCommand: {
+          line,
+          error: undefined,
+          ...(target.members.length === 0 && { held: request }),
+        },
         terminals: withClick(terminals, line),
       });
       send(env.controller.execute(terminal, executedLine(input, target)));

@@ -6,6 +6,7 @@ import { WAIT_FOR_LEADER } from '#base/text/wait-for-leader.ts';
 import { createController } from '#runtime/controller.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { lastShownRun } from '#web/store/data-state.ts';
+import { lastCommandLine } from '#web/store/requests/last-command-line.ts';
 import { currentResponse, isDismissed, shownRequests } from '#web/store/requests/shown-requests.ts';
 import { ACTIVE_REQUESTS_MAX } from '#web/store/state.ts';
 import { testPlayground } from '#web/store/testing/test-playground.ts';
@@ -218,6 +219,27 @@ it('shows a put that waits for a leader as a plain command', async () => {
   await controller.undo();
   await until(() => store.getState().notices.length > 0);
   expect(store.getState().notices.at(-1)?.notice).toMatchObject({ line: 'etcdctl put color blue' });
+});
+
+it('adds the new leader to the command of a put that waited for it', async () => {
+  const { actions, controller, store, pass, put, shown } = await waitingPut();
+  // This elects etcd-1, which as the default endpoint needs no flag.
+  await controller.play();
+  await pass(4 * SECOND);
+  actions.say('play restart all');
+  await pass(2 * SECOND);
+  actions.say('play kill etcd-1');
+  await pass(0.1 * SECOND);
+  await put('red');
+  expect(lastCommandLine(store.getState())).toBe('etcdctl put color red');
+  await pass(4 * SECOND);
+  expect(shown()).toEqual(['blue exit 0', 'red exit 0']);
+  const leader = store
+    .getState()
+    .frame?.members.find((m) => m.role === 'leader' && m.life === 'up');
+  expect(lastCommandLine(store.getState())).toBe(
+    `etcdctl --endpoints=${leader?.clientUrl.replace('http://', '')} put color red`,
+  );
 });
 
 it('replays a put that waited for a leader, and resumes it from a saved state', async () => {
