@@ -21,7 +21,7 @@ import {
 } from '#sim/state/sim-state.ts';
 
 const FORMAT = 5;
-/** The format of a state with `held`. A reader of format 5 would take those processes as started. */
+/** The format of a state with `held`, whose processes a reader of format 5 would see as started. */
 const HELD_FORMAT = 6;
 
 /** The position in the command list and the time of the last step. */

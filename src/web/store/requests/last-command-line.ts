@@ -1,7 +1,7 @@
 import { requestLine } from '#web/store/command-lines.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 
-/** Returns the last click's command. One that waited for a leader names it once it has been sent. */
+/** Returns the last click's command. One that waited for a leader names it once it is sent. */
 export function lastCommandLine({ lastCommand, frame }: PlaygroundState): string | undefined {
   if (lastCommand?.held === undefined) return lastCommand?.line;
   const { terminal, after, input } = lastCommand.held;
