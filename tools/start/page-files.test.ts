@@ -106,7 +106,7 @@ it('follows an edit with an old date, a deleted lesson and an edited source file
   write('content/a.play', 'fresh');
   utimesSync(join(root, 'content/a.play'), atime, mtime);
   expect(await server.reloads(page)).toBe(true);
-  expect(await server.script()).toMatch(/fresh.*second/);
+  expect(await server.script()).toMatch(/fresh[^]*second/);
   rmSync(join(root, 'content/b.play'));
   expect(await server.script()).not.toContain('second');
   write('src/main.js', 'console.log("rewritten");');
