@@ -43,12 +43,11 @@ const BUILDING: BuildState = { type: 'building', id: 'building' };
 const remove = (path: string): void =>
   rmSync(path, { recursive: true, force: true, maxRetries: 5 });
 
-/** Returns a failed program's messages, without its command line and stack frames. */
+/** Returns a failed program's messages, without its command line and stack trace. */
 const outputOf = (error: unknown): string =>
   stripVTControlCharacters(errorMessage(error))
-    .split('\n')
-    .filter((line) => !/^(?:Command failed: | +at )/.test(line))
-    .join('\n')
+    .replace(/^Command failed: .*/, '')
+    .replace(/\n {4}at [^]*/, '')
     .trim();
 
 /** Mutable; one per server. Several servers can share a checkout. */

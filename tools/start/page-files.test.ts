@@ -135,6 +135,7 @@ it('shows a compile error as text in place of the old page, until it is fixed', 
   write('src/main.js', 'const <b>;');
   const failure = await server.settled();
   expect(failure).toMatch(/could not be compiled[^]*src.main\.js[^]*const &lt;b>/);
+  expect(failure).not.toMatch(/Command failed|Getter/);
   expect(await server.reloads(failure)).toBe(false);
   write('src/main.js', MAIN);
   expect(await server.reloads(failure)).toBe(true);
