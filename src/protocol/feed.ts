@@ -3,6 +3,7 @@
  * event and its cause. They contain no prose; the message catalogs turn them into sentences.
  */
 
+import type { RequestFailureEvent } from '#protocol/request-failure.ts';
 import type { ViolationText } from '#protocol/violation-messages.ts';
 
 /**
@@ -98,6 +99,7 @@ export type FeedEvent =
       readonly error: string;
       readonly revision: number;
     }
+  | RequestFailureEvent
   | {
       readonly type: 'watch-created';
       readonly client: string;

@@ -4,6 +4,7 @@ import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { RULE, type FactSentence } from '#i18n/fact-sentence.ts';
 import { englishFault } from '#i18n/en/cluster/faults.ts';
 import { englishPropertyName } from '#i18n/en/cluster/properties.ts';
+import { englishRequestFailure, englishRequestName } from '#i18n/en/cluster/requests.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
 import { isUser } from '#i18n/user.ts';
 
@@ -242,8 +243,11 @@ export function englishFact(item: FeedItem): FactSentence {
           }
         : {
             actor,
-            text: `could not complete ${request(fact)} for ${who(fact.client)}: ${fact.error}`,
+            text: `could not complete ${whose(fact.client)} ${englishRequestName(fact.label)}: ${fact.error}`,
           };
+    case 'request-failed':
+    case 'write-settled':
+      return englishRequestFailure(fact);
     case 'watch-created':
       return {
         actor,

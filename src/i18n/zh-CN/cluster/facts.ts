@@ -5,6 +5,7 @@ import type { FactSentence } from '#i18n/fact-sentence.ts';
 import { CHINESE_RULE as RULE } from '#i18n/zh-CN/page/sentence.ts';
 import { chineseFault } from '#i18n/zh-CN/cluster/faults.ts';
 import { chinesePropertyName } from '#i18n/zh-CN/cluster/properties.ts';
+import { chineseRequestFailure } from '#i18n/zh-CN/cluster/requests.ts';
 import { chineseViolations } from '#i18n/zh-CN/cluster/violations.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
 import { isUser } from '#i18n/user.ts';
@@ -235,6 +236,9 @@ export function chineseFact(item: FeedItem): FactSentence {
             short: isUser(fact.client) ? `你的${request(fact)}已完成` : undefined,
           }
         : { actor, text: `未能为${who(fact.client)}完成${request(fact).trimEnd()}：${fact.error}` };
+    case 'request-failed':
+    case 'write-settled':
+      return chineseRequestFailure(fact);
     case 'watch-created':
       return {
         actor,

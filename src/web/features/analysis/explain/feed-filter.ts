@@ -32,6 +32,8 @@ const GROUP: Readonly<Partial<Record<FeedEvent['type'], FeedGroup>>> = {
   forwarded: 'request',
   request: 'request',
   answered: 'request',
+  'request-failed': 'request',
+  'write-settled': 'request',
   'watch-created': 'request',
   'watch-fired': 'request',
   'watch-cancelled': 'request',
@@ -52,8 +54,12 @@ const HARMLESS: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type']>([
 ]);
 
 /** Returns whether an event is a failure. A changed setting is not, since it can be a repair. */
-export const isFailure = (fact: FeedEvent): boolean =>
-  fact.type === 'answered' ? !fact.ok : GROUP[fact.type] === undefined && !HARMLESS.has(fact.type);
+export function isFailure(fact: FeedEvent): boolean {
+  if (fact.type === 'answered') return !fact.ok;
+  if (fact.type === 'request-failed') return fact.kind !== 'stopped';
+  if (fact.type === 'write-settled') return fact.fate === 'lost';
+  return GROUP[fact.type] === undefined && !HARMLESS.has(fact.type);
+}
 
 export interface FeedFilter {
   /** Undefined matches all members. */

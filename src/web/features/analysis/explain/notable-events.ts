@@ -2,6 +2,7 @@
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { LOAD_CLIENT } from '#base/load-client.ts';
+import { isUser } from '#i18n/user.ts';
 
 /** Matches the cluster's internal housekeeping entries. */
 const OWN_ENTRY = /^(empty|publish|cluster-version|conf-change\b)/;
@@ -59,11 +60,25 @@ const STEPS: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type']>([
   'command',
 ]);
 
+/** Returns the sequence numbers of the error responses that a request's ending repeats. */
+function reportedErrors(feed: readonly FeedItem[]): ReadonlySet<number> {
+  const failed = new Set<string>();
+  const errors = new Set<number>();
+  for (const { fact, seq } of feed.toReversed()) {
+    if (fact.type === 'request-failed') failed.add(fact.label);
+    else if (fact.type === 'answered' && !fact.ok && isUser(fact.client) && failed.has(fact.label))
+      errors.add(seq);
+  }
+  return errors;
+}
+
 /** Returns the events listed by default: elections, requests, their commits, and faults. */
 export function keyEvents(feed: readonly FeedItem[]): readonly FeedItem[] {
   // Only entries that a client requested have a label.
   let writes: readonly number[] = [];
-  return notableEvents(feed).filter(({ fact }) => {
+  const errors = reportedErrors(feed);
+  return notableEvents(feed).filter(({ fact, seq }) => {
+    if (errors.has(seq)) return false;
     switch (fact.type) {
       case 'appended':
         if (fact.label !== '') writes = [...writes, fact.index];
