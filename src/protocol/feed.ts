@@ -4,6 +4,7 @@
  */
 
 import type { RequestFailureEvent } from '#protocol/request-failure.ts';
+import type { ActionEvent } from '#protocol/action-event.ts';
 import type { ViolationText } from '#protocol/violation-messages.ts';
 
 /**
@@ -143,6 +144,7 @@ export type FeedEvent =
   | { readonly type: 'retried'; readonly client: string; readonly endpoint: string }
   | { readonly type: 'partitioned'; readonly sides: readonly (readonly string[])[] }
   | { readonly type: 'healed' }
+  | ActionEvent
   | {
       readonly type: 'link-changed';
       readonly from: string;

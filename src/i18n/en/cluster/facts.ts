@@ -2,6 +2,7 @@
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { RULE, type FactSentence } from '#i18n/fact-sentence.ts';
+import { englishAction } from '#i18n/en/cluster/actions.ts';
 import { englishFault } from '#i18n/en/cluster/faults.ts';
 import { englishPropertyName } from '#i18n/en/cluster/properties.ts';
 import { englishRequestFailure, englishRequestName } from '#i18n/en/cluster/requests.ts';
@@ -88,12 +89,14 @@ function voteRefused(actor: string, fact: FactOf<'vote-refused'>): Omit<FactSent
   switch (fact.reason) {
     case 'already-voted':
       return {
-        text: `${refused}: it already voted for ${fact.votedFor ?? 'another member'} in this term`,
+        text: `${refused}: it already voted for ${fact.votedFor === actor ? 'itself' : (fact.votedFor ?? 'another member')} in this term`,
         rule: RULE.election,
       };
     case 'log-behind':
       return { text: `${refused}: its own log is more up to date`, rule: RULE.upToDate };
     case 'lease':
+      if (fact.leader === actor)
+        return { text: `${refused}: it is the leader`, rule: RULE.checkQuorum };
       return {
         text: `${refused}: it heard from ${fact.leader ?? 'a leader'} less than an election timeout ago`,
         short: `${actor} ${refused}: it is still in contact with ${fact.leader ?? 'a leader'}`,
@@ -102,6 +105,16 @@ function voteRefused(actor: string, fact: FactOf<'vote-refused'>): Omit<FactSent
     case 'lower-term':
       return { text: `${refused}: the request has a stale term`, rule: RULE.terms };
   }
+}
+
+/** Names the smaller sides first, because they are the ones that are cut off. */
+function partitioned(sides: FactOf<'partitioned'>['sides']): string {
+  const sorted = sides.toSorted((a, b) => a.length - b.length);
+  const [few, many, third] = sorted;
+  if (few === undefined || many === undefined) return 'has all members on the same side';
+  if (third !== undefined)
+    return `is partitioned into ${sides.length} groups: ${sorted.map(englishList).join('; ')}`;
+  return `is partitioned: ${englishList(few)} ${few.length === 1 ? 'is' : 'are'} cut off from ${many.length > 2 ? 'the rest' : englishList(many)}`;
 }
 
 /** Returns the long and short forms of an event. */
@@ -306,7 +319,7 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'thawed':
       return { actor, text: 'was thawed: its process resumed' };
     case 'wiped':
-      return { actor, text: 'lost its disk' };
+      return { actor, text: 'lost its disk: its log, votes and keys are gone' };
     case 'crashed':
     case 'crash-armed':
     case 'crash-point':
@@ -317,12 +330,14 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'retried':
     case 'link-changed':
       return englishFault(fact, actor);
+    case 'action':
+      return englishAction(fact, englishList);
     case 'stopped':
       return { actor, text: `exited: ${fact.reason}` };
     case 'partitioned':
       return {
         actor: 'the network',
-        text: `is partitioned: ${fact.sides.map((side) => englishList(side)).join(' | ')}`,
+        text: partitioned(fact.sides),
       };
     case 'healed':
       return { actor: 'the network', text: 'is healed: all members can reach each other' };

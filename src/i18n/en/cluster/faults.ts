@@ -1,6 +1,7 @@
 /** English sentences for fault events. */
 
 import type { FeedEvent } from '#protocol/feed.ts';
+import { diskDamageOf } from '#protocol/disk-damage.ts';
 import type { FactSentence } from '#i18n/fact-sentence.ts';
 import { RULE } from '#i18n/fact-sentence.ts';
 import { parseFaultSettings, type FaultSetting } from '#i18n/fault-setting.ts';
@@ -23,26 +24,31 @@ export type FaultFact = Extract<
 
 /** Descriptions of the crash points that learners encounter first. */
 const POINTS: Readonly<Record<string, string>> = {
-  raftBeforeSave: 'just before it writes entries to its log',
+  raftBeforeSave: 'just before writing entries to its log',
   walBeforeSync: 'after writing its log but before fsync',
   walAfterSync: 'just after syncing its log',
   raftAfterSave: 'after saving entries but before sending messages',
-  raftBeforeLeaderSend: 'just before it sends entries to its followers',
-  raftBeforeFollowerSend: 'just before it responds to the leader',
-  playBeforeApply: 'just before it applies committed entries',
+  raftBeforeLeaderSend: 'just before sending entries to its followers',
+  raftBeforeFollowerSend: 'just before responding to the leader',
+  playBeforeApply: 'just before applying committed entries',
   playAfterApply: 'after applying entries but before responding to clients',
+  beforeCommit: 'just before saving its database to disk',
+  afterCommit: 'just after saving its database to disk',
+  raftBeforeApplySnap: 'just before installing a snapshot from the leader',
 };
 
 const point = (name: string): string =>
   POINTS[name] === undefined ? `at ${name}` : `${POINTS[name]} (${name})`;
 
+const spikes = (value: string): string =>
+  value.startsWith('spiky:') ? ', usually at the low end' : '';
+
 function diskPhrase({ name, value, text }: FaultSetting): string {
-  const spiky = value.startsWith('spiky:') ? ', sometimes much longer,' : '';
   switch (name) {
     case 'walLatency':
-      return `takes ${text}${spiky} to fsync the WAL`;
+      return `takes ${text} to fsync the WAL${spikes(value)}`;
     case 'backendLatency':
-      return `takes ${text}${spiky} to commit its backend`;
+      return `takes ${text} to commit its backend${spikes(value)}`;
     case 'full':
       return value === 'true' ? 'is full' : 'has free space again';
     case 'failFsync':
@@ -52,7 +58,7 @@ function diskPhrase({ name, value, text }: FaultSetting): string {
         ? 'will not tear a write'
         : `will keep ${value} bytes of an unsynced write on power loss`;
     case 'corrupt':
-      return 'has a flipped bit: the checksum will detect it at the next start';
+      return 'has a flipped bit, which goes unnoticed until a restart';
     case 'corruptFile':
       return `the bit is in ${value === 'snap' ? 'the newest snapshot, if there is one' : value === 'wal' ? 'the newest WAL segment' : value}`;
     default:
@@ -72,13 +78,13 @@ function linkPhrase({ name, value, text }: FaultSetting): string {
     case 'cut':
       return value === 'true' ? 'is cut' : 'is connected again';
     case 'latency':
-      return `has a latency of ${text}${value.startsWith('spiky:') ? ', sometimes much longer' : ''}`;
+      return `has a latency of ${text}${spikes(value)}`;
     case 'loss':
       return `drops ${text} of its messages`;
     case 'duplicate':
-      return `duplicates ${text}`;
+      return `duplicates ${text} of its messages`;
     case 'reorder':
-      return `reorders ${text}`;
+      return `reorders ${text} of its messages`;
     case 'bandwidth':
       return value === '0' ? 'has no bandwidth limit' : `is limited to ${value} bytes per second`;
     default:
@@ -89,11 +95,21 @@ function linkPhrase({ name, value, text }: FaultSetting): string {
 const phrases = (setting: string, say: (each: FaultSetting) => string): string =>
   parseFaultSettings(setting).map(say).join('; ');
 
-const RECOVERY =
-  'it cannot start from this disk. To recover it, run etcdctl member remove, play wipe, etcdctl member add and play start';
+export const englishLinkSetting = (setting: string): string =>
+  parseFaultSettings(setting).map(linkPhrase).join(' and ');
 
-/** Matches etcd's error for a WAL checksum mismatch. */
-const isCorrupt = (reason: string): boolean => reason.startsWith('walpb: crc mismatch');
+export const REPLACE = 'replace it using “Add or remove members” in its menu';
+export const WITHOUT_QUORUM = 'That needs a quorum; without one, restore a backup';
+
+function crashed(actor: string, reason: string): FactSentence {
+  const damage = diskDamageOf(reason);
+  if (damage === undefined) return { actor, text: `crashed: ${reason}` };
+  return {
+    actor,
+    text: `crashed: ${reason}. It cannot start from its ${damage} disk, so ${REPLACE}. ${WITHOUT_QUORUM}`,
+    short: `${actor} cannot start from its ${damage} disk: ${REPLACE}`,
+  };
+}
 
 export function englishFault(fact: FaultFact, actor: string): FactSentence {
   switch (fact.type) {
@@ -109,13 +125,11 @@ export function englishFault(fact: FaultFact, actor: string): FactSentence {
       return {
         actor,
         text: `was killed ${point(fact.point)}: ${fact.powerLoss ? 'it also lost power, so unsynced writes are lost' : 'its earlier messages and writes are unaffected'}`,
+        short: `${actor} ${fact.powerLoss ? 'lost power' : 'was killed'} ${point(fact.point)}`,
         rule: RULE.persistence,
       };
     case 'crashed':
-      return {
-        actor,
-        text: `crashed: ${fact.reason}${isCorrupt(fact.reason) ? `. Its stored data is corrupt, so ${RECOVERY}` : ''}`,
-      };
+      return crashed(actor, fact.reason);
     case 'disk-changed':
       return { actor: `${actor}’s disk`, text: phrases(fact.setting, diskPhrase) };
     case 'clock-changed':
@@ -143,7 +157,7 @@ export function englishFault(fact: FaultFact, actor: string): FactSentence {
     case 'link-changed':
       return {
         actor: `the link from ${fact.from} to ${fact.to}`,
-        text: phrases(fact.setting, linkPhrase),
+        text: englishLinkSetting(fact.setting),
       };
   }
 }

@@ -3,6 +3,7 @@
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { FactSentence } from '#i18n/fact-sentence.ts';
 import { CHINESE_RULE as RULE } from '#i18n/zh-CN/page/sentence.ts';
+import { chineseAction } from '#i18n/zh-CN/cluster/actions.ts';
 import { chineseFault } from '#i18n/zh-CN/cluster/faults.ts';
 import { chinesePropertyName } from '#i18n/zh-CN/cluster/properties.ts';
 import { chineseRequestFailure } from '#i18n/zh-CN/cluster/requests.ts';
@@ -85,12 +86,14 @@ function voteRefused(actor: string, fact: FactOf<'vote-refused'>): Omit<FactSent
   switch (fact.reason) {
     case 'already-voted':
       return {
-        text: `${refused}：本任期它已投给${fact.votedFor === undefined ? '别的成员' : ` ${fact.votedFor}`}`,
+        text: `${refused}：本任期它已投给${fact.votedFor === undefined ? '别的成员' : fact.votedFor === actor ? '自己' : ` ${fact.votedFor}`}`,
         rule: RULE.election,
       };
     case 'log-behind':
       return { text: `${refused}：自己的日志比对方的新`, rule: RULE.upToDate };
     case 'lease':
+      if (fact.leader === actor)
+        return { text: `${refused}：它自己就是领导者`, rule: RULE.checkQuorum };
       return {
         text: `${refused}：不到一个选举超时之前，它还收到过${fact.leader === undefined ? '领导者' : ` ${fact.leader} `}的消息`,
         short: `${actor} ${refused}：它仍能收到${fact.leader === undefined ? '领导者' : ` ${fact.leader} `}的消息`,
@@ -99,6 +102,15 @@ function voteRefused(actor: string, fact: FactOf<'vote-refused'>): Omit<FactSent
     case 'lower-term':
       return { text: `${refused}：该请求来自更低的任期`, rule: RULE.terms };
   }
+}
+
+function partitioned(sides: FactOf<'partitioned'>['sides']): string {
+  const sorted = sides.toSorted((a, b) => a.length - b.length);
+  const [few, many, third] = sorted;
+  if (few === undefined || many === undefined) return '中的所有成员都在同一侧';
+  if (third !== undefined)
+    return `被分成 ${sides.length} 组：${sorted.map(chineseList).join('；')}`;
+  return `出现分区：${chineseList(few)} 无法与${many.length > 2 ? '其余成员' : ` ${chineseList(many)} `}通信`;
 }
 
 /** Returns the long and short forms of an event. */
@@ -295,7 +307,7 @@ export function chineseFact(item: FeedItem): FactSentence {
     case 'thawed':
       return { actor, text: '从冻结处继续运行' };
     case 'wiped':
-      return { actor, text: '磁盘被清空' };
+      return { actor, text: '磁盘被清空：日志、投票记录和键都已丢失' };
     case 'crashed':
     case 'crash-armed':
     case 'crash-point':
@@ -306,12 +318,14 @@ export function chineseFact(item: FeedItem): FactSentence {
     case 'retried':
     case 'link-changed':
       return chineseFault(fact, actor);
+    case 'action':
+      return chineseAction(fact, chineseList);
     case 'stopped':
       return { actor, text: `退出：${fact.reason}` };
     case 'partitioned':
       return {
         actor: '网络',
-        text: `被切断：${fact.sides.map((side) => chineseList(side)).join(' | ')}`,
+        text: partitioned(fact.sides),
       };
     case 'healed':
       return { actor: '网络', text: '恢复：所有成员又能互相通信' };

@@ -1,6 +1,7 @@
 /** Chinese sentences for fault events. */
 
 import type { FaultFact } from '#i18n/en/cluster/faults.ts';
+import { diskDamageOf } from '#protocol/disk-damage.ts';
 import type { FactSentence } from '#i18n/fact-sentence.ts';
 import { CHINESE_RULE as RULE } from '#i18n/zh-CN/page/sentence.ts';
 import { parseFaultSettings, type FaultSetting } from '#i18n/fault-setting.ts';
@@ -15,13 +16,16 @@ const POINTS: Readonly<Record<string, string>> = {
   raftBeforeFollowerSend: '响应领导者之前',
   playBeforeApply: '应用已提交的条目之前',
   playAfterApply: '条目已应用、尚未响应客户端时',
+  beforeCommit: '把数据库写入磁盘之前',
+  afterCommit: '数据库刚写入磁盘时',
+  raftBeforeApplySnap: '安装领导者发来的快照之前',
 };
 
 const point = (name: string): string =>
   POINTS[name] === undefined ? `在 ${name} 处` : `在${POINTS[name]}（${name}）`;
 
 function diskPhrase({ name, value, text }: FaultSetting): string {
-  const spiky = value.startsWith('spiky:') ? '（偶尔很慢）' : '';
+  const spiky = value.startsWith('spiky:') ? '（通常接近下限）' : '';
   switch (name) {
     case 'walLatency':
       return `日志落盘需要 ${text}${spiky}`;
@@ -36,7 +40,7 @@ function diskPhrase({ name, value, text }: FaultSetting): string {
         ? '断电时不再留下不完整的写入'
         : `断电时，未落盘的写入只留下 ${value} 字节`;
     case 'corrupt':
-      return '有一个比特被翻转，下次启动时会被校验和发现';
+      return '有一个比特被翻转，重启之前不会被发现';
     case 'corruptFile':
       return `该比特位于${value === 'snap' ? '最新的快照（如果有）' : value === 'wal' ? '最新的日志段' : ` ${value} `}中`;
     default:
@@ -56,7 +60,7 @@ function linkPhrase({ name, value, text }: FaultSetting): string {
     case 'cut':
       return value === 'true' ? '已被切断' : '已重新连通';
     case 'latency':
-      return `延迟为 ${text}${value.startsWith('spiky:') ? '（偶尔很慢）' : ''}`;
+      return `延迟为 ${text}${value.startsWith('spiky:') ? '（通常接近下限）' : ''}`;
     case 'loss':
       return `丢失 ${text} 的消息`;
     case 'duplicate':
@@ -75,11 +79,22 @@ const client = (name: string): string => (name === 'you' ? '你' : name);
 const phrases = (setting: string, say: (each: FaultSetting) => string): string =>
   parseFaultSettings(setting).map(say).join('；');
 
-const RECOVERY =
-  '它不会再从这块磁盘启动。恢复办法：用 etcdctl member remove 移除它，play wipe 清空磁盘，etcdctl member add 重新加入，再 play start 启动';
+export const chineseLinkSetting = (setting: string): string =>
+  parseFaultSettings(setting).map(linkPhrase).join('，');
 
-/** Matches etcd's error for a WAL checksum mismatch. */
-const isCorrupt = (reason: string): boolean => reason.startsWith('walpb: crc mismatch');
+export const REPLACE = '请用成员菜单中的“添加或移除成员”替换它';
+export const WITHOUT_QUORUM = '替换需要多数派；没有多数派时，请从备份恢复';
+
+function crashed(actor: string, reason: string): FactSentence {
+  const damage = diskDamageOf(reason);
+  if (damage === undefined) return { actor, text: `崩溃：${reason}` };
+  const problem = `无法从${damage === 'empty' ? '空' : '损坏的'}磁盘启动`;
+  return {
+    actor,
+    text: `崩溃：${reason}。它${problem}，${REPLACE}。${WITHOUT_QUORUM}`,
+    short: `${actor} ${problem}：${REPLACE}`,
+  };
+}
 
 export function chineseFault(fact: FaultFact, actor: string): FactSentence {
   switch (fact.type) {
@@ -95,13 +110,11 @@ export function chineseFault(fact: FaultFact, actor: string): FactSentence {
       return {
         actor,
         text: `${point(fact.point)}被杀死：${fact.powerLoss ? '同时断电，没有落盘的内容都丢失了' : '此前已发送和写入的内容仍然有效'}`,
+        short: `${actor} ${point(fact.point)}${fact.powerLoss ? '断电' : '被杀死'}`,
         rule: RULE.persistence,
       };
     case 'crashed':
-      return {
-        actor,
-        text: `崩溃：${fact.reason}${isCorrupt(fact.reason) ? `。磁盘上的数据已损坏，${RECOVERY}` : ''}`,
-      };
+      return crashed(actor, fact.reason);
     case 'disk-changed':
       return { actor: `${actor} 的磁盘`, text: phrases(fact.setting, diskPhrase) };
     case 'clock-changed':
@@ -123,7 +136,7 @@ export function chineseFault(fact: FaultFact, actor: string): FactSentence {
     case 'link-changed':
       return {
         actor: `从 ${fact.from} 到 ${fact.to} 的链路`,
-        text: phrases(fact.setting, linkPhrase),
+        text: chineseLinkSetting(fact.setting),
       };
   }
 }

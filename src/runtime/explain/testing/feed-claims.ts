@@ -32,6 +32,32 @@ const wasThen = (
     return slot !== undefined && holds(slot, still);
   });
 
+const CHANGE_EVENTS = {
+  killed: 'member-killed',
+  'lost-power': 'member-killed',
+  restarted: 'member-started',
+  frozen: 'member-frozen',
+  thawed: 'member-thawed',
+  'timed-out': 'became-pre-candidate',
+} as const;
+
+/** A folded action has the ID of its last event, or of its command if it had no events. */
+const isActionTrue: Check<'action'> = (fact, { event }, m, item) => {
+  switch (fact.kind) {
+    case 'members':
+      return event.type === CHANGE_EVENTS[fact.change];
+    case 'links':
+      return event.type === 'link-changed' && event.setting === fact.setting;
+    case 'timers':
+      return event.type === 'timer-set';
+    case 'message':
+      return event.type === 'command';
+    case 'repaired':
+    case 'unrepaired':
+      return m.witness.get(item.cause)?.event.type === 'command';
+  }
+};
+
 const FEED: { readonly [K in Kind]: Check<K> } = {
   'election-timeout': ({ ticks }, { event }) =>
     event.type === 'election-started' && event.reason === 'timeout' && event.ticks === ticks,
@@ -166,6 +192,7 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
   partitioned: ({ sides }, { event }) =>
     event.type === 'network-partitioned' &&
     sides.map((side) => side.join(',')).join(' / ') === event.sides,
+  action: isActionTrue,
   healed: hasEventType('network-healed'),
   'link-changed': hasEventType('link-changed'),
   'message-lost': ({ from, to, reason }, { event }, m) =>

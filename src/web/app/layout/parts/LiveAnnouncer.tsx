@@ -5,6 +5,7 @@ import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { viewerOf } from '#protocol/lesson.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { foldActions } from '#web/shared/text/fold-actions.ts';
 import { longEventText } from '#web/shared/text/event-text.ts';
 
 /** Wall-clock milliseconds between announcements. */
@@ -29,6 +30,7 @@ const ANNOUNCED_EVENTS: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type
   'partitioned',
   'healed',
   'link-changed',
+  'action',
   'violated',
 ]);
 
@@ -74,7 +76,7 @@ export function LiveAnnouncer(): JSX.Element {
       // Events stay hidden for as long as the picture shows only one member's view.
       if (lesson !== undefined && viewerOf(lesson) !== undefined) return;
       const now = { generation: frame?.run.generation ?? -1, seq: feed.at(-1)?.seq ?? -1 };
-      const next = narration(unannouncedEvents(feed, now, heard.current), messages);
+      const next = narration(unannouncedEvents(foldActions(feed), now, heard.current), messages);
       heard.current = now;
       if (next !== '') setText(next);
     }, PAUSE);

@@ -9,6 +9,7 @@ import type { PlaygroundState } from '#web/store/state.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useDeferredWhilePaused } from '#web/shared/hooks/use-deferred-while-paused.ts';
 import { useThrottledState } from '#web/shared/hooks/use-throttled-state.ts';
+import { foldActions } from '#web/shared/text/fold-actions.ts';
 import { EventFilter } from '#web/features/analysis/explain/EventFilter.tsx';
 import { EventRow, type EventMark } from '#web/features/analysis/explain/EventRow.tsx';
 import { filterFeed, isFiltering, NO_FILTER } from '#web/features/analysis/explain/feed-filter.ts';
@@ -48,11 +49,10 @@ export function EventFeed({ children }: { readonly children: ReactNode }): JSX.E
   const markOf = useMarks();
   const list = useRef<HTMLOListElement>(null);
   const [heldAt, setHeldAt] = useState<number>();
-  const wanted = useMemo(
-    () =>
-      filterFeed(all ? feed : detailed ? notableEvents(feed) : keyEvents(feed), filter, messages),
-    [all, detailed, feed, filter, messages],
-  );
+  const wanted = useMemo(() => {
+    if (all) return filterFeed(feed, filter, messages);
+    return filterFeed((detailed ? notableEvents : keyEvents)(foldActions(feed)), filter, messages);
+  }, [all, detailed, feed, filter, messages]);
   const upTo = heldAt === undefined ? wanted : wanted.filter((item) => item.seq <= heldAt);
   const newer = wanted.length - upTo.length;
   const shown = upTo.slice(-(heldAt === undefined ? LIVE_MAX : HELD_MAX)).toReversed();
@@ -99,7 +99,12 @@ export function EventFeed({ children }: { readonly children: ReactNode }): JSX.E
         }}
       >
         {shown.map((item) => (
-          <EventRow key={item.seq} item={item} detailed={detailed} mark={markOf(item.id)} />
+          <EventRow
+            key={`${item.seq} ${item.fact.type}`}
+            item={item}
+            detailed={detailed}
+            mark={markOf(item.id)}
+          />
         ))}
       </ol>
     </div>

@@ -1,5 +1,6 @@
 /** Filters the event feed by member, category and text. */
 
+import type { ActionEvent } from '#protocol/action-event.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { longEventText } from '#web/shared/text/event-text.ts';
@@ -53,8 +54,14 @@ const HARMLESS: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type']>([
   'clock-changed',
 ]);
 
+const isHarmful = (action: ActionEvent): boolean =>
+  action.kind === 'members'
+    ? ['killed', 'lost-power', 'frozen'].includes(action.change)
+    : action.kind === 'unrepaired';
+
 /** Returns whether an event is a failure. A changed setting is not, since it can be a repair. */
 export function isFailure(fact: FeedEvent): boolean {
+  if (fact.type === 'action') return isHarmful(fact);
   if (fact.type === 'answered') return !fact.ok;
   if (fact.type === 'request-failed') return fact.kind !== 'stopped';
   if (fact.type === 'write-settled') return fact.fate === 'lost';
@@ -74,6 +81,12 @@ export const NO_FILTER: FeedFilter = { member: undefined, group: undefined, text
 export const isFiltering = ({ member, group, text }: FeedFilter): boolean =>
   member !== undefined || group !== undefined || text.trim() !== '';
 
+function concerns({ fact, member }: FeedItem, name: string): boolean {
+  if (member === name || fact.type !== 'action') return member === name;
+  if (fact.kind === 'repaired') return fact.restarted.includes(name);
+  return 'members' in fact && fact.members.includes(name);
+}
+
 /** Returns the matching events in their original order. */
 export function filterFeed(
   feed: readonly FeedItem[],
@@ -85,7 +98,7 @@ export function filterFeed(
     .split(/\s+/)
     .filter((word) => word !== '');
   return feed.filter((item) => {
-    if (member !== undefined && item.member !== member) return false;
+    if (member !== undefined && !concerns(item, member)) return false;
     if (group !== undefined && (GROUP[item.fact.type] ?? 'fault') !== group) return false;
     if (wanted.length === 0) return true;
     const sentence = longEventText(item, messages).toLowerCase();

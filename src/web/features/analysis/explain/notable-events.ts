@@ -2,6 +2,7 @@
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { LOAD_CLIENT } from '#base/load-client.ts';
+import { isActionResult } from '#web/shared/text/fold-actions.ts';
 import { isUser } from '#i18n/user.ts';
 
 /** Matches the cluster's internal housekeeping entries. */
@@ -25,22 +26,42 @@ function isQuiet(item: FeedItem): boolean {
   }
 }
 
-/** A member that cannot win a pre-vote retries repeatedly, so only the first attempt is listed. */
-function isRepeated(item: FeedItem, before: FeedItem | undefined): boolean {
-  return (
-    before?.fact.type === 'became-pre-candidate' &&
-    (item.fact.type === 'election-timeout' || item.fact.type === 'became-pre-candidate')
-  );
+/** Identifies a step of a pre-vote and its candidate. Returns undefined for other events. */
+function preVoteStep({
+  fact,
+  member,
+}: FeedItem): readonly [candidate: string, step: string] | undefined {
+  if (member === undefined) return undefined;
+  if (fact.type === 'election-timeout' || fact.type === 'became-pre-candidate')
+    return [member, fact.type];
+  if (fact.type === 'vote-refused' && fact.pre) return [fact.to, `${member} ${fact.reason}`];
+  return fact.type === 'vote-granted' && fact.pre ? [fact.to, member] : undefined;
 }
 
-/** Returns the notable events in their original order. */
+/** Returns whether a member's next pre-vote is a new attempt, and not a retry. */
+const endsPreVotes = (fact: FeedEvent): boolean =>
+  fact.type === 'became-follower'
+    ? fact.lead !== undefined
+    : fact.type === 'became-candidate' || fact.type === 'vote-granted' || fact.type === 'applied';
+
+/**
+ * Returns the notable events in their original order. A member that cannot win a pre-vote retries
+ * without end, so each step of it is listed once per fault.
+ */
 export function notableEvents(feed: readonly FeedItem[]): readonly FeedItem[] {
-  const lastOf = new Map<string, FeedItem>();
+  const listed = new Map<string | undefined, Set<string>>();
   return feed.filter((item) => {
     if (isQuiet(item)) return false;
-    if (item.member === undefined) return true;
-    if (isRepeated(item, lastOf.get(item.member))) return false;
-    lastOf.set(item.member, item);
+    const preVote = preVoteStep(item);
+    if (preVote === undefined) {
+      if (isActionResult(item.fact) && item.fact.type !== 'healed') listed.clear();
+      else if (endsPreVotes(item.fact)) listed.delete(item.member);
+      return true;
+    }
+    const [candidate, step] = preVote;
+    const steps = listed.get(candidate) ?? new Set();
+    if (steps.has(step)) return false;
+    listed.set(candidate, steps.add(step));
     return true;
   });
 }

@@ -1,0 +1,112 @@
+/** Runs the commands of the fault menus, and reads the rows that they add to Events. */
+
+import { expect, it, onTestFinished } from 'vitest';
+import { assertDefined } from '#base/assert.ts';
+import { english } from '#i18n/en/page.ts';
+import { Page } from '#runtime/testing/test-page.ts';
+import { FakeStorage } from '#runtime/testing/test-tab.ts';
+import { keyEvents } from '#web/features/analysis/explain/notable-events.ts';
+import { shortEventText } from '#web/shared/text/event-text.ts';
+import { foldActions } from '#web/shared/text/fold-actions.ts';
+import { presetLines, PRESETS } from '#web/store/presets.ts';
+
+/** Starts a cluster that etcd-3 leads. */
+async function start(): Promise<Page> {
+  const page = await new Page(new FakeStorage()).boot();
+  onTestFinished(() => page.tab.close());
+  await page.run('play new --nodes 3 --seed 7');
+  await page.run('play run 2s');
+  return page;
+}
+
+async function rowsOf(page: Page, action: string, wait = '20ms'): Promise<readonly string[]> {
+  const preset = PRESETS.find((each) => each === action);
+  const line = preset === undefined ? action : presetLines(preset, page.frame.members).join('; ');
+  const { seq } = assertDefined(page.feed.at(-1), 'an event');
+  await page.run(`${line}; play run ${wait}`);
+  const feed = page.feed.slice(page.feed.findLastIndex((item) => item.seq === 1));
+  return keyEvents(foldActions(feed))
+    .filter((item) => item.seq > seq)
+    .map((item) => english.events.sentence(shortEventText(item, english)));
+}
+
+const REPLACE = 'replace it using “Add or remove members” in its menu.';
+const UNREPAIRED = `etcd-1 has disk damage that Repair cannot undo: ${REPLACE}`;
+const FLIP = 'play disk etcd-1 --corrupt=111';
+
+it.each([
+  [['slow-network'], 'Every link between members has a latency of 80 ms.'],
+  [
+    ['flaky'],
+    'Every link between members has a latency of 5 ms–60 ms and drops 10% of its messages.',
+  ],
+  [
+    ['play link etcd-1 <> etcd-2 --cut'],
+    'The link between etcd-1 and etcd-2 is cut in both directions.',
+  ],
+  [['isolate-leader'], 'The network is partitioned: etcd-3 is cut off from etcd-1 and etcd-2.'],
+  [['kill-majority'], 'etcd-1 and etcd-3 were killed: their disks survive.'],
+  [['kill-majority', 'calm'], 'etcd-1 and etcd-3 restarted.'],
+  [['slow-disk', 'calm'], 'The faults were cleared.'],
+  [['flaky', 'kill-majority', 'calm'], 'The faults were cleared, and etcd-1 and etcd-3 restarted.'],
+  [['play timers align'], 'The election timers of etcd-1 and etcd-2 were set to expire together.'],
+  [
+    ['play timers spread'],
+    'The election timers of etcd-1 and etcd-2 were set to expire one after another.',
+  ],
+  [
+    ['play wipe etcd-1', 'play restart etcd-1'],
+    `etcd-1 cannot start from its empty disk: ${REPLACE}`,
+  ],
+  [
+    [FLIP, 'play kill etcd-1', 'play restart etcd-1'],
+    `etcd-1 cannot start from its corrupt disk: ${REPLACE}`,
+  ],
+  [['play wipe etcd-1', 'play kill etcd-2', 'calm'], UNREPAIRED],
+  [[FLIP, 'calm'], UNREPAIRED],
+])('tells the last of %j in one sentence', async (actions, sentence) => {
+  const page = await start();
+  let rows: readonly string[] = [];
+  for (const action of actions) rows = await rowsOf(page, action);
+  expect(rows).toEqual([sentence]);
+});
+
+it.each([
+  ['drop', 'dropped'],
+  ['deliver', 'delivered early'],
+  ['duplicate', 'duplicated'],
+  ['delay 50ms', 'delayed by 50 ms'],
+])('reports --%s on a heartbeat', async (flag, told) => {
+  const page = await start();
+  await rowsOf(page, 'slow-network', '120ms');
+  const { id } = assertDefined(page.frame.messages.at(-1), 'a message');
+  expect(await rowsOf(page, `play message ${id} --${flag}`)).toEqual([
+    `A message in flight was ${told}.`,
+  ]);
+});
+
+const REJECTIONS = [
+  'etcd-2 rejected etcd-1’s pre-vote request: it is still in contact with etcd-3.',
+  'etcd-3 rejected etcd-1’s pre-vote request: it is the leader.',
+];
+
+it('reports each triggered timeout', async () => {
+  const page = await start();
+  for (let round = 0; round < 2; round++)
+    expect((await rowsOf(page, 'play timeout etcd-1')).toSorted()).toEqual([
+      'etcd-1 started a pre-vote after a forced election timeout.',
+      ...REJECTIONS,
+    ]);
+});
+
+it('lists the rejections of a futile pre-vote once per fault', async () => {
+  const page = await start();
+  for (let round = 0; round < 2; round++) {
+    expect((await rowsOf(page, 'one-way', '6s')).toSorted()).toEqual([
+      'The link from etcd-3 to etcd-1 is cut.',
+      'etcd-1 reached its election timeout.',
+      ...REJECTIONS,
+    ]);
+    await rowsOf(page, 'calm', '1s');
+  }
+});

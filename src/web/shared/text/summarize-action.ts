@@ -1,0 +1,101 @@
+/** Finds the one fact that covers all events of a fault or repair. */
+
+import { MESSAGE_CHANGES, type ActionEvent, type MemberChange } from '#protocol/action-event.ts';
+import { diskDamageOf } from '#protocol/disk-damage.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
+
+export const REPAIR_LINE = 'play heal --all';
+
+export interface Action {
+  /** The first command, or '' if the feed no longer has it. */
+  readonly line: string;
+  /** The last command. */
+  command?: FeedItem;
+  readonly results: FeedItem[];
+  /** The members that have not started since a bit of their WAL was flipped. */
+  readonly flipped: readonly string[];
+}
+
+const membersOf = (items: readonly FeedItem[]): readonly string[] =>
+  items
+    .flatMap(({ member }) => member ?? [])
+    .toSorted((a, b) => a.length - b.length || (a < b ? -1 : 1));
+
+function changeOf({ fact }: FeedItem): MemberChange | undefined {
+  switch (fact.type) {
+    case 'killed':
+      return fact.powerLoss ? 'lost-power' : 'killed';
+    case 'started':
+      return 'restarted';
+    case 'became-pre-candidate':
+      return 'timed-out';
+    case 'frozen':
+    case 'thawed':
+      return fact.type;
+    default:
+      return undefined;
+  }
+}
+
+function summarizeMembers({ results }: Action): ActionEvent | undefined {
+  const [change, ...others] = results.map(changeOf);
+  if (change === undefined || others.some((other) => other !== change)) return undefined;
+  if (others.length === 0 && change !== 'timed-out') return undefined;
+  return { type: 'action', kind: 'members', change, members: membersOf(results) };
+}
+
+function summarizeLinks({ line, results }: Action, setting: string): ActionEvent | undefined {
+  const pairs = results.flatMap(({ fact }) =>
+    fact.type === 'link-changed' ? [[fact.from, fact.to]] : [],
+  );
+  const ends = [...new Set(pairs.flat())];
+  if (new Set(pairs.map(String)).size < ends.length * (ends.length - 1)) return undefined;
+  const isAll = /^play link all <?> all /.test(line);
+  return { type: 'action', kind: 'links', ends, isAll, setting };
+}
+
+function summarizeMessage({ line }: Action): ActionEvent | undefined {
+  const [, flag, delay = ''] = /^play message \d+ --(\w+) ?(.*)/.exec(line) ?? [];
+  const change = MESSAGE_CHANGES.find((each) => each === flag);
+  return (
+    change && {
+      type: 'action',
+      kind: 'message',
+      change,
+      delay: delay.replace(/(?<=^[\d.]+)(?=\D+$)/, ' '),
+    }
+  );
+}
+
+function summarizeRepair(action: Action): ActionEvent | undefined {
+  const { results, flipped } = action;
+  const restarted = membersOf(results.filter(({ fact }) => fact.type === 'started'));
+  // Any other failure keeps its own sentence.
+  if (results.some(({ fact }) => fact.type === 'crashed' && !diskDamageOf(fact.reason)))
+    return undefined;
+  const members = [
+    ...membersOf(results.filter(({ fact }) => fact.type === 'crashed')),
+    ...flipped.filter((name) => !restarted.includes(name)),
+  ];
+  if (members.length > 0) return { type: 'action', kind: 'unrepaired', members };
+  const isOnly = (type: FeedEvent['type']): boolean =>
+    results.every(({ fact }) => fact.type === type);
+  if (isOnly('healed') || isOnly('started') || isOnly('thawed')) return summarizeMembers(action);
+  return { type: 'action', kind: 'repaired', restarted };
+}
+
+/** Returns undefined if the events are best told as they are. */
+export function summarizeAction(action: Action): FeedEvent | undefined {
+  if (action.line === REPAIR_LINE) return summarizeRepair(action);
+  const facts = action.results.map(({ fact }) => fact);
+  const [first, second] = facts;
+  if (first === undefined) return summarizeMessage(action);
+  if (first.type === 'link-changed') return summarizeLinks(action, first.setting);
+  if (first.type === 'timer-set' && second !== undefined) {
+    const isAligned = facts.every((each) => 'ticks' in each && each.ticks === first.ticks);
+    return { type: 'action', kind: 'timers', members: membersOf(action.results), isAligned };
+  }
+  // A member that fails to start has not restarted.
+  if (facts.length === 2 && second?.type === 'crashed') return second;
+  return summarizeMembers(action);
+}
