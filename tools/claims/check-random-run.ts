@@ -7,7 +7,7 @@ import { randomSpec } from '#runtime/explain/testing/random-run.ts';
 import { checkLesson } from './check-lesson.ts';
 import { CheckedPage, type CheckOptions } from './checked-page.ts';
 
-const PAPER = { preset: 'paper', preVote: false, checkQuorum: false } as const;
+export const PAPER = { preset: 'paper', preVote: false, checkQuorum: false } as const;
 const MIXES = Object.values(FAULT_MIXES);
 const REWINDS = 6;
 /** Each rewind replays from a checkpoint, so they stay within a window of this many virtual µs. */

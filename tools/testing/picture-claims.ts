@@ -4,7 +4,8 @@
  * the rendered output of a sample. `docs/internals/testing.md` lists the parts that it leaves out.
  * It plays the files in `content` whose path contains a NAME, or all of them. Random runs and
  * random attempts at puzzles then share the rest of the N frames equally.
- * Exits with 1 if any claim is false.
+ * With `--faults [--cases N] [--sentences]`, it instead checks the narration in the cases from the
+ * fault menus whose name contains a NAME. Exits with 1 if any claim is false or missing.
  */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
@@ -16,6 +17,10 @@ import { checkLesson } from '../claims/check-lesson.ts';
 import { playPanelRun } from '../claims/check-panel-run.ts';
 import { checkChaosRun, checkUserRun } from '../claims/check-random-run.ts';
 import { Verdicts } from '../claims/checks.ts';
+import { faultCases } from '../claims/faults/fault-cases.ts';
+import { playCase } from '../claims/faults/play-case.ts';
+import { problemsOf } from '../claims/faults/required-claims.ts';
+import { sentencesOf } from '../claims/faults/sentences.ts';
 import { readPlayFiles } from '../docs/content-problems.ts';
 import { checkRandomAttempts, Findings, loadPuzzle } from '../claims/puzzles/check-attempt.ts';
 
@@ -32,6 +37,9 @@ const { values, positionals } = parseArgs({
     from: { type: 'string', default: '1' },
     'per-step': { type: 'string', default: '200' },
     'render-every': { type: 'string', default: '1' },
+    faults: { type: 'boolean' },
+    cases: { type: 'string' },
+    sentences: { type: 'boolean' },
     // Set for the child processes, which each take a share of the files and seeds.
     job: { type: 'string', default: '0' },
   },
@@ -50,6 +58,7 @@ const [jobs, job, firstSeed] = [
   wholeNumber('from', 0),
 ];
 const frames = wholeNumber('frames', 0) / jobs;
+const caseLimit = values.cases === undefined ? Infinity : wholeNumber('cases', 1);
 const verdicts = new Verdicts();
 const options = {
   verdicts,
@@ -98,11 +107,49 @@ async function report(
   console.log(`job ${job}, ${name}: ${progress}`);
 }
 
+const isWanted = (name: string): boolean =>
+  positionals.length === 0 || positionals.some((part) => name.includes(part));
+
+const sentences = new Set<string>();
+
+/** Prints a new sentence. A child process passes it on, since another may have found it too. */
+function printSentence(sentence: string): void {
+  if (sentences.has(sentence)) return;
+  sentences.add(sentence);
+  if (job > 0) process.send?.(sentence);
+  else console.log(`SENTENCE ${sentence}`);
+}
+
+async function checkFaults(): Promise<void> {
+  const cases = (await faultCases()).filter(({ name }) => isWanted(name)).slice(0, caseLimit);
+  for (const each of cases.filter((_, at) => at % jobs === job % jobs)) {
+    try {
+      const played = await playCase(each);
+      const problems = problemsOf(played);
+      for (const { rule, shown } of problems) console.log(`FALSE ${each.name}\t${rule}\t${shown}`);
+      count('false claims', problems.length);
+      count('passed cases', problems.length === 0 ? 1 : 0);
+      count(
+        'failed requests',
+        played.requests.filter(({ exit }) => exit && exit.code !== 0).length,
+      );
+      count('rewinds', played.rewinds.length);
+      if (values.sentences) for (const sentence of sentencesOf(played)) printSentence(sentence);
+    } catch (error) {
+      console.log(`FAILED ${each.name}: ${errorMessage(error)}`);
+      count('failed runs', 1);
+    }
+    count('cases', 1);
+    if (total('cases') % 100 === 0)
+      console.log(`job ${job}: ${total('passed cases')} of ${total('cases')} cases passed`);
+  }
+  count('CPU-seconds', cpuSeconds());
+}
+
 async function checkShare(): Promise<void> {
+  if (values.faults) return checkFaults();
   const files = [...readPlayFiles()].filter(
-    ([path, text]) =>
-      /^lesson:/m.test(text) &&
-      (positionals.length === 0 || positionals.some((name) => path.includes(name))),
+    ([path, text]) => /^lesson:/m.test(text) && isWanted(path),
   );
   for (const [path, text] of files.filter((_, at) => at % jobs === job % jobs))
     await report('content', path, () => checkLesson(path, text, options));
@@ -136,8 +183,9 @@ async function checkShare(): Promise<void> {
 /** Runs a job in a child process, and adds its totals. */
 async function delegate(other: number): Promise<void> {
   const child = fork(new URL(import.meta.url), [...process.argv.slice(2), `--job=${other}`]);
-  child.on('message', (counts: readonly (readonly [string, number])[]) => {
-    for (const [name, more] of counts) count(name, more);
+  child.on('message', (message: string | readonly (readonly [string, number])[]) => {
+    if (typeof message === 'string') printSentence(message);
+    else for (const [name, more] of message) count(name, more);
   });
   await once(child, 'close');
   if (child.exitCode !== 0) count('failed runs', 1);
@@ -151,6 +199,7 @@ if (job > 0) {
   else await Promise.all(Array.from({ length: jobs }, (_, at) => delegate(at + 1)));
   for (const name of [...totals.keys()].toSorted())
     console.log(`${name}: ${Math.round(total(name))}`);
-  console.log(`${framesOf(...SOURCES)} frames, ${total('false claims')} false claims`);
+  const checked = values.faults ? `${total('cases')} cases` : `${framesOf(...SOURCES)} frames`;
+  console.log(`${checked}, ${total('false claims')} false claims`);
   if (total('false claims') + total('failed runs') > 0) process.exitCode = 1;
 }
