@@ -16,6 +16,7 @@ import {
   type CaptionEvent,
 } from '#web/features/cluster/newest-event.ts';
 import { shortEventText } from '#web/shared/text/event-text.ts';
+import { foldActions } from '#web/shared/text/fold-actions.ts';
 import { testPlayground } from '#web/store/testing/test-playground.ts';
 import { PAPER } from '../check-random-run.ts';
 import { LogRecord } from './log-record.ts';
@@ -101,7 +102,7 @@ export class FaultPage {
 
   #read(): Narration {
     const { feed } = this.#playground.store.getState();
-    return { at: this.frame.now, caption: this.#caption.event, rows: keyEvents(feed) };
+    return { at: this.frame.now, caption: this.#caption.event, rows: keyEvents(foldActions(feed)) };
   }
 
   /** Applies the pending clicks, and plays for a virtual duration or until a condition holds. */

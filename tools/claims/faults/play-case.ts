@@ -1,8 +1,8 @@
 /** Plays a fault, a request, the repair and a second request, and records the narration. */
 
 import { assertDefined } from '#base/assert.ts';
-import { fromUtf8 } from '#base/bytes.ts';
 import type { RequestInput } from '#protocol/panel-request.ts';
+import { stderrOf } from '#runtime/explain/testing/failure-claims.ts';
 import type { Witness } from '#runtime/explain/testing/witness.ts';
 import type { CaptionEvent } from '#web/features/cluster/newest-event.ts';
 import { requestLine } from '#web/store/command-lines.ts';
@@ -67,12 +67,9 @@ function endingOf(sentAt: number, witness: Witness): Pick<SentRequest, 'exit' | 
   const started = witness.trace('process-started').find(({ at }) => at >= sentAt);
   const { process } = assertDefined(started, 'the process of the request').event;
   const exit = witness.trace('process-exited').find(({ event }) => event.process === process);
-  const errors = witness
-    .trace('process-output')
-    .filter(({ event }) => event.process === process && event.stderr);
   return {
     exit: exit && { at: exit.at, code: exit.event.code },
-    stderr: errors.map(({ event }) => fromUtf8(event.data)).join(''),
+    stderr: stderrOf(process, witness),
   };
 }
 

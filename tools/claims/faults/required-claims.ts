@@ -3,12 +3,11 @@
 import { elementAt } from '#base/assert.ts';
 import { english } from '#i18n/en/page.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
+import { isTrueFailure, reachesMajority } from '#runtime/explain/testing/failure-claims.ts';
 import type { Witness } from '#runtime/explain/testing/witness.ts';
 import { shortEventText } from '#web/shared/text/event-text.ts';
-import { isTrueText } from '../checks.ts';
 import { captionText, type Narration } from './fault-page.ts';
 import { entryLabel, type Click, type PlayedCase, type SentRequest } from './play-case.ts';
-import { REASONS } from './reason-claims.ts';
 
 export interface Problem {
   readonly rule: string;
@@ -33,8 +32,8 @@ const LAG_MICROS = 1_000_000;
 const ENDINGS: readonly (readonly [stderr: RegExp, said: RegExp])[] = [
   [/watch (was|is) canceled/, /was canceled/],
   [/connection refused/, /was refused|timed out/],
-  [/deadline exceeded|timed out/, /timed out/],
-  [/transport is closing|EOF|connection reset/, /lost its connection/],
+  [/deadline exceeded|timed out/, /timed out|a timeout/],
+  [/transport is closing|EOF|connection reset/, /lost (its )?connection/],
   [/etcdserver: |raft proposal dropped/, /was rejected/],
 ];
 const FAILURE = /timed out|was (refused|rejected|canceled)|lost its connection|failed/;
@@ -60,7 +59,7 @@ function endingBy({ exit, stderr }: SentRequest, at: number): RegExp | undefined
 /** Returns the fate that must have been reported by a time. Only a failed write has one. */
 function fateBy({ exit, fate }: SentRequest, at: number): SentRequest['fate'] {
   if (exit === undefined || exit.code === 0 || fate === undefined) return undefined;
-  const due = Math.max(exit.at, fate.at);
+  const due = Math.max(exit.at, fate.dueAt);
   return due <= at ? { ...fate, at: due } : undefined;
 }
 
@@ -77,9 +76,10 @@ function* listProblems(request: SentRequest, { at, rows, caption }: Narration): 
   const fates = said.filter((text) => fateIn(text) !== undefined).length;
   if (fates > 1 || said.length - fates > 1)
     yield { rule: 'Events must list one ending and one follow-up at most', shown };
+  const certain = ending && request.fate && request.fate.at <= at ? request.fate.type : undefined;
   for (const text of [...said, captionText(caption, english)]) {
     if (!isAbout(request, text)) continue;
-    if (fateIn(text) !== undefined && fateIn(text) !== fate)
+    if (fateIn(text) !== undefined && fateIn(text) !== certain)
       yield { rule: 'a fate must be certain at the time shown', shown: text };
     // A success is reported when the member responds, just before the client exits.
     const isFalse = FAILURE.test(headOf(text))
@@ -91,18 +91,15 @@ function* listProblems(request: SentRequest, { at, rows, caption }: Narration): 
 
 function* reasonProblems(request: SentRequest, row: FeedItem, run: Witness): Generator<Problem> {
   const shown = textOf(row);
-  const reason = shown.slice(headOf(shown).length + 2);
-  if (!isAbout(request, shown) || fateIn(shown) !== undefined || !FAILURE.test(shown)) return;
-  const holds = (text: string, at: number): boolean =>
-    run.stills(at).some((still) => isTrueText(REASONS, text, still));
-  if (reason !== '') {
-    if (!holds(reason, row.at)) yield { rule: 'a reason must be true', shown };
-    return;
-  }
-  const isEvident = ['is not running', 'is frozen', 'cannot reach a majority'].some((state) =>
-    [request.sentAt, row.at].every((at) => holds(`${request.member} ${state}`, at)),
+  const { fact } = row;
+  if (fact.type !== 'request-failed' && fact.type !== 'write-settled') return;
+  if (!isTrueFailure(fact, row, run))
+    yield { rule: 'a failure and its reason must be true', shown };
+  const isEvident = [request.sentAt, row.at].every((at) =>
+    run.stills(at).every((still) => !reachesMajority(still, request.member)),
   );
-  if (isEvident) yield { rule: 'an evident reason must be given', shown };
+  if (isEvident && isAbout(request, shown) && headOf(shown) === shown)
+    yield { rule: 'an evident reason must be given', shown };
 }
 
 /** Returns whether the caption shows news, or a request's ending or fate, since a time. */

@@ -43,7 +43,16 @@ export type RecordedRaftEvent<K extends RaftEventType> = RecordedEvent<
 export type SimMemberSnapshot = Readonly<
   Pick<
     SimMember,
-    'actor' | 'name' | 'crash' | 'ended' | 'disk' | 'begun' | 'clock' | 'config' | 'busy'
+    | 'actor'
+    | 'name'
+    | 'crash'
+    | 'ended'
+    | 'disk'
+    | 'begun'
+    | 'clock'
+    | 'config'
+    | 'busy'
+    | 'busyUntil'
   >
 > & {
   readonly life: ProcessStatus;
@@ -74,7 +83,20 @@ export function snapshotOf(at: number, core: SimState): WitnessSnapshot {
   return {
     at,
     slots: core.slots.map(
-      ({ actor, name, crash, ended, disk, begun, clock, config, busy, life, status }) => ({
+      ({
+        actor,
+        name,
+        crash,
+        ended,
+        disk,
+        begun,
+        clock,
+        config,
+        busy,
+        busyUntil,
+        life,
+        status,
+      }) => ({
         actor,
         name,
         crash,
@@ -84,6 +106,7 @@ export function snapshotOf(at: number, core: SimState): WitnessSnapshot {
         clock,
         config,
         busy,
+        busyUntil: { ...busyUntil },
         life,
         status,
       }),
