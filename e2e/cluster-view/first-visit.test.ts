@@ -125,7 +125,7 @@ async function journey(playground: Playground, input: Input): Promise<void> {
   await input.press(button('Repair everything'));
   await expect(values).toHaveText(['pear', 'pear', 'pear']);
   // The seed decides whether the watch was on the isolated member, which then canceled it.
-  await expect(watches).toContainText(/PUT pear|Watch ended fruit · no leader/);
+  await expect(watches).toContainText(/PUT pear|Watch ended fruit · etcd-\d.*no leader/);
   if (await button('Watch again').isVisible()) await input.press(button('Watch again'));
   await put('mango');
   await expect(watches).toContainText('PUT mango');

@@ -1,5 +1,7 @@
 /** The Client panel's requests, as the run knows them. Checkpoints store these fields. */
 
+import type { FailureKind, WriteFate } from '#protocol/request-failure.ts';
+
 /** Starts the names of the panel's terminals, which is how a run recognizes its requests. */
 export const REQUEST_TERMINAL = 'request-';
 /** The exit code of a request that the user stopped. */
@@ -44,6 +46,14 @@ export interface PanelRequest {
   readonly progress?: RequestProgress | undefined;
   /** The sides of the partition when it ended. */
   readonly partition?: readonly (readonly string[])[];
+  /** How and where it failed, with the event that explains it. Absent in older checkpoints. */
+  readonly failure?: {
+    readonly kind: FailureKind;
+    readonly member: string | undefined;
+    readonly id: number;
+    readonly at: number;
+  };
+  readonly fate?: WriteFate;
   /** A watch's latest events, newest first. */
   readonly events: readonly WatchEvent[];
   /** Whether the watch may have had earlier events. */
@@ -57,6 +67,8 @@ export interface PanelRequests {
   readonly hasDropped: boolean;
   /** The ID of the user's newest command that is running or was typed, or 0 if there is none. */
   readonly latestId: number;
+  /** When the user's latest request ended, in virtual µs. */
+  readonly endedAt?: number | undefined;
   /** The last typed command, if a plain put, get or delete, with the member that it called. */
   readonly typed?: PanelRequest | undefined;
 }

@@ -115,9 +115,9 @@ export const english = defineNamespace('page', {
               : `${lacking.length > 3 ? `${lacking.length} members` : englishList(lacking)} ${lacking.length === 1 ? 'does' : 'do'} not have it`
           }.`,
     arrived: (from: string, to: string, kind: string): string =>
-      `From ${from} to ${to}: ${kind}, arrived.`,
+      `A message from ${from} reached ${to}: ${kind}.`,
     sent: (from: string, to: string, kind: string): string =>
-      `From ${from} to ${to}: ${kind}, sent.`,
+      `A message is in flight from ${from} to ${to}: ${kind}.`,
   },
   glossary: { title: 'Glossary', of: englishGlossary },
   navigation: englishNavigation,

@@ -7,6 +7,11 @@ import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { STOPPED_CODE, type PanelRequest } from '#protocol/panel-request.ts';
 import { readRequest } from '#runtime/client-panel/read-request.ts';
+import {
+  RequestEndings,
+  type RequestEnding,
+  type SavedEndings,
+} from '#runtime/client-panel/request-endings.ts';
 import { requestProgressOf, type StartedRequest } from '#runtime/client-panel/request-progress.ts';
 import { latestEvents } from '#runtime/client-panel/watch-events.ts';
 import { createExplainContext, type ExplainedRun } from '#runtime/explain/context.ts';
@@ -14,6 +19,7 @@ import { TraceWindow } from '#runtime/explain/trace-window.ts';
 import { isPanelProcess, processNumber } from '#runtime/frame/actor-names.ts';
 import { TERMINAL_CLIENT } from '#runtime/terminal/terminals.ts';
 import type { ClientActor, Process } from '#sim/state/client.ts';
+import type { ClientCallEvent } from '#sim/state/sim-state.ts';
 
 /** Finished requests beyond this many are dropped when the next one starts. */
 const FINISHED_MAX = 8;
@@ -41,16 +47,13 @@ export interface SavedRequests {
   readonly trace: readonly Bytes[];
   /** Null if nothing was typed. Absent in older checkpoints. */
   readonly typed?: TypedCommand | null;
+  /** Absent in older checkpoints. */
+  readonly endings?: SavedEndings;
 }
 
 function withOutput(request: PanelRequest, isError: boolean, text: string): PanelRequest {
   const { input, stdout, stderr } = request;
-  // The client's JSON log lines repeat the error.
-  if (isError)
-    return {
-      ...request,
-      stderr: (stderr + text.replaceAll(/^\{.*\n?/gm, '')).slice(0, OUTPUT_MAX),
-    };
+  if (isError) return { ...request, stderr: (stderr + text).slice(0, OUTPUT_MAX) };
   if (input.method !== 'watch')
     return { ...request, stdout: (stdout + text).slice(0, input.key.length + OUTPUT_MAX) };
   const events = [...latestEvents(text, EVENTS_MAX + 1), ...request.events];
@@ -75,9 +78,11 @@ export class RequestLog {
   #trace: TraceWindow;
   #hasEnded = false;
   #typed: TypedCommand | null = null;
+  readonly #endings: RequestEndings;
 
   constructor(run: ExplainedRun) {
     this.#run = run;
+    this.#endings = new RequestEndings(run);
     this.#trace = new TraceWindow(run.actorNames, TRACE_BYTES_MAX);
   }
 
@@ -88,6 +93,7 @@ export class RequestLog {
     this.#hasDropped = saved.hasDropped;
     this.#followed = saved.followed;
     this.#typed = saved.typed === undefined ? this.#lastTypedProcess() : saved.typed;
+    if (saved.endings !== undefined) this.#endings.resume(saved.endings);
     for (const block of saved.trace) this.#trace.add(block);
   }
 
@@ -118,6 +124,7 @@ export class RequestLog {
       hasDropped: this.#hasDropped,
       followed: this.#followed,
       typed: this.#typed,
+      endings: this.#endings.save(),
       trace: this.#trace.blocksUpTo(Infinity, Infinity).map(({ bytes }) => bytes),
     };
   }
@@ -140,7 +147,12 @@ export class RequestLog {
     this.#followed = [...this.#followed, { process: process.name, revisions }];
   }
 
+  call(client: ClientActor, call: number, event: ClientCallEvent): void {
+    if (client.name === TERMINAL_CLIENT) this.#endings.call(client, call, event);
+  }
+
   addTrace(block: Bytes): void {
+    this.#endings.addTrace(block);
     if (this.#followed.length > 0) this.#trace.add(block);
     this.#noteTypedMember();
   }
@@ -167,10 +179,15 @@ export class RequestLog {
 
   output(process: string, isError: boolean, data: Bytes): void {
     const request = this.#find(process);
-    if (request !== undefined) this.#update(process, withOutput(request, isError, fromUtf8(data)));
+    if (request === undefined && !isError) return;
+    // The client's JSON log lines repeat the error.
+    const text = isError ? fromUtf8(data).replaceAll(/^\{.*\n?/gm, '') : fromUtf8(data);
+    if (isError) this.#endings.printedError(process, text);
+    if (request !== undefined) this.#update(process, withOutput(request, isError, text));
   }
 
   exited(process: string, code: number): void {
+    this.#endings.exited(process, code);
     const request = this.#find(process);
     if (request === undefined) return;
     const { sim, actorNames } = this.#run;
@@ -180,6 +197,24 @@ export class RequestLog {
     if (request.input.method === 'watch' && code === STOPPED_CODE) this.#requests.delete(process);
     else this.#update(process, { ...request, code, partition });
     this.#hasEnded ||= isPanelProcess(process);
+  }
+
+  /** Returns the failures and the settled writes of the last step, and adds them to the requests. */
+  takeEndings(): readonly RequestEnding[] {
+    const endings = this.#endings.take();
+    for (const { process, member, id, fact } of endings) {
+      const request = this.#find(process);
+      const news =
+        fact.type === 'write-settled'
+          ? { fate: fact.fate }
+          : { failure: { kind: fact.kind, member, id, at: this.#run.sim.now } };
+      if (request !== undefined) this.#update(process, { ...request, ...news });
+    }
+    return endings;
+  }
+
+  get endedAt(): number | undefined {
+    return this.#endings.endedAt;
   }
 
   /** Whether a request has just ended, so that {@link refresh} is due before the next step. */
@@ -205,15 +240,15 @@ export class RequestLog {
   }
 
   view(): Pick<Frame, 'requests'> {
-    const [typed, hasDropped] = [this.#typed?.request, this.#hasDropped];
-    if (this.#requests.size === 0 && !hasDropped && typed === undefined) return {};
+    const [typed, hasDropped, endedAt] = [this.#typed?.request, this.#hasDropped, this.endedAt];
+    if (this.#requests.size === 0 && !hasDropped && (typed ?? endedAt) === undefined) return {};
     const { held } = this.#run.sim.core;
     const list = [...this.#requests].map(([process, request]): PanelRequest =>
       held.has(process) ? { ...request, awaitsLeader: true } : request,
     );
     const processes = [this.#typed?.process ?? '', ...this.#runningProcesses()];
     const latestId = Math.max(...processes.map(processNumber));
-    return { requests: { list, hasDropped, latestId, typed } };
+    return { requests: { list, hasDropped, latestId, endedAt, typed } };
   }
 
   #user(): ClientActor | undefined {

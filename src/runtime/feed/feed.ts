@@ -14,6 +14,7 @@ import { memberOfEvent, type ActorNames } from '#runtime/frame/actor-names.ts';
 import { traceFeedEvent, type EventMemory } from '#runtime/feed/sim-feed-events.ts';
 import { newRaftMemory, raftFeedEvent, type RaftMemory } from '#runtime/feed/raft-feed-events.ts';
 import { isRoutineEvent } from '#runtime/feed/routine-events.ts';
+import { TERMINAL_CLIENT } from '#runtime/terminal/terminals.ts';
 import { decodeAs, decodePlain } from '#base/serializable.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
@@ -40,6 +41,13 @@ const MEMORY_MAX = 20_000;
 
 /** Actor number of the simulator's own events. */
 const SIMULATOR = 0;
+
+/** Routine events that carry a label to a response. All but the first start with their client. */
+const CALL_KINDS = new Set<number>(
+  (['call-opened', 'call-delivered', 'request-received', 'request-answered'] as const).map(
+    (type) => TRACE_SCHEMA[type].kind,
+  ),
+);
 
 /** Receives the same events as the feed, along with their labels. */
 export interface EventListener {
@@ -81,6 +89,8 @@ export class FeedBuilder {
   isHurried = false;
   /** Whether the network is known to have no faults, so that healing it is not worth an item. */
   isNetworkHealthy = false;
+  /** Returns whether the user has given up on a call, so that a late response is no success. */
+  isAbandoned: ((client: number, call: number) => boolean) | undefined;
 
   /**
    * @param seq sequence number to continue from
@@ -137,7 +147,7 @@ export class FeedBuilder {
       if (actor === SIMULATOR) this.#now = at;
       const endsStall =
         kind === TRACE_SCHEMA['save-completed'].kind && this.#memory.lostTicks.has(actor);
-      if (endsStall || !isRoutineEvent(kind, r))
+      if (endsStall || this.#isUsersCall(kind, actor, r) || !isRoutineEvent(kind, r))
         this.#addRecord(block.subarray(start, start + length));
       else if (kind === TRACE_SCHEMA['save-completed'].kind)
         this.#listener?.saveEnded?.(actor, r.varint(), this.#now ?? at);
@@ -147,6 +157,13 @@ export class FeedBuilder {
       r.skip(start + length - r.offset);
     }
     this.#listener?.skipped?.(this.#now ?? 0);
+  }
+
+  /** Returns whether a record is needed to report the response to one of the user's requests. */
+  #isUsersCall(kind: number, actor: number, fields: Reader): boolean {
+    if (!CALL_KINDS.has(kind)) return false;
+    const client = kind === TRACE_SCHEMA['call-opened'].kind ? actor : fields.varint();
+    return this.#actorNames.actorName(client) === TERMINAL_CLIENT;
   }
 
   /**
@@ -161,14 +178,17 @@ export class FeedBuilder {
       : { ...event, at: simTime(this.#now) };
   }
 
-  /** Adds an item that has no corresponding trace event. */
-  note(at: number, fact: FeedEvent): FeedItem {
+  /**
+   * Adds an item that has no corresponding trace event.
+   * @param id the event that explains it
+   */
+  note(at: number, fact: FeedEvent, id = 0, member?: string): FeedItem {
     const item: FeedItem = {
       seq: ++this.#seq,
-      id: 0,
+      id,
       cause: 0,
       at,
-      member: undefined,
+      member,
       term: undefined,
       fact,
     };
@@ -249,6 +269,11 @@ export class FeedBuilder {
     );
     this.#noteRequest(event, label);
     this.#listener?.add(event, label);
+    const isOfCall =
+      event.type === 'request-received' ||
+      event.type === 'request-answered' ||
+      event.type === 'watch-created';
+    if (isOfCall && this.isAbandoned?.(event.client, event.call) === true) return;
     const found = traceFeedEvent(event, this.#memory, this.#actorNames, label);
     if (found !== undefined)
       this.#push(

@@ -83,6 +83,7 @@ function stepCondition(run: LiveRun, size: StepSize): () => boolean {
   let before = drawnMessages(run);
   return () => {
     if (size === 'term') return termOf() > term;
+    if (run.requests.endedAt === run.played) return true;
     if (size === 'state') return statesOf(run) !== states;
     const now = drawnMessages(run);
     const arrived = [...before].some((id) => !now.has(id));

@@ -6,7 +6,8 @@
 
 import type { InspectResult } from '#etcd/server/contract/inspection.ts';
 import { RequestLog, type SavedRequests } from '#runtime/client-panel/request-log.ts';
-import type { Process } from '#sim/state/client.ts';
+import type { ClientActor, Process } from '#sim/state/client.ts';
+import type { ClientCallEvent } from '#sim/state/sim-state.ts';
 import { isLoaded } from '#sim/state/sim-member.ts';
 import { actorNamesOf } from '#runtime/frame/build.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
@@ -22,7 +23,12 @@ import { RunFlights } from '#runtime/frame/run-flights.ts';
 import { SafetyMonitor, type LogRead, type SavedSafety } from '#runtime/run/safety-monitor.ts';
 import { TraceWindow } from '#runtime/explain/trace-window.ts';
 import { TimelineBuilder, type TimelineState } from '#runtime/feed/timeline.ts';
-import { nextProcessNumber, Terminals, type NextRun } from '#runtime/terminal/terminals.ts';
+import {
+  nextProcessNumber,
+  TERMINAL_CLIENT,
+  Terminals,
+  type NextRun,
+} from '#runtime/terminal/terminals.ts';
 import type { Shell } from '#runtime/terminal/terminal.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
@@ -156,6 +162,10 @@ export class LiveRun {
     this.#recent = [...(resumed?.feed ?? [])];
     this.timeline = new TimelineBuilder(resumed?.tape);
     this.feed.restoreLeaders(this.timeline.leaders);
+    this.feed.isAbandoned = (actor, call) => {
+      const client = this.sim.core.clients.get(actor);
+      return client?.name === TERMINAL_CLIENT && client.calls.get(call) === undefined;
+    };
     this.flights = new RunFlights(this);
     this.#details = new MemberDetails(this);
     this.overwritten = new OverwrittenEntries(this, resumed?.overwritten);
@@ -196,7 +206,10 @@ export class LiveRun {
           this.safety.listener.member(actor, trace);
         },
         simulator: (trace: Bytes): void => this.terminals.simulatorTrace(trace),
-        call: this.safety.listener.call,
+        call: (client: ClientActor, call: number, event: ClientCallEvent, at: SimTime): void => {
+          this.safety.listener.call(client, call, event, at);
+          this.requests.call(client, call, event);
+        },
         refused: (_at: SimTime, message: string): void => setup.onRefused(message),
         submitted: (_command: SimCommand, at: number): void => {
           this.#actionFrom ??= at;
@@ -327,6 +340,10 @@ export class LiveRun {
     if (logs.length > 0) await this.#checkLogs(logs);
     for (const violation of this.safety.take()) this.#violated(violation);
     if (results.some(halts)) await this.#details.afterHalts(results);
+    for (const { fact, id, member } of this.requests.takeEndings()) {
+      this.#recent.push(this.feed.note(next, fact, id, member));
+      this.lastFacts++;
+    }
     if (this.requests.hasEnded) await this.requests.refresh();
     if (this.terminals.busy) {
       await this.terminals.pump(1);

@@ -27,7 +27,7 @@ const CLIENT_SAW: Partial<Readonly<Record<FailureKind, string>>> = {
   disconnected: 'saw only a lost connection',
 };
 
-export function englishFailureReason(reason: FailureReason): string {
+function reasonText(reason: FailureReason): string {
   switch (reason.type) {
     case 'down':
       return `${reason.member} is not running`;
@@ -60,6 +60,6 @@ export function englishRequestFailure(fact: RequestFailureEvent): FactSentence {
     const text = `${FATES[fact.fate]}. The client ${CLIENT_SAW[fact.kind] ?? 'never found out'}`;
     return { actor, text, rule: RULE.clients };
   }
-  const reason = fact.reason === undefined ? '' : `: ${englishFailureReason(fact.reason)}`;
+  const reason = fact.reason === undefined ? '' : `: ${reasonText(fact.reason)}`;
   return { actor, text: `${ENDINGS[fact.kind]}${reason}` };
 }

@@ -84,7 +84,10 @@ export const englishClient = {
   stale: (latest: number) => `This result is stale: the cluster was already at revision ${latest}.`,
   maybeStale: (latest: number) =>
     `This result may be stale: the cluster was already at revision ${latest}.`,
+  failures: { 'timed-out': 'timed out', refused: 'refused', disconnected: 'disconnected' },
   advice: {
+    committed: 'The write was committed after all, but the client never found out.',
+    lost: 'The write was lost and will never be applied, but the client never found out.',
     unreachable: 'The member could not be reached. Restart it or choose another member.',
     'write-unknown':
       'The write was not confirmed, but it may still be applied later, even if a Get does not show it yet.',
@@ -101,7 +104,6 @@ export const englishClient = {
   watches: 'Watches',
   watching: 'Watching',
   watchEnded: 'Watch ended',
-  watchNoLeader: 'no leader',
   watchEvents: 'Events',
   noEvents: 'No events yet. Put a new value to see one.',
   watchOffline: 'Disconnected. The watch resumes when its member is back.',

@@ -28,7 +28,7 @@ const CLIENT_SAW: Partial<Readonly<Record<FailureKind, string>>> = {
   disconnected: '只知道连接断开',
 };
 
-export function chineseFailureReason(reason: FailureReason): string {
+function reasonText(reason: FailureReason): string {
   switch (reason.type) {
     case 'down':
       return `${reason.member} 没有运行`;
@@ -57,6 +57,6 @@ export function chineseRequestFailure(fact: RequestFailureEvent): FactSentence {
     const text = `${FATES[fact.fate]}。客户端${CLIENT_SAW[fact.kind] ?? '并不知道这个结果'}`;
     return { actor, text, rule: RULE.clients };
   }
-  const reason = fact.reason === undefined ? '' : `：${chineseFailureReason(fact.reason)}`;
+  const reason = fact.reason === undefined ? '' : `：${reasonText(fact.reason)}`;
   return { actor, text: `${ENDINGS[fact.kind]}${reason}` };
 }

@@ -81,7 +81,10 @@ export const chineseClient: typeof englishClient = {
   from: (member) => `来自 ${member}`,
   stale: (latest) => `这是过时的结果：集群当时已到修订版本 ${latest}。`,
   maybeStale: (latest) => `结果可能已过时：集群当时已到修订版本 ${latest}。`,
+  failures: { 'timed-out': '已超时', refused: '连接被拒绝', disconnected: '连接已断开' },
   advice: {
+    committed: '这次写入最终还是提交了，但客户端并不知道。',
+    lost: '这次写入已丢失，永远不会生效，但客户端并不知道。',
     unreachable: '无法连接该成员。请重启它，或选择其他成员。',
     'write-unknown': '写入未得到确认，但之后仍可能生效，即使现在还读不到它。',
     'read-timeout': '多数派未能及时确认这次读取。请修复集群，或改用可串行化读。',
@@ -96,7 +99,6 @@ export const chineseClient: typeof englishClient = {
   watches: '监听列表',
   watching: '正在监听',
   watchEnded: '监听已结束',
-  watchNoLeader: '没有领导者',
   watchEvents: '事件',
   noEvents: '还没有事件。写入一个新值试试。',
   watchOffline: '连接已断开。成员恢复后监听会继续。',

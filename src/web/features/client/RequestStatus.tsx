@@ -2,8 +2,9 @@
 
 import { useMemo, type JSX } from 'react';
 import type { PanelRequest } from '#protocol/panel-request.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
-import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { resultOf } from '#web/features/client/request-result.ts';
 
 interface Props {
@@ -27,6 +28,23 @@ export function Progress({ request }: Props): JSX.Element {
   );
 }
 
+/** Links a failed request to its explanation. */
+export function WhyLink({ request: { failure } }: Props): JSX.Element | undefined {
+  const { events } = useMessages();
+  const { explain } = useActions();
+  return (
+    failure && (
+      <Button
+        variant="link"
+        size="inline"
+        onClick={() => explain({ type: 'event', id: failure.id, at: failure.at })}
+      >
+        {events.why}
+      </Button>
+    )
+  );
+}
+
 export function Result({ request }: Props): JSX.Element {
   const { client } = useMessages();
   const result = useMemo(() => resultOf(request), [request]);
@@ -35,7 +53,7 @@ export function Result({ request }: Props): JSX.Element {
   if (result.type === 'error')
     return (
       <>
-        <code className="client-warning">{result.text}</code>
+        <code className="client-warning">{result.text}</code> <WhyLink request={request} />
         {result.advice !== undefined && (
           <p>
             <JargonText text={client.advice[result.advice]} />

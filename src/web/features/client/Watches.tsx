@@ -8,6 +8,7 @@ import { isDismissed, isRunning } from '#web/store/requests/shown-requests.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
+import { WhyLink } from '#web/features/client/RequestStatus.tsx';
 import { resultOf, shortened } from '#web/features/client/request-result.ts';
 import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
 import { useReveal } from '#web/features/client/use-reveal.ts';
@@ -56,30 +57,25 @@ function Watch({ watch }: Props): JSX.Element {
   const { request, stopRequest } = useActions();
   const { id, input, members } = watch;
   const endpoint = members.length === 1 ? members[0] : undefined;
+  const member = watch.failure?.member ?? endpoint;
   const isOpen = isRunning(watch);
   const result = isOpen ? undefined : resultOf(watch);
   const [showsAll, setShowsAll] = useState(false);
-  const [latest, ...earlier] = isOpen ? watch.events : [];
+  const [latest, ...earlier] = watch.events;
   const restart = (): void => {
     stopRequest(id);
     request(input, endpoint);
   };
   return (
-    <li className={isOpen ? undefined : 'watch-ended'}>
+    <li>
       <Row align="baseline" className="client-item">
-        <div title={result?.type === 'error' ? result.text : undefined}>
+        <div>
           <strong>{isOpen ? client.watching : client.watchEnded}</strong>{' '}
           <code>
             {shortened(input.key, KEY_MAX)}
             {isPrefix(watch) && '*'}
           </code>
-          {result?.type === 'error' && (
-            <span className="quiet">
-              {' '}
-              · {result.advice === 'no-leader' ? client.watchNoLeader : result.text}
-            </span>
-          )}
-          {isOpen && endpoint !== undefined && <span className="quiet"> · {endpoint}</span>}
+          {member !== undefined && <span className="quiet"> · {member}</span>}
           {latest !== undefined && (
             <>
               <span aria-hidden="true"> →</span>{' '}
@@ -110,6 +106,12 @@ function Watch({ watch }: Props): JSX.Element {
         </Button>
       </Row>
       {isOpen && <WatchNotes watch={watch} />}
+      {result?.type === 'error' && (
+        <p>
+          <code className="client-warning">{result.text.split('\n', 1)}</code>{' '}
+          <WhyLink request={watch} />
+        </p>
+      )}
       {showsAll && earlier.length > 0 && (
         <ol aria-label={client.watchEvents}>
           {earlier.map((event, at) => (
@@ -119,7 +121,7 @@ function Watch({ watch }: Props): JSX.Element {
           ))}
         </ol>
       )}
-      {isOpen && watch.hasDroppedEvents && (showsAll || earlier.length === 0) && (
+      {watch.hasDroppedEvents && (showsAll || earlier.length === 0) && (
         <p className="quiet">{client.droppedEvents}</p>
       )}
       {result?.type === 'error' && result.advice === 'auth' && <p>{client.advice.auth}</p>}

@@ -26,7 +26,8 @@ const REJECTIONS: readonly (readonly [RegExp, Advice])[] = [
 /** Errors after which the client cannot know whether the request took effect. */
 const NO_RESPONSE = /deadline exceeded|timed out|leader changed|Unavailable|closing|EOF|stopped/;
 
-function adviceFor(error: string, { input, progress }: PanelRequest): Advice | undefined {
+function adviceFor(error: string, { input, progress, fate }: PanelRequest): Advice | undefined {
+  if (fate !== undefined) return fate;
   const rejection = REJECTIONS.find(([pattern]) => pattern.test(error));
   if (rejection !== undefined) return rejection[1];
   if (!NO_RESPONSE.test(error)) return undefined;

@@ -173,7 +173,7 @@ describe('after a write that an isolated member missed', () => {
     { type: 'became-candidate' },
     lost,
     { type: 'healed' },
-    { type: 'acknowledged', index: 9, from: 'etcd-1' },
+    { type: 'replicated', index: 9, count: 1, to: ['etcd-1'] },
   ];
   const feed = facts.map((fact, at) => item(at + 1, fact, (at + 1) * 1e6));
 
@@ -184,7 +184,7 @@ describe('after a write that an isolated member missed', () => {
       return state.event?.type === 'outcome' ? state.event.lacking : captionType(state);
     });
     const missed = Array.from({ length: 4 }, () => ['etcd-1']);
-    expect(told).toEqual(['committed', 'answered', ...missed, 'healed', 'acknowledged', []]);
+    expect(told).toEqual(['committed', 'answered', ...missed, 'healed', 'replicated', []]);
   });
 
   it('the caption does not present a write that failed to apply as a plain commit', () => {

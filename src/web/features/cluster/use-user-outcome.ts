@@ -3,6 +3,7 @@
 import { useMemo } from 'react';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { REQUEST_TERMINAL } from '#protocol/panel-request.ts';
+import type { FailureKind } from '#protocol/request-failure.ts';
 import { resultOf, type RequestResult } from '#web/features/client/request-result.ts';
 import { currentResponse } from '#web/store/requests/shown-requests.ts';
 import type { DrawnClient } from '#web/features/cluster/drawing/cluster-data.ts';
@@ -13,7 +14,11 @@ type Outcome = Omit<DrawnClient, 'name' | 'title'>;
 
 const lastClause = (error: string): string => error.replace(/^.*: /, '');
 
-function gistOf(result: RequestResult, { client }: LocaleMessages): string {
+function gistOf(
+  result: RequestResult,
+  kind: FailureKind | undefined,
+  { client }: LocaleMessages,
+): string {
   switch (result.type) {
     case 'ok':
     case 'keys':
@@ -27,7 +32,9 @@ function gistOf(result: RequestResult, { client }: LocaleMessages): string {
     case 'value':
       return result.text || client.emptyValue;
     case 'error':
-      return lastClause(result.text);
+      return kind === 'timed-out' || kind === 'refused' || kind === 'disconnected'
+        ? client.failures[kind]
+        : lastClause(result.text);
   }
 }
 
@@ -50,7 +57,7 @@ export function useUserOutcome(): Outcome | undefined {
     return {
       state: result.type === 'error' ? 'failed' : 'idle',
       request: `${input.method} ${input.key}${input.method === 'put' ? ` ${input.value}` : ''}`,
-      result: gistOf(result, messages),
+      result: gistOf(result, shown.failure?.kind, messages),
       member: terminal.startsWith(REQUEST_TERMINAL) ? progress?.member : members[0],
     };
   }, [isBusy, shown, messages]);

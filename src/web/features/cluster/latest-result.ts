@@ -1,0 +1,135 @@
+/**
+ * Decides what the caption is about: the result of the user's latest action, or news such as a new
+ * leader, and the events that still matter after it.
+ */
+
+import { LOAD_CLIENT } from '#base/load-client.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
+import type { Frame } from '#protocol/frame.ts';
+import { writeOutcome, type WriteOutcome } from '#web/features/cluster/write-outcome.ts';
+import { isActionResult } from '#web/shared/text/fold-actions.ts';
+
+/**
+ * - `news`, `success` and `failure` are results. Each ends the narration of everything before it.
+ * - `election` steps matter only while a leader is needed and can be elected.
+ * - `replication` steps are shown as they happen, but the caption does not rest on them.
+ */
+type Role = 'news' | 'success' | 'failure' | 'election' | 'replication' | 'traffic' | 'other';
+
+const ROLES: Partial<Readonly<Record<FeedEvent['type'], Role>>> = {
+  'became-leader': 'news',
+  started: 'news',
+  stopped: 'news',
+  violated: 'news',
+  answered: 'success',
+  'watch-created': 'success',
+  'request-failed': 'failure',
+  'write-settled': 'failure',
+  'election-timeout': 'election',
+  'became-pre-candidate': 'election',
+  'became-candidate': 'election',
+  'vote-granted': 'election',
+  'vote-refused': 'election',
+  'became-follower': 'replication',
+  recovered: 'replication',
+  appended: 'replication',
+  replicated: 'replication',
+  'append-refused': 'replication',
+  saved: 'replication',
+  'ticks-lost': 'replication',
+  acknowledged: 'replication',
+  committed: 'replication',
+  applied: 'replication',
+  'log-compacted': 'replication',
+};
+
+export function roleOf({ fact }: FeedItem): Role {
+  if (isActionResult(fact)) return 'news';
+  if ('client' in fact && fact.client === LOAD_CLIENT) return 'traffic';
+  return ROLES[fact.type] ?? 'other';
+}
+
+const isResult = (item: FeedItem): boolean => ['news', 'success', 'failure'].includes(roleOf(item));
+
+/** Events that are this close, in virtual µs, belong to the same election or request. */
+const EPISODE_MICROS = 200_000;
+
+export interface NarratedRun extends Pick<Frame, 'members' | 'membership' | 'headline'> {
+  readonly feed: readonly FeedItem[];
+}
+
+export interface LatestResult {
+  /** The result and the events worth showing after it, oldest first. */
+  readonly items: readonly FeedItem[];
+  readonly hasTraffic: boolean;
+}
+
+export function latestResult({ feed, headline }: NarratedRun): LatestResult {
+  const start = feed.findLastIndex(isResult);
+  const result = feed[start];
+  const later = feed.slice(start + 1);
+  const hasTraffic = later.some((item) => roleOf(item) === 'traffic');
+  const ending = result && roleOf(result);
+  const isSoon = ({ at }: FeedItem): boolean => at <= (result?.at ?? 0) + EPISODE_MICROS;
+  const canElect =
+    headline.type === 'no-leader' ? headline.quorumPossible : headline.type !== 'leader';
+  const isForced =
+    result?.fact.type === 'action' &&
+    result.fact.kind === 'members' &&
+    result.fact.change === 'timed-out';
+  // Members catch up after a fault or repair. After any other result, that goes without saying.
+  const showsCatchUp = result === undefined || isActionResult(result.fact);
+
+  let hasNewAction = false;
+  let hasNewEntry = false;
+  const matters = (item: FeedItem): boolean => {
+    const [role, { type }] = [roleOf(item), item.fact];
+    if (role === 'traffic' || type === 'message-lost') return false;
+    hasNewAction ||= type === 'command' || type === 'request';
+    hasNewEntry ||= type === 'appended' && !isSoon(item);
+    if (role === 'election' && !canElect) return isForced && isSoon(item);
+    if (hasNewAction) return type !== 'command';
+    if (ending === 'failure' || (ending === 'success' && isSoon(item))) return false;
+    if (type === 'forwarded') return false;
+    return role !== 'replication' || (!hasTraffic && (showsCatchUp || hasNewEntry));
+  };
+  return { items: [...(result ? [result] : []), ...later.filter(matters)], hasTraffic };
+}
+
+export type RestingEvent = { readonly type: 'fact'; readonly item: FeedItem } | WriteOutcome;
+
+/** Returns whether the latest write is the subject of the last events, and not merely an old one. */
+function isAbout(
+  outcome: WriteOutcome,
+  items: readonly FeedItem[],
+  feed: readonly FeedItem[],
+): boolean {
+  const { entry, lacking } = outcome;
+  const lastEnding = feed.findLast((item) => ['success', 'failure'].includes(roleOf(item)));
+  // After a failed request, members that catch up on an older write would read as its success.
+  const hasCaughtUp = lacking.length === 0 && (!lastEnding || roleOf(lastEnding) === 'success');
+  return items.some(
+    ({ fact }) =>
+      (fact.type === 'appended' || (fact.type === 'replicated' && hasCaughtUp)) &&
+      fact.index - fact.count < entry.index &&
+      entry.index <= fact.index,
+  );
+}
+
+/** Returns the caption for a moment at which nothing is happening. */
+export function restingEvent(
+  run: NarratedRun,
+  { items, hasTraffic }: LatestResult,
+): RestingEvent | undefined {
+  const at = items.findLastIndex((item) => roleOf(item) !== 'replication');
+  const item = items[at] ?? items.findLast(({ fact }) => fact.type === 'committed') ?? items.at(-1);
+  if (item === undefined) return undefined;
+  const { fact } = item;
+  const outcome = writeOutcome(run, run.feed);
+  const isWritten = fact.type === 'answered' && fact.ok && /^(put|del|txn)\b/.test(fact.label);
+  // A success says enough if every member has the write.
+  if (isWritten && !hasTraffic && outcome?.lacking.length) return outcome;
+  return outcome && isAbout(outcome, items.slice(at + 1), run.feed)
+    ? outcome
+    : { type: 'fact', item };
+}
