@@ -32,6 +32,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/node/tutorials/third-party.test.ts',
   'src/node/tutorials/tutorials.test.ts',
   'src/runtime/build-raft/purity.test.ts',
+  'src/runtime/client-panel/request-endings.test.ts',
   'src/runtime/controller/controller.test.ts',
   'src/runtime/controller/decision-point.test.ts',
   'src/runtime/controller/earlier-runs.test.ts',

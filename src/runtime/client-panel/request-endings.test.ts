@@ -65,10 +65,9 @@ it('loses every write of a deposed leader, including one that was forwarded', as
 
 it('does not present a response to a client that has given up as a success', async () => {
   const { leader, etcdctl, run, endings } = await cluster();
-  await run(`play freeze ${leader}`);
-  await run(`${etcdctl(leader)} get a --consistency=s`, 6);
-  await run(`play thaw ${leader}`, 1);
-  expect(endings()).toEqual(['get a --consistency=s: timed-out (frozen)']);
+  await run(`etcdctl version; play link you '>' ${leader} --latency 500ms`);
+  await run(`${etcdctl(leader)} --command-timeout=502ms put a 1`, 2);
+  expect(endings()).toEqual(['put a 1: timed-out (undefined)', 'put a 1: committed']);
 });
 
 it('follows up a write that the user interrupted', async () => {

@@ -269,11 +269,8 @@ export class FeedBuilder {
     );
     this.#noteRequest(event, label);
     this.#listener?.add(event, label);
-    const isOfCall =
-      event.type === 'request-received' ||
-      event.type === 'request-answered' ||
-      event.type === 'watch-created';
-    if (isOfCall && this.isAbandoned?.(event.client, event.call) === true) return;
+    if (event.type === 'request-answered' && this.isAbandoned?.(event.client, event.call) === true)
+      return;
     const found = traceFeedEvent(event, this.#memory, this.#actorNames, label);
     if (found !== undefined)
       this.#push(

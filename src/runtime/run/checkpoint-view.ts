@@ -5,7 +5,7 @@ import type { ResumedRunState } from '#runtime/run/live-run.ts';
 import type { SavedSafety } from '#runtime/run/safety-monitor.ts';
 import type { TimelineState } from '#runtime/feed/timeline.ts';
 import { fromSerializable, type Serializable } from '#base/serializable.ts';
-import type { FeedItem } from '#protocol/feed.ts';
+import { restoredFeed } from '#runtime/run/stored-feed.ts';
 import { upgradeFeed, upgradeVerdicts } from '#runtime/run/stored-violations.ts';
 
 /**
@@ -36,6 +36,7 @@ export function parseCheckpointView(
     readonly feedSeq?: Serializable;
     readonly tape?: Serializable;
     readonly feed?: Serializable;
+    readonly requestFeed?: Serializable;
     readonly details?: Serializable;
     readonly overwritten?: Serializable;
     readonly requests?: Serializable;
@@ -53,7 +54,7 @@ export function parseCheckpointView(
   )
     return empty;
   // The feed, timeline and details were written by LiveRun.checkpoint and are protected by a CRC.
-  const feed: readonly FeedItem[] = Array.isArray(parts.feed) ? parts.feed : [];
+  const feed = restoredFeed(parts);
   const details: ResumedRunState['details'] = Array.isArray(parts.details) ? parts.details : [];
   const hasMessages = parts.violationFormat !== undefined;
   return {

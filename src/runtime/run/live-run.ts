@@ -46,6 +46,7 @@ import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import { trimFeed } from '#protocol/trim-feed.ts';
+import { storedFeed } from '#runtime/run/stored-feed.ts';
 import { VIOLATION_FORMAT } from '#runtime/run/stored-violations.ts';
 
 /** State restored after a reload, apart from the members. */
@@ -441,7 +442,6 @@ export class LiveRun {
       this.sim.core.slots.map((slot) => this.host.checkpoint(slot.actor)),
     );
     const timeline = asSerializable(this.timeline.save());
-    const feed = asSerializable(this.recentFacts);
     const silent = this.sim.core.slots.filter((slot) => !isLoaded(slot)).map((slot) => slot.actor);
     const details = asSerializable([...this.details].filter(([actor]) => silent.includes(actor)));
     const overwritten = this.overwritten.all;
@@ -455,7 +455,7 @@ export class LiveRun {
       view: {
         feedSeq: this.feed.seq,
         tape: timeline,
-        feed,
+        ...storedFeed(this.recentFacts),
         details,
         ...(overwritten.length > 0 && { overwritten: asSerializable(overwritten) }),
         requests: asSerializable(this.requests.save()),

@@ -37,7 +37,11 @@ async function visit(storage: FakeStorage, fragment = '', seed = 1) {
       .timeline.filter((item) => item.type === 'mark' && item.at <= now);
     const copies = await controller.keyCopies({ member: 'etcd-1', key: 'a' });
     const cluster = { members, membership, headline, partition, tallies, copies };
-    return { now: Math.floor(now), ...cluster, clients, requests, marks };
+    const failures = store
+      .getState()
+      .feed.filter(({ fact }) => fact.type === 'request-failed' || fact.type === 'write-settled')
+      .map(({ at, id, fact }) => ({ at, id, fact }));
+    return { now: Math.floor(now), ...cluster, clients, requests, marks, failures };
   };
   const present = async () => ({
     ...(await moment()),
