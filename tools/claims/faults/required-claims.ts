@@ -127,6 +127,24 @@ function restsOnRequest(request: SentRequest, played: PlayedCase): boolean {
   return fateIn(text) !== undefined || (fate === undefined && ending.test(text));
 }
 
+/** Returns whether the caption shows a later effect of a click, which is also its result. */
+function showsEffect({ at, line, after }: Click, { requests, witness }: PlayedCase): boolean {
+  const { caption } = after;
+  const { input, exit } = elementAt(requests, 0);
+  // A repaired member has caught up on the user's latest write.
+  if (caption?.type === 'outcome')
+    return (
+      exit?.code === 0 &&
+      caption.entry.label === entryLabel(input) &&
+      witness
+        .trace('applied')
+        .some((each) => each.at > at && each.event.index === caption.entry.index)
+    );
+  if (caption?.type !== 'fact' || caption.item.at <= at) return false;
+  const { type } = caption.item.fact;
+  return type === 'watch-created' || (type === 'vote-refused' && line.startsWith('play timeout'));
+}
+
 function* clickProblems(click: Click, played: PlayedCase): Generator<Problem> {
   const { at, after } = click;
   const action = click === played.clicks.at(-1) ? 'the repair' : 'a fault';
@@ -145,7 +163,7 @@ function* clickProblems(click: Click, played: PlayedCase): Generator<Problem> {
   if (fate !== undefined && fate.at > at) {
     if (!showsNews(after, fate.at, played))
       yield { rule: 'the caption must rest on the follow-up', shown };
-  } else if (rows.length > 0 && !showsNews(after, at, played))
+  } else if (rows.length > 0 && !showsNews(after, at, played) && !showsEffect(click, played))
     if (caption?.type !== 'fact' || !isOwn(caption.item))
       yield { rule: `the caption must rest on ${action} or on news`, shown };
 }
