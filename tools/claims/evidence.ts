@@ -17,6 +17,7 @@ import {
 } from '#runtime/explain/testing/witness.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
+import { recoverIfStopped, statusOf } from './member-status.ts';
 
 /** At least as many entries as a frame has of each log. */
 const ENTRIES = 40;
@@ -68,6 +69,7 @@ export class Evidence extends Moment {
   static async of(witness: Witness, run: LiveRun): Promise<Evidence> {
     for (const slot of run.sim.core.slots) {
       const { actor, nextEvent, status } = slot;
+      await recoverIfStopped(run, slot);
       if (!isAlive(slot) || status === undefined) {
         inspections.delete(slot);
         continue;
@@ -108,7 +110,7 @@ export class Evidence extends Moment {
 
   /** Returns an entry of a member's log. It is `unknown` if it is old or the member is down. */
   entry(member: SimMember, index: number): LogCellInspection | 'absent' | 'unknown' {
-    if (index > (member.status?.lastIndex ?? 0)) return 'absent';
+    if (index > (statusOf(member)?.lastIndex ?? 0)) return 'absent';
     const cells = inspections.get(member)?.cells ?? [];
     return cells[index - (cells[0]?.index ?? 0)] ?? 'unknown';
   }

@@ -4,7 +4,8 @@ import type { SimMember } from '#sim/state/sim-member.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 import { fieldChecker, isTrueText, type Scope, type Wordings } from './checks.ts';
 import type { Evidence } from './evidence.ts';
-import { isRemoved, statusOf } from './member-claims.ts';
+import { isRemoved } from './member-claims.ts';
+import { statusOf } from './member-status.ts';
 import { isLabel } from './tally-claims.ts';
 
 interface RowScope extends Scope {
@@ -20,13 +21,16 @@ const checkCell = fieldChecker<LogCell, RowScope>('commit marks', {
     if (typeof own !== 'string')
       return own.term === cell.term && own.kind === cell.kind && isLabel(cell, own.label);
     // Only the end of a stopped member's log is known.
-    return cell.index === lastIndexOf(member) ? cell.term === member.status?.lastTerm : undefined;
+    return cell.index === lastIndexOf(member)
+      ? cell.term === statusOf(member)?.lastTerm
+      : undefined;
   },
   kind: 'subject',
   label: 'subject',
   committed: ({ index, committed }, { member }) =>
-    committed === index <= (member.status?.commit ?? 0),
-  applied: ({ index, applied }, { member }) => applied === index <= (member.status?.applied ?? 0),
+    committed === index <= (statusOf(member)?.commit ?? 0),
+  applied: ({ index, applied }, { member }) =>
+    applied === index <= (statusOf(member)?.applied ?? 0),
   stable: ({ index, stable }, { member, run }) => {
     const own = run.entry(member, index);
     return typeof own === 'string' ? undefined : own.stable === stable;
@@ -88,7 +92,7 @@ const isBehind = (member: SimMember, run: Evidence): boolean =>
 const hasDiverged = (member: SimMember, run: Evidence): boolean =>
   run.members.some((other) => {
     const cell = run.entry(other, lastIndexOf(member));
-    const isOther = typeof cell === 'string' || cell.term !== member.status?.lastTerm;
+    const isOther = typeof cell === 'string' || cell.term !== statusOf(member)?.lastTerm;
     return endOf(other) !== endOf(member) && isOther;
   });
 

@@ -7,17 +7,11 @@ import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-sce
 import type { MemberText } from '#web/features/cluster/drawing/member-label.ts';
 import { fieldChecker, isTrueText, type Scope, type Wordings } from './checks.ts';
 import { hasQuorum, isAlive, type Evidence } from './evidence.ts';
+import { statusOf } from './member-status.ts';
 
 interface MemberScope extends Scope {
   readonly member: SimMember;
 }
-
-/** Returns a member's last status, unless the data that it describes was wiped or replaced. */
-export const statusOf = (member: SimMember): SimMember['status'] =>
-  (member.busy === 'loading' && member.disruption === 'restored') ||
-  (!isAlive(member) && member.disruption === 'wiped')
-    ? undefined
-    : member.status;
 
 export const roleOf = (member: SimMember): string => statusOf(member)?.role ?? 'follower';
 

@@ -19,6 +19,8 @@ export interface MemberDetail {
   readonly progress: readonly PeerProgress[];
   /** The number of voters that have confirmed a leader's oldest pending read. */
   readonly readAcks?: number;
+  /** A stopped member's log on disk, if it lacks entries that were in memory. */
+  readonly saved?: Pick<MemberView, 'firstIndex' | 'lastIndex' | 'lastTerm' | 'commit' | 'applied'>;
   /** A killed member's first keys, with shortened values. `more` is set if it had others. */
   readonly lastKeys?: {
     readonly keys: readonly (readonly [key: Bytes, value: Bytes])[];

@@ -152,7 +152,9 @@ export function memberView(
     slot.busy === 'loading'
       ? slot.disruption === 'restored'
       : isDown(slot) && slot.disruption === 'wiped';
-  const status = isGone ? undefined : slot.status;
+  const saved = isDown(slot) || slot.busy === 'loading' ? detail.saved : undefined;
+  const last = isGone ? undefined : slot.status;
+  const status = last && saved ? { ...last, ...saved } : last;
   const name = (id: NodeId | undefined): string | undefined =>
     id === undefined || id === 0n ? undefined : actorNames.nodeName(id);
   const shown = status ?? NO_STATUS;

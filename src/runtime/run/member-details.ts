@@ -3,9 +3,11 @@
  * changed, and one last time when it is killed or exits.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { queryMemberDetail } from '#runtime/frame/query-detail.ts';
+import { withSavedLog } from '#runtime/frame/saved-log.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
-import type { MemberDetail } from '#runtime/frame/member-detail.ts';
+import { EMPTY_DETAIL, type MemberDetail } from '#runtime/frame/member-detail.ts';
 import { isReading } from '#runtime/frame/tallies.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { MemberResult, MemberWork } from '#sim/state/member-host.ts';
@@ -23,10 +25,10 @@ interface Run extends ReadableRun {
 
 export const kills = ({ ops }: MemberWork): boolean => ops.some((op) => op.type === 'kill');
 
-/** Returns whether a member exited by itself, with a state that can still be read. */
+/** Returns whether a member exited by itself after it had started. */
 export function halts({ outputs }: MemberResult): boolean {
   const type = outputs.at(-1)?.halt?.type;
-  return type !== undefined && type !== 'start' && type !== 'assertion';
+  return type !== undefined && type !== 'start';
 }
 
 /** Mutable. One per run. */
@@ -54,7 +56,9 @@ export class MemberDetails {
    * and values afterward.
    */
   async beforeKills(work: readonly MemberWork[]): Promise<void> {
-    for (const { actor } of work.filter(kills)) {
+    for (const { actor, ops } of work) {
+      const kill = ops.find((op) => op.type === 'kill');
+      if (kill === undefined) continue;
       const [detail, found] = await Promise.all([
         queryMemberDetail(this.#run, actor, this.#run.actorNames),
         this.#run.ask(actor, FIRST_KEYS),
@@ -62,14 +66,26 @@ export class MemberDetails {
       if (detail === undefined || found === undefined) continue;
       const keys = found.keys.map(({ key, value }) => [key, value.slice(0, VALUE_BYTES)] as const);
       // These details are stored, and a pending read ends with the process.
-      const { readAcks: _, ...lasting } = detail;
+      const { readAcks: _, ...lasting } = await withSavedLog(this.#run, actor, detail, kill.disk);
       this.#known.set(actor, { ...lasting, lastKeys: { keys, more: found.more } });
     }
   }
 
   /** Queries members that have just exited, so that their logs do not depend on earlier frames. */
   async afterHalts(results: readonly MemberResult[]): Promise<void> {
-    for (const { actor } of results.filter(halts)) await this.#ask(actor);
+    for (const { actor } of results.filter(halts)) {
+      const { ended, fate } = elementAt(this.#run.sim.core.slots, actor - 1);
+      // After a failed assertion, only the disk can be read.
+      const detail =
+        ended === 'assertion'
+          ? { ...EMPTY_DETAIL, bootstrapTo: this.#known.get(actor)?.bootstrapTo ?? 0 }
+          : await queryMemberDetail(this.#run, actor, this.#run.actorNames);
+      if (detail !== undefined)
+        this.#known.set(
+          actor,
+          await withSavedLog(this.#run, actor, detail, fate ?? { type: 'keep' }),
+        );
+    }
   }
 
   /**

@@ -10,7 +10,8 @@ import type {
 } from '#etcd/server/contract/step.ts';
 import { assert, assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { fromSerializable, type Serializable } from '#base/serializable.ts';
+import { asSerializable, fromSerializable, type Serializable } from '#base/serializable.ts';
+import type { DurableQuery, DurableState } from '#etcd/wal/durable-state.ts';
 import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
 import type {
   DiskOnExit,
@@ -49,7 +50,7 @@ export interface MemberKind<Machine extends MemberMachine, Disk> {
   /** Returns the names and sizes of a folder's files, or the contents of the named file. */
   readFiles?(disk: Disk, folder: string, name?: string): Serializable;
   /** Returns the Raft state in a folder that would survive a power loss. */
-  readDurable?(disk: Disk, folder: string): Serializable;
+  readDurable?(disk: Disk, question: DurableQuery): DurableState | undefined;
   start(
     config: MemberConfig,
     info: StartInfo,
@@ -156,7 +157,7 @@ export class InProcessHost<Machine extends MemberMachine, Disk> implements SyncN
     if (question.type === 'files')
       return hosted && this.#kind.readFiles?.(hosted.disk, question.folder, question.name);
     if (question.type === 'durable')
-      return hosted && this.#kind.readDurable?.(hosted.disk, question.folder);
+      return asSerializable(hosted && this.#kind.readDurable?.(hosted.disk, question));
     return (hosted?.machine ?? (question.type === 'database' ? hosted?.ended : undefined))?.inspect(
       question,
     );

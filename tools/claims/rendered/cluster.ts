@@ -7,14 +7,8 @@ import { viewerOf, type LessonView } from '#protocol/lesson.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { isTrueBanner, isTrueSideTitle } from '../cluster-claims.ts';
 import { isAlive } from '../evidence.ts';
-import {
-  isRemoved,
-  isTrueIndexes,
-  isTrueStatus,
-  leadsAlone,
-  roleOf,
-  statusOf,
-} from '../member-claims.ts';
+import { isRemoved, isTrueIndexes, isTrueStatus, leadsAlone, roleOf } from '../member-claims.ts';
+import { statusOf } from '../member-status.ts';
 import { isShownAs, readCopies } from '../value-claims.ts';
 import { all, has, numberAt, type Reader } from './reader.ts';
 

@@ -5,6 +5,7 @@ import type { SimMember } from '#sim/state/sim-member.ts';
 import { isTrueText, type Wordings } from '../checks.ts';
 import { isAlive, type Evidence } from '../evidence.ts';
 import { isTrueCopyCount, isTrueLogStatus, lastIndexOf, wasOverwritten } from '../log-claims.ts';
+import { statusOf } from '../member-status.ts';
 import { roleOf } from '../member-claims.ts';
 import { all, has, numberAt, type Reader } from './reader.ts';
 
@@ -24,7 +25,7 @@ function isTrueEntry(
   { cell, member, run, page }: CellScope,
 ): boolean {
   const [index, facts] = [Number(at), rest.split(', ')];
-  const { commit = 0, applied = 0 } = member.status ?? {};
+  const { commit = 0, applied = 0 } = statusOf(member) ?? {};
   const isCommitted = index <= commit;
   const hasRoom = all(cell, '.entry-chip rect').some(
     (box) => numberAt(box, 'width') >= CHECKED_WIDTH,
@@ -61,7 +62,7 @@ const CELLS: Wordings<CellScope> = [
   ],
   [
     /^compacted, \d+ to (\d+)$/,
-    ([to], { member }) => Number(to) < (member.status?.firstIndex ?? 0),
+    ([to], { member }) => Number(to) < (statusOf(member)?.firstIndex ?? 0),
   ],
   [/^…, (\d+) to \d+$/, ([from], { member }) => Number(from) <= lastIndexOf(member)],
   [

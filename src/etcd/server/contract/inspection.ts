@@ -3,6 +3,7 @@
  * have no side effects and are not traced.
  */
 
+import type { DurableState } from '#etcd/wal/durable-state.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Serializable, SerializableShape } from '#base/serializable.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
@@ -26,7 +27,7 @@ interface InspectResults {
   readonly disk: DiskInspection;
   readonly database: Bytes;
   readonly files: Serializable;
-  readonly durable: { readonly term: number; readonly vote: bigint; readonly lastIndex: number };
+  readonly durable: DurableState;
   readonly metrics: { readonly text: string };
   readonly digest: DigestInspection;
 }
@@ -48,6 +49,8 @@ export interface RaftInspection {
   readonly applied: number;
   /** Last durable index on this member. */
   readonly stable: number;
+  /** Last index written to the WAL, synced or not. Unknown after a halt, as a write may fail. */
+  readonly written?: number;
   readonly electionElapsed: number;
   readonly electionTimeout: number;
   /**

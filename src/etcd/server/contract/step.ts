@@ -4,6 +4,7 @@
  * in a worker. All types here are plain data so that they can cross a worker boundary.
  */
 
+import type { DurableQuery } from '#etcd/wal/durable-state.ts';
 import type { EventId, NodeId, SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
@@ -474,7 +475,7 @@ export type InspectQuery =
    */
   | { readonly type: 'files'; readonly folder: string; readonly name?: string }
   /** The Raft state that would survive a power loss. Also served by the disk's owner. */
-  | { readonly type: 'durable'; readonly folder: string }
+  | ({ readonly type: 'durable' } & DurableQuery)
   /** The text of `/metrics`. */
   | { readonly type: 'metrics' }
   /** Digest of the entire engine state, for comparison after a seek. */

@@ -95,6 +95,7 @@ function inspectRaft(server: ServerState): RaftInspection {
     commit: status.commit,
     applied: server.machine.appliedIndex,
     stable: server.log.lastIndex(),
+    ...(server.halt === undefined && { written: server.wal.lastIndex }),
     electionElapsed: status.electionElapsed,
     electionTimeout: status.randomizedElectionTimeout,
     voters: config.voters,
