@@ -106,7 +106,7 @@ test.describe('the Events tab', () => {
     await choice.selectOption({ index: 1 });
     await expect(why(playground).getByRole('heading')).toHaveText('Why is “put foo lost” hanging?');
     await expect(why(playground)).toContainText(
-      'has not acknowledged it: the link to the leader is cut.',
+      /has not acknowledged entry \d+: the link to the leader is cut\./,
     );
     await playground.pause();
     await expect(why(playground)).toContainText('1 of 5; quorum is 3.');

@@ -102,7 +102,13 @@ const FACTS: { readonly [T in WhyFact['type']]: Extract<WhyFact, { readonly type
   'answer-on-the-way': { type: 'answer-on-the-way', member: a, client: 'you' },
   streams: { type: 'streams' },
   error: { type: 'error', text: 'etcdserver: request timed out', effect: 'unknown' },
-  deadline: { type: 'deadline', client: 'you' },
+  deadline: { type: 'deadline', client: 'you', effect: 'unknown' },
+  'not-connected': { type: 'not-connected', client: 'you', endpoint: '127.0.0.1:2379' },
+  'connection-broke': { type: 'connection-broke', effect: 'unknown' },
+  'stream-needs-leader': { type: 'stream-needs-leader', member: a },
+  'no-quorum-check': { type: 'no-quorum-check', member: a },
+  'disk-unusable': { type: 'disk-unusable', member: a, problem: 'wiped' },
+  'slow-disk': { type: 'slow-disk', member: a, micros: 500_000, isDone: true },
   'watch-from': { type: 'watch-from', member: a, key: 'k', revision: 1 },
   compacted: { type: 'compacted', member: a, revision: 3 },
   'closed-by-client': { type: 'closed-by-client', client: 'you' },
@@ -130,6 +136,7 @@ const STATES = [
   'follower',
   'leaderless',
   'behind',
+  'unacknowledged',
   'dead',
   'crashed',
   'frozen',
@@ -185,7 +192,7 @@ describe.each([
     'explain %s',
     (__, fact) => {
       const { text } = messages.reason(fact);
-      expect(text.trim()).not.toBe('');
+      expect(text).toMatch(/.[.。]$/);
       expect(text).not.toMatch(/undefined|NaN|\[object/);
     },
   );
@@ -210,6 +217,17 @@ describe('English explanations', () => {
       }).text,
     ).toBe('An AppendEntries request from etcd-1 to etcd-2 is in flight.');
     expect(englishWhy.reason(FACTS.ballot).text).toBe('etcd-1 voted for itself.');
+  });
+
+  it('describe link settings in words', () => {
+    expect(englishWhy.reason(FACTS['link-setting']).text).toBe(
+      'The link from etcd-1 to etcd-2 drops 50% of its messages.',
+    );
+  });
+
+  it('do not vouch for the disk of a member that was killed earlier', () => {
+    const killed = { ...item, fact: { type: 'killed', powerLoss: false } } as const;
+    expect(englishWhy.reason({ type: 'happened', item: killed }).text).toBe('etcd-1 was killed.');
   });
 
   it('cite the Raft paper', () => {

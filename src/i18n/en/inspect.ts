@@ -170,7 +170,7 @@ export const englishInspect = defineNamespace('inspect', {
     metrics: 'Metrics',
     allMetrics: 'All of /metrics',
     loading: 'This member is still loading its data.',
-    notRunning: 'This member is not running. Its disk is intact. Restart it to inspect its state.',
+    notRunning: 'This member is not running, so its state cannot be inspected.',
   },
   safety: {
     title: 'Guarantees',

@@ -4,13 +4,15 @@ import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type { MessageView } from '#protocol/frame.ts';
 import type {
   BallotReason,
+  DiskProblem,
   MissingReason,
   SilenceReason,
   WhyFact,
   WhyQuestion,
 } from '#protocol/explain/why.ts';
 import { englishFact, englishList } from '#i18n/en/cluster/facts.ts';
-import { RULE } from '#i18n/fact-sentence.ts';
+import { englishFault, REPLACE, WITHOUT_QUORUM } from '#i18n/en/cluster/faults.ts';
+import { RULE, type FactSentence } from '#i18n/fact-sentence.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
 
 /** An explanation and the source of the rule behind it. */
@@ -93,6 +95,27 @@ const MISSING: Readonly<Record<MissingReason, string>> = {
   missed: 'it was down when the leader last sent it a message, and the leader will retry',
 };
 
+const RECOVERY = `To recover the member, ${REPLACE}. ${WITHOUT_QUORUM}`;
+const DISK_PROBLEMS: Readonly<Record<DiskProblem, string>> = {
+  wiped: `was wiped. Without its log and its vote, it cannot safely rejoin as the same member. ${RECOVERY}`,
+  corrupt: `is corrupt, and etcd refuses to start if a checksum fails. ${RECOVERY}`,
+  full: 'is full, and etcd exits when it cannot write. “Repair everything” frees the space and restarts it',
+  fsync:
+    'fails every fsync, which makes etcd exit. “Repair everything” fixes the disk and restarts it',
+};
+
+const EFFECT = { none: '', unknown: ' The request may or may not have taken effect.' } as const;
+
+/** Writes an event as a whole sentence. Names keep their case. */
+const sentence = ({ actor, text }: FactSentence): string =>
+  `${`${actor} ${text}`
+    .trim()
+    .replace(
+      /^(?:the|an?|all|every|your?) /,
+      (word) => word.charAt(0).toUpperCase() + word.slice(1),
+    )
+    .replace(/\.$/, '')}.`;
+
 const of = (n: number, word: string, many = `${word}s`): string =>
   n === 1 ? `1 ${word}` : `${n} ${many}`;
 /** Prepends a capitalized indefinite article. */
@@ -173,6 +196,8 @@ function memberQuestion({
       return `Why does ${member} not know of a leader?`;
     case 'behind':
       return `Why is ${member} behind?`;
+    case 'unacknowledged':
+      return `Why is the leader missing an acknowledgment from ${member}?`;
     case 'follower':
       return lead === undefined
         ? `Why is ${member} a follower?`
@@ -255,8 +280,11 @@ function reason(fact: WhyFact): WhySentence {
     case 'happened': {
       if (fact.item.fact.type === 'command')
         return { text: 'You ran the command', code: fact.item.fact.line };
-      const { actor, text, rule } = englishFact(fact.item);
-      return { text: `${actor} ${text}`, rule };
+      const event = englishFact(fact.item);
+      // The event also describes the disk, which may have changed since.
+      if (fact.item.fact.type === 'killed' && !fact.item.fact.powerLoss)
+        return { text: `${event.actor} was killed.` };
+      return { text: sentence(event), rule: event.rule };
     }
     case 'message': {
       const what = `${KINDS[fact.kind]} from ${fact.from} to ${fact.to}`;
@@ -346,6 +374,11 @@ function reason(fact: WhyFact): WhySentence {
         text: `If nothing changes, ${fact.member} will step down at a quorum check in ${formatShortDuration(fact.micros)}.`,
         rule: RULE.checkQuorum,
       };
+    case 'no-quorum-check':
+      return {
+        text: `CheckQuorum is off, as in the Raft paper, so ${fact.member} steps down only when it sees a higher term. It cannot commit new entries without a quorum.`,
+        rule: RULE.checkQuorum,
+      };
     case 'claims':
       return {
         text: `${fact.member} is leader in term ${fact.term}, but is in contact with ${fact.hears.length === 0 ? 'no other voter' : `only ${englishList(fact.hears)}`}.`,
@@ -361,7 +394,9 @@ function reason(fact: WhyFact): WhySentence {
         rule: RULE.replication,
       };
     case 'missing-ack':
-      return { text: `${fact.voter} has not acknowledged it: ${MISSING[fact.reason]}.` };
+      return {
+        text: `${fact.voter} has not acknowledged entry ${fact.index}: ${MISSING[fact.reason]}.`,
+      };
     case 'own-term-rule':
       return {
         text: `A quorum has the entry, but it is from term ${fact.entryTerm}. The leader of term ${fact.leaderTerm} counts replicas only for entries from its own term. Older entries are committed along with those.`,
@@ -422,7 +457,7 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'behind':
       return {
-        text: `The leader’s last index is ${fact.last}, and ${fact.member}’s match index is ${fact.match}, so it is ${of(fact.by, 'entry', 'entries')} behind.`,
+        text: `The leader’s last index is ${fact.last}, and ${fact.member}’s match index is ${fact.match}, so ${of(fact.by, 'entry is', 'entries are')} unacknowledged.`,
       };
     case 'alive':
       return {
@@ -455,7 +490,7 @@ function reason(fact: WhyFact): WhySentence {
     case 'blocked':
       return { text: `The link from ${fact.from} to ${fact.to} is cut.` };
     case 'link-setting':
-      return { text: `The link from ${fact.from} to ${fact.to} was set to ${fact.setting}.` };
+      return { text: sentence(englishFault({ ...fact, type: 'link-changed' }, '')) };
     case 'by-chance':
       return { text: `The link from ${fact.from} to ${fact.to} drops messages at random.` };
     case 'dropped-by-user':
@@ -518,11 +553,17 @@ function reason(fact: WhyFact): WhySentence {
         text:
           fact.effect === 'unknown'
             ? `“${fact.text}”: the outcome is unknown, and the request may still take effect.`
-            : `“${fact.text}”`,
+            : `etcd responded with the error “${fact.text}”.`,
       };
     case 'deadline':
+      return { text: `${Client(fact.client)} timed out.${EFFECT[fact.effect]}` };
+    case 'not-connected':
+      return { text: `${Client(fact.client)} could not connect to ${fact.endpoint}.` };
+    case 'connection-broke':
+      return { text: `The connection broke before the request finished.${EFFECT[fact.effect]}` };
+    case 'stream-needs-leader':
       return {
-        text: `${Client(fact.client)} timed out. The request may or may not have taken effect.`,
+        text: `${fact.member} does not know of a leader, and this stream requires one to stay up to date.`,
       };
     case 'watch-from':
       return {
@@ -538,11 +579,18 @@ function reason(fact: WhyFact): WhySentence {
     case 'closed-by-client':
       return { text: `${Client(fact.client)} canceled it.` };
     case 'server-refused':
-      return { text: `etcd rejected the request: “${fact.text}”` };
+      return { text: `etcd rejected the request: “${fact.text}”.` };
     case 'crash':
-      return { text: `${fact.member} stopped with: ${fact.reason}` };
+      return { text: `${fact.member} stopped with the error “${fact.reason}”.` };
     case 'loading':
       return { text: `${fact.member} is still loading its data, and takes no part in Raft yet.` };
+    case 'disk-unusable':
+      return { text: `${fact.member}’s disk ${DISK_PROBLEMS[fact.problem]}.` };
+    case 'slow-disk':
+      return {
+        text: `${fact.member} ${fact.isDone ? 'waited' : 'has waited'} ${formatShortDuration(fact.micros)} for its slow disk to finish an fsync.`,
+        rule: RULE.persistence,
+      };
     case 'restart-helps':
       return {
         text: `Its disk is intact. When restarted, ${fact.member} recovers from it and catches up.`,

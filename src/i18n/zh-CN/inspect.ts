@@ -138,7 +138,7 @@ export const messages: InspectMessages = {
     metrics: '指标',
     allMetrics: '/metrics 的全部',
     loading: '该成员仍在加载数据。',
-    notRunning: '它没有运行。磁盘还在：重启后即可查看。',
+    notRunning: '该成员没有运行，无法查看它的状态。',
   },
   safety: {
     title: '保证',

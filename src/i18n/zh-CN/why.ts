@@ -3,12 +3,15 @@
 import type { MessageView } from '#protocol/frame.ts';
 import type {
   BallotReason,
+  DiskProblem,
   MissingReason,
   SilenceReason,
   WhyFact,
   WhyQuestion,
 } from '#protocol/explain/why.ts';
 import { chineseFact, chineseList } from '#i18n/zh-CN/cluster/facts.ts';
+import { chineseFault, REPLACE, WITHOUT_QUORUM } from '#i18n/zh-CN/cluster/faults.ts';
+import type { FactSentence } from '#i18n/fact-sentence.ts';
 import type { WhySentence, ExplainMessages } from '#i18n/en/why.ts';
 import { CHINESE_RULE as RULE, chineseSentence } from '#i18n/zh-CN/page/sentence.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
@@ -85,6 +88,19 @@ const MISSING: Readonly<Record<MissingReason, string>> = {
   missed: '领导者最后一次发消息时它没有运行，还会再发',
 };
 
+const RECOVERY = `${REPLACE}。${WITHOUT_QUORUM}`;
+const DISK_PROBLEMS: Readonly<Record<DiskProblem, string>> = {
+  wiped: `已被清空。日志和投票记录都已丢失，它不能再以原来的身份安全地加入集群。${RECOVERY}`,
+  corrupt: `数据已损坏，校验失败时 etcd 会拒绝启动。${RECOVERY}`,
+  full: '已满，etcd 无法写入时会退出。“全部修复”会释放空间并重启它',
+  fsync: '每次 fsync 都失败，etcd 会因此退出。“全部修复”会修好磁盘并重启它',
+};
+
+const EFFECT = { none: '', unknown: '请求是否生效不得而知。' } as const;
+
+const sentence = ({ actor, text }: FactSentence): string =>
+  `${chineseSentence(actor, text).trim()}。`;
+
 const client = (name: string): string => (name === 'you' ? '你的客户端' : name);
 
 function question(asked: WhyQuestion): string {
@@ -158,6 +174,8 @@ function memberQuestion({
       return `${member} 为什么不知道领导者？`;
     case 'behind':
       return `${member} 为什么落后？`;
+    case 'unacknowledged':
+      return `领导者为什么还没有收到 ${member} 的确认？`;
     case 'follower':
       return lead === undefined ? `${member} 为什么是跟随者？` : `${member} 为什么跟随 ${lead}？`;
     case 'dead':
@@ -236,8 +254,11 @@ function reason(fact: WhyFact): WhySentence {
     case 'happened': {
       if (fact.item.fact.type === 'command')
         return { text: '你执行了命令', code: fact.item.fact.line };
-      const { actor, text, rule } = chineseFact(fact.item);
-      return { text: chineseSentence(actor, text), rule };
+      const event = chineseFact(fact.item);
+      // The event also describes the disk, which may have changed since.
+      if (fact.item.fact.type === 'killed' && !fact.item.fact.powerLoss)
+        return { text: sentence({ ...event, text: '被杀死了' }) };
+      return { text: sentence(event), rule: event.rule };
     }
     case 'message': {
       const what = `从 ${fact.from} 到 ${fact.to} 的${KINDS[fact.kind]}`;
@@ -321,6 +342,11 @@ function reason(fact: WhyFact): WhySentence {
         text: `如果一直这样，${formatShortDuration(fact.micros)} 之后 ${fact.member} 会在检查多数派时退位。`,
         rule: RULE.checkQuorum,
       };
+    case 'no-quorum-check':
+      return {
+        text: `与 Raft 论文一样，这里没有启用 CheckQuorum，所以 ${fact.member} 只有见到更高的任期才会退位。没有多数派，它无法提交新条目。`,
+        rule: RULE.checkQuorum,
+      };
     case 'claims':
       return {
         text: `${fact.member} 是任期 ${fact.term} 的领导者，但${fact.hears.length === 0 ? '与其他投票成员都没有联系' : `只与投票成员 ${chineseList(fact.hears)} 有联系`}。`,
@@ -336,7 +362,7 @@ function reason(fact: WhyFact): WhySentence {
         rule: RULE.replication,
       };
     case 'missing-ack':
-      return { text: `${fact.voter} 还没有确认：${MISSING[fact.reason]}。` };
+      return { text: `${fact.voter} 还没有确认条目 ${fact.index}：${MISSING[fact.reason]}。` };
     case 'own-term-rule':
       return {
         text: `多数派已有它，但它属于任期 ${fact.entryTerm}：领导者（任期 ${fact.leaderTerm}）只有对本任期的条目，才能凭副本数过半直接提交；更早任期的条目随之一起提交。`,
@@ -394,7 +420,7 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'behind':
       return {
-        text: `领导者的日志到 ${fact.last}，它知道 ${fact.member} 的到 ${fact.match}：落后 ${fact.by} 个条目。`,
+        text: `领导者的日志到 ${fact.last}，它知道 ${fact.member} 的到 ${fact.match}：还有 ${fact.by} 个条目未确认。`,
       };
     case 'alive':
       return {
@@ -427,7 +453,7 @@ function reason(fact: WhyFact): WhySentence {
     case 'blocked':
       return { text: `从 ${fact.from} 到 ${fact.to} 的链路被切断。` };
     case 'link-setting':
-      return { text: `从 ${fact.from} 到 ${fact.to} 的链路被设为 ${fact.setting}。` };
+      return { text: sentence(chineseFault({ ...fact, type: 'link-changed' }, '')) };
     case 'by-chance':
       return { text: `从 ${fact.from} 到 ${fact.to} 的链路会随机丢失消息。` };
     case 'dropped-by-user':
@@ -483,10 +509,18 @@ function reason(fact: WhyFact): WhySentence {
         text:
           fact.effect === 'unknown'
             ? `“${fact.text}”：是否生效不得而知，仍有可能完成。`
-            : `“${fact.text}”`,
+            : `etcd 返回了错误“${fact.text}”。`,
       };
     case 'deadline':
-      return { text: `${client(fact.client)}等到了规定的时间，放弃了。是否生效不得而知。` };
+      return {
+        text: `${chineseSentence(client(fact.client), '等待超时')}。${EFFECT[fact.effect]}`,
+      };
+    case 'not-connected':
+      return { text: `${chineseSentence(client(fact.client), '无法连接到')} ${fact.endpoint}。` };
+    case 'connection-broke':
+      return { text: `请求还没有完成，连接就中断了。${EFFECT[fact.effect]}` };
+    case 'stream-needs-leader':
+      return { text: `${fact.member} 不知道谁是领导者，而这个流需要领导者才能获得最新数据。` };
     case 'watch-from':
       return {
         text:
@@ -501,11 +535,18 @@ function reason(fact: WhyFact): WhySentence {
     case 'closed-by-client':
       return { text: `${client(fact.client)}结束了它。` };
     case 'server-refused':
-      return { text: `etcd 拒绝：“${fact.text}”` };
+      return { text: `etcd 拒绝了请求：“${fact.text}”。` };
     case 'crash':
-      return { text: `${fact.member} 停止，原因：${fact.reason}` };
+      return { text: `${fact.member} 停止，错误为“${fact.reason}”。` };
     case 'loading':
       return { text: `${fact.member} 仍在加载数据，尚未参与 Raft。` };
+    case 'disk-unusable':
+      return { text: `${fact.member} 的磁盘${DISK_PROBLEMS[fact.problem]}。` };
+    case 'slow-disk':
+      return {
+        text: `${fact.member} 的磁盘很慢，它为一次 fsync ${fact.isDone ? '' : '已经'}等待了 ${formatShortDuration(fact.micros)}。`,
+        rule: RULE.persistence,
+      };
     case 'restart-helps':
       return {
         text: `它的磁盘还在：再次启动后，${fact.member} 会读回内容并赶上。`,

@@ -39,6 +39,9 @@ export type MissingReason =
   | 'lost'
   | 'missed';
 
+/** Why a stopped member cannot run on its disk. */
+export type DiskProblem = 'wiped' | 'corrupt' | 'full' | 'fsync';
+
 /** Index and term of a log entry. */
 export interface LogPosition {
   readonly index: number;
@@ -58,6 +61,7 @@ export type WhyQuestion =
         | 'stale-leader'
         | 'leaderless'
         | 'behind'
+        | 'unacknowledged'
         | 'dead'
         | 'crashed'
         | 'frozen';
@@ -204,6 +208,7 @@ export type WhyFact =
       readonly needed: number;
       readonly of: number;
     }
+  | { readonly type: 'no-quorum-check'; readonly member: string }
   | { readonly type: 'will-step-down'; readonly member: string; readonly micros: number }
   | {
       readonly type: 'claims';
@@ -380,7 +385,10 @@ export type WhyFact =
   | { readonly type: 'answer-on-the-way'; readonly member: string; readonly client: string }
   | { readonly type: 'streams' }
   | { readonly type: 'error'; readonly text: string; readonly effect: 'none' | 'unknown' }
-  | { readonly type: 'deadline'; readonly client: string }
+  | { readonly type: 'deadline'; readonly client: string; readonly effect: 'none' | 'unknown' }
+  | { readonly type: 'not-connected'; readonly client: string; readonly endpoint: string }
+  | { readonly type: 'connection-broke'; readonly effect: 'none' | 'unknown' }
+  | { readonly type: 'stream-needs-leader'; readonly member: string }
   | {
       readonly type: 'watch-from';
       readonly member: string;
@@ -392,6 +400,14 @@ export type WhyFact =
   | { readonly type: 'server-refused'; readonly text: string }
   | { readonly type: 'crash'; readonly member: string; readonly reason: string }
   | { readonly type: 'loading'; readonly member: string }
+  | { readonly type: 'disk-unusable'; readonly member: string; readonly problem: DiskProblem }
+  /** An fsync's duration, so far unless it is done. */
+  | {
+      readonly type: 'slow-disk';
+      readonly member: string;
+      readonly micros: number;
+      readonly isDone: boolean;
+    }
   | { readonly type: 'restart-helps'; readonly member: string }
   | {
       readonly type: 'key-state';

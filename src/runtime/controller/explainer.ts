@@ -20,8 +20,10 @@ export function explainer(session: Session): Explainer {
         ? otherwise
         : ask(
             explainQueries,
-            createExplainContext(travel.viewedPast ?? run, travel.whole.windowOf(run), (at) =>
-              travel.recall(run, at),
+            createExplainContext(
+              travel.viewedPast ?? run,
+              travel.whole.windowOf(run),
+              (at, since) => travel.recall(run, at, since),
             ),
           );
     });

@@ -1,4 +1,4 @@
-/** Explains why there is or is not a leader, a member's state, and a link's state. */
+/** Explains why there is or is not a leader, and a member's state. */
 
 import { NO_NODE } from '#base/brand.ts';
 import { majorityOf } from '#base/majority.ts';
@@ -27,10 +27,10 @@ import {
   winOf,
 } from '#runtime/explain/election.ts';
 import { hasLostQuorum, whyBehind, whyEntry, whyStale } from '#runtime/explain/replication.ts';
-import { cutBefore, processStatusAt, notServing } from '#runtime/explain/connectivity.ts';
+import { processStatusAt, notServing } from '#runtime/explain/connectivity.ts';
 import { isStartingUp, type SimMember } from '#sim/state/sim-member.ts';
-import { canRecoverFromDisk, memberTimeToSimTime } from '#sim/state/sim-member.ts';
-import { isDefaultLink } from '#sim/state/links.ts';
+import { memberTimeToSimTime } from '#sim/state/sim-member.ts';
+import { restartReasons, slowDiskReasons } from '#runtime/explain/disk.ts';
 import type { MemberRole } from '#protocol/frame.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
@@ -78,13 +78,20 @@ async function whyLeadsNow(
   leader: SimMember,
 ): Promise<Omit<Explanation, 'question'>> {
   const won = await winOf(context, leader.status?.term ?? 0, leader.actor);
-  const raft = hasLostQuorum(context, leader) ? await queryRaft(context, leader) : undefined;
-  const stale = raft === undefined ? [] : whyStale(context, leader, raft);
+  const stale = await staleReasons(context, leader);
   return {
     reasons: [...stale, ...(won === undefined ? [] : whyLeads(won.q, won.known))],
     root: won?.known,
     rootIn: won?.q,
   };
+}
+
+async function staleReasons(
+  context: ExplainContext,
+  leader: SimMember,
+): Promise<readonly WhyReason[]> {
+  const raft = hasLostQuorum(context, leader) ? await queryRaft(context, leader) : undefined;
+  return raft === undefined ? [] : whyStale(context, leader, raft);
 }
 
 /**
@@ -288,6 +295,14 @@ function stateOf(context: ExplainContext, slot: SimMember): MemberState {
   return 'follower';
 }
 
+/** Distinguishes a follower that lacks entries from one that only has to acknowledge them. */
+function lagOf(context: ExplainContext, { status }: SimMember): MemberState {
+  const leader = leaderOf(context)?.status;
+  return status?.lastIndex === leader?.lastIndex && status?.lastTerm === leader?.lastTerm
+    ? 'unacknowledged'
+    : 'behind';
+}
+
 /** Explains a member's current state. */
 export async function whyMember(
   context: ExplainContext,
@@ -302,7 +317,7 @@ export async function whyMember(
   const behind =
     slot.life === 'up' && slot.status?.role === 'follower' ? await whyBehind(context, slot) : [];
   const own = stateOf(context, slot);
-  const what = own === 'follower' && behind.length > 0 ? 'behind' : own;
+  const what = own === 'follower' && behind.length > 0 ? lagOf(context, slot) : own;
   const question: WhyQuestion = {
     type: 'member',
     member: name,
@@ -314,7 +329,11 @@ export async function whyMember(
   return {
     question,
     ...answer,
-    reasons: [...(await notServing(context, slot)), ...answer.reasons],
+    reasons: [
+      ...(await notServing(context, slot)),
+      ...answer.reasons,
+      ...slowDiskReasons(context, [slot.actor], context.end, context.end),
+    ],
   };
 }
 
@@ -329,22 +348,21 @@ async function memberReasons(
     case 'crashed':
     case 'frozen': {
       const { known } = processStatusAt(context, slot.actor, context.end);
-      const crash =
-        slot.crash === undefined
-          ? []
+      const happened = feedReasons(context, known);
+      // A crash point's event is easier to read than its exit message.
+      const stopped =
+        slot.crash === undefined || (slot.ended === 'crash-point' && happened.length > 0)
+          ? happened
           : [eventReason({ type: 'crash', member: slot.name, reason: slot.crash }, known)];
-      const helps =
-        what === 'frozen' || !canRecoverFromDisk(slot)
-          ? []
-          : [stateReason(context, { type: 'restart-helps', member: slot.name })];
       return {
-        reasons: [...(crash.length > 0 ? crash : feedReasons(context, known)), ...helps],
+        reasons: [...stopped, ...(what === 'frozen' ? [] : restartReasons(context, slot))],
         root: known,
       };
     }
     case 'leader':
-    case 'stale-leader':
       return whyLeadsNow(context, slot);
+    case 'stale-leader':
+      return { reasons: await staleReasons(context, slot), root: undefined };
     case 'candidate':
     case 'pre-candidate': {
       const began = context.index.lastRaft(context.end, slot.actor, [
@@ -361,6 +379,7 @@ async function memberReasons(
     case 'leaderless':
       return { reasons: whyNoLeader(context, slot), root: undefined };
     case 'behind':
+    case 'unacknowledged':
     case 'follower': {
       const { lead = NO_NODE, term = 0 } = slot.status ?? {};
       // A member that learns the leader and the term from one message emits `became-follower`
@@ -419,53 +438,4 @@ async function memberReasons(
       };
     }
   }
-}
-
-/** Explains the state of one direction of a link. */
-export function whyLink(
-  context: ExplainContext,
-  from: string,
-  to: string,
-): Explanation | undefined {
-  const [a, b] = [simMemberNamed(context, from), simMemberNamed(context, to)];
-  if (a === undefined || b === undefined) return undefined;
-  const cut = cutBefore(context, a.actor, b.actor, context.end);
-  const { links } = context.run.sim.core;
-  const link = links.find(a.actor, b.actor);
-  const changed = context.index.lastTrace(
-    context.end,
-    ['link-changed'],
-    (event) => event.from === a.actor && event.to === b.actor,
-  );
-  const isChanged = link !== undefined && !isDefaultLink({ ...link, cut: false });
-  const blocked = links.isCut(a.actor, b.actor);
-  const question: WhyQuestion = {
-    type: 'link',
-    from,
-    to,
-    state: blocked ? 'cut' : isChanged ? 'changed' : 'whole',
-  };
-  const reasons = [
-    ...(blocked
-      ? [
-          stateReason(context, { type: 'blocked', from, to }, cut.known),
-          ...feedReasons(context, cut.known),
-        ]
-      : []),
-    ...(isChanged && changed !== undefined
-      ? [
-          eventReason(
-            { type: 'link-setting', from, to, setting: changed.event.setting },
-            changed.known,
-          ),
-          ...feedReasons(context, changed.known),
-        ]
-      : []),
-    ...[a, b]
-      .filter((slot) => slot.life !== 'up')
-      .flatMap((slot) =>
-        feedReasons(context, processStatusAt(context, slot.actor, context.end).known),
-      ),
-  ];
-  return { question, reasons, root: cut.known ?? changed?.known };
 }

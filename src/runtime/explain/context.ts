@@ -41,12 +41,16 @@ export interface ExplainContext {
   /**
    * Returns the context for an earlier time (virtual µs), or undefined if that time is no longer
    * retained.
+   * @param since a time that the context's events should reach back to
    */
-  readonly earlier: (at: number) => Promise<ExplainContext | undefined>;
+  readonly earlier: (at: number, since?: number) => Promise<ExplainContext | undefined>;
 }
 
 /** Returns the run at a past time, or undefined if that time is no longer retained. */
-export type RecallRun = (at: number) => Promise<ExplainedRun | undefined> | undefined;
+export type RecallRun = (
+  at: number,
+  since?: number,
+) => Promise<ExplainedRun | undefined> | undefined;
 
 /**
  * Creates an explanation context.
@@ -60,8 +64,8 @@ export function createExplainContext(
 ): ExplainContext {
   const index = window.index();
   const now = shown.playhead;
-  const earlier = async (at: number): Promise<ExplainContext | undefined> => {
-    const then = await recall(at);
+  const earlier = async (at: number, since?: number): Promise<ExplainContext | undefined> => {
+    const then = await recall(at, since);
     // After a reload, little of the branch's trace is retained, so the replayed window may reach
     // further back.
     return (

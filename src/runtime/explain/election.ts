@@ -64,6 +64,14 @@ export function whySilent(
     ['member-started'],
     (event) => event.member === actor,
   )?.known;
+  const led = context.index.lastRaft(place, actor, ['became-leader', 'quorum-not-active'])?.known;
+  // The last leader that it knew was the member itself.
+  if (led !== undefined && led.place > Math.max(heard?.place ?? -1, began?.place ?? -1)) {
+    const fell = context.index
+      .between(led.place, place)
+      .find((known) => known.actor === actor && isRaft(known, ['became-follower']));
+    return feedReasons(context, fell);
+  }
   if (began !== undefined && (heard === undefined || heard.place < began.place))
     return [stateReason(context, { type: 'never-heard', member }, began, when)];
   // A member that started before the retained trace may have had contact with a leader.

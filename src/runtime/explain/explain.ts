@@ -2,17 +2,20 @@
  * Entry point for explaining a selection and finding its related events. Read-only and not traced.
  */
 
+import { eventActor, type EventId } from '#base/brand.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import { feedReasons, nameOf, type ExplainContext } from '#runtime/explain/context.ts';
 import { inspectMember, memberLog, memberMetrics } from '#runtime/explain/member-inspection.ts';
 import { relatedTo } from '#runtime/explain/related.ts';
 import { requestLifecycleOf, requestsOf } from '#runtime/explain/request-lifecycle.ts';
-import { whyCluster, whyLink, whyMember, whyEntryNow } from '#runtime/explain/cluster.ts';
+import { whyCluster, whyMember, whyEntryNow } from '#runtime/explain/cluster.ts';
 import { whyKey, whyLease, whyWatch } from '#runtime/explain/data.ts';
 import { whyLeads, winOf } from '#runtime/explain/election.ts';
 import { chainOf, eventReasons } from '#runtime/explain/event.ts';
+import { whyLink } from '#runtime/explain/link.ts';
 import { whyMessage } from '#runtime/explain/message.ts';
 import { callOfEvent, whyClient, whyRequest } from '#runtime/explain/request.ts';
+import type { FeedEvent } from '#protocol/feed.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { WhyExplanation, WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
@@ -48,7 +51,11 @@ async function whyOf(
       : distinct(chainOf(part.rootIn ?? context, part.root)).filter(
           ({ event }) => !known.has(event),
         );
-  return { question: part.question, reasons, chain };
+  return {
+    question: part.question,
+    reasons: reasons.filter((each) => !isRestated(each, reasons)),
+    chain,
+  };
 }
 
 async function explainSelection(
@@ -85,6 +92,17 @@ async function explainSelection(
   }
 }
 
+/** Longer than the timeouts of etcdctl and etcd. */
+const REQUEST_MICROS = 8_000_000;
+/** Longer than a response takes to reach its client. */
+const RESPONSE_MICROS = 500_000;
+
+/** Each run's last answer that needed a replay, because the page repeats its queries. */
+const replayed = new WeakMap<
+  ExplainContext['run'],
+  { readonly id: number; readonly at: number; readonly answer: Explanation }
+>();
+
 /** Explains an event that is no longer retained by replaying its time. */
 async function explainByReplay(
   context: ExplainContext,
@@ -96,8 +114,34 @@ async function explainByReplay(
     selection.at > context.now
   )
     return undefined;
-  const then = await context.earlier(selection.at);
-  return then && whyEvent(then, selection.id);
+  const { id, at } = selection;
+  const last = replayed.get(context.run);
+  if (last?.id === id && last.at === at) return last.answer;
+  // An event selection holds an event ID.
+  const actor = eventActor(id as EventId);
+  // A failed request is selected by the event that opened it, and the time at which it ended.
+  const isCall = context.run.sim.core.clients.has(actor);
+  const then = await context.earlier(at, isCall ? Math.max(0, at - REQUEST_MICROS) : undefined);
+  const answer = then && ((await whyEvent(then, id)) ?? (await whyLastResponder(then, actor)));
+  if (answer !== undefined) replayed.set(context.run, { id, at, answer });
+  return answer;
+}
+
+/** Explains the member that has just ended a stream, if the stream's start is out of reach. */
+async function whyLastResponder(
+  context: ExplainContext,
+  client: number,
+): Promise<Explanation | undefined> {
+  const answered = context.index.lastTrace(
+    context.end,
+    ['request-answered'],
+    (event) => event.client === client && event.message !== '',
+  );
+  if (answered === undefined || context.now - answered.known.at > RESPONSE_MICROS) return undefined;
+  const { known } = answered;
+  const item = context.index.itemOf(known.id);
+  const member = await whyMember(context, nameOf(context, known.actor));
+  return item && member && { ...member, question: { type: 'event', item } };
 }
 
 /** Explains an event. Request and response events are explained as their request. */
@@ -166,6 +210,15 @@ async function whyTerm(context: ExplainContext, term: number): Promise<Explanati
     root: began,
   };
 }
+
+/** Events that add nothing to a sentence about the state that they caused. */
+const PLAIN_FAULTS = new Set<FeedEvent['type']>(['killed', 'frozen', 'wiped', 'link-changed']);
+
+/** Returns whether another reason already describes a fault, and links to its event. */
+const isRestated = ({ fact, event }: WhyReason, reasons: readonly WhyReason[]): boolean =>
+  fact.type === 'happened' &&
+  PLAIN_FAULTS.has(fact.item.fact.type) &&
+  reasons.some((other) => other.event === event && other.fact.type !== 'happened');
 
 /** Removes duplicate reasons. */
 function distinct(reasons: readonly WhyReason[]): readonly WhyReason[] {

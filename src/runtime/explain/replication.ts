@@ -29,6 +29,7 @@ import {
   type ExplainContext,
 } from '#runtime/explain/context.ts';
 import { areConnected, processStatusAt } from '#runtime/explain/connectivity.ts';
+import { slowDiskReasons } from '#runtime/explain/disk.ts';
 import { acknowledgements, missingAckReason } from '#runtime/explain/missing-acks.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
@@ -76,7 +77,10 @@ export function whyCommitted(
     own !== undefined && index < event.index
       ? [eventReason({ type: 'covered-by-own-term', index: event.index, term: own }, known)]
       : [];
-  return [held, ...covered, ...feedReasons(context, acknowledged)];
+  const savers = [known.actor, ...holders.map((name) => simMemberNamed(context, name)?.actor)];
+  const appended = (leader && appendOf(context, leader, index)) ?? known;
+  const slow = slowDiskReasons(context, savers, appended.place, known.place);
+  return [held, ...covered, ...feedReasons(context, acknowledged), ...slow];
 }
 
 /**
@@ -120,7 +124,9 @@ export function whyStale(
   });
   const { status, config } = leader;
   // A removed leader shuts down on its own.
-  if (!config.checkQuorum || status?.voters.includes(status.id) !== true) return [claims];
+  if (status?.voters.includes(status.id) !== true) return [claims];
+  if (!config.checkQuorum)
+    return [claims, stateReason(context, { type: 'no-quorum-check', member: leader.name })];
   const ticks = Math.round(config.electionMicros / config.heartbeatMicros);
   // Voters that were active since the last quorum check still count in the next one.
   const heard = raft.progress.filter(

@@ -24,7 +24,7 @@ function summaryOf(context: ExplainContext, trace: RequestTrace): RequestSummary
   const end = trace.ended?.known ?? trace.failed?.known ?? trace.cancelled;
   return {
     id: trace.opened.known.id,
-    label: labelOf(trace),
+    label: labelOf(context, trace),
     client: nameOf(context, trace.client),
     at: trace.opened.known.at,
     micros: end === undefined ? undefined : end.at - trace.opened.known.at,

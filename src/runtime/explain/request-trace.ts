@@ -196,7 +196,14 @@ function saveOf(
   const submitted = context.index
     .effectsOf(appended.id)
     .find((known) => isTrace(known, ['save-submitted']));
-  if (submitted === undefined) return undefined;
+  return submitted && { submitted, completed: completionOf(context, submitted) };
+}
+
+/** Returns the event that completed a save's fsync, if it has happened yet. */
+export function completionOf(
+  context: ExplainContext,
+  submitted: IndexedEvent,
+): IndexedEvent | undefined {
   const disk = context.index
     .effectsOf(submitted.id)
     .find((known) => isTrace(known, ['disk-completed']));
@@ -204,10 +211,7 @@ function saveOf(
     disk === undefined
       ? undefined
       : context.index.effectsOf(disk.id).find((known) => isTrace(known, ['save-completed']));
-  return {
-    submitted,
-    completed: completed !== undefined && completed.place < context.end ? completed : undefined,
-  };
+  return completed !== undefined && completed.place < context.end ? completed : undefined;
 }
 
 function replicaOf(

@@ -13,6 +13,7 @@ import {
   deliveryReason,
   nameOf,
   simMemberAt,
+  simMemberOfId,
   stateReason,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
@@ -26,6 +27,14 @@ import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import { outcomeOf, traceRequest, type RequestTrace } from '#runtime/explain/request-trace.ts';
 import { whyEntryNow, whyNoLeader } from '#runtime/explain/cluster.ts';
 import { hasLostQuorum, whyCommitted, whyStale } from '#runtime/explain/replication.ts';
+import { slowDiskReasons } from '#runtime/explain/disk.ts';
+import { whyLost } from '#runtime/explain/message.ts';
+import {
+  cancellationReasons,
+  effectOf,
+  errorReason,
+  isRefusal,
+} from '#runtime/explain/request-error.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 import { isStreamCall } from '#runtime/frame/stream-calls.ts';
 
@@ -53,7 +62,7 @@ export async function whyRequest(
   const state = isStreamCall(trace.opened.event.method)
     ? (STREAM_STATES[outcome] ?? outcome)
     : outcome;
-  const question: WhyQuestion = { type: 'request', label: labelOf(trace), member, state };
+  const question: WhyQuestion = { type: 'request', label: labelOf(context, trace), member, state };
   return { question, ...(await requestReasons(context, trace, state)) };
 }
 
@@ -77,7 +86,7 @@ async function requestReasons(
     case 'failed':
       return {
         reasons: [
-          ...errorReasons(trace),
+          errorReason(context, trace),
           ...(isRefusal(trace) ? [] : await lastReasons(context, trace)),
         ],
         root: answered?.known ?? ended?.known ?? failed?.known,
@@ -87,7 +96,9 @@ async function requestReasons(
       const signal = cancelled === undefined ? undefined : context.index.get(cancelled.cause);
       const isEnded = signal !== undefined && isTrace(signal, ['process-signalled', 'command']);
       const gaveUp = eventReason(
-        { type: isEnded ? 'closed-by-client' : 'deadline', client },
+        isEnded
+          ? { type: 'closed-by-client', client }
+          : { type: 'deadline', client, effect: effectOf(trace) },
         cancelled,
       );
       return { reasons: [gaveUp, ...(await lastReasons(context, trace))], root: cancelled };
@@ -101,6 +112,8 @@ async function requestReasons(
       };
     case 'closed': {
       const end = cancelled ?? ended?.known;
+      const byMember = cancellationReasons(context, trace);
+      if (byMember.length > 0) return { reasons: byMember, root: end };
       return {
         reasons:
           cancelled === undefined
@@ -113,7 +126,17 @@ async function requestReasons(
 }
 
 /** Returns a request's label: its command, or else its method name. */
-export function labelOf({ opened }: RequestTrace): string {
+export function labelOf(context: ExplainContext, { opened }: RequestTrace): string {
+  const { process, method } = opened.event;
+  // A watch that reconnects inherits the label of whatever broke its connection.
+  const started = isStreamCall(method)
+    ? context.index.lastTrace(
+        opened.known.place,
+        ['process-started'],
+        (event) => event.process === process,
+      )
+    : undefined;
+  if (started?.known.label.startsWith('watch ') === true) return started.known.label;
   return opened.known.label === ''
     ? (opened.event.method.split('/').at(-1) ?? '')
     : opened.known.label;
@@ -130,37 +153,6 @@ function targetMember(context: ExplainContext, trace: RequestTrace): SimMember |
     ),
   );
 }
-
-const UNKNOWN_EFFECT =
-  /timed out|deadline exceeded|unavailable|leader changed|lost leader|connection|EOF/i;
-
-/** Returns a request's error message and whether it may still have taken effect. */
-function errorOf({ answered, ended, failed }: RequestTrace): {
-  readonly text: string;
-  readonly effect: 'none' | 'unknown';
-} {
-  const text = answered?.event.message ?? ended?.event.message ?? failed?.event.reason ?? '';
-  return {
-    text,
-    effect: failed?.event.reason !== 'refused' && UNKNOWN_EFFECT.test(text) ? 'unknown' : 'none',
-  };
-}
-
-const errorReasons = (trace: RequestTrace): readonly WhyReason[] => [
-  eventReason(
-    { type: 'error', ...errorOf(trace) },
-    trace.answered?.known ?? trace.ended?.known ?? trace.failed?.known,
-  ),
-];
-
-/**
- * Returns whether a member explicitly rejected the request, in which case its progress is
- * irrelevant.
- */
-const isRefusal = (trace: RequestTrace): boolean =>
-  trace.failed === undefined &&
-  errorOf(trace).effect === 'none' &&
-  !/no leader/.test(errorOf(trace).text);
 
 /**
  * Explains what was blocking a request just before it ended, since the cluster may have changed
@@ -179,11 +171,15 @@ async function lastReasons(
 
 function doneReasons(context: ExplainContext, trace: RequestTrace): readonly WhyReason[] {
   const { answered, commit, readConfirmed, index } = trace;
-  if (commit !== undefined && index !== undefined)
-    return [...feedReasons(context, answered?.known), ...whyCommitted(context, commit, index)];
+  const waiters = [answered?.known.actor, trace.leader];
   return [
     ...feedReasons(context, answered?.known),
-    ...(readConfirmed === undefined ? [] : feedReasons(context, readConfirmed.known)),
+    ...(answered === undefined || (commit ?? readConfirmed) === undefined
+      ? []
+      : slowDiskReasons(context, waiters, trace.opened.known.place, answered.known.place)),
+    ...(commit !== undefined && index !== undefined
+      ? whyCommitted(context, commit, index)
+      : feedReasons(context, readConfirmed?.known)),
   ];
 }
 
@@ -204,10 +200,17 @@ async function stuckReasons(
       stateReason(context, { type: 'endpoint-silent', member: member.name, reason: life }, known),
       ...feedReasons(context, known),
     ];
-  if (trace.readWaiting !== undefined) return readReasons(context, trace, member);
-  if (trace.proposed === undefined)
-    return member.status?.lead === NO_NODE ? noLeaderReasons(context, member) : [];
-  return writeReasons(context, trace, member);
+  if (trace.readWaiting === undefined && trace.proposed === undefined)
+    return member.status?.lead === NO_NODE ? noLeaderReasons(context, trace, member) : [];
+  const waiters = [member.actor, simMemberOfId(context, member.status?.lead ?? NO_NODE)?.actor];
+  return [
+    ...(await (trace.readWaiting === undefined ? writeReasons : readReasons)(
+      context,
+      trace,
+      member,
+    )),
+    ...slowDiskReasons(context, waiters, context.end, context.end),
+  ];
 }
 
 function answerHeld(context: ExplainContext, trace: RequestTrace): readonly WhyReason[] {
@@ -280,12 +283,14 @@ async function notReceived(
 const isTlsLoss = (known: IndexedEvent): boolean =>
   isTrace(known, ['message-lost']) && known.trace.reason === 'tls';
 
-/** Explains a request whose member has no leader to propose it to. */
-function noLeaderReasons(context: ExplainContext, member: SimMember): readonly WhyReason[] {
-  return [
-    stateReason(context, { type: 'waits-for-leader', member: member.name }),
-    ...whyNoLeader(context, member),
-  ];
+/** Explains a request whose member has no leader. */
+function noLeaderReasons(
+  context: ExplainContext,
+  { opened }: RequestTrace,
+  member: SimMember,
+): readonly WhyReason[] {
+  const type = isStreamCall(opened.event.method) ? 'stream-needs-leader' : 'waits-for-leader';
+  return [stateReason(context, { type, member: member.name }), ...whyNoLeader(context, member)];
 }
 
 async function readReasons(
@@ -319,7 +324,10 @@ async function readReasons(
     readWaiting,
   );
   if (leader === undefined) return [waits, ...whyNoLeader(context, member)];
-  const asked = readAsked === undefined ? [] : [deliveryReason(context, readAsked)];
+  const asked =
+    readAsked === undefined
+      ? []
+      : [deliveryReason(context, readAsked), ...whyLost(context, readAsked)];
   const silent =
     leader === member ? undefined : silenceOf(context, leader.actor, member.actor, context.end);
   const isLeading = leader.life === 'up' && leader.status?.role === 'leader';
@@ -352,13 +360,19 @@ async function writeReasons(
       { type: 'forwarded-to', member: member.name, leader: leading.name, arrived },
       proposed?.known,
     );
-    if (!arrived || index === undefined)
-      return [passed, deliveryReason(context, forward), ...leaderSilent(context, leading, member)];
+    if (!arrived || index === undefined) {
+      const lost = whyLost(context, forward);
+      return [
+        passed,
+        deliveryReason(context, forward),
+        ...(lost.length > 0 ? lost : leaderSilent(context, leading, member)),
+      ];
+    }
   }
   if (index === undefined || leading === undefined) return [];
   if (commit === undefined) {
     const entry = await whyEntryNow(context, leading.name, index, trace.appended?.event.term ?? 0);
-    return entry.reasons;
+    return [...deposedReasons(context, trace, leading), ...entry.reasons];
   }
   const applied = member.status?.applied ?? 0;
   if (applied >= index) return [];
@@ -383,6 +397,28 @@ async function writeReasons(
       { type: 'waits-to-apply', member: member.name, index, applied },
       commit.known,
     ),
+  ];
+}
+
+/** Explains why a leader appended a request's entry, but stopped leading before the commit. */
+function deposedReasons(
+  context: ExplainContext,
+  { appended }: RequestTrace,
+  leader: SimMember,
+): readonly WhyReason[] {
+  if (appended === undefined) return [];
+  const fell = context.index.lastRaft(
+    context.end,
+    leader.actor,
+    ['became-follower'],
+    (event) => event.reason === 'quorum-not-active' && event.term === appended.event.term,
+  );
+  if (fell === undefined) return [];
+  const isolated = whyNoLeader(context, leader).filter(({ fact }) => fact.type === 'minority-side');
+  return [
+    ...feedReasons(context, appended.known),
+    ...feedReasons(context, fell.known),
+    ...isolated,
   ];
 }
 

@@ -170,11 +170,8 @@ describe('candidate explanations', () => {
     const answer = await whyOf(lab.inquiry, eventOf(lab.fact('became-candidate')));
     expect(factsOf(answer, 'last-heard')[0]?.leader).toBe(leader);
     expect(factsOf(answer, 'silent')).toMatchObject([{ member: leader, reason: 'dead' }]);
-    expect(
-      factsOf(answer, 'happened').some(
-        ({ item }) => item.fact.type === 'killed' && item.member === leader,
-      ),
-    ).toBe(true);
+    const down = answer.reasons.find(({ fact }) => fact.type === 'silent');
+    expect(down?.event).toBe(lab.fact('killed').id);
   });
 });
 

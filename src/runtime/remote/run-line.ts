@@ -14,7 +14,7 @@ import { encodeLossless, fromUtf8, type Bytes } from '#base/bytes.ts';
 import { DEFAULT_PROFILE } from '#base/etcd-version.ts';
 import type { EtcdctlResponse, EtcdctlQuery } from '#protocol/remote.ts';
 import { fromJson, gatewayPathOf, toJson } from '#runtime/remote/call.ts';
-import { isReadOnlyMethod } from '#runtime/remote/read-only.ts';
+import { isReadOnlyMethod } from '#etcd/api/read-only.ts';
 import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 
 /** Maximum output that the page shows, in characters. */

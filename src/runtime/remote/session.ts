@@ -17,7 +17,7 @@ import {
   authenticateResponseSchema,
   parseGatewayResponse,
 } from '#runtime/remote/gateway-schemas.ts';
-import { isReadOnlyPath } from '#runtime/remote/read-only.ts';
+import { isReadOnlyPath } from '#etcd/api/read-only.ts';
 
 export interface User {
   readonly name: string;

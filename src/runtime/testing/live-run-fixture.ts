@@ -64,7 +64,7 @@ export class LiveRunFixture {
 
   /** Context for explaining the present. */
   get inquiry(): ExplainContext {
-    return createExplainContext(this.run, this.run.window, (at) => this.recall(at));
+    return createExplainContext(this.run, this.run.window, (at, since) => this.recall(at, since));
   }
 
   /**
@@ -73,12 +73,15 @@ export class LiveRunFixture {
    */
   async contextAt(at: number): Promise<ExplainContext | undefined> {
     const shown = await this.#shownInstant.at(at, this.#replay);
-    return shown && createExplainContext(shown, this.run.window, (earlier) => this.recall(earlier));
+    return (
+      shown &&
+      createExplainContext(shown, this.run.window, (earlier, since) => this.recall(earlier, since))
+    );
   }
 
   /** Returns the run as it was at an earlier time. */
-  recall(at: number): Promise<LiveRun | undefined> {
-    return this.#askedInstant.at(at, this.#replay);
+  recall(at: number, startBy?: number): Promise<LiveRun | undefined> {
+    return this.#askedInstant.at(at, { ...this.#replay, startBy });
   }
 
   get #replay(): ReplayToOptions {

@@ -254,11 +254,16 @@ export class TimeTravel {
   /**
    * Returns the run at a time (virtual µs) that is queried while another is displayed, or undefined
    * if it is unreachable.
+   * @param since an earlier time that the result's trace should reach back to
    */
-  recall(run: LiveRun, at: number): Promise<LiveRun | undefined> | undefined {
+  recall(run: LiveRun, at: number, since?: number): Promise<LiveRun | undefined> | undefined {
+    const startBy = since === undefined ? undefined : Math.max(since, this.#earliest);
     return at < this.#earliest
       ? undefined
-      : this.#cachedReplay.at(at, this.#replay(run, { onDiffers: this.#onDiffers }));
+      : this.#cachedReplay.at(at, {
+          ...this.#replay(run, { onDiffers: this.#onDiffers }),
+          startBy,
+        });
   }
 
   /** Returns the head to share the run with, which is at or after each of its bookmarks. */

@@ -98,6 +98,11 @@ export const ELECTION_CLAIMS: Claims<
       .findLast(({ event }) => event.member === m.actor(member));
     return (
       began !== undefined &&
+      m
+        .core('became-leader')
+        .every(
+          ({ actor, at, place }) => actor !== m.actor(member) || place < began.place || at === m.at,
+        ) &&
       m.heard(member).every(({ at, place }) => place < began.place || at === m.at)
     );
   },

@@ -101,6 +101,7 @@ async function progressOf(m: Moment, leader: string, voter: string) {
 
 export const LOG_CLAIMS: Claims<
   | 'will-step-down'
+  | 'no-quorum-check'
   | 'claims'
   | 'holders'
   | 'missing-ack'
@@ -129,6 +130,7 @@ export const LOG_CLAIMS: Claims<
       .find(({ actor, at }) => actor === m.actor(member) && at > m.at);
     return fell !== undefined && Math.abs(fell.at - end) <= 1000;
   },
+  'no-quorum-check': ({ member }, m) => m.memberWas(member, ({ config }) => !config.checkQuorum),
   claims: ({ member, hears, term }, m) =>
     m.memberWas(member, ({ status, life }, still) => {
       const others = still.slots.filter(

@@ -214,7 +214,10 @@ export function isTrueQuestion(question: WhyQuestion, m: Moment): boolean {
           );
         }
         if (state === 'leaderless') return (status?.lead ?? 0n) === 0n;
-        return (status?.role ?? 'follower') === (state === 'behind' ? 'follower' : state);
+        return (
+          (status?.role ?? 'follower') ===
+          (state === 'behind' || state === 'unacknowledged' ? 'follower' : state)
+        );
       });
     case 'entry': {
       const { member, index, state } = question;

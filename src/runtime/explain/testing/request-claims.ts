@@ -28,6 +28,9 @@ export const REQUEST_CLAIMS: Claims<
   | 'streams'
   | 'error'
   | 'deadline'
+  | 'not-connected'
+  | 'connection-broke'
+  | 'stream-needs-leader'
   | 'watch-from'
   | 'compacted'
   | 'closed-by-client'
@@ -97,11 +100,21 @@ export const REQUEST_CLAIMS: Claims<
   },
   error: ({ text }, m) => {
     const event = m.recorded?.event;
+    return event !== undefined && 'message' in event && event.message === text;
+  },
+  'not-connected': ({ client, endpoint }, m) => {
+    const event = m.recorded?.event;
     return (
-      (event !== undefined && 'message' in event && event.message === text) ||
-      (event?.type === 'call-failed' && event.reason === text)
+      event?.type === 'call-failed' &&
+      event.reason === 'refused' &&
+      event.endpoint === endpoint &&
+      event.client === m.actor(client)
     );
   },
+  'connection-broke': (_, m) =>
+    m.recorded?.event.type === 'call-failed' && m.recorded.event.reason === 'broken',
+  'stream-needs-leader': ({ member }, m) =>
+    m.memberWas(member, ({ life, status }) => life === 'up' && status?.lead === 0n),
   deadline: ({ client }, m) =>
     m.recorded?.event.type === 'call-cancelled' &&
     m.recorded.actor === m.actor(client) &&
@@ -152,6 +165,8 @@ export const NETWORK_CLAIMS: Claims<
   | 'inbox-full'
   | 'crash'
   | 'loading'
+  | 'disk-unusable'
+  | 'slow-disk'
   | 'restart-helps'
 > = {
   message: ({ from, to, state, micros, loss }, m) => {
@@ -219,13 +234,12 @@ export const NETWORK_CLAIMS: Claims<
     }),
   blocked: ({ from, to }, m) => m.isCut(from, to),
   'link-setting': ({ from, to, setting }, m) => {
-    const event = m.recorded?.event;
-    return (
-      event?.type === 'link-changed' &&
-      event.setting === setting &&
-      m.name(event.from) === from &&
-      m.name(event.to) === to
-    );
+    const parts = m
+      .trace('link-changed')
+      .filter(({ event }) => m.name(event.from) === from && m.name(event.to) === to)
+      .flatMap(({ event }) => event.setting.split(' '));
+    const latest = new Map(parts.map((part) => [part.split('=')[0], part]));
+    return setting.split(' ').every((part) => latest.get(part.split('=')[0]) === part);
   },
   'by-chance': ({ from, to }, m) =>
     m.was(({ lossy }) => lossy.has(`${m.actor(from)}>${m.actor(to)}`)),
@@ -236,6 +250,27 @@ export const NETWORK_CLAIMS: Claims<
     (m.recorded?.event.type === 'member-crashed' && m.recorded.event.reason === reason),
   loading: ({ member }, m) =>
     m.memberWas(member, ({ busy }) => busy === 'loading' || busy === 'replaying'),
+  'disk-unusable': ({ member, problem }, m) =>
+    problem === 'wiped'
+      ? m.trace('member-wiped').some(({ event }) => event.member === m.actor(member))
+      : m.memberWas(
+          member,
+          ({ disk }) =>
+            ({ corrupt: disk.isCorrupt, full: disk.full, fsync: disk.failFsync })[problem],
+        ),
+  'slow-disk': ({ member, micros, isDone }, m) => {
+    const { recorded } = m;
+    if (recorded?.event.type !== 'save-submitted' || recorded.actor !== m.actor(member))
+      return false;
+    const { op } = recorded.event;
+    const done = m
+      .trace('save-completed')
+      .find(
+        ({ actor, event, place }) =>
+          actor === recorded.actor && event.op === op && place > recorded.place,
+      );
+    return isDone === (done !== undefined) && micros === (done ?? m).at - recorded.at;
+  },
   // It has an intact disk and is still a member.
   'restart-helps': ({ member }, m) =>
     m.memberWas(

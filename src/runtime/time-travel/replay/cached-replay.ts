@@ -13,7 +13,9 @@ export class CachedReplay {
 
   /** @param at time in virtual µs, not before the checkpoint cache's floor */
   async at(at: number, replay: ReplayToOptions): Promise<LiveRun | undefined> {
-    const last = this.#last?.past === replay.past ? this.#last.run : undefined;
+    // The cached replica may have started too late.
+    const last =
+      replay.startBy === undefined && this.#last?.past === replay.past ? this.#last.run : undefined;
     if (last?.playhead === at) return last;
     this.#last = undefined;
     const run = await replayTo(at, { ...replay, known: last });

@@ -1,4 +1,4 @@
-/** The read-only methods. All others are rejected without `--write`. */
+/** The read-only methods. For a real cluster, all others are rejected without `--write`. */
 
 import { gatewayMethod } from '#etcd/api/json/gateway.ts';
 import {
