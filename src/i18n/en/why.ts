@@ -464,7 +464,7 @@ function reason(fact: WhyFact): WhySentence {
         text:
           fact.down.length === 0
             ? `All ${fact.of} voters are running; an election needs ${fact.needed} of them.`
-            : `${englishList(fact.down)} ${are(fact.down)} not running: ${fact.up.length} of ${fact.of} voters are left; an election needs ${fact.needed}.`,
+            : `${englishList(fact.down)} ${are(fact.down)} not running: ${fact.up.length} of ${fact.of} voters ${are(fact.up)} left; an election needs ${fact.needed}.`,
         rule: RULE.election,
       };
     case 'split':
@@ -498,7 +498,7 @@ function reason(fact: WhyFact): WhySentence {
     case 'inbox-full':
       return { text: `${fact.member} is not processing messages, and its queue is full.` };
     case 'endpoint-silent':
-      return { text: `It was sent to ${fact.member}, which ${DOWN[fact.reason]}.` };
+      return { text: `The request was addressed to ${fact.member}, which ${DOWN[fact.reason]}.` };
     case 'held-by-network':
       return {
         text: `The link between ${client(fact.client)} and ${fact.member} is cut, so the data is queued until it reconnects.`,

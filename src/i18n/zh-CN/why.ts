@@ -32,9 +32,9 @@ const KINDS: Readonly<Record<Kind, string>> = {
   'pre-vote-refusal': '预投票的拒绝',
   snapshot: '快照',
   'timeout-now': '立即竞选的命令',
-  forward: '转发的提案',
-  'read-index': 'read-index 请求',
-  'read-index-answer': 'read-index 响应',
+  forward: '转发提案',
+  'read-index': '读索引请求',
+  'read-index-answer': '读索引响应',
   call: '请求',
   reply: '响应',
   'watch-event': '监听事件',
@@ -102,6 +102,9 @@ const sentence = ({ actor, text }: FactSentence): string =>
   `${chineseSentence(actor, text).trim()}。`;
 
 const client = (name: string): string => (name === 'you' ? '你的客户端' : name);
+const spaced = (name: string): string => (name === 'you' ? client(name) : ` ${name} `);
+const route = ({ from, to }: { readonly from: string; readonly to: string }): string =>
+  `从${spaced(from)}到${spaced(to)}`;
 
 function question(asked: WhyQuestion): string {
   switch (asked.type) {
@@ -120,7 +123,7 @@ function question(asked: WhyQuestion): string {
         waiting: `“${asked.label}”为什么一直没有响应？`,
         done: `“${asked.label}”为什么成功？`,
         failed: `“${asked.label}”为什么失败？`,
-        'given-up': `“${asked.label}”为什么没有及时得到响应？`,
+        'given-up': `“${asked.label}”为什么超时？`,
         streams: `“${asked.label}”为什么还开着？`,
         closed: `“${asked.label}”为什么结束了？`,
       }[asked.state];
@@ -134,9 +137,9 @@ function question(asked: WhyQuestion): string {
       return eventQuestion(asked);
     case 'link':
       return {
-        cut: `为什么从 ${asked.from} 到 ${asked.to} 什么都到不了？`,
-        changed: `从 ${asked.from} 到 ${asked.to} 的链路改了什么？`,
-        whole: `从 ${asked.from} 到 ${asked.to} 的链路正常`,
+        cut: `为什么${route(asked)}的消息无法送达？`,
+        changed: `${route(asked)}的链路改了什么？`,
+        whole: `${route(asked)}的链路正常`,
       }[asked.state];
     case 'client':
       return `${client(asked.client)}在等什么？`;
@@ -261,7 +264,7 @@ function reason(fact: WhyFact): WhySentence {
       return { text: sentence(event), rule: event.rule };
     }
     case 'message': {
-      const what = `从 ${fact.from} 到 ${fact.to} 的${KINDS[fact.kind]}`;
+      const what = `${route(fact)}的${KINDS[fact.kind]}`;
       if (fact.state === 'travels') return { text: `${what}还在途中。` };
       const took = fact.micros === undefined ? '' : `经过 ${formatShortDuration(fact.micros)} `;
       return {
@@ -322,7 +325,7 @@ function reason(fact: WhyFact): WhySentence {
         text:
           fact.voter === fact.leader
             ? `${fact.voter} 是领导者，不到一个选举超时之前还收到过多数派的消息。`
-            : `${fact.micros === undefined ? '不久' : `${formatShortDuration(fact.micros)} `}之前 ${fact.voter} 还收到过${fact.leader === undefined ? '领导者' : ` ${fact.leader} `}的消息，不到一个选举超时：它不打扰活着的领导者。`,
+            : `${fact.micros === undefined ? '不久' : `${formatShortDuration(fact.micros)} `}之前 ${fact.voter} 还收到过${fact.leader === undefined ? '领导者' : ` ${fact.leader} `}的消息，不到一个选举超时：领导者仍然活跃时，成员会拒绝投票请求。`,
         rule: RULE.checkQuorum,
       };
     case 'older-term':
@@ -451,7 +454,7 @@ function reason(fact: WhyFact): WhySentence {
         rule: RULE.election,
       };
     case 'blocked':
-      return { text: `从 ${fact.from} 到 ${fact.to} 的链路被切断。` };
+      return { text: `${route(fact)}的链路被切断。` };
     case 'link-setting':
       return { text: sentence(chineseFault({ ...fact, type: 'link-changed' }, '')) };
     case 'by-chance':

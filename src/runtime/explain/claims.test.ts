@@ -5,7 +5,7 @@
  */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { FAULT_MIXES } from '#analysis/chaos/fault-plans/mix.ts';
+import { FAULT_MIXES, type FaultMix } from '#analysis/chaos/fault-plans/mix.ts';
 import { createPrng } from '#base/prng.ts';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import {
@@ -73,10 +73,12 @@ const RARE_REASONS: ReadonlySet<string> = new Set<WhyFact['type']>([
   'loading',
   'needs-snapshot',
   'never-committed',
+  'no-quorum-check',
   'not-applied',
   'older-term',
   'own-term-rule',
   'server-refused',
+  'stream-needs-leader',
   'waits-to-apply',
   'watch-from',
 ]);
@@ -86,16 +88,13 @@ async function expectTrueClaims(
   name: string,
   micros: number,
   tally: Tally,
+  changes: Partial<FaultMix> = {},
 ): Promise<void> {
   const mix = FAULT_MIXES[name];
   if (mix === undefined) throw new Error(`no mix ${name}`);
+  const run = randomRun(seed, { ...mix, ...changes }, micros);
   expect(
-    await findFalseClaims(
-      randomRun(seed, mix, micros),
-      createPrng(seed, 'why/instants'),
-      HOW,
-      tally,
-    ),
+    await findFalseClaims(run, createPrng(seed, 'why/instants'), HOW, tally),
     `seed ${seed}, ${name}`,
   ).toEqual([]);
 }
@@ -107,6 +106,8 @@ it(
     const tally = new Tally();
     for (const mix of Object.keys(FAULT_MIXES))
       await expectTrueClaims(SEEDS[mix] ?? 1, mix, MICROS, tally);
+    // None of those runs fills a disk.
+    await expectTrueClaims(1, 'default', MICROS / 2, tally, { full: 100 });
     expect(tally.present + tally.past).toBeGreaterThanOrEqual(2000);
     expect(tally.past).toBeGreaterThanOrEqual(400);
     expect(QUESTIONS.filter((kind) => (tally.questions.get(kind) ?? 0) < 20)).toEqual([]);

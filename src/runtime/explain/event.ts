@@ -1,5 +1,6 @@
 /** Explains a trace event with type-specific reasons and its causal chain. */
 
+import { isDown } from '#base/process-status.ts';
 import {
   eventReason,
   feedReasons,
@@ -7,6 +8,7 @@ import {
   deliveryOf,
   deliveryReason,
   nameOf,
+  simMemberAt,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
 import {
@@ -24,6 +26,7 @@ import {
   whySteppedDown,
 } from '#runtime/explain/election.ts';
 import { whyGranted, whyRefused } from '#runtime/explain/ballots.ts';
+import { restartReasons } from '#runtime/explain/disk.ts';
 import { whyLost } from '#runtime/explain/message.ts';
 import {
   whyAppendRefused,
@@ -114,10 +117,21 @@ function traceReasons(context: ExplainContext, known: IndexedTraceEvent): readon
           { type: 'crash', member: nameOf(context, event.member), reason: event.reason },
           known,
         ),
+        ...diskProblems(context, event.member),
       ];
+    case 'member-wiped':
+      return diskProblems(context, event.member);
     default:
       return [];
   }
+}
+
+/** Explains why a member that is still stopped cannot restart. */
+function diskProblems(context: ExplainContext, actor: number): readonly WhyReason[] {
+  const slot = simMemberAt(context, actor);
+  return slot !== undefined && isDown(slot)
+    ? restartReasons(context, slot).filter(({ fact }) => fact.type === 'disk-unusable')
+    : [];
 }
 
 /**

@@ -52,6 +52,12 @@ describe('a member', () => {
     expect(kindsOf(await why(lab.inquiry, { type: 'member', name: 'etcd-3' }))).toBe(kinds);
   });
 
+  it('has the same advice in the event of its failed start', async () => {
+    const lab = await runWith('play wipe etcd-1; play restart etcd-1', 'get k', 0.1);
+    const { id, at } = lab.fact('crashed');
+    expect(kindsOf(await why(lab.inquiry, { type: 'event', id, at }))).toBe('crash disk-unusable');
+  });
+
   it('is not behind if only its acknowledgment is lost', async () => {
     const lab = await runWith("play link etcd-1 '>' etcd-3 --cut", 'put k v', 0.1);
     const { question } = await why(lab.inquiry, { type: 'member', name: 'etcd-1' });
@@ -110,6 +116,14 @@ describe('a request', () => {
   ])('such as %s after %s keeps its explanation', async (request, fault, kinds) => {
     const answers = await explainLastCall(await runWith(fault, request, 6));
     expect(answers.map(kindsOf)).toEqual([kinds, kinds]);
+  });
+
+  it('keeps its name when another request breaks its connection', async () => {
+    const lab = await runWith('play disk etcd-3 --full', 'watch k', 0.1);
+    await lab.type('etcdctl put k v', 'other');
+    await lab.pass(SECOND / 2);
+    const { question } = await why(lab.inquiry, { type: 'client', name: 'you' });
+    expect(question).toMatchObject({ label: 'watch k', state: 'failed' });
   });
 
   it('is explained by its member if it is a watch that started long ago', async () => {

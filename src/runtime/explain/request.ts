@@ -5,6 +5,7 @@
 
 import { endpointOf } from '#base/text/member-urls.ts';
 import { NO_NODE, nodeId } from '#base/brand.ts';
+import { decodePlain } from '#base/serializable.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import {
   eventReason,
@@ -127,16 +128,15 @@ async function requestReasons(
 
 /** Returns a request's label: its command, or else its method name. */
 export function labelOf(context: ExplainContext, { opened }: RequestTrace): string {
-  const { process, method } = opened.event;
-  // A watch that reconnects inherits the label of whatever broke its connection.
-  const started = isStreamCall(method)
-    ? context.index.lastTrace(
-        opened.known.place,
-        ['process-started'],
-        (event) => event.process === process,
-      )
-    : undefined;
-  if (started?.known.label.startsWith('watch ') === true) return started.known.label;
+  const started = context.index.lastTrace(
+    opened.known.place,
+    ['process-started'],
+    ({ process }) => process === opened.event.process,
+  );
+  const argv = started && decodePlain(started.event.argv);
+  // A call that etcdctl retries inherits the label of whatever broke its connection.
+  if (started !== undefined && Array.isArray(argv) && argv[0] === 'etcdctl')
+    return started.known.label;
   return opened.known.label === ''
     ? (opened.event.method.split('/').at(-1) ?? '')
     : opened.known.label;

@@ -49,7 +49,7 @@ describe('fault views', () => {
           : [],
       );
     expect(faultItems.map(({ actor, text }) => `${actor} ${text}`)).toEqual([
-      'etcd-2’s disk takes 2 ms–80 ms, sometimes much longer, to fsync the WAL; is full; will keep 4 bytes of an unsynced write on power loss; has a flipped bit: the checksum will detect it at the next start',
+      'etcd-2’s disk takes 2 ms–80 ms to fsync the WAL, usually at the low end; is full; will keep 4 bytes of an unsynced write on power loss; has a flipped bit, which goes unnoticed until a restart',
       'etcd-3’s clock runs at 1.5× speed; jumps ahead by 1 s',
       'etcd-1 will be killed at defragBeforeCopy, and lose power',
     ]);

@@ -70,9 +70,9 @@ const withName = (label: string, actorNames: ActorNames): string =>
   label.replace(/(?<=^.)[\da-f]{12,16}\b/, (id) => actorNames.nodeName(nodeId(BigInt(`0x${id}`))));
 
 /**
- * Returns the queried entries that are known to be in the log. A member that fails an
- * assertion cannot be queried again, and a leader may have replaced them. By Log Matching
- * (Raft §5.3), they are intact if the newest is from the term of the log's last entry.
+ * Returns the queried entries that are known to be in the log. If a member's last process could not
+ * be queried, a leader may have replaced them. By Log Matching (Raft §5.3), they are intact if the
+ * newest is from the term of the log's last entry.
  */
 function knownCells(
   slot: SimMember,
