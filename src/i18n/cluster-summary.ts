@@ -32,9 +32,12 @@ export interface ClusterSummary {
    * else is the leader's, or else the largest.
    */
   readonly cutOff: readonly string[];
+  /** Other running members whose link with the leader is cut in either direction. */
+  readonly unlinked: readonly string[];
 }
 
 type SummaryInput = Pick<Frame, 'headline' | 'partition' | 'safety' | 'membership'> & {
+  readonly links?: Frame['links'];
   readonly members: readonly Pick<
     MemberView,
     'name' | 'life' | 'role' | 'term' | 'leadsWithoutQuorum' | 'learner' | 'ended'
@@ -65,6 +68,17 @@ export function summarizeCluster(frame: SummaryInput): ClusterSummary {
     ({ name, life, ended }) =>
       ended === 'removed' || (life === 'dead' && frame.membership?.removed.includes(name) === true),
   );
+  const cutOff = sides
+    .flatMap((side) => (side === home ? [] : side))
+    .filter(({ life }) => life === 'up' || life === 'frozen')
+    .map(({ name }) => name);
+  const isUnlinked = (name: string): boolean =>
+    !cutOff.some((each) => each === name || each === leader) &&
+    !known.includes(name) &&
+    (frame.links ?? []).some(
+      ({ from, to, cut }) =>
+        cut && (from === leader ? to === name : to === leader && from === name),
+    );
   return {
     headline,
     broken:
@@ -79,9 +93,7 @@ export function summarizeCluster(frame: SummaryInput): ClusterSummary {
     dead: named(({ name, life }) => life === 'dead' && !removed.includes(name)),
     crashed: named(({ life }) => life === 'crashed'),
     frozen: named(({ name, life }) => life === 'frozen' && name !== leader),
-    cutOff: sides
-      .flatMap((side) => (side === home ? [] : side))
-      .filter(({ life }) => life === 'up' || life === 'frozen')
-      .map(({ name }) => name),
+    cutOff,
+    unlinked: named(({ name, life }) => life === 'up' && isUnlinked(name)),
   };
 }

@@ -214,6 +214,7 @@ describe.each<readonly [string, LocaleMessages]>([
         crashed: [],
         frozen: [],
         cutOff: ['etcd-3'],
+        unlinked: [],
       });
       expect(toPlainText(phrase)).not.toMatch(/^$|undefined/);
     }
@@ -333,6 +334,7 @@ describe('event and headline sentences', () => {
       crashed: [],
       frozen: [],
       cutOff: ['etcd-1', 'etcd-2'],
+      unlinked: [],
     });
     expect(toPlainText(phrase)).toBe(
       'etcd-4 is leader in term 3. Commit index: 18. etcd-1 and etcd-2 are partitioned.',
@@ -362,6 +364,7 @@ describe('event and headline sentences', () => {
       crashed: [],
       frozen: [],
       cutOff: [],
+      unlinked: [],
     });
     expect(toPlainText(phrase)).toBe('etcd-4 is leader in term 3, but has no quorum.');
   });

@@ -16,6 +16,7 @@ const CALM: ClusterSummary = {
   crashed: [],
   frozen: [],
   cutOff: [],
+  unlinked: [],
 };
 
 describe('English catalog', () => {

@@ -66,7 +66,7 @@ const NOTES: Wordings<MemberScope> = [
     (_, scope) => hadEvent('disk-changed', scope),
   ],
   [/^clock /, (_, scope) => hadEvent('clock-changed', scope)],
-  [/^crashes at /, (_, scope) => hadEvent('crash-point-armed', scope)],
+  [/^dies /, (_, scope) => hadEvent('crash-point-armed', scope)],
 ];
 
 const wasDisrupted =
@@ -159,3 +159,11 @@ export const checkMember = fieldChecker<MemberShape, ShapeScope>('roles and crow
   hidesButton: 'layout',
   settled: 'layout',
 });
+
+/** Returns whether a member's link with a leader is cut in either direction. */
+export const isUnlinked = ({ name }: SimMember, run: Evidence): boolean =>
+  run.members.some(
+    (other) =>
+      other.status?.role === 'leader' &&
+      (run.isCut(name, other.name) || run.isCut(other.name, name)),
+  );

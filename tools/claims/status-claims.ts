@@ -10,7 +10,7 @@ import type { CaptionEvent } from '#web/features/cluster/newest-event.ts';
 import { fieldChecker, type UnionChecks } from './checks.ts';
 import { isTrueMessage } from './cluster-claims.ts';
 import { hasQuorum, isAlive, type Evidence } from './evidence.ts';
-import { isRemoved } from './member-claims.ts';
+import { isRemoved, isUnlinked } from './member-claims.ts';
 
 function all(
   names: readonly string[],
@@ -51,6 +51,7 @@ export const checkStatus = fieldChecker<ClusterSummary>('status line', {
   dead: ({ dead }, { run }) => all(dead, run, ({ life }) => life === 'dead'),
   crashed: ({ crashed }, { run }) => all(crashed, run, ({ life }) => life === 'crashed'),
   frozen: ({ frozen }, { run }) => all(frozen, run, ({ life }) => life === 'frozen'),
+  unlinked: ({ unlinked }, { run }) => all(unlinked, run, (each) => isUnlinked(each, run)),
   cutOff: ({ cutOff }, { run }) =>
     all(
       cutOff,

@@ -17,6 +17,7 @@ import { englishShare } from '#i18n/en/page/share.ts';
 import { englishViews } from '#i18n/en/page/views.ts';
 import { englishControls } from '#i18n/en/page/controls.ts';
 import { englishGlossary } from '#i18n/en/page/glossary.ts';
+import { englishArmedLabel } from '#i18n/en/cluster/faults.ts';
 import { englishHeadline } from '#i18n/en/page/headline.ts';
 import type { FactSentence } from '#i18n/fact-sentence.ts';
 import { formatShortDuration, formatTime } from '#i18n/measure.ts';
@@ -171,7 +172,7 @@ export const english = defineNamespace('page', {
       tear: 'torn write',
       corrupt: 'corrupt disk',
       clock: 'clock',
-      armed: (point: string): string => `crashes at ${point}`,
+      armed: englishArmedLabel,
     },
     everyLink: (note: string): string => `all links: ${note}`,
     bundle: (count: number, from: string, to: string): string =>

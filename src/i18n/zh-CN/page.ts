@@ -7,6 +7,7 @@ import { chineseGlossary } from '#i18n/zh-CN/page/glossary.ts';
 import { chineseFaultToolbar, chineseNavigation } from '#i18n/zh-CN/page/navigation.ts';
 import { chineseViews } from '#i18n/zh-CN/page/views.ts';
 import { chineseControls } from '#i18n/zh-CN/page/controls.ts';
+import { chineseArmedLabel } from '#i18n/zh-CN/cluster/faults.ts';
 import { chineseHeadline } from '#i18n/zh-CN/page/headline.ts';
 import { chineseLesson } from '#i18n/zh-CN/page/lesson.ts';
 import { chineseClient } from '#i18n/zh-CN/page/client.ts';
@@ -133,7 +134,7 @@ export const messages: LocaleMessages = {
       tear: '写入不完整',
       corrupt: '磁盘损坏',
       clock: '时钟',
-      armed: (point) => `将在 ${point} 处崩溃`,
+      armed: chineseArmedLabel,
     },
     everyLink: (note) => `所有链路：${note}`,
     bundle: (count, from, to) => `${count} 条消息，从 ${from} 到 ${to}`,

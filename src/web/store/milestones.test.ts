@@ -70,3 +70,9 @@ it.each([
 it('does not take a member that has not started yet for a killed one', () => {
   expect(withMilestones([], [], frameOf({ ...DEAD, incarnation: 0 }))).toEqual([]);
 });
+
+it('suggests restoring the quorum only if restarts can do that', () => {
+  const wiped = { ...DEAD, isLost: true } as const;
+  expect(suggestionFor([], frameOf(DEAD, DEAD, {}))).toBe('restoreQuorum');
+  expect(suggestionFor([], frameOf(wiped, wiped, {}))).toBeUndefined();
+});

@@ -6,7 +6,15 @@ import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import { isVoter, shownLeaderOf } from '#protocol/member-roles.ts';
 
-export type Suggestion = 'put' | 'kill' | 'restart' | 'partition' | 'putAgain' | 'heal' | 'course';
+export type Suggestion =
+  | 'put'
+  | 'kill'
+  | 'restart'
+  | 'restoreQuorum'
+  | 'partition'
+  | 'putAgain'
+  | 'heal'
+  | 'course';
 
 type ClusterFrame = Pick<Frame, 'members' | 'links' | 'partition' | 'isRewound'>;
 
@@ -19,6 +27,14 @@ const isCut = ({ partition, links }: ClusterFrame): boolean =>
 
 const hasStoppedMember = ({ members }: ClusterFrame): boolean =>
   members.some((member) => isDown(member) && member.incarnation > 0 && member.isLost !== true);
+
+/** Returns whether too few voters are running, and restarting the others would be enough. */
+function needsRestarts({ members }: ClusterFrame): boolean {
+  const voters = members.filter(isVoter);
+  const usable = voters.filter(({ incarnation, isLost }) => incarnation > 0 && isLost !== true);
+  const quorum = majorityOf(voters.length);
+  return usable.length >= quorum && usable.filter((each) => !isDown(each)).length < quorum;
+}
 
 /** Suggests a write that the minority misses, once the majority has a leader, and then healing. */
 function suggestionWhileCut(
@@ -65,7 +81,9 @@ export function suggestionFor(
 ): Suggestion | undefined {
   const next = (['put', 'kill', 'heal'] as const).find((each) => !seen.includes(each));
   const leader = shownLeaderOf(frame.members);
-  if (frame.isRewound || leader?.leadsWithoutQuorum !== false) return undefined;
+  if (frame.isRewound) return undefined;
+  if (needsRestarts(frame)) return 'restoreQuorum';
+  if (leader?.leadsWithoutQuorum !== false) return undefined;
   if (next === 'put') return next;
   if (next === undefined) return isCut(frame) || hasStoppedMember(frame) ? undefined : 'course';
   if (isCut(frame)) return suggestionWhileCut(frame, leader);

@@ -385,3 +385,15 @@ describe('causes and effects', () => {
     expect(asked).toBe(3);
   });
 });
+
+it('shows a failed assertion until its member restarts', () => {
+  const { store, actions } = testPlayground();
+  const started = fact(1, { type: 'started', incarnation: 2 });
+  actions.receive(
+    update({ notices: [{ type: 'engine-failed', member: 'etcd-1', detail: '', report: '' }] }),
+  );
+  actions.receive(update({ feed: [{ ...started, member: 'etcd-2' }] }));
+  expect(store.getState().notices).toHaveLength(1);
+  actions.receive(update({ feed: [started] }));
+  expect(store.getState().notices).toEqual([]);
+});

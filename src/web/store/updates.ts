@@ -261,7 +261,7 @@ function standingNotices(
 ): readonly NoticeState[] {
   if (fresh) return state.notices.filter(({ notice }) => !isOfRun(notice));
   const { branches } = update;
-  const notices = afterRewind(state, update);
+  const notices = afterRewind(state, update).filter((entry) => !hasRestarted(entry, update));
   if (branches === undefined) return notices;
   // A notice can arrive before the list that has its new branch.
   const isCurrent = (left: number): boolean =>
@@ -272,6 +272,12 @@ function standingNotices(
       (isCurrent(notice.left) && branches.some(({ id }) => id === notice.left)),
   );
 }
+
+/** Returns whether a notice is about the crash of a member that this update starts again. */
+const hasRestarted = ({ notice }: NoticeState, { feed, feedReset }: Update): boolean =>
+  notice.type === 'engine-failed' &&
+  !feedReset &&
+  feed.some(({ fact, member }) => fact.type === 'started' && member === notice.member);
 
 /** Returns false if the last command was undone, or belongs to another branch or cluster. */
 function keepsLastCommand(state: PlaygroundState, update: Update, fresh: boolean): boolean {

@@ -4,7 +4,7 @@ import { isTrueHeadline, leads } from '#runtime/explain/testing/page-claims.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { isTrueText, type Wordings } from '../checks.ts';
 import { hasQuorum, type Evidence } from '../evidence.ts';
-import { isRemoved } from '../member-claims.ts';
+import { isRemoved, isUnlinked } from '../member-claims.ts';
 import type { Reader } from './reader.ts';
 
 /** Checks each member in the list that a sentence starts with. */
@@ -62,6 +62,7 @@ const SENTENCES: Wordings<Evidence> = [
     /^(.+) (?:is|are) partitioned$/,
     each((member, run) => run.members.some((other) => run.isAcross(member, other))),
   ],
+  [/^(.+) (?:has a cut link|have cut links)$/, each(isUnlinked)],
   [/^(.+) crashed$/, each(({ life }) => life === 'crashed')],
   [/^(.+) (?:is|are) down$/, each(({ life }) => life === 'dead')],
   [/^(.+) (?:is|are) frozen$/, each(({ life }) => life === 'frozen')],

@@ -24,6 +24,7 @@ const MEANINGS: readonly (readonly [RegExp | string, string])[] = [
   ['也是领导者', 'is also leader'],
   ['是其他集群的领导者', 'is leader of a separate cluster'],
   ['仍以为自己是领导者', 'is a stale leader'],
+  ['有链路中断', 'has a cut link'],
   ['被切断', 'is partitioned'],
   ['已停止。', 'is down. '],
   ['被冻结。', 'is frozen. '],

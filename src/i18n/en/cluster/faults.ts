@@ -37,6 +37,23 @@ const POINTS: Readonly<Record<string, string>> = {
   raftBeforeApplySnap: 'just before installing a snapshot from the leader',
 };
 
+/** The menu's crash points, in few enough words to fit under a member. */
+const BRIEF_POINTS: Readonly<Record<string, string>> = {
+  raftBeforeSave: 'before save',
+  walBeforeSync: 'before fsync',
+  raftAfterSave: 'after save',
+  raftBeforeLeaderSend: 'before send',
+  raftBeforeFollowerSend: 'before reply',
+  playBeforeApply: 'before apply',
+  playAfterApply: 'after apply',
+  beforeCommit: 'before DB save',
+  afterCommit: 'after DB save',
+  raftBeforeApplySnap: 'on snapshot',
+};
+
+export const englishArmedLabel = (name: string): string =>
+  `dies ${BRIEF_POINTS[name] ?? `at ${name}`}`;
+
 const point = (name: string): string =>
   POINTS[name] === undefined ? `at ${name}` : `${POINTS[name]} (${name})`;
 

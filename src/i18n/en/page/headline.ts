@@ -18,7 +18,7 @@ const asking = (names: readonly string[]): RichText =>
 
 /** Returns up to two problems, most severe first. */
 function troubles(situation: ClusterSummary): readonly RichText[] {
-  const { headline, crashed, dead, frozen, rivals, removed, cutOff } = situation;
+  const { headline, crashed, dead, frozen, rivals, removed, cutOff, unlinked } = situation;
   const { stale = [], separate = [] } = headline.type === 'leader' ? headline : {};
   const all: RichText[] = [];
   if (rivals.length > 0)
@@ -40,6 +40,12 @@ function troubles(situation: ClusterSummary): readonly RichText[] {
   if (cutOff.some((name) => !stale.includes(name))) all.push(are(cutOff, 'partitioned'));
   if (dead.length > 0) all.push(are(dead, 'down'));
   if (frozen.length > 0) all.push(are(frozen, 'frozen'));
+  if (unlinked.length > 0)
+    all.push(
+      unlinked.length === 1
+        ? richText`${englishList(unlinked)} has a cut link.`
+        : richText`${englishList(unlinked)} have cut links.`,
+    );
   if (removed.length > 0) all.push(are(removed, 'no longer in the cluster'));
   return all.slice(0, 2);
 }

@@ -23,6 +23,7 @@ export const englishNavigation = {
     put: 'Try it: write a key',
     kill: 'Now kill this leader',
     restart: 'Now bring it back',
+    restoreQuorum: 'Now restore the quorum',
     partition: 'Now split the network',
     putAgain: 'Now write a new value',
     heal: 'Now heal the network',
@@ -50,7 +51,8 @@ export const englishFaultToolbar = {
   repair: {
     text: 'Repair everything',
     short: 'Repair',
-    explained: 'Heals the network, clears all faults and restarts the members that are down.',
+    explained:
+      'Heals the network, clears faults and restarts the members that are down. It cannot restore a wiped or corrupt disk.',
   },
   faults: { text: 'More faults', short: 'More' },
   restartFirst: (name: string): string => `Restart ${name} first, to keep a majority`,

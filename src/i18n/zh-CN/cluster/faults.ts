@@ -21,6 +21,23 @@ const POINTS: Readonly<Record<string, string>> = {
   raftBeforeApplySnap: '安装领导者发来的快照之前',
 };
 
+/** The menu's crash points, in few enough words to fit under a member. */
+const BRIEF_POINTS: Readonly<Record<string, string>> = {
+  raftBeforeSave: '保存前',
+  walBeforeSync: '落盘前',
+  raftAfterSave: '保存后',
+  raftBeforeLeaderSend: '发送前',
+  raftBeforeFollowerSend: '响应前',
+  playBeforeApply: '应用前',
+  playAfterApply: '应用后',
+  beforeCommit: '写数据库前',
+  afterCommit: '写数据库后',
+  raftBeforeApplySnap: '安装快照前',
+};
+
+export const chineseArmedLabel = (name: string): string =>
+  `将在${BRIEF_POINTS[name] ?? ` ${name} 处`}崩溃`;
+
 const point = (name: string): string =>
   POINTS[name] === undefined ? `在 ${name} 处` : `在${POINTS[name]}（${name}）`;
 

@@ -8,7 +8,7 @@ import type { ClusterSummary } from '#i18n/cluster-summary.ts';
 
 /** Returns up to two problems, most severe first. */
 function troubles(situation: ClusterSummary): readonly RichText[] {
-  const { headline, crashed, dead, frozen, rivals, removed, cutOff } = situation;
+  const { headline, crashed, dead, frozen, rivals, removed, cutOff, unlinked } = situation;
   const { stale = [], separate = [] } = headline.type === 'leader' ? headline : {};
   const all: RichText[] = [];
   if (rivals.length > 0) all.push(richText`${chineseList(rivals)} 也是领导者。`);
@@ -19,6 +19,7 @@ function troubles(situation: ClusterSummary): readonly RichText[] {
     all.push(richText`${chineseList(cutOff)} 被切断。`);
   if (dead.length > 0) all.push(richText`${chineseList(dead)} 已停止。`);
   if (frozen.length > 0) all.push(richText`${chineseList(frozen)} 被冻结。`);
+  if (unlinked.length > 0) all.push(richText`${chineseList(unlinked)} 有链路中断。`);
   if (removed.length > 0) all.push(richText`${chineseList(removed)} 已被移出集群。`);
   return all.slice(0, 2);
 }

@@ -24,6 +24,7 @@ export const chineseNavigation: typeof englishNavigation = {
     put: '试一试：写入一个键',
     kill: '接着杀死这个领导者',
     restart: '接着让它恢复运行',
+    restoreQuorum: '接着恢复多数派',
     partition: '接着把网络一分为二',
     putAgain: '接着写入一个新值',
     heal: '最后恢复网络',
@@ -51,7 +52,7 @@ export const chineseFaultToolbar: typeof englishFaultToolbar = {
   repair: {
     text: '全部修复',
     short: '修复',
-    explained: '恢复网络，清除所有故障，并重启已停止的成员。',
+    explained: '恢复网络，清除故障，并重启已停止的成员。被清空或损坏的磁盘无法修复。',
   },
   faults: { text: '更多故障', short: '更多' },
   restartFirst: (name) => `先重启 ${name}，以保留多数派`,

@@ -40,6 +40,7 @@ function perform(suggestion: Exclude<Suggestion, 'course'>, playground: Playgrou
       return actions.say(...presetLines('split', members));
     case 'restart':
       return actions.say(...restartLines(members));
+    case 'restoreQuorum':
     case 'heal':
       return actions.say(...presetLines('calm', members));
   }

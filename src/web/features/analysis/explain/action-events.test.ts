@@ -2,6 +2,8 @@
 
 import { expect, it, onTestFinished } from 'vitest';
 import { assertDefined } from '#base/assert.ts';
+import { toPlainText } from '#base/text/text-span.ts';
+import { summarizeCluster } from '#i18n/cluster-summary.ts';
 import { english } from '#i18n/en/page.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
@@ -107,6 +109,9 @@ it('lists the rejections of a futile pre-vote once per fault', async () => {
       'etcd-1 reached its election timeout.',
       ...REJECTIONS,
     ]);
+    expect(toPlainText(english.headline(summarizeCluster(page.frame)))).toMatch(
+      /\d\. etcd-1 has a cut link\.$/,
+    );
     await rowsOf(page, 'calm', '1s');
   }
 });
