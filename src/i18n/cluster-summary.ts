@@ -4,7 +4,7 @@
  */
 
 import type { Frame, Headline, MemberView } from '#protocol/frame.ts';
-import { isVoter, shownLeaderOf } from '#protocol/member-roles.ts';
+import { isVoter, remainingMembers, shownLeaderOf } from '#protocol/member-roles.ts';
 import { firstViolation, type SafetyProperty } from '#protocol/safety.ts';
 
 /** The facts needed for the headline above the cluster view. */
@@ -63,18 +63,14 @@ export function summarizeCluster(frame: SummaryInput): ClusterSummary {
     sides.toSorted((a, b) => b.length - a.length)[0];
   const found = frame.safety.filter(({ state }) => state === 'violated');
   const first = firstViolation(found);
-  // A member that is down never learns of its removal.
-  const removed = named(
-    ({ name, life, ended }) =>
-      ended === 'removed' || (life === 'dead' && frame.membership?.removed.includes(name) === true),
-  );
+  const remaining = remainingMembers(frame);
+  const removed = named((member) => !remaining.includes(member));
   const cutOff = sides
     .flatMap((side) => (side === home ? [] : side))
     .filter(({ life }) => life === 'up' || life === 'frozen')
     .map(({ name }) => name);
   const isUnlinked = (name: string): boolean =>
     !cutOff.some((each) => each === name || each === leader) &&
-    !known.includes(name) &&
     (frame.links ?? []).some(
       ({ from, to, cut }) =>
         cut && (from === leader ? to === name : to === leader && from === name),
@@ -91,9 +87,11 @@ export function summarizeCluster(frame: SummaryInput): ClusterSummary {
     ),
     removed,
     dead: named(({ name, life }) => life === 'dead' && !removed.includes(name)),
-    crashed: named(({ life }) => life === 'crashed'),
+    crashed: named(({ name, life }) => life === 'crashed' && !removed.includes(name)),
     frozen: named(({ name, life }) => life === 'frozen' && name !== leader),
     cutOff,
-    unlinked: named(({ name, life }) => life === 'up' && isUnlinked(name)),
+    unlinked: named(
+      ({ name, life, role }) => life === 'up' && role !== 'leader' && isUnlinked(name),
+    ),
   };
 }

@@ -1,4 +1,4 @@
-/** The outcome of one fault or repair. The page derives it from the feed, and it is never stored. */
+/** The outcome of one fault or repair. It is derived from the feed, and never stored. */
 
 export type ActionEvent = { readonly type: 'action' } & (
   | {

@@ -1,6 +1,7 @@
 /** The members that the page treats as the leader and as voters. */
 
-import type { MemberView } from '#protocol/frame.ts';
+import { isDown } from '#base/process-status.ts';
+import type { Frame, MemberView } from '#protocol/frame.ts';
 
 type Contender = Pick<MemberView, 'role' | 'life' | 'term' | 'leadsWithoutQuorum'>;
 
@@ -21,3 +22,13 @@ export function shownLeaderOf<T extends Contender>(members: readonly T[]): T | u
 /** Returns false for a learner, and for a member that exited because it was removed. */
 export const isVoter = ({ learner, ended }: Pick<MemberView, 'learner' | 'ended'>): boolean =>
   !learner && ended !== 'removed';
+
+/** Leaves out the members that were removed and are down. They may never learn of their removal. */
+export const remainingMembers = <T extends Pick<MemberView, 'name' | 'life' | 'ended'>>({
+  members,
+  membership,
+}: Pick<Frame, 'membership'> & { readonly members: readonly T[] }): readonly T[] =>
+  members.filter(
+    (each) =>
+      each.ended !== 'removed' && !(isDown(each) && membership?.removed.includes(each.name)),
+  );

@@ -13,6 +13,7 @@ const frameOf = (...members: Partial<MemberView>[]) => ({
     incarnation: 1,
     ...member,
   })),
+  headline: { type: 'booting' } as const,
   links: [],
   partition: [],
   isRewound: false,
@@ -72,7 +73,11 @@ it('does not take a member that has not started yet for a killed one', () => {
 });
 
 it('suggests restoring the quorum only if restarts can do that', () => {
-  const wiped = { ...DEAD, isLost: true } as const;
-  expect(suggestionFor([], frameOf(DEAD, DEAD, {}))).toBe('restoreQuorum');
-  expect(suggestionFor([], frameOf(wiped, wiped, {}))).toBeUndefined();
+  const suggest = (...rescue: string[]) =>
+    suggestionFor([], {
+      ...frameOf(DEAD, DEAD, {}),
+      headline: { type: 'no-leader', electing: [], quorumPossible: false, rescue },
+    });
+  expect(suggest('etcd-1')).toBe('restoreQuorum');
+  expect(suggest()).toBeUndefined();
 });

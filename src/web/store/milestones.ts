@@ -16,7 +16,7 @@ export type Suggestion =
   | 'heal'
   | 'course';
 
-type ClusterFrame = Pick<Frame, 'members' | 'links' | 'partition' | 'isRewound'>;
+type ClusterFrame = Pick<Frame, 'headline' | 'members' | 'links' | 'partition' | 'isRewound'>;
 
 /** Waits for the response, because the point of a put is to watch it complete. */
 const completesPut = ({ fact }: FeedItem): boolean =>
@@ -27,14 +27,6 @@ const isCut = ({ partition, links }: ClusterFrame): boolean =>
 
 const hasStoppedMember = ({ members }: ClusterFrame): boolean =>
   members.some((member) => isDown(member) && member.incarnation > 0 && member.isLost !== true);
-
-/** Returns whether too few voters are running, and restarting the others would be enough. */
-function needsRestarts({ members }: ClusterFrame): boolean {
-  const voters = members.filter(isVoter);
-  const usable = voters.filter(({ incarnation, isLost }) => incarnation > 0 && isLost !== true);
-  const quorum = majorityOf(voters.length);
-  return usable.length >= quorum && usable.filter((each) => !isDown(each)).length < quorum;
-}
 
 /** Suggests a write that the minority misses, once the majority has a leader, and then healing. */
 function suggestionWhileCut(
@@ -82,7 +74,8 @@ export function suggestionFor(
   const next = (['put', 'kill', 'heal'] as const).find((each) => !seen.includes(each));
   const leader = shownLeaderOf(frame.members);
   if (frame.isRewound) return undefined;
-  if (needsRestarts(frame)) return 'restoreQuorum';
+  if (frame.headline.type === 'no-leader' && frame.headline.rescue.length > 0)
+    return 'restoreQuorum';
   if (leader?.leadsWithoutQuorum !== false) return undefined;
   if (next === 'put') return next;
   if (next === undefined) return isCut(frame) || hasStoppedMember(frame) ? undefined : 'course';

@@ -52,11 +52,11 @@ export function englishAction(
       const names = list(action.members);
       if (action.members.length > 1)
         return {
-          actor: names,
-          text: 'have disk damage that Repair cannot undo: replace them, or restore a backup if there is no quorum',
+          actor: 'Repair',
+          text: `cannot fix the disks of ${names}: replace those members, or restore a backup`,
         };
-      const text = `has disk damage that Repair cannot undo: ${REPLACE}`;
-      return { actor: names, text: `${text}. ${WITHOUT_QUORUM}`, short: `${names} ${text}` };
+      const text = `cannot fix ${names}’s disk: ${REPLACE}`;
+      return { actor: 'Repair', text: `${text}. ${WITHOUT_QUORUM}`, short: `Repair ${text}` };
     }
   }
 }

@@ -311,7 +311,7 @@ export function englishFact(item: FeedItem): FactSentence {
         actor,
         text: fact.powerLoss
           ? 'lost power: unsynced writes are lost'
-          : 'was killed: in-memory state is lost, but its disk is intact',
+          : 'was killed: in-memory state is lost, but its disk survives',
         short: `${actor} ${fact.powerLoss ? 'lost power: only synced writes survive' : 'was killed: its disk survives'}`,
       };
     case 'frozen':

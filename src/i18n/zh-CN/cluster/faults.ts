@@ -99,7 +99,7 @@ const phrases = (setting: string, say: (each: FaultSetting) => string): string =
 export const chineseLinkSetting = (setting: string): string =>
   parseFaultSettings(setting).map(linkPhrase).join('，');
 
-export const REPLACE = '请用成员菜单中的“添加或移除成员”替换它';
+export const REPLACE = '请用其菜单中的“添加或移除成员”替换该成员';
 export const WITHOUT_QUORUM = '替换需要多数派；没有多数派时，请从备份恢复';
 
 function crashed(actor: string, reason: string): FactSentence {

@@ -1,7 +1,7 @@
 /** Buttons that break and repair the cluster. */
 
 import type { JSX, MouseEvent } from 'react';
-import { shownLeaderOf } from '#protocol/member-roles.ts';
+import { remainingMembers, shownLeaderOf } from '#protocol/member-roles.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { presetLines } from '#web/store/presets.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -54,7 +54,9 @@ function MenuButton({ menu }: { readonly menu: 'partitions' | 'faults' }): JSX.E
 function RepairButton(): JSX.Element {
   const { text, short, explained } = useMessages().faults.repair;
   const { say } = useActions();
-  const line = useAppState(({ frame }) => presetLines('calm', frame?.members ?? []).join('; '));
+  const line = useAppState(({ frame }) =>
+    presetLines('calm', frame ? remainingMembers(frame) : []).join('; '),
+  );
   return (
     <Button aria-label={text} title={explained} onClick={() => say(line)}>
       <Label text={text} short={short} />

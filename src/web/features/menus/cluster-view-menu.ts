@@ -1,7 +1,7 @@
 /** Menus for the whole cluster: its context menu, and the menus of the fault toolbar. */
 
 import type { Frame } from '#protocol/frame.ts';
-import { isVoter } from '#protocol/member-roles.ts';
+import { isVoter, remainingMembers } from '#protocol/member-roles.ts';
 import { FAULT_PRESETS, PARTITION_PRESETS, presetLines, type Preset } from '#web/store/presets.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { COMMANDS } from '#web/shared/commands/page-commands.ts';
@@ -22,11 +22,11 @@ export function presetEntries(
   messages: LocaleMessages,
 ): readonly MenuEntry[] {
   return presets.flatMap((preset) => {
-    const lines = presetLines(preset, frame.members);
+    const isPartition = PARTITION_PRESETS.some((each) => each === preset);
+    const lines = presetLines(preset, isPartition ? frame.members : remainingMembers(frame));
     const [first] = lines;
     if (first === undefined) return [];
     const { controls } = messages;
-    const isPartition = PARTITION_PRESETS.some((each) => each === preset);
     const sides = isPartition ? sidesOf(first, frame.members) : [];
     const name =
       preset === 'split'

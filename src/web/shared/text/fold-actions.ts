@@ -59,16 +59,23 @@ function flipsWalBit(fact: FeedEvent): boolean {
   );
 }
 
+const EXITS = new Set<FeedEvent['type']>(['killed', 'wiped', 'crashed', 'crash-point', 'stopped']);
+
 function actionsIn(feed: readonly FeedItem[]): ReadonlySet<Action> {
   const byCause = new Map<number, Action>();
   const flipped = new Set<string>();
+  const down = new Set<string>();
   let latest: Action | undefined;
   for (const item of feed) {
     const { fact, member, cause } = item;
     if (fact.type === 'command') {
       if (!fact.line.startsWith('play ')) continue;
       if (latest === undefined || !continues(latest, fact.line, item.at))
-        latest = { line: fact.line, results: [], flipped: [...flipped] };
+        latest = {
+          line: fact.line,
+          results: [],
+          flipped: [...flipped].filter((name) => !down.has(name)),
+        };
       latest.command = item;
       byCause.set(item.id, latest);
     } else if (latest !== undefined && isReaction(latest, item)) latest.results.push(item);
@@ -79,8 +86,9 @@ function actionsIn(feed: readonly FeedItem[]): ReadonlySet<Action> {
       byCause.set(cause, action);
       if (member !== undefined && flipsWalBit(fact)) flipped.add(member);
     }
-    const endsFlip = fact.type === 'started' || fact.type === 'wiped' || fact.type === 'stopped';
-    if (endsFlip && member !== undefined) flipped.delete(member);
+    if (member === undefined) continue;
+    if (EXITS.has(fact.type)) down.add(member);
+    if (fact.type === 'started') for (const set of [flipped, down]) set.delete(member);
   }
   return new Set(byCause.values());
 }

@@ -12,7 +12,7 @@ export interface Action {
   /** The last command. */
   command?: FeedItem;
   readonly results: FeedItem[];
-  /** The members that have not started since a bit of their WAL was flipped. */
+  /** The running members whose WAL has a flipped bit. */
   readonly flipped: readonly string[];
 }
 
@@ -62,7 +62,7 @@ function summarizeMessage({ line }: Action): ActionEvent | undefined {
       type: 'action',
       kind: 'message',
       change,
-      delay: delay.replace(/(?<=^[\d.]+)(?=\D+$)/, ' '),
+      delay: delay.replace(/^([\d.]+)([a-z]+)$/, '$1 $2'),
     }
   );
 }
@@ -73,10 +73,7 @@ function summarizeRepair(action: Action): ActionEvent | undefined {
   // Any other failure keeps its own sentence.
   if (results.some(({ fact }) => fact.type === 'crashed' && !diskDamageOf(fact.reason)))
     return undefined;
-  const members = [
-    ...membersOf(results.filter(({ fact }) => fact.type === 'crashed')),
-    ...flipped.filter((name) => !restarted.includes(name)),
-  ];
+  const members = [...membersOf(results.filter(({ fact }) => fact.type === 'crashed')), ...flipped];
   if (members.length > 0) return { type: 'action', kind: 'unrepaired', members };
   const isOnly = (type: FeedEvent['type']): boolean =>
     results.every(({ fact }) => fact.type === type);

@@ -1,7 +1,7 @@
 /** Leads a first visitor through a write, a crash and a partition, and then to the course. */
 
 import { useCallback, useRef, type ComponentProps, type JSX, type RefCallback } from 'react';
-import { shownLeaderOf } from '#protocol/member-roles.ts';
+import { remainingMembers, shownLeaderOf } from '#protocol/member-roles.ts';
 import { freshValue, sendAndSuggest } from '#web/features/client/suggested-value.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { isPutting } from '#web/store/requests/shown-requests.ts';
@@ -25,6 +25,7 @@ function perform(suggestion: Exclude<Suggestion, 'course'>, playground: Playgrou
   const { store, actions } = playground;
   const state = store.getState();
   const members = state.frame?.members ?? [];
+  const remaining = state.frame ? remainingMembers(state.frame) : [];
   switch (suggestion) {
     case 'put':
     case 'putAgain': {
@@ -42,7 +43,7 @@ function perform(suggestion: Exclude<Suggestion, 'course'>, playground: Playgrou
       return actions.say(...restartLines(members));
     case 'restoreQuorum':
     case 'heal':
-      return actions.say(...presetLines('calm', members));
+      return actions.say(...presetLines('calm', remaining));
   }
 }
 

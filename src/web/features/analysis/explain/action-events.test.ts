@@ -5,6 +5,7 @@ import { assertDefined } from '#base/assert.ts';
 import { toPlainText } from '#base/text/text-span.ts';
 import { summarizeCluster } from '#i18n/cluster-summary.ts';
 import { english } from '#i18n/en/page.ts';
+import { remainingMembers } from '#protocol/member-roles.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { keyEvents } from '#web/features/analysis/explain/notable-events.ts';
@@ -23,7 +24,8 @@ async function start(): Promise<Page> {
 
 async function rowsOf(page: Page, action: string, wait = '20ms'): Promise<readonly string[]> {
   const preset = PRESETS.find((each) => each === action);
-  const line = preset === undefined ? action : presetLines(preset, page.frame.members).join('; ');
+  const line =
+    preset === undefined ? action : presetLines(preset, remainingMembers(page.frame)).join('; ');
   const { seq } = assertDefined(page.feed.at(-1), 'an event');
   await page.run(`${line}; play run ${wait}`);
   const feed = page.feed.slice(page.feed.findLastIndex((item) => item.seq === 1));
@@ -32,8 +34,8 @@ async function rowsOf(page: Page, action: string, wait = '20ms'): Promise<readon
     .map((item) => english.events.sentence(shortEventText(item, english)));
 }
 
-const REPLACE = 'replace it using “Add or remove members” in its menu.';
-const UNREPAIRED = `etcd-1 has disk damage that Repair cannot undo: ${REPLACE}`;
+const REPLACE = 'replace the member (“Add or remove members” in its menu).';
+const UNREPAIRED = `Repair cannot fix etcd-1’s disk: ${REPLACE}`;
 const FLIP = 'play disk etcd-1 --corrupt=111';
 
 it.each([
@@ -114,4 +116,12 @@ it('lists the rejections of a futile pre-vote once per fault', async () => {
     );
     await rowsOf(page, 'calm', '1s');
   }
+});
+
+it('no longer repairs a corrupt member once it is removed', async () => {
+  const page = await start();
+  await rowsOf(page, `${FLIP}; play kill etcd-1; play restart etcd-1`, '6s');
+  await rowsOf(page, `at etcd-3: etcdctl member remove ${page.frame.members[0]?.id}`);
+  expect(await rowsOf(page, 'calm')).toEqual([]);
+  expect(summarizeCluster(page.frame)).toMatchObject({ removed: ['etcd-1'], crashed: [] });
 });
