@@ -1,7 +1,7 @@
 /** English sentences for a whole fault or repair. */
 
 import type { ActionEvent, MemberChange, MessageChange } from '#protocol/action-event.ts';
-import { englishLinkSetting, REPLACE, WITHOUT_QUORUM } from '#i18n/en/cluster/faults.ts';
+import { englishLinkSetting, HOW_TO_REPLACE, WITHOUT_QUORUM } from '#i18n/en/cluster/faults.ts';
 import { RULE, type FactSentence } from '#i18n/fact-sentence.ts';
 
 /** Only `timed-out` can describe a single member. */
@@ -55,7 +55,7 @@ export function englishAction(
           actor: 'Repair',
           text: `cannot fix the disks of ${names}: replace those members, or restore a backup`,
         };
-      const text = `cannot fix ${names}’s disk: ${REPLACE}`;
+      const text = `cannot fix ${names}’s disk: replace the member ${HOW_TO_REPLACE}`;
       return { actor: 'Repair', text: `${text}. ${WITHOUT_QUORUM}`, short: `Repair ${text}` };
     }
   }

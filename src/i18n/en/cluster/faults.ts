@@ -115,7 +115,8 @@ const phrases = (setting: string, say: (each: FaultSetting) => string): string =
 export const englishLinkSetting = (setting: string): string =>
   parseFaultSettings(setting).map(linkPhrase).join(' and ');
 
-export const REPLACE = 'replace the member (“Add or remove members” in its menu)';
+export const HOW_TO_REPLACE = '(“Add or remove members” in its menu)';
+export const REPLACE = `replace it ${HOW_TO_REPLACE}`;
 export const WITHOUT_QUORUM = 'That needs a quorum; without one, restore a backup';
 
 function crashed(actor: string, reason: string): FactSentence {

@@ -34,8 +34,8 @@ async function rowsOf(page: Page, action: string, wait = '20ms'): Promise<readon
     .map((item) => english.events.sentence(shortEventText(item, english)));
 }
 
-const REPLACE = 'replace the member (“Add or remove members” in its menu).';
-const UNREPAIRED = `Repair cannot fix etcd-1’s disk: ${REPLACE}`;
+const HOW = '(“Add or remove members” in its menu).';
+const UNREPAIRED = `Repair cannot fix etcd-1’s disk: replace the member ${HOW}`;
 const FLIP = 'play disk etcd-1 --corrupt=111';
 
 it.each([
@@ -60,11 +60,11 @@ it.each([
   ],
   [
     ['play wipe etcd-1', 'play restart etcd-1'],
-    `etcd-1 cannot start from its empty disk: ${REPLACE}`,
+    `etcd-1 cannot start from its empty disk: replace it ${HOW}`,
   ],
   [
     [FLIP, 'play kill etcd-1', 'play restart etcd-1'],
-    `etcd-1 cannot start from its corrupt disk: ${REPLACE}`,
+    `etcd-1 cannot start from its corrupt disk: replace it ${HOW}`,
   ],
   [['play wipe etcd-1', 'play kill etcd-2', 'calm'], UNREPAIRED],
   [[FLIP, 'calm'], UNREPAIRED],
