@@ -108,9 +108,9 @@ export const english = defineNamespace('page', {
     label: 'Latest event',
     outcome: (write: string, isCommitted: boolean, lacking: readonly string[]): string =>
       // Naming the members that lack an uncommitted entry would suggest that it needs them all.
-      !isCommitted && lacking.length > 0
+      !isCommitted
         ? `${write} is uncommitted and waiting for a quorum.`
-        : `${write} is ${isCommitted ? '' : 'not '}committed; ${
+        : `${write} is committed; ${
             lacking.length === 0
               ? 'every member has it'
               : `${lacking.length > 3 ? `${lacking.length} members` : englishList(lacking)} ${lacking.length === 1 ? 'does' : 'do'} not have it`

@@ -53,9 +53,9 @@ export const messages: LocaleMessages = {
     position: '从这个局面开始，Raft 会怎么做？',
     label: '刚刚发生了什么',
     outcome: (write, isCommitted, lacking) =>
-      !isCommitted && lacking.length > 0
+      !isCommitted
         ? `${write} 尚未提交，正在等待多数派确认。`
-        : `${write} ${isCommitted ? '已提交' : '尚未提交'}；${
+        : `${write} 已提交；${
             lacking.length === 0
               ? '所有成员都有这个条目'
               : `${lacking.length > 3 ? `${lacking.length} 个成员` : `${chineseList(lacking)} `}还没有这个条目`

@@ -4,6 +4,7 @@
  */
 
 import { LOAD_CLIENT } from '#base/load-client.ts';
+import { isUser } from '#i18n/user.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { writeOutcome, type WriteOutcome } from '#web/features/cluster/write-outcome.ts';
@@ -51,10 +52,13 @@ export function roleOf({ fact }: FeedItem): Role {
 
 const isResult = (item: FeedItem): boolean => ['news', 'success', 'failure'].includes(roleOf(item));
 
+const isWritten = ({ fact }: FeedItem): boolean =>
+  fact.type === 'answered' && fact.ok && /^(put|del|txn)\b/.test(fact.label);
+
 /** Events that are this close, in virtual µs, belong to the same election or request. */
 const EPISODE_MICROS = 200_000;
 
-export interface NarratedRun extends Pick<Frame, 'members' | 'membership' | 'headline'> {
+export interface NarratedRun extends Pick<Frame, 'members' | 'membership' | 'headline' | 'now'> {
   readonly feed: readonly FeedItem[];
 }
 
@@ -64,7 +68,12 @@ export interface LatestResult {
   readonly hasTraffic: boolean;
 }
 
-export function latestResult({ feed, headline }: NarratedRun): LatestResult {
+export function latestResult({ feed: all, headline, now }: NarratedRun): LatestResult {
+  // An error on its way to the user is not yet the ending, since etcdctl may retry.
+  const feed = all.filter(
+    ({ fact, at }) =>
+      fact.type !== 'answered' || fact.ok || !isUser(fact.client) || at + EPISODE_MICROS < now,
+  );
   const start = feed.findLastIndex(isResult);
   const result = feed[start];
   const later = feed.slice(start + 1);
@@ -93,7 +102,13 @@ export function latestResult({ feed, headline }: NarratedRun): LatestResult {
     if (type === 'forwarded') return false;
     return role !== 'replication' || (!hasTraffic && (showsCatchUp || hasNewEntry));
   };
-  return { items: [...(result ? [result] : []), ...later.filter(matters)], hasTraffic };
+  // A write's commit can share a frame with its response, and is the reason for its success.
+  const commit =
+    result && isWritten(result) && !hasTraffic
+      ? feed.findLast(({ fact }, at) => at < start && fact.type === 'committed')
+      : undefined;
+  const items = [commit, result, ...later.filter(matters)].filter((item) => item !== undefined);
+  return { items, hasTraffic };
 }
 
 export type RestingEvent = { readonly type: 'fact'; readonly item: FeedItem } | WriteOutcome;
@@ -124,11 +139,9 @@ export function restingEvent(
   const at = items.findLastIndex((item) => roleOf(item) !== 'replication');
   const item = items[at] ?? items.findLast(({ fact }) => fact.type === 'committed') ?? items.at(-1);
   if (item === undefined) return undefined;
-  const { fact } = item;
   const outcome = writeOutcome(run, run.feed);
-  const isWritten = fact.type === 'answered' && fact.ok && /^(put|del|txn)\b/.test(fact.label);
   // A success says enough if every member has the write.
-  if (isWritten && !hasTraffic && outcome?.lacking.length) return outcome;
+  if (isWritten(item) && !hasTraffic && outcome?.lacking.length) return outcome;
   return outcome && isAbout(outcome, items.slice(at + 1), run.feed)
     ? outcome
     : { type: 'fact', item };

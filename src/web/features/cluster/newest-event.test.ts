@@ -1,5 +1,6 @@
 /** Tests the caption under the headline, which must stay readable and describe each step. */
 import { describe, expect, it } from 'vitest';
+import { LOAD_CLIENT } from '#base/load-client.ts';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { MemberView, MessageView } from '#protocol/frame.ts';
@@ -130,6 +131,32 @@ describe('latest event caption', () => {
     const feed = [item(1, COMMITTED), item(2, { ...COMMITTED, index: 10 })];
     const first = updateCaption(EMPTY_CAPTION, seen(feed.slice(0, 1)), 0);
     expect(updateCaption(first, seen(feed), 300).event).toMatchObject({ item: feed[1] });
+  });
+
+  it('tells a commit before the success that comes in the same frame', () => {
+    const answered = { type: 'answered', client: 'you', label: 'put a 1', ok: true } as const;
+    const feed = [
+      item(1, APPENDED),
+      item(2, COMMITTED),
+      item(3, { ...answered, error: '', revision: 2 }, 2),
+    ];
+    let state = updateCaption(EMPTY_CAPTION, seen(feed.slice(0, 1)), 0);
+    const told = [500, 1_000, 2_500, 9_000].map((wall) => {
+      state = updateCaption(state, seen(feed), wall);
+      return captionType(state);
+    });
+    expect(told).toEqual(['committed', 'committed', 'answered', 'answered']);
+  });
+
+  it('keeps a result while generated traffic commits', () => {
+    const feed = [
+      item(1, { type: 'killed', powerLoss: false }),
+      item(2, { type: 'request', client: LOAD_CLIENT, label: 'put a 1' }, 1e6),
+      item(3, APPENDED, 1e6),
+      item(4, COMMITTED, 2e6),
+    ];
+    const first = updateCaption(EMPTY_CAPTION, seen(feed.slice(0, 1)), 0);
+    expect(updateCaption(first, seen(feed), 5_000).event).toBe(first.event);
   });
 
   it('follows a rewind and resets for a new run', () => {

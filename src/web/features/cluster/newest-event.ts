@@ -51,7 +51,7 @@ const weightOf = ({ fact }: FeedItem): number =>
 
 /** The parts of the run that the caption depends on. */
 export interface CaptionInput
-  extends NarratedRun, Pick<Frame, 'now' | 'playing' | 'messages' | 'safety' | 'requests'> {
+  extends NarratedRun, Pick<Frame, 'playing' | 'messages' | 'safety' | 'requests'> {
   readonly generation: number;
 }
 
@@ -119,7 +119,8 @@ function upcoming(
   // A caption must not lag behind a commit that the drawing already shows.
   const commit = items.findLast(({ fact }) => fact.type === 'committed');
   const best = mostImportant(items);
-  if (commit !== undefined && best === commit && shownMillis >= FLICKER_MILLIS) return commit;
+  if (commit !== undefined && best === commit && (!shown || shownMillis >= FLICKER_MILLIS))
+    return commit;
   if (best === undefined) return undefined;
   const isUrgent = shown === undefined || weightOf(best) > weightOf(shown);
   return shownMillis < (isUrgent ? SHOWN_MILLIS : READ_MILLIS) ? undefined : best;
@@ -167,7 +168,8 @@ export function updateCaption(
     const item = upcoming(shown, fresh, wall - state.since);
     if (item === undefined)
       return show(wall - state.since < READ_MILLIS ? current : rest(), previous.seq);
-    const hasSequel = isTurningPoint(item) || item.fact.type === 'became-candidate';
+    const hasSequel =
+      isTurningPoint(item) || ['became-candidate', 'committed'].includes(item.fact.type);
     return show({ type: 'fact', item }, hasSequel ? item.seq : seen.seq);
   }
   if (previous.playing) return stopAt(result.items);

@@ -51,7 +51,8 @@ export function useUserOutcome(): Outcome | undefined {
   const shown = useAppState(currentResponse);
   const isBusy = useAppState(isUserBusy);
   return useMemo(() => {
-    if (isBusy || shown === undefined) return undefined;
+    // Once a write is settled, its old error would compete with the caption.
+    if (isBusy || shown === undefined || shown.fate !== undefined) return undefined;
     const { input, progress, members, terminal } = shown;
     const result = resultOf(shown);
     return {
