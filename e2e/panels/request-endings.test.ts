@@ -24,6 +24,8 @@ test('a put to an isolated leader times out, is explained, and is lost after the
   await page.getByRole('button', { name: 'Repair everything' }).click();
   await expect(caption).toContainText('Your put fruit pear was lost');
   await expect(put).toContainText('The write was lost');
+  await caption.getByRole('button', { name: 'Why?' }).click();
+  await expect(page.getByText(/Why did entry \d+ disappear/)).toBeVisible();
 });
 
 test('a watch on an isolated follower keeps its member and its events', async ({

@@ -38,5 +38,12 @@ export interface RequestFailure {
 export type RequestFailureEvent = RequestFailure &
   (
     | { readonly type: 'request-failed' }
-    | { readonly type: 'write-settled'; readonly fate: WriteFate }
+    | {
+        readonly type: 'write-settled';
+        readonly fate: WriteFate;
+        /** Its log entry, unless that cannot be told from the others in a batch. */
+        readonly entry?:
+          | { readonly member: string; readonly index: number; readonly term: number }
+          | undefined;
+      }
   );

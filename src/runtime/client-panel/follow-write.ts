@@ -1,6 +1,6 @@
 /** Follows a write through the trace until it is committed, or certain never to be. */
 
-import { eventActor, nodeId, type NodeId } from '#base/brand.ts';
+import { eventActor, nodeId, type EventId, type NodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { Reader } from '#base/codec.ts';
 import { isDown } from '#base/process-status.ts';
@@ -21,14 +21,16 @@ export interface FollowedWrite {
   forwardedTo?: NodeId | undefined;
   /** Whether a retry or a duplicated message may have added a second entry. */
   mayHaveCopy: boolean;
-  appended?: { readonly leader: number; readonly term: number } | undefined;
+  appended?:
+    | { readonly leader: number; readonly term: number; readonly index: number | undefined }
+    | undefined;
   /**
    * The index of a committed entry with a later term. Terms never decrease along a log, so the
    * write cannot be committed after it.
    */
   supersededAt?: number;
   /** The event in which a member first applied it. */
-  appliedIn?: number;
+  appliedIn?: EventId;
 }
 
 const ALWAYS_READ = new Set<number>(
@@ -40,7 +42,11 @@ const ALWAYS_READ = new Set<number>(
 function appendIn(event: TraceEvent): FollowedWrite['appended'] {
   const raft = event.type === 'raft' ? decodeEvent(event.event) : undefined;
   return raft?.type === 'entries-appended' && raft.proposed
-    ? { leader: eventActor(event.id), term: raft.term }
+    ? {
+        leader: eventActor(event.id),
+        term: raft.term,
+        index: raft.first === raft.last ? raft.last : undefined,
+      }
     : undefined;
 }
 

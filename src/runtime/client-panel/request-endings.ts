@@ -3,7 +3,7 @@
  * request ends with its process, so an attempt that is retried does not count.
  */
 
-import { eventId } from '#base/brand.ts';
+import { eventActor, eventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type {
   FailureKind,
@@ -76,7 +76,7 @@ function kindOf(request: RunningRequest, { end }: Attempt, code: number): Failur
 
 /** Mutable. One per run. */
 export class RequestEndings {
-  readonly #run: Pick<ReadableRun, 'sim'>;
+  readonly #run: Pick<ReadableRun, 'sim' | 'actorNames'>;
   #running = new Map<string, RunningRequest>();
   #unsettled: readonly UnsettledWrite[] = [];
   /** The writes of both, kept up to date because every trace block needs them. */
@@ -85,7 +85,7 @@ export class RequestEndings {
   /** When the latest request ended, successfully or not, in virtual µs. */
   endedAt: number | undefined;
 
-  constructor(run: Pick<ReadableRun, 'sim'>) {
+  constructor(run: Pick<ReadableRun, 'sim' | 'actorNames'>) {
     this.#run = run;
   }
 
@@ -194,8 +194,19 @@ export class RequestEndings {
     for (const { ending, write } of this.#unsettled) {
       const fate = fateOf(write, this.#run.sim.core);
       if (fate === undefined) continue;
-      const fact = { ...ending.fact, type: 'write-settled', fate } as const;
-      this.#ended.push({ ...ending, id: write.appliedIn ?? ending.id, fact });
+      const { appended, appliedIn } = write;
+      const entry =
+        appended?.index === undefined || write.mayHaveCopy
+          ? undefined
+          : {
+              member: this.#run.actorNames.actorName(
+                appliedIn === undefined ? appended.leader : eventActor(appliedIn),
+              ),
+              index: appended.index,
+              term: appended.term,
+            };
+      const fact = { ...ending.fact, type: 'write-settled', fate, entry } as const;
+      this.#ended.push({ ...ending, id: appliedIn ?? ending.id, fact });
       this.#unsettled = this.#unsettled.filter((each) => each.write !== write);
       this.#listWrites();
     }

@@ -26,7 +26,7 @@ const entries = (count: number, index: number): string =>
 
 const LOST: Readonly<Record<FactOf<'message-lost'>['reason'], string>> = {
   cut: 'the link is cut',
-  loss: 'the network dropped it',
+  loss: 'the link is unreliable',
   dead: 'it is not running',
   tls: 'the TLS handshake failed',
   dropped: 'you dropped it',

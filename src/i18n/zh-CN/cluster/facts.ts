@@ -25,7 +25,7 @@ const entries = (count: number, index: number): string =>
 
 const LOST: Readonly<Record<FactOf<'message-lost'>['reason'], string>> = {
   cut: '链路已被切断',
-  loss: '网络丢包',
+  loss: '链路不稳定',
   dead: '它没有运行',
   tls: '两端未能建立 TLS 连接',
   dropped: '你丢弃了它',
@@ -48,9 +48,9 @@ const MESSAGES: Readonly<Record<string, string>> = {
   MsgPreVote: '预投票请求',
   MsgPreVoteResp: '预投票',
   MsgSnap: '快照',
-  MsgProp: '转发的提案',
-  MsgReadIndex: 'read-index 请求',
-  MsgReadIndexResp: 'read-index 响应',
+  MsgProp: '转发提案',
+  MsgReadIndex: ' ReadIndex 请求',
+  MsgReadIndexResp: ' ReadIndex 响应',
   MsgTimeoutNow: 'timeout-now 消息',
 };
 

@@ -22,6 +22,7 @@ import {
 } from '#web/features/cluster/newest-event.ts';
 import { GlossaryText } from '#web/shared/glossary/GlossaryText.tsx';
 import { clientName } from '#web/shared/text/client-name.ts';
+import { eventSubject } from '#web/shared/text/event-subject.ts';
 import { shortEventText } from '#web/shared/text/event-text.ts';
 import type { Playground } from '#web/store/playground.ts';
 
@@ -79,8 +80,7 @@ function subjectOf(event: CaptionEvent | undefined): Selection | undefined {
     const { index, term } = event.entry;
     return { type: 'entry', member: event.member, index, term };
   }
-  if (event?.type !== 'fact' || event.item.id === 0) return undefined;
-  return { type: 'event', id: event.item.id, at: event.item.at };
+  return event?.type === 'fact' ? eventSubject(event.item) : undefined;
 }
 
 export function EventCaption(): JSX.Element {

@@ -2,7 +2,6 @@
 
 import { memo, type JSX } from 'react';
 import type { FeedItem } from '#protocol/feed.ts';
-import type { Selection } from '#protocol/selection.ts';
 import { formatTime } from '#i18n/measure.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -10,6 +9,7 @@ import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
 import { isFailure } from '#web/features/analysis/explain/feed-filter.ts';
+import { eventSubject } from '#web/shared/text/event-subject.ts';
 import { longEventText, shortEventText } from '#web/shared/text/event-text.ts';
 
 /** An event's relation to the hovered or selected item. */
@@ -46,8 +46,7 @@ export const EventRow = memo(function EventRow({
 }: SentenceProps & { readonly mark: EventMark }): JSX.Element {
   const { events } = useMessages();
   const { select } = useActions();
-  const selection: Selection | undefined =
-    item.id === 0 ? undefined : { type: 'event', id: item.id, at: item.at };
+  const selection = eventSubject(item);
   const pointing = useHoverHighlight(selection);
   const tone = isFailure(item.fact) ? ' event-failure' : '';
   const body = (

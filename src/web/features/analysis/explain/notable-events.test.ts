@@ -29,6 +29,22 @@ const committed = (index: number): FeedEvent => ({
   holders: ['etcd-1', 'etcd-2'],
 });
 
+it('omits the error of an attempt that was retried', () => {
+  const request = { type: 'request', client: 'you', label: 'get a' } as const;
+  const answer = {
+    ...request,
+    type: 'answered',
+    ok: false,
+    error: 'leader changed',
+    revision: 1,
+  } as const;
+  expect(listed(answer, request, { ...answer, ok: true })).toEqual([
+    'etcd-1 received get a from you.',
+    'Your get a succeeded.',
+  ]);
+  expect(listed(answer, { type: 'command', line: '' }, request)[0]).toContain('leader changed');
+});
+
 it('lists the first election but not the rest of the startup', () => {
   expect(
     listed(

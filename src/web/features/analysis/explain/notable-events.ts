@@ -81,13 +81,21 @@ const STEPS: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type']>([
   'command',
 ]);
 
-/** Returns the sequence numbers of the error responses that a request's ending repeats. */
+/** Returns the sequence numbers of the errors that were retried, or that an ending repeats. */
 function reportedErrors(feed: readonly FeedItem[]): ReadonlySet<number> {
   const failed = new Set<string>();
+  const retried = new Set<string>();
   const errors = new Set<number>();
   for (const { fact, seq } of feed.toReversed()) {
     if (fact.type === 'request-failed') failed.add(fact.label);
-    else if (fact.type === 'answered' && !fact.ok && isUser(fact.client) && failed.has(fact.label))
+    else if (fact.type === 'command') retried.clear();
+    else if (fact.type === 'request' && isUser(fact.client)) retried.add(fact.label);
+    else if (
+      fact.type === 'answered' &&
+      !fact.ok &&
+      isUser(fact.client) &&
+      (failed.has(fact.label) || retried.has(fact.label))
+    )
       errors.add(seq);
   }
   return errors;

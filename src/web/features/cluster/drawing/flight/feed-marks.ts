@@ -24,7 +24,14 @@ export function recentLosses(feed: readonly FeedItem[]): readonly Loss[] {
   for (const [at, { fact }] of feed.entries())
     if (at > stale && fact.type === 'message-lost' && (fact.reason !== 'dropped' || at > request))
       byLink.set(`${fact.from} ${fact.to}`, fact);
-  return [...byLink.values()];
+  // A message can be on its way to a member's previous process when the member restarts.
+  const hasResponded = (member: string): boolean =>
+    feed.findLast((each) =>
+      each.fact.type === 'acknowledged'
+        ? each.fact.from === member
+        : each.fact.type === 'message-lost' && each.fact.to === member,
+    )?.fact.type === 'acknowledged';
+  return [...byLink.values()].filter(({ reason, to }) => reason !== 'dead' || !hasResponded(to));
 }
 
 /** Returns whether applying a committed entry returned an error, such as a full quota. */

@@ -127,6 +127,10 @@ describe('a message', () => {
     expect(recentLosses([item, later])).toEqual([lost]);
     expect(recentLosses([{ ...item, fact: { ...lost, reason: 'dropped' } }, later])).toEqual([]);
     expect(recentLosses([item, { ...item, fact: { type: 'healed' } }])).toEqual([]);
+    const missed = { ...item, fact: { ...lost, reason: 'dead' } } as const;
+    const ack = { ...item, fact: { type: 'acknowledged', index: 9, from: 'b' } } as const;
+    expect(recentLosses([missed, ack])).toEqual([]);
+    expect(recentLosses([ack, missed])).toEqual([missed.fact]);
   });
 });
 

@@ -1,0 +1,9 @@
+import type { FeedItem } from '#protocol/feed.ts';
+import type { Selection } from '#protocol/selection.ts';
+
+/** Returns the subject of an event's "Why?" link, if it has one. */
+export function eventSubject({ id, at, fact }: FeedItem): Selection | undefined {
+  if (fact.type === 'write-settled' && fact.entry !== undefined)
+    return { type: 'entry', ...fact.entry };
+  return id === 0 ? undefined : { type: 'event', id, at };
+}
