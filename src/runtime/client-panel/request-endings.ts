@@ -128,7 +128,7 @@ export class RequestEndings {
     { process, member, method }: Extract<ClientCallEvent, { type: 'open' }>,
   ): void {
     const request = this.#running.get(process) ?? {
-      label: activityOf(process, client.processes.get(process)?.argv ?? []),
+      label: activityOf(client.processes.get(process)?.argv ?? []),
       attempts: [],
       hasTimedOut: false,
     };

@@ -373,5 +373,5 @@ function ownLabel(event: TraceEvent, actorNames: ActorNames): string | undefined
   if (event.type === 'command') return externalRequestLabel(decodeAs<SimCommand>(event.command));
   if (event.type !== 'process-started') return undefined;
   const argv = decodePlain(event.argv);
-  return Array.isArray(argv) ? activityOf(event.process, argv.map(String)) : undefined;
+  return Array.isArray(argv) ? activityOf(argv.map(String)) : undefined;
 }

@@ -138,7 +138,7 @@ function clientView(client: ClientActor, held: SimState['held']): ClientView {
   return {
     name: client.name,
     frozen: client.frozen,
-    activity: process === undefined ? undefined : activityOf(process.name, process.argv),
+    activity: process === undefined ? undefined : activityOf(process.argv),
     ...(process !== undefined && held.has(process.name) && { awaitsLeader: true }),
     endpoint: calls.at(-1)?.endpoint,
     ...(client.retry === 'none' ? {} : { retry: client.retry }),

@@ -5,7 +5,6 @@
  */
 
 import type { EventId } from '#base/brand.ts';
-import { isPanelProcess } from '#runtime/frame/actor-names.ts';
 import { externalActivity } from '#sim/external-clients/labels.ts';
 
 const LABELS_MAX = 20_000;
@@ -40,20 +39,21 @@ export class Labels {
 const shorten = (text: string): string =>
   text.length <= LABEL_CHARS_MAX ? text : `${text.slice(0, LABEL_CHARS_MAX - 1)}…`;
 
+/** Flags with a value that do not change what a command requests. */
+const GLOBAL_FLAG =
+  /^(?:-w|--(?:write-out|endpoints|user|password|cacert|cert|key|(?:command|dial)-timeout))(?:=|$)/;
+
 /**
  * Summarizes a command line by dropping the program name and global flags. For example, `etcdctl
  * --endpoints=… put foo bar` becomes `put foo bar`.
  */
-export function activityOf(process: string, argv: readonly string[]): string {
+export function activityOf(argv: readonly string[]): string {
   const words: string[] = [];
   let skip = false;
   for (const word of argv.slice(1)) {
     if (skip) skip = false;
-    else if (word === '--endpoints' || word === '--command-timeout' || word === '--dial-timeout')
-      skip = true;
+    else if (GLOBAL_FLAG.test(word)) skip = !word.includes('=');
     else if (!word.startsWith('-') || words.length > 0) words.push(word);
   }
-  // The Client panel adds `-w json` to a watch for its own use.
-  if (isPanelProcess(process) && words[0] === 'watch') words.splice(-2);
   return shorten(externalActivity(argv) ?? words.join(' '));
 }
