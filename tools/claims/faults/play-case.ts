@@ -48,7 +48,10 @@ export const entryLabel = (input: RequestInput): string =>
 async function click(page: FaultPage, line: string, hasRested: boolean): Promise<Click> {
   const at = page.frame.now;
   page.actions.say(line);
-  return { line, at, hasRested, after: await page.play(hasRested ? undefined : EARLY_MICROS) };
+  const after = await page.play(hasRested ? undefined : EARLY_MICROS);
+  // An election can take several rounds, and the caption follows it until it ends.
+  const isUnsettled = hasRested && page.frame.headline.type !== 'leader';
+  return { line, at, hasRested, after: isUnsettled ? await page.play() : after };
 }
 
 async function send(page: FaultPage, { method, member, isTyped }: FaultCase, key: string) {
