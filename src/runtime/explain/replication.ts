@@ -175,14 +175,15 @@ export async function whyEntry(
   if (slot === undefined || status === undefined)
     return { question: { type: 'forgotten' }, reasons: [], root: undefined };
   const root = appendOf(context, slot, index);
-  if (index <= status.commit)
+  const present =
+    slot.life === 'up' || slot.life === 'frozen' ? await termAt(context, slot, index) : term;
+  // The commit index may cover a different entry that has replaced this one.
+  if (index <= status.commit && (present ?? term) === term)
     return {
       question: entryQuestion(member, index, 'committed'),
       reasons: committedReasons(context, slot, index),
       root,
     };
-  const present =
-    slot.life === 'up' || slot.life === 'frozen' ? await termAt(context, slot, index) : term;
   if (present !== term)
     return {
       question: entryQuestion(member, index, 'gone'),

@@ -122,7 +122,10 @@ function isAbout(
   const { entry, lacking } = outcome;
   const lastEnding = feed.findLast((item) => ['success', 'failure'].includes(roleOf(item)));
   // After a failed request, members that catch up on an older write would read as its success.
-  const hasCaughtUp = lacking.length === 0 && (!lastEnding || roleOf(lastEnding) === 'success');
+  const hasCaughtUp =
+    lacking.length === 0 &&
+    items.some(({ fact }) => fact.type === 'applied' && fact.index === entry.index) &&
+    (!lastEnding || roleOf(lastEnding) === 'success');
   return items.some(
     ({ fact }) =>
       (fact.type === 'appended' || (fact.type === 'replicated' && hasCaughtUp)) &&

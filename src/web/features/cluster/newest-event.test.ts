@@ -201,17 +201,18 @@ describe('after a write that an isolated member missed', () => {
     lost,
     { type: 'healed' },
     { type: 'replicated', index: 9, count: 1, to: ['etcd-1'] },
+    APPLIED,
   ];
   const feed = facts.map((fact, at) => item(at + 1, fact, (at + 1) * 1e6));
 
   it('the caption rests on the outcome, and follows it after the partition heals', () => {
     let state = EMPTY_CAPTION;
-    const told = [1, 2, 3, 4, 5, 6, 7, 8, 8].map((count, at) => {
+    const told = [1, 2, 3, 4, 5, 6, 7, 9, 9].map((count, at) => {
       state = updateCaption(state, seen(feed.slice(0, count), cluster(count > 7)), at * 2_000);
       return state.event?.type === 'outcome' ? state.event.lacking : captionType(state);
     });
     const missed = Array.from({ length: 4 }, () => ['etcd-1']);
-    expect(told).toEqual(['committed', 'answered', ...missed, 'healed', 'replicated', []]);
+    expect(told).toEqual(['committed', 'answered', ...missed, 'healed', 'applied', []]);
   });
 
   it('the caption does not present a write that failed to apply as a plain commit', () => {
