@@ -71,12 +71,16 @@ const hasEvent = (type: 'call-delivered' | 'request-proposed', { drawn, log }: R
   log.witness.trace(type).some(({ event }) => log.ownerOf(event) === drawn);
 
 const isRead = ({ drawn }: ResponseScope): boolean => drawn.input.method === 'get';
+const isApplied = ({ drawn, log }: ResponseScope): boolean =>
+  log.writes().some(({ input }) => input === drawn.input);
 /** For texts that the checked requests cannot cause. */
 const never = (): boolean => false;
 
 type Advice = NonNullable<Extract<RequestResult, { type: 'error' }>['advice']>;
 
 const ADVICE: Readonly<Record<Advice, (scope: ResponseScope) => boolean>> = {
+  committed: isApplied,
+  lost: (scope) => hasEvent('request-proposed', scope) && !isApplied(scope),
   'no-leader': (scope) => !hasEvent('request-proposed', scope),
   unreachable: (scope) => !hasEvent('call-delivered', scope),
   'write-unknown': (scope) => !isRead(scope),
