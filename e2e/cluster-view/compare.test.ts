@@ -20,6 +20,9 @@ test('comparing two branches shows where they diverge and how they differ', asyn
   await playground.resume();
   await expect(second).toContainText('OK');
   await playground.pause();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await expect(page.getByRole('dialog')).toContainText('only the current branch');
+  await page.keyboard.press('Escape');
   await page.getByRole('button', { name: /branches/ }).click();
   await expect(page.getByRole('dialog', { name: 'Branches' })).toContainText(
     /put foo first.*put foo second/,
@@ -33,5 +36,6 @@ test('comparing two branches shows where they diverge and how they differ', asyn
   await expect(dialog.getByRole('code')).toHaveText([/put foo first$/, /put foo second$/]);
   await expect(dialog.getByRole('img', { name: /Both branches on one timeline/ })).toBeVisible();
   await expect(dialog.getByText(/log entr(y|ies) differ/).first()).toBeVisible();
+  await expect(dialog).toContainText('where the shorter branch ends');
   expect(await axeViolations(page)).toEqual([]);
 });

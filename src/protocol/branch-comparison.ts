@@ -15,7 +15,7 @@ export type DataStatus = 'readable' | 'empty' | 'unreadable';
 
 /** A member's state on one branch. */
 export interface ComparedMember {
-  readonly alive: boolean;
+  readonly alive: boolean | 'frozen';
   /** Undefined unless it is running. */
   readonly role: string | undefined;
   readonly data: DataStatus;
@@ -26,7 +26,10 @@ export interface ComparedMember {
   readonly revision: number;
 }
 
-/** A value that differs between the branches. Undefined means that it is absent. */
+/**
+ * A value that differs between the branches. Undefined means that it is absent. Entries are
+ * abbreviated, so their texts can be equal.
+ */
 export interface BranchDifference {
   /** Log index or key. */
   readonly name: string;

@@ -15,7 +15,8 @@ export const englishCompare = defineNamespace('compare', {
   input: 'Input or a signal to a running program',
   at: (at: number): string => `at ${formatTime(at)} s`,
   current: (branch: string): string => `${branch} (current)`,
-  membersAt: (at: number): string => `Members at ${formatTime(at)} s`,
+  membersAt: (at: number): string =>
+    `Members at ${formatTime(at)} s, where the shorter branch ends`,
   alike: (names: readonly string[]): string => `No difference: ${names.join(', ')}.`,
   equal: 'The members do not differ.',
   what: 'Field',
@@ -37,6 +38,7 @@ export const englishCompare = defineNamespace('compare', {
   entries: (count: number): string =>
     count === 1 ? '1 log entry differs' : `${count} log entries differ`,
   keys: (count: number): string => (count === 1 ? '1 key differs' : `${count} keys differ`),
+  otherContent: '(different content)',
   none: 'missing',
   drawing: 'Both branches on one timeline, with a marker at the first action that differs',
 });

@@ -8,6 +8,7 @@ export const englishShareDialog = defineNamespace('share-dialog', {
   link: 'Link',
   linkExplained:
     'The link contains the seed, the options and every command so far. It opens at the current time, and nothing is sent to a server.',
+  onlyThisBranch: 'Links and files contain only the current branch. The others are left out.',
   opens: 'Initial state',
   paused: 'paused at this moment',
   running: 'running',

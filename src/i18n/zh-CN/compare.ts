@@ -15,7 +15,7 @@ export const messages: typeof englishCompare = {
   input: '发给运行中程序的输入或信号',
   at: (at) => `在 ${formatTime(at)} s`,
   current: (branch) => `${branch}（当前）`,
-  membersAt: (at) => `${formatTime(at)} s 时的成员`,
+  membersAt: (at) => `${formatTime(at)} s（较短分支的终点）时的成员`,
   alike: (names) => `没有差别：${names.join('、')}。`,
   equal: '所有成员都没有差别。',
   what: '项目',
@@ -36,6 +36,7 @@ export const messages: typeof englishCompare = {
   differs: '不同',
   entries: (count) => `${count} 个日志条目不同`,
   keys: (count) => `${count} 个键不同`,
+  otherContent: '（内容不同）',
   none: '没有',
   drawing: '两条分支在同一时间线上；标记处是第一个不同的操作',
 };

@@ -6,6 +6,7 @@ export const messages: typeof englishShareDialog = {
   link: '链接',
   linkExplained:
     '种子、选项和到此为止的每条命令都在链接里。打开后停在同一时刻，不会向任何服务器发送内容。',
+  onlyThisBranch: '链接和文件只包含当前分支，不包含其他分支。',
   opens: '打开之后',
   paused: '停在此刻',
   running: '继续运行',

@@ -24,18 +24,20 @@ const environment = {
   memberKind: ETCD_KIND,
 };
 
-const put = (at: number, process: string, key: string, value: string): TimedCommand => ({
+const etcdctl = (at: number, process: string, ...words: string[]): TimedCommand => ({
   at,
   command: {
     type: 'start',
     process,
     client: 'you',
-    argv: ['etcdctl', 'put', key, value],
+    argv: ['etcdctl', ...words],
     env: {},
     stdin: undefined,
     columns: 0,
   },
 });
+const put = (at: number, process: string, key: string, value: string): TimedCommand =>
+  etcdctl(at, process, 'put', key, value);
 const branch = (
   id: number,
   commands: readonly TimedCommand[],
@@ -141,6 +143,44 @@ describe('compareBranches', () => {
       expect(entries.length).toBeLessThan(puts.length);
       expect(entries.filter(({ b }) => b === undefined)).toEqual([]);
     }
+  });
+
+  it('compares the content of entries, and not their labels or request IDs', async () => {
+    const long = 'v'.repeat(200);
+    const found = await compare(
+      branch(1, [
+        put(4 * SECOND, 'p/1', 'a', '1'),
+        put(5 * SECOND, 'p/2', 'b', `${long}1`),
+        etcdctl(7 * SECOND, 'p/3', 'member', 'remove', '72ab37cc61e2023b'),
+      ]),
+      branch(2, [
+        etcdctl(4 * SECOND, 'p/1', '--endpoints=127.0.0.1:2579', 'put', 'a', '1'),
+        put(5 * SECOND, 'p/2', 'b', `${long}2`),
+      ]),
+    );
+    expect(found?.members[0]?.entries.slice(0, 2).map(({ a }) => a)).toEqual([
+      expect.stringContaining('b=vvv'),
+      expect.stringContaining('-72ab37cc61e2023b'),
+    ]);
+  });
+
+  it('notices a frozen member', async () => {
+    const freeze: TimedCommand = { at: 5 * SECOND, command: { type: 'freeze', nodes: ['etcd-1'] } };
+    const found = await compare(branch(1, []), branch(2, [freeze]));
+    expect(found?.members[0]).toMatchObject({ a: { alive: true }, b: { alive: 'frozen' } });
+  });
+
+  it('does not count an entry that a crashed member failed to save', async () => {
+    const full: TimedCommand = {
+      at: 4 * SECOND,
+      command: { type: 'disk', nodes: ['etcd-2'], settings: { full: true } },
+    };
+    const found = await compare(branch(1, []), branch(2, [full, put(5 * SECOND, 'p/1', 'a', '1')]));
+    expect(found?.members[1]).toMatchObject({
+      a: { lastIndex: 8 },
+      b: { alive: false, lastIndex: 8 },
+      entriesCount: 0,
+    });
   });
 
   it('finds no divergence if the commands are the same', async () => {

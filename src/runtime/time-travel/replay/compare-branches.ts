@@ -7,6 +7,7 @@ import { isRunning } from '#base/process-status.ts';
 import { HeadlessRun, type MemberReader } from '#runtime/time-travel/replay/headless-run.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
+import { isSameOperation } from '#runtime/time-travel/replay/same-operation.ts';
 import { shortCommandLine } from '#runtime/time-travel/replay/trace-text.ts';
 import type { LogInspection } from '#etcd/server/contract/inspection.ts';
 import { equalBytes, fromUtf8, toHex, type Bytes } from '#base/bytes.ts';
@@ -18,7 +19,6 @@ import {
   type ComparedCommand,
   type ComparedMember,
   type BranchDifference,
-  type DataStatus,
   type MemberComparison,
 } from '#protocol/branch-comparison.ts';
 
@@ -72,8 +72,8 @@ function compareMembers(a: HeadlessRun, b: HeadlessRun): readonly MemberComparis
     const keys = isComparable ? differences(keysOf(readA), keysOf(readB)) : [];
     return {
       member: name,
-      a: stateOf(a, actor, readA.data),
-      b: stateOf(b, actor, readB.data),
+      a: stateOf(a, actor, readA),
+      b: stateOf(b, actor, readB),
       entries: entries.slice(0, DIFFERENCES_MAX),
       keys: keys.slice(0, DIFFERENCES_MAX),
       entriesCount: entries.length,
@@ -84,21 +84,27 @@ function compareMembers(a: HeadlessRun, b: HeadlessRun): readonly MemberComparis
 
 const NO_PROGRESS = { term: 0, commit: 0, applied: 0, lastIndex: 0, revision: 0 };
 
-function stateOf(run: HeadlessRun, actor: number, data: DataStatus): ComparedMember | undefined {
+function stateOf(
+  run: HeadlessRun,
+  actor: number,
+  reader: MemberReader,
+): ComparedMember | undefined {
   const slot = run.sim.core.slots[actor - 1];
   if (slot?.status === undefined) return undefined;
-  // A stopped member's status is that of its last process, even after a wipe.
-  const { term, commit, applied, lastIndex, revision } =
+  const { data } = reader;
+  // A stopped member's status is that of its last process, even after a wipe or a lost write.
+  const { term, commit, applied, revision, ...status } =
     data === 'empty' ? NO_PROGRESS : slot.status;
+  const { lastIndex } = boundsOf(reader) ?? status;
   const alive = isRunning(slot);
   const role = slot.status.learner ? 'learner' : slot.status.role;
   return {
-    alive,
+    alive: slot.life === 'frozen' ? 'frozen' : alive,
     role: alive ? role : undefined,
     data,
     term,
-    commit,
-    applied,
+    commit: Math.min(commit, lastIndex),
+    applied: Math.min(applied, lastIndex),
     lastIndex,
     revision,
   };
@@ -109,20 +115,24 @@ type ValuesByName = ReadonlyMap<string, string>;
 
 /** Skips the entries that a snapshot has replaced in either log, because they are not missing. */
 function entryDifferences(a: MemberReader, b: MemberReader): readonly BranchDifference[] {
-  const logs = [a, b].map(({ read }) =>
-    read({ type: 'log', from: 0, to: Number.MAX_SAFE_INTEGER }),
-  );
-  const first = Math.max(...logs.map((log) => log?.firstIndex ?? 0));
-  return differences(entriesOf(logs[0]), entriesOf(logs[1])).filter(
-    ({ name }) => Number(name) >= first,
-  );
+  const from = Math.max(...[a, b].map((reader) => boundsOf(reader)?.firstIndex ?? 0));
+  const range = { from, to: Number.MAX_SAFE_INTEGER };
+  const [left, right] = [a, b].map(({ read }) => ({
+    entries: read({ type: 'entries', ...range }) ?? [],
+    texts: read({ type: 'log', ...range })?.cells.map(
+      (cell) => `term ${cell.term}: ${entryText(cell)}`,
+    ),
+  }));
+  const length = Math.max(left?.entries.length ?? 0, right?.entries.length ?? 0);
+  return Array.from({ length }).flatMap((_, at) => {
+    const [x, y] = [left?.entries[at], right?.entries[at]];
+    if (x !== undefined && x.term === y?.term && isSameOperation(x, y)) return [];
+    return { name: `${from + at}`, a: left?.texts?.[at], b: right?.texts?.[at] };
+  });
 }
 
-function entriesOf(answer: LogInspection | undefined): ValuesByName {
-  return new Map(
-    answer?.cells.map((cell) => [`${cell.index}`, `term ${cell.term}: ${entryText(cell)}`]),
-  );
-}
+const boundsOf = ({ read }: MemberReader): LogInspection | undefined =>
+  read({ type: 'log', from: 0, to: 0 });
 
 const entryText = ({
   kind,

@@ -25,7 +25,7 @@ import { databaseIn, isLoaded } from '#sim/state/sim-member.ts';
 export interface MemberReader {
   readonly data: DataStatus;
   /** Returns undefined unless the data is readable. */
-  readonly read: <Query extends Extract<InspectQuery, { type: 'log' | 'keys' }>>(
+  readonly read: <Query extends Extract<InspectQuery, { type: 'log' | 'entries' | 'keys' }>>(
     question: Query,
   ) => InspectResult<Query>;
 }

@@ -301,6 +301,7 @@ export function ShareDialog(): JSX.Element {
   const labels = useMessages(englishShareDialog);
   const { copy: copyText, sharedRun, traceJson, setLoadFailed } = useActions();
   const generation = useAppState((state) => state.frame?.run.generation);
+  const hasBranches = useAppState((state) => state.branches.length > 1);
   const [shared, setShared] = useState<ExportedRun>();
   const [said, setSaid] = useState<ShareStatus>({ type: 'none' });
   const [playing, setPlaying] = useState(false);
@@ -348,6 +349,7 @@ export function ShareDialog(): JSX.Element {
       <Stack gap={16} className="share">
         {shared !== undefined && <SensitiveWarning file={shared.file} />}
         <LessonLink copy={copy} />
+        {hasBranches && <p className="share-note">{labels.onlyThisBranch}</p>}
         {shared?.address !== undefined && (
           <LinkPart address={shared.address} playing={playing} onPlaying={setPlaying} copy={copy} />
         )}

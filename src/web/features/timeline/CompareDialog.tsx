@@ -116,7 +116,12 @@ function Differences({
             <tr key={difference.name}>
               <th scope="row">{difference.name}</th>
               <td>{difference.a ?? <span className="quiet">{comparing.none}</span>}</td>
-              <td>{difference.b ?? <span className="quiet">{comparing.none}</span>}</td>
+              <td>
+                {difference.b ?? <span className="quiet">{comparing.none}</span>}
+                {difference.a === difference.b && (
+                  <span className="quiet"> {comparing.otherContent}</span>
+                )}
+              </td>
             </tr>
           ))}
         </tbody>
@@ -146,6 +151,7 @@ function MemberPart({
     if (member === undefined) return comparing.none;
     const value = member[row];
     if (value === undefined) return comparing.noRole;
+    if (value === 'frozen') return messages.lives.frozen;
     if (row === 'role')
       return Object.entries(messages.roles).find(([role]) => role === value)?.[1] ?? String(value);
     return typeof value === 'boolean' ? (value ? comparing.yes : comparing.no) : String(value);

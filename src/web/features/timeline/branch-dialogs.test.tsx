@@ -83,6 +83,15 @@ describe('the comparison', () => {
     expect(html).toMatch(/No further action.*Branch 2 \(current\).*<code>play kill etcd-2<\/code>/);
   });
 
+  it('marks a frozen member, and entries that only look the same', () => {
+    const entries = [{ name: '9', a: 'term 2: txn', b: 'term 2: txn' }];
+    const rest = { member: 'etcd-1', entries, entriesCount: 1, keys: [], keysCount: 0 };
+    const html = compared({
+      members: [{ ...rest, a: { ...STOPPED, alive: true }, b: { ...STOPPED, alive: 'frozen' } }],
+    });
+    expect(html).toMatch(/<td>yes<\/td><td>frozen<\/td>.*\(different content\)/);
+  });
+
   it('says that data cannot be read, even if nothing else differs', () => {
     const same = { entries: [], keys: [], entriesCount: 0, keysCount: 0 };
     const html = compared({
