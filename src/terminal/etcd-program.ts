@@ -3,15 +3,15 @@
  * start.
  */
 
-import type { Program, ProgramEffect, ProgramStart, ProgramStep } from '#terminal/program.ts';
+import type { Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { JOIN_SUBCOMMAND, REQUEST_MICROS, URL_PHASES } from '#terminal/discovery-program.ts';
-import { encodeLossless } from '#base/bytes.ts';
 import { releaseOf } from '#base/etcd-version.ts';
 import { TOKEN_PHASES } from '#terminal/discovery-v3-program.ts';
 import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
 import { readCommandLine } from '#terminal/etcd-flags/flag-values.ts';
 import { USAGE } from '#terminal/etcd-flags/help.ts';
 import { launch, readsInput, resume } from '#terminal/etcdctl/runner.ts';
+import { helpAndExit } from '#terminal/help/help-effects.ts';
 
 interface ProgramOutput {
   readonly stdout?: string;
@@ -24,11 +24,8 @@ const immediateProgram = (
   run: (args: readonly string[], start: ProgramStart) => ProgramOutput,
 ): Program => ({
   start: (s) => {
-    const { stdout, stderr, code } = run(s.argv.slice(1), s);
-    const effects: ProgramEffect[] = [];
-    if (stdout !== undefined) effects.push({ type: 'stdout', data: encodeLossless(stdout) });
-    if (stderr !== undefined) effects.push({ type: 'stderr', data: encodeLossless(stderr) });
-    return { state: null, effects: [...effects, { type: 'exit', code }] };
+    const { stdout = '', stderr = '', code } = run(s.argv.slice(1), s);
+    return { state: null, effects: helpAndExit(stdout, stderr, code) };
   },
   step: (state) => ({ state, effects: [] }),
 });

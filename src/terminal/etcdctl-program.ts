@@ -1,6 +1,5 @@
 /** etcdctl as a simulated program, which starts a command from its arguments and environment. */
 
-import { encodeLossless } from '#base/bytes.ts';
 import {
   byProfile,
   DEFAULT_PROFILE,
@@ -45,10 +44,11 @@ import { snapshotCommand } from '#terminal/etcdctl/commands/snapshot.ts';
 import { txnCommand } from '#terminal/etcdctl/commands/txn.ts';
 import { watchCommand } from '#terminal/etcdctl/commands/watch.ts';
 import { startV2, V2_PHASES } from '#terminal/etcdctl-v2/program.ts';
+import { helpAndExit } from '#terminal/help/help-effects.ts';
 
 function* options(ctx: ScriptContext): Script {
   const flags = flagUsages(globalFlags(ctx.start.profile));
-  ctx.stdout(`The following options can be passed to any command:\n\n${flags}`);
+  ctx.help('stdout', `The following options can be passed to any command:\n\n${flags}`);
   return exit();
 }
 
@@ -72,7 +72,7 @@ const otherCommands = (profile: string): readonly Command[] => [
         {
           name: 'migrate',
           use: '',
-          short: 'Moves keys of the v2 store to v3',
+          short: 'Migrates v2 keys to the v3 store',
           flags: [],
           run: migrate,
         },
@@ -133,11 +133,7 @@ const finished = (
   code: number,
 ): ProgramStep => ({
   state: { start: { profile: start.profile } },
-  effects: [
-    ...(stdout === '' ? [] : [{ type: 'stdout', data: encodeLossless(stdout) } as const]),
-    ...(stderr === '' ? [] : [{ type: 'stderr', data: encodeLossless(stderr) } as const]),
-    { type: 'exit', code },
-  ],
+  effects: helpAndExit(stdout, stderr, code),
 });
 
 /**

@@ -77,8 +77,9 @@ export type ProgramEvent =
   | { readonly type: 'child'; readonly child: number; readonly event: ChildEvent };
 
 export type ProgramEffect =
-  | { readonly type: 'stdout'; readonly data: Bytes }
-  | { readonly type: 'stderr'; readonly data: Bytes }
+  /** With `isHelp`, the trace records the original wording (help/legacy-help.ts). */
+  | { readonly type: 'stdout'; readonly data: Bytes; readonly isHelp?: true }
+  | { readonly type: 'stderr'; readonly data: Bytes; readonly isHelp?: true }
   /**
    * Opens a call to `host:port`. `token` is the auth token or ''. An unroutable endpoint results in
    * `refused`.

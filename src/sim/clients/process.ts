@@ -34,6 +34,7 @@ import {
   routeTo,
   type SimState,
 } from '#sim/state/sim-state.ts';
+import { legacyHelpBytes } from '#terminal/help/legacy-help.ts';
 
 /** Delay before a port with no listener refuses a connection. */
 const REFUSE_MICROS = millis(1);
@@ -219,6 +220,12 @@ export function applyProgramStep(
   }
 }
 
+type OutputEffect = Extract<ProgramEffect, { readonly type: 'stdout' | 'stderr' }>;
+
+/** Returns output as the trace and other processes receive it, which no rewording may change. */
+const recordedOutput = ({ data, isHelp }: OutputEffect): Bytes =>
+  isHelp === true ? legacyHelpBytes(data) : data;
+
 function perform(
   core: SimState,
   client: ClientActor,
@@ -238,9 +245,9 @@ function perform(
       client.events.emit('process-output', at, cause, {
         process: process.name,
         stderr: effect.type === 'stderr',
-        data: effect.data,
+        data: recordedOutput(effect),
       });
-      core.listener.output?.(process.name, effect.type === 'stderr', effect.data);
+      core.listener.output?.(process.name, effect.type === 'stderr', effect.data, effect.isHelp);
       return;
     }
     case 'open':
@@ -464,13 +471,17 @@ function forwardOutputToParent(
   core: SimState,
   client: ClientActor,
   parent: Parent,
-  effect: Extract<ProgramEffect, { readonly type: 'stdout' | 'stderr' }>,
+  effect: OutputEffect,
   cause: EventId,
 ): void {
   const above = client.processes.get(parent.process);
   if (above === undefined) return;
   if (parent.output === 'inherit') return perform(core, client, above, effect, cause);
-  const event = { type: 'output', stderr: effect.type === 'stderr', data: effect.data } as const;
+  const event = {
+    type: 'output',
+    stderr: effect.type === 'stderr',
+    data: recordedOutput(effect),
+  } as const;
   client.between.push({
     process: above.name,
     event: { type: 'child', child: parent.child, event },

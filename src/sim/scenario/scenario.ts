@@ -33,6 +33,7 @@ import { lastLineOfCommand, parseShell } from '#terminal/shell/parse.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import { Simulator, type Endless, type RunListener } from '#sim/simulator/simulator.ts';
+import { withLegacyHelp } from '#terminal/help/legacy-help.ts';
 
 /** The location and cause of a scenario failure. `line` is 1-based. */
 export interface ScenarioFailure {
@@ -119,7 +120,9 @@ const legacyOutput = ({ output, refusals }: Finished): string =>
 function hasOutput(finished: Finished, text: string): boolean {
   const wanted = [text, text.split(SPECIAL_SPACE).join(' ')];
   const isIn = (output: string): boolean => wanted.some((one) => output.includes(one));
-  return isIn(finished.output) || isIn(legacyOutput(finished));
+  return (
+    isIn(finished.output) || isIn(legacyOutput(finished)) || isIn(withLegacyHelp(finished.output))
+  );
 }
 
 /** Names the first unquoted special space in the failed lines, which editors do not show. */
@@ -294,8 +297,9 @@ class Scenario {
   *#startSpec(spec: RunSpec): DriverGenerator<Simulator> {
     const listener: RunListener = {
       ...this.#setup.listener,
-      output: (process, stderr, data) => {
-        if (!this.#session.output(process, stderr, data)) this.#setup.output(process, stderr, data);
+      output: (process, stderr, data, isHelp) => {
+        if (!this.#session.output(process, stderr, data, isHelp))
+          this.#setup.output(process, stderr, data);
       },
       simulator: (trace) => this.#session.simulatorTrace(trace),
       member: (actor, trace) => {

@@ -20,6 +20,7 @@ import type { JobWait } from '#sim/conditions/waits.ts';
 import { readsStdinFirst, readsInput } from '#sim/shell/standard-input.ts';
 import { processExists } from '#sim/simulator/apply-command.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
+import { legacyHelpBytes } from '#terminal/help/legacy-help.ts';
 
 const NOT_STARTED = 126;
 
@@ -44,6 +45,7 @@ export interface Refusal extends Omit<CommandError, 'type'> {
 
 /** A process started by this shell, with its unconsumed output. */
 interface AttachedProcess {
+  readonly streams: Streams;
   readonly chunks: { readonly stderr: boolean; readonly data: Bytes }[];
   /** Receives output that can bypass the shell. */
   readonly direct: ((stderr: boolean, data: Bytes) => void) | undefined;
@@ -55,6 +57,7 @@ interface AttachedProcess {
 interface OwningShell {
   readonly scheduler: Scheduler<JobWait>;
   readonly advisor: ClientAdvisor | undefined;
+  readonly needsLegacyWording: (sink: Sink) => boolean;
   readonly isKeyboard: (pipe: Pipe) => boolean;
   readonly write: (sink: Sink, data: Bytes) => Task<void, JobWait>;
   /** Writes one of the playground's own messages. */
@@ -91,9 +94,12 @@ export class ClientProcesses {
   }
 
   /** Receives output, and returns whether the process is attached. */
-  output(process: string, stderr: boolean, data: Bytes): boolean {
+  output(process: string, stderr: boolean, printed: Bytes, isHelp: boolean): boolean {
     const attached = this.#attached.get(process);
     if (attached === undefined) return false;
+    const sink = attached.streams[stderr ? 'stderr' : 'stdout'];
+    const data =
+      isHelp && this.#shell.needsLegacyWording(sink) ? legacyHelpBytes(printed) : printed;
     this.#shell.advisor?.output(process, data);
     if (attached.direct === undefined) attached.chunks.push({ stderr, data });
     else attached.direct(stderr, data);
@@ -173,7 +179,11 @@ export class ClientProcesses {
       if (stdout.type === 'direct' && stderr.type === 'direct')
         (isError ? stderr : stdout).write(data);
     };
-    const attached: AttachedProcess = { chunks: [], direct: isDirect ? direct : undefined };
+    const attached: AttachedProcess = {
+      streams,
+      chunks: [],
+      direct: isDirect ? direct : undefined,
+    };
     const columns = stdout.type === 'direct' && stdout.terminal ? this.#setting.columns : 0;
     const env = command.node === undefined ? command.env : withoutEndpoints(command.env);
     // Unread input is left for the next reader, as in `while read k; do etcdctl put $k v; done`.

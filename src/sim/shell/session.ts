@@ -136,6 +136,7 @@ export class ShellSession {
     this.#processes = new ClientProcesses(setting, {
       scheduler: this.#scheduler,
       advisor: this.#advisor,
+      needsLegacyWording: (sink) => this.#needsLegacyWording(sink),
       isKeyboard: (pipe) => this.#keyboards.has(pipe),
       write: (sink, data) => this.#write(sink, data),
       say: (sink, text) => this.#say(sink, text),
@@ -161,6 +162,7 @@ export class ShellSession {
         note: onNote && ((note) => this.#advisor?.relay(note)),
         advisor: this.#serverAdvisor,
         members: () => memberProcesses(setting.sim().core),
+        needsLegacyWording: (sink) => this.#needsLegacyWording(sink),
         serve: (command, group) => this.#servers.run(command, group),
       },
       scheduler: this.#scheduler,
@@ -341,8 +343,8 @@ export class ShellSession {
    * Receives process output from the simulator's listener.
    * @returns Whether the process belongs to this shell.
    */
-  output(process: string, stderr: boolean, data: Bytes): boolean {
-    return this.#processes.output(process, stderr, data);
+  output(process: string, stderr: boolean, data: Bytes, isHelp = false): boolean {
+    return this.#processes.output(process, stderr, data, isHelp);
   }
 
   /** Receives trace output from the simulator's listener, to log members that run in this shell. */
@@ -364,10 +366,16 @@ export class ShellSession {
     yield { type: 'host', wait: { type: 'time', at: simTime(this.#setting.sim().now + micros) } };
   }
 
+  /** A scenario may filter or store text, and its result must not depend on a rewording. */
+  #needsLegacyWording(sink: Sink): boolean {
+    return !this.#setting.interactive && !this.#transcripts.has(sink);
+  }
+
   #say(sink: Streams['stdout'], text: string): Task<void, JobWait> {
-    // A scenario may filter or store this text, so its result must not depend on a rewording.
-    const isCaptured = !this.#setting.interactive && !this.#transcripts.has(sink);
-    return this.#write(sink, encodeLossless(isCaptured ? withLegacyWording(text) : text));
+    return this.#write(
+      sink,
+      encodeLossless(this.#needsLegacyWording(sink) ? withLegacyWording(text) : text),
+    );
   }
 
   #play(

@@ -17,7 +17,7 @@ export const USAGE = `Usage:
     Run a member of an etcd cluster until Ctrl-C.
 
   etcd --config-file FILE
-    The same with all flags from a YAML file; other flags and ETCD_* variables are then ignored.
+    Run a member configured by a YAML file. Other flags and ETCD_* variables are ignored.
 
   etcd --version
     Print the version.
@@ -40,19 +40,22 @@ const PLACEHOLDERS: Readonly<Record<EtcdFlagKind, string>> = {
 /** Descriptions of the flags that the table of settings does not describe. */
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
   name: "the member's name, default 'default'",
-  'data-dir': "its data directory, default 'NAME.etcd'",
-  'listen-peer-urls': 'where it listens for other members, default http://localhost:2380',
-  'initial-advertise-peer-urls': 'where the others find it, default http://localhost:2380',
-  'listen-client-urls': 'where it listens for clients, default http://localhost:2379',
-  'advertise-client-urls': 'where clients find it, default http://localhost:2379',
-  'initial-cluster': 'all members of a new cluster: NAME=URL,NAME=URL; default itself alone',
-  'initial-cluster-state': "'new', or 'existing' for one that was added with etcdctl member add",
-  'initial-cluster-token': 'a word that tells one cluster from another',
+  'data-dir': "the member's data directory, default 'NAME.etcd'",
+  'listen-peer-urls': 'URLs that accept peer connections, default http://localhost:2380',
+  'initial-advertise-peer-urls':
+    'URLs that peers use to reach this member, default http://localhost:2380',
+  'listen-client-urls': 'URLs that accept client connections, default http://localhost:2379',
+  'advertise-client-urls':
+    'URLs that clients use to reach this member, default http://localhost:2379',
+  'initial-cluster':
+    'all members of a new cluster: NAME=URL,NAME=URL; defaults to this member only',
+  'initial-cluster-state': "'new', or 'existing' to join after etcdctl member add",
+  'initial-cluster-token': 'token that distinguishes this cluster from others',
   'force-new-cluster': 'start a one-member cluster from the existing data',
   'auto-compaction-mode': "'periodic' or 'revision'",
   'auto-compaction-retention':
-    'how much history is kept: hours or a time, or revisions; 0 keeps all',
-  'log-outputs': 'where the log goes: stderr, stdout or files, with commas between them',
+    'history to keep, as hours, a duration or a revision count; 0 keeps everything',
+  'log-outputs': 'comma-separated log destinations: stderr, stdout or file paths',
 };
 
 const gateList = (profile: string): string =>
@@ -75,8 +78,10 @@ export function flagList(profile: string): string {
   };
   const names = flagNames(profile).filter((name) => name !== 'version' && name !== 'config-file');
   const idle = names.filter(isNoopFlag).map((name) => `--${name}`);
-  return `Flags (each also as a variable: --initial-cluster is ETCD_INITIAL_CLUSTER):\n\n${names
+  return `Flags (or environment variables, such as ETCD_INITIAL_CLUSTER for --initial-cluster):\n\n${names
     .filter((name) => !isNoopFlag(name))
     .map(line)
-    .join('\n')}\n\nAccepted, without an effect on a simulated member:\n\n  ${idle.join(' ')}\n`;
+    .join(
+      '\n',
+    )}\n\nThese flags are accepted but have no effect on a simulated member:\n\n  ${idle.join(' ')}\n`;
 }

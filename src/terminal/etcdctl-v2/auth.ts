@@ -278,18 +278,23 @@ const ROLES: V2Flag = {
   names: ['roles'],
   type: 'strings',
   fallback: '',
-  usage: 'a role; may be given more than once',
+  usage: 'role name; repeat the flag for several roles',
 };
 const PATHS: readonly V2Flag[] = [
   {
     names: ['path'],
     type: 'string',
     fallback: '',
-    usage: 'the path that the role is about; a * at its end is everything below',
+    usage: 'key path of the permission; a trailing * matches a prefix',
   },
-  { names: ['read'], type: 'bool', fallback: 'false', usage: 'reading only' },
-  { names: ['write'], type: 'bool', fallback: 'false', usage: 'writing only' },
-  { names: ['readwrite', 'rw'], type: 'bool', fallback: 'false', usage: 'reading and writing' },
+  { names: ['read'], type: 'bool', fallback: 'false', usage: 'read-only permission' },
+  { names: ['write'], type: 'bool', fallback: 'false', usage: 'write-only permission' },
+  {
+    names: ['readwrite', 'rw'],
+    type: 'bool',
+    fallback: 'false',
+    usage: 'read and write permission',
+  },
 ];
 const leaf = (
   name: string,
@@ -309,40 +314,45 @@ export const authCommands: readonly V2Command[] = [
   {
     name: 'user',
     use: '',
-    short: 'the users of the v2 store',
+    short: 'manages the users in the v2 store',
     flags: [],
     children: [
       leaf('add', '<user>', 'adds a user', userAdd),
       leaf('get', '<user>', 'shows a user', userGet),
       leaf('list', '', 'lists the users', userList),
       leaf('remove', '<user>', 'removes a user', userRemove),
-      leaf('grant', '<user>', 'gives roles to a user', userRoles('grant'), [ROLES]),
-      leaf('revoke', '<user>', 'takes roles from a user', userRoles('revoke'), [ROLES]),
+      leaf('grant', '<user>', 'assigns roles to a user', userRoles('grant'), [ROLES]),
+      leaf('revoke', '<user>', 'removes roles from a user', userRoles('revoke'), [ROLES]),
       leaf('passwd', '<user>', 'changes a password', userPasswd),
     ],
   },
   {
     name: 'role',
     use: '',
-    short: 'the roles of the v2 store',
+    short: 'manages the roles in the v2 store',
     flags: [],
     children: [
       leaf('add', '<role>', 'adds a role', roleAdd),
       leaf('get', '<role>', 'shows a role', roleGet),
       leaf('list', '', 'lists the roles', roleList),
       leaf('remove', '<role>', 'removes a role', roleRemove),
-      leaf('grant', '<role>', 'allows a role a path', rolePaths('grant'), PATHS),
-      leaf('revoke', '<role>', 'takes a path from a role', rolePaths('revoke'), PATHS),
+      leaf('grant', '<role>', 'grants a role access to a path', rolePaths('grant'), PATHS),
+      leaf('revoke', '<role>', "revokes a role's access to a path", rolePaths('revoke'), PATHS),
     ],
   },
   {
     name: 'auth',
     use: '',
-    short: 'turns authentication on and off',
+    short: 'enables or disables authentication',
     flags: [],
     children: [
-      leaf('enable', '', 'turns it on', authSwitch('PUT', 'Authentication Enabled')),
-      leaf('disable', '', 'turns it off', authSwitch('DELETE', 'Authentication Disabled')),
+      leaf('enable', '', 'turns on authentication', authSwitch('PUT', 'Authentication Enabled')),
+      leaf(
+        'disable',
+        '',
+        'turns off authentication',
+        authSwitch('DELETE', 'Authentication Disabled'),
+      ),
     ],
   },
 ];

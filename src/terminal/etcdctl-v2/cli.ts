@@ -84,10 +84,10 @@ const VERSION_FLAG: V2Flag = {
 function appHelp(app: V2App): string {
   const commands = [
     ...app.commands.map((c) => [c.name, c.short] as const),
-    ['help, h', 'what there is, or how one command is used'] as const,
+    ['help, h', 'lists the commands, or shows help for one'] as const,
   ];
   return [
-    'NAME:\n   etcdctl - the command line of the v2 API\n',
+    'NAME:\n   etcdctl - a command-line client for the v2 API\n',
     'USAGE:\n   etcdctl [global options] command [command options] [arguments...]\n',
     `VERSION:\n   ${app.version}\n`,
     `COMMANDS:\n${columns(commands)}`,

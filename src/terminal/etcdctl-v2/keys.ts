@@ -193,23 +193,23 @@ const TTL: V2Flag = {
   names: ['ttl'],
   type: 'int',
   fallback: '0',
-  usage: 'seconds until it expires; 0 keeps it',
+  usage: 'time to live in seconds; 0 never expires',
 };
-const SORT = flag(['sort'], 'sort the answer by name');
-const QUORUM = flag(['quorum', 'q'], 'read through the leader and a majority');
+const SORT = flag(['sort'], 'sort the results by name');
+const QUORUM = flag(['quorum', 'q'], 'confirm the read with a quorum');
 
 export const keyCommands: readonly V2Command[] = [
   {
     name: 'mk',
     use: '<key> <value>',
-    short: 'makes a key that must not be there yet',
-    flags: [flag(['in-order'], 'make a key with the next number as its name under <key>'), TTL],
+    short: 'creates a key, and fails if it exists',
+    flags: [flag(['in-order'], 'create a sequentially numbered key under <key>'), TTL],
     run: mk,
   },
   {
     name: 'mkdir',
     use: '<key>',
-    short: 'makes a directory that must not be there yet',
+    short: 'creates a directory, and fails if it exists',
     flags: [TTL],
     run: dirCommand('false'),
   },
@@ -218,17 +218,27 @@ export const keyCommands: readonly V2Command[] = [
     use: '<key>',
     short: 'removes a key or a directory',
     flags: [
-      flag(['dir'], 'a key, or a directory that is empty'),
-      flag(['recursive', 'r'], 'a directory with all that is in it'),
-      { names: ['with-value'], type: 'string', fallback: '', usage: 'only if this is its value' },
-      { names: ['with-index'], type: 'int', fallback: '0', usage: 'only if this is its index' },
+      flag(['dir'], 'also allow removing an empty directory'),
+      flag(['recursive', 'r'], 'remove a directory and its contents'),
+      {
+        names: ['with-value'],
+        type: 'string',
+        fallback: '',
+        usage: 'remove only if the key has this value',
+      },
+      {
+        names: ['with-index'],
+        type: 'int',
+        fallback: '0',
+        usage: 'remove only if the key has this modified index',
+      },
     ],
     run: rm,
   },
   {
     name: 'rmdir',
     use: '<key>',
-    short: 'removes a key, or a directory that is empty',
+    short: 'removes a key or an empty directory',
     flags: [],
     run: rmdir,
   },
@@ -245,8 +255,8 @@ export const keyCommands: readonly V2Command[] = [
     short: 'lists a directory',
     flags: [
       SORT,
-      flag(['recursive', 'r'], 'with what is below'),
-      flag(['p'], 'put a slash behind directories'),
+      flag(['recursive', 'r'], 'include subdirectories'),
+      flag(['p'], 'add a trailing slash to directory names'),
       QUORUM,
     ],
     run: ls,
@@ -254,7 +264,7 @@ export const keyCommands: readonly V2Command[] = [
   {
     name: 'set',
     use: '<key> <value>',
-    short: 'gives a key its value',
+    short: 'writes a value to a key',
     description:
       'A <value> that begins with a dash looks like a flag. Put -- before the key:\n\n$ set -- <key> <value>',
     flags: [
@@ -263,13 +273,13 @@ export const keyCommands: readonly V2Command[] = [
         names: ['swap-with-value'],
         type: 'string',
         fallback: '',
-        usage: 'only if this is the value so far',
+        usage: 'write only if the key has this value',
       },
       {
         names: ['swap-with-index'],
         type: 'int',
         fallback: '0',
-        usage: 'only if this is the index so far',
+        usage: 'write only if the key has this modified index',
       },
     ],
     run: set,
@@ -277,21 +287,21 @@ export const keyCommands: readonly V2Command[] = [
   {
     name: 'setdir',
     use: '<key>',
-    short: 'makes a directory, or changes its TTL',
+    short: 'creates a directory or changes its TTL',
     flags: [TTL],
     run: dirCommand(undefined),
   },
   {
     name: 'update',
     use: '<key> <value>',
-    short: 'changes the value of a key that is there',
+    short: 'changes the value of an existing key',
     flags: [TTL],
     run: update,
   },
   {
     name: 'updatedir',
     use: '<key> <value>',
-    short: 'changes the TTL of a directory that is there',
+    short: 'changes the TTL of an existing directory',
     flags: [TTL],
     run: dirCommand('true'),
   },

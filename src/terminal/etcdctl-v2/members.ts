@@ -298,13 +298,13 @@ function* healthCheck(ctx: ScriptContext, data: Serializable): Script {
 export const healthCommand: V2Command = {
   name: 'cluster-health',
   use: '',
-  short: 'asks every member whether it is well',
+  short: 'checks the health of every member',
   flags: [
     {
       names: ['forever', 'f'],
       type: 'bool',
       fallback: 'false',
-      usage: 'again every 10 seconds until Ctrl-C',
+      usage: 'repeat every 10 seconds until Ctrl-C',
     },
   ],
   run: health,
@@ -313,16 +313,16 @@ export const healthCommand: V2Command = {
 export const memberCommand: V2Command = {
   name: 'member',
   use: '',
-  short: 'the members of the cluster',
+  short: 'manages cluster membership',
   flags: [],
   children: [
     { name: 'list', use: '', short: 'lists the members', flags: [], run: list },
-    { name: 'add', use: '<name> <peerURL>', short: 'announces a new member', flags: [], run: add },
-    { name: 'remove', use: '<memberID>', short: 'takes a member out', flags: [], run: remove },
+    { name: 'add', use: '<name> <peerURL>', short: 'adds a member', flags: [], run: add },
+    { name: 'remove', use: '<memberID>', short: 'removes a member', flags: [], run: remove },
     {
       name: 'update',
       use: '<memberID> <peerURLs>',
-      short: 'changes where a member is reached by its peers',
+      short: 'changes the peer URLs of a member',
       flags: [],
       run: update,
     },

@@ -169,22 +169,27 @@ const AFTER: V2Flag = {
   names: ['after-index'],
   type: 'int',
   fallback: '0',
-  usage: 'begin after this index',
+  usage: 'start watching after this index',
 };
 
 export const watchCommands: readonly V2Command[] = [
   {
     name: 'watch',
     use: '<key>',
-    short: 'waits for a change of a key and prints it',
+    short: 'waits for a key to change and prints the change',
     flags: [
-      { names: ['forever', 'f'], type: 'bool', fallback: 'false', usage: 'go on until Ctrl-C' },
+      {
+        names: ['forever', 'f'],
+        type: 'bool',
+        fallback: 'false',
+        usage: 'keep watching until Ctrl-C',
+      },
       AFTER,
       {
         names: ['recursive', 'r'],
         type: 'bool',
         fallback: 'false',
-        usage: 'changes below the key too',
+        usage: 'also watch the keys under this directory',
       },
     ],
     run: watch,
@@ -192,14 +197,14 @@ export const watchCommands: readonly V2Command[] = [
   {
     name: 'exec-watch',
     use: '<key> <command> [args...]',
-    short: 'runs a command at each change of a key',
+    short: 'runs a command whenever a key changes',
     flags: [
       AFTER,
       {
         names: ['recursive', 'r'],
         type: 'bool',
         fallback: 'false',
-        usage: 'changes below the key too',
+        usage: 'also watch the keys under this directory',
       },
     ],
     run: execWatch,

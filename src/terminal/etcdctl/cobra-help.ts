@@ -68,7 +68,7 @@ export function cobraUsage(
   return [
     `Usage:\n  ${name} [command]\n`,
     ...(isRoot
-      ? commandSections([...children, { name: 'help', short: 'Explains a command' }], groups)
+      ? commandSections([...children, { name: 'help', short: 'Shows help for a command' }], groups)
       : commandSections(children, [])),
     ...flags,
     `Use "${name} [command] --help" for more information about a command.\n`,

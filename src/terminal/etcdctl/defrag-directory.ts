@@ -19,7 +19,7 @@ export const DATA_DIR: FlagSpec = {
   name: 'data-dir',
   type: 'string',
   defaultValue: '',
-  usage: 'the data directory of a member that does not run',
+  usage: 'data directory of a stopped member',
 };
 
 /**

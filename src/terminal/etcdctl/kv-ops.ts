@@ -29,11 +29,11 @@ export const PUT_FLAGS: readonly FlagSpec[] = [
     name: 'lease',
     type: 'string',
     defaultValue: '0',
-    usage: 'lease to hang the key on, in hexadecimal',
+    usage: 'attach the key to this lease (hexadecimal ID)',
   },
-  bool('prev-kv', 'print the pair that was replaced'),
-  bool('ignore-value', 'keep the value that is there'),
-  bool('ignore-lease', 'keep the lease that is there'),
+  bool('prev-kv', 'print the replaced key-value pair'),
+  bool('ignore-value', 'keep the current value'),
+  bool('ignore-lease', 'keep the current lease'),
 ];
 
 const GET_FLAGS: readonly FlagSpec[] = [
@@ -53,17 +53,17 @@ const GET_FLAGS: readonly FlagSpec[] = [
     name: 'sort-by',
     type: 'string',
     defaultValue: '',
-    usage: 'what to sort by: CREATE, KEY, MODIFY, VALUE or VERSION',
+    usage: 'sort field: CREATE, KEY, MODIFY, VALUE or VERSION',
   },
-  { name: 'limit', type: 'int64', defaultValue: '0', usage: 'at most so many results' },
-  bool('prefix', 'all keys that begin with the key'),
-  bool('from-key', 'all keys from the key on, in byte order'),
-  { name: 'rev', type: 'int64', defaultValue: '0', usage: 'as of this revision' },
-  bool('keys-only', 'no values'),
-  bool('print-value-only', 'only values, with the simple format'),
+  { name: 'limit', type: 'int64', defaultValue: '0', usage: 'return at most this many keys' },
+  bool('prefix', 'treat the key as a prefix'),
+  bool('from-key', 'include this key and all later keys, in byte order'),
+  { name: 'rev', type: 'int64', defaultValue: '0', usage: 'read at this revision' },
+  bool('keys-only', 'omit the values'),
+  bool('print-value-only', 'print only the values (simple format)'),
 ];
 /** Added in 3.5. */
-const COUNT_ONLY_FLAG: FlagSpec = bool('count-only', 'only the count, with the fields format');
+const COUNT_ONLY_FLAG: FlagSpec = bool('count-only', 'print only the count (fields format)');
 /** Added in 3.6. */
 const REVISION_FLAGS: readonly FlagSpec[] = [
   'min-create-rev',
@@ -74,7 +74,7 @@ const REVISION_FLAGS: readonly FlagSpec[] = [
   name,
   type: 'int64',
   defaultValue: '0',
-  usage: `only keys ${name.includes('create') ? 'created' : 'changed last'} at this revision or ${name.startsWith('min') ? 'after' : 'before'}`,
+  usage: `only keys ${name.includes('create') ? 'created' : 'last modified'} at or ${name.startsWith('min') ? 'after' : 'before'} this revision`,
 }));
 /** Added in 3.7. A transaction accepts and ignores it. */
 const STREAM_FLAG: FlagSpec = bool('stream', 'receive the result in chunks, through RangeStream');
@@ -88,12 +88,15 @@ export const getFlags = (profile: string): readonly FlagSpec[] => [
 ];
 
 export const DEL_FLAGS: readonly FlagSpec[] = [
-  bool('prefix', 'all keys that begin with the key'),
-  bool('prev-kv', 'print what was deleted'),
-  bool('from-key', 'all keys from the key on, in byte order'),
+  bool('prefix', 'treat the key as a prefix'),
+  bool('prev-kv', 'print the deleted key-value pairs'),
+  bool('from-key', 'include this key and all later keys, in byte order'),
 ];
 /** Added in 3.5. */
-export const DEL_RANGE_FLAG: FlagSpec = bool('range', 'delete a range even without an end');
+export const DEL_RANGE_FLAG: FlagSpec = bool(
+  'range',
+  'confirm that you want to delete a range of keys',
+);
 
 const NO_LIMIT_KEY: Bytes = Uint8Array.of(0);
 

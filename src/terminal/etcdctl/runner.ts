@@ -24,6 +24,7 @@ import {
   type Script,
 } from '#terminal/etcdctl/script.ts';
 import { Transport } from '#terminal/etcdctl/connection/transport.ts';
+import { helpOutput } from '#terminal/help/help-effects.ts';
 
 const INPUT_BYTES_MAX = 64 << 20;
 const PENDING_MAX = 100_000;
@@ -216,6 +217,7 @@ class Runner {
       stdout: (text) =>
         effect({ type: 'stdout', data: typeof text === 'string' ? encodeLossless(text) : text }),
       stderr: (text) => effect({ type: 'stderr', data: encodeLossless(text) }),
+      help: (stream, text) => effect(helpOutput(stream, text)),
       open: (stream, method, body, endpoint) =>
         record({ type: 'open', stream, method, body, endpoint }),
       send: (stream, body) => record({ type: 'send', stream, body }),

@@ -116,6 +116,7 @@ export interface ScriptContext extends CommandLine {
   readonly phase: string;
   stdout(text: string | Bytes): void;
   stderr(text: string): void;
+  help(stream: 'stdout' | 'stderr', text: string): void;
   /** Opens a streaming call with its first message. Responses arrive through `next`. */
   open(stream: number, method: string, body: Bytes, endpoint?: string): void;
   send(stream: number, body: Bytes): void;

@@ -138,7 +138,7 @@ export function* parseOperation(
       txnHasDetailedUsage && name === 'put'
         ? `${operation.use} (<value> can also be given from stdin)`
         : operation.use;
-    ctx.stderr(usageText(use, flags, txnHasDetailedUsage));
+    ctx.help('stderr', usageText(use, flags, txnHasDetailedUsage));
     return fail(Exit.InvalidInput, `invalid txn request: ${line}`);
   }
   const { args, values } = parsed;

@@ -84,17 +84,22 @@ function* migrate(ctx: ScriptContext): Script {
 export const migrateCommand = (dataDir: FlagSpec): Command => ({
   name: 'migrate',
   use: '',
-  short: 'Changes the form of the files to that of another release',
+  short: 'Converts a data directory to another storage version',
   flags: [
     dataDir,
     {
       name: 'target-version',
       type: 'string',
       defaultValue: '',
-      usage: 'the release, as X.Y',
+      usage: 'storage version to convert to, as X.Y',
       isRequired: true,
     },
-    { name: 'force', type: 'bool', defaultValue: 'false', usage: 'whatever the log holds' },
+    {
+      name: 'force',
+      type: 'bool',
+      defaultValue: 'false',
+      usage: 'convert even if the WAL has incompatible entries',
+    },
   ],
   run: migrate,
 });

@@ -2,7 +2,6 @@
  * etcdutl as a simulated program. Introduced in etcd 3.5, it operates on a stopped member's files.
  */
 
-import { encodeLossless } from '#base/bytes.ts';
 import {
   byProfile,
   DEFAULT_PROFILE,
@@ -34,6 +33,7 @@ import {
   restore,
   status,
 } from '#terminal/etcdctl/output/snapshot-files.ts';
+import { helpAndExit } from '#terminal/help/help-effects.ts';
 
 const GLOBAL_FLAGS: readonly FlagSpec[] = [
   {
@@ -78,10 +78,16 @@ const unsupported = (why: string): Phase =>
 const BACKUP: Command = {
   name: 'backup',
   use: '',
-  short: 'Copies the files of v2 (explained)',
+  short: 'Backs up the v2 store (not supported here)',
   flags: [
     REQUIRED_DIR,
-    { name: 'backup-dir', type: 'string', defaultValue: '', usage: 'where to', isRequired: true },
+    {
+      name: 'backup-dir',
+      type: 'string',
+      defaultValue: '',
+      usage: 'destination directory',
+      isRequired: true,
+    },
   ],
   run: unsupported(
     'etcdutl backup copies the files of the v2 store. Here, etcdctl snapshot save FILE keeps the keys of v3.',
@@ -92,8 +98,15 @@ const STORAGE_COMMANDS: readonly Command[] = [
   {
     name: 'hashkv',
     use: '<filename>',
-    short: 'Hashes the keys of a file',
-    flags: [{ name: 'rev', type: 'int64', defaultValue: '0', usage: 'up to this revision' }],
+    short: 'Prints a hash of the keys in a database file',
+    flags: [
+      {
+        name: 'rev',
+        type: 'int64',
+        defaultValue: '0',
+        usage: 'last revision to include in the hash',
+      },
+    ],
     run: hashFile,
     takesOne: true,
   },
@@ -123,14 +136,14 @@ const treeOf = (profile: EtcdVersion): Command => ({
     {
       name: 'defrag',
       use: '',
-      short: "Frees the space in a stopped member's file",
+      short: "Reclaims unused space in a stopped member's database",
       flags: [REQUIRED_DIR],
       run: defragDirectory,
     },
     {
       name: 'snapshot',
       use: '<subcommand>',
-      short: 'Looks at snapshots and restores them',
+      short: 'Inspects and restores snapshots',
       flags: [],
       children: [
         {
@@ -169,11 +182,7 @@ const PHASES = byProfile((profile) => collectPhases(TREES[profile]));
 function say(start: ProgramStart, stdout: string, stderr: string, code: number): ProgramStep {
   return {
     state: { profile: start.profile },
-    effects: [
-      ...(stdout === '' ? [] : [{ type: 'stdout', data: encodeLossless(stdout) } as const]),
-      ...(stderr === '' ? [] : [{ type: 'stderr', data: encodeLossless(stderr) } as const]),
-      { type: 'exit', code },
-    ],
+    effects: helpAndExit(stdout, stderr, code),
   };
 }
 

@@ -34,14 +34,14 @@ export const CORE_SETTINGS = {
     type: 'millis',
     range: [5000, 50 * MICROS_PER_SECOND],
     default: MICROS_PER_SECOND,
-    help: 'milliseconds without a leader until an election, default 1000',
+    help: 'milliseconds without a heartbeat before an election starts, default 1000',
   },
   /** The default depends on the release. */
   preVote: {
     flag: 'pre-vote',
     playFlag: 'prevote',
     type: 'bool',
-    help: 'ask whether an election could be won before beginning it',
+    help: 'check that an election can be won before starting it',
   },
   /** Applied entries between two Raft snapshots. The default depends on the release. */
   snapshotCount: {
@@ -51,7 +51,7 @@ export const CORE_SETTINGS = {
     range: [1, COUNT_MAX],
     zeroMeansDefault: true,
     help: (release) =>
-      `changes until the log is shortened behind a snapshot, default ${release.snapshotCount}`,
+      `number of applied entries between snapshots, default ${release.snapshotCount}`,
   },
   /** Entries kept behind a snapshot for slow followers. */
   snapshotCatchUpEntries: {
@@ -67,7 +67,7 @@ export const CORE_SETTINGS = {
     type: 'uint',
     range: [1, 64 * MIB],
     default: 1.5 * MIB,
-    help: 'longest request, default 1.5 MiB',
+    help: 'maximum request size, default 1.5 MiB',
   },
   maxTxnOps: {
     flag: 'max-txn-ops',
@@ -75,7 +75,7 @@ export const CORE_SETTINGS = {
     type: 'uint',
     range: [1, 100_000],
     default: 128,
-    help: 'most operations in a transaction, default 128',
+    help: 'maximum operations per transaction, default 128',
   },
   /** 0 means 2 GiB, and a negative value disables the quota. */
   quotaBackendBytes: {
@@ -92,7 +92,7 @@ export const CORE_SETTINGS = {
     onlyIn: 'start',
     type: 'bool',
     default: true,
-    help: 'refuse changes of members that would lose quorum, default true',
+    help: 'reject membership changes that would lose quorum, default true',
   },
   learnersMax: { flag: 'experimental-max-learners', type: 'int', range: [1, 16], default: 1 },
 } satisfies SettingTable;
@@ -138,7 +138,7 @@ export const EXTRA_SETTINGS = {
   stopGrpcOnDefrag: {
     flag: 'experimental-stop-grpc-service-on-defrag',
     type: 'bool',
-    help: 'logs that it does not serve while it defragments',
+    help: 'log that the gRPC service is unavailable during defragmentation',
   },
   /** On unless it is false. Only reported in logs and metrics. */
   sharedTxnBuffer: {
@@ -205,7 +205,7 @@ export const EXTRA_SETTINGS = {
     range: [1, COUNT_MAX],
     default: 300,
     zeroMeansDefault: true,
-    help: 'seconds that a token of a user holds, default 300',
+    help: 'lifetime of an authentication token in seconds, default 300',
   },
   enableV2: {
     flag: 'enable-v2',
@@ -213,7 +213,7 @@ export const EXTRA_SETTINGS = {
     onlyIn: 'new',
     type: 'bool',
     default: false,
-    help: 'serve the v2 API too',
+    help: 'also serve the v2 API',
   },
   backendBatchMicros: {
     flag: 'backend-batch-interval',
@@ -256,7 +256,7 @@ export const EXTRA_SETTINGS = {
     flag: 'grpc-keepalive-timeout',
     ...KEEPALIVE,
     default: 20 * MICROS_PER_SECOND,
-    help: 'time that the client has to answer the ping, default 20s',
+    help: 'time limit for the client to respond to a ping, default 20s',
   },
   maxConcurrentStreams: {
     flag: 'max-concurrent-streams',
@@ -265,7 +265,7 @@ export const EXTRA_SETTINGS = {
     default: UINT32_MAX,
     zeroMeansDefault: true,
     isClamped: true,
-    help: 'most open calls on a connection of an external client, unlimited by default',
+    help: 'maximum concurrent streams per external client connection, unlimited by default',
   },
   /** Without it, the member issues simple tokens. */
   jwtOptions: {

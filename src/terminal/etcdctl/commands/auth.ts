@@ -204,27 +204,32 @@ const INTERACTIVE = {
   name: 'interactive',
   type: 'bool',
   defaultValue: 'true',
-  usage: 'ask for the password twice; false reads one line',
+  usage: 'prompt for the password twice; if false, read one line of input',
 } as const;
 
 export const authCommands = (profile: string): readonly Command[] => [
-  group('auth', 'Turns authentication on and off', [
-    leaf('disable', '', 'Turns it off', authDisable),
-    leaf('enable', '', 'Turns it on', authEnable),
+  group('auth', 'Manages authentication', [
+    leaf('disable', '', 'Turns off authentication', authDisable),
+    leaf('enable', '', 'Turns on authentication', authEnable),
     ...(clientRules(profile).hasAuthStatus
-      ? [leaf('status', '', 'Says whether it is on', authStatus)]
+      ? [leaf('status', '', 'Shows whether authentication is enabled', authStatus)]
       : []),
   ]),
   {
     ...group('user', 'Manages users', [
       leaf('add', '<user name or user:password> [options]', 'Adds a user', userAdd, [
         INTERACTIVE,
-        { name: 'new-user-password', type: 'string', defaultValue: '', usage: 'the password' },
+        {
+          name: 'new-user-password',
+          type: 'string',
+          defaultValue: '',
+          usage: 'password for the new user',
+        },
         {
           name: 'no-password',
           type: 'bool',
           defaultValue: 'false',
-          usage: 'a user without a password',
+          usage: 'create a user that has no password',
         },
       ]),
       leaf('delete', '<user name>', 'Deletes a user', userDelete),
@@ -233,13 +238,13 @@ export const authCommands = (profile: string): readonly Command[] => [
           name: 'detail',
           type: 'bool',
           defaultValue: 'false',
-          usage: 'with the permissions of the roles',
+          usage: 'include the permissions of each role',
         },
       ]),
-      leaf('grant-role', '<user name> <role name>', 'Gives a role to a user', userGrantRole),
+      leaf('grant-role', '<user name> <role name>', 'Assigns a role to a user', userGrantRole),
       leaf('list', '', 'Lists the users', userList),
       leaf('passwd', '<user name> [options]', 'Changes a password', userPasswd, [INTERACTIVE]),
-      leaf('revoke-role', '<user name> <role name>', 'Takes a role from a user', userRevokeRole),
+      leaf('revoke-role', '<user name> <role name>', 'Removes a role from a user', userRevokeRole),
     ]),
     hasNoTimeout: true,
   },

@@ -24,19 +24,19 @@ const flags = (prefix: string): readonly FlagSpec[] => [
     defaultValue: 's',
     usage: 's (small), m (medium), l (large) or xl (xLarge)',
   },
-  { name: 'prefix', type: 'string', defaultValue: prefix, usage: 'where its keys go' },
+  { name: 'prefix', type: 'string', defaultValue: prefix, usage: 'prefix for the test keys' },
 ];
 
 export const checkCommand: Command = {
   name: 'check',
   use: '<subcommand>',
-  short: 'Measures a cluster',
+  short: 'Benchmarks the cluster',
   flags: [],
   children: [
     {
       name: 'datascale',
       use: '[options]',
-      short: 'Measures the memory that keys take',
+      short: 'Measures the memory used by keys',
       flags: flags('/etcdctl-check-datascale/'),
       run: datascale,
       phases: { 'check datascale run': datascaleRun },
@@ -44,7 +44,7 @@ export const checkCommand: Command = {
     {
       name: 'perf',
       use: '[options]',
-      short: 'Measures writes for a minute',
+      short: 'Measures write performance for one minute',
       flags: flags('/etcdctl-check-perf/'),
       run: perf,
       phases: { 'check perf run': perfRun },

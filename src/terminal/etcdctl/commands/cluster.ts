@@ -301,7 +301,7 @@ const CONSISTENCY: FlagSpec = {
 export const memberCommand = (profile: string): Command => ({
   name: 'member',
   use: '<subcommand>',
-  short: 'Shows and changes who belongs to the cluster',
+  short: 'Manages cluster membership',
   flags: [],
   children: [
     {
@@ -310,7 +310,12 @@ export const memberCommand = (profile: string): Command => ({
       short: 'Adds a member',
       flags: [
         PEER_URLS,
-        { name: 'learner', type: 'bool', defaultValue: 'false', usage: 'add it as a learner' },
+        {
+          name: 'learner',
+          type: 'bool',
+          defaultValue: 'false',
+          usage: 'add the member as a learner',
+        },
       ],
       run: add,
     },
@@ -324,7 +329,7 @@ export const memberCommand = (profile: string): Command => ({
     {
       name: 'promote',
       use: '<memberID>',
-      short: 'Makes a learner a voter',
+      short: 'Promotes a learner to a voting member',
       flags: [],
       run: promote,
     },
@@ -342,7 +347,7 @@ export const memberCommand = (profile: string): Command => ({
 export const moveLeaderCommand: Command = {
   name: 'move-leader',
   use: '<transferee-member-id>',
-  short: 'Hands the leadership to another member',
+  short: 'Makes another member the leader',
   flags: [],
   run: moveLeader,
 };

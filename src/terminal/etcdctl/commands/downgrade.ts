@@ -63,21 +63,21 @@ function* cancel(ctx: ScriptContext): Script {
 export const downgradeCommand: Command = {
   name: 'downgrade',
   use: '<subcommand>',
-  short: 'Takes the cluster back to the version before',
+  short: 'Downgrades the cluster to the previous minor version',
   flags: [],
   children: [
-    { name: 'cancel', use: '', short: 'Ends a downgrade', flags: [], run: cancel },
+    { name: 'cancel', use: '', short: 'Cancels a downgrade', flags: [], run: cancel },
     {
       name: 'enable',
       use: '<TARGET_VERSION>',
-      short: 'Begins one: members of the older version may then join',
+      short: 'Starts a downgrade, so older members can join',
       flags: [],
       run: withTarget(DowngradeRequest_DowngradeAction.ENABLE, 'enable'),
     },
     {
       name: 'validate',
       use: '<TARGET_VERSION>',
-      short: 'Says whether one could begin',
+      short: 'Checks whether a downgrade can start',
       flags: [],
       run: withTarget(DowngradeRequest_DowngradeAction.VALIDATE, 'validate'),
     },

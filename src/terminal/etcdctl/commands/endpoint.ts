@@ -376,13 +376,13 @@ export const CLUSTER_FLAG = {
   name: 'cluster',
   type: 'bool',
   defaultValue: 'false',
-  usage: 'ask every member of the cluster',
+  usage: 'query every member of the cluster',
 } as const;
 
 export const endpointCommand: Command = {
   name: 'endpoint',
   use: '<subcommand>',
-  short: 'Asks members how they are',
+  short: 'Inspects individual endpoints',
   flags: [],
   children: [
     {
@@ -391,7 +391,12 @@ export const endpointCommand: Command = {
       short: 'Prints a hash of the key-value history',
       flags: [
         CLUSTER_FLAG,
-        { name: 'rev', type: 'int64', defaultValue: '0', usage: 'up to this revision' },
+        {
+          name: 'rev',
+          type: 'int64',
+          defaultValue: '0',
+          usage: 'last revision to include in the hash',
+        },
       ],
       run: hashkv,
     },
@@ -405,7 +410,7 @@ export const endpointCommand: Command = {
     {
       name: 'status',
       use: '',
-      short: 'Prints what members say of themselves',
+      short: 'Prints the status of each endpoint',
       flags: [CLUSTER_FLAG],
       run: status,
     },

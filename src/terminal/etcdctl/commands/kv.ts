@@ -107,13 +107,13 @@ export const kvCommands = (profile: EtcdVersion): readonly Command[] => [
   {
     name: 'compaction',
     use: '<revision>',
-    short: 'Forgets the history before a revision',
+    short: 'Discards the history before a revision',
     flags: [
       {
         name: 'physical',
         type: 'bool',
         defaultValue: 'false',
-        usage: 'wait until it is gone from the backend',
+        usage: 'wait until the old revisions are removed from the backend',
       },
     ],
     run: compaction,

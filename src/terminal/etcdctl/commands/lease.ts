@@ -258,15 +258,22 @@ export const leaseCommand: Command = {
     {
       name: 'grant',
       use: '<ttl>',
-      short: 'Creates a lease of so many seconds',
+      short: 'Creates a lease with a TTL in seconds',
       flags: [],
       run: grant,
     },
     {
       name: 'keep-alive',
       use: '[options] <leaseID>',
-      short: 'Renews a lease again and again',
-      flags: [{ name: 'once', type: 'bool', defaultValue: 'false', usage: 'renew once and end' }],
+      short: 'Renews a lease continuously',
+      flags: [
+        {
+          name: 'once',
+          type: 'bool',
+          defaultValue: 'false',
+          usage: 'renew the lease once and exit',
+        },
+      ],
       run: keepAlive,
       phases: { 'lease keep-alive wait': keepAliveWait },
     },
@@ -274,20 +281,20 @@ export const leaseCommand: Command = {
     {
       name: 'revoke',
       use: '<leaseID>',
-      short: 'Ends a lease and deletes its keys',
+      short: 'Revokes a lease and deletes its keys',
       flags: [],
       run: revoke,
     },
     {
       name: 'timetolive',
       use: '<leaseID> [options]',
-      short: 'Shows how long a lease has left',
+      short: 'Shows the remaining TTL of a lease',
       flags: [
         {
           name: 'keys',
           type: 'bool',
           defaultValue: 'false',
-          usage: 'show the keys that hang on it',
+          usage: 'list the attached keys',
         },
       ],
       run: timetolive,

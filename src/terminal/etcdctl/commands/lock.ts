@@ -219,13 +219,13 @@ export const lockCommands: readonly Command[] = [
     name: 'lock',
     hasNoTimeout: true,
     use: '<lockname> [exec-command arg1 arg2 ...]',
-    short: 'Holds a named lock',
+    short: 'Acquires and holds a lock',
     flags: [
       {
         name: 'ttl',
         type: 'int',
         defaultValue: '10',
-        usage: 'seconds that the lock outlives its holder',
+        usage: "TTL of the lock's lease, in seconds",
       },
     ],
     run: lock,
@@ -241,9 +241,15 @@ export const lockCommands: readonly Command[] = [
     name: 'elect',
     hasNoTimeout: true,
     use: '<election-name> [proposal]',
-    short: 'Takes part in an election, or observes it',
+    short: 'Campaigns in an election or observes it',
     flags: [
-      { name: 'listen', shorthand: 'l', type: 'bool', defaultValue: 'false', usage: 'observe' },
+      {
+        name: 'listen',
+        shorthand: 'l',
+        type: 'bool',
+        defaultValue: 'false',
+        usage: 'observe the election without campaigning',
+      },
     ],
     run: elect,
     phases: { 'elect observe': observe, 'elect events': observeEvents },

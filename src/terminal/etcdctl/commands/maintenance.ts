@@ -115,10 +115,10 @@ function* defrag(ctx: ScriptContext): Script {
 export const alarmCommand: Command = {
   name: 'alarm',
   use: '<subcommand>',
-  short: 'Shows and lifts alarms',
+  short: 'Lists and clears alarms',
   flags: [],
   children: [
-    { name: 'disarm', use: '', short: 'Lifts all alarms', flags: [], run: alarmDisarm },
+    { name: 'disarm', use: '', short: 'Clears all alarms', flags: [], run: alarmDisarm },
     { name: 'list', use: '', short: 'Lists the alarms', flags: [], run: alarmList },
   ],
 };
@@ -127,7 +127,7 @@ export const alarmCommand: Command = {
 export const defragCommand = (profile: string): Command => ({
   name: 'defrag',
   use: '',
-  short: 'Gives unused space of the backend file back',
+  short: 'Reclaims unused space in the database file',
   flags: clientRules(profile).hasOfflineDefrag ? [CLUSTER_FLAG, DATA_DIR] : [CLUSTER_FLAG],
   run: defrag,
 });

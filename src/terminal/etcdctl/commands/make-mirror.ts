@@ -281,44 +281,49 @@ const FLAGS: readonly FlagSpec[] = [
     name: 'dest-cacert',
     type: 'string',
     defaultValue: '',
-    usage: 'file of the authorities that the destination is trusted by',
+    usage: 'CA file for verifying the destination',
   },
   {
     name: 'dest-cert',
     type: 'string',
     defaultValue: '',
-    usage: 'file of a certificate to show to the destination',
+    usage: 'TLS client certificate file for the destination',
   },
   {
     name: 'dest-insecure-transport',
     type: 'bool',
     defaultValue: 'true',
-    usage: 'no TLS to the destination, unless certificates are given',
+    usage: 'connect to the destination without TLS unless certificates are given',
   },
-  { name: 'dest-key', type: 'string', defaultValue: '', usage: 'file of the key of --dest-cert' },
+  { name: 'dest-key', type: 'string', defaultValue: '', usage: 'private key file for --dest-cert' },
   {
     name: 'dest-prefix',
     type: 'string',
     defaultValue: '',
-    usage: 'what the copies begin with instead',
+    usage: 'prefix that replaces --prefix at the destination',
   },
   {
     name: 'no-dest-prefix',
     type: 'bool',
     defaultValue: 'false',
-    usage: 'copy to the root of the other cluster',
+    usage: 'remove --prefix from the copied keys',
   },
-  { name: 'prefix', type: 'string', defaultValue: '', usage: 'copy what begins with this' },
+  {
+    name: 'prefix',
+    type: 'string',
+    defaultValue: '',
+    usage: 'copy only the keys with this prefix',
+  },
 ];
 
 /** Added in 3.5. */
 const LOGIN_FLAGS: readonly FlagSpec[] = [
-  { name: 'dest-password', type: 'string', defaultValue: '', usage: 'password of --dest-user' },
+  { name: 'dest-password', type: 'string', defaultValue: '', usage: 'password for --dest-user' },
   {
     name: 'dest-user',
     type: 'string',
     defaultValue: '',
-    usage: 'name[:password] to log in with at the destination',
+    usage: 'authenticate to the destination as name[:password]',
   },
 ];
 
@@ -328,13 +333,13 @@ const SPEED_FLAGS: readonly FlagSpec[] = [
     name: 'max-txn-ops',
     type: 'int',
     defaultValue: '128',
-    usage: 'changes in one transaction at the destination',
+    usage: 'maximum operations per transaction at the destination',
   },
   {
     name: 'rev',
     type: 'int64',
     defaultValue: '0',
-    usage: 'copy changes from this revision on, and not the keys that are there',
+    usage: 'copy changes starting at this revision, and skip the initial copy',
   },
 ];
 

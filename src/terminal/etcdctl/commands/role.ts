@@ -194,9 +194,14 @@ const RANGE_FLAGS = [
     name: 'prefix',
     type: 'bool',
     defaultValue: 'false',
-    usage: 'all keys that begin with the key',
+    usage: 'treat the key as a prefix',
   },
-  { name: 'from-key', type: 'bool', defaultValue: 'false', usage: 'all keys from the key on' },
+  {
+    name: 'from-key',
+    type: 'bool',
+    defaultValue: 'false',
+    usage: 'include this key and all later keys',
+  },
 ] as const;
 
 export const roleCommand: Command = {
@@ -207,7 +212,7 @@ export const roleCommand: Command = {
     leaf(
       'grant-permission',
       '[options] <role name> <permission type> <key> [endkey]',
-      'Allows a role a key or a range',
+      'Grants a role access to a key or range',
       roleGrant,
       RANGE_FLAGS,
     ),
@@ -215,7 +220,7 @@ export const roleCommand: Command = {
     leaf(
       'revoke-permission',
       '<role name> <key> [endkey]',
-      'Takes a permission from a role',
+      'Revokes a permission from a role',
       roleRevoke,
       RANGE_FLAGS,
     ),

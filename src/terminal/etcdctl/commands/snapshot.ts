@@ -192,7 +192,7 @@ const fileCommands = (hasEtcdutl: boolean): readonly Command[] => [
 export const snapshotCommand = (profile: EtcdVersion): Command => ({
   name: 'snapshot',
   use: '<subcommand>',
-  short: 'Saves and looks at snapshots of a member',
+  short: 'Manages snapshots of a member',
   flags: [],
   children: [
     ...(clientRules(profile).hasOfflineSnapshotCommands

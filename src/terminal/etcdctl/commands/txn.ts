@@ -65,14 +65,14 @@ function* txn(ctx: ScriptContext): Script {
 export const txnCommand: Command = {
   name: 'txn',
   use: '[options]',
-  short: 'Applies several requests at once, if comparisons hold',
+  short: 'Runs a conditional transaction',
   flags: [
     {
       name: 'interactive',
       shorthand: 'i',
       type: 'bool',
       defaultValue: 'false',
-      usage: 'ask for each part',
+      usage: 'prompt for each part of the transaction',
     },
   ],
   run: txn,

@@ -70,16 +70,21 @@ const FLAGS: readonly FlagSpec[] = [
     name: 'prefix',
     type: 'bool',
     defaultValue: 'false',
-    usage: 'all keys that begin with the key',
+    usage: 'treat the key as a prefix',
   },
-  { name: 'rev', type: 'int64', defaultValue: '0', usage: 'begin with this revision' },
-  { name: 'prev-kv', type: 'bool', defaultValue: 'false', usage: 'print what each event replaced' },
+  { name: 'rev', type: 'int64', defaultValue: '0', usage: 'start watching at this revision' },
+  {
+    name: 'prev-kv',
+    type: 'bool',
+    defaultValue: 'false',
+    usage: 'also print the previous key-value pair',
+  },
 ];
 const PROGRESS_FLAG: FlagSpec = {
   name: 'progress-notify',
   type: 'bool',
   defaultValue: 'false',
-  usage: 'print how far an idle watch has come',
+  usage: 'print progress notifications while the watch is idle',
 };
 const INTERACTIVE_FLAG: FlagSpec = {
   name: 'interactive',
@@ -351,7 +356,7 @@ function* watchExec(ctx: ScriptContext, plain: Serializable): Script {
 export const watchCommand = (profile: string): Command => ({
   name: 'watch',
   use: '[options] [key or prefix] [range_end] [--] [exec-command arg1 arg2 ...]',
-  short: 'Prints the changes of keys as they happen',
+  short: 'Prints changes to keys as they happen',
   flags: clientRules(profile).hasProgressNotify
     ? [...FLAGS, INTERACTIVE_FLAG, PROGRESS_FLAG]
     : [...FLAGS, INTERACTIVE_FLAG],

@@ -127,13 +127,13 @@ export const RESTORE_FLAGS: readonly FlagSpec[] = [
     name: 'data-dir',
     type: 'string',
     defaultValue: '',
-    usage: 'the directory to make; NAME.etcd if left out',
+    usage: 'data directory to create; defaults to NAME.etcd',
   },
   {
     name: 'initial-advertise-peer-urls',
     type: 'string',
     defaultValue: 'http://localhost:2380',
-    usage: 'where this member is reached by its peers',
+    usage: 'peer URLs that this member advertises',
   },
   {
     name: 'initial-cluster',
@@ -145,20 +145,20 @@ export const RESTORE_FLAGS: readonly FlagSpec[] = [
     name: 'initial-cluster-token',
     type: 'string',
     defaultValue: 'etcd-cluster',
-    usage: 'what makes the ids of the new cluster its own',
+    usage: "token that makes the new cluster's IDs unique",
   },
   { name: 'name', type: 'string', defaultValue: 'default', usage: 'the name of this member' },
   {
     name: 'skip-hash-check',
     type: 'bool',
     defaultValue: 'false',
-    usage: 'take a file without a hash, copied from a data directory',
+    usage: 'accept a file without a hash, such as one copied from a data directory',
   },
   {
     name: 'wal-dir',
     type: 'string',
     defaultValue: '',
-    usage: 'not in the playground: the log lies in the data directory',
+    usage: 'not supported here: the WAL is stored in the data directory',
   },
 ];
 
@@ -168,19 +168,19 @@ export const NEWER_RESTORE_FLAGS: readonly FlagSpec[] = [
     name: 'bump-revision',
     type: 'int64',
     defaultValue: '0',
-    usage: 'begin so many revisions further on',
+    usage: 'increase the revision by this amount',
   },
   {
     name: 'initial-memory-map-size',
     type: 'int64',
     defaultValue: '0',
-    usage: 'changes nothing in the playground',
+    usage: 'has no effect in the playground',
   },
   {
     name: 'mark-compacted',
     type: 'bool',
     defaultValue: 'false',
-    usage: 'count everything up to the new revision as compacted',
+    usage: 'mark the history up to the new revision as compacted',
   },
 ];
 

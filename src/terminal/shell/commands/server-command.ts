@@ -15,9 +15,18 @@ import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
 import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { environment } from '#terminal/shell/state.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
+import { withLegacyHelp } from '#terminal/help/legacy-help.ts';
 
 /** etcd subcommands that do not start a member. */
 const PROXIES = new Set(['gateway', 'grpc-proxy']);
+
+function helpFor<W>(
+  { state, streams }: ExecContext<W>,
+  stream: 'stdout' | 'stderr',
+  text: string,
+): string {
+  return state.shared.host.needsLegacyWording(streams[stream]) ? withLegacyHelp(text) : text;
+}
 
 export const etcdCommand: ShellCommand = function* (frame, args) {
   const [first = ''] = args;
@@ -35,8 +44,8 @@ export const etcdCommand: ShellCommand = function* (frame, args) {
   );
   switch (prepared.type) {
     case 'help':
-      yield* printError(frame, USAGE);
-      yield* print(frame, `\n${flagList(profile)}`);
+      yield* printError(frame, helpFor(frame, 'stderr', USAGE));
+      yield* print(frame, `\n${helpFor(frame, 'stdout', flagList(profile))}`);
       return 0;
     case 'version':
       return yield* state.shared.host.run(
@@ -98,7 +107,7 @@ function* serve<W>(
   const { state, streams } = frame;
   const command = { start, args, streams, env: environment(state, {}), container: state.container };
   if (outcome.type === 'problem' && outcome.problem.kind === 'usage') {
-    yield* printError(frame, `${outcome.problem.message}\n${USAGE}`);
+    yield* printError(frame, `${outcome.problem.message}\n${helpFor(frame, 'stderr', USAGE)}`);
     host.advisor?.failed(command, outcome.problem.message);
     return 2;
   }
