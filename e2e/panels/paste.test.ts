@@ -121,6 +121,15 @@ const CASES: readonly Case[] = [
     shows: /^plum$/,
   },
   {
+    name: 'a backup and a restore that lost their backslashes',
+    pastes: [
+      'etcdctl --endpoints=127.0.0.1:2379\n  --command-timeout=9s snapshot save a.db',
+      'etcdctl snapshot restore a.db\n  --data-dir /opt/second-try',
+    ],
+    shows: /restored data in \/opt\/second-try/,
+    never: /^USAGE:|default\.etcd/,
+  },
+  {
     name: 'a value that starts with a dash',
     before: 'etcdctl put heap -- -Xmx2g',
     pastes: ['$ etcdctl get heap --print-value-only\n-Xmx2g'],
@@ -262,4 +271,10 @@ test('leaves a corrected line to be edited, and says what changed', async ({
   await paste(page, '$ “b”');
   await page.keyboard.type('c');
   await expect(inputOf(page)).toHaveValue('etcdctl get a --prefix "$ “b”c"');
+});
+
+test('keeps the note about skipped options in view', async ({ playground, page }) => {
+  await paste(page, 'etcdctl\n  --debug del a');
+  await expect(playground.output).toContainText('USAGE:');
+  await expect(playground.output.getByText('end the line above').last()).toBeInViewport();
 });

@@ -9,6 +9,20 @@ test.describe('the terminal', () => {
     await playground.openPanel('Terminal');
   });
 
+  test('stops a watch after a rewind', async ({ playground, page }) => {
+    await playground.type('etcdctl put fruit plum; etcdctl watch fruit --rev 1');
+    await expect(playground.output).toContainText('PUT');
+    await playground.pause();
+    await playground.stepUntilEarlier(() =>
+      page.getByRole('button', { name: 'Step back' }).click(),
+    );
+    await playground.resume();
+    await expect(playground.output).toContainText('still running');
+    await page.getByRole('textbox', { name: 'Command line' }).press('Control+c');
+    await playground.type('etcdctl put fruit after');
+    await expect(playground.output).toContainText(/fruit after\s*OK/);
+  });
+
   test('puts, gets and deletes', async ({ playground }) => {
     await playground.type('etcdctl put foo bar');
     await expect(playground.output).toContainText('OK');

@@ -59,6 +59,8 @@ export type TerminalEvent =
       readonly code: number;
       readonly isAbandoned?: true;
     }
+  /** A command holds the terminal. `note` names one that a reload or time travel brought back. */
+  | { readonly type: 'running'; readonly terminal: string; readonly note?: TerminalNote }
   /** A pasted command started, or a pasted line went to the running command. */
   | { readonly type: 'entered'; readonly terminal: string; readonly text: string }
   | { readonly type: 'note'; readonly terminal: string; readonly note: TerminalNote }

@@ -225,3 +225,7 @@ export function etcdctlCompletions(
     flags: [...command.flags, ...globalFlags(profile)].map((flag) => flag.name),
   };
 }
+
+/** Parses etcdctl's arguments without running the command. */
+export const resolveEtcdctl = (profile: EtcdVersion, args: readonly string[]): Invocation =>
+  resolve(TREES[profile], args, globalFlags(profile));

@@ -11,6 +11,8 @@ export type ClientNoteId =
   | 'waits-for-leader'
   | 'still-waiting'
   | 'keeps-running'
+  | 'still-running'
+  | 'script-ended'
   | 'reads-keyboard'
   | 'v2-command'
   | 'v2-disabled'

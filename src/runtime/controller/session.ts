@@ -249,7 +249,7 @@ export class Session {
    * @param settle called after the move, before anything is persisted
    */
   async moveTo(run: LiveRun, replica: LiveRun, settle: (moved: LiveRun) => void): Promise<LiveRun> {
-    run.terminals.endAll();
+    run.terminals.endForTimeTravel();
     this.updates.queueTerminalEvents(run.terminals.take());
     const moved = await this.keeper.move(run, replica, settle);
     this.#run = moved;

@@ -173,7 +173,10 @@ export class LiveRun {
     this.requests = new RequestLog(this);
     this.safety = new SafetyMonitor(() => this.sim, spec.options.profile, resumed);
     const starts = spec.commands.flatMap(({ command }) =>
-      command.type === 'start' ? [command.process] : [],
+      command.type === 'start' ? [command] : [],
+    );
+    const withKeyboard = new Set(
+      starts.filter(({ stdin }) => stdin === undefined).map(({ process }) => process),
     );
     this.terminals = new Terminals(
       {
@@ -189,14 +192,17 @@ export class LiveRun {
         violations: () => this.violations,
         isFromDisks: setup.isFromDisks ?? (() => false),
       },
-      nextProcessNumber(starts),
+      nextProcessNumber(starts.map(({ process }) => process)),
     );
     const simSetup = {
       spec,
       programs: setup.programs,
       sink: { block: (bytes: Bytes): void => this.#block(bytes) },
       listener: {
-        started: (process: Process): void => this.requests.started(process),
+        started: (process: Process): void => {
+          this.requests.started(process);
+          if (withKeyboard.has(process.name)) this.terminals.replayed(process);
+        },
         output: (process: string, stderr: boolean, data: Bytes): void => {
           this.terminals.output(process, stderr, data);
           this.requests.output(process, stderr, data);

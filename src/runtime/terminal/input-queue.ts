@@ -27,8 +27,12 @@ export class InputQueue {
     return this.#later.some(({ type }) => type === 'paste');
   }
 
+  get hasCommands(): boolean {
+    return this.#commands.length > 0;
+  }
+
   get hasPasted(): boolean {
-    return this.#commands.length > 0 || this.hasUnreadPaste;
+    return this.hasCommands || this.hasUnreadPaste;
   }
 
   add(input: QueuedInput): void {

@@ -2,6 +2,9 @@
  * The shell used by terminals. It includes every command, because the user may type any of them.
  */
 
+import { DEFAULT_PROFILE } from '#base/etcd-version.ts';
+import { runsUntilInterrupted } from '#sim/shell/notes/client-advisor.ts';
+import { readClientLine } from '#sim/shell/notes/client-line.ts';
 import { readPaste } from '#terminal/paste/read-paste.ts';
 import { parseShell } from '#terminal/shell/parse.ts';
 import type { Shell } from '#runtime/terminal/terminal.ts';
@@ -16,4 +19,5 @@ export const SHELL: Shell = {
   loadScenario: loadGuardedScenario,
   readsInput,
   readPaste,
+  keepsRunning: (process) => runsUntilInterrupted(readClientLine(process, DEFAULT_PROFILE)),
 };

@@ -2,12 +2,13 @@
 
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { excerptNote, type NoteId, type TerminalNote } from '#base/notes/terminal-note.ts';
+import type { Process } from '#sim/state/client.ts';
 import { memberAt } from '#sim/state/endpoint.ts';
 import type { loadGuardedScenario } from '#runtime/memory/load-guarded-scenario.ts';
 import type { readsInput } from '#sim/shell/standard-input.ts';
 import type { RunningLine, ShellSessionOptions, ShellSession } from '#sim/shell/session.ts';
 import type { TerminalEvent } from '#protocol/controller.ts';
-import { InputQueue } from '#runtime/terminal/input-queue.ts';
+import { InputQueue, type QueuedInput } from '#runtime/terminal/input-queue.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { HOME } from '#terminal/file-request.ts';
 import type { Paste, readPaste } from '#terminal/paste/read-paste.ts';
@@ -18,6 +19,11 @@ export const DEFAULT_ENDPOINT = '127.0.0.1:2379';
 const PATIENCE = 2_000_000;
 /** Each of these explains why the terminal is busy right now, so a paste may repeat it. */
 const WAITING_NOTES = new Set<NoteId>(['reads-keyboard', 'still-waiting', 'waits-for-leader']);
+/** Rows of output after which a note may have scrolled out of view. */
+const ROWS_IN_VIEW = 5;
+export const COLUMNS = 100;
+/** Matches a line that needs its shell to start further commands. */
+const SCRIPT = /;|&&|\n *done\b|^\s*(?:watch|(?:ba)?sh|source|\S+\.sh)(?:\s|$)/;
 const INTERRUPTED = 130;
 /** Maximum output shown per command line. Further output is dropped. */
 const OUTPUT_MAX = 4 * 1024 * 1024;
@@ -33,11 +39,12 @@ export interface Shell {
   readonly loadScenario: typeof loadGuardedScenario;
   readonly readsInput: typeof readsInput;
   readonly readPaste: typeof readPaste;
+  readonly keepsRunning: (process: Process) => boolean;
 }
 
 interface Foreground {
   readonly run: RunningLine | undefined;
-  /** A process that survived a reload without its shell. */
+  /** A process that survived a reload or time travel without its shell. */
   readonly adopted: string | undefined;
   readonly text: string;
   /** Pasted lines that the command has yet to read. */
@@ -72,6 +79,12 @@ export class Terminal {
   #isCut = false;
   /** The notes shown since the last paste or typed line. */
   readonly #shownNotes = new Set<string>();
+  /** The processes that have no shell. Each takes the foreground in turn. */
+  readonly #orphans = new Map<string, Process>();
+  /** The last adopted command that the page knows about. */
+  #announced: Foreground | undefined;
+  /** The current paste's note about skipped options, and the rows printed below it. */
+  #skipped: { readonly note: TerminalNote; rows: number } | undefined;
 
   constructor(name: string, host: TerminalHost, options: ShellSessionOptions) {
     this.name = name;
@@ -93,10 +106,63 @@ export class Terminal {
     this.session.explainWaits(this.#printed === 0 ? this.foreground?.run : undefined);
   }
 
+  adopt(process: Process): void {
+    this.#orphans.set(process.name, process);
+    this.#postponeAdopted();
+    this.#attachOrphan();
+  }
+
+  hasAdopted(process: string): boolean {
+    return this.#orphans.has(process);
+  }
+
+  /** Reports an adopted command to the page, once. */
+  announceAdopted(): void {
+    const { foreground } = this;
+    if (foreground?.adopted === undefined || foreground === this.#announced) return;
+    this.#announced = foreground;
+    const process = this.#orphans.get(foreground.adopted);
+    const isLasting =
+      (process !== undefined && this.#host.shell().keepsRunning(process)) || this.#readsKeyboard();
+    const note = excerptNote('still-running', [foreground.text]);
+    this.#host.emit({ type: 'running', terminal: this.name, ...(isLasting && { note }) });
+  }
+
+  /** Queues input, and returns whether the terminal was ready for it. */
+  submit(inputs: readonly QueuedInput[]): boolean {
+    this.#postponeAdopted();
+    const isIdle = this.foreground === undefined && !this.isLeaving;
+    for (const input of inputs) this.queue.add(input);
+    this.settle();
+    return isIdle;
+  }
+
+  /** Frees the terminal while the page still shows a prompt, so that a line typed there runs. */
+  #postponeAdopted(): void {
+    if (this.foreground?.adopted !== undefined && this.foreground !== this.#announced)
+      this.foreground = undefined;
+  }
+
+  #attachOrphan(): void {
+    if (this.foreground !== undefined || this.#partial !== '') return;
+    for (const [adopted, { argv }] of this.#orphans)
+      if (this.#host.sim().core.exits.has(adopted)) this.#orphans.delete(adopted);
+      else
+        this.foreground = { run: undefined, adopted, text: argv.join(' '), input: [], remindAt: 0 };
+  }
+
+  noteEndedScript(): void {
+    const { foreground, session, queue } = this;
+    const lines = [...session.jobLines, ...(foreground?.run ? [foreground.text] : [])];
+    if (queue.hasPasted || lines.some((line) => SCRIPT.test(line)))
+      this.#note({ id: 'script-ended' });
+  }
+
   endAll(): void {
+    this.#orphans.clear();
     this.queue.clear();
     this.session.endAll();
-    if (this.foreground !== undefined) this.#end(INTERRUPTED, true);
+    if (this.foreground !== undefined || this.#partial !== '') this.#end(INTERRUPTED, true);
   }
 
   interrupt(): void {
@@ -140,6 +206,7 @@ export class Terminal {
       const { foreground } = this;
       isTaken = foreground === undefined ? this.#startNext() : this.#feed(foreground);
     }
+    this.#attachOrphan();
   }
 
   /** Shows the prompt if the foreground command has exited. */
@@ -150,10 +217,21 @@ export class Terminal {
     if (code === undefined) return;
     const unread = input.filter((line) => line.trim() !== '');
     if (unread.length > 0) this.#note(excerptNote('paste-dropped', unread));
+    this.#repeatSkipped();
     this.#end(code);
     // Unread type-ahead goes to the shell.
     if (run !== undefined && run.group.interrupted === undefined)
       this.queue.unread(linesOf(fromUtf8(run.stdin.take())));
+  }
+
+  /** Repeats the note about skipped options if the paste's output has pushed it out of view. */
+  #repeatSkipped(): void {
+    if (this.#skipped === undefined) return;
+    const { note } = this.#skipped;
+    const rows = ++this.#skipped.rows;
+    if (this.queue.hasCommands) return;
+    this.#skipped = undefined;
+    if (rows > ROWS_IN_VIEW) this.#host.emit({ type: 'note', terminal: this.name, note });
   }
 
   #startNext(): boolean {
@@ -184,6 +262,8 @@ export class Terminal {
     const run = this.session.run({ text, stdin: undefined, say: emitOutput, onExit });
     const remindAt = this.#host.sim().now + PATIENCE;
     this.foreground = { run, adopted: undefined, text, input: [...input], remindAt };
+    // The page may have shown a prompt since this line was typed.
+    if (!run.task.done) this.#host.emit({ type: 'running', terminal: this.name });
   }
 
   /** Passes the next pasted line to the foreground command, and returns whether there was one. */
@@ -217,6 +297,8 @@ export class Terminal {
     const { draft, input, commands, notes } = this.readPaste(text);
     this.#shownNotes.clear();
     for (const note of notes) this.#note(note);
+    const skipped = notes.find(({ id }) => id === 'skipped-options');
+    if (skipped !== undefined && commands.length > 0) this.#skipped = { note: skipped, rows: 0 };
     if (draft !== undefined) this.#note(excerptNote('paste-dropped', [draft]));
     if (foreground !== undefined) foreground.input = [...input];
     queue.addCommands(commands);
@@ -289,6 +371,8 @@ export class Terminal {
   }
 
   #emitOutput(stderr: boolean, text: string): void {
+    if (this.#skipped !== undefined)
+      this.#skipped.rows += linesOf(text).length + Math.floor(text.length / COLUMNS);
     this.#host.emit({ type: 'output', terminal: this.name, stderr, text });
   }
 }

@@ -5,7 +5,7 @@
 
 import { isPanelProcess, processNumber, terminalOf } from '#runtime/frame/actor-names.ts';
 import { QUEUE_MAX, type QueuedInput } from '#runtime/terminal/input-queue.ts';
-import { Terminal, type Shell } from '#runtime/terminal/terminal.ts';
+import { COLUMNS, Terminal, type Shell } from '#runtime/terminal/terminal.ts';
 import type { Paste } from '#terminal/paste/read-paste.ts';
 import { HOME } from '#terminal/file-request.ts';
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
@@ -19,7 +19,6 @@ import type { TerminalEvent } from '#protocol/controller.ts';
 
 /** The client that terminal programs run as. */
 export const TERMINAL_CLIENT = 'you';
-const COLUMNS = 100;
 /** Maximum number of open terminals. */
 const TERMINALS_MAX = 32;
 
@@ -58,7 +57,7 @@ export class Terminals {
     for (const { session } of this.#terminals.values())
       if (session.output(process, stderr, data)) return;
     const name = terminalOf(process);
-    if (this.#terminals.get(name)?.foreground?.adopted === process)
+    if (this.#terminals.get(name)?.hasAdopted(process) === true)
       this.#emitOutput(name, stderr, fromUtf8(data));
   }
 
@@ -110,6 +109,7 @@ export class Terminals {
 
   /** Returns the events since the last call. */
   take(): readonly TerminalEvent[] {
+    for (const terminal of this.#terminals.values()) terminal.announceAdopted();
     const events = this.#events;
     this.#events = [];
     return events;
@@ -144,10 +144,7 @@ export class Terminals {
     }
     if (terminal.queue.isFull)
       return this.#emitOutput(name, true, `too many queued lines: at most ${QUEUE_MAX}\n`);
-    const isIdle = terminal.foreground === undefined && !terminal.isLeaving;
-    for (const input of inputs) terminal.queue.add(input);
-    terminal.settle();
-    if (isIdle) await this.#advance(terminal);
+    if (terminal.submit(inputs)) await this.#advance(terminal);
   }
 
   /** Returns a terminal's working directory. */
@@ -193,21 +190,24 @@ export class Terminals {
   }
 
   /**
-   * Reattaches a running process to its terminal after a reload. Child processes stay with their
-   * parents.
+   * Reattaches a running process to its terminal after a reload or time travel. Child processes
+   * stay with their parents.
    */
   adopt(process: Process): void {
     // The Client panel reads its output from the run.
     if (processNumber(process.name) === 0 || isPanelProcess(process.name)) return;
-    const terminal = this.#terminal(terminalOf(process.name));
-    if (terminal === undefined || terminal.foreground !== undefined) return;
-    terminal.foreground = {
-      run: undefined,
-      adopted: process.name,
-      text: process.argv.join(' '),
-      input: [],
-      remindAt: 0,
-    };
+    this.#terminal(terminalOf(process.name))?.adopt(process);
+  }
+
+  /** Adopts a foreground program that a replay starts, if only Ctrl-C would end it. */
+  replayed(process: Process): void {
+    if (this.#setup.shell().keepsRunning(process)) this.adopt(process);
+  }
+
+  /** Ends all jobs before the run moves to a different time, where their shells do not exist. */
+  endForTimeTravel(): void {
+    for (const terminal of this.#terminals.values()) terminal.noteEndedScript();
+    this.endAll();
   }
 
   /** Interrupts a restored or replayed request of the Client panel, which has no shell. */

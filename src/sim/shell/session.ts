@@ -334,6 +334,11 @@ export class ShellSession {
     }
   }
 
+  /** The command lines of the running background jobs. */
+  get jobLines(): readonly string[] {
+    return this.#shared.jobs.list().flatMap(({ task, text }) => (task.done ? [] : [text]));
+  }
+
   /** Whether a background job is running. */
   get hasJobs(): boolean {
     return this.#shared.jobs.list().some((job) => !job.task.done);

@@ -14,7 +14,13 @@ import {
 import { clientRules } from '#etcd/api/releases/rules.ts';
 import { cobraUsage } from '#terminal/etcdctl/cobra-help.ts';
 import type { Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
-import { collectPhases, resolve, type Command, type Phase } from '#terminal/etcdctl/command.ts';
+import {
+  collectPhases,
+  resolve,
+  type Command,
+  type Invocation,
+  type Phase,
+} from '#terminal/etcdctl/command.ts';
 import { completionCommand } from '#terminal/etcdctl/commands/completion.ts';
 import { DATA_DIR, defragDirectory } from '#terminal/etcdctl/defrag-directory.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
@@ -221,3 +227,7 @@ export const etcdutl: Program = {
   },
   step: (state, event, now) => resume(forProfile(PHASES, profileOfState(state)), state, event, now),
 };
+
+/** Parses etcdutl's arguments without running the command. */
+export const resolveEtcdutl = (profile: EtcdVersion, args: readonly string[]): Invocation =>
+  resolve(TREES[profile], args, globalFlags(profile));

@@ -8,6 +8,9 @@ const ASSIGNMENT = /^\s*[a-z_]\w*(?:\[[^\]]*\])?\+?=/i;
 
 export const isAssignment = (line: string): boolean => ASSIGNMENT.test(line);
 
+export const startsWithOption = (line: string): boolean =>
+  /^\s*(?:(?:--|[–—])[a-z]|-[a-z](?:\s|$))/i.test(line);
+
 const firstWord = (line: string): string => /^\s*([^\s;&|<>()]*)/.exec(line)?.[1] ?? '';
 
 /** Returns whether the shell could do more with a line than report an unknown command. */
@@ -117,3 +120,9 @@ export function isDisguisedOutput(command: string, line: string): boolean {
     isOutputOf(command, line.replace('> ', ''))
   );
 }
+
+/** Also matches these words in keys and comments, where a false alarm costs only a second paste. */
+const REMOVAL =
+  /(?<![\w-])(?:del|rm|rmdir|mv|remove|revoke|compact|compaction|disable|p?kill|killall|truncate|shred|unlink)\b|delete/i;
+
+export const mentionsRemoval = (text: string): boolean => REMOVAL.test(text);

@@ -134,6 +134,35 @@ describe('readPaste', () => {
     },
   );
 
+  it.each([
+    'etcdctl --endpoints=$E\n  --command-timeout=9s snapshot save a-$(date +%F).db',
+    'sudo ETCDCTL_API=3 etcdctl\n--cacert=a\n--key b\nsnapshot save a.db',
+    'etcdutl snapshot restore\n  --data-dir /a\n  /opt/a.db',
+    'docker exec etcd etcdctl get a\n  -w json | jq .',
+    './etcd --name a\n  --data-dir b &',
+    "curl http://a/v3/kv/range\n  -d '{}'",
+  ])('rejoins %j', (pasted) => {
+    expect(meaning(`${pasted}\nls`)).toBe(`${pasted.replaceAll('\n', ' \\\n')}\nls`);
+    expect(noteIds(pasted)).toEqual(['fixed-continuation']);
+  });
+
+  it.each([
+    'etcdctl\n  --debug del a',
+    'etcdctl member rem 1\n  --debug',
+    'etcdctl $C a\n  --prefix',
+    'etcdctl get a\n  --prefix > keys\nxargs etcdctl del < keys',
+    'curl http://a/v2/keys/a\n  -X DELETE',
+    "curl $URL\n  -d '{}'",
+    './etcd\n  --force-new-cluster',
+    'etcdctl get a\n  --unknown',
+    'etcdctl get a\n--prefix reads every key',
+    'etcdctl get a --print-value-only\n--debug',
+    'etcdctl snapshot restore a.db\n--data-dir 数据目录',
+  ])('does not rejoin %j', (pasted) => {
+    expect(read(pasted).commands[0]?.text).toBe(pasted.split('\n')[0]);
+    expect(noteIds(pasted)).toEqual(['skipped-options']);
+  });
+
   it('offers an ambiguous read in the input line', () => {
     expect(read('# etcdctl member list \\\n  -w table')).toMatchObject({
       draft: 'etcdctl member list -w table',

@@ -5,10 +5,11 @@ import { withoutLineNumbers } from '#terminal/paste/line-numbers.ts';
 import {
   afterPrompt,
   isOtherLanguage,
+  mentionsRemoval,
   startsCommand,
   type IsKnown,
 } from '#terminal/paste/line-shapes.ts';
-import { findRiskyRepair, mentionsRemoval } from '#terminal/paste/removals.ts';
+import { findRiskyRepair } from '#terminal/paste/removals.ts';
 import { CommandRepair } from '#terminal/paste/repair.ts';
 import { isHarmless, readAsRootSession } from '#terminal/paste/root-prompt.ts';
 import {

@@ -1,11 +1,8 @@
 /** Finds the repairs that could make a paste remove something that bash would keep. */
 
-import type { IsKnown } from '#terminal/paste/line-shapes.ts';
+import { mentionsRemoval, type IsKnown } from '#terminal/paste/line-shapes.ts';
 import type { FoundCommand } from '#terminal/paste/split-commands.ts';
 
-/** Also matches these words in keys and comments, where a false alarm costs only a second paste. */
-const REMOVAL =
-  /(?<![\w-])(?:del|rm|rmdir|mv|remove|revoke|compact|compaction|disable|p?kill|killall|truncate|shred|unlink)\b|delete/i;
 const HIDDEN_COMMAND =
   /(?:^|[;&|(]|\b(?:do|then|else|sudo) )[ \t]*(?:"?\$|\.\s)|\b(?:eval|source|(?:ba)?sh)(?:\s|$)/m;
 const PIPE_OR_FILE = /\||(?<!<)<(?!<)/;
@@ -20,8 +17,6 @@ const textOf = ({ text, input }: FoundCommand): string => [text, ...input].join(
 const hidesCommands = (text: string): boolean =>
   HIDDEN_COMMAND.test(text.replaceAll('\\\n', ' ')) ||
   (/\btxn\b/.test(text) && PIPE_OR_FILE.test(text));
-
-export const mentionsRemoval = (text: string): boolean => REMOVAL.test(text);
 
 /**
  * Returns the index of the first repaired command that may lead to a removal, or -1.

@@ -9,8 +9,10 @@ import {
   isDisguisedOutput,
   looksLikeCommand,
   startsCommand,
+  startsWithOption,
   type IsKnown,
 } from '#terminal/paste/line-shapes.ts';
+import { rejoined } from '#terminal/paste/rejoin.ts';
 import { CommandRepair } from '#terminal/paste/repair.ts';
 import { typedInput } from '#terminal/paste/typed-input.ts';
 import { parseShell } from '#terminal/shell/parse.ts';
@@ -39,8 +41,6 @@ export interface Split {
 /** With these, a script can notice an unknown command, or make one known. */
 const NEEDS_EVERY_LINE =
   /\$\{?(?:\?|PIPESTATUS)|\bset\s+-|\bPATH=|\b(?:source|eval|trap)\s|(?:^|[;&] ?)\. |^#!|\/bin\/\S+ *(?:<|$)/m;
-
-const OPTIONS = /^\s*(?:(?:--|[–—])[a-z]|-[a-z](?:\s|$))/i;
 
 /** Returns the index of the line after a JSON value that starts on line `at`, if there is one. */
 function afterJson(lines: readonly string[], at: number): number | undefined {
@@ -94,7 +94,7 @@ export function splitCommands(
   let optionsEnd: number | undefined;
 
   const take = (start: string, first: number): number => {
-    const command = commandText(start, lines, first);
+    const command = rejoined(commandText(start, lines, first), lines, isKnown);
     const typed = typedInput(command.text, lines, command.next);
     const { input, notes: inputNotes } = repairInput(typed.input);
     const hasRepairedInput = input.some((line, at) => line !== typed.input[at]);
@@ -127,9 +127,9 @@ export function splitCommands(
     if (hashed !== undefined) return skip('skipped-comments', at, at + 1);
     if (/^\s*#/.test(line))
       return isHashPrompt && /#\s*[a-z]/.test(line) ? skip('skipped-comments', at, at + 1) : at + 1;
-    // These may have lost their backslash, but they may as well be output or an explanation.
+    // These could not be joined to their command.
     const isBelowCommand = commands.at(-1)?.next === at || optionsEnd === at;
-    if (isBelowCommand && OPTIONS.test(line)) {
+    if (isBelowCommand && startsWithOption(line)) {
       optionsEnd = at + 1;
       while (lines[optionsEnd - 1]?.trimEnd().endsWith('\\') === true) optionsEnd++;
       return skip('skipped-options', at, optionsEnd);

@@ -29,9 +29,14 @@ import {
   withEntered,
   withNote,
   withOutput,
+  withRunning,
   type TerminalState,
 } from '#web/store/terminal/terminal-history.ts';
-import { withScreen, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';
+import {
+  withReopenedTab,
+  withScreen,
+  type TerminalTabs,
+} from '#web/store/terminal/terminal-tabs.ts';
 
 /** Terminal that runs the commands of clicks. */
 export const PAGE_TERMINAL = 'page';
@@ -44,6 +49,8 @@ function withEvent(terminal: TerminalState, event: TerminalEvent): TerminalState
       return { ...terminal, busy: false, open: false, goesOn: false, code: event.code };
     case 'entered':
       return { ...withEntered(terminal, event.text, 'input'), busy: true };
+    case 'running':
+      return withRunning(terminal, event.note);
     case 'note':
       return withNote(terminal, event.note);
     case 'more':
@@ -80,13 +87,13 @@ function withTerminalEvent(state: PlaygroundState, event: TerminalEvent): Playgr
   // Any non-output event sets or clears `needsTime`. Terminal tabs show their own notice instead.
   const isSeen = state.terminals.tabs.some(({ name }) => name === event.terminal);
   const asked =
-    event.type === 'output' || event.type === 'note'
+    event.type === 'output' || event.type === 'note' || event.type === 'running'
       ? state
       : { ...state, needsTime: event.type === 'needs-time' && !isSeen };
   if (event.terminal === PAGE_TERMINAL) return withClickEvent(asked, event);
-  const terminals = withScreen(asked.terminals, event.terminal, (screen) =>
-    withEvent(screen, event),
-  );
+  const isBack = event.type === 'running' && event.note !== undefined;
+  const tabs = isBack ? withReopenedTab(asked.terminals, event.terminal) : asked.terminals;
+  const terminals = withScreen(tabs, event.terminal, (screen) => withEvent(screen, event));
   if (terminals !== asked.terminals) return { ...asked, terminals };
   const data = withChangedRun(asked.data, event.terminal, (run) =>
     withRecordedEvent(run, event, state),

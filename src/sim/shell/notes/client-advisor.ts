@@ -61,7 +61,7 @@ interface AdvisorOptions {
   readonly onNote: (note: TerminalNote) => void;
 }
 
-function runsUntilInterrupted({ words, flags, tail, isHttp, isV2 }: ClientLine): boolean {
+export function runsUntilInterrupted({ words, flags, tail, isHttp, isV2 }: ClientLine): boolean {
   if (isHttp) return words.some((word) => /\/watch$|wait=true/.test(word));
   const [command, operand] = words;
   if (command === 'lock') return words.length === 2 && tail.length === 0;

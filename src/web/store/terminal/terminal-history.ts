@@ -163,6 +163,13 @@ export function withEntered(
 export const withNote = (state: TerminalState, note: TerminalNote): TerminalState =>
   appended({ ...state, open: false }, [{ kind: 'note', text: '', note }]);
 
+/** Hides the prompt. Stepping back and forth does not repeat the note. */
+export function withRunning(state: TerminalState, note: TerminalNote | undefined): TerminalState {
+  const isNew =
+    note !== undefined && JSON.stringify(note) !== JSON.stringify(lastLine(state)?.note);
+  return { ...(isNew ? withNote(state, note) : state), busy: true };
+}
+
 /** Adds a chunk of output, which may start or end mid-line. */
 export function withOutput(before: TerminalState, printed: string, stderr: boolean): TerminalState {
   const { clears, text, held } = parseTerminalOutput(before.held + printed);

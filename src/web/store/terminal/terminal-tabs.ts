@@ -13,6 +13,7 @@ import {
 export const MAIN_TERMINAL = 'main';
 /** Maximum number of open terminals. */
 export const TABS_MAX = 8;
+const TAB_NAME = /^terminal-(\d+)$/;
 
 export interface TerminalTab {
   readonly name: string;
@@ -55,9 +56,15 @@ export function withScreen(
 /** Adds and activates a tab. Returns `state` unchanged at the tab limit. */
 export function withNewTab(state: TerminalTabs): TerminalTabs {
   if (state.tabs.length >= TABS_MAX) return state;
-  const numbers = state.tabs.map((tab) => Number(/^terminal-(\d+)$/.exec(tab.name)?.[1] ?? 1));
+  const numbers = state.tabs.map((tab) => Number(TAB_NAME.exec(tab.name)?.[1] ?? 1));
   const name = `terminal-${Math.max(...numbers) + 1}`;
   return { ...state, tabs: [...state.tabs, { name, screen: EMPTY_TERMINAL }], active: name };
+}
+
+/** Restores the tab of a program that is still running, without activating it. */
+export function withReopenedTab(state: TerminalTabs, name: string): TerminalTabs {
+  if (!TAB_NAME.test(name) || state.tabs.some((tab) => tab.name === name)) return state;
+  return { ...state, tabs: [...state.tabs, { name, screen: EMPTY_TERMINAL }] };
 }
 
 /** Closes a tab. The main terminal cannot be closed. */
