@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Page } from '@playwright/test';
 import { axeViolationsInBothThemes } from '../support/accessibility.ts';
+import { LessonCard } from '../support/lesson-card.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 import { FRESH_BROWSER, LOADS_PAGE } from '../support/shared-tab.ts';
 
@@ -61,6 +62,54 @@ test('each page has its own address and title, and Back and Forward keep the clu
   await expectPage(page, 'Playground');
   await expectKey(playground);
 });
+
+test('one Back undoes opening or leaving a lesson', async ({ page, playground }) => {
+  const lesson = new LessonCard(page);
+  await playground.open();
+  await putKey(playground);
+  await page.getByRole('link', { name: /^New to Raft/ }).click();
+  await lesson.advanceTo(2);
+  await page.goBack();
+  await expect(lesson.card).toBeHidden();
+  await expectPage(page, 'Playground');
+  await page.goForward();
+  await lesson.isAt(2);
+  await playground.goTo('Playground');
+  await expectPage(page, 'Playground');
+  await page.goBack();
+  await lesson.isAt(2);
+  await playground.goTo('Docs');
+  await playground.goTo('Playground');
+  await expectPage(page, 'Playground');
+  await expectKey(playground);
+  await page.goBack();
+  await expectPage(page, 'Docs');
+});
+
+test('Back returns from the planner to its lecture', async ({ page }) => {
+  await page.goto('./?lecture=quorum');
+  await expect(new LessonCard(page).card).toBeVisible();
+  await page.keyboard.press('Escape');
+  await page.locator('.lesson-header').getByRole('link').click();
+  await expect(page).toHaveURL(/page=course\/teachers/);
+  await page.goBack();
+  await expect(new LessonCard(page).card).toBeVisible();
+});
+
+for (const [where, query, added] of [
+  ['on the site', '', 1],
+  ['in an embedded view', 'embed&', 0],
+] as const)
+  test(`the next lesson adds ${added} to the history ${where}`, FRESH_BROWSER, async ({ page }) => {
+    const lesson = new LessonCard(page);
+    await page.goto(`./?${query}lesson=what-is-etcd&beat=99`);
+    const entries = await page.evaluate(() => history.length);
+    await lesson.finishStep();
+    await lesson.isSeen();
+    await lesson.next.click();
+    await lesson.isAt(1);
+    expect(await page.evaluate(() => history.length)).toBe(entries + added);
+  });
 
 test('the header fits at the narrowest width of each of its forms', async ({
   page,

@@ -20,6 +20,7 @@ import { numberParameter } from '#web/app/link-parameters.ts';
 import { loadTabRun } from '#web/app/tab-run.ts';
 
 const currentParameters = (): URLSearchParams => new URLSearchParams(location.search);
+const linkedLesson = (): string => currentParameters().get('lesson') ?? '';
 const currentEntry = (): Readonly<Record<string, unknown>> => fieldsOf(history.state);
 
 /** A detour keeps its lesson's address, so that a reload returns to the step. */
@@ -46,7 +47,7 @@ function openLinkedLesson({ store, actions }: Playground, name: string): void {
 
 /** Replaces a link to a lesson of an earlier release with one to the start of its successor. */
 function correctRenamedLesson(): void {
-  const name = RENAMED_LESSONS.get(currentParameters().get('lesson') ?? '');
+  const name = RENAMED_LESSONS.get(linkedLesson());
   if (name === undefined) return;
   const query = formatRoute(location.search, PLAYGROUND_ROUTE, { name, stepIndex: 0 });
   history.replaceState(history.state, '', `${query}${location.hash}`);
@@ -67,25 +68,35 @@ function openLinkedLecture(playground: Playground): void {
   );
 }
 
-/** Shows what the address selects. */
-function followAddress(playground: Playground): void {
+/**
+ * Shows what the address selects.
+ * @param isLeaving whether the lesson in the store is about to close
+ */
+function followAddress(playground: Playground, isLeaving = false): void {
   const { store, actions } = playground;
   const route = parseRoute(currentParameters()) ?? PLAYGROUND_ROUTE;
   if (route.page === 'playground') correctRenamedLesson();
-  const linked = currentParameters().get('lesson') ?? '';
+  const linked = linkedLesson();
   const state = store.getState();
   const open = state.lessonOpening ?? lessonOf(state)?.name ?? '';
   actions.navigate(route);
   if (route.page === 'playground' && route.lecture !== undefined)
     return openLinkedLecture(playground);
-  if (route.page !== 'playground' || linked === open) return;
+  if (route.page !== 'playground' || (linked === open && !isLeaving)) return;
   if (linked === '') actions.leaveLesson();
   else openLinkedLesson(playground, linked);
 }
 
-/** Editing a lecture's plan or a worksheet's settings adds no history entries. */
+/** Editing a lecture's plan or a worksheet, or redirecting a bad lecture link, adds no entry. */
 const isEdit = (from: Route, to: Route): boolean =>
-  to.lecture !== undefined || [from, to].every(({ path }) => path?.startsWith('worksheet'));
+  (to.lecture !== undefined && (from.path === to.path || from.lecture !== undefined)) ||
+  [from, to].every(({ path }) => path?.startsWith('worksheet'));
+
+/** Returns whether the user chose the lesson that has arrived, rather than an address or lecture. */
+const isChosen = ({ lesson, lessonOpening, isLessonLinked, lecture }: PlaygroundState): boolean =>
+  lessonOpening !== undefined &&
+  !isLessonLinked &&
+  lecture?.scenes.some((scene) => scene.lesson === lesson?.name) !== true;
 
 /**
  * Synchronizes the address and the store in both directions.
@@ -104,6 +115,8 @@ export function syncAddress(
   let fragment =
     typeof saved['fragment'] === 'string' ? saved['fragment'] : runFragment(location.hash);
   let isFollowing = false;
+  /** Whether this entry is for the user's own cluster, while the store still has a lesson. */
+  let isLeaving = false;
   const markEntry = (address?: string): void =>
     history.replaceState({ ...currentEntry(), owner, fragment }, '', address);
   const write = (state: PlaygroundState, isNewEntry: boolean): void => {
@@ -118,25 +131,49 @@ export function syncAddress(
     const address = `${location.pathname}${query}${route.page === 'playground' ? fragment : ''}`;
     if (address === `${location.pathname}${location.search}${location.hash}`) return;
     if (!isNewEntry) return markEntry(address);
-    history.pushState({ run: loadTabRun(), owner, fragment }, '', address);
+    // An iframe shares its host's history.
+    if (currentParameters().has('embed')) markEntry(address);
+    else history.pushState({ run: loadTabRun(), owner, fragment }, '', address);
     window.scrollTo(0, 0);
+  };
+  const writeRoute = (state: PlaygroundState, before: PlaygroundState): void => {
+    const isReturn = state.route.page === 'playground' && before.route.page !== 'playground';
+    if (isReturn) isLeaving = lessonOf(state) !== undefined && before.lessonOpening === undefined;
+    write(state, !isEdit(before.route, state.route));
+  };
+  const writeLesson = (state: PlaygroundState, before: PlaygroundState): void => {
+    const name = lessonOf(state)?.name;
+    if (name === lessonOf(before)?.name) {
+      // After Back, the lesson that was left can still send updates.
+      if (name === linkedLesson()) write(state, false);
+      return;
+    }
+    const isNewEntry = name === undefined ? !isLeaving && linkedLesson() !== '' : isChosen(state);
+    // A lesson can arrive after Back has canceled it.
+    isLeaving = name !== undefined && state.lessonOpening === undefined;
+    if (name !== undefined || state.lessonOpening === undefined)
+      write(state, isNewEntry && state.route.page === 'playground');
   };
   markEntry();
   followAddress(playground);
   playground.store.subscribe((state, before) => {
     if (isFollowing || signal.aborted) return;
-    if (state.route !== before.route) write(state, !isEdit(before.route, state.route));
-    else if (lessonOf(state) !== lessonOf(before)) write(state, false);
+    if (state.route !== before.route) writeRoute(state, before);
+    else if (lessonOf(state) !== lessonOf(before)) writeLesson(state, before);
   });
   const onPopState = (): void => {
-    const entryOwner = currentEntry()['owner'];
+    const { owner: entryOwner, fragment: entryFragment } = currentEntry();
     // A new link has no owner yet, and is handled by `hashchange`.
     if (entryOwner === undefined && location.hash !== fragment) return;
     if (entryOwner !== undefined && entryOwner !== owner) return onOtherRun();
+    if (typeof entryFragment === 'string') fragment = entryFragment;
     markEntry();
     isFollowing = true;
-    followAddress(playground);
+    followAddress(playground, isLeaving);
     isFollowing = false;
+    const state = playground.store.getState();
+    if (state.route.page === 'playground')
+      isLeaving = linkedLesson() === '' && (lessonOf(state)?.name ?? '') !== '';
   };
   const onHashChange = (): void => {
     if (currentEntry()['owner'] !== owner) onOtherRun();
