@@ -1,3 +1,4 @@
+import { LessonCard } from '../support/lesson-card.ts';
 import { expect, Playground, test } from '../support/playground.ts';
 import { FRESH_BROWSER, LOADS_PAGE } from '../support/shared-tab.ts';
 
@@ -78,6 +79,36 @@ test.describe('the stored cluster', () => {
       const keys = Number(/keys (\d+)/.exec((await playground.output.textContent()) ?? '')?.[1]);
       expect(keys).toBeGreaterThanOrEqual(oks);
     }
+  });
+
+  test('is not taken by a linked lesson until the lesson ends', async ({
+    playground,
+    page,
+    context,
+  }) => {
+    const lesson = new LessonCard(page);
+    await lesson.open('what-is-etcd');
+    const other = new Playground(await context.newPage());
+    await other.open();
+    await expect(other.page.getByText('Another tab')).toBeHidden();
+    await expect(await other.request('put', 'mine', { value: 'quince' })).toContainText('OK');
+    await other.pause();
+    await other.page.close();
+    const savedValue = page.getByText('quince').first();
+    await playground.goTo('Playground');
+    await expect(savedValue).toBeAttached();
+
+    await test.step('it can be restored after the cluster of a lesson replaces it', async () => {
+      await lesson.open('what-is-etcd');
+      await lesson.button('Open in the playground').click();
+      await page.getByRole('button', { name: 'Restore previous cluster' }).click();
+      await expect(savedValue).toBeAttached();
+    });
+
+    await test.step('it opens in place of an unknown lesson', async () => {
+      await page.goto('./?lesson=none');
+      await expect(savedValue).toBeAttached();
+    });
   });
 
   test('belongs to one tab, and a second tab gets its own cluster with a notice', async ({

@@ -92,7 +92,8 @@ export function runControls(session: Session): RunControls {
       return { type: 'ok' };
     },
     openCopy: (text) => openCopy(session, text),
-    isTouched: async () => session.runs.isTouched,
+    isTouched: async () =>
+      keeper.isDeferred ? session.ask(() => keeper.hasStoredWork()) : session.runs.isTouched,
     openRun: async (text) => {
       const read = parseSharedRun(text);
       if (read.type === 'error') return read;

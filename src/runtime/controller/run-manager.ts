@@ -60,6 +60,7 @@ export class RunManager {
   #store: RunStore | undefined;
   /** Whether storage holds a different run, which must not be replaced unless the user asks. */
   #guarded = false;
+  #isDeferred = false;
   /** First checkpoint of a run that cannot be replayed from the start (stored-run.ts). */
   #origin: StoredRun['origin'];
 
@@ -88,6 +89,15 @@ export class RunManager {
     return this.#origin !== undefined;
   }
 
+  get isGuarded(): boolean {
+    return this.#guarded;
+  }
+
+  /** Whether the tab started with a lesson, and a placeholder stands in for the stored run. */
+  get isDeferred(): boolean {
+    return this.#isDeferred;
+  }
+
   #resetHistory(): void {
     this.#travel.begin({ branches: undefined, checkpoint: undefined, origin: undefined });
     this.#origin = undefined;
@@ -99,8 +109,16 @@ export class RunManager {
   }
 
   /** Opens the tab's storage and the initial run. */
-  async open({ scope, fragment, forgets = false, preset }: BootOptions): Promise<LiveRun> {
+  async open({
+    scope,
+    fragment,
+    forgets = false,
+    preset,
+    expectsLesson = false,
+  }: BootOptions): Promise<LiveRun> {
     this.#scope = scope;
+    this.#isDeferred = expectsLesson && !forgets && fragment === '' && preset === undefined;
+    if (this.#isDeferred) return this.begin({});
     if (!forgets) await this.#openStorage();
     const linked = fragment === '' ? undefined : await readLink(fragment);
     if (linked?.type === 'ok') {
@@ -168,14 +186,23 @@ export class RunManager {
 
   /** Reads the run in the tab's storage, without opening it. */
   async #readStored(): Promise<StoredResult> {
+    if (this.#isDeferred && this.#store === undefined) await this.#openStorage();
     const unreadable = (error: unknown) => ({ type: 'broken', detail: String(error) }) as const;
     return (await this.#store?.load().catch(unreadable)) ?? { type: 'none' };
+  }
+
+  /** Returns whether the stored run has any commands. */
+  async hasStoredWork(): Promise<boolean> {
+    const stored = await this.#readStored();
+    return stored.type === 'run' && stored.run.spec.commands.length > 0;
   }
 
   /** Opens the stored run, or a new one if there is none. */
   async openStored(): Promise<LiveRun> {
     this.#guarded = false;
     const stored = await this.#readStored();
+    const wasDeferred = this.#isDeferred;
+    this.#isDeferred = false;
     if (this.#store === undefined || stored.type === 'none') return this.begin({});
     if (stored.type === 'run') {
       await this.#environment.loadCommands();
@@ -186,7 +213,8 @@ export class RunManager {
         const older = takeOver && {
           older: takeOver.from === undefined ? ('played-again' as const) : ('goes-on' as const),
         };
-        if (run.played >= 0) this.#notify({ type: 'restored', now: run.playhead, ...older });
+        if (run.played >= 0 && (!wasDeferred || older !== undefined))
+          this.#notify({ type: 'restored', now: run.playhead, ...older });
         return run;
       }
       this.#notify({ type: 'stored-run-broken', detail: reopened.detail });

@@ -49,8 +49,8 @@ export class RunSwitcher {
   replace(next: () => Promise<LiveRun> | LiveRun, only?: LiveRun): Promise<void> {
     return this.#session.turn(async () => {
       if (only !== undefined && only !== this.#session.run) return;
-      const left = await this.#leaveOwnRun();
       const ahead = this.#session.run?.terminals.typedAhead;
+      const left = await this.#leaveOwnRun();
       await this.#session.close();
       const run = await next();
       this.earlier.began(run.sim.spec().commands, left?.id);
@@ -71,7 +71,16 @@ export class RunSwitcher {
 
   /** Replaces the current run permanently. */
   startOver(next: () => Promise<LiveRun> | LiveRun): Promise<void> {
-    return this.#session.turn(() => this.#replaceForGood(next));
+    return this.#session.turn(async () => {
+      await this.openDeferred();
+      await this.#replaceForGood(next);
+    });
+  }
+
+  /** Opens the stored run if a linked lesson has deferred that. Must be called from the queue. */
+  async openDeferred(): Promise<void> {
+    const { keeper } = this.#session;
+    if (keeper.isDeferred) await this.#replaceForGood(() => keeper.openStored());
   }
 
   async #replaceForGood(next: () => Promise<LiveRun> | LiveRun): Promise<void> {
@@ -93,7 +102,8 @@ export class RunSwitcher {
     const left = keepsCurrent ? await this.#leave() : undefined;
     this.#setAside = undefined;
     await this.#session.close();
-    const run = await this.#session.keeper.bringBack(earlier.run);
+    const { keeper } = this.#session;
+    const run = await (keeper.isDeferred ? keeper.openStored() : keeper.bringBack(earlier.run));
     this.earlier.markRestored(earlier);
     await this.#session.install(run);
     // The page saves a run that it was given in the tab's history entry instead.
@@ -111,9 +121,10 @@ export class RunSwitcher {
     const { left, wasPlaying } = this.#setAside;
     if (left === undefined) return this.#replaceForGood(() => this.#session.keeper.openStored());
     const isChanged = this.#session.guide?.hasLearnerCommands === true;
+    // A stored run records whether it was playing.
+    const resumes = wasPlaying && !isChanged && !this.#session.keeper.isDeferred;
     await this.restoreEarlierRun(left.id, isChanged);
-    if (wasPlaying && !isChanged && this.#session.run !== undefined)
-      this.#session.resume(this.#session.run);
+    if (resumes && this.#session.run !== undefined) this.#session.resume(this.#session.run);
   }
 
   /**
@@ -123,11 +134,13 @@ export class RunSwitcher {
   async keepLessonRun(): Promise<void> {
     const current = this.#session.leavePast();
     if (current === undefined || this.#session.hasFailed) return this.returnFromLesson();
+    const { keeper } = this.#session;
+    this.#session.endLesson();
+    const { stored } = await keeper.leave(current);
     const left = await this.#leaveOwnRun();
-    const kept = await this.#session.keeper.leave(current);
-    this.earlier.began(kept.stored.spec.commands, left?.id);
+    this.earlier.began(stored.spec.commands, left?.id);
     await this.#session.close();
-    const run = await this.#session.keeper.bringBack(kept);
+    const run = await keeper.bringBack({ stored, guarded: keeper.isGuarded });
     await this.#session.install(run);
     this.#session.resume(run);
     if (!run.isKept) this.#session.updates.opened({});
@@ -148,6 +161,7 @@ export class RunSwitcher {
   /** Ends any lesson, and returns the user's own run, saved for undo. */
   async #leaveOwnRun(): Promise<LeftRun | undefined> {
     this.#session.endLesson();
+    await this.openDeferred();
     const aside = this.#setAside;
     this.#setAside = undefined;
     return aside === undefined ? this.#leave() : aside.left;

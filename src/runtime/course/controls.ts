@@ -60,6 +60,7 @@ export function lessonControls(session: Session): LessonControls {
       requests++;
       return session.turn(async () => {
         if (session.guide !== undefined) await session.runs.returnFromLesson();
+        else if (!session.hasFailed) await session.runs.openDeferred();
       });
     },
   };

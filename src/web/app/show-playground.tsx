@@ -10,7 +10,7 @@ import { showLanguage } from '#web/store/shown-language.ts';
 import { runFragment } from '#web/store/navigation/route.ts';
 import { createPlayground, type Playground } from '#web/store/playground.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
-import { awaitsLinkedLesson } from '#web/store/actions/lesson-actions.ts';
+import { awaitsLinkedLesson, hasLesson } from '#web/store/actions/lesson-actions.ts';
 import { App } from '#web/app/layout/App.tsx';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { createFrameTicker, reducedMotion } from '#web/shared/hooks/frame-ticker.ts';
@@ -138,6 +138,16 @@ function connectExternalClients(
 const showsRun = (state: PlaygroundState): boolean =>
   state.route.page === 'playground' && !awaitsLinkedLesson(state);
 
+/** Opens the user's own cluster if the lesson in the address does not open. */
+function fallBackToOwnCluster({ store, actions }: Playground): void {
+  const unsubscribe = store.subscribe((state) => {
+    if (state.lesson !== undefined) return unsubscribe();
+    if (hasLesson(state)) return;
+    unsubscribe();
+    actions.leaveLesson();
+  });
+}
+
 /** Opens a linked position. Its code loads behind the status of an opening lesson. */
 function showPosition(playground: Playground, value: string): void {
   const { store, actions } = playground;
@@ -207,15 +217,17 @@ export function showPlayground(place: HTMLElement): void {
   onEngineLost = playground.actions.fail;
   const linked = runFragment(location.hash).slice(1);
   const fragment = embedded ? linked : (loadTabRun() ?? linked);
+  const expectsLesson =
+    parameters.has('lesson') || (parameters.has('lecture') && !parameters.has('page'));
   if (!embedded) {
     persistRunInTab(playground, signal);
-    playground.store.subscribe(({ frame }, before) => {
-      if (frame?.run.secondTab === false && before.frame?.run.secondTab !== false)
-        void markOwnerPage(scope);
+    const ownsStorage = ({ frame }: PlaygroundState): boolean =>
+      expectsLesson ? frame?.run.storage === 'browser' : frame?.run.secondTab === false;
+    playground.store.subscribe((state, before) => {
+      if (ownsStorage(state) && !ownsStorage(before)) void markOwnerPage(scope);
     });
   }
   startFromCopy(playground);
-  const expectsLesson = parameters.has('lesson');
   const isBare = fragment === '' && !expectsLesson && !parameters.has('page');
   const position = isBare ? parameters.get('position') : null;
   // A position starts from the preset's cluster, which leaves the saved run untouched.
@@ -257,5 +269,6 @@ export function showPlayground(place: HTMLElement): void {
   };
   syncAddress(playground, signal, openLink);
   // The address may name no lesson after all.
+  if (expectsLesson) fallBackToOwnCluster(playground);
   if (expectsLesson && showsRun(playground.store.getState())) updateVisibility();
 }
