@@ -250,8 +250,8 @@ export interface BootOptions {
   readonly newcomer?: boolean;
   /**
    * Whether a lesson is about to be opened. If so, its code loads while the members start, and time
-   * does not advance until `setVisible(true)`. The stored run stays available to other tabs until the
-   * lesson ends or `leaveLesson` is called.
+   * does not advance until `setVisible(true)`. The stored run stays available to other tabs until
+   * the lesson ends or `leaveLesson` is called.
    */
   readonly expectsLesson?: boolean;
   /** Without a fragment, starts a cluster with this preset and leaves the stored run untouched. */

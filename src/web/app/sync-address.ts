@@ -92,7 +92,7 @@ const isEdit = (from: Route, to: Route): boolean =>
   (to.lecture !== undefined && (from.path === to.path || from.lecture !== undefined)) ||
   [from, to].every(({ path }) => path?.startsWith('worksheet'));
 
-/** Returns whether the user chose the lesson that has arrived, rather than an address or lecture. */
+/** Returns whether the user chose the lesson that has arrived, not an address or lecture. */
 const isChosen = ({ lesson, lessonOpening, isLessonLinked, lecture }: PlaygroundState): boolean =>
   lessonOpening !== undefined &&
   !isLessonLinked &&
