@@ -250,7 +250,7 @@ test('a learner can be added, started and promoted after catching up', async ({
     await expect(
       page.getByText('Error: etcdserver: unhealthy cluster', { exact: true }),
     ).toBeVisible();
-    await expect(page.getByText('connected for five seconds. Restart')).toBeVisible();
+    await expect(page.getByText('connected for five simulated seconds')).toBeVisible();
     await page.waitForTimeout(1000);
     await page.getByRole('button', { name: 'Add etcd-4 as a learner' }).click();
     await expect(said).toHaveText(/done|failed/);

@@ -316,8 +316,8 @@ export const englishData = defineNamespace('data', {
     addVoterExplained: (quorum: number): string =>
       `A voter counts toward quorum immediately, even before it starts. Quorum will be ${quorum}.`,
     start: (name: string): string => `Start ${name}`,
-    unhealthyExplained:
-      'etcd accepts this change only after its members have been connected for five seconds. Restart any that are down, let the cluster run, and try again.',
+    unhealthyExplained: (isSimulated: boolean): string =>
+      `etcd accepts this change only after its members have been connected for five ${isSimulated ? 'simulated seconds, which can take longer in real time' : 'seconds'}. Restart any members that are down, let the cluster run, and try again.`,
     startExplained:
       'It starts with an empty disk and receives the log or a snapshot from the cluster.',
     catching: (match: number, last: number): string => `It has ${match} of ${last} entries.`,

@@ -92,7 +92,7 @@ export const englishDiagnosis = defineNamespace('diagnosis', {
       'restart-fails': (member: string): string =>
         `After a healthy start, ${member} is restarted with this fault. Watch it exit again, and look for the reason in the events.`,
       removed: (member: string): string =>
-        `After about six seconds, ${member} is removed from the cluster. Watch it exit, and exit again when it is restarted.`,
+        `After about six simulated seconds, ${member} is removed from the cluster. Watch it exit, and exit again when it is restarted.`,
       'left-out': (member: string): string =>
         `${member} runs, but the other members reject its connections. Watch them elect a leader without it.`,
       'many-leaders': (_member: string): string =>

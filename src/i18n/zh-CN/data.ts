@@ -271,8 +271,8 @@ export const messages: DataMessages = {
     addExplained: '学习者接收日志但没有票：它追赶时，多数派保持不变。',
     addVoterExplained: (quorum) => `投票成员立刻计入，哪怕还没启动：多数派将变成 ${quorum}。`,
     start: (name) => `启动 ${name}`,
-    unhealthyExplained:
-      '成员之间保持连接满五秒后，etcd 才接受这项变更。请重启已停止的成员，让集群运行一会儿再试。',
+    unhealthyExplained: (isSimulated) =>
+      `成员之间保持连接满五秒后，etcd 才接受这项变更。${isSimulated ? '这里指模拟时间，实际等待可能更久。' : ''}请重启已停止的成员，让集群运行一会儿再试。`,
     startExplained: '它从空磁盘启动，从集群得到日志或快照。',
     catching: (match, last) => `它有 ${last} 个条目中的 ${match} 个。`,
     caughtUp: '它已有全部日志。',

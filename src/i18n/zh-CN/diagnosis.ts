@@ -85,7 +85,8 @@ export const messages: typeof englishDiagnosis = {
       'start-fails': (member) => `${member} 无法启动。请在终端中查看它的错误。`,
       'restart-fails': (member) =>
         `集群正常启动后，${member} 将带着这个故障重启。观察它再次退出，并在事件中查看原因。`,
-      removed: (member) => `大约 6 秒后，${member} 将被移出集群。观察它退出，并在重启后再次退出。`,
+      removed: (member) =>
+        `模拟时间大约 6 秒后，${member} 将被移出集群。观察它退出，并在重启后再次退出。`,
       'left-out': (member) =>
         `${member} 在运行，但其他成员拒绝它的连接。观察它们如何在没有它的情况下选出领导者。`,
       'many-leaders': () =>

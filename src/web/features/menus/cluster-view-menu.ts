@@ -27,7 +27,7 @@ export function presetEntries(
     const [first] = lines;
     if (first === undefined) return [];
     const { controls } = messages;
-    const sides = isPartition ? sidesOf(first, frame.members) : [];
+    const sides = isPartition ? sidesOf(first, remainingMembers(frame)) : [];
     const name =
       preset === 'split'
         ? controls.splitInto(sides.map(({ length }) => length))

@@ -47,3 +47,11 @@ it('the partition menu offers a restart only if every split would stop the clust
   });
   expect(firstItem(cluster(down, { role: 'leader' }, {}, {}, {}))?.id).toBe('isolate-leader');
 });
+
+it('the partition menu does not count removed members', () => {
+  const removed = { life: 'dead', ended: 'removed' } as const;
+  const members = cluster({ role: 'leader' }, {}, {}, removed, removed);
+  expect(partitionGroups({ members } as Frame, english).flat()).toContainEqual(
+    expect.objectContaining({ text: 'Split into groups of 1 and 2' }),
+  );
+});

@@ -71,6 +71,10 @@ function Badge({
   );
 }
 
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
+}
+
 interface RowProps {
   readonly row: ClusterRow;
   readonly cluster: ClusterQueryResult;
@@ -134,7 +138,7 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
         </Row>
       )}
       {sure && (
-        <Card padding="compact" tone="muted" gap={6} className="data-note">
+        <Card ref={reveal} padding="compact" tone="muted" gap={6} className="data-note">
           <p>
             {isDead && `${messages.members.replaceExplained} `}
             {messages.members.removeSure(name)} {messages.members.removeExplained(quorumWithout)}
@@ -244,7 +248,7 @@ export function AddMemberWizard({
 
 export function MembersView(): JSX.Element {
   const messages = useMessages(englishData);
-  const { writes, faults } = useFlags();
+  const { writes, faults, internals } = useFlags();
   const member = useDataMember();
   const { last } = useViewCommands('members');
   const cluster = useData(
@@ -265,7 +269,7 @@ export function MembersView(): JSX.Element {
           </p>
           <RunLine run={last} quiet={faults} />
           {last !== undefined && outputText(last.output).includes('unhealthy cluster') && (
-            <p>{messages.members.unhealthyExplained}</p>
+            <p>{messages.members.unhealthyExplained(internals)}</p>
           )}
           {writes && (
             <>
