@@ -4,6 +4,7 @@ test('a put to an isolated leader times out, is explained, and is lost after the
   playground,
   page,
 }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
   await playground.openCluster(1);
   const { leader } = await playground.waitForLeader();
   await expect(await playground.request('put', 'fruit', { value: 'fig' })).toContainText('OK');
@@ -20,6 +21,8 @@ test('a put to an isolated leader times out, is explained, and is lost after the
   await expect(put).toContainText('Error: context deadline exceeded');
   await put.getByRole('button', { name: 'Why?' }).click();
   await expect(page.getByText(/Why did .*put fruit pear.* time out/)).toBeVisible();
+  await expect(put).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.key-table table')).toBeInViewport({ ratio: 0.99 });
 
   await page.getByRole('button', { name: 'Repair everything' }).click();
   await expect(caption).toContainText('Your put fruit pear was lost');

@@ -18,26 +18,45 @@ import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import { formatMemberFaults, memberStatus } from '#i18n/member-status.ts';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
+import { useClickAway } from '#web/features/member/use-click-away.ts';
 
-const CARD = { width: 256, gap: 30 } as const;
+/** In px. The height is an estimate, because it depends on the content. */
+const CARD = { width: 256, height: 220, gap: 30 } as const;
 
 /** Actions that have a button, in order. The rest are in the menu. */
 const VERBS = ['restart', 'kill', 'thaw', 'freeze', 'isolate', 'timeout'] as const;
 
+/** Places the card beside the member, or beside the ring if that hides fewer members. */
+function leftOf(shape: MemberShape, { members, scale, width }: ClusterViewScene): number {
+  const near = members.filter(
+    ({ place }) => Math.abs(place.y - shape.place.y) * scale < CARD.height,
+  );
+  const choices = [[shape], near]
+    .map((group) =>
+      group.flatMap(({ place, radius }) => [
+        (place.x - radius) * scale,
+        (place.x + radius) * scale,
+      ]),
+    )
+    .flatMap((edges) => [Math.max(...edges) + CARD.gap, Math.min(...edges) - CARD.gap - CARD.width])
+    .map((left) => Math.max(8, Math.min(left, width * scale - 8 - CARD.width)));
+  const cost = (left: number): number => {
+    const hidden = near.filter(
+      ({ place, radius }) =>
+        Math.abs(place.x * scale - left - CARD.width / 2) < (CARD.width + radius * scale) / 2,
+    );
+    return hidden.includes(shape) ? Infinity : hidden.length;
+  };
+  return choices.reduce((best, left) => (cost(left) < cost(best) ? left : best));
+}
+
 function placeOf(shape: MemberShape, scene: ClusterViewScene): CSSProperties {
   const { scale } = scene;
-  const place = { x: shape.place.x * scale, y: shape.place.y * scale };
-  const radius = shape.radius * scale;
-  const right = place.x + radius + CARD.gap;
-  const left =
-    right + CARD.width + 8 <= scene.width * scale
-      ? right
-      : place.x - radius - CARD.gap - CARD.width;
   return {
-    left: Math.max(8, left),
+    left: leftOf(shape, scene),
     top: 0,
     // Centers the card on the member, within the view. Percentages refer to the card's height.
-    translate: `0 clamp(8px, ${place.y}px - 50%, ${scene.height * scale - 8}px - 100%)`,
+    translate: `0 clamp(8px, ${shape.place.y * scale}px - 50%, ${scene.height * scale - 8}px - 100%)`,
   };
 }
 
@@ -77,6 +96,7 @@ export function MemberCard({
 }): JSX.Element {
   const messages = useMessages();
   const { select, showTab, openMenu, takeOver } = useActions();
+  useClickAway();
   const { member } = shape;
   const alone = useAppState((state) => state.frame?.members.length === 1);
   // If the card covers the ring, close it after an action so that the effect is visible.
