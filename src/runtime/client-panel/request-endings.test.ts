@@ -74,7 +74,7 @@ it('follows up a write that the user interrupted', async () => {
   const { lab, leader, followers, etcdctl, run, endings } = await cluster();
   await run(`play freeze ${followers.join(' ')}`);
   await run(`${etcdctl(leader)} put a 1`);
-  await lab.run.terminals.interrupt('main');
+  lab.run.terminals.interrupt('main');
   await lab.pass(0.1 * SECOND);
   await run(`play thaw ${followers.join(' ')}`, 1);
   expect(endings()).toEqual(['put a 1: stopped (undefined)', 'put a 1: committed']);

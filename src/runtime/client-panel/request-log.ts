@@ -199,7 +199,7 @@ export class RequestLog {
     this.#hasEnded ||= isPanelProcess(process);
   }
 
-  /** Returns the failures and the settled writes of the last step, and adds them to the requests. */
+  /** Returns the last step's failures and settled writes, and adds them to the requests. */
   takeEndings(): readonly RequestEnding[] {
     const endings = this.#endings.take();
     for (const { process, member, id, fact } of endings) {

@@ -1,6 +1,6 @@
 /** Stores the feed in a checkpoint so that earlier releases see only the events that they know. */
 
-import { asSerializable, type Serializable } from '#base/serializable.ts';
+import { asSerializable, fromSerializable, type Serializable } from '#base/serializable.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 
 type StoredFeed = Readonly<Record<'feed' | 'requestFeed', Serializable>>;
@@ -15,5 +15,5 @@ export const storedFeed = (items: readonly FeedItem[]): StoredFeed => ({
 
 export const restoredFeed = ({ feed, requestFeed }: Partial<StoredFeed>): readonly FeedItem[] =>
   [feed, requestFeed]
-    .flatMap((part): readonly FeedItem[] => (Array.isArray(part) ? part : []))
+    .flatMap((part) => (Array.isArray(part) ? fromSerializable<readonly FeedItem[]>(part) : []))
     .toSorted((a, b) => a.seq - b.seq);

@@ -113,7 +113,7 @@ export function latestResult({ feed: all, headline, now }: NarratedRun): LatestR
 
 export type RestingEvent = { readonly type: 'fact'; readonly item: FeedItem } | WriteOutcome;
 
-/** Returns whether the latest write is the subject of the last events, and not merely an old one. */
+/** Returns whether the last events are about a write, which may otherwise be an old one. */
 function isAbout(
   outcome: WriteOutcome,
   items: readonly FeedItem[],
