@@ -32,13 +32,13 @@ const everyImportOf = (path: string): string[] =>
       target.startsWith('#') ? `src/${target.slice(1)}` : posix.join(path, '..', target),
   );
 
-/** The static imports of each file other than tests. Test helpers are included. */
+/** The static imports and re-exports of each file other than tests. Test helpers are included. */
 const IMPORTS = new Map(
   FILES.filter((path) => /(?<!\.test)\.tsx?$/.test(path)).map((path) => [
     path,
-    [...read(`src/${path}`).matchAll(/^(?:import|} from) [^'\n]*'#([^']+)'/gm)].map(
-      (found) => found[1] ?? '',
-    ),
+    [
+      ...read(`src/${path}`).matchAll(/^(?:import [^'\n]*|(?:export [^'\n]*|}) from )'#([^']+)'/gm),
+    ].map((found) => found[1] ?? ''),
   ]),
 );
 

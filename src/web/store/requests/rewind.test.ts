@@ -222,7 +222,7 @@ it('shows a put that waits for a leader as a plain command', async () => {
 });
 
 it('adds the new leader to the command of a put that waited for it', async () => {
-  const { actions, controller, store, pass, put, shown } = await waitingPut();
+  const { actions, controller, store, pass, shown } = await waitingPut();
   // This elects etcd-1, which as the default endpoint needs no flag.
   await controller.play();
   await pass(4 * SECOND);
@@ -230,14 +230,20 @@ it('adds the new leader to the command of a put that waited for it', async () =>
   await pass(2 * SECOND);
   actions.say('play kill etcd-1');
   await pass(0.1 * SECOND);
-  await put('red');
-  expect(lastCommandLine(store.getState())).toBe('etcdctl put color red');
+  // A reloaded page reuses the first put's terminal.
+  const reloaded = testPlayground({ controller });
+  reloaded.store.setState({ frame: store.getState().frame });
+  reloaded.actions.request({ method: 'put', key: 'color', value: 'red' }, undefined);
+  const line = () =>
+    lastCommandLine({ ...reloaded.store.getState(), frame: store.getState().frame });
+  await pass();
+  expect(line()).toBe('etcdctl put color red');
   await pass(4 * SECOND);
   expect(shown()).toEqual(['blue exit 0', 'red exit 0']);
   const leader = store
     .getState()
     .frame?.members.find((m) => m.role === 'leader' && m.life === 'up');
-  expect(lastCommandLine(store.getState())).toBe(
+  expect(line()).toBe(
     `etcdctl --endpoints=${leader?.clientUrl.replace('http://', '')} put color red`,
   );
 });
