@@ -25,6 +25,7 @@ declare global {
 }
 
 interface ComlinkMessage {
+  readonly id?: string;
   readonly type?: string;
   readonly argumentList?: readonly { readonly value?: { readonly frame?: Frame } }[];
 }
@@ -42,6 +43,9 @@ function holdAt(kind: string): void {
     isHeld = true;
     let wall = performance.now();
     performance.now = () => wall;
+    // The page compares the two clocks, and postpones updates if an animation frame seems late.
+    const animate = requestAnimationFrame;
+    window.requestAnimationFrame = (draw) => animate(() => draw(wall));
     setTimeout(() => {
       wall += (frame.until - frame.now) / frame.rate / 2000;
       document.documentElement.dataset['held'] = '';
@@ -75,6 +79,30 @@ function holdAt(kind: string): void {
   };
 }
 
+/** Stops the worker's clock until each frame is answered, so a stalled page misses no message. */
+function keepInStep(): void {
+  const now = performance.now.bind(performance);
+  let skipped = 0;
+  let stoppedAt: number | undefined;
+  performance.now = () => stoppedAt ?? now() - skipped;
+  let lastId: string | undefined;
+  const resume = ({ data }: MessageEvent<ComlinkMessage | null>): void => {
+    if (data?.id === lastId) [skipped, stoppedAt] = [now() - performance.now(), undefined];
+  };
+  const post = Reflect.get(MessagePort.prototype, 'postMessage');
+  MessagePort.prototype.postMessage = function (
+    this: MessagePort,
+    ...args: [ComlinkMessage | null]
+  ) {
+    Reflect.apply(post, this, args);
+    const [sent] = args;
+    if (sent?.argumentList?.[0]?.value?.frame === undefined) return;
+    stoppedAt = performance.now();
+    lastId = sent.id;
+    this.addEventListener('message', resume);
+  };
+}
+
 /** Resolves once the painter has painted everything that it has been sent. */
 const untilPainted = (): Promise<void> =>
   new Promise((resolve) => {
@@ -96,6 +124,9 @@ async function openHeld(
   await expect(page.locator('.timeline-slider[aria-valuetext^="2.50"]')).toBeVisible({
     timeout: 60_000,
   });
+  const simulators = () => page.workers().filter((worker) => worker.url().includes('simulation'));
+  await expect.poll(simulators).toHaveLength(1);
+  await simulators()[0]?.evaluate(keepInStep);
   await page.getByLabel(/^(?:Speed|速度)$/).selectOption('0.001');
   await page.keyboard.press('Escape');
   await page.locator('.transport-buttons button').nth(1).click();
@@ -181,8 +212,10 @@ test('a moving message can be clicked', async ({ browser }) => {
   await expect(async () => {
     const share = (step++ % 12) / 12;
     await page.mouse.move(from.x + share * (to.x - from.x), from.y + share * (to.y - from.y));
-    await message.first().click({ timeout: 500 });
-  }).toPass({ intervals: [0], timeout: 60_000 });
+    await new Playground(page).drawn();
+    expect(await message.count()).toBeGreaterThan(0);
+  }).toPass({ intervals: [0] });
+  await message.first().click();
   await expect(page.getByRole('region', { name: 'Selected message' })).toContainText('MsgApp');
   await page.context().close();
 });

@@ -1,3 +1,4 @@
+import { SECOND_TRY_MILLIS } from '#runtime/browser/start-engine.ts';
 import { LessonCard } from '../support/lesson-card.ts';
 import { expect, Playground, test } from '../support/playground.ts';
 import { FRESH_BROWSER, LOADS_PAGE } from '../support/shared-tab.ts';
@@ -222,6 +223,13 @@ test.describe('startup', FRESH_BROWSER, () => {
   });
 
   test('requests the simulator once, ahead of the fonts', async ({ playground, page }) => {
+    // After a stall, the page would start a spare worker. The next test covers that.
+    await page.addInitScript((skipped) => {
+      window.setTimeout = new Proxy(setTimeout, {
+        apply: (set, _, args): unknown =>
+          args[1] === skipped ? 0 : Reflect.apply(set, window, args),
+      });
+    }, SECOND_TRY_MILLIS);
     let release = (): void => undefined;
     const released = new Promise<void>((resolve) => (release = resolve));
     await page.route('**/assets/first-screen-*.js', (route) =>

@@ -1,7 +1,7 @@
 /** Page-side code that starts the simulation worker. */
 
 /** Wall ms to wait before starting a second worker if the first has neither started nor failed. */
-const SECOND_TRY_MILLIS = 4000;
+export const SECOND_TRY_MILLIS = 4000;
 
 export interface StartedEngine {
   /**
