@@ -2,8 +2,9 @@
  * Unpacks Debian's etcd packages into the checkout. Installing them would need root and would start
  * a service on etcd's default ports.
  */
-import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { cleanUp, move } from '../busy-files.mjs';
 import { ROOT } from '../setup.mjs';
 
 /** @typedef {import('./machine.mjs').Machine} Machine */
@@ -65,8 +66,8 @@ export async function unpackEtcd(machine, { suite, folder }) {
     await machine.run('apt-get', [...options, 'download', 'etcd-server', 'etcd-client'], work);
     for (const file of readdirSync(work).filter((name) => name.endsWith('.deb')))
       await machine.run('dpkg', ['-x', file, 'files'], work);
-    renameSync(join(work, 'files'), folder);
+    await move(join(work, 'files'), folder);
   } finally {
-    rmSync(work, { recursive: true, force: true });
+    await cleanUp(work);
   }
 }

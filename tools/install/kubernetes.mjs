@@ -1,6 +1,7 @@
 /** Installs kube-apiserver from conda-forge into the checkout. Debian does not package it. */
-import { mkdirSync, renameSync, rmSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { cleanUp, move } from '../busy-files.mjs';
 import { ROOT } from '../setup.mjs';
 
 /** @typedef {import('./machine.mjs').Machine} Machine */
@@ -30,9 +31,9 @@ async function install(machine) {
       `kubernetes-server=${VERSION}`,
     ]);
     mkdirSync(dirname(KUBE_APISERVER), { recursive: true });
-    renameSync(join(work, 'files', 'bin', 'kube-apiserver'), KUBE_APISERVER);
+    await move(join(work, 'files', 'bin', 'kube-apiserver'), KUBE_APISERVER);
   } finally {
-    rmSync(work, { recursive: true, force: true });
+    await cleanUp(work);
   }
 }
 

@@ -6,21 +6,22 @@
  * therefore removed last. If npm is killed after that, the next `npm pack` restores it.
  */
 import { execFileSync } from 'node:child_process';
-import { accessSync, constants, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { move } from '../busy-files.mjs';
 import { ROOT } from '../setup.mjs';
 
 const MANIFEST = join(ROOT, 'package.json');
 const PREPARE = 'tools/package/prepare.mjs';
 
 /** @param {(text: string) => string} edit */
-function editManifest(edit) {
+async function editManifest(edit) {
   const text = readFileSync(MANIFEST, 'utf8');
   if (edit(text) === text) return;
   // Other processes resolve imports through this file, so it is replaced in one step.
   const temporary = `${MANIFEST}.${process.pid}`;
   writeFileSync(temporary, edit(text));
-  renameSync(temporary, MANIFEST);
+  await move(temporary, MANIFEST);
 }
 
 function checkDestination() {
@@ -34,7 +35,7 @@ function checkDestination() {
   }
 }
 
-editManifest((text) =>
+await editManifest((text) =>
   text.includes('"prepare":')
     ? text
     : text.replace(/(\s*)"prepack":/, `$1"prepare": "node ${PREPARE}",$&`),
@@ -42,5 +43,5 @@ editManifest((text) =>
 if (process.env['npm_lifecycle_event'] === 'prepack' && process.env['npm_command'] === 'pack') {
   checkDestination();
   execFileSync(process.execPath, [PREPARE, '--now'], { cwd: ROOT, stdio: 'inherit' });
-  editManifest((text) => text.replace(/\s*"prepare": ".*",/, ''));
+  await editManifest((text) => text.replace(/\s*"prepare": ".*",/, ''));
 }

@@ -11,7 +11,6 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
-  rmSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
@@ -20,6 +19,7 @@ import { join, resolve } from 'node:path';
 import { text as readAll } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import spawn from 'cross-spawn';
+import { cleanUp } from '../busy-files.mjs';
 import { ROOT } from '../setup.mjs';
 import { NOTICES_FILE } from '../vite/notices.mjs';
 
@@ -280,5 +280,5 @@ try {
   await Promise.allSettled(tries);
   await Promise.all(tries);
 } finally {
-  rmSync(work, { recursive: true, force: true });
+  await cleanUp(work);
 }

@@ -4,10 +4,11 @@ import {
   existsSync,
   mkdirSync,
   readFileSync,
-  rmSync,
+  statSync,
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { cleanUp } from '../busy-files.mjs';
 import { ROOT } from '../setup.mjs';
 import { scriptReport } from './reports.mjs';
 import { runScript } from './run-script.mjs';
@@ -20,6 +21,9 @@ import { runScript } from './run-script.mjs';
  */
 
 const NOTHING = { passed: 0, failures: [], skips: [], notices: [] };
+
+/** @param {import('./stages.mjs').Stage['report']} report */
+const writtenAt = (report) => report && statSync(report.file, { throwIfNoEntry: false })?.mtimeMs;
 
 /**
  * Counts the results of a stage. It always has a failure if its script failed, left no report or
@@ -54,7 +58,8 @@ export async function runStage(stage, { prepare, onOutput }) {
   const logPath = join(ROOT, logFile);
   mkdirSync(join(ROOT, 'reports'), { recursive: true });
   writeFileSync(logPath, '');
-  if (stage.report !== undefined) rmSync(stage.report.file, { force: true });
+  if (stage.report !== undefined) await cleanUp(stage.report.file);
+  const oldReport = writtenAt(stage.report);
   const record = (text) => {
     appendFileSync(logPath, text);
     onOutput(text);
@@ -70,6 +75,8 @@ export async function runStage(stage, { prepare, onOutput }) {
   } catch (error) {
     problem = error instanceof Error ? error.message : String(error);
   }
+  if (oldReport !== undefined && writtenAt(stage.report) === oldReport)
+    problem ??= 'Its report is from an earlier run.';
   return {
     ...countResults(stage, problem, readFileSync(logPath, 'utf8')),
     seconds: (Date.now() - started) / 1000,

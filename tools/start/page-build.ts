@@ -1,13 +1,14 @@
 /** Builds the page for `npm start`, and reuses the result until a source file changes. */
 
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { promisify, stripVTControlCharacters } from 'node:util';
 
 import { errorMessage } from '#base/error-message.ts';
 import { listFolder } from '#node/files/list-folder.ts';
+import { cleanUp, move } from '../busy-files.mjs';
 import { generateIfChanged } from '../vite/catalogs.ts';
 import { fingerprint } from '../vite/fingerprint.ts';
 import { START_MODE } from './reload.ts';
@@ -40,8 +41,6 @@ export type BuildState =
   | { readonly type: 'failed'; readonly id: string; readonly output: string };
 
 const BUILDING: BuildState = { type: 'building', id: 'building' };
-const remove = (path: string): void =>
-  rmSync(path, { recursive: true, force: true, maxRetries: 5 });
 
 /** Returns a failed program's messages, without its command line and stack trace. */
 const outputOf = (error: unknown): string =>
@@ -147,11 +146,11 @@ export class PageBuild {
         },
       );
       if (this.#currentId() !== id || existsSync(this.#folderOf(id))) return;
-      renameSync(unfinished, this.#folderOf(id));
+      await move(unfinished, this.#folderOf(id));
       for (const name of listFolder(this.#folderOf('')))
-        if (name !== id && !isInProgress(name)) remove(this.#folderOf(name));
+        if (name !== id && !isInProgress(name)) await cleanUp(this.#folderOf(name));
     } finally {
-      remove(unfinished);
+      await cleanUp(unfinished);
     }
   }
 }

@@ -6,10 +6,10 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
-  statSync,
   utimesSync,
   writeFileSync,
 } from 'node:fs';
+import fs from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 
@@ -99,12 +99,13 @@ it('shows progress, and then reuses the build in the next server', async () => {
 });
 
 it('follows an edit with an old date, a deleted lesson and an edited source file', async () => {
+  const backdate = (): void => utimesSync(join(root, 'content/a.play'), 1e9, 1e9);
+  backdate();
   write('content/b.play', 'second');
   const server = await start();
   const page = await server.settled();
-  const { atime, mtime } = statSync(join(root, 'content/a.play'));
   write('content/a.play', 'fresh');
-  utimesSync(join(root, 'content/a.play'), atime, mtime);
+  backdate();
   expect(await server.reloads(page)).toBe(true);
   expect(await server.script()).toMatch(/fresh[^]*second/);
   rmSync(join(root, 'content/b.play'));
@@ -127,6 +128,16 @@ it('discards a build that was interrupted or overtaken by an edit', async () => 
   rmSync(join(root, 'hold'));
   expect(await server.script()).toContain('later');
   expect([builds(), folders().length]).toEqual([3, 1]);
+});
+
+it('serves a build despite a rejected rename and a failed clean-up', async () => {
+  const busy = Object.assign(new Error('in use'), { code: 'EPERM' });
+  const rename = vi.spyOn(fs, 'rename').mockRejectedValueOnce(busy);
+  vi.spyOn(fs, 'rm').mockRejectedValue(busy);
+  write('node_modules/.cache/start/old/index.html', 'old');
+  expect(await (await start()).script()).toContain('first');
+  expect([builds(), rename.mock.calls.length]).toEqual([1, 2]);
+  expect(logged()).toMatch(/Could not delete .*old: in use/);
 });
 
 it('shows a compile error as text in place of the old page, until it is fixed', async () => {

@@ -1,13 +1,15 @@
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { minifySync, version, type Plugin } from 'vite';
 
+import { move } from '../busy-files.mjs';
+
 const PACKAGE = 'typescript-service';
 
 /** Returns the compiler as a minified ES module. The result is kept for the next build. */
-function minifiedCompiler(): { readonly name: string; readonly source: Uint8Array } {
+async function minifiedCompiler(): Promise<{ readonly name: string; readonly source: Uint8Array }> {
   const path = createRequire(import.meta.url).resolve(PACKAGE);
   const code = `${readFileSync(path, 'utf8')}\n;export default ts;`;
   const hash = createHash('sha256').update(version).update(code).digest('hex');
@@ -19,7 +21,7 @@ function minifiedCompiler(): { readonly name: string; readonly source: Uint8Arra
     mkdirSync(dirname(cached), { recursive: true });
     // An interrupted or concurrent build must not leave half a file.
     writeFileSync(`${cached}.${process.pid}`, minified.code);
-    renameSync(`${cached}.${process.pid}`, cached);
+    await move(`${cached}.${process.pid}`, cached);
   }
   return { name, source: readFileSync(cached) };
 }
@@ -29,20 +31,19 @@ function minifiedCompiler(): { readonly name: string; readonly source: Uint8Arra
  * 9 MB in every build, and the file keeps its name from one release to the next.
  */
 export function prebuiltTypeScript(): Plugin {
-  let id: string | undefined;
+  let id: Promise<string> | undefined;
   return {
     name: 'playground:prebuilt-typescript',
     apply: 'build',
     enforce: 'pre',
     resolveId: {
       filter: { id: new RegExp(`^${PACKAGE}$`) },
-      handler() {
-        if (id === undefined) {
-          const { name, source } = minifiedCompiler();
+      async handler() {
+        id ??= minifiedCompiler().then(({ name, source }) => {
           this.emitFile({ type: 'asset', fileName: `assets/${name}`, source });
-          id = `./${name}`;
-        }
-        return { id, external: true };
+          return `./${name}`;
+        });
+        return { id: await id, external: true };
       },
     },
   };

@@ -7,7 +7,7 @@
  */
 
 import { createHash, randomUUID } from 'node:crypto';
-import { readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
 import { createRequire, Module } from 'node:module';
 import { dirname } from 'node:path';
 import { cachedDataVersionTag } from 'node:v8';
@@ -57,8 +57,8 @@ function writeCache(cacheFile: string, script: Script, source: Buffer): void {
       const data = script.createCachedData();
       writeFileSync(temporary, Buffer.concat([data, checksumOf(source, data)]));
       renameSync(temporary, cacheFile);
-    } finally {
-      rmSync(temporary, { force: true });
+    } catch {
+      unlinkSync(temporary);
     }
   } catch {
     // Without a cache, the next launch is only slower.
