@@ -135,11 +135,12 @@ test('a replacement asks one question, and keeps the comparison apart', async ({
   await page.getByLabel('Choose files…').setInputFiles('testdata/diagnose/advice/routine/cp3.log');
   const procedure = causeOn(page).locator('.finding-procedure').first();
   await procedure.locator('summary').first().click({ timeout: 60_000 });
-  await expect(procedure.getByRole('listitem').first()).toContainText('was any other member');
+  await expect(procedure.getByText('Was any other member')).toBeVisible();
   const comparison = procedure.getByText('Compare the two key lists.');
   await expect(comparison).toBeHidden();
   await procedure.getByText('Comparison (only if').click();
   await expect(comparison).toBeVisible();
+  await expect(procedure.getByRole('listitem').filter({ hasText: /^diverged:/ })).toBeVisible();
   await expect(procedure.getByText('Warning: The comparison needs')).toBeVisible();
 });
 

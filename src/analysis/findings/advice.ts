@@ -11,6 +11,8 @@ import type { Platform } from '#analysis/findings/setup.ts';
 
 interface DetailedText {
   readonly text: string;
+  /** The possible results and what to do about each, which are listed after the text. */
+  readonly outcomes?: readonly string[];
   /** The expected result, and what to do if it differs. It is shown after the command. */
   readonly expect?: string;
   /** Is appended to `expect` if the step's `needsHint` holds. */

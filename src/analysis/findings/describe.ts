@@ -26,6 +26,7 @@ import { splitCode, type RichText } from '#base/text/text-span.ts';
 
 export interface DescribedStep {
   readonly text: RichText;
+  readonly outcomes: readonly RichText[];
   readonly command: string | undefined;
   readonly warning: RichText | undefined;
   readonly expect: RichText | undefined;
@@ -86,6 +87,7 @@ const describeStep = (
   finding: RepairContext,
 ): DescribedStep => ({
   text: fill(sentenceOf(words), values),
+  outcomes: typeof words === 'string' ? [] : (words.outcomes ?? []).map((one) => fill(one, values)),
   command: command === undefined ? undefined : fillCommand(command, values, finding),
   warning: detailOf(words, 'warning', values),
   expect: detailOf(words, 'expect', values),

@@ -52,7 +52,7 @@ function block(language: string, lines: readonly string[], indent = ''): string 
 }
 
 function stepItem(
-  { text, command, warning, link, expect }: DescribedStep,
+  { text, outcomes, command, warning, link, expect }: DescribedStep,
   marker: string,
   labels: ReportLabels,
 ): string[] {
@@ -61,6 +61,7 @@ function stepItem(
     ...(warning === undefined
       ? [marker + inline(text)]
       : [`${marker}**${labels.warning}**${labels.colon}${inline(warning)}`, indent + inline(text)]),
+    ...outcomes.map((one) => `${indent}- ${inline(one)}`),
     ...(link === undefined ? [] : [`${indent}<${link}>`]),
     ...(command === undefined ? [] : [block('sh', command.split('\n'), indent)]),
     ...(expect === undefined

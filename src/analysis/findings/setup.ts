@@ -28,7 +28,7 @@ export interface Setup {
    * Whether the other members have every write that the finding's member acknowledged. `changed`
    * means that the input shows a restore, a rollback, a wipe or a forced cluster.
    */
-  readonly history: 'kept' | 'changed' | 'unknown';
+  readonly history: 'changed' | 'unknown';
 }
 
 export const isManaged = (platform: Platform): platform is ManagedPlatform =>

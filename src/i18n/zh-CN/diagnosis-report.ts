@@ -12,6 +12,7 @@ export const messages: ReportLabels = {
   prevent: '预防',
   expected: '预期结果',
   notOffered: '诊断结果没有建议此流程，请确认它适用。',
+  onRequest: (option) => `要输出这些步骤，请加上 ${option} 重新运行本命令。`,
   procedure: (index, count) =>
     count === 1 ? '操作流程' : `方案 ${index + 1}（共 ${count} 个，只选其一）`,
   alternative: (option) => `备选方案（${option}）`,

@@ -1,19 +1,13 @@
 import { describe, expect, it } from 'vitest';
 
 import { diagnoseText, resultOf } from '#analysis/diagnose/testing/diagnose-text.ts';
-import {
-  adviceInput,
-  mapFiles,
-  subsetsOf,
-  type Files,
-} from '#analysis/diagnose/testing/recordings.ts';
+import { adviceInput, mapFiles, type Files } from '#analysis/diagnose/testing/recordings.ts';
 import {
   describeFinding,
   requestedProcedure,
   type DescribedProcedure,
 } from '#analysis/findings/describe.ts';
 import { assertDefined, elementAt } from '#base/assert.ts';
-import { nonEmpty } from '#base/testing/non-empty.ts';
 import { toPlainText } from '#base/text/text-span.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
 
@@ -31,16 +25,11 @@ const replacementIn = (files: Files) =>
 
 const idsIn = (files: Files) => replacementIn(files).steps.map(({ id }) => id);
 
-const timeOf = (line: string): string => /"ts":"([^"]+)"/.exec(line)?.[1] ?? '';
-
 const keepLines = (text: string, keep: (line: string) => boolean): string =>
   text.split('\n').filter(keep).join('\n');
 
 const edit = (member: string, change: (text: string) => string): Files =>
   mapFiles(ROUTINE, (text, name) => (name.endsWith(`/${member}.log`) ? change(text) : text));
-
-const cut = (member: string, keep: (clock: string) => boolean): Files =>
-  edit(member, (text) => keepLines(text, (line) => keep(timeOf(line).slice(11))));
 
 const startOfCp2 = (msg: string): Files =>
   edit('cp2', (text) => {
@@ -50,57 +39,40 @@ const startOfCp2 = (msg: string): Files =>
   });
 
 describe('a member whose peers never stopped', () => {
-  it('is replaced with a backup, and without a question or a comparison', () => {
-    expect(idsIn(ROUTINE)).toEqual([
-      'confirmFailed',
-      'findInLog',
-      'stopByHand',
-      'confirmStopped',
-      'saveSnapshot',
-      'copyData',
-      'removeMember',
-      'addLearner',
-      'configure',
-      'moveDataAside',
-      'startByHand',
-      'promote',
-      'checkTolerance',
-    ]);
+  it('is replaced with a backup and one question', () => {
+    expect(replacementIn(ROUTINE).mainSteps).toMatchObject(
+      [
+        'confirmFailed',
+        'findInLog',
+        'stopByHand',
+        'confirmStopped',
+        'saveSnapshot',
+        'copyData',
+        'askHistory',
+        'removeMember',
+        'addLearner',
+        'configure',
+        'moveDataAside',
+        'startByHand',
+        'promote',
+        'checkTolerance',
+      ].map((id) => ({ id })),
+    );
   });
 
   it('gets only the hints that apply to it', () => {
     const hintsIn = ({ steps }: DescribedProcedure) =>
-      toPlainText(steps.flatMap((step) => step.expect ?? [])).match(/<healthy-endpoint>|twice/g);
+      toPlainText(steps.flatMap((step) => step.expect ?? [])).match(/<healthy-endpoint>/g);
     expect(hintsIn(replacementIn(ROUTINE))).toBeNull();
     expect(hintsIn(requestedProcedure('replace-member', damageIn(ROUTINE), englishAdvice))).toEqual(
-      ['<healthy-endpoint>', 'twice'],
+      ['<healthy-endpoint>'],
     );
   });
 
-  it('proves nothing for a requested procedure, which may be for another member', () => {
-    const { steps } = requestedProcedure('add-member', damageIn(ROUTINE), englishAdvice);
-    expect(steps[0]?.id).toBe('askHistory');
-  });
-
-  it.for<[string, Files]>([
-    ['a peer’s log is missing', edit('cp2', () => '')],
-    ['a peer’s log starts late', cut('cp2', (clock) => clock > '12:04:30')],
-    ['a peer’s log ends before the failure', cut('cp2', (clock) => clock < '12:05:00')],
-    ['its own log starts late', cut('cp3', (clock) => clock > '12:04:30')],
-    [
-      'its first start had data',
-      edit('cp3', (text) => text.replace('"starting local', '"restarting local')),
-    ],
-    [
-      'it never reached a peer',
-      edit('cp3', (text) => keepLines(text, (line) => !line.includes('peer became active'))),
-    ],
-    ['a peer restarted', startOfCp2('restarting local member')],
-  ])('gets the question first if %s', ([, files]) => {
-    const { steps, mainSteps, aside } = replacementIn(files);
-    expect(steps[0]?.id).toBe('askHistory');
-    expect(aside?.steps.at(-1)).toMatchObject({ id: 'acceptCluster' });
-    expect(mainSteps.map(({ command = '' }) => command).join()).not.toContain('etcd-compare');
+  it('is compared without a question if the members’ hashes differ', () => {
+    const ids = idsIn({ ...ROUTINE, ...adviceInput('hashkv.txt') });
+    expect(ids).toContain('compareKeys');
+    expect(ids).not.toContain('askHistory');
   });
 
   it.for<[string, Files]>([
@@ -127,15 +99,10 @@ describe.for([
   it('lead straight to the comparison', () => {
     expect(new Set(historiesIn(logs))).toEqual(new Set(['changed']));
   });
+});
 
-  it('never lead to the routine if some are missing or start after the event', () => {
-    const starts = Object.values(logs)
-      .flatMap((text) => text.split('\n'))
-      .filter((line) => /(?:start|restart)(?:ing local)? member/.test(line))
-      .map(timeOf);
-    const late = nonEmpty(starts, 'starts').map((start) =>
-      mapFiles(logs, (text) => keepLines(text, (line) => timeOf(line) > start)),
-    );
-    expect([...late, ...subsetsOf(logs)].flatMap(historiesIn)).not.toContain('kept');
-  });
+it('asks the question if the logs start with a boot without volumes', () => {
+  const finding = elementAt(diagnoseText(adviceInput('empty-boot')).findings, 0);
+  const { mainSteps } = elementAt(describeFinding(finding, englishAdvice).procedures, 0);
+  expect(toPlainText(mainSteps.flatMap(({ text }) => text))).toContain('started without its data');
 });

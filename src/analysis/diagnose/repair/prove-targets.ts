@@ -27,7 +27,7 @@ export const DIVERGED: readonly Cause[] = [
 ];
 
 /** Returns the member if its own log shows that its data is unusable, without contradiction. */
-export function provenFaulty(found: Candidate, facts: Facts): KnownMember | undefined {
+function provenFaulty(found: Candidate, facts: Facts): KnownMember | undefined {
   const { rule, errors = [], isCertain = true } = found;
   const member = findMember(facts.members, found.member);
   if (member === undefined || !isCertain || !UNUSABLE_DATA.includes(rule.cause)) return undefined;

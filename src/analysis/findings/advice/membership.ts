@@ -26,10 +26,10 @@ export const MEMBERSHIP_STEPS = {
     fix: [
       'removeFlag',
       'keepAllData',
-      { id: 'rebuildFromNewest', hasWarning: true },
       { id: 'keepForced', hasWarning: true },
+      { id: 'rebuildFromNewest', hasWarning: true },
     ],
-    procedures: ['rebuild-from-member', 'add-member', 'restore-backup'],
+    procedures: ['add-member', 'rebuild-from-member', 'restore-backup'],
   },
   'force-flag-left': { check: ['showSettings'], fix: ['removeFlag', 'keepOtherData'] },
   'peer-url-not-listed': {

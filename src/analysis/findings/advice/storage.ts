@@ -29,10 +29,10 @@ export const STORAGE_STEPS = {
     fix: [
       'stopClients',
       'keepNewerData',
-      { id: 'chooseMinority', hasWarning: true },
       { id: 'chooseMajority', hasWarning: true },
+      { id: 'chooseMinority', hasWarning: true },
     ],
-    procedures: ['rebuild-from-member', 'replace-member', 'restore-backup'],
+    procedures: REPLACE_OR_RESTORE,
   },
   'data-dir-copied': {
     check: ['listMembers', 'checkOthersHealth'],

@@ -33,12 +33,23 @@ const unpack = (file: string, side: Side) => (setup: Setup) =>
 const ownRevision = (folder: string): string =>
   `$(grep -m 1 Revision ${folder}own.txt | tr -dc 0-9)`;
 
-/** If the kept side does not have the member's revision, its current keys are listed instead. */
+/**
+ * Lists the current keys, and the kept side's keys at the member's revision if it has that one.
+ * The shell asks for the password, because etcdctl would write its prompt into the list.
+ */
 function requestKeys(setup: Setup, side: Side): string {
   const get =
     `${isBefore(setup, '3.4') ? 'ETCDCTL_API=3 ' : ''}etcdctl --endpoints=${SOCKET} ` +
-    `--dial-timeout=1m ${GET_ALL} >../${side}.txt`;
-  return side === 'own' ? get : `${get} --rev=${ownRevision('../')} 2>../kept.err || ${get}`;
+    `--dial-timeout=1m ${GET_ALL}`;
+  const current =
+    `while ${get} 2>&1 >../${side}.txt | tee -a ../${side}.log | ` +
+    "grep -qE 'name is empty|authentication failed' && read -rsp 'Password for root: '; " +
+    'do echo; export ETCDCTL_USER="root:$REPLY"; done';
+  if (side === 'own') return current;
+  return (
+    `${current}; ${get} --rev=${ownRevision('../')} >../past.txt 2>../kept.err || ` +
+    'cp ../kept.txt ../past.txt'
+  );
 }
 
 /**
@@ -49,28 +60,32 @@ function requestKeys(setup: Setup, side: Side): string {
 const listCopy = (side: Side) => (setup: Setup) =>
   `(unset \${!ETCD@}; cd ${SCRATCH}/${side} && test -d member/wal || exit; ` +
   'etcd --data-dir=. --listen-peer-urls=unix://peer:0 ' +
-  `--listen-client-urls=${SOCKET} --advertise-client-urls=${SOCKET} 2>../${side}.log & ` +
+  `--listen-client-urls=${SOCKET} --advertise-client-urls=${SOCKET} 2>>../${side}.log & ` +
   `${requestKeys(setup, side)}; kill $!; wait; grep '^.Count' ../${side}.txt)`;
 
-const linePerKey = (side: Side): string => `<(grep -A5 '^.Key' ${side}.txt | paste - - - - - -)`;
+const linePerKey = (list: string): string => `<(grep -A5 '^.Key' ${list}.txt | paste - - - - - -)`;
+
+const diffWith = (list: 'kept' | 'past'): string => `diff ${linePerKey('own')} ${linePerKey(list)}`;
 
 /**
  * Sorts the lines that differ, without printing values, which may be secrets. After a compaction
  * (`old`), a key that was written after the member's revision or had a lease is a later change. A
  * key that is just missing may have been deleted or lost. Any other difference is a second history.
+ * The two counts are the cost of giving up each side, so `newer` includes the later writes.
  */
 const CLASSIFY =
   '$1 ~ "^<" { own[substr($1, 11)] = $6 } ' +
   '$1 ~ "^>" { kept[substr($1, 11)] = substr($3, 17) + 0 } ' +
-  'END { for (k in kept) if (old && kept[k] > rev) later++; else { print "differs", k; forks++ } ' +
+  'END { for (k in kept) if (old && kept[k] > rev) later++; ' +
+  'else { print "differs", k; forks++; if (k in own) changed++ } ' +
   'for (k in own) if (!(k in kept)) { if (old && own[k] !~ " 0$") later++; ' +
   'else { print "missing", k; gone++ } } ' +
+  'print "Only in the member:", gone + changed; print "Only in the kept data:", newer; ' +
   'print "Result:", (forks || gone && !old ? "diverged" : gone ? "missing keys" : ' +
   'later ? "later changes" : "identical") }';
 
 export const COMPARISON_STEPS = {
   askHistory: { effect: 'checks' },
-  compareIfUnsure: { effect: 'checks' },
   makeScratch: { effect: 'changes', command: `rm -rf ${SCRATCH} && mkdir -m 700 ${SCRATCH}` },
   unpackOwn: { effect: 'checks', command: unpack('{memberDataDir}/member/snap/db', 'own') },
   unpackDatabase: { effect: 'checks', command: unpack('{databaseCopy}', 'kept') },
@@ -86,7 +101,7 @@ export const COMPARISON_STEPS = {
     effect: 'checks',
     command:
       `(cd ${SCRATCH} && grep -q '^.Count' own.txt && grep -q '^.Count' kept.txt && ` +
-      `diff ${linePerKey('own')} ${linePerKey('kept')} | awk -F '\\t' ` +
+      `${diffWith('past')} | awk -F '\\t' -v newer=$(${diffWith('kept')} | grep -c '^>') ` +
       `-v old=$(grep -c compacted kept.err) -v rev=${ownRevision('')} '${CLASSIFY}' | ` +
       'tee result.txt | tail -n 20)',
   },

@@ -32,7 +32,6 @@ export const MANAGED_STEPS = {
   chooseNode: { effect: 'checks', reveals: ['databaseCopy'] },
   chooseBackup: { effect: 'checks', reveals: ['snapshotFile'] },
   makeScratchThere: COMPARISON_STEPS.makeScratch,
-  acceptOnPlatform: { effect: 'confirms' },
 
   // k3s and RKE2
   saveOnRancher: { effect: 'saves', command: ({ platform }) => `${platform} etcd-snapshot save` },

@@ -14,14 +14,13 @@ const compareCopies = (choose: StepId, unpack: 'unpackSnapshot' | 'unpackDatabas
   choose,
   'makeScratchThere',
   ...compareWith(unpack),
-  'acceptOnPlatform',
 ];
 
 /** The platform adds a member itself when its node joins, so these repairs are all the same. */
 function replacements(own: Procedure): Guide {
-  const replace = {
+  const replace: Procedure = {
     ...own,
-    comparison: compareCopies('takeSavedSnapshot', 'unpackSnapshot'),
+    comparison: [...compareCopies('takeSavedSnapshot', 'unpackSnapshot'), 'acceptCluster'],
   };
   return {
     'replace-member': replace,
@@ -44,12 +43,12 @@ const restores = (
   'rebuild-from-member': {
     ...shared,
     premise: ['confirmWorkloadsLost'],
-    repair: [...compareCopies('chooseNode', 'unpackDatabase'), ...rebuild],
+    repair: [...compareCopies('chooseNode', 'unpackDatabase'), 'acceptChosen', ...rebuild],
   },
   'restore-backup': {
     ...shared,
     premise: ['confirmWorkloadsLost'],
-    repair: [...compareCopies('chooseBackup', 'unpackSnapshot'), ...restore],
+    repair: [...compareCopies('chooseBackup', 'unpackSnapshot'), 'acceptChosen', ...restore],
   },
 });
 

@@ -45,9 +45,9 @@ function outline(
   history: Setup['history'],
 ): { ids: readonly StepId[]; optional?: readonly StepId[] } {
   const around = (...middle: StepId[]) => [...premise, ...backup, ...middle, ...repair, check];
-  if (comparison === undefined || history === 'kept') return { ids: around() };
+  if (comparison === undefined) return { ids: around() };
   if (history === 'changed') return { ids: around(...comparison) };
-  return { ids: ['askHistory', ...around('compareIfUnsure', ...comparison)], optional: comparison };
+  return { ids: around('askHistory', ...comparison), optional: comparison };
 }
 
 /** Leaves out each lookup whose results are proven, or that no later step needs. */
@@ -63,7 +63,7 @@ function stepsOf(procedure: Procedure, setup: Setup, targets: ProvenTargets): Pl
     const [command, link] = [definition.command, definition.link].map((one) =>
       typeof one === 'function' ? one(setup) : one,
     );
-    const hasHint = definition.needsHint?.(setup, needed) === true;
+    const hasHint = definition.needsHint?.(needed) === true;
     for (const name of placeholdersIn(command ?? '')) if (!proven.includes(name)) needed.add(name);
     steps.unshift({ id, command, link, isOptional: optional.includes(id), hasHint });
   }
@@ -116,9 +116,7 @@ function planOf(offered: ProcedureId, { setup, targets: all }: RepairContext): P
 export function planOnRequest(id: ProcedureId, context: RepairContext): Plan {
   // The operator may mean a different member than the finding does.
   const { allEndpoints, unit } = context.targets;
-  const { history } = context.setup;
-  const setup = { ...context.setup, history: history === 'kept' ? 'unknown' : history } as const;
-  const general = { ...context, setup, targets: { allEndpoints, unit } };
+  const general = { ...context, targets: { allEndpoints, unit } };
   return elementAt([...planOf(id, general), ...planOf('use-controller', general)], 0);
 }
 

@@ -21,9 +21,6 @@ const ALL = nonEmpty(everyProcedure(englishAdvice, PLATFORMS), 'procedures');
 const LOSES_DATA =
   /\b(?:rm|truncate|dd|del|compact|revoke|disarm|delete|reset|restore|remove-member|member (?:remove|update))\b|force-new|\.old-/;
 
-/** These need no comparison if the other members are proven to have kept their history. */
-const ROUTINES = ['replace-member', 'add-member', 'readd-learner'];
-
 const definitionOf = (id: StepId): StepDefinition => STEPS[id];
 
 function templateOf(id: StepId) {
@@ -41,10 +38,7 @@ it('prints every step somewhere', () => {
 
 it('warns of each loss, which follows a premise and a backup, and precedes a proof', () => {
   for (const { procedure } of ALL) {
-    // The question comes before the premise, and has no command.
-    const effects = procedure.steps.flatMap(({ id }) =>
-      id === 'askHistory' ? [] : definitionOf(id).effect,
-    );
+    const effects = procedure.steps.map(({ id }) => definitionOf(id).effect);
     expect(effects.join(' '), procedure.id).toMatch(
       /^(?:looks-up )*confirms (?:(?!destroys)\S+ )*saves .*proves$/,
     );
@@ -71,7 +65,6 @@ it('copies a member’s data before it removes the member or moves its files', (
 
 it('compares a member’s data with the kept data before it gives any up', () => {
   const replacing = everyProcedure(englishAdvice, SELF_MANAGED)
-    .filter(({ setup, procedure }) => setup.history !== 'kept' || !ROUTINES.includes(procedure.id))
     .map(({ procedure }) => procedure.steps.map(({ id }) => id))
     .filter((ids) => ids.includes('moveDataAside'));
   const comparisons = Object.values(COMPARISONS).map((ids) => ids.join());
@@ -85,7 +78,7 @@ it('compares a member’s data with the kept data before it gives any up', () =>
 });
 
 it('ends a comparison with the number of the step that follows it', () => {
-  const isLast = ({ id }: { id: StepId }) => id === 'acceptCluster' || id === 'acceptOnPlatform';
+  const isLast = ({ id }: { id: StepId }) => id === 'acceptCluster';
   const numberIn = (step?: DescribedStep) =>
     Number(/go to step (\d+) of “\w/.exec(toPlainText(step?.text ?? []))?.[1]);
   const comparing = ALL.map(({ procedure }) => procedure).filter(({ steps }) => steps.some(isLast));
@@ -119,7 +112,10 @@ it('says when to stop in each step that confirms a premise', () => {
   );
   expect(
     confirming.filter(
-      (step) => !toPlainText([...step.text, ...(step.expect ?? [])]).includes('stop here'),
+      (step) =>
+        !toPlainText([...step.text, ...step.outcomes.flat(), ...(step.expect ?? [])]).includes(
+          'stop here',
+        ),
     ),
   ).toEqual([]);
 });
@@ -187,7 +183,7 @@ it('never says to follow a platform’s restore on every member', () => {
 it('adds learners since 3.4, and selects the v3 API before', () => {
   for (const one of everyProcedure(englishAdvice, SELF_MANAGED))
     for (const command of commandsOf([one])
-      .flatMap((line) => line.split(/ &&? /))
+      .flatMap((line) => line.split(/ &&? (?:while )?|; /))
       .filter((part) => part.includes('etcdctl'))) {
       const isOld = one.setup.version === '3.3.27';
       expect(command.startsWith('ETCDCTL_API=3 '), command).toBe(isOld);

@@ -12,7 +12,9 @@ export function referredProcedures(
   const all = new Map(offered.map((one) => [one.id, one]));
   // The loop also visits the procedures that it adds.
   for (const { steps } of all.values()) {
-    const spans = steps.flatMap(({ text, expect = [] }) => text.concat(expect));
+    const spans = steps.flatMap(({ text, outcomes, expect = [] }) =>
+      text.concat(...outcomes, expect),
+    );
     for (const id of PROCEDURE_IDS) {
       if (all.has(id) || !spans.some(({ text }) => text === `--procedure ${id}`)) continue;
       const procedure = requestedProcedure(id, finding, catalog);

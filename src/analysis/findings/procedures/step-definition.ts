@@ -18,7 +18,7 @@ export interface StepDefinition {
   /** The targets that its output shows, or that its sentence explains how to choose. */
   readonly reveals?: readonly Target[];
   /** Whether its `hint` applies, given the placeholders that later commands leave open. */
-  readonly needsHint?: (setup: Setup, open: ReadonlySet<string>) => boolean;
+  readonly needsHint?: (open: ReadonlySet<string>) => boolean;
 }
 
 /** Keeps a second attempt from overwriting what the first one saved. */

@@ -31,11 +31,6 @@ const restoreFrom = (source: string) => (setup: Setup) =>
   '--initial-cluster={initialCluster} --initial-cluster-token={newToken}' +
   (isBefore(setup, '3.5.10') ? '' : ' --bump-revision=1000000000 --mark-compacted');
 
-const CONFIGURE = {
-  effect: 'changes',
-  needsHint: ({ history }: Setup) => history !== 'kept',
-} as const;
-
 export const STEPS = {
   findHealthy: {
     effect: 'looks-up',
@@ -96,7 +91,7 @@ export const STEPS = {
     command: ({ platform }) =>
       `${ON_ALL} endpoint status ${isManaged(platform) ? '--cluster ' : ''}-w table`,
     reveals: ['healthyEndpoint'],
-    needsHint: (_, open) => open.has('healthyEndpoint'),
+    needsHint: (open) => open.has('healthyEndpoint'),
   },
   confirmDown: { effect: 'confirms', command: `${ON_ALL} endpoint health` },
   findOddHash: {
@@ -163,8 +158,8 @@ export const STEPS = {
     effect: 'changes',
     command: `${ETCDCTL} member add {memberName} --peer-urls={peerUrls}`,
   },
-  configurePod: CONFIGURE,
-  configure: CONFIGURE,
+  configurePod: { effect: 'changes' },
+  configure: { effect: 'changes' },
   moveDataAside: { effect: 'destroys', command: MOVE_ASIDE },
   moveWalAside: { effect: 'destroys', command: MOVE_WAL_ASIDE },
   moveDatabaseAside: {

@@ -17,6 +17,8 @@ export interface ReportLabels {
   readonly expected: string;
   /** Precedes a requested procedure that no finding offers. */
   readonly notOffered: string;
+  /** Stands in for steps that are printed only with the option. */
+  readonly onRequest: (option: string) => string;
   /** Labels a procedure by its position among `count` alternatives. */
   readonly procedure: (index: number, count: number) => string;
   /** Labels a procedure that the terminal prints only with the option. */
@@ -51,6 +53,7 @@ export const ENGLISH_LABELS: ReportLabels = {
   prevent: 'Prevention',
   expected: 'Expected',
   notOffered: 'No finding suggests this procedure. Check that it fits.',
+  onRequest: (option) => `To print its steps, run this command again with ${option}.`,
   procedure: (index, count) => (count === 1 ? 'Procedure' : `Alternative ${index + 1} of ${count}`),
   alternative: (option) => `Alternative (${option})`,
   laterProcedures: 'Only if the problem remains',

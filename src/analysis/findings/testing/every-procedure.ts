@@ -9,7 +9,6 @@ const VARIANTS: readonly Partial<Setup>[] = [
   {},
   { version: '3.3.27', tls: 'server', history: 'changed' },
   { version: '3.4.23', hasWalDir: true },
-  { history: 'kept' },
   { version: '3.6.4', tls: 'mutual', isOnlyMember: true },
 ];
 

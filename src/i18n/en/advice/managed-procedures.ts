@@ -1,13 +1,6 @@
 /** The sentences of the steps in `findings/procedures/managed-steps.ts`. */
 
-import {
-  KEEP_QUORUM,
-  NOT_COMPARED,
-  ORDINARY_RESULTS,
-  SCRATCH_NEEDS,
-  SNAPSHOT_MEMORY,
-  UNOPENED,
-} from '#i18n/en/advice/cautions.ts';
+import { KEEP_QUORUM, SCRATCH_NEEDS, SNAPSHOT_MEMORY } from '#i18n/en/advice/cautions.ts';
 
 export const managedSteps = {
   confirmWorkloads: {
@@ -47,21 +40,6 @@ export const managedSteps = {
   chooseBackup: {
     text: 'Choose your latest good snapshot, and one node on which to restore it.',
     expect: 'The uncompressed file is `<snapshot-file>`.',
-  },
-  acceptOnPlatform: {
-    text:
-      ORDINARY_RESULTS +
-      ' But if you know that a listed key was never deleted, treat that as `diverged`. ' +
-      '`diverged`: keep the side that has the last keys written before the failure, because ' +
-      'your applications rely on that history.' +
-      UNOPENED +
-      ' To continue after the last copy, go to step {nextStep} of “{procedure}”. To keep the ' +
-      'member’s data, stop here and use `--procedure rebuild-from-member` with that member.',
-    expect: NOT_COMPARED,
-    warning:
-      'With `diverged`, both sides may hold acknowledged writes. Continuing drops those that ' +
-      'only the member has. Rebuilding from it drops those that it lacks. Writes that are ' +
-      'only in its WAL were not compared.',
   },
   saveOnRancher: {
     text: 'On a healthy server, save a snapshot.' + SNAPSHOT_MEMORY,

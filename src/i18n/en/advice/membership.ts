@@ -85,11 +85,12 @@ export const membership: AreaText<'membership'> = {
         '{flagged}. Otherwise, its next start undoes the repair.',
       keepAllData:
         'Stop the clients. Keep the data of {expelled}, although etcd says that it must be ' +
-        'removed. Then choose one of the next two options.',
+        'removed. Then take the first of the next two options. It counts the keys that ' +
+        'each would lose before it removes anything.',
       rebuildFromNewest: {
         text:
-          'If the flag was a mistake, compare the databases of all members, and rebuild the ' +
-          'cluster from the one with your latest writes (`rebuild-from-member`).',
+          'To go back to the data from before the forced start, rebuild the cluster from ' +
+          'another member’s database (`rebuild-from-member`).',
         warning:
           'Any other database lacks the writes that {member} accepted since the forced start.',
       },

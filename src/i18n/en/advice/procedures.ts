@@ -1,19 +1,13 @@
 /** The sentences of the procedures in `findings/procedures`. */
 
 import type { ProcedureText } from '#analysis/findings/advice.ts';
-import {
-  KEEP_QUORUM,
-  NOT_COMPARED,
-  ORDINARY_RESULTS,
-  SCRATCH_NEEDS,
-  UNOPENED,
-} from '#i18n/en/advice/cautions.ts';
+import { KEEP_QUORUM, SCRATCH_NEEDS } from '#i18n/en/advice/cautions.ts';
 import { managedSteps } from '#i18n/en/advice/managed-procedures.ts';
 
 /** A member that ran on a copy of another's data has renamed that member in the member list. */
-const NAME_TWICE =
-  ' If this member’s name appears twice, correct the other entry. Restart that other ' +
-  'member only once this one is a healthy voter.';
+const NAMES_ONCE =
+  'Each name appears once. If this member’s appears twice, correct the other entry, ' +
+  'and restart that member only once this one is a healthy voter.';
 
 const OWN_FAILED =
   ' Otherwise, see `etcd-compare/own.log`. If a program was killed or ran out of memory ' +
@@ -24,6 +18,8 @@ const OWN_FAILED =
 const KEY_SOURCE =
   ' Take it from an application’s log, or use `/registry/namespaces/NAME` for your ' +
   'newest Kubernetes namespace.';
+
+const NOT_COMPARED = 'Users and roles are not compared, so check them after the repair.';
 
 const UNPACKED = 'It prints `Unpacked`. Otherwise, see `etcd-compare/kept.log`';
 
@@ -173,8 +169,9 @@ export const procedures: ProcedureText = {
     },
     chooseCluster: {
       text:
-        'Choose the cluster that has the last key written before the failure. The larger ' +
-        'cluster, or the one with the higher `revision`, may lack it.',
+        'Choose the cluster that your applications write to now. If they use both or ' +
+        'neither, choose the one that has the last key written before the failure. A later ' +
+        'step counts the keys that each choice would lose.',
       expect:
         'The clusters differ in `cluster_id` or `leader`. A member of yours is ' +
         '`<healthy-endpoint>`, and the member that must move is `<other-endpoint>`. If yours ' +
@@ -328,13 +325,10 @@ export const procedures: ProcedureText = {
       expect: 'The member is no longer listed.',
     },
     askHistory:
-      'Answer this first: was any other member restored from a backup, rolled back or ' +
-      'emptied, or was any member started with `--force-new-cluster`? A later step uses ' +
-      'your answer.',
-    compareIfUnsure:
-      'If you answered no, continue. If you answered yes or are not sure, first take the ' +
-      'steps of the comparison below, because the cluster may lack writes that this member ' +
-      'has.',
+      'Was any other member restored from a backup, rolled back or started without its ' +
+      'data, or was any member started with `--force-new-cluster`? If not, continue. If ' +
+      'so, or if you are not sure, first do the comparison below: the cluster may lack ' +
+      'this member’s writes.',
     makeScratch: {
       text:
         'Create a directory for the comparison on the stopped member’s machine. If that has ' +
@@ -352,8 +346,9 @@ export const procedures: ProcedureText = {
     },
     listOwn: {
       text:
-        'List the member’s keys. This Bash command briefly runs `etcd` on the copy, with no ' +
-        'network ports. Use the member’s release, and add no TLS flags.',
+        'List the member’s keys. This Bash command briefly runs `etcd` on the copy, with ' +
+        'no network ports. Use the member’s release. Add neither TLS flags nor `--user`: ' +
+        'the command asks for the root password if it needs it.',
       expect: 'It prints a `Count`.' + OWN_FAILED,
     },
     unpackDatabase: {
@@ -376,9 +371,10 @@ export const procedures: ProcedureText = {
     compareKeys: {
       text: 'Compare the two key lists. `etcd-compare/result.txt` gets the full output.',
       expect:
-        'The last line is the result. Above it, `missing` marks keys that only the member has, ' +
-        'and `differs` marks keys on which the histories disagree. No output means that a list ' +
-        'is missing.',
+        '`missing` marks keys that only the member has, and `differs` marks keys on which ' +
+        'the histories disagree. Two counts follow: the keys that you would lose by giving ' +
+        'up the member, and by giving up the kept data with its later writes. The last ' +
+        'line is the result. No output means that a list is missing.',
     },
     findLastInSaved: {
       text:
@@ -399,33 +395,44 @@ export const procedures: ProcedureText = {
         ONLY_IN_WAL,
     },
     acceptCluster: {
-      text:
-        ORDINARY_RESULTS +
-        ' But if the snapshot lacks a key that you know was never deleted, treat that as ' +
-        '`diverged`. `diverged`: keep the side that has your last key, because your ' +
-        'applications rely on that history. If both have it or you know none, keep the side ' +
-        'with the listed keys that you need.' +
-        UNOPENED +
-        ' To continue with the cluster’s data, go to step {nextStep} of “{procedure}”. To keep ' +
-        'the member’s, stop here and use `--procedure rebuild-from-member`.',
+      text: 'Act on the result. To continue, go to step {nextStep} of “{procedure}”.',
+      outcomes: [
+        '`identical` or `later changes`: continue. Newer values and expired leases are ' +
+          'normal.',
+        '`missing keys`: the listed keys were deleted or lost. After a restore, a ' +
+          'rollback, an empty start or a forced start, assume that they were lost, as with ' +
+          '`diverged`. Otherwise, continue.',
+        '`diverged`: both sides may hold acknowledged writes. Continue, and keep the ' +
+          'member’s copy and `etcd-compare`. Afterward, recreate the listed keys that you ' +
+          'need from their values in `own.txt`.',
+        'The database cannot be opened: continue, because nothing can be rebuilt from it.',
+        'If keys were lost, you can go back to the member’s data instead. That drops the ' +
+          'keys counted as `Only in the kept data`, and every write since the snapshot. If ' +
+          'there are none, or you choose to give them up, stop here and use ' +
+          '`--procedure rebuild-from-member`.',
+      ],
       expect: NOT_COMPARED,
       warning:
-        'With `diverged`, both sides may hold acknowledged writes. If the cluster’s later ' +
-        'writes matter more, continue and recreate the lost keys from the member’s copy. Keep ' +
-        'both backups.',
+        'Continuing leaves the keys counted as `Only in the member`, and any writes that ' +
+        'are only in its WAL, nowhere but in its copy.',
     },
     acceptChosen: {
-      text:
-        'If the file has your last key, continue, because it has the history that your ' +
-        'applications last saw. If only a member’s database has that key, or has `missing` ' +
-        'keys that you need, stop here and take it to the step “Choose one database” of ' +
-        '`--procedure rebuild-from-member`. A database that cannot be opened offers no ' +
-        'alternative.',
+      text: 'Act on the results of all members.',
+      outcomes: [
+        'If some members were still accepting writes, continuing drops the keys in their ' +
+          '`Only in the member` count. Unless it is 0, or you choose to give them up, stop ' +
+          'here. Start those members again, and use `--procedure replace-member` for the ' +
+          'others.',
+        'If only a member’s database has the last key written before the failure, or it ' +
+          'has `missing` keys that you need, stop here. Continue with that database from the ' +
+          'step of `--procedure rebuild-from-member` that chooses one.',
+        'Otherwise, continue. A database that cannot be opened offers no alternative.',
+      ],
       expect: NOT_COMPARED,
       warning:
-        'If the histories diverged or keys were lost, both sides may hold acknowledged ' +
-        'writes. Continuing drops those that only a member has. Using its database drops ' +
-        'those that only the file has. Keep all copies.',
+        'Both sides may hold acknowledged writes. Continuing drops the keys counted as ' +
+        '`Only in the member`. Using that member’s database drops those counted as ' +
+        '`Only in the kept data`. Keep all copies.',
     },
     startByHand: 'Start etcd again. For a static pod, put its manifest back.',
     removeMember: {
@@ -463,16 +470,14 @@ export const procedures: ProcedureText = {
       text:
         'In `/etc/kubernetes/etcd.yaml`, set `--initial-cluster` to the printed value, with ' +
         '`--initial-cluster-state=existing`.',
-      expect: 'Each name appears once.',
-      hint: NAME_TWICE,
+      expect: NAMES_ONCE,
       warning: 'With its old settings, the member could start an empty cluster.',
     },
     configure: {
       text:
         'In the member’s settings, set `--initial-cluster` to the printed value, with ' +
         '`--initial-cluster-state=existing` and no discovery flags.',
-      expect: 'Each name appears once.',
-      hint: NAME_TWICE,
+      expect: NAMES_ONCE,
       warning: 'With its old settings, the member could start an empty cluster.',
     },
     moveDataAside: {

@@ -82,8 +82,9 @@ export const storage: AreaText<'storage'> = {
         'exist on both sides.',
       stopClients: 'Stop the clients now, because they are working with outdated data.',
       keepNewerData:
-        'Stop etcd on {keepers} and copy its data directory. Then choose one of the next two ' +
-        'options.',
+        'Stop etcd on {keepers} and copy its data directory. Then take the first of the ' +
+        'next two options. It counts the keys that each would lose before it removes ' +
+        'anything.',
       chooseMinority: {
         text:
           'To keep the writes from before the failure, rebuild the cluster from the database of' +

@@ -1,13 +1,6 @@
 /** The sentences of the steps in `findings/procedures/managed-steps.ts`. */
 
-import {
-  KEEP_QUORUM,
-  NOT_COMPARED,
-  ORDINARY_RESULTS,
-  SCRATCH_NEEDS,
-  SNAPSHOT_MEMORY,
-  UNOPENED,
-} from '#i18n/zh-CN/advice/cautions.ts';
+import { KEEP_QUORUM, SCRATCH_NEEDS, SNAPSHOT_MEMORY } from '#i18n/zh-CN/advice/cautions.ts';
 
 export const managedSteps = {
   confirmWorkloads: {
@@ -41,19 +34,6 @@ export const managedSteps = {
   chooseBackup: {
     text: '选择最新的可用快照，以及用于恢复它的一个节点。',
     expect: '解压后的文件就是 `<snapshot-file>`。',
-  },
-  acceptOnPlatform: {
-    text:
-      ORDINARY_RESULTS +
-      '但如果你确定列出的某个键从未被删除，请按 `diverged` 处理。`diverged`：保留拥有故障前最' +
-      '后写入的键的一方，因为应用依赖的是那段历史。' +
-      UNOPENED +
-      '比较完所有副本后，要继续请转到“{procedure}”的第 {nextStep} 步。要保留该成员的数据，请' +
-      '到此为止，对该成员使用 `--procedure rebuild-from-member`。',
-    expect: NOT_COMPARED,
-    warning:
-      '结果为 `diverged` 时，双方都可能有已确认的写入。继续操作会丢失该成员独有的写入，用它重' +
-      '建则会丢失它没有的写入。只存在于其 WAL 中的写入没有参与比较。',
   },
   saveOnRancher: {
     text: '在健康的 server 节点上保存快照。' + SNAPSHOT_MEMORY,

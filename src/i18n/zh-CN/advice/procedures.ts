@@ -1,17 +1,12 @@
 /** The sentences of the procedures in `findings/procedures`. */
 
 import type { ProcedureText } from '#analysis/findings/advice.ts';
-import {
-  KEEP_QUORUM,
-  NOT_COMPARED,
-  ORDINARY_RESULTS,
-  SCRATCH_NEEDS,
-  UNOPENED,
-} from '#i18n/zh-CN/advice/cautions.ts';
+import { KEEP_QUORUM, SCRATCH_NEEDS } from '#i18n/zh-CN/advice/cautions.ts';
 import { managedSteps } from '#i18n/zh-CN/advice/managed-procedures.ts';
 
-const NAME_TWICE =
-  '如果该成员的名称出现了两次，请改正另一项。等该成员成为健康的投票成员后，' + '再重启那个成员。';
+const NAMES_ONCE =
+  '每个名称只出现一次。如果该成员的名称出现了两次，请改正另一项，等该成员成为健康的投' +
+  '票成员后，再重启那个成员。';
 
 const OWN_FAILED =
   '否则请查看 `etcd-compare/own.log`。如果程序被杀死，或者内存、磁盘空间不足，请换一台资' +
@@ -21,6 +16,8 @@ const OWN_FAILED =
 const KEY_SOURCE =
   '可以从应用的日志中查找，或使用最新的 Kubernetes 命名空间对应的 ' +
   '`/registry/namespaces/NAME`。';
+
+const NOT_COMPARED = '用户和角色没有参与比较，请在修复后检查。';
 
 const UNPACKED = '输出 `Unpacked`。否则请查看 `etcd-compare/kept.log`';
 
@@ -157,7 +154,9 @@ export const procedures: ProcedureText = {
         '`--procedure rebuild-from-member`。',
     },
     chooseCluster: {
-      text: '选择拥有故障前最后写入的键的集群。成员较多或 `revision` 较高的集群也可能没有该键。',
+      text:
+        '选择应用当前写入的集群。如果两个都在用或都没在用，请选择拥有故障前最后写入的键的集' +
+        '群。后面的步骤会统计每种选择会丢失多少键。',
       expect:
         '各集群的 `cluster_id` 或 `leader` 不同。所选集群中任一成员的地址是 ' +
         '`<healthy-endpoint>`，待迁移成员的地址是 `<other-endpoint>`。如果所选集群没有多数派，' +
@@ -297,11 +296,9 @@ export const procedures: ProcedureText = {
       expect: '不再列出该成员。',
     },
     askHistory:
-      '请先确认：是否有其他成员从备份恢复过、被回滚或被清空过，或者有任何成员用 ' +
-      '`--force-new-cluster` 启动过？后面的步骤会用到你的答案。',
-    compareIfUnsure:
-      '如果答案为“否”，请继续。如果答案为“是”或“不确定”，请先执行下方数据比较中的步骤，' +
-      '因为集群可能缺少该成员拥有的写入。',
+      '是否有其他成员从备份恢复过、被回滚过或以空数据启动过，或者有任何成员用 ' +
+      '`--force-new-cluster` 启动过？如果没有，请继续。如果有或不确定，请先执行下方的数据' +
+      '比较，因为集群可能缺少该成员的写入。',
     makeScratch: {
       text:
         '在已停止成员的机器上创建用于比较的目录。如果该机器内存不够，或者还运行着可能因内存不足' +
@@ -317,8 +314,8 @@ export const procedures: ProcedureText = {
     },
     listOwn: {
       text:
-        '列出该成员的键。这条 Bash 命令会在副本上短暂运行 `etcd`，不占用网络端口。请使用与该成' +
-        '员相同的版本，不要添加 TLS 参数。',
+        '列出该成员的键。这条 Bash 命令会在副本上短暂运行 `etcd`，不占用网络端口。请使用与' +
+        '该成员相同的版本。不要添加 TLS 参数或 `--user`：命令会在需要时询问 root 的密码。',
       expect: '输出 `Count`。' + OWN_FAILED,
     },
     unpackDatabase: {
@@ -340,8 +337,9 @@ export const procedures: ProcedureText = {
     compareKeys: {
       text: '比较两份键列表。完整输出保存在 `etcd-compare/result.txt` 中。',
       expect:
-        '最后一行是结果。在它之前，`missing` 标出只有该成员才有的键，`differs` 标出两段历史不一' +
-        '致的键。没有输出表示缺少列表。',
+        '`missing` 标出只有该成员才有的键，`differs` 标出两段历史不一致的键。随后的两个数字' +
+        '分别是放弃该成员、放弃原定保留的数据（包括之后的写入）会丢失的键数。最后一行是结' +
+        '果。没有输出表示缺少列表。',
     },
     findLastInSaved: {
       text:
@@ -356,29 +354,37 @@ export const procedures: ProcedureText = {
       expect: '列出备份文件。如果只列出了其他文件，说明备份缺少该成员拥有的写入。' + ONLY_IN_WAL,
     },
     acceptCluster: {
-      text:
-        ORDINARY_RESULTS +
-        '但如果快照缺少某个你确定从未删除的键，请按 `diverged` 处理。`diverged`：保留拥有最后创' +
-        '建的键的一方，因为应用依赖的是那段历史。如果双方都有该键，或你不知道这样的键，请查看列' +
-        '出的键，保留有你所需数据的一方。' +
-        UNOPENED +
-        '要保留集群的数据并继续，请转到“{procedure}”的第 {nextStep} 步。要保留该成员的数据，请' +
-        '到此为止，改用 `--procedure rebuild-from-member`。',
+      text: '根据结果决定下一步。要继续，请转到“{procedure}”的第 {nextStep} 步。',
+      outcomes: [
+        '`identical` 或 `later changes`：请继续。较新的值和过期的租约都是正常现象。',
+        '`missing keys`：列出的键已被删除或已丢失。如果发生过恢复、回滚、以空数据启动或强制' +
+          '启动，请视为丢失，按 `diverged` 处理。否则请继续。',
+        '`diverged`：双方都可能有已确认的写入。请继续，并保留该成员的副本和 ' +
+          '`etcd-compare`。修复后，从列出的键中挑出需要的，按 `own.txt` 中的值重新写入。',
+        '数据库无法打开：请继续，因为它无法用于重建。',
+        '如果有键丢失，也可以改用该成员的数据。这会丢弃 `Only in the kept data` 统计的键，' +
+          '以及快照之后的所有写入。如果没有这些数据，或你决定放弃它们，请到此为止，改用 ' +
+          '`--procedure rebuild-from-member`。',
+      ],
       expect: NOT_COMPARED,
       warning:
-        '结果为 `diverged` 时，双方都可能有已确认的写入。如果集群之后的写入更重要，请继续，再根' +
-        '据该成员的副本补回丢失的键。请保留两份备份。',
+        '继续操作后，`Only in the member` 统计的键和只存在于该成员 WAL 中的写入，将只保留在' +
+        '它的副本中。',
     },
     acceptChosen: {
-      text:
-        '如果该文件包含最后创建的键，请继续，因为它的历史就是应用最后看到的历史。' +
-        '如果只有某个成员的数据库才有这个键，或有你需要的 `missing` 键，请到此为止，改从 ' +
-        '`--procedure rebuild-from-member` 中选择数据库的那一步继续，并选择它。' +
-        '无法打开的数据库不能用于重建。',
+      text: '根据所有成员的结果决定下一步。',
+      outcomes: [
+        '如果有成员此前仍在接受写入，继续操作会丢弃它们的 `Only in the member` 统计的键。除' +
+          '非该数字为 0，或你决定放弃这些键，否则请到此为止：重新启动这些成员，并对其余成员使' +
+          '用 `--procedure replace-member`。',
+        '如果只有某个成员的数据库才有最后创建的键，或它有你需要的 `missing` 键，请到此为' +
+          '止，改从 `--procedure rebuild-from-member` 中选择数据库的那一步继续，并选择它。',
+        '否则请继续。无法打开的数据库不能用于重建。',
+      ],
       expect: NOT_COMPARED,
       warning:
-        '如果历史已分叉或有键丢失，双方都可能有已确认的写入。继续会丢弃只有成员才有的写入；' +
-        '改用它的数据库会丢弃只有该文件才有的写入。请保留所有副本。',
+        '双方都可能有已确认的写入。继续会丢弃 `Only in the member` 统计的键；改用该成员的数' +
+        '据库会丢弃 `Only in the kept data` 统计的键。请保留所有副本。',
     },
     startByHand: '重新启动 etcd。如果是静态 Pod，请把清单文件放回原处。',
     removeMember: {
@@ -411,16 +417,14 @@ export const procedures: ProcedureText = {
       text:
         '在 `/etc/kubernetes/etcd.yaml` 中，把 `--initial-cluster` 设为刚才输出的值，并设置 ' +
         '`--initial-cluster-state=existing`。',
-      expect: '每个名称只出现一次。',
-      hint: NAME_TWICE,
+      expect: NAMES_ONCE,
       warning: '沿用旧设置可能会启动一个空集群。',
     },
     configure: {
       text:
         '在该成员的设置中，把 `--initial-cluster` 设为刚才输出的值，设置 ' +
         '`--initial-cluster-state=existing`，且不使用服务发现参数。',
-      expect: '每个名称只出现一次。',
-      hint: NAME_TWICE,
+      expect: NAMES_ONCE,
       warning: '沿用旧设置可能会启动一个空集群。',
     },
     moveDataAside: {

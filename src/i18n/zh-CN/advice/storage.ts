@@ -65,7 +65,9 @@ export const storage: AreaText<'storage'> = {
     steps: {
       readLastKey: '向 {stale} 之一读取故障前最后写入的键。更早的键在两边都存在。',
       stopClients: '立即停止客户端，因为它们正在使用过时的数据。',
-      keepNewerData: '停止 {keepers} 上的 etcd 并复制其数据目录。然后从下面两种做法中选择一种。',
+      keepNewerData:
+        '停止 {keepers} 上的 etcd 并复制其数据目录。然后采用下面两种做法中的第一种。它会在' +
+        '移除任何数据之前，统计每种做法会丢失多少键。',
       chooseMinority: {
         text:
           '要保留故障前的写入，请用 {keepers} 的数据库重建集群，' +

@@ -12,7 +12,7 @@ FILE is a log, a configuration file, the output of etcdctl or a scrape of /metri
 gzipped. A folder stands for the files in it, or for those in its subfolders if it has none.
 Use - for standard input.
 
-  --procedure ID   print this repair procedure instead of the least destructive one
+  --procedure ID   print this repair procedure in full, instead of the default one
   --json           print the findings as JSON, with every procedure
   --report         print Markdown for a bug report, without passwords and tokens
   --mask           with --report, also replace addresses, host names and key names

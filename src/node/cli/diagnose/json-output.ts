@@ -11,9 +11,9 @@ import { printable } from '#analysis/findings/report/lines.ts';
 import { elementAt } from '#base/assert.ts';
 import { toPlainText } from '#base/text/text-span.ts';
 
-const stepJson = ({ text, command, warning, link, expect }: DescribedStep): object => ({
+const stepJson = ({ text, outcomes, command, warning, link, expect }: DescribedStep): object => ({
   // The expected result says when to stop, so scripts that show only `text` need it too.
-  text: (expect === undefined ? [text] : [text, expect]).map(toPlainText).join('\n'),
+  text: [text, ...outcomes, ...(expect === undefined ? [] : [expect])].map(toPlainText).join('\n'),
   command: command ?? null,
   warning: warning === undefined ? null : toPlainText(warning),
   ...(link !== undefined && { link }),

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 
 import { RULES } from '#analysis/diagnose/rules/table.ts';
+import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
+import { adviceInput } from '#analysis/diagnose/testing/recordings.ts';
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
 import { PROCEDURE_IDS, type ProcedureId } from '#analysis/findings/procedures/procedure.ts';
 import { ENGLISH_LABELS } from '#analysis/findings/report/labels.ts';
@@ -105,6 +107,21 @@ it('prints the least destructive procedure, then the alternatives, and the cause
 it('mentions each procedure once, however many findings offer it', () => {
   const text = print([damaged('m1'), damaged('m2'), { ...OUTAGE, role: 'consequence' }]);
   expect([headings(text).length, options(text).length]).toEqual([1, 3]);
+});
+
+it('prints the steps for each of two broken members', () => {
+  const text = print(diagnoseText(adviceInput('two-broken')).findings);
+  expect(text.match(/(?<=member add )\S+/g)?.toSorted()).toEqual(['cp4', 'cp5']);
+});
+
+it('prints an optional comparison only on request, with a line for each outcome', () => {
+  const { findings } = diagnoseText(adviceInput('routine'));
+  const text = print(findings);
+  expect(text.match(/^ +\d+\. /gm)).toHaveLength(14);
+  expect(text).toMatch(/Comparison .*\n.* again with --procedure replace-member\./);
+  expect(print(findings, 'replace-member')).toMatch(
+    /- identical .*\n +- missing keys: .*\n +- diverged: /,
+  );
 });
 
 it('prints no restore for members that may only be stopped, unless it is requested', () => {

@@ -38,7 +38,7 @@ const section = (label: string, lines: readonly Line[]): Line[] =>
   lines.length === 0 ? [] : [label, ...indented(lines)];
 
 function stepLines(
-  { text, command, warning, link, expect }: DescribedStep,
+  { text, outcomes, command, warning, link, expect }: DescribedStep,
   marker: string,
   labels: ReportLabels,
 ): Line[] {
@@ -47,13 +47,14 @@ function stepLines(
     words === undefined ? [] : [prose([...splitCode(label + labels.colon), ...words], indent)];
   return [
     prose(text, marker),
+    ...outcomes.map((one) => prose(one, `${indent}- `)),
     ...labeled(labels.warning, warning),
     ...[link, command].flatMap((one) => one?.split('\n') ?? []).map((line) => `${indent}  ${line}`),
     ...labeled(labels.expected, expect),
   ];
 }
 
-/** Returns the one procedure to print in full, because each repair changes the next diagnosis. */
+/** Returns the one procedure to print, because each repair changes the next diagnosis. */
 function chooseProcedure(described: readonly DescribedFinding[]): DescribedProcedure | undefined {
   const { finding, procedures: [first] = [] } =
     described.find((one) => one.finding.role === 'cause' && one.procedures.length > 0) ?? {};
@@ -62,17 +63,53 @@ function chooseProcedure(described: readonly DescribedFinding[]): DescribedProce
   return isRestore(first.id) && !UNUSABLE_DATA.includes(finding.cause) ? undefined : first;
 }
 
+const commandsOf = ({ steps }: DescribedProcedure): string =>
+  steps.map(({ command }) => command).join('\n');
+
+/** Adds the same repair for each other broken member, because etcd adds none while one is down. */
+function forEachMember(
+  chosen: DescribedProcedure,
+  described: readonly DescribedFinding[],
+): DescribedProcedure[] {
+  if (isRestore(chosen.id)) return [chosen];
+  const members = new Set([
+    described.find((one) => one.procedures.includes(chosen))?.finding.member,
+  ]);
+  const all = [chosen];
+  for (const {
+    finding: { cause, member },
+    procedures,
+  } of described) {
+    const same = procedures.find(({ id }) => id === chosen.id);
+    if (same === undefined || member === undefined || !UNUSABLE_DATA.includes(cause)) continue;
+    if (!members.has(member) && !all.map(commandsOf).includes(commandsOf(same))) all.push(same);
+    members.add(member);
+  }
+  return all;
+}
+
 const numbered = (steps: readonly DescribedStep[], labels: ReportLabels): Line[] =>
   steps.flatMap((step, at) => ['', ...stepLines(step, `${at + 1}. `, labels)]);
 
 const procedureLines = (
-  { title, intro, mainSteps, aside }: DescribedProcedure,
+  { id, title, intro, mainSteps, aside }: DescribedProcedure,
   labels: ReportLabels,
+  isRequested: boolean,
 ): Line[] =>
   section(labels.procedure(0, 1) + labels.colon + toPlainText(title), [
     ...intro.map((sentence) => prose(sentence)),
     ...numbered(mainSteps, labels),
-    ...(aside === undefined ? [] : ['', ...section(aside.title, numbered(aside.steps, labels))]),
+    ...(aside === undefined
+      ? []
+      : [
+          '',
+          ...section(
+            aside.title,
+            isRequested
+              ? numbered(aside.steps, labels)
+              : [prose(splitCode(labels.onRequest(`\`--procedure ${id}\``)))],
+          ),
+        ]),
     '',
   ]);
 
@@ -128,18 +165,19 @@ export function textOutput(
     requested === undefined
       ? chooseProcedure(described)
       : described.flatMap((one) => one.procedures).find(({ id }) => id === requested);
+  const shown = chosen === undefined ? [] : forEachMember(chosen, described);
   const mentioned = new Set([chosen?.id]);
   const blocks = described.flatMap((one) => {
     const listed = one.procedures.filter(({ id }) => !mentioned.has(id));
     for (const { id } of listed) mentioned.add(id);
     const others = listed.flatMap((procedure) => alternativeLines(procedure, labels));
-    const printed = one.procedures.find((procedure) => procedure === chosen);
+    const printed = one.procedures.find((procedure) => shown.includes(procedure));
     return [
       ...findingLines(one, diagnosis, labels),
       ...indented(
         printed === undefined
           ? section(labels.laterProcedures, others)
-          : ['', ...procedureLines(printed, labels), ...others],
+          : ['', ...procedureLines(printed, labels, requested !== undefined), ...others],
       ),
       '',
     ];
@@ -150,7 +188,7 @@ export function textOutput(
       ? []
       : [
           labels.notOffered,
-          ...indented(procedureLines(requestedProcedure(requested, subject, advice), labels)),
+          ...indented(procedureLines(requestedProcedure(requested, subject, advice), labels, true)),
         ];
   const summaries = files.map((file) => `- ${file.name}: ${fileDetails(file, labels)}`);
   return [

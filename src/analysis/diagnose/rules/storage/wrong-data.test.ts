@@ -137,7 +137,7 @@ describe.each(['majority-restored', 'majority-rolled-back'])('the stale majority
 
   it('offers both repairs, and first the one that keeps the newer data', () => {
     expect(proceduresOf(logs)).toEqual([
-      ['rebuild-from-member', 'replace-member', 'restore-backup'],
+      ['replace-member', 'rebuild-from-member', 'restore-backup'],
     ]);
   });
 });

@@ -108,32 +108,18 @@ function acceptLoss(site: Site, key: string, { steps }: DescribedProcedure, anno
   site.acknowledged.delete(key);
 }
 
-/** Whether whole logs prove the history depends on when the members first met. */
-const withUnknownHistory = (finding: Finding): Finding => ({
-  ...finding,
-  setup: { ...finding.setup, history: 'unknown' },
-});
-
 describe.concurrent('a printed procedure', () => {
-  it('replaces a member by the routine if the others never stopped', async (context) => {
-    const site = await startSite(context, { platform: 'systemd' });
+  it('replaces a member whose WAL is damaged, and asks for the password', async (context) => {
+    const site = await startSite(context, { platform: 'systemd', flags: { 'bcrypt-cost': '4' } });
     const broken = site.machine(3);
-    await eventually(
-      () => 'contact with both peers',
-      () =>
-        Promise.resolve(new Set(broken.log.match(/peer became active.*/g)).size > 1 || undefined),
-    );
+    await site.enableAuth();
+    await site.read(broken);
+    await broken.stop('SIGTERM');
     await damageWal(broken);
     await site.put('while-down');
-    const finding = await eventually(
-      () => 'proof that the others kept their history',
-      async () => {
-        const found = await diagnose(site, 'wal-');
-        return found.setup.history === 'kept' ? found : undefined;
-      },
-    );
+    const finding = await diagnose(site, 'wal-');
     const { transcript, copies } = await repair(site, finding, 'replace-member', broken);
-    expect(transcript).not.toContain('etcd-compare');
+    expect(transcript).toMatch(/member: 0\nOnly in the kept data: 1\nResult: identical/);
     expect(copies).toHaveLength(2);
   });
 
@@ -166,12 +152,7 @@ describe.concurrent('a printed procedure', () => {
     const finding = await diagnose(site, 'db-header');
     expect(finding.setup).toMatchObject({ platform: 'kubeadm', tls: 'mutual' });
     expect(finding.targets.memberName).toBe('cp1');
-    const { disclosures } = await repair(
-      site,
-      withUnknownHistory(finding),
-      'replace-member',
-      first,
-    );
+    const { disclosures } = await repair(site, finding, 'replace-member', first);
     expect(disclosures).toEqual([{ machine: 'cp1', result: 'unknown' }]);
   });
 
@@ -275,7 +256,7 @@ describe.concurrent('a printed procedure', () => {
     await repair(site, finding, 'rebuild-from-member');
   });
 
-  it('keeps the keys that a healthy majority with a higher revision lacks', async (context) => {
+  it('counts each side’s keys, and keeps a restored majority’s later writes', async (context) => {
     const site = await startSite(context, { platform: 'systemd' });
     const [current, ...stale] = [site.machine(1), site.machine(2), site.machine(3)];
     const backup = `${site.folder}/nightly.db`;
@@ -290,18 +271,27 @@ describe.concurrent('a printed procedure', () => {
           `--initial-cluster=${site.initialCluster} --initial-advertise-peer-urls=${one.peerUrl}`,
       );
     await site.supervise();
-    for (const key of ['one', 'two']) await site.etcdctl(site.machine(2), `put key/${key} later`);
+    for (const key of ['one', 'two', 'three']) await site.put(key, site.machine(2));
     const finding = bareFinding('db-damaged', {
       rule: 'db-header',
       setup: { ...BARE_SETUP, platform: 'systemd' },
     });
     const known = { 'last-key': 'key/after-backup' };
-    const operator = new Operator(site, HANG_MILLIS, known);
-    const stop = await operator.follow(finding, 'replace-member', current);
-    expect(stop).toMatchObject({ step: 'acceptCluster', alternative: 'rebuild-from-member' });
-    expect(operator.transcript).toContain('missing "key/after-backup"');
-    const { disclosures } = await repair(site, finding, 'rebuild-from-member', undefined, known);
-    expect(disclosures).toEqual(stale.map(({ name }) => ({ machine: name, result: 'differs' })));
+    site.acknowledged.delete('after-backup');
+    const { transcript, disclosures } = await repair(
+      site,
+      finding,
+      'replace-member',
+      current,
+      known,
+    );
+    expect(transcript).toContain(
+      'missing "key/after-backup"\nOnly in the member: 1\nOnly in the kept data: 3\nResult: diverged',
+    );
+    expect(disclosures).toEqual([{ machine: 'cp1', result: 'differs' }]);
+    expect(readFileSync(`${current.root}/etcd-compare/own.txt`, 'utf8')).toContain(
+      'value-of-after-backup',
+    );
   });
 
   it('restores the only kubeadm node from a backup', async (context) => {

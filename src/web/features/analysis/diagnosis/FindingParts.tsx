@@ -77,7 +77,7 @@ export function Account({ finding, description, diagnosis }: AccountProps): JSX.
 
 function StepItems({ steps }: { readonly steps: readonly DescribedStep[] }): JSX.Element[] {
   const messages = useMessages(englishDiagnosis).finding;
-  return steps.map(({ text, command, warning, link, expect }, at) => (
+  return steps.map(({ text, outcomes, command, warning, link, expect }, at) => (
     <li key={at}>
       {warning !== undefined && (
         <p className="finding-warning">
@@ -95,6 +95,15 @@ function StepItems({ steps }: { readonly steps: readonly DescribedStep[] }): JSX
           </>
         )}
       </p>
+      {outcomes.length > 0 && (
+        <ul>
+          {outcomes.map((outcome, index) => (
+            <li key={index}>
+              <RichTextView spans={outcome} wraps />
+            </li>
+          ))}
+        </ul>
+      )}
       {command !== undefined && <Command line={command} />}
       {expect !== undefined && (
         <p>

@@ -54,6 +54,8 @@ function subjectOf(site: Site, { members }: Diagnosis, finding: Finding): Machin
   const { peerUrls = [] } = members.find((one) => one.name === name) ?? {};
   const all = site.newcomer === undefined ? site.machines : [...site.machines, site.newcomer];
   const down = all.filter((one) => !one.isRunning);
+  // This finding names the member that stays.
+  if (finding.rule === 'forced-new-cluster') return down.find((one) => one.name !== name);
   return (
     all.find((one) => one.name === name) ??
     all.find((one) => peerUrls.includes(one.peerUrl)) ??
@@ -150,9 +152,7 @@ export async function respond(
         proceduresOf(one).some((procedure) => procedure.id === id) &&
         (isRestore(id) || subjectOf(site, diagnosis, one) === member),
     );
-    const { setup } = finding;
-    const history = setup.history === 'kept' ? 'unknown' : setup.history;
-    const general: Finding = { ...finding, targets: {}, setup: { ...setup, history } };
+    const general: Finding = { ...finding, targets: {} };
     const alternative = { finding: source ?? general, subject: member, what: id };
     if (isNew(alternative)) await take(alternative, diagnosis);
     return undefined;

@@ -41,9 +41,9 @@ const findLast = (kept: string): Reading =>
   });
 
 /** The operator gives up a member's data, unless only that side has the last key. */
-function accept(desk: Desk): Promise<Objection | undefined> {
+function accept(desk: Desk, candidates = desk.on): Promise<Objection | undefined> {
   for (const alternative of ['rebuild-from-member', 'replay-wal'] as const) {
-    const subject = desk.on.find((one) => desk.notesOn(one).rescue === alternative);
+    const subject = candidates.find((one) => desk.notesOn(one).rescue === alternative);
     if (subject === undefined) continue;
     return Promise.resolve({ reason: 'the kept data lacks the last key', alternative, subject });
   }
@@ -57,7 +57,6 @@ function accept(desk: Desk): Promise<Objection | undefined> {
 export const COMPARISON_READINGS: Record<keyof typeof COMPARISON_STEPS, Reading> = {
   // The operator is never sure, so it takes the optional steps too.
   askHistory: nothingToDo,
-  compareIfUnsure: nothingToDo,
   makeScratch: onEach(succeed),
   unpackOwn: onEach(async (machine, desk) => {
     if (!(await machine.shell(`ls ${machine.dataDir}/member`)).isOk) return undefined;
@@ -77,13 +76,20 @@ export const COMPARISON_READINGS: Record<keyof typeof COMPARISON_STEPS, Reading>
   }),
   listChosen: listKept,
   compareKeys: onReadable(async (machine, desk) => {
-    const result = /^Result: (.*)/m.exec((await desk.run(machine)).stdout)?.[1];
+    const { stdout } = await desk.run(machine);
+    desk.notesOn(machine).isBehind = /^Only in the kept data: [1-9]/m.test(stdout);
+    const result = /^Result: (.*)/m.exec(stdout)?.[1];
     if (result !== 'identical' && result !== 'later changes')
       desk.notesOn(machine).result = result === 'diverged' ? 'differs' : 'unknown';
     return undefined;
   }),
   findLastInSaved: findLast('saved-snapshot'),
   findLastInSnapshot: findLast('snapshot-file'),
-  acceptCluster: accept,
+  // The operator takes the default, which never drops a running cluster's writes.
+  acceptCluster: (desk) =>
+    accept(
+      desk,
+      desk.on.filter((one) => desk.notesOn(one).isBehind !== true),
+    ),
   acceptChosen: accept,
 };

@@ -27,6 +27,8 @@ export interface Disclosure {
 export interface Notes {
   isReadable?: boolean;
   result?: Disclosure['result'];
+  /** Whether going back to the member's data would drop keys. */
+  isBehind?: boolean;
   /** The procedure that saves the last key, if the kept data lacks it. */
   rescue?: ProcedureId;
 }

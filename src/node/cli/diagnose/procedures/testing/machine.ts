@@ -254,7 +254,7 @@ export class Machine {
     return this.platform === 'systemd' ? `${time} ${this.name} etcd[7]: ` : '';
   }
 
-  shell(command: string): Promise<Outcome> {
+  shell(command: string, input = ''): Promise<Outcome> {
     const env = { ...FRUGAL_GO, PATH: join(this.root, 'bin'), MEMBER: this.name };
     return new Promise((resolve) => {
       const child = execFile(
@@ -264,7 +264,8 @@ export class Machine {
         (error, stdout, stderr) =>
           resolve({ isOk: error === null, stdout, output: stdout + stderr }),
       );
-      child.stdin?.end();
+      // Most commands exit without reading their input.
+      child.stdin?.on('error', () => undefined).end(input);
     });
   }
 }

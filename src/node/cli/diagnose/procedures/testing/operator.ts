@@ -30,7 +30,7 @@ import {
   type Outcome,
 } from '#node/cli/diagnose/procedures/testing/machine.ts';
 import { readingOf } from '#node/cli/diagnose/procedures/testing/readings.ts';
-import { OLD_KEY, type Site } from '#node/cli/diagnose/procedures/testing/site.ts';
+import { OLD_KEY, ROOT_PASSWORD, type Site } from '#node/cli/diagnose/procedures/testing/site.ts';
 
 /** Why a procedure ended before its last check had passed. */
 export interface Stop extends Objection {
@@ -97,7 +97,7 @@ export class Operator {
     const notes = intro.map(toPlainText).join(' ');
     const missingFlags = (request: string, { tlsFlags }: Machine): string[] => [
       notes.includes('TLS flags') && !/--cacert|unix:/.test(request) ? tlsFlags : '',
-      notes.includes('--user') ? site.user : '',
+      notes.includes('--user') && !request.includes('unix:') ? site.user : '',
     ];
     const values = new Map(Object.entries({ 'last-key': lastKeyOf(site), ...this.known }));
     const compared = new Map<Machine, Notes>();
@@ -179,7 +179,7 @@ export class Operator {
 
   async #run(command: string, machine: Machine): Promise<Outcome> {
     this.site.assertConfined(command);
-    const outcome = await machine.shell(command);
+    const outcome = await machine.shell(command, `${ROOT_PASSWORD}\n`);
     const time = new Date().toISOString().slice(11, 19);
     this.transcript += `${time} ${machine.name}$ ${command}\n${outcome.output.slice(-3000)}`;
     return outcome;

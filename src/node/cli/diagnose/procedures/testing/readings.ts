@@ -147,6 +147,7 @@ const findOddHash = inspect(({ stdout }, desk) => {
 /** The operator keeps the largest cluster that has its last key. */
 const chooseCluster = inspect(async ({ stdout }, desk) => {
   const { site, state, values } = desk;
+  // The applications write to every member that works, so the last key decides.
   const get = `--command-timeout=2s get ${values.get('last-key')}`;
   const outcomes = await Promise.all(site.machines.map((one) => site.request(one, get)));
   const withKey = site.machines.filter((_, at) => outcomes[at]?.stdout !== '');

@@ -45,7 +45,8 @@ export const logsOf = (machines: readonly Machine[], isRecent = false): Record<s
     ]),
   );
 
-const ROOT_USER = '--user=root:secret';
+export const ROOT_PASSWORD = 'secret';
+const ROOT_USER = `--user=root:${ROOT_PASSWORD}`;
 
 export interface SiteOptions {
   readonly platform: SelfManagedPlatform;
