@@ -39,6 +39,7 @@ export type Invocation =
       readonly flags: Readonly<Record<string, EtcdctlFlagValue>>;
       readonly changed: readonly string[];
       readonly dash: number;
+      readonly use: Command['use'];
     }
   /** Print a command's help, followed by `stderr`. */
   | {
@@ -128,6 +129,7 @@ export function resolve(
     flags: parsed.values,
     changed: parsed.changed,
     dash: parsed.dash,
+    use: command.use,
   };
 }
 

@@ -42,7 +42,10 @@ function etcdAccepts(args: readonly string[], profile: string): boolean {
 
 /** @param before the arguments without the joined lines */
 function accepts(program: string, args: readonly string[], before: readonly string[]): boolean {
-  if (program === 'curl') return parseCurl(args, () => '').type === 'ok';
+  if (program === 'curl') {
+    const parsed = parseCurl(args, () => '');
+    return parsed.type === 'ok' && parsed.options.targets.length === 1;
+  }
   if (program === 'etcd') return PROFILES.some((profile) => etcdAccepts(args, profile));
   if (program !== 'etcdctl' && program !== 'etcdutl') return false;
   const resolve = program === 'etcdctl' ? resolveEtcdctl : resolveEtcdutl;
@@ -52,6 +55,8 @@ function accepts(program: string, args: readonly string[], before: readonly stri
     if (whole.type !== 'run' || mentionsRemoval(whole.path.join(' ')) || whole.path[0] === 'txn')
       return false;
     if (new Set(whole.changed).size < whole.changed.length) return false;
+    // Many commands ignore extra operands, which are more likely an option's explanation.
+    if (whole.args.length > (whole.use.match(/<|\[(?!options)/g)?.length ?? 0)) return false;
     if (whole.path[0] === 'snapshot') return whole.args.length === 1;
     return start.type !== 'run' || [0, whole.args.length].includes(start.args.length);
   });
