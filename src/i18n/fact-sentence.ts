@@ -12,6 +12,10 @@ export interface FactSentence {
   readonly rule?: string;
 }
 
+/** Returns whether a command may still wait or fail after a successful response. */
+export const hasSeveralCalls = (label: string): boolean =>
+  /^(?:lock|elect) | --cluster\b/.test(label);
+
 /** Sources cited by event sentences. */
 export const RULE = {
   terms: 'Raft §5.1',

@@ -20,6 +20,11 @@ const itemOf = (fact: FeedEvent, seq: number): FeedItem => ({
 it.each<[string, FeedEvent, number[]]>([
   ['traffic', TRAFFIC, [1, 2, 3, 21, 22, 23]],
   ['endless pre-votes', { type: 'became-pre-candidate' }, [1, 2, 20, 21, 22, 23]],
+  [
+    'failing requests',
+    { type: 'request-failed', label: 'get a', kind: 'rejected', reason: undefined },
+    [1, 2, 20, 21, 22, 23],
+  ],
   ['more faults', KILLED, [18, 19, 20, 21, 22, 23]],
 ])('keeps the newest and the most important events under %s', (_, flood, kept) => {
   const feed = [TRAFFIC, KILLED, ELECTED, OWN, ...Array.from({ length: 20 }, () => flood)].map(

@@ -6,7 +6,7 @@ import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 /** The share of a full feed that goes to the newest items, whatever their importance. */
 const NEWEST_SHARE = 1 / 2;
 
-const [ROUTINE, MINOR, MAJOR] = [0, 1, 2];
+const [ROUTINE, MINOR, ENDING, MAJOR] = [0, 1, 2, 3];
 
 function importanceOf(fact: FeedEvent): number {
   switch (fact.type) {
@@ -40,6 +40,10 @@ function importanceOf(fact: FeedEvent): number {
     case 'log-compacted':
     case 'command':
       return MINOR;
+    // These outlive futile elections, but a shell loop must not displace the faults with them.
+    case 'request-failed':
+    case 'write-settled':
+      return ENDING;
     default:
       return MAJOR;
   }

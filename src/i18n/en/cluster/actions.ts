@@ -53,7 +53,7 @@ export function englishAction(
       if (action.members.length > 1)
         return {
           actor: 'Repair',
-          text: `cannot fix the disks of ${names}: replace those members, or restore a backup`,
+          text: `cannot fix ${names}: replace them, or restore a backup if there is no quorum`,
         };
       const text = `cannot fix ${names}’s disk: replace the member ${HOW_TO_REPLACE}`;
       return { actor: 'Repair', text: `${text}. ${WITHOUT_QUORUM}`, short: `Repair ${text}` };

@@ -52,7 +52,7 @@ function reasonText(reason: FailureReason): string {
 
 /** A request has no label if the run was restored while it was in progress. */
 export const englishRequestName = (label: string): string =>
-  label.replace(/^watch (?!-)/, 'watch on ') || 'request';
+  label.replace(/^watch (?!-)/, 'watch on ').replace(/^(?=\S*[:/])/, 'request to ') || 'request';
 
 export function englishRequestFailure(fact: RequestFailureEvent): FactSentence {
   const actor = `Your ${englishRequestName(fact.label)}`;

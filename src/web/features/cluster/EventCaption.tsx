@@ -45,7 +45,9 @@ function followCaption(
       render();
     };
     refresh();
-    const unsubscribe = store.subscribe(refresh);
+    const unsubscribe = store.subscribe(({ frame, feed }, before) => {
+      if (frame !== before.frame || feed !== before.feed) refresh();
+    });
     const timer = window.setInterval(refresh, POLL_MILLIS);
     return () => {
       unsubscribe();

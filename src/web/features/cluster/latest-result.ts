@@ -55,6 +55,13 @@ const isResult = (item: FeedItem): boolean => ['news', 'success', 'failure'].inc
 const isWritten = ({ fact }: FeedItem): boolean =>
   fact.type === 'answered' && fact.ok && /^(put|del|txn)\b/.test(fact.label);
 
+/** Returns whether a leader appends or sends a write's entry in this event. */
+const carries = ({ fact }: FeedItem, write: WriteOutcome | undefined): boolean =>
+  write !== undefined &&
+  (fact.type === 'appended' || fact.type === 'replicated') &&
+  fact.index - fact.count < write.entry.index &&
+  write.entry.index <= fact.index;
+
 /** Events that are this close, in virtual µs, belong to the same election or request. */
 const EPISODE_MICROS = 200_000;
 
@@ -68,9 +75,10 @@ export interface LatestResult {
   readonly hasTraffic: boolean;
 }
 
-export function latestResult({ feed: all, headline, now }: NarratedRun): LatestResult {
+export function latestResult(run: NarratedRun): LatestResult {
+  const { headline, now } = run;
   // An error on its way to the user is not yet the ending, since etcdctl may retry.
-  const feed = all.filter(
+  const feed = run.feed.filter(
     ({ fact, at }) =>
       fact.type !== 'answered' || fact.ok || !isUser(fact.client) || at + EPISODE_MICROS < now,
   );
@@ -87,20 +95,21 @@ export function latestResult({ feed: all, headline, now }: NarratedRun): LatestR
     result.fact.kind === 'members' &&
     result.fact.change === 'timed-out';
   // Members catch up after a fault or repair. After any other result, that goes without saying.
-  const showsCatchUp = result === undefined || isActionResult(result.fact);
+  const showsCatchUp = result !== undefined && isActionResult(result.fact);
+  const write = hasTraffic ? undefined : writeOutcome(run, run.feed);
 
-  let hasNewAction = false;
-  let hasNewEntry = false;
+  let hasNewAction = result === undefined;
+  let isWriting = false;
   const matters = (item: FeedItem): boolean => {
     const [role, { type }] = [roleOf(item), item.fact];
     if (role === 'traffic' || type === 'message-lost') return false;
     hasNewAction ||= type === 'command' || type === 'request';
-    hasNewEntry ||= type === 'appended' && !isSoon(item);
+    isWriting ||= carries(item, write) && (type === 'appended' ? !isSoon(item) : showsCatchUp);
+    if (role === 'replication') return !hasTraffic && (hasNewAction || isWriting);
     if (role === 'election' && !canElect) return isForced && isSoon(item);
     if (hasNewAction) return type !== 'command';
     if (ending === 'failure' || (ending === 'success' && isSoon(item))) return false;
-    if (type === 'forwarded') return false;
-    return role !== 'replication' || (!hasTraffic && (showsCatchUp || hasNewEntry));
+    return type !== 'forwarded';
   };
   // A write's commit can share a frame with its response, and is the reason for its success.
   const commit =
@@ -127,10 +136,7 @@ function isAbout(
     items.some(({ fact }) => fact.type === 'applied' && fact.index === entry.index) &&
     (!lastEnding || roleOf(lastEnding) === 'success');
   return items.some(
-    ({ fact }) =>
-      (fact.type === 'appended' || (fact.type === 'replicated' && hasCaughtUp)) &&
-      fact.index - fact.count < entry.index &&
-      entry.index <= fact.index,
+    (item) => carries(item, outcome) && (item.fact.type === 'appended' || hasCaughtUp),
   );
 }
 

@@ -151,9 +151,10 @@ describe('latest event caption', () => {
   it('keeps a result while generated traffic commits', () => {
     const feed = [
       item(1, { type: 'killed', powerLoss: false }),
-      item(2, { type: 'request', client: LOAD_CLIENT, label: 'put a 1' }, 1e6),
-      item(3, APPENDED, 1e6),
-      item(4, COMMITTED, 2e6),
+      item(2, { type: 'command', line: 'play traffic start' }),
+      item(3, { type: 'request', client: LOAD_CLIENT, label: 'put a 1' }, 1e6),
+      item(4, APPENDED, 1e6),
+      item(5, COMMITTED, 2e6),
     ];
     const first = updateCaption(EMPTY_CAPTION, seen(feed.slice(0, 1)), 0);
     expect(updateCaption(first, seen(feed), 5_000).event).toBe(first.event);
@@ -225,6 +226,32 @@ describe('after a write that an isolated member missed', () => {
     ].map((each) => ({ ...each, term: 2 }));
     const input = seen(failed, { ...cluster(false), playing: false, now: 6_500_000 });
     expect(updateCaption(EMPTY_CAPTION, input, 0).event?.type).not.toBe('outcome');
+  });
+
+  it('a write of the cluster, such as a lease expiry, replaces a failure', () => {
+    const stopped = {
+      type: 'request-failed',
+      label: 'lease keep-alive 1',
+      kind: 'stopped',
+      reason: undefined,
+    } as const;
+    const expiry = [
+      item(1, stopped),
+      item(2, { ...APPENDED, label: '' }, 3e6),
+      item(3, COMMITTED, 3e6),
+    ];
+    const input = seen(expiry, { ...cluster(true), now: 4e6 });
+    expect(captionType(updateCaption(EMPTY_CAPTION, input, 0))).toBe('outcome');
+  });
+
+  it('the entry that a restarted member publishes does not interrupt its caption', () => {
+    const restart = [
+      item(1, { type: 'started', incarnation: 2 }),
+      item(2, { ...APPENDED, index: 10, label: '' }),
+      item(3, { ...COMMITTED, index: 10 }),
+    ];
+    const first = updateCaption(EMPTY_CAPTION, seen(restart.slice(0, 1), cluster(true)), 0);
+    expect(updateCaption(first, seen(restart, cluster(true)), 2_000).event).toBe(first.event);
   });
 
   it('a paused page opens on the outcome', () => {

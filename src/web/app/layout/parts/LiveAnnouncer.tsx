@@ -32,6 +32,8 @@ const ANNOUNCED_EVENTS: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type
   'link-changed',
   'action',
   'violated',
+  'request-failed',
+  'write-settled',
 ]);
 
 /** Builds an announcement of a few sentences at most, including only the latest commit. */
