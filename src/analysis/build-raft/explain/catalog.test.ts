@@ -53,7 +53,7 @@ it('writes lists and paragraphs as each language does', () => {
     indexes: [],
   };
   expect(explainViolation(violation, ENGLISH_EXPLANATIONS).text).toMatch(/s1, s2 and s3 .*\. No/);
-  expect(explainViolation(violation, CHINESE_EXPLANATIONS).text).toMatch(/s1、s2、s3 .*。没有/);
+  expect(explainViolation(violation, CHINESE_EXPLANATIONS).text).toMatch(/s1、s2、s3 .*。其间没有/);
 });
 
 it('leaves braces in an error’s own text alone', () => {

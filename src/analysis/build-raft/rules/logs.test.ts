@@ -65,6 +65,28 @@ describe('log-matching', () => {
     expect(run.explanation.text).toContain('s2 stored entry 2 from s1, but kept its own entry 1');
   });
 
+  it('names the entry that a follower with an empty log stored with the wrong term', () => {
+    const run = new ScriptedCluster(2);
+    run.elect('s1', 1, ['s3']);
+    run.call('s1', { log: [A] });
+    run.elect('s1', 2, ['s3']);
+    const sent = run.call('s1', { log: [A, C], effects: [send('s2')] });
+    run.deliver('s2', sent, { term: 2, log: [put(2, 'a'), C] });
+    expect(run.explanation.text).not.toContain('kept its own');
+    expect(run.explanation.text).toContain('s2 stored (t2 put x="a") at index 1');
+  });
+
+  it('does not say that a follower created an entry that it stored on a later tick', () => {
+    const run = new ScriptedCluster(2);
+    run.elect('s2', 1, ['s3']);
+    run.call('s2', { log: [A] });
+    run.elect('s1', 2, ['s3']);
+    const sent = run.call('s1', { log: [noOp(2), C], effects: [send('s2')] });
+    run.deliver('s2', sent, { term: 2, role: 'follower' });
+    run.call('s2', { log: [A, C] });
+    expect(run.explanation.text).not.toContain('created');
+  });
+
   it('fails a change before an entry that two logs share', () => {
     const run = new ScriptedCluster(2);
     for (const id of ['s1', 's2']) run.call(id, { log: [A, B] });

@@ -159,6 +159,49 @@ describe('election-liveness', () => {
     expect(check(start(1, [edit]))).toEqual(['election-liveness', 'no-stable-leader', ...kinds]);
   });
 
+  it('counts the candidates from before the group became healthy', () => {
+    const simulation = start(1, [
+      ["if (volatile.role === 'leader') return;", "if (volatile.role !== 'follower') return;"],
+    ]);
+    for (const member of ['s1', 's2'])
+      simulation.perform({ type: 'timer', member, name: 'election' });
+    check(simulation);
+    const violation = assertDefined(simulation.cluster.violation, 'violation');
+    const { text, question } = explainViolation(violation, ENGLISH_EXPLANATIONS);
+    expect(text).toContain('In term 1, s1, s2 and s3 were all candidates');
+    expect(question).toContain('try again in a new term');
+  });
+
+  it.each<[string, Edit[]]>([
+    [
+      'vote-carried-over',
+      [
+        ['state.persistent.votedFor = null;', 'state.persistent.votedFor = ctx.id;'],
+        [TIMEOUT, "ctx.id === 's1' ? 20000 : 60000"],
+      ],
+    ],
+    [
+      'vote-withheld',
+      [
+        ['persistent.votedFor = message.candidateId;', ''],
+        ['if (message.voteGranted)', 'if (false)'],
+      ],
+    ],
+    [
+      'no-campaign',
+      [
+        [
+          "if (volatile.role === 'leader') return;",
+          "if (persistent.currentTerm > 0) return void (volatile.role = 'follower');",
+        ],
+      ],
+    ],
+  ])('does not state %s if the run contradicts it', (kind, edits) => {
+    const kinds = check(start(1, edits));
+    expect(kinds).toContain('election-liveness');
+    expect(kinds).not.toContain(kind);
+  });
+
   it('names a standard field that a message lacks', () => {
     const simulation = start(1, [
       ['voteGranted: false', 'granted: false'],

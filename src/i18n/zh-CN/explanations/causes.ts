@@ -118,7 +118,7 @@ export const CAUSES = {
     question: '候选者是如何算出自己最后一个条目的索引和任期的？',
   },
   'votes-were-fair': {
-    text: '{voters:list} 投票给了 {leader}，因为 {leader} 的日志（最后的索引是 {lastIndex}，任期 {lastTerm}）至少和每个投票者的一样新。',
+    text: '{voters:list} 投票给了 {leader}，而 {leader} 的日志（最后的索引是 {lastIndex}，任期 {lastTerm}）至少和每个投票者的一样新。',
   },
 
   // Changes to a log
@@ -154,7 +154,7 @@ export const CAUSES = {
   'stored-elsewhere': {
     text: '{member} 根据 {sender} 的消息把（{entry}）保存在索引 {index}，但发送者的日志在该位置并不是这个条目。',
     question:
-      '消息中的每个条目应该放在哪个索引？如果消息送达两次，或者跟随者的日志比预期的长或短呢？',
+      '即使消息重复到达，或者跟随者的日志比预期的更长或更短，每个条目是否仍会原样保存在正确的索引上？',
   },
   'created-by-non-leader': {
     text: '{member} 在不是领导者时创建了条目 {index}（{entry}）。',
@@ -285,7 +285,7 @@ export const CAUSES = {
     question: '{member} 为什么认为这个请求已经完成？',
   },
   'replied-after-overwrite': {
-    text: '{member} 曾把这次写入保存在索引 {index}，但发出响应时该条目已被替换。',
+    text: '{member} 曾把这次写入保存在索引 {index}，但发出响应时该条目已不在日志中。',
     question: '某个索引提交时，{member} 如何知道那里仍是当初放入的请求？',
   },
   'replied-to-repeat': {

@@ -79,7 +79,7 @@ export const EFFICIENCY = {
     question: '这个计时器到期时，领导者如何知道哪些条目已经在传输中？',
   },
   'resent-after-success': {
-    text: '收到 {receiver} 的成功响应后，{member} 从 nextIndex {from} 退回到 {to}，把这些条目又发送了一遍。',
+    text: '收到 {receiver} 的成功响应后，{member} 从索引 {to} 开始重发条目，而此前 nextIndex 已经到了 {from}。',
     question: '响应到达时，后面的条目可能还在传输中。成功的响应应该让 nextIndex 变小吗？',
   },
   'costly-repair': {
@@ -109,7 +109,7 @@ export const EFFICIENCY = {
       '如果发送条目会推进 nextIndex，那么拒绝消息到达时它的值是多少？下一次尝试应该从哪里开始？',
   },
   'hint-ignored': {
-    text: '{follower} 的拒绝消息带有 conflictIndex {hint}，但 {member} 没有据此调整 nextIndex：下一个 prevLogIndex 是 {next}。',
+    text: '{follower} 的拒绝消息带有 conflictIndex {hint}，但 {member} 没有据此回退：下一个 prevLogIndex 是 {next}。',
     question: '拒绝消息已经指明了从哪里重试。领导者收到它时，是如何确定 nextIndex 的？',
   },
   'hint-too-short': {

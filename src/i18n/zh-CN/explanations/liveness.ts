@@ -13,7 +13,7 @@ export const LIVENESS = {
     headline: ['多数派是健康的，', '却没有稳定的领导者。'],
   },
   'no-campaign': {
-    text: '没有任何成员发起选举。',
+    text: '其间没有任何成员发起选举。',
     question: '跟随者收不到领导者的消息时，靠什么发起选举？',
   },
   'asks-without-campaign': {
@@ -59,10 +59,11 @@ export const LIVENESS = {
   },
   'split-vote': {
     text: '在任期 {term}，{candidates:list} 都是候选者，谁也没有得到多数派的选票。',
-    question: '这些成员为什么总是同时发起选举？',
+    question: '候选者靠什么在新任期重新发起选举，又靠什么与其他候选者错开时间？',
   },
   'fixed-timeout': {
     text: '每个候选者每次都把计时器“{name}”设为同样的 {ms} ms。',
+    question: '为什么这些成员总是同时发起选举？',
   },
   'too-few-votes': {
     text: '在任期 {term}，{member} 是唯一的候选者，却仍没有得到多数派的选票。',
@@ -121,7 +122,7 @@ export const LIVENESS = {
     question: 'onClientRequest 的定义前面有 export 吗？它在领导者上做了什么？',
   },
   'request-not-appended': {
-    text: '领导者 {leader} 始终没有把这个请求加入日志。',
+    text: '领导者 {leader} 的日志中没有这个请求。',
     question: 'onClientRequest 在领导者上做了什么？',
   },
   'follower-behind': {
@@ -157,11 +158,11 @@ export const LIVENESS = {
     question: '如果第一次响应丢失了，你的代码在哪里响应被识别为重复的请求？',
   },
   'read-unanswered': {
-    text: '领导者 {leader} 没有响应这次读取。',
+    text: '领导者 {leader} 没有完成这次读取。',
     question: '这次读取在等待什么？由谁来检查等待的条件是否已满足？',
   },
   'read-before-commit': {
-    text: '领导者 {leader} 没有响应这次读取，也还没有提交任何属于自己任期 {term} 的条目。',
+    text: '领导者 {leader} 没有完成这次读取，也还没有提交任何属于自己任期 {term} 的条目。',
     question: '如果没有客户端写入，领导者如何才能提交一个自己任期的条目？',
   },
 
@@ -190,11 +191,11 @@ export const LIVENESS = {
     question: 'prevLogTerm 描述的是哪个条目？',
   },
   'next-index-stuck': {
-    text: '两者的日志只到索引 {agreed} 一致，但 {leader} 为 {member} 记录的 nextIndex 始终没有回退到那里。',
+    text: '两者的日志只到索引 {agreed} 一致，但 {leader} 不断向 {member} 发送更大的 prevLogIndex。',
     question: '请求被拒绝后，nextIndex 如何变化？在下一次被拒绝之前，是否有代码撤销了这个变化？',
   },
   'hint-past-conflict': {
-    text: '{member} 在拒绝响应中把 {field} 设为 {hint}，这让 {leader} 又发出同样的请求。',
+    text: '{member} 在拒绝响应中把 {field} 设为 {hint}，这个值无法让 {leader} 继续回退。',
     question: '{leader} 应该从哪个索引重试？{member} 是如何算出这个索引的？',
   },
   'request-empty': {

@@ -166,7 +166,7 @@ export const CAUSES = {
   'stored-elsewhere': {
     text: 'On a message from {sender}, {member} stored ({entry}) at index {index}, but the sender’s log does not have that entry there.',
     question:
-      'Which index does each entry of a message belong at, even if the message arrives twice or the follower’s log is longer or shorter than expected?',
+      'Is each entry stored unchanged and at the right index, even if the message arrives twice or the follower’s log is longer or shorter than expected?',
   },
   'created-by-non-leader': {
     text: '{member} created entry {index} ({entry}) when it was not a leader.',
@@ -311,7 +311,7 @@ export const CAUSES = {
     question: 'What made {member} treat this request as done?',
   },
   'replied-after-overwrite': {
-    text: '{member} had stored the write at index {index}, but that entry had been replaced by the time of the reply.',
+    text: '{member} had stored the write at index {index}, but that entry was gone by the time of the reply.',
     question:
       'When an index is committed, how does {member} know that it still holds the request that was put there?',
   },

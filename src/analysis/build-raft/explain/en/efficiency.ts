@@ -84,7 +84,7 @@ export const EFFICIENCY = {
       'When this timer expires, how can the leader know which entries are already in flight?',
   },
   'resent-after-success': {
-    text: 'After a successful reply from {receiver}, {member} lowered nextIndex from {from} to {to} and sent these entries again.',
+    text: 'After a successful reply from {receiver}, {member} resent entries from index {to}, although nextIndex had reached {from}.',
     question:
       'A reply can arrive while later entries are still in flight. Should a success ever lower nextIndex?',
   },
@@ -115,7 +115,7 @@ export const EFFICIENCY = {
       'If sending entries moves nextIndex forward, what value does it have when the rejection arrives? Where should the next attempt start?',
   },
   'hint-ignored': {
-    text: '{follower}’s rejection had conflictIndex {hint}, but {member}’s nextIndex did not follow it: the next prevLogIndex was {next}.',
+    text: '{follower}’s rejection had conflictIndex {hint}, but {member} did not follow it: the next prevLogIndex was {next}.',
     question:
       'The rejection already says where to try again. How does the leader choose nextIndex when it arrives?',
   },

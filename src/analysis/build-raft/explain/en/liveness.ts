@@ -13,7 +13,7 @@ export const LIVENESS = {
     headline: ['A majority is healthy, ', 'but has no stable leader.'],
   },
   'no-campaign': {
-    text: 'No member started an election.',
+    text: 'No member started an election in that time.',
     question: 'What makes a follower start an election when it hears from no leader?',
   },
   'asks-without-campaign': {
@@ -63,10 +63,12 @@ export const LIVENESS = {
   },
   'split-vote': {
     text: 'In term {term}, {candidates:list} were all candidates, and none of them got a majority.',
-    question: 'Why do these members keep starting their elections at the same moment?',
+    question:
+      'What makes a candidate try again in a new term, and at a different moment than the others?',
   },
   'fixed-timeout': {
     text: 'Every candidate set its timer "{name}" to exactly {ms} ms each time.',
+    question: 'Why do these members keep starting their elections at the same moment?',
   },
   'too-few-votes': {
     text: 'In term {term}, {member} was the only candidate, and still did not get a majority.',
@@ -130,7 +132,7 @@ export const LIVENESS = {
       'Does the definition of onClientRequest start with "export", and what does it do on a leader?',
   },
   'request-not-appended': {
-    text: 'The leader, {leader}, never added the request to its log.',
+    text: 'The leader, {leader}, does not have the request in its log.',
     question: 'What does onClientRequest do on a leader?',
   },
   'follower-behind': {
@@ -172,11 +174,11 @@ export const LIVENESS = {
       'If the first reply is lost, where does your code answer a request that it recognizes as a duplicate?',
   },
   'read-unanswered': {
-    text: 'The leader, {leader}, did not answer the read.',
+    text: 'The leader, {leader}, did not complete the read.',
     question: 'What is the read waiting for, and what checks whether that has happened?',
   },
   'read-before-commit': {
-    text: 'The leader, {leader}, did not answer the read, and has not committed any entry of its term {term}.',
+    text: 'The leader, {leader}, did not complete the read, and has not committed any entry of its term {term}.',
     question:
       'If no client writes anything, how does the leader ever commit an entry of its own term?',
   },
@@ -208,12 +210,12 @@ export const LIVENESS = {
     question: 'Which entry does prevLogTerm describe?',
   },
   'next-index-stuck': {
-    text: 'The two logs match only up to index {agreed}, but the nextIndex that {leader} keeps for {member} never goes back that far.',
+    text: 'The two logs match only up to index {agreed}, but {leader} keeps sending {member} a higher prevLogIndex.',
     question:
       'How does a rejection change nextIndex, and does anything undo that change before the next rejection arrives?',
   },
   'hint-past-conflict': {
-    text: 'The rejection from {member} has {field} set to {hint}, which leads {leader} back to the same request.',
+    text: 'The rejection from {member} has {field} set to {hint}, which does not tell {leader} to go further back.',
     question: 'From which index should {leader} try again, and how does {member} work that out?',
   },
   'request-empty': {

@@ -60,6 +60,35 @@ describe('a commit on a minority', () => {
     expect(causesOf(run)).toEqual(['kept-conflict']);
   });
 
+  it('is not traced to an earlier term if the matchIndex has changed since', () => {
+    const run = ledByS1();
+    run.call('s1', COUNTED);
+    run.elect('s1', 2, ['s3']);
+    run.call('s1', { log: [B, noOp(2)], matchIndex: { s2: 2 }, commitIndex: 1 });
+    expect(causesOf(run)).toEqual(['counted-unconfirmed']);
+  });
+
+  it('is not traced to a kept entry if the follower had none', () => {
+    const run = ledByS1();
+    const append = { type: 'AppendEntries', prevLogIndex: 0, entries: [A] };
+    const sent = run.call('s1', { log: [A], effects: [send('s2', append)] });
+    const effects = [send('s1', { type: 'AppendEntriesReply', success: true })];
+    run.deliver('s1', run.deliver('s2', sent, { log: [B], effects }), {
+      ...COUNTED,
+      commitIndex: 1,
+    });
+    expect(causesOf(run)).toEqual(['stored-elsewhere']);
+  });
+
+  it('is not traced to a reply for an entry that the follower lost only later', () => {
+    const run = ledByS1();
+    const sent = run.call('s1', { log: [A], effects: [send('s2')] });
+    run.deliver('s1', run.deliver('s2', sent, { log: [A], effects: [send('s1')] }), COUNTED);
+    run.call('s2', { log: [] });
+    run.call('s1', { commitIndex: 1 });
+    expect(causesOf(run)).toEqual([]);
+  });
+
   /** Has s1 count the reply of s2 to a heartbeat whose previous entry s2 lacks. */
   function causesAfter(reply: object) {
     const run = ledByS1();
@@ -202,6 +231,16 @@ it('finds a repeated vote in a message of any type', () => {
   run.deliver('s3', grant);
   run.deliver('s3', grant, { role: 'leader' });
   expect(causesOf(run)).toEqual(['elected-by-minority', 'repeated-vote']);
+});
+
+it('does not take the votes of one member in two terms for a repeated vote', () => {
+  const run = new ScriptedCluster(5, 5);
+  run.elect('s1', 2, ['s4', 's5']);
+  run.call('s3', { term: 2, role: 'candidate', votedFor: 's3' });
+  const grant = { votedFor: 's3', effects: [send('s3', { type: 'Yes' })] };
+  run.deliver('s3', run.call('s2', { term: 1, ...grant }));
+  run.deliver('s3', run.call('s2', { term: 2, ...grant }), { role: 'leader' });
+  expect(causesOf(run)).toEqual(['elected-by-minority', 'late-vote']);
 });
 
 describe('a follower with a conflicting entry', () => {

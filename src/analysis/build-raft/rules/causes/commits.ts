@@ -56,6 +56,7 @@ function keptConflict(run: RunSoFar, { call: last, index, entry }: Commit): Fact
     const [previous, entries] = [message?.['prevLogIndex'], message?.['entries']];
     if (typeof previous !== 'number' || !Array.isArray(entries)) continue;
     if (index <= previous || index > previous + entries.length) continue;
+    if (!isSameEntry(call.before.persistent.log[index], entry)) continue;
     if (!isSameEntry(logAfter(call)[index], entry)) continue;
     const sent = senderOf(run, call);
     if (sent === undefined || isSameEntry(logAfter(sent)[index], entry)) continue;
@@ -120,23 +121,33 @@ export function miscounted(run: RunSoFar, commit: Commit, member: string): reado
     const dropped = faultyChange(run, change, index);
     if (dropped.length > 0) return dropped;
   }
-  const raised = callsUpTo(run, call, call.member).findLast(
-    ({ before }) => matchIndexOf(before, member) < index,
-  );
+  const calls = callsUpTo(run, call, call.member);
+  const raised =
+    calls.findLast((one) => termAfter(one) === term && matchIndexOf(one.before, member) < index) ??
+    calls.findLast(({ before }) => matchIndexOf(before, member) !== matchIndex);
   if (raised === undefined) return [];
-  const values = { leader: call.member, member, index, matchIndex, term: termAfter(raised) };
   const counted = matchIndexOf(raised.after, member);
+  const values = {
+    leader: call.member,
+    member,
+    index,
+    matchIndex: counted,
+    term: termAfter(raised),
+  };
   if (termAfter(raised) < term) return [fact('counted-in-old-term', raised, values)];
   if (mayUseQueuedReply(run, raised, member)) return [];
   const sent = senderOf(run, raised);
   const reply = messageOf(raised);
   if (sent?.member !== member || reply?.['success'] === false || becomesLeader(raised))
-    return [fact('counted-unconfirmed', raised, { ...values, matchIndex: counted })];
+    return [fact('counted-unconfirmed', raised, values)];
   if (termAfter(sent) < term)
     return [fact('counted-old-reply', raised, { ...values, replyTerm: termAfter(sent) })];
   const own = logAfter(sent)[index];
   const kept = own && keptConflict(run, { ...commit, call: sent, entry: own });
   if (kept !== undefined) return [kept];
+  if (holdersAt(run, raised, index, entry).includes(member)) return [];
+  const stored = change === sent ? faultyChange(run, sent, index) : [];
+  if (stored.length > 0) return stored;
   const wrong = fact('counted-wrongly', raised, values);
   const claimed = reply?.['matchIndex'];
   if (typeof claimed === 'number' && claimed < counted)

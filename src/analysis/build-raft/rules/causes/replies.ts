@@ -149,8 +149,12 @@ export function wrongResult(
     const first = fact('wrong-result', response, { member, client, command, value, expected });
     const index = commitOf(wrong)?.index;
     if (index === undefined) return [first];
-    const copies = logAfter(call).filter((entry) => isSameRequest(entry.command, request));
-    const isRepeat = copies.length > 1 || index <= call.before.volatile.lastApplied;
+    const copies = logAfter(call)
+      .slice(0, call.after.volatile.lastApplied + 1)
+      .filter((entry) => isSameRequest(entry.command, request));
+    const receipts = callsUpTo(run, call).filter((one) => receivesRequest(one, request));
+    const isRepeat =
+      copies.length > 1 || (receipts.length > 1 && index <= call.before.volatile.lastApplied);
     return isWrite(wrong) && isRepeat
       ? [
           first,

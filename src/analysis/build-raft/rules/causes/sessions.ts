@@ -34,7 +34,9 @@ export function sessionsNotRestored(
   applied: HandlerRan,
   client: string,
 ): WordedFact[] {
-  if (recordOf(restore.after.persistent.snapshot?.extra, client).length === 0) return [];
+  const known = new Set(recordOf(extraOf(restore.after), client).map(([, value]) => value));
+  const saved = recordOf(restore.after.persistent.snapshot?.extra, client);
+  if (saved.every(([, value]) => known.has(value))) return [];
   const gains = ({ before, after }: HandlerRan): string[] => {
     const old = new Map(recordOf(extraOf(before), client));
     return recordOf(extraOf(after), client).flatMap(([path, value]) =>

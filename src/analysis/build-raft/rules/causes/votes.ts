@@ -30,7 +30,7 @@ const termOfVote = (sent: HandlerRan, message: RaftMessage | undefined): number 
   isDeferred(sent) && typeof message?.['term'] === 'number' ? message['term'] : termAfter(sent);
 
 /** Whether a call shows a vote for the candidate, even one that `votedFor` does not record. */
-function supports(call: HandlerRan, candidate: string): boolean {
+export function supports(call: HandlerRan, candidate: string): boolean {
   if (call.after.persistent.votedFor === candidate) return true;
   if (call.member === candidate) return call.after.volatile.role !== 'follower';
   return call.effects.some(
@@ -92,7 +92,11 @@ function miscountedVote(
   const current = received.filter(({ call }) => termAfter(call) === term);
   const isOld = ({ voter, voteTerm }: (typeof received)[number]): boolean =>
     voteTerm < term && !votes.some(({ member }) => member === voter);
-  const late = current.findLast(isOld);
+  const late =
+    current.findLast(isOld) ??
+    current.find(({ voter, voteTerm }) =>
+      current.some((other) => other.voter === voter && other.voteTerm > voteTerm),
+    );
   if (late !== undefined)
     return fact('late-vote', late.call, {
       leader,

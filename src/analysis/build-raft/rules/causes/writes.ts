@@ -4,6 +4,7 @@ import {
   actsAsLeader,
   callsUpTo,
   firstOf,
+  isDeferred,
   lastChange,
   lastCrashBefore,
   logAfter,
@@ -55,9 +56,10 @@ function faultyCopy(call: HandlerRan, sent: HandlerRan, index: number): Fact | u
   )
     return fact('kept-after-conflict', call, values);
   const differing = firstDifference(log, theirs);
-  return differing < index
+  if (differing >= index) return undefined;
+  return isSameEntry(old[differing], log[differing])
     ? fact('stored-after-conflict', call, { ...values, differing })
-    : undefined;
+    : faultyCopy(call, sent, differing);
 }
 
 /** Judges a change that a member made on a request, a timer or a start. */
@@ -70,7 +72,15 @@ function faultyOwnChange(run: RunSoFar, call: HandlerRan, index: number): Fact |
   }
   const term = termAfter(call);
   const values = { member, index, term, entry: entryText(entry) };
-  if (!actsAsLeader(call)) return fact('created-by-non-leader', call, values);
+  if (!actsAsLeader(call)) {
+    // A follower may queue a message, and store its entries later.
+    const isCopy =
+      isDeferred(call) &&
+      callsUpTo(run, call).some(
+        (one) => one.member !== member && logAfter(one).some((other) => isSameEntry(other, entry)),
+      );
+    return isCopy ? undefined : fact('created-by-non-leader', call, values);
+  }
   return entry.term === term ? undefined : fact('created-with-other-term', call, values);
 }
 

@@ -1,7 +1,12 @@
 /** Measures the messages of a cluster without clients. */
 
 import type { Benchmark } from '#analysis/build-raft/suite/efficiency/bench.ts';
-import { largestGroup, sentIn, type Sent } from '#analysis/build-raft/suite/efficiency/traffic.ts';
+import {
+  largestGroup,
+  sentIn,
+  triggerOf,
+  type Sent,
+} from '#analysis/build-raft/suite/efficiency/traffic.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import { elementAt } from '#base/assert.ts';
 import { amount } from '#protocol/build-raft/efficiency.ts';
@@ -12,11 +17,6 @@ const IDLE_MS = 10_000;
 const EARLIER_PUTS = 3;
 /** A leader may have a heartbeat timer for each of its two followers. */
 const MANY_TIMERS = 2;
-
-function triggerOf({ call: { event } }: Sent): string {
-  if (event.type === 'timer') return `timer ${event.name}`;
-  return event.type === 'message' ? `message ${event.message.type}` : event.type;
-}
 
 /** Names the handler that sent the most messages. An answer to a timer's message is expected. */
 function busiestHandler(sent: readonly Sent[]): Fact[] {

@@ -21,6 +21,11 @@ export const sentIn = (events: readonly RunEvent[]): Sent[] =>
     ),
   );
 
+export function triggerOf({ call: { event } }: Sent): string {
+  if (event.type === 'timer') return `timer ${event.name}`;
+  return event.type === 'message' ? `message ${event.message.type}` : event.type;
+}
+
 export const bytesOf = (sent: readonly Sent[]): number =>
   sent.reduce((sum, { message }) => sum + utf8(JSON.stringify(message)).length, 0);
 

@@ -10,6 +10,7 @@ import {
   bytesOf,
   largestGroup,
   sentIn,
+  triggerOf,
   type Sent,
 } from '#analysis/build-raft/suite/efficiency/traffic.ts';
 import { WRITES } from '#analysis/build-raft/suite/efficiency/write-time.ts';
@@ -55,10 +56,7 @@ function reasonToResend(copies: readonly Sent[]): Fact {
   const late = copies.filter(({ call }) => Math.round(call.at - first.at) > 2 * DELAY_MS);
   if (2 * late.length >= copies.length)
     return fact('resent-late', elementAt(late, 0).call, { ...names, count: late.length });
-  const early = largestGroup(
-    copies.slice(1, copies.length - late.length),
-    ({ call }) => call.event.type,
-  );
+  const early = largestGroup(copies.slice(1, copies.length - late.length), triggerOf);
   const { call } = elementAt(early, 0);
   const values = { ...names, count: early.length };
   if (call.event.type === 'timer')

@@ -38,7 +38,7 @@ function stagesOf(events: readonly RunEvent[]): Fact[] {
     toCommit: amount(toCommit),
     toReply: amount(toReply),
   });
-  const longest = Math.max(toSend, toCommit - 2 * DELAY_MS, toReply);
+  const longest = Math.max(toSend, toCommit, toReply);
   if (longest === toReply) return [stages, fact('slow-reply', reply, { member })];
   if (longest !== toSend) return [stages, fact('slow-commit', commit, { ms: 2 * DELAY_MS })];
   return send.event.type === 'timer'

@@ -3,6 +3,7 @@
 import { actsAsLeader, callWithId, timeoutSet } from '#analysis/build-raft/rules/causes/history.ts';
 import { misreportedLog } from '#analysis/build-raft/rules/causes/misreports.ts';
 import { extraOf, leavesOf } from '#analysis/build-raft/rules/causes/own-fields.ts';
+import { supports } from '#analysis/build-raft/rules/causes/votes.ts';
 import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
 import type { HealthyGroup } from '#analysis/build-raft/suite/progress/healthy-group.ts';
 import { elementAt } from '#base/assert.ts';
@@ -11,6 +12,11 @@ import type { HandlerRan } from '#protocol/build-raft/run.ts';
 
 /** A member may rightly turn down candidates for one election timeout after a heartbeat. */
 const LONG_SILENCE_MS = 10_000;
+/** This many messages in a row show that a member keeps sending them. */
+const REPEATS = 3;
+
+const setsTimer = ({ effects }: HandlerRan): boolean =>
+  effects.some(({ type }) => type === 'setTimer');
 
 /** Finds a member without any timer. */
 export function idleMember({ members, cluster }: HealthyGroup): WordedFact[] {
@@ -26,8 +32,6 @@ export function idleMember({ members, cluster }: HealthyGroup): WordedFact[] {
 
 /** Finds the call that left a member without a timer. */
 function lastTimer(calls: readonly HandlerRan[]): WordedFact[] {
-  const setsTimer = ({ effects }: HandlerRan): boolean =>
-    effects.some(({ type }) => type === 'setTimer');
   const since = calls.slice(calls.findLastIndex(setsTimer) + 1);
   const start = since.findLast(({ event }) => event.type === 'start');
   if (start) return [fact('started-without-timer', start, { member: start.member })];
@@ -48,14 +52,21 @@ const isExpiry = ({ event }: HandlerRan, name: string): boolean =>
 /** Finds a member whose messages put off another one's timer. The group must have no leader. */
 export function straySender(group: HealthyGroup): WordedFact[] {
   const calls = group.calls();
-  const call = calls.findLast(
-    ({ event, effects }) =>
-      event.type === 'message' && effects.some(({ type }) => type === 'setTimer'),
-  );
+  const call = calls.findLast((one) => one.event.type === 'message' && setsTimer(one));
   const sent = calls.find(({ id }) => id === call?.cause);
   if (call?.event.type !== 'message' || sent?.event.type !== 'timer') return [];
   if (sent.after.volatile.role === 'leader') return [];
   const values = { member: sent.member, receiver: call.member, type: call.event.message.type };
+  const latest = calls
+    .filter(
+      ({ member, event }) =>
+        member === call.member &&
+        event.type === 'message' &&
+        event.from === sent.member &&
+        event.message.type === values.type,
+    )
+    .slice(-REPEATS);
+  if (latest.filter(setsTimer).length < REPEATS) return [];
   const resigned = group.cluster.events
     .filter((one) => one.type === 'handler')
     .findLast((one) => one.member === sent.member && one.before.volatile.role === 'leader');
@@ -76,8 +87,8 @@ export function straySender(group: HealthyGroup): WordedFact[] {
 }
 
 /** Finds a member that keeps asking for something, such as pre-votes, and never campaigns. */
-export function fruitlessSender(group: HealthyGroup): WordedFact[] {
-  const sends = group.calls().flatMap((call) => {
+export function fruitlessSender(group: HealthyGroup, calls: readonly HandlerRan[]): WordedFact[] {
+  const sends = calls.flatMap((call) => {
     if (call.event.type !== 'timer' || call.after.volatile.role === 'leader') return [];
     const send = call.effects.find((effect) => effect.type === 'send');
     return send === undefined ? [] : [{ call, member: call.member, type: send.message.type }];
@@ -214,8 +225,13 @@ export function refusedVote(inTerm: readonly HandlerRan[], start: HandlerRan): W
   for (const call of inTerm) {
     const { member, event, before } = call;
     const { currentTerm: term, votedFor } = call.after.persistent;
-    if (event.type !== 'message' || call.cause !== start.id || votedFor === candidate) continue;
-    if (votedFor !== null && before.persistent.currentTerm < term)
+    if (event.type !== 'message' || call.cause !== start.id) continue;
+    if (inTerm.some((one) => one.member === member && supports(one, candidate))) continue;
+    if (
+      votedFor !== null &&
+      votedFor === before.persistent.votedFor &&
+      before.persistent.currentTerm < term
+    )
       return [fact('vote-carried-over', call, { member, term, votedFor })];
     const [voterIndex, voterTerm] = lastEntryOf(call);
     if (votedFor !== null || (voterTerm - lastTerm || voterIndex - lastIndex) > 0) continue;

@@ -1,5 +1,6 @@
 /** Works out why a healthy group has no lasting leader. It has no influence on the verdict. */
 
+import { supports } from '#analysis/build-raft/rules/causes/votes.ts';
 import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
 import {
   earlyTimeout,
@@ -24,6 +25,16 @@ export const winsElection = (call: HandlerRan): boolean =>
   call.after.volatile.role === 'leader' &&
   (call.before.volatile.role !== 'leader' || raisesTerm(call));
 
+/** A member that only asks for pre-votes may have the role, but has not voted for itself. */
+const isCandidacy = (call: HandlerRan): boolean =>
+  startsElection(call) ||
+  (call.after.volatile.role === 'candidate' &&
+    call.after.persistent.votedFor === call.member &&
+    call.before.persistent.votedFor !== call.member);
+
+const allCalls = ({ cluster }: HealthyGroup): HandlerRan[] =>
+  cluster.events.filter((event) => event.type === 'handler');
+
 /** Describes how the leadership that began with the call `won` ended, if it did. */
 function endOfLeadership(calls: readonly HandlerRan[], won: HandlerRan): WordedFact[] {
   const { member: leader } = won;
@@ -47,12 +58,12 @@ function endOfLeadership(calls: readonly HandlerRan[], won: HandlerRan): WordedF
   const heard = calls.findLast(
     (call) =>
       call.id < end.id &&
-      call.id > won.id &&
       call.member === member &&
       call.event.type === 'message' &&
       call.event.from === leader,
   );
-  const silence = Math.round(end.at - (heard ?? won).at);
+  if (heard === undefined) return [];
+  const silence = Math.round(end.at - heard.at);
   return [
     { kind: 'leader-challenged', values: { leader, term, member, ms: silence }, event },
     ...earlyTimeout(calls, end, leader),
@@ -66,12 +77,16 @@ function failedElection(
   start: HandlerRan,
 ): WordedFact[] {
   const term = termAfter(start);
-  const inTerm = calls.filter((call) => termAfter(call) === term);
-  const candidates = [...new Set(inTerm.filter(startsElection).map(({ member }) => member))];
+  // The term may have begun before the group became healthy.
+  const inTerm = allCalls(group).filter((call) => termAfter(call) === term);
+  if (inTerm.some(winsElection)) return [];
+  const candidates = [...new Set(inTerm.filter(isCandidacy).map(({ member }) => member))];
   for (const member of candidates) {
-    const votes = inTerm.filter(({ after }) => after.persistent.votedFor === member);
+    const votes = inTerm.filter((call) => supports(call, member));
     const voters = new Set(votes.map((call) => call.member));
     if (!group.isMajority(voters.size)) continue;
+    // The network may have lost a vote from before that time.
+    if (!votes.every((call) => calls.includes(call))) return [];
     const values = { member, term, voters: [...voters].toSorted().join(', ') };
     const event = inTerm.findLast((call) => call.member === member)?.id;
     return [{ kind: 'majority-without-leader', values, event }];
@@ -117,13 +132,15 @@ export function electionFacts(group: HealthyGroup): WordedFact[] {
     return [{ kind: 'term-not-shared', values, event }];
   }
 
-  const starts = calls.filter((call) => startsElection(call) && call.id > (wins.at(-1)?.id ?? 0));
+  const sinceWin = calls.filter(({ id }) => id > (wins.at(-1)?.id ?? 0));
+  const starts = sinceWin.filter(startsElection);
   const last = starts.at(-1);
   if (last !== undefined) {
     // The latest election may still be in progress.
     const finished = starts.filter((call) => termAfter(call) < termAfter(last));
     const start = typicalElection(finished) ?? last;
-    const count = new Set(starts.map(termAfter)).size;
+    const won = new Set(allCalls(group).filter(winsElection).map(termAfter));
+    const count = new Set(starts.map(termAfter).filter((one) => !won.has(one))).size;
     const ignored = ignoredTerm(calls);
     const failed = ignored.length > 0 ? ignored : failedElection(group, calls, start);
     const tally: WordedFact[] =
@@ -134,8 +151,8 @@ export function electionFacts(group: HealthyGroup): WordedFact[] {
   const obstacles = [...idleMember(group), ...straySender(group)];
   return [
     ...ends,
-    { kind: 'no-campaign', values: {} },
-    ...(obstacles.length > 0 ? obstacles : fruitlessSender(group)),
+    ...(calls.some(isCandidacy) ? [] : [{ kind: 'no-campaign', values: {} } as const]),
+    ...(obstacles.length > 0 ? obstacles : fruitlessSender(group, sinceWin)),
   ];
 }
 
