@@ -147,7 +147,6 @@ const findOddHash = inspect(({ stdout }, desk) => {
 /** The operator keeps the largest cluster that has its last key. */
 const chooseCluster = inspect(async ({ stdout }, desk) => {
   const { site, state, values } = desk;
-  // The applications write to every member that works, so the last key decides.
   const get = `--command-timeout=2s get ${values.get('last-key')}`;
   const outcomes = await Promise.all(site.machines.map((one) => site.request(one, get)));
   const withKey = site.machines.filter((_, at) => outcomes[at]?.stdout !== '');
@@ -155,8 +154,12 @@ const chooseCluster = inspect(async ({ stdout }, desk) => {
     const status = stdout.split('"Endpoint"').find((one) => one.includes(`"${clientUrl}"`)) ?? '';
     return [numbersOf(status, 'cluster_id'), numbersOf(status, 'leader')].join();
   };
-  const [kept] = withKey
-    .map((one) => withKey.filter((other) => clusterOf(other) === clusterOf(one)))
+  // The applications write to every member that works. If several clusters do, the key decides.
+  const working = site.machines.filter((_, at) => outcomes[at]?.isOk === true);
+  const isServing = working.length >= majorityOf(site.machines.length);
+  const candidates = withKey.length === 0 && isServing ? working : withKey;
+  const [kept] = candidates
+    .map((one) => candidates.filter((other) => clusterOf(other) === clusterOf(one)))
     .toSorted((a, b) => b.length - a.length);
   if (kept === undefined)
     return { reason: 'no quorum has the last key', alternative: 'rebuild-from-member' };
