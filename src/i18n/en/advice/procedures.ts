@@ -298,8 +298,8 @@ export const procedures: ProcedureText = {
       'Restart your applications, including all that cache keys, such as Kubernetes API ' +
       'servers.',
     saveOtherCluster:
-      'Save the data of the member that must move, if it responds, and point its clients ' +
-      'at the cluster that you keep.',
+      'Save the data of the member that must move, but only if it responded in step 1. ' +
+      'Point its clients at the cluster that you keep.',
     copyWal: 'Copy the separate WAL directory, if the member has one.',
     copyData:
       'Copy the data directory, if there is one. Keep the copy until your applications ' +

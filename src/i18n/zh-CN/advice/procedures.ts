@@ -273,7 +273,8 @@ export const procedures: ProcedureText = {
     },
     stopClients: '停止向 etcd 写入的应用。',
     restartClients: '重启应用，包括所有缓存了键的应用，例如 Kubernetes API 服务器。',
-    saveOtherCluster: '如果待迁移成员有响应，保存它的数据，并把它的客户端指向要保留的集群。',
+    saveOtherCluster:
+      '只有待迁移成员在第 1 步中有响应时，才保存它的数据。把它的客户端指向要保留的集群。',
     copyWal: '如果该成员有单独的 WAL 目录，把它复制一份。',
     copyData:
       '如果数据目录存在，把它复制一份。副本中可能有其他成员没有的键，' +

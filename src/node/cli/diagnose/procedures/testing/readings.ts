@@ -424,7 +424,9 @@ const READINGS: Partial<Record<StepId, Reading>> = {
     note(desk, 'saved-snapshot', /Snapshot saved at (\S+)/.exec(output)?.[1]),
   ),
   saveOtherCluster: async (desk) => {
-    if (desk.state.subject?.isRunning === true) await desk.run();
+    const { subject } = desk.state;
+    // `snapshot save` waits forever for a member that runs but does not serve.
+    if (subject && (await desk.site.request(subject, 'endpoint status')).isOk) await desk.run();
     return undefined;
   },
   copyWal: local(hasWalDir),
