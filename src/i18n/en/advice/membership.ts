@@ -85,8 +85,8 @@ export const membership: AreaText<'membership'> = {
         '{flagged}. Otherwise, its next start undoes the repair.',
       keepAllData:
         'Stop the clients. Keep the data of {expelled}, although etcd says that it must be ' +
-        'removed. Then take the first of the next two options. It counts the keys that ' +
-        'each would lose before it removes anything.',
+        'removed. Then follow `add-member` for each of them in turn. It counts the keys that ' +
+        'each of the next two options would lose before it removes anything.',
       rebuildFromNewest: {
         text:
           'To go back to the data from before the forced start, rebuild the cluster from ' +

@@ -171,7 +171,8 @@ export const procedures: ProcedureText = {
       text:
         'Choose the cluster that your applications write to now. If they use both or ' +
         'neither, choose the one that has the last key written before the failure. A later ' +
-        'step counts the keys that each choice would lose.',
+        'step counts the keys that each choice would lose. A cluster that started empty has ' +
+        'none of your earlier keys.',
       expect:
         'The clusters differ in `cluster_id` or `leader`. A member of yours is ' +
         '`<healthy-endpoint>`, and the member that must move is `<other-endpoint>`. If yours ' +
@@ -327,8 +328,8 @@ export const procedures: ProcedureText = {
     askHistory:
       'Was any other member restored from a backup, rolled back or started without its ' +
       'data, or was any member started with `--force-new-cluster`? If not, continue. If ' +
-      'so, or if you are not sure, first do the comparison below: the cluster may lack ' +
-      'this member’s writes.',
+      'so, or if you are not sure, first do the comparison after the last step: the cluster ' +
+      'may lack this member’s writes.',
     makeScratch: {
       text:
         'Create a directory for the comparison on the stopped member’s machine. If that has ' +
@@ -373,7 +374,8 @@ export const procedures: ProcedureText = {
       expect:
         '`missing` marks keys that only the member has, and `differs` marks keys on which ' +
         'the histories disagree. Two counts follow: the keys that you would lose by giving ' +
-        'up the member, and by giving up the kept data with its later writes. The last ' +
+        'up the member, and by giving up the kept data with its later writes. A changed key can ' +
+        'count twice, and after a compaction, the first count omits leased and rewritten keys. The last ' +
         'line is the result. No output means that a list is missing.',
     },
     findLastInSaved: {
@@ -402,19 +404,20 @@ export const procedures: ProcedureText = {
         '`missing keys`: the listed keys were deleted or lost. After a restore, a ' +
           'rollback, an empty start or a forced start, assume that they were lost, as with ' +
           '`diverged`. Otherwise, continue.',
-        '`diverged`: both sides may hold acknowledged writes. Continue, and keep the ' +
-          'member’s copy and `etcd-compare`. Afterward, recreate the listed keys that you ' +
-          'need from their values in `own.txt`.',
-        'The database cannot be opened: continue, because nothing can be rebuilt from it.',
+        '`diverged`: both sides may hold acknowledged writes, so compare the two counts. By ' +
+          'default, continue, and keep the member’s copy. Also save `result.txt` and `own.txt`, ' +
+          'whose values are escaped, to recreate the keys that you need. Check a `differs` ' +
+          'key before you overwrite it.',
         'If keys were lost, you can go back to the member’s data instead. That drops the ' +
           'keys counted as `Only in the kept data`, and every write since the snapshot. If ' +
-          'there are none, or you choose to give them up, stop here and use ' +
+          'that costs nothing, or you accept the cost, stop here and use ' +
           '`--procedure rebuild-from-member`.',
+        'The database cannot be opened: continue, because nothing can be rebuilt from it.',
       ],
       expect: NOT_COMPARED,
       warning:
-        'Continuing leaves the keys counted as `Only in the member`, and any writes that ' +
-        'are only in its WAL, nowhere but in its copy.',
+        'If you continue, the keys counted as `Only in the member`, and any writes that ' +
+        'are only in its WAL, remain only in its copy.',
     },
     acceptChosen: {
       text: 'Act on the results of all members.',
@@ -424,7 +427,7 @@ export const procedures: ProcedureText = {
           'here. Start those members again, and use `--procedure replace-member` for the ' +
           'others.',
         'If only a member’s database has the last key written before the failure, or it ' +
-          'has `missing` keys that you need, stop here. Continue with that database from the ' +
+          'has `missing` keys that you need, take that database to the ' +
           'step of `--procedure rebuild-from-member` that chooses one.',
         'Otherwise, continue. A database that cannot be opened offers no alternative.',
       ],
@@ -432,7 +435,7 @@ export const procedures: ProcedureText = {
       warning:
         'Both sides may hold acknowledged writes. Continuing drops the keys counted as ' +
         '`Only in the member`. Using that member’s database drops those counted as ' +
-        '`Only in the kept data`. Keep all copies.',
+        '`Only in the kept data`. Writes that are only in a WAL are not counted. Keep all copies.',
     },
     startByHand: 'Start etcd again. For a static pod, put its manifest back.',
     removeMember: {

@@ -52,11 +52,11 @@ export const storage: AreaText<'storage'> = {
       stopClients: 'Stop the clients now, because they are working with the empty cluster.',
       keepOldData:
         'Stop etcd on {keepers} and copy its data directory, before the new leader overwrites ' +
-        'it. Do not replace that member.',
+        'it. Do not replace that member before you have compared the data.',
       rebuildFromOldData: {
         text:
           'Rebuild the cluster from the database of {keepers}, even if another member has a ' +
-          'higher revision.',
+          'higher revision. The procedure first counts the keys that each side would lose.',
         warning:
           'The writes that the empty cluster accepted are then lost. If you need them, save a ' +
           'snapshot of that cluster first. If {keepers} has already applied some of them, the ' +
@@ -82,9 +82,9 @@ export const storage: AreaText<'storage'> = {
         'exist on both sides.',
       stopClients: 'Stop the clients now, because they are working with outdated data.',
       keepNewerData:
-        'Stop etcd on {keepers} and copy its data directory. Then take the first of the ' +
-        'next two options. It counts the keys that each would lose before it removes ' +
-        'anything.',
+        'Stop etcd on {keepers} and copy its data directory. Then follow `replace-member`, ' +
+        'which counts the keys that each of the next two options would lose before it ' +
+        'removes anything.',
       chooseMinority: {
         text:
           'To keep the writes from before the failure, rebuild the cluster from the database of' +
@@ -94,7 +94,9 @@ export const storage: AreaText<'storage'> = {
           'applied some of them, its data is a mix of both histories.',
       },
       chooseMajority: {
-        text: 'To keep the data that the cluster serves now, replace {keepers} (`replace-member`).',
+        text:
+          'To keep the data that the cluster serves now, replace {keepers} (`replace-member`). ' +
+          'Then restart the clients, including those that cache keys.',
         warning: 'This loses the acknowledged writes that exist only on {keepers}.',
       },
     },

@@ -71,8 +71,8 @@ export const membership: AreaText<'membership'> = {
         '删除 `--force-new-cluster` 或 `ETCD_FORCE_NEW_CLUSTER`。' +
         '否则它下次启动时会使修复失效。',
       keepAllData:
-        '停止客户端。保留 {expelled} 的数据，即使 etcd 提示必须删除。然后采用下面两种做法中' +
-        '的第一种。它会在移除任何数据之前，统计每种做法会丢失多少键。',
+        '停止客户端。保留 {expelled} 的数据，即使 etcd 提示必须删除。然后逐个按 ' +
+        '`add-member` 操作。它会在移除任何数据之前，统计下面两种做法各会丢失多少键。',
       rebuildFromNewest: {
         text: '要回到强制启动之前的数据，请用其他成员的数据库重建集群（`rebuild-from-member`）。',
         warning: '其他数据库都没有 {member} 在强制启动后接受的写入。',

@@ -156,7 +156,7 @@ export const procedures: ProcedureText = {
     chooseCluster: {
       text:
         '选择应用当前写入的集群。如果两个都在用或都没在用，请选择拥有故障前最后写入的键的集' +
-        '群。后面的步骤会统计每种选择会丢失多少键。',
+        '群。后面的步骤会统计每种选择会丢失多少键。以空数据启动的集群没有之前的任何键。',
       expect:
         '各集群的 `cluster_id` 或 `leader` 不同。所选集群中任一成员的地址是 ' +
         '`<healthy-endpoint>`，待迁移成员的地址是 `<other-endpoint>`。如果所选集群没有多数派，' +
@@ -298,7 +298,7 @@ export const procedures: ProcedureText = {
     },
     askHistory:
       '是否有其他成员从备份恢复过、被回滚过或以空数据启动过，或者有任何成员用 ' +
-      '`--force-new-cluster` 启动过？如果没有，请继续。如果有或不确定，请先执行下方的数据' +
+      '`--force-new-cluster` 启动过？如果没有，请继续。如果有或不确定，请先执行列在最后的数据' +
       '比较，因为集群可能缺少该成员的写入。',
     makeScratch: {
       text:
@@ -339,8 +339,8 @@ export const procedures: ProcedureText = {
       text: '比较两份键列表。完整输出保存在 `etcd-compare/result.txt` 中。',
       expect:
         '`missing` 标出只有该成员才有的键，`differs` 标出两段历史不一致的键。随后的两个数字' +
-        '分别是放弃该成员、放弃原定保留的数据（包括之后的写入）会丢失的键数。最后一行是结' +
-        '果。没有输出表示缺少列表。',
+        '分别是放弃该成员、放弃原定保留的数据（包括之后的写入）会丢失的键数。值不同的键可能在两边都计入；' +
+        '压缩之后，第一个数字不含带租约的键和被重写的键。最后一行是结果。没有输出表示缺少列表。',
     },
     findLastInSaved: {
       text:
@@ -360,12 +360,13 @@ export const procedures: ProcedureText = {
         '`identical` 或 `later changes`：请继续。较新的值和过期的租约都是正常现象。',
         '`missing keys`：列出的键已被删除或已丢失。如果发生过恢复、回滚、以空数据启动或强制' +
           '启动，请视为丢失，按 `diverged` 处理。否则请继续。',
-        '`diverged`：双方都可能有已确认的写入。请继续，并保留该成员的副本和 ' +
-          '`etcd-compare`。修复后，从列出的键中挑出需要的，按 `own.txt` 中的值重新写入。',
-        '数据库无法打开：请继续，因为它无法用于重建。',
+        '`diverged`：双方都可能有已确认的写入，请比较这两个数字。默认做法是继续，并保留该成员的' +
+          '副本。另请保存 `result.txt` 和 `own.txt`（其中的值经过转义），以便重新写入需要的键。' +
+          '覆盖 `differs` 键之前，请先检查它的当前值。',
         '如果有键丢失，也可以改用该成员的数据。这会丢弃 `Only in the kept data` 统计的键，' +
           '以及快照之后的所有写入。如果没有这些数据，或你决定放弃它们，请到此为止，改用 ' +
           '`--procedure rebuild-from-member`。',
+        '数据库无法打开：请继续，因为它无法用于重建。',
       ],
       expect: NOT_COMPARED,
       warning:
@@ -378,14 +379,14 @@ export const procedures: ProcedureText = {
         '如果有成员此前仍在接受写入，继续操作会丢弃它们的 `Only in the member` 统计的键。除' +
           '非该数字为 0，或你决定放弃这些键，否则请到此为止：重新启动这些成员，并对其余成员使' +
           '用 `--procedure replace-member`。',
-        '如果只有某个成员的数据库才有最后创建的键，或它有你需要的 `missing` 键，请到此为' +
-          '止，改从 `--procedure rebuild-from-member` 中选择数据库的那一步继续，并选择它。',
+        '如果只有某个成员的数据库才有故障前最后写入的键，或它有你需要的 `missing` 键，' +
+          '请改从 `--procedure rebuild-from-member` 中选择数据库的那一步继续，并选择它。',
         '否则请继续。无法打开的数据库不能用于重建。',
       ],
       expect: NOT_COMPARED,
       warning:
         '双方都可能有已确认的写入。继续会丢弃 `Only in the member` 统计的键；改用该成员的数' +
-        '据库会丢弃 `Only in the kept data` 统计的键。请保留所有副本。',
+        '据库会丢弃 `Only in the kept data` 统计的键。只存在于 WAL 中的写入未计入。请保留所有副本。',
     },
     startByHand: '重新启动 etcd。如果是静态 Pod，请把清单文件放回原处。',
     removeMember: {

@@ -44,9 +44,9 @@ export const storage: AreaText<'storage'> = {
       readOldKey: '向 {emptied} 之一读取一个以前存在的键。它应该已经不存在。',
       stopClients: '立即停止客户端，因为它们正在使用这个空集群。',
       keepOldData:
-        '在新的领导者覆盖数据之前，停止 {keepers} 上的 etcd 并复制其数据目录。不要替换该成员。',
+        '在新的领导者覆盖数据之前，停止 {keepers} 上的 etcd 并复制其数据目录。比较数据之前，不要替换该成员。',
       rebuildFromOldData: {
-        text: '用 {keepers} 的数据库重建集群，即使其他成员的修订版本更高。',
+        text: '用 {keepers} 的数据库重建集群，即使其他成员的修订版本更高。该流程会先统计双方各会丢失多少键。',
         warning:
           '空集群接受的写入会因此丢失。如果需要这些写入，请先保存该集群的快照。' +
           '如果 {keepers} 已应用了其中一部分，重建的集群就会混有新旧数据。',
@@ -66,8 +66,8 @@ export const storage: AreaText<'storage'> = {
       readLastKey: '向 {stale} 之一读取故障前最后写入的键。更早的键在两边都存在。',
       stopClients: '立即停止客户端，因为它们正在使用过时的数据。',
       keepNewerData:
-        '停止 {keepers} 上的 etcd 并复制其数据目录。然后采用下面两种做法中的第一种。它会在' +
-        '移除任何数据之前，统计每种做法会丢失多少键。',
+        '停止 {keepers} 上的 etcd 并复制其数据目录。然后按 `replace-member` 操作。它会在' +
+        '移除任何数据之前，统计下面两种做法各会丢失多少键。',
       chooseMinority: {
         text:
           '要保留故障前的写入，请用 {keepers} 的数据库重建集群，' +
@@ -77,7 +77,7 @@ export const storage: AreaText<'storage'> = {
           '它的数据就混合了两份历史。',
       },
       chooseMajority: {
-        text: '要保留集群当前提供的数据，请替换 {keepers}（`replace-member`）。',
+        text: '要保留集群当前提供的数据，请替换 {keepers}（`replace-member`）。然后重启客户端，包括缓存了键的客户端。',
         warning: '这会丢失只存在于 {keepers} 上的已确认写入。',
       },
     },
