@@ -1,5 +1,6 @@
 /** A card beside the selected member, with its status and actions. */
 
+import { sum } from 'd3';
 import type { CSSProperties, JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
 import { Button } from '#web/shared/components/Button.tsx';
@@ -18,6 +19,7 @@ import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import { formatMemberFaults, memberStatus } from '#i18n/member-status.ts';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
+import { clamp } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import { useClickAway } from '#web/features/member/use-click-away.ts';
 
 /** In px. The height is an estimate, because it depends on the content. */
@@ -26,7 +28,7 @@ const CARD = { width: 256, height: 220, gap: 30 } as const;
 /** Actions that have a button, in order. The rest are in the menu. */
 const VERBS = ['restart', 'kill', 'thaw', 'freeze', 'isolate', 'timeout'] as const;
 
-/** Places the card beside the member, or beside the ring if that hides fewer members. */
+/** Places the card beside the member, or beside the ring if that hides less of the others. */
 function leftOf(shape: MemberShape, { members, scale, width }: ClusterViewScene): number {
   const near = members.filter(
     ({ place }) => Math.abs(place.y - shape.place.y) * scale < CARD.height,
@@ -40,13 +42,13 @@ function leftOf(shape: MemberShape, { members, scale, width }: ClusterViewScene)
     )
     .flatMap((edges) => [Math.max(...edges) + CARD.gap, Math.min(...edges) - CARD.gap - CARD.width])
     .map((left) => Math.max(8, Math.min(left, width * scale - 8 - CARD.width)));
-  const cost = (left: number): number => {
-    const hidden = near.filter(
-      ({ place, radius }) =>
-        Math.abs(place.x * scale - left - CARD.width / 2) < (CARD.width + radius * scale) / 2,
-    );
-    return hidden.includes(shape) ? Infinity : hidden.length;
+  /** Returns the share of a member's width that the card covers. */
+  const covered = ({ place, radius }: MemberShape, left: number): number => {
+    const inside = CARD.width / 2 - Math.abs(place.x * scale - left - CARD.width / 2);
+    return clamp(0.5 + inside / (2 * radius * scale), 0, 1);
   };
+  const cost = (left: number): number =>
+    covered(shape, left) > 0.25 ? Infinity : sum(near, (each) => covered(each, left));
   return choices.reduce((best, left) => (cost(left) < cost(best) ? left : best));
 }
 
