@@ -54,8 +54,11 @@ function subjectOf(site: Site, { members }: Diagnosis, finding: Finding): Machin
   const { peerUrls = [] } = members.find((one) => one.name === name) ?? {};
   const all = site.newcomer === undefined ? site.machines : [...site.machines, site.newcomer];
   const down = all.filter((one) => !one.isRunning);
-  // This finding names the member that stays.
-  if (finding.rule === 'forced-new-cluster') return down.find((one) => one.name !== name);
+  if (finding.rule === 'forced-new-cluster') {
+    // It names the member that stays. The others keep restarting, so they may be running now.
+    const others = all.filter((one) => one.name !== name);
+    return others.find(({ flags }) => flags['initial-cluster-state'] !== 'existing') ?? others[0];
+  }
   return (
     all.find((one) => one.name === name) ??
     all.find((one) => peerUrls.includes(one.peerUrl)) ??
