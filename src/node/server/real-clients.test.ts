@@ -157,7 +157,9 @@ for (const release of ETCDCTL_RELEASES)
   it.concurrent(`${release.title} discovers all members from one endpoint`, async (context) => {
     skipIfMissing(context, release);
     const cluster = await testCluster();
-    const env = { ...process.env, ETCDCTL_API: '3' };
+    // A busy machine can exceed the default timeouts.
+    const timeouts = { ETCDCTL_DIAL_TIMEOUT: '2m', ETCDCTL_COMMAND_TIMEOUT: '2m' };
+    const env = { ...process.env, ...timeouts, ETCDCTL_API: '3' };
     const { stdout } = await promisify(execFile)(
       release.program,
       [`--endpoints=${cluster.endpoints[0] ?? ''}`, 'endpoint', 'status', '--cluster'],
