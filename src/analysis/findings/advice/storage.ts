@@ -21,8 +21,13 @@ export const STORAGE_STEPS = {
   // Lost data
   'majority-started-empty': {
     check: ['readOldKey'],
-    fix: ['stopClients', 'keepOldData', { id: 'rebuildFromOldData', hasWarning: true }],
-    procedures: ['rebuild-from-member', 'restore-backup'],
+    fix: [
+      'stopClients',
+      'keepOldData',
+      { id: 'keepNewData', hasWarning: true },
+      { id: 'rebuildFromOldData', hasWarning: true },
+    ],
+    procedures: REPLACE_OR_RESTORE,
   },
   'majority-started-stale': {
     check: ['readLastKey'],

@@ -32,6 +32,10 @@ const TEMPORARY_COPY = {
   },
 };
 
+const COUNT_FIRST =
+  ' Then follow `replace-member`, which counts the keys that each of the next two options ' +
+  'would lose before it removes anything.';
+
 export const storage: AreaText<'storage'> = {
   // Lost data
   'majority-started-empty': {
@@ -52,15 +56,21 @@ export const storage: AreaText<'storage'> = {
       stopClients: 'Stop the clients now, because they are working with the empty cluster.',
       keepOldData:
         'Stop etcd on {keepers} and copy its data directory, before the new leader overwrites ' +
-        'it. Do not replace that member before you have compared the data.',
+        'it.' +
+        COUNT_FIRST,
+      keepNewData: {
+        text:
+          'To keep the data that the cluster serves now, replace {keepers} (`replace-member`). ' +
+          'Recreate what you need from its copy before you restart the clients.',
+        warning: 'All the old keys, users and roles then exist only in that copy.',
+      },
       rebuildFromOldData: {
         text:
-          'Rebuild the cluster from the database of {keepers}, even if another member has a ' +
-          'higher revision. The procedure first counts the keys that each side would lose.',
+          'To go back to the old data, rebuild the cluster from the database of {keepers}, even ' +
+          'if its revision is lower (`rebuild-from-member`).',
         warning:
-          'The writes that the empty cluster accepted are then lost. If you need them, save a ' +
-          'snapshot of that cluster first. If {keepers} has already applied some of them, the ' +
-          'rebuilt cluster has a mix of old and new data.',
+          'This loses the writes that the empty cluster accepted. If {keepers} has applied some ' +
+          'of them, its data is a mix of both histories.',
       },
     },
   },
@@ -81,10 +91,7 @@ export const storage: AreaText<'storage'> = {
         'Ask one of {stale} for the last key that was written before the failure. Older keys ' +
         'exist on both sides.',
       stopClients: 'Stop the clients now, because they are working with outdated data.',
-      keepNewerData:
-        'Stop etcd on {keepers} and copy its data directory. Then follow `replace-member`, ' +
-        'which counts the keys that each of the next two options would lose before it ' +
-        'removes anything.',
+      keepNewerData: 'Stop etcd on {keepers} and copy its data directory.' + COUNT_FIRST,
       chooseMinority: {
         text:
           'To keep the writes from before the failure, rebuild the cluster from the database of' +

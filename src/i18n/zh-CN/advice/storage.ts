@@ -28,6 +28,9 @@ const TEMPORARY_COPY = {
   },
 };
 
+const COUNT_FIRST =
+  '然后按 `replace-member` 操作。它会在移除任何数据之前，统计下面两种做法各会丢失多少键。';
+
 export const storage: AreaText<'storage'> = {
   // Lost data
   'majority-started-empty': {
@@ -44,12 +47,15 @@ export const storage: AreaText<'storage'> = {
       readOldKey: '向 {emptied} 之一读取一个以前存在的键。它应该已经不存在。',
       stopClients: '立即停止客户端，因为它们正在使用这个空集群。',
       keepOldData:
-        '在新的领导者覆盖数据之前，停止 {keepers} 上的 etcd 并复制其数据目录。比较数据之前，不要替换该成员。',
+        '在新的领导者覆盖数据之前，停止 {keepers} 上的 etcd 并复制其数据目录。' + COUNT_FIRST,
+      keepNewData: {
+        text: '要保留集群当前提供的数据，请替换 {keepers}（`replace-member`）。重启客户端之前，先从它的副本中恢复所需的内容。',
+        warning: '此后，所有旧的键、用户和角色都只存在于该副本中。',
+      },
       rebuildFromOldData: {
-        text: '用 {keepers} 的数据库重建集群，即使其他成员的修订版本更高。该流程会先统计双方各会丢失多少键。',
+        text: '要回到旧数据，请用 {keepers} 的数据库重建集群，即使它的修订版本更低（`rebuild-from-member`）。',
         warning:
-          '空集群接受的写入会因此丢失。如果需要这些写入，请先保存该集群的快照。' +
-          '如果 {keepers} 已应用了其中一部分，重建的集群就会混有新旧数据。',
+          '这会丢失空集群接受的写入。如果 {keepers} 已应用了其中一部分，它的数据就混合了两份历史。',
       },
     },
   },
@@ -65,9 +71,7 @@ export const storage: AreaText<'storage'> = {
     steps: {
       readLastKey: '向 {stale} 之一读取故障前最后写入的键。更早的键在两边都存在。',
       stopClients: '立即停止客户端，因为它们正在使用过时的数据。',
-      keepNewerData:
-        '停止 {keepers} 上的 etcd 并复制其数据目录。然后按 `replace-member` 操作。它会在' +
-        '移除任何数据之前，统计下面两种做法各会丢失多少键。',
+      keepNewerData: '停止 {keepers} 上的 etcd 并复制其数据目录。' + COUNT_FIRST,
       chooseMinority: {
         text:
           '要保留故障前的写入，请用 {keepers} 的数据库重建集群，' +

@@ -6,7 +6,7 @@
 import { noProof } from '#analysis/diagnose/endings.ts';
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
-import { connectionsTo, renewalsOf } from '#analysis/diagnose/facts/repairs.ts';
+import { connectionsTo, departureOf, renewalsOf } from '#analysis/diagnose/facts/repairs.ts';
 import { CLOCK_SLACK } from '#analysis/diagnose/facts/runs.ts';
 import {
   earliest,
@@ -141,6 +141,18 @@ function rebuildAfter(facts: Facts, start: Occurrence, emptied: ReadonlySet<stri
   );
 }
 
+/** Returns the line that shows a new member working after all those with the old data have left. */
+function replacementOf(
+  facts: Facts,
+  start: Occurrence,
+  ids: readonly string[],
+): Occurrence | undefined {
+  const departures = ids.flatMap((id) => departureOf(facts, id) ?? []);
+  if (departures.filter((one) => isAfter(one, start)).length < ids.length) return undefined;
+  const joins = renewalsOf(facts).flatMap(({ type, line }) => (type === 'joined' ? line : []));
+  return firstAfter(joins, latest(departures) ?? start);
+}
+
 function examine(
   facts: Facts,
   { start, election }: Bootstrap,
@@ -184,7 +196,7 @@ function examine(
         ) ?? []),
   );
   if (others.size === 0 || ownPast.length + kept.length === 0) return [];
-  const end = rebuildAfter(facts, start, emptied);
+  const end = rebuildAfter(facts, start, emptied) ?? replacementOf(facts, start, [...others]);
   const keepers =
     kept.length > 0 ? kept.flatMap(({ member }) => member ?? []) : [...others].map(nameOf);
   return [

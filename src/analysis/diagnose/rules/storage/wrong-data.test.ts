@@ -60,7 +60,21 @@ describe('a majority that started empty', () => {
     expect(diagnoseText(logs).findings).toMatchObject([
       { cause: 'data-lost', isCertain: true, values: { emptied: 'cp2, cp3', keepers: 'cp1' } },
     ]);
-    expect(proceduresOf(logs)).toEqual([['rebuild-from-member', 'restore-backup']]);
+    expect(proceduresOf(logs)).toEqual([
+      ['replace-member', 'rebuild-from-member', 'restore-backup'],
+    ]);
+  });
+
+  it.each(recordings)('always compares the data before a replacement, from %s', (_, logs) => {
+    const all = subsetsOf(logs)
+      .flatMap((some) => diagnoseText(some).findings)
+      .filter(({ rule }) => rule === 'majority-started-empty');
+    expect(all).not.toEqual([]);
+    for (const finding of all) {
+      const steps = describeFinding(finding, englishAdvice).procedures[0]?.mainSteps ?? [];
+      expect(steps.map(({ id }) => id).join()).toMatch(/compareKeys.*acceptCluster.*removeMember/);
+      expect(finding.targets.memberId).toBeUndefined();
+    }
   });
 
   it.each(recordings)('is found without one of the empty members’ logs, from %s', (_, logs) => {
@@ -80,6 +94,7 @@ describe('a majority that started empty', () => {
     expect(rulesIn(logs)[0]).toBe('majority-started-empty');
     expect(
       proceduresOf(logs)
+        .slice(1)
         .flat()
         .filter((id) => id.startsWith('replace')),
     ).toEqual([]);
@@ -135,7 +150,7 @@ describe.each(['majority-restored', 'majority-rolled-back'])('the stale majority
       ]);
   });
 
-  it('offers both repairs, and first the one that keeps the newer data', () => {
+  it('offers both repairs, and first the one that keeps the running majority', () => {
     expect(proceduresOf(logs)).toEqual([
       ['replace-member', 'rebuild-from-member', 'restore-backup'],
     ]);

@@ -256,6 +256,25 @@ describe.concurrent('a printed procedure', () => {
     await repair(site, finding, 'rebuild-from-member');
   });
 
+  it('keeps the later writes of a majority that started empty, and the old keys in a copy', async (context) => {
+    const site = await startSite(context, { platform: 'systemd' });
+    const [keeper, ...emptied] = [site.machine(1), site.machine(2), site.machine(3)];
+    const { size } = await site.read(keeper);
+    await keeper.stop('SIGTERM');
+    keeper.setEnabled(false);
+    await Promise.all(emptied.map(wipe));
+    await site.supervise();
+    site.acknowledged.clear();
+    await site.put('later', site.machine(2));
+    const finding = await diagnose(site, 'majority-started-empty');
+    const { transcript } = await repair(site, finding, 'replace-member', keeper);
+    expect(transcript).toContain(`member: ${size}\nOnly in the kept data: 1\nResult: diverged`);
+    expect(readFileSync(`${keeper.root}/etcd-compare/own.txt`, 'utf8')).toContain(
+      'value-of-cheese',
+    );
+    expect(site.diagnose()?.findings.find(({ rule }) => rule === finding.rule)?.isOver).toBe(true);
+  });
+
   it('counts each side’s keys, and keeps a restored majority’s later writes', async (context) => {
     const site = await startSite(context, { platform: 'systemd' });
     const [current, ...stale] = [site.machine(1), site.machine(2), site.machine(3)];
