@@ -71,7 +71,8 @@ describe('a majority that started empty', () => {
       .filter(({ rule }) => rule === 'majority-started-empty');
     expect(all).not.toEqual([]);
     for (const finding of all) {
-      const steps = describeFinding(finding, englishAdvice).procedures[0]?.mainSteps ?? [];
+      const { steps = [], aside } = describeFinding(finding, englishAdvice).procedures[0] ?? {};
+      expect(aside).toBeUndefined();
       expect(steps.map(({ id }) => id).join()).toMatch(/compareKeys.*acceptCluster.*removeMember/);
       expect(finding.targets.memberId).toBeUndefined();
     }
