@@ -10,12 +10,14 @@
  * - Every codec has `create`.
  * - Codecs are shortened, because two workers each bundle all of them.
  */
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import spawn from 'cross-spawn';
 import { tsImport } from 'tsx/esm/api';
+import { cleanUp } from '#node/files/busy-files.mjs';
 
 const { listFolder } = await tsImport('../src/node/files/list-folder.ts', import.meta.url);
 
@@ -218,12 +220,12 @@ try {
   const out = join(work, 'out');
   mkdirSync(out);
   const image = runBuf(work, out);
-  rmSync(gen, { recursive: true, force: true });
+  await rm(gen, { recursive: true, force: true });
   mkdirSync(gen, { recursive: true });
   for (const name of readdirSync(out))
     writeFileSync(join(gen, name), shorten(rewrite(readFileSync(join(out, name), 'utf8'))));
   writeFileSync(join(gen, 'schema.ts'), schema(image.file));
   writeFileSync(join(gen, 'services.ts'), services(image.file));
 } finally {
-  rmSync(work, { recursive: true, force: true });
+  await cleanUp(work);
 }

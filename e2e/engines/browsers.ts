@@ -1,9 +1,10 @@
 /** Launchers for the three browser engines. */
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, firefox, webkit, type BrowserType } from '@playwright/test';
 import { CHROMIUM_FLAGS } from '#node/bench/measure/chromium-flags.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { findChromium } from '../../tools/install/chromium.mjs';
 import { DEBIAN_PACKAGES } from '../../tools/install/extras.mjs';
 import { openFirefox } from './firefox.ts';
@@ -32,7 +33,7 @@ const playwrightLauncher =
     await page.goto(address);
     return async () => {
       await context.close();
-      rmSync(profile, { recursive: true, force: true, maxRetries: 5 });
+      await cleanUp(profile);
     };
   };
 

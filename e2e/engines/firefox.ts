@@ -2,9 +2,10 @@
  * Launches Debian's Firefox without a remote protocol, because it sometimes hangs on startup under
  * WebDriver BiDi.
  */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { startProcess } from './process.ts';
 import type { OpenBrowser } from './open-browser.ts';
 
@@ -38,6 +39,6 @@ export const openFirefox: OpenBrowser = async (address) => {
   ]);
   return async () => {
     await firefox.end();
-    rmSync(profile, { recursive: true, force: true, maxRetries: 5 });
+    await cleanUp(profile);
   };
 };

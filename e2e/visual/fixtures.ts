@@ -144,7 +144,7 @@ export const test: ReturnType<typeof base.extend<Fixtures>> = base.extend<Fixtur
     const platform = currentPlatform(launchOptions.executablePath, browser.version());
     await use(
       isUpdating() && !forceLoose
-        ? adoptPlatform(BASELINES, platform)
+        ? await adoptPlatform(BASELINES, platform)
         : chooseComparison(BASELINES, platform, forceLoose),
     );
   },

@@ -14,9 +14,9 @@ const LINUX: Platform = {
   browserMajor: 140,
 };
 
-test('compares strictly only if every part of the platform matches', () => {
+test('compares strictly only if every part of the platform matches', async () => {
   const root = test.info().outputPath();
-  const { folder } = adoptPlatform(root, LINUX);
+  const { folder } = await adoptPlatform(root, LINUX);
   expect(chooseComparison(root, LINUX, false)).toEqual({ folder, notice: undefined });
   expect(chooseComparison(root, LINUX, true)).toEqual({
     folder,
@@ -34,17 +34,17 @@ test('compares strictly only if every part of the platform matches', () => {
     });
 });
 
-test('an update deletes the screenshots of other platforms, and keeps its own', () => {
+test('an update deletes the screenshots of other platforms, and keeps its own', async () => {
   const root = test.info().outputPath();
   const screenshots = join(root, 'screenshots');
-  const { folder } = adoptPlatform(root, LINUX);
+  const { folder } = await adoptPlatform(root, LINUX);
   mkdirSync(join(screenshots, folder, 'calm'));
   writeFileSync(join(screenshots, folder, 'calm', 'page.png'), '');
-  adoptPlatform(root, LINUX);
+  await adoptPlatform(root, LINUX);
   expect(readdirSync(join(screenshots, folder, 'calm'))).toEqual(['page.png']);
 
   const mac = { ...LINUX, os: 'darwin' };
-  const adopted = adoptPlatform(root, mac);
+  const adopted = await adoptPlatform(root, mac);
   expect(readdirSync(screenshots, { recursive: true })).toEqual([adopted.folder]);
   expect(chooseComparison(root, mac, false).notice).toBeUndefined();
 });

@@ -1,8 +1,9 @@
 /**
  * Tracks the platform that the screenshots were taken on. Other platforms render text differently.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { cleanUp } from '#node/files/busy-files.mjs';
 
 export interface Platform {
   /** Includes the release on Linux, where the distribution supplies the font rasterizer. */
@@ -67,12 +68,12 @@ export function chooseComparison(root: string, current: Platform, forceLoose: bo
  * update, the remaining tests therefore fail for lack of a baseline. Several workers may call this
  * at once.
  */
-export function adoptPlatform(root: string, current: Platform): Comparison {
+export async function adoptPlatform(root: string, current: Platform): Promise<Comparison> {
   const folder = nameOf(current);
   const screenshots = join(root, 'screenshots');
   mkdirSync(join(screenshots, folder), { recursive: true });
   for (const other of readdirSync(screenshots).filter((name) => name !== folder))
-    rmSync(join(screenshots, other), { recursive: true, force: true, maxRetries: 3 });
+    await cleanUp(join(screenshots, other));
   writeFileSync(join(root, 'platform.json'), `${JSON.stringify(current, undefined, 2)}\n`);
   return { folder, notice: undefined };
 }

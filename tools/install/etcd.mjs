@@ -4,7 +4,7 @@
  */
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { cleanUp, move } from '../busy-files.mjs';
+import { cleanUp, move } from '../../src/node/files/busy-files.mjs';
 import { ROOT } from '../setup.mjs';
 
 /** @typedef {import('./machine.mjs').Machine} Machine */

@@ -1,7 +1,7 @@
 /** Installs kube-apiserver from conda-forge into the checkout. Debian does not package it. */
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { cleanUp, move } from '../busy-files.mjs';
+import { cleanUp, move } from '../../src/node/files/busy-files.mjs';
 import { ROOT } from '../setup.mjs';
 
 /** @typedef {import('./machine.mjs').Machine} Machine */

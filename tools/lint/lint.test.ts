@@ -1,11 +1,12 @@
 /** Runs the linter on forbidden code to verify that each rule is enforced. */
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { DETERMINISTIC_MODULES } from '../modules.mjs';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -200,7 +201,7 @@ beforeAll(() => {
   }
 });
 
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => cleanUp(folder));
 
 describe('linter', () => {
   it.each(FORBIDDEN)('reports %s', (path, _code, rule) => {

@@ -8,7 +8,7 @@
 import { execFileSync } from 'node:child_process';
 import { accessSync, constants, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { move } from '../busy-files.mjs';
+import { move } from '../../src/node/files/busy-files.mjs';
 import { ROOT } from '../setup.mjs';
 
 const MANIFEST = join(ROOT, 'package.json');

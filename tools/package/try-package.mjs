@@ -6,7 +6,6 @@
  */
 import { once } from 'node:events';
 import {
-  cpSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -14,12 +13,13 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
+import { cp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { text as readAll } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import spawn from 'cross-spawn';
-import { cleanUp } from '../busy-files.mjs';
+import { cleanUp } from '../../src/node/files/busy-files.mjs';
 import { ROOT } from '../setup.mjs';
 import { NOTICES_FILE } from '../vite/notices.mjs';
 
@@ -213,7 +213,7 @@ async function tryApi(folder) {
   // Linking the example's other dependencies is much faster than installing them.
   for (const name of ['vitest', 'etcd3'])
     symlinkSync(join(ROOT, 'node_modules', name), join(folder, 'node_modules', name), 'junction');
-  cpSync(join(ROOT, 'examples', 'vitest'), folder, { recursive: true });
+  await cp(join(ROOT, 'examples', 'vitest'), folder, { recursive: true });
   await tool('vitest/vitest.mjs', 'run');
 
   const sources = ['typed.cts', 'typed.mts'];
@@ -225,14 +225,14 @@ async function tryApi(folder) {
 }
 
 /** Copies the files that `COPY . .` in the Dockerfile would. */
-function copyDockerContext(destination) {
+async function copyDockerContext(destination) {
   const ignored = readFileSync(join(ROOT, 'tools/package/Dockerfile.dockerignore'), 'utf8')
     .split('\n')
     .filter((line) => line !== '' && !line.startsWith('#'));
   const pattern = ignored.find((line) => /[^\w./-]/.test(line));
   if (pattern !== undefined) throw new Error(`the ignore file has a pattern: ${pattern}`);
   const paths = new Set(ignored.map((line) => resolve(join(ROOT, line))));
-  cpSync(ROOT, destination, { recursive: true, filter: (path) => !paths.has(resolve(path)) });
+  await cp(ROOT, destination, { recursive: true, filter: (path) => !paths.has(resolve(path)) });
 }
 
 /** Runs `npm pack`, and checks that it leaves the checkout's manifest unchanged. */
@@ -247,7 +247,7 @@ async function pack(checkout, destination, expectedCode) {
 
 async function tryTarball() {
   const context = join(work, 'docker-context');
-  copyDockerContext(context);
+  await copyDockerContext(context);
   await npm(['ci', '--prefer-offline'], context);
   await pack(context, join(work, 'missing'), 1);
   const stdout = await pack(context, work, 0);

@@ -8,7 +8,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { cleanUp } from '../busy-files.mjs';
+import { cleanUp } from '../../src/node/files/busy-files.mjs';
 import { ROOT } from '../setup.mjs';
 import { scriptReport } from './reports.mjs';
 import { runScript } from './run-script.mjs';

@@ -8,7 +8,7 @@ import { promisify, stripVTControlCharacters } from 'node:util';
 
 import { errorMessage } from '#base/error-message.ts';
 import { listFolder } from '#node/files/list-folder.ts';
-import { cleanUp, move } from '../busy-files.mjs';
+import { cleanUp, move } from '../../src/node/files/busy-files.mjs';
 import { generateIfChanged } from '../vite/catalogs.ts';
 import { fingerprint } from '../vite/fingerprint.ts';
 import { START_MODE } from './reload.ts';

@@ -5,7 +5,7 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
-  rmSync,
+  unlinkSync,
   utimesSync,
   writeFileSync,
 } from 'node:fs';
@@ -13,6 +13,7 @@ import fs from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { serveSite } from '#node/server/page/site.ts';
 import { currentPageFiles } from './page-files.ts';
 import { ID_PATH } from './reload.ts';
@@ -81,7 +82,7 @@ beforeEach(() => {
 afterEach(async () => {
   for (const stop of stops.splice(0)) await stop();
   vi.restoreAllMocks();
-  rmSync(root, { recursive: true, maxRetries: 5 });
+  await cleanUp(root);
 });
 
 it('shows progress, and then reuses the build in the next server', async () => {
@@ -90,7 +91,7 @@ it('shows progress, and then reuses the build in the next server', async () => {
   const progress = await first.get('/?lesson=a');
   expect(progress).toContain('<progress>');
   expect(await first.reloads(progress)).toBe(false);
-  rmSync(join(root, 'hold'));
+  unlinkSync(join(root, 'hold'));
   const page = await first.settled();
   expect([await first.reloads(progress), await first.reloads(page)]).toEqual([true, false]);
   write('content/.DS_Store', '');
@@ -108,7 +109,7 @@ it('follows an edit with an old date, a deleted lesson and an edited source file
   backdate();
   expect(await server.reloads(page)).toBe(true);
   expect(await server.script()).toMatch(/fresh[^]*second/);
-  rmSync(join(root, 'content/b.play'));
+  unlinkSync(join(root, 'content/b.play'));
   expect(await server.script()).not.toContain('second');
   write('src/main.js', 'console.log("rewritten");');
   expect(await server.script()).toContain('rewritten');
@@ -125,7 +126,7 @@ it('discards a build that was interrupted or overtaken by an edit', async () => 
   const server = await start();
   await vi.waitFor(() => expect(builds()).toBe(2), SLOW);
   write('content/a.play', 'later');
-  rmSync(join(root, 'hold'));
+  unlinkSync(join(root, 'hold'));
   expect(await server.script()).toContain('later');
   expect([builds(), folders().length]).toEqual([3, 1]);
 });

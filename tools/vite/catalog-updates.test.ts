@@ -1,10 +1,11 @@
 /** Checks when the development server runs the generator, which here only counts its runs. */
 
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { createServer, type ViteDevServer } from 'vite';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { contentCatalogs } from './catalogs.ts';
 
 const GENERATOR = `
@@ -46,10 +47,10 @@ beforeEach(() => {
   write('src/list.json', '');
 });
 
-afterEach(() => {
+afterEach(async () => {
   vi.unstubAllEnvs();
   vi.restoreAllMocks();
-  rmSync(root, { recursive: true, maxRetries: 5 });
+  await cleanUp(root);
 });
 
 it('generates at startup only if a lesson or a list changed', async () => {

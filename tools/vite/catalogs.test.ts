@@ -1,20 +1,14 @@
 /** Makes a teacher's edits, and checks that they deploy and that mistakes do not. */
 
-import {
-  cpSync,
-  mkdtempSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdtempSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { build, resolveConfig } from 'vite';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { namedScenes } from '#protocol/course/lecture.ts';
 
 import { EXAMPLE_CATALOG } from '../docs/catalogs.ts';
@@ -126,9 +120,9 @@ it('leaves the committed lists alone in the build of npm test', async () => {
 
 it('builds the lists from the edited content', FULL_RUN_ONLY, async () => {
   const root = realpathSync(mkdtempSync(join(tmpdir(), 'fork-')));
-  onTestFinished(() => rmSync(root, { recursive: true, force: true }));
+  onTestFinished(() => cleanUp(root));
   for (const path of ['content', 'src', 'tools', 'package.json'])
-    cpSync(path, join(root, path), { recursive: true });
+    await cp(path, join(root, path), { recursive: true });
   symlinkSync(resolve('node_modules'), join(root, 'node_modules'), 'junction');
   const edit = (path: string, from: RegExp, to: string): void =>
     writeFileSync(join(root, path), readFileSync(path, 'utf8').replace(from, to));

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { Plugin } from 'vite';
 
 import { isClutter } from '../../src/base/files/clutter.ts';
-import { cleanUp } from '../busy-files.mjs';
+import { cleanUp } from '../../src/node/files/busy-files.mjs';
 
 /** Removes files such as `.DS_Store` from the build. Vite copies everything in `public`. */
 export const withoutClutter = (): Plugin => ({

@@ -1,9 +1,10 @@
-import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { build } from 'vite';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { NOTICES_FILE, packageFolderOf, thirdPartyNotices } from './notices.mjs';
 
 type Files = Readonly<Record<string, string>>;
@@ -38,7 +39,7 @@ const starting = (file: string): string =>
 /** Builds a site whose entry is `main.js` and returns its notices. */
 async function noticesOf(files: Files): Promise<string> {
   const root = realpathSync.native(mkdtempSync(join(tmpdir(), 'notices test-')));
-  onTestFinished(() => rmSync(root, { recursive: true }));
+  onTestFinished(() => cleanUp(root));
   for (const [path, text] of Object.entries({
     'index.html': '<script type="module" src="./main.js"></script>',
     ...files,

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { minifySync, version, type Plugin } from 'vite';
 
-import { move } from '../busy-files.mjs';
+import { move } from '../../src/node/files/busy-files.mjs';
 
 const PACKAGE = 'typescript-service';
 

@@ -1,6 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -14,12 +14,13 @@ import { elementAt } from '#base/assert.ts';
 import { PROFILES, releaseOf, VERSION_NAMES } from '#base/etcd-version.ts';
 import { RangeRequest } from '#etcd/api/gen/rpc.ts';
 import { KVService } from '#etcd/api/rpc.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { putKeys } from '#node/server/testing/fill-etcd.ts';
 import { GrpcClient } from '#node/server/testing/grpc-client.ts';
 
 // The worker cannot load TypeScript, so this tests the bundle.
 const folder = mkdtempSync(join(tmpdir(), 'start cluster-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => cleanUp(folder));
 execFileSync(process.execPath, ['tools/package/bundle-package.mjs', folder]);
 const { startCluster } = createRequire(import.meta.url)(join(folder, 'start-cluster.cjs')) as {
   startCluster: StartCluster;
@@ -155,7 +156,7 @@ describe('startCluster', () => {
     expect(message).toContain('color');
     expect(message).toContain('not a fault of your application');
     const [, file = ''] = /saved as (.*\.play)/.exec(message) ?? [];
-    onTestFinished(() => rmSync(dirname(file), { recursive: true }));
+    onTestFinished(() => cleanUp(dirname(file)));
     const check = [join(folder, 'etcd-playground.cjs'), 'scenario', file, '--check'];
     const { stdout } = spawnSync(process.execPath, check, { encoding: 'utf8' });
     expect(stdout).toContain(elementAt(message.split('\n'), 1).trim());

@@ -9,7 +9,7 @@
  * - `ENDPOINTS=http://127.0.0.1:2379,…` measures only that cluster.
  */
 
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -25,6 +25,7 @@ import {
 } from '#node/bench/ports/clusters.ts';
 import { firstPut, load, sustain, type LoadResult, type Target } from '#node/bench/ports/load.ts';
 import { largeStoreRows } from '#node/bench/ports/large-store.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 
 const ROUNDS = Number(process.env['ROUNDS'] ?? 7);
 const MILLIS = 2000;
@@ -221,7 +222,7 @@ export async function rows(): Promise<readonly Row[]> {
   if (given !== undefined) return measure('ports', { endpoints: given.split(','), pids: [] });
   const folder = mkdtempSync(join(tmpdir(), 'bench-ports-'));
   try {
-    const command = bundleCommand(folder);
+    const command = await bundleCommand(folder);
     const launchFast: Launch<HeadlessProcess> = () => launchHeadless(command, ['--fast']);
     const comparison = [
       rowOf('--fast: first launch after installing', 'ms', [(await timeStart(launchFast)).millis]),
@@ -239,6 +240,6 @@ export async function rows(): Promise<readonly Row[]> {
       ...(await withCluster(startInPage, (cluster) => measure('ports of the page', cluster))),
     ];
   } finally {
-    rmSync(folder, { recursive: true });
+    await cleanUp(folder);
   }
 }

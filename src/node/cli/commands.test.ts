@@ -1,6 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,6 +9,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest
 import { FULL_RUN_ONLY, sampleEvery } from '#base/testing/sampling.ts';
 import { runChaosSearch } from '#node/cli/chaos/run-chaos.ts';
 import { SUBCOMMANDS } from '#node/cli/subcommand-table.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 
 /** Timeout in ms. Each test spawns processes, which is slow on a busy machine. */
 const TIMEOUT_MILLIS = 300_000;
@@ -22,7 +23,7 @@ beforeAll(() => {
     cwd: ROOT,
   });
 });
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => cleanUp(folder));
 
 afterEach(() => {
   vi.restoreAllMocks();

@@ -1,8 +1,9 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { listFolder, listTree } from '#node/files/list-folder.ts';
 
 const METADATA = ['.DS_Store', '._a.play', '__MACOSX/a.play', 'Thumbs.db', 'Desktop.ini'];
@@ -10,7 +11,7 @@ const EDITOR_FILES = ['a.play~', '#a.play#', '.#a.play', '.a.play.swp', 'a.play.
 
 it('leaves out the files of operating systems and editors, at any depth', () => {
   const folder = mkdtempSync(join(tmpdir(), 'list-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  onTestFinished(() => cleanUp(folder));
   for (const name of ['a.play', '.env', ...METADATA, ...EDITOR_FILES]) {
     for (const path of [join(folder, name), join(folder, 'zh', name)]) {
       mkdirSync(dirname(path), { recursive: true });

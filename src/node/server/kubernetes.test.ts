@@ -1,6 +1,5 @@
 /** Runs a real kube-apiserver on the headless cluster, which it reaches over mutual TLS. */
 
-import { rmSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { createInterface } from 'node:readline';
 import { json } from 'node:stream/consumers';
@@ -10,6 +9,7 @@ import { expect, it, onTestFinished } from 'vitest';
 
 import { assertDefined } from '#base/assert.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { makeCertificates, OPENSSL, type Certificates } from '#node/server/testing/certificates.ts';
 import {
   KUBE_APISERVER,
@@ -99,7 +99,7 @@ async function watch(server: KubeApiserver, after: number): Promise<readonly Con
 it('Kubernetes loses no write and no watch event when the leader is killed', async (context) => {
   skipIfMissing(context, KUBE_APISERVER, OPENSSL);
   const certificates = makeCertificates();
-  onTestFinished(() => rmSync(certificates.folder, { recursive: true }));
+  onTestFinished(() => cleanUp(certificates.folder));
   const { ca, cert, key } = certificates;
   const tls = loadTls({ certFile: cert, keyFile: key, trustedCaFile: ca, clientCertAuth: true });
   const cluster = await testCluster('', {}, { tls });

@@ -1,7 +1,7 @@
 /** Saves snapshots with the real etcdctl, and checks them with the real etcdutl and etcd. */
 
 import { execFile, spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -11,6 +11,7 @@ import { EMPTY_BYTES } from '#base/bytes.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 import { snapshotStatus } from '#etcd/server/snapshot/status.ts';
 import { TestCluster } from '#etcd/server/testing/cluster.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { addRestrictedUser, post, putKeys } from '#node/server/testing/fill-etcd.ts';
 import { startEtcd } from '#node/server/testing/real-etcd.ts';
@@ -48,7 +49,7 @@ async function simulated(profile: '3.4.23' | '3.5'): Promise<string> {
 /** Saves a snapshot and compares etcdutl's status, which checks every page, with ours. */
 async function save(url: string, flags = ''): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'snapshot-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  onTestFinished(() => cleanUp(folder));
   const path = join(folder, 'backup.db');
   await etcdctl(url, `${flags}snapshot save ${path}`);
   const config = new TestCluster({ nodes: 1 }).slots[0]?.config ?? expect.fail('no slot');

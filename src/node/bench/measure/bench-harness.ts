@@ -2,13 +2,14 @@
  * Launches Chromium for benchmarks and loads the browser test harness, which runs simulations at
  * full speed without the UI.
  */
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import * as v from 'valibot';
 import { build, preview, type InlineConfig, type PreviewServer } from 'vite';
 import { CHROMIUM_FLAGS } from '#node/bench/measure/chromium-flags.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 
 const executable = [
   process.env['CHROMIUM_PATH'],
@@ -81,7 +82,7 @@ export async function openHarness(): Promise<Harness> {
     close: async () => {
       await context.close();
       await server.close();
-      rmSync(profile, { recursive: true, force: true });
+      await cleanUp(profile);
     },
   };
 }

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
@@ -7,13 +7,14 @@ import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { runCheckRaft } from '#node/cli/check-raft/run-check-raft.ts';
 import { SandboxThread } from '#node/cli/check-raft/sandbox-thread.ts';
 import type { Failed } from '#node/cli/check-raft/verdict.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { parseFailureFile } from '#protocol/build-raft/failure-file.ts';
 
 // The real handlers would end the test runner on Ctrl-C.
 vi.mock('#node/cli/exit-on-signals.ts');
 
 const folder = mkdtempSync(join(tmpdir(), 'check-raft-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => cleanUp(folder));
 afterEach(() => vi.restoreAllMocks());
 
 function file(name: string, content: string | Uint8Array): string {

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
 import fc from 'fast-check';
@@ -10,11 +10,12 @@ import {
   readOnlySolution,
   readSolutions,
 } from '#node/cli/check-raft/solution-files.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 
 /** A name that ends in a slash is a folder, and one that ends in @ is a broken link. */
 function folderWith(...names: string[]): string {
   const folder = mkdtempSync(join(tmpdir(), 'submissions-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  onTestFinished(() => cleanUp(folder));
   for (const name of names) {
     const path = join(folder, name);
     mkdirSync(name.endsWith('/') ? path : dirname(path), { recursive: true });

@@ -1,16 +1,8 @@
 /** Runs the Python and Go starters, and the solutions that were grown from them. */
 
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import {
-  closeSync,
-  cpSync,
-  mkdtempSync,
-  openSync,
-  readFileSync,
-  readSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { closeSync, mkdtempSync, openSync, readFileSync, readSync, writeFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -18,6 +10,7 @@ import { checkSolution } from '#analysis/build-raft/check.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 import { runCheckRaft } from '#node/cli/check-raft/run-check-raft.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import type { Program } from '#protocol/build-raft/handler.ts';
 import type { Violation } from '#protocol/build-raft/verdict.ts';
 import { validateAnswer } from '#runtime/build-raft/validate-answer.ts';
@@ -26,7 +19,7 @@ import { validateAnswer } from '#runtime/build-raft/validate-answer.ts';
 vi.mock('#node/cli/exit-on-signals.ts');
 
 const root = mkdtempSync(join(tmpdir(), 'raft-starters-'));
-afterAll(() => rmSync(root, { recursive: true }));
+afterAll(() => cleanUp(root));
 afterEach(() => vi.restoreAllMocks());
 
 /** A check starts the program often, which is slow through a version manager's wrapper. */
@@ -121,26 +114,26 @@ describe.each(LANGUAGES)(
     const solution = readFileSync(`testdata/build-raft/languages/${file}`, 'utf8');
 
     /** Builds a copy of the starter, with other code if given, and returns its command. */
-    function commandFor(source?: string): string[] {
+    async function commandFor(source?: string): Promise<string[]> {
       const folder = mkdtempSync(join(root, name));
-      cpSync(`examples/build-raft/${name}`, folder, { recursive: true });
+      await cp(`examples/build-raft/${name}`, folder, { recursive: true });
       if (source !== undefined) writeFileSync(join(folder, file), source);
       return build(folder);
     }
 
     it('runs as it is, and elects no leader', async () => {
-      expect(await check(commandFor())).toMatchObject({ step: 1, rule: 'election-liveness' });
+      expect(await check(await commandFor())).toMatchObject({ step: 1, rule: 'election-liveness' });
     });
 
-    it('passes one seed of each test once its TODOs are done', () => {
+    it('passes one seed of each test once its TODOs are done', async () => {
       const options = { step: 5, seeds: 1, baseSeed: 1 } as const;
-      expect(violationOf(connect(commandFor(solution)), options)).toBeUndefined();
+      expect(violationOf(connect(await commandFor(solution)), options)).toBeUndefined();
     });
 
-    it('supports snapshots on the manual disk', () => {
+    it('supports snapshots on the manual disk', async () => {
       const options = { step: 6, seeds: 1, baseSeed: 1, manualDisk: true } as const;
       const suite = TESTS.filter(({ step }) => step === 6);
-      expect(violationOf(connect(commandFor(solution)), options, suite)).toBeUndefined();
+      expect(violationOf(connect(await commandFor(solution)), options, suite)).toBeUndefined();
     });
 
     it('opts in to the manual disk, and reports a background write with its tag', async () => {
@@ -149,7 +142,7 @@ describe.each(LANGUAGES)(
         .replace('manualDisk = false', 'manualDisk = true')
         .replace(/(def|func) onStart.*/, `$&\n    ${startWrite}`)
         .replace(/(def|func) onPersisted.*/, `$&\n    ${reportWrite}`);
-      expect(JSON.stringify(await check(commandFor(source)))).toContain('finished write 7');
+      expect(JSON.stringify(await check(await commandFor(source)))).toContain('finished write 7');
     });
   },
 );

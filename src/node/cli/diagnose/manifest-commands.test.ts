@@ -1,7 +1,7 @@
 /** Runs the commands for a static pod's manifest, which an earlier procedure may have parked. */
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
@@ -12,6 +12,7 @@ import { nonEmpty } from '#base/testing/non-empty.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
 import { LINUX } from '#node/cli/diagnose/procedures/testing/machine.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 
 const [LIVE, PARKED] = ['etc/kubernetes/manifests/etcd.yaml', 'etc/kubernetes/etcd.yaml'];
 const [CURRENT, OUTDATED] = ['- --name=current\n', '- --name=outdated\n'];
@@ -19,7 +20,7 @@ const [CURRENT, OUTDATED] = ['- --name=current\n', '- --name=outdated\n'];
 /** Runs a command in a folder with the given files, and returns the manifests that it leaves. */
 function run(command: string, files: Readonly<Record<string, string>>) {
   const cwd = mkdtempSync(join(tmpdir(), 'manifest-'));
-  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  onTestFinished(() => cleanUp(cwd));
   mkdirSync(join(cwd, dirname(LIVE)), { recursive: true });
   for (const [path, text] of Object.entries(files)) writeFileSync(join(cwd, path), text);
   const relative = command.replaceAll(' /etc/', ' etc/');

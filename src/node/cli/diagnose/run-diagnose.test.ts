@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -7,9 +7,10 @@ import { afterAll, afterEach, expect, it, vi } from 'vitest';
 
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { runDiagnose } from '#node/cli/diagnose/run-diagnose.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'diagnose-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => cleanUp(folder));
 afterEach(() => vi.restoreAllMocks());
 
 function file(name: string, content: string | Uint8Array): string {

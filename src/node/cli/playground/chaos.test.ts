@@ -1,9 +1,10 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 
 import { main } from '#node/cli/playground/main.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -23,10 +24,10 @@ beforeEach(() => {
   output = '';
   vi.spyOn(console, 'error').mockImplementation((text) => (output += `${text}\n`));
 });
-afterEach(() => {
+afterEach(async () => {
   vi.restoreAllMocks();
   process.chdir(ROOT);
-  rmSync(folder, { recursive: true });
+  await cleanUp(folder);
 });
 
 const chaos = (flags: readonly string[], command: readonly string[]): Promise<number> =>

@@ -1,6 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,9 +8,10 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished }
 
 import { runCommand } from '#node/cli/playground/child-command.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'child-command-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => cleanUp(folder));
 beforeEach((context) =>
   skipIfMissing(context, {
     isMissing: process.platform === 'win32',

@@ -6,9 +6,9 @@ import {
   readdirSync,
   readFileSync,
   realpathSync,
-  rmSync,
   statSync,
   truncateSync,
+  unlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -19,6 +19,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { elementAt } from '#base/assert.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 import { preload, saveCodeCache, scheduleCodeCache } from '#node/cli/playground/code-cache.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 
 const sourceOf = (answer: number): string =>
   `exports.answer = () => ${answer};\nexports.stack = function where() { return new Error().stack; };`;
@@ -26,7 +27,7 @@ const sourceOf = (answer: number): string =>
 /** Writes a script and launches it once, which creates its cache. */
 function install() {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'code cache-')));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  onTestFinished(() => cleanUp(folder));
   const file = join(folder, 'script.cjs');
   writeFileSync(file, sourceOf(1), { mode: 0o644 });
   const launch = () => {
@@ -78,7 +79,7 @@ describe('the code cache', () => {
 
   it('leaves no file behind when it cannot be written', () => {
     const { folder, cache, launch } = install();
-    rmSync(cache);
+    unlinkSync(cache);
     mkdirSync(cache);
     expect(launch()).toMatchObject({ isCached: false, answer: 1 });
     expect(readdirSync(folder)).toHaveLength(2);
@@ -86,7 +87,7 @@ describe('the code cache', () => {
 
   it('is saved while a cluster keeps running', () => {
     const { file, cache } = install();
-    rmSync(cache);
+    unlinkSync(cache);
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     preload(file);

@@ -1,13 +1,14 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 
 import { runCheckedScenario } from '#analysis/chaos/checked-scenario.ts';
 import { formatViolation } from '#analysis/checker/report/violation.ts';
 import { runHeadless } from '#node/cli/playground/headless.ts';
 import { readArguments } from '#node/cli/playground/arguments.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { freeClientPort } from '#node/server/ports/free-ports.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
@@ -15,7 +16,7 @@ import { whyUnreadable } from '#sim/run/scenario-limits.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'headless test-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => cleanUp(folder));
 
 let said = '';
 beforeEach(() => {
@@ -315,7 +316,7 @@ play ready
     expect(files.size).toBe(1);
     const [file = ''] = files;
     const text = readFileSync(file, 'utf8');
-    rmSync(dirname(file), { recursive: true });
+    onTestFinished(() => cleanUp(dirname(file)));
     const quiet = { print: () => undefined, output: () => undefined };
     return runCheckedScenario(
       { text, ...quiet, broken: [], disruption: false, atEnd: 'if-level' },

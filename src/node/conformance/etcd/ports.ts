@@ -147,8 +147,8 @@ class PortSession {
     this.#setup = setup;
   }
 
-  end(): void {
-    this.#processes.end();
+  end(): Promise<void> {
+    return this.#processes.end();
   }
 
   #invocation(line: string, stdin: string): ProcessInvocation {
@@ -320,7 +320,7 @@ async function replay(
       if (found.length > 0) problems.push(place, ...found);
     }
   } finally {
-    session.end();
+    await session.end();
     await served.close();
     lab.dispose();
   }

@@ -2,13 +2,14 @@
 
 import { spawn, type ChildProcess, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 
 import { inSingleQuotes } from '#base/text/shell-quote.ts';
 import { decodeOutput, type ProcessOutput } from '#node/conformance/etcd/replay-cluster.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 
 /** Guards against hung commands. */
 const COMMAND_MILLIS_MAX = 180_000;
@@ -135,10 +136,10 @@ export class Processes {
     return { child, printed, outcome };
   }
 
-  end(): void {
+  async end(): Promise<void> {
     this.#shell?.stdin.end();
     for (const child of this.#started) child.kill('SIGKILL');
     // Windows locks a working directory until its process has exited.
-    rmSync(this.#folder, { recursive: true, force: true, maxRetries: 5 });
+    await cleanUp(this.#folder);
   }
 }

@@ -1,6 +1,5 @@
 /** Runs a schedule against one cluster, and returns everything that its clients saw. */
 
-import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { elementAt } from '#base/assert.ts';
@@ -30,6 +29,7 @@ import { Recorder, type Observation } from '#node/differential/faults/recorder.t
 import { episodeName, type Episode, type Schedule } from '#node/differential/faults/schedule.ts';
 import type { StartServers } from '#node/differential/faults/servers.ts';
 import { Disturbance, eventually, required, within } from '#node/differential/faults/waits.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { makeCertificates } from '#node/server/testing/certificates.ts';
 
 /** Observations by `episode | role | phase | call`. */
@@ -203,6 +203,6 @@ export async function runSchedule(start: StartServers, schedule: Schedule): Prom
   } finally {
     operator.disconnect();
     await operator.servers.stop();
-    if (tls) rmSync(tls.folder, { recursive: true });
+    if (tls) await cleanUp(tls.folder);
   }
 }

@@ -1,7 +1,8 @@
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { readArguments } from '#node/cli/playground/arguments.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { readData } from '#runtime/remote/read-data.ts';
 import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 import { runLine } from '#runtime/remote/run-line.ts';
@@ -162,7 +163,7 @@ for (const release of ETCD_RELEASES)
 
     it('is readable with a CA and client certificate, and reports missing TLS settings', async () => {
       const { folder, ...files } = makeCertificates();
-      ends.push(() => rmSync(folder, { recursive: true }));
+      ends.push(() => cleanUp(folder));
       const etcd = await startEtcd(
         1,
         [
@@ -199,7 +200,7 @@ for (const release of ETCD_RELEASES)
       const byName = etcd.endpoints.map((url) => url.replace('127.0.0.1', 'localhost'));
       expect(await trouble(byName, { ca, cert, key })).toBe('wrong-name');
       const other = makeCertificates();
-      ends.push(() => rmSync(other.folder, { recursive: true }));
+      ends.push(() => cleanUp(other.folder));
       expect(
         await trouble(etcd.endpoints, {
           ca,

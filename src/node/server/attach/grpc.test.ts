@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { createServer as createHttp2Server } from 'node:http2';
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -7,6 +7,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 
 import { KVService } from '#etcd/api/rpc.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import type { RemoteClusterView } from '#protocol/remote.ts';
 import { RESPONSE_BYTES_MAX } from '#runtime/remote/gateway.ts';
 import { readData } from '#runtime/remote/read-data.ts';
@@ -146,7 +147,7 @@ for (const release of ETCD_RELEASES)
 
     it('authenticates by common name, which the JSON gateway rejects', async () => {
       const { folder, ...files } = makeCertificates('root');
-      cleanups.push(() => rmSync(folder, { recursive: true }));
+      cleanups.push(() => cleanUp(folder));
       const flags = [
         `--cert-file=${files.cert}`,
         `--key-file=${files.key}`,

@@ -1,9 +1,10 @@
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 
 import { fromUtf8, toHex, utf8, type Bytes } from '#base/bytes.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { copyKeys } from '#runtime/remote/copy.ts';
 import { readData, type RemoteDataQuery } from '#runtime/remote/read-data.ts';
 import { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
@@ -168,7 +169,7 @@ for (const release of ETCD_RELEASES)
     it('finds the ranges of a user who is identified by a certificate', async (context) => {
       skipIfMissing(context, OPENSSL);
       const { folder, ca, cert, key } = makeCertificates('app');
-      ends.push(() => rmSync(folder, { recursive: true }));
+      ends.push(() => cleanUp(folder));
       const flags = [
         `--cert-file=${cert}`,
         `--key-file=${key}`,

@@ -1,11 +1,12 @@
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { request, type IncomingMessage } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { afterAll, describe, expect, it } from 'vitest';
 
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { controlActions } from '#node/server/control/actions.ts';
 import { openControlPort } from '#node/server/control/control-port.ts';
 import { HeadlessCluster } from '#node/server/headless.ts';
@@ -27,7 +28,7 @@ afterAll(async () => {
   cluster.stop();
   await ended;
   await Promise.all([port.close(), ports.release()]);
-  rmSync(folder, { recursive: true });
+  await cleanUp(folder);
 });
 
 /** Uses `node:http`, because `fetch` cannot set the Host header. */

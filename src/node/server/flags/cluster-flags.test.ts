@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -11,6 +11,7 @@ import { PROFILES, releaseOf } from '#base/etcd-version.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { flagKindOf, flagNames, type EtcdFlagKind } from '#terminal/etcd-flags/flag-table.ts';
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
@@ -141,7 +142,7 @@ it.each([
 
 it('reads a configuration file instead of the other flags', () => {
   const folder = mkdtempSync(join(tmpdir(), 'flags-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  onTestFinished(() => cleanUp(folder));
   const file = join(folder, 'etcd.yml');
   writeFileSync(file, 'max-txn-ops: 7\nclient-transport-security:\n  auto-tls: true\n');
   const warnings: string[] = [];

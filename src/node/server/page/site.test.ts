@@ -1,15 +1,16 @@
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { builtFiles, serveSite } from '#node/server/page/site.ts';
 import { freeClientPort } from '#node/server/ports/free-ports.ts';
 
 it('serves the built page on the next free port if the requested one is in use', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'site-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  onTestFinished(() => cleanUp(folder));
   const serve = async (port: number): Promise<number> => {
     const site = await serveSite(
       () => builtFiles(folder),
@@ -37,7 +38,7 @@ describe('the built files', () => {
 
   async function openSite() {
     const folder = mkdtempSync(join(tmpdir(), 'site-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
+    onTestFinished(() => cleanUp(folder));
     mkdirSync(join(folder, 'assets'));
     for (const name of ['index.html', 'sw.js', SCRIPT, FONT])
       writeFileSync(join(folder, name), CONTENT);

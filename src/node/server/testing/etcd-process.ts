@@ -4,6 +4,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { cleanUp } from '#node/files/busy-files.mjs';
 
 interface EtcdLaunch {
   /** A path, or a name in PATH. */
@@ -56,11 +57,11 @@ export function spawnEtcd(launch: EtcdLaunch): EtcdProcess {
   const signal = (name: NodeJS.Signals): void => {
     if (child.pid !== undefined) child.kill(name);
   };
-  const cleanUp = (): void => {
+  const onExit = (): void => {
     signal('SIGKILL');
     rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   };
-  process.once('exit', cleanUp);
+  process.once('exit', onExit);
   return {
     get pid() {
       return child.pid;
@@ -75,8 +76,8 @@ export function spawnEtcd(launch: EtcdLaunch): EtcdProcess {
     stop: async () => {
       signal('SIGKILL');
       await exited;
-      process.off('exit', cleanUp);
-      cleanUp();
+      process.off('exit', onExit);
+      await cleanUp(folder);
     },
   };
 }

@@ -1,7 +1,7 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { get } from 'node:https';
 import { connect, type ConnectionOptions } from 'node:tls';
 import { promisify } from 'node:util';
@@ -10,6 +10,7 @@ import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vit
 import { assertDefined } from '#base/assert.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 import { certificateToken } from '#etcd/server/contract/step.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { formatRunAsScenario } from '#sim/simulator/script.ts';
@@ -121,7 +122,7 @@ describe('a client port with TLS', () => {
     server = { certFile: own.cert, keyFile: own.key };
     mutual = { ...server, trustedCaFile: own.ca };
     ca = readFileSync(own.ca);
-    return () => [own, other].forEach(({ folder }) => rmSync(folder, { recursive: true }));
+    return () => Promise.all([own, other].map(({ folder }) => cleanUp(folder)));
   });
 
   it('names the flag and the file that cannot be used', () => {

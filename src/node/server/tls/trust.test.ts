@@ -1,7 +1,7 @@
 /** Tests which certificates are trusted, on the client ports and when attaching to a cluster. */
 
 import { X509Certificate } from 'node:crypto';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { Agent, get, type RequestOptions } from 'node:https';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -9,6 +9,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, 
 import { assertDefined } from '#base/assert.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { readAccess } from '#node/server/attach/access.ts';
 import { askOverGrpc } from '#node/server/attach/grpc.ts';
 import { askOverHttp } from '#node/server/attach/http.ts';
@@ -155,7 +156,7 @@ describe('with an intermediate CA', () => {
   afterAll(async () => {
     if (OPENSSL.isMissing) return;
     await cluster.stop();
-    rmSync(root.folder, { recursive: true });
+    await cleanUp(root.folder);
   });
 
   it.each(CLIENTS)('judges a client that sends %s', async (names, reason) => {

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -8,6 +8,7 @@ import { nativeProgram } from '#analysis/build-raft/testing/native-program.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
 import { assertDefined } from '#base/assert.ts';
 import { sampleEvery, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { REFERENCE_METRICS } from '#protocol/build-raft/efficiency.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import type { Failure } from '#protocol/build-raft/verdict.ts';
@@ -74,7 +75,7 @@ describe('the code of the steps', () => {
 
   it('type-checks against the API', () => {
     const folder = mkdtempSync(join(tmpdir(), 'build-raft-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
+    onTestFinished(() => cleanUp(folder));
     for (const [at, code] of [...VERSIONS, solveStep5()].entries())
       writeFileSync(join(folder, `raft-${at}.ts`), code);
     const paths = { 'build-raft': [resolve('content/build-raft/api.d.ts')] };

@@ -1,6 +1,6 @@
 /** Causes an incident on real etcd, has the operator respond to it, and judges the result. */
 
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { causeIncident } from '#node/cli/diagnose/procedures/incidents/cause-incident.ts';
@@ -13,6 +13,7 @@ import {
 import { respond, type Response } from '#node/cli/diagnose/procedures/incidents/respond.ts';
 import { Operator } from '#node/cli/diagnose/procedures/testing/operator.ts';
 import { logsOf, type Site } from '#node/cli/diagnose/procedures/testing/site.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 
 export interface RunOptions {
   readonly program: string;
@@ -27,7 +28,7 @@ export async function runIncident(
   incident: Incident,
   { program, patienceMillis, evidence }: RunOptions,
 ): Promise<Verdict & Response> {
-  if (evidence !== undefined) rmSync(evidence, { recursive: true, force: true });
+  if (evidence !== undefined) await cleanUp(evidence);
   const backup = await causeIncident(site, incident, program, patienceMillis);
   const before = await takeBaseline(site, [backup], incident.laterWrites > 0);
   const operator = new Operator(site, patienceMillis, { 'snapshot-file': backup });

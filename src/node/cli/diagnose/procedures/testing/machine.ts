@@ -10,8 +10,8 @@ import {
   mkdirSync,
   readFileSync,
   renameSync,
-  rmSync,
   symlinkSync,
+  unlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -202,7 +202,7 @@ export class Machine {
     if (this.platform === 'kubeadm')
       renameSync(this.#settingsFile, isEnabled ? this.manifest : this.#parkedManifest);
     else if (isEnabled) writeFileSync(this.#switch, '');
-    else rmSync(this.#switch);
+    else unlinkSync(this.#switch);
   }
 
   /** Does one round of the supervisor, which restarts etcd at the worst moment: at every chance. */

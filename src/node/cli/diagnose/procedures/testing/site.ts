@@ -14,6 +14,7 @@ import {
   Machine,
   type Outcome,
 } from '#node/cli/diagnose/procedures/testing/machine.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
 import { reservePorts, type ReservedPorts } from '#node/server/ports/reserved-ports.ts';
 import { makeCertificates } from '#node/server/testing/certificates.ts';
 
@@ -102,7 +103,7 @@ export class Site {
     if (platform === 'kubeadm') {
       const { folder } = makeCertificates();
       cpSync(folder, join(this.folder, 'pki'), { recursive: true });
-      rmSync(folder, { recursive: true });
+      await cleanUp(folder);
     }
     for (let number = 1; number <= size; number++) {
       const machine = this.createMachine(`cp${number}`, options);
@@ -166,7 +167,7 @@ export class Site {
     // After an error, a request that is still being retried would restart its member.
     for (const one of this.#created) one.setEnabled(false);
     await Promise.all(this.#created.map((one) => one.stop('SIGKILL')));
-    this.destroy();
+    await cleanUp(this.folder);
     await Promise.all(this.reserved.map((ports) => ports.release()));
   }
 

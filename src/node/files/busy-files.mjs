@@ -1,4 +1,7 @@
-/** Moves and deletes files that another program, such as a Windows virus scanner, may have open. */
+/**
+ * Moves and deletes files that another program, such as a Windows virus scanner, may have open.
+ * It is JavaScript so that the test runner can load it before any dependency is installed.
+ */
 import fs from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 

@@ -1,6 +1,6 @@
 import fs from 'node:fs/promises';
 import { afterEach, expect, it, vi } from 'vitest';
-import { move } from './busy-files.mjs';
+import { move } from '#node/files/busy-files.mjs';
 
 afterEach(() => vi.restoreAllMocks());
 
