@@ -7,6 +7,7 @@ import { runsUntilInterrupted } from '#sim/shell/notes/client-advisor.ts';
 import { readClientLine } from '#sim/shell/notes/client-line.ts';
 import { readPaste } from '#terminal/paste/read-paste.ts';
 import { parseShell } from '#terminal/shell/parse.ts';
+import { hasRemainingCommands } from '#runtime/terminal/remaining-commands.ts';
 import type { Shell } from '#runtime/terminal/terminal.ts';
 import { loadGuardedScenario } from '#runtime/memory/load-guarded-scenario.ts';
 import { runReachabilityCommand } from '#analysis/reachability/play-command/run.ts';
@@ -19,5 +20,6 @@ export const SHELL: Shell = {
   loadScenario: loadGuardedScenario,
   readsInput,
   readPaste,
+  hasRemainingCommands,
   keepsRunning: (process) => runsUntilInterrupted(readClientLine(process, DEFAULT_PROFILE)),
 };

@@ -9,6 +9,7 @@ import type { readsInput } from '#sim/shell/standard-input.ts';
 import type { RunningLine, ShellSessionOptions, ShellSession } from '#sim/shell/session.ts';
 import type { TerminalEvent } from '#protocol/controller.ts';
 import { InputQueue, type QueuedInput } from '#runtime/terminal/input-queue.ts';
+import type { hasRemainingCommands } from '#runtime/terminal/remaining-commands.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { HOME } from '#terminal/file-request.ts';
 import type { Paste, readPaste } from '#terminal/paste/read-paste.ts';
@@ -22,8 +23,6 @@ const WAITING_NOTES = new Set<NoteId>(['reads-keyboard', 'still-waiting', 'waits
 /** Rows of output after which a note may have scrolled out of view. */
 const ROWS_IN_VIEW = 5;
 export const COLUMNS = 100;
-/** Matches a line that needs its shell to start further commands. */
-const SCRIPT = /;|&&|\n *done\b|^\s*(?:watch|(?:ba)?sh|source|\S+\.sh)(?:\s|$)/;
 const INTERRUPTED = 130;
 /** Maximum output shown per command line. Further output is dropped. */
 const OUTPUT_MAX = 4 * 1024 * 1024;
@@ -39,6 +38,7 @@ export interface Shell {
   readonly loadScenario: typeof loadGuardedScenario;
   readonly readsInput: typeof readsInput;
   readonly readPaste: typeof readPaste;
+  readonly hasRemainingCommands: typeof hasRemainingCommands;
   readonly keepsRunning: (process: Process) => boolean;
 }
 
@@ -153,8 +153,13 @@ export class Terminal {
 
   noteEndedScript(): void {
     const { foreground, session, queue } = this;
-    const lines = [...session.jobLines, ...(foreground?.run ? [foreground.text] : [])];
-    if (queue.hasPasted || lines.some((line) => SCRIPT.test(line)))
+    const shell = this.#host.shell();
+    if (
+      queue.hasPasted ||
+      session.jobLines.some((line) => shell.hasRemainingCommands(line, 0)) ||
+      (foreground?.run !== undefined &&
+        shell.hasRemainingCommands(foreground.text, session.offsetIn(foreground.text)))
+    )
       this.#note({ id: 'script-ended' });
   }
 

@@ -56,6 +56,12 @@ describe('a terminal after time travel', () => {
     ['while true; do sleep 1; done', 1],
     ['while true; do sleep 1; done &', 1],
     ['etcdctl watch a &', 0],
+    ['etcdctl watch "a;b && c" &', 0],
+    ['etcdctl put a 1; etcdctl put b 1 && sleep 9', 0],
+    ['sleep 9; etcdctl put a 1', 1],
+    ['sleep 9 || etcdctl put a 1', 1],
+    ['seq 9 | while read n; do sleep 1; done', 1],
+    ['A=1 bash -c "sleep 9; etcdctl put a 1"', 1],
   ])('frees the prompt after rewinding past %j, with %i notes', async (line, count) => {
     const { user, page, controller, before } = await running(line);
     await controller.seek(before);

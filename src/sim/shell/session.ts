@@ -334,6 +334,12 @@ export class ShellSession {
     }
   }
 
+  /** Returns where the running command starts in the foreground line, or 0 if that is unknown. */
+  offsetIn(line: string): number {
+    const { at, conditions } = this.#state;
+    return conditions === 0 && at.source === line ? at.pos : 0;
+  }
+
   /** The command lines of the running background jobs. */
   get jobLines(): readonly string[] {
     return this.#shared.jobs.list().flatMap(({ task, text }) => (task.done ? [] : [text]));
