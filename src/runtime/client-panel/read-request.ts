@@ -2,6 +2,7 @@
 
 import type { PanelRequest, RequestInput } from '#protocol/panel-request.ts';
 import { isPanelProcess, processNumber, terminalOf } from '#runtime/frame/actor-names.ts';
+import { CONNECTION_FLAG } from '#runtime/frame/connection-flag.ts';
 import { DEFAULT_ENDPOINT } from '#runtime/terminal/terminal.ts';
 import type { Process } from '#sim/state/client.ts';
 import { memberAt } from '#sim/state/endpoint.ts';
@@ -25,9 +26,9 @@ function inputOf(
   return method === 'del' ? { method, key, prefix } : undefined;
 }
 
-/** Flags that take a value and do not change the form of the output. */
-const NEUTRAL_FLAG =
-  /^--(?:endpoints|consistency|lease|user|password|cacert|cert|key|\w+-timeout)(?:=|$)/;
+/** Returns whether a flag takes a value and does not change the form of the output. */
+const isNeutral = (flag: string): boolean =>
+  CONNECTION_FLAG.test(flag) || /^--(?:consistency|lease)(?:=|$)/.test(flag);
 
 /** Returns whether a typed command prints its result as the panel's requests do. */
 const isPlain = (
@@ -38,7 +39,7 @@ const isPlain = (
   words[0] === 'etcdctl' &&
   words[1] !== 'watch' &&
   words.length === (words[1] === 'put' ? 4 : 3) &&
-  flags.every((flag) => flag === '--' || flag === '--prefix' || NEUTRAL_FLAG.test(flag)) &&
+  flags.every((flag) => flag === '--' || flag === '--prefix' || isNeutral(flag)) &&
   env['ETCDCTL_API'] !== '2' &&
   env['ETCDCTL_WRITE_OUT'] === undefined;
 
@@ -50,7 +51,7 @@ export function readRequest(
   const flagsEnd = argv.includes('--') ? argv.indexOf('--') : argv.length;
   const isFlag = (word: string, at: number): boolean => at <= flagsEnd && word.startsWith('-');
   const flags = argv.filter(isFlag);
-  const takesNext = (word = ''): boolean => NEUTRAL_FLAG.test(word) && !word.includes('=');
+  const takesNext = (word = ''): boolean => isNeutral(word) && !word.includes('=');
   const words = argv.filter(
     (word, at) => !isFlag(word, at) && !(at < flagsEnd && takesNext(argv[at - 1])),
   );

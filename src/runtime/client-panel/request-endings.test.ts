@@ -44,7 +44,7 @@ it('reports no failure for a retried attempt, or for a command that sent nothing
 
 it('gives the error of a rejected request, and does not call its entry a late commit', async () => {
   const { run, endings } = await cluster();
-  await run('etcdctl -w json put a 1 --lease=1 --command-timeout=2s', 1);
+  await run('etcdctl -w json --keepalive-timeout 6s put a 1 --lease=1 --command-timeout=2s', 1);
   await run('etcdctl put a 1; etcdctl put a 2; etcdctl compaction 3; etcdctl watch a --rev=1', 1);
   expect(endings().filter((each) => !each.endsWith(': ok'))).toEqual([
     'put a 1 --lease=1: rejected (etcdserver: requested lease not found)',

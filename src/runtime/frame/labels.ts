@@ -5,6 +5,7 @@
  */
 
 import type { EventId } from '#base/brand.ts';
+import { CONNECTION_FLAG } from '#runtime/frame/connection-flag.ts';
 import { externalActivity } from '#sim/external-clients/labels.ts';
 
 const LABELS_MAX = 20_000;
@@ -39,9 +40,7 @@ export class Labels {
 const shorten = (text: string): string =>
   text.length <= LABEL_CHARS_MAX ? text : `${text.slice(0, LABEL_CHARS_MAX - 1)}…`;
 
-/** Flags with a value that do not change what a command requests. */
-const GLOBAL_FLAG =
-  /^(?:-w|--(?:write-out|endpoints|user|password|cacert|cert|key|(?:command|dial)-timeout))(?:=|$)/;
+const FORMAT_FLAG = /^(?:-w|--write-out)(?:=|$)/;
 
 /**
  * Summarizes a command line by dropping the program name and global flags. For example, `etcdctl
@@ -52,7 +51,7 @@ export function activityOf(argv: readonly string[]): string {
   let skip = false;
   for (const word of argv.slice(1)) {
     if (skip) skip = false;
-    else if (GLOBAL_FLAG.test(word)) skip = !word.includes('=');
+    else if (CONNECTION_FLAG.test(word) || FORMAT_FLAG.test(word)) skip = !word.includes('=');
     else if (!word.startsWith('-') || words.length > 0) words.push(word);
   }
   return shorten(externalActivity(argv) ?? words.join(' '));
