@@ -98,7 +98,7 @@ function actionsIn(feed: readonly FeedItem[]): ReadonlySet<Action> {
  * action's last command. An action without events gets an item after its command, with the same
  * `seq`.
  */
-export function foldActions(feed: readonly FeedItem[]): readonly FeedItem[] {
+function fold(feed: readonly FeedItem[]): readonly FeedItem[] {
   const replacements = new Map<FeedItem, readonly FeedItem[]>();
   for (const action of actionsIn(feed)) {
     const { command, results } = action;
@@ -110,4 +110,13 @@ export function foldActions(feed: readonly FeedItem[]): readonly FeedItem[] {
     replacements.set(last, last === command ? [command, folded] : [folded]);
   }
   return replacements.size === 0 ? feed : feed.flatMap((item) => replacements.get(item) ?? item);
+}
+
+const foldedFeeds = new WeakMap<readonly FeedItem[], readonly FeedItem[]>();
+
+/** Caches {@link fold}, because the caption reads the feed on every frame. */
+export function foldActions(feed: readonly FeedItem[]): readonly FeedItem[] {
+  const folded = foldedFeeds.get(feed) ?? fold(feed);
+  foldedFeeds.set(feed, folded);
+  return folded;
 }

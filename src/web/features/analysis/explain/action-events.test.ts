@@ -125,3 +125,11 @@ it('no longer repairs a corrupt member once it is removed', async () => {
   expect(await rowsOf(page, 'calm')).toEqual([]);
   expect(summarizeCluster(page.frame)).toMatchObject({ removed: ['etcd-1'], crashed: [] });
 });
+
+it('folds an unchanged feed only once', async () => {
+  const page = await start();
+  await page.run('play kill etcd-1 etcd-2');
+  const feed = [...page.feed];
+  expect(foldActions(feed)).not.toEqual(feed);
+  expect(foldActions(feed)).toBe(foldActions(feed));
+});
