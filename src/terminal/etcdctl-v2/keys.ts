@@ -287,7 +287,7 @@ export const keyCommands: readonly V2Command[] = [
   {
     name: 'setdir',
     use: '<key>',
-    short: 'creates a directory or changes its TTL',
+    short: 'creates a directory, replacing any key of that name',
     flags: [TTL],
     run: dirCommand(undefined),
   },

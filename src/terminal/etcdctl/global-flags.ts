@@ -27,7 +27,7 @@ const GLOBAL_FLAGS: readonly FlagSpec[] = [
     name: 'dial-timeout',
     type: 'duration',
     defaultValue: '2s',
-    usage: 'accepted but ignored',
+    usage: 'time limit for authenticating when the client connects',
   },
   {
     name: 'discovery-srv',

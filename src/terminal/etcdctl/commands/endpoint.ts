@@ -376,7 +376,7 @@ export const CLUSTER_FLAG = {
   name: 'cluster',
   type: 'bool',
   defaultValue: 'false',
-  usage: 'query every member of the cluster',
+  usage: 'run the command on every member of the cluster',
 } as const;
 
 export const endpointCommand: Command = {
