@@ -5,7 +5,7 @@ import { overcommitted } from '#analysis/build-raft/rules/causes/followers.ts';
 import { firstOf, trigger } from '#analysis/build-raft/rules/causes/history.ts';
 import { outdatedSnapshot, restoredBy } from '#analysis/build-raft/rules/causes/snapshots.ts';
 import { faultyChange } from '#analysis/build-raft/rules/causes/writes.ts';
-import { entryText, isSameEntry } from '#analysis/build-raft/rules/entries.ts';
+import { contrastEntries, entryText, isSameEntry } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import {
   majorityOf,
@@ -24,7 +24,7 @@ export function oneEntryPerIndex({ run, past, call, commits }: Observation): Vio
     const first = past.commits.get(index);
     if (first === undefined || isSameEntry(first.entry, entry)) continue;
     const [member, other] = [call.member, first.call.member];
-    const entries = { entry: entryText(entry), otherEntry: entryText(first.entry) };
+    const entries = contrastEntries(entry, first.entry);
     return {
       rule: 'state-machine-safety',
       facts: [

@@ -65,3 +65,12 @@ export function commandText(command: ClientRequest | null): string {
 /** Returns an entry as the log view labels it, such as `t2 put x="1"`. */
 export const entryText = ({ term, command }: LogEntry): string =>
   `t${term} ${commandText(command)}`;
+
+/** Labels two different entries, and names their requests if the labels would be equal. */
+export function contrastEntries(a: LogEntry, b: LogEntry): { entry: string; otherEntry: string } {
+  const label = (one: LogEntry): string =>
+    one.command !== null && entryText(a) === entryText(b)
+      ? `${entryText(one)}, ${one.command.clientId} #${one.command.seq}`
+      : entryText(one);
+  return { entry: label(a), otherEntry: label(b) };
+}

@@ -55,6 +55,15 @@ describe('log-matching', () => {
     expect(run.rule).toBe('log-matching');
   });
 
+  it('tells apart two requests with the same operation', () => {
+    const run = new ScriptedCluster(2);
+    run.call('s1', { log: [put(1, 'a', 1, 'c1')] });
+    run.call('s2', { log: [put(1, 'a', 2, 'c1')] });
+    expect(run.explanation.text).toContain(
+      's2 has (t1 put x="a", c1 #2) and s1 has (t1 put x="a", c1 #1)',
+    );
+  });
+
   it('fails an entry that is stored after a conflicting one', () => {
     const run = new ScriptedCluster(2);
     run.call('s2', { log: [A] });

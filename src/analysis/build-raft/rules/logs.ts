@@ -6,7 +6,12 @@ import {
   faultyOrigin,
   firstWrite,
 } from '#analysis/build-raft/rules/causes/writes.ts';
-import { entryText, firstDifference, isSameEntry } from '#analysis/build-raft/rules/entries.ts';
+import {
+  contrastEntries,
+  entryText,
+  firstDifference,
+  isSameEntry,
+} from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import { staysLeader, termAfter, type Observation } from '#analysis/build-raft/rules/run-so-far.ts';
 import { elementAt } from '#base/assert.ts';
@@ -45,9 +50,8 @@ export function logMatching({ run, call, changedFrom }: Observation): Violation 
       const followsSameTerm = log[index - 1]?.term === theirs[index - 1]?.term;
       if (followsSameTerm && isSameEntry(log[index], theirs[index])) continue;
       const differing = firstDifference(log, theirs);
-      const entry = entryText(elementAt(log, differing));
-      const otherEntry = entryText(elementAt(theirs, differing));
-      const values = { member, other, index, term, differing, entry, otherEntry };
+      const entries = contrastEntries(elementAt(log, differing), elementAt(theirs, differing));
+      const values = { member, other, index, term, differing, ...entries };
       const causes = firstOf(
         ...[index, differing].flatMap((at) =>
           [member, other].map((id) => faultyOrigin(run, call, id, at)),

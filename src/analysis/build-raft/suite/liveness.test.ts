@@ -196,10 +196,22 @@ describe('election-liveness', () => {
         ],
       ],
     ],
+    ['no-campaign', [["volatile.role = 'candidate';", '']]],
   ])('does not state %s if the run contradicts it', (kind, edits) => {
     const kinds = check(start(1, edits));
     expect(kinds).toContain('election-liveness');
     expect(kinds).not.toContain(kind);
+  });
+
+  it('does not list a candidate among its voters if it never voted for itself', () => {
+    const simulation = start(1, [
+      ['persistent.votedFor = ctx.id;', 'persistent.votedFor = null;'],
+      ['{ [ctx.id]: true }', '{}'],
+    ]);
+    expect(check(simulation, ['s1', 's2']).slice(3)).toEqual([
+      'too-few-votes',
+      'own-vote-unrecorded',
+    ]);
   });
 
   it('names a standard field that a message lacks', () => {

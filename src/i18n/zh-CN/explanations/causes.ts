@@ -114,7 +114,7 @@ export const CAUSES = {
     question: '你的代码在每次投票之前都比较了两份日志吗？它如何判断哪一份比较新？',
   },
   'misreported-log': {
-    text: '{leader} 的投票请求声称最后一个条目是索引 {sentIndex}、任期 {sentTerm}，这与它日志的结尾不符。',
+    text: '{leader} 的投票请求带有索引 {sentIndex} 和任期 {sentTerm}，这与它日志的结尾不符。',
     question: '候选者是如何算出自己最后一个条目的索引和任期的？',
   },
   'votes-were-fair': {

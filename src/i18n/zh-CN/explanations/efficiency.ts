@@ -101,7 +101,7 @@ export const EFFICIENCY = {
       '拒绝消息可以告诉领导者什么，让它一次跳过许多条目？日志太短和任期冲突这两种情况都要考虑。',
   },
   'constant-backup': {
-    text: '大部分拒绝都只让 {member} 在日志中后退 {step} 个条目：请求中的 {field} 从 {from} 变为 {to}，依此类推。',
+    text: '在 {member} 的大部分请求中，{field} 每次只减少 {step}：从 {from} 变为 {to}，依此类推。',
   },
   'probe-repeated': {
     text: '{follower} 拒绝了 prevLogIndex {index} 之后，{member} 又发送了相同的 prevLogIndex。',

@@ -126,7 +126,7 @@ export const SNAPSHOT_FACTS = {
       '恢复之后，{member} 记录的各客户端最新请求及其结果，是否恰好是应用完条目 {index} 时的样子？',
   },
   'sessions-ahead': {
-    text: '该快照已经记录了客户端 {client} 的请求 {seq}，而这个请求位于之后的索引 {later}。快照中的客户端表包含了应用条目 {index} 之后才发生的修改。',
+    text: '该快照中客户端 {client} 的序号已经是 {seq}，而它的请求 {seq} 位于快照之后的索引 {later}。',
     question: '快照中的客户端表是何时复制的？应用之后的条目时，还会修改这个对象吗？',
   },
   'sessions-not-restored': {

@@ -121,7 +121,7 @@ export const CAUSES = {
       'Does your code compare the two logs before every vote that it grants, and how does it decide which is more up to date?',
   },
   'misreported-log': {
-    text: 'The vote request of {leader} gave its last entry as index {sentIndex}, term {sentTerm}, which is not where its log ends.',
+    text: 'The vote request of {leader} contained index {sentIndex} and term {sentTerm}, which is not where its log ends.',
     question: 'How does a candidate work out the index and the term of its last entry?',
   },
   'votes-were-fair': {

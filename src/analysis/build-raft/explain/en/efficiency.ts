@@ -107,7 +107,7 @@ export const EFFICIENCY = {
       'What could a rejection tell the leader, so that it can skip many entries at once? Consider both a log that is too short and a log with a conflicting term.',
   },
   'constant-backup': {
-    text: 'Most rejections moved {member} back by only {step} in its log: {field} in its requests went from {from} to {to}, and so on.',
+    text: 'In most of {member}’s requests, {field} went down by only {step}: from {from} to {to}, and so on.',
   },
   'probe-repeated': {
     text: 'After {follower} had rejected prevLogIndex {index}, {member} sent the same prevLogIndex again.',

@@ -136,7 +136,7 @@ export const SNAPSHOT_FACTS = {
       'After that restore, does {member} have each client’s latest request and result exactly as of entry {index}?',
   },
   'sessions-ahead': {
-    text: 'That snapshot already records request {seq} of client {client}, which comes later, at index {later}. Its client table includes changes made after entry {index} was applied.',
+    text: 'That snapshot already has sequence number {seq} for client {client}, whose request {seq} comes later, at index {later}.',
     question:
       'When is the client table copied for a snapshot, and can applying later entries still change that object?',
   },

@@ -105,8 +105,13 @@ export function fruitlessSender(group: HealthyGroup, calls: readonly HandlerRan[
   ];
 }
 
-const deniesVote = (message: RaftMessage): boolean =>
-  Object.entries(message).some(([key, value]) => /grant/i.test(key) && value === false);
+/** A reply may have one flag for votes and another for pre-votes. */
+function deniesVote(message: RaftMessage): boolean {
+  const flags = Object.entries(message).flatMap(([key, value]) =>
+    /grant/i.test(key) ? [value] : [],
+  );
+  return flags.includes(false) && !flags.includes(true);
+}
 
 /**
  * A reply may be queued, so silence counts only if the sender has asked again, and the member has

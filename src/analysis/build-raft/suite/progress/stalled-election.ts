@@ -25,11 +25,13 @@ export const winsElection = (call: HandlerRan): boolean =>
   call.after.volatile.role === 'leader' &&
   (call.before.volatile.role !== 'leader' || raisesTerm(call));
 
+const hasOwnVote = ({ member, after }: HandlerRan): boolean => after.persistent.votedFor === member;
+
 /** A member that only asks for pre-votes may have the role, but has not voted for itself. */
 const isCandidacy = (call: HandlerRan): boolean =>
   startsElection(call) ||
   (call.after.volatile.role === 'candidate' &&
-    call.after.persistent.votedFor === call.member &&
+    hasOwnVote(call) &&
     call.before.persistent.votedFor !== call.member);
 
 const allCalls = ({ cluster }: HealthyGroup): HandlerRan[] =>
@@ -82,7 +84,9 @@ function failedElection(
   if (inTerm.some(winsElection)) return [];
   const candidates = [...new Set(inTerm.filter(isCandidacy).map(({ member }) => member))];
   for (const member of candidates) {
-    const votes = inTerm.filter((call) => supports(call, member));
+    const votes = inTerm.filter((call) =>
+      call.member === member ? hasOwnVote(call) : supports(call, member),
+    );
     const voters = new Set(votes.map((call) => call.member));
     if (!group.isMajority(voters.size)) continue;
     // The network may have lost a vote from before that time.
@@ -93,7 +97,8 @@ function failedElection(
   }
   if (candidates.length === 1) {
     const values = { member: start.member, term };
-    return [{ kind: 'too-few-votes', values, event: start.id }, ...refusedVote(inTerm, start)];
+    const ownVote = hasOwnVote(start) ? [] : [fact('own-vote-unrecorded', start, values)];
+    return [fact('too-few-votes', start, values), ...ownVote, ...refusedVote(inTerm, start)];
   }
   const values = { term, candidates: candidates.toSorted().join(', ') };
   return [
@@ -148,10 +153,14 @@ export function electionFacts(group: HealthyGroup): WordedFact[] {
     return [...ends, ...tally, ...failed, ...idleMember(group)];
   }
   if (leader !== undefined) return ends;
+  // A member may start an election and forget to change its role.
+  const hasCampaign = calls.some(
+    (call) => isCandidacy(call) || (call.event.type === 'timer' && raisesTerm(call)),
+  );
   const obstacles = [...idleMember(group), ...straySender(group)];
   return [
     ...ends,
-    ...(calls.some(isCandidacy) ? [] : [{ kind: 'no-campaign', values: {} } as const]),
+    ...(hasCampaign ? [] : [{ kind: 'no-campaign', values: {} } as const]),
     ...(obstacles.length > 0 ? obstacles : fruitlessSender(group, sinceWin)),
   ];
 }
