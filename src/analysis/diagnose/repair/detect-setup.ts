@@ -91,8 +91,11 @@ function hasLostMajority(
   last: Membership | undefined,
   found: readonly Candidate[],
 ): boolean {
+  // Members that started a new cluster have a quorum, and may have acknowledged writes.
   const failed = new Set(
-    found.flatMap(({ rule, member }) => (UNUSABLE_DATA.includes(rule.cause) ? [member] : [])),
+    found.flatMap(({ rule, member }) =>
+      UNUSABLE_DATA.includes(rule.cause) && rule.id !== 'restarted-empty' ? [member] : [],
+    ),
   );
   return failed.size > 1 && 2 * failed.size >= Math.max(members.length, last?.voters.length ?? 0);
 }

@@ -106,3 +106,10 @@ it('asks the question if the logs start with a boot without volumes', () => {
   const { mainSteps } = elementAt(describeFinding(finding, englishAdvice).procedures, 0);
   expect(toPlainText(mainSteps.flatMap(({ text }) => text))).toContain('started without its data');
 });
+
+it('keeps the running majority, after a comparison, if the logs show that boot', () => {
+  const finding = elementAt(diagnoseText(adviceInput('empty-boot-whole-logs')).findings, 0);
+  const { id, steps, aside } = elementAt(describeFinding(finding, englishAdvice).procedures, 0);
+  expect([finding.member, id, aside]).toEqual(['cp1', 'replace-member', undefined]);
+  expect(steps.map((step) => step.id)).toContain('compareKeys');
+});
