@@ -71,16 +71,18 @@ const diffWith = (list: 'kept' | 'past'): string => `diff ${linePerKey('own')} $
  * Sorts the lines that differ, without printing values, which may be secrets. After a compaction
  * (`old`), a key that was written after the member's revision or had a lease is a later change. A
  * key that is just missing may have been deleted or lost. Any other difference is a second history.
- * The two counts are the cost of giving up each side, so `newer` includes the later writes.
+ * The two counts are the cost of giving up each side, so `newer` includes the later writes. Once any
+ * key may be lost, the member's leased and rewritten keys count too.
  */
 const CLASSIFY =
-  '$1 ~ "^<" { own[substr($1, 11)] = $6 } ' +
+  '$1 ~ "^<" { own[substr($1, 11)] = $6; unique++ } ' +
   '$1 ~ "^>" { kept[substr($1, 11)] = substr($3, 17) + 0 } ' +
   'END { for (k in kept) if (old && kept[k] > rev) later++; ' +
-  'else { print "differs", k; forks++; if (k in own) changed++ } ' +
+  'else { print "differs", k; forks++ } ' +
   'for (k in own) if (!(k in kept)) { if (old && own[k] !~ " 0$") later++; ' +
   'else { print "missing", k; gone++ } } ' +
-  'print "Only in the member:", gone + changed; print "Only in the kept data:", newer; ' +
+  'print "Only in the member:", (forks || gone ? unique + 0 : 0); ' +
+  'print "Only in the kept data:", newer; ' +
   'print "Result:", (forks || gone && !old ? "diverged" : gone ? "missing keys" : ' +
   'later ? "later changes" : "identical") }';
 

@@ -106,6 +106,14 @@ it('saves the snapshot for a comparison after the member has stopped', () => {
     expect(ids).toMatch(/stop(?:Pod|Unit|Service|ByHand),.*saveSnapshot,/);
 });
 
+it('checks for a backup before it stops anything to restore one', () => {
+  const outlines = everyProcedure(englishAdvice, SELF_MANAGED)
+    .filter(({ procedure }) => procedure.id === 'restore-backup')
+    .map(({ procedure }) => procedure.steps.map(({ id }) => id).join());
+  for (const ids of nonEmpty(outlines, 'procedures'))
+    expect(ids).toMatch(/chooseSnapshot,.*stopClients,/);
+});
+
 it('says when to stop in each step that confirms a premise', () => {
   const confirming = ALL.flatMap(({ procedure }) => procedure.steps).filter(
     ({ id }) => definitionOf(id).effect === 'confirms',

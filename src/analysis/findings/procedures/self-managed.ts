@@ -74,9 +74,9 @@ function stepsOf(id: OfferedId, platform: SelfManagedPlatform, setup: Setup): St
     comparison: ['dropForceFlag', ...COMPARISONS.cluster],
     repair,
   });
-  const restore = (choose: StepId, kept: 'database' | 'snapshot', unpack: StepId): StepId[] => [
+  const restore = (kept: 'database' | 'snapshot', unpack: StepId): StepId[] => [
     'dropForceFlag',
-    choose,
+    ...when(kept === 'database', 'chooseDatabase'),
     ...when(!isOnlyMember, 'shareChosen'),
     ...COMPARISONS[kept],
     unpack,
@@ -130,13 +130,13 @@ function stepsOf(id: OfferedId, platform: SelfManagedPlatform, setup: Setup): St
       return {
         premise: ['confirmOutage', ...findSettings, 'confirmDatabase'],
         backup: ['stopClients', ...stopAndCopy],
-        repair: restore('chooseDatabase', 'database', 'restoreDatabase'),
+        repair: restore('database', 'restoreDatabase'),
       };
     case 'restore-backup':
       return {
         premise: ['confirmOutage'],
-        backup: [...findSettings, 'stopClients', ...stopAndCopy],
-        repair: restore('chooseSnapshot', 'snapshot', 'restoreSnapshot'),
+        backup: ['chooseSnapshot', ...findSettings, 'stopClients', ...stopAndCopy],
+        repair: restore('snapshot', 'restoreSnapshot'),
       };
     case 'reclaim-space':
       return {

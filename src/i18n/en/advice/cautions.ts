@@ -5,7 +5,7 @@ export const KEEP_QUORUM =
   ' Interrupt a working member only while the others have a quorum without it.';
 
 export const SCRATCH_NEEDS =
-  'The comparison needs up to 8 times the database’s size in memory, and 5 times plus ' +
+  'The comparison needs up to 12 times the database’s size in memory, and 9 times plus ' +
   '300 MB on disk. This deletes any earlier `etcd-compare`. The new one will hold all ' +
   'keys and values, so delete it once you have the keys that you need.';
 

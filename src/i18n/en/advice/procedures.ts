@@ -24,7 +24,7 @@ const NOT_COMPARED = 'Users and roles are not compared, so check them after the 
 const UNPACKED = 'It prints `Unpacked`. Otherwise, see `etcd-compare/kept.log`';
 
 const ONLY_IN_WAL =
-  ' If that is in a `.wal` file and no usable database, try `--procedure replay-wal`.';
+  ' If its database cannot be opened and a `.wal` file is listed, try `--procedure replay-wal`.';
 
 export const procedures: ProcedureText = {
   headings: {
@@ -174,7 +174,7 @@ export const procedures: ProcedureText = {
         'step counts the keys that each choice would lose. A cluster that started empty has ' +
         'none of your earlier keys.',
       expect:
-        'The clusters differ in `cluster_id` or `leader`. A member of yours is ' +
+        'Those that respond differ in `cluster_id` or `leader`. A member of yours is ' +
         '`<healthy-endpoint>`, and the member that must move is `<other-endpoint>`. If yours ' +
         'has no quorum, stop here and use `--procedure rebuild-from-member`.',
     },
@@ -228,7 +228,9 @@ export const procedures: ProcedureText = {
         'it lacks other keys or you want to roll it back.',
     },
     confirmDatabase: {
-      text: 'List the files that contain that key. If no member has any, try an earlier key.',
+      text:
+        'List the files that contain that key. If no member has any, search old data ' +
+        'directories as well, or try an earlier key.',
       expect:
         'At least one member lists `snap/db`. Otherwise, stop here. Use ' +
         '`--procedure replay-wal` on a member that lists a `.wal` file, or else ' +
@@ -328,7 +330,7 @@ export const procedures: ProcedureText = {
     askHistory:
       'Was any other member restored from a backup, rolled back or started without its ' +
       'data, or was any member started with `--force-new-cluster`? If not, continue. If ' +
-      'so, or if you are not sure, first do the comparison after the last step: the cluster ' +
+      'so, or if you are not sure, do the comparison below before you continue: the cluster ' +
       'may lack this member’s writes.',
     makeScratch: {
       text:
@@ -375,7 +377,7 @@ export const procedures: ProcedureText = {
         '`missing` marks keys that only the member has, and `differs` marks keys on which ' +
         'the histories disagree. Two counts follow: the keys that you would lose by giving ' +
         'up the member, and by giving up the kept data with its later writes. A changed key can ' +
-        'count twice, and after a compaction, the first count omits leased and rewritten keys. The last ' +
+        'count twice. After a compaction, leased and rewritten keys are not listed. The last ' +
         'line is the result. No output means that a list is missing.',
     },
     findLastInSaved: {
@@ -424,10 +426,10 @@ export const procedures: ProcedureText = {
       outcomes: [
         'If some members were still accepting writes, continuing drops the keys in their ' +
           '`Only in the member` count. Unless it is 0, or you choose to give them up, stop ' +
-          'here. Start those members again, and use `--procedure replace-member` for the ' +
-          'others.',
-        'If only a member’s database has the last key written before the failure, or it ' +
-          'has `missing` keys that you need, take that database to the ' +
+          'here. Start those members and your applications again, and use ' +
+          '`--procedure replace-member` for the others.',
+        'If the chosen file lacks keys that were written before the failure, and another ' +
+          'database has them, take that database to the ' +
           'step of `--procedure rebuild-from-member` that chooses one.',
         'Otherwise, continue. A database that cannot be opened offers no alternative.',
       ],
@@ -452,8 +454,8 @@ export const procedures: ProcedureText = {
         'If the cluster that you keep lists the peer URL of the member that must move, ' +
         'remove that entry. Use the ID in that list. If this keeps failing, stop here.',
       warning:
-        'Keys that exist only in the other cluster do not reach the one that you keep. Copy ' +
-        'the ones that you need first.',
+        'Keys that exist only in the other cluster do not reach the one that you keep. They ' +
+        'remain in the member’s copy.',
     },
     addLearner: {
       text: 'Add the member as a learner, so that a failed start cannot cost the quorum.',
@@ -517,23 +519,26 @@ export const procedures: ProcedureText = {
       expect: 'etcd reports the transfer. If this keeps failing, use `--procedure replace-member`.',
     },
     chooseDatabase: {
-      text: 'Choose one database, by checking `member/snap/db` in each copy as `<database-copy>`.',
+      text:
+        'Choose one database, by checking `member/snap/db` in each copy or old data ' +
+        'directory as `<database-copy>`.',
       expect:
         'A file without your key prints 0. ' +
         'An undamaged one with it prints a table. Unless a comparison has already ' +
         'decided, choose the highest revision among those. If there is none, use ' +
         '`--procedure restore-backup`.',
       warning:
-        'A member that ran alongside an empty or older majority may have applied some of its ' +
-        'writes. That database mixes both histories, so check your keys afterward.',
+        'Check your keys afterward. After a crash, a file can match a key that it never ' +
+        'finished saving. A member that ran alongside an empty or older majority may have a ' +
+        'mix of both histories.',
     },
     chooseSnapshot: {
       text:
         'Choose your latest good backup as `<snapshot-file>`. To undo an upgrade, it must be ' +
         'from before the upgrade.',
-      expect: 'It prints a table with the backup’s revision.',
+      expect: 'It prints a table with the backup’s revision. Without such a backup, stop here.',
     },
-    shareChosen: 'Copy that one file to every member’s machine.',
+    shareChosen: 'Copy the chosen file to every member’s machine.',
     restoreDatabase: {
       text:
         'Restore the file. `<initial-cluster>` lists `name=peer-url` for each member that you ' +

@@ -32,8 +32,8 @@ export const sharedSteps: AdviceCatalog['sharedSteps'] = {
     'Check that `--data-dir` is the same as before, and that its volume is mounted and survives ' +
     'restarts.',
   useLatestData:
-    'If the latest data directory still exists, stop etcd and start it on that directory. Do not ' +
-    'use an older copy.',
+    'If the latest data directory still exists, and no other member was restored or started ' +
+    'empty, restart etcd on that directory. Do not use an older copy.',
   checkDatabase:
     'With etcd stopped, check the file with the `bbolt` tool, which is installed separately.',
   checkFileOwner: 'Check the owner and mode of the file and of each directory above it.',

@@ -22,7 +22,7 @@ const NOT_COMPARED = '用户和角色没有参与比较，请在修复后检查�
 const UNPACKED = '输出 `Unpacked`。否则请查看 `etcd-compare/kept.log`';
 
 const ONLY_IN_WAL =
-  '如果它只在 `.wal` 文件中，而不在可用的数据库中，请尝试 `--procedure replay-wal`。';
+  '如果该成员的数据库无法打开，且列出了 `.wal` 文件，请尝试 `--procedure replay-wal`。';
 
 export const procedures: ProcedureText = {
   headings: {
@@ -158,7 +158,7 @@ export const procedures: ProcedureText = {
         '选择应用当前写入的集群。如果两个都在用或都没在用，请选择拥有故障前最后写入的键的集' +
         '群。后面的步骤会统计每种选择会丢失多少键。以空数据启动的集群没有之前的任何键。',
       expect:
-        '各集群的 `cluster_id` 或 `leader` 不同。所选集群中任一成员的地址是 ' +
+        '有响应的集群的 `cluster_id` 或 `leader` 不同。所选集群中任一成员的地址是 ' +
         '`<healthy-endpoint>`，待迁移成员的地址是 `<other-endpoint>`。如果所选集群没有多数派，' +
         '请到此为止，改用 `--procedure rebuild-from-member`。',
     },
@@ -210,7 +210,7 @@ export const procedures: ProcedureText = {
         '回滚数据。',
     },
     confirmDatabase: {
-      text: '列出包含该键的文件。如果所有成员都没有，请换一个较早的键。',
+      text: '列出包含该键的文件。如果所有成员都没有，请一并搜索旧的数据目录，或换一个较早的键。',
       expect:
         '至少一个成员列出 `snap/db`。否则请到此为止：对列出 `.wal` 文件的成员使用 ' +
         '`--procedure replay-wal`，没有这样的成员则使用 `--procedure restore-backup`。',
@@ -340,7 +340,7 @@ export const procedures: ProcedureText = {
       expect:
         '`missing` 标出只有该成员才有的键，`differs` 标出两段历史不一致的键。随后的两个数字' +
         '分别是放弃该成员、放弃原定保留的数据（包括之后的写入）会丢失的键数。值不同的键可能在两边都计入；' +
-        '压缩之后，第一个数字不含带租约的键和被重写的键。最后一行是结果。没有输出表示缺少列表。',
+        '压缩之后，不会列出带租约的键和被重写的键。最后一行是结果。没有输出表示缺少列表。',
     },
     findLastInSaved: {
       text:
@@ -377,9 +377,9 @@ export const procedures: ProcedureText = {
       text: '根据所有成员的结果决定下一步。',
       outcomes: [
         '如果有成员此前仍在接受写入，继续操作会丢弃它们的 `Only in the member` 统计的键。除' +
-          '非该数字为 0，或你决定放弃这些键，否则请到此为止：重新启动这些成员，并对其余成员使' +
+          '非该数字为 0，或你决定放弃这些键，否则请到此为止：重新启动这些成员和应用，并对其余成员使' +
           '用 `--procedure replace-member`。',
-        '如果只有某个成员的数据库才有故障前最后写入的键，或它有你需要的 `missing` 键，' +
+        '如果所选文件缺少故障前写入的键，而另一个数据库有这些键，' +
           '请改从 `--procedure rebuild-from-member` 中选择数据库的那一步继续，并选择它。',
         '否则请继续。无法打开的数据库不能用于重建。',
       ],
@@ -400,7 +400,7 @@ export const procedures: ProcedureText = {
       text:
         '如果要保留的集群的成员列表中有待迁移成员的 peer URL，请用该列表中的 ID 移除这一项。' +
         '如果一直失败，请到此为止。',
-      warning: '只存在于另一个集群中的键不会进入要保留的集群。请先复制需要的键。',
+      warning: '只存在于另一个集群中的键不会进入要保留的集群。它们仍保留在该成员的副本中。',
     },
     addLearner: {
       text: '把该成员添加为学习者，这样即使它启动失败，集群也不会失去多数派。',
@@ -457,20 +457,20 @@ export const procedures: ProcedureText = {
       expect: 'etcd 报告已转移。如果一直失败，请改用 `--procedure replace-member`。',
     },
     chooseDatabase: {
-      text: '把每份副本中的 `member/snap/db` 作为 `<database-copy>` 逐一检查，选出一个数据库。',
+      text: '把每份副本或旧数据目录中的 `member/snap/db` 作为 `<database-copy>` 逐一检查，选出一个数据库。',
       expect:
         '不含该键的文件会输出 0。' +
         '完好且包含该键的文件会输出表格。除非已通过比较做出决定，否则选择其中修订版本最高的。' +
         '如果没有这样的文件，请改用 `--procedure restore-backup`。',
       warning:
-        '如果成员曾与数据为空或较旧的多数派一起运行，它可能已应用了对方的部分写入。' +
-        '这样的数据库混合了两段历史，请在恢复后检查键。',
+        '请在恢复后检查键。崩溃之后，文件中匹配到的键可能并未保存完整。' +
+        '曾与数据为空或较旧的多数派一起运行的成员，其数据可能混合了两段历史。',
     },
     chooseSnapshot: {
       text: '选择最新且完好的备份作为 `<snapshot-file>`。如果要撤销升级，备份必须早于升级。',
-      expect: '输出包含该备份修订版本的表格。',
+      expect: '输出包含该备份修订版本的表格。如果没有这样的备份，请到此为止。',
     },
-    shareChosen: '把这个文件复制到每个成员的机器上。',
+    shareChosen: '把所选文件复制到每个成员的机器上。',
     restoreDatabase: {
       text:
         '恢复该文件。`<initial-cluster>` 是所有待恢复成员的 `name=peer-url`，以逗号分隔。' +

@@ -23,7 +23,8 @@ export const sharedSteps: AdviceCatalog['sharedSteps'] = {
   listDataFiles: '查看数据文件的大小和日期。',
   findDiskErrors: '在内核日志中查找磁盘和文件系统错误。',
   checkMount: '确认 `--data-dir` 与以前一致，所在的卷已挂载，并且重启后不会被清空。',
-  useLatestData: '如果最新的数据目录还在，请停止 etcd，再用该目录启动。不要使用较旧的副本。',
+  useLatestData:
+    '如果最新的数据目录还在，且其他成员都没有从备份恢复或以空数据启动过，请用该目录重启 etcd。不要使用较旧的副本。',
   checkDatabase: '停止 etcd 后，用 `bbolt` 工具检查该文件。该工具需要单独安装。',
   checkFileOwner: '查看该文件及其各级目录的所有者和权限。',
   checkSelinux: '如果权限看起来正确，检查是否被 SELinux 拒绝。',

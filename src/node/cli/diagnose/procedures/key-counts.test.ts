@@ -1,0 +1,46 @@
+/** Runs the comparison's printed command on key lists, with the kept history compacted. */
+
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+
+import { COMPARISON_STEPS, SCRATCH } from '#analysis/findings/procedures/comparison-steps.ts';
+import { skipIfMissing } from '#base/testing/skip.ts';
+import { LINUX } from '#node/cli/diagnose/procedures/testing/machine.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
+
+const key = (name: string, revision: number, lease = 0) =>
+  `"Key" : "${name}"\n"CreateRevision" : 2\n"ModRevision" : ${revision}\n"Version" : 1\n` +
+  `"Value" : "at-${revision}"\n"Lease" : ${lease}\n`;
+
+const list = (revision: number, keys: string[]) =>
+  `"Revision" : ${revision}\n${keys.join('')}"More" : false\n"Count" : ${keys.length}\n`;
+
+it.for([
+  { result: 'later changes', own: [], kept: [], counts: [0, 1] },
+  { result: 'missing keys', own: [key('z', 5)], kept: [], counts: [3, 1] },
+  { result: 'diverged', own: [key('z', 5)], kept: [key('z', 6)], counts: [3, 2] },
+])(
+  'counts leased and rewritten keys only if some may be lost: $result',
+  ({ result, own, kept, counts }, context) => {
+    skipIfMissing(context, LINUX);
+    const cwd = mkdtempSync(join(tmpdir(), 'key-counts-'));
+    context.onTestFinished(() => cleanUp(cwd));
+    const current = list(20, [key('rewritten', 15), key('same', 2), ...kept]);
+    const files = {
+      'own.txt': list(10, [key('leased', 3, 7), key('rewritten', 4), key('same', 2), ...own]),
+      'kept.txt': current,
+      'past.txt': current,
+      'kept.err': 'required revision has been compacted',
+    };
+    mkdirSync(join(cwd, SCRATCH));
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, SCRATCH, name), text);
+    expect(
+      execFileSync('bash', ['-c', COMPARISON_STEPS.compareKeys.command], { cwd, encoding: 'utf8' }),
+    ).toContain(
+      `Only in the member: ${counts[0]}\nOnly in the kept data: ${counts[1]}\nResult: ${result}\n`,
+    );
+  },
+);
