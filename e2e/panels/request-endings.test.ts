@@ -85,3 +85,15 @@ test('Step in Present mode stops when a put succeeds, and when one times out', a
   await expect(figure).toContainText('put x');
   await expect(figure).not.toContainText('…');
 });
+
+test('Why? in the caption scrolls to its answer on a phone', async ({ playground, page }) => {
+  await playground.openCluster(1);
+  await playground.waitForLeader();
+  await playground.request('put', 'fruit', { value: 'fig' });
+  const caption = page.getByLabel('Latest event');
+  await expect(caption).toContainText('Your put fruit fig succeeded');
+  await playground.pause();
+  await page.setViewportSize({ width: 375, height: 667 });
+  await caption.getByRole('button', { name: 'Why?' }).click();
+  await expect(page.locator('.why-explanation').getByRole('listitem').first()).toBeInViewport();
+});

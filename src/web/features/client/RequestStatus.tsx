@@ -2,6 +2,7 @@
 
 import { useMemo, type JSX } from 'react';
 import type { PanelRequest } from '#protocol/panel-request.ts';
+import { askWhy } from '#web/shared/commands/reveal-panel.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -31,13 +32,13 @@ export function Progress({ request }: Props): JSX.Element {
 /** Links a failed request to its explanation. */
 export function WhyLink({ request: { failure } }: Props): JSX.Element | undefined {
   const { events } = useMessages();
-  const { explain } = useActions();
+  const actions = useActions();
   return (
     failure && (
       <Button
         variant="link"
         size="inline"
-        onClick={() => explain({ type: 'event', id: failure.id, at: failure.at })}
+        onClick={() => askWhy(actions, { type: 'event', id: failure.id, at: failure.at })}
       >
         {events.why}
       </Button>

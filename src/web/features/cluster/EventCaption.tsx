@@ -7,6 +7,7 @@ import { useMemo, useSyncExternalStore, type JSX } from 'react';
 import { isPosition, type PlaygroundState } from '#web/store/state.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import type { Selection } from '#protocol/selection.ts';
+import { askWhy } from '#web/shared/commands/reveal-panel.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import {
   useActions,
@@ -88,7 +89,7 @@ function subjectOf(event: CaptionEvent | undefined): Selection | undefined {
 export function EventCaption(): JSX.Element {
   const messages = useMessages();
   const event = useNewestEvent();
-  const { explain } = useActions();
+  const actions = useActions();
   const item = event?.type === 'fact' ? event.item : undefined;
   // A position is built behind partitions. Their removal is not an event for the audience.
   const isSetUp = useAppState(
@@ -107,7 +108,7 @@ export function EventCaption(): JSX.Element {
     <p ref={ref} className="what-happened" aria-label={messages.caption.label}>
       <GlossaryText text={text} />{' '}
       {subject !== undefined && (
-        <Button variant="link" onClick={() => explain(subject)}>
+        <Button variant="link" onClick={() => askWhy(actions, subject)}>
           {messages.events.why}
         </Button>
       )}

@@ -29,6 +29,7 @@ import {
 import type { Panel } from '#web/store/navigation/panel.ts';
 import type { Route } from '#web/store/navigation/route.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
+import { revealPanel } from '#web/shared/commands/reveal-panel.ts';
 import { keyboardMenuPosition } from '#web/shared/hooks/pointer-position.ts';
 import { LANGUAGE_NAMES, nextLocale } from '#i18n/registry/language.ts';
 
@@ -79,15 +80,6 @@ const page = (route: Route): CommandDefinition => ({
   can: (state) => layoutOf(state) !== 'embed',
   run: ({ actions }) => actions.openPage(route),
 });
-
-/** Scrolls a panel into view when the page does not fit on screen, and focuses its form. */
-function revealPanel(panel: Panel): void {
-  const card = document.querySelector(panel === 'log' ? '.log-card' : `[data-panel~="${panel}"]`);
-  requestAnimationFrame(() => card?.scrollIntoView({ block: 'nearest' }));
-  // On a touch screen, focusing a field would cover the cluster with the keyboard.
-  if (panel === 'client' && !matchMedia('(pointer: coarse)').matches)
-    card?.querySelector<HTMLElement>('input[name="key"]')?.focus();
-}
 
 /** Opens and closes panels in response to a command. */
 function togglePanel({ store, actions }: Playground, panel: Panel): void {

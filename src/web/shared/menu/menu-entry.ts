@@ -10,6 +10,7 @@ import {
   runCommand,
   type PageCommand,
 } from '#web/shared/commands/page-commands.ts';
+import { askWhy } from '#web/shared/commands/reveal-panel.ts';
 
 interface Named {
   readonly id: string;
@@ -55,7 +56,7 @@ export const commandMenuItem = (id: PageCommand, messages: LocaleMessages): Menu
 export const whyMenuItem = (selection: Selection, messages: LocaleMessages): MenuEntry => ({
   id: 'why',
   text: messages.controls.entries.why,
-  run: ({ actions }) => actions.explain(selection),
+  run: ({ actions }) => askWhy(actions, selection),
 });
 
 /** Formats a duration (virtual µs) as a command argument. */
