@@ -65,7 +65,11 @@ const listCopy = (side: Side) => (setup: Setup) =>
 
 const linePerKey = (list: string): string => `<(grep -A5 '^.Key' ${list}.txt | paste - - - - - -)`;
 
-const diffWith = (list: 'kept' | 'past'): string => `diff ${linePerKey('own')} ${linePerKey(list)}`;
+const valuesIn = (list: string): string => `<(grep -E '^.(Key|Value)' ${list}.txt | paste - -)`;
+
+/** Ignores revisions, because a member that rejoins applies the same writes at different ones. */
+const countOnlyIn = (list: string, other: string): string =>
+  `$(diff ${valuesIn(list)} ${valuesIn(other)} | grep -c '^<')`;
 
 /**
  * Sorts the lines that differ, without printing values, which may be secrets. After a compaction
@@ -75,13 +79,13 @@ const diffWith = (list: 'kept' | 'past'): string => `diff ${linePerKey('own')} $
  * key may be lost, the member's leased and rewritten keys count too.
  */
 const CLASSIFY =
-  '$1 ~ "^<" { own[substr($1, 11)] = $6; unique++ } ' +
+  '$1 ~ "^<" { own[substr($1, 11)] = $6 } ' +
   '$1 ~ "^>" { kept[substr($1, 11)] = substr($3, 17) + 0 } ' +
   'END { for (k in kept) if (old && kept[k] > rev) later++; ' +
   'else { print "differs", k; forks++ } ' +
   'for (k in own) if (!(k in kept)) { if (old && own[k] !~ " 0$") later++; ' +
   'else { print "missing", k; gone++ } } ' +
-  'print "Only in the member:", (forks || gone ? unique + 0 : 0); ' +
+  'print "Only in the member:", (forks || gone ? lost : 0); ' +
   'print "Only in the kept data:", newer; ' +
   'print "Result:", (forks || gone && !old ? "diverged" : gone ? "missing keys" : ' +
   'later ? "later changes" : "identical") }';
@@ -103,7 +107,8 @@ export const COMPARISON_STEPS = {
     effect: 'checks',
     command:
       `(cd ${SCRATCH} && grep -q '^.Count' own.txt && grep -q '^.Count' kept.txt && ` +
-      `${diffWith('past')} | awk -F '\\t' -v newer=$(${diffWith('kept')} | grep -c '^>') ` +
+      `diff ${linePerKey('own')} ${linePerKey('past')} | awk -F '\\t' ` +
+      `-v lost=${countOnlyIn('own', 'past')} -v newer=${countOnlyIn('kept', 'own')} ` +
       `-v old=$(grep -c compacted kept.err) -v rev=${ownRevision('')} '${CLASSIFY}' | ` +
       'tee result.txt | tail -n 20)',
   },

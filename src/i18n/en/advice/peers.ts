@@ -310,9 +310,9 @@ export const peers: AreaText<'peers'> = {
       'settle it.',
     steps: {
       stopClients:
-        'If that was not intended, stop its clients now, and keep any old data directory. If ' +
-        'other members still have the data, add their logs to this diagnosis before you restore ' +
-        'anything.',
+        'If you have chosen to keep the new cluster, it needs no repair. Otherwise, stop its ' +
+        'clients now, and keep any old data directory. If other members still have the data, ' +
+        'add their logs to this diagnosis before you restore anything.',
     },
   },
 

@@ -174,7 +174,8 @@ export const procedures: ProcedureText = {
         'step counts the keys that each choice would lose. A cluster that started empty has ' +
         'none of your earlier keys.',
       expect:
-        'Those that respond differ in `cluster_id` or `leader`. A member of yours is ' +
+        'The clusters differ in `cluster_id` or `leader`, or one does not respond. ' +
+        'A member of yours is ' +
         '`<healthy-endpoint>`, and the member that must move is `<other-endpoint>`. If yours ' +
         'has no quorum, stop here and use `--procedure rebuild-from-member`.',
     },
@@ -301,8 +302,8 @@ export const procedures: ProcedureText = {
       'Restart your applications, including all that cache keys, such as Kubernetes API ' +
       'servers.',
     saveOtherCluster:
-      'Save the data of the member that must move, but only if it responded in step 1. ' +
-      'Point its clients at the cluster that you keep.',
+      'Point all clients at the cluster that you keep. If the member that must move responded ' +
+      'in step 1, save its data. Otherwise, skip this command, which would hang.',
     copyWal: 'Copy the separate WAL directory, if the member has one.',
     copyData:
       'Copy the data directory, if there is one. Keep the copy until your applications ' +

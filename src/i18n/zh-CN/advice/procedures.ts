@@ -158,7 +158,7 @@ export const procedures: ProcedureText = {
         '选择应用当前写入的集群。如果两个都在用或都没在用，请选择拥有故障前最后写入的键的集' +
         '群。后面的步骤会统计每种选择会丢失多少键。以空数据启动的集群没有之前的任何键。',
       expect:
-        '有响应的集群的 `cluster_id` 或 `leader` 不同。所选集群中任一成员的地址是 ' +
+        '各集群的 `cluster_id` 或 `leader` 不同，或其中一个没有响应。所选集群中任一成员的地址是 ' +
         '`<healthy-endpoint>`，待迁移成员的地址是 `<other-endpoint>`。如果所选集群没有多数派，' +
         '请到此为止，改用 `--procedure rebuild-from-member`。',
     },
@@ -274,7 +274,8 @@ export const procedures: ProcedureText = {
     stopClients: '停止向 etcd 写入的应用。',
     restartClients: '重启应用，包括所有缓存了键的应用，例如 Kubernetes API 服务器。',
     saveOtherCluster:
-      '只有待迁移成员在第 1 步中有响应时，才保存它的数据。把它的客户端指向要保留的集群。',
+      '把所有客户端指向要保留的集群。如果待迁移成员在第 1 步中有响应，请保存它的数据；' +
+      '否则请跳过这条命令，以免它一直卡住。',
     copyWal: '如果该成员有单独的 WAL 目录，把它复制一份。',
     copyData:
       '如果数据目录存在，把它复制一份。副本中可能有其他成员没有的键，' +

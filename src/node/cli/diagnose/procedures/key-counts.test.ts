@@ -11,9 +11,9 @@ import { skipIfMissing } from '#base/testing/skip.ts';
 import { LINUX } from '#node/cli/diagnose/procedures/testing/machine.ts';
 import { cleanUp } from '#node/files/busy-files.mjs';
 
-const key = (name: string, revision: number, lease = 0) =>
+const key = (name: string, revision: number, lease = 0, value = `at-${revision}`) =>
   `"Key" : "${name}"\n"CreateRevision" : 2\n"ModRevision" : ${revision}\n"Version" : 1\n` +
-  `"Value" : "at-${revision}"\n"Lease" : ${lease}\n`;
+  `"Value" : "${value}"\n"Lease" : ${lease}\n`;
 
 const list = (revision: number, keys: string[]) =>
   `"Revision" : ${revision}\n${keys.join('')}"More" : false\n"Count" : ${keys.length}\n`;
@@ -22,8 +22,10 @@ it.for([
   { result: 'later changes', own: [], kept: [], counts: [0, 1] },
   { result: 'missing keys', own: [key('z', 5)], kept: [], counts: [3, 1] },
   { result: 'diverged', own: [key('z', 5)], kept: [key('z', 6)], counts: [3, 2] },
+  // A member that rejoins applies the same write at a different revision.
+  { result: 'diverged', own: [key('z', 5, 0, 'v')], kept: [key('z', 6, 0, 'v')], counts: [2, 1] },
 ])(
-  'counts leased and rewritten keys only if some may be lost: $result',
+  'counts the values that each side would lose: $result, $counts',
   ({ result, own, kept, counts }, context) => {
     skipIfMissing(context, LINUX);
     const cwd = mkdtempSync(join(tmpdir(), 'key-counts-'));
