@@ -48,20 +48,30 @@ async function collect(site: Site, input: Incident['input'], order: readonly Mac
   return site.diagnose({ ...logsOf(site.machines), 'status.txt': outputs.join('') });
 }
 
+/** Returns the members with data that the majority lacks. The finding's fix says to stop them. */
+const keepersOf = ({ rule, values }: Finding): string[] =>
+  rule.startsWith('majority-started') ? String(values['keepers']).split(', ') : [];
+
 /** Returns the machine that a finding names. If it names none, that may be the one that is down. */
 function subjectOf(site: Site, { members }: Diagnosis, finding: Finding): Machine | undefined {
   const name = finding.targets.memberName ?? finding.member;
-  const { peerUrls = [] } = members.find((one) => one.name === name) ?? {};
   const all = site.newcomer === undefined ? site.machines : [...site.machines, site.newcomer];
   const down = all.filter((one) => !one.isRunning);
-  if (finding.rule === 'forced-new-cluster') {
-    // It names the member that stays. The others keep restarting, so they may be running now.
-    const others = all.filter((one) => one.name !== name);
-    return others.find(({ flags }) => flags['initial-cluster-state'] !== 'existing') ?? others[0];
-  }
+  const machineOf = (member: string | undefined): Machine | undefined => {
+    const { peerUrls = [] } = members.find((one) => one.name === member) ?? {};
+    return (
+      all.find((one) => one.name === member) ?? all.find((one) => peerUrls.includes(one.peerUrl))
+    );
+  };
+  // These members may be running now. A forced start names the one that stays.
+  const outvoted =
+    finding.rule === 'forced-new-cluster'
+      ? all.filter((one) => one.name !== name)
+      : keepersOf(finding).flatMap((one) => machineOf(one) ?? []);
   return (
-    all.find((one) => one.name === name) ??
-    all.find((one) => peerUrls.includes(one.peerUrl)) ??
+    outvoted.find(({ flags }) => flags['initial-cluster-state'] !== 'existing') ??
+    outvoted[0] ??
+    machineOf(name) ??
     (down.length === 1 && finding.cause !== 'quota-full' ? down[0] : undefined) ??
     (site.machines.length === 1 ? site.machine(1) : undefined)
   );
@@ -130,6 +140,10 @@ export async function respond(
     if (what === 'start') {
       actions.push(`${finding.rule}: start`);
       return startNewcomer(site);
+    }
+    if (what === 'replace-member' && keepersOf(finding).length > 0) {
+      subject?.setEnabled(false);
+      await subject?.supervise();
     }
     const stop = await operator.follow(finding, what, subject, async () => {
       const latest = site.diagnose();
