@@ -60,6 +60,9 @@ function stepsOf(id: OfferedId, platform: SelfManagedPlatform, setup: Setup): St
     start,
     ...when(hasLearners, 'promote'),
   ];
+  // A forced start can drop applied writes from the log that new members replay, and members that
+  // were restored or emptied may differ among themselves.
+  const verify: StepId[] = setup.history === 'changed' ? ['findRevision', 'checkSameData'] : [];
   const rejoin = (premise: Procedure['premise'], ...repair: readonly StepId[]): Steps => ({
     // Removing a failed member costs nothing, so `member add` can report another learner later.
     premise: hasLearners && id !== 'replace-member' ? [...premise, 'confirmNoLearner'] : premise,
@@ -90,7 +93,7 @@ function stepsOf(id: OfferedId, platform: SelfManagedPlatform, setup: Setup): St
   // A removal comes first, because it fails without a quorum before any file has been moved.
   switch (id) {
     case 'replace-member':
-      return rejoin(['confirmFailed'], 'findMember', 'removeMember', ...join);
+      return rejoin(['confirmFailed'], 'findMember', 'removeMember', ...join, ...verify);
     case 'replace-inconsistent-member':
       return rejoin(
         ['findSharedRevision', 'findOddHash'],
@@ -102,7 +105,7 @@ function stepsOf(id: OfferedId, platform: SelfManagedPlatform, setup: Setup): St
         'disarm',
       );
     case 'add-member':
-      return rejoin(['findHealthy', 'confirmNotListed'], ...join);
+      return rejoin(['findHealthy', 'confirmNotListed'], ...join, ...verify);
     case 'move-member':
       return rejoin(['chooseCluster'], 'findMember', 'removeIfListed', ...join);
     case 'readd-learner':

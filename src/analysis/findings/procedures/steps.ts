@@ -12,6 +12,7 @@ import { isBefore, isManaged, type Setup } from '#analysis/findings/setup.ts';
 const ETCDCTL = 'etcdctl --endpoints={healthyEndpoint}';
 const ON_ALL = 'etcdctl --endpoints={allEndpoints}';
 const LIST_MEMBERS = `${ETCDCTL} member list -w table`;
+const LIST_HASHES = `${ETCDCTL} endpoint hashkv --cluster --rev={revision} -w table`;
 const MANIFEST = '/etc/kubernetes/manifests/etcd.yaml';
 const PARKED_MANIFEST = '/etc/kubernetes/etcd.yaml';
 const SETTINGS = ['memberName', 'peerUrls', 'memberDataDir', 'memberWalDir'] as const;
@@ -227,10 +228,8 @@ export const STEPS = {
   listAlarms: { effect: 'checks', command: `${ETCDCTL} alarm list` },
   disarm: { effect: 'destroys', command: `${ETCDCTL} alarm disarm` },
 
-  compareHashes: {
-    effect: 'checks',
-    command: `${ETCDCTL} endpoint hashkv --cluster --rev={revision} -w table`,
-  },
+  compareHashes: { effect: 'checks', command: LIST_HASHES },
+  checkSameData: { effect: 'checks', command: LIST_HASHES },
   checkRestored: {
     effect: 'checks',
     command: `${ON_ALL} endpoint status -w json`,

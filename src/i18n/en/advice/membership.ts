@@ -95,11 +95,7 @@ export const membership: AreaText<'membership'> = {
           'Any other database lacks the writes that {member} accepted since the forced start.',
       },
       keepForced: {
-        text:
-          'To keep the data of {member}, add {expelled} again (`add-member`). Before you ' +
-          'restart the clients, run `etcdctl endpoint hashkv --cluster`, because the flag ' +
-          'can drop writes from the log that new members receive. If the hashes differ, ' +
-          'rebuild the cluster from the database of {member} (`rebuild-from-member`).',
+        text: 'To keep the data of {member}, add {expelled} again (`add-member`). Then restart the clients.',
         warning:
           'This loses the writes that the cluster acknowledged while {member} was down or ' +
           'behind.',

@@ -596,6 +596,13 @@ export const procedures: ProcedureText = {
       text: 'Check that all members have the same data.',
       expect: 'Every member is listed with the same hash.',
     },
+    checkSameData: {
+      text: 'Compare the hashes, because a restore or a forced start can leave members that differ.',
+      expect:
+        'Every running member is listed with the same hash. If repeating this step does not ' +
+        'help, stop here. Use `--procedure rebuild-from-member`, with the database of a member ' +
+        'that you kept.',
+    },
     checkRestored: {
       text: 'Check that the members form one cluster.',
       expect:

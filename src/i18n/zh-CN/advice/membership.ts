@@ -78,10 +78,7 @@ export const membership: AreaText<'membership'> = {
         warning: '其他数据库都没有 {member} 在强制启动后接受的写入。',
       },
       keepForced: {
-        text:
-          '要保留 {member} 的数据，请重新添加 {expelled}（`add-member`）。重启客户端之前，请' +
-          '运行 `etcdctl endpoint hashkv --cluster`，因为该参数可能使新成员收到的日志缺少部分' +
-          '写入。如果哈希值不同，请用 {member} 的数据库重建集群（`rebuild-from-member`）。',
+        text: '要保留 {member} 的数据，请重新添加 {expelled}（`add-member`）。然后重启客户端。',
         warning: '这会丢失集群在 {member} 停机或落后期间确认的写入。',
       },
     },

@@ -519,6 +519,12 @@ export const procedures: ProcedureText = {
       text: '确认所有成员的数据一致。',
       expect: '所有成员都已列出，且哈希值相同。',
     },
+    checkSameData: {
+      text: '比较哈希值，因为恢复或强制启动可能使各成员的数据不一致。',
+      expect:
+        '所有运行中的成员都已列出，且哈希值相同。如果重试之后仍不是这样，请到此为止，改用 ' +
+        '`--procedure rebuild-from-member`，并选择某个保留下来的成员的数据库。',
+    },
     checkRestored: {
       text: '确认各成员组成了同一个集群。',
       expect:

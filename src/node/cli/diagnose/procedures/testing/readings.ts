@@ -492,6 +492,11 @@ const READINGS: Partial<Record<StepId, Reading>> = {
       ? undefined
       : notYet('the hashes differ'),
   ),
+  checkSameData: inspect(({ stdout, output }) =>
+    new Set(rowsOf(stdout).map((row) => row['HASH'])).size === 1 && !output.includes('future rev')
+      ? undefined
+      : { reason: 'the hashes differ', alternative: 'rebuild-from-member' },
+  ),
   checkRestored,
   checkTolerance,
 };
