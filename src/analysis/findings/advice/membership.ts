@@ -31,7 +31,10 @@ export const MEMBERSHIP_STEPS = {
     ],
     procedures: ['add-member', 'rebuild-from-member', 'restore-backup'],
   },
-  'force-flag-left': { check: ['showSettings'], fix: ['removeFlag', 'keepOtherData'] },
+  'force-flag-left': {
+    check: ['showSettings', 'compareHashes'],
+    fix: ['removeFlag', 'keepOtherData'],
+  },
   'peer-url-not-listed': {
     check: ['listAddresses', 'listSockets'],
     fix: ['restoreUrls', 'moveInTurn', 'rebuildAtNewUrls'],
