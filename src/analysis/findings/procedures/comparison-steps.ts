@@ -75,8 +75,8 @@ const countOnlyIn = (list: string, other: string): string =>
  * Sorts the lines that differ, without printing values, which may be secrets. After a compaction
  * (`old`), a key that was written after the member's revision or had a lease is a later change. A
  * key that is just missing may have been deleted or lost. Any other difference is a second history.
- * The two counts are the cost of giving up each side, so `newer` includes the later writes. Once any
- * key may be lost, the member's leased and rewritten keys count too.
+ * The two counts are the cost of giving up each side, so `newer` includes the later writes. Once
+ * any key may be lost, the member's leased and rewritten keys count too.
  */
 const CLASSIFY =
   '$1 ~ "^<" { own[substr($1, 11)] = $6 } ' +
