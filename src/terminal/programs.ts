@@ -1,9 +1,11 @@
 /** All programs that a client can run. */
 
+import { setCommandLineParser } from '#terminal/command-line.ts';
 import { etcdctl } from '#terminal/etcdctl-program.ts';
 import { etcdutl } from '#terminal/etcdutl/program.ts';
 import { curl } from '#terminal/http/curl.ts';
 import { httpie } from '#terminal/http/httpie.ts';
+import { parseCommandLine } from '#terminal/parse-command-line.ts';
 import type { Program, ProgramRegistry } from '#terminal/program.ts';
 import { etcd } from '#terminal/etcd-program.ts';
 import { SHELL_PROGRAM_NAMES, shellProgram } from '#terminal/shell/shell-program.ts';
@@ -18,3 +20,5 @@ export const PROGRAMS: ProgramRegistry = {
   ...Object.fromEntries(SHELL_PROGRAM_NAMES.map((name) => [name, SHELL] as const)),
   ...EXTERNAL,
 };
+
+setCommandLineParser((argv) => parseCommandLine(argv, PROGRAMS));

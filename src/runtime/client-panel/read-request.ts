@@ -2,68 +2,59 @@
 
 import type { PanelRequest, RequestInput } from '#protocol/panel-request.ts';
 import { isPanelProcess, processNumber, terminalOf } from '#runtime/frame/actor-names.ts';
-import { CONNECTION_FLAG } from '#runtime/frame/connection-flag.ts';
-import { DEFAULT_ENDPOINT } from '#runtime/terminal/terminal.ts';
 import type { Process } from '#sim/state/client.ts';
 import { memberAt } from '#sim/state/endpoint.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
-import { argvFlag } from '#terminal/load-settings.ts';
+import { commandLineOf, type EtcdctlCommand } from '#terminal/command-line.ts';
 
 /** More than the page shows of a value. */
 const VALUE_MAX = 200;
 
+/** The global flags that change the form of the output. */
+const OUTPUT_FLAGS = ['write-out', 'hex', 'debug'];
+/** The flags of put, get and del that do not change it. */
+const PLAIN_FLAGS = new Set(['prefix', 'consistency', 'lease']);
+
 function inputOf(
-  [, method, key = '', value = '']: readonly string[],
-  flags: readonly string[],
+  { subcommand: method, args: [key = '', value = ''], flags }: EtcdctlCommand,
   env: Process['env'],
 ): RequestInput | undefined {
-  const prefix = flags.includes('--prefix');
+  const prefix = flags['prefix'] === true;
   if (method === 'put') return { method, key, value: value.slice(0, VALUE_MAX) };
-  if (method === 'get')
-    return { method, key, prefix, serializable: flags.includes('--consistency=s') };
+  if (method === 'get') return { method, key, prefix, serializable: flags['consistency'] === 's' };
   // A key that looks like a flag is passed in the environment.
   if (method === 'watch') return { method, key: env['ETCDCTL_WATCH_KEY'] ?? key, prefix };
   return method === 'del' ? { method, key, prefix } : undefined;
 }
 
-/** Returns whether a flag takes a value and does not change the form of the output. */
-const isNeutral = (flag: string): boolean =>
-  CONNECTION_FLAG.test(flag) || /^--(?:consistency|lease)(?:=|$)/.test(flag);
-
 /** Returns whether a typed command prints its result as the panel's requests do. */
 const isPlain = (
-  words: readonly string[],
-  flags: readonly string[],
+  { subcommand, args, changed, ownFlags }: EtcdctlCommand,
   env: Process['env'],
 ): boolean =>
-  words[0] === 'etcdctl' &&
-  words[1] !== 'watch' &&
-  words.length === (words[1] === 'put' ? 4 : 3) &&
-  flags.every((flag) => flag === '--' || flag === '--prefix' || isNeutral(flag)) &&
-  env['ETCDCTL_API'] !== '2' &&
-  env['ETCDCTL_WRITE_OUT'] === undefined;
+  subcommand !== 'watch' &&
+  args.length === (subcommand === 'put' ? 2 : 1) &&
+  ownFlags.every(({ name }) => PLAIN_FLAGS.has(name)) &&
+  OUTPUT_FLAGS.every((name) => !changed.includes(name)) &&
+  env['ETCDCTL_WRITE_OUT'] === undefined &&
+  env['ETCDCTL_API'] !== '2';
 
 /** Returns undefined unless the process is one of the panel's, or a plain put, get or delete. */
 export function readRequest(
   { name, argv, env }: Pick<Process, 'name' | 'argv' | 'env'>,
   slots: readonly SimMember[],
 ): PanelRequest | undefined {
-  const flagsEnd = argv.includes('--') ? argv.indexOf('--') : argv.length;
-  const isFlag = (word: string, at: number): boolean => at <= flagsEnd && word.startsWith('-');
-  const flags = argv.filter(isFlag);
-  const takesNext = (word = ''): boolean => isNeutral(word) && !word.includes('=');
-  const words = argv.filter(
-    (word, at) => !isFlag(word, at) && !(at < flagsEnd && takesNext(argv[at - 1])),
-  );
-  if (!isPanelProcess(name) && !isPlain(words, flags, env)) return undefined;
-  const input = inputOf(words, flags, env);
+  const command = commandLineOf(argv)?.etcdctl;
+  if (command === undefined || (!isPanelProcess(name) && !isPlain(command, env))) return undefined;
+  const input = inputOf(command, env);
   if (input === undefined) return undefined;
-  const endpoints = (argvFlag(argv.slice(0, flagsEnd), 'endpoints') ?? DEFAULT_ENDPOINT).split(',');
   return {
     id: processNumber(name),
     terminal: terminalOf(name),
     input,
-    members: endpoints.flatMap((endpoint) => slots[memberAt(slots, endpoint) - 1]?.name ?? []),
+    members: command.endpoints.flatMap(
+      (endpoint) => slots[memberAt(slots, endpoint) - 1]?.name ?? [],
+    ),
     stdout: '',
     stderr: '',
     events: [],

@@ -5,8 +5,8 @@
  */
 
 import type { EventId } from '#base/brand.ts';
-import { CONNECTION_FLAG } from '#runtime/frame/connection-flag.ts';
 import { externalActivity } from '#sim/external-clients/labels.ts';
+import { commandLineOf } from '#terminal/command-line.ts';
 
 const LABELS_MAX = 20_000;
 const LABEL_CHARS_MAX = 60;
@@ -40,19 +40,16 @@ export class Labels {
 const shorten = (text: string): string =>
   text.length <= LABEL_CHARS_MAX ? text : `${text.slice(0, LABEL_CHARS_MAX - 1)}…`;
 
-const FORMAT_FLAG = /^(?:-w|--write-out)(?:=|$)/;
-
 /**
- * Summarizes a command line by dropping the program name and global flags. For example, `etcdctl
- * --endpoints=… put foo bar` becomes `put foo bar`.
+ * Returns a command line's label. For example, `etcdctl --endpoints=… put foo bar` becomes `put foo
+ * bar`. The playground's own workloads are labeled by their operands, such as `100/s`.
  */
-export function activityOf(argv: readonly string[]): string {
-  const words: string[] = [];
-  let skip = false;
-  for (const word of argv.slice(1)) {
-    if (skip) skip = false;
-    else if (CONNECTION_FLAG.test(word) || FORMAT_FLAG.test(word)) skip = !word.includes('=');
-    else if (!word.startsWith('-') || words.length > 0) words.push(word);
-  }
-  return shorten(externalActivity(argv) ?? words.join(' '));
-}
+export const activityOf = (argv: readonly string[]): string =>
+  shorten(
+    externalActivity(argv) ??
+      commandLineOf(argv)?.label ??
+      argv
+        .slice(1)
+        .filter((word) => !word.startsWith('--'))
+        .join(' '),
+  );

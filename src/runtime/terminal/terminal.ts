@@ -15,7 +15,7 @@ import { HOME } from '#terminal/file-request.ts';
 import type { Paste, readPaste } from '#terminal/paste/read-paste.ts';
 
 /** etcdctl's default endpoint. */
-export const DEFAULT_ENDPOINT = '127.0.0.1:2379';
+const DEFAULT_ENDPOINT = '127.0.0.1:2379';
 /** Virtual µs after which a note explains why pasted commands have not started. */
 const PATIENCE = 2_000_000;
 /** Each of these explains why the terminal is busy right now, so a paste may repeat it. */

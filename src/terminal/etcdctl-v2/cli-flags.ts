@@ -28,6 +28,8 @@ export type V2FlagResult =
       readonly type: 'ok';
       readonly args: readonly string[];
       readonly values: Readonly<Record<string, EtcdctlFlagValue>>;
+      /** Each flag as one word, such as `--dir` or `--ttl=5`. */
+      readonly given: readonly string[];
       readonly help: boolean;
     }
   | { readonly type: 'error'; readonly message: string };
@@ -132,6 +134,7 @@ export function parseV2Flags(
   env: Readonly<Record<string, string>>,
 ): V2FlagResult {
   const values = initialValues(flags, env);
+  const given: string[] = [];
   let help = false;
   let i = 0;
   for (; i < words.length; i++) {
@@ -164,9 +167,10 @@ export function parseV2Flags(
           : `invalid value ${goQuote(text)} for flag`;
       return { type: 'error', message: `${what} -${name}: ${value.why}` };
     }
+    given.push(flag.type === 'bool' || word.includes('=') ? word : `${word}=${text}`);
     const key = elementAt(flag.names, 0);
     const before = values[key];
     values[key] = isList(before) && isList(value.value) ? [...before, ...value.value] : value.value;
   }
-  return { type: 'ok', args: words.slice(i), values, help };
+  return { type: 'ok', args: words.slice(i), values, given, help };
 }

@@ -30,6 +30,8 @@ export type V2Invocation =
       readonly path: readonly string[];
       readonly args: readonly string[];
       readonly flags: Readonly<Record<string, EtcdctlFlagValue>>;
+      /** The command's own flags, each as one word. */
+      readonly ownFlags: readonly string[];
       readonly globals: Readonly<Record<string, EtcdctlFlagValue>>;
     }
   /** Print the output and exit. */
@@ -195,5 +197,12 @@ function runCommand(
       1,
     );
   if (parsed.help) return say(commandHelp(path, command));
-  return { type: 'run', path, args: parsed.args, flags: parsed.values, globals };
+  return {
+    type: 'run',
+    path,
+    args: parsed.args,
+    flags: parsed.values,
+    ownFlags: parsed.given,
+    globals,
+  };
 }

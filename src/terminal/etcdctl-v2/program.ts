@@ -8,7 +8,12 @@ import type { Phase } from '#terminal/etcdctl/command.ts';
 import type { Launch } from '#terminal/etcdctl/connection/run-state.ts';
 import { stop, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
 import { authCommands } from '#terminal/etcdctl-v2/auth.ts';
-import { resolveV2, type V2App, type V2Command } from '#terminal/etcdctl-v2/cli.ts';
+import {
+  resolveV2,
+  type V2App,
+  type V2Command,
+  type V2Invocation,
+} from '#terminal/etcdctl-v2/cli.ts';
 import type { V2Flag } from '#terminal/etcdctl-v2/cli-flags.ts';
 import { keyCommands } from '#terminal/etcdctl-v2/keys.ts';
 import { healthCommand, healthPhases, memberCommand } from '#terminal/etcdctl-v2/members.ts';
@@ -28,7 +33,7 @@ const on = (names: readonly string[], usage: string): V2Flag => ({
   usage,
 });
 
-const GLOBALS: readonly V2Flag[] = [
+export const V2_GLOBALS: readonly V2Flag[] = [
   on(['debug'], 'show each request as a curl command'),
   on(['no-sync'], 'use only the given endpoints, not the advertised client URLs'),
   text(['output', 'o'], 'output format: simple, extended or json', 'simple'),
@@ -134,9 +139,13 @@ export type V2Start =
       readonly code: number;
     };
 
+/** Parses the v2 etcdctl's arguments without running the command. */
+export const resolveEtcdctlV2 = (args: readonly string[]): V2Invocation =>
+  resolveV2({ commands: COMMANDS, globals: V2_GLOBALS, version: '' }, args, {});
+
 /** @param version The release, such as 3.4.23. */
 export function startV2(start: ProgramStart, version: string): V2Start {
-  const app: V2App = { commands: COMMANDS, globals: GLOBALS, version };
+  const app: V2App = { commands: COMMANDS, globals: V2_GLOBALS, version };
   const found = resolveV2(app, start.argv.slice(1), start.env);
   if (found.type === 'say') return found;
   const { path, args, flags, globals } = found;

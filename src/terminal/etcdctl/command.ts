@@ -2,7 +2,12 @@
 
 import { elementAt } from '#base/assert.ts';
 import type { Serializable } from '#base/serializable.ts';
-import { parseFlags, type FlagSpec, type EtcdctlFlagValue } from '#terminal/etcdctl/flags.ts';
+import {
+  parseFlags,
+  type FlagSpec,
+  type EtcdctlFlagValue,
+  type GivenFlag,
+} from '#terminal/etcdctl/flags.ts';
 import type { Script, ScriptContext } from '#terminal/etcdctl/script.ts';
 
 export type Phase = (ctx: ScriptContext, data: Serializable) => Script;
@@ -38,6 +43,8 @@ export type Invocation =
       readonly args: readonly string[];
       readonly flags: Readonly<Record<string, EtcdctlFlagValue>>;
       readonly changed: readonly string[];
+      /** The command's own flags, except for secret ones. */
+      readonly ownFlags: readonly GivenFlag[];
       readonly dash: number;
       readonly use: Command['use'];
     }
@@ -128,6 +135,9 @@ export function resolve(
     args: parsed.args,
     flags: parsed.values,
     changed: parsed.changed,
+    ownFlags: parsed.given.filter(({ name }) =>
+      command.flags.some((spec) => spec.name === name && spec.isSecret !== true),
+    ),
     dash: parsed.dash,
     use: command.use,
   };

@@ -20,6 +20,17 @@ export interface FlagSpec {
   readonly defaultValue: string;
   readonly usage: string;
   readonly isRequired?: true;
+  /** The value may contain a password, so labels leave the flag out. */
+  readonly isSecret?: true;
+}
+
+/** One occurrence of a flag on a command line. */
+export interface GivenFlag {
+  readonly name: string;
+  /** The flag as one word, such as `--prefix` or `--lease=1`. */
+  readonly word: string;
+  /** Number of arguments before it. */
+  readonly position: number;
 }
 
 /**
@@ -38,6 +49,7 @@ export interface ParsedFlags {
   readonly values: Readonly<Record<string, EtcdctlFlagValue>>;
   /** Names of the flags set on the command line. */
   readonly changed: readonly string[];
+  readonly given: readonly GivenFlag[];
   readonly help: boolean;
   /** Number of arguments before `--`, or -1 if there is none. */
   readonly dash: number;
@@ -182,6 +194,7 @@ export function parseFlags(
   }
   const args: string[] = [];
   const changed: string[] = [];
+  const given: GivenFlag[] = [];
   let help = false;
   let dash = -1;
   for (let i = 0; i < words.length; i++) {
@@ -234,9 +247,15 @@ export function parseFlags(
         isList(value.value);
       values[flag.spec.name] = append ? [...before, ...value.value] : value.value;
       changed.push(flag.spec.name);
+      const isBare = flag.spec.type === 'bool' && flag.text === undefined;
+      given.push({
+        name: flag.spec.name,
+        word: isBare ? flag.shown : `${flag.shown}=${text}`,
+        position: args.length,
+      });
     }
   }
-  return { type: 'ok', args, values, changed, help, dash };
+  return { type: 'ok', args, values, changed, given, help, dash };
 }
 
 type MatchedFlagsResult =

@@ -1,5 +1,6 @@
 /** Parses the options and request items of `http`. Forms that are not simulated are refused. */
 
+import { elementAt } from '#base/assert.ts';
 import { ownValue } from '#base/text/own-value.ts';
 import { scanJson, type JsonNode } from '#etcd/api/json/scan.ts';
 import type { Header } from '#terminal/http/curl-state.ts';
@@ -55,6 +56,17 @@ export function parseHttpie(words: readonly string[]): HttpieArguments {
     } else throw new HttpieError(`option ${isLong ? word : given} is not supported here`);
   }
   return { options, operands: [...operands, ...left] };
+}
+
+/** Splits the operands `[METHOD] URL [ITEM…]`. */
+export function splitOperands(operands: readonly string[]): {
+  readonly method: string | undefined;
+  readonly address: string | undefined;
+  readonly items: readonly string[];
+} {
+  const hasMethod = operands.length > 1 && /^[A-Za-z]+$/.test(elementAt(operands, 0));
+  const [address, ...items] = hasMethod ? operands.slice(1) : operands;
+  return { method: hasMethod ? operands[0] : undefined, address, items };
 }
 
 export interface RequestItems {

@@ -3,7 +3,6 @@
  * tutorials.
  */
 
-import { elementAt } from '#base/assert.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { base64 } from '#base/text/base64.ts';
 import { scanJson, type JsonNode } from '#etcd/api/json/scan.ts';
@@ -40,6 +39,7 @@ import {
   jsonBody,
   parseHttpie,
   readItems,
+  splitOperands,
   type HttpieArguments,
   type RequestItems,
 } from '#terminal/http/httpie-arguments.ts';
@@ -164,8 +164,7 @@ function start(s: ProgramStart, read: ReadInput): ProgramStep {
 function send(s: ProgramStart, args: HttpieArguments, read: ReadInput): ProgramStep {
   const { options, operands } = args;
   if (options.has('help')) return step(null, [out(USAGE), { type: 'exit', code: 0 }]);
-  const named = operands.length > 1 && /^[A-Za-z]+$/.test(elementAt(operands, 0));
-  const [address, ...rest] = named ? operands.slice(1) : operands;
+  const { method: named, address, items: rest } = splitOperands(operands);
   if (address === undefined) return failure(USAGE, 2);
   const items = readItems(rest, read);
   const parsed = parseUrl(address.replace(/^:\/\//, '').replace(/^:(?=\d)/, 'localhost:'));
@@ -178,7 +177,7 @@ function send(s: ProgramStart, args: HttpieArguments, read: ReadInput): ProgramS
     );
   const text = bodyOf(args, items);
   const body = encodeLossless(text ?? '');
-  const method = named ? elementAt(operands, 0).toUpperCase() : text === undefined ? 'GET' : 'POST';
+  const method = named?.toUpperCase() ?? (text === undefined ? 'GET' : 'POST');
   const target = withQuery(url.target, items.query.join('&'));
   const auth = options.get('auth') ?? credentialsOf(address);
   const headers = requestHeaders(args, items, { host: url.host, auth, body });

@@ -318,12 +318,19 @@ const FLAGS: readonly FlagSpec[] = [
 
 /** Added in 3.5. */
 const LOGIN_FLAGS: readonly FlagSpec[] = [
-  { name: 'dest-password', type: 'string', defaultValue: '', usage: 'password for --dest-user' },
+  {
+    name: 'dest-password',
+    type: 'string',
+    defaultValue: '',
+    usage: 'password for --dest-user',
+    isSecret: true,
+  },
   {
     name: 'dest-user',
     type: 'string',
     defaultValue: '',
     usage: 'authenticate to the destination as name[:password]',
+    isSecret: true,
   },
 ];
 
