@@ -2,6 +2,7 @@
 
 import { PROFILES_DEFAULT_FIRST } from '#base/etcd-version.ts';
 import type { CommandLine } from '#terminal/command-line.ts';
+import { JOIN_SUBCOMMAND } from '#terminal/discovery-program.ts';
 import { resolveEtcdctl } from '#terminal/etcdctl-program.ts';
 import { resolveEtcdctlV2 } from '#terminal/etcdctl-v2/program.ts';
 import type { Invocation } from '#terminal/etcdctl/command.ts';
@@ -36,11 +37,11 @@ function childStart({ path: [name], args, dash }: Run): number {
 
 /** Returns the subcommand, then its arguments and own flags in the order that they were typed. */
 function cobraLabel(run: Run): string {
-  const { path, args, ownFlags, dash } = run;
+  const { path, typedPath, args, ownFlags, dash } = run;
   const start = childStart(run);
   const child = args.length > start ? [childLabel(args.slice(start))] : [];
   const shown = [...withoutPassword(path, args.slice(0, start)), ...child];
-  const words = [...path];
+  const words = [...typedPath];
   for (let at = 0; at <= args.length; at++) {
     for (const { word, position } of ownFlags) if (position === at) words.push(word);
     if (at === dash && at < shown.length) words.push('--');
@@ -94,6 +95,7 @@ function parseHttpieLine(words: readonly string[]): CommandLine {
 const PARSERS: ReadonlyMap<string, (words: readonly string[]) => CommandLine> = new Map([
   ['etcdctl', parseEtcdctl],
   ['etcdutl', parseEtcdutl],
+  ['etcd', ([first]) => ({ label: first === JOIN_SUBCOMMAND ? 'discovery' : '' })],
   ['curl', parseCurlLine],
   ['http', parseHttpieLine],
 ]);

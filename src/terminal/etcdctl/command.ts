@@ -40,6 +40,8 @@ export type Invocation =
   | {
       readonly type: 'run';
       readonly path: readonly string[];
+      /** The path as it was typed, possibly abbreviated. */
+      readonly typedPath: readonly string[];
       readonly args: readonly string[];
       readonly flags: Readonly<Record<string, EtcdctlFlagValue>>;
       readonly changed: readonly string[];
@@ -93,6 +95,7 @@ export function resolve(
 ): Invocation {
   let command = root;
   let rest = words;
+  const typedPath: string[] = [];
   const path: string[] = [];
   while (command.children !== undefined) {
     const at = firstArgument(rest, globals);
@@ -113,6 +116,7 @@ export function resolve(
       if (name !== undefined && path.length === 0) return unknownCommand(root, name);
       break;
     }
+    typedPath.push(elementAt(rest, at));
     rest = rest.filter((_, i) => i !== at);
     path.push(child.name);
     command = child;
@@ -132,6 +136,7 @@ export function resolve(
   return {
     type: 'run',
     path,
+    typedPath,
     args: parsed.args,
     flags: parsed.values,
     changed: parsed.changed,

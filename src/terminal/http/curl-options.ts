@@ -90,7 +90,7 @@ export type CurlParse =
 const HINT = "curl: try 'curl --help' or 'curl --manual' for more information\n";
 
 /** Long option names by short option. */
-const SHORT: Readonly<Record<string, string>> = {
+export const SHORT: Readonly<Record<string, string>> = {
   s: 'silent',
   S: 'show-error',
   i: 'include',
@@ -140,7 +140,7 @@ const DATA_OPTIONS = 'data data-raw data-binary data-ascii data-urlencode json'.
 const NUMBER_OPTIONS = 'max-time connect-timeout retry retry-delay retry-max-time max-redirs'.split(
   ' ',
 );
-const WITH_VALUE = new Set([
+export const WITH_VALUE = new Set([
   'request',
   ...DATA_OPTIONS,
   'header',
@@ -167,7 +167,7 @@ const WITH_VALUE = new Set([
   'key-type',
   ...'ciphers tls13-ciphers curves tls-max expect100-timeout happy-eyeballs-timeout-ms'.split(' '),
 ]);
-const SWITCHES = new Set([
+export const SWITCHES = new Set([
   ...Object.values(SHORT),
   'no-progress-meter',
   'http1.1',

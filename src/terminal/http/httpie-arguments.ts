@@ -10,7 +10,7 @@ import { formEncode } from '#terminal/http/url.ts';
 /** A mistake in the arguments. */
 export class HttpieError extends Error {}
 
-const SHORT: Readonly<Record<string, string>> = {
+export const SHORT: Readonly<Record<string, string>> = {
   v: 'verbose',
   h: 'headers',
   b: 'body',
@@ -23,8 +23,10 @@ const SHORT: Readonly<Record<string, string>> = {
   S: 'stream',
   I: 'ignore-stdin',
 };
-const WITH_VALUE = new Set('auth print style verify cert cert-key pretty raw timeout'.split(' '));
-const SWITCHES = new Set([...Object.values(SHORT), 'help', 'check-status', 'ignore-netrc']);
+export const WITH_VALUE = new Set(
+  'auth print style verify cert cert-key pretty raw timeout'.split(' '),
+);
+export const SWITCHES = new Set([...Object.values(SHORT), 'help', 'check-status', 'ignore-netrc']);
 
 export interface HttpieArguments {
   /** By long name. A switch has an empty value. */
