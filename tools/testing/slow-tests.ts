@@ -54,6 +54,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/runtime/run/fastest.test.ts',
   'src/runtime/run/refused-write.test.ts',
   'src/runtime/share/released-packs.test.ts',
+  'src/runtime/share/released-requests.test.ts',
   'src/runtime/share/released.test.ts',
   'src/runtime/takeover/takeover.test.ts',
   'src/runtime/terminal/client-notes.test.ts',
