@@ -20,34 +20,37 @@ it("updates a candidate's tally when a vote arrives that does not win the electi
 
 const SLOW = 'disk etcd-1 --latency 500ms';
 
-// The log ends at 8 before the two puts.
+// The numbers are the last index and the commit index. Both are 8 before the two puts. With a slow
+// disk, the member learns that 10 is committed before it has saved that entry.
 it.each([
-  ['disk etcd-1 --full', 'heal', 8],
-  ['disk etcd-1 --fail-fsync', 'heal', 9],
-  ['kill etcd-1 --at raftBeforeSave', 'heal', 8],
-  ['kill etcd-1 --at walBeforeSync', 'heal', 9],
-  ['kill etcd-1 --at raftAfterSave', 'heal', 9],
-  ['disk etcd-1 --tear 0; play kill etcd-1 --at walBeforeSync --power-loss', 'heal', 8],
-  [SLOW, 'kill etcd-1', 9],
-  [SLOW, 'crash etcd-1', 9],
-  [`${SLOW} --tear 0`, 'kill etcd-1 --power-loss', 8],
-  [`${SLOW} --tear 4000`, 'kill etcd-1 --power-loss', 9],
+  ['disk etcd-1 --full', 'heal', 8, 8],
+  ['disk etcd-1 --fail-fsync', 'heal', 9, 8],
+  ['kill etcd-1 --at raftBeforeSave', 'heal', 8, 8],
+  ['kill etcd-1 --at walBeforeSync', 'heal', 9, 8],
+  ['kill etcd-1 --at raftAfterSave', 'heal', 9, 8],
+  ['disk etcd-1 --tear 0; play kill etcd-1 --at walBeforeSync --power-loss', 'heal', 8, 8],
+  [SLOW, 'kill etcd-1', 9, 9],
+  [SLOW, 'crash etcd-1', 9, 9],
+  [`${SLOW} --tear 0`, 'kill etcd-1 --power-loss', 8, 8],
+  [`${SLOW} --tear 4000`, 'kill etcd-1 --power-loss', 9, 9],
 ])(
   'shows the log that a restart recovers after %s, two puts and %s',
-  async (before, after, last) => {
+  async (before, after, last, commit) => {
     const lab = new LiveRunFixture(7);
     const { run } = lab;
-    const logAfter = async (line: string) => {
-      await lab.type(line);
-      await lab.pass(50_000);
-      await run.refreshDetails();
-      const { lastIndex, log } = memberView(
+    const view = () =>
+      memberView(
         lab.slot('etcd-1'),
         run.sim.core.slots,
         run.actorNames,
         run.sim.options,
         run.details.get(1),
       );
+    const logAfter = async (line: string) => {
+      await lab.type(line);
+      await lab.pass(50_000);
+      await run.refreshDetails();
+      const { lastIndex, log } = view();
       return {
         lastIndex,
         cells: log.cells.map(({ index, term, label, stable }) => [index, term, label, stable]),
@@ -61,6 +64,7 @@ it.each([
     const stopped = await logAfter(`play ${after}`);
     expect(lab.slot('etcd-1').life).not.toBe('up');
     expect(stopped.lastIndex).toBe(last);
+    expect(view().commit).toBe(commit);
     expect(await logAfter('play heal --all')).toEqual(stopped);
     expect(await logAfter('play isolate etcd-1; play restart etcd-1')).toEqual(stopped);
     expect(lab.slot('etcd-1').life).toBe('up');

@@ -1,10 +1,10 @@
-/** Runs the comparison's printed command on key lists, with the kept history compacted. */
+/** Runs the comparison's printed command on key lists. */
 
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 
 import { COMPARISON_STEPS, SCRATCH } from '#analysis/findings/procedures/comparison-steps.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
@@ -18,6 +18,17 @@ const key = (name: string, revision: number, lease = 0, value = `at-${revision}`
 const list = (revision: number, keys: string[]) =>
   `"Revision" : ${revision}\n${keys.join('')}"More" : false\n"Count" : ${keys.length}\n`;
 
+function compare(files: Readonly<Record<string, string>>): string {
+  const cwd = mkdtempSync(join(tmpdir(), 'key-counts-'));
+  onTestFinished(() => cleanUp(cwd));
+  mkdirSync(join(cwd, SCRATCH));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, SCRATCH, name), text);
+  return execFileSync('bash', ['-c', COMPARISON_STEPS.compareKeys.command], {
+    cwd,
+    encoding: 'utf8',
+  });
+}
+
 it.for([
   { result: 'later changes', own: [], kept: [], counts: [0, 1] },
   { result: 'missing keys', own: [key('z', 5)], kept: [], counts: [3, 1] },
@@ -25,11 +36,9 @@ it.for([
   // A member that rejoins applies the same write at a different revision.
   { result: 'diverged', own: [key('z', 5, 0, 'v')], kept: [key('z', 6, 0, 'v')], counts: [2, 1] },
 ])(
-  'counts the values that each side would lose: $result, $counts',
+  'counts the values that each side would lose after a compaction: $result, $counts',
   ({ result, own, kept, counts }, context) => {
     skipIfMissing(context, LINUX);
-    const cwd = mkdtempSync(join(tmpdir(), 'key-counts-'));
-    context.onTestFinished(() => cleanUp(cwd));
     const current = list(20, [key('rewritten', 15), key('same', 2), ...kept]);
     const files = {
       'own.txt': list(10, [key('leased', 3, 7), key('rewritten', 4), key('same', 2), ...own]),
@@ -37,12 +46,21 @@ it.for([
       'past.txt': current,
       'kept.err': 'required revision has been compacted',
     };
-    mkdirSync(join(cwd, SCRATCH));
-    for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, SCRATCH, name), text);
-    expect(
-      execFileSync('bash', ['-c', COMPARISON_STEPS.compareKeys.command], { cwd, encoding: 'utf8' }),
-    ).toContain(
+    expect(compare(files)).toContain(
       `Only in the member: ${counts[0]}\nOnly in the kept data: ${counts[1]}\nResult: ${result}\n`,
     );
   },
 );
+
+it('does not count a value as lost if the kept data had it and later replaced it', (context) => {
+  skipIfMissing(context, LINUX);
+  const files = {
+    'own.txt': list(10, [key('rewritten', 4), key('z', 5)]),
+    'past.txt': list(20, [key('rewritten', 4)]),
+    'kept.txt': list(20, [key('new', 12), key('rewritten', 15)]),
+    'kept.err': '',
+  };
+  expect(compare(files)).toContain(
+    'Only in the member: 1\nOnly in the kept data: 2\nResult: diverged\n',
+  );
+});
