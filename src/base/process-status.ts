@@ -13,5 +13,8 @@ export const isDown = ({ life }: HasProcess): boolean => life === 'dead' || life
 /** A frozen process counts as running, because it keeps its memory and its connections. */
 export const isRunning = (member: HasProcess): boolean => !isDown(member);
 
+/** Why a stopped member cannot run on its disk. */
+export type DiskProblem = 'wiped' | 'corrupt' | 'full' | 'fsync';
+
 /** An event between two processes of a member. `forced` stands for `--force-new-cluster`. */
 export type Disruption = 'crash' | 'power-loss' | 'wiped' | 'restored' | 'forced';

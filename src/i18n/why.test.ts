@@ -92,7 +92,7 @@ const FACTS: { readonly [T in WhyFact['type']]: Extract<WhyFact, { readonly type
   'by-chance': { type: 'by-chance', from: a, to: b },
   'dropped-by-user': { type: 'dropped-by-user' },
   'inbox-full': { type: 'inbox-full', member: a },
-  'endpoint-silent': { type: 'endpoint-silent', member: a, reason: 'frozen' },
+  obstacle: { type: 'obstacle', obstacle: { type: 'frozen', member: a }, call: 1, hasEnded: true },
   'held-by-network': { type: 'held-by-network', client: 'you', member: a },
   'waits-for-leader': { type: 'waits-for-leader', member: a },
   'not-serving': { type: 'not-serving', member: a, waitsFor: 'leader', held: 2 },

@@ -3,7 +3,7 @@
  * event and its cause. They contain no prose; the message catalogs turn them into sentences.
  */
 
-import type { RequestFailureEvent } from '#protocol/request-failure.ts';
+import type { RequestRecord } from '#protocol/request-record.ts';
 import type { ActionEvent } from '#protocol/action-event.ts';
 import type { ViolationText } from '#protocol/violation-messages.ts';
 
@@ -100,7 +100,7 @@ export type FeedEvent =
       readonly error: string;
       readonly revision: number;
     }
-  | RequestFailureEvent
+  | RequestRecord
   | {
       readonly type: 'watch-created';
       readonly client: string;

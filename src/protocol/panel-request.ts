@@ -1,6 +1,6 @@
 /** The Client panel's requests, as the run knows them. Checkpoints store these fields. */
 
-import type { FailureKind, WriteFate } from '#protocol/request-failure.ts';
+import type { RecordedRequest } from '#protocol/request-record.ts';
 
 /** Starts the names of the panel's terminals, which is how a run recognizes its requests. */
 export const REQUEST_TERMINAL = 'request-';
@@ -46,14 +46,8 @@ export interface PanelRequest {
   readonly progress?: RequestProgress | undefined;
   /** The sides of the partition when it ended. */
   readonly partition?: readonly (readonly string[])[];
-  /** How and where it failed, with the event that explains it. Absent in older checkpoints. */
-  readonly failure?: {
-    readonly kind: FailureKind;
-    readonly member: string | undefined;
-    readonly id: number;
-    readonly at: number;
-  };
-  readonly fate?: WriteFate;
+  /** Absent if it simply succeeded, or has not ended yet. */
+  readonly record?: RecordedRequest | undefined;
   /** A watch's latest events, newest first. */
   readonly events: readonly WatchEvent[];
   /** Whether the watch may have had earlier events. */
@@ -95,13 +89,4 @@ export interface RequestProgress {
   readonly step: RequestStep;
   /** Revision in the response, or 0 if there is none. */
   readonly revision: number;
-  /** Set if a serializable read may have missed a write. */
-  readonly outdated?: OutdatedRead | undefined;
-}
-
-export interface OutdatedRead {
-  /** The cluster's latest revision when the read was served. */
-  readonly latest: number;
-  /** Whether the result differs at that revision. False if the two could not be compared. */
-  readonly isCertain: boolean;
 }

@@ -41,6 +41,9 @@ function importanceOf(fact: FeedEvent): number {
     case 'command':
       return MINOR;
     // These outlive futile elections, but a shell loop must not displace the faults with them.
+    case 'request-waiting':
+    case 'request-resumed':
+    case 'read-stale':
     case 'request-failed':
     case 'write-settled':
       return ENDING;

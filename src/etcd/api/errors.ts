@@ -215,3 +215,12 @@ export function httpStatus(code: number): number {
 const HTTP_STATUS: readonly number[] = [
   200, 408, 500, 400, 504, 404, 409, 403, 429, 412, 409, 400, 501, 500, 503, 500, 401,
 ];
+
+const SYMPTOMS: ReadonlySet<string> = new Set([
+  ...Object.values(ERRORS).flatMap(({ effect, message }) => (effect === 'unknown' ? message : [])),
+  ERRORS.NoLeader.message,
+  'context deadline exceeded',
+]);
+
+/** Returns whether an error shows that the cluster is in trouble, and not that a request is bad. */
+export const isSymptom = (message: string): boolean => SYMPTOMS.has(message);

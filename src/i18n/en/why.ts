@@ -1,10 +1,11 @@
 /** English questions, explanations and labels for the Events tab. */
 
+import type { DiskProblem } from '#base/process-status.ts';
+import { englishObstacleSentence } from '#i18n/en/cluster/requests.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type { MessageView } from '#protocol/frame.ts';
 import type {
   BallotReason,
-  DiskProblem,
   MissingReason,
   SilenceReason,
   WhyFact,
@@ -497,8 +498,8 @@ function reason(fact: WhyFact): WhySentence {
       return { text: 'You dropped it.' };
     case 'inbox-full':
       return { text: `${fact.member} is not processing messages, and its queue is full.` };
-    case 'endpoint-silent':
-      return { text: `The request was addressed to ${fact.member}, which ${DOWN[fact.reason]}.` };
+    case 'obstacle':
+      return { text: englishObstacleSentence(fact.obstacle, fact.hasEnded) };
     case 'held-by-network':
       return {
         text: `The link between ${client(fact.client)} and ${fact.member} is cut, so the data is queued until it reconnects.`,

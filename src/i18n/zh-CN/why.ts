@@ -1,14 +1,15 @@
 /** Chinese questions, explanations and labels for the Events tab. */
 
+import type { DiskProblem } from '#base/process-status.ts';
 import type { MessageView } from '#protocol/frame.ts';
 import type {
   BallotReason,
-  DiskProblem,
   MissingReason,
   SilenceReason,
   WhyFact,
   WhyQuestion,
 } from '#protocol/explain/why.ts';
+import { chineseObstacleSentence } from '#i18n/zh-CN/cluster/requests.ts';
 import { chineseFact, chineseList } from '#i18n/zh-CN/cluster/facts.ts';
 import { chineseFault, REPLACE, WITHOUT_QUORUM } from '#i18n/zh-CN/cluster/faults.ts';
 import type { FactSentence } from '#i18n/fact-sentence.ts';
@@ -463,8 +464,8 @@ function reason(fact: WhyFact): WhySentence {
       return { text: '你丢弃了它。' };
     case 'inbox-full':
       return { text: `${fact.member} 没有读取消息，它的接收队列已满。` };
-    case 'endpoint-silent':
-      return { text: `请求发往的 ${fact.member} ${DOWN[fact.reason]}。` };
+    case 'obstacle':
+      return { text: chineseObstacleSentence(fact.obstacle, fact.hasEnded) };
     case 'held-by-network':
       return {
         text: `${client(fact.client)}与 ${fact.member} 之间的链路被切断：发出的内容在那里等待。`,

@@ -4,9 +4,10 @@
  * clients and keys are identified by name, and times are in virtual µs.
  */
 
-import type { ProcessStatus } from '#base/process-status.ts';
+import type { DiskProblem } from '#base/process-status.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { MemberRole, MessageView } from '#protocol/frame.ts';
+import type { Obstacle } from '#protocol/request-record.ts';
 
 /**
  * Why a member receives nothing from another. `lost`: the last message did not arrive. `missed`: it
@@ -38,9 +39,6 @@ export type MissingReason =
   | 'unanswered'
   | 'lost'
   | 'missed';
-
-/** Why a stopped member cannot run on its disk. */
-export type DiskProblem = 'wiped' | 'corrupt' | 'full' | 'fsync';
 
 /** Index and term of a log entry. */
 export interface LogPosition {
@@ -348,10 +346,12 @@ export type WhyFact =
   | { readonly type: 'by-chance'; readonly from: string; readonly to: string }
   | { readonly type: 'dropped-by-user' }
   | { readonly type: 'inbox-full'; readonly member: string }
+  /** `call` is the event that opened the request's call. */
   | {
-      readonly type: 'endpoint-silent';
-      readonly member: string;
-      readonly reason: Exclude<ProcessStatus, 'up'>;
+      readonly type: 'obstacle';
+      readonly obstacle: Obstacle;
+      readonly call: number;
+      readonly hasEnded: boolean;
     }
   | { readonly type: 'held-by-network'; readonly client: string; readonly member: string }
   | { readonly type: 'waits-for-leader'; readonly member: string }

@@ -4,15 +4,17 @@
  */
 
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
+import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { STOPPED_CODE, type PanelRequest } from '#protocol/panel-request.ts';
 import { readRequest } from '#runtime/client-panel/read-request.ts';
+import { requestProgressOf } from '#runtime/client-panel/request-progress.ts';
 import {
-  RequestEndings,
-  type RequestEnding,
-  type SavedEndings,
-} from '#runtime/client-panel/request-endings.ts';
-import { requestProgressOf, type StartedRequest } from '#runtime/client-panel/request-progress.ts';
+  RequestRecords,
+  type RecordUpdate,
+  type SavedRecords,
+} from '#runtime/client-panel/request-records.ts';
+import { migrateRequests, type SavedRequests1 } from '#runtime/client-panel/saved-requests-1.ts';
 import { latestEvents } from '#runtime/client-panel/watch-events.ts';
 import { createExplainContext, type ExplainedRun } from '#runtime/explain/context.ts';
 import { TraceWindow } from '#runtime/explain/trace-window.ts';
@@ -28,7 +30,7 @@ const EVENTS_MAX = 10;
 const OUTPUT_MAX = 400;
 const TRACE_BYTES_MAX = 1024 * 1024;
 
-const REQUESTS_FORMAT = 1;
+const REQUESTS_FORMAT = 2;
 
 /** The user's last command outside the panel. */
 interface TypedCommand {
@@ -40,15 +42,14 @@ interface TypedCommand {
 const isTypedProcess = (name: string): boolean => processNumber(name) > 0 && !isPanelProcess(name);
 
 export interface SavedRequests {
-  readonly format: number;
+  readonly format: typeof REQUESTS_FORMAT;
   readonly requests: readonly (readonly [process: string, request: PanelRequest])[];
   readonly hasDropped: boolean;
-  readonly followed: readonly StartedRequest[];
+  readonly followed: readonly { readonly process: string }[];
   readonly trace: readonly Bytes[];
   /** Null if nothing was typed. Absent in older checkpoints. */
   readonly typed?: TypedCommand | null;
-  /** Absent in older checkpoints. */
-  readonly endings?: SavedEndings;
+  readonly records: SavedRecords;
 }
 
 function withOutput(request: PanelRequest, isError: boolean, text: string): PanelRequest {
@@ -74,26 +75,27 @@ export class RequestLog {
   #requests = new Map<string, PanelRequest>();
   #hasDropped = false;
   /** The requests whose progress can still change, and the trace since they started. */
-  #followed: readonly StartedRequest[] = [];
+  #followed: SavedRequests['followed'] = [];
   #trace: TraceWindow;
   #hasEnded = false;
   #typed: TypedCommand | null = null;
-  readonly #endings: RequestEndings;
+  readonly records: RequestRecords;
 
   constructor(run: ExplainedRun) {
     this.#run = run;
-    this.#endings = new RequestEndings(run);
+    this.records = new RequestRecords(run);
     this.#trace = new TraceWindow(run.actorNames, TRACE_BYTES_MAX);
   }
 
-  /** @param saved undefined for the state in a run file, and for checkpoints of earlier releases */
-  resume(saved: SavedRequests | undefined): void {
+  /** @param stored undefined for the state in a run file, and for checkpoints of earlier releases */
+  resume(stored: SavedRequests | SavedRequests1 | undefined, feed: readonly FeedItem[]): void {
+    const saved = stored?.format === 1 ? migrateRequests(stored, feed) : stored;
     if (saved?.format !== REQUESTS_FORMAT) return this.#resumeWithoutHistory();
     this.#requests = new Map(saved.requests);
     this.#hasDropped = saved.hasDropped;
     this.#followed = saved.followed;
     this.#typed = saved.typed === undefined ? this.#lastTypedProcess() : saved.typed;
-    if (saved.endings !== undefined) this.#endings.resume(saved.endings);
+    this.records.resume(saved.records);
     for (const block of saved.trace) this.#trace.add(block);
   }
 
@@ -124,7 +126,7 @@ export class RequestLog {
       hasDropped: this.#hasDropped,
       followed: this.#followed,
       typed: this.#typed,
-      endings: this.#endings.save(),
+      records: this.records.save(),
       trace: this.#trace.blocksUpTo(Infinity, Infinity).map(({ bytes }) => bytes),
     };
   }
@@ -143,16 +145,15 @@ export class RequestLog {
     }
     this.#requests.set(process.name, request);
     if (request.input.method === 'watch') return;
-    const revisions = slots.map(({ status }) => status?.revision ?? 0);
-    this.#followed = [...this.#followed, { process: process.name, revisions }];
+    this.#followed = [...this.#followed, { process: process.name }];
   }
 
   call(client: ClientActor, call: number, event: ClientCallEvent): void {
-    if (client.name === TERMINAL_CLIENT) this.#endings.call(client, call, event);
+    if (client.name === TERMINAL_CLIENT) this.records.call(client, call, event);
   }
 
   addTrace(block: Bytes): void {
-    this.#endings.addTrace(block);
+    this.records.addTrace(block);
     if (this.#followed.length > 0) this.#trace.add(block);
     this.#noteTypedMember();
   }
@@ -179,15 +180,15 @@ export class RequestLog {
 
   output(process: string, isError: boolean, data: Bytes): void {
     const request = this.#find(process);
-    if (request === undefined && !isError) return;
+    if (isError) this.records.gaveUp(process);
+    if (request === undefined) return;
     // The client's JSON log lines repeat the error.
     const text = isError ? fromUtf8(data).replaceAll(/^\{.*\n?/gm, '') : fromUtf8(data);
-    if (isError) this.#endings.printedError(process, text);
-    if (request !== undefined) this.#update(process, withOutput(request, isError, text));
+    this.#update(process, withOutput(request, isError, text));
   }
 
   exited(process: string, code: number): void {
-    this.#endings.exited(process, code);
+    this.records.exited(process, code);
     const request = this.#find(process);
     if (request === undefined) return;
     const { sim, actorNames } = this.#run;
@@ -199,22 +200,19 @@ export class RequestLog {
     this.#hasEnded ||= isPanelProcess(process);
   }
 
-  /** Returns the last step's failures and settled writes, and adds them to the requests. */
-  takeEndings(): readonly RequestEnding[] {
-    const endings = this.#endings.take();
-    for (const { process, member, id, fact } of endings) {
+  /** Returns the records that changed in the last step, and adds them to the requests. */
+  takeUpdates(): readonly RecordUpdate[] {
+    const updates = this.records.take();
+    for (const { process, member, id, at, fact } of updates) {
       const request = this.#find(process);
-      const news =
-        fact.type === 'write-settled'
-          ? { fate: fact.fate }
-          : { failure: { kind: fact.kind, member, id, at: this.#run.sim.now } };
-      if (request !== undefined) this.#update(process, { ...request, ...news });
+      if (request !== undefined)
+        this.#update(process, { ...request, record: { member, id, at, fact } });
     }
-    return endings;
+    return updates;
   }
 
   get endedAt(): number | undefined {
-    return this.#endings.endedAt;
+    return this.records.endedAt;
   }
 
   /** Whether a request has just ended, so that {@link refresh} is due before the next step. */
@@ -223,15 +221,15 @@ export class RequestLog {
   }
 
   /** Updates each request's progress, for the last time if it has ended. */
-  async refresh(): Promise<void> {
+  refresh(): void {
     this.#hasEnded = false;
     if (this.#followed.length === 0) return;
     const context = createExplainContext(this.#run, this.#trace, () => undefined);
-    const running: StartedRequest[] = [];
+    const running = [];
     for (const started of this.#followed) {
       const request = this.#requests.get(started.process);
       if (request === undefined) continue;
-      const progress = await requestProgressOf(context, started, request.input);
+      const progress = requestProgressOf(context, started.process);
       this.#requests.set(started.process, { ...request, progress });
       if (request.code === undefined) running.push(started);
     }

@@ -66,7 +66,7 @@ const RARE_REASONS: ReadonlySet<string> = new Set<WhyFact['type']>([
   'compacted',
   'conflict',
   'dropped-by-user',
-  'endpoint-silent',
+  'obstacle',
   'held-by-network',
   'inbox-full',
   'link-setting',

@@ -19,13 +19,15 @@ import {
   type TraceOf,
 } from '#runtime/explain/event-index.ts';
 import type { TraceWindow } from '#runtime/explain/trace-window.ts';
-import type { TimelineItem } from '#protocol/feed.ts';
+import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
 import type { MessageView } from '#protocol/frame.ts';
 import type { WhyFact, WhyReason } from '#protocol/explain/why.ts';
 
 export interface ExplainedRun extends ReadableRun {
   /** The most recent part of the trace. */
   readonly window: TraceWindow;
+  /** The latest feed items, which include the records of the user's requests. */
+  readonly recentFacts: readonly FeedItem[];
   /** Leader and start time of each term, retained longer than the trace. */
   readonly timeline: { readonly items: readonly TimelineItem[] };
 }

@@ -1,6 +1,6 @@
 /** Explains how a member's disk delays it, or keeps it from restarting. */
 
-import type { DiskProblem, WhyReason } from '#protocol/explain/why.ts';
+import type { WhyReason } from '#protocol/explain/why.ts';
 import { processStatusAt } from '#runtime/explain/connectivity.ts';
 import {
   eventReason,
@@ -13,19 +13,17 @@ import {
 import type { IndexedEvent } from '#runtime/explain/event-index.ts';
 import { completionOf } from '#runtime/explain/request-trace.ts';
 import { isSlower } from '#sim/state/links.ts';
-import { canRecoverFromDisk, isDataDirInitialized, type SimMember } from '#sim/state/sim-member.ts';
-
-function problemOf({ disruption, disk }: SimMember): DiskProblem | undefined {
-  if (disruption === 'wiped') return 'wiped';
-  if (disk.isCorrupt) return 'corrupt';
-  if (disk.full) return 'full';
-  return disk.failFsync ? 'fsync' : undefined;
-}
+import {
+  canRecoverFromDisk,
+  diskProblemOf,
+  isDataDirInitialized,
+  type SimMember,
+} from '#sim/state/sim-member.ts';
 
 /** Explains whether a stopped member can restart from its disk, and what to do if it cannot. */
 export function restartReasons(context: ExplainContext, slot: SimMember): readonly WhyReason[] {
   const member = slot.name;
-  const problem = problemOf(slot);
+  const problem = diskProblemOf(slot);
   if (problem === undefined)
     return canRecoverFromDisk(slot)
       ? [stateReason(context, { type: 'restart-helps', member })]

@@ -14,6 +14,7 @@ import { whyLeads, winOf } from '#runtime/explain/election.ts';
 import { chainOf, eventReasons } from '#runtime/explain/event.ts';
 import { whyLink } from '#runtime/explain/link.ts';
 import { whyMessage } from '#runtime/explain/message.ts';
+import { findRecord, recordReason } from '#runtime/explain/request-record.ts';
 import { callOfEvent, whyClient, whyRequest } from '#runtime/explain/request.ts';
 import type { FeedEvent } from '#protocol/feed.ts';
 import type { Selection } from '#protocol/selection.ts';
@@ -33,7 +34,8 @@ async function whyOf(
   selection: Selection | undefined,
 ): Promise<WhyExplanation> {
   const part = (await explainSelection(context, selection)) ??
-    (await explainByReplay(context, selection)) ?? {
+    (await explainByReplay(context, selection)) ??
+    explainByRecord(context, selection) ?? {
       question: { type: 'forgotten' },
       reasons: [],
       root: undefined,
@@ -68,13 +70,13 @@ async function explainSelection(
     case 'member':
       return whyMember(context, selection.name);
     case 'event':
-      return whyEvent(context, selection.id);
+      return (await whyWaited(context, selection)) ?? whyEvent(context, selection.id);
     case 'message': {
       const known = context.index.get(selection.id);
       return known && (whyMessage(context, known) ?? whyHiddenEvent(context, known));
     }
     case 'entry':
-      return whyEntryNow(context, selection.member, selection.index, selection.term);
+      return whyWrite(context, selection);
     case 'request':
       return whyRequest(context, selection.id);
     case 'link':
@@ -90,6 +92,44 @@ async function explainSelection(
     case 'term':
       return whyTerm(context, selection.term);
   }
+}
+
+/** Explains an entry. If it settled one of the user's writes, that write's record comes first. */
+async function whyWrite(
+  context: ExplainContext,
+  { member, index, term }: Extract<Selection, { readonly type: 'entry' }>,
+): Promise<Explanation> {
+  const answer = await whyEntryNow(context, member, index, term);
+  const record = findRecord(context, ({ fact }) => {
+    const entry = fact.type === 'write-settled' ? fact.result.entry : undefined;
+    return entry?.index === index && entry.term === term;
+  });
+  if (record === undefined) return answer;
+  // After a reload, the events that settled it must be replayed.
+  const then =
+    context.index.get(record.id) === undefined
+      ? await context.earlier(record.at, Math.max(0, record.at - REQUEST_MICROS))
+      : undefined;
+  const { reasons, root } = then ? await whyEntryNow(then, member, index, term) : answer;
+  return { ...answer, reasons: [recordReason(record), ...reasons], root, rootIn: then };
+}
+
+/** Explains a wait by its member, because the call that it names is only one of many attempts. */
+async function whyWaited(
+  context: ExplainContext,
+  { id, at }: Extract<Selection, { readonly type: 'event' }>,
+): Promise<Explanation | undefined> {
+  const item = findRecord(context, (each) => each.id === id && each.at === at);
+  if (item?.fact.type !== 'request-waiting' && item?.fact.type !== 'request-resumed')
+    return undefined;
+  const then = (at < context.now && (await context.earlier(at))) || context;
+  const member = await whyMember(then, item.member ?? '');
+  return {
+    question: { type: 'event', item },
+    reasons: member?.reasons ?? [],
+    root: member?.root,
+    rootIn: then,
+  };
 }
 
 /** Longer than the timeouts of etcdctl and etcd. */
@@ -121,10 +161,27 @@ async function explainByReplay(
   const actor = eventActor(id as EventId);
   // A failed request is selected by the event that opened it, and the time at which it ended.
   const isCall = context.run.sim.core.clients.has(actor);
-  const then = await context.earlier(at, isCall ? Math.max(0, at - REQUEST_MICROS) : undefined);
+  const failedAt = findRecord(
+    context,
+    (item) => item.id === id && item.fact.type === 'request-failed',
+  )?.at;
+  const since = isCall ? Math.max(0, (failedAt ?? at) - REQUEST_MICROS) : undefined;
+  const then = await context.earlier(at, since);
   const answer = then && ((await whyEvent(then, id)) ?? (await whyLastResponder(then, actor)));
   if (answer !== undefined) replayed.set(context.run, { id, at, answer });
   return answer;
+}
+
+/** Falls back to a request's record if its time cannot be replayed. */
+function explainByRecord(
+  context: ExplainContext,
+  selection: Selection | undefined,
+): Explanation | undefined {
+  const item =
+    selection?.type === 'event' ? findRecord(context, ({ id }) => id === selection.id) : undefined;
+  return (
+    item && { question: { type: 'event', item }, reasons: [recordReason(item)], root: undefined }
+  );
 }
 
 /** Explains the member that has just ended a stream, if the stream's start is out of reach. */

@@ -4,10 +4,8 @@ import type { WhyReason } from '#protocol/explain/why.ts';
 import { eventReason, nameOf, type ExplainContext } from '#runtime/explain/context.ts';
 import { whyWatchEnded } from '#runtime/explain/data.ts';
 import type { RequestTrace } from '#runtime/explain/request-trace.ts';
+import { ERRORS, isSymptom } from '#etcd/api/errors.ts';
 import { isReadOnlyMethod } from '#etcd/api/read-only.ts';
-
-const UNKNOWN_EFFECT =
-  /timed out|deadline exceeded|unavailable|leader changed|lost leader|connection|EOF/i;
 
 const messageOf = ({ answered, ended }: RequestTrace): string | undefined =>
   answered?.event.message ?? ended?.event.message;
@@ -30,7 +28,7 @@ export function errorReason(context: ExplainContext, trace: RequestTrace): WhyRe
     );
   }
   const text = messageOf(trace) ?? '';
-  const effect = UNKNOWN_EFFECT.test(text) ? effectOf(trace) : 'none';
+  const effect = isSymptom(text) && text !== ERRORS.NoLeader.message ? effectOf(trace) : 'none';
   return eventReason({ type: 'error', text, effect }, answered?.known ?? ended?.known);
 }
 
@@ -40,7 +38,7 @@ export function errorReason(context: ExplainContext, trace: RequestTrace): WhyRe
  */
 export function isRefusal(trace: RequestTrace): boolean {
   const text = messageOf(trace) ?? '';
-  return trace.failed === undefined && !UNKNOWN_EFFECT.test(text) && !/no leader/.test(text);
+  return trace.failed === undefined && !isSymptom(text);
 }
 
 /** Explains why the member canceled a watch on this stream, if it did. */

@@ -14,16 +14,12 @@ import {
   deliveryReason,
   nameOf,
   simMemberAt,
+  simMemberNamed,
   simMemberOfId,
   stateReason,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
-import {
-  cutBefore,
-  processStatusAt,
-  notServing,
-  silenceOf,
-} from '#runtime/explain/connectivity.ts';
+import { cutBefore, processStatusAt, notServing } from '#runtime/explain/connectivity.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import { outcomeOf, traceRequest, type RequestTrace } from '#runtime/explain/request-trace.ts';
 import { whyEntryNow, whyNoLeader } from '#runtime/explain/cluster.ts';
@@ -37,6 +33,10 @@ import {
   isRefusal,
 } from '#runtime/explain/request-error.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
+import type { Obstacle, RequestRecord } from '#protocol/request-record.ts';
+import { callKind } from '#runtime/client-panel/call-kind.ts';
+import { obstacleOf } from '#runtime/client-panel/obstacle.ts';
+import { findRecord, recordReason } from '#runtime/explain/request-record.ts';
 import { isStreamCall } from '#runtime/frame/stream-calls.ts';
 
 interface Explanation {
@@ -64,7 +64,11 @@ export async function whyRequest(
     ? (STREAM_STATES[outcome] ?? outcome)
     : outcome;
   const question: WhyQuestion = { type: 'request', label: labelOf(context, trace), member, state };
-  return { question, ...(await requestReasons(context, trace, state)) };
+  const { reasons, root } = await requestReasons(context, trace, state);
+  const record = findRecord(context, (item) => item.id === id);
+  const type = record?.fact.type;
+  const hasResult = record && (type === 'write-settled' || type === 'read-stale');
+  return { question, root, reasons: hasResult ? [recordReason(record), ...reasons] : reasons };
 }
 
 /** A stream that the client ends counts as closed, whether it completed or was abandoned. */
@@ -108,7 +112,10 @@ async function requestReasons(
       return { reasons: await stuckReasons(context, trace), root: opened.known };
     case 'streams':
       return {
-        reasons: [stateReason(context, { type: 'streams' }, opened.known)],
+        reasons: [
+          ...obstacleReasons(context, opened.known.id, obstacleNow(context, trace), false),
+          stateReason(context, { type: 'streams' }, opened.known),
+        ],
         root: opened.known,
       };
     case 'closed': {
@@ -164,9 +171,16 @@ async function lastReasons(
 ): Promise<readonly WhyReason[]> {
   const end = answered?.known ?? cancelled ?? failed?.known ?? ended?.known;
   if (end === undefined || end.at <= opened.known.at) return [];
+  const { id } = opened.known;
+  const record = findRecord(
+    context,
+    (item) => item.id === id && item.fact.type === 'request-failed',
+  );
   const then = await context.earlier(end.at - 1);
-  const trace = then && traceRequest(then, opened.known.id);
-  return then === undefined || trace === undefined ? [] : stuckReasons(then, trace);
+  const trace = then && traceRequest(then, id);
+  if (then !== undefined && trace !== undefined)
+    return stuckReasons(then, trace, record?.fact ?? {});
+  return obstacleReasons(context, id, record?.fact.reason, true);
 }
 
 function doneReasons(context: ExplainContext, trace: RequestTrace): readonly WhyReason[] {
@@ -183,8 +197,66 @@ function doneReasons(context: ExplainContext, trace: RequestTrace): readonly Why
   ];
 }
 
-/** Explains how far a request has progressed and what is blocking it. */
+/** Returns what is in a request's way now, by the same rules as for the user's records. */
+function obstacleNow(context: ExplainContext, trace: RequestTrace): Obstacle | undefined {
+  const { client, opened, delivered, received, forward } = trace;
+  const member =
+    delivered === undefined
+      ? targetMember(context, trace)
+      : simMemberAt(context, delivered.event.member);
+  return (
+    member &&
+    obstacleOf(context.run, {
+      client,
+      member,
+      needsQuorum:
+        (trace.proposed ?? trace.readWaiting) !== undefined ||
+        callKind(opened.event.method, opened.event.body).needsQuorum,
+      isHeld: delivered !== undefined && received === undefined,
+      term: undefined,
+      forwardedTo: forward?.end?.event.type === 'message-lost' ? forward.to : undefined,
+    })
+  );
+}
+
+/** States an obstacle, with the event that stopped a member. */
+function obstacleReasons(
+  context: ExplainContext,
+  call: number,
+  obstacle: Obstacle | undefined,
+  hasEnded: boolean,
+): readonly WhyReason[] {
+  if (obstacle === undefined || obstacle.type === 'error') return [];
+  const member =
+    ['down', 'frozen'].includes(obstacle.type) && 'member' in obstacle
+      ? simMemberNamed(context, obstacle.member)
+      : undefined;
+  const status = member && processStatusAt(context, member.actor, context.end);
+  const known = status?.life === 'up' ? undefined : status?.known;
+  const fact = { type: 'obstacle', obstacle, call, hasEnded } as const;
+  return [
+    hasEnded ? eventReason(fact, known) : stateReason(context, fact, known),
+    ...feedReasons(context, known),
+  ];
+}
+
+/**
+ * Gives a request's obstacle, followed by how far it got.
+ * @param ending set if the request is about to end. The user's requests have their record here.
+ */
 async function stuckReasons(
+  context: ExplainContext,
+  trace: RequestTrace,
+  ending?: Partial<RequestRecord>,
+): Promise<readonly WhyReason[]> {
+  const obstacle = ending?.type === undefined ? obstacleNow(context, trace) : ending.reason;
+  return [
+    ...obstacleReasons(context, trace.opened.known.id, obstacle, ending !== undefined),
+    ...(await progressReasons(context, trace)),
+  ];
+}
+
+async function progressReasons(
   context: ExplainContext,
   trace: RequestTrace,
 ): Promise<readonly WhyReason[]> {
@@ -193,13 +265,7 @@ async function stuckReasons(
     return reply === undefined && trace.ended === undefined ? answerHeld(context, trace) : [];
   if (delivered === undefined || received === undefined) return notReceived(context, trace);
   const member = simMemberAt(context, received.actor);
-  if (member === undefined) return [];
-  const { life, known } = processStatusAt(context, member.actor, context.end);
-  if (life !== 'up')
-    return [
-      stateReason(context, { type: 'endpoint-silent', member: member.name, reason: life }, known),
-      ...feedReasons(context, known),
-    ];
+  if (member?.life !== 'up') return [];
   if (trace.readWaiting === undefined && trace.proposed === undefined)
     return member.status?.lead === NO_NODE ? noLeaderReasons(context, trace, member) : [];
   const waiters = [member.actor, simMemberOfId(context, member.status?.lead ?? NO_NODE)?.actor];
@@ -228,13 +294,7 @@ async function notReceived(
   trace: RequestTrace,
 ): Promise<readonly WhyReason[]> {
   const member = targetMember(context, trace);
-  if (member === undefined) return [];
-  const { life, known } = processStatusAt(context, member.actor, context.end);
-  if (life !== 'up')
-    return [
-      stateReason(context, { type: 'endpoint-silent', member: member.name, reason: life }, known),
-      ...feedReasons(context, known),
-    ];
+  if (member?.life !== 'up') return [];
   const cut = cutBefore(context, trace.client, member.actor, context.end);
   if (cut.cut)
     return [
@@ -328,22 +388,10 @@ async function readReasons(
     readAsked === undefined
       ? []
       : [deliveryReason(context, readAsked), ...whyLost(context, readAsked)];
-  const silent =
-    leader === member ? undefined : silenceOf(context, leader.actor, member.actor, context.end);
-  const isLeading = leader.life === 'up' && leader.status?.role === 'leader';
-  if (isLeading && (leader === member || hasLostQuorum(context, leader))) {
-    const raft = hasLostQuorum(context, leader) ? await queryRaft(context, leader) : undefined;
-    return [waits, ...asked, ...(raft === undefined ? [] : whyStale(context, leader, raft))];
-  }
-  const reason = silent?.reason === 'unknown' && !isLeading ? 'not-leading' : silent?.reason;
-  const why = { type: 'silent', member: leader.name, to: member.name } as const;
-  return [
-    waits,
-    ...asked,
-    ...(reason === undefined || reason === 'unknown'
-      ? []
-      : [stateReason(context, { ...why, reason }, silent?.known)]),
-  ];
+  const isStale =
+    leader.life === 'up' && leader.status?.role === 'leader' && hasLostQuorum(context, leader);
+  const raft = isStale ? await queryRaft(context, leader) : undefined;
+  return [waits, ...asked, ...(raft === undefined ? [] : whyStale(context, leader, raft))];
 }
 
 async function writeReasons(
@@ -360,14 +408,8 @@ async function writeReasons(
       { type: 'forwarded-to', member: member.name, leader: leading.name, arrived },
       proposed?.known,
     );
-    if (!arrived || index === undefined) {
-      const lost = whyLost(context, forward);
-      return [
-        passed,
-        deliveryReason(context, forward),
-        ...(lost.length > 0 ? lost : leaderSilent(context, leading, member)),
-      ];
-    }
+    if (!arrived || index === undefined)
+      return [passed, deliveryReason(context, forward), ...whyLost(context, forward)];
   }
   if (index === undefined || leading === undefined) return [];
   if (commit === undefined) {
@@ -386,10 +428,7 @@ async function writeReasons(
       leader: committer.name,
       commit: committed,
     } as const;
-    return [
-      stateReason(context, untold, commit.known),
-      ...leaderSilent(context, committer, member),
-    ];
+    return [stateReason(context, untold, commit.known)];
   }
   return [
     stateReason(
@@ -420,24 +459,6 @@ function deposedReasons(
     ...feedReasons(context, fell.known),
     ...isolated,
   ];
-}
-
-function leaderSilent(
-  context: ExplainContext,
-  leader: SimMember,
-  member: SimMember,
-): readonly WhyReason[] {
-  const { reason, known } = silenceOf(context, leader.actor, member.actor, context.end);
-  return reason === 'unknown'
-    ? []
-    : [
-        stateReason(
-          context,
-          { type: 'silent', member: leader.name, to: member.name, reason },
-          known,
-        ),
-        ...feedReasons(context, known),
-      ];
 }
 
 /** Explains a client's pending or most recent request. */

@@ -1,6 +1,5 @@
 /** Reads the part of a checkpoint that `LiveRun` adds to the simulator's state. */
 
-import type { SavedRequests } from '#runtime/client-panel/request-log.ts';
 import type { ResumedRunState } from '#runtime/run/live-run.ts';
 import type { SavedSafety } from '#runtime/run/safety-monitor.ts';
 import type { TimelineState } from '#runtime/feed/timeline.ts';
@@ -64,7 +63,7 @@ export function parseCheckpointView(
     details,
     ...(Array.isArray(parts.overwritten) && { overwritten: parts.overwritten }),
     ...(parts.requests !== undefined && {
-      requests: fromSerializable<SavedRequests>(parts.requests),
+      requests: fromSerializable<NonNullable<ResumedRunState['requests']>>(parts.requests),
     }),
     safety: hasMessages ? parts.safety : upgradeVerdicts(parts.safety),
     safetyMemory: parts.safetyMemory,

@@ -6,6 +6,7 @@
 
 import type { InspectResult } from '#etcd/server/contract/inspection.ts';
 import { RequestLog, type SavedRequests } from '#runtime/client-panel/request-log.ts';
+import type { SavedRequests1 } from '#runtime/client-panel/saved-requests-1.ts';
 import type { ClientActor, Process } from '#sim/state/client.ts';
 import type { ClientCallEvent } from '#sim/state/sim-state.ts';
 import { isLoaded } from '#sim/state/sim-member.ts';
@@ -62,7 +63,7 @@ export interface ResumedRunState extends SavedSafety {
   /** Last known details of stopped members. */
   readonly details: readonly (readonly [actor: number, detail: MemberDetail])[];
   readonly overwritten?: readonly OverwrittenEntry[];
-  readonly requests?: SavedRequests;
+  readonly requests?: SavedRequests | SavedRequests1;
 }
 
 /** Number of feed items saved in a checkpoint. */
@@ -207,6 +208,7 @@ export class LiveRun {
           this.terminals.output(process, stderr, data);
           this.requests.output(process, stderr, data);
         },
+        woken: (process: string): void => this.requests.records.woken(process),
         exited: (process: string, code: number): void => this.requests.exited(process, code),
         member: (actor: number, trace: Bytes): void => {
           this.terminals.memberTrace(actor, trace);
@@ -242,7 +244,7 @@ export class LiveRun {
 
   #resume(resumed: ResumedRunState): void {
     this.#details.resume(resumed.details);
-    this.requests.resume(resumed.requests);
+    this.requests.resume(resumed.requests, resumed.feed);
     // Earlier releases saved a checkpoint with the clock ahead of its time.
     this.sim.returnToLastStep();
     if (resumed.now > this.sim.now) this.sim.advanceTo(simTime(resumed.now));
@@ -263,7 +265,7 @@ export class LiveRun {
   /** Re-queries the details of members that have changed, and the progress of requests. */
   async refreshDetails(isExact = false): Promise<void> {
     await this.#details.refresh(isExact);
-    await this.requests.refresh();
+    this.requests.refresh();
   }
 
   /** Members that ran in the last batch. */
@@ -347,11 +349,14 @@ export class LiveRun {
     if (logs.length > 0) await this.#checkLogs(logs);
     for (const violation of this.safety.take()) this.#violated(violation);
     if (results.some(halts)) await this.#details.afterHalts(results);
-    for (const { fact, id, member } of this.requests.takeEndings()) {
+    const asked = this.requests.records.afterStep(this.#actors);
+    if (asked !== undefined) await asked;
+    for (const { fact, id, member, isQuiet } of this.requests.takeUpdates()) {
+      if (isQuiet === true) continue;
       this.#recent.push(this.feed.note(next, fact, id, member));
       this.lastFacts++;
     }
-    if (this.requests.hasEnded) await this.requests.refresh();
+    if (this.requests.hasEnded) this.requests.refresh();
     if (this.terminals.busy) {
       await this.terminals.pump(1);
     }

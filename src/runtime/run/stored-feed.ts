@@ -2,18 +2,27 @@
 
 import { asSerializable, fromSerializable, type Serializable } from '#base/serializable.ts';
 import type { FeedItem } from '#protocol/feed.ts';
+import { isRequestRecord } from '#protocol/request-record.ts';
+import { migrateFeedItem, type FeedItem1 } from '#runtime/client-panel/saved-requests-1.ts';
 
-type StoredFeed = Readonly<Record<'feed' | 'requestFeed', Serializable>>;
-
-const isOfRequest = ({ fact }: FeedItem): boolean =>
-  fact.type === 'request-failed' || fact.type === 'write-settled';
+type StoredFeed = Readonly<Record<'feed' | 'recordFeed', Serializable>>;
 
 export const storedFeed = (items: readonly FeedItem[]): StoredFeed => ({
-  feed: asSerializable(items.filter((item) => !isOfRequest(item))),
-  requestFeed: asSerializable(items.filter(isOfRequest)),
+  feed: asSerializable(items.filter(({ fact }) => !isRequestRecord(fact))),
+  recordFeed: asSerializable(items.filter(({ fact }) => isRequestRecord(fact))),
 });
 
-export const restoredFeed = ({ feed, requestFeed }: Partial<StoredFeed>): readonly FeedItem[] =>
-  [feed, requestFeed]
-    .flatMap((part) => (Array.isArray(part) ? fromSerializable<readonly FeedItem[]>(part) : []))
-    .toSorted((a, b) => a.seq - b.seq);
+const itemsIn = <Item>(part: Serializable): readonly Item[] =>
+  Array.isArray(part) ? fromSerializable<readonly Item[]>(part) : [];
+
+/** `requestFeed` goes with format 1 of the saved requests. */
+export const restoredFeed = ({
+  feed,
+  recordFeed,
+  requestFeed,
+}: Partial<StoredFeed & { readonly requestFeed: Serializable }>): readonly FeedItem[] =>
+  [
+    ...itemsIn<FeedItem>(feed),
+    ...itemsIn<FeedItem>(recordFeed),
+    ...itemsIn<FeedItem1>(requestFeed).map(migrateFeedItem),
+  ].toSorted((a, b) => a.seq - b.seq);

@@ -271,6 +271,7 @@ function deliverToClient(core: SimState, item: SimEvent): void {
     const process = client.processes.get(item.process);
     if (process?.timers.get(item.timer) !== item.generation) return; // Canceled or replaced.
     process.timers.delete(item.timer);
+    core.listener.woken?.(process.name);
     stepProcess(core, client, process.name, { type: 'timer', timer: item.timer }, item.cause);
   } else if (item.type === 'spawn') startChild(core, client, item);
   else if (item.type === 'call-failed') failCall(core, client, item);

@@ -3,7 +3,12 @@
  * member itself runs in a host.
  */
 
-import { isRunning, type Disruption, type ProcessStatus } from '#base/process-status.ts';
+import {
+  isRunning,
+  type DiskProblem,
+  type Disruption,
+  type ProcessStatus,
+} from '#base/process-status.ts';
 import type { CrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type {
   Busy,
@@ -275,6 +280,13 @@ export const canRecoverFromDisk = (slot: SimMember): boolean =>
   !slot.disk.full &&
   !slot.disk.failFsync &&
   slot.ended !== 'removed';
+
+export function diskProblemOf({ disruption, disk }: SimMember): DiskProblem | undefined {
+  if (disruption === 'wiped') return 'wiped';
+  if (disk.isCorrupt) return 'corrupt';
+  if (disk.full) return 'full';
+  return disk.failFsync ? 'fsync' : undefined;
+}
 
 /** Marks the current data directory as initialized. */
 export function markDataDirInitialized(slot: SimMember): void {

@@ -41,6 +41,8 @@ export interface SimListener {
   member?(actor: number, trace: Bytes): void;
   /** Called with the simulator's own trace output. The bytes are never overwritten. */
   simulator?(trace: Bytes): void;
+  /** Called just before a process handles one of its timers. */
+  woken?(process: string): void;
   exited?(process: string, code: number): void;
   /** Called for each event on a client's call. `number` is the client's own call number. */
   call?(client: ClientActor, number: number, event: ClientCallEvent, at: SimTime): void;

@@ -7,8 +7,8 @@
 import type { AppliedRequest } from '#etcd/server/responses/applied.ts';
 import { ERRORS } from '#etcd/api/errors.ts';
 import { AlarmType } from '#etcd/api/gen/rpc.ts';
-import { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
-import { BinaryReader } from '#etcd/api/wire.ts';
+import type { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
+import type { ApplyProblem } from '#base/apply-problem.ts';
 import { logIndex, NO_NODE, term, type EventId } from '#base/brand.ts';
 import { assert } from '#base/assert.ts';
 import { COST } from '#base/work.ts';
@@ -18,6 +18,7 @@ import { onAutoCompacted } from '#etcd/server/backend/auto-compaction.ts';
 import { applyConfEntry } from '#etcd/server/apply/conf-change.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
+import { requestIdOf, requestIn } from '#etcd/server/contract/entry-request.ts';
 import { applyRequest } from '#etcd/server/apply/request.ts';
 import { onAppliedOverQuota } from '#etcd/server/backend/quota.ts';
 import { coreOf, isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
@@ -149,12 +150,14 @@ export function applyEntry(
     onFirstEntryOfTerm(server, event, isLeader(server));
     return undefined;
   }
-  const request = InternalRaftRequest.decode(new BinaryReader(entry.data, 'view'));
-  const id = request.header?.ID ?? request.ID;
+  const request = requestIn(entry.data);
+  const id = requestIdOf(request);
   const before = server.machine.kv.currentRevision;
   const authBefore = server.machine.auth.revision;
   const stored = machine.kv.storedRevisions;
   const { what, key, outcome } = applyRequest(server, request);
+  const problem = problemOf(what, outcome);
+  if (problem !== undefined) server.out.noteApplyProblem(id, problem);
   server.out.appliedNanos +=
     applyCost(entry) + (machine.kv.storedRevisions - stored) * COST.indexKey;
   const changesAuth = server.machine.auth.revision !== authBefore;
@@ -179,6 +182,16 @@ export function applyEntry(
     onAppliedOverQuota(server, proposal?.waiter ?? { type: 'nobody' }, event);
   else if (proposal !== undefined) notifyWaiter(server, proposal, outcome, event);
   return { request, outcome };
+}
+
+function problemOf(what: string, outcome: AppliedRequest['outcome']): ApplyProblem | undefined {
+  if (outcome.ok)
+    return outcome.response.type === 'txn' && !outcome.response.value.succeeded
+      ? { type: 'compare-failed' }
+      : undefined;
+  // The request that exceeds the quota takes effect despite its error. Later ones are denied.
+  if (outcome.error === ERRORS.NoSpace && what !== 'denied') return undefined;
+  return { type: 'error', text: outcome.error.message };
 }
 
 /** Delivers a proposal's outcome to its waiter. */

@@ -4,6 +4,7 @@
  */
 
 import type { DurableState } from '#etcd/wal/durable-state.ts';
+import type { ApplyProblem } from '#base/apply-problem.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Serializable, SerializableShape } from '#base/serializable.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
@@ -14,6 +15,7 @@ interface InspectResults {
   readonly raft: RaftInspection;
   readonly log: LogInspection;
   readonly entries: readonly Entry[];
+  readonly write: WriteInspection;
   readonly keys: KeysInspection;
   readonly 'key-changes': KeyChangesInspection;
   readonly 'recent-keys': { readonly keys: readonly Bytes[] };
@@ -114,6 +116,17 @@ export interface LogInspection {
   readonly bootstrapTo: number;
   /** The requested entries that exist in the log, in ascending order. */
   readonly cells: readonly LogCellInspection[];
+}
+
+/** Result of the `write` query. */
+export interface WriteInspection {
+  /** Whether the member has yet to append or forward it. */
+  readonly isQueued: boolean;
+  /** Whether its call waits for an alarm that the member proposed instead. */
+  readonly isAlarm: boolean;
+  readonly entry: { readonly index: number; readonly term: number } | undefined;
+  /** Known only directly after the step that applied it. */
+  readonly problem: ApplyProblem | undefined;
 }
 
 /** Result of the `keys` query. */

@@ -429,6 +429,14 @@ export type InspectQuery =
   | { readonly type: 'log'; readonly from: number; readonly to: number }
   /** The same range as raw Raft entries, for checkers. */
   | { readonly type: 'entries'; readonly from: number; readonly to: number }
+  /** A client's write, by its call and its request ID. Entries `from` to `to` are searched. */
+  | {
+      readonly type: 'write';
+      readonly call: CallId;
+      readonly request: bigint;
+      readonly from: number;
+      readonly to: number;
+    }
   /** Up to `limit` keys in [key, rangeEnd) at a revision (0 for the latest). */
   | {
       readonly type: 'keys';

@@ -26,6 +26,7 @@ import {
   serializableQuota,
   inspectV2Keys,
 } from '#etcd/server/member/inspect-data.ts';
+import { inspectWrite } from '#etcd/server/member/inspect-write.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { ALARM_NAMES, dbSizeOf } from '#etcd/server/backend/maintenance.ts';
 import { databaseFile } from '#etcd/server/snapshot/stream.ts';
@@ -45,6 +46,8 @@ export function inspect(
       return inspectLog(server, question.from, question.to);
     case 'entries':
       return entriesOf(server, question.from, question.to);
+    case 'write':
+      return inspectWrite(server, question, entriesOf(server, question.from, question.to));
     case 'keys':
       return inspectKeys(server, question);
     case 'changes':

@@ -272,9 +272,9 @@ function dropWork(server: ServerState, call: OpenCall, cause: EventId): void {
   server.loop.blockedReads = server.loop.blockedReads.filter(
     ({ call: read }) => callKey(read) !== callKey(id),
   );
-  const proposal = server.proposals.idOfCall(id);
+  const proposal = server.proposals.ofCall(id);
   if (proposal !== undefined) {
-    server.proposals.take(proposal);
+    server.proposals.take(proposal.id);
     server.metrics.add('proposalsFailed');
   }
   if (call.method === WatchService.Watch.path) closeWatchStream(server, id);

@@ -3,6 +3,7 @@
  * defaults to the current cause: the inbox item being handled, or an event that followed from it.
  */
 
+import type { ApplyProblem } from '#base/apply-problem.ts';
 import { NO_EVENT, type EventId, type NodeId, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { encodePlain, extended, type Serializable } from '#base/serializable.ts';
@@ -87,6 +88,11 @@ export class Outbox {
   /** The database file, if this step committed to it. */
   backend: StoredBackend | undefined = undefined;
 
+  /** Problems of the entries applied at one time. Only for queries, so checkpoints omit them. */
+  applyProblems:
+    | { readonly at: SimTime; readonly byRequest: Map<bigint, ApplyProblem> }
+    | undefined = undefined;
+
   constructor(actor: number, nextEvent: number, now: SimTime) {
     this.#trace = new TraceWriter(actor, nextEvent);
     this.now = now;
@@ -95,6 +101,12 @@ export class Outbox {
   /** Number of the next trace event. */
   get nextEvent(): number {
     return this.#trace.next;
+  }
+
+  noteApplyProblem(request: bigint, problem: ApplyProblem): void {
+    if (this.applyProblems?.at !== this.now)
+      this.applyProblems = { at: this.now, byRequest: new Map() };
+    this.applyProblems.byRequest.set(request, problem);
   }
 
   emit<K extends TraceKind>(type: K, fields: TraceFields<K>, cause: EventId = this.cause): EventId {

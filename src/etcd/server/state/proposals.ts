@@ -139,15 +139,16 @@ export class Proposals {
     return late;
   }
 
-  /** Returns the ID of a call's pending proposal. */
-  idOfCall(call: CallId): bigint | undefined {
-    for (const { id, waiter } of this.#byId.values()) {
+  /** Returns a call's pending proposal. */
+  ofCall(call: CallId): PendingProposal | undefined {
+    for (const proposal of this.#byId.values()) {
+      const { waiter } = proposal;
       if (
         waiter.type === 'call' &&
         waiter.call.client === call.client &&
         waiter.call.call === call.call
       )
-        return id;
+        return proposal;
     }
     return undefined;
   }

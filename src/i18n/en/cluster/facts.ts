@@ -5,7 +5,7 @@ import { hasSeveralCalls, RULE, type FactSentence } from '#i18n/fact-sentence.ts
 import { englishAction } from '#i18n/en/cluster/actions.ts';
 import { englishFault } from '#i18n/en/cluster/faults.ts';
 import { englishPropertyName } from '#i18n/en/cluster/properties.ts';
-import { englishRequestFailure, englishRequestName } from '#i18n/en/cluster/requests.ts';
+import { englishRequestRecord, englishRequestName } from '#i18n/en/cluster/requests.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
 import { isUser } from '#i18n/user.ts';
 
@@ -260,9 +260,12 @@ export function englishFact(item: FeedItem): FactSentence {
             actor,
             text: `could not complete ${whose(fact.client)} ${englishRequestName(fact.label)}: ${fact.error}`,
           };
+    case 'request-waiting':
+    case 'request-resumed':
+    case 'read-stale':
     case 'request-failed':
     case 'write-settled':
-      return englishRequestFailure(fact);
+      return englishRequestRecord(fact);
     case 'watch-created':
       return {
         actor,

@@ -2,6 +2,7 @@
 
 import type { RequestStep } from '#protocol/panel-request.ts';
 import { englishList } from '#i18n/en/cluster/facts.ts';
+import { englishObstacleSentence } from '#i18n/en/cluster/requests.ts';
 
 function step(current: RequestStep, member: string): string {
   switch (current.type) {
@@ -85,16 +86,20 @@ export const englishClient = {
   maybeStale: (latest: number) =>
     `This result may be stale: the cluster was already at revision ${latest}.`,
   failures: { 'timed-out': 'timed out', refused: 'refused', disconnected: 'disconnected' },
+  obstacle: englishObstacleSentence,
   advice: {
     committed: 'The write was committed after all, but the client never found out.',
     lost: 'The write was lost and will never be applied, but the client never found out.',
-    unreachable: 'The member could not be reached. Restart it or choose another member.',
+    'no-effect': 'The write was committed but changed nothing, and the client never found out.',
+    unlogged:
+      'The write never entered a log and will never be applied, but the client cannot know that.',
+    unreachable: 'Restart it or choose another member.',
     'write-unknown':
       'The write was not confirmed, but it may still be applied later, even if a Get does not show it yet.',
     'read-timeout':
       'No quorum confirmed the read in time. Repair the cluster, or try a serializable read.',
-    'no-response': 'The member did not respond. Repair it or choose another member.',
-    'no-leader': 'The member has no leader. Try again once it has one, or choose another member.',
+    'no-response': 'Repair the cluster or choose another member.',
+    'no-leader': 'Try again once the member has a leader, or choose another member.',
     'no-space': 'The database is over its quota. Free up space under Storage in the Data tab.',
     auth: 'Authentication is enabled. Use the terminal, with the --user flag.',
     learner: 'A learner only serves serializable reads. Choose another member.',
@@ -106,7 +111,8 @@ export const englishClient = {
   watchEnded: 'Watch ended',
   watchEvents: 'Events',
   noEvents: 'No events yet. Put a new value to see one.',
-  watchOffline: 'Disconnected. The watch resumes when its member is back.',
+  watchWaits: 'The watch waits, and reconnects automatically.',
+  watchResumed: 'The watch waited, and is now connected.',
   watchAgain: 'Watch again',
   dismiss: 'Dismiss',
 

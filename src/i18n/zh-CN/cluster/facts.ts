@@ -6,7 +6,7 @@ import { CHINESE_RULE as RULE } from '#i18n/zh-CN/page/sentence.ts';
 import { chineseAction } from '#i18n/zh-CN/cluster/actions.ts';
 import { chineseFault } from '#i18n/zh-CN/cluster/faults.ts';
 import { chinesePropertyName } from '#i18n/zh-CN/cluster/properties.ts';
-import { chineseRequestFailure } from '#i18n/zh-CN/cluster/requests.ts';
+import { chineseRequestRecord } from '#i18n/zh-CN/cluster/requests.ts';
 import { chineseViolations } from '#i18n/zh-CN/cluster/violations.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
 import { isUser } from '#i18n/user.ts';
@@ -250,9 +250,12 @@ export function chineseFact(item: FeedItem): FactSentence {
             short: isUser(fact.client) ? `你的${request(fact)}已完成` : undefined,
           }
         : { actor, text: `未能为${who(fact.client)}完成${request(fact).trimEnd()}：${fact.error}` };
+    case 'request-waiting':
+    case 'request-resumed':
+    case 'read-stale':
     case 'request-failed':
     case 'write-settled':
-      return chineseRequestFailure(fact);
+      return chineseRequestRecord(fact);
     case 'watch-created':
       return {
         actor,

@@ -1,11 +1,12 @@
-/** Chinese sentences for the user's failed requests. */
+/** Chinese sentences for the records of the user's requests. */
 
 import type {
+  DownCause,
   FailureKind,
-  FailureReason,
-  RequestFailureEvent,
-  WriteFate,
-} from '#protocol/request-failure.ts';
+  Obstacle,
+  RequestRecord,
+  WriteResult,
+} from '#protocol/request-record.ts';
 import type { FactSentence } from '#i18n/fact-sentence.ts';
 import { CHINESE_RULE as RULE } from '#i18n/zh-CN/page/sentence.ts';
 
@@ -18,45 +19,95 @@ const ENDINGS: Readonly<Record<FailureKind, string>> = {
   stopped: '已停止',
 };
 
-const FATES: Readonly<Record<WriteFate, string>> = {
-  committed: '最终还是提交了：它已复制到多数派',
-  lost: '已丢失：新领导者的日志中没有它',
-};
-
 const CLIENT_SAW: Partial<Readonly<Record<FailureKind, string>>> = {
   'timed-out': '只知道请求超时',
   disconnected: '只知道连接断开',
 };
 
-function reasonText(reason: FailureReason): string {
-  switch (reason.type) {
+const DOWN: Readonly<Record<Exclude<DownCause, 'stopped'>, string>> = {
+  crashed: '已崩溃',
+  removed: '已被移出集群',
+  wiped: '的数据已被清空',
+  corrupt: '因磁盘损坏而退出',
+  full: '因磁盘已满而退出',
+  fsync: '因 fsync 失败而退出',
+};
+
+/** Returns a clause without final punctuation. */
+export function chineseObstacle(obstacle: Obstacle, hasEnded: boolean): string {
+  if (obstacle.type === 'error') return obstacle.text;
+  const then = hasEnded ? '当时' : '';
+  if ('from' in obstacle) {
+    const states = { 'cut-link': '被切断', 'lossy-link': '在丢失消息', 'slow-link': '很慢' };
+    const from = obstacle.from === 'you' ? '你' : ` ${obstacle.from} `;
+    const to = obstacle.to === 'you' ? '你' : ` ${obstacle.to} `;
+    return `从${from}到${to}的链路${then}${states[obstacle.type]}`;
+  }
+  const member = 'isLeader' in obstacle ? `领导者 ${obstacle.member}` : obstacle.member;
+  switch (obstacle.type) {
     case 'down':
-      return `${reason.member} 没有运行`;
+      return `${member} ${obstacle.cause === 'stopped' ? `${then}没有运行` : DOWN[obstacle.cause]}`;
     case 'frozen':
-      return `${reason.member} 被冻结`;
+      return `${member} ${then}被冻结`;
     case 'unreachable':
-      return `你无法连接 ${reason.member}`;
+      return `与 ${member} 的连接${then}被切断`;
+    case 'not-serving':
+      return `${member} ${then}还没有重新加入集群`;
+    case 'majority-down':
+      return `${then}停止的成员太多，凑不齐多数派`;
+    case 'cut-off':
+      return `${member} ${then}与多数派断开`;
     case 'no-quorum':
-      return `${reason.member} 联系不上多数派`;
+      return `${member} ${then}联系不上多数派`;
     case 'no-leader':
-      return `${reason.member} 没有领导者`;
+      return `${member} ${then}没有领导者`;
+    case 'leader-changed':
+      return '它被一次选举打断';
     case 'slow-disk':
-      return `${reason.member} 还在等待磁盘`;
+      return `${member} 的磁盘${then}很慢`;
+    case 'clock-rate':
+      return `${member} 的时钟速率${then}不正常`;
+    case 'over-quota':
+      return `数据库${then}已超出配额`;
     case 'leader-unreachable':
-      return `${reason.member} 联系不上它的领导者 ${reason.leader}`;
+      return `${member} ${then}联系不上领导者 ${obstacle.leader}`;
     case 'forward-lost':
-      return `${reason.member} 转发了它，但 ${reason.leader} 没有收到`;
-    case 'error':
-      return reason.text;
+      return `${member} 转发了它，但 ${obstacle.leader} ${then}还没有收到`;
   }
 }
 
-export function chineseRequestFailure(fact: RequestFailureEvent): FactSentence {
+export const chineseObstacleSentence = (obstacle: Obstacle, hasEnded: boolean): string =>
+  `${chineseObstacle(obstacle, hasEnded)}。`;
+
+const because = (reason: Obstacle | undefined, hasEnded = true): string =>
+  reason === undefined ? '' : `：${chineseObstacle(reason, hasEnded)}`;
+
+function resultText({ type, problem }: WriteResult, reason: Obstacle | undefined): string {
+  if (type === 'unlogged') return `从未写入日志${because(reason)}`;
+  if (type === 'lost') return '已丢失：新领导者的日志中没有它';
+  if (problem === undefined) return '最终还是提交了：它已复制到多数派';
+  return problem.type === 'error'
+    ? `已提交，但没有生效：${problem.text.replace('etcdserver: ', '')}`
+    : '已提交，但比较条件不成立';
+}
+
+export function chineseRequestRecord(fact: RequestRecord): FactSentence {
   const actor = fact.label === '' ? '你的请求' : `你的 ${fact.label}`;
-  if (fact.type === 'write-settled') {
-    const text = `${FATES[fact.fate]}。客户端${CLIENT_SAW[fact.kind] ?? '并不知道这个结果'}`;
-    return { actor, text, rule: RULE.clients };
+  switch (fact.type) {
+    case 'request-waiting':
+      return { actor, text: `正在等待${because(fact.reason, false)}` };
+    case 'request-resumed':
+      return { actor, text: `经过等待后已连接${because(fact.reason)}` };
+    case 'request-failed':
+      return { actor, text: `${ENDINGS[fact.kind]}${because(fact.reason)}` };
+    case 'write-settled': {
+      const saw = CLIENT_SAW[fact.kind] ?? '并不知道这个结果';
+      const text = `${resultText(fact.result, fact.reason)}。客户端${saw}`;
+      return { actor, text, rule: RULE.clients };
+    }
+    case 'read-stale': {
+      const returned = fact.isCertain ? '返回了' : '可能返回了';
+      return { actor, text: `${returned}过时的数据：${fact.member} 当时还没有应用最新的写入` };
+    }
   }
-  const reason = fact.reason === undefined ? '' : `：${reasonText(fact.reason)}`;
-  return { actor, text: `${ENDINGS[fact.kind]}${reason}` };
 }

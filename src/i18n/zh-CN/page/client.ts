@@ -2,6 +2,7 @@
 
 import type { RequestStep } from '#protocol/panel-request.ts';
 import type { englishClient } from '#i18n/en/page/client.ts';
+import { chineseObstacleSentence } from '#i18n/zh-CN/cluster/requests.ts';
 
 function step(current: RequestStep, member: string): string {
   switch (current.type) {
@@ -82,14 +83,17 @@ export const chineseClient: typeof englishClient = {
   stale: (latest) => `这是过时的结果：集群当时已到修订版本 ${latest}。`,
   maybeStale: (latest) => `结果可能已过时：集群当时已到修订版本 ${latest}。`,
   failures: { 'timed-out': '已超时', refused: '连接被拒绝', disconnected: '连接已断开' },
+  obstacle: chineseObstacleSentence,
   advice: {
     committed: '这次写入最终还是提交了，但客户端并不知道。',
     lost: '这次写入已丢失，永远不会生效，但客户端并不知道。',
-    unreachable: '无法连接该成员。请重启它，或选择其他成员。',
+    'no-effect': '这次写入已提交但没有生效，客户端并不知道。',
+    unlogged: '这次写入从未写入日志，永远不会生效，但客户端无从得知。',
+    unreachable: '请重启它，或选择其他成员。',
     'write-unknown': '写入未得到确认，但之后仍可能生效，即使现在还读不到它。',
     'read-timeout': '多数派未能及时确认这次读取。请修复集群，或改用可串行化读。',
-    'no-response': '该成员没有响应。请修复它，或选择其他成员。',
-    'no-leader': '该成员没有领导者。请等它有了领导者再试，或选择其他成员。',
+    'no-response': '请修复集群，或选择其他成员。',
+    'no-leader': '请等该成员有了领导者再试，或选择其他成员。',
     'no-space': '数据库已超出配额。请在“数据”标签页的“存储”中释放空间。',
     auth: '认证已启用。请在终端中使用 --user 参数。',
     learner: '学习者只提供可串行化读。请选择其他成员。',
@@ -101,7 +105,8 @@ export const chineseClient: typeof englishClient = {
   watchEnded: '监听已结束',
   watchEvents: '事件',
   noEvents: '还没有事件。写入一个新值试试。',
-  watchOffline: '连接已断开。成员恢复后监听会继续。',
+  watchWaits: '监听正在等待，之后会自动重新连接。',
+  watchResumed: '监听经过等待，现已连接。',
   watchAgain: '重新监听',
   dismiss: '关闭',
 

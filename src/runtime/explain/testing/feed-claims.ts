@@ -7,9 +7,9 @@ import { isTrueFailure } from '#runtime/explain/testing/failure-claims.ts';
 import type { Moment } from '#runtime/explain/testing/moment.ts';
 import type { RecordedEvent } from '#runtime/explain/testing/witness.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-import type { RequestFailureEvent } from '#protocol/request-failure.ts';
+import { isRequestRecord, type RequestRecord } from '#protocol/request-record.ts';
 
-type Kind = Exclude<FeedEvent, RequestFailureEvent>['type'];
+type Kind = Exclude<FeedEvent, RequestRecord>['type'];
 type Check<K extends Kind> = (
   fact: Extract<FeedEvent, { readonly type: K }>,
   recorded: RecordedEvent,
@@ -210,7 +210,7 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
 
 /** Returns whether a feed item matches an event that occurred by the moment's time. */
 export function isFeedItemTrue(item: FeedItem, moment: Moment): boolean {
-  if (item.fact.type === 'request-failed' || item.fact.type === 'write-settled')
+  if (isRequestRecord(item.fact))
     return item.at <= moment.at && isTrueFailure(item.fact, item, moment.witness);
   const recorded = moment.witness.get(item.id);
   if (recorded === undefined) return item.fact.type === 'violated';

@@ -2,7 +2,7 @@
 
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import type { Claims } from '#runtime/explain/testing/claim.ts';
-import { isSilent } from '#runtime/explain/testing/election-claims.ts';
+import { isTrueObstacle } from '#runtime/explain/testing/failure-claims.ts';
 import type { Moment } from '#runtime/explain/testing/moment.ts';
 import { simMemberOf, type RecordedEvent } from '#runtime/explain/testing/witness.ts';
 
@@ -17,7 +17,7 @@ const wasSignalled = (m: Moment, { actor, at }: RecordedEvent): boolean =>
   m.trace('process-signalled').some((recorded) => recorded.actor === actor && recorded.at === at);
 
 export const REQUEST_CLAIMS: Claims<
-  | 'endpoint-silent'
+  | 'obstacle'
   | 'held-by-network'
   | 'waits-for-leader'
   | 'not-serving'
@@ -39,7 +39,7 @@ export const REQUEST_CLAIMS: Claims<
   | 'lease-state'
   | 'lease-gone'
 > = {
-  'endpoint-silent': ({ member, reason }, m) => isSilent(m, member, '', reason),
+  obstacle: ({ obstacle, call }, m) => isTrueObstacle(obstacle, call, m.at, m.witness),
   'held-by-network': ({ client, member }, m) => m.isCut(client, member) || m.isCut(member, client),
   'waits-for-leader': ({ member }, m) =>
     m.memberWas(member, ({ life, status }) => life === 'up' && status?.lead === 0n),

@@ -30,19 +30,34 @@ export function Progress({ request }: Props): JSX.Element {
 }
 
 /** Links a failed request to its explanation. */
-export function WhyLink({ request: { failure } }: Props): JSX.Element | undefined {
+export function WhyLink({ request: { record } }: Props): JSX.Element | false {
   const { events } = useMessages();
   const actions = useActions();
   return (
-    failure && (
+    record !== undefined &&
+    record.id !== 0 && (
       <Button
         variant="link"
         size="inline"
-        onClick={() => askWhy(actions, { type: 'event', id: failure.id, at: failure.at })}
+        onClick={() => askWhy(actions, { type: 'event', id: record.id, at: record.at })}
       >
         {events.why}
       </Button>
     )
+  );
+}
+
+/** Gives the reason in a request's record, followed by a sentence about its consequence. */
+export function Reason({ request, children }: Props & { readonly children: string }): JSX.Element {
+  const { client, space } = useMessages();
+  const { type, reason } = request.record?.fact ?? {};
+  // An error is shown already.
+  const said =
+    reason === undefined || reason.type === 'error'
+      ? ''
+      : client.obstacle(reason, type !== 'request-waiting');
+  return (
+    <JargonText text={said === '' ? children : `${said}${space(said, children)}${children}`} />
   );
 }
 
@@ -57,12 +72,13 @@ export function Result({ request }: Props): JSX.Element {
         <code className="client-warning">{result.text}</code> <WhyLink request={request} />
         {result.advice !== undefined && (
           <p>
-            <JargonText text={client.advice[result.advice]} />
+            <Reason request={request}>{client.advice[result.advice]}</Reason>
           </p>
         )}
       </>
     );
-  const outdated = progress?.outdated;
+  const fact = request.record?.fact;
+  const outdated = fact?.type === 'read-stale' ? fact : undefined;
   return (
     <>
       <strong>

@@ -8,7 +8,7 @@ import { isDismissed, isRunning } from '#web/store/requests/shown-requests.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
-import { WhyLink } from '#web/features/client/RequestStatus.tsx';
+import { Reason, WhyLink } from '#web/features/client/RequestStatus.tsx';
 import { resultOf, shortened } from '#web/features/client/request-result.ts';
 import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
 import { useReveal } from '#web/features/client/use-reveal.ts';
@@ -35,18 +35,25 @@ function EventText({ watch, event }: Props & { readonly event: WatchEvent }): JS
 /** Explains why an active watch receives no events. */
 function WatchNotes({ watch }: Props): JSX.Element {
   const { client } = useMessages();
-  const { members, events, hasDroppedEvents, stderr } = watch;
-  const isOffline = useAppState(
-    ({ frame }) =>
-      !frame?.members.some(({ name, life }) => life === 'up' && members.includes(name)),
-  );
+  const { record, events, hasDroppedEvents, stderr } = watch;
+  const state = record?.fact.type;
   if (watch.awaitsLeader === true) return <p>{client.awaitsLeader}</p>;
   return (
     <>
-      {isOffline && <p className="client-warning">{client.watchOffline}</p>}
+      {state === 'request-waiting' && (
+        <p className="client-warning">
+          <Reason request={watch}>{client.watchWaits}</Reason>
+        </p>
+      )}
       {stderr !== '' && <p className="client-warning">{stderr}</p>}
-      {events.length === 0 && !hasDroppedEvents && !isOffline && (
-        <p className="quiet">{client.noEvents}</p>
+      {events.length === 0 && !hasDroppedEvents && state !== 'request-waiting' && (
+        <p className="quiet">
+          {state === 'request-resumed' ? (
+            <Reason request={watch}>{client.watchResumed}</Reason>
+          ) : (
+            client.noEvents
+          )}
+        </p>
       )}
     </>
   );
@@ -57,7 +64,7 @@ function Watch({ watch }: Props): JSX.Element {
   const { request, stopRequest } = useActions();
   const { id, input, members } = watch;
   const endpoint = members.length === 1 ? members[0] : undefined;
-  const member = watch.failure?.member ?? endpoint;
+  const member = (watch.record?.fact.type === 'request-failed' && watch.record.member) || endpoint;
   const isOpen = isRunning(watch);
   const result = isOpen ? undefined : resultOf(watch);
   const [showsAll, setShowsAll] = useState(false);

@@ -23,17 +23,16 @@ const REJECTIONS: readonly (readonly [RegExp, Advice])[] = [
   [/not supported for learner/, 'learner'],
   [/too large|larger than max/, 'too-large'],
 ];
-/** Errors after which the client cannot know whether the request took effect. */
-const NO_RESPONSE = /deadline exceeded|timed out|leader changed|Unavailable|closing|EOF|stopped/;
 
-function adviceFor(error: string, { input, progress, fate }: PanelRequest): Advice | undefined {
-  if (fate !== undefined) return fate;
+function adviceFor(error: string, { input, progress, record }: PanelRequest): Advice | undefined {
+  const fact = record?.fact;
+  if (fact?.type === 'write-settled') return fact.result.problem ? 'no-effect' : fact.result.type;
   const rejection = REJECTIONS.find(([pattern]) => pattern.test(error));
   if (rejection !== undefined) return rejection[1];
-  if (!NO_RESPONSE.test(error)) return undefined;
-  const step = progress?.step.type;
-  if (step === 'unreachable') return 'unreachable';
+  if (fact?.type !== 'request-failed' || fact.reason?.type === 'error') return undefined;
   if (input.method === 'put' || input.method === 'del') return 'write-unknown';
+  if (fact.reason?.type === 'down' && fact.reason.isLeader !== true) return 'unreachable';
+  const step = progress?.step.type;
   return step === 'confirming' || step === 'no-leader' ? 'read-timeout' : 'no-response';
 }
 

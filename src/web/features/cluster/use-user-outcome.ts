@@ -2,10 +2,10 @@
 
 import { useMemo } from 'react';
 import type { LocaleMessages } from '#i18n/en/page.ts';
-import { REQUEST_TERMINAL } from '#protocol/panel-request.ts';
-import type { FailureKind } from '#protocol/request-failure.ts';
+import { REQUEST_TERMINAL, type PanelRequest } from '#protocol/panel-request.ts';
+import type { FailureKind } from '#protocol/request-record.ts';
 import { resultOf, type RequestResult } from '#web/features/client/request-result.ts';
-import { currentResponse } from '#web/store/requests/shown-requests.ts';
+import { currentResponse, isRunning } from '#web/store/requests/shown-requests.ts';
 import type { DrawnClient } from '#web/features/cluster/drawing/cluster-data.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
@@ -45,20 +45,33 @@ const isUserBusy = ({ frame }: PlaygroundState): boolean =>
       name === 'you' && (frozen || activity?.startsWith('watch') === false),
   ) === true;
 
+/** Returns the user's latest request if it is waiting without a timeout. */
+function waitingRequest({ frame }: PlaygroundState): PanelRequest | undefined {
+  const { list = [], latestId } = frame?.requests ?? {};
+  return list.find(({ id, record }) => id === latestId && record?.fact.type === 'request-waiting');
+}
+
 /** Returns the outcome to show in place of the user's activity, if any. */
 export function useUserOutcome(): Outcome | undefined {
   const messages = useMessages();
-  const shown = useAppState(currentResponse);
+  const shown = useAppState((state) => waitingRequest(state) ?? currentResponse(state));
   const isBusy = useAppState(isUserBusy);
   return useMemo(() => {
-    // Once a write is settled, its old error would compete with the caption.
-    if (isBusy || shown === undefined || shown.fate !== undefined) return undefined;
-    const { input, progress, members, terminal } = shown;
+    if (isBusy || shown === undefined) return undefined;
+    const { input, progress, members, terminal, record } = shown;
+    const fact = record?.fact;
+    // The old error would compete with a caption that says "committed" or "lost".
+    if (fact?.type === 'write-settled' && fact.result.type !== 'unlogged') return undefined;
+    const request = `${input.method} ${input.key}${input.method === 'put' ? ` ${input.value}` : ''}`;
+    if (fact?.type === 'request-waiting' && isRunning(shown))
+      return { state: 'pending', request, result: messages.stage.waiting, member: record?.member };
     const result = resultOf(shown);
+    const gist = gistOf(result, fact && 'kind' in fact ? fact.kind : undefined, messages);
+    const isStale = fact?.type === 'read-stale' && fact.isCertain;
     return {
       state: result.type === 'error' ? 'failed' : 'idle',
-      request: `${input.method} ${input.key}${input.method === 'put' ? ` ${input.value}` : ''}`,
-      result: gistOf(result, shown.failure?.kind, messages),
+      request,
+      result: isStale ? `${messages.client.copies.stale} · ${gist}` : gist,
       member: terminal.startsWith(REQUEST_TERMINAL) ? progress?.member : members[0],
     };
   }, [isBusy, shown, messages]);

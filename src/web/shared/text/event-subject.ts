@@ -3,7 +3,7 @@ import type { Selection } from '#protocol/selection.ts';
 
 /** Returns the subject of an event's "Why?" link, if it has one. */
 export function eventSubject({ id, at, fact }: FeedItem): Selection | undefined {
-  if (fact.type === 'write-settled' && fact.entry !== undefined)
-    return { type: 'entry', ...fact.entry };
+  if (fact.type === 'write-settled' && fact.result.entry !== undefined)
+    return { type: 'entry', ...fact.result.entry };
   return id === 0 ? undefined : { type: 'event', id, at };
 }

@@ -32,6 +32,9 @@ const ANNOUNCED_EVENTS: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type
   'link-changed',
   'action',
   'violated',
+  'request-waiting',
+  'request-resumed',
+  'read-stale',
   'request-failed',
   'write-settled',
 ]);

@@ -33,6 +33,9 @@ const GROUP: Readonly<Partial<Record<FeedEvent['type'], FeedGroup>>> = {
   forwarded: 'request',
   request: 'request',
   answered: 'request',
+  'request-waiting': 'request',
+  'request-resumed': 'request',
+  'read-stale': 'request',
   'request-failed': 'request',
   'write-settled': 'request',
   'watch-created': 'request',
@@ -64,7 +67,8 @@ export function isFailure(fact: FeedEvent): boolean {
   if (fact.type === 'action') return isHarmful(fact);
   if (fact.type === 'answered') return !fact.ok;
   if (fact.type === 'request-failed') return fact.kind !== 'stopped';
-  if (fact.type === 'write-settled') return fact.fate === 'lost';
+  if (fact.type === 'write-settled')
+    return fact.result.type !== 'committed' || fact.result.problem !== undefined;
   return GROUP[fact.type] === undefined && !HARMLESS.has(fact.type);
 }
 

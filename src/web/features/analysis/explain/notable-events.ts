@@ -81,13 +81,16 @@ const STEPS: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type']>([
   'command',
 ]);
 
-/** Returns the sequence numbers of the errors that were retried, or that an ending repeats. */
-function reportedErrors(feed: readonly FeedItem[]): ReadonlySet<number> {
+/** Returns the sequence numbers of the responses that were retried, or that a record repeats. */
+function reportedResponses(feed: readonly FeedItem[]): ReadonlySet<number> {
   const failed = new Set<string>();
   const retried = new Set<string>();
-  const errors = new Set<number>();
-  for (const { fact, seq } of feed.toReversed()) {
+  const reported = new Set<number>();
+  let staleAt: number | undefined;
+  for (const { fact, seq, at } of feed.toReversed()) {
     if (fact.type === 'request-failed') failed.add(fact.label);
+    else if (fact.type === 'read-stale') staleAt = at;
+    else if (fact.type === 'answered' && isUser(fact.client) && at === staleAt) reported.add(seq);
     else if (fact.type === 'command') retried.clear();
     else if (fact.type === 'request' && isUser(fact.client)) retried.add(fact.label);
     else if (
@@ -96,18 +99,18 @@ function reportedErrors(feed: readonly FeedItem[]): ReadonlySet<number> {
       isUser(fact.client) &&
       (failed.has(fact.label) || retried.has(fact.label))
     )
-      errors.add(seq);
+      reported.add(seq);
   }
-  return errors;
+  return reported;
 }
 
 /** Returns the events listed by default: elections, requests, their commits, and faults. */
 export function keyEvents(feed: readonly FeedItem[]): readonly FeedItem[] {
   // Only entries that a client requested have a label.
   let writes: readonly number[] = [];
-  const errors = reportedErrors(feed);
+  const reported = reportedResponses(feed);
   return notableEvents(feed).filter(({ fact, seq }) => {
-    if (errors.has(seq)) return false;
+    if (reported.has(seq)) return false;
     switch (fact.type) {
       case 'appended':
         if (fact.label !== '') writes = [...writes, fact.index];

@@ -1,0 +1,81 @@
+/** Classifies a call by its method and body. */
+
+import { fromUtf8, type Bytes } from '#base/bytes.ts';
+import { RangeRequest, TxnRequest } from '#etcd/api/gen/rpc.ts';
+import { gatewayMethod } from '#etcd/api/json/gateway.ts';
+import {
+  ClusterService,
+  KVService,
+  LeaseService,
+  MaintenanceService,
+  methodByPath,
+  WatchService,
+} from '#etcd/api/rpc.ts';
+import { isReadOnlyTxn, isSerializableTxn } from '#etcd/server/kv/txn.ts';
+
+export interface CallKind {
+  /** Whether it changes keys or leases through a single log entry. */
+  readonly isWrite: boolean;
+  readonly needsQuorum: boolean;
+  /** The keys of a serializable read of the current revision. */
+  readonly localRead?: { readonly key: Bytes; readonly rangeEnd: Bytes };
+}
+
+const pathsOf = (...methods: readonly { readonly path: string }[]): ReadonlySet<string> =>
+  new Set(methods.map(({ path }) => path));
+
+const { Put, DeleteRange, Txn, Compact, Range } = KVService;
+const WRITES = pathsOf(
+  Put,
+  DeleteRange,
+  Txn,
+  Compact,
+  LeaseService.LeaseGrant,
+  LeaseService.LeaseRevoke,
+);
+const { Status, Hash, HashKV, Defragment, Snapshot } = MaintenanceService;
+const LOCAL = pathsOf(
+  WatchService.Watch,
+  ClusterService.MemberList,
+  LeaseService.LeaseLeases,
+  Status,
+  Hash,
+  HashKV,
+  Defragment,
+  Snapshot,
+);
+
+const kindOf = (path: string): CallKind => ({
+  isWrite: WRITES.has(path),
+  needsQuorum: !LOCAL.has(path),
+});
+
+function httpKind(verb: string, target: string, body: Bytes): CallKind {
+  const [path = '', query = ''] = target.split('?');
+  const method = gatewayMethod(path);
+  const isLocal = /serializable"?\s*[:=]\s*true/.test(query || fromUtf8(body));
+  if (method !== undefined)
+    return isLocal ? { isWrite: false, needsQuorum: false } : kindOf(method.path);
+  const needsQuorum = verb !== 'GET' || query.includes('quorum=true') || path === '/health';
+  return { isWrite: false, needsQuorum: needsQuorum && !isLocal };
+}
+
+/** @param target the path of an HTTP request, whose `method` is its verb */
+export function callKind(method: string, body: Bytes, target?: string): CallKind {
+  if (target !== undefined) return httpKind(method, target, body);
+  if (method === Range.path) {
+    const { serializable, revision, key, rangeEnd } = RangeRequest.decode(body);
+    const isCurrent = serializable && revision === 0n;
+    return {
+      isWrite: false,
+      needsQuorum: !serializable,
+      ...(isCurrent && { localRead: { key, rangeEnd } }),
+    };
+  }
+  const txn = method === Txn.path ? TxnRequest.decode(body) : undefined;
+  if (txn !== undefined && isReadOnlyTxn(txn))
+    return { isWrite: false, needsQuorum: !isSerializableTxn(txn) };
+  return methodByPath(method) === undefined
+    ? { isWrite: false, needsQuorum: false }
+    : kindOf(method);
+}

@@ -1,0 +1,351 @@
+/**
+ * Keeps the record of each of the user's requests, clicked or typed: how it ended, why, and what
+ * became of it. A request ends with its process, so an attempt that is retried does not count.
+ */
+
+import { eventId, millis } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { isSymptom } from '#etcd/api/errors.ts';
+import type { TraceEvent } from '#etcd/trace/event.ts';
+import type { Obstacle, RecordedRequest, RequestRecord } from '#protocol/request-record.ts';
+import {
+  currentObstacle,
+  noteReply,
+  noteTraced,
+  type Attempt,
+} from '#runtime/client-panel/attempt.ts';
+import { callKind } from '#runtime/client-panel/call-kind.ts';
+import {
+  locateWrite,
+  newWrite,
+  noteEvent,
+  resultOf,
+  type FollowedWrite,
+} from '#runtime/client-panel/follow-write.ts';
+import { isDelay, strongerOf } from '#runtime/client-panel/obstacle.ts';
+import { latestRevision, outdatedRead } from '#runtime/client-panel/outdated-read.ts';
+import { forEachEventOf } from '#runtime/client-panel/read-events.ts';
+import { subcommandOf } from '#runtime/frame/command-line.ts';
+import { activityOf } from '#runtime/frame/labels.ts';
+import type { ReadableRun } from '#runtime/frame/readable-run.ts';
+import { isStreamCall } from '#runtime/frame/stream-calls.ts';
+import type { ClientActor } from '#sim/state/client.ts';
+import type { ClientCallEvent } from '#sim/state/sim-state.ts';
+
+/** Older writes with an unknown outcome are no longer followed. */
+const UNSETTLED_MAX = 32;
+/** Exit codes above this mean that a signal ended the process. */
+const SIGNALED = 128;
+/** Interval at which a running request's obstacle is looked up. */
+const SAMPLE_MICROS = millis(100);
+/** A shorter wait is not reported, so that moving on to another member goes without saying. */
+const WAIT_MICROS = millis(200);
+
+/** Commands that make a single write. Others, such as `lock`, make several. */
+const WRITE_COMMANDS = new Set(['put', 'del', 'txn', 'compaction', 'lease grant', 'lease revoke']);
+
+/** Mutable. Checkpoints store these fields. */
+export interface RunningRequest {
+  readonly label: string;
+  readonly isSingleWrite: boolean;
+  /** The latest one for each member, oldest first. */
+  attempts: readonly Attempt[];
+  /** Whether its program has given up on a call when a timer fired. */
+  hasTimedOut: boolean;
+  sampledAt: number;
+  /** Whether a stream of it has been open, so that a later wait is a reconnection. */
+  hasStreamed?: true;
+  /** Set while it waits without a timeout. `reported` is the obstacle in its record. */
+  wait?:
+    | { readonly since: number; readonly reported?: Obstacle; readonly isListed?: true }
+    | undefined;
+}
+
+/** A new state of a request's record. */
+export interface RecordUpdate extends RecordedRequest {
+  readonly process: string;
+  /** Set if only the request's own row shows it, and the feed does not. */
+  readonly isQuiet?: boolean;
+}
+
+export interface UnsettledWrite {
+  readonly update: RecordUpdate & { readonly fact: { readonly type: 'request-failed' } };
+  readonly write: FollowedWrite;
+}
+
+export interface SavedRecords {
+  readonly running: readonly (readonly [process: string, request: RunningRequest])[];
+  readonly unsettled: readonly UnsettledWrite[];
+  readonly endedAt: number | undefined;
+}
+
+const isSameObstacle = (a: Obstacle | undefined, b: Obstacle): boolean =>
+  JSON.stringify(a) === JSON.stringify(b);
+
+/** Mutable. One per run. */
+export class RequestRecords {
+  readonly #run: ReadableRun;
+  #running = new Map<string, RunningRequest>();
+  #unsettled: readonly UnsettledWrite[] = [];
+  /** The writes of both, kept up to date because every trace block needs them. */
+  #writes: readonly FollowedWrite[] = [];
+  /** The process that is reacting to one of its timers. */
+  #woken: string | undefined;
+  /** Comparisons of the current step's serializable reads. */
+  readonly #readChecks: (() => Promise<void>)[] = [];
+  readonly #updates: RecordUpdate[] = [];
+  /** When the latest request ended, successfully or not, in virtual µs. */
+  endedAt: number | undefined;
+
+  constructor(run: ReadableRun) {
+    this.#run = run;
+  }
+
+  resume(saved: SavedRecords): void {
+    const { running, unsettled, endedAt } = structuredClone(saved);
+    this.#running = new Map(running);
+    this.#unsettled = unsettled;
+    this.endedAt = endedAt;
+    this.#listWrites();
+  }
+
+  save(): SavedRecords {
+    const { endedAt } = this;
+    return structuredClone({ running: [...this.#running], unsettled: this.#unsettled, endedAt });
+  }
+
+  #listWrites(): void {
+    const attempts = [...this.#running.values()].flatMap((each) => each.attempts);
+    this.#writes = [...attempts, ...this.#unsettled].flatMap(({ write }) => write ?? []);
+  }
+
+  #find(call: number): readonly [string, RunningRequest, Attempt] | undefined {
+    for (const [process, request] of this.#running) {
+      const attempt = request.attempts.find((each) => each.call === call);
+      if (attempt !== undefined) return [process, request, attempt];
+    }
+    return undefined;
+  }
+
+  #updateOf<Fact extends RequestRecord>(
+    process: string,
+    { member, opened }: Attempt,
+    fact: Fact,
+  ): RecordUpdate & { readonly fact: Fact } {
+    const { core, now } = this.#run.sim;
+    return { process, member: core.slots[member - 1]?.name, id: opened, at: now, fact };
+  }
+
+  /** Records an event on one of the user's calls. */
+  call(client: ClientActor, call: number, event: ClientCallEvent): void {
+    if (event.type === 'open') return this.#opened(client, call, event);
+    const found = this.#find(call);
+    if (found === undefined || event.type === 'send') return;
+    const [process, request, attempt] = found;
+    if (event.type === 'cancel') return this.gaveUp(process);
+    this.#woken = undefined;
+    if (!noteReply(attempt, event)) return;
+    request.attempts = request.attempts.filter((each) => each !== attempt);
+    if (attempt.write !== undefined) this.#listWrites();
+  }
+
+  #opened(
+    client: ClientActor,
+    call: number,
+    { process, member, method, target, body }: Extract<ClientCallEvent, { type: 'open' }>,
+  ): void {
+    const { core } = this.#run.sim;
+    const argv = client.processes.get(process)?.argv ?? [];
+    const request = this.#running.get(process) ?? {
+      label: activityOf(argv),
+      isSingleWrite: argv[0] === 'curl' || WRITE_COMMANDS.has(subcommandOf(argv)),
+      attempts: [],
+      hasTimedOut: false,
+      sampledAt: -SAMPLE_MICROS,
+    };
+    const id = { client: client.actor, call };
+    const { isWrite, ...kind } = callKind(method, body, target);
+    const attempt: Attempt = {
+      ...id,
+      ...kind,
+      member,
+      method: target === undefined ? method : undefined,
+      opened: eventId(client.actor, client.events.next - 1),
+      term: core.slots[member - 1]?.status?.term,
+      write: isWrite && request.isSingleWrite ? newWrite(id, member) : undefined,
+      stage: 'sent',
+      obstacle: request.attempts.find((each) => each.member === member)?.obstacle,
+    };
+    request.attempts = [...request.attempts.filter((each) => each.member !== member), attempt];
+    this.#running.set(process, request);
+    if (isWrite) this.#listWrites();
+  }
+
+  /** Records that one of a process's timers has fired. */
+  woken(process: string): void {
+    this.#woken = process;
+  }
+
+  /** Records that a process canceled a call, printed an error or exited. */
+  gaveUp(process: string): void {
+    const request = this.#woken === process ? this.#running.get(process) : undefined;
+    if (request !== undefined) request.hasTimedOut = true;
+  }
+
+  addTrace(block: Bytes): void {
+    const client = this.#writes[0]?.client ?? this.#awaitingClient();
+    if (client !== undefined)
+      forEachEventOf(client, this.#writes, block, (event) => this.#traced(event));
+  }
+
+  /** Returns the user's actor number if a call awaits its first response. */
+  #awaitingClient(): number | undefined {
+    for (const { attempts } of this.#running.values())
+      for (const { client, stage, end } of attempts)
+        if (stage !== 'answering' && end === undefined) return client;
+    return undefined;
+  }
+
+  #traced(event: TraceEvent): void {
+    for (const write of this.#writes) noteEvent(write, event, this.#run.sim.core);
+    const found = 'call' in event ? this.#find(event.call) : undefined;
+    if (found === undefined) return;
+    const [process, { label }, attempt] = found;
+    noteTraced(attempt, event);
+    const { localRead } = attempt;
+    const member = this.#run.sim.core.slots[attempt.member - 1];
+    if (event.type !== 'request-answered' || event.code !== 0 || !localRead || !member) return;
+    const revisions = { served: event.revision, latest: latestRevision(this.#run, member) };
+    if (revisions.latest <= revisions.served) return;
+    this.#readChecks.push(async () => {
+      const outdated = await outdatedRead(this.#run, member, localRead, revisions);
+      if (outdated === undefined) return;
+      const fact = {
+        type: 'read-stale',
+        label,
+        member: member.name,
+        reason: undefined,
+        ...outdated,
+      } as const;
+      this.#updates.push(this.#updateOf(process, attempt, fact));
+    });
+  }
+
+  exited(process: string, code: number): void {
+    const request = this.#running.get(process);
+    if (request === undefined) return;
+    this.gaveUp(process);
+    this.#running.delete(process);
+    this.endedAt = this.#run.sim.now;
+    const attempt = request.attempts.at(-1);
+    // curl exits with 0 after any HTTP response.
+    const isHttpError = attempt?.method === undefined && attempt?.error !== undefined;
+    if (attempt !== undefined && (code !== 0 || isHttpError))
+      this.#failed(process, request, attempt, code > SIGNALED);
+    this.#listWrites();
+  }
+
+  #failed(process: string, request: RunningRequest, attempt: Attempt, isStopped: boolean): void {
+    const { write, error } = attempt;
+    const kind = isStopped ? 'stopped' : request.hasTimedOut ? 'timed-out' : attempt.end;
+    if (kind === undefined) return;
+    // Any other error is its own reason, and tells the client that its write had no effect.
+    const isDefinite = error !== undefined && !isSymptom(error);
+    const given: Obstacle | undefined =
+      error === undefined || (kind === 'timed-out' && !isDefinite)
+        ? undefined
+        : { type: 'error', text: error };
+    const obstacle = strongerOf(attempt.obstacle, currentObstacle(this.#run, attempt));
+    const reason = isStopped ? undefined : isDefinite ? given : (obstacle ?? given);
+    const { label } = request;
+    const update = this.#updateOf(process, attempt, {
+      type: 'request-failed',
+      label,
+      kind,
+      reason,
+    });
+    this.#updates.push(update);
+    if (write !== undefined && kind !== 'refused' && !isDefinite)
+      this.#unsettled = [...this.#unsettled, { update, write }].slice(-UNSETTLED_MAX);
+  }
+
+  /** Looks up what is in a running request's way, and reports it if no timeout will. */
+  #sample(process: string, request: RunningRequest): void {
+    const { core, now } = this.#run.sim;
+    const attempt = request.attempts.at(-1);
+    if (attempt === undefined) return;
+    const isStream = isStreamCall(attempt.method ?? '');
+    const isOpen = attempt.stage === 'answering' && attempt.end === undefined;
+    // No further step may follow a fault, so a stream's cheap look-up is made after each one.
+    const isDue = now >= request.sampledAt + SAMPLE_MICROS;
+    if (!isDue && !(isStream && (!attempt.needsQuorum || request.wait))) return;
+    if (isDue) request.sampledAt = now;
+    const found = currentObstacle(this.#run, attempt);
+    // An old fault does not explain a failure of a stream that has worked since.
+    attempt.obstacle = isOpen ? found : strongerOf(attempt.obstacle, found);
+    const timers = core.clients.get(attempt.client)?.processes.get(process)?.timers;
+    if (!isStream && timers?.size !== 0) return;
+    const obstacle = isOpen && isDelay(found) ? undefined : found;
+    if (obstacle !== undefined) this.#waits(process, request, attempt, obstacle);
+    else if (isOpen) this.#resumes(process, request, attempt);
+  }
+
+  #waits(process: string, request: RunningRequest, attempt: Attempt, reason: Obstacle): void {
+    const { now } = this.#run.sim;
+    const wait = (request.wait ??= { since: now });
+    const isLong = now >= wait.since + WAIT_MICROS;
+    if (!isLong && reason.type !== 'frozen' && reason.type !== 'unreachable') return;
+    // The caption is narrating the fault that broke an open stream, and must not be interrupted.
+    const isListed = isLong && request.hasStreamed !== true;
+    // A request with several endpoints tries them in turn, which is not news.
+    const isSame =
+      isSameObstacle(wait.reported, reason) || (wait.reported && request.attempts.length > 1);
+    if (isSame && isListed === (wait.isListed === true)) return;
+    request.wait = { ...wait, reported: reason, ...(isListed && { isListed }) };
+    const fact = { type: 'request-waiting', label: request.label, reason } as const;
+    this.#updates.push({ ...this.#updateOf(process, attempt, fact), isQuiet: !isListed });
+  }
+
+  #resumes(process: string, request: RunningRequest, attempt: Attempt): void {
+    const { wait, label } = request;
+    [request.wait, request.hasStreamed] = [undefined, true];
+    if (wait?.reported === undefined) return;
+    const fact = { type: 'request-resumed', label, reason: wait.reported } as const;
+    this.#updates.push({ ...this.#updateOf(process, attempt, fact), isQuiet: !wait.isListed });
+  }
+
+  /**
+   * Completes the records after a step.
+   * @param stepped the members that ran in it
+   * @returns a promise if members must be asked, which has to be awaited before {@link take}
+   */
+  afterStep(stepped: readonly number[]): Promise<unknown> | undefined {
+    this.#woken = undefined;
+    if (this.#running.size === 0 && this.#writes.length === 0) return undefined;
+    const asked = this.#readChecks.splice(0).map((check) => check());
+    for (const write of this.#writes) {
+      const hasFailed = this.#unsettled.some((each) => each.write === write);
+      const answer = locateWrite(this.#run, write, stepped, hasFailed);
+      if (answer !== undefined) asked.push(answer);
+    }
+    for (const [process, request] of this.#running) this.#sample(process, request);
+    return asked.length === 0 ? undefined : Promise.all(asked);
+  }
+
+  /** Returns the updates since the last call. */
+  take(): readonly RecordUpdate[] {
+    const { core, now } = this.#run.sim;
+    for (const { update, write } of this.#unsettled) {
+      const result = resultOf(write, core);
+      if (result === undefined) continue;
+      const reason: Obstacle | undefined = write.isOverQuota
+        ? { type: 'over-quota', member: update.member ?? '' }
+        : update.fact.reason;
+      const fact = { ...update.fact, type: 'write-settled', reason, result } as const;
+      this.#updates.push({ ...update, at: now, fact });
+      this.#unsettled = this.#unsettled.filter((each) => each.write !== write);
+      this.#listWrites();
+    }
+    return this.#updates.splice(0);
+  }
+}
