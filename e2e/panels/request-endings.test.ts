@@ -15,7 +15,7 @@ test('a put to an isolated leader times out, is explained, and is lost after the
   await playground.setSpeed('2×');
   await playground.resume();
   const caption = page.getByLabel('Latest event');
-  const timeout = `Your put fruit pear timed out: ${leader} cannot reach a majority.`;
+  const timeout = `Your put fruit pear timed out: ${leader} was cut off from the majority.`;
   await expect(caption).toContainText(timeout);
   await expect(page.locator('.event-list')).toContainText(timeout);
   await expect(put).toContainText('Error: context deadline exceeded');
@@ -48,7 +48,7 @@ test('a watch on an isolated follower keeps its member and its events', async ({
   await expect(watch).toContainText(`Watch ended fruit · ${follower} → PUT fig`);
   await expect(watch).toContainText('etcdserver: no leader');
   await expect(caption).toContainText(
-    `Your watch on fruit was canceled: ${follower} cannot reach a majority.`,
+    `Your watch on fruit was canceled: ${follower} was cut off from the majority.`,
   );
 });
 

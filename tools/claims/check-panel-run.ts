@@ -21,7 +21,9 @@ async function send(page: Page, input: RequestInput, url: string): Promise<Drawn
   await page.controller.execute(terminal, requestLine(input, url));
   await page.until(() => page.exits(terminal).length > ended, WAIT_MICROS);
   const request = assertDefined(page.frame.requests?.list.at(-1), 'the request');
-  const outcome = request.progress;
+  const fact = request.record?.fact;
+  const outdated = fact?.type === 'read-stale' ? fact : undefined;
+  const outcome = request.progress && { ...request.progress, outdated };
   await page.run('sleep 0.01', WAIT_MICROS);
   return { input, sentAt, endedAt: Math.floor(page.frame.now), result: resultOf(request), outcome };
 }

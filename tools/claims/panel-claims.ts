@@ -1,6 +1,7 @@
 /** Checks the results in the Client panel against the trace. All requests are for one key. */
 
 import type { RequestInput, RequestProgress } from '#protocol/panel-request.ts';
+import type { OutdatedRead } from '#protocol/request-record.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import type { RecordedEvent, Witness } from '#runtime/explain/testing/witness.ts';
 import type { RequestResult } from '#web/features/client/request-result.ts';
@@ -12,7 +13,7 @@ export interface DrawnResponse {
   readonly sentAt: number;
   readonly endedAt: number;
   readonly result: RequestResult;
-  readonly outcome: RequestProgress | undefined;
+  readonly outcome: (RequestProgress & { readonly outdated: OutdatedRead | undefined }) | undefined;
 }
 
 const isDuring = ({ at }: RecordedEvent, { sentAt, endedAt }: DrawnResponse): boolean =>
@@ -81,6 +82,8 @@ type Advice = NonNullable<Extract<RequestResult, { type: 'error' }>['advice']>;
 const ADVICE: Readonly<Record<Advice, (scope: ResponseScope) => boolean>> = {
   committed: isApplied,
   lost: (scope) => hasEvent('request-proposed', scope) && !isApplied(scope),
+  unlogged: (scope) => !isRead(scope) && !isApplied(scope),
+  'no-effect': never,
   'no-leader': (scope) => !hasEvent('request-proposed', scope),
   unreachable: (scope) => !hasEvent('call-delivered', scope),
   'write-unknown': (scope) => !isRead(scope),

@@ -263,6 +263,13 @@ function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }
       return `Why was ${who} able to commit entry ${fact.index}?`;
     case 'snapshot-sent':
       return `Why does ${fact.to} need a snapshot?`;
+    case 'request-waiting':
+    case 'request-resumed':
+      return `Why did “${fact.label}” have to wait?`;
+    case 'read-stale':
+      return `Why ${fact.isCertain ? 'did' : 'could'} “${fact.label}” return stale data?`;
+    case 'write-settled':
+      return `What happened to “${fact.label}”?`;
     case 'watch-cancelled':
       return 'Why did this watch end?';
     case 'message-lost':

@@ -240,6 +240,13 @@ function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }
       return `${who} 为什么可以提交条目 ${fact.index}？`;
     case 'snapshot-sent':
       return `${fact.to} 为什么得到快照？`;
+    case 'request-waiting':
+    case 'request-resumed':
+      return `为什么“${fact.label}”需要等待？`;
+    case 'read-stale':
+      return `为什么“${fact.label}”${fact.isCertain ? '' : '可能'}返回了过时的数据？`;
+    case 'write-settled':
+      return `“${fact.label}”的结果如何？`;
     case 'watch-cancelled':
       return '这个监听为什么结束？';
     case 'message-lost':

@@ -199,12 +199,12 @@ describe('the progress of a request', () => {
       'etcdctl put a 1; etcdctl put b 1; sleep 1',
       'play isolate etcd-2; etcdctl put a 2',
     );
-    const read = (key: string) => progressOf(page, `${AT_2} get ${key} --consistency=s`);
-    expect(await read('a')).toMatchObject({
-      member: 'etcd-2',
-      revision: 3,
-      outdated: { latest: 4, isCertain: true },
-    });
-    expect(await read('b')).toMatchObject({ revision: 3, outdated: undefined });
+    const read = async (key: string) => {
+      const progress = await progressOf(page, `${AT_2} get ${key} --consistency=s`);
+      expect(progress).toMatchObject({ member: 'etcd-2', revision: 3 });
+      return lastRequest(page)?.record?.fact;
+    };
+    expect(await read('a')).toMatchObject({ type: 'read-stale', latest: 4, isCertain: true });
+    expect(await read('b')).toBeUndefined();
   });
 });

@@ -55,10 +55,16 @@ export interface RunningRequest {
   sampledAt: number;
   /** Whether a stream of it has been open, so that a later wait is a reconnection. */
   hasStreamed?: true;
-  /** Set while it waits without a timeout. `reported` is the obstacle in its record. */
-  wait?:
-    | { readonly since: number; readonly reported?: Obstacle; readonly isListed?: true }
-    | undefined;
+  /** Set while it waits without a timeout. */
+  wait?: Wait | undefined;
+}
+
+interface Wait {
+  readonly since: number;
+  /** The obstacle in its record. */
+  shown?: Obstacle;
+  /** The obstacle in the feed, which lists a wait once. */
+  listed?: Obstacle;
 }
 
 /** A new state of a request's record. */
@@ -296,22 +302,23 @@ export class RequestRecords {
     const isLong = now >= wait.since + WAIT_MICROS;
     if (!isLong && reason.type !== 'frozen' && reason.type !== 'unreachable') return;
     // The caption is narrating the fault that broke an open stream, and must not be interrupted.
-    const isListed = isLong && request.hasStreamed !== true;
-    // A request with several endpoints tries them in turn, which is not news.
+    const isNews = isLong && request.hasStreamed !== true && wait.listed === undefined;
+    // A request with several endpoints tries them in turn.
     const isSame =
-      isSameObstacle(wait.reported, reason) || (wait.reported && request.attempts.length > 1);
-    if (isSame && isListed === (wait.isListed === true)) return;
-    request.wait = { ...wait, reported: reason, ...(isListed && { isListed }) };
+      request.attempts.length > 1 ? wait.shown !== undefined : isSameObstacle(wait.shown, reason);
+    if (isSame && !isNews) return;
+    wait.shown = reason;
+    if (isNews) wait.listed = reason;
     const fact = { type: 'request-waiting', label: request.label, reason } as const;
-    this.#updates.push({ ...this.#updateOf(process, attempt, fact), isQuiet: !isListed });
+    this.#updates.push({ ...this.#updateOf(process, attempt, fact), isQuiet: !isNews });
   }
 
   #resumes(process: string, request: RunningRequest, attempt: Attempt): void {
-    const { wait, label } = request;
+    const { shown, listed } = request.wait ?? {};
     [request.wait, request.hasStreamed] = [undefined, true];
-    if (wait?.reported === undefined) return;
-    const fact = { type: 'request-resumed', label, reason: wait.reported } as const;
-    this.#updates.push({ ...this.#updateOf(process, attempt, fact), isQuiet: !wait.isListed });
+    if (shown === undefined) return;
+    const fact = { type: 'request-resumed', label: request.label, reason: listed } as const;
+    this.#updates.push({ ...this.#updateOf(process, attempt, fact), isQuiet: !listed });
   }
 
   /**

@@ -21,7 +21,7 @@ import {
 import type { TraceWindow } from '#runtime/explain/trace-window.ts';
 import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
 import type { MessageView } from '#protocol/frame.ts';
-import type { WhyFact, WhyReason } from '#protocol/explain/why.ts';
+import type { WhyFact, WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
 export interface ExplainedRun extends ReadableRun {
   /** The most recent part of the trace. */
@@ -46,6 +46,14 @@ export interface ExplainContext {
    * @param since a time that the context's events should reach back to
    */
   readonly earlier: (at: number, since?: number) => Promise<ExplainContext | undefined>;
+}
+
+export interface Explanation {
+  readonly question: WhyQuestion;
+  readonly reasons: readonly WhyReason[];
+  readonly root: IndexedEvent | undefined;
+  /** Context that contains the root event, if the displayed time's context no longer does. */
+  readonly rootIn?: ExplainContext | undefined;
 }
 
 /** Returns the run at a past time, or undefined if that time is no longer retained. */

@@ -4,7 +4,12 @@
 
 import { eventActor, type EventId } from '#base/brand.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
-import { feedReasons, nameOf, type ExplainContext } from '#runtime/explain/context.ts';
+import {
+  feedReasons,
+  nameOf,
+  type ExplainContext,
+  type Explanation,
+} from '#runtime/explain/context.ts';
 import { inspectMember, memberLog, memberMetrics } from '#runtime/explain/member-inspection.ts';
 import { relatedTo } from '#runtime/explain/related.ts';
 import { requestLifecycleOf, requestsOf } from '#runtime/explain/request-lifecycle.ts';
@@ -14,28 +19,21 @@ import { whyLeads, winOf } from '#runtime/explain/election.ts';
 import { chainOf, eventReasons } from '#runtime/explain/event.ts';
 import { whyLink } from '#runtime/explain/link.ts';
 import { whyMessage } from '#runtime/explain/message.ts';
-import { findRecord, recordReason } from '#runtime/explain/request-record.ts';
+import { failureOf, REQUEST_MICROS, whyRecorded } from '#runtime/explain/request-record.ts';
 import { callOfEvent, whyClient, whyRequest } from '#runtime/explain/request.ts';
 import type { FeedEvent } from '#protocol/feed.ts';
 import type { Selection } from '#protocol/selection.ts';
-import type { WhyExplanation, WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
-
-interface Explanation {
-  readonly question: WhyQuestion;
-  readonly reasons: readonly WhyReason[];
-  readonly root: IndexedEvent | undefined;
-  /** Context that contains the root event, if the displayed time's context no longer does. */
-  readonly rootIn?: ExplainContext | undefined;
-}
+import type { WhyExplanation, WhyReason } from '#protocol/explain/why.ts';
 
 /** Explains the selection, or the cluster if nothing is selected. */
 async function whyOf(
   context: ExplainContext,
   selection: Selection | undefined,
 ): Promise<WhyExplanation> {
-  const part = (await explainSelection(context, selection)) ??
-    (await explainByReplay(context, selection)) ??
-    explainByRecord(context, selection) ?? {
+  const explain = async (): Promise<Explanation | undefined> =>
+    (await explainSelection(context, selection)) ?? explainByReplay(context, selection);
+  const part = (selection && (await whyRecorded(context, selection, explain))) ??
+    (await explain()) ?? {
       question: { type: 'forgotten' },
       reasons: [],
       root: undefined,
@@ -70,13 +68,13 @@ async function explainSelection(
     case 'member':
       return whyMember(context, selection.name);
     case 'event':
-      return (await whyWaited(context, selection)) ?? whyEvent(context, selection.id);
+      return whyEvent(context, selection.id);
     case 'message': {
       const known = context.index.get(selection.id);
       return known && (whyMessage(context, known) ?? whyHiddenEvent(context, known));
     }
     case 'entry':
-      return whyWrite(context, selection);
+      return whyEntryNow(context, selection.member, selection.index, selection.term);
     case 'request':
       return whyRequest(context, selection.id);
     case 'link':
@@ -94,46 +92,6 @@ async function explainSelection(
   }
 }
 
-/** Explains an entry. If it settled one of the user's writes, that write's record comes first. */
-async function whyWrite(
-  context: ExplainContext,
-  { member, index, term }: Extract<Selection, { readonly type: 'entry' }>,
-): Promise<Explanation> {
-  const answer = await whyEntryNow(context, member, index, term);
-  const record = findRecord(context, ({ fact }) => {
-    const entry = fact.type === 'write-settled' ? fact.result.entry : undefined;
-    return entry?.index === index && entry.term === term;
-  });
-  if (record === undefined) return answer;
-  // After a reload, the events that settled it must be replayed.
-  const then =
-    context.index.get(record.id) === undefined
-      ? await context.earlier(record.at, Math.max(0, record.at - REQUEST_MICROS))
-      : undefined;
-  const { reasons, root } = then ? await whyEntryNow(then, member, index, term) : answer;
-  return { ...answer, reasons: [recordReason(record), ...reasons], root, rootIn: then };
-}
-
-/** Explains a wait by its member, because the call that it names is only one of many attempts. */
-async function whyWaited(
-  context: ExplainContext,
-  { id, at }: Extract<Selection, { readonly type: 'event' }>,
-): Promise<Explanation | undefined> {
-  const item = findRecord(context, (each) => each.id === id && each.at === at);
-  if (item?.fact.type !== 'request-waiting' && item?.fact.type !== 'request-resumed')
-    return undefined;
-  const then = (at < context.now && (await context.earlier(at))) || context;
-  const member = await whyMember(then, item.member ?? '');
-  return {
-    question: { type: 'event', item },
-    reasons: member?.reasons ?? [],
-    root: member?.root,
-    rootIn: then,
-  };
-}
-
-/** Longer than the timeouts of etcdctl and etcd. */
-const REQUEST_MICROS = 8_000_000;
 /** Longer than a response takes to reach its client. */
 const RESPONSE_MICROS = 500_000;
 
@@ -161,27 +119,12 @@ async function explainByReplay(
   const actor = eventActor(id as EventId);
   // A failed request is selected by the event that opened it, and the time at which it ended.
   const isCall = context.run.sim.core.clients.has(actor);
-  const failedAt = findRecord(
-    context,
-    (item) => item.id === id && item.fact.type === 'request-failed',
-  )?.at;
-  const since = isCall ? Math.max(0, (failedAt ?? at) - REQUEST_MICROS) : undefined;
+  const endedAt = failureOf(context, id)?.at ?? at;
+  const since = isCall ? Math.max(0, endedAt - REQUEST_MICROS) : undefined;
   const then = await context.earlier(at, since);
   const answer = then && ((await whyEvent(then, id)) ?? (await whyLastResponder(then, actor)));
   if (answer !== undefined) replayed.set(context.run, { id, at, answer });
   return answer;
-}
-
-/** Falls back to a request's record if its time cannot be replayed. */
-function explainByRecord(
-  context: ExplainContext,
-  selection: Selection | undefined,
-): Explanation | undefined {
-  const item =
-    selection?.type === 'event' ? findRecord(context, ({ id }) => id === selection.id) : undefined;
-  return (
-    item && { question: { type: 'event', item }, reasons: [recordReason(item)], root: undefined }
-  );
 }
 
 /** Explains the member that has just ended a stream, if the stream's start is out of reach. */

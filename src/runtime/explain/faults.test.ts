@@ -104,14 +104,18 @@ describe('a request', () => {
     [
       'put k v',
       'play isolate etcd-3',
-      'deadline appended stepped-down minority-side other-leader will-be-replaced',
+      'deadline obstacle appended stepped-down minority-side other-leader will-be-replaced',
     ],
-    ['get k', 'play kill etcd-3', 'not-connected endpoint-silent'],
-    ['del k', 'play freeze etcd-3', 'deadline endpoint-silent'],
-    ['put k v', 'play disk etcd-3 --full', 'connection-broke endpoint-silent crashed'],
+    ['get k', 'play kill etcd-3', 'not-connected obstacle'],
+    ['del k', 'play freeze etcd-3', 'deadline obstacle'],
+    ['put k v', 'play disk etcd-3 --full', 'connection-broke obstacle crashed'],
     ['put k v', 'play disk etcd-3 --latency 500ms', 'answered slow-disk holders acknowledged'],
     ['put k v', 'play disk etcd-1 --latency 500ms', 'answered holders acknowledged'],
-    ['watch k', 'play isolate etcd-3', 'error stream-needs-leader minority-side leads-elsewhere'],
+    [
+      'watch k',
+      'play isolate etcd-3',
+      'error obstacle stream-needs-leader minority-side leads-elsewhere',
+    ],
     ['watch k --rev 1', 'etcdctl put k v; etcdctl compact 2', 'watch-from compacted applied'],
   ])('such as %s after %s keeps its explanation', async (request, fault, kinds) => {
     const answers = await explainLastCall(await runWith(fault, request, 6));

@@ -1,14 +1,18 @@
-/** Adds the record of one of the user's requests to an explanation. */
+/** Explanations that start from the record of one of the user's requests. */
 
 import type { WhyReason } from '#protocol/explain/why.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import { isRequestRecord, type RequestRecord } from '#protocol/request-record.ts';
-import type { ExplainContext } from '#runtime/explain/context.ts';
+import type { Selection } from '#protocol/selection.ts';
+import { whyEntryNow, whyMember } from '#runtime/explain/cluster.ts';
+import type { ExplainContext, Explanation } from '#runtime/explain/context.ts';
 
-export type RecordItem = FeedItem & { readonly fact: RequestRecord };
+/** Longer than the timeouts of etcdctl and etcd. */
+export const REQUEST_MICROS = 8_000_000;
 
-/** Returns the latest matching state of any record. */
-export const findRecord = (
+type RecordItem = FeedItem & { readonly fact: RequestRecord };
+
+const findRecord = (
   { run, now }: ExplainContext,
   matches: (item: RecordItem) => boolean,
 ): RecordItem | undefined =>
@@ -16,9 +20,61 @@ export const findRecord = (
     .filter((item): item is RecordItem => isRequestRecord(item.fact) && item.at <= now)
     .findLast(matches);
 
-export const recordReason = (item: RecordItem): WhyReason => ({
-  fact: { type: 'happened', item },
-  event: item.id,
-  at: item.at,
-  of: undefined,
-});
+/** @param id the event that opened the request's call */
+export const failureOf = (context: ExplainContext, id: number): RecordItem | undefined =>
+  findRecord(context, (item) => item.id === id && item.fact.type === 'request-failed');
+
+/** Returns the record that a selection stands for, unless it is a plain failure. */
+function selectedRecord(context: ExplainContext, selection: Selection): RecordItem | undefined {
+  return findRecord(context, ({ id, at, fact }) => {
+    if (selection.type === 'event')
+      return id === selection.id && at === selection.at && fact.type !== 'request-failed';
+    if (fact.type !== 'write-settled') return false;
+    const { entry } = fact.result;
+    return selection.type === 'entry'
+      ? entry?.index === selection.index && entry.term === selection.term
+      : selection.type === 'request' && id === selection.id;
+  });
+}
+
+/** The record settles what the client's error left open. */
+const withoutDoubt = (reason: WhyReason): WhyReason =>
+  'effect' in reason.fact ? { ...reason, fact: { ...reason.fact, effect: 'none' } } : reason;
+
+/**
+ * Explains a selection that has a record, or returns undefined.
+ * @param explain explains the selection from the trace alone
+ */
+export async function whyRecorded(
+  context: ExplainContext,
+  selection: Selection,
+  explain: () => Promise<Explanation | undefined>,
+): Promise<Explanation | undefined> {
+  const item = selectedRecord(context, selection);
+  if (item === undefined) return undefined;
+  const { id, at, fact, member = '' } = item;
+  const said: WhyReason = { fact: { type: 'happened', item }, event: id, at, of: undefined };
+  const since = Math.max(0, at - REQUEST_MICROS);
+  let answer: Explanation | undefined;
+  if (fact.type !== 'write-settled') {
+    // A wait or a stale read is due to the state of its member at the time.
+    const then = await context.earlier(at, since);
+    const state = then && (await whyMember(then, member));
+    answer = state && { ...state, question: { type: 'event', item }, rootIn: then };
+  } else {
+    answer = await explain();
+    // After a reload, the events that settled an entry must be replayed.
+    if (selection.type === 'entry' && answer && context.index.get(id) === undefined) {
+      const then = await context.earlier(at, since);
+      const old =
+        then && (await whyEntryNow(then, selection.member, selection.index, selection.term));
+      if (old !== undefined) answer = { ...old, question: answer.question, rootIn: then };
+    }
+  }
+  return {
+    question: { type: 'event', item },
+    root: undefined,
+    ...answer,
+    reasons: [said, ...(answer?.reasons ?? []).map(withoutDoubt)],
+  };
+}

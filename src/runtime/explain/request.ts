@@ -3,7 +3,6 @@
  * member, leader, log and store.
  */
 
-import { endpointOf } from '#base/text/member-urls.ts';
 import { NO_NODE, nodeId } from '#base/brand.ts';
 import { decodePlain } from '#base/serializable.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
@@ -14,12 +13,12 @@ import {
   deliveryReason,
   nameOf,
   simMemberAt,
-  simMemberNamed,
   simMemberOfId,
   stateReason,
   type ExplainContext,
+  type Explanation,
 } from '#runtime/explain/context.ts';
-import { cutBefore, processStatusAt, notServing } from '#runtime/explain/connectivity.ts';
+import { cutBefore, notServing } from '#runtime/explain/connectivity.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import { outcomeOf, traceRequest, type RequestTrace } from '#runtime/explain/request-trace.ts';
 import { whyEntryNow, whyNoLeader } from '#runtime/explain/cluster.ts';
@@ -33,17 +32,10 @@ import {
   isRefusal,
 } from '#runtime/explain/request-error.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
-import type { Obstacle, RequestRecord } from '#protocol/request-record.ts';
-import { callKind } from '#runtime/client-panel/call-kind.ts';
-import { obstacleOf } from '#runtime/client-panel/obstacle.ts';
-import { findRecord, recordReason } from '#runtime/explain/request-record.ts';
+import type { RequestRecord } from '#protocol/request-record.ts';
+import { obstacleNow, obstacleReasons, targetMember } from '#runtime/explain/request-obstacle.ts';
+import { failureOf } from '#runtime/explain/request-record.ts';
 import { isStreamCall } from '#runtime/frame/stream-calls.ts';
-
-interface Explanation {
-  readonly question: WhyQuestion;
-  readonly reasons: readonly WhyReason[];
-  readonly root: IndexedEvent | undefined;
-}
 
 /**
  * Explains a request.
@@ -64,11 +56,7 @@ export async function whyRequest(
     ? (STREAM_STATES[outcome] ?? outcome)
     : outcome;
   const question: WhyQuestion = { type: 'request', label: labelOf(context, trace), member, state };
-  const { reasons, root } = await requestReasons(context, trace, state);
-  const record = findRecord(context, (item) => item.id === id);
-  const type = record?.fact.type;
-  const hasResult = record && (type === 'write-settled' || type === 'read-stale');
-  return { question, root, reasons: hasResult ? [recordReason(record), ...reasons] : reasons };
+  return { question, ...(await requestReasons(context, trace, state)) };
 }
 
 /** A stream that the client ends counts as closed, whether it completed or was abandoned. */
@@ -149,18 +137,6 @@ export function labelOf(context: ExplainContext, { opened }: RequestTrace): stri
     : opened.known.label;
 }
 
-/** Returns the member at the endpoint that the client used. */
-function targetMember(context: ExplainContext, trace: RequestTrace): SimMember | undefined {
-  const open = context.run.sim.core.clients.get(trace.client)?.calls.get(trace.opened.event.call);
-  if (open !== undefined) return simMemberAt(context, open.member);
-  const { endpoint } = trace.opened.event;
-  return context.run.sim.core.slots.find((slot) =>
-    [...slot.config.clientUrls, ...slot.config.listenClientUrls].some((url) =>
-      url.endsWith(endpointOf(endpoint)),
-    ),
-  );
-}
-
 /**
  * Explains what was blocking a request just before it ended, since the cluster may have changed
  * since.
@@ -172,10 +148,7 @@ async function lastReasons(
   const end = answered?.known ?? cancelled ?? failed?.known ?? ended?.known;
   if (end === undefined || end.at <= opened.known.at) return [];
   const { id } = opened.known;
-  const record = findRecord(
-    context,
-    (item) => item.id === id && item.fact.type === 'request-failed',
-  );
+  const record = failureOf(context, id);
   const then = await context.earlier(end.at - 1);
   const trace = then && traceRequest(then, id);
   if (then !== undefined && trace !== undefined)
@@ -194,49 +167,6 @@ function doneReasons(context: ExplainContext, trace: RequestTrace): readonly Why
     ...(commit !== undefined && index !== undefined
       ? whyCommitted(context, commit, index)
       : feedReasons(context, readConfirmed?.known)),
-  ];
-}
-
-/** Returns what is in a request's way now, by the same rules as for the user's records. */
-function obstacleNow(context: ExplainContext, trace: RequestTrace): Obstacle | undefined {
-  const { client, opened, delivered, received, forward } = trace;
-  const member =
-    delivered === undefined
-      ? targetMember(context, trace)
-      : simMemberAt(context, delivered.event.member);
-  return (
-    member &&
-    obstacleOf(context.run, {
-      client,
-      member,
-      needsQuorum:
-        (trace.proposed ?? trace.readWaiting) !== undefined ||
-        callKind(opened.event.method, opened.event.body).needsQuorum,
-      isHeld: delivered !== undefined && received === undefined,
-      term: undefined,
-      forwardedTo: forward?.end?.event.type === 'message-lost' ? forward.to : undefined,
-    })
-  );
-}
-
-/** States an obstacle, with the event that stopped a member. */
-function obstacleReasons(
-  context: ExplainContext,
-  call: number,
-  obstacle: Obstacle | undefined,
-  hasEnded: boolean,
-): readonly WhyReason[] {
-  if (obstacle === undefined || obstacle.type === 'error') return [];
-  const member =
-    ['down', 'frozen'].includes(obstacle.type) && 'member' in obstacle
-      ? simMemberNamed(context, obstacle.member)
-      : undefined;
-  const status = member && processStatusAt(context, member.actor, context.end);
-  const known = status?.life === 'up' ? undefined : status?.known;
-  const fact = { type: 'obstacle', obstacle, call, hasEnded } as const;
-  return [
-    hasEnded ? eventReason(fact, known) : stateReason(context, fact, known),
-    ...feedReasons(context, known),
   ];
 }
 

@@ -369,7 +369,8 @@ describe('request explanations', () => {
     await lab.pass(SECOND / 10);
     expect(lab.slot(leader).status?.commit).toBeLessThan(index);
     const answer = await whyOf(lab.inquiry, put);
-    expect(answer.reasons.map(({ fact }) => fact)).toEqual([
+    expect(answer.reasons.map(({ fact }) => fact)).toMatchObject([
+      { type: 'obstacle', obstacle: { type: 'leader-unreachable', member: follower, leader } },
       { type: 'waits-to-apply', member: follower, index, applied: index - 1 },
     ]);
   });
@@ -385,8 +386,8 @@ describe('request explanations', () => {
     await lab.pass(SECOND / 10);
     const [put] = requestsOf(lab.inquiry);
     const answer = await whyOf(lab.inquiry, { type: 'request', id: put?.id ?? 0 });
-    expect(factsOf(answer, 'endpoint-silent')).toEqual([
-      { type: 'endpoint-silent', member: follower, reason: 'frozen' },
+    expect(factsOf(answer, 'obstacle')).toMatchObject([
+      { obstacle: { type: 'frozen', member: follower }, hasEnded: false },
     ]);
   });
 
@@ -530,8 +531,8 @@ describe('call to a dead member', () => {
     await lab.pass(SECOND / 2);
     const later = await whyOf(lab.inquiry, call);
     expect(later.question).toMatchObject({ type: 'request', label: 'put a 1' });
-    expect(factsOf(later, 'endpoint-silent')).toEqual([
-      { type: 'endpoint-silent', member: leader, reason: 'dead' },
+    expect(factsOf(later, 'obstacle')).toMatchObject([
+      { obstacle: { type: 'down', member: leader, cause: 'stopped' } },
     ]);
   });
 });

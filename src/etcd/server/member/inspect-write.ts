@@ -21,12 +21,14 @@ export function inspectWrite(
       ? carriesRequest(raftMessageIn(item.message), request)
       : 'id' in item && isSameCall(item.id, call),
   );
+  // A follower's messages wait for its current disk write, and then for the one in their Ready.
+  const unsent = [coreOf(server), ...server.loop.saves].flatMap(({ messages }) => messages);
   const entry = appended.find((each) => isEntryOf(each, request));
   return {
     isQueued:
       isHeld ||
       (proposal !== undefined && proposals.isQueued(proposal.id)) ||
-      coreOf(server).messages.some((message) => carriesRequest(message, request)),
+      unsent.some((message) => carriesRequest(message, request)),
     isAlarm: proposal?.entry === 'EntryNormal' && requestIn(proposal.data).alarm !== undefined,
     entry: entry && { index: entry.index, term: entry.term },
     problem: out.applyProblems?.byRequest.get(request),

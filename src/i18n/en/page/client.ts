@@ -1,6 +1,7 @@
 /** Text of the Client panel. */
 
 import type { RequestStep } from '#protocol/panel-request.ts';
+import type { Obstacle } from '#protocol/request-record.ts';
 import { englishList } from '#i18n/en/cluster/facts.ts';
 import { englishObstacleSentence } from '#i18n/en/cluster/requests.ts';
 
@@ -86,7 +87,8 @@ export const englishClient = {
   maybeStale: (latest: number) =>
     `This result may be stale: the cluster was already at revision ${latest}.`,
   failures: { 'timed-out': 'timed out', refused: 'refused', disconnected: 'disconnected' },
-  obstacle: englishObstacleSentence,
+  withReason: (obstacle: Obstacle, hasEnded: boolean, next: string) =>
+    `${englishObstacleSentence(obstacle, hasEnded)} ${next}`,
   advice: {
     committed: 'The write was committed after all, but the client never found out.',
     lost: 'The write was lost and will never be applied, but the client never found out.',

@@ -83,7 +83,7 @@ export const chineseClient: typeof englishClient = {
   stale: (latest) => `这是过时的结果：集群当时已到修订版本 ${latest}。`,
   maybeStale: (latest) => `结果可能已过时：集群当时已到修订版本 ${latest}。`,
   failures: { 'timed-out': '已超时', refused: '连接被拒绝', disconnected: '连接已断开' },
-  obstacle: chineseObstacleSentence,
+  withReason: (obstacle, hasEnded, next) => `${chineseObstacleSentence(obstacle, hasEnded)}${next}`,
   advice: {
     committed: '这次写入最终还是提交了，但客户端并不知道。',
     lost: '这次写入已丢失，永远不会生效，但客户端并不知道。',

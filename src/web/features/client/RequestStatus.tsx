@@ -49,16 +49,12 @@ export function WhyLink({ request: { record } }: Props): JSX.Element | false {
 
 /** Gives the reason in a request's record, followed by a sentence about its consequence. */
 export function Reason({ request, children }: Props & { readonly children: string }): JSX.Element {
-  const { client, space } = useMessages();
+  const { client } = useMessages();
   const { type, reason } = request.record?.fact ?? {};
   // An error is shown already.
-  const said =
-    reason === undefined || reason.type === 'error'
-      ? ''
-      : client.obstacle(reason, type !== 'request-waiting');
-  return (
-    <JargonText text={said === '' ? children : `${said}${space(said, children)}${children}`} />
-  );
+  const isNew = reason !== undefined && reason.type !== 'error';
+  const text = isNew ? client.withReason(reason, type !== 'request-waiting', children) : children;
+  return <JargonText text={text} />;
 }
 
 export function Result({ request }: Props): JSX.Element {

@@ -48,7 +48,7 @@ function WatchNotes({ watch }: Props): JSX.Element {
       {stderr !== '' && <p className="client-warning">{stderr}</p>}
       {events.length === 0 && !hasDroppedEvents && state !== 'request-waiting' && (
         <p className="quiet">
-          {state === 'request-resumed' ? (
+          {record?.fact.reason !== undefined ? (
             <Reason request={watch}>{client.watchResumed}</Reason>
           ) : (
             client.noEvents

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RequestInput, RequestStep } from '#protocol/panel-request.ts';
+import type { RequestRecord } from '#protocol/request-record.ts';
 import { resultOf } from '#web/features/client/request-result.ts';
 
 const GET = { method: 'get', key: 'a', prefix: false } as const;
@@ -10,6 +11,7 @@ const result = (
   text: string,
   code = 0,
   step: RequestStep = { type: 'responding' },
+  fact?: RequestRecord,
 ) =>
   resultOf({
     id: 1,
@@ -22,6 +24,7 @@ const result = (
     events: [],
     hasDroppedEvents: false,
     progress: { member: 'etcd-1', step, revision: 0 },
+    record: fact && { member: 'etcd-1', id: 1, at: 0, fact },
   });
 
 describe('the result of a request', () => {
@@ -38,17 +41,35 @@ describe('the result of a request', () => {
     });
   });
 
+  const failed = {
+    type: 'request-failed',
+    label: '',
+    kind: 'timed-out',
+    reason: undefined,
+  } as const;
+  const settled = { ...failed, type: 'write-settled' } as const;
+  const down = { type: 'down', member: 'etcd-1', cause: 'stopped' } as const;
+  const problem = { type: 'error', text: 'etcdserver: requested lease not found' } as const;
+
   it.each([
-    [PUT, { type: 'replicating', written: 1, quorum: 2 }, 'write-unknown'],
-    [PUT, { type: 'unreachable' }, 'unreachable'],
-    [GET, { type: 'confirming' }, 'read-timeout'],
-    [GET, { type: 'sent' }, 'no-response'],
-  ] as const)('explains a timeout of %j at %j', (input, step, advice) => {
+    [PUT, 'write-unknown', { type: 'replicating', written: 1, quorum: 2 }, failed],
+    [PUT, 'unlogged', { type: 'unreachable' }, { ...settled, result: { type: 'unlogged' } }],
+    [
+      PUT,
+      'no-effect',
+      { type: 'received' },
+      { ...settled, result: { type: 'committed', problem } },
+    ],
+    [GET, 'unreachable', { type: 'unreachable' }, { ...failed, reason: down }],
+    [
+      GET,
+      'read-timeout',
+      { type: 'confirming' },
+      { ...failed, reason: { ...down, isLeader: true } },
+    ],
+    [GET, 'no-response', { type: 'sent' }, failed],
+  ] as const)('explains a timeout of %j with %s', (input, advice, step, fact) => {
     const text = 'Error: context deadline exceeded';
-    expect(result(input, `${text}\n`, 1, step)).toEqual({
-      type: 'error',
-      text,
-      advice,
-    });
+    expect(result(input, `${text}\n`, 1, step, fact)).toEqual({ type: 'error', text, advice });
   });
 });
