@@ -1,7 +1,7 @@
 /** Generates cases from the page's fault menus, so that a new fault is covered automatically. */
 
 import { assertDefined, elementAt } from '#base/assert.ts';
-import { createPrng } from '#base/prng.ts';
+import { createPrng, type Prng } from '#base/prng.ts';
 import { english } from '#i18n/en/page.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { shownLeaderOf } from '#protocol/member-roles.ts';
@@ -9,7 +9,12 @@ import { menuContent } from '#web/features/menus/menu-content.ts';
 import type { MenuTarget } from '#web/store/state.ts';
 import { FaultPage, type Cluster } from './fault-page.ts';
 
-const METHODS = ['put', 'get', 'del', 'watch'] as const;
+const METHODS = ['put', 'get', 'serializable get', 'del', 'watch'] as const;
+export type Method = (typeof METHODS)[number];
+const PAUSES = [0, 3, 10] as const;
+const PAIRS_PER_CLUSTER = 100;
+/** Most faults are harmless to a request, so each pair has at least one of these. */
+const DISRUPTIVE = /^play (kill (?!.*--at)|freeze|isolate|partition)|--cut$|50%|[04]00ms/;
 const CLUSTERS = (['etcd', 'paper'] as const).flatMap((preset) =>
   [3, 5].map((nodes): Cluster => ({ preset, nodes })),
 );
@@ -19,12 +24,28 @@ export interface FaultCase {
   readonly cluster: Cluster;
   /** The commands of the menu items to click, in order. */
   readonly clicks: readonly string[];
-  readonly method: (typeof METHODS)[number];
+  /** Whether the clicks inject two unrelated faults. */
+  readonly isPair: boolean;
+  readonly method: Method;
   /** The member that gets the request, both before and after the repair. */
   readonly member: string;
+  /** A member that the faults spare, if there is one. */
+  readonly healthy: string;
   readonly isTyped: boolean;
-  /** Whether the request is sent before the cluster has reacted to the fault. */
-  readonly isEarly: boolean;
+  /** Simulated time between the fault and the request. */
+  readonly pauseSeconds: number;
+}
+
+const pick = <T>(list: readonly T[], random: Prng): T =>
+  elementAt(list, random.nextBelow(list.length));
+
+function named(given: Omit<FaultCase, 'name' | 'isTyped'>): FaultCase {
+  const { cluster, clicks, isPair, method, member, pauseSeconds } = given;
+  const fault = `${isPair ? 'pair ' : ''}${clicks.join('; ')}`;
+  const request = `${method} at ${member} after ${pauseSeconds}s`;
+  const name = `${cluster.preset}/${cluster.nodes}, ${fault}, ${request}`;
+  const isTyped = createPrng(1, name).nextBelow(4) === 0;
+  return { ...given, name: `${name}, ${isTyped ? 'typed' : 'clicked'}`, isTyped };
 }
 
 /** Returns the commands of a menu and its submenus, with one link for all of a member's links. */
@@ -66,25 +87,44 @@ async function casesOf(cluster: Cluster): Promise<readonly FaultCase[]> {
       ([line]) => line?.startsWith('play link') !== true,
     ),
   ];
-  return [...new Map(faults.map((clicks) => [clicks.join('; '), clicks]))].flatMap(
-    ([fault, clicks]) => {
-      const named: readonly string[] = fault.match(/etcd-\d/g) ?? [leader];
-      // A bad link to the leader affects the follower.
-      const affected = elementAt(named, /link etcd/.test(fault) && named[0] === leader ? 1 : 0);
-      const healthy =
-        [leader, ...followers].find((name) => !named.includes(name)) ??
-        elementAt(named, named.length - 1);
-      return METHODS.flatMap((method) =>
-        [affected, healthy].map((member) => {
-          const name = `${cluster.preset}/${cluster.nodes}, ${fault}, ${method} at ${member}`;
-          const random = createPrng(1, name);
-          const [isTyped, isEarly] = [random.nextBelow(4) === 0, random.nextBelow(2) === 0];
-          const manner = `${isTyped ? 'typed' : 'clicked'} ${isEarly ? 'at once' : 'later'}`;
-          return { name: `${name}, ${manner}`, cluster, clicks, method, member, isTyped, isEarly };
-        }),
-      );
-    },
-  );
+  const distinct = [...new Map(faults.map((clicks) => [clicks.join('; '), clicks])).values()];
+  const membersOf = (clicks: readonly string[]) => {
+    const fault = clicks.join('; ');
+    const targets: readonly string[] = fault.match(/etcd-\d/g) ?? [leader];
+    // A bad link to the leader affects the follower.
+    const affected = elementAt(targets, /link etcd/.test(fault) && targets[0] === leader ? 1 : 0);
+    const healthy =
+      [leader, ...followers].find((name) => !targets.includes(name)) ??
+      elementAt(targets, targets.length - 1);
+    return { affected, healthy };
+  };
+  const random = createPrng(1, `${cluster.preset}/${cluster.nodes}`);
+  const singles = distinct.flatMap((clicks) => {
+    const { affected, healthy } = membersOf(clicks);
+    return METHODS.flatMap((method) =>
+      (method === 'serializable get' ? [affected] : [affected, healthy]).flatMap((member) =>
+        (method === 'put' ? PAUSES : [pick(PAUSES, random)]).map((pauseSeconds) =>
+          named({ cluster, clicks, isPair: false, method, member, healthy, pauseSeconds }),
+        ),
+      ),
+    );
+  });
+  const disruptive = distinct.filter((clicks) => DISRUPTIVE.test(clicks.at(-1) ?? ''));
+  const pairs = Array.from({ length: PAIRS_PER_CLUSTER }, () => {
+    const first = pick(disruptive, random);
+    const others = pick([disruptive, distinct], random).filter((each) => each !== first);
+    const clicks = [...first, ...pick(others, random)];
+    return named({
+      cluster,
+      clicks,
+      isPair: true,
+      method: pick(['put', pick(METHODS, random)], random),
+      member: pick([leader, ...followers].slice(0, 3), random),
+      healthy: membersOf(clicks).healthy,
+      pauseSeconds: pick(PAUSES, random),
+    });
+  });
+  return [...singles, ...pairs];
 }
 
 /** Returns every case in a seeded random order, so that any prefix is a sample. */

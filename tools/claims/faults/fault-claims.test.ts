@@ -12,9 +12,9 @@ import { problemsOf } from './required-claims.ts';
 const CASES = await faultCases();
 const SAMPLE_SIZE = 25;
 
-function caseOf(name: string): FaultCase {
+function caseOf(name: string, pauseSeconds = 0): FaultCase {
   const found = CASES.find((each) => each.name.startsWith(name));
-  return { ...assertDefined(found, name), name, isEarly: true };
+  return { ...assertDefined(found, name), name: `${name} after ${pauseSeconds}s`, pauseSeconds };
 }
 
 const LOST_PUT = caseOf('etcd/3, play isolate etcd-1, put at etcd-1');

@@ -1,13 +1,15 @@
 /** A playground without a browser that records its narration while a user acts on it. */
 
 import { assertDefined } from '#base/assert.ts';
+import { fromUtf8, utf8 } from '#base/bytes.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { createControllerMethods } from '#runtime/calls.ts';
 import { Session } from '#runtime/controller/session.ts';
 import { BARE_TAB } from '#runtime/course/rehearse-lesson.ts';
-import { Witness } from '#runtime/explain/testing/witness.ts';
+import { reachesMajority } from '#runtime/explain/testing/failure-claims.ts';
+import { snapshotOf, Witness } from '#runtime/explain/testing/witness.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { keyEvents } from '#web/features/analysis/explain/notable-events.ts';
 import {
@@ -34,9 +36,9 @@ export interface Narration {
 }
 
 /** Virtual time between frames. Wall-clock time passes twice as fast. */
-const FRAME_MICROS = 250_000;
+export const FRAME_MICROS = 250_000;
 /** Long enough for several captions to be read, and for an election or a futile pre-vote. */
-const REST_MICROS = 3_000_000;
+export const REST_MICROS = 3_000_000;
 /** Longer than etcdctl's timeouts. */
 const REQUEST_MICROS = 7_000_000;
 
@@ -59,8 +61,8 @@ export class FaultPage {
   readonly #playground = testPlayground({ controller: this.#controller });
   readonly actions = this.#playground.actions;
   readonly logs = new LogRecord();
-  /** Every caption that has been shown. */
-  readonly captions = new Set<CaptionEvent | undefined>();
+  /** Every caption that has been shown, and since when. */
+  readonly captions = new Map<CaptionEvent | undefined, number>();
   readonly #witness = new Witness();
   #caption = EMPTY_CAPTION;
 
@@ -97,7 +99,7 @@ export class FaultPage {
     const { feed } = this.#playground.store.getState();
     const input = { ...frame, generation: frame.run.generation, feed };
     this.#caption = updateCaption(this.#caption, input, frame.now / 500);
-    this.captions.add(this.#caption.event);
+    if (!this.captions.has(this.#caption.event)) this.captions.set(this.#caption.event, frame.now);
   }
 
   #read(): Narration {
@@ -130,6 +132,20 @@ export class FaultPage {
     await send();
     await this.play(REQUEST_MICROS, () => exits.size > before);
     return this.play();
+  }
+
+  /** Returns the leader's keys and values, unless no leader with a quorum has applied its log. */
+  async readStore(): Promise<ReadonlyMap<string, string> | undefined> {
+    const still = snapshotOf(this.run.playhead, this.run.sim.core);
+    const leader = still.slots.find(
+      ({ name, status }) =>
+        status?.role === 'leader' &&
+        status.applied === status.lastIndex &&
+        reachesMajority(still, name),
+    );
+    const range = { key: utf8('a'), rangeEnd: utf8('z'), revision: 0, limit: 10 };
+    const found = leader && (await this.run.ask(leader.actor, { type: 'keys', ...range }));
+    return found && new Map(found.keys.map(({ key, value }) => [fromUtf8(key), fromUtf8(value)]));
   }
 
   /** Returns the record of the run. Must be called only once, after the last step. */

@@ -1,20 +1,29 @@
 /** Follows the members' logs, which are the evidence for the fate of a write. */
 
-import type { LogCellInspection } from '#etcd/server/contract/inspection.ts';
+import type { Witness } from '#runtime/explain/testing/witness.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 
 export interface Fate {
-  readonly type: 'committed' | 'lost';
-  /** The time at which it became certain. */
+  readonly type: 'committed' | 'lost' | 'unlogged';
+  /** The earliest time at which the page may report it. */
   readonly at: number;
-  /** When the page must report it: once it is applied, or its old leader has replaced it. */
+  /** When the page must report it, even without a repair. */
   readonly dueAt: number;
 }
+
+/** A log entry, with the first member that had it. */
+export interface LoggedEntry {
+  readonly actor: number;
+  readonly index: number;
+  readonly term: number;
+}
+
+const keyOf = (index: number, term: number): string => `${index}/${term}`;
 
 /** Mutable; must be notified after each step. */
 export class LogRecord {
   readonly #versions = new Map<number, string>();
-  readonly #byLabel = new Map<string, LogCellInspection & { readonly actor: number }>();
+  readonly #entries = new Map<string, LoggedEntry & { readonly label: string }>();
   readonly #applied: { readonly actor: number; readonly index: number; readonly at: number }[] = [];
   readonly #committed = new Map<number, { readonly term: number; readonly at: number }>();
 
@@ -28,23 +37,57 @@ export class LogRecord {
       if (log === undefined) continue;
       this.#versions.set(actor, version);
       this.#applied.push({ actor, index: status.applied, at: run.played });
-      for (const cell of log.cells) {
-        if (!this.#byLabel.has(cell.label)) this.#byLabel.set(cell.label, { ...cell, actor });
-        if (cell.index <= status.commit && !this.#committed.has(cell.index))
-          this.#committed.set(cell.index, { term: cell.term, at: run.played });
+      for (const { index, term, label } of log.cells) {
+        const key = keyOf(index, term);
+        if (!this.#entries.has(key)) this.#entries.set(key, { actor, index, term, label });
+        if (index <= status.commit && !this.#committed.has(index))
+          this.#committed.set(index, { term, at: run.played });
       }
     }
   }
 
-  /** Returns undefined if no log had the entry, or if nothing is committed at its index. */
-  fateOf(label: string): Fate | undefined {
-    const entry = this.#byLabel.get(label);
-    const winner = entry && this.#committed.get(entry.index);
-    if (entry === undefined || winner === undefined) return undefined;
-    const type = winner.term === entry.term ? 'committed' : 'lost';
-    const due = this.#applied.find(
-      ({ actor, index }) => index >= entry.index && (type === 'committed' || actor === entry.actor),
+  /** Returns the entries with a label. A duplicated proposal has two. */
+  entriesOf(label: string): readonly LoggedEntry[] {
+    return [...this.#entries.values()].filter((entry) => entry.label === label);
+  }
+
+  /** Returns the proposals of a period that a leader appended in the step in which it crashed. */
+  unseenEntries(witness: Witness, from: number, to: number): readonly LoggedEntry[] {
+    const appends = witness.core('entries-appended').filter(({ event }) => event.proposed);
+    return appends
+      .filter(({ at, event }) => at >= from && at < to && this.#isUnseen(event.last, event.term))
+      .filter((each) => each !== appends.find(({ event }) => event.term === each.event.term))
+      .map(({ actor, event }) => ({ actor, index: event.last, term: event.term }));
+  }
+
+  #isUnseen(index: number, term: number): boolean {
+    return !this.#entries.has(keyOf(index, term));
+  }
+
+  #fateOfEntry(entry: LoggedEntry): Fate | undefined {
+    // Terms never decrease along a log, so a later term at a lower index also rules the entry out.
+    const decisive = [...this.#committed].find(
+      ([index, { term }]) => index === entry.index || (index < entry.index && term > entry.term),
     );
-    return { type, at: winner.at, dueAt: due?.at ?? Infinity };
+    if (decisive === undefined) return undefined;
+    const [index, { term, at }] = decisive;
+    const type = term === entry.term ? 'committed' : 'lost';
+    const due = this.#applied.find(
+      (each) =>
+        each.at >= at &&
+        each.index >= index &&
+        (type === 'committed' || each.actor === entry.actor),
+    );
+    return { type, at, dueAt: due?.at ?? Infinity };
+  }
+
+  /** Returns the fate of a write with one or more entries, or undefined while it is open. */
+  fateOf(entries: readonly LoggedEntry[]): Fate | undefined {
+    const fates = entries.map((entry) => this.#fateOfEntry(entry));
+    const committed = fates.find((fate) => fate?.type === 'committed');
+    if (committed !== undefined || fates.includes(undefined)) return committed;
+    return fates.length === 1
+      ? fates[0]
+      : { type: 'lost', at: Math.max(...fates.map((fate) => fate?.at ?? 0)), dueAt: Infinity };
   }
 }

@@ -1,29 +1,17 @@
 /** Plays a fault, a request, the repair and a second request, and records the narration. */
 
-import { assertDefined } from '#base/assert.ts';
 import type { RequestInput } from '#protocol/panel-request.ts';
-import { stderrOf } from '#runtime/explain/testing/failure-claims.ts';
 import type { Witness } from '#runtime/explain/testing/witness.ts';
 import type { CaptionEvent } from '#web/features/cluster/newest-event.ts';
 import { requestLine } from '#web/store/command-lines.ts';
 import { presetLines } from '#web/store/presets.ts';
-import type { FaultCase } from './fault-cases.ts';
-import { FaultPage, type Narration } from './fault-page.ts';
-import type { Fate } from './log-record.ts';
+import type { FaultCase, Method } from './fault-cases.ts';
+import { FaultPage, REST_MICROS, type Narration } from './fault-page.ts';
+import { isUndo } from './named-faults.ts';
+import { sentRequest, type Sending, type SentRequest } from './sent-request.ts';
 
+/** The pause of a user who clicks at once. */
 const EARLY_MICROS = 100_000;
-
-/** A request as the trace and the members' logs have it. */
-export interface SentRequest {
-  readonly input: RequestInput;
-  readonly member: string;
-  readonly sentAt: number;
-  readonly exit: { readonly at: number; readonly code: number } | undefined;
-  readonly stderr: string;
-  readonly fate: Fate | undefined;
-  /** The narration once it has come to rest. */
-  readonly after: Narration;
-}
 
 export interface Click {
   readonly line: string;
@@ -34,29 +22,47 @@ export interface Click {
 
 export interface PlayedCase {
   readonly witness: Witness;
+  /** The faults and then the repair. A pair lists only the repair, as its faults may conflict. */
   readonly clicks: readonly Click[];
+  /** The command of the only fault that was active before the repair. */
+  readonly onlyFault: string | undefined;
+  /** Whether the repair brought back a leader with a quorum. */
+  readonly isRepaired: boolean;
   readonly requests: readonly SentRequest[];
-  /** The narration just before a failed request ended, and before its fate was certain. */
+  /** The narration just before a failed write ended, was repaired, and had a certain fate. */
   readonly rewinds: readonly Narration[];
-  readonly captions: ReadonlySet<CaptionEvent | undefined>;
+  /** Every caption, with the time at which it was first shown. */
+  readonly captions: ReadonlyMap<CaptionEvent | undefined, number>;
 }
 
-/** Returns the label that a write has in the log. */
-export const entryLabel = (input: RequestInput): string =>
-  input.method === 'put' ? `${input.key}=${input.value}` : `${input.method} ${input.key}`;
-
-async function click(page: FaultPage, line: string, hasRested: boolean): Promise<Click> {
+async function click(page: FaultPage, line: string, micros: number): Promise<Click> {
   const at = page.frame.now;
   page.actions.say(line);
-  const after = await page.play(hasRested ? undefined : EARLY_MICROS);
+  const after = await page.play(micros);
   // An election can take several rounds, and the caption follows it until it ends.
-  const isUnsettled = hasRested && page.frame.headline.type !== 'leader';
-  return { line, at, hasRested, after: isUnsettled ? await page.play() : after };
+  const hasRested = micros >= (page.frame.headline.type === 'leader' ? 1 : 2) * REST_MICROS;
+  return { line, at, after, hasRested };
 }
 
-async function send(page: FaultPage, { method, member, isTyped }: FaultCase, key: string) {
-  const input: RequestInput =
-    method === 'put' ? { method, key, value: 'pear' } : { method, key, prefix: false };
+async function repair(page: FaultPage): Promise<Click> {
+  const line = presetLines('calm', page.frame.members).join('; ');
+  const clicked = await click(page, line, REST_MICROS);
+  return clicked.hasRested ? clicked : { ...clicked, hasRested: true, after: await page.play() };
+}
+
+function inputOf(method: Method, key: string): RequestInput {
+  if (method === 'put') return { method, key, value: 'pear' };
+  if (method === 'serializable get')
+    return { method: 'get', key, prefix: false, serializable: true };
+  return { method, key, prefix: false };
+}
+
+async function send(
+  page: FaultPage,
+  { method, member, isTyped }: FaultCase,
+  key: string,
+): Promise<Sending> {
+  const input = inputOf(method, key);
   const { now: sentAt, members } = page.frame;
   const urls = members.filter(({ name }) => name === member).map(({ clientUrl }) => clientUrl);
   // The first watch may still occupy its terminal.
@@ -66,33 +72,40 @@ async function send(page: FaultPage, { method, member, isTyped }: FaultCase, key
   return { input, member, sentAt, after };
 }
 
-function endingOf(sentAt: number, witness: Witness): Pick<SentRequest, 'exit' | 'stderr'> {
-  const started = witness.trace('process-started').find(({ at }) => at >= sentAt);
-  const { process } = assertDefined(started, 'the process of the request').event;
-  const exit = witness.trace('process-exited').find(({ event }) => event.process === process);
-  return {
-    exit: exit && { at: exit.at, code: exit.event.code },
-    stderr: stderrOf(process, witness),
-  };
-}
-
 export async function playCase(given: FaultCase): Promise<PlayedCase> {
   const page = await FaultPage.open(given.cluster);
-  const clicks: Click[] = [];
-  for (const line of given.clicks) clicks.push(await click(page, line, !given.isEarly));
-  const first = await send(page, given, 'fruit');
-  clicks.push(await click(page, presetLines('calm', page.frame.members).join('; '), true));
-  const second = await send(page, given, 'snack');
-  const witness = page.record();
-  const requests = [first, second].map((sent) => ({
-    ...sent,
-    ...endingOf(sent.sentAt, witness),
-    fate: page.logs.fateOf(entryLabel(sent.input)),
-  }));
+  const pause = Math.max(EARLY_MICROS, given.pauseSeconds * 1e6);
+  const faults: Click[] = [];
+  for (const [at, line] of given.clicks.entries()) {
+    const isLast = at === given.clicks.length - 1;
+    faults.push(await click(page, line, isLast ? pause : Math.min(pause, REST_MICROS)));
+  }
+  const sendings: Sending[] = [];
+  // A read can be stale only if there is a write to miss.
+  if (given.method === 'serializable get')
+    sendings.push(await send(page, { ...given, method: 'put', member: given.healthy }, 'fruit'));
+  sendings.push(await send(page, given, 'fruit'));
+  const repaired = await repair(page);
+  sendings.push(await send(page, given, 'snack'));
+
+  const store = await page.readStore();
+  const evidence = { witness: page.record(), logs: page.logs, sendings, store };
+  const requests = sendings.map((each) => sentRequest(each, evidence));
+  const captions = new Map(page.captions);
+  const moments = requests.flatMap(({ exit, fate, isInDoubt }) =>
+    isInDoubt && exit ? [exit.at, repaired.at, fate?.at ?? exit.at] : [],
+  );
   const rewinds: Narration[] = [];
-  for (const { exit, fate } of requests.toReversed())
-    if (exit !== undefined && exit.code !== 0 && fate !== undefined)
-      for (const { at } of [fate, exit]) rewinds.push(await page.seek(at - 1));
+  for (const at of [...new Set(moments)].toSorted((a, b) => b - a))
+    rewinds.push(await page.seek(at - 1));
   await page.close();
-  return { witness, clicks, requests, rewinds, captions: page.captions };
+  return {
+    witness: evidence.witness,
+    clicks: given.isPair ? [repaired] : [...faults, repaired],
+    onlyFault: given.isPair || given.clicks.some(isUndo) ? undefined : given.clicks.at(-1),
+    isRepaired: store !== undefined,
+    requests,
+    rewinds,
+    captions,
+  };
 }

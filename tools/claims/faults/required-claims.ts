@@ -4,10 +4,12 @@ import { elementAt } from '#base/assert.ts';
 import { english } from '#i18n/en/page.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { isTrueFailure, reachesMajority } from '#runtime/explain/testing/failure-claims.ts';
-import type { Witness } from '#runtime/explain/testing/witness.ts';
 import { shortEventText } from '#web/shared/text/event-text.ts';
-import { captionText, type Narration } from './fault-page.ts';
-import { entryLabel, type Click, type PlayedCase, type SentRequest } from './play-case.ts';
+import { captionText, FRAME_MICROS, type Narration } from './fault-page.ts';
+import type { Fate } from './log-record.ts';
+import { namesFault } from './named-faults.ts';
+import type { Click, PlayedCase } from './play-case.ts';
+import { entryLabel, type SentRequest } from './sent-request.ts';
 
 export interface Problem {
   readonly rule: string;
@@ -37,11 +39,21 @@ const ENDINGS: readonly (readonly [stderr: RegExp, said: RegExp])[] = [
   [/etcdserver: |raft proposal dropped/, /was rejected/],
 ];
 const FAILURE = /timed out|was (refused|rejected|canceled)|lost its connection|failed/;
-const FATE = /was (committed|lost)/;
+const FATES: readonly (readonly [Fate['type'], said: RegExp])[] = [
+  ['committed', /was committed/],
+  ['lost', /was lost/],
+  ['unlogged', /never entered a log/],
+];
+const WAITING = / is waiting$/;
+/** Obstacles that a serializable read does not face, since one member answers it alone. */
+const QUORUM_REASONS = /majority|quorum|leader|cut-off|forward/;
 
 const textOf = (item: FeedItem): string => shortEventText(item, english);
 /** Returns a sentence without its reason. */
 const headOf = (text: string): string => elementAt(text.split(': '), 0);
+
+const endOf = ({ requests }: PlayedCase): Narration =>
+  elementAt(requests, requests.length - 1).after;
 
 function isAbout({ input }: SentRequest, text: string): boolean {
   const value = input.method === 'put' ? ` ${input.value}` : '';
@@ -50,56 +62,118 @@ function isAbout({ input }: SentRequest, text: string): boolean {
 }
 
 /** Returns the ending that must have been reported by a time, if the request has one. */
-function endingBy({ exit, stderr }: SentRequest, at: number): RegExp | undefined {
+function endingBy({ exit, stderr, isStale }: SentRequest, at: number): RegExp | undefined {
   if (exit === undefined || exit.at > at) return undefined;
-  if (exit.code === 0) return /succeeded/;
+  if (exit.code === 0) return isStale === true ? /returned stale data/ : /succeeded|stale data/;
   return ENDINGS.find(([error]) => error.test(stderr))?.[1] ?? /failed/;
 }
 
 /** Returns the fate that must have been reported by a time. Only a failed write has one. */
-function fateBy({ exit, fate }: SentRequest, at: number): SentRequest['fate'] {
-  if (exit === undefined || exit.code === 0 || fate === undefined) return undefined;
+function fateBy(
+  { exit, fate, isInDoubt, mayHaveCopy }: SentRequest,
+  at: number,
+): SentRequest['fate'] {
+  if (exit === undefined || !isInDoubt || fate === undefined) return undefined;
+  if (mayHaveCopy && fate.type !== 'committed') return undefined;
   const due = Math.max(exit.at, fate.dueAt);
-  return due <= at ? { ...fate, at: due } : undefined;
+  return due <= at ? { ...fate, at: fate.type === 'unlogged' ? exit.at : due } : undefined;
 }
 
-const fateIn = (text: string): string | undefined => FATE.exec(headOf(text))?.[1];
+const fateIn = (text: string): Fate['type'] | undefined =>
+  FATES.find(([, said]) => said.test(headOf(text)))?.[0];
 
-function* listProblems(request: SentRequest, { at, rows, caption }: Narration): Generator<Problem> {
-  const said = rows.map(textOf).filter((text) => isAbout(request, text));
+const rowsAbout = (request: SentRequest, { rows }: Narration): readonly FeedItem[] =>
+  rows.filter((row) => isAbout(request, textOf(row)));
+
+/** Checks a sentence about a request against the facts at the time when it is shown. */
+function* sentenceProblems(request: SentRequest, shown: string, at: number): Generator<Problem> {
+  if (!isAbout(request, shown)) return;
+  const { exit, fate, isStale } = request;
+  const [head, ending] = [headOf(shown), endingBy(request, at)];
+  const certain = ending && fate && fate.at <= at ? fate.type : undefined;
+  if (fateIn(shown) !== undefined && fateIn(shown) !== certain)
+    yield { rule: 'a fate must be certain at the time shown', shown };
+  // A success is reported when the member responds, just before the client exits.
+  const isFalse = FAILURE.test(head)
+    ? ending?.test(head) !== true
+    : /succeeded|stale data/.test(head) && exit?.code !== 0;
+  if (isFalse) yield { rule: 'an ending must be true at the time shown', shown };
+  if (isStale === false && /(?<!may have) returned stale data/.test(head))
+    yield { rule: 'a current value must not be called stale', shown };
+}
+
+function* listProblems(request: SentRequest, narration: Narration): Generator<Problem> {
+  const { at, caption } = narration;
+  const said = rowsAbout(request, narration).map(textOf);
   const shown = said.join(' | ');
   const [ending, fate] = [endingBy(request, at), fateBy(request, at)?.type];
   if (ending !== undefined && !said.some((text) => ending.test(text)))
     yield { rule: `Events must say "${ending.source}"`, shown };
   if (fate !== undefined && !said.some((text) => fateIn(text) === fate))
     yield { rule: `Events must say that the write was ${fate}`, shown };
-  const fates = said.filter((text) => fateIn(text) !== undefined).length;
-  if (fates > 1 || said.length - fates > 1)
+  const results = said.filter((text) => !WAITING.test(headOf(text)));
+  const fates = results.filter((text) => fateIn(text) !== undefined).length;
+  if (fates > 1 || results.length - fates > 1)
     yield { rule: 'Events must list one ending and one follow-up at most', shown };
-  const certain = ending && request.fate && request.fate.at <= at ? request.fate.type : undefined;
-  for (const text of [...said, captionText(caption, english)]) {
-    if (!isAbout(request, text)) continue;
-    if (fateIn(text) !== undefined && fateIn(text) !== certain)
-      yield { rule: 'a fate must be certain at the time shown', shown: text };
-    // A success is reported when the member responds, just before the client exits.
-    const isFalse = FAILURE.test(headOf(text))
-      ? ending?.test(text) !== true
-      : text.includes('succeeded') && request.exit?.code !== 0;
-    if (isFalse) yield { rule: 'an ending must be true at the time shown', shown: text };
-  }
+  yield* sentenceProblems(request, captionText(caption, english), at);
+  for (const text of said) yield* sentenceProblems(request, text, at);
 }
 
-function* reasonProblems(request: SentRequest, row: FeedItem, run: Witness): Generator<Problem> {
+/** Checks the outcome of a write at the end of the case. */
+function* outcomeProblems(request: SentRequest, played: PlayedCase): Generator<Problem> {
+  const { fate, isInDoubt, isStored, mayHaveCopy } = request;
+  const said = rowsAbout(request, endOf(played)).map(textOf);
+  const shown = said.join(' | ');
+  const reported = said.map(fateIn).find((each) => each !== undefined);
+  if (played.isRepaired && isInDoubt && !mayHaveCopy && reported === undefined)
+    yield { rule: 'a failed write must have an outcome after the repair', shown };
+  if (isStored === undefined) return;
+  if (reported !== undefined && isStored !== (reported === 'committed'))
+    yield { rule: 'an outcome must match the repaired store', shown };
+  if (isStored !== (fate?.type === 'committed'))
+    yield { rule: 'the logs must match the repaired store', shown };
+}
+
+function* waitingProblems(request: SentRequest, played: PlayedCase): Generator<Problem> {
+  const { input, openedAt, exit, watchedAt, after } = request;
+  if (input.method !== 'watch' || openedAt === undefined) return;
+  const due = openedAt + LAG_MICROS;
+  if (Math.min(exit?.at ?? Infinity, watchedAt ?? Infinity, after.at) <= due) return;
+  const isWaiting = (text: string): boolean => isAbout(request, text) && WAITING.test(headOf(text));
+  const shown = captionText(after.caption, english);
+  if (!after.rows.some((row) => row.at <= due && isWaiting(textOf(row))))
+    yield { rule: 'Events must say within a second that a watch is waiting', shown };
+  const isCaptioned = [...played.captions].some(
+    ([caption, at]) => at <= due + FRAME_MICROS && isWaiting(captionText(caption, english)),
+  );
+  if (!isCaptioned)
+    yield { rule: 'the caption must say within a second that a watch is waiting', shown };
+}
+
+function* reasonProblems(
+  request: SentRequest,
+  row: FeedItem,
+  { witness, onlyFault, clicks }: PlayedCase,
+): Generator<Problem> {
   const shown = textOf(row);
   const { fact } = row;
   if (fact.type !== 'request-failed' && fact.type !== 'write-settled') return;
-  if (!isTrueFailure(fact, row, run))
+  if (!isTrueFailure(fact, row, witness))
     yield { rule: 'a failure and its reason must be true', shown };
-  const isEvident = [request.sentAt, row.at].every((at) =>
-    run.stills(at).every((still) => !reachesMajority(still, request.member)),
+  const { input, member, sentAt, exit } = request;
+  const { reason } = fact;
+  const isEvident = [sentAt, exit?.at ?? row.at].every((at) =>
+    witness.stills(at).every((still) => !reachesMajority(still, member)),
   );
-  if (isEvident && isAbout(request, shown) && headOf(shown) === shown)
+  const isSerializable = input.method === 'get' && input.serializable === true;
+  if (isEvident && !isSerializable && reason === undefined)
     yield { rule: 'an evident reason must be given', shown };
+  if (isSerializable && reason && (QUORUM_REASONS.test(reason.type) || 'isLeader' in reason))
+    yield { rule: 'a serializable read must not need a majority', shown };
+  const repairedAt = elementAt(clicks, clicks.length - 1).at;
+  const isUnderFault = Math.min(row.at, exit?.at ?? Infinity) <= repairedAt;
+  if (onlyFault !== undefined && isUnderFault && !namesFault(reason, onlyFault))
+    yield { rule: 'the reason must name the fault', shown: `${shown} [${reason?.type}]` };
 }
 
 /** Returns whether the caption shows news, or a request's ending or fate, since a time. */
@@ -117,10 +191,10 @@ function restsOnRequest(request: SentRequest, played: PlayedCase): boolean {
   if (caption?.type === 'outcome')
     return exit?.code === 0 && caption.isCommitted && caption.entry.label === entryLabel(input);
   if (ending === undefined || exit === undefined) {
-    const isOpen = played.witness
-      .trace('watch-created')
-      .some(({ at }) => at >= sentAt && at <= after.at - LAG_MICROS);
-    return !isOpen || text.includes(`watch on ${input.key}`) || showsNews(after, sentAt, played);
+    const { openedAt = Infinity, watchedAt = Infinity } = request;
+    if (input.method !== 'watch' || openedAt > after.at - LAG_MICROS) return true;
+    if (watchedAt <= after.at - LAG_MICROS && WAITING.test(headOf(text))) return false;
+    return text.includes(`watch on ${input.key}`) || showsNews(after, sentAt, played);
   }
   const fate = fateBy(request, after.at - LAG_MICROS);
   if (!isAbout(request, text)) return showsNews(after, fate?.at ?? exit.at, played);
@@ -170,15 +244,21 @@ function* clickProblems(click: Click, played: PlayedCase): Generator<Problem> {
 
 /** Returns the first breach of each rule. */
 export function problemsOf(played: PlayedCase): readonly Problem[] {
-  const { clicks, requests, rewinds, witness } = played;
+  const { clicks, requests, rewinds, captions } = played;
   const problems = clicks.flatMap((click) => [...clickProblems(click, played)]);
-  const { rows } = elementAt(requests, requests.length - 1).after;
   for (const request of requests) {
     for (const { after } of [...clicks, ...requests])
       problems.push(...listProblems(request, after));
+    for (const [caption, at] of captions)
+      problems.push(...sentenceProblems(request, captionText(caption, english), at));
     for (const { rule, shown } of rewinds.flatMap((each) => [...listProblems(request, each)]))
       problems.push({ rule: `after a rewind, ${rule}`, shown });
-    for (const row of rows) problems.push(...reasonProblems(request, row, witness));
+    for (const row of rowsAbout(request, endOf(played)))
+      problems.push(
+        ...sentenceProblems(request, textOf(row), row.at),
+        ...reasonProblems(request, row, played),
+      );
+    problems.push(...outcomeProblems(request, played), ...waitingProblems(request, played));
     if (!restsOnRequest(request, played))
       problems.push({
         rule: 'the caption must rest on the request',

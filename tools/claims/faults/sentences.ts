@@ -17,7 +17,7 @@ function normalized(text: string): string {
 /** Returns each caption and row in English and Chinese, separated by a tab. */
 export function sentencesOf({ captions, requests }: PlayedCase): readonly string[] {
   const rows = requests.flatMap(({ after }) => after.rows);
-  return [...captions, ...rows.map((item) => ({ type: 'fact' as const, item }))]
+  return [...captions.keys(), ...rows.map((item) => ({ type: 'fact' as const, item }))]
     .filter((event) => event !== undefined)
     .map((event) => normalized(`${captionText(event, english)}\t${captionText(event, chinese)}`));
 }

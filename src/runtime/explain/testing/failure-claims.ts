@@ -18,10 +18,10 @@ type Call = RecordedTraceEvent<'call-opened'>;
 /** Exit codes above this mean that a signal ended the process. */
 const SIGNALED = 128;
 
-export const stderrOf = (process: string, run: Witness): string =>
+export const outputOf = (process: string, stream: 'stdout' | 'stderr', run: Witness): string =>
   run
     .trace('process-output')
-    .filter(({ event }) => event.process === process && event.stderr)
+    .filter(({ event }) => event.process === process && event.stderr === (stream === 'stderr'))
     .map(({ event }) => fromUtf8(event.data))
     .join('');
 
@@ -54,7 +54,7 @@ function isTrueReason(
 ): boolean {
   if (reason.type === 'error')
     return (
-      stderrOf(call.event.process, run).includes(reason.text) ||
+      outputOf(call.event.process, 'stderr', run).includes(reason.text) ||
       run
         .trace('request-answered')
         .some(({ event }) => isOf(call, event) && event.message === reason.text)
@@ -97,7 +97,7 @@ function isTrueReason(
 
 function isTrueKind(kind: FailureKind, call: Call, code: number, run: Witness): boolean {
   if (kind === 'stopped' || code > SIGNALED) return kind === 'stopped' && code > SIGNALED;
-  const stderr = stderrOf(call.event.process, run);
+  const stderr = outputOf(call.event.process, 'stderr', run);
   switch (kind) {
     case 'timed-out':
       return /deadline exceeded|timed out/.test(stderr);
