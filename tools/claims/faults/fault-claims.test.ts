@@ -4,9 +4,10 @@ import { describe, expect, it } from 'vitest';
 import { assertDefined } from '#base/assert.ts';
 import { FAULT_MENU } from '#protocol/fault-menu.ts';
 import type { FeedEvent } from '#protocol/feed.ts';
+import { isRequestRecord, type WriteResult } from '#protocol/request-record.ts';
 import { faultCases, type FaultCase } from './fault-cases.ts';
 import type { Narration } from './fault-page.ts';
-import { playCase } from './play-case.ts';
+import { playCase, type PlayedCase } from './play-case.ts';
 import { problemsOf } from './required-claims.ts';
 
 const CASES = await faultCases();
@@ -18,8 +19,17 @@ function caseOf(name: string, pauseSeconds = 0): FaultCase {
 }
 
 const LOST_PUT = caseOf('etcd/3, play isolate etcd-1, put at etcd-1');
+const UNLOGGED_PUT = caseOf('etcd/3, play kill etcd-1 etcd-2, put at etcd-3', 10);
+const STALE_READ = caseOf('etcd/3, play isolate etcd-2, serializable get at etcd-2', 10);
+const WAITING_WATCH = caseOf('etcd/3, play kill etcd-2, watch at etcd-2', 10);
 const DEMOS = [
   LOST_PUT,
+  UNLOGGED_PUT,
+  STALE_READ,
+  WAITING_WATCH,
+  caseOf('etcd/3, play isolate etcd-1, put at etcd-1', 10),
+  caseOf('paper/3, play isolate etcd-1, put at etcd-1', 10),
+  caseOf('etcd/3, play freeze etcd-2, put at etcd-2', 3),
   caseOf('etcd/3, play disk etcd-2 --full, put at etcd-2'),
   caseOf('etcd/3, play kill etcd-2, get at etcd-2'),
   caseOf('etcd/3, play isolate etcd-2, watch at etcd-2'),
@@ -38,33 +48,57 @@ it.each([...DEMOS, ...CASES.slice(0, SAMPLE_SIZE)].map((each) => [each.name, eac
   async (_, each) => expect(problemsOf(await playCase(each))).toEqual([]),
 );
 
+type Tampering = (after: Narration) => Partial<Narration>;
+
+const changing =
+  (changes: object, type?: FeedEvent['type']): Tampering =>
+  ({ rows }) => ({
+    rows: rows.map((row) =>
+      (type ? row.fact.type === type : isRequestRecord(row.fact))
+        ? { ...row, fact: { ...row.fact, ...changes } }
+        : row,
+    ),
+  });
+const settling = (type: WriteResult['type']): Tampering =>
+  changing({ result: { type } }, 'write-settled');
+const withoutRows: Tampering = () => ({ rows: [] });
+
+function brokenRules(played: PlayedCase, tamper: Tampering): readonly string[] {
+  const requests = played.requests.map((each) => ({
+    ...each,
+    after: { ...each.after, ...tamper(each.after) },
+  }));
+  return problemsOf({ ...played, requests }).map(({ rule }) => rule);
+}
+
+it.each<readonly [string, FaultCase, Tampering]>([
+  ['a failed write must have an outcome after the repair', UNLOGGED_PUT, withoutRows],
+  ['a fate must be certain at the time shown', UNLOGGED_PUT, settling('lost')],
+  ['Events must say "returned stale data"', STALE_READ, withoutRows],
+  ['Events must say within a second that a watch is waiting', WAITING_WATCH, withoutRows],
+])('enforces that %s', async (rule, given, tamper) =>
+  expect(brokenRules(await playCase(given), tamper)).toContain(rule),
+);
+
 describe('the check of a lost put', async () => {
   const played = await playCase(LOST_PUT);
-  const changing =
-    (type: FeedEvent['type'], changes: object) =>
-    ({ rows }: Narration): Partial<Narration> => ({
-      rows: rows.map((row) =>
-        row.fact.type === type ? { ...row, fact: { ...row.fact, ...changes } } : row,
-      ),
-    });
 
-  it.each<readonly [string, (after: Narration) => Partial<Narration>]>([
+  it.each<readonly [string, Tampering]>([
     ['the caption must rest on the request', () => ({ caption: undefined })],
-    ['Events must say that the write was lost', () => ({ rows: [] })],
-    ['an ending must be true at the time shown', changing('request-failed', { kind: 'refused' })],
-    ['an evident reason must be given', changing('request-failed', { reason: undefined })],
+    ['Events must say that the write was lost', withoutRows],
+    ['an ending must be true at the time shown', changing({ kind: 'refused' }, 'request-failed')],
+    ['an evident reason must be given', changing({ reason: undefined })],
     [
-      'a failure and its reason must be true',
-      changing('request-failed', { reason: { type: 'down', member: 'etcd-1' } }),
+      'a record and its reason must be true',
+      changing({ reason: { type: 'frozen', member: 'etcd-1' } }),
     ],
-    ['a fate must be certain at the time shown', changing('write-settled', { fate: 'committed' })],
-  ])('enforces that %s', (rule, tamper) => {
-    const requests = played.requests.map((each) => ({
-      ...each,
-      after: { ...each.after, ...tamper(each.after) },
-    }));
-    expect(problemsOf({ ...played, requests }).map((each) => each.rule)).toContain(rule);
-  });
+    [
+      'the reason must name the fault',
+      changing({ reason: { type: 'no-leader', member: 'etcd-1' } }),
+    ],
+    ['a fate must be certain at the time shown', settling('unlogged')],
+    ['an outcome must match the repaired store', settling('committed')],
+  ])('enforces that %s', (rule, tamper) => expect(brokenRules(played, tamper)).toContain(rule));
 
   it('notices a rewind that reveals the future', () => {
     const { rows } = assertDefined(played.requests.at(-1), 'a request').after;

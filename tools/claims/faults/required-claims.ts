@@ -3,6 +3,7 @@
 import { elementAt } from '#base/assert.ts';
 import { english } from '#i18n/en/page.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
+import { isRequestRecord } from '#protocol/request-record.ts';
 import { isTrueFailure, reachesMajority } from '#runtime/explain/testing/failure-claims.ts';
 import { shortEventText } from '#web/shared/text/event-text.ts';
 import { captionText, FRAME_MICROS, type Narration } from './fault-page.ts';
@@ -157,9 +158,10 @@ function* reasonProblems(
 ): Generator<Problem> {
   const shown = textOf(row);
   const { fact } = row;
-  if (fact.type !== 'request-failed' && fact.type !== 'write-settled') return;
+  if (!isRequestRecord(fact)) return;
   if (!isTrueFailure(fact, row, witness))
-    yield { rule: 'a failure and its reason must be true', shown };
+    yield { rule: 'a record and its reason must be true', shown };
+  if (fact.type === 'read-stale') return;
   const { input, member, sentAt, exit } = request;
   const { reason } = fact;
   const isEvident = [sentAt, exit?.at ?? row.at].every((at) =>

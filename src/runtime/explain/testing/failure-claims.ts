@@ -1,14 +1,15 @@
-/** Verifies the ending of a failed request, its reason and the fate of its write. */
+/** Verifies the record of a request: its ending, its reason and the fate of its write. */
 
 import { fromUtf8 } from '#base/bytes.ts';
-import { isDown } from '#base/process-status.ts';
+import { isDown, isRunning } from '#base/process-status.ts';
 import type { FeedItem } from '#protocol/feed.ts';
-import type { FailureKind, FailureReason, RequestFailureEvent } from '#protocol/request-failure.ts';
+import type { DownCause, FailureKind, Obstacle, RequestRecord, WriteResult } from '#protocol/request-record.ts';
 import {
   isCut,
   simMemberOf,
   upTo,
   type RecordedTraceEvent,
+  type SimMemberSnapshot,
   type Witness,
   type WitnessSnapshot,
 } from '#runtime/explain/testing/witness.ts';
@@ -17,6 +18,8 @@ type Call = RecordedTraceEvent<'call-opened'>;
 
 /** Exit codes above this mean that a signal ended the process. */
 const SIGNALED = 128;
+/** A healthy disk finishes a write within this time. */
+const SLOW_DISK_MICROS = 15_000;
 
 export const outputOf = (process: string, stream: 'stdout' | 'stderr', run: Witness): string =>
   run
@@ -28,16 +31,24 @@ export const outputOf = (process: string, stream: 'stdout' | 'stderr', run: Witn
 const isLinked = (still: WitnessSnapshot, a: number, b: number): boolean =>
   !isCut(still, a, b) && !isCut(still, b, a);
 
+/** Returns whether most of a member's voters meet a condition. */
+function isMajority(
+  still: WitnessSnapshot,
+  member: SimMemberSnapshot,
+  holds: (voter: SimMemberSnapshot) => boolean,
+): boolean {
+  const voters = member.status?.voters ?? [];
+  const found = still.slots.filter((slot) => slot.status && voters.includes(slot.status.id) && holds(slot));
+  return found.length * 2 > voters.length;
+}
+
 /** Returns whether a member is up, and exchanges messages with most of its voters. */
 export function reachesMajority(still: WitnessSnapshot, name: string): boolean {
   const member = simMemberOf(still, name);
-  if (member?.life !== 'up' || member.status === undefined) return false;
-  const { voters } = member.status;
-  const reached = still.slots.filter(
-    ({ life, status, actor }) =>
-      life === 'up' && status && voters.includes(status.id) && isLinked(still, member.actor, actor),
+  return (
+    member?.life === 'up' &&
+    isMajority(still, member, ({ life, actor }) => life === 'up' && isLinked(still, member.actor, actor))
   );
-  return reached.length * 2 > voters.length;
 }
 
 const isOf = (call: Call, event: { readonly client: number; readonly call: number }): boolean =>
@@ -46,53 +57,130 @@ const isOf = (call: Call, event: { readonly client: number; readonly call: numbe
 const proposalOf = (call: Call, run: Witness) =>
   run.trace('request-proposed').findLast(({ event }) => isOf(call, event));
 
-function isTrueReason(
-  reason: FailureReason,
+const answerOf = (call: Call, run: Witness) =>
+  run.trace('request-answered').findLast(({ event }) => isOf(call, event));
+
+function isTrueCause(cause: DownCause, { life, ended, crash, disk }: SimMemberSnapshot): boolean {
+  if (cause === 'stopped') return life === 'dead' && ended !== 'removed';
+  if (cause === 'crashed') return life === 'crashed' || ended === 'crash-point';
+  if (cause === 'removed') return ended === 'removed';
+  return DISKCAUSE;
+}
+
+/** Returns whether a member has begun to serve clients since its last start. */
+function isServing({ actor }: SimMemberSnapshot, at: number, run: Witness): boolean {
+  const start = upTo(run.trace('member-started'), at).findLast(({ event }) => event.member === actor);
+  return upTo(run.trace('log'), at).some(
+    (line) =>
+      line.actor === actor &&
+      line.place > (start?.place ?? 0) &&
+      line.event.message.startsWith('serving client'),
+  );
+}
+
+/** Returns whether a forwarded write had not arrived by a time. */
+function isForwardLost(
   call: Call,
+  member: SimMemberSnapshot,
+  leader: SimMemberSnapshot,
+  at: number,
+  run: Witness,
+): boolean {
+  const proposal = proposalOf(call, run);
+  if (proposal?.actor !== member.actor) return false;
+  const sent = run.sentBy(member.actor, 'MsgProp').find((each) => each.at >= proposal.at);
+  const hasArrived = upTo(run.endedOn(member.actor, leader.actor), at).some(
+    ({ event }) => event.type === 'message-delivered' && event.sent === sent?.id,
+  );
+  // A wiped member has no ID.
+  const isRecipient =
+    leader.status === undefined || leader.status.id === (sent?.event.to ?? proposal.event.to);
+  return (proposal.event.forwarded || sent !== undefined) && isRecipient && !hasArrived;
+}
+
+/** A request from its start until it ended, or until it was said to be waiting. */
+interface Period {
+  readonly call: Call;
+  readonly stills: readonly WitnessSnapshot[];
+  readonly end: number;
+}
+
+function isTrueOfLink(
+  { type, from, to }: Extract<Obstacle, { readonly from: string }>,
   still: WitnessSnapshot,
   run: Witness,
 ): boolean {
-  if (reason.type === 'error')
-    return (
-      outputOf(call.event.process, 'stderr', run).includes(reason.text) ||
-      run
-        .trace('request-answered')
-        .some(({ event }) => isOf(call, event) && event.message === reason.text)
-    );
+  const [sender, receiver] = [run.actorNamed(from), run.actorNamed(to)];
+  if (type === 'cut-link') return isCut(still, sender, receiver);
+  return (type === 'lossy-link' ? still.lossy : still.slow).has(`${sender}>${receiver}`);
+}
+
+function isTrueOfMember(
+  reason: Extract<Obstacle, { readonly member: string }>,
+  still: WitnessSnapshot,
+  { call, stills, end }: Period,
+  run: Witness,
+): boolean {
   const member = simMemberOf(still, reason.member);
   if (member === undefined) return false;
   const leader = 'leader' in reason ? simMemberOf(still, reason.leader) : undefined;
+  const hasLed = (): boolean =>
+    upTo(run.core('became-leader'), end).some(({ actor }) => actor === member.actor);
+  if ('isLeader' in reason && reason.isLeader && !hasLed()) return false;
   switch (reason.type) {
     case 'down':
-      return isDown(member);
+      return isDown(member) && isTrueCause(reason.cause, member);
     case 'frozen':
       return member.life === 'frozen';
     case 'unreachable':
       return !isLinked(still, call.actor, member.actor);
+    case 'not-serving':
+      return member.life === 'up' && !isServing(member, still.at, run);
+    case 'majority-down':
+      return member.status !== undefined && !isMajority(still, member, isRunning);
+    case 'cut-off':
+      return (
+        isMajority(still, member, isRunning) &&
+        !isMajority(still, member, (each) => isRunning(each) && isLinked(still, member.actor, each.actor))
+      );
     case 'no-quorum':
       return member.life === 'up' && !reachesMajority(still, member.name);
     case 'no-leader':
       return member.life === 'up' && !member.status?.lead;
+    case 'leader-changed':
+      return member.status?.term !== stills[0]?.slots[member.actor - 1]?.status?.term;
     case 'slow-disk':
-      return Math.max(member.busyUntil.wal, member.busyUntil.backend) > still.at;
+      return (['wal', 'backend'] as const).some(
+        (target) =>
+          Math.max(member.latency[target].maxMicros, member.busyUntil[target] - still.at) >
+          SLOW_DISK_MICROS,
+      );
+    case 'clock-rate':
+      return member.clock.rate !== 1;
+    case 'over-quota':
+      return run.trace('applied').some(({ event }) => event.what === 'alarm');
     case 'leader-unreachable':
       return (
         leader !== undefined &&
         leader.status?.id === member.status?.lead &&
         (leader.life !== 'up' || !isLinked(still, member.actor, leader.actor))
       );
-    case 'forward-lost': {
-      const proposal = proposalOf(call, run);
-      if (leader === undefined || proposal?.actor !== member.actor) return false;
-      const sent = run.sentBy(member.actor, 'MsgProp').find(({ at }) => at >= proposal.at);
-      const hasArrived = upTo(run.endedOn(member.actor, leader.actor), still.at).some(
-        ({ event }) => event.type === 'message-delivered' && event.sent === sent?.id,
-      );
-      // A wiped member has no ID.
-      const isRecipient = leader.status === undefined || leader.status.id === proposal.event.to;
-      return proposal.event.forwarded && isRecipient && !hasArrived;
-    }
+    case 'forward-lost':
+      return leader !== undefined && isForwardLost(call, member, leader, end, run);
   }
+}
+
+/** Returns whether the request faced the obstacle at some time. */
+function isTrueReason(reason: Obstacle, period: Period, run: Witness): boolean {
+  const { call, stills } = period;
+  if (reason.type === 'error')
+    return (
+      outputOf(call.event.process, 'stderr', run).includes(reason.text) ||
+      answerOf(call, run)?.event.message === reason.text
+    );
+  return stills.some((still) =>
+    'from' in reason ? isTrueOfLink(reason, still, run) : isTrueOfMember(reason, still, period, run),
+  );
 }
 
 function isTrueKind(kind: FailureKind, call: Call, code: number, run: Witness): boolean {
@@ -116,26 +204,44 @@ function isTrueKind(kind: FailureKind, call: Call, code: number, run: Witness): 
   }
 }
 
-/** The item's event is the opening of the call, or else the application of its write. */
-export function isTrueFailure(fact: RequestFailureEvent, item: FeedItem, run: Witness): boolean {
-  const request = run.trace('applied').find(({ id }) => id === item.id)?.event.request;
-  const proposal = run.trace('request-proposed').find(({ event }) => event.request === request);
-  const call = run
-    .trace('call-opened')
-    .find((each) => (proposal ? isOf(each, proposal.event) : each.id === item.id));
-  const exit = run
-    .trace('process-exited')
-    .find(({ event }) => event.process === call?.event.process);
-  if (call === undefined || exit === undefined || exit.event.code === 0) return false;
+/** The witness knows the future, in which a write that is given up must not be applied either. */
+function isTrueResult({ type }: WriteResult, calls: readonly Call[], at: number, run: Witness): boolean {
+  const proposals = run
+    .trace('request-proposed')
+    .filter(({ event }) => calls.some((call) => isOf(call, event)));
+  const applied = run
+    .trace('applied')
+    .find(({ event }) => proposals.some((each) => each.event.request === event.request));
+  if (type === 'committed') return applied !== undefined && applied.at <= at;
+  return applied === undefined && (type === 'unlogged' || proposals.length > 0);
+}
+
+/** Returns whether a member had applied a later revision when the read was served. */
+function isTrueStaleRead(latest: number, call: Call, at: number, run: Witness): boolean {
+  const answer = answerOf(call, run);
+  return (
+    answer?.event.code === 0 &&
+    answer.at <= at &&
+    answer.event.revision < latest &&
+    upTo(run.trace('applied'), answer.at).some(({ event }) => event.revision >= latest)
+  );
+}
+
+/** The item's event is the opening of the call. */
+export function isTrueFailure(fact: RequestRecord, item: FeedItem, run: Witness): boolean {
+  const call = run.trace('call-opened').find(({ id }) => id === item.id);
+  if (call === undefined || call.at > item.at) return false;
+  if (fact.type === 'read-stale') return isTrueStaleRead(fact.latest, call, item.at, run);
+  const isOwn = ({ event }: { readonly event: { readonly process: string } }): boolean =>
+    event.process === call.event.process;
+  const calls = run.trace('call-opened').filter(isOwn);
+  const exit = run.trace('process-exited').find(isOwn);
+  const end = Math.min(item.at, exit?.at ?? Infinity);
+  const period = { call, end, stills: run.stillsBetween((calls[0] ?? call).at, end) };
+  if (fact.reason && !isTrueReason(fact.reason, period, run)) return false;
+  if (fact.type === 'request-waiting') return end === item.at;
+  if (exit === undefined || exit.event.code === 0) return false;
   if (!isTrueKind(fact.kind, call, exit.event.code, run)) return false;
-  const { reason } = fact;
-  if (reason && !run.stills(exit.at).some((still) => isTrueReason(reason, call, still, run)))
-    return false;
   if (fact.type === 'request-failed') return exit.at === item.at;
-  const written = proposalOf(call, run)?.event.request;
-  // The witness knows the future, in which a lost write must not be applied either.
-  const applied = run.trace('applied').find(({ event }) => event.request === written);
-  const isTrueFate =
-    fact.fate === 'lost' ? !applied : applied !== undefined && applied.at <= item.at;
-  return exit.at <= item.at && isTrueFate;
+  return exit.at <= item.at && isTrueResult(fact.result, calls, item.at, run);
 }

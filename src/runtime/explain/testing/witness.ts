@@ -53,6 +53,7 @@ export type SimMemberSnapshot = Readonly<
     | 'config'
     | 'busy'
     | 'busyUntil'
+    | 'latency'
   >
 > & {
   readonly life: ProcessStatus;
@@ -67,6 +68,8 @@ export interface WitnessSnapshot {
   /** Links that are individually cut, and links with random loss, as `from>to`. */
   readonly cut: ReadonlySet<string>;
   readonly lossy: ReadonlySet<string>;
+  /** Links with their own latency or a bandwidth limit. */
+  readonly slow: ReadonlySet<string>;
 }
 
 const NO_WAYS: ReadonlySet<string> = new Set();
@@ -94,6 +97,7 @@ export function snapshotOf(at: number, core: SimState): WitnessSnapshot {
         config,
         busy,
         busyUntil,
+        latency,
         life,
         status,
       }) => ({
@@ -107,6 +111,7 @@ export function snapshotOf(at: number, core: SimState): WitnessSnapshot {
         config,
         busy,
         busyUntil: { ...busyUntil },
+        latency: { ...latency },
         life,
         status,
       }),
@@ -114,6 +119,7 @@ export function snapshotOf(at: number, core: SimState): WitnessSnapshot {
     sides: core.links.sides,
     cut: ways(({ cut }) => cut),
     lossy: ways(({ loss }) => loss > 0),
+    slow: ways(({ latency, bandwidth }) => latency !== undefined || bandwidth > 0),
   };
 }
 
@@ -235,6 +241,12 @@ export class Witness {
       : before === undefined || after.at < at
         ? [after]
         : [after, before];
+  }
+
+  /** Returns every state that the cluster had in a period, oldest first. */
+  stillsBetween(from: number, to: number): readonly WitnessSnapshot[] {
+    const first = Math.max(0, countUpTo(this.#stills, from - 1) - 1);
+    return this.#stills.slice(first, countUpTo(this.#stills, to));
   }
 
   /** End time of the trace, which is known before the run is replayed for querying. */
