@@ -46,6 +46,7 @@ const FATES: readonly (readonly [Fate['type'], said: RegExp])[] = [
   ['unlogged', /never entered a log/],
 ];
 const WAITING = / is waiting$/;
+const RESUMED = / is connected/;
 /** Obstacles that a serializable read does not face, since one member answers it alone. */
 const QUORUM_REASONS = /majority|quorum|leader|cut-off|forward/;
 
@@ -99,6 +100,8 @@ function* sentenceProblems(request: SentRequest, shown: string, at: number): Gen
     ? ending?.test(head) !== true
     : /succeeded|stale data/.test(head) && exit?.code !== 0;
   if (isFalse) yield { rule: 'an ending must be true at the time shown', shown };
+  if (RESUMED.test(head) && (request.watchedAt ?? Infinity) > at)
+    yield { rule: 'a watch must be established before it is called connected', shown };
   if (isStale === false && /(?<!may have) returned stale data/.test(head))
     yield { rule: 'a current value must not be called stale', shown };
 }
@@ -112,7 +115,9 @@ function* listProblems(request: SentRequest, narration: Narration): Generator<Pr
     yield { rule: `Events must say "${ending.source}"`, shown };
   if (fate !== undefined && !said.some((text) => fateIn(text) === fate))
     yield { rule: `Events must say that the write was ${fate}`, shown };
-  const results = said.filter((text) => !WAITING.test(headOf(text)));
+  const results = said.filter(
+    (text) => ![WAITING, RESUMED].some((wait) => wait.test(headOf(text))),
+  );
   const fates = results.filter((text) => fateIn(text) !== undefined).length;
   if (fates > 1 || results.length - fates > 1)
     yield { rule: 'Events must list one ending and one follow-up at most', shown };

@@ -3,7 +3,13 @@
 import { fromUtf8 } from '#base/bytes.ts';
 import { isDown, isRunning } from '#base/process-status.ts';
 import type { FeedItem } from '#protocol/feed.ts';
-import type { DownCause, FailureKind, Obstacle, RequestRecord, WriteResult } from '#protocol/request-record.ts';
+import type {
+  DownCause,
+  FailureKind,
+  Obstacle,
+  RequestRecord,
+  WriteResult,
+} from '#protocol/request-record.ts';
 import {
   isCut,
   simMemberOf,
@@ -38,7 +44,9 @@ function isMajority(
   holds: (voter: SimMemberSnapshot) => boolean,
 ): boolean {
   const voters = member.status?.voters ?? [];
-  const found = still.slots.filter((slot) => slot.status && voters.includes(slot.status.id) && holds(slot));
+  const found = still.slots.filter(
+    (slot) => slot.status && voters.includes(slot.status.id) && holds(slot),
+  );
   return found.length * 2 > voters.length;
 }
 
@@ -47,7 +55,11 @@ export function reachesMajority(still: WitnessSnapshot, name: string): boolean {
   const member = simMemberOf(still, name);
   return (
     member?.life === 'up' &&
-    isMajority(still, member, ({ life, actor }) => life === 'up' && isLinked(still, member.actor, actor))
+    isMajority(
+      still,
+      member,
+      ({ life, actor }) => life === 'up' && isLinked(still, member.actor, actor),
+    )
   );
 }
 
@@ -60,16 +72,21 @@ const proposalOf = (call: Call, run: Witness) =>
 const answerOf = (call: Call, run: Witness) =>
   run.trace('request-answered').findLast(({ event }) => isOf(call, event));
 
-function isTrueCause(cause: DownCause, { life, ended, crash, disk }: SimMemberSnapshot): boolean {
+function isTrueCause(cause: DownCause, { life, ended, disk, begun }: SimMemberSnapshot): boolean {
   if (cause === 'stopped') return life === 'dead' && ended !== 'removed';
   if (cause === 'crashed') return life === 'crashed' || ended === 'crash-point';
   if (cause === 'removed') return ended === 'removed';
-  return DISKCAUSE;
+  if (cause === 'wiped') return begun.length === 0;
+  return (
+    life === 'crashed' && { corrupt: disk.isCorrupt, full: disk.full, fsync: disk.failFsync }[cause]
+  );
 }
 
 /** Returns whether a member has begun to serve clients since its last start. */
 function isServing({ actor }: SimMemberSnapshot, at: number, run: Witness): boolean {
-  const start = upTo(run.trace('member-started'), at).findLast(({ event }) => event.member === actor);
+  const start = upTo(run.trace('member-started'), at).findLast(
+    ({ event }) => event.member === actor,
+  );
   return upTo(run.trace('log'), at).some(
     (line) =>
       line.actor === actor &&
@@ -141,7 +158,11 @@ function isTrueOfMember(
     case 'cut-off':
       return (
         isMajority(still, member, isRunning) &&
-        !isMajority(still, member, (each) => isRunning(each) && isLinked(still, member.actor, each.actor))
+        !isMajority(
+          still,
+          member,
+          (each) => isRunning(each) && isLinked(still, member.actor, each.actor),
+        )
       );
     case 'no-quorum':
       return member.life === 'up' && !reachesMajority(still, member.name);
@@ -170,16 +191,39 @@ function isTrueOfMember(
   }
 }
 
-/** Returns whether the request faced the obstacle at some time. */
-function isTrueReason(reason: Obstacle, period: Period, run: Witness): boolean {
-  const { call, stills } = period;
+const callWithId = (id: number, run: Witness): Call | undefined =>
+  run.trace('call-opened').find((each) => each.id === id);
+
+const callsLike = (call: Call, run: Witness): readonly Call[] =>
+  run.trace('call-opened').filter(({ event }) => event.process === call.event.process);
+
+const exitOf = (call: Call, run: Witness) =>
+  run.trace('process-exited').find(({ event }) => event.process === call.event.process);
+
+/**
+ * Returns whether a request had faced an obstacle by a time.
+ * @param opened the event that opened one of its calls
+ */
+export function isTrueObstacle(
+  reason: Obstacle,
+  opened: number,
+  at: number,
+  run: Witness,
+): boolean {
+  const call = callWithId(opened, run);
+  if (call === undefined) return false;
   if (reason.type === 'error')
     return (
       outputOf(call.event.process, 'stderr', run).includes(reason.text) ||
       answerOf(call, run)?.event.message === reason.text
     );
+  const end = Math.min(at, exitOf(call, run)?.at ?? Infinity);
+  const stills = run.stillsBetween((callsLike(call, run)[0] ?? call).at, end);
+  const period = { call, stills, end };
   return stills.some((still) =>
-    'from' in reason ? isTrueOfLink(reason, still, run) : isTrueOfMember(reason, still, period, run),
+    'from' in reason
+      ? isTrueOfLink(reason, still, run)
+      : isTrueOfMember(reason, still, period, run),
   );
 }
 
@@ -205,7 +249,12 @@ function isTrueKind(kind: FailureKind, call: Call, code: number, run: Witness): 
 }
 
 /** The witness knows the future, in which a write that is given up must not be applied either. */
-function isTrueResult({ type }: WriteResult, calls: readonly Call[], at: number, run: Witness): boolean {
+function isTrueResult(
+  { type }: WriteResult,
+  calls: readonly Call[],
+  at: number,
+  run: Witness,
+): boolean {
   const proposals = run
     .trace('request-proposed')
     .filter(({ event }) => calls.some((call) => isOf(call, event)));
@@ -229,19 +278,14 @@ function isTrueStaleRead(latest: number, call: Call, at: number, run: Witness): 
 
 /** The item's event is the opening of the call. */
 export function isTrueFailure(fact: RequestRecord, item: FeedItem, run: Witness): boolean {
-  const call = run.trace('call-opened').find(({ id }) => id === item.id);
+  const call = callWithId(item.id, run);
   if (call === undefined || call.at > item.at) return false;
   if (fact.type === 'read-stale') return isTrueStaleRead(fact.latest, call, item.at, run);
-  const isOwn = ({ event }: { readonly event: { readonly process: string } }): boolean =>
-    event.process === call.event.process;
-  const calls = run.trace('call-opened').filter(isOwn);
-  const exit = run.trace('process-exited').find(isOwn);
-  const end = Math.min(item.at, exit?.at ?? Infinity);
-  const period = { call, end, stills: run.stillsBetween((calls[0] ?? call).at, end) };
-  if (fact.reason && !isTrueReason(fact.reason, period, run)) return false;
-  if (fact.type === 'request-waiting') return end === item.at;
+  if (fact.reason && !isTrueObstacle(fact.reason, item.id, item.at, run)) return false;
+  const exit = exitOf(call, run);
+  if (!('kind' in fact)) return item.at <= (exit?.at ?? Infinity);
   if (exit === undefined || exit.event.code === 0) return false;
   if (!isTrueKind(fact.kind, call, exit.event.code, run)) return false;
   if (fact.type === 'request-failed') return exit.at === item.at;
-  return exit.at <= item.at && isTrueResult(fact.result, calls, item.at, run);
+  return exit.at <= item.at && isTrueResult(fact.result, callsLike(call, run), item.at, run);
 }
