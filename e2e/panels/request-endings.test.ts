@@ -29,6 +29,34 @@ test('a put to an isolated leader times out, is explained, and is lost after the
   await expect(put).toContainText('The write was lost');
   await caption.getByRole('button', { name: 'Why?' }).click();
   await expect(page.getByText(/Why did entry \d+ disappear/)).toBeVisible();
+
+  await playground.pause();
+  await page.reload();
+  await caption.getByRole('button', { name: 'Why?' }).click();
+  const explanation = page.locator('.why-explanation');
+  await expect(explanation).toContainText('Your put fruit pear was lost');
+  await expect(explanation).toContainText('truncated');
+});
+
+test('a late put without a majority never enters a log, and still says why after the repair', async ({
+  playground,
+  page,
+}) => {
+  await playground.openCluster(1);
+  await playground.waitForLeader();
+  await page.getByRole('button', { name: 'More faults' }).click();
+  await page.getByRole('menuitem', { name: 'Kill a majority' }).click();
+  await playground.type('play run 4s');
+  const put = await playground.request('put', 'fruit', { value: 'fig' });
+  await playground.setSpeed('as fast as possible');
+  await expect(page.getByLabel('Latest event')).toContainText(
+    'Your put fruit fig never entered a log: too many members were down for a quorum.',
+  );
+  await page.getByRole('button', { name: 'Repair everything' }).click();
+  await playground.waitForLeader();
+  await expect(put).toContainText(
+    'Too many members were down for a quorum. The write never entered a log',
+  );
 });
 
 test('a watch on an isolated follower keeps its member and its events', async ({
