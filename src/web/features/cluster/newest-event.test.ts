@@ -1,9 +1,11 @@
 /** Tests the caption under the headline, which must stay readable and describe each step. */
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LOAD_CLIENT } from '#base/load-client.ts';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { MemberView, MessageView } from '#protocol/frame.ts';
+import type { SafetyView } from '#protocol/safety.ts';
 import {
   EMPTY_CAPTION,
   updateCaption,
@@ -260,6 +262,102 @@ describe('after a write that an isolated member missed', () => {
       entry: { label: 'fruit=fig' },
       isCommitted: true,
       lacking: ['etcd-1'],
+    });
+  });
+
+  describe('an idle page', () => {
+    const opened = seen(feed.slice(0, 2), { ...cluster(false), now: 3e6 });
+
+    it('does not reread the feed while only time and election timers advance', () => {
+      let reads = 0;
+      const counted = new Proxy(opened.feed, {
+        get: (target, key) => {
+          if (key === '0') reads++;
+          return Reflect.get(target, key) as unknown;
+        },
+      });
+      const frame = (at: number): CaptionInput => ({
+        ...opened,
+        feed: counted,
+        now: opened.now + at,
+        members: opened.members.map((each) => ({
+          ...each,
+          timer: { startedAt: at, firesAt: at + 1e6, ticks: 10 },
+        })),
+      });
+      const resting = updateCaption(updateCaption(EMPTY_CAPTION, frame(0), 0), frame(1), 2_000);
+      reads = 0;
+      expect(updateCaption(resting, frame(2), 2_016).event).toBe(resting.event);
+      expect(reads).toBe(0);
+    });
+
+    it('shows the same captions as a page that rereads the feed on every frame', () => {
+      type Change = (input: CaptionInput) => Partial<CaptionInput>;
+      const property = 'election-safety';
+      const broken: SafetyView = {
+        property,
+        group: 'raft',
+        state: 'violated',
+        since: 0,
+        checks: 1,
+        violation: undefined,
+      };
+      const added: readonly FeedEvent[] = [
+        ...facts,
+        APPENDED,
+        {
+          type: 'answered',
+          client: 'you',
+          label: 'get a',
+          ok: false,
+          error: 'no leader',
+          revision: 0,
+        },
+        { type: 'violated', property, detail: '' },
+      ];
+      const changes: readonly Change[] = [
+        ...added.map((fact): Change => ({ feed: old, now }) => ({
+          feed: [...old, item(old.length + 1, fact, now)],
+        })),
+        () => ({ members: cluster(true).members ?? [] }),
+        () => ({ members: opened.members }),
+        ({ members }) => ({ members: members.slice(0, -1) }),
+        ({ membership }) => ({ membership: membership ? undefined : opened.membership }),
+        ({ headline }) => ({
+          headline: headline.type === 'leader' ? { type: 'booting' } : opened.headline,
+        }),
+        ({ safety }) => ({ safety: safety.length === 0 ? [broken] : [] }),
+        ({ playing }) => ({ playing: !playing }),
+        ({ messages }) => ({ messages: messages.length === 0 ? [heartbeat] : [] }),
+        ({ generation }) => ({ generation: generation + 1 }),
+        ({ feed: old, now }) => ({ now: old.at(-1)?.at ?? now }),
+      ];
+      /** A change, followed by frames in which only wall-clock and virtual time pass. */
+      const step = fc.tuple(
+        fc.constantFrom(...changes),
+        fc.array(fc.tuple(fc.constantFrom(16, 900, 2_000), fc.constantFrom(0, 90_000, 1e6)), {
+          maxLength: 6,
+        }),
+      );
+      let rests = 0;
+      const compare = fc.property(fc.array(step, { minLength: 20, maxLength: 30 }), (steps) => {
+        let [input, wall, state, reference] = [opened, 0, EMPTY_CAPTION, EMPTY_CAPTION];
+        for (const [change, frames] of steps) {
+          input = { ...input, ...change(input) };
+          for (const [millis, micros] of [[16, 0] as const, ...frames]) {
+            [input, wall] = [{ ...input, now: input.now + micros }, wall + millis];
+            state = updateCaption(state, input, wall);
+            reference = updateCaption({ ...reference, restsOn: undefined }, input, wall);
+            if (state.restsOn !== undefined) rests++;
+            const [actual, expected] = [state, reference].map((each) =>
+              JSON.stringify([each.event, each.since, each.seen]),
+            );
+            if (actual !== expected) expect(actual).toBe(expected);
+          }
+        }
+      });
+      fc.assert(compare, { seed: 1, numRuns: 60, endOnFailure: true });
+      expect(rests).toBeGreaterThan(500);
     });
   });
 });

@@ -4,7 +4,7 @@
  */
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-import type { Frame, MessageView } from '#protocol/frame.ts';
+import type { Frame, MemberView, MessageView } from '#protocol/frame.ts';
 import {
   latestResult,
   restingEvent,
@@ -14,6 +14,7 @@ import {
 } from '#web/features/cluster/latest-result.ts';
 import { foldActions, isActionResult } from '#web/shared/text/fold-actions.ts';
 import { firstViolation } from '#protocol/safety.ts';
+import { keepUnchanged } from '#web/store/structural-share.ts';
 
 /** Wall-clock time that a caption stays while the simulation runs. */
 const READ_MILLIS = 1_600;
@@ -21,6 +22,8 @@ const READ_MILLIS = 1_600;
 const SHOWN_MILLIS = 800;
 /** Even a stream of commits changes it no faster than this. */
 const FLICKER_MILLIS = 300;
+/** Once the newest event is this old, in virtual µs, time alone cannot change the latest result. */
+const QUIET_MICROS = 250_000;
 
 /** Priority among simultaneous events. Unlisted faults get 5, and other types 2. */
 const WEIGHT: Partial<Readonly<Record<FeedEvent['type'], number>>> = {
@@ -70,6 +73,8 @@ export interface CaptionState {
   readonly seen: Pick<CaptionInput, 'generation' | 'now' | 'playing' | 'messages'> & {
     readonly seq: number;
   };
+  /** Set if the caption stays for as long as time runs and nothing else in this input changes. */
+  readonly restsOn?: CaptionInput | undefined;
 }
 
 export const EMPTY_CAPTION: CaptionState = {
@@ -133,6 +138,23 @@ function upcoming(
 const isOtherViolation = ({ fact }: FeedItem, safety: Frame['safety']): boolean =>
   fact.type === 'violated' && fact.property !== firstViolation(safety)?.property;
 
+/** Returns whether a member is the same apart from its election timer, which every heartbeat resets. */
+function isSameMember(before: MemberView | undefined, after: MemberView): boolean {
+  if (before === undefined || before === after) return before === after;
+  return keepUnchanged(before, { ...after, timer: before.timer }) === before;
+}
+
+/** Returns whether only time has passed. The store keeps the identity of a frame's unchanged parts. */
+const isIdle = (before: CaptionInput, input: CaptionInput): boolean =>
+  input.playing &&
+  input.feed === before.feed &&
+  input.headline === before.headline &&
+  input.membership === before.membership &&
+  input.requests === before.requests &&
+  firstViolation(input.safety)?.property === firstViolation(before.safety)?.property &&
+  input.members.length === before.members.length &&
+  input.members.every((member, at) => isSameMember(before.members[at], member));
+
 /**
  * Returns the next caption state.
  * @param wall Wall-clock time in milliseconds.
@@ -145,6 +167,10 @@ export function updateCaption(
   const { generation, now, playing, messages, safety } = input;
   const previous = state.seen;
   const seen = { generation, now, playing, messages, seq: input.feed.at(-1)?.seq ?? 0 };
+  const hasJumped = generation !== previous.generation || now < previous.now;
+  // Rereading the feed on every frame would be a noticeable part of an idle page's work.
+  if (!hasJumped && state.restsOn !== undefined && isIdle(state.restsOn, input))
+    return { ...state, seen: { ...seen, seq: previous.seq }, restsOn: input };
   const feed = foldActions(input.feed).filter((item) => !isOtherViolation(item, safety));
   const run = { ...input, feed };
   const result = latestResult(run);
@@ -153,6 +179,7 @@ export function updateCaption(
   const show = (event: CaptionEvent | undefined, seq = seen.seq): CaptionState => ({
     ...(JSON.stringify(event) === JSON.stringify(state.event) ? state : { event, since: wall }),
     seen: { ...seen, seq },
+    restsOn: undefined,
   });
   /** A step shows its own events, unless a request ends with it. */
   const stopAt = (items: readonly FeedItem[]): CaptionState => {
@@ -160,7 +187,7 @@ export function updateCaption(
     const item = mostImportant(own);
     return show(item === undefined ? rest() : { type: 'fact', item });
   };
-  if (generation !== previous.generation || now < previous.now) return stopAt(feed);
+  if (hasJumped) return stopAt(feed);
 
   // An outcome changes as members catch up.
   const current = state.event?.type === 'outcome' ? rest() : state.event;
@@ -169,8 +196,12 @@ export function updateCaption(
     const fresh = result.items.filter(isUnseen);
     const shown = current?.type === 'fact' ? current.item : undefined;
     const item = upcoming(shown, fresh, wall - state.since);
-    if (item === undefined)
-      return show(wall - state.since < READ_MILLIS ? current : rest(), previous.seq);
+    if (item === undefined) {
+      if (wall - state.since < READ_MILLIS) return show(current, previous.seq);
+      const next = show(rest(), previous.seq);
+      const isQuiet = now - (feed.at(-1)?.at ?? -Infinity) > QUIET_MICROS;
+      return isQuiet ? { ...next, restsOn: input } : next;
+    }
     const hasSequel =
       isTurningPoint(item) || ['became-candidate', 'committed'].includes(item.fact.type);
     return show({ type: 'fact', item }, hasSequel ? item.seq : seen.seq);
