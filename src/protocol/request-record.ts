@@ -57,7 +57,7 @@ export type Obstacle =
       readonly to: string;
     }
   | {
-      /** Both links between them are cut, or the member's forwarded proposal has not arrived. */
+      /** A partition separates them, or the member's forwarded proposal has not arrived. */
       readonly type: 'leader-unreachable' | 'forward-lost';
       readonly member: string;
       readonly leader: string;
@@ -88,9 +88,11 @@ export type RequestRecord = {
   readonly label: string;
   readonly reason: Obstacle | undefined;
 } &
-  /** The request has no timeout. `resumed` means that its stream has opened after such a wait. */
+  /** The request has no timeout. */
   (
-    | { readonly type: 'request-waiting' | 'request-resumed' }
+    | { readonly type: 'request-waiting' }
+  /** Its stream has opened after such a wait. */
+  | { readonly type: 'request-resumed' }
     | { readonly type: 'request-failed'; readonly kind: FailureKind }
     | { readonly type: 'write-settled'; readonly kind: FailureKind; readonly result: WriteResult }
     | ({ readonly type: 'read-stale'; readonly member: string } & OutdatedRead)

@@ -46,13 +46,15 @@ function processFault(slot: SimMember, role?: { readonly isLeader: true }): Obst
 function leaderFault(core: SimState, member: SimMember, leader: SimMember): Obstacle | undefined {
   const stopped = processFault(leader, { isLeader: true });
   if (stopped !== undefined) return stopped;
-  const [up, down] = [
-    core.links.isCut(member.actor, leader.actor),
-    core.links.isCut(leader.actor, member.actor),
-  ];
-  if (up && down) return { type: 'leader-unreachable', member: member.name, leader: leader.name };
-  const [from, to] = up ? [member, leader] : [leader, member];
-  return up || down ? { type: 'cut-link', from: from.name, to: to.name } : undefined;
+  const { links } = core;
+  const cut = [links.find(leader.actor, member.actor), links.find(member.actor, leader.actor)].find(
+    (link) => link?.cut,
+  );
+  if (cut !== undefined)
+    return { type: 'cut-link', from: actorName(core, cut.from), to: actorName(core, cut.to) };
+  return links.isCut(member.actor, leader.actor)
+    ? { type: 'leader-unreachable', member: member.name, leader: leader.name }
+    : undefined;
 }
 
 function quorumFault(

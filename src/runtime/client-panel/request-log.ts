@@ -87,7 +87,7 @@ export class RequestLog {
     this.#trace = new TraceWindow(run.actorNames, TRACE_BYTES_MAX);
   }
 
-  /** @param stored undefined for the state in a run file, and for checkpoints of earlier releases */
+  /** @param stored undefined for the state in a run file, and in the oldest checkpoints */
   resume(stored: SavedRequests | SavedRequests1 | undefined, feed: readonly FeedItem[]): void {
     const saved = stored?.format === 1 ? migrateRequests(stored, feed) : stored;
     if (saved?.format !== REQUESTS_FORMAT) return this.#resumeWithoutHistory();

@@ -1,6 +1,7 @@
 /** Endings that the cases generated from the fault menus (`tools/claims`) do not reach. */
 
 import { describe, expect, it } from 'vitest';
+import { elementAt } from '#base/assert.ts';
 import { utf8 } from '#base/bytes.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import { isRequestRecord } from '#protocol/request-record.ts';
@@ -121,7 +122,7 @@ const NO_LEASE = 'etcdserver: requested lease not found';
 const KILL_FOLLOWERS: Step = ['play kill etcd-1 etcd-2', 0.1];
 
 describe('a failed write', () => {
-  it.each<readonly [name: string, versions: number, ...steps: Step[]]>([
+  it.each<[name: string, versions: number, ...steps: Step[]]>([
     [
       'never enters a log if its member has no leader',
       0,
@@ -251,7 +252,7 @@ describe('a failed write', () => {
         .flatMap(({ item }) =>
           item.type === 'peer' && item.flight.kind === 'MsgProp' ? item.flight : [],
         );
-    const [{ sent, arrivesAt }] = proposals();
+    const { sent, arrivesAt } = elementAt(proposals(), 0);
     await run(`play message ${sent} --duplicate`, 0);
     await lab.until(() => lab.run.played >= arrivesAt);
     await run(`play message ${sent} --delay 6s`, 4);

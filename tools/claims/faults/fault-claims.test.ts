@@ -30,6 +30,7 @@ const DEMOS = [
   caseOf('etcd/3, play isolate etcd-1, put at etcd-1', 10),
   caseOf('paper/3, play isolate etcd-1, put at etcd-1', 10),
   caseOf('etcd/3, play freeze etcd-2, put at etcd-2', 3),
+  caseOf('paper/3, pair play freeze etcd-1; play disk etcd-1 --fail-fsync, put at etcd-2'),
   caseOf('etcd/3, play disk etcd-2 --full, put at etcd-2'),
   caseOf('etcd/3, play kill etcd-2, get at etcd-2'),
   caseOf('etcd/3, play isolate etcd-2, watch at etcd-2'),
