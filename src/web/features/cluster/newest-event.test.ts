@@ -322,7 +322,15 @@ describe('after a write that an isolated member missed', () => {
         () => ({ members: cluster(true).members ?? [] }),
         () => ({ members: opened.members }),
         ({ members }) => ({ members: members.slice(0, -1) }),
-        ({ membership }) => ({ membership: membership ? undefined : opened.membership }),
+        ({ membership }) =>
+          membership
+            ? {
+                membership: {
+                  ...membership,
+                  removed: membership.removed.length > 0 ? [] : ['etcd-1'],
+                },
+              }
+            : {},
         ({ headline }) => ({
           headline: headline.type === 'leader' ? { type: 'booting' } : opened.headline,
         }),

@@ -138,13 +138,13 @@ function upcoming(
 const isOtherViolation = ({ fact }: FeedItem, safety: Frame['safety']): boolean =>
   fact.type === 'violated' && fact.property !== firstViolation(safety)?.property;
 
-/** Returns whether a member is the same apart from its election timer, which every heartbeat resets. */
+/** Compares members without their election timers, which every heartbeat resets. */
 function isSameMember(before: MemberView | undefined, after: MemberView): boolean {
   if (before === undefined || before === after) return before === after;
   return keepUnchanged(before, { ...after, timer: before.timer }) === before;
 }
 
-/** Returns whether only time has passed. The store keeps the identity of a frame's unchanged parts. */
+/** Returns whether only time has passed. The store reuses the unchanged parts of a frame. */
 const isIdle = (before: CaptionInput, input: CaptionInput): boolean =>
   input.playing &&
   input.feed === before.feed &&
