@@ -397,3 +397,11 @@ it('shows a failed assertion until its member restarts', () => {
   actions.receive(update({ feed: [started] }));
   expect(store.getState().notices).toEqual([]);
 });
+
+it('keeps the same list of notices when an update changes none, so that it does not rerender', () => {
+  const { actions, store } = testPlayground();
+  actions.receive(update({ notices: [{ type: 'restored', now: 1000 }] }));
+  const { notices } = store.getState();
+  actions.receive(update());
+  expect(store.getState().notices).toBe(notices);
+});

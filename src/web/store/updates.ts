@@ -332,7 +332,10 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
         : state.stopped),
     feed: update.feed.length === 0 ? before : trimFeed([...before, ...update.feed], FEED_MAX),
     timeline: update.timeline ?? (fresh ? [] : state.timeline),
-    notices: withNotices(standingNotices(state, update, fresh), noticed),
+    notices: withNotices(
+      keepUnchanged(state.notices, standingNotices(state, update, fresh)),
+      noticed,
+    ),
     preferences:
       seen === state.preferences.seen ? state.preferences : { ...state.preferences, seen },
     needsTime: state.needsTime && !frame.playing && !frame.isRewound,
