@@ -93,6 +93,8 @@ const FACTS: { readonly [T in WhyFact['type']]: Extract<WhyFact, { readonly type
   'dropped-by-user': { type: 'dropped-by-user' },
   'inbox-full': { type: 'inbox-full', member: a },
   obstacle: { type: 'obstacle', obstacle: { type: 'frozen', member: a }, call: 1, hasEnded: true },
+  'local-read': { type: 'local-read' },
+  'no-timeout': { type: 'no-timeout' },
   'held-by-network': { type: 'held-by-network', client: 'you', member: a },
   'waits-for-leader': { type: 'waits-for-leader', member: a },
   'not-serving': { type: 'not-serving', member: a, waitsFor: 'leader', held: 2 },

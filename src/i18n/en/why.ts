@@ -552,6 +552,15 @@ function reason(fact: WhyFact): WhySentence {
       return {
         text: `${fact.member} has responded, and the response is in flight to ${client(fact.client)}.`,
       };
+    case 'local-read':
+      return {
+        text: 'A serializable read returns the member’s own copy, without asking the leader whether it is current.',
+        rule: RULE.clients,
+      };
+    case 'no-timeout':
+      return {
+        text: 'The client has no timeout for this request, so it keeps waiting instead of failing.',
+      };
     case 'streams':
       return {
         text: 'This is a streaming request. It stays open until the client or server closes it.',

@@ -513,6 +513,13 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'answer-on-the-way':
       return { text: `${fact.member} 已响应，响应在去往${client(fact.client)}的途中。` };
+    case 'local-read':
+      return {
+        text: '可串行化读直接返回该成员自己的副本，不会向领导者确认它是否最新。',
+        rule: RULE.clients,
+      };
+    case 'no-timeout':
+      return { text: '客户端没有为这个请求设置超时，所以它会一直等待，而不会失败。' };
     case 'streams':
       return { text: '这是一个流：在有人结束它之前一直打开。' };
     case 'error':

@@ -384,6 +384,8 @@ export type WhyFact =
     }
   | { readonly type: 'answer-on-the-way'; readonly member: string; readonly client: string }
   | { readonly type: 'streams' }
+  | { readonly type: 'local-read' }
+  | { readonly type: 'no-timeout' }
   | { readonly type: 'error'; readonly text: string; readonly effect: 'none' | 'unknown' }
   | { readonly type: 'deadline'; readonly client: string; readonly effect: 'none' | 'unknown' }
   | { readonly type: 'not-connected'; readonly client: string; readonly endpoint: string }

@@ -194,6 +194,18 @@ describe('the progress of a request', () => {
     expect((await progressOf(await after(fault), line))?.step).toEqual(step);
   });
 
+  it('stops blaming a restarted member while a watch awaits its next retry', async () => {
+    const page = await after('play kill etcd-2');
+    await page.controller.execute('request-1', `${AT_2} watch a -w json`);
+    await page.run('sleep 0.5', 60 * SECOND);
+    expect(lastRequest(page)?.record?.fact.reason).toMatchObject({ type: 'down' });
+    await page.run('play restart etcd-2; sleep 0.001', 60 * SECOND);
+    expect(lastRequest(page)?.record?.fact).toMatchObject({
+      type: 'request-waiting',
+      reason: undefined,
+    });
+  });
+
   it('marks a serializable read as stale only if its own key changed', async () => {
     const page = await after(
       'etcdctl put a 1; etcdctl put b 1; sleep 1',

@@ -61,8 +61,8 @@ export interface RunningRequest {
 
 interface Wait {
   readonly since: number;
-  /** The obstacle in its record. */
-  shown?: Obstacle;
+  /** The obstacle in its record. Null once that is gone, and only the next retry is awaited. */
+  shown?: Obstacle | null;
   /** The obstacle in the feed, which lists a wait once. */
   listed?: Obstacle;
 }
@@ -85,7 +85,7 @@ export interface SavedRecords {
   readonly endedAt: number | undefined;
 }
 
-const isSameObstacle = (a: Obstacle | undefined, b: Obstacle): boolean =>
+const isSameObstacle = (a: Wait['shown'], b: Obstacle): boolean =>
   JSON.stringify(a) === JSON.stringify(b);
 
 /** Mutable. One per run. */
@@ -294,6 +294,11 @@ export class RequestRecords {
     const obstacle = isOpen && isDelay(found) ? undefined : found;
     if (obstacle !== undefined) this.#waits(process, request, attempt, obstacle);
     else if (isOpen) this.#resumes(process, request, attempt);
+    else if (request.wait?.shown && request.attempts.length === 1) {
+      request.wait.shown = null;
+      const fact = { type: 'request-waiting', label: request.label, reason: undefined } as const;
+      this.#updates.push({ ...this.#updateOf(process, attempt, fact), isQuiet: true });
+    }
   }
 
   #waits(process: string, request: RunningRequest, attempt: Attempt, reason: Obstacle): void {

@@ -122,6 +122,31 @@ describe('a request', () => {
     expect(answers.map(kindsOf)).toEqual([kinds, kinds]);
   });
 
+  it.each([
+    [
+      'read-stale',
+      'play isolate etcd-3; sleep 3; at etcd-1: etcdctl put k v',
+      'get k --consistency=s',
+      'read-stale local-read minority-side',
+    ],
+    ['request-resumed', 'play kill etcd-3', 'watch k', 'request-resumed no-timeout killed started'],
+    [
+      'write-settled',
+      'play isolate etcd-3; sleep 3',
+      'put k v',
+      'write-settled deadline obstacle waits-for-leader minority-side leads-elsewhere',
+    ],
+  ] as const)('is explained from its record after %s', async (type, fault, request, kinds) => {
+    const lab = new LiveRunFixture(7);
+    await lab.untilLeader();
+    await lab.type(`sleep 1; ${fault}; at etcd-3: etcdctl ${request} --command-timeout=1s`);
+    await lab.pass(6 * SECOND);
+    await lab.type('play heal; play restart all', 'other');
+    await lab.pass(2 * SECOND);
+    const { id, at } = lab.fact(type);
+    expect(kindsOf(await why(lab.inquiry, { type: 'event', id, at }))).toBe(kinds);
+  });
+
   it('keeps its name when another request breaks its connection', async () => {
     const lab = await runWith('play disk etcd-3 --full', 'watch k', 0.1);
     await lab.type('etcdctl put k v', 'other');

@@ -1,11 +1,18 @@
 /** Explanations that start from the record of one of the user's requests. */
 
-import type { WhyReason } from '#protocol/explain/why.ts';
+import type { WhyFact, WhyReason } from '#protocol/explain/why.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import { isRequestRecord, type RequestRecord } from '#protocol/request-record.ts';
 import type { Selection } from '#protocol/selection.ts';
 import { whyEntryNow, whyMember } from '#runtime/explain/cluster.ts';
-import type { ExplainContext, Explanation } from '#runtime/explain/context.ts';
+import { processStatusAt } from '#runtime/explain/connectivity.ts';
+import {
+  eventReason,
+  feedReasons,
+  simMemberNamed,
+  type ExplainContext,
+  type Explanation,
+} from '#runtime/explain/context.ts';
 
 /** Longer than the timeouts of etcdctl and etcd. */
 export const REQUEST_MICROS = 8_000_000;
@@ -37,6 +44,37 @@ function selectedRecord(context: ExplainContext, selection: Selection): RecordIt
   });
 }
 
+/** The parts of a member's explanation that say why it lacks the latest writes. */
+const LAG_FACTS: ReadonlySet<WhyFact['type']> = new Set<WhyFact['type']>([
+  'behind',
+  'missing-ack',
+  'minority-side',
+  'blocked',
+  'commit-unknown',
+  'not-applied',
+  'slow-disk',
+]);
+
+/** Explains a stale read by its member's lag, and a wait by its member's last stop and start. */
+async function memberReasons(
+  then: ExplainContext,
+  { fact, member = '' }: RecordItem,
+): Promise<readonly WhyReason[]> {
+  const { reasons = [] } = (await whyMember(then, member)) ?? {};
+  if (fact.type === 'read-stale')
+    return [
+      eventReason({ type: 'local-read' }, undefined),
+      ...reasons.filter((each) => LAG_FACTS.has(each.fact.type)),
+    ];
+  const actor = simMemberNamed(then, member)?.actor;
+  const rule = eventReason({ type: 'no-timeout' }, undefined);
+  if (fact.type === 'request-waiting' || actor === undefined) return [rule, ...reasons];
+  const { known: back } = processStatusAt(then, actor, then.end);
+  const gone = back && processStatusAt(then, actor, back.place).known;
+  const wasStopped = fact.reason?.type === 'down' || fact.reason?.type === 'frozen';
+  return [rule, ...(wasStopped ? [gone, back] : []).flatMap((each) => feedReasons(then, each))];
+}
+
 /** The record settles what the client's error left open. */
 const withoutDoubt = (reason: WhyReason): WhyReason =>
   'effect' in reason.fact ? { ...reason, fact: { ...reason.fact, effect: 'none' } } : reason;
@@ -52,15 +90,14 @@ export async function whyRecorded(
 ): Promise<Explanation | undefined> {
   const item = selectedRecord(context, selection);
   if (item === undefined) return undefined;
-  const { id, at, fact, member = '' } = item;
+  const { id, at, fact } = item;
   const said: WhyReason = { fact: { type: 'happened', item }, event: id, at, of: undefined };
   const since = Math.max(0, at - REQUEST_MICROS);
   let answer: Explanation | undefined;
   if (fact.type !== 'write-settled') {
-    // A wait or a stale read is due to the state of its member at the time.
     const then = await context.earlier(at, since);
-    const state = then && (await whyMember(then, member));
-    answer = state && { ...state, question: { type: 'event', item }, rootIn: then };
+    const reasons = then === undefined ? [] : await memberReasons(then, item);
+    answer = { question: { type: 'event', item }, reasons, root: undefined };
   } else {
     answer = await explain();
     // After a reload, the events that settled an entry must be replayed.

@@ -51,7 +51,7 @@ export function englishObstacle(obstacle: Obstacle, hasEnded: boolean): string {
     case 'not-serving':
       return `${member} ${has} not rejoined the cluster yet`;
     case 'majority-down':
-      return `too many members ${hasEnded ? 'were' : 'are'} down for a quorum`;
+      return `too few members ${hasEnded ? 'were' : 'are'} running to form a quorum`;
     case 'cut-off':
       return `${member} ${is} cut off from the majority`;
     case 'no-quorum':
@@ -99,7 +99,7 @@ export function englishRequestRecord(fact: RequestRecord): FactSentence {
     case 'request-waiting':
       return { actor, text: `is waiting${because(fact.reason, false)}` };
     case 'request-resumed':
-      return { actor, text: `is connected after a wait${because(fact.reason)}` };
+      return { actor, text: `is connected now. It had to wait${because(fact.reason)}` };
     case 'request-failed':
       return { actor, text: `${ENDINGS[fact.kind]}${because(fact.reason)}` };
     case 'write-settled': {

@@ -113,8 +113,9 @@ export const englishClient = {
   watchEnded: 'Watch ended',
   watchEvents: 'Events',
   noEvents: 'No events yet. Put a new value to see one.',
-  watchWaits: 'The watch waits, and reconnects automatically.',
-  watchResumed: 'The watch waited, and is now connected.',
+  watchWaits: 'The watch will reconnect automatically.',
+  watchResumed: 'The watch had to wait, and is connected now.',
+  unlogged: 'never logged',
   watchAgain: 'Watch again',
   dismiss: 'Dismiss',
 

@@ -97,7 +97,7 @@ export function chineseRequestRecord(fact: RequestRecord): FactSentence {
     case 'request-waiting':
       return { actor, text: `正在等待${because(fact.reason, false)}` };
     case 'request-resumed':
-      return { actor, text: `经过等待后已连接${because(fact.reason)}` };
+      return { actor, text: `现已连接。此前一直在等待${because(fact.reason)}` };
     case 'request-failed':
       return { actor, text: `${ENDINGS[fact.kind]}${because(fact.reason)}` };
     case 'write-settled': {

@@ -105,8 +105,9 @@ export const chineseClient: typeof englishClient = {
   watchEnded: '监听已结束',
   watchEvents: '事件',
   noEvents: '还没有事件。写入一个新值试试。',
-  watchWaits: '监听正在等待，之后会自动重新连接。',
-  watchResumed: '监听经过等待，现已连接。',
+  watchWaits: '监听会自动重新连接。',
+  watchResumed: '监听此前一直在等待，现已连接。',
+  unlogged: '未写入日志',
   watchAgain: '重新监听',
   dismiss: '关闭',
 

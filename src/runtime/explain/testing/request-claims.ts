@@ -26,6 +26,8 @@ export const REQUEST_CLAIMS: Claims<
   | 'waits-to-apply'
   | 'answer-on-the-way'
   | 'streams'
+  | 'local-read'
+  | 'no-timeout'
   | 'error'
   | 'deadline'
   | 'not-connected'
@@ -86,6 +88,9 @@ export const REQUEST_CLAIMS: Claims<
       .effectsOf(recorded.id)
       .every(({ event, at }) => event.type !== 'call-delivered' || at >= m.at);
   },
+  // Rules that say nothing about the run. The record that they follow is checked.
+  'local-read': () => true,
+  'no-timeout': () => true,
   streams: (_, m) => {
     const { recorded } = m;
     if (

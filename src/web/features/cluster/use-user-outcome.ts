@@ -3,7 +3,7 @@
 import { useMemo } from 'react';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { REQUEST_TERMINAL, type PanelRequest } from '#protocol/panel-request.ts';
-import type { FailureKind } from '#protocol/request-record.ts';
+import type { FailureKind, RequestRecord } from '#protocol/request-record.ts';
 import { resultOf, type RequestResult } from '#web/features/client/request-result.ts';
 import { currentResponse, isRunning } from '#web/store/requests/shown-requests.ts';
 import type { DrawnClient } from '#web/features/cluster/drawing/cluster-data.ts';
@@ -38,6 +38,16 @@ function gistOf(
   }
 }
 
+/** Adds what only the record knows. Present mode has no Client panel to say it. */
+function withResult(
+  gist: string,
+  fact: RequestRecord | undefined,
+  { client }: LocaleMessages,
+): string {
+  if (fact?.type === 'write-settled') return `${gist} · ${client.unlogged}`;
+  return fact?.type === 'read-stale' && fact.isCertain ? `${client.copies.stale} · ${gist}` : gist;
+}
+
 /** Returns whether the figure has something more urgent to show than an open watch. */
 const isUserBusy = ({ frame }: PlaygroundState): boolean =>
   frame?.clients.some(
@@ -67,11 +77,10 @@ export function useUserOutcome(): Outcome | undefined {
       return { state: 'pending', request, result: messages.stage.waiting, member: record?.member };
     const result = resultOf(shown);
     const gist = gistOf(result, fact && 'kind' in fact ? fact.kind : undefined, messages);
-    const isStale = fact?.type === 'read-stale' && fact.isCertain;
     return {
       state: result.type === 'error' ? 'failed' : 'idle',
       request,
-      result: isStale ? `${messages.client.copies.stale} · ${gist}` : gist,
+      result: withResult(gist, fact, messages),
       member: terminal.startsWith(REQUEST_TERMINAL) ? progress?.member : members[0],
     };
   }, [isBusy, shown, messages]);
