@@ -37,5 +37,18 @@ test('comparing two branches shows where they diverge and how they differ', asyn
   await expect(dialog.getByRole('img', { name: /Both branches on one timeline/ })).toBeVisible();
   await expect(dialog.getByText(/log entr(y|ies) differ/).first()).toBeVisible();
   await expect(dialog).toContainText('where the shorter branch ends');
+  await expect(dialog).toContainText('"second" (mod revision 2, version 1)');
   expect(await axeViolations(page)).toEqual([]);
+
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Language: 中文' }).click();
+  await page.getByRole('button', { name: /个分支/ }).click();
+  await page
+    .getByRole('button', { name: /^与当前分支比较/ })
+    .first()
+    .click();
+  const tables = page.getByRole('dialog').getByRole('table');
+  await expect(tables.last()).toContainText('"second"（修改于修订版本 2，版本 1）');
+  const text = (await tables.allInnerTexts()).join(' ');
+  expect(text.replaceAll(/etcd-\d|foo|first|second/g, '')).not.toMatch(/[a-z]/i);
 });

@@ -297,6 +297,17 @@ test(
   },
 );
 
+test('Reset restarts an embedded lesson', async ({ page }) => {
+  const lesson = new LessonCard(page);
+  await page.goto('./?lesson=what-is-etcd&embed');
+  await lesson.isAt(1);
+  await lesson.advanceTo(2);
+  await page.getByRole('button', { name: 'Reset' }).click();
+  await lesson.isAt(1);
+  await expect(page).toHaveURL(/lesson=what-is-etcd/);
+  await lesson.advanceTo(2);
+});
+
 test('an embed has its own cluster and shows only the cluster view, headline and timeline', async ({
   page,
 }) => {

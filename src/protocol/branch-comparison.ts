@@ -3,6 +3,8 @@
  * a given time.
  */
 
+import type { LogCell } from '#protocol/frame.ts';
+
 export interface ComparedCommand {
   /** Virtual µs. */
   readonly at: number;
@@ -26,15 +28,26 @@ export interface ComparedMember {
   readonly revision: number;
 }
 
+export type ComparedEntry = Pick<LogCell, 'term' | 'kind' | 'label'>;
+
+export interface ComparedValue {
+  /** Text, or hex if the value is not valid UTF-8. */
+  readonly value: string;
+  readonly modRevision: number;
+  readonly version: number;
+  /** The lease's ID in hex, if the key has one. */
+  readonly lease: string | undefined;
+}
+
 /**
  * A value that differs between the branches. Undefined means that it is absent. Entries are
  * abbreviated, so their texts can be equal.
  */
-export interface BranchDifference {
+export interface BranchDifference<Value> {
   /** Log index or key. */
   readonly name: string;
-  readonly a: string | undefined;
-  readonly b: string | undefined;
+  readonly a: Value | undefined;
+  readonly b: Value | undefined;
 }
 
 export interface MemberComparison {
@@ -43,9 +56,9 @@ export interface MemberComparison {
   readonly a: ComparedMember | undefined;
   readonly b: ComparedMember | undefined;
   /** The first {@link DIFFERENCES_MAX} differing log entries, by index. */
-  readonly entries: readonly BranchDifference[];
+  readonly entries: readonly BranchDifference<ComparedEntry>[];
   /** The first {@link DIFFERENCES_MAX} differing keys, in key order. */
-  readonly keys: readonly BranchDifference[];
+  readonly keys: readonly BranchDifference<ComparedValue>[];
   /**
    * Total number of differing entries and keys. Very large stores are only partly compared, and
    * unreadable ones not at all.

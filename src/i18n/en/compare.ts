@@ -1,5 +1,6 @@
 /** English messages for branch comparison. */
 
+import type { ComparedValue } from '#protocol/branch-comparison.ts';
 import { formatTime } from '#i18n/measure.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
@@ -38,6 +39,9 @@ export const englishCompare = defineNamespace('compare', {
   entries: (count: number): string =>
     count === 1 ? '1 log entry differs' : `${count} log entries differ`,
   keys: (count: number): string => (count === 1 ? '1 key differs' : `${count} keys differ`),
+  entry: (term: number, label: string): string => `term ${term}: ${label}`,
+  value: ({ value, modRevision, version, lease }: ComparedValue): string =>
+    `${JSON.stringify(value)} (mod revision ${modRevision}, version ${version}${lease === undefined ? '' : `, lease ${lease}`})`,
   otherContent: '(different content)',
   none: 'missing',
   drawing: 'Both branches on one timeline, with a marker at the first action that differs',

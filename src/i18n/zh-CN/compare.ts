@@ -22,11 +22,11 @@ export const messages: typeof englishCompare = {
   rows: {
     alive: '运行中',
     role: '角色',
-    term: '任期 term',
+    term: '任期',
     commit: '已提交',
     applied: '已应用',
     lastIndex: '最后条目',
-    revision: '修订版本 revision',
+    revision: '修订版本',
   },
   yes: '是',
   no: '否',
@@ -36,6 +36,9 @@ export const messages: typeof englishCompare = {
   differs: '不同',
   entries: (count) => `${count} 个日志条目不同`,
   keys: (count) => `${count} 个键不同`,
+  entry: (term, label) => `任期 ${term}：${label}`,
+  value: ({ value, modRevision, version, lease }) =>
+    `${JSON.stringify(value)}（修改于修订版本 ${modRevision}，版本 ${version}${lease === undefined ? '' : `，租约 ${lease}`}）`,
   otherContent: '（内容不同）',
   none: '没有',
   drawing: '两条分支在同一时间线上；标记处是第一个不同的操作',

@@ -158,7 +158,7 @@ describe('compareBranches', () => {
         put(5 * SECOND, 'p/2', 'b', `${long}2`),
       ]),
     );
-    expect(found?.members[0]?.entries.slice(0, 2).map(({ a }) => a)).toEqual([
+    expect(found?.members[0]?.entries.slice(0, 2).map(({ a }) => a?.label)).toEqual([
       expect.stringContaining('b=vvv'),
       expect.stringContaining('-72ab37cc61e2023b'),
     ]);

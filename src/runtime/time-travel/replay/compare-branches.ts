@@ -17,7 +17,9 @@ import {
   DIFFERENCES_MAX,
   type BranchComparison,
   type ComparedCommand,
+  type ComparedEntry,
   type ComparedMember,
+  type ComparedValue,
   type BranchDifference,
   type MemberComparison,
 } from '#protocol/branch-comparison.ts';
@@ -111,45 +113,47 @@ function stateOf(
 }
 
 /** Ordered values by name. Empty for a member without data. */
-type ValuesByName = ReadonlyMap<string, string>;
+type ValuesByName = ReadonlyMap<string, ComparedValue>;
 
 /** Skips the entries that a snapshot has replaced in either log, because they are not missing. */
-function entryDifferences(a: MemberReader, b: MemberReader): readonly BranchDifference[] {
+function entryDifferences(
+  a: MemberReader,
+  b: MemberReader,
+): readonly BranchDifference<ComparedEntry>[] {
   const from = Math.max(...[a, b].map((reader) => boundsOf(reader)?.firstIndex ?? 0));
   const range = { from, to: Number.MAX_SAFE_INTEGER };
   const [left, right] = [a, b].map(({ read }) => ({
     entries: read({ type: 'entries', ...range }) ?? [],
-    texts: read({ type: 'log', ...range })?.cells.map(
-      (cell) => `term ${cell.term}: ${entryText(cell)}`,
-    ),
+    cells: read({ type: 'log', ...range })?.cells.map(({ term, kind, label }) => ({
+      term,
+      kind,
+      label,
+    })),
   }));
   const length = Math.max(left?.entries.length ?? 0, right?.entries.length ?? 0);
   return Array.from({ length }).flatMap((_, at) => {
     const [x, y] = [left?.entries[at], right?.entries[at]];
     if (x !== undefined && x.term === y?.term && isSameOperation(x, y)) return [];
-    return { name: `${from + at}`, a: left?.texts?.[at], b: right?.texts?.[at] };
+    return { name: `${from + at}`, a: left?.cells?.[at], b: right?.cells?.[at] };
   });
 }
 
 const boundsOf = ({ read }: MemberReader): LogInspection | undefined =>
   read({ type: 'log', from: 0, to: 0 });
 
-const entryText = ({
-  kind,
-  label,
-}: Pick<LogInspection['cells'][number], 'kind' | 'label'>): string => (label === '' ? kind : label);
-
 function keysOf({ read }: MemberReader): ValuesByName {
   const all = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), revision: 0, limit: KEYS_MAX };
   const answer = read({ type: 'keys', ...all });
   return new Map(
-    answer?.keys.map(({ key, value, modRevision, version, lease }) => {
-      const leased = lease === 0n ? '' : `, lease ${BigInt.asUintN(64, lease).toString(16)}`;
-      return [
-        textOf(key),
-        `${JSON.stringify(textOf(value))} (mod revision ${modRevision}, version ${version}${leased})`,
-      ];
-    }),
+    answer?.keys.map(({ key, value, modRevision, version, lease }) => [
+      textOf(key),
+      {
+        value: textOf(value),
+        modRevision,
+        version,
+        lease: lease === 0n ? undefined : BigInt.asUintN(64, lease).toString(16),
+      },
+    ]),
   );
 }
 
@@ -159,11 +163,13 @@ function textOf(bytes: Bytes): string {
   return text.includes('\ufffd') ? toHex(bytes) : text;
 }
 
-function differences(a: ValuesByName, b: ValuesByName): readonly BranchDifference[] {
+function differences(a: ValuesByName, b: ValuesByName): readonly BranchDifference<ComparedValue>[] {
   const names = [...new Set([...a.keys(), ...b.keys()])];
   const isNumbers = names.every((name) => /^\d+$/.test(name));
   names.sort((x, y) => (isNumbers ? Number(x) - Number(y) : x < y ? -1 : x > y ? 1 : 0));
   return names.flatMap((name) =>
-    a.get(name) === b.get(name) ? [] : [{ name, a: a.get(name), b: b.get(name) }],
+    JSON.stringify(a.get(name)) === JSON.stringify(b.get(name))
+      ? []
+      : [{ name, a: a.get(name), b: b.get(name) }],
   );
 }

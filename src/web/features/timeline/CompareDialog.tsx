@@ -15,6 +15,7 @@ import type {
 } from '#protocol/branch-comparison.ts';
 import type { BranchView } from '#protocol/controller.ts';
 import { branchLanes } from '#web/features/timeline/drawing/branch-lanes.ts';
+import { entryLabel } from '#web/shared/drawing/entry-chip.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useBranchHead } from '#web/features/timeline/use-branch-head.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -98,12 +99,14 @@ function FirstAction({
 
 const ROWS = ['alive', 'role', 'term', 'commit', 'applied', 'lastIndex', 'revision'] as const;
 
-function Differences({
+function Differences<Value extends object>({
   title,
   list,
+  format,
 }: {
   readonly title: string;
-  readonly list: readonly BranchDifference[];
+  readonly list: readonly BranchDifference<Value>[];
+  readonly format: (value: Value) => string;
 }): JSX.Element | undefined {
   const comparing = useMessages(englishCompare);
   if (list.length === 0) return undefined;
@@ -112,18 +115,19 @@ function Differences({
       <summary>{title}</summary>
       <table className="table compare-table">
         <tbody>
-          {list.map((difference) => (
-            <tr key={difference.name}>
-              <th scope="row">{difference.name}</th>
-              <td>{difference.a ?? <span className="quiet">{comparing.none}</span>}</td>
-              <td>
-                {difference.b ?? <span className="quiet">{comparing.none}</span>}
-                {difference.a === difference.b && (
-                  <span className="quiet"> {comparing.otherContent}</span>
-                )}
-              </td>
-            </tr>
-          ))}
+          {list.map(({ name, ...sides }) => {
+            const [a, b] = [sides.a, sides.b].map((side) => side && format(side));
+            return (
+              <tr key={name}>
+                <th scope="row">{name}</th>
+                <td>{a ?? <span className="quiet">{comparing.none}</span>}</td>
+                <td>
+                  {b ?? <span className="quiet">{comparing.none}</span>}
+                  {a === b && <span className="quiet"> {comparing.otherContent}</span>}
+                </td>
+              </tr>
+            );
+          })}
         </tbody>
       </table>
     </details>
@@ -178,8 +182,16 @@ function MemberPart({
         </tbody>
       </table>
       {unreadable.length > 0 && <p>{comparing.unreadable(compared.member, unreadable)}</p>}
-      <Differences title={comparing.entries(compared.entriesCount)} list={compared.entries} />
-      <Differences title={comparing.keys(compared.keysCount)} list={compared.keys} />
+      <Differences
+        title={comparing.entries(compared.entriesCount)}
+        list={compared.entries}
+        format={(entry) => comparing.entry(entry.term, entryLabel(entry, messages.log))}
+      />
+      <Differences
+        title={comparing.keys(compared.keysCount)}
+        list={compared.keys}
+        format={comparing.value}
+      />
     </section>
   );
 }

@@ -84,7 +84,8 @@ describe('the comparison', () => {
   });
 
   it('marks a frozen member, and entries that only look the same', () => {
-    const entries = [{ name: '9', a: 'term 2: txn', b: 'term 2: txn' }];
+    const txn = { term: 2, kind: 'normal', label: 'txn' } as const;
+    const entries = [{ name: '9', a: txn, b: txn }];
     const rest = { member: 'etcd-1', entries, entriesCount: 1, keys: [], keysCount: 0 };
     const html = compared({
       members: [{ ...rest, a: { ...STOPPED, alive: true }, b: { ...STOPPED, alive: 'frozen' } }],

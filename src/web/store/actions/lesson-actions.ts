@@ -63,6 +63,8 @@ export function lessonActions(tools: ActionContext) {
   const { controller, lessons } = env;
   /** Counts requests to open or leave a lesson. Only the latest one may change the page. */
   let requests = 0;
+  /** The step that the address selected. */
+  let linked: LessonPosition | undefined;
   /** @param work is given a function that returns whether its request is still the latest */
   const startOpening = (
     title: string,
@@ -137,6 +139,7 @@ export function lessonActions(tools: ActionContext) {
     const stepIndex = RENAMED_LESSONS.has(given)
       ? 0
       : (step ?? course.lessons[name]?.stepIndex ?? 0);
+    if (isLinked) linked = { name, stepIndex };
     startOpening(name, isLinked, async (isLatest) => {
       const text = await lessons.text(name);
       if (!isLatest()) return;
@@ -178,6 +181,14 @@ export function lessonActions(tools: ActionContext) {
      * Opens a lesson, by default the first. Resumes at the saved step unless a step index is given.
      */
     openLesson,
+    /** Restarts the open lesson, at the linked step if the address selected it. */
+    restartLesson: () => {
+      const { lesson: shown, detour } = store.getState();
+      const name = (shown ?? detour?.lesson)?.name;
+      // A lesson from a file has no name to open it by.
+      if (name === '') send(controller.goToStep(0));
+      else if (name !== undefined) openLesson(name, linked?.name === name ? linked.stepIndex : 0);
+    },
     /** Opens an imported lesson file. */
     openLessonText: (file: string, text: string) => {
       const request = { title: file, name: '', text, stepIndex: 0, route: store.getState().route };

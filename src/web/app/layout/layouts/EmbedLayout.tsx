@@ -2,6 +2,7 @@
 
 import type { JSX } from 'react';
 import { Button } from '#web/shared/components/Button.tsx';
+import { hasLesson } from '#web/store/actions/lesson-actions.ts';
 import { isPanelOpen } from '#web/store/navigation/layout.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
@@ -21,9 +22,10 @@ import { Workspace } from '#web/app/layout/parts/Workspace.tsx';
 /** Buttons that reset to the author's view or open the full playground. */
 export function EmbedTools(): JSX.Element {
   const messages = useMessages();
-  const { openAgain, openWhole } = useActions();
+  const { openAgain, openWhole, restartLesson } = useActions();
+  const isLesson = useAppState(hasLesson);
   const tools = [
-    ['↺', messages.header.openAgain, openAgain],
+    ['↺', messages.header.openAgain, isLesson ? restartLesson : openAgain],
     ['↗', messages.header.openWhole, openWhole],
   ] as const;
   return (
