@@ -194,6 +194,17 @@ describe('the progress of a request', () => {
     expect((await progressOf(await after(fault), line))?.step).toEqual(step);
   });
 
+  it("does not count a new leader's entry at the same index as a copy", async () => {
+    const page = await after('play isolate etcd-1');
+    await page.controller.execute('request-1', 'etcdctl put a 1');
+    await page.run('sleep 4', 60 * SECOND);
+    expect(lastRequest(page)?.progress?.step).toEqual({
+      type: 'replicating',
+      written: 1,
+      quorum: 2,
+    });
+  });
+
   it('stops blaming a restarted member while a watch awaits its next retry', async () => {
     const page = await after('play kill etcd-2');
     await page.controller.execute('request-1', `${AT_2} watch a -w json`);

@@ -214,12 +214,14 @@ export function completionOf(
   return completed !== undefined && completed.place < context.end ? completed : undefined;
 }
 
+/** @param term set if the entry is uncommitted, so that another term's entry may have its index */
 function replicaOf(
   context: ExplainContext,
   actor: number,
   leader: number,
   from: IndexedEvent,
   index: number,
+  term: number | undefined,
 ): ReplicaTrace {
   const id = simMembers(context)[actor - 1]?.status?.id;
   let sent: MessageDelivery | undefined;
@@ -241,7 +243,8 @@ function replicaOf(
       known.actor === actor &&
       isRaft(known, ['entries-appended']) &&
       known.raft.first <= index &&
-      index <= known.raft.last
+      index <= known.raft.last &&
+      (term === undefined || known.raft.term === term)
     )
       appended ??= known;
     else if (appended !== undefined && known.actor === actor && isTrace(known, ['message-sent'])) {
@@ -335,6 +338,7 @@ function entryTrace(
       hasEntry(context, known, leader, appended.known, index),
   );
   const { request } = proposed.event;
+  const term = committed === undefined ? appended.event.term : undefined;
   const applied = firstOf(
     (known) => isTrace(known, ['applied']) && known.trace.request === request,
   );
@@ -344,7 +348,7 @@ function entryTrace(
     leaderSave: saveOf(context, appended.known),
     replicas: simMembers(context)
       .filter(({ actor, status }) => actor !== leader && status !== undefined)
-      .map(({ actor }) => replicaOf(context, actor, leader, appended.known, index)),
+      .map(({ actor }) => replicaOf(context, actor, leader, appended.known, index, term)),
     commit:
       committed !== undefined && covers(committed)
         ? { known: committed, event: committed.raft }
