@@ -204,7 +204,12 @@ function restsOnRequest(request: SentRequest, played: PlayedCase): boolean {
     return text.includes(`watch on ${input.key}`) || showsNews(after, sentAt, played);
   }
   const fate = fateBy(request, after.at - LAG_MICROS);
-  if (!isAbout(request, text)) return showsNews(after, fate?.at ?? exit.at, played);
+  // A success is reported when the member responds, so news can precede the client's exit.
+  const success = after.rows.findLast(
+    ({ at, fact }) =>
+      fact.type === 'answered' && fact.ok && exit.code === 0 && sentAt < at && at <= exit.at,
+  );
+  if (!isAbout(request, text)) return showsNews(after, fate?.at ?? success?.at ?? exit.at, played);
   return fateIn(text) !== undefined || (fate === undefined && ending.test(text));
 }
 
