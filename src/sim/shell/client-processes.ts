@@ -210,17 +210,19 @@ export class ClientProcesses {
       : this.#shell.scheduler.spawn(this.#feed(process, streams), group);
     if (feeder !== undefined) this.#fed.set(feeder, process);
     let code: number | undefined;
+    let explanation: Task<void, JobWait> | undefined;
     try {
       code = yield* this.#follow(process, streams);
-      return code;
     } finally {
-      this.#shell.advisor?.ended(process, code);
+      explanation = this.#shell.advisor?.ended(process, code);
       group.processes.delete(process);
       this.#attached.delete(process);
       if (feeder !== undefined) this.#shell.scheduler.cancel(feeder);
       if (group.interrupted !== undefined)
         this.#shell.scheduler.signal(group, 'INT', group.interrupted);
     }
+    if (explanation !== undefined) yield* explanation;
+    return code;
   }
 
   /** Forwards a process's output until it exits. */

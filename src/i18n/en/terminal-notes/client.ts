@@ -43,8 +43,16 @@ export const clientNotes: Readonly<Record<ClientNoteId, string>> = {
   'v3-command': 'This is a v3 command, but `ETCDCTL_API` selects v2. Switch back:',
   'old-gateway-path': 'etcd 3.4 and later use `/v3` instead of `/v3alpha`:',
   'unknown-lease':
-    'This lease has ended or never existed here. Lease IDs differ between clusters. Replace ' +
-    'the tutorial’s ID with one of yours:',
+    'This lease has ended or never existed here. If its ID comes from a tutorial, replace it ' +
+    'with one of yours:',
+  'lease-not-renewed':
+    'This lease still exists. etcdctl also prints “expired or revoked” when no member renews ' +
+    'the lease in time.',
+  'learner-cannot-lead':
+    'This member is a learner, so it cannot become the leader. Once it has caught up, promote it:',
+  'member-behind':
+    '{name} is behind the rest of the cluster, and responded from its older data. To check the ' +
+    'members, run:',
   'unknown-member-id':
     'Member IDs differ between clusters. Yours are in the first column of this command’s ' +
     'output:',

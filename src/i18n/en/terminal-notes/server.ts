@@ -83,11 +83,11 @@ export const serverNotes: Readonly<Record<ServerNoteId, string>> = {
     'Commands for the default address still reach {member}, which was already running.',
   'replace-cluster':
     'Your etcd did not start, because {member} already has its address, name or data directory.' +
-    ' Commands still reach the old cluster. To discard that cluster and keep your variables and' +
+    ' The old cluster is still in place. To discard that cluster and keep your variables and' +
     ' files, run the following, and then repeat this step:',
   'stop-cluster':
     'Your etcd did not start, because {member} already has its address, name or data directory.' +
-    ' Commands still reach the old cluster. `play new --empty` would remove that cluster, but ' +
+    ' The old cluster is still in place. `play new --empty` would remove that cluster, but ' +
     'also your files. To keep the files, run the following, and then repeat this step:',
   'member-running':
     'etcd did not start, because {member} is already running on that data directory. To restart' +

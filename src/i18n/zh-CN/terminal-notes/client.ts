@@ -26,8 +26,11 @@ export const clientNotes: Readonly<Record<ClientNoteId, string>> = {
   'v2-not-selected': '这是 v2 命令。请将 etcdctl 切换到 v2 API：',
   'v3-command': '这是 v3 命令，但 `ETCDCTL_API` 选择了 v2。请切换回来：',
   'old-gateway-path': 'etcd 3.4 及更高版本使用 `/v3`，而不是 `/v3alpha`：',
-  'unknown-lease':
-    '此租约已结束，或从未在这里存在。各集群的租约 ID 不同。请把教程中的 ID 换成你自己的：',
+  'unknown-lease': '此租约已结束，或从未在这里存在。如果 ID 来自教程，请换成你自己的：',
+  'lease-not-renewed':
+    '此租约仍然存在。如果没有成员及时为它续约，etcdctl 也会输出“expired or revoked”。',
+  'learner-cannot-lead': '该成员是学习者，不能成为领导者。等它追上进度后，请先将它提升为投票成员：',
+  'member-behind': '{name} 落后于集群中的其他成员，它的响应基于较旧的数据。要检查成员，请运行：',
   'unknown-member-id': '各集群的成员 ID 不同。此命令输出的第一列是你的成员 ID：',
   'future-revision': '此集群尚未达到该修订版本。要查看当前修订版本，请运行：',
   'missing-snapshot': '这里没有 `{file}`。要以该名称保存此集群的快照，请运行：',

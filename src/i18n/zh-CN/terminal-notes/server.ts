@@ -49,9 +49,9 @@ export const serverNotes: Readonly<Record<ServerNoteId, string>> = {
   'etcd-failed': 'etcd 出错退出：`{reason}`',
   'old-cluster-answers': '发往默认地址的命令仍由原先运行的 {member} 处理。',
   'replace-cluster':
-    '你的 etcd 没有启动：地址、名称或数据目录已被 {member} 占用，命令仍会发往旧集群。如需丢弃旧集群并保留变量和文件，请运行以下命令，再重做这一步：',
+    '你的 etcd 没有启动：地址、名称或数据目录已被 {member} 占用，旧集群仍然存在。如需丢弃旧集群并保留变量和文件，请运行以下命令，再重做这一步：',
   'stop-cluster':
-    '你的 etcd 没有启动：地址、名称或数据目录已被 {member} 占用，命令仍会发往旧集群。`play new --empty` 可以移除旧集群，但也会删除你的文件。如需保留文件，请运行以下命令，再重做这一步：',
+    '你的 etcd 没有启动：地址、名称或数据目录已被 {member} 占用，旧集群仍然存在。`play new --empty` 可以移除旧集群，但也会删除你的文件。如需保留文件，请运行以下命令，再重做这一步：',
   'member-running': 'etcd 没有启动：{member} 正在使用这个数据目录。如需用这些参数重启它：',
   'shared-machine':
     '{name} 与 {member} 冲突。这里所有成员共用一台机器，各自需要独立的数据目录和地址。请改为运行：',

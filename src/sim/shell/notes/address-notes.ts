@@ -5,16 +5,22 @@ import { isRunning } from '#base/process-status.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 import { redirected, type ClientLine } from '#sim/shell/notes/client-line.ts';
+import { clusterAround } from '#sim/shell/notes/cluster-facts.ts';
 import { restoreNote } from '#sim/shell/server/advice/restored-data.ts';
 import { hostOf, memberAt, urlAt } from '#sim/state/endpoint.ts';
-import { leaderSimMember } from '#sim/state/names.ts';
 import { canRecoverFromDisk, type SimMember } from '#sim/state/sim-member.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
+
+const TLS_VARIABLES = ['ETCDCTL_CACERT', 'ETCDCTL_INSECURE_SKIP_TLS_VERIFY'];
 
 const addressOf = (endpoint: string): string => endpointOf(endpoint).replace(/^.*@/, '');
 
 export const memberOf = ({ slots }: SimState, endpoint: string): SimMember | undefined =>
   slots[memberAt(slots, addressOf(endpoint)) - 1];
+
+/** Returns the members at a command's endpoints. */
+export const membersAt = (core: SimState, { endpoints }: ClientLine): readonly SimMember[] =>
+  endpoints.flatMap((endpoint) => memberOf(core, endpoint) ?? []);
 
 const runningUrls = ({ slots }: SimState): readonly string[] =>
   slots.filter(({ life }) => life === 'up').flatMap(({ config }) => config.clientUrls.slice(0, 1));
@@ -38,11 +44,14 @@ export function emptyVariableNote(
   const [first] = urls;
   const isComplete = endpoints.length > 0 && endpoints.every((one) => /[^/]:\d/.test(one));
   if (first === undefined || isComplete) return undefined;
+  const hasHosts = endpoints.length > 0 && endpoints.every((one) => hostOf(one) !== '');
   const uses = text.matchAll(
     /(--endpoints[= ]+|:\/\/|curl (?:-[sSLk]+ )*)"?\$\{?([A-Za-z_]\w*)\}?(:)?/g,
   );
   for (const [, before, name = '', port] of uses) {
-    if (isSet(name)) continue;
+    // A subshell or a function may have set the variable only for this command.
+    const isAssigned = new RegExp(`\\b${name}=|\\b(?:for|read(?: -r)?) ${name}\\b`).test(text);
+    if (isSet(name) || (isAssigned && hasHosts)) continue;
     const whole = before === '://' ? endpointOf(first) : first;
     const isList =
       before?.startsWith('--') === true && name.endsWith('S') && !text.includes('snapshot');
@@ -90,8 +99,8 @@ export function unreachableNote(core: SimState, line: ClientLine): TerminalNote 
     return { id: 'member-unavailable', values, lines: redirected(line, urls) };
   const usesTls = urlAt(member.config, addressOf(endpoint))?.url.startsWith('https:') === true;
   const offersTls =
-    line.env['ETCDCTL_CACERT'] !== undefined ||
-    line.flags.some(({ name }) => /^--(?:ca|cert|key$|insecure)/.test(name));
+    TLS_VARIABLES.some((name) => line.env[name] !== undefined) ||
+    line.flags.some(({ name }) => /^--(?:ca|cert|key$|insecure|verify)|^-[a-zA-Z]*k/.test(name));
   if (usesTls)
     return endpoint.startsWith('http:') || !offersTls
       ? { id: 'member-needs-tls', values }
@@ -103,16 +112,24 @@ export function unreachableNote(core: SimState, line: ClientLine): TerminalNote 
 }
 
 /** Explains a wait in a cluster without a leader. */
-export function leaderlessNote(core: SimState): TerminalNote | undefined {
-  return leaderSimMember(core) === undefined
-    ? { id: 'waits-for-leader', lines: ['play status'] }
-    : undefined;
+export function leaderlessNote(core: SimState, line: ClientLine): TerminalNote | undefined {
+  const member = membersAt(core, line).find(({ life }) => life === 'up');
+  if (member === undefined) return undefined;
+  // A frozen leader is still the leader until this member gives up on it.
+  const leads = ({ life, status }: SimMember): boolean =>
+    status?.role === 'leader' &&
+    (life === 'up' || (life === 'frozen' && status.id === member.status?.lead));
+  return clusterAround(core, member).some(leads)
+    ? undefined
+    : { id: 'waits-for-leader', lines: ['play status'] };
 }
 
 /** Explains a URL on the internet, which has a domain name and no port. */
 export function internetNote(core: SimState, url: string): TerminalNote | undefined {
   const host = /^(?:https?:\/\/)?([\w.-]+\.[a-z]+)(?:\/|$)/.exec(url)?.[1];
-  if (host === undefined || memberOf(core, url) !== undefined) return undefined;
+  const isOnHost = ({ config }: SimMember): boolean =>
+    [...config.clientUrls, ...config.peerUrls].some((one) => hostOf(one) === host);
+  if (host === undefined || core.slots.some(isOnHost)) return undefined;
   return {
     id: host.startsWith('discovery.') ? 'no-public-discovery' : 'no-internet',
     values: { host },

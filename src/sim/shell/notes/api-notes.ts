@@ -4,7 +4,7 @@ import { releaseOf } from '#base/etcd-version.ts';
 import type { TerminalNote } from '#base/notes/terminal-note.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
-import { memberOf } from '#sim/shell/notes/address-notes.ts';
+import { membersAt } from '#sim/shell/notes/address-notes.ts';
 import {
   CONNECTION_FLAG,
   ENDPOINT_FLAGS,
@@ -99,10 +99,11 @@ export function apiNotes(
   output: string,
   code: number,
 ): readonly TerminalNote[] {
-  const { argv, isV2, words, endpoints } = line;
-  const config = memberOf(core, endpoints[0] ?? '')?.config;
-  const servesV2 =
-    config !== undefined && releaseOf(config.profile).hasV2 && settingsOf(config).enableV2;
+  const { argv, isV2, words } = line;
+  const targets = membersAt(core, line);
+  const servesV2 = (targets.length > 0 ? targets : core.slots).some(
+    ({ config }) => releaseOf(config.profile).hasV2 && settingsOf(config).enableV2,
+  );
   const newCluster = ['play new --profile 3.5 --enable-v2'];
   if (line.isHttp) {
     if (!output.includes('404') && code !== CURL_HTTP_ERROR) return [];

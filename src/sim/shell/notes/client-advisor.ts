@@ -3,6 +3,7 @@
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { decodeLossless, type Bytes } from '#base/bytes.ts';
 import type { NoteId, TerminalNote } from '#base/notes/terminal-note.ts';
+import type { JobWait } from '#sim/conditions/waits.ts';
 import {
   emptyVariableNote,
   internetNote,
@@ -24,7 +25,7 @@ import { readsInput } from '#sim/shell/standard-input.ts';
 import { DISK_BYTES_MAX, FILES_MAX } from '#sim/state/files.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
-import type { TaskGroup } from '#terminal/shell/task.ts';
+import type { Task, TaskGroup } from '#terminal/shell/task.ts';
 
 /** Virtual µs after which a client counts as waiting. */
 const PATIENCE = MICROS_PER_SECOND / 2;
@@ -126,17 +127,24 @@ export class ClientAdvisor {
       );
   }
 
-  /** Explains a client's result. `code` is undefined if the client was abandoned. */
-  ended(process: string, code: number | undefined): void {
+  /**
+   * Forgets a client, and returns a task that explains its result.
+   * @param code Undefined if the client was abandoned.
+   */
+  ended(process: string, code: number | undefined): Task<void, JobWait> | undefined {
     const client = this.#clients.get(process);
     this.#clients.delete(process);
     if (client === undefined || code === undefined || client.group.interrupted !== undefined)
-      return;
+      return undefined;
+    return this.#explainResult(client, code);
+  }
+
+  *#explainResult(client: Client, code: number): Task<void, JobWait> {
     const { line, output } = client;
     const core = this.#options.core();
     for (const note of apiNotes(core, line, output, code)) this.#explain(client, note);
     this.#explain(client, movedCommandNote(line, output, newestRelease(core)));
-    this.#explain(client, valueNote(line, output, code));
+    this.#explain(client, yield* valueNote(core, line, output, code));
     if (code !== 0 && output.includes('no space left on device')) this.#explain(client, FILES_FULL);
     const isUnreachable =
       line.argv[0] === 'curl'
@@ -175,7 +183,7 @@ export class ClientAdvisor {
     const cause =
       this.#emptyVariable(line) ??
       unreachableNote(core, line) ??
-      (isLong ? leaderlessNote(core) : undefined);
+      (isLong ? leaderlessNote(core, line) : undefined);
     if (cause !== undefined) client.checks = [];
     if (cause !== undefined || group !== this.#foreground) return cause;
     const isQueued = /^(?:lock|elect|lease)$/.test(line.words[0] ?? '') && output === '';

@@ -4,7 +4,7 @@ import { isRunning } from '#base/process-status.ts';
 import { fileFailure, type FileResponse } from '#terminal/file-request.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import type { DiskInspection } from '#etcd/server/contract/inspection.ts';
-import type { InspectQuery } from '#etcd/server/contract/step.ts';
+import { inspectMember } from '#sim/shell/inspect-member.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { DATABASE, folderOf, MEMBER_FOLDER, type DirectoryFile } from '#sim/files/member-files.ts';
 import { listWithin } from '#sim/files/member-listing.ts';
@@ -18,13 +18,6 @@ export interface DataDirLocation {
 const nameOnDisk = (within: string): string => within.slice(MEMBER_FOLDER.length + 1);
 const isCurrent = ({ slot, directory }: DataDirLocation): boolean =>
   folderOf(slot, directory) === slot.config.folder;
-
-function* inspectMember(
-  { slot }: DataDirLocation,
-  inspection: InspectQuery,
-): Task<unknown, JobWait> {
-  return yield { type: 'host', wait: { type: 'ask', question: { actor: slot.actor, inspection } } };
-}
 
 function* databaseOf(place: DataDirLocation): Task<FileResponse, JobWait> {
   const { slot } = place;
@@ -42,7 +35,7 @@ function* databaseOf(place: DataDirLocation): Task<FileResponse, JobWait> {
       code: 'EINVAL',
       message: `${slot.name} was frozen while starting: \`play thaw ${slot.name}\` first`,
     };
-  const data = yield* inspectMember(place, { type: 'database' });
+  const data = yield* inspectMember(place.slot, { type: 'database' });
   if (data instanceof Uint8Array) return { type: 'data', data };
   // If the member stopped before the run was reopened, its disk contents are unavailable until it
   // restarts.
@@ -53,14 +46,14 @@ function* databaseOf(place: DataDirLocation): Task<FileResponse, JobWait> {
 }
 
 function* databaseBytes(place: DataDirLocation): Task<number, JobWait> {
-  const disk = isCurrent(place) ? yield* inspectMember(place, { type: 'disk' }) : undefined;
+  const disk = isCurrent(place) ? yield* inspectMember(place.slot, { type: 'disk' }) : undefined;
   if (disk !== undefined) return (disk as DiskInspection).dbSize; // A `disk` query returns this type.
   const database = yield* databaseOf(place);
   return database.type === 'data' ? database.data.length : 0;
 }
 
 function* filesIn(place: DataDirLocation): Task<DiskInspection['files'], JobWait> {
-  const answer = yield* inspectMember(place, {
+  const answer = yield* inspectMember(place.slot, {
     type: 'files',
     folder: folderOf(place.slot, place.directory),
   });
@@ -78,7 +71,7 @@ export function* readDataDirFile(
   within: string,
 ): Task<FileResponse, JobWait> {
   if (within === DATABASE) return yield* databaseOf(place);
-  const data = yield* inspectMember(place, {
+  const data = yield* inspectMember(place.slot, {
     type: 'files',
     folder: folderOf(place.slot, place.directory),
     name: nameOnDisk(within),

@@ -10,6 +10,7 @@ import { ownDirectories } from '#sim/files/member-files.ts';
 import {
   conflictNote,
   isPeer,
+  joins,
   repeatLine,
   takeoverNote,
 } from '#sim/shell/server/advice/conflicts.ts';
@@ -18,7 +19,7 @@ import { currentMembers, defaultMember, namesOf } from '#sim/shell/server/advice
 import { findRestored, restoreNote } from '#sim/shell/server/advice/restored-data.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { missingFolderNote } from '#sim/shell/notes/value-notes.ts';
-import type { SimMember } from '#sim/state/sim-member.ts';
+import { canRecoverFromDisk, type SimMember } from '#sim/state/sim-member.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import type { LaunchFlags } from '#terminal/launch.ts';
@@ -36,6 +37,8 @@ import type { TaskGroup } from '#terminal/shell/task.ts';
 interface Container {
   readonly member: string | undefined;
   readonly log: string | undefined;
+  /** The member that was running in a container of this name. It stays if the new start fails. */
+  readonly earlier: string | undefined;
 }
 
 /** Shared by a run's terminals, but not saved. After a reload, only member names are known. */
@@ -56,10 +59,13 @@ function serviceNote(
   members: readonly SimMember[],
 ): TerminalNote {
   const running = members.filter(isRunning);
-  const targets =
-    action === 'stop' ? running : action === 'start' ? members.filter(isDown) : members;
-  if (targets.length === 0)
-    return stubNote(action === 'start' ? 'already-running' : 'list-members', command);
+  if (action === 'start' && running.length === members.length)
+    return stubNote('already-running', command);
+  const restartable = members.filter((slot) =>
+    isDown(slot) ? canRecoverFromDisk(slot) : action !== 'start',
+  );
+  const targets = action === 'stop' ? running : restartable;
+  if (targets.length === 0) return stubNote('list-members', command);
   const values = { command, members: namesOf(targets, ', ') };
   const stop = `play kill ${namesOf(running)}${action === 'reboot' ? ' --power-loss' : ''}`;
   if (action === 'stop') return { id: 'stop-members', values, lines: [stop] };
@@ -102,7 +108,7 @@ export class Advisor implements ServerAdvisor {
     const named = (name: string | undefined): SimMember | undefined =>
       this.#sim().core.slots.find((slot) => slot.name === name);
     const started = this.#containers.get(container);
-    if (started !== undefined) return named(started.member);
+    if (started !== undefined) return named(started.member) ?? named(started.earlier);
     const name = container.replace(/^po(ds?)?\//, '');
     // kubeadm names its Pods etcd-MEMBER, and many tutorials write etcd2 for etcd-2.
     return (
@@ -251,11 +257,14 @@ export class Advisor implements ServerAdvisor {
       start: { outcome },
     } = command;
     const launch = outcome.type === 'launch' ? outcome : undefined;
-    if (container !== undefined)
+    if (container !== undefined) {
+      const earlier = this.#containers.has(container) ? this.#memberIn(container) : undefined;
       this.#containers.set(container, {
+        earlier: earlier !== undefined && isRunning(earlier) ? earlier.name : undefined,
         member: launch?.flags.name,
         log: stderr.type === 'file' ? stderr.file.path : undefined,
       });
+    }
     if (launch?.discovery?.type !== 'registry') return;
     const offline = internetNote(this.#sim().core, launch.discovery.token);
     if (offline !== undefined) this.#show(offline);
@@ -280,11 +289,11 @@ export class Advisor implements ServerAdvisor {
       const other = defaultMember(core);
       if (takeover !== undefined) this.#show(takeover);
       else if (
-        other !== undefined &&
-        isRunning(other) &&
+        other?.life === 'up' &&
         other.config.name !== name &&
         isNew &&
-        !isPeer(other, flags)
+        !isPeer(other, flags) &&
+        !joins(other, flags)
       )
         this.#show({
           id: 'separate-cluster',
@@ -314,7 +323,7 @@ export class Advisor implements ServerAdvisor {
       return;
     this.#show({ id: 'etcd-failed', values: { reason } });
     const other = defaultMember(this.#sim().core);
-    if (other !== undefined && isRunning(other))
+    if (other?.life === 'up')
       this.#show({ id: 'old-cluster-answers', values: { member: other.name } });
   }
 }

@@ -8,7 +8,7 @@ import { emptyRunLines } from '#sim/shell/server/advice/empty-run.ts';
 import { backgroundLine, isBindable } from '#sim/shell/server/advice/members.ts';
 import { urlAt } from '#sim/state/endpoint.ts';
 import { newestRelease } from '#sim/state/releases.ts';
-import type { SimMember } from '#sim/state/sim-member.ts';
+import { directoryOf, type SimMember } from '#sim/state/sim-member.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 import { launchArgv } from '#terminal/launch-line.ts';
 import type { LaunchFlags } from '#terminal/launch.ts';
@@ -34,6 +34,10 @@ export const isPeer = (
     (one) =>
       one.name === config.name && one.peerUrls.some((url) => urlAt(config, url) !== undefined),
   );
+
+/** Returns whether a start joins a member's cluster, which identifies it by its peer URLs. */
+export const joins = ({ cluster }: SimMember, { peerUrls = [] }: LaunchFlags): boolean =>
+  cluster?.members.some((one) => one.peerUrls.some((url) => peerUrls.includes(url))) === true;
 
 const variablesOf = ({ env }: ServerCommand): readonly string[] =>
   Object.entries(env).flatMap(([name, value]) =>
@@ -127,7 +131,9 @@ export function conflictNote<W>(
     /^(name|data-dir|force-new-cluster)$/.test(flag),
   );
   const isRestart = isChosen === true && owner?.config.name === name;
-  if (isRestart && holders.every((slot) => slot === owner))
+  // The member may have moved to a different directory since.
+  const isInUse = directoryOf(holder) === directoryFor(flags);
+  if (isRestart && isInUse && holders.every((slot) => slot === owner))
     return {
       id: 'member-running',
       values,

@@ -162,10 +162,11 @@ export function restoreNote(core: SimState): TerminalNote | undefined {
       others.some(({ id }) => id === slot.status?.id) &&
       (slot.info?.now ?? 0) > latest.changedAt,
   );
-  if (others.length > started.length)
+  const missing = others.filter(({ id }) => !started.some(({ status }) => status?.id === id));
+  if (missing.length > 0)
     return {
       id: 'restore-others',
-      values: { count, peers: others.flatMap(({ peerUrls }) => peerUrls).join(', ') },
+      values: { count, peers: missing.flatMap(({ peerUrls }) => peerUrls).join(', ') },
     };
   const assigned = assignMembers(core, all);
   const old = core.slots.filter((slot) => isRunning(slot) && !started.includes(slot));
