@@ -47,7 +47,7 @@ function* databaseOf(place: DataDirLocation): Task<FileResponse, JobWait> {
 
 function* databaseBytes(place: DataDirLocation): Task<number, JobWait> {
   const disk = isCurrent(place) ? yield* inspectMember(place.slot, { type: 'disk' }) : undefined;
-  if (disk !== undefined) return (disk as DiskInspection).dbSize; // A `disk` query returns this type.
+  if (disk !== undefined) return disk.dbSize;
   const database = yield* databaseOf(place);
   return database.type === 'data' ? database.data.length : 0;
 }
