@@ -23,22 +23,23 @@ const NO_FACT = undefined;
 
 const SILENT = /^$/;
 const TIMEOUT = /deadline exceeded/;
-const CTL = 'etcdctl --command-timeout=1s --dial-timeout=1s';
+const CTL = 'etcdctl --command-timeout=100ms --dial-timeout=100ms';
 const at = (member: number): string => `${CTL} --endpoints=127.0.0.1:2${member + 2}79`;
 const LEASE = "L=$(etcdctl lease grant 300 | cut -d' ' -f2)";
 const AUTH = 'etcdctl user add root:pw; etcdctl user grant-role root root; etcdctl auth enable';
 const EMPTY = 'play new --empty';
 const ONE = 'play new --seed 1 --nodes 1\nplay until leader';
 const V2 = 'play new --seed 1 --nodes 1 --enable-v2\nplay until leader';
-const TLS = `${EMPTY}\nplay certs; etcd --cert-file=server.pem --key-file=server-key.pem --{listen,advertise}-client-urls=https://127.0.0.1:2379 2>log & sleep 2`;
+const TLS = `${EMPTY}\nplay certs; etcd --cert-file=server.pem --key-file=server-key.pem --{listen,advertise}-client-urls=https://127.0.0.1:2379 2>log & play until leader`;
 const endpointWhere = (isLeader: boolean): string =>
   `$(etcdctl endpoint status --cluster | awk -F', ' '$5 == "${isLeader}" {print $1; exit}')`;
 const LEADER = `LEADER=${endpointWhere(true)}`;
 const STALE_LEADER = `play new --seed 1 --check-quorum=false
 play until leader; ${LEADER}; OTHER=${endpointWhere(false)}; play isolate leader; sleep 3`;
-const LEARNER = `${LEADER}; sleep 6; ID=$(etcdctl member add new --learner --peer-urls=http://127.0.0.1:2680 | awk '/^Member/ {print $2}')`;
-const MOVE_TO = 'etcdctl --endpoints=$LEADER move-leader';
-const LAGGING = 'play isolate etcd-3; sleep 3; etcdctl put /registry/a 1';
+const LEARNER = `${ONE}; ID=$(etcdctl member add new --learner --peer-urls=http://127.0.0.1:2680 | awk '/^Member/ {print $2}')`;
+const MOVE_TO = 'etcdctl move-leader';
+/** etcd-2 is a follower, so the write needs no election. */
+const LAGGING = 'play isolate etcd-2; etcdctl put /registry/a 1';
 const post = (path: string, body: string): string =>
   `curl -s localhost:2379/v3/${path} -d '${body}'`;
 const server = (name: string, host: number): string =>
@@ -55,7 +56,7 @@ const restoreAs = (host: number, hosts = [1, 2]): string =>
 const BAD_FLAG = 'etcd --nonsense 2>log';
 const REFUSED = /failed to start etcd|"fatal"/;
 /** Prints a refused start's log, which would otherwise hide behind the background job. */
-const start = (command: string): string => `${command} 2>log & sleep 1; cat log`;
+const start = (command: string): string => `${command} 2>log & sleep 0.2; cat log`;
 
 const NOTES: Readonly<Record<NoteId, Fact | typeof NO_FACT>> = {
   'unknown-address': {
@@ -130,17 +131,17 @@ const NOTES: Readonly<Record<NoteId, Fact | typeof NO_FACT>> = {
   },
   'lease-not-renewed': {
     output: /expired or revoked/,
-    holds: [`${LEASE}; play isolate etcd-3; sleep 3`, `${at(3)} lease keep-alive $L`],
+    holds: [`${LEASE}; play isolate etcd-2`, `${at(2)} lease keep-alive $L`],
     otherCauses: [[['play kill etcd-3', `${at(3)} lease keep-alive 12`], 'unknown-lease']],
   },
   'unknown-member-id': {
     output: /bad leader transferee|member not found/,
-    holds: [LEADER, `${MOVE_TO} 12`],
+    holds: [ONE, `${MOVE_TO} 12`],
     otherCauses: [
       [[LEARNER, `${MOVE_TO} $ID`], 'learner-cannot-lead'],
       [
         [
-          `sleep 6; ID=$(etcdctl member list | awk -F, '/etcd-3/ {print $1}'); etcdctl member remove $ID; sleep 3`,
+          `sleep 5; ID=$(etcdctl member list | awk -F, '/etcd-2/ {print $1}'); etcdctl member remove $ID`,
           'etcdctl member remove $ID',
         ],
       ],
@@ -154,19 +155,19 @@ const NOTES: Readonly<Record<NoteId, Fact | typeof NO_FACT>> = {
   'future-revision': {
     output: /future revision/,
     holds: post('kv/range', '{"key":"YQ==","revision":9}'),
-    otherCauses: [[[LAGGING, `${at(3)} get a --rev=2 --consistency=s`], 'member-behind']],
+    otherCauses: [[[LAGGING, `${at(2)} get a --rev=2 --consistency=s`], 'member-behind']],
   },
   'member-behind': {
     output: /future revision/,
-    holds: [LAGGING, `${at(3)} endpoint hashkv --rev=2`],
-    otherCauses: [[[LAGGING, `${at(3)} get a --rev=9 --consistency=s`], 'future-revision']],
+    holds: [LAGGING, `${at(2)} endpoint hashkv --rev=2`],
+    otherCauses: [[[LAGGING, `${at(2)} get a --rev=9 --consistency=s`], 'future-revision']],
   },
   'no-kubernetes-keys': {
     output: SILENT,
     holds: 'etcdctl get /registry --prefix',
     otherCauses: [
       [['etcdctl put /registry/a 1', 'etcdctl get /registry']],
-      [[LAGGING, `${at(3)} get /registry --prefix --consistency=s`]],
+      [[LAGGING, `${at(2)} get /registry --prefix --consistency=s`]],
     ],
   },
   'needs-user': {
@@ -188,7 +189,7 @@ const NOTES: Readonly<Record<NoteId, Fact | typeof NO_FACT>> = {
     otherCauses: [
       [
         [
-          `${EMPTY}\netcd --advertise-client-urls=http://db.example.com:2379 --listen-client-urls=http://0.0.0.0:2379 2>log & sleep 1`,
+          `${EMPTY}\netcd --advertise-client-urls=http://db.example.com:2379 --listen-client-urls=http://0.0.0.0:2379 2>log & sleep 0.2`,
           'curl http://db.example.com/version',
         ],
         'unknown-address',
@@ -199,7 +200,7 @@ const NOTES: Readonly<Record<NoteId, Fact | typeof NO_FACT>> = {
     output: /No such file/,
     holds: 'mv /var/lib/etcd/a /tmp',
     otherCauses: [
-      [[`${EMPTY}\netcd --data-dir /var/lib/etcd 2>log & sleep 1`, 'mv /var/lib/etcd/a /tmp']],
+      [[`${EMPTY}\netcd --data-dir /var/lib/etcd 2>log & sleep 0.2`, 'mv /var/lib/etcd/a /tmp']],
     ],
   },
   'stop-members': {
@@ -263,7 +264,7 @@ const NOTES: Readonly<Record<NoteId, Fact | typeof NO_FACT>> = {
     otherCauses: [
       [
         [
-          `${EMPTY}\netcd --data-dir a 2>log & sleep 1; play kill all; etcd --data-dir b 2>log & sleep 1`,
+          `${EMPTY}\netcd --data-dir a 2>log & sleep 0.2; play kill all; etcd --data-dir b 2>log & sleep 0.2`,
           start('etcd --data-dir a'),
         ],
         'stop-cluster',
@@ -280,14 +281,14 @@ const NOTES: Readonly<Record<NoteId, Fact | typeof NO_FACT>> = {
   },
   'separate-cluster': {
     output: /^(\[1] \d+\n)?$/,
-    holds: `${server('new', 1)} 2>log & sleep 1`,
+    holds: `${server('new', 1)} 2>log & sleep 0.2`,
     otherCauses: [
-      [['play freeze etcd-1', `${server('new', 1)} 2>log & sleep 1`]],
+      [['play freeze etcd-1', `${server('new', 1)} 2>log & sleep 0.2`]],
       [
         [
           `${ONE}; etcdctl member add new --learner --peer-urls=http://192.0.2.1:2380`,
           `${server('new', 1)} --initial-cluster-state existing ` +
-            '--initial-cluster old=http://localhost:2380,new=http://192.0.2.1:2380 2>log & sleep 1',
+            '--initial-cluster old=http://localhost:2380,new=http://192.0.2.1:2380 2>log & sleep 0.2',
         ],
       ],
     ],
@@ -303,7 +304,7 @@ const NOTES: Readonly<Record<NoteId, Fact | typeof NO_FACT>> = {
     otherCauses: [
       [
         [
-          `${SAVE}; ${RESTORE}; play kill all; etcd --data-dir new 2>log & sleep 1`,
+          `${SAVE}; ${RESTORE}; play kill all; etcd --data-dir new 2>log & sleep 0.2`,
           'systemctl restart etcd',
         ],
         'start-members',
