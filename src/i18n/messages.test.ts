@@ -35,6 +35,13 @@ const FACTS: { readonly [T in FeedEvent['type']]: Extract<FeedEvent, { readonly 
     newTerm: undefined,
   },
   'vote-granted': { type: 'vote-granted', to: 'etcd-2', pre: false },
+  'leader-refused': {
+    type: 'leader-refused',
+    to: 'etcd-2',
+    kind: 'MsgHeartbeat',
+    staleTerm: 2,
+    ownTerm: 3,
+  },
   'vote-refused': {
     type: 'vote-refused',
     to: 'etcd-2',
@@ -133,6 +140,7 @@ const VARIANTS: readonly FeedEvent[] = [
   ...Object.values(FACTS),
   { type: 'became-follower', lead: undefined },
   { type: 'stepped-down', reason: 'higher-term', byMember: 'etcd-2', newTerm: 4 },
+  { type: 'stepped-down', reason: 'rejected', byMember: 'etcd-2', newTerm: 4 },
   { type: 'stepped-down', reason: 'removed', byMember: undefined, newTerm: undefined },
   { type: 'vote-granted', to: 'etcd-2', pre: true },
   ...(['log-behind', 'lease', 'lower-term'] as const).map((reason): FeedEvent => ({

@@ -37,9 +37,16 @@ export interface NewRunOptions {
   readonly seed?: number;
   readonly profile?: EtcdVersion;
   readonly preset?: 'paper';
+  readonly rejectStaleTerms?: boolean;
   /** Rules to break deliberately, to demonstrate that the checkers catch the violations. */
   readonly broken?: readonly BrokenRule[];
 }
+
+/**
+ * The cluster that the page offers as "Raft paper". The preset alone drops stale requests, which
+ * released lessons and scenarios depend on.
+ */
+export const PAPER_CLUSTER = { preset: 'paper', rejectStaleTerms: true } as const;
 
 /** Output of a command run from a terminal or form. */
 export type TerminalEvent =

@@ -38,9 +38,18 @@ export type FeedEvent =
   | { readonly type: 'became-leader'; readonly votes: number; readonly voters: number }
   | {
       readonly type: 'stepped-down';
-      readonly reason: 'quorum-lost' | 'higher-term' | 'removed';
+      /** `rejected` means that the higher term came with `byMember`'s rejection of a request. */
+      readonly reason: 'quorum-lost' | 'higher-term' | 'rejected' | 'removed';
       readonly byMember: string | undefined;
       readonly newTerm: number | undefined;
+    }
+  /** The member rejected a message of type `kind`, which `to` sent as the leader of `staleTerm`. */
+  | {
+      readonly type: 'leader-refused';
+      readonly to: string;
+      readonly kind: string;
+      readonly staleTerm: number;
+      readonly ownTerm: number;
     }
   | { readonly type: 'vote-granted'; readonly to: string; readonly pre: boolean }
   | {

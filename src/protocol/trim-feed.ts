@@ -36,6 +36,7 @@ function importanceOf(fact: FeedEvent): number {
     case 'became-candidate':
     case 'vote-granted':
     case 'vote-refused':
+    case 'leader-refused':
     case 'snapshot-sent':
     case 'log-compacted':
     case 'command':

@@ -144,6 +144,7 @@ export interface RunOptionsInput extends Partial<
   readonly seed?: number;
   readonly profile?: string;
   readonly preset?: 'paper';
+  readonly rejectStaleTerms?: boolean;
   readonly maxAppendEntries?: number;
   readonly checkQuorum?: boolean;
   readonly latency?: LatencyRange;

@@ -3,11 +3,13 @@
 import { FAULT_MIXES } from '#analysis/chaos/fault-plans/mix.ts';
 import { elementAt } from '#base/assert.ts';
 import { createPrng, type Prng } from '#base/prng.ts';
+import { PAPER_CLUSTER } from '#protocol/controller.ts';
 import { randomSpec } from '#runtime/explain/testing/random-run.ts';
 import { checkLesson } from './check-lesson.ts';
 import { CheckedPage, type CheckOptions } from './checked-page.ts';
 
-export const PAPER = { preset: 'paper', preVote: false, checkQuorum: false } as const;
+/** The options of the Raft paper button. */
+export const PAPER = { ...PAPER_CLUSTER, preVote: false, checkQuorum: false } as const;
 const MIXES = Object.values(FAULT_MIXES);
 const REWINDS = 6;
 /** Each rewind replays from a checkpoint, so they stay within a window of this many virtual µs. */
@@ -77,7 +79,7 @@ function randomExample(seed: number, actions: number): string {
   });
   return `lesson: Random
 picture: value fruit
-play new --nodes ${names.length} --seed ${seed}${seed % 2 === 1 ? ' --preset paper' : ''}
+play new --nodes ${names.length} --seed ${seed}${seed % 2 === 1 ? ' --preset paper --reject-stale-terms' : ''}
 play until "leader" --within 10s
 play run 100ms
 see: Watch.

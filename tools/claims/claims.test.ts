@@ -59,6 +59,21 @@ it.each([
   expect(CLAIM_KINDS.filter((kind) => !verdicts.counts.has(kind))).toEqual([]);
 });
 
+it('a stale leader that is rejected and steps down draws only true claims', async () => {
+  const verdicts = new Verdicts();
+  const text = `lesson: Rejection
+play new --nodes 3 --seed 1 --preset paper --reject-stale-terms
+play timeout etcd-1
+play run 200ms
+see: The remaining follower rejects the old leader's heartbeat.
+play link etcd-1 <> etcd-2 --cut
+play timeout etcd-2
+play until "role = follower on etcd-1" --within 1s
+play run 20ms`;
+  await checkLesson('rejection', text, { verdicts, framesPerStep: 60, renderEvery: 4 });
+  expect(verdicts.falseClaims).toEqual([]);
+});
+
 it('a member that restarts and crashes between two frames shows no replaced entry', async () => {
   const verdicts = new Verdicts();
   const text = `lesson: Crash

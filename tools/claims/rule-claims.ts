@@ -56,7 +56,12 @@ const never: RuleCheck = () => false;
 
 const RULES: Readonly<Record<RaftRule, RuleCheck>> = {
   'higher-term': did('became-follower', ({ reason }) => reason === 'higher-term'),
-  'lower-term': either(did('lower-term-ignored'), refused('lower-term'), sent('MsgAppResp')),
+  'lower-term': either(
+    did('lower-term-ignored'),
+    did('lower-term-rejected'),
+    refused('lower-term'),
+    sent('MsgAppResp'),
+  ),
   persist: either(did('entries-durable'), sent('MsgVoteResp')),
   restart: did('raft-started', ({ term }) => term > 0),
   apply: did('applied'),

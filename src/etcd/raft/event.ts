@@ -308,6 +308,12 @@ export const RAFT_EVENTS = {
     fields: { peer: 'id', index: 'n', commit: 'n' },
   },
   'entries-durable': { id: 112, level: 'none', fields: { index: 'n', term: 'n' } },
+  'lower-term-rejected': {
+    id: 113,
+    level: 'none',
+    fields: { term: 'n', message: MESSAGE_TYPES, peer: 'id', messageTerm: 'n' },
+  },
+  'term-rejection-received': { id: 114, level: 'none', fields: { peer: 'id' } },
 } as const satisfies Readonly<Record<string, EventSpec>>;
 
 type Events = typeof RAFT_EVENTS;

@@ -40,7 +40,7 @@ export interface MsgApp extends Envelope {
 }
 /**
  * Response to MsgApp and MsgSnap. The log is durable up to `index`, or, if `reject` is set, the
- * entry at `index` did not match.
+ * entry at `index` did not match. See also {@link isTermRejection}.
  */
 export interface MsgAppResp extends Envelope {
   readonly type: 'MsgAppResp';
@@ -228,6 +228,13 @@ const RESPONSES: ReadonlySet<MessageType> = new Set([
   'MsgStorageAppendResp',
   'MsgStorageApplyResp',
 ]);
+
+/**
+ * Returns whether a response rejects a leader's message for its stale term. Every log matches at
+ * index 0, so a rejection of that index cannot mean a mismatch.
+ */
+export const isTermRejection = (message: Message): boolean =>
+  message.type === 'MsgAppResp' && message.reject && message.index === 0;
 
 /** Returns whether the message type never comes from another node. */
 export const isLocalMessage = (type: MessageType): boolean => LOCAL.has(type);

@@ -90,6 +90,11 @@ export interface RaftSettings {
   readonly checkQuorum: boolean;
   /** Check that an election can be won before disrupting the cluster (dissertation §9.6). */
   readonly preVote: boolean;
+  /**
+   * Answer a request from an earlier term with a rejection (paper figure 2). Deviation:
+   * etcd-io/raft has no such setting, and drops most of these requests.
+   */
+  readonly rejectStaleTerms: boolean;
   readonly readOnly: ReadOnlyOption;
   readonly disableProposalForwarding: boolean;
   readonly disableConfChangeValidation: boolean;

@@ -39,6 +39,7 @@ export function settingsOf(config: RaftConfig): RaftSettings {
     maxInflightBytes: NO_LIMIT,
     checkQuorum: false,
     preVote: false,
+    rejectStaleTerms: false,
     readOnly: 'safe',
     disableProposalForwarding: false,
     disableConfChangeValidation: false,

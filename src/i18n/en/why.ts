@@ -255,6 +255,8 @@ function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }
       return fact.pre
         ? `Why did ${who} reject ${fact.to}’s pre-vote request?`
         : `Why did ${who} reject ${fact.to}’s vote request?`;
+    case 'leader-refused':
+      return `Why did ${who} reject ${fact.to}’s request?`;
     case 'append-refused':
       return `Why did ${fact.from} reject an AppendEntries request?`;
     case 'truncated':

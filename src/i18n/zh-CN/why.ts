@@ -232,6 +232,8 @@ function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }
       return fact.pre
         ? `${who} 为什么不愿投票给 ${fact.to}？`
         : `${who} 为什么拒绝投票给 ${fact.to}？`;
+    case 'leader-refused':
+      return `${who} 为什么拒绝 ${fact.to} 的请求？`;
     case 'append-refused':
       return `${fact.from} 为什么拒绝追加？`;
     case 'truncated':

@@ -18,7 +18,7 @@ import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import { newRunSpec, type RunSpec } from '#sim/commands/spec.ts';
-import type { BootOptions, Notice } from '#protocol/controller.ts';
+import { PAPER_CLUSTER, type BootOptions, type Notice } from '#protocol/controller.ts';
 
 /** Run callbacks, other than those for storage. */
 export type RunEvents = Pick<
@@ -128,7 +128,10 @@ export class RunManager {
     if (linked?.type === 'error')
       this.#notify({ type: 'bad-link', detail: `${linked.where} ${linked.message}`.trim() });
     if (preset === undefined) return this.openStored();
-    const { seed, options } = optionsFromInput({ seed: this.#environment.newSeed(), preset });
+    const { seed, options } = optionsFromInput({
+      seed: this.#environment.newSeed(),
+      ...PAPER_CLUSTER,
+    });
     return this.openShared({ spec: newRunSpec(seed, options), head: undefined, view: {} });
   }
 

@@ -272,6 +272,23 @@ export function whySteppedDown(
   return whyNewerTerm(context, known);
 }
 
+/** Explains why a member rejected a stale leader's message, and who started the later term. */
+export function whyLeaderRefused(
+  context: ExplainContext,
+  known: IndexedEvent,
+  { peer, term }: RaftOf<'lower-term-rejected'>,
+): readonly WhyReason[] {
+  const started = context.index.last(
+    known.place,
+    ({ raft }) =>
+      (raft?.type === 'became-leader' || raft?.type === 'became-candidate') && raft.term === term,
+  );
+  return [
+    eventReason({ type: 'older-term', from: idName(context, peer), own: term }, known),
+    ...feedReasons(context, started),
+  ];
+}
+
 /** Explains which member's higher term forced a role change, and why it had that term. */
 export function whyNewerTerm(context: ExplainContext, known: IndexedEvent): readonly WhyReason[] {
   const higher = context.index.lastRaft(known.place, known.actor, ['higher-term-received']);
@@ -296,7 +313,18 @@ export function whyNewerTerm(context: ExplainContext, known: IndexedEvent): read
     ['became-candidate', 'became-leader'],
     (event) => event.term === messageTerm,
   );
+  const refusal =
+    sent !== undefined && kind === 'append-nack'
+      ? context.index.lastRaft(
+          sent.place,
+          other.actor,
+          ['lower-term-rejected'],
+          (event) =>
+            event.term === messageTerm && simMemberOfId(context, event.peer)?.actor === known.actor,
+        )
+      : undefined;
   return [
+    ...feedReasons(context, refusal?.known),
     reason,
     ...feedReasons(context, role?.known),
     ...(role === undefined ? [] : whyCampaign(context, other.actor, role.known.place)),

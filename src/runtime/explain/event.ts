@@ -20,6 +20,7 @@ import {
 import {
   whyCandidate,
   whyCampaign,
+  whyLeaderRefused,
   whyLeads,
   whyNewerTerm,
   whySilent,
@@ -67,6 +68,8 @@ function raftReasons(context: ExplainContext, known: IndexedRaftEvent): readonly
     case 'vote-rejected':
     case 'vote-ignored-in-lease':
       return whyRefused(context, known, raft);
+    case 'lower-term-rejected':
+      return whyLeaderRefused(context, known, raft);
     case 'commit-advanced':
       if (raft.reason === 'quorum')
         return whyCommitted(context, { known, event: raft }, raft.index);

@@ -607,6 +607,31 @@ describe('member explanations', () => {
     expect(factsOf(answer, 'needs-snapshot')).toMatchObject([{ member: follower }]);
   });
 
+  it('cite the rejection that made a stale leader step down', async () => {
+    const lab = new LiveRunFixture(7, {
+      nodes: 3,
+      preVote: false,
+      checkQuorum: false,
+      rejectStaleTerms: true,
+    });
+    const leader = await lab.untilLeader();
+    await lab.pass(SECOND / 2);
+    const [rival = '', witness = ''] = lab.run.sim.core.slots
+      .map(({ name }) => name)
+      .filter((name) => name !== leader);
+    await lab.type(`play link ${leader} <> ${rival} --cut`);
+    await lab.until(() => lab.items.some(({ fact }) => fact.type === 'stepped-down'));
+    const [refused, steppedDown] = [lab.fact('leader-refused'), lab.fact('stepped-down')];
+    expect(refused).toMatchObject({ member: witness, fact: { to: leader, kind: 'MsgHeartbeat' } });
+    expect(steppedDown.fact).toMatchObject({ reason: 'rejected', byMember: witness });
+    const answer = await whyOf(lab.inquiry, eventOf(steppedDown));
+    expect(factsOf(answer, 'happened')).toMatchObject([{ item: refused }]);
+    expect(factsOf(answer, 'newer-term')).toMatchObject([{ from: witness, kind: 'append-nack' }]);
+    expect(factsOf(await whyOf(lab.inquiry, eventOf(refused)), 'older-term')).toMatchObject([
+      { from: leader },
+    ]);
+  });
+
   it('cite the single message from which a member learned the leader and term', async () => {
     const { lab, leader, friend } = await minority();
     await lab.until(() => lab.leader !== leader && lab.leader !== undefined);

@@ -16,6 +16,8 @@ export interface RaftMemory {
   voters: number;
   /** Start time in virtual µs, or undefined if unknown. */
   startedAt: number | undefined;
+  /** The member whose rejection is about to make this one a follower. */
+  rejectedBy?: string | undefined;
   readonly name: string;
   /**
    * Whether a member that rejected an append had no entry at that index. Shared by all members and
@@ -116,6 +118,17 @@ export function raftFeedEvent(
         votedFor: undefined,
         leader: name(event.lead),
       };
+    case 'lower-term-rejected':
+      return {
+        type: 'leader-refused',
+        to: actorNames.nodeName(event.peer),
+        kind: event.message,
+        staleTerm: event.messageTerm,
+        ownTerm: event.term,
+      };
+    case 'term-rejection-received':
+      memory.rejectedBy = actorNames.nodeName(event.peer);
+      return undefined;
     case 'leader-found':
       memory.term = event.term;
       return { type: 'became-follower', lead: actorNames.nodeName(event.leader) };
@@ -174,6 +187,8 @@ function becameFollower(
   lead: string | undefined,
 ): FeedEvent | undefined {
   const led = memory.role === 'leader' || event.reason === 'quorum-not-active';
+  const { rejectedBy } = memory;
+  memory.rejectedBy = undefined;
   memory.role = 'follower';
   memory.term = event.term;
   if (led) {
@@ -186,6 +201,13 @@ function becameFollower(
       };
     if (event.reason === 'left-voters')
       return { type: 'stepped-down', reason: 'removed', byMember: undefined, newTerm: undefined };
+    if (rejectedBy !== undefined)
+      return {
+        type: 'stepped-down',
+        reason: 'rejected',
+        byMember: rejectedBy,
+        newTerm: event.term,
+      };
     return { type: 'stepped-down', reason: 'higher-term', byMember: lead, newTerm: event.term };
   }
   // Discovering a leader is reported by `leader-found`, and a process start has its own event.

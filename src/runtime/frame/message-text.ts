@@ -7,7 +7,7 @@ import type { Bytes } from '#base/bytes.ts';
 import { KVService } from '#etcd/api/rpc.ts';
 import { WireError } from '#etcd/api/wire.ts';
 import { describeEntry, describeRequest } from '#etcd/server/member/entry-label.ts';
-import type { Message } from '#etcd/raft/message.ts';
+import { isTermRejection, type Message } from '#etcd/raft/message.ts';
 import type { EntryView, MessageView } from '#protocol/frame.ts';
 
 type Kind = MessageView['kind'];
@@ -127,6 +127,7 @@ function ownFields(m: Message): readonly Field[] {
       ];
     }
     case 'MsgAppResp':
+      if (isTermRejection(m)) return [['reject', 'true']];
       return m.reject
         ? [
             ['reject', 'true'],

@@ -19,6 +19,7 @@ export interface MessageHeader {
 /** Events that mean the same in any context. */
 const RULES_OF_EVENT: Partial<Record<RaftEventType, readonly RaftRule[]>> = {
   'lower-term-ignored': ['lower-term'],
+  'lower-term-rejected': ['lower-term'],
   'entries-durable': ['persist'],
   applied: ['apply'],
   'became-candidate': ['campaign'],
@@ -78,7 +79,10 @@ export class RuleTracker {
       ...when(type === 'MsgApp' && entries?.length !== 0, 'replicate'),
       ...when(type === 'MsgProp' || type === 'MsgReadIndex', 'forward'),
       ...when(type === 'MsgVoteResp' && reject === false, 'persist'),
-      ...when(type === 'MsgAppResp' && index === 0 && isPeerBehind, 'lower-term'),
+      ...when(
+        type === 'MsgAppResp' && index === 0 && reject !== true && isPeerBehind,
+        'lower-term',
+      ),
     ]);
   }
 

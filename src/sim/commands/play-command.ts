@@ -236,6 +236,7 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
     seed: flagNumber(flags, 'seed'),
     profile,
     checkQuorum: flagBoolean(flags, 'check-quorum'),
+    rejectStaleTerms: flagBoolean(flags, 'reject-stale-terms'),
     ...settings,
     latency: flagRange(flags, 'latency'),
     diskLatency: flagRange(flags, 'disk-latency'),

@@ -28,6 +28,7 @@ export const NEW_FLAGS = inPrintedOrder<NewFlag>(
     { field: 'walSegmentBytes', playFlag: 'wal-segment-bytes', kind: 'count' },
     ...NEW_SETTINGS,
     { field: 'preset', playFlag: 'preset', kind: 'text' },
+    { field: 'rejectStaleTerms', playFlag: 'reject-stale-terms', kind: 'switch' },
     { field: 'maxAppendEntries', playFlag: 'max-append-entries', kind: 'count' },
   ],
   ({ playFlag }) => playFlag,

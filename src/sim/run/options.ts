@@ -71,6 +71,8 @@ export interface RunOptions extends CoreSettings<InPlayNew>, Partial<ExtraSettin
   readonly broken: readonly BrokenRule[];
   /** `paper` starts the members at term 0 with empty logs, as in the Raft paper. */
   readonly preset?: 'paper';
+  /** Members reject requests from an earlier term, as in Figure 2 of the Raft paper. */
+  readonly rejectStaleTerms?: true;
   /** The most entries in one AppendEntries message. */
   readonly maxAppendEntries?: number;
   /** The server settings that the other options cannot express. */
@@ -176,6 +178,7 @@ export const runOptionsSchema = v.pipe(
     clientPort: v.exactOptional(whole(1, CLIENT_PORT_MAX)),
     timeGrid: v.exactOptional(v.literal(false)),
     preset: v.exactOptional(v.literal('paper')),
+    rejectStaleTerms: v.exactOptional(v.literal(true)),
     maxAppendEntries: v.exactOptional(whole(1, Number.MAX_SAFE_INTEGER)),
     ...Object.fromEntries(
       OPTIONAL_SETTINGS.map((s) => [s.field, v.exactOptional(settingSchema(s))]),
@@ -226,6 +229,7 @@ export function optionsFromInput(input: RunOptionsInput): {
       ...(input.clientPort === undefined ? {} : { clientPort: input.clientPort }),
       ...(input.timeGrid === false ? { timeGrid: false } : {}),
       ...(preset === undefined ? {} : { preset }),
+      ...(input.rejectStaleTerms === true ? { rejectStaleTerms: true } : {}),
       ...(maxAppendEntries === undefined ? {} : { maxAppendEntries }),
       ...collectSettings(NEW_SETTINGS, ({ field }) => given[field]),
       ...(Object.keys(settings).length === 0 ? {} : { settings }),
@@ -330,6 +334,7 @@ export function memberConfig(
     broken: options.broken,
     ...settingsOf(options),
     ...(preset === undefined ? {} : { presetCluster: presetClusterOf(options) }),
+    ...(options.rejectStaleTerms === true ? { rejectStaleTerms: true } : {}),
     ...(maxAppendEntries === undefined ? {} : { maxAppendEntries }),
   };
 }

@@ -114,9 +114,28 @@ describe('the paper preset', () => {
     expect(traceBytes('300s')).toBeLessThan(1.1 * traceBytes('1s'));
   });
 
+  it.each([
+    ['', 'leaders = 2'],
+    ['--reject-stale-terms', 'leaders = 1 and role = follower on etcd-1'],
+  ])('with flags "%s", a leader that is cut off from its successor ends with %s', (flags, end) => {
+    afterWrite(
+      flags,
+      'play link 1 <> 2 --cut',
+      'play timeout 2',
+      'play run 500ms',
+      `play until '${end}' --within 1ms`,
+    );
+  });
+
+  it('records --reject-stale-terms only if it is set', () => {
+    const hashOf = (flags: string): string =>
+      runScenarioLines(`play new --preset paper ${flags}`).hash;
+    expect(hashOf('--reject-stale-terms=false')).toBe(hashOf(''));
+  });
+
   it('keeps overriding flags in scripts and links', () => {
     const { sim, hash } = runScenarioLines(
-      'play new --prevote --preset paper --max-append-entries 2',
+      'play new --prevote --preset paper --max-append-entries 2 --reject-stale-terms',
     );
     expect(sim.options).toMatchObject({ nodes: 5, preVote: true, checkQuorum: false });
     expect(runScenarioLines(formatPlayNew(sim.seed, sim.options)).hash).toBe(hash);

@@ -168,7 +168,14 @@ class MemberCopy {
     const kind = standing && decisionKindOf(message, standing);
     const own = kind && deriveDefaultAction(kind, message, standing, events);
     return (
-      kind && own && { kind, message, standing, choices: choicesFor(kind, message, standing), own }
+      kind &&
+      own && {
+        kind,
+        message,
+        standing,
+        choices: choicesFor(kind, message, standing, own.decision),
+        own,
+      }
     );
   }
 }

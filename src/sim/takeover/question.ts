@@ -120,6 +120,7 @@ export function choicesFor(
   kind: ManualPromptKind,
   message: Message,
   standing: MemberRaftState,
+  correct?: ManualAction,
 ): readonly ManualAction[] {
   const { lastIndex } = standing.status;
   const plain = (...names: readonly ManualAction['does'][]): readonly ManualAction[] =>
@@ -138,9 +139,11 @@ export function choicesFor(
         : plain('refuse', 'acknowledge', 'ignore');
     }
     case 'old-leader':
-      return message.type === 'MsgSnap'
-        ? plain('ignore', 'acknowledge')
-        : plain('append', 'refuse', 'ignore');
+      if (message.type !== 'MsgSnap') return plain('append', 'refuse', 'ignore');
+      // Only a member that rejects stale terms can refuse a snapshot.
+      return correct?.does === 'refuse'
+        ? plain('refuse', 'ignore', 'acknowledge')
+        : plain('ignore', 'acknowledge');
     case 'other-leader':
       return plain('step-down', 'lead', 'ignore');
     case 'commit':

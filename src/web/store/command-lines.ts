@@ -58,6 +58,7 @@ export function partitionLine(chosen: readonly string[], all: readonly string[])
 export interface NewClusterInput {
   readonly nodes: number;
   readonly seed: number | undefined;
+  /** Also rejects stale terms, like `PAPER_CLUSTER`. */
   readonly preset?: 'paper' | undefined;
   readonly profile?: string | undefined;
   readonly preVote?: boolean | undefined;
@@ -72,7 +73,6 @@ export interface NewClusterInput {
 /** Builds `play new --nodes N …`, including only the options that are set. */
 export function newClusterLine(input: NewClusterInput): string {
   const flags: readonly (readonly [string, string | number | boolean | undefined])[] = [
-    ['preset', input.preset],
     ['nodes', input.nodes],
     ['seed', input.seed],
     ['profile', input.profile],
@@ -88,7 +88,7 @@ export function newClusterLine(input: NewClusterInput): string {
       value === undefined
         ? line
         : `${line} --${name}${typeof value === 'boolean' ? `=${value}` : ` ${value}`}`,
-    'play new',
+    input.preset === undefined ? 'play new' : 'play new --preset paper --reject-stale-terms',
   );
 }
 

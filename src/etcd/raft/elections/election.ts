@@ -123,7 +123,9 @@ export function countVote(raft: RaftState, role: CandidateRole, message: MsgVote
     rejected: reject,
     term: raft.term,
   });
-  if (!role.votes.has(from)) role.votes.set(from, !reject);
+  // A rejection may have answered a request from an earlier term, so a vote replaces it.
+  if (!role.votes.has(from) || (raft.settings.rejectStaleTerms && !reject))
+    role.votes.set(from, !reject);
   const { config } = raft;
   let granted = 0;
   let rejected = 0;

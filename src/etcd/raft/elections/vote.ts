@@ -63,8 +63,8 @@ function sendVoteResponse(
   });
 }
 
-/** Rejects a pre-vote for a stale term, so that the sender learns the current one. */
-export function rejectOldPreVote(raft: RaftState, message: MsgVote): void {
+/** Rejects a vote or pre-vote for a stale term, so that the sender learns the current one. */
+export function rejectStaleVote(raft: RaftState, message: MsgVote): void {
   raft.emit({ type: 'vote-rejected', ...ballotOf(raft, message), reason: 'lower-term' });
   sendVoteResponse(raft, message, message.from, raft.term, true);
 }

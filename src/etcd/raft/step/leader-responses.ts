@@ -3,11 +3,12 @@
 import type { LogIndex } from '#base/brand.ts';
 import { maybeCommit } from '#etcd/raft/replication/commit.ts';
 import type { RaftState, LeaderRole } from '#etcd/raft/raft-state.ts';
-import type {
-  MsgAppResp,
-  MsgHeartbeatResp,
-  MsgSnapStatus,
-  MsgUnreachable,
+import {
+  isTermRejection,
+  type MsgAppResp,
+  type MsgHeartbeatResp,
+  type MsgSnapStatus,
+  type MsgUnreachable,
 } from '#etcd/raft/message.ts';
 import {
   becomeProbe,
@@ -36,6 +37,8 @@ export function handleAppendResponse(
   progress: Progress,
 ): void {
   progress.recentActive = true;
+  // This answers a message that the node sent in an earlier term, and says nothing about the log.
+  if (raft.settings.rejectStaleTerms && isTermRejection(message)) return;
   if (message.reject) handleRejection(raft, role, message, progress);
   else handleAcknowledgement(raft, role, message, progress);
 }

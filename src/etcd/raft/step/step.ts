@@ -5,7 +5,7 @@
  * acknowledgment.
  */
 
-import { logIndex, NO_NODE, term as termOf } from '#base/brand.ts';
+import { logIndex, NO_NODE, term as termOf, type NodeId } from '#base/brand.ts';
 import type { RaftState } from '#etcd/raft/raft-state.ts';
 import { startElection } from '#etcd/raft/elections/election.ts';
 import { entriesSize, payloadsSize } from '#etcd/raft/log/entry.ts';
@@ -20,7 +20,7 @@ import { stepLeader } from '#etcd/raft/step/step-leader.ts';
 import {
   handleVote,
   ignoresDuringLeaderLease,
-  rejectOldPreVote,
+  rejectStaleVote,
 } from '#etcd/raft/elections/vote.ts';
 
 export function step(raft: RaftState, message: Message): StepResult {
@@ -80,34 +80,52 @@ function enterHigherTerm(raft: RaftState, message: Message): boolean {
     raft.term = term;
     return false;
   }
-  const isFromLeader = type === 'MsgApp' || type === 'MsgHeartbeat' || type === 'MsgSnap';
-  becomeFollower(raft, term, isFromLeader ? from : NO_NODE, 'higher-term');
+  if (raft.settings.rejectStaleTerms && 'reject' in message && message.reject)
+    raft.emit({ type: 'term-rejection-received', peer: from });
+  becomeFollower(raft, term, isFromLeader(message) ? from : NO_NODE, 'higher-term');
   return true;
+}
+
+const isFromLeader = ({ type }: Message): boolean =>
+  type === 'MsgApp' || type === 'MsgHeartbeat' || type === 'MsgSnap';
+
+/** Sends the current term to a stale leader, in a response that says nothing about the log. */
+function answerStaleLeader(raft: RaftState, to: NodeId, reject: boolean): void {
+  sendAfterAppend(raft, {
+    type: 'MsgAppResp',
+    from: raft.id,
+    to,
+    term: raft.term,
+    index: logIndex(0),
+    reject,
+    rejectHint: logIndex(0),
+    logTerm: termOf(0),
+  });
 }
 
 /**
  * Handles a message from an earlier term. Most are ignored, but some senders must learn that their
- * term is stale.
+ * term is stale. A response is never answered, so two nodes cannot keep rejecting each other.
  */
 function handleLowerTerm(raft: RaftState, message: Message): void {
   const { type, from, term } = message;
-  const { checkQuorum, preVote } = raft.settings;
-  if ((checkQuorum || preVote) && (type === 'MsgHeartbeat' || type === 'MsgApp')) {
+  const { checkQuorum, preVote, rejectStaleTerms } = raft.settings;
+  if (rejectStaleTerms && isFromLeader(message)) {
+    raft.emit({
+      type: 'lower-term-rejected',
+      term: raft.term,
+      message: type,
+      peer: from,
+      messageTerm: term,
+    });
+    answerStaleLeader(raft, from, true);
+  } else if ((checkQuorum || preVote) && (type === 'MsgHeartbeat' || type === 'MsgApp')) {
     // Otherwise, a node that rejoins with a higher term would be stuck: its vote requests cannot
     // disrupt the leader, so the leader would never learn the term. This response makes the leader
     // step down, and a new election establishes a common term.
-    sendAfterAppend(raft, {
-      type: 'MsgAppResp',
-      from: raft.id,
-      to: from,
-      term: raft.term,
-      index: logIndex(0),
-      reject: false,
-      rejectHint: logIndex(0),
-      logTerm: termOf(0),
-    });
-  } else if (type === 'MsgPreVote') {
-    rejectOldPreVote(raft, message);
+    answerStaleLeader(raft, from, false);
+  } else if (type === 'MsgPreVote' || (rejectStaleTerms && type === 'MsgVote')) {
+    rejectStaleVote(raft, message);
   } else if (type === 'MsgStorageAppendResp') {
     // A write in progress may replace entries from an older term, but not a snapshot.
     if (message.index !== 0)

@@ -79,6 +79,53 @@ describe('§5.1 terms', () => {
   });
 });
 
+describe('§5.1 with rejectStaleTerms', () => {
+  const config = { rejectStaleTerms: true };
+
+  it.each(ROLES)('a %s answers each stale request with a rejection in its own term', (role) => {
+    const lone = inRole(role, { config });
+    const { term, role: before, lead, vote } = lone.status;
+    const sent = lone.step(
+      msgApp({ from: 2, term: 1 }, 1, 1, [entry(1, 2)], 2),
+      msgHeartbeat({ from: 2, term: 1 }, 2),
+      msgSnap({ from: 2, term: 1 }, snapshotAt(9, 1, [1, 2, 3])),
+      msgVote('MsgVote', { from: 2, term: 1 }, 9, 9),
+    );
+    expect(lone.status).toMatchObject({ term, role: before, lead, vote });
+    expect(sent).toMatchObject(
+      ['MsgAppResp', 'MsgAppResp', 'MsgAppResp', 'MsgVoteResp'].map((type) => ({
+        type,
+        to: id(2),
+        term,
+        reject: true,
+      })),
+    );
+  });
+
+  it.each(ROLES)('a %s does not answer a stale response', (role) => {
+    const stale = { from: 2, term: 1 };
+    const responses = [
+      msgAppResp(stale, 1),
+      msgReject(stale, 0, 0, 0),
+      msgVoteResp('MsgVoteResp', stale, true),
+    ];
+    expect(inRole(role, { config }).step(...responses)).toEqual([]);
+  });
+
+  it('a leader does not take a late rejection of its earlier term for a log mismatch', () => {
+    const lone = inRole('leader', { config });
+    expect(lone.step(msgReject({ from: 2, term: lone.status.term }, 0, 0, 0))).toEqual([]);
+    expect(lone.eventsOf('append-rejection-received')).toEqual([]);
+  });
+
+  it('a candidate counts a vote that follows a late rejection from the same voter', () => {
+    const lone = inRole('candidate', { config });
+    const voter = { from: 2, term: lone.status.term };
+    lone.step(msgVoteResp('MsgVoteResp', voter, true), msgVoteResp('MsgVoteResp', voter));
+    expect(lone.status.role).toBe('leader');
+  });
+});
+
 describe('§5.2 leader election', () => {
   it('servers start up as followers', () => {
     expect(new TestNode().status.role).toBe('follower');

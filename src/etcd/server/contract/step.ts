@@ -73,6 +73,8 @@ export interface MemberConfig extends CoreSettings {
   readonly presetCluster?: PresetCluster;
   /** Limits the entries in one AppendEntries message. etcd limits only their size. */
   readonly maxAppendEntries?: number;
+  /** Rejects requests from an earlier term, as in the Raft paper. etcd drops most of them. */
+  readonly rejectStaleTerms?: true;
 }
 
 /**

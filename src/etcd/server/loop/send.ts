@@ -9,7 +9,7 @@
 import type { EventId } from '#base/brand.ts';
 import { assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { Message } from '#etcd/raft/message.ts';
+import { isTermRejection, type Message } from '#etcd/raft/message.ts';
 import { ID_BYTES, raftMessageIn, sealRaftMessage } from '#etcd/server/contract/envelope.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
@@ -22,7 +22,9 @@ export function sendMessages(
   cause: EventId,
 ): void {
   let lastAck: Message | undefined;
-  for (const message of messages) if (message.type === 'MsgAppResp') lastAck = message;
+  // A rejection for a stale leader must not replace the acknowledgment for the current one.
+  for (const message of messages)
+    if (message.type === 'MsgAppResp' && !isTermRejection(message)) lastAck = message;
   for (const message of messages) {
     if (message.type === 'MsgAppResp' && message !== lastAck && !message.reject) continue;
     if (server.machine.cluster.isRemoved(message.to)) continue;

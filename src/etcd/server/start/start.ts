@@ -98,6 +98,7 @@ export function raftSettings(
     maxInflightMessages: INFLIGHT_MESSAGES_MAX,
     checkQuorum: config.checkQuorum && !isRuleDisabled(config, 'no-check-quorum'),
     preVote: config.preVote && !isRuleDisabled(config, 'no-pre-vote'),
+    rejectStaleTerms: config.rejectStaleTerms === true,
     disableConfChangeValidation: isRuleDisabled(config, 'many-conf-changes'),
     onEvent,
     broken: coreBroken(config),

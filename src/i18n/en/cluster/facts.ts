@@ -77,6 +77,12 @@ function steppedDown(actor: string, fact: FactOf<'stepped-down'>): Omit<FactSent
         text: `stepped down: ${fact.byMember ?? 'another member'} has a higher term${fact.newTerm === undefined ? '' : `, ${fact.newTerm}`}`,
         rule: RULE.terms,
       };
+    case 'rejected':
+      return {
+        text: `stepped down: ${fact.byMember ?? 'another member'} rejected its request and replied with a higher term${fact.newTerm === undefined ? '' : `, ${fact.newTerm}`}`,
+        short: `${actor} stepped down: ${fact.byMember ?? 'another member'} rejected its stale term`,
+        rule: RULE.terms,
+      };
     case 'removed':
       return { text: 'stepped down: it is no longer a voting member' };
   }
@@ -180,6 +186,13 @@ export function englishFact(item: FeedItem): FactSentence {
             short: `${actor} voted for ${fact.to}`,
             rule: RULE.upToDate,
           };
+    case 'leader-refused':
+      return {
+        actor,
+        text: `rejected ${messageName(fact.kind)} from ${fact.to}: term ${fact.staleTerm} is stale, so it replied with its own term, ${fact.ownTerm}`,
+        short: `${actor} rejected ${messageName(fact.kind)} from ${fact.to}: term ${fact.staleTerm} is stale`,
+        rule: RULE.terms,
+      };
     case 'vote-refused':
       return { actor, ...voteRefused(actor, fact) };
     case 'appended':

@@ -76,6 +76,12 @@ function steppedDown(actor: string, fact: FactOf<'stepped-down'>): Omit<FactSent
         text: `退位：${fact.byMember === undefined ? '另一个成员' : `${fact.byMember} `}已在更高的任期${fact.newTerm === undefined ? '' : ` ${fact.newTerm}`}`,
         rule: RULE.terms,
       };
+    case 'rejected':
+      return {
+        text: `退位：${fact.byMember === undefined ? '另一个成员' : `${fact.byMember} `}拒绝了它的请求，并回复了更高的任期${fact.newTerm === undefined ? '' : ` ${fact.newTerm}`}`,
+        short: `${actor} 退位：任期已过期，请求被${fact.byMember === undefined ? '另一个成员' : ` ${fact.byMember} `}拒绝`,
+        rule: RULE.terms,
+      };
     case 'removed':
       return { text: '退位：它不再是有投票权的成员' };
   }
@@ -175,6 +181,13 @@ export function chineseFact(item: FeedItem): FactSentence {
             short: `${actor} 投票给 ${fact.to}`,
             rule: RULE.upToDate,
           };
+    case 'leader-refused':
+      return {
+        actor,
+        text: `拒绝了 ${fact.to} 的${MESSAGES[fact.kind] ?? '消息'}：任期 ${fact.staleTerm} 已过期，因此回复了自己的任期 ${fact.ownTerm}`,
+        short: `${actor} 拒绝了 ${fact.to} 的${MESSAGES[fact.kind] ?? '消息'}：任期 ${fact.staleTerm} 已过期`,
+        rule: RULE.terms,
+      };
     case 'vote-refused':
       return { actor, ...voteRefused(actor, fact) };
     case 'appended':

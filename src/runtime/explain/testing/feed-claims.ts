@@ -85,12 +85,31 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
       !wasThen(m, recorded, ({ status }) => status?.role === 'leader')
     )
       return false;
+    if (reason === 'rejected') {
+      const delivered = m.witness.get(recorded.cause)?.event;
+      const sent =
+        delivered?.type === 'message-delivered' ? m.witness.get(delivered.sent) : undefined;
+      return (
+        sent?.event.type === 'message-sent' &&
+        sent.event.reject &&
+        sent.event.term === newTerm &&
+        event.term === newTerm &&
+        m.name(sent.actor) === byMember
+      );
+    }
     if (reason !== 'higher-term')
       return event.reason === (reason === 'removed' ? 'left-voters' : 'quorum-not-active');
     return (
       event.term === newTerm && (event.lead === 0n ? undefined : m.idName(event.lead)) === byMember
     );
   },
+  'leader-refused': ({ to, kind, staleTerm, ownTerm }, { event }, m) =>
+    event.type === 'lower-term-rejected' &&
+    m.idName(event.peer) === to &&
+    event.message === kind &&
+    event.messageTerm === staleTerm &&
+    event.term === ownTerm &&
+    staleTerm < ownTerm,
   'vote-granted': ({ to, pre }, { event }, m) =>
     event.type === 'vote-cast' &&
     m.idName(event.peer) === to &&

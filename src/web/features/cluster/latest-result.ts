@@ -34,6 +34,7 @@ const ROLES: Partial<Readonly<Record<FeedEvent['type'], Role>>> = {
   'became-candidate': 'election',
   'vote-granted': 'election',
   'vote-refused': 'election',
+  'leader-refused': 'election',
   'became-follower': 'replication',
   recovered: 'replication',
   appended: 'replication',

@@ -1,7 +1,12 @@
 /** Actions for the run: opening, undo, branches, bookmarks, breakpoints and queries. */
 
 import { hostPortOf } from '#base/text/host-ports.ts';
-import type { BootOptions, SimController, Update } from '#protocol/controller.ts';
+import {
+  PAPER_CLUSTER,
+  type BootOptions,
+  type SimController,
+  type Update,
+} from '#protocol/controller.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { readView, type SharedViewState } from '#web/store/navigation/shared-view.ts';
 import { withUpdate } from '#web/store/updates.ts';
@@ -70,7 +75,7 @@ export function runActions(tools: ActionContext) {
         env.controller
           .openRun(fragment)
           .then(({ type }) =>
-            type === 'error' ? env.controller.newRun(preset ? { preset } : {}) : undefined,
+            type === 'error' ? env.controller.newRun(preset ? PAPER_CLUSTER : {}) : undefined,
           ),
       );
     },

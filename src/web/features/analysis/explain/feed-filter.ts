@@ -18,6 +18,7 @@ const GROUP: Readonly<Partial<Record<FeedEvent['type'], FeedGroup>>> = {
   'stepped-down': 'election',
   'vote-granted': 'election',
   'vote-refused': 'election',
+  'leader-refused': 'election',
   appended: 'log',
   replicated: 'log',
   acknowledged: 'log',

@@ -26,12 +26,16 @@ function isQuiet(item: FeedItem): boolean {
   }
 }
 
-/** Identifies a step of a pre-vote and its candidate. Returns undefined for other events. */
-function preVoteStep({
+/**
+ * Identifies a step of a pre-vote or a stale leader's rejection, and the member that repeats the
+ * attempt. Returns undefined for other events.
+ */
+function repeatedStep({
   fact,
   member,
-}: FeedItem): readonly [candidate: string, step: string] | undefined {
+}: FeedItem): readonly [sender: string, step: string] | undefined {
   if (member === undefined) return undefined;
+  if (fact.type === 'leader-refused') return [fact.to, `${member} ${fact.staleTerm}`];
   if (fact.type === 'election-timeout' || fact.type === 'became-pre-candidate')
     return [member, fact.type];
   if (fact.type === 'vote-refused' && fact.pre) return [fact.to, `${member} ${fact.reason}`];
@@ -46,22 +50,23 @@ const endsPreVotes = (fact: FeedEvent): boolean =>
 
 /**
  * Returns the notable events in their original order. A member that cannot win a pre-vote retries
- * without end, so each step of it is listed once per fault.
+ * without end, so each step of it is listed once per fault. The same goes for a stale leader that
+ * does not receive its rejections.
  */
 export function notableEvents(feed: readonly FeedItem[]): readonly FeedItem[] {
   const listed = new Map<string | undefined, Set<string>>();
   return feed.filter((item) => {
     if (isQuiet(item)) return false;
-    const preVote = preVoteStep(item);
-    if (preVote === undefined) {
+    const repeated = repeatedStep(item);
+    if (repeated === undefined) {
       if (isActionResult(item.fact) && item.fact.type !== 'healed') listed.clear();
       else if (endsPreVotes(item.fact)) listed.delete(item.member);
       return true;
     }
-    const [candidate, step] = preVote;
-    const steps = listed.get(candidate) ?? new Set();
+    const [sender, step] = repeated;
+    const steps = listed.get(sender) ?? new Set();
     if (steps.has(step)) return false;
-    listed.set(candidate, steps.add(step));
+    listed.set(sender, steps.add(step));
     return true;
   });
 }
