@@ -125,6 +125,15 @@ describe('choices', () => {
     ]);
   });
 
+  it('for a stale snapshot include refuse only if the member would refuse it', () => {
+    const names = (correct: 'refuse' | 'ignore'): readonly string[] =>
+      choicesFor('old-leader', message('MsgSnap', { term: 2 }), standing('follower'), {
+        does: correct,
+      }).map(({ does }) => does);
+    expect(names('refuse')).toEqual(['refuse', 'ignore', 'acknowledge']);
+    expect(names('ignore')).toEqual(['ignore', 'acknowledge']);
+  });
+
   it('omit append when it would leave a gap in the log', () => {
     const names = (index: number): readonly string[] =>
       choicesFor(
