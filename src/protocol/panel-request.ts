@@ -2,8 +2,6 @@
 
 import type { RecordedRequest } from '#protocol/request-record.ts';
 
-/** Starts the names of the panel's terminals, which is how a run recognizes its requests. */
-export const REQUEST_TERMINAL = 'request-';
 /** The exit code of a request that the user stopped. */
 export const STOPPED_CODE = 130;
 

@@ -12,7 +12,7 @@ import { clientRules } from '#etcd/api/releases/rules.ts';
 import { checkCommand } from '#terminal/etcdctl/commands/check-command.ts';
 import { completionCommand } from '#terminal/etcdctl/commands/completion.ts';
 import { makeMirrorCommand } from '#terminal/etcdctl/commands/make-mirror.ts';
-import type { Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
+import type { ConnectionStates, Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { endpointCommand } from '#terminal/etcdctl/commands/endpoint.ts';
 import { alarmCommand, defragCommand } from '#terminal/etcdctl/commands/maintenance.ts';
 import { authCommands } from '#terminal/etcdctl/commands/auth.ts';
@@ -149,7 +149,7 @@ function globalsFromEnv({ env, profile }: ProgramStart): readonly FlagSpec[] {
   });
 }
 
-function startEtcdctl(start: ProgramStart): ProgramStep {
+function startEtcdctl(start: ProgramStart, connections?: ConnectionStates): ProgramStep {
   // A release without the v2 API ignores the variable.
   const api = releaseOf(start.profile).hasV2 ? (start.env['ETCDCTL_API'] ?? '3') : '3';
   if (api === '2') {
@@ -171,7 +171,7 @@ function startEtcdctl(start: ProgramStart): ProgramStep {
   const hasNoTimeout = found.path.some(
     (_, i) => commandAt(tree, found.path.slice(0, i + 1))?.hasNoTimeout === true,
   );
-  return launch(forProfile(PHASES, start.profile), {
+  const line = {
     start,
     phase: found.path.join(' '),
     args: found.args,
@@ -181,7 +181,8 @@ function startEtcdctl(start: ProgramStart): ProgramStep {
     endpoints: isList(endpoints) ? endpoints : [],
     timeoutMicros: typeof timeout === 'number' ? timeout / 1000 : 0,
     ...(hasNoTimeout ? { hasNoTimeout } : {}),
-  });
+  };
+  return launch(forProfile(PHASES, start.profile), line, connections);
 }
 
 /** Returns a note if another release has the unknown command or flag. Only shown at a terminal. */
@@ -202,7 +203,8 @@ function noteOn(
 /** The `etcdctl` program. */
 export const etcdctl: Program = {
   start: startEtcdctl,
-  step: (state, event, now) => resume(forProfile(PHASES, profileOfState(state)), state, event, now),
+  step: (state, event, now, connections) =>
+    resume(forProfile(PHASES, profileOfState(state)), state, event, now, connections),
   reads: readsInput,
 };
 

@@ -35,6 +35,19 @@ export interface ProgramStart {
  */
 export type Connection = 'plain' | Omit<TlsClient, 'host' | 'now'>;
 
+/**
+ * Returns the state of gRPC's connection to an endpoint. A `silent` one neither responds nor
+ * refuses, for example because its member is frozen. Programs are only given this in
+ * a run with the `failover` option.
+ */
+export type ConnectionStates = (endpoint: string) => 'ready' | 'silent' | 'refused';
+
+/** gRPC's keepalive: ping after `timeMicros` of silence, and wait `timeoutMicros` for the reply. */
+export interface Keepalive {
+  readonly timeMicros: number;
+  readonly timeoutMicros: number;
+}
+
 /** An event on a call. The program chooses the `call` number when it opens the call. */
 export type CallEvent =
   | { readonly type: 'message'; readonly body: Bytes }
@@ -103,6 +116,8 @@ export type ProgramEffect =
       readonly paced?: true;
       /** If omitted, matches whatever the port requires. Used by the playground's own programs. */
       readonly connection?: Connection;
+      /** If set, an unanswered ping results in `broken`. */
+      readonly keepalive?: Keepalive;
     }
   | {
       readonly type: 'open-http';
@@ -167,8 +182,13 @@ export interface ProgramStep<State = Serializable> {
 }
 
 export interface Program<State = Serializable> {
-  start(start: ProgramStart): ProgramStep<State>;
-  step(state: State, event: ProgramEvent, now: SimTime): ProgramStep<State>;
+  start(start: ProgramStart, connections?: ConnectionStates): ProgramStep<State>;
+  step(
+    state: State,
+    event: ProgramEvent,
+    now: SimTime,
+    connections?: ConnectionStates,
+  ): ProgramStep<State>;
   /**
    * Returns whether the program is waiting for stdin. Undefined for programs that never read it.
    */

@@ -157,6 +157,7 @@ export interface RunOptionsInput extends Partial<
   readonly walSegmentBytes?: number;
   readonly storage?: 'sync' | 'async';
   readonly timeGrid?: boolean;
+  readonly failover?: boolean;
   readonly clientPort?: number;
   /** Rules to break deliberately (`--break`). */
   readonly broken?: readonly BrokenRule[];

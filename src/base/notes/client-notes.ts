@@ -5,6 +5,7 @@ export type ClientNoteId =
   | 'member-unavailable'
   | 'all-members-stopped'
   | 'no-cluster'
+  | 'first-endpoint-leaderless'
   | 'member-needs-tls'
   | 'member-has-no-tls'
   | 'used-plain-http'

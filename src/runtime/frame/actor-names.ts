@@ -1,7 +1,7 @@
 /** Resolves actor numbers and Raft IDs to display names. */
 
 import { eventActor, type EventId, type NodeId } from '#base/brand.ts';
-import { REQUEST_TERMINAL } from '#protocol/panel-request.ts';
+import { REQUEST_TERMINAL } from '#base/text/request-terminal.ts';
 
 export interface ActorNames {
   /** Returns a member's or client's name, or its number if it has no name yet. */

@@ -13,6 +13,7 @@ import type { Reply } from '#etcd/server/contract/step.ts';
 import type { SimEvent, CallItem, InFlightMessage } from '#sim/state/event-queue.ts';
 import { WINDOW_UPDATE_BYTES, type ClientCall, type ClientActor } from '#sim/state/client.ts';
 import { startChild } from '#sim/clients/child-process.ts';
+import { hasPingFailed } from '#sim/clients/connections.ts';
 import { releaseHeldProcesses, stepProcess } from '#sim/clients/process.ts';
 import { retryCall, scheduleCallRetry } from '#sim/network/retry-policy.ts';
 import { FROZEN_INBOX_MAX, type SimMember } from '#sim/state/sim-member.ts';
@@ -148,6 +149,7 @@ function accept(core: SimState, slot: SimMember, item: SimEvent): void {
     case 'reply':
     case 'swallowed':
     case 'call-failed':
+    case 'call-ping':
     case 'call-retry':
     case 'timer':
     case 'spawn':
@@ -275,6 +277,7 @@ function deliverToClient(core: SimState, item: SimEvent): void {
     stepProcess(core, client, process.name, { type: 'timer', timer: item.timer }, item.cause);
   } else if (item.type === 'spawn') startChild(core, client, item);
   else if (item.type === 'call-failed') failCall(core, client, item);
+  else if (item.type === 'call-ping') pingCall(core, client, item);
   else if (item.type === 'call-retry') retryCall(core, client, item);
   else if (item.type === 'reply') acceptReply(core, client, item.reply, item.flight);
 }
@@ -284,10 +287,24 @@ function clientFor(core: SimState, item: SimEvent): ClientActor | undefined {
     item.type === 'timer' ||
     item.type === 'spawn' ||
     item.type === 'call-failed' ||
+    item.type === 'call-ping' ||
     item.type === 'call-retry'
   )
     return clientOf(core, item.client);
   return item.type === 'reply' ? core.clients.get(item.flight.to) : undefined;
+}
+
+function pingCall(
+  core: SimState,
+  client: ClientActor,
+  item: Extract<SimEvent, { readonly type: 'call-ping' }>,
+): void {
+  const call = client.calls.get(item.call);
+  if (call === undefined || !hasPingFailed(core, client, call, item)) return;
+  const id = { client: client.actor, call: call.call };
+  // The member finds the connection closed once it responds again.
+  sendCallItem(core, client.actor, call.member, { type: 'call-cancel', id }, item.cause);
+  failCall(core, client, { type: 'call-failed', ...id, reason: 'broken', cause: item.cause });
 }
 
 function failCall(
@@ -334,6 +351,7 @@ function acceptReply(
 ): void {
   const call = client.calls.get(reply.id.call);
   if (call === undefined) return; // The client abandoned the call.
+  if (call.keepalive !== undefined) call.keepalive.heardAt = core.now;
   const cause = core.events.emit('call-delivered', nowOf(core), flight.sent, {
     client: client.actor,
     member: flight.from,

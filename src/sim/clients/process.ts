@@ -9,6 +9,7 @@ import { PendingMap } from '#base/pending-map.ts';
 import { encodePlain } from '#base/serializable.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import { sendToChild, spawnChild } from '#sim/clients/child-requests.ts';
+import { connectionsOf, schedulePing } from '#sim/clients/connections.ts';
 import { argvAfterElection, waitsForLeader } from '#sim/clients/leader-wait.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { CallItem } from '#sim/state/event-queue.ts';
@@ -118,15 +119,18 @@ function startProgram(
     core,
     client,
     process,
-    program.start({
-      argv,
-      env,
-      now: memberTime(client, core.now),
-      epochMillis,
-      columns,
-      profile: newestRelease(core),
-      ...(anyMemberUsesTls(core) ? { hasTls: true } : {}),
-    }),
+    program.start(
+      {
+        argv,
+        env,
+        now: memberTime(client, core.now),
+        epochMillis,
+        columns,
+        profile: newestRelease(core),
+        ...(anyMemberUsesTls(core) ? { hasTls: true } : {}),
+      },
+      connectionsOf(core, client, process),
+    ),
     cause,
   );
 }
@@ -193,7 +197,12 @@ function stepNow(
     core,
     client,
     process,
-    program.step(process.state, event, memberTime(client, core.now)),
+    program.step(
+      process.state,
+      event,
+      memberTime(client, core.now),
+      connectionsOf(core, client, process),
+    ),
     cause,
   );
 }
@@ -335,8 +344,13 @@ function openCall(
         ? openingOf(id, effect)
         : undefined,
     repeats: 0,
+    keepalive:
+      effect.type === 'open' && effect.keepalive !== undefined
+        ? { ...effect.keepalive, heardAt: core.now }
+        : undefined,
   });
   client.calls.set(number, call);
+  schedulePing(core, client, call, event);
   const { method, body } = effect;
   const opened = { type: 'open', process: process.name, member, method, body } as const;
   core.listener.call?.(

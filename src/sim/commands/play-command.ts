@@ -247,6 +247,7 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
     walSegmentBytes: flagNumber(flags, 'wal-segment-bytes'),
     storage,
     timeGrid: flagBoolean(flags, 'time-grid'),
+    failover: flagBoolean(flags, 'failover'),
     clientPort,
     broken,
     ...paper,

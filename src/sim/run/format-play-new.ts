@@ -21,6 +21,7 @@ export const NEW_FLAGS = inPrintedOrder<NewFlag>(
     { field: 'backendLatency', playFlag: 'backend-latency', kind: 'latency' },
     { field: 'snapshotLatency', playFlag: 'snapshot-latency', kind: 'latency' },
     { field: 'timeGrid', playFlag: 'time-grid', kind: 'switch' },
+    { field: 'failover', playFlag: 'failover', kind: 'switch' },
     { field: 'epochMillis', playFlag: 'epoch', kind: 'count' },
     { field: 'broken', playFlag: 'break', kind: 'text' },
     { field: 'checkQuorum', playFlag: 'check-quorum', kind: 'switch' },
@@ -55,8 +56,9 @@ function formatValue(kind: FlagKind, value: OptionValue): string {
 export function formatPlayNew(seed: number, { settings, ...options }: RunOptions): string {
   const defaults: Readonly<Record<string, unknown>> = {
     ...presetRunOptions(options.preset, options.profile),
+    failover: true,
   };
-  const values: OptionValues = { ...options };
+  const values: OptionValues = { failover: false, ...options };
   const flags = NEW_FLAGS.filter(
     ({ field }) => JSON.stringify(values[field]) !== JSON.stringify(defaults[field]),
   ).map(({ field, playFlag, kind }) => `--${playFlag}=${formatValue(kind, values[field])}`);

@@ -57,6 +57,11 @@ export interface RunOptions extends CoreSettings<InPlayNew>, Partial<ExtraSettin
    * can take only a few microseconds.
    */
   readonly timeGrid?: false;
+  /**
+   * Makes etcdctl with several endpoints leave a frozen member or a learner. New runs have it. Runs
+   * from earlier releases do not, and must replay without it.
+   */
+  readonly failover?: true;
   /** One-way latency between members. */
   readonly peerLatency: LatencyRange;
   /** One-way latency between a client and a member. */
@@ -177,6 +182,7 @@ export const runOptionsSchema = v.pipe(
     newerGateway: v.exactOptional(v.literal(true)),
     clientPort: v.exactOptional(whole(1, CLIENT_PORT_MAX)),
     timeGrid: v.exactOptional(v.literal(false)),
+    failover: v.exactOptional(v.literal(true)),
     preset: v.exactOptional(v.literal('paper')),
     rejectStaleTerms: v.exactOptional(v.literal(true)),
     maxAppendEntries: v.exactOptional(whole(1, Number.MAX_SAFE_INTEGER)),
@@ -228,6 +234,7 @@ export function optionsFromInput(input: RunOptionsInput): {
       broken: input.broken ?? base.broken,
       ...(input.clientPort === undefined ? {} : { clientPort: input.clientPort }),
       ...(input.timeGrid === false ? { timeGrid: false } : {}),
+      ...(input.failover === false ? {} : { failover: true }),
       ...(preset === undefined ? {} : { preset }),
       ...(input.rejectStaleTerms === true ? { rejectStaleTerms: true } : {}),
       ...(maxAppendEntries === undefined ? {} : { maxAppendEntries }),

@@ -148,10 +148,12 @@ export class Simulator {
     const { engine, seed, options } = setup.spec;
     const core = createCore(seed, options, setup.programs);
     const sim = new Simulator(setup, core);
+    // Scenarios get `failover` by default, and keep their trace hash unless a client fails over.
+    const { failover: _, ...traced } = options;
     const started = core.events.emit('run-started', simTime(0), NO_EVENT, {
       engine,
       seed,
-      options: encodePlain(options),
+      options: encodePlain(traced),
     });
     for (const slot of core.slots) startMember(core, slot, started);
     return sim;

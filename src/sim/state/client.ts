@@ -5,7 +5,7 @@
 
 import type { RetryPolicy } from '#terminal/sim-command.ts';
 import type { MemberClock } from '#sim/state/sim-member.ts';
-import type { Connection, ProgramEffect, ProgramEvent } from '#terminal/program.ts';
+import type { Connection, Keepalive, ProgramEffect, ProgramEvent } from '#terminal/program.ts';
 import type { EventId } from '#base/brand.ts';
 import { PendingMap } from '#base/pending-map.ts';
 import type { Serializable } from '#base/serializable.ts';
@@ -35,6 +35,8 @@ export interface ClientCall {
   readonly again: CallItem | undefined;
   /** Number of retries so far. */
   repeats: number;
+  /** Set if the client pings the member. `heardAt` is the time of the last response. */
+  readonly keepalive?: (Keepalive & { heardAt: number }) | undefined;
 }
 
 /**
@@ -54,6 +56,7 @@ export const callFrom = (from: ClientCall): ClientCall => ({
   connection: from.connection,
   again: from.again,
   repeats: from.repeats,
+  keepalive: from.keepalive,
 });
 
 /** The parent of a process and the parent's number for this child. */

@@ -90,6 +90,14 @@ export type SimEvent =
       /** Set if a member is listening but the connection could not be established. */
       readonly why?: ConnectionFailure;
     }
+  /** A call's keepalive is due. `pingedAt` is set while a ping is unanswered. */
+  | {
+      readonly type: 'call-ping';
+      readonly client: number;
+      readonly call: number;
+      readonly cause: EventId;
+      readonly pingedAt?: number;
+    }
   /** A client retries a request. */
   | {
       readonly type: 'call-retry';

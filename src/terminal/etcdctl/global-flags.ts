@@ -76,13 +76,14 @@ const GLOBAL_FLAGS: readonly FlagSpec[] = [
     name: 'keepalive-time',
     type: 'duration',
     defaultValue: '2s',
-    usage: 'accepted but ignored',
+    usage:
+      'with several endpoints, idle time before a member is pinged; at least 10s, or 0 for never',
   },
   {
     name: 'keepalive-timeout',
     type: 'duration',
     defaultValue: '6s',
-    usage: 'accepted but ignored',
+    usage: 'with several endpoints, time to wait for a ping reply before leaving the member',
   },
   { name: 'key', type: 'string', defaultValue: '', usage: 'private key file for --cert' },
   { name: 'password', type: 'string', defaultValue: '', usage: 'password for --user' },

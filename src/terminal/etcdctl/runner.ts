@@ -7,7 +7,12 @@ import { assert } from '#base/assert.ts';
 import type { SimTime } from '#base/brand.ts';
 import { encodeLossless, concatBytes, EMPTY_BYTES } from '#base/bytes.ts';
 import { asSerializable, fromSerializable, type Serializable } from '#base/serializable.ts';
-import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
+import type {
+  ConnectionStates,
+  ProgramEffect,
+  ProgramEvent,
+  ProgramStep,
+} from '#terminal/program.ts';
 import type { Phase } from '#terminal/etcdctl/command.ts';
 import { takeIoResult } from '#terminal/etcdctl/connection/take-io-result.ts';
 import type {
@@ -29,7 +34,11 @@ import { helpOutput } from '#terminal/help/help-effects.ts';
 const INPUT_BYTES_MAX = 64 << 20;
 const PENDING_MAX = 100_000;
 
-export function launch(phases: ReadonlyMap<string, Phase>, l: Launch): ProgramStep {
+export function launch(
+  phases: ReadonlyMap<string, Phase>,
+  l: Launch,
+  connections?: ConnectionStates,
+): ProgramStep {
   const state: RunnerState = {
     ...l,
     data: null,
@@ -47,7 +56,7 @@ export function launch(phases: ReadonlyMap<string, Phase>, l: Launch): ProgramSt
     requests: [],
     fileAnswer: undefined,
   };
-  const runner = new Runner(phases, state, l.start.now);
+  const runner = new Runner(phases, state, l.start.now, connections);
   runner.proceed();
   return runner.result();
 }
@@ -57,8 +66,9 @@ export function resume(
   state: Serializable,
   event: ProgramEvent,
   now: SimTime,
+  connections?: ConnectionStates,
 ): ProgramStep {
-  const runner = new Runner(phases, { ...fromSerializable<RunnerState>(state) }, now);
+  const runner = new Runner(phases, { ...fromSerializable<RunnerState>(state) }, now, connections);
   runner.handle(event);
   return runner.result();
 }
@@ -80,7 +90,12 @@ class Runner {
   readonly #transport: Transport;
   #exited = false;
 
-  constructor(phases: ReadonlyMap<string, Phase>, state: RunnerState, now: SimTime) {
+  constructor(
+    phases: ReadonlyMap<string, Phase>,
+    state: RunnerState,
+    now: SimTime,
+    connections: ConnectionStates | undefined,
+  ) {
     this.#phases = phases;
     this.#state = state;
     this.#transport = new Transport(
@@ -88,6 +103,7 @@ class Runner {
       now,
       (effect) => this.#emit(effect),
       (answer) => this.#enqueue(answer),
+      connections,
     );
   }
 
@@ -214,6 +230,7 @@ class Runner {
       endpoints,
       timeoutMicros,
       phase,
+      failsOver: this.#transport.failsOver,
       stdout: (text) =>
         effect({ type: 'stdout', data: typeof text === 'string' ? encodeLossless(text) : text }),
       stderr: (text) => effect({ type: 'stderr', data: encodeLossless(text) }),

@@ -112,6 +112,8 @@ export interface UnaryCallOptions {
  * chooses.
  */
 export interface ScriptContext extends CommandLine {
+  /** Whether the command has several endpoints, in a run with the `failover` option. */
+  readonly failsOver?: boolean;
   /** The current phase, initially the command's full name. */
   readonly phase: string;
   stdout(text: string | Bytes): void;

@@ -16,6 +16,9 @@ export const clientNotes: Readonly<Record<ClientNoteId, string>> = {
   'no-cluster':
     'No member is running. Press Ctrl-C if the command is still waiting. Start etcd, or start' +
     ' over with a new cluster:',
+  'first-endpoint-leaderless':
+    '{name}, the first endpoint, has no leader. Real etcdctl picks such a member only some of the ' +
+    'time, and never if it has had no leader since it started. To use the others, run:',
   'member-needs-tls':
     '{name} uses TLS. Connect with an `https://` address and the certificate of its CA.',
   'member-has-no-tls':

@@ -10,6 +10,8 @@ export const clientNotes: Readonly<Record<ClientNoteId, string>> = {
   'all-members-stopped':
     '没有成员在运行。如果命令仍在等待，请按 Ctrl-C。要用原有数据启动成员，请运行：',
   'no-cluster': '没有成员在运行。如果命令仍在等待，请按 Ctrl-C。请启动 etcd，或用新集群重新开始：',
+  'first-endpoint-leaderless':
+    '第一个端点 {name} 没有领导者。真实的 etcdctl 只是有时会选中这样的成员；如果它启动后一直没有领导者，则不会选中。要改用其他端点，请运行：',
   'member-needs-tls': '{name} 使用 TLS。请用 `https://` 地址及其 CA 证书连接。',
   'member-has-no-tls': '{name} 未使用 TLS。如果命令仍在等待，请按 Ctrl-C，然后运行：',
   'used-plain-http': '该成员未使用 TLS，因此已将端点改为 `{address}`。',

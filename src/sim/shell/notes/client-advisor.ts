@@ -18,6 +18,7 @@ import {
   type ClientCommand,
   type ClientLine,
 } from '#sim/shell/notes/client-line.ts';
+import { leaderlessEndpointNote } from '#sim/shell/notes/failover-notes.ts';
 import type { NoteFilter } from '#sim/shell/notes/note-filter.ts';
 import { valueNote } from '#sim/shell/notes/value-notes.ts';
 import { forWholeLine } from '#sim/shell/notes/whole-line.ts';
@@ -150,6 +151,7 @@ export class ClientAdvisor {
       line.argv[0] === 'curl'
         ? CURL_CONNECTION_CODES.has(code)
         : code !== 0 && CONNECTION_ERROR.test(output);
+    this.#explain(client, leaderlessEndpointNote(core, line, output, code));
     const empty = this.#emptyVariable(line);
     if (empty !== undefined) this.#explain(client, empty);
     else if (isUnreachable) this.#explain(client, unreachableNote(core, line));

@@ -90,7 +90,9 @@ function* queue(ctx: ScriptContext, data: Serializable): Script {
     yield* dropClaim(claim);
     return fail(Exit.Error, 'context canceled');
   }
-  if (onSessionEvent(ctx, claim.lease, event)) return sessionExpired('');
+  // The real client notices an expired session only when its turn comes.
+  const waitsForTurn = ctx.failsOver === true && !('listen' in ctx.flags);
+  if (onSessionEvent(ctx, claim.lease, event) && !waitsForTurn) return sessionExpired('');
   if (!needsRecheck(event)) return enterPhase('lock queue', claim);
   ctx.close(WATCH_STREAM);
   return enterPhase('lock wait', claim);
@@ -103,7 +105,8 @@ function* acquired(ctx: ScriptContext, data: Serializable): Script {
     RangeRequest.create({ key: claim.key }),
   );
   // An election candidate does not notice yet that its proposal is gone.
-  if (r.kvs.length === 0 && !('listen' in ctx.flags)) fail(Exit.Error, 'lock lost on init');
+  if (r.kvs.length === 0 && !('listen' in ctx.flags))
+    fail(Exit.Error, ctx.failsOver === true ? 'mutex: session is expired' : 'lock lost on init');
   const [, ...command] = ctx.args;
   if (command.length > 0 && !('listen' in ctx.flags)) {
     ctx.spawn(CHILD, command, {

@@ -99,9 +99,14 @@ const next = (call: UnaryCall): UnaryCall => ({
   response: EMPTY_BYTES,
 });
 
-function failed(call: UnaryCall, error: ApiError): CallStep {
+/** Returns whether a learner rejected a call, which it does before the call has any effect. */
+export const isLearnerError = ({ message }: ApiError): boolean =>
+  message === ERRORS.NotSupportedForLearner.message;
+
+function failed(call: UnaryCall, error: ApiError, failsOver = false): CallStep {
   const retries = (call.retries ?? 0) + 1;
   const isRetryable =
+    (failsOver && isLearnerError(error)) ||
     error.code === Code.DeadlineExceeded ||
     (error.code === Code.Unavailable && RETRYABLE_METHODS.has(call.method));
   if (isRetryable && retries < ATTEMPTS_MAX)
@@ -109,8 +114,11 @@ function failed(call: UnaryCall, error: ApiError): CallStep {
   return { type: 'done', call, body: EMPTY_BYTES, error };
 }
 
-/** Returns the next action after an event on the open attempt. */
-export function onCallEvent(call: UnaryCall, event: CallEvent): CallStep {
+/**
+ * Returns the next action after an event on the open attempt.
+ * @param failsOver Whether a learner's rejection is retried on the next endpoint.
+ */
+export function onCallEvent(call: UnaryCall, event: CallEvent, failsOver: boolean): CallStep {
   switch (event.type) {
     case 'message':
       return { type: 'wait', call: { ...call, response: event.body } };
@@ -118,7 +126,7 @@ export function onCallEvent(call: UnaryCall, event: CallEvent): CallStep {
       const error = errorFromStatus(event.code, event.message);
       return error === undefined
         ? { type: 'done', call, body: call.response, error: undefined }
-        : failed(call, error);
+        : failed(call, error, failsOver);
     }
     case 'refused': {
       const refused = call.refused + 1;

@@ -6,8 +6,8 @@
 import type { SimTime } from '#base/brand.ts';
 import { encodeLossless, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { errorFromStatus, type ApiError } from '#etcd/api/errors.ts';
-import { AuthService, WatchService } from '#etcd/api/rpc.ts';
-import type { CallEvent, ProgramEffect } from '#terminal/program.ts';
+import { AuthService } from '#etcd/api/rpc.ts';
+import type { CallEvent, ConnectionStates, ProgramEffect } from '#terminal/program.ts';
 import {
   onCallEvent,
   onDeadline,
@@ -17,6 +17,12 @@ import {
   type UnaryCall,
 } from '#terminal/etcdctl/connection/client.ts';
 import { failureLine } from '#terminal/etcdctl/connection/client-log.ts';
+import {
+  isRejectedStream,
+  keepaliveOf,
+  readyIndex,
+  requiresLeader,
+} from '#terminal/etcdctl/connection/failover.ts';
 import { dial } from '#terminal/etcdctl/connection/secure.ts';
 import { requestSizeError, responseSizeError } from '#terminal/etcdctl/connection/size-limits.ts';
 import type { HttpOutcome, HttpRequest } from '#terminal/etcdctl/connection/http-call.ts';
@@ -58,17 +64,35 @@ export class Transport {
   readonly #now: SimTime;
   readonly #emit: (effect: ProgramEffect) => void;
   readonly #enqueue: (answer: IoResult) => void;
+  readonly #connections: ConnectionStates | undefined;
 
   constructor(
     state: RunnerState,
     now: SimTime,
     emit: (effect: ProgramEffect) => void,
     enqueue: (answer: IoResult) => void,
+    connections: ConnectionStates | undefined,
   ) {
     this.#state = state;
     this.#now = now;
     this.#emit = emit;
     this.#enqueue = enqueue;
+    this.#connections = connections;
+  }
+
+  /** Returns the connections' states, or undefined if there is no endpoint to fail over to. */
+  #failover(endpoints: readonly string[]): ConnectionStates | undefined {
+    const connections = this.#connections;
+    if (connections === undefined || endpoints.length < 2) return undefined;
+    return (endpoint) => connections(dial(this.#state, this.#state.offer, endpoint).endpoint);
+  }
+
+  get failsOver(): boolean {
+    return this.#failover(endpointsOf(this.#state)) !== undefined;
+  }
+
+  #streamFailover({ fixed }: Stream): ConnectionStates | undefined {
+    return fixed === undefined ? this.#failover(endpointsOf(this.#state)) : undefined;
   }
 
   /** Starts the calls that an I/O request needs. */
@@ -156,14 +180,18 @@ export class Transport {
     let { call } = step;
     if (step.type === 'attempt') {
       const attempt = s.nextCall++;
-      call = { ...call, attempt };
+      const states = this.#failover(call.endpoints);
+      call = { ...call, attempt, index: readyIndex(call.endpoints, call.index, states) };
+      const address = call.endpoints[call.index] ?? '';
       this.#emit({
         type: 'open',
         call: attempt,
-        ...dial(s, this.#access(call).offer, call.endpoints[call.index] ?? ''),
+        ...dial(s, this.#access(call).offer, address),
         method: call.method,
         body: call.body,
         token: this.#access(call).token,
+        // A connection that was never established cannot break.
+        ...(states?.(address) === 'ready' && keepaliveOf(s)),
       });
       this.#emit({ type: 'half-close', call: attempt });
     }
@@ -219,7 +247,10 @@ export class Transport {
   onCall(number: number, event: CallEvent): void {
     const s = this.#state;
     const call = s.calls.find((c) => c.attempt === number);
-    if (call !== undefined) return this.#applyStep(onCallEvent(call, event));
+    if (call !== undefined)
+      return this.#applyStep(
+        onCallEvent(call, event, this.#failover(call.endpoints) !== undefined),
+      );
     if (s.requests.some((r) => r.call === number)) return this.#onHttp(number, event);
     const stream = s.streams.find((x) => x.call === number);
     if (stream === undefined) return;
@@ -228,11 +259,16 @@ export class Transport {
     if (event.type === 'refused') return this.#onRefused(stream);
     if (event.type !== 'end' && event.type !== 'broken') return;
     s.streams = s.streams.filter((x) => x !== stream);
+    const error =
+      event.type === 'broken' ? TRANSPORT_CLOSING : errorFromStatus(event.code, event.message);
+    const movesOn =
+      this.#streamFailover(stream) !== undefined && isRejectedStream(s, stream.method, error);
+    // The script reopens the stream as it does after a broken connection.
+    if (movesOn) s.pinned = (stream.index + 1) % endpointsOf(s).length;
     this.#enqueue({
       type: 'stream-end',
       stream: stream.stream,
-      error:
-        event.type === 'broken' ? TRANSPORT_CLOSING : errorFromStatus(event.code, event.message),
+      error: movesOn ? TRANSPORT_CLOSING : error,
     });
   }
 
@@ -240,14 +276,15 @@ export class Transport {
   openStream(stream: Stream): void {
     const s = this.#state;
     const call = s.nextCall++;
-    const way = dial(
-      s,
-      s.offer,
-      stream.fixed ?? endpointsOf(s)[stream.index % endpointsOf(s).length] ?? '',
-    );
-    s.streams = [...s.streams.filter((x) => x.stream !== stream.stream), { ...stream, call }];
-    // etcdctl's watches require a leader, but its keep-alives do not.
-    const needs = stream.method === WatchService.Watch.path ? { requireLeader: true } : {};
+    const endpoints = endpointsOf(s);
+    const states = this.#streamFailover(stream);
+    const index = readyIndex(endpoints, stream.index, states);
+    const way = dial(s, s.offer, stream.fixed ?? endpoints[index % endpoints.length] ?? '');
+    s.streams = [
+      ...s.streams.filter((x) => x.stream !== stream.stream),
+      { ...stream, call, index },
+    ];
+    const requireLeader = requiresLeader(s, stream.method, states !== undefined);
     this.#emit({
       type: 'open',
       call,
@@ -255,7 +292,8 @@ export class Transport {
       method: stream.method,
       body: stream.first,
       token: s.token,
-      ...needs,
+      ...(requireLeader && { requireLeader }),
+      ...(states !== undefined && keepaliveOf(s)),
     });
   }
 

@@ -2,7 +2,8 @@
 
 import { useMemo } from 'react';
 import type { LocaleMessages } from '#i18n/en/page.ts';
-import { REQUEST_TERMINAL, type PanelRequest } from '#protocol/panel-request.ts';
+import { REQUEST_TERMINAL } from '#base/text/request-terminal.ts';
+import type { PanelRequest } from '#protocol/panel-request.ts';
 import type { FailureKind, RequestRecord } from '#protocol/request-record.ts';
 import { resultOf, type RequestResult } from '#web/features/client/request-result.ts';
 import { currentResponse, isRunning } from '#web/store/requests/shown-requests.ts';

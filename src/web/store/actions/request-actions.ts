@@ -1,6 +1,7 @@
 /** Actions for the Client panel. */
 
-import { REQUEST_TERMINAL, type RequestInput } from '#protocol/panel-request.ts';
+import { REQUEST_TERMINAL } from '#base/text/request-terminal.ts';
+import type { RequestInput } from '#protocol/panel-request.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { executedLine, requestTarget, targetedLine } from '#web/store/requests/request-target.ts';
 import {

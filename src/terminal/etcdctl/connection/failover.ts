@@ -1,0 +1,70 @@
+/**
+ * Rules for a client with several endpoints. testdata/etcd/failover.txt has the results of real
+ * etcdctl that they reproduce.
+ */
+
+import { MICROS_PER_SECOND } from '#base/brand.ts';
+import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
+import { LeaseService, WatchService } from '#etcd/api/rpc.ts';
+import { isLearnerError } from '#terminal/etcdctl/connection/client.ts';
+import type { RunnerState } from '#terminal/etcdctl/connection/run-state.ts';
+import type { CommandLine } from '#terminal/etcdctl/script.ts';
+import type { ConnectionStates, Keepalive } from '#terminal/program.ts';
+
+/** gRPC raises a shorter keepalive time to this. */
+const KEEPALIVE_TIME_MIN_MICROS = 10 * MICROS_PER_SECOND;
+/** gRPC's default, which applies to `--keepalive-timeout=0`. */
+const KEEPALIVE_TIMEOUT_MICROS = 20 * MICROS_PER_SECOND;
+
+/**
+ * Returns the index of the endpoint to call. gRPC only uses connections that have completed their
+ * handshake, so a silent endpoint is skipped in favor of a ready one, and never sees the request.
+ */
+export function readyIndex(
+  endpoints: readonly string[],
+  index: number,
+  states: ConnectionStates | undefined,
+): number {
+  if (states?.(endpoints[index] ?? '') !== 'silent') return index;
+  const inTurn = endpoints.map((_, offset) => (index + offset) % endpoints.length);
+  return inTurn.find((each) => states(endpoints[each] ?? '') === 'ready') ?? index;
+}
+
+/** Returns the keepalive settings of a call, unless `--keepalive-time` turns pings off. */
+export function keepaliveOf({ flags }: CommandLine): { readonly keepalive?: Keepalive } {
+  const time = Number(flags['keepalive-time'] ?? 0) / 1000;
+  const timeout = Number(flags['keepalive-timeout'] ?? 0) / 1000;
+  if (time <= 0) return {};
+  return {
+    keepalive: {
+      timeMicros: Math.max(time, KEEPALIVE_TIME_MIN_MICROS),
+      timeoutMicros: timeout === 0 ? KEEPALIVE_TIMEOUT_MICROS : timeout,
+    },
+  };
+}
+
+/** Returns whether a stream renews a lease continuously. */
+const renewsLease = ({ flags }: CommandLine, method: string): boolean =>
+  method === LeaseService.LeaseKeepAlive.path && flags['once'] !== true;
+
+/**
+ * Returns whether a stream ends when its member has no leader. In the real client, keep-alives and
+ * `etcdctl watch` do, but the watch of a waiting lock does not. Without failover, every watch does
+ * and no keep-alive, so that released runs keep their traces.
+ */
+export function requiresLeader(state: RunnerState, method: string, failsOver: boolean): boolean {
+  if (method === WatchService.Watch.path) return !(failsOver && state.phase.startsWith('lock '));
+  return failsOver && renewsLease(state, method);
+}
+
+/** Returns whether a stream ended with an error that makes it move to the next endpoint. */
+export function isRejectedStream(
+  line: CommandLine,
+  method: string,
+  error: ApiError | undefined,
+): boolean {
+  if (error === undefined) return false;
+  if (isLearnerError(error))
+    return method === WatchService.Watch.path || method === LeaseService.LeaseKeepAlive.path;
+  return renewsLease(line, method) && error.message === ERRORS.NoLeader.message;
+}
