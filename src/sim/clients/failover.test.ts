@@ -14,6 +14,7 @@ const ROWS = nonEmpty(
       const [fault = '', phase = '', command = '', ...counts] = line.split(/ +/);
       return { fault, phase, command, real: OUTCOMES.filter((_, i) => Number(counts[i]) > 0) };
     }),
+  'measurements',
 );
 type Row = (typeof ROWS)[number];
 
@@ -31,7 +32,7 @@ interface Trial {
   readonly works: (output: ShellOutput) => boolean;
 }
 
-/** Prepares a command as the measurement does. `healthy` is etcdctl for a member without a fault. */
+/** Prepares a command as the measurement does. `healthy` is etcdctl for a healthy member. */
 function trialOf(lab: ShellFixture, healthy: string, { phase, command }: Row): Trial {
   const key = `${phase}-${command}`;
   const grant = (ttl: number): string =>

@@ -1,6 +1,6 @@
 // Measures how real etcdctl behaves when the first of its endpoints fails, and prints one row per
 // fault, phase and command. testdata/etcd/failover.txt describes the method.
-//   node tools/testing/measure-failover.mjs DIRECTORY_WITH_ETCD_AND_ETCDCTL FAULT BASE_PORT
+//   node measure-failover.mjs DIRECTORY_WITH_ETCD_AND_ETCDCTL FAULT BASE_PORT
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
