@@ -3,7 +3,7 @@
 import { elementAt } from '#base/assert.ts';
 import { EMPTY_BYTES, equalBytes, utf8, type Bytes } from '#base/bytes.ts';
 import { isRunning } from '#base/process-status.ts';
-import { clusterOf, freshestOf } from '#runtime/client-panel/cluster-members.ts';
+import { clusterOf, freshestOf } from '#runtime/requests/cluster-members.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { canRecoverFromDisk, type SimMember } from '#sim/state/sim-member.ts';
 import { byteId, showLine } from '#protocol/data/byte-text.ts';

@@ -2,7 +2,7 @@
 
 import { equalBytes, utf8, type Bytes } from '#base/bytes.ts';
 import { isRunning } from '#base/process-status.ts';
-import { clusterOf, freshestOf } from '#runtime/client-panel/cluster-members.ts';
+import { clusterOf, freshestOf } from '#runtime/requests/cluster-members.ts';
 import { VALUE_MAX, valueOf, type Value } from '#runtime/client-panel/read-key-copies.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { isDataDirInitialized, type SimMember } from '#sim/state/sim-member.ts';

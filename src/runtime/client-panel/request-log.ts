@@ -9,11 +9,12 @@ import type { Frame } from '#protocol/frame.ts';
 import { STOPPED_CODE, type PanelRequest } from '#protocol/panel-request.ts';
 import { readRequest } from '#runtime/client-panel/read-request.ts';
 import { requestProgressOf } from '#runtime/client-panel/request-progress.ts';
+import { RequestRecords, type RecordUpdate } from '#runtime/requests/request-records.ts';
 import {
-  RequestRecords,
-  type RecordUpdate,
-  type SavedRecords,
-} from '#runtime/client-panel/request-records.ts';
+  REQUESTS_FORMAT,
+  type SavedRequests,
+  type TypedCommand,
+} from '#runtime/client-panel/saved-requests.ts';
 import { migrateRequests, type SavedRequests1 } from '#runtime/client-panel/saved-requests-1.ts';
 import { latestEvents } from '#runtime/client-panel/watch-events.ts';
 import { createExplainContext, type ExplainedRun } from '#runtime/explain/context.ts';
@@ -30,27 +31,7 @@ const EVENTS_MAX = 10;
 const OUTPUT_MAX = 400;
 const TRACE_BYTES_MAX = 1024 * 1024;
 
-const REQUESTS_FORMAT = 2;
-
-/** The user's last command outside the panel. */
-interface TypedCommand {
-  readonly process: string;
-  /** Undefined if the page cannot summarize its output. */
-  readonly request?: PanelRequest | undefined;
-}
-
 const isTypedProcess = (name: string): boolean => processNumber(name) > 0 && !isPanelProcess(name);
-
-export interface SavedRequests {
-  readonly format: typeof REQUESTS_FORMAT;
-  readonly requests: readonly (readonly [process: string, request: PanelRequest])[];
-  readonly hasDropped: boolean;
-  readonly followed: readonly { readonly process: string }[];
-  readonly trace: readonly Bytes[];
-  /** Null if nothing was typed. Absent in older checkpoints. */
-  readonly typed?: TypedCommand | null;
-  readonly records: SavedRecords;
-}
 
 function withOutput(request: PanelRequest, isError: boolean, text: string): PanelRequest {
   const { input, stdout, stderr } = request;

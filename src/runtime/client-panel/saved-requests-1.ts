@@ -10,10 +10,10 @@ import type {
   RequestRecord,
   WriteResult,
 } from '#protocol/request-record.ts';
-import type { Attempt } from '#runtime/client-panel/attempt.ts';
-import type { FollowedWrite } from '#runtime/client-panel/follow-write.ts';
-import type { SavedRequests } from '#runtime/client-panel/request-log.ts';
-import type { RunningRequest, SavedRecords } from '#runtime/client-panel/request-records.ts';
+import type { Attempt } from '#runtime/requests/attempt.ts';
+import type { FollowedWrite } from '#runtime/requests/follow-write.ts';
+import type { SavedRequests } from '#runtime/client-panel/saved-requests.ts';
+import type { RunningRequest, SavedRecords } from '#runtime/requests/request-records.ts';
 
 interface Fact1 {
   readonly label: string;

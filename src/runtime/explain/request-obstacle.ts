@@ -3,8 +3,8 @@
 import { endpointOf } from '#base/text/member-urls.ts';
 import type { WhyReason } from '#protocol/explain/why.ts';
 import type { Obstacle } from '#protocol/request-record.ts';
-import { callKind } from '#runtime/client-panel/call-kind.ts';
-import { obstacleOf } from '#runtime/client-panel/obstacle.ts';
+import { callKind } from '#runtime/requests/call-kind.ts';
+import { obstacleOf } from '#runtime/requests/obstacle.ts';
 import { processStatusAt } from '#runtime/explain/connectivity.ts';
 import {
   eventReason,

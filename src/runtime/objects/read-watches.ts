@@ -7,7 +7,7 @@ import { isInRange, keyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { WatcherView } from '#protocol/data/data.ts';
 import type { KeyItem, WatchEvent, WatchObject } from '#protocol/data/objects.ts';
 import { shownClientName } from '#protocol/lesson-picture.ts';
-import { clusterOf, freshestOf } from '#runtime/client-panel/cluster-members.ts';
+import { clusterOf, freshestOf } from '#runtime/requests/cluster-members.ts';
 import { readWatchers } from '#runtime/data/read-watchers.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import {

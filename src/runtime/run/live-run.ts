@@ -5,7 +5,8 @@
  */
 
 import type { InspectResult } from '#etcd/server/contract/inspection.ts';
-import { RequestLog, type SavedRequests } from '#runtime/client-panel/request-log.ts';
+import { RequestLog } from '#runtime/client-panel/request-log.ts';
+import type { SavedRequests } from '#runtime/client-panel/saved-requests.ts';
 import type { SavedRequests1 } from '#runtime/client-panel/saved-requests-1.ts';
 import type { ClientActor, Process } from '#sim/state/client.ts';
 import type { ClientCallEvent } from '#sim/state/sim-state.ts';

@@ -7,9 +7,9 @@ import { WatchService } from '#etcd/api/rpc.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
 import type { FailureKind, Obstacle } from '#protocol/request-record.ts';
-import type { CallKind } from '#runtime/client-panel/call-kind.ts';
-import type { FollowedWrite } from '#runtime/client-panel/follow-write.ts';
-import { obstacleOf } from '#runtime/client-panel/obstacle.ts';
+import type { CallKind } from '#runtime/requests/call-kind.ts';
+import type { FollowedWrite } from '#runtime/requests/follow-write.ts';
+import { obstacleOf } from '#runtime/requests/obstacle.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { CallEvent } from '#terminal/program.ts';
 

@@ -9,7 +9,7 @@ import {
   type TraceEvent,
   type TraceKind,
 } from '#etcd/trace/event.ts';
-import type { FollowedWrite } from '#runtime/client-panel/follow-write.ts';
+import type { FollowedWrite } from '#runtime/requests/follow-write.ts';
 
 const kindsOf = (...types: readonly TraceKind[]): ReadonlySet<number> =>
   new Set(types.map((type) => TRACE_SCHEMA[type].kind));

@@ -2,8 +2,8 @@
 
 import { equalBytes } from '#base/bytes.ts';
 import type { OutdatedRead } from '#protocol/request-record.ts';
-import type { CallKind } from '#runtime/client-panel/call-kind.ts';
-import { clusterOf, freshestOf } from '#runtime/client-panel/cluster-members.ts';
+import type { CallKind } from '#runtime/requests/call-kind.ts';
+import { clusterOf, freshestOf } from '#runtime/requests/cluster-members.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 

@@ -8,23 +8,18 @@ import type { Bytes } from '#base/bytes.ts';
 import { isSymptom } from '#etcd/api/errors.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
 import type { Obstacle, RecordedRequest, RequestRecord } from '#protocol/request-record.ts';
-import {
-  currentObstacle,
-  noteReply,
-  noteTraced,
-  type Attempt,
-} from '#runtime/client-panel/attempt.ts';
-import { callKind } from '#runtime/client-panel/call-kind.ts';
+import { currentObstacle, noteReply, noteTraced, type Attempt } from '#runtime/requests/attempt.ts';
+import { callKind } from '#runtime/requests/call-kind.ts';
 import {
   locateWrite,
   newWrite,
   noteEvent,
   resultOf,
   type FollowedWrite,
-} from '#runtime/client-panel/follow-write.ts';
-import { isDelay, strongerOf } from '#runtime/client-panel/obstacle.ts';
-import { latestRevision, outdatedRead } from '#runtime/client-panel/outdated-read.ts';
-import { forEachEventOf } from '#runtime/client-panel/read-events.ts';
+} from '#runtime/requests/follow-write.ts';
+import { isDelay, strongerOf } from '#runtime/requests/obstacle.ts';
+import { latestRevision, outdatedRead } from '#runtime/requests/outdated-read.ts';
+import { forEachEventOf } from '#runtime/requests/read-events.ts';
 import { subcommandOf } from '#runtime/frame/command-line.ts';
 import { activityOf } from '#runtime/frame/labels.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';

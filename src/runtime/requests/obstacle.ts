@@ -3,7 +3,7 @@
 import { millis, NO_NODE } from '#base/brand.ts';
 import { isDown } from '#base/process-status.ts';
 import type { DownCause, Obstacle } from '#protocol/request-record.ts';
-import { clusterOf } from '#runtime/client-panel/cluster-members.ts';
+import { clusterOf } from '#runtime/requests/cluster-members.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { isSlower } from '#sim/state/links.ts';
 import { reachesQuorum } from '#sim/state/reachable-quorum.ts';
