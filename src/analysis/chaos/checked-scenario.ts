@@ -11,9 +11,9 @@ import { isInRange, type ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
-import type { OutputSink } from '#sim/scenario/scenario.ts';
+import type { OutputSink } from '#sim/scenario/setup.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
-import type { ScenarioFailure } from '#sim/scenario/scenario.ts';
+import type { ScenarioFailure } from '#sim/scenario/setup.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 
 /** Properties checked only at the end of a run, after all faults are healed. */

@@ -3,7 +3,7 @@
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { ScenarioProgress } from '#sim/scenario/progress.ts';
-import type { ScenarioFailure } from '#sim/scenario/scenario.ts';
+import type { ScenarioFailure } from '#sim/scenario/setup.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import type { ServerTls } from '#node/server/tls/load.ts';

@@ -7,7 +7,7 @@ import type { RunOptionsInput } from '#terminal/sim-command.ts';
 import { ExternalClients } from '#sim/external-clients/clients.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playScenarioSync, type ScenarioWatcher } from '#sim/scenario/driver.ts';
-import type { ScenarioSetup } from '#sim/scenario/scenario.ts';
+import type { ScenarioSetup } from '#sim/scenario/setup.ts';
 import { formatRunAsScenario } from '#sim/simulator/script.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';

@@ -13,7 +13,8 @@ import { LessonRecorder } from '#runtime/lessons/lesson-recorder.ts';
 import { ResponseRecorder } from '#runtime/lessons/response-recorder.ts';
 import { lessonError, type Lesson, type LessonError } from '#runtime/lessons/lesson.ts';
 import type { LearnerSolution, PlayedLesson, PlayedStep } from '#runtime/lessons/played-lesson.ts';
-import { playScenario, type ScenarioSetup } from '#sim/scenario/scenario.ts';
+import { playScenario } from '#sim/scenario/scenario.ts';
+import type { ScenarioSetup } from '#sim/scenario/setup.ts';
 import {
   playBefore,
   playNext,

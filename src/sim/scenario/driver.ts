@@ -1,7 +1,8 @@
 /** Runs a scenario on a synchronous host. */
 
 import { performWork, type SyncNodeHost } from '#sim/state/member-host.ts';
-import { playScenario, type ScenarioEnd, type ScenarioSetup } from '#sim/scenario/scenario.ts';
+import { playScenario } from '#sim/scenario/scenario.ts';
+import type { ScenarioEnd, ScenarioSetup } from '#sim/scenario/setup.ts';
 import type { DriverRequest, DriverResponse } from '#sim/hosts/driver-requests.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 

@@ -4,91 +4,36 @@
  * ends the run unless an expectation follows it. Other programs may fail freely.
  */
 
-import { elementAt } from '#base/assert.ts';
-import { parseScenarioLine, type ScenarioBody } from '#terminal/scenario-line.ts';
-import { repairSpaces, SPECIAL_SPACE } from '#terminal/paste/repair.ts';
-import type { ProgramRegistry } from '#terminal/program.ts';
-import type { BrokenRule } from '#base/broken-rule.ts';
-import type { SimCommand } from '#sim/commands/sim-command.ts';
-import type { PlayCommand, RunOptionsInput } from '#terminal/sim-command.ts';
 import { simTime } from '#base/brand.ts';
-import { concatBytes, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
-import type { ReachabilityOutput } from '#sim/shell/play-line.ts';
-import { driveSession, type NewRun } from '#sim/shell/drive.ts';
-import { optionsFromInput } from '#sim/run/options.ts';
+import { utf8, type Bytes } from '#base/bytes.ts';
 import { newRunSpec, type RunSpec } from '#sim/commands/spec.ts';
-import { LINES_MAX } from '#sim/run/scenario-limits.ts';
-import { isWaitingForCondition, type ScenarioProgress } from '#sim/scenario/progress.ts';
-import type { Refusal } from '#sim/shell/client-processes.ts';
-import { ShellSession, type RunningLine } from '#sim/shell/session.ts';
 import {
   playBefore,
   playNext,
   type DriverGenerator,
   type DriverResponse,
 } from '#sim/hosts/driver-requests.ts';
-import { withLegacyWording } from '#terminal/play/legacy-wording.ts';
-import { parsePlay } from '#sim/commands/play-command.ts';
+import { optionsFromInput } from '#sim/run/options.ts';
+import { LINES_MAX } from '#sim/run/scenario-limits.ts';
+import { hasOutput, OutputBuffer, type Finished } from '#sim/scenario/command-output.ts';
+import {
+  inputAfter,
+  isExpected,
+  isExpectedAfterWait,
+  processNames,
+  timeAfter,
+} from '#sim/scenario/lookahead.ts';
+import { isPlayNew, playCommandOf } from '#sim/scenario/play-lines.ts';
+import { isWaitingForCondition, type ScenarioProgress } from '#sim/scenario/progress.ts';
+import type { ScenarioEnd, ScenarioFailure, ScenarioSetup } from '#sim/scenario/setup.ts';
+import { hasJoinedWords, spaceHint } from '#sim/scenario/special-spaces.ts';
+import type { Refusal } from '#sim/shell/client-processes.ts';
+import { driveSession, type NewRun } from '#sim/shell/drive.ts';
+import { ShellSession, type RunningLine } from '#sim/shell/session.ts';
+import { Simulator, type RunListener } from '#sim/simulator/simulator.ts';
+import { parseScenarioLine, type ScenarioBody } from '#terminal/scenario-line.ts';
 import { lastLineOfCommand, parseShell } from '#terminal/shell/parse.ts';
-import { playWords } from '#terminal/shell/play-words.ts';
-import type { TraceSink } from '#sim/state/trace-log.ts';
-import { Simulator, type Endless, type RunListener } from '#sim/simulator/simulator.ts';
-import { withLegacyHelp } from '#terminal/help/legacy-help.ts';
-
-/** The location and cause of a scenario failure. `line` is 1-based. */
-export interface ScenarioFailure {
-  readonly line: number;
-  readonly text: string;
-  readonly message: string;
-}
-
-export interface ScenarioEnd {
-  readonly sim: Simulator;
-  readonly failure: ScenarioFailure | undefined;
-}
-
-/**
- * Receives command output. `name` is the `&NAME` of a background command, or else the client's
- * name.
- */
-export type OutputSink = (name: string, stderr: boolean, data: Bytes) => void;
-
-export interface ScenarioSetup {
-  readonly text: string;
-  readonly programs: ProgramRegistry;
-  /** Receives the echoed command lines. */
-  readonly print: (text: string) => void;
-  readonly output: OutputSink;
-  readonly trace?: TraceSink;
-  /** Cluster options used if the file does not start with `play new`. */
-  readonly defaults?: RunOptionsInput;
-  /** Overrides the options of each cluster that the file creates. */
-  readonly options?: (asked: RunOptionsInput) => RunOptionsInput;
-  readonly endless?: Endless;
-  /** Rules to break deliberately in every cluster. */
-  readonly broken?: readonly BrokenRule[];
-  /** Loads another file for `play load`, or returns an error. */
-  readonly load?: (
-    file: string,
-    text: string,
-  ) =>
-    | { readonly type: 'ok'; readonly spec: RunSpec }
-    | { readonly type: 'error'; readonly message: string };
-  /** Receives events about client calls and processes. */
-  readonly listener?: Pick<RunListener, 'call' | 'member' | 'exited' | 'submitted'>;
-  /** Returns the violated properties, for use in conditions. */
-  readonly violations?: () => readonly string[];
-  /** Handles `play possible`. */
-  readonly possible?: (file: Bytes) => ReachabilityOutput;
-  /** The client that runs the programs. Defaults to `client`. */
-  readonly client?: string;
-  /** The number in the name of that client's first process. Defaults to 1. */
-  readonly firstProcess?: number | undefined;
-  /**
-   * Receives a function that reports the progress, for callers that may stop the scenario early.
-   */
-  readonly onStart?: (progress: () => ScenarioProgress | undefined) => void;
-}
+import type { RunOptionsInput } from '#terminal/sim-command.ts';
 
 /** The shell's exit code for an unknown command. */
 const NOT_FOUND = 127;
@@ -102,96 +47,11 @@ export function* playScenario(setup: ScenarioSetup): DriverGenerator<ScenarioEnd
   return { sim: yield* scenario.sim(), failure };
 }
 
-interface Finished {
-  readonly output: string;
-  readonly code: number;
-  readonly refusals: readonly Omit<Refusal, 'of'>[];
-}
-
-/** Returns a command's output as earlier releases worded it. */
-const legacyOutput = ({ output, refusals }: Finished): string =>
-  withLegacyWording(
-    refusals.reduce(
-      (text, { message, legacy }) => text.replace(message, () => legacy ?? message),
-      output,
-    ),
-  );
-
-function hasOutput(finished: Finished, text: string): boolean {
-  const wanted = [text, text.split(SPECIAL_SPACE).join(' ')];
-  const isIn = (output: string): boolean => wanted.some((one) => output.includes(one));
-  return (
-    isIn(finished.output) || isIn(legacyOutput(finished)) || isIn(withLegacyHelp(finished.output))
-  );
-}
-
-/** Names the first unquoted special space in the failed lines, which editors do not show. */
-function spaceHint(lines: readonly string[], firstLine: number): string {
-  for (const [at, line] of lines.entries()) {
-    if (!SPECIAL_SPACE.test(line)) continue;
-    const repaired = repairSpaces(line);
-    const column = line.split('').findIndex((unit, index) => unit !== repaired[index]) + 1;
-    if (column > 0)
-      return `\nLine ${firstLine + at} has a non-breaking or other special space in column ${column}. Use an ordinary space between words.`;
-  }
-  return '';
-}
-
-/** Returns whether a special space joined a command or a flag to the word next to it. */
-const hasJoinedWords = (line: string, output: string): boolean =>
-  SPECIAL_SPACE.test(line) && /command not found|unknown (?:command|flag)/.test(output);
-
-/** Maximum command output visible to expectations, in bytes. */
-const OUTPUT_BYTES_MAX = 4 * 1024 * 1024;
-
-/** Collects a command's output. */
-class OutputBuffer {
-  readonly #parts: Bytes[] = [];
-  #bytes = 0;
-
-  add(data: Bytes): void {
-    this.#bytes += data.length;
-    if (this.#bytes <= OUTPUT_BYTES_MAX) this.#parts.push(data);
-  }
-
-  get text(): string {
-    return fromUtf8(concatBytes(this.#parts));
-  }
-}
-
 interface Background {
   readonly run: RunningLine;
   readonly said: OutputBuffer;
   readonly text: string;
   readonly line: number;
-}
-
-/** Returns whether a line is a single `play new` command. */
-function isPlayNew(line: string): boolean {
-  if (!/^play\s+new\b[^|&;<>()`$\n]*$/.test(line) || parseShell(line).type === 'incomplete')
-    return false;
-  return playCommandOf(line)?.type === 'new';
-}
-
-/** Returns the command of a line that consists of one valid `play` command. */
-function playCommandOf(line: string): PlayCommand<SimCommand> | undefined {
-  const words = playWords(line);
-  const play = words === undefined || 'type' in words ? undefined : parsePlay(words);
-  return play?.type === 'ok' ? play.command : undefined;
-}
-
-/** Like {@link playCommandOf}, for a line of a scenario file. */
-export function playCommandIn(line: string): PlayCommand<SimCommand> | undefined {
-  const parsed = parseScenarioLine(line);
-  return parsed.type === 'error' || parsed.body.type !== 'command' || parsed.body.open
-    ? undefined
-    : playCommandOf(parsed.body.line);
-}
-
-/** Returns the process that a `play exec` line names, if it is one. */
-function processStartedBy(line: string): readonly string[] {
-  const play = playCommandIn(line);
-  return play?.type === 'world' && play.command.type === 'start' ? [play.command.process] : [];
 }
 
 class Scenario {
@@ -204,9 +64,6 @@ class Scenario {
   #start = 0;
   /** The command that the current line is waiting for. */
   #awaited = '';
-  #nextProcess: number;
-  /** The process names that the file's own lines give. Collected on first use. */
-  #givenNames: ReadonlySet<string> | undefined;
   /** The simulator's refusals during the current line. */
   #refusals: Refusal[] = [];
   #last: Finished | undefined;
@@ -217,14 +74,13 @@ class Scenario {
 
   constructor(setup: ScenarioSetup) {
     this.#setup = setup;
-    this.#nextProcess = setup.firstProcess ?? 1;
     this.#lines = setup.text.split(/\r?\n/);
     const { client = 'client', violations, possible } = setup;
     this.#session = new ShellSession({
       sim: () => this.#present(),
       now: () => this.#sim?.now ?? 0,
       client,
-      nextProcess: () => this.#nextName(`${client}#`),
+      nextProcess: processNames(this.#lines, `${client}#`, setup.firstProcess ?? 1),
       onRefused: (refusal) => this.#refusals.push(refusal),
       columns: COLUMNS,
       env: {},
@@ -233,15 +89,6 @@ class Scenario {
       ...(violations === undefined ? {} : { violations }),
       ...(possible === undefined ? {} : { possible }),
     });
-  }
-
-  /** Leaves out the names that later lines take, so that lines can be inserted in a saved run. */
-  #nextName(prefix: string): string {
-    this.#givenNames ??= new Set(
-      this.#lines.flatMap((line) => (line.includes(prefix) ? processStartedBy(line) : [])),
-    );
-    while (this.#givenNames.has(`${prefix}${this.#nextProcess}`)) this.#nextProcess++;
-    return `${prefix}${this.#nextProcess++}`;
   }
 
   /** Returns undefined if the scenario has finished. */
@@ -320,7 +167,7 @@ class Scenario {
     this.#background.clear();
     yield { type: 'reset', sim };
     // Commands at time 0 come before that step, as at any other time.
-    if (this.#nextTime() !== 0) yield* playNext(sim);
+    if (timeAfter(this.#lines, this.#at) !== 0) yield* playNext(sim);
     return sim;
   }
 
@@ -353,9 +200,10 @@ class Scenario {
   /** Returns the message of a program that did not start, unless the file checks for that. */
   #unexpectedRefusal(): string | undefined {
     const refusal = this.#refusals.find(({ of }) => of === 'program');
-    if (refusal === undefined || this.#isExpected()) return undefined;
+    if (refusal === undefined || isExpected(this.#lines, this.#at)) return undefined;
     const isChecked = [...this.#background].some(
-      ([name, { said }]) => said.text.includes(refusal.message) && this.#isExpectedAfterWait(name),
+      ([name, { said }]) =>
+        said.text.includes(refusal.message) && isExpectedAfterWait(this.#lines, this.#at, name),
     );
     return isChecked ? undefined : refusal.message;
   }
@@ -428,18 +276,8 @@ class Scenario {
       result.type === 'error'
         ? { output, code: 1, refusals: [result] }
         : { output, code: 0, refusals: [] };
-    if (this.#nextTime() !== atMicros) yield* playNext(sim);
-    return result.type === 'error' && !this.#isExpected() ? output : undefined;
-  }
-
-  /** Returns the time of the next non-blank line, if it has one. */
-  #nextTime(): number | undefined {
-    for (let at = this.#at + 1; at < this.#lines.length; at++) {
-      const parsed = parseScenarioLine(elementAt(this.#lines, at));
-      if (parsed.type === 'error') return undefined;
-      if (parsed.body.type !== 'blank') return parsed.atMicros;
-    }
-    return undefined;
+    if (timeAfter(this.#lines, this.#at) !== atMicros) yield* playNext(sim);
+    return result.type === 'error' && !isExpected(this.#lines, this.#at) ? output : undefined;
   }
 
   *#command(text: string, body: CommandBody): DriverGenerator<string | undefined> {
@@ -450,7 +288,9 @@ class Scenario {
     const line = [body.line, ...continued].join('\n');
     const shown = [text.trim(), ...continued].join('\n');
     this.#setup.print(`$ ${shown}\n`);
-    const input = this.#takeInput();
+    const inputLines = inputAfter(this.#lines, this.#at);
+    this.#at += inputLines.length;
+    const input = inputLines.length === 0 ? undefined : inputLines.join('');
     // Everything except a lone `play new` needs a simulator.
     if (this.#sim === undefined && !isPlayNew(line)) yield* this.sim();
     if (body.name !== undefined && this.#background.has(body.name))
@@ -475,7 +315,7 @@ class Scenario {
     const isPlay = /^play\b/.test(line) || this.#failedOnRefusal(run, said);
     const mayFail = this.#isScenario && !isPlay && !hasJoinedWords(line, said.text);
     const isDone = run.task.code === 0 || mayFail;
-    return isDone || this.#isExpected() ? undefined : said.text.trimEnd();
+    return isDone || isExpected(this.#lines, this.#at) ? undefined : said.text.trimEnd();
   }
 
   /** Runs until a command exits. Returns an error message if it cannot. */
@@ -488,45 +328,9 @@ class Scenario {
     );
   }
 
-  /** Returns whether the next non-blank line is an expectation. */
-  #isExpected(after = this.#at): boolean {
-    for (let at = after + 1; at < this.#lines.length; at++) {
-      const parsed = parseScenarioLine(elementAt(this.#lines, at));
-      if (parsed.type === 'error') return false;
-      if (parsed.body.type !== 'blank')
-        return parsed.body.type === 'expect' || parsed.body.type === 'expect-exit';
-    }
-    return false;
-  }
-
-  /** Returns whether a later line waits for a background command and checks its result. */
-  #isExpectedAfterWait(name: string): boolean {
-    return this.#lines.some((line, at) => {
-      const parsed = at > this.#at ? parseScenarioLine(line) : undefined;
-      const body = parsed?.type === 'error' ? undefined : parsed?.body;
-      return body?.type === 'wait' && body.name === name && this.#isExpected(at);
-    });
-  }
-
   #present(): Simulator {
     if (this.#sim === undefined) throw new TypeError('the simulator has not started');
     return this.#sim;
-  }
-
-  /** Consumes the `< text` lines after the current line. */
-  #takeInput(): string | undefined {
-    let input: string | undefined;
-    for (
-      let next = this.#lines[this.#at + 1];
-      next !== undefined;
-      next = this.#lines[this.#at + 1]
-    ) {
-      const parsed = parseScenarioLine(next);
-      if (parsed.type === 'error' || parsed.body.type !== 'input') break;
-      input = (input ?? '') + parsed.body.data;
-      this.#at++;
-    }
-    return input;
   }
 
   /**
@@ -543,7 +347,7 @@ class Scenario {
     const run = this.#session.run({ text, stdin: undefined, say, beside: name });
     this.#background.set(name, { run, said, text, line: this.#start + 1 });
     if (!run.task.done) yield* this.#applied();
-    if (this.#failedOnRefusal(run, said) && !this.#isExpectedAfterWait(name))
+    if (this.#failedOnRefusal(run, said) && !isExpectedAfterWait(this.#lines, this.#at, name))
       return said.text.trimEnd();
     if (input === undefined) return undefined;
     this.#session.input(run, input, false);

@@ -21,8 +21,8 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { loadScenario, type LoadedScenario } from '#sim/scenario/load.ts';
 import { runReachabilityCommand } from '#analysis/reachability/play-command/run.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import type { OutputSink } from '#sim/scenario/scenario.ts';
-import type { ScenarioFailure } from '#sim/scenario/scenario.ts';
+import type { OutputSink } from '#sim/scenario/setup.ts';
+import type { ScenarioFailure } from '#sim/scenario/setup.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import {
   defineSubcommand,

@@ -5,7 +5,7 @@ import { CRASH_POINT_NAMES } from '#etcd/server/contract/crash-points.ts';
 import type { RandomSource } from '#node/differential/random-source.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { FaultCommand } from '#sim/faults/registry.ts';
-import { playCommandIn } from '#sim/scenario/scenario.ts';
+import { playCommandIn } from '#sim/scenario/play-lines.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** The arguments of each fault. Words in capitals are chosen at random. */

@@ -4,7 +4,7 @@ import { parseScenarioLine } from '#terminal/scenario-line.ts';
 import { lastLineOfCommand } from '#terminal/shell/parse.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 import type { DriverGenerator } from '#sim/hosts/driver-requests.ts';
-import type { ScenarioEnd, ScenarioFailure } from '#sim/scenario/scenario.ts';
+import type { ScenarioEnd, ScenarioFailure } from '#sim/scenario/setup.ts';
 
 export type SetUp =
   | { readonly type: 'none' }

@@ -19,7 +19,7 @@ import { omitUndefined } from '#terminal/play/play-flags.ts';
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
 import { explainSettings } from '#sim/commands/explain-issue.ts';
 import { refuseSettings } from '#sim/faults/launch.ts';
-import { playCommandIn } from '#sim/scenario/scenario.ts';
+import { playCommandIn } from '#sim/scenario/play-lines.ts';
 import { whyUnused } from '#node/server/flags/unused-flags.ts';
 import {
   TLS_FLAGS,
