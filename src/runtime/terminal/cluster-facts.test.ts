@@ -74,6 +74,14 @@ const NOTES: Readonly<Record<NoteId, Fact | typeof NO_FACT>> = {
     holds: ['play freeze etcd-3', `${at(3)} get a`],
     otherCauses: [[['play isolate etcd-3', `${at(3)} get a`]]],
   },
+  'first-endpoint-leaderless': {
+    output: TIMEOUT,
+    holds: ['play isolate etcd-2; sleep 3', `${at(2)},127.0.0.1:2379,127.0.0.1:2579 get a`],
+    otherCauses: [
+      [['play partition 1 / 2 / 3; sleep 3', `${at(2)},127.0.0.1:2379 get a`]],
+      [['play disk all --latency 1s', `${at(2)},127.0.0.1:2379 put a 1`]],
+    ],
+  },
   'all-members-stopped': {
     output: TIMEOUT,
     holds: ['play kill all', `${CTL} get a`],

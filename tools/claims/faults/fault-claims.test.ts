@@ -74,7 +74,7 @@ function brokenRules(played: PlayedCase, tamper: Tampering): readonly string[] {
 
 it.each<readonly [string, FaultCase, Tampering]>([
   ['a failed write must have an outcome after the repair', UNLOGGED_PUT, withoutRows],
-  ['a fate must be certain at the time shown', UNLOGGED_PUT, settling('lost')],
+  ['an outcome must be certain at the time shown', UNLOGGED_PUT, settling('lost')],
   ['Events must say "returned stale data"', STALE_READ, withoutRows],
   ['Events must say within a second that a watch is waiting', WAITING_WATCH, withoutRows],
 ])('enforces that %s', async (rule, given, tamper) =>
@@ -97,7 +97,7 @@ describe('the check of a lost put', async () => {
       'the reason must name the fault',
       changing({ reason: { type: 'no-leader', member: 'etcd-1' } }),
     ],
-    ['a fate must be certain at the time shown', settling('unlogged')],
+    ['an outcome must be certain at the time shown', settling('unlogged')],
     ['an outcome must match the repaired store', settling('committed')],
   ])('enforces that %s', (rule, tamper) => expect(brokenRules(played, tamper)).toContain(rule));
 
@@ -105,7 +105,7 @@ describe('the check of a lost put', async () => {
     const { rows } = assertDefined(played.requests.at(-1), 'a request').after;
     const rewinds = played.rewinds.map((each) => ({ ...each, rows }));
     expect(problemsOf({ ...played, rewinds }).map(({ rule }) => rule)).toContain(
-      'after a rewind, a fate must be certain at the time shown',
+      'after a rewind, an outcome must be certain at the time shown',
     );
   });
 });

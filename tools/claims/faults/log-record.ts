@@ -1,9 +1,9 @@
-/** Follows the members' logs, which are the evidence for the fate of a write. */
+/** Follows the members' logs, which are the evidence for the outcome of a write. */
 
 import type { Witness } from '#runtime/explain/testing/witness.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 
-export interface Fate {
+export interface Outcome {
   readonly type: 'committed' | 'lost' | 'unlogged';
   /** The earliest time at which the page may report it. */
   readonly at: number;
@@ -64,7 +64,7 @@ export class LogRecord {
     return !this.#entries.has(keyOf(index, term));
   }
 
-  #fateOfEntry(entry: LoggedEntry): Fate | undefined {
+  #outcomeOfEntry(entry: LoggedEntry): Outcome | undefined {
     // Terms never decrease along a log, so a later term at a lower index also rules the entry out.
     const decisive = [...this.#committed].find(
       ([index, { term }]) => index === entry.index || (index < entry.index && term > entry.term),
@@ -81,13 +81,17 @@ export class LogRecord {
     return { type, at, dueAt: due?.at ?? Infinity };
   }
 
-  /** Returns the fate of a write with one or more entries, or undefined while it is open. */
-  fateOf(entries: readonly LoggedEntry[]): Fate | undefined {
-    const fates = entries.map((entry) => this.#fateOfEntry(entry));
-    const committed = fates.find((fate) => fate?.type === 'committed');
-    if (committed !== undefined || fates.includes(undefined)) return committed;
-    return fates.length === 1
-      ? fates[0]
-      : { type: 'lost', at: Math.max(...fates.map((fate) => fate?.at ?? 0)), dueAt: Infinity };
+  /** Returns the outcome of a write with one or more entries, or undefined while it is open. */
+  outcomeOf(entries: readonly LoggedEntry[]): Outcome | undefined {
+    const outcomes = entries.map((entry) => this.#outcomeOfEntry(entry));
+    const committed = outcomes.find((outcome) => outcome?.type === 'committed');
+    if (committed !== undefined || outcomes.includes(undefined)) return committed;
+    return outcomes.length === 1
+      ? outcomes[0]
+      : {
+          type: 'lost',
+          at: Math.max(...outcomes.map((outcome) => outcome?.at ?? 0)),
+          dueAt: Infinity,
+        };
   }
 }

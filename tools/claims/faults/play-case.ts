@@ -29,7 +29,7 @@ export interface PlayedCase {
   /** Whether the repair brought back a leader with a quorum. */
   readonly isRepaired: boolean;
   readonly requests: readonly SentRequest[];
-  /** The narration just before a failed write ended, was repaired, and had a certain fate. */
+  /** The narration just before a failed write ended, was repaired, and had a certain outcome. */
   readonly rewinds: readonly Narration[];
   /** Every caption, with the time at which it was first shown. */
   readonly captions: ReadonlyMap<CaptionEvent | undefined, number>;
@@ -92,8 +92,8 @@ export async function playCase(given: FaultCase): Promise<PlayedCase> {
   const evidence = { witness: page.record(), logs: page.logs, sendings, store };
   const requests = sendings.map((each) => sentRequest(each, evidence));
   const captions = new Map(page.captions);
-  const moments = requests.flatMap(({ exit, fate, isInDoubt }) =>
-    isInDoubt && exit ? [exit.at, repaired.at, fate?.at ?? exit.at] : [],
+  const moments = requests.flatMap(({ exit, outcome, isInDoubt }) =>
+    isInDoubt && exit ? [exit.at, repaired.at, outcome?.at ?? exit.at] : [],
   );
   const rewinds: Narration[] = [];
   for (const at of [...new Set(moments)].toSorted((a, b) => b - a))

@@ -7,7 +7,7 @@ import { isRequestRecord } from '#protocol/request-record.ts';
 import { isTrueFailure, reachesMajority } from '#runtime/explain/testing/failure-claims.ts';
 import { shortEventText } from '#web/shared/text/event-text.ts';
 import { captionText, FRAME_MICROS, type Narration } from './fault-page.ts';
-import type { Fate } from './log-record.ts';
+import type { Outcome } from './log-record.ts';
 import { namesFault } from './named-faults.ts';
 import type { Click, PlayedCase } from './play-case.ts';
 import { entryLabel, type SentRequest } from './sent-request.ts';
@@ -40,7 +40,7 @@ const ENDINGS: readonly (readonly [stderr: RegExp, said: RegExp])[] = [
   [/etcdserver: |raft proposal dropped/, /was rejected/],
 ];
 const FAILURE = /timed out|was (refused|rejected|canceled)|lost its connection|failed/;
-const FATES: readonly (readonly [Fate['type'], said: RegExp])[] = [
+const OUTCOMES: readonly (readonly [Outcome['type'], said: RegExp])[] = [
   ['committed', /was committed/],
   ['lost', /was lost/],
   ['unlogged', /never entered a log/],
@@ -70,19 +70,19 @@ function endingBy({ exit, stderr, isStale }: SentRequest, at: number): RegExp | 
   return ENDINGS.find(([error]) => error.test(stderr))?.[1] ?? /failed/;
 }
 
-/** Returns the fate that must have been reported by a time. Only a failed write has one. */
-function fateBy(
-  { exit, fate, isInDoubt, mayHaveCopy }: SentRequest,
+/** Returns the outcome that must have been reported by a time. Only a failed write has one. */
+function outcomeBy(
+  { exit, outcome, isInDoubt, mayHaveCopy }: SentRequest,
   at: number,
-): SentRequest['fate'] {
-  if (exit === undefined || !isInDoubt || fate === undefined) return undefined;
-  if (mayHaveCopy && fate.type !== 'committed') return undefined;
-  const due = Math.max(exit.at, fate.dueAt);
-  return due <= at ? { ...fate, at: fate.type === 'unlogged' ? exit.at : due } : undefined;
+): SentRequest['outcome'] {
+  if (exit === undefined || !isInDoubt || outcome === undefined) return undefined;
+  if (mayHaveCopy && outcome.type !== 'committed') return undefined;
+  const due = Math.max(exit.at, outcome.dueAt);
+  return due <= at ? { ...outcome, at: outcome.type === 'unlogged' ? exit.at : due } : undefined;
 }
 
-const fateIn = (text: string): Fate['type'] | undefined =>
-  FATES.find(([, said]) => said.test(headOf(text)))?.[0];
+const outcomeIn = (text: string): Outcome['type'] | undefined =>
+  OUTCOMES.find(([, said]) => said.test(headOf(text)))?.[0];
 
 const rowsAbout = (request: SentRequest, { rows }: Narration): readonly FeedItem[] =>
   rows.filter((row) => isAbout(request, textOf(row)));
@@ -90,11 +90,11 @@ const rowsAbout = (request: SentRequest, { rows }: Narration): readonly FeedItem
 /** Checks a sentence about a request against the facts at the time when it is shown. */
 function* sentenceProblems(request: SentRequest, shown: string, at: number): Generator<Problem> {
   if (!isAbout(request, shown)) return;
-  const { exit, fate, isStale } = request;
+  const { exit, outcome, isStale } = request;
   const [head, ending] = [headOf(shown), endingBy(request, at)];
-  const certain = ending && fate && fate.at <= at ? fate.type : undefined;
-  if (fateIn(shown) !== undefined && fateIn(shown) !== certain)
-    yield { rule: 'a fate must be certain at the time shown', shown };
+  const certain = ending && outcome && outcome.at <= at ? outcome.type : undefined;
+  if (outcomeIn(shown) !== undefined && outcomeIn(shown) !== certain)
+    yield { rule: 'an outcome must be certain at the time shown', shown };
   // A success is reported when the member responds, just before the client exits.
   const isFalse = FAILURE.test(head)
     ? ending?.test(head) !== true
@@ -110,16 +110,16 @@ function* listProblems(request: SentRequest, narration: Narration): Generator<Pr
   const { at, caption } = narration;
   const said = rowsAbout(request, narration).map(textOf);
   const shown = said.join(' | ');
-  const [ending, fate] = [endingBy(request, at), fateBy(request, at)?.type];
+  const [ending, outcome] = [endingBy(request, at), outcomeBy(request, at)?.type];
   if (ending !== undefined && !said.some((text) => ending.test(text)))
     yield { rule: `Events must say "${ending.source}"`, shown };
-  if (fate !== undefined && !said.some((text) => fateIn(text) === fate))
-    yield { rule: `Events must say that the write was ${fate}`, shown };
+  if (outcome !== undefined && !said.some((text) => outcomeIn(text) === outcome))
+    yield { rule: `Events must say that the write was ${outcome}`, shown };
   const results = said.filter(
     (text) => ![WAITING, RESUMED].some((wait) => wait.test(headOf(text))),
   );
-  const fates = results.filter((text) => fateIn(text) !== undefined).length;
-  if (fates > 1 || results.length - fates > 1)
+  const outcomes = results.filter((text) => outcomeIn(text) !== undefined).length;
+  if (outcomes > 1 || results.length - outcomes > 1)
     yield { rule: 'Events must list one ending and one follow-up at most', shown };
   yield* sentenceProblems(request, captionText(caption, english), at);
   for (const text of said) yield* sentenceProblems(request, text, at);
@@ -127,16 +127,16 @@ function* listProblems(request: SentRequest, narration: Narration): Generator<Pr
 
 /** Checks the outcome of a write at the end of the case. */
 function* outcomeProblems(request: SentRequest, played: PlayedCase): Generator<Problem> {
-  const { fate, isInDoubt, isStored, mayHaveCopy } = request;
+  const { outcome, isInDoubt, isStored, mayHaveCopy } = request;
   const said = rowsAbout(request, endOf(played)).map(textOf);
   const shown = said.join(' | ');
-  const reported = said.map(fateIn).find((each) => each !== undefined);
+  const reported = said.map(outcomeIn).find((each) => each !== undefined);
   if (played.isRepaired && isInDoubt && !mayHaveCopy && reported === undefined)
     yield { rule: 'a failed write must have an outcome after the repair', shown };
   if (isStored === undefined) return;
   if (reported !== undefined && isStored !== (reported === 'committed'))
     yield { rule: 'an outcome must match the repaired store', shown };
-  if (isStored !== (fate?.type === 'committed'))
+  if (isStored !== (outcome?.type === 'committed'))
     yield { rule: 'the logs must match the repaired store', shown };
 }
 
@@ -183,7 +183,7 @@ function* reasonProblems(
     yield { rule: 'the reason must name the fault', shown: `${shown} [${reason?.type}]` };
 }
 
-/** Returns whether the caption shows news, or a request's ending or fate, since a time. */
+/** Returns whether the caption shows news, or a request's ending or outcome, since a time. */
 function showsNews({ caption }: Narration, since: number, { requests }: PlayedCase): boolean {
   if (caption?.type !== 'fact' || caption.item.at < since) return false;
   const { item } = caption;
@@ -203,14 +203,15 @@ function restsOnRequest(request: SentRequest, played: PlayedCase): boolean {
     if (watchedAt <= after.at - LAG_MICROS && WAITING.test(headOf(text))) return false;
     return text.includes(`watch on ${input.key}`) || showsNews(after, sentAt, played);
   }
-  const fate = fateBy(request, after.at - LAG_MICROS);
+  const outcome = outcomeBy(request, after.at - LAG_MICROS);
   // A success is reported when the member responds, so news can precede the client's exit.
   const success = after.rows.findLast(
     ({ at, fact }) =>
       fact.type === 'answered' && fact.ok && exit.code === 0 && sentAt < at && at <= exit.at,
   );
-  if (!isAbout(request, text)) return showsNews(after, fate?.at ?? success?.at ?? exit.at, played);
-  return fateIn(text) !== undefined || (fate === undefined && ending.test(text));
+  if (!isAbout(request, text))
+    return showsNews(after, outcome?.at ?? success?.at ?? exit.at, played);
+  return outcomeIn(text) !== undefined || (outcome === undefined && ending.test(text));
 }
 
 /** Returns whether the caption shows a later effect of a click, which is also its result. */
@@ -245,9 +246,9 @@ function* clickProblems(click: Click, played: PlayedCase): Generator<Problem> {
   if (!click.hasRested) return;
   const { caption } = after;
   const shown = captionText(caption, english);
-  const fate = fateBy(elementAt(played.requests, 0), after.at - LAG_MICROS);
-  if (fate !== undefined && fate.at > at) {
-    if (!showsNews(after, fate.at, played))
+  const outcome = outcomeBy(elementAt(played.requests, 0), after.at - LAG_MICROS);
+  if (outcome !== undefined && outcome.at > at) {
+    if (!showsNews(after, outcome.at, played))
       yield { rule: 'the caption must rest on the follow-up', shown };
   } else if (rows.length > 0 && !showsNews(after, at, played) && !showsEffect(click, played))
     if (caption?.type !== 'fact' || !isOwn(caption.item))

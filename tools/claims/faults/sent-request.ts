@@ -6,7 +6,7 @@ import type { RequestInput } from '#protocol/panel-request.ts';
 import { outputOf } from '#runtime/explain/testing/failure-claims.ts';
 import { simMemberOf, type Witness } from '#runtime/explain/testing/witness.ts';
 import type { Narration } from './fault-page.ts';
-import type { Fate, LogRecord } from './log-record.ts';
+import type { Outcome, LogRecord } from './log-record.ts';
 
 /** Errors after which a write may still be applied. */
 const AMBIGUOUS = /deadline exceeded|timed out|leader changed|stopped|canceled/;
@@ -29,7 +29,7 @@ export interface SentRequest extends Sending {
   /** When a member established the watch. */
   readonly watchedAt: number | undefined;
   /** Undefined for a read, and while a write's entry may still be committed. */
-  readonly fate: Fate | undefined;
+  readonly outcome: Outcome | undefined;
   /** Whether it is a failed write whose outcome the client cannot know. */
   readonly isInDoubt: boolean;
   /** Whether a duplicated message may have given a write a second entry. */
@@ -63,11 +63,11 @@ function isStale(key: string, stdout: string, at: number, evidence: Evidence): b
   const { witness, logs, sendings } = evidence;
   const put = sendings.find(({ input }) => input.method === 'put' && input.key === key);
   if (put?.input.method !== 'put' || stdout.includes(put.input.value)) return false;
-  const fate = logs.fateOf(logs.entriesOf(entryLabel(put.input)));
-  if (fate?.type !== 'committed' || fate.at > at) return false;
+  const outcome = logs.outcomeOf(logs.entriesOf(entryLabel(put.input)));
+  if (outcome?.type !== 'committed' || outcome.at > at) return false;
   const isApplied = witness
     .trace('applied')
-    .some((each) => each.at >= fate.at && each.at < at && fromUtf8(each.event.key) === key);
+    .some((each) => each.at >= outcome.at && each.at < at && fromUtf8(each.event.key) === key);
   return isApplied || undefined;
 }
 
@@ -108,8 +108,8 @@ export function sentRequest(sending: Sending, evidence: Evidence): SentRequest {
   const isInDoubt =
     isWrite && exit !== undefined && exit.event.code !== 0 && !isRefused && !isRejected;
 
-  function fate(): Fate | undefined {
-    if (entries.length > 0) return logs.fateOf(entries);
+  function outcome(): Outcome | undefined {
+    if (entries.length > 0) return logs.outcomeOf(entries);
     if (exit === undefined) return undefined;
     const isHeld =
       proposal !== undefined ||
@@ -124,7 +124,7 @@ export function sentRequest(sending: Sending, evidence: Evidence): SentRequest {
     exit: exit && { at: exit.at, code: exit.event.code },
     stderr,
     watchedAt: witness.trace('watch-created').find(isOwn)?.at,
-    fate: isWrite ? fate() : undefined,
+    outcome: isWrite ? outcome() : undefined,
     isInDoubt,
     mayHaveCopy: witness
       .trace('message-duplicated')

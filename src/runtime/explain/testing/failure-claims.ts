@@ -1,4 +1,4 @@
-/** Verifies the record of a request: its ending, its reason and the fate of its write. */
+/** Verifies the record of a request: its ending, its reason and the outcome of its write. */
 
 import { fromUtf8 } from '#base/bytes.ts';
 import { isDown, isRunning } from '#base/process-status.ts';

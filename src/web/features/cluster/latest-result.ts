@@ -15,9 +15,9 @@ import { isActionResult } from '#web/shared/text/fold-actions.ts';
  * - `election` steps matter only while a leader is needed and can be elected.
  * - `replication` steps are shown as they happen, but the caption does not rest on them.
  */
-type Role = 'news' | 'success' | 'failure' | 'election' | 'replication' | 'traffic' | 'other';
+type Category = 'news' | 'success' | 'failure' | 'election' | 'replication' | 'traffic' | 'other';
 
-const ROLES: Partial<Readonly<Record<FeedEvent['type'], Role>>> = {
+const CATEGORIES: Partial<Readonly<Record<FeedEvent['type'], Category>>> = {
   'became-leader': 'news',
   started: 'news',
   stopped: 'news',
@@ -48,13 +48,14 @@ const ROLES: Partial<Readonly<Record<FeedEvent['type'], Role>>> = {
   'log-compacted': 'replication',
 };
 
-export function roleOf({ fact }: FeedItem): Role {
+export function categoryOf({ fact }: FeedItem): Category {
   if (isActionResult(fact)) return 'news';
   if ('client' in fact && fact.client === LOAD_CLIENT) return 'traffic';
-  return ROLES[fact.type] ?? 'other';
+  return CATEGORIES[fact.type] ?? 'other';
 }
 
-const isResult = (item: FeedItem): boolean => ['news', 'success', 'failure'].includes(roleOf(item));
+const isResult = (item: FeedItem): boolean =>
+  ['news', 'success', 'failure'].includes(categoryOf(item));
 
 const isWritten = ({ fact }: FeedItem): boolean =>
   fact.type === 'answered' && fact.ok && /^(put|del|txn)\b/.test(fact.label);
@@ -89,8 +90,8 @@ export function latestResult(run: NarratedRun): LatestResult {
   const start = feed.findLastIndex(isResult);
   const result = feed[start];
   const later = feed.slice(start + 1);
-  const hasTraffic = later.some((item) => roleOf(item) === 'traffic');
-  const ending = result && roleOf(result);
+  const hasTraffic = later.some((item) => categoryOf(item) === 'traffic');
+  const ending = result && categoryOf(result);
   const isSoon = ({ at }: FeedItem): boolean => at <= (result?.at ?? 0) + EPISODE_MICROS;
   const canElect =
     headline.type === 'no-leader' ? headline.quorumPossible : headline.type !== 'leader';
@@ -105,12 +106,12 @@ export function latestResult(run: NarratedRun): LatestResult {
   let hasNewAction = result === undefined;
   let isWriting = false;
   const matters = (item: FeedItem): boolean => {
-    const [role, { type }] = [roleOf(item), item.fact];
-    if (role === 'traffic' || type === 'message-lost') return false;
+    const [category, { type }] = [categoryOf(item), item.fact];
+    if (category === 'traffic' || type === 'message-lost') return false;
     hasNewAction ||= type === 'command' || type === 'request';
     isWriting ||= carries(item, write) && (type === 'appended' ? !isSoon(item) : showsCatchUp);
-    if (role === 'replication') return !hasTraffic && (hasNewAction || isWriting);
-    if (role === 'election' && !canElect) return isForced && isSoon(item);
+    if (category === 'replication') return !hasTraffic && (hasNewAction || isWriting);
+    if (category === 'election' && !canElect) return isForced && isSoon(item);
     if (hasNewAction) return type !== 'command';
     if (ending === 'failure' || (ending === 'success' && isSoon(item))) return false;
     return type !== 'forwarded';
@@ -133,12 +134,12 @@ function isAbout(
   feed: readonly FeedItem[],
 ): boolean {
   const { entry, lacking } = outcome;
-  const lastEnding = feed.findLast((item) => ['success', 'failure'].includes(roleOf(item)));
+  const lastEnding = feed.findLast((item) => ['success', 'failure'].includes(categoryOf(item)));
   // After a failed request, members that catch up on an older write would read as its success.
   const hasCaughtUp =
     lacking.length === 0 &&
     items.some(({ fact }) => fact.type === 'applied' && fact.index === entry.index) &&
-    (!lastEnding || roleOf(lastEnding) === 'success');
+    (!lastEnding || categoryOf(lastEnding) === 'success');
   return items.some(
     (item) => carries(item, outcome) && (item.fact.type === 'appended' || hasCaughtUp),
   );
@@ -149,7 +150,7 @@ export function restingEvent(
   run: NarratedRun,
   { items, hasTraffic }: LatestResult,
 ): RestingEvent | undefined {
-  const at = items.findLastIndex((item) => roleOf(item) !== 'replication');
+  const at = items.findLastIndex((item) => categoryOf(item) !== 'replication');
   const item = items[at] ?? items.findLast(({ fact }) => fact.type === 'committed') ?? items.at(-1);
   if (item === undefined) return undefined;
   const outcome = writeOutcome(run, run.feed);

@@ -8,7 +8,7 @@ import type { Frame, MemberView, MessageView } from '#protocol/frame.ts';
 import {
   latestResult,
   restingEvent,
-  roleOf,
+  categoryOf,
   type NarratedRun,
   type RestingEvent,
 } from '#web/features/cluster/latest-result.ts';
@@ -111,7 +111,7 @@ function moved(
 
 /** Returns whether an older caption would contradict the drawing after this event. */
 const isTurningPoint = (item: FeedItem): boolean =>
-  ['news', 'failure'].includes(roleOf(item)) || item.fact.type === 'stepped-down';
+  ['news', 'failure'].includes(categoryOf(item)) || item.fact.type === 'stepped-down';
 
 /** Chooses among the new events while time runs. Returns undefined to keep the shown one. */
 function upcoming(
