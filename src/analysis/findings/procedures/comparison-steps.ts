@@ -68,24 +68,25 @@ const linePerKey = (list: string): string => `<(grep -A5 '^.Key' ${list}.txt | p
 const valuesIn = (list: string): string => `<(grep -E '^.(Key|Value)' ${list}.txt | paste - -)`;
 
 /** Ignores revisions, because a member that rejoins applies the same writes at different ones. */
-const countOnlyIn = (list: string, other: string): string =>
-  `$(diff ${valuesIn(list)} ${valuesIn(other)} | grep -c '^<')`;
+const diffValues = (list: string, other: string): string =>
+  `diff ${valuesIn(list)} ${valuesIn(other)}`;
 
 /**
  * Sorts the lines that differ, without printing values, which may be secrets. After a compaction
  * (`old`), a key that was written after the member's revision or had a lease is a later change. A
  * key that is just missing may have been deleted or lost. Any other difference is a second history.
- * The two counts are the cost of giving up each side, so `newer` includes the later writes. Once
- * any key may be lost, the member's leased and rewritten keys count too.
+ *
+ * Lines with two fields come from `diffValues`. A member's key is listed and counted only if its
+ * value is `absent` from both of the kept side's lists. `newer` includes the later writes.
  */
 const CLASSIFY =
-  '$1 ~ "^<" { own[substr($1, 11)] = $6 } ' +
-  '$1 ~ "^>" { kept[substr($1, 11)] = substr($3, 17) + 0 } ' +
-  'END { for (k in kept) if (old && kept[k] > rev) later++; ' +
-  'else { print "differs", k; forks++ } ' +
+  '{ k = substr($1, 11) } NF == 2 { if ($1 ~ "^<") absent[k]++; next } ' +
+  '$1 ~ "^<" { own[k] = $6 } $1 ~ "^>" { kept[k] = substr($3, 17) + 0 } ' +
+  'END { for (k in kept) if (old && kept[k] > rev) later++; else { forks++; ' +
+  'if (!(k in own)) print "extra", k; else if (absent[k] == 2) { print "differs", k; lost++ } } ' +
   'for (k in own) if (!(k in kept)) { if (old && own[k] !~ " 0$") later++; ' +
-  'else { print "missing", k; gone++ } } ' +
-  'print "Only in the member:", (forks || gone ? lost : 0); ' +
+  'else { gone++; if (absent[k] == 2) { print "missing", k; lost++ } } } ' +
+  'print "Only in the member:", lost + 0; ' +
   'print "Only in the kept data:", newer; ' +
   'print "Result:", (forks || gone && !old ? "diverged" : gone ? "missing keys" : ' +
   'later ? "later changes" : "identical") }';
@@ -107,8 +108,9 @@ export const COMPARISON_STEPS = {
     effect: 'checks',
     command:
       `(cd ${SCRATCH} && grep -q '^.Count' own.txt && grep -q '^.Count' kept.txt && ` +
-      `diff ${linePerKey('own')} ${linePerKey('past')} | awk -F '\\t' ` +
-      `-v lost=${countOnlyIn('own', 'past')} -v newer=${countOnlyIn('kept', 'own')} ` +
+      `(diff ${linePerKey('own')} ${linePerKey('past')}; ${diffValues('own', 'past')}; ` +
+      `${diffValues('own', 'kept')}) | awk -F '\\t' ` +
+      `-v newer=$(${diffValues('kept', 'own')} | grep -c '^<') ` +
       `-v old=$(grep -c compacted kept.err) -v rev=${ownRevision('')} '${CLASSIFY}' | ` +
       'tee result.txt | tail -n 20)',
   },

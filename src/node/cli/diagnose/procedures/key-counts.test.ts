@@ -30,14 +30,27 @@ function compare(files: Readonly<Record<string, string>>): string {
 }
 
 it.for([
-  { result: 'later changes', own: [], kept: [], counts: [0, 1] },
-  { result: 'missing keys', own: [key('z', 5)], kept: [], counts: [3, 1] },
-  { result: 'diverged', own: [key('z', 5)], kept: [key('z', 6)], counts: [3, 2] },
+  { result: 'later changes', own: [], kept: [], listed: '', counts: [0, 1] },
+  { result: 'missing keys', own: [key('z', 5)], kept: [], listed: 'missing "z"\n', counts: [1, 1] },
+  {
+    result: 'diverged',
+    own: [key('z', 5)],
+    kept: [key('z', 6)],
+    listed: 'differs "z"\n',
+    counts: [1, 2],
+  },
+  { result: 'diverged', own: [], kept: [key('z', 6)], listed: 'extra "z"\n', counts: [0, 2] },
   // A member that rejoins applies the same write at a different revision.
-  { result: 'diverged', own: [key('z', 5, 0, 'v')], kept: [key('z', 6, 0, 'v')], counts: [2, 1] },
+  {
+    result: 'diverged',
+    own: [key('z', 5, 0, 'v')],
+    kept: [key('z', 6, 0, 'v')],
+    listed: '',
+    counts: [0, 1],
+  },
 ])(
-  'counts the values that each side would lose after a compaction: $result, $counts',
-  ({ result, own, kept, counts }, context) => {
+  'counts only the member’s listed keys after a compaction: $result, $counts',
+  ({ result, own, kept, listed, counts }, context) => {
     skipIfMissing(context, LINUX);
     const current = list(20, [key('rewritten', 15), key('same', 2), ...kept]);
     const files = {
@@ -46,8 +59,8 @@ it.for([
       'past.txt': current,
       'kept.err': 'required revision has been compacted',
     };
-    expect(compare(files)).toContain(
-      `Only in the member: ${counts[0]}\nOnly in the kept data: ${counts[1]}\nResult: ${result}\n`,
+    expect(compare(files)).toBe(
+      `${listed}Only in the member: ${counts[0]}\nOnly in the kept data: ${counts[1]}\nResult: ${result}\n`,
     );
   },
 );
@@ -62,5 +75,18 @@ it('does not count a value as lost if the kept data had it and later replaced it
   };
   expect(compare(files)).toContain(
     'Only in the member: 1\nOnly in the kept data: 2\nResult: diverged\n',
+  );
+});
+
+it('does not count a write that the kept data has at a later revision', (context) => {
+  skipIfMissing(context, LINUX);
+  const files = {
+    'own.txt': list(3, [key('x', 2, 0, 'v'), key('y', 3, 0, 'v')]),
+    'past.txt': list(4, [key('gap', 2), key('x', 3, 0, 'v')]),
+    'kept.txt': list(4, [key('gap', 2), key('x', 3, 0, 'v'), key('y', 4, 0, 'v')]),
+    'kept.err': '',
+  };
+  expect(compare(files)).toBe(
+    'extra "gap"\nOnly in the member: 0\nOnly in the kept data: 1\nResult: diverged\n',
   );
 });
