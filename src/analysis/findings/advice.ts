@@ -72,7 +72,13 @@ export interface ProcedureText {
   readonly comparison: string;
   readonly notes: Readonly<
     Record<
-      'member' | 'everyMember' | 'everyNode' | 'placeholders' | 'allEndpoints' | 'auth',
+      | 'member'
+      | 'everyMember'
+      | 'everyNode'
+      | 'placeholders'
+      | 'allEndpoints'
+      | 'auth'
+      | 'comeBack',
       string
     >
   >;

@@ -133,15 +133,21 @@ function describeProcedure(
   const open = plan.steps
     .flatMap(({ command = '' }) => placeholdersIn(command))
     .filter((name) => !canFill(`{${name}}`, targets));
-  const describe = (step: Plan['steps'][number], nextStep: number) => {
-    const words = step.hasHint ? withHint(text.steps[step.id]) : text.steps[step.id];
+  const describe = (step: Plan['steps'][number], nextStep: number, ending = '') => {
+    const own = step.hasHint ? withHint(text.steps[step.id]) : text.steps[step.id];
+    const words = { ...(typeof own === 'object' && own), text: sentenceOf(own) + ending };
     const values = { ...targets, nextStep, procedure: title };
     return { id: step.id, link: step.link, ...describeStep(words, step.command, values, finding) };
   };
   const steps = plan.steps.map((step, at) => describe(step, at + 2));
   // When the optional steps are shown apart, the step after them takes the number of their first.
   const resumeAt = plan.steps.findIndex(({ isOptional }) => isOptional) + 1;
-  const optional = plan.steps.flatMap((step) => (step.isOptional ? describe(step, resumeAt) : []));
+  const optional = plan.steps.flatMap((step, at) => {
+    if (!step.isOptional) return [];
+    const [next, ...later] = plan.steps.slice(at + 1);
+    const isInterrupted = next?.isOptional === false && later.some((one) => one.isOptional);
+    return describe(step, resumeAt, isInterrupted ? text.notes.comeBack : '');
+  });
   const intro = [
     when,
     ...(plan.isManaged || controlsMember ? [text.platforms[platform]] : []),

@@ -41,13 +41,20 @@ const ALWAYS_COMPARED: readonly ProcedureId[] = ['move-member', 'replace-inconsi
 
 /** Returns the steps in the order in which they are taken, and those that are optional. */
 function outline(
-  { premise, backup, comparison, repair, check }: Procedure,
+  { premise, backup, comparison, repair, hashCheck = [], check }: Procedure,
   history: Setup['history'],
 ): { ids: readonly StepId[]; optional?: readonly StepId[] } {
-  const around = (...middle: StepId[]) => [...premise, ...backup, ...middle, ...repair, check];
+  const around = (...middle: StepId[]) => [
+    ...premise,
+    ...backup,
+    ...middle,
+    ...repair,
+    ...hashCheck,
+    check,
+  ];
   if (comparison === undefined) return { ids: around() };
   if (history === 'changed') return { ids: around(...comparison) };
-  return { ids: around('askHistory', ...comparison), optional: comparison };
+  return { ids: around('askHistory', ...comparison), optional: [...comparison, ...hashCheck] };
 }
 
 /** Leaves out each lookup whose results are proven, or that no later step needs. */
@@ -91,11 +98,12 @@ function adapt(
   return typeof procedure === 'object' ? { id: own, procedure, isManaged: true } : undefined;
 }
 
-function applies(id: OfferedId, { cause, setup }: Finding): boolean {
+function applies(id: OfferedId, { cause, rule, setup }: Finding): boolean {
   if (id === 'readd-learner') return !isBefore(setup, '3.4');
   if (!setup.isOnlyMember) return true;
   // The only member has no peer to get data from, and its own database may be the damaged one.
-  return !id.startsWith('replace-') && !(id === 'rebuild-from-member' && cause === 'db-damaged');
+  const isUnreadable = cause === 'db-damaged' && rule !== 'db-behind-snapshot';
+  return !id.startsWith('replace-') && !(id === 'rebuild-from-member' && isUnreadable);
 }
 
 function planOf(offered: ProcedureId, { setup, targets: all }: RepairContext): Plan[] {

@@ -40,5 +40,7 @@ export interface Procedure {
   /** Needed only if the other members may lack some of the member's writes. */
   readonly comparison?: readonly StepId[];
   readonly repair: readonly StepId[];
+  /** Follows the repair whenever the comparison precedes it. */
+  readonly hashCheck?: readonly StepId[];
   readonly check: StepWith<'proves'>;
 }

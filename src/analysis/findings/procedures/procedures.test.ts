@@ -84,9 +84,23 @@ it('ends a comparison with the number of the step that follows it', () => {
   const comparing = ALL.map(({ procedure }) => procedure).filter(({ steps }) => steps.some(isLast));
   for (const { steps, mainSteps, aside } of nonEmpty(comparing, 'procedures')) {
     const last = steps.findIndex(isLast);
+    const question = steps.findIndex(({ id }) => id === 'askHistory');
     expect(numberIn(steps[last])).toBe(last + 2);
-    const shown = aside?.steps.at(-1) ?? mainSteps[last];
+    const shown = aside?.steps[steps.slice(question + 1).findIndex(isLast)] ?? mainSteps[last];
     expect(mainSteps[numberIn(shown) - 1]).toEqual(steps[last + 1]);
+  }
+});
+
+it('leads from a “yes” to the hash check, which is not among the main steps', () => {
+  const asking = everyProcedure(englishAdvice, SELF_MANAGED).flatMap(({ procedure }) =>
+    procedure.aside === undefined ? [] : { ...procedure, asideSteps: procedure.aside.steps },
+  );
+  for (const { mainSteps, asideSteps } of nonEmpty(asking, 'procedures')) {
+    expect(asideSteps.slice(-3)).toMatchObject(
+      ['acceptCluster', 'writeTestKey', 'checkSameData'].map((id) => ({ id })),
+    );
+    expect(toPlainText(asideSteps.at(-3)?.text ?? [])).toContain('come back for the hash check');
+    expect(mainSteps.map(({ command }) => command).join()).not.toContain('hashkv');
   }
 });
 

@@ -62,7 +62,7 @@ function stepsOf(id: OfferedId, platform: SelfManagedPlatform, setup: Setup): St
   ];
   // A forced start can drop applied writes from the log that new members replay, and members that
   // were restored or emptied may differ among themselves.
-  const verify: StepId[] = setup.history === 'changed' ? ['findRevision', 'checkSameData'] : [];
+  const hashCheck: StepId[] = ['writeTestKey', 'checkSameData'];
   const rejoin = (premise: Procedure['premise'], ...repair: readonly StepId[]): Steps => ({
     // Removing a failed member costs nothing, so `member add` can report another learner later.
     premise: hasLearners && id !== 'replace-member' ? [...premise, 'confirmNoLearner'] : premise,
@@ -93,7 +93,7 @@ function stepsOf(id: OfferedId, platform: SelfManagedPlatform, setup: Setup): St
   // A removal comes first, because it fails without a quorum before any file has been moved.
   switch (id) {
     case 'replace-member':
-      return rejoin(['confirmFailed'], 'findMember', 'removeMember', ...join, ...verify);
+      return { ...rejoin(['confirmFailed'], 'findMember', 'removeMember', ...join), hashCheck };
     case 'replace-inconsistent-member':
       return rejoin(
         ['findSharedRevision', 'findOddHash'],
@@ -105,11 +105,11 @@ function stepsOf(id: OfferedId, platform: SelfManagedPlatform, setup: Setup): St
         'disarm',
       );
     case 'add-member':
-      return rejoin(['findHealthy', 'confirmNotListed'], ...join, ...verify);
+      return { ...rejoin(['findHealthy', 'confirmNotListed'], ...join), hashCheck };
     case 'move-member':
       return rejoin(['chooseCluster'], 'findMember', 'removeIfListed', ...join);
     case 'readd-learner':
-      return rejoin(['findHealthy', 'confirmLearner'], 'removeMember', ...join);
+      return { ...rejoin(['findHealthy', 'confirmLearner'], 'removeMember', ...join), hashCheck };
     case 'remove-unstarted-member':
       return {
         premise: ['findHealthy', 'confirmUnstarted'],

@@ -12,7 +12,9 @@ import { isBefore, isManaged, type Setup } from '#analysis/findings/setup.ts';
 const ETCDCTL = 'etcdctl --endpoints={healthyEndpoint}';
 const ON_ALL = 'etcdctl --endpoints={allEndpoints}';
 const LIST_MEMBERS = `${ETCDCTL} member list -w table`;
-const LIST_HASHES = `${ETCDCTL} endpoint hashkv --cluster --rev={revision} -w table`;
+// A table would not show the compaction revision, on which the hash depends.
+const HASHES = 'endpoint hashkv --cluster --rev={revision} -w json';
+const TEST_KEY = 'etcd-repair-test';
 const MANIFEST = '/etc/kubernetes/manifests/etcd.yaml';
 const PARKED_MANIFEST = '/etc/kubernetes/etcd.yaml';
 const SETTINGS = ['memberName', 'peerUrls', 'memberDataDir', 'memberWalDir'] as const;
@@ -97,7 +99,7 @@ export const STEPS = {
   confirmDown: { effect: 'confirms', command: `${ON_ALL} endpoint health` },
   findOddHash: {
     effect: 'confirms',
-    command: `${ON_ALL} endpoint hashkv --cluster --rev={revision} -w table`,
+    command: `${ON_ALL} ${HASHES}`,
     reveals: ['healthyEndpoint'],
   },
   confirmKeys: {
@@ -228,8 +230,17 @@ export const STEPS = {
   listAlarms: { effect: 'checks', command: `${ETCDCTL} alarm list` },
   disarm: { effect: 'destroys', command: `${ETCDCTL} alarm disarm` },
 
-  compareHashes: { effect: 'checks', command: LIST_HASHES },
-  checkSameData: { effect: 'checks', command: LIST_HASHES },
+  compareHashes: { effect: 'checks', command: `${ETCDCTL} ${HASHES}` },
+  // A member that lacks the last writes has the same hash as the others until the next write. Also,
+  // etcd before 3.5.10 cannot hash the current revision once it has been compacted.
+  writeTestKey: {
+    effect: 'changes',
+    command:
+      `${ETCDCTL} put ${TEST_KEY} 1 && ${ETCDCTL} del ${TEST_KEY} && ` +
+      `${ETCDCTL} endpoint status --cluster -w json`,
+    reveals: ['revision'],
+  },
+  checkSameData: { effect: 'checks', command: `${ETCDCTL} ${HASHES}` },
   checkRestored: {
     effect: 'checks',
     command: `${ON_ALL} endpoint status -w json`,

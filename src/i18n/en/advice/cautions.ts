@@ -10,3 +10,11 @@ export const SCRATCH_NEEDS =
   'keys and values, so delete it once you have the keys that you need.';
 
 export const SNAPSHOT_MEMORY = ' The member that sends it needs a few hundred MB of free memory.';
+
+export const NO_SAFE_REPAIR =
+  'no safe repair. Keep every member’s data directory and WAL, and all copies and backups.';
+
+export const NO_BACKUP =
+  ' Without such a backup, stop here. If a member has an undamaged database with some of your ' +
+  'keys, even an older one, use `--procedure rebuild-from-member`. Otherwise, there is ' +
+  NO_SAFE_REPAIR;

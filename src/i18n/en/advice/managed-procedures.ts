@@ -1,14 +1,19 @@
 /** The sentences of the steps in `findings/procedures/managed-steps.ts`. */
 
-import { KEEP_QUORUM, SCRATCH_NEEDS, SNAPSHOT_MEMORY } from '#i18n/en/advice/cautions.ts';
+import {
+  KEEP_QUORUM,
+  NO_BACKUP,
+  SCRATCH_NEEDS,
+  SNAPSHOT_MEMORY,
+} from '#i18n/en/advice/cautions.ts';
 
 export const managedSteps = {
   confirmWorkloads: {
     text: 'List the namespaces.',
     expect:
       'Yours are listed with their original ages. Otherwise, the other members may have ' +
-      'started empty: stop here, and use `--procedure rebuild-from-member`. Old namespaces ' +
-      'do not prove that the latest writes survived.',
+      'started empty: stop here, and use `--procedure rebuild-from-member`, unless you have ' +
+      'chosen to keep their data. Old namespaces do not prove that the latest writes survived.',
   },
   confirmWorkloadsLost: {
     text: 'On each control plane node, list the namespaces.',
@@ -35,11 +40,13 @@ export const managedSteps = {
     text:
       'Choose the node whose data you keep. Prefer one that served last, and was not restored, ' +
       'reset or rolled back.',
-    expect: '`member/snap/db` in its copy is `<database-copy>`.',
+    expect:
+      '`member/snap/db` in its copy is `<database-copy>`. If no node has an undamaged database, ' +
+      'use `--procedure restore-backup`.',
   },
   chooseBackup: {
     text: 'Choose your latest good snapshot, and one node on which to restore it.',
-    expect: 'The uncompressed file is `<snapshot-file>`.',
+    expect: 'The uncompressed file is `<snapshot-file>`.' + NO_BACKUP,
   },
   saveOnRancher: {
     text: 'On a healthy server, save a snapshot.' + SNAPSHOT_MEMORY,
@@ -114,7 +121,8 @@ export const managedSteps = {
     text: 'Read the status of all control plane nodes. Separate their addresses with commas.',
     expect:
       'This member is missing or has errors, and a majority responds without it and has a ' +
-      'leader. Otherwise, stop here.',
+      'leader. Otherwise, stop here. If no such majority can be started, use ' +
+      '`--procedure rebuild-from-member`.',
   },
   confirmFullOnTalos: {
     text: 'Read the status of all control plane nodes. Separate their addresses with commas.',

@@ -1,7 +1,7 @@
 /** The sentences of the procedures in `findings/procedures`. */
 
 import type { ProcedureText } from '#analysis/findings/advice.ts';
-import { KEEP_QUORUM, SCRATCH_NEEDS } from '#i18n/en/advice/cautions.ts';
+import { KEEP_QUORUM, NO_BACKUP, NO_SAFE_REPAIR, SCRATCH_NEEDS } from '#i18n/en/advice/cautions.ts';
 import { managedSteps } from '#i18n/en/advice/managed-procedures.ts';
 
 /** A member that ran on a copy of another's data has renamed that member in the member list. */
@@ -24,7 +24,12 @@ const NOT_COMPARED = 'Users and roles are not compared, so check them after the 
 const UNPACKED = 'It prints `Unpacked`. Otherwise, see `etcd-compare/kept.log`';
 
 const ONLY_IN_WAL =
-  ' If its database cannot be opened and a `.wal` file is listed, try `--procedure replay-wal`.';
+  ' If its database cannot be opened and a `.wal` file is listed, try `--procedure replay-wal`, ' +
+  'unless you already have.';
+
+const IF_COMPACTED =
+  ' If the revision has been compacted, omit `--rev`, and compare only members with the ' +
+  'same `revision`.';
 
 export const procedures: ProcedureText = {
   headings: {
@@ -54,7 +59,9 @@ export const procedures: ProcedureText = {
     },
     'remove-unstarted-member': {
       title: 'Remove the member that never started',
-      when: 'Choose this if you will not start the member, and the cluster has a quorum.',
+      when:
+        'Choose this if you will not start the member at its listed URL, and the cluster has ' +
+        'a quorum.',
     },
     'update-peer-url': {
       title: 'Change a member’s peer URL',
@@ -77,7 +84,7 @@ export const procedures: ProcedureText = {
     },
     'restore-backup': {
       title: 'Restore the cluster from a backup',
-      when: 'Choose this only if no member has a database that you can use.',
+      when: 'Choose this only if no member has a newer, usable database.',
     },
     'reclaim-space': {
       title: 'Free space in the database',
@@ -151,6 +158,7 @@ export const procedures: ProcedureText = {
     auth:
       'Add any missing TLS flags to each etcdctl command, and `--user=root` if ' +
       'authentication is on.',
+    comeBack: ' After its last step, come back for the hash check in the two steps below.',
     placeholders: 'The steps show how to find the values in `<angle-brackets>`.',
   },
   steps: {
@@ -161,11 +169,12 @@ export const procedures: ProcedureText = {
     findRevision: 'Read the current `revision`.',
     findSharedRevision: 'Read the current `revision`. If the members differ, take the lowest.',
     findOddHash: {
-      text: 'Compare the members’ hashes.',
+      text: 'Compare the members’ hashes.' + IF_COMPACTED,
       expect:
         'A majority agrees, and one of them is `<healthy-endpoint>`. Repair only a member that ' +
-        'differs, even if it is the leader. If no majority agrees, stop here and use ' +
-        '`--procedure rebuild-from-member`.',
+        'differs, even if it is the leader. An error is not a mismatch, so fix it and try again. ' +
+        'If no majority agrees, even with the same `compact_revision`, stop here and ' +
+        'use `--procedure rebuild-from-member`.',
     },
     chooseCluster: {
       text:
@@ -216,7 +225,9 @@ export const procedures: ProcedureText = {
     confirmKeys: {
       text: 'Read the last key that you know was created before the failure.' + KEY_SOURCE,
       expect:
-        'The key is printed. Otherwise, stop here: these members may have empty or older data.',
+        'The key is printed. Otherwise, stop here: these members may have empty or older data. ' +
+        'Your controller’s documentation may describe a restore, but these steps offer ' +
+        NO_SAFE_REPAIR,
     },
     confirmOutage: {
       text:
@@ -226,16 +237,20 @@ export const procedures: ProcedureText = {
         ' If a comparison sent you here, use a lost key that it listed.',
       expect:
         'Most members fail or print nothing. If a majority prints the key, stop here, unless ' +
-        'it lacks other keys or you want to roll it back.',
+        'it lacks other keys, the hashes differ or you want to roll it back.',
     },
     confirmDatabase: {
       text:
         'List the files that contain that key. If no member has any, search old data ' +
-        'directories as well, or try an earlier key.',
-      expect:
-        'At least one member lists `snap/db`. Otherwise, stop here. Use ' +
-        '`--procedure replay-wal` on a member that lists a `.wal` file, or else ' +
-        '`--procedure restore-backup`.',
+        'directories as well. Then take the first case that applies.',
+      outcomes: [
+        'A member lists `snap/db`: continue.',
+        'A member lists a `.wal` file, and has no `.snap` file in `member/snap`: stop here and ' +
+          'try `--procedure replay-wal` on it, unless you already have.',
+        'An earlier key lists `snap/db`: continue with that key. This database is older, so you ' +
+          'lose every write made after it was last saved, including your last key.',
+        'None of your keys lists `snap/db`: stop here and use `--procedure restore-backup`.',
+      ],
     },
     confirmNoLearner: {
       text: 'Check for other learners, because etcd allows only one by default.',
@@ -244,11 +259,17 @@ export const procedures: ProcedureText = {
         'promoted that learner with `etcdctl member promote`, or diagnosed and repaired it.',
     },
     confirmNotListed: {
-      text: 'Look for the member in the list.',
-      expect:
-        'It is not listed, even as `unstarted` with a mistyped URL. Otherwise, stop here. For ' +
-        'a learner, use `--procedure readd-learner`. For a voter, diagnose this list together ' +
-        'with the logs.',
+      text: 'Look for the member in the list. An `unstarted` entry has no name, so check the URLs.',
+      outcomes: [
+        'It is not listed: continue.',
+        'It is a learner: stop here and use `--procedure readd-learner`.',
+        'It is an `unstarted` voter with the right URL: it has already been added again, and only ' +
+          'its old data must be moved aside. Continue, but skip the steps that add and promote ' +
+          'it. For `--initial-cluster`, list `name=peer-url` for every member, separated by commas.',
+        'It is an `unstarted` voter with a mistyped URL: stop here, use ' +
+          '`--procedure remove-unstarted-member`, and then start over.',
+        'It is a `started` voter: stop here. If it is failing, use `--procedure replace-member`.',
+      ],
     },
     confirmUnstarted: {
       text: 'Read the member’s ID.',
@@ -272,7 +293,7 @@ export const procedures: ProcedureText = {
         'There is no `.snap` file, and the WAL starts with ' +
         '`0000000000000000-0000000000000000.wal`. Otherwise, stop here. Use ' +
         '`--procedure replace-member` if other members have a quorum, or else ' +
-        '`--procedure rebuild-from-member`.',
+        '`--procedure rebuild-from-member`, which can also use an older database.',
     },
     confirmFull: {
       text: 'Confirm that the database is full.',
@@ -345,7 +366,7 @@ export const procedures: ProcedureText = {
     unpackOwn: {
       text:
         'Unpack the member’s database there. If it has no `member` directory, it has nothing ' +
-        'to lose: skip the comparison.',
+        'to lose: skip to “Act on the result”, and continue from there.',
       expect: 'It prints `Unpacked`.' + OWN_FAILED,
     },
     listOwn: {
@@ -375,11 +396,12 @@ export const procedures: ProcedureText = {
     compareKeys: {
       text: 'Compare the two key lists. `etcd-compare/result.txt` gets the full output.',
       expect:
-        '`missing` marks keys that only the member has, and `differs` marks keys on which ' +
-        'the histories disagree. Two counts follow: the keys that you would lose by giving ' +
-        'up the member, and by giving up the kept data with its later writes. A changed key can ' +
-        'count twice. After a compaction, leased and rewritten keys are not listed. The last ' +
-        'line is the result. No output means that a list is missing.',
+        '`missing` marks keys that only the member has, `differs` keys with different values, ' +
+        'and `extra` keys that the member deleted or never had. `Only in the member` counts the ' +
+        '`missing` and `differs` lines. `Only in the kept data` counts the keys that you would ' +
+        'lose by giving up that data with its later writes. After a compaction, the member’s ' +
+        'leased and rewritten keys are neither listed nor counted, even if they were lost. The ' +
+        'last line is the result. No output means that a list is missing.',
     },
     findLastInSaved: {
       text:
@@ -428,7 +450,8 @@ export const procedures: ProcedureText = {
         'If some members were still accepting writes, continuing drops the keys in their ' +
           '`Only in the member` count. Unless it is 0, or you choose to give them up, stop ' +
           'here. Start those members and your applications again, and use ' +
-          '`--procedure replace-member` for the others.',
+          '`--procedure replace-member` for the others. This does not apply if different ' +
+          'hashes sent you here, because a replaced member could differ again.',
         'If the chosen file lacks keys that were written before the failure, and another ' +
           'database has them, take that database to the ' +
           'step of `--procedure rebuild-from-member` that chooses one.',
@@ -517,17 +540,20 @@ export const procedures: ProcedureText = {
       'in its `--initial-cluster` match the URL, and restart it with its data.',
     proveVoter: {
       text: 'Transfer leadership to the member, which proves that it votes.',
-      expect: 'etcd reports the transfer. If this keeps failing, use `--procedure replace-member`.',
+      expect:
+        'etcd reports the transfer. If this keeps failing, stop the member and use ' +
+        '`--procedure replace-member`.',
     },
     chooseDatabase: {
       text:
         'Choose one database, by checking `member/snap/db` in each copy or old data ' +
-        'directory as `<database-copy>`.',
+        'directory as `<database-copy>`. If you had to use an earlier key, check your latest ' +
+        'backup too.',
       expect:
         'A file without your key prints 0. ' +
         'An undamaged one with it prints a table. Unless a comparison has already ' +
-        'decided, choose the highest revision among those. If there is none, use ' +
-        '`--procedure restore-backup`.',
+        'decided, choose the highest revision among those. If that is the backup, or if no ' +
+        'file prints a table even for an earlier key, use `--procedure restore-backup`.',
       warning:
         'Check your keys afterward. After a crash, a file can match a key that it never ' +
         'finished saving. A member that ran alongside an empty or older majority may have a ' +
@@ -537,7 +563,7 @@ export const procedures: ProcedureText = {
       text:
         'Choose your latest good backup as `<snapshot-file>`. To undo an upgrade, it must be ' +
         'from before the upgrade.',
-      expect: 'It prints a table with the backup’s revision. Without such a backup, stop here.',
+      expect: 'It prints a table with the backup’s revision.' + NO_BACKUP,
     },
     shareChosen: 'Copy the chosen file to every member’s machine.',
     restoreDatabase: {
@@ -593,15 +619,28 @@ export const procedures: ProcedureText = {
         'wrong data and write it back.',
     },
     compareHashes: {
-      text: 'Check that all members have the same data.',
+      text: 'Check that all members have the same data.' + IF_COMPACTED,
       expect: 'Every member is listed with the same hash.',
     },
+    writeTestKey: {
+      text:
+        'Start the hash check once the member has rejoined. Write a test key, so that even an ' +
+        'idle cluster has a new revision to compare.',
+      expect: 'The lowest `revision` of the running members is `<revision>`.',
+      warning: 'This writes and deletes the key `etcd-repair-test`.',
+    },
     checkSameData: {
-      text: 'Compare the hashes, because a restore or a forced start can leave members that differ.',
-      expect:
-        'Every running member is listed with the same hash. If repeating this step does not ' +
-        'help, stop here. Use `--procedure rebuild-from-member`, with the database of a member ' +
-        'that you kept.',
+      text:
+        'Compare the hashes, because a restore or a forced start can leave members that differ.' +
+        IF_COMPACTED,
+      outcomes: [
+        'Every running member has the same `hash`: the check has passed.',
+        'An error, or a different `compact_revision`, is not a mismatch. Repeat the previous step ' +
+          'and this one. If that does not help, leave the cluster running, keep all copies, and ' +
+          'check again later.',
+        'Members with the same `compact_revision` have different hashes: stop here. Use ' +
+          '`--procedure rebuild-from-member`, with the database of a member that you kept.',
+      ],
     },
     checkRestored: {
       text: 'Check that the members form one cluster.',

@@ -86,7 +86,8 @@ export const sharedSteps: AdviceCatalog['sharedSteps'] = {
   checkListedUrl: 'Check that the listed peer URL is the one that the new member advertises.',
   startNewMember:
     'Start the new member with `--initial-cluster-state=existing` and the other settings that ' +
-    '`member add` printed.',
+    '`member add` printed. If it still has data from before it was removed, first move its ' +
+    '`member` directory and any separate WAL directory aside, and keep them.',
 
   // Peers
   compareClusterIds: 'Compare the `cluster_id` that each member reports.',

@@ -8,3 +8,11 @@ export const SCRATCH_NEEDS =
   '`etcd-compare`。新目录将存放所有键和值，取回所需的键后请删除它。';
 
 export const SNAPSHOT_MEMORY = '发送快照的成员需要几百 MB 的空闲内存。';
+
+export const NO_SAFE_REPAIR =
+  '没有安全的修复方法。请保留每个成员的数据目录和 WAL，以及所有副本和备份。';
+
+export const NO_BACKUP =
+  '如果没有这样的备份，请到此为止。只要某个成员的数据库完好且包含你的部分键，即使它较旧，' +
+  '也可以改用 `--procedure rebuild-from-member`。否则就' +
+  NO_SAFE_REPAIR;

@@ -1,13 +1,18 @@
 /** The sentences of the steps in `findings/procedures/managed-steps.ts`. */
 
-import { KEEP_QUORUM, SCRATCH_NEEDS, SNAPSHOT_MEMORY } from '#i18n/zh-CN/advice/cautions.ts';
+import {
+  KEEP_QUORUM,
+  NO_BACKUP,
+  SCRATCH_NEEDS,
+  SNAPSHOT_MEMORY,
+} from '#i18n/zh-CN/advice/cautions.ts';
 
 export const managedSteps = {
   confirmWorkloads: {
     text: '列出命名空间。',
     expect:
       '列表中有你自己的命名空间，且创建时间没有变。否则其他成员可能是以空数据启动的：' +
-      '请到此为止，改用 `--procedure rebuild-from-member`。' +
+      '除非你已决定保留它们的数据，否则请到此为止，改用 `--procedure rebuild-from-member`。' +
       '旧的命名空间不能证明最近的写入还在。',
   },
   confirmWorkloadsLost: {
@@ -29,11 +34,13 @@ export const managedSteps = {
   makeScratchThere: { text: '在那里创建用于比较的目录。', warning: SCRATCH_NEEDS },
   chooseNode: {
     text: '选择要保留其数据的节点。优先选择提供服务到最后，且没有被恢复、重置或回滚过的节点。',
-    expect: '它的副本中的 `member/snap/db` 就是 `<database-copy>`。',
+    expect:
+      '它的副本中的 `member/snap/db` 就是 `<database-copy>`。' +
+      '如果所有节点的数据库都已损坏，请改用 `--procedure restore-backup`。',
   },
   chooseBackup: {
     text: '选择最新的可用快照，以及用于恢复它的一个节点。',
-    expect: '解压后的文件就是 `<snapshot-file>`。',
+    expect: '解压后的文件就是 `<snapshot-file>`。' + NO_BACKUP,
   },
   saveOnRancher: {
     text: '在健康的 server 节点上保存快照。' + SNAPSHOT_MEMORY,
@@ -92,7 +99,9 @@ export const managedSteps = {
   },
   confirmOnTalos: {
     text: '查看所有控制平面节点的状态，地址之间用逗号分隔。',
-    expect: '该成员没有响应或报告错误，而其余成员构成多数派且有领导者，否则请到此为止。',
+    expect:
+      '该成员没有响应或报告错误，而其余成员构成多数派且有领导者，否则请到此为止。' +
+      '如果无法启动这样的多数派，请改用 `--procedure rebuild-from-member`。',
   },
   confirmFullOnTalos: {
     text: '查看所有控制平面节点的状态，地址之间用逗号分隔。',

@@ -1,7 +1,12 @@
 /** The sentences of the procedures in `findings/procedures`. */
 
 import type { ProcedureText } from '#analysis/findings/advice.ts';
-import { KEEP_QUORUM, SCRATCH_NEEDS } from '#i18n/zh-CN/advice/cautions.ts';
+import {
+  KEEP_QUORUM,
+  NO_BACKUP,
+  NO_SAFE_REPAIR,
+  SCRATCH_NEEDS,
+} from '#i18n/zh-CN/advice/cautions.ts';
 import { managedSteps } from '#i18n/zh-CN/advice/managed-procedures.ts';
 
 const NAMES_ONCE =
@@ -22,7 +27,9 @@ const NOT_COMPARED = '用户和角色没有参与比较，请在修复后检查�
 const UNPACKED = '输出 `Unpacked`。否则请查看 `etcd-compare/kept.log`';
 
 const ONLY_IN_WAL =
-  '如果该成员的数据库无法打开，且列出了 `.wal` 文件，请尝试 `--procedure replay-wal`。';
+  '如果该成员的数据库无法打开，且列出了 `.wal` 文件，请尝试 `--procedure replay-wal`（已经试过则不必再试）。';
+
+const IF_COMPACTED = '如果该修订版本已被压缩，请去掉 `--rev`，并且只比较 `revision` 相同的成员。';
 
 export const procedures: ProcedureText = {
   headings: {
@@ -50,7 +57,7 @@ export const procedures: ProcedureText = {
     },
     'remove-unstarted-member': {
       title: '移除从未启动的成员',
-      when: '如果不打算启动该成员，且集群拥有多数派，请选择此方案。',
+      when: '如果不打算用列表中的 URL 启动该成员，且集群拥有多数派，请选择此方案。',
     },
     'update-peer-url': {
       title: '修改成员的 peer URL',
@@ -70,7 +77,7 @@ export const procedures: ProcedureText = {
     },
     'restore-backup': {
       title: '从备份恢复集群',
-      when: '只有所有成员的数据库都不可用时，才选择此方案。',
+      when: '只有所有成员都没有比备份更新的可用数据库时，才选择此方案。',
     },
     'reclaim-space': {
       title: '释放数据库空间',
@@ -137,6 +144,7 @@ export const procedures: ProcedureText = {
     everyMember: '每一步都要用各成员自己的值在所有成员上完成，然后再执行下一步。',
     allEndpoints: '`<all-endpoints>` 是所有成员的客户端 URL，以逗号分隔。',
     auth: '请给每条 etcdctl 命令补上缺少的 TLS 参数；如果启用了认证，再加上 `--user=root`。',
+    comeBack: '完成它的最后一步后，请回到这里，执行下面两步哈希检查。',
     placeholders: '各步骤会说明如何查到 `<尖括号>` 中的值。',
   },
   steps: {
@@ -147,10 +155,11 @@ export const procedures: ProcedureText = {
     findRevision: '查出当前的 `revision`。',
     findSharedRevision: '查出当前的 `revision`。如果各成员不同，取最小的。',
     findOddHash: {
-      text: '比较各成员的哈希值。',
+      text: '比较各成员的哈希值。' + IF_COMPACTED,
       expect:
         '多数派的哈希值一致，其中任一成员的地址就是 `<healthy-endpoint>`。' +
-        '只修复与之不同的成员，即使它是领导者。如果没有一致的多数派，请到此为止，改用 ' +
+        '只修复与之不同的成员，即使它是领导者。命令报错不代表数据不一致，请排除错误后重试。' +
+        '如果在 `compact_revision` 相同时仍没有一致的多数派，请到此为止，改用 ' +
         '`--procedure rebuild-from-member`。',
     },
     chooseCluster: {
@@ -197,7 +206,10 @@ export const procedures: ProcedureText = {
     },
     confirmKeys: {
       text: '读取你所知的故障前最后创建的键。' + KEY_SOURCE,
-      expect: '输出该键。否则请到此为止：这些成员的数据可能为空或较旧。',
+      expect:
+        '输出该键。否则请到此为止：这些成员的数据可能为空或较旧。' +
+        '控制器的文档可能介绍了如何恢复，但这些步骤中' +
+        NO_SAFE_REPAIR,
     },
     confirmOutage: {
       text:
@@ -206,14 +218,19 @@ export const procedures: ProcedureText = {
         KEY_SOURCE +
         '如果你是在比较之后转到这里的，请使用比较列出的某个丢失的键。',
       expect:
-        '大部分成员报错或没有输出。如果多数派都输出该键，请到此为止，除非它们缺少其他键，或你想' +
-        '回滚数据。',
+        '大部分成员报错或没有输出。如果多数派都输出该键，请到此为止，除非它们缺少其他键、' +
+        '哈希值不一致，或你想回滚数据。',
     },
     confirmDatabase: {
-      text: '列出包含该键的文件。如果所有成员都没有，请一并搜索旧的数据目录，或换一个较早的键。',
-      expect:
-        '至少一个成员列出 `snap/db`。否则请到此为止：对列出 `.wal` 文件的成员使用 ' +
-        '`--procedure replay-wal`，没有这样的成员则使用 `--procedure restore-backup`。',
+      text: '列出包含该键的文件。如果所有成员都没有，请一并搜索旧的数据目录。然后按第一种符合的情况处理。',
+      outcomes: [
+        '有成员列出 `snap/db`：请继续。',
+        '有成员列出 `.wal` 文件，且它的 `member/snap` 中没有 `.snap` 文件：请到此为止，对它尝试 ' +
+          '`--procedure replay-wal`（已经试过则不必再试）。',
+        '换一个较早的键能列出 `snap/db`：请用这个键继续。该数据库较旧，它最后一次保存之后的所有写入都会' +
+          '丢失，包括你最后创建的键。',
+        '你的任何键都不能列出 `snap/db`：请到此为止，改用 `--procedure restore-backup`。',
+      ],
     },
     confirmNoLearner: {
       text: '检查是否还有其他学习者，因为 etcd 默认只允许一个。',
@@ -222,10 +239,16 @@ export const procedures: ProcedureText = {
         '提升该学习者，或诊断并修复它。',
     },
     confirmNotListed: {
-      text: '在列表中查找该成员。',
-      expect:
-        '它不在列表中，也没有 URL 写错的 `unstarted` 条目。否则请到此为止：如果它是学习者，' +
-        '改用 `--procedure readd-learner`；如果是投票成员，把该列表和日志一起重新诊断。',
+      text: '在列表中查找该成员。`unstarted` 条目没有名称，请核对 URL。',
+      outcomes: [
+        '它不在列表中：请继续。',
+        '它是学习者：请到此为止，改用 `--procedure readd-learner`。',
+        '它是 `unstarted` 的投票成员，且 URL 正确：它已被重新添加，只需把旧数据移到一旁。请继续，' +
+          '但跳过添加和提升该成员的步骤。`--initial-cluster` 应列出所有成员的 `name=peer-url`，以逗号分隔。',
+        '它是 `unstarted` 的投票成员，但 URL 有误：请到此为止，先使用 ' +
+          '`--procedure remove-unstarted-member`，再从头开始。',
+        '它是 `started` 的投票成员：请到此为止。如果它有故障，请改用 `--procedure replace-member`。',
+      ],
     },
     confirmUnstarted: {
       text: '查出该成员的 ID。',
@@ -248,7 +271,7 @@ export const procedures: ProcedureText = {
       expect:
         '没有 `.snap` 文件，且 WAL 从 `0000000000000000-0000000000000000.wal` 开始。' +
         '否则请到此为止：其他成员构成多数派时改用 `--procedure replace-member`，不构成时改用 ' +
-        '`--procedure rebuild-from-member`。',
+        '`--procedure rebuild-from-member`，该方案也可以使用较旧的数据库。',
     },
     confirmFull: {
       text: '确认数据库已满。',
@@ -310,8 +333,8 @@ export const procedures: ProcedureText = {
     },
     unpackOwn: {
       text:
-        '把该成员的数据库解包到该目录。如果它没有 `member` 目录，就没有可丢失的数据：请跳过比' +
-        '较。',
+        '把该成员的数据库解包到该目录。如果它没有 `member` 目录，就没有可丢失的数据：' +
+        '请跳到“根据结果决定下一步”，从那里继续。',
       expect: '输出 `Unpacked`。' + OWN_FAILED,
     },
     listOwn: {
@@ -339,9 +362,10 @@ export const procedures: ProcedureText = {
     compareKeys: {
       text: '比较两份键列表。完整输出保存在 `etcd-compare/result.txt` 中。',
       expect:
-        '`missing` 标出只有该成员才有的键，`differs` 标出两段历史不一致的键。随后的两个数字' +
-        '分别是放弃该成员、放弃原定保留的数据（包括之后的写入）会丢失的键数。值不同的键可能在两边都计入；' +
-        '压缩之后，不会列出带租约的键和被重写的键。最后一行是结果。没有输出表示缺少列表。',
+        '`missing` 标出只有该成员才有的键，`differs` 标出值不同的键，`extra` 标出该成员已删除或从未' +
+        '有过的键。`Only in the member` 是 `missing` 和 `differs` 的行数。`Only in the kept data` ' +
+        '是放弃原定保留的数据（包括之后的写入）会丢失的键数。压缩之后，该成员带租约的键和被重写的键' +
+        '即使已丢失，也不会列出或计入。最后一行是结果。没有输出表示缺少列表。',
     },
     findLastInSaved: {
       text:
@@ -379,7 +403,8 @@ export const procedures: ProcedureText = {
       outcomes: [
         '如果有成员此前仍在接受写入，继续操作会丢弃它们的 `Only in the member` 统计的键。除' +
           '非该数字为 0，或你决定放弃这些键，否则请到此为止：重新启动这些成员和应用，并对其余成员使' +
-          '用 `--procedure replace-member`。',
+          '用 `--procedure replace-member`。如果你是因哈希值不一致而转到这里的，则本条不适用，' +
+          '因为替换后的成员可能再次不一致。',
         '如果所选文件缺少故障前写入的键，而另一个数据库有这些键，' +
           '请改从 `--procedure rebuild-from-member` 中选择数据库的那一步继续，并选择它。',
         '否则请继续。无法打开的数据库不能用于重建。',
@@ -455,21 +480,23 @@ export const procedures: ProcedureText = {
       '再带着原有数据重启它。',
     proveVoter: {
       text: '把领导权转移给该成员，以证明它确实能投票。',
-      expect: 'etcd 报告已转移。如果一直失败，请改用 `--procedure replace-member`。',
+      expect: 'etcd 报告已转移。如果一直失败，请停止该成员，改用 `--procedure replace-member`。',
     },
     chooseDatabase: {
-      text: '把每份副本或旧数据目录中的 `member/snap/db` 作为 `<database-copy>` 逐一检查，选出一个数据库。',
+      text:
+        '把每份副本或旧数据目录中的 `member/snap/db` 作为 `<database-copy>` 逐一检查，选出一个数据库。' +
+        '如果你不得不使用较早的键，请一并检查最新的备份。',
       expect:
         '不含该键的文件会输出 0。' +
         '完好且包含该键的文件会输出表格。除非已通过比较做出决定，否则选择其中修订版本最高的。' +
-        '如果没有这样的文件，请改用 `--procedure restore-backup`。',
+        '如果最高的是备份，或换用较早的键后仍没有文件输出表格，请改用 `--procedure restore-backup`。',
       warning:
         '请在恢复后检查键。崩溃之后，文件中匹配到的键可能并未保存完整。' +
         '曾与数据为空或较旧的多数派一起运行的成员，其数据可能混合了两段历史。',
     },
     chooseSnapshot: {
       text: '选择最新且完好的备份作为 `<snapshot-file>`。如果要撤销升级，备份必须早于升级。',
-      expect: '输出包含该备份修订版本的表格。如果没有这样的备份，请到此为止。',
+      expect: '输出包含该备份修订版本的表格。' + NO_BACKUP,
     },
     shareChosen: '把所选文件复制到每个成员的机器上。',
     restoreDatabase: {
@@ -516,14 +543,23 @@ export const procedures: ProcedureText = {
         '该命令会解除所有告警。如果各成员的哈希值仍不一致，客户端会读到错误的数据并把它写回。',
     },
     compareHashes: {
-      text: '确认所有成员的数据一致。',
+      text: '确认所有成员的数据一致。' + IF_COMPACTED,
       expect: '所有成员都已列出，且哈希值相同。',
     },
+    writeTestKey: {
+      text: '该成员重新加入后，开始哈希检查。先写入一个测试键，使空闲的集群也有新的修订版本可供比较。',
+      expect: '运行中的成员里最小的 `revision` 就是 `<revision>`。',
+      warning: '该命令会写入并删除键 `etcd-repair-test`。',
+    },
     checkSameData: {
-      text: '比较哈希值，因为恢复或强制启动可能使各成员的数据不一致。',
-      expect:
-        '所有运行中的成员都已列出，且哈希值相同。如果重试之后仍不是这样，请到此为止，改用 ' +
-        '`--procedure rebuild-from-member`，并选择某个保留下来的成员的数据库。',
+      text: '比较哈希值，因为恢复或强制启动可能使各成员的数据不一致。' + IF_COMPACTED,
+      outcomes: [
+        '所有运行中的成员的 `hash` 都相同：检查通过。',
+        '命令报错或 `compact_revision` 不同，都不代表数据不一致。请重复上一步和这一步。如果仍然如此，' +
+          '请让集群继续运行，保留所有副本，稍后再检查。',
+        '`compact_revision` 相同的成员哈希值却不同：请到此为止，改用 ' +
+          '`--procedure rebuild-from-member`，并选择某个保留下来的成员的数据库。',
+      ],
     },
     checkRestored: {
       text: '确认各成员组成了同一个集群。',

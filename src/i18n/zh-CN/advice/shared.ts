@@ -65,7 +65,8 @@ export const sharedSteps: AdviceCatalog['sharedSteps'] = {
   // Membership
   checkListedUrl: '确认列表中的 peer URL 正是新成员公布的那个。',
   startNewMember:
-    '用 `--initial-cluster-state=existing` 和 `member add` 输出的其他设置启动新成员。',
+    '用 `--initial-cluster-state=existing` 和 `member add` 输出的其他设置启动新成员。' +
+    '如果它还留有被移除之前的数据，请先把它的 `member` 目录和单独的 WAL 目录（如果有）移到一旁并保留。',
 
   // Peers
   compareClusterIds: '比较各成员报告的 `cluster_id`。',

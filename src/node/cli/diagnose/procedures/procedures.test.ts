@@ -234,6 +234,33 @@ describe.concurrent('a printed procedure', () => {
     expect((await repair(site, finding, 'add-member', removed)).disclosures).toEqual([]);
   });
 
+  it('moves the old data of a member that has already been added again', async (context) => {
+    const site = await startSite(context, { platform: 'systemd' });
+    const [healthy, added] = [site.machine(1), site.machine(3)];
+    await added.stop('SIGTERM');
+    await removeMember(site, added, healthy);
+    await site.etcdctl(healthy, `member add cp3 --peer-urls=${added.peerUrl}`, /already exists/);
+    const finding = await diagnose(site, 'removed-member-started');
+    const { transcript } = await repair(site, finding, 'add-member', added);
+    expect(transcript).not.toMatch(/\$ etcdctl .* member (?:add|remove)/);
+  });
+
+  it('rebuilds the only member from a database that is older than its snapshot', async (context) => {
+    const flags = { 'snapshot-count': '2' };
+    const site = await startSite(context, { platform: 'systemd', size: 1, flags });
+    const only = site.machine(1);
+    await site.etcdctl(only, 'snapshot save older.db');
+    const later = ['one', 'two', 'three', 'four', 'five', 'last'];
+    for (const key of later) await site.put(key);
+    await only.stop('SIGTERM');
+    // A snapshot is a database followed by its SHA-256 hash.
+    writeFileSync(only.database, readFileSync(`${only.root}/older.db`).subarray(0, -32));
+    const finding = await diagnose(site, 'db-behind-snapshot');
+    expect(describeFinding(finding, englishAdvice).procedures[0]?.id).toBe('rebuild-from-member');
+    for (const key of later) site.acknowledged.delete(key);
+    await repair(site, finding, 'rebuild-from-member', only, { 'last-key': 'key/last' });
+  });
+
   it('rebuilds a cluster from its only survivor', async (context) => {
     const site = await startSite(context, { platform: 'systemd', hasWalDir: true });
     for (const machine of site.machines.slice(1)) await lose(machine);

@@ -27,3 +27,9 @@ export function rowsOf(output: string): Row[] {
 /** Returns each value of a numeric JSON field as text, because IDs do not fit a number. */
 export const numbersOf = (output: string, field: string): string[] =>
   [...output.matchAll(new RegExp(`"${field}":(\\d+)`, 'g'))].map(([, value = '']) => value);
+
+/** Returns the entries of `endpoint hashkv -w json`. */
+export const hashesOf = (output: string): { endpoint: string; hash: string; compacted: string }[] =>
+  [...output.matchAll(/"Endpoint":"([^"]+)".*?"hash":(\d+)(?:,"compact_revision":(-?\d+))?/g)].map(
+    ([, endpoint = '', hash = '', compacted = '0']) => ({ endpoint, hash, compacted }),
+  );

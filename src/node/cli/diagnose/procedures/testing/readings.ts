@@ -1,7 +1,7 @@
 /** How the operator understands each step. A reading does what the step's English text says. */
 
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 
 import type { StepId } from '#analysis/findings/procedures/steps.ts';
 import { majorityOf } from '#base/majority.ts';
@@ -14,6 +14,7 @@ import {
   type Response,
 } from '#node/cli/diagnose/procedures/testing/desk.ts';
 import {
+  hashesOf,
   numbersOf,
   rowsOf,
   type Row,
@@ -127,21 +128,31 @@ const confirmFailed: Reading = (desk) =>
     return note(desk, 'healthy-endpoint', healthy.clientUrl);
   });
 
+function isMismatch(output: string): boolean {
+  const rows = hashesOf(output);
+  return rows.some((a) => rows.some((b) => a.compacted === b.compacted && a.hash !== b.hash));
+}
+
+const hasOneHash = (output: string): boolean =>
+  new Set(hashesOf(output).map(({ hash }) => hash)).size === 1;
+
 const findOddHash = inspect(({ stdout }, desk) => {
   const { site, state } = desk;
-  const rows = rowsOf(stdout);
+  const rows = hashesOf(stdout);
+  const majority = majorityOf(site.machines.length);
   const agreeing = rows.filter(
-    (row) =>
-      rows.filter((one) => one['HASH'] === row['HASH']).length >= majorityOf(site.machines.length),
+    (row) => rows.filter((one) => one.hash === row.hash).length >= majority,
   );
   if (agreeing.length === 0)
-    return { reason: 'no majority agrees', alternative: 'rebuild-from-member' };
+    return isMismatch(stdout)
+      ? { reason: 'no majority agrees', alternative: 'rebuild-from-member' }
+      : notYet('the hashes cannot be compared');
   const odd = site.machines.filter(
-    (one) => !agreeing.some((row) => row['ENDPOINT'] === one.clientUrl),
+    (one) => !agreeing.some((row) => row.endpoint === one.clientUrl),
   );
   state.subject = odd.find((one) => one === state.subject) ?? odd[0];
   if (state.subject === undefined) return stop('no member differs');
-  return note(desk, 'healthy-endpoint', agreeing[0]?.['ENDPOINT']);
+  return note(desk, 'healthy-endpoint', agreeing[0]?.endpoint);
 });
 
 /** The operator keeps the largest cluster that has its last key. */
@@ -209,6 +220,21 @@ const confirmEntry = (object: (row: Row) => Response): Reading =>
     if (row === undefined) return stop('the member is not listed');
     return object(row) ?? note(desk, 'member-id', row['ID']);
   });
+
+const confirmNotListed = read((output, desk) => {
+  const row = entryOf(output, desk);
+  if (row === undefined) return undefined;
+  if (row['IS LEARNER'] === 'true') return stop('the member is a learner', 'readd-learner');
+  if (row['STATUS'] === 'started') return stop('the member is listed', 'replace-member');
+  return row['PEER ADDRS'] === desk.state.subject?.peerUrl
+    ? note(desk, 'added-as', 'voter')
+    : stop('the URL is mistyped', 'remove-unstarted-member');
+});
+
+const unlessAdded =
+  (reading: Reading): Reading =>
+  (desk) =>
+    desk.values.has('added-as') ? nothingToDo(desk) : reading(desk);
 
 const NOT_LISTED = 'none';
 
@@ -337,10 +363,16 @@ const confirmOutage: Reading = async (desk) => {
   return count >= majorityOf(machines.length) ? stop('the cluster works') : undefined;
 };
 
+const isRaftSnapshot = (file: string): boolean => file.endsWith('.snap');
+
 const confirmDatabase: Reading = async (desk) => {
   const outcomes = await Promise.all(desk.on.map((one) => desk.run(one)));
   if (outcomes.some(({ stdout }) => /\/snap\/db$/m.test(stdout))) return undefined;
-  const withWal = desk.on.find((_, at) => outcomes[at]?.stdout.includes('.wal'));
+  const withWal = desk.on.find(
+    ({ database }, at) =>
+      outcomes[at]?.stdout.includes('.wal') === true &&
+      !(existsSync(dirname(database)) && readdirSync(dirname(database)).some(isRaftSnapshot)),
+  );
   if (withWal !== undefined)
     return { ...stop('only a WAL has the last key', 'replay-wal'), subject: withWal };
   const earlier = `key/${OLD_KEY}`;
@@ -392,11 +424,7 @@ const READINGS: Partial<Record<StepId, Reading>> = {
   confirmNoLearner,
   confirmOutage,
   confirmDatabase,
-  confirmNotListed: read((output, desk) => {
-    const row = entryOf(output, desk);
-    if (row?.['IS LEARNER'] === 'true') return stop('the member is a learner', 'readd-learner');
-    return row === undefined ? undefined : stop('the member is listed');
-  }),
+  confirmNotListed,
   confirmUnstarted: confirmEntry((row) =>
     row['STATUS'] === 'unstarted' ? undefined : stop('the member has started'),
   ),
@@ -448,13 +476,13 @@ const READINGS: Partial<Record<StepId, Reading>> = {
 
   removeMember: removeIfListed,
   removeIfListed,
-  addLearner: add,
-  addVoter: add,
+  addLearner: unlessAdded(add),
+  addVoter: unlessAdded(add),
   configure,
   configurePod: configure,
   moveDataAside: local(({ dataDir }) => existsSync(join(dataDir, 'member'))),
   moveWalAside: local(hasWalDir),
-  promote,
+  promote: unlessAdded(promote),
   updatePeerUrl: request(),
   useNewPeerUrl: byHand(async (machine, { values }) => {
     const url = values.get('new-peer-url') ?? machine.peerUrl;
@@ -487,16 +515,13 @@ const READINGS: Partial<Record<StepId, Reading>> = {
   ),
   disarm: request(),
 
-  compareHashes: read((output) =>
-    new Set(rowsOf(output).map((row) => row['HASH'])).size === 1
-      ? undefined
-      : notYet('the hashes differ'),
-  ),
-  checkSameData: inspect(({ stdout, output }) =>
-    new Set(rowsOf(stdout).map((row) => row['HASH'])).size === 1 && !output.includes('future rev')
-      ? undefined
-      : { reason: 'the hashes differ', alternative: 'rebuild-from-member' },
-  ),
+  compareHashes: read((output) => (hasOneHash(output) ? undefined : notYet('the hashes differ'))),
+  writeTestKey: findRevision,
+  checkSameData: inspect((outcome) => {
+    if (isMismatch(outcome.stdout)) return stop('the hashes differ', 'rebuild-from-member');
+    const isComplete = !outcome.output.includes('required revision');
+    return isComplete && hasOneHash(outcome.stdout) ? undefined : failure(outcome);
+  }),
   checkRestored,
   checkTolerance,
 };
