@@ -91,8 +91,8 @@ export type RequestRecord = {
   /** The request has no timeout. */
   (
     | { readonly type: 'request-waiting' }
-  /** Its stream has opened after such a wait. */
-  | { readonly type: 'request-resumed' }
+    /** Its stream has opened after such a wait. */
+    | { readonly type: 'request-resumed' }
     | { readonly type: 'request-failed'; readonly kind: FailureKind }
     | { readonly type: 'write-settled'; readonly kind: FailureKind; readonly result: WriteResult }
     | ({ readonly type: 'read-stale'; readonly member: string } & OutdatedRead)
