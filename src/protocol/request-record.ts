@@ -82,21 +82,21 @@ export interface OutdatedRead {
   readonly isCertain: boolean;
 }
 
+type RequestState =
+  /** The request has no timeout. */
+  | { readonly type: 'request-waiting' }
+  /** Its stream has opened after such a wait. */
+  | { readonly type: 'request-resumed' }
+  | { readonly type: 'request-failed'; readonly kind: FailureKind }
+  | { readonly type: 'write-settled'; readonly kind: FailureKind; readonly result: WriteResult }
+  | ({ readonly type: 'read-stale'; readonly member: string } & OutdatedRead);
+
 /** The latest state of a request that did not simply succeed. The feed lists each one. */
-export type RequestRecord = {
+export type RequestRecord = RequestState & {
   /** The command, such as `put fruit pear`. */
   readonly label: string;
   readonly reason: Obstacle | undefined;
-} &
-  /** The request has no timeout. */
-  (
-    | { readonly type: 'request-waiting' }
-    /** Its stream has opened after such a wait. */
-    | { readonly type: 'request-resumed' }
-    | { readonly type: 'request-failed'; readonly kind: FailureKind }
-    | { readonly type: 'write-settled'; readonly kind: FailureKind; readonly result: WriteResult }
-    | ({ readonly type: 'read-stale'; readonly member: string } & OutdatedRead)
-  );
+};
 
 export interface RecordedRequest {
   readonly member: string | undefined;

@@ -78,7 +78,7 @@ function steppedDown(actor: string, fact: FactOf<'stepped-down'>): Omit<FactSent
       };
     case 'rejected':
       return {
-        text: `退位：${fact.byMember === undefined ? '另一个成员' : `${fact.byMember} `}拒绝了它的请求，并回复了更高的任期${fact.newTerm === undefined ? '' : ` ${fact.newTerm}`}`,
+        text: `退位：${fact.byMember === undefined ? '另一个成员' : `${fact.byMember} `}拒绝了它的请求，并返回了更高的任期${fact.newTerm === undefined ? '' : ` ${fact.newTerm}`}`,
         short: `${actor} 退位：任期已过期，请求被${fact.byMember === undefined ? '另一个成员' : ` ${fact.byMember} `}拒绝`,
         rule: RULE.terms,
       };
@@ -184,7 +184,7 @@ export function chineseFact(item: FeedItem): FactSentence {
     case 'leader-refused':
       return {
         actor,
-        text: `拒绝了 ${fact.to} 的${MESSAGES[fact.kind] ?? '消息'}：任期 ${fact.staleTerm} 已过期，因此回复了自己的任期 ${fact.ownTerm}`,
+        text: `拒绝了 ${fact.to} 的${MESSAGES[fact.kind] ?? '消息'}：任期 ${fact.staleTerm} 已过期，因此返回了自己的任期 ${fact.ownTerm}`,
         short: `${actor} 拒绝了 ${fact.to} 的${MESSAGES[fact.kind] ?? '消息'}：任期 ${fact.staleTerm} 已过期`,
         rule: RULE.terms,
       };

@@ -67,10 +67,13 @@ describe('compareBranches', () => {
       expect(b?.revision).toBe((a?.revision ?? 0) + 1);
       expect(keys.map(({ name }) => name)).toEqual(['b', 'c']);
       expect(keys[0]).toMatchObject({
-        a: expect.stringContaining('left') as string,
-        b: expect.stringContaining('right') as string,
+        a: { value: 'left', modRevision: 3, version: 1 },
+        b: { value: 'right', modRevision: 3, version: 1 },
       });
-      expect(keys[1]).toMatchObject({ a: undefined, b: expect.stringContaining('only') as string });
+      expect(keys[1]).toMatchObject({
+        a: undefined,
+        b: { value: expect.stringContaining('only') as string },
+      });
       expect(entries).toHaveLength(2);
     }
     expect(found?.members).toHaveLength(3);
