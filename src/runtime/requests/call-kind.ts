@@ -18,7 +18,11 @@ export interface CallKind {
   readonly isWrite: boolean;
   readonly needsQuorum: boolean;
   /** The keys of a serializable read of the current revision. */
-  readonly localRead?: { readonly key: Bytes; readonly rangeEnd: Bytes };
+  readonly localRead?: {
+    readonly key: Bytes;
+    readonly rangeEnd: Bytes;
+    readonly hasValues: boolean;
+  };
 }
 
 const pathsOf = (...methods: readonly { readonly path: string }[]): ReadonlySet<string> =>
@@ -53,9 +57,12 @@ const kindOf = (path: string): CallKind => ({
 function httpKind(verb: string, target: string, body: Bytes): CallKind {
   const [path = '', query = ''] = target.split('?');
   const method = gatewayMethod(path);
-  const isLocal = /serializable"?\s*[:=]\s*true/.test(query || fromUtf8(body));
+  const json = method === Range || method === Txn ? fromUtf8(body) : '';
+  const isLocal = /serializable"?\s*[:=]\s*true/.test(query || json);
+  const isRead =
+    method === Range || (method === Txn && !/"request_?(?:put|delete|txn)/i.test(json));
   if (method !== undefined)
-    return isLocal ? { isWrite: false, needsQuorum: false } : kindOf(method.path);
+    return isRead ? { isWrite: false, needsQuorum: !isLocal } : kindOf(method.path);
   const needsQuorum = verb !== 'GET' || query.includes('quorum=true') || path === '/health';
   return { isWrite: false, needsQuorum: needsQuorum && !isLocal };
 }
@@ -64,12 +71,13 @@ function httpKind(verb: string, target: string, body: Bytes): CallKind {
 export function callKind(method: string, body: Bytes, target?: string): CallKind {
   if (target !== undefined) return httpKind(method, target, body);
   if (method === Range.path) {
-    const { serializable, revision, key, rangeEnd } = RangeRequest.decode(body);
+    const { serializable, revision, key, rangeEnd, keysOnly, countOnly } =
+      RangeRequest.decode(body);
     const isCurrent = serializable && revision === 0n;
     return {
       isWrite: false,
       needsQuorum: !serializable,
-      ...(isCurrent && { localRead: { key, rangeEnd } }),
+      ...(isCurrent && { localRead: { key, rangeEnd, hasValues: !keysOnly && !countOnly } }),
     };
   }
   const txn = method === Txn.path ? TxnRequest.decode(body) : undefined;

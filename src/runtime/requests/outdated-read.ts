@@ -17,7 +17,7 @@ export const latestRevision = (run: ReadableRun, member: SimMember): number =>
 export async function outdatedRead(
   run: ReadableRun,
   member: SimMember,
-  range: NonNullable<CallKind['localRead']>,
+  { hasValues, ...range }: NonNullable<CallKind['localRead']>,
   { served: revision, latest }: { readonly served: number; readonly latest: number },
 ): Promise<OutdatedRead | undefined> {
   const { actor } = freshestOf(clusterOf(run, member)) ?? member;
@@ -32,7 +32,11 @@ export async function outdatedRead(
     served.count === current.count &&
     served.keys.every(({ key, value }, at) => {
       const other = current.keys[at];
-      return other !== undefined && equalBytes(key, other.key) && equalBytes(value, other.value);
+      return (
+        other !== undefined &&
+        equalBytes(key, other.key) &&
+        (!hasValues || equalBytes(value, other.value))
+      );
     });
   return isSame && !served.more ? undefined : { latest, isCertain: !isSame };
 }

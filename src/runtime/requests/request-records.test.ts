@@ -313,6 +313,35 @@ describe('a request without a timeout', () => {
       ['play restart etcd-1', 3, 'watch k: request-resumed (down)'],
     ]));
 
+  it('ends its wait when the command gives up with exit code 0', () =>
+    play([
+      ['play kill etcd-1', 0.1],
+      [
+        'etcdctl lease keep-alive 1',
+        8,
+        'lease keep-alive 1: request-waiting (down)',
+        'lease keep-alive 1: timed-out (down)',
+      ],
+    ]));
+
+  it.each(['lock m', 'elect m a'])('includes %s', (command) =>
+    play([
+      ['play kill etcd-1', 0.1],
+      [`etcdctl ${command}`, 1, `${command}: request-waiting (down)`],
+    ]),
+  );
+
+  it.each([
+    ['holds its lock when its member is killed', 'true', 'play kill etcd-1'],
+    ['is only slow', `play link all '<>' all --latency 100ms`, 'true'],
+  ])('is not said to wait if it %s', async (_, before, after) => {
+    const { lab, run, endings } = await cluster();
+    await run(`${before}; etcdctl lock m`, 2);
+    await lab.type(after, 'other');
+    await lab.pass(2 * SECOND);
+    expect(endings().filter((each) => !each.endsWith(': ok'))).toEqual([]);
+  });
+
   it('adds no event if it moves on to another member, or if its open stream breaks', () =>
     play([
       ['play kill etcd-1', 0.1],
@@ -321,3 +350,34 @@ describe('a request without a timeout', () => {
       ['play restart all', 3],
     ]));
 });
+
+it('calls a health check of a stopped member a timeout, as etcdctl does', async () => {
+  const { run, endings } = await cluster();
+  await run(
+    'play kill etcd-1; at etcd-2: etcdctl endpoint health --cluster --command-timeout=300ms',
+    1,
+  );
+  expect(endings().at(-1)).toBe('endpoint health --cluster: timed-out (down)');
+});
+
+it('does not follow a read-only transaction from curl as a write', () => {
+  const url = 'http://127.0.0.1:2579/v3/kv/txn';
+  const body = '{"success":[{"requestRange":{"key":"YQ=="}}]}';
+  return play([
+    KILL_FOLLOWERS,
+    [`curl -m 0.3 ${url} -d '${body}'`, 1, `${url}: timed-out (majority-down)`],
+  ]);
+});
+
+it('calls a read stale only if its output would differ', () =>
+  play([
+    ['etcdctl put a 1', 0.1, 'put a 1: ok'],
+    ['play isolate etcd-1; at etcd-3: etcdctl put a 2', 0.1, 'put a 2: ok'],
+    ['etcdctl get a --consistency=s --keys-only', 0.1, 'get a --consistency=s --keys-only: ok'],
+    [
+      'etcdctl get a --consistency=s',
+      0.1,
+      'get a --consistency=s: ok',
+      'get a --consistency=s: read-stale (undefined)',
+    ],
+  ]));

@@ -39,17 +39,21 @@ const WAIT_MICROS = millis(200);
 /** Commands that make a single write. Others, such as `lock`, make several. */
 const WRITE_COMMANDS = new Set(['put', 'del', 'txn', 'compaction', 'lease grant', 'lease revoke']);
 
+const ENDLESS_COMMANDS = new Set(['lock', 'elect']);
+
 /** Mutable. Checkpoints store these fields. */
 export interface RunningRequest {
   readonly label: string;
   readonly isSingleWrite: boolean;
+  /** Set if the program's timers only pace its reconnections. */
+  readonly hasNoTimeout?: boolean;
   /** The latest one for each member, oldest first. */
   attempts: readonly Attempt[];
   /** Whether its program has given up on a call when a timer fired. */
   hasTimedOut: boolean;
   sampledAt: number;
-  /** Whether a stream of it has been open, so that a later wait is a reconnection. */
-  hasStreamed?: true;
+  /** Whether a member has served it, so that a later wait is a reconnection. */
+  hasConnected?: true;
   /** Set while it waits without a timeout. */
   wait?: Wait | undefined;
 }
@@ -147,6 +151,7 @@ export class RequestRecords {
     this.#woken = undefined;
     if (!noteReply(attempt, event)) return;
     request.attempts = request.attempts.filter((each) => each !== attempt);
+    request.hasConnected = true;
     if (attempt.write !== undefined) this.#listWrites();
   }
 
@@ -160,6 +165,7 @@ export class RequestRecords {
     const request = this.#running.get(process) ?? {
       label: activityOf(argv),
       isSingleWrite: argv[0] === 'curl' || WRITE_COMMANDS.has(subcommandOf(argv)),
+      hasNoTimeout: ENDLESS_COMMANDS.has(subcommandOf(argv)),
       attempts: [],
       hasTimedOut: false,
       sampledAt: -SAMPLE_MICROS,
@@ -239,16 +245,21 @@ export class RequestRecords {
     this.#running.delete(process);
     this.endedAt = this.#run.sim.now;
     const attempt = request.attempts.at(-1);
-    // curl exits with 0 after any HTTP response.
+    // curl exits with 0 after any HTTP response, and `lease keep-alive` does when it stops waiting.
     const isHttpError = attempt?.method === undefined && attempt?.error !== undefined;
-    if (attempt !== undefined && (code !== 0 || isHttpError))
-      this.#failed(process, request, attempt, code > SIGNALED);
+    const isAbandoned = code === 0 && !isHttpError && request.wait?.listed !== undefined;
+    const isStopped = code > SIGNALED || (isAbandoned && !request.hasTimedOut);
+    if (attempt !== undefined && (code !== 0 || isHttpError || isAbandoned))
+      this.#failed(process, request, attempt, isStopped);
     this.#listWrites();
   }
 
   #failed(process: string, request: RunningRequest, attempt: Attempt, isStopped: boolean): void {
     const { write, error } = attempt;
-    const kind = isStopped ? 'stopped' : request.hasTimedOut ? 'timed-out' : attempt.end;
+    // A gRPC client retries a refused connection until its deadline.
+    const isTimeout =
+      request.hasTimedOut || (attempt.end === 'refused' && attempt.method !== undefined);
+    const kind = isStopped ? 'stopped' : isTimeout ? 'timed-out' : attempt.end;
     if (kind === undefined) return;
     // Any other error is its own reason, and tells the client that its write had no effect.
     const isDefinite = error !== undefined && !isSymptom(error);
@@ -285,8 +296,8 @@ export class RequestRecords {
     // An old fault does not explain a failure of a stream that has worked since.
     attempt.obstacle = isOpen ? found : strongerOf(attempt.obstacle, found);
     const timers = core.clients.get(attempt.client)?.processes.get(process)?.timers;
-    if (!isStream && timers?.size !== 0) return;
-    const obstacle = isOpen && isDelay(found) ? undefined : found;
+    if (!isStream && request.hasNoTimeout !== true && timers?.size !== 0) return;
+    const obstacle = isDelay(found) ? undefined : found;
     if (obstacle !== undefined) this.#waits(process, request, attempt, obstacle);
     else if (isOpen) this.#resumes(process, request, attempt);
     else if (request.wait?.shown && request.attempts.length === 1) {
@@ -302,7 +313,7 @@ export class RequestRecords {
     const isLong = now >= wait.since + WAIT_MICROS;
     if (!isLong && reason.type !== 'frozen' && reason.type !== 'unreachable') return;
     // The caption is narrating the fault that broke an open stream, and must not be interrupted.
-    const isNews = isLong && request.hasStreamed !== true && wait.listed === undefined;
+    const isNews = isLong && request.hasConnected !== true && wait.listed === undefined;
     // A request with several endpoints tries them in turn.
     const isSame =
       request.attempts.length > 1 ? wait.shown !== undefined : isSameObstacle(wait.shown, reason);
@@ -315,7 +326,7 @@ export class RequestRecords {
 
   #resumes(process: string, request: RunningRequest, attempt: Attempt): void {
     const { shown, listed } = request.wait ?? {};
-    [request.wait, request.hasStreamed] = [undefined, true];
+    [request.wait, request.hasConnected] = [undefined, true];
     if (shown === undefined) return;
     const fact = { type: 'request-resumed', label: request.label, reason: listed } as const;
     this.#updates.push({ ...this.#updateOf(process, attempt, fact), isQuiet: !listed });
