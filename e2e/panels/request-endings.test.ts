@@ -50,13 +50,11 @@ test('a late put without a majority never enters a log, and still says why after
   const put = await playground.request('put', 'fruit', { value: 'fig' });
   await playground.setSpeed('as fast as possible');
   await expect(page.getByLabel('Latest event')).toContainText(
-    'Your put fruit fig never entered a log: too few members were running to form a quorum.',
+    'Your put fruit fig never entered a log: too many members were down.',
   );
   await page.getByRole('button', { name: 'Repair everything' }).click();
   await playground.waitForLeader();
-  await expect(put).toContainText(
-    'Too few members were running to form a quorum. The write never entered a log',
-  );
+  await expect(put).toContainText('Too many members were down. The write never entered a log');
 });
 
 test('a watch on an isolated follower keeps its member and its events', async ({

@@ -51,7 +51,7 @@ export function englishObstacle(obstacle: Obstacle, hasEnded: boolean): string {
     case 'not-serving':
       return `${member} ${has} not rejoined the cluster yet`;
     case 'majority-down':
-      return `too few members ${hasEnded ? 'were' : 'are'} running to form a quorum`;
+      return `too many members ${hasEnded ? 'were' : 'are'} down`;
     case 'cut-off':
       return `${member} ${is} cut off from the majority`;
     case 'no-quorum':
