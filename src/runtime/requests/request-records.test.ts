@@ -324,12 +324,12 @@ describe('a request without a timeout', () => {
       ],
     ]));
 
-  it.each(['lock m', 'elect m a'])('includes %s', (command) =>
-    play([
+  it.each(['lock m', 'elect m a'])('includes %s', async (command) => {
+    await play([
       ['play kill etcd-1', 0.1],
       [`etcdctl ${command}`, 1, `${command}: request-waiting (down)`],
-    ]),
-  );
+    ]);
+  });
 
   it.each([
     ['holds its lock when its member is killed', 'true', 'play kill etcd-1'],
