@@ -81,6 +81,9 @@ const RARE_REASONS: ReadonlySet<string> = new Set<WhyFact['type']>([
   'stream-needs-leader',
   'waits-to-apply',
   'watch-from',
+  // Only the user's own requests have these, so faults.test.ts covers them.
+  'local-read',
+  'no-timeout',
 ]);
 
 async function expectTrueClaims(
