@@ -31,9 +31,11 @@ const playwrightLauncher =
     const context = await type.launchPersistentContext(profile, { locale: 'en-US', ...options });
     const page = context.pages()[0] ?? (await context.newPage());
     await page.goto(address);
-    return async () => {
-      await context.close();
-      await cleanUp(profile);
+    return {
+      close: async () => {
+        await context.close();
+        await cleanUp(profile);
+      },
     };
   };
 

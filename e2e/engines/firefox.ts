@@ -37,8 +37,10 @@ export const openFirefox: OpenBrowser = async (address) => {
     profile,
     address,
   ]);
-  return async () => {
-    await firefox.end();
-    await cleanUp(profile);
+  return {
+    close: async () => {
+      await firefox.end();
+      await cleanUp(profile);
+    },
   };
 };

@@ -1,2 +1,8 @@
-/** Launches a browser at a URL and returns a function that closes it. */
-export type OpenBrowser = (address: string) => Promise<() => Promise<void>>;
+export interface RunningBrowser {
+  readonly close: () => Promise<void>;
+  /** Reports whether the page's process has died. Missing if the launcher cannot tell. */
+  readonly hasCrashed?: () => Promise<boolean>;
+}
+
+/** Launches a browser at a URL. */
+export type OpenBrowser = (address: string) => Promise<RunningBrowser>;

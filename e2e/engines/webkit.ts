@@ -38,6 +38,14 @@ async function ready(address: string): Promise<void> {
   throw new Error('the WebKit driver does not answer');
 }
 
+/** The driver deletes a session when the page's process dies, but not when the page hangs. */
+async function isDeleted(sessionUrl: string): Promise<boolean> {
+  const { status } = await fetch(`${sessionUrl}/window/handles`, {
+    signal: AbortSignal.timeout(CALL_MILLIS),
+  });
+  return status === 404;
+}
+
 export const openWebkit: OpenBrowser = async (address) => {
   // Xvfb picks the first free display number and writes it to file descriptor 3.
   const screen = startProcess(
@@ -71,8 +79,9 @@ export const openWebkit: OpenBrowser = async (address) => {
     const session = (await call(`${driver}/session`, { capabilities: {} })) as {
       readonly sessionId: string;
     }; // Response shape from the WebDriver spec.
-    await call(`${driver}/session/${session.sessionId}/url`, { url: address });
-    return close;
+    const sessionUrl = `${driver}/session/${session.sessionId}`;
+    await call(`${sessionUrl}/url`, { url: address });
+    return { close, hasCrashed: () => isDeleted(sessionUrl) };
   } catch (error) {
     await close();
     throw error;
