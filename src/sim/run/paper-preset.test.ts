@@ -127,6 +127,25 @@ describe('the paper preset', () => {
     );
   });
 
+  it('acknowledges an entry even if the same Ready rejects a stale leader', () => {
+    afterWrite(
+      '--nodes 3 --reject-stale-terms',
+      'play link 1 <> 2 --cut',
+      "play link 3 '>' 1 --cut",
+      'play timeout 2',
+      until('commit = 3 on etcd-2'),
+      'play disk 3 --latency 300ms',
+      'at etcd-2: etcdctl put y 1 &',
+      'play run 50ms',
+      // This entry and the stale leader's heartbeats arrive during the first write.
+      'at etcd-2: etcdctl put y 2 &',
+      'play run 100ms',
+      // A resent entry would be acknowledged again.
+      "play link 2 '>' 3 --cut",
+      until('commit = 5 on etcd-2'),
+    );
+  });
+
   it('records --reject-stale-terms only if it is set', () => {
     const hashOf = (flags: string): string =>
       runScenarioLines(`play new --preset paper ${flags}`).hash;
