@@ -2,6 +2,7 @@
 
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { RangeRequest, TxnRequest } from '#etcd/api/gen/rpc.ts';
+import { wireFromJson } from '#etcd/api/json/decode.ts';
 import { gatewayMethod } from '#etcd/api/json/gateway.ts';
 import {
   ClusterService,
@@ -57,12 +58,12 @@ const kindOf = (path: string): CallKind => ({
 function httpKind(verb: string, target: string, body: Bytes): CallKind {
   const [path = '', query = ''] = target.split('?');
   const method = gatewayMethod(path);
-  const json = method === Range || method === Txn ? fromUtf8(body) : '';
-  const isLocal = /serializable"?\s*[:=]\s*true/.test(query || json);
-  const isRead =
-    method === Range || (method === Txn && !/"request_?(?:put|delete|txn)/i.test(json));
-  if (method !== undefined)
-    return isRead ? { isWrite: false, needsQuorum: !isLocal } : kindOf(method.path);
+  if (method !== undefined) {
+    const mayBeRead = method === Range || method === Txn;
+    const wire = mayBeRead ? wireFromJson(method, 'request', fromUtf8(body)) : undefined;
+    return wire === undefined ? kindOf(method.path) : callKind(method.path, wire);
+  }
+  const isLocal = query.includes('serializable=true');
   const needsQuorum = verb !== 'GET' || query.includes('quorum=true') || path === '/health';
   return { isWrite: false, needsQuorum: needsQuorum && !isLocal };
 }

@@ -381,3 +381,28 @@ it('calls a read stale only if its output would differ', () =>
       'get a --consistency=s: read-stale (undefined)',
     ],
   ]));
+
+it('reads the body of a curl request as the member does', () => {
+  const [range, txn] = ['range', 'txn'].map((name) => `http://127.0.0.1:2379/v3/kv/${name}`);
+  const curl = (url = '', body: string) => `curl -m 0.3 ${url} -d '${body}'`;
+  return play([
+    ['etcdctl put a 1', 0.1, 'put a 1: ok'],
+    ['play isolate etcd-1; at etcd-3: etcdctl put a 2', 0.1, 'put a 2: ok'],
+    [
+      curl(range, '{"key":"YQ==","serializable":true}'),
+      0.1,
+      `${range}: ok`,
+      `${range}: read-stale (undefined)`,
+    ],
+    [curl(range, '{"key":"Yg==","serializable":true}'), 0.1, `${range}: ok`],
+    // One linearizable read makes the whole transaction need a quorum.
+    [
+      curl(
+        txn,
+        '{"success":[{"requestRange":{"key":"YQ==","serializable":true}},{"requestRange":{"key":"YQ=="}}]}',
+      ),
+      1,
+      `${txn}: timed-out (cut-off)`,
+    ],
+  ]);
+});
