@@ -46,6 +46,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/runtime/data/binary-keys.test.ts',
   'src/runtime/data/data.test.ts',
   'src/runtime/explain/claims.test.ts',
+  'src/runtime/explain/request-forward.test.ts',
   'src/runtime/explain/why.test.ts',
   'src/runtime/lessons/decision-point.test.ts',
   'src/runtime/lessons/lessons.test.ts',

@@ -11,7 +11,7 @@ import {
   type ExplainContext,
 } from '#runtime/explain/context.ts';
 import type { IndexedEvent } from '#runtime/explain/event-index.ts';
-import { completionOf } from '#runtime/explain/request-trace.ts';
+import { completionOf } from '#runtime/explain/save-trace.ts';
 import { isSlower } from '#sim/state/links.ts';
 import {
   canRecoverFromDisk,

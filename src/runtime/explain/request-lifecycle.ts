@@ -2,12 +2,8 @@
 
 import { nameOf, type ExplainContext, type MessageDelivery } from '#runtime/explain/context.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
-import {
-  outcomeOf,
-  traceRequest,
-  type RequestTrace,
-  type SaveTrace,
-} from '#runtime/explain/request-trace.ts';
+import { outcomeOf, traceRequest, type RequestTrace } from '#runtime/explain/request-trace.ts';
+import type { SaveTrace } from '#runtime/explain/save-trace.ts';
 import { labelOf } from '#runtime/explain/request.ts';
 import type {
   LifecycleStage,

@@ -19,12 +19,8 @@ import {
   type ExplainContext,
   type MessageDelivery,
 } from '#runtime/explain/context.ts';
-
-/** A disk write and its fsync. */
-export interface SaveTrace {
-  readonly submitted: IndexedEvent;
-  readonly completed: IndexedEvent | undefined;
-}
+import { batchOf, forwardOf, type Forward } from '#runtime/explain/request-forward.ts';
+import { saveOf, type SaveTrace } from '#runtime/explain/save-trace.ts';
 
 /** Replication of the entry to one follower. */
 export interface ReplicaTrace {
@@ -154,19 +150,6 @@ function sentBy(
   return sent === undefined ? undefined : deliveryOf(context, sent);
 }
 
-/** Counts the member's earlier proposals in the same step, whose entries precede this one. */
-function placeInBatch(
-  context: ExplainContext,
-  { known }: EventMatch<TraceOf<'request-proposed'>>,
-): number {
-  return context.index
-    .between(known.place - 200, known.place)
-    .filter(
-      (each) =>
-        each.at === known.at && each.actor === known.actor && isTrace(each, ['request-proposed']),
-    ).length;
-}
-
 function appendedBy(
   context: ExplainContext,
   proposed: EventMatch<TraceOf<'request-proposed'>>,
@@ -175,43 +158,16 @@ function appendedBy(
 ): EventMatch<RaftOf<'entries-appended'>> | undefined {
   const isIt = (known: IndexedEvent): boolean =>
     known.actor === leader && isRaft(known, ['entries-appended']) && known.raft.proposed;
-  const known =
-    forward === undefined
-      ? context.index
-          .between(proposed.known.place - 200, proposed.known.place)
-          .findLast((each) => each.at === proposed.known.at && isIt(each))
-      : forward.end === undefined
-        ? undefined
-        : context.index.effectsOf(forward.end.known.id).find(isIt);
+  const known = !proposed.event.forwarded
+    ? context.index
+        .between(proposed.known.place - 200, proposed.known.place)
+        .findLast((each) => each.at === proposed.known.at && isIt(each))
+    : forward?.end === undefined
+      ? undefined
+      : context.index.effectsOf(forward.end.known.id).find(isIt);
   return known !== undefined && isRaft(known, ['entries-appended'])
     ? { known, event: known.raft }
     : undefined;
-}
-
-function saveOf(
-  context: ExplainContext,
-  appended: IndexedEvent | undefined,
-): SaveTrace | undefined {
-  if (appended === undefined) return undefined;
-  const submitted = context.index
-    .effectsOf(appended.id)
-    .find((known) => isTrace(known, ['save-submitted']));
-  return submitted && { submitted, completed: completionOf(context, submitted) };
-}
-
-/** Returns the event that completed a save's fsync, if it has happened yet. */
-export function completionOf(
-  context: ExplainContext,
-  submitted: IndexedEvent,
-): IndexedEvent | undefined {
-  const disk = context.index
-    .effectsOf(submitted.id)
-    .find((known) => isTrace(known, ['disk-completed']));
-  const completed =
-    disk === undefined
-      ? undefined
-      : context.index.effectsOf(disk.id).find((known) => isTrace(known, ['save-completed']));
-  return completed !== undefined && completed.place < context.end ? completed : undefined;
 }
 
 /** @param term set if the entry is uncommitted, so that another term's entry may have its index */
@@ -269,14 +225,14 @@ export function traceRequest(context: ExplainContext, id: number): RequestTrace 
   const leader =
     proposed === undefined ? undefined : simMemberOfId(context, nodeId(proposed.event.to))?.actor;
   const forward =
-    proposed?.event.forwarded === true ? sentBy(context, proposed.known, 'MsgProp') : undefined;
+    proposed?.event.forwarded === true ? forwardOf(context, proposed.known) : undefined;
   const entry = entryTrace(context, proposed, leader, forward);
   const readAsked = sentBy(context, own.readWaiting, 'MsgReadIndex');
   return {
     opened,
     client,
     ...own,
-    forward,
+    forward: forward?.delivery,
     leader,
     ...entry,
     readAsked,
@@ -310,15 +266,13 @@ function entryTrace(
   context: ExplainContext,
   proposed: CallEvents['proposed'],
   leader: number | undefined,
-  forward: MessageDelivery | undefined,
+  forward: Forward | undefined,
 ): EntryTrace {
   if (proposed === undefined || leader === undefined) return NO_ENTRY;
-  const appended = appendedBy(context, proposed, leader, forward);
+  const appended = appendedBy(context, proposed, leader, forward?.delivery);
   if (appended === undefined) return NO_ENTRY;
-  const index = Math.min(
-    appended.event.last,
-    appended.event.first + placeInBatch(context, proposed),
-  );
+  const offset = forward?.offset ?? batchOf(context, proposed.known).indexOf(proposed.known);
+  const index = Math.min(appended.event.last, appended.event.first + offset);
   const { place } = appended.known;
   const later = context.index.between(place, context.end);
   const firstOf = (holds: (known: IndexedEvent) => boolean): readonly IndexedEvent[] => {

@@ -62,9 +62,15 @@ export const REQUEST_CLAIMS: Claims<
       recorded.actor !== m.actor(member)
     )
       return false;
+    // A disk write can hold back the message, and so can the one before it.
+    const times = m
+      .trace('save-completed')
+      .filter(({ actor, at }) => actor === recorded.actor && at > recorded.at)
+      .slice(0, 2)
+      .map(({ at }) => at);
     const sent = m
       .journeys(member, leader, ['MsgProp'])
-      .filter((journey) => journey.sent.at === recorded.at);
+      .filter((journey) => [recorded.at, ...times].includes(journey.sent.at));
     return sent.some(({ end }) => (end?.event.type === 'message-delivered') === arrived);
   },
   'waits-for-read-index': ({ member, leader }, m) =>
@@ -88,9 +94,9 @@ export const REQUEST_CLAIMS: Claims<
       .effectsOf(recorded.id)
       .every(({ event, at }) => event.type !== 'call-delivered' || at >= m.at);
   },
-  // Rules that say nothing about the run. The record that they follow is checked.
-  'local-read': () => true,
-  'no-timeout': () => true,
+  // These explain only the user's own requests, and the checked runs have none.
+  'local-read': () => false,
+  'no-timeout': () => false,
   streams: (_, m) => {
     const { recorded } = m;
     if (
