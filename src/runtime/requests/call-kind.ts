@@ -2,8 +2,8 @@
 
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { RangeRequest, TxnRequest } from '#etcd/api/gen/rpc.ts';
-import { wireFromJson } from '#etcd/api/json/decode.ts';
-import { gatewayMethod } from '#etcd/api/json/gateway.ts';
+import { gatewayMethod, type GatewayRelease } from '#etcd/api/json/gateway.ts';
+import { requestFromJson } from '#etcd/api/json/request.ts';
 import {
   ClusterService,
   KVService,
@@ -12,6 +12,7 @@ import {
   methodByPath,
   WatchService,
 } from '#etcd/api/rpc.ts';
+import { WireError } from '#etcd/api/wire.ts';
 import { isReadOnlyTxn, isSerializableTxn } from '#etcd/server/kv/txn.ts';
 
 export interface CallKind {
@@ -55,22 +56,39 @@ const kindOf = (path: string): CallKind => ({
   needsQuorum: !LOCAL.has(path),
 });
 
-function httpKind(verb: string, target: string, body: Bytes): CallKind {
+/** A call that the member rejects without asking the others. */
+const INVALID: CallKind = { isWrite: false, needsQuorum: false };
+
+/** @param gateway the member's, because releases accept different JSON */
+export function httpKind(
+  verb: string,
+  target: string,
+  body: Bytes,
+  gateway: GatewayRelease,
+): CallKind {
   const [path = '', query = ''] = target.split('?');
   const method = gatewayMethod(path);
   if (method !== undefined) {
-    const mayBeRead = method === Range || method === Txn;
-    const wire = mayBeRead ? wireFromJson(method, 'request', fromUtf8(body)) : undefined;
-    return wire === undefined ? kindOf(method.path) : callKind(method.path, wire);
+    if (method.path !== Range.path && method.path !== Txn.path) return kindOf(method.path);
+    const decoded = requestFromJson(gateway, method.requestType, fromUtf8(body));
+    return decoded.type === 'ok'
+      ? callKind(method.path, method.request.encode(decoded.message).finish())
+      : INVALID;
   }
-  const isLocal = query.includes('serializable=true');
   const needsQuorum = verb !== 'GET' || query.includes('quorum=true') || path === '/health';
-  return { isWrite: false, needsQuorum: needsQuorum && !isLocal };
+  return { isWrite: false, needsQuorum: needsQuorum && !query.includes('serializable=true') };
 }
 
-/** @param target the path of an HTTP request, whose `method` is its verb */
-export function callKind(method: string, body: Bytes, target?: string): CallKind {
-  if (target !== undefined) return httpKind(method, target, body);
+export function callKind(method: string, body: Bytes): CallKind {
+  try {
+    return decodedKind(method, body);
+  } catch (error) {
+    if (error instanceof WireError) return INVALID;
+    throw error;
+  }
+}
+
+function decodedKind(method: string, body: Bytes): CallKind {
   if (method === Range.path) {
     const { serializable, revision, key, rangeEnd, keysOnly, countOnly } =
       RangeRequest.decode(body);
@@ -84,7 +102,5 @@ export function callKind(method: string, body: Bytes, target?: string): CallKind
   const txn = method === Txn.path ? TxnRequest.decode(body) : undefined;
   if (txn !== undefined && isReadOnlyTxn(txn))
     return { isWrite: false, needsQuorum: !isSerializableTxn(txn) };
-  return methodByPath(method) === undefined
-    ? { isWrite: false, needsQuorum: false }
-    : kindOf(method);
+  return methodByPath(method) === undefined ? INVALID : kindOf(method);
 }

@@ -406,3 +406,24 @@ it('reads the body of a curl request as the member does', () => {
     ],
   ]);
 });
+
+it.each([
+  ['3.6', 'range', '{"key":"YQ","serializable":true,"limit":1e2}'],
+  ['3.6', 'txn', '{"success":[{"requestRange":{"key":"YQ","serializable":true}}]}'],
+  ['3.5', 'txn', '{'],
+  ['3.5', 'range', '{"key":"YQ==","sortOrder":"constructor"}'],
+  ['3.5', 'txn', `${'{"success":[{"requestTxn":'.repeat(60)}{}${'}]}'.repeat(60)}`],
+] as const)(
+  'on %s, blames no quorum for a %s that its member answers alone (%#)',
+  async (profile, path, body) => {
+    const url = `http://127.0.0.1:2379/v3/kv/${path}`;
+    await play(
+      [
+        [`etcdctl version; play kill etcd-2 etcd-3; play link you '>' etcd-1 --latency 1s`, 0.1],
+        [`curl -m 0.3 ${url} -d '${body}'`, 0.5, `${url}: timed-out (slow-link)`],
+      ],
+      3,
+      { profile },
+    );
+  },
+);

@@ -6,10 +6,11 @@
 import { eventId, millis } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { isSymptom } from '#etcd/api/errors.ts';
+import { gatewayOf } from '#etcd/server/contract/versions.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
 import type { Obstacle, RecordedRequest, RequestRecord } from '#protocol/request-record.ts';
 import { currentObstacle, noteReply, noteTraced, type Attempt } from '#runtime/requests/attempt.ts';
-import { callKind } from '#runtime/requests/call-kind.ts';
+import { callKind, httpKind } from '#runtime/requests/call-kind.ts';
 import {
   locateWrite,
   newWrite,
@@ -171,14 +172,18 @@ export class RequestRecords {
       sampledAt: -SAMPLE_MICROS,
     };
     const id = { client: client.actor, call };
-    const { isWrite, ...kind } = callKind(method, body, target);
+    const slot = core.slots[member - 1];
+    const { isWrite, ...kind } =
+      target === undefined
+        ? callKind(method, body)
+        : httpKind(method, target, body, gatewayOf(slot?.config ?? core.options));
     const attempt: Attempt = {
       ...id,
       ...kind,
       member,
       method: target === undefined ? method : undefined,
       opened: eventId(client.actor, client.events.next - 1),
-      term: core.slots[member - 1]?.status?.term,
+      term: slot?.status?.term,
       write: isWrite && request.isSingleWrite ? newWrite(id, member) : undefined,
       stage: 'sent',
       obstacle: request.attempts.find((each) => each.member === member)?.obstacle,

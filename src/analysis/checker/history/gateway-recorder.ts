@@ -8,9 +8,9 @@ import {
   type MemberRules,
   type SavedRecorder,
 } from '#analysis/checker/history/recorder.ts';
-import { fromUtf8 } from '#base/bytes.ts';
+import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { Code } from '#etcd/api/errors.ts';
-import { wireFromJson } from '#etcd/api/json/decode.ts';
+import { messageFromJson } from '#etcd/api/json/decode.ts';
 import { gatewayMethod } from '#etcd/api/json/gateway.ts';
 import { jsonValues } from '#etcd/api/json/scan.ts';
 import { LeaseService, type Method } from '#etcd/api/rpc.ts';
@@ -25,10 +25,15 @@ export interface SavedGateway {
   readonly paths: readonly (readonly [string, string])[];
 }
 
+function encoded(method: Method, part: 'request' | 'response', json: string): Bytes | undefined {
+  const decoded = messageFromJson(method[`${part}Type`], json);
+  return decoded.type === 'ok' ? method[part].encode(decoded.message).finish() : undefined;
+}
+
 function* grpcEvents(method: Method, event: ClientCallEvent): Generator<ClientCallEvent> {
   if (event.type === 'open') {
     for (const [i, json] of jsonValues(fromUtf8(event.body)).entries()) {
-      const body = wireFromJson(method, 'request', json);
+      const body = encoded(method, 'request', json);
       if (body === undefined) return;
       yield i === 0 ? { ...event, method: method.path, body } : { type: 'send', body };
     }
@@ -38,7 +43,7 @@ function* grpcEvents(method: Method, event: ClientCallEvent): Generator<ClientCa
     // A member sends each message in one piece.
     const text = fromUtf8(event.body);
     const json = method.kind === 'unary' ? text : STREAM_RESULT.exec(text)?.[1];
-    const body = json ? wireFromJson(method, 'response', json) : undefined;
+    const body = json ? encoded(method, 'response', json) : undefined;
     if (body !== undefined) yield { type: 'message', body };
     if (event.last) yield { type: 'end', code: 0, message: '' };
   } else yield event;
@@ -50,7 +55,7 @@ export function revokedLease(
 ): bigint | undefined {
   const method = gatewayMethod(ROUTE.exec(event.target ?? '')?.[0] ?? '');
   if (method?.path !== LeaseService.LeaseRevoke.path) return undefined;
-  const body = wireFromJson(method, 'request', fromUtf8(event.body));
+  const body = encoded(method, 'request', fromUtf8(event.body));
   const request = body && toRequest(method.path, body);
   return request?.type === 'lease-revoke' ? request.id : undefined;
 }

@@ -21,8 +21,8 @@ describe('the etcd 3.6 gateway decoder', () => {
     expect(range('{"key":"_-8="}')).toMatchObject({ message: { key: Uint8Array.of(255, 239) } });
   });
 
-  it('ignores an unknown enum name', () => {
-    expect(range('{"sort_order":"SIDEWAYS"}')).toEqual(range('{}'));
+  it.each(['SIDEWAYS', 'constructor', '__proto__'])('ignores the unknown enum name %s', (name) => {
+    expect(range(`{"sort_order":"${name}"}`)).toEqual(range('{}'));
   });
 
   it.each([

@@ -8,6 +8,7 @@ import { elementAt } from '#base/assert.ts';
 import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import { fromBase64 } from '#base/text/base64.ts';
+import { ownValue } from '#base/text/own-value.ts';
 import { ENUMS, MESSAGES } from '#etcd/api/gen/schema.ts';
 import { zeroMessage, type DecodeResult, type ProtoMessage } from '#etcd/api/json/decode.ts';
 import { scanJson } from '#etcd/api/json/scan.ts';
@@ -213,7 +214,7 @@ function readScalar(field: FieldSchema, token: Token): unknown {
       return numberOr(readInteger(token, 0n, 2n ** 32n - 1n));
     case 'enum':
       return isText
-        ? ENUMS[field.type]?.[textOf(token)]
+        ? ownValue(ENUMS[field.type] ?? {}, textOf(token))
         : numberOr(readInteger(token, -(2n ** 31n), 2n ** 31n - 1n));
     case 'message':
       return INVALID;

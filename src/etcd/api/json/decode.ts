@@ -6,11 +6,11 @@
 
 import { assertDefined } from '#base/assert.ts';
 import { goQuote } from '#base/text/go-quote.ts';
-import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import { EMPTY_BYTES } from '#base/bytes.ts';
+import { ownValue } from '#base/text/own-value.ts';
 import { ENUMS, MESSAGES } from '#etcd/api/gen/schema.ts';
 import { fromBase64 } from '#base/text/base64.ts';
 import { scanJson, scanWholeJson, type JsonNode } from '#etcd/api/json/scan.ts';
-import type { Method } from '#etcd/api/rpc.ts';
 import type { FieldSchema } from '#etcd/api/schema.ts';
 
 /** A message in the form that its codec accepts. */
@@ -37,16 +37,6 @@ export function messageFromJson(type: string, text: string): DecodeResult {
     if (error instanceof JsonDecodeError) return { type: 'error', message: error.message };
     throw error;
   }
-}
-
-/** Converts a gateway message to protobuf. Returns undefined if it is invalid. */
-export function wireFromJson(
-  method: Method,
-  part: 'request' | 'response',
-  json: string,
-): Bytes | undefined {
-  const decoded = messageFromJson(method[`${part}Type`], json);
-  return decoded.type === 'ok' ? method[part].encode(decoded.message).finish() : undefined;
 }
 
 function zeroValue(field: FieldSchema): unknown {
@@ -166,7 +156,7 @@ function goEnumName(type: string): string {
 function readEnum(type: string, node: JsonNode): number {
   if (node.type === 'string') {
     // Names are looked up and reported verbatim, without unescaping.
-    const value = ENUMS[type]?.[node.raw];
+    const value = ownValue(ENUMS[type] ?? {}, node.raw);
     if (value === undefined)
       throw new JsonDecodeError(`unknown value ${goQuote(node.raw)} for enum ${goEnumName(type)}`);
     return value;

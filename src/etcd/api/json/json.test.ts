@@ -178,6 +178,11 @@ describe('messages', () => {
       '{"compare":{}}',
       'json: cannot unmarshal object into Go value of type []json.RawMessage',
     ],
+    [
+      'AlarmRequest',
+      '{"alarm":"constructor"}',
+      'unknown value "constructor" for enum etcdserverpb.AlarmType',
+    ],
     ['AlarmRequest', '{"alarm":"X"}', 'unknown value "X" for enum etcdserverpb.AlarmType'],
   ])('rejects %s %s with: %s', (type, text, message) => {
     expect(error(type, text)).toBe(message);

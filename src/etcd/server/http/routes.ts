@@ -4,8 +4,7 @@
  */
 
 import { simTime } from '#base/brand.ts';
-import { messageFromJson, type DecodeResult } from '#etcd/api/json/decode.ts';
-import { messageFromProtoJson } from '#etcd/api/json/decode-proto.ts';
+import { requestFromJson } from '#etcd/api/json/request.ts';
 import { errorBody, gatewayMethod, gatewayStatus, isGateway2 } from '#etcd/api/json/gateway.ts';
 import { LeaseService, type Method } from '#etcd/api/rpc.ts';
 import { Code, type ApiError } from '#etcd/api/errors.ts';
@@ -311,11 +310,7 @@ function openGatewayCall(server: ServerState, ask: ParsedHttpRequest, method: Me
   const [first = '', ...more] = isStream ? jsonValues(text) : [text];
   const gateway = gatewayOf(server.config);
   const isNewer = isGateway2(gateway);
-  const read = (type: string, json: string): DecodeResult =>
-    isNewer
-      ? messageFromProtoJson(type, json, gateway === '3.5 of Debian')
-      : messageFromJson(type, json);
-  const decoded = read(method.requestType, first);
+  const decoded = requestFromJson(gateway, method.requestType, first);
   // The newer gateway opens a bidirectional stream before reading, and keeps it open if the body is
   // malformed.
   const isPassedOver = isNewer && method.kind === 'bidi' && decoded.type === 'error';
@@ -355,7 +350,7 @@ function openGatewayCall(server: ServerState, ask: ParsedHttpRequest, method: Me
   if (isEmptyMessage)
     onClientItem(server, { type: 'call-message', id: item.id, body, cause: event });
   for (const value of isPassedOver ? [] : more) {
-    const next = read(method.requestType, value);
+    const next = requestFromJson(gateway, method.requestType, value);
     if (next.type === 'error') break; // The gateway stops reading, but the stream stays open.
     onClientItem(server, {
       type: 'call-message',
