@@ -107,7 +107,7 @@ export function forwardOf(context: ExplainContext, proposed: IndexedEvent): Forw
   const slots = (cause === undefined ? [] : context.index.effectsOf(cause))
     .filter(({ place }) => place >= (first?.place ?? 0) && place < context.end)
     .flatMap((sent) => Array.from({ length: entriesForwarded(sent) }, (_, at) => ({ sent, at })));
-  // The member's own proposals, such as publish, have no event.
+  // The member's own proposals, such as publish, have no event, so positions would be unknown.
   const slot = slots.length === proposals.length ? slots[proposals.indexOf(proposed)] : undefined;
   const delivery = slot && deliveryOf(context, slot.sent);
   return delivery && slot && { delivery, offset: slot.at };
