@@ -38,8 +38,10 @@ async function attempt({ server, open, log, limits = LIMITS }: Journey): Promise
   try {
     if (browser === undefined) return { type: 'not-started' };
     const ending = await ended;
-    const hasCrashed = ending.type === 'silent' && (await browser.hasCrashed?.()) === true;
-    return hasCrashed ? { ...ending, type: 'crashed' } : ending;
+    if (ending.type !== 'silent') return ending;
+    // A driver that does not answer has shown no crash.
+    const hasCrashed = await browser.hasCrashed?.().catch(() => false);
+    return hasCrashed === true ? { ...ending, type: 'crashed' } : ending;
   } finally {
     await browser?.close();
     clearTimeout(timer);
