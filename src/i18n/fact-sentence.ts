@@ -13,8 +13,8 @@ export interface FactSentence {
 }
 
 /** Returns whether a command may still wait or fail after a successful response. */
-export const hasSeveralCalls = (label: string): boolean =>
-  /^(?:lock|elect) | --cluster\b/.test(label);
+export const mayStillFail = (label: string): boolean =>
+  /^(?:lock|elect|lease keep-alive) | --cluster\b/.test(label);
 
 /** Sources cited by event sentences. */
 export const RULE = {

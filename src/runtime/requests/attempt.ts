@@ -2,8 +2,8 @@
 
 import type { Bytes } from '#base/bytes.ts';
 import { Code, ERRORS, isSymptom } from '#etcd/api/errors.ts';
-import { WatchResponse } from '#etcd/api/gen/rpc.ts';
-import { WatchService } from '#etcd/api/rpc.ts';
+import { LeaseKeepAliveResponse, WatchResponse } from '#etcd/api/gen/rpc.ts';
+import { LeaseService, WatchService } from '#etcd/api/rpc.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
 import type { FailureKind, Obstacle } from '#protocol/request-record.ts';
@@ -51,6 +51,16 @@ function noteWatchResponse(attempt: Attempt, body: Bytes): void {
   [attempt.end, attempt.error] = ['canceled', reason || undefined];
 }
 
+/** A member reports a missing lease as a TTL of 0, which the client turns into an error. */
+function noteRenewal(attempt: Attempt, body: Bytes): void {
+  const { code, message } = ERRORS.LeaseNotFound;
+  if (LeaseKeepAliveResponse.decode(body).TTL <= 0n) rejected(attempt, code, message);
+}
+
+/** Returns whether a call has failed although its command may exit with 0. */
+export const hasFailedQuietly = ({ method, error }: Attempt): boolean =>
+  method === undefined ? error !== undefined : error === ERRORS.LeaseNotFound.message;
+
 /** Records what the client received. Returns whether the call has succeeded. */
 export function noteReply(attempt: Attempt, event: CallEvent): boolean {
   switch (event.type) {
@@ -64,8 +74,9 @@ export function noteReply(attempt: Attempt, event: CallEvent): boolean {
     case 'message':
     case 'http-head':
       attempt.stage = 'answering';
-      if (event.type === 'message' && attempt.method === WatchService.Watch.path)
-        noteWatchResponse(attempt, event.body);
+      if (event.type !== 'message') return false;
+      if (attempt.method === WatchService.Watch.path) noteWatchResponse(attempt, event.body);
+      if (attempt.method === LeaseService.LeaseKeepAlive.path) noteRenewal(attempt, event.body);
       return false;
     case 'http-body':
       return event.last && attempt.end === undefined;

@@ -427,3 +427,18 @@ it.each([
     );
   },
 );
+
+it('reports a keep-alive as rejected once its lease is gone, whatever its exit code', async () => {
+  const { run, endings } = await cluster();
+  const failures = () => endings().filter((each) => !each.endsWith(': ok'));
+  await run('etcdctl lease keep-alive 1; etcdctl lease keep-alive --once 2');
+  expect(failures()).toEqual([
+    `lease keep-alive 1: rejected (${NO_LEASE})`,
+    `lease keep-alive --once 2: rejected (${NO_LEASE})`,
+  ]);
+  await run('L=$(etcdctl lease grant 6 | cut -d" " -f2); etcdctl lease keep-alive --once $L');
+  await run('etcdctl lease keep-alive $L &', 3);
+  expect(failures()).toHaveLength(2);
+  await run('etcdctl lease revoke $L', 3);
+  expect(failures().slice(2)).toEqual([expect.stringContaining(`: rejected (${NO_LEASE})`)]);
+});

@@ -9,7 +9,13 @@ import { isSymptom } from '#etcd/api/errors.ts';
 import { gatewayOf } from '#etcd/server/contract/versions.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
 import type { Obstacle, RecordedRequest, RequestRecord } from '#protocol/request-record.ts';
-import { currentObstacle, noteReply, noteTraced, type Attempt } from '#runtime/requests/attempt.ts';
+import {
+  currentObstacle,
+  hasFailedQuietly,
+  noteReply,
+  noteTraced,
+  type Attempt,
+} from '#runtime/requests/attempt.ts';
 import { callKind, httpKind } from '#runtime/requests/call-kind.ts';
 import {
   locateWrite,
@@ -250,11 +256,12 @@ export class RequestRecords {
     this.#running.delete(process);
     this.endedAt = this.#run.sim.now;
     const attempt = request.attempts.at(-1);
-    // curl exits with 0 after any HTTP response, and `lease keep-alive` does when it stops waiting.
-    const isHttpError = attempt?.method === undefined && attempt?.error !== undefined;
-    const isAbandoned = code === 0 && !isHttpError && request.wait?.listed !== undefined;
+    // curl exits with 0 after any HTTP response, and `lease keep-alive` does whenever it stops.
+    const isRejected =
+      attempt !== undefined && request.hasNoTimeout !== true && hasFailedQuietly(attempt);
+    const isAbandoned = code === 0 && !isRejected && request.wait?.listed !== undefined;
     const isStopped = code > SIGNALED || (isAbandoned && !request.hasTimedOut);
-    if (attempt !== undefined && (code !== 0 || isHttpError || isAbandoned))
+    if (attempt !== undefined && (code !== 0 || isRejected || isAbandoned))
       this.#failed(process, request, attempt, isStopped);
     this.#listWrites();
   }

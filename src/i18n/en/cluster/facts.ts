@@ -1,7 +1,7 @@
 /** English sentences for every event in a run. */
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-import { hasSeveralCalls, RULE, type FactSentence } from '#i18n/fact-sentence.ts';
+import { mayStillFail, RULE, type FactSentence } from '#i18n/fact-sentence.ts';
 import { englishAction } from '#i18n/en/cluster/actions.ts';
 import { englishFault } from '#i18n/en/cluster/faults.ts';
 import { englishPropertyName } from '#i18n/en/cluster/properties.ts';
@@ -261,7 +261,7 @@ export function englishFact(item: FeedItem): FactSentence {
         short: item.member && `${item.member} received ${request(fact)} from ${who(fact.client)}`,
       };
     case 'answered':
-      if (fact.ok && hasSeveralCalls(fact.label))
+      if (fact.ok && mayStillFail(fact.label))
         return { actor, text: `responded to a call from ${whose(fact.client)} ${fact.label}` };
       return fact.ok
         ? {
