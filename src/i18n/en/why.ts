@@ -371,7 +371,7 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'newer-term':
       return {
-        text: `${fact.kind === undefined ? 'A message' : a(KINDS[fact.kind])} from ${fact.from} carried term ${fact.term}; its own was ${fact.own}. A member that sees a higher term adopts it.`,
+        text: `${fact.kind === undefined ? 'A message' : a(KINDS[fact.kind])} from ${fact.from} carried term ${fact.term}, and the recipient was in term ${fact.own}. A member that sees a higher term adopts it.`,
         rule: RULE.terms,
       };
     case 'quorum-check':

@@ -22,7 +22,7 @@ type Kind = MessageView['kind'];
 const KINDS: Readonly<Record<Kind, string>> = {
   append: '追加消息',
   'append-ack': '确认',
-  'append-nack': '追加的拒绝',
+  'append-nack': '追加拒绝响应',
   heartbeat: '心跳',
   'heartbeat-ack': '心跳的响应',
   vote: '投票请求',
@@ -342,7 +342,7 @@ function reason(fact: WhyFact): WhySentence {
       return { text: `${fact.from} 的请求来自比 ${fact.own} 更低的任期。`, rule: RULE.terms };
     case 'newer-term':
       return {
-        text: `来自 ${fact.from} 的${fact.kind === undefined ? '消息' : KINDS[fact.kind]}带着任期 ${fact.term}，而它自己的是 ${fact.own}。见到更高的任期，就改用该任期并转为跟随者。`,
+        text: `来自 ${fact.from} 的${fact.kind === undefined ? '消息' : KINDS[fact.kind]}带有任期 ${fact.term}，而接收方的任期是 ${fact.own}。见到更高的任期，就改用该任期并转为跟随者。`,
         rule: RULE.terms,
       };
     case 'quorum-check':
