@@ -34,6 +34,7 @@ const REPORTED = [
   'break-keep-conflicting',
   'replicating-a-write',
   'figure-8',
+  'break-lease-clock',
 ];
 const NAMES = FILES.map(([path]) => path.replace(/^content\/|\.play$/g, ''));
 const SAMPLE = NAMES.filter((name, index) => index % 4 === 0 && !REPORTED.includes(basename(name)));

@@ -26,6 +26,7 @@ type Call = RecordedTraceEvent<'call-opened'>;
 const SIGNALED = 128;
 /** A healthy disk finishes a write within this time. */
 const SLOW_DISK_MICROS = 15_000;
+const NO_LEASE = 'etcdserver: requested lease not found';
 
 export const outputOf = (process: string, stream: 'stdout' | 'stderr', run: Witness): string =>
   run
@@ -215,7 +216,8 @@ export function isTrueObstacle(
   if (reason.type === 'error')
     return (
       outputOf(call.event.process, 'stderr', run).includes(reason.text) ||
-      answerOf(call, run)?.event.message === reason.text
+      answerOf(call, run)?.event.message === reason.text ||
+      (reason.text === NO_LEASE && foundNoLease(call, run))
     );
   const end = Math.min(at, exitOf(call, run)?.at ?? Infinity);
   const stills = run.stillsBetween((callsLike(call, run)[0] ?? call).at, end);
@@ -227,6 +229,13 @@ export function isTrueObstacle(
   );
 }
 
+/** Returns whether a keep-alive was answered, and etcdctl then reported its lease as gone. */
+const foundNoLease = (call: Call, run: Witness): boolean =>
+  call.event.method.endsWith('/LeaseKeepAlive') &&
+  answerOf(call, run) !== undefined &&
+  (outputOf(call.event.process, 'stderr', run).includes(NO_LEASE) ||
+    outputOf(call.event.process, 'stdout', run).includes('expired or revoked'));
+
 function isTrueKind(kind: FailureKind, call: Call, code: number, run: Witness): boolean {
   if (kind === 'stopped' || code > SIGNALED) return kind === 'stopped' && code > SIGNALED;
   const stderr = outputOf(call.event.process, 'stderr', run);
@@ -236,7 +245,10 @@ function isTrueKind(kind: FailureKind, call: Call, code: number, run: Witness): 
     case 'canceled':
       return call.event.method.endsWith('/Watch');
     case 'rejected':
-      return run.trace('request-answered').some(({ event }) => isOf(call, event) && event.code > 0);
+      return (
+        foundNoLease(call, run) ||
+        run.trace('request-answered').some(({ event }) => isOf(call, event) && event.code > 0)
+      );
     case 'refused':
     case 'disconnected':
       return run
@@ -284,7 +296,7 @@ export function isTrueFailure(fact: RequestRecord, item: FeedItem, run: Witness)
   if (fact.reason && !isTrueObstacle(fact.reason, item.id, item.at, run)) return false;
   const exit = exitOf(call, run);
   if (!('kind' in fact)) return item.at <= (exit?.at ?? Infinity);
-  if (exit === undefined || exit.event.code === 0) return false;
+  if (exit === undefined || (exit.event.code === 0 && !foundNoLease(call, run))) return false;
   if (!isTrueKind(fact.kind, call, exit.event.code, run)) return false;
   if (fact.type === 'request-failed') return exit.at === item.at;
   return exit.at <= item.at && isTrueResult(fact.result, callsLike(call, run), item.at, run);
