@@ -32,6 +32,8 @@ test('a put to an isolated leader times out, is explained, and is lost after the
 
   await playground.pause();
   await page.reload();
+  // The caption shows earlier events while the run is being restored.
+  await expect(caption).toContainText('Your put fruit pear was lost');
   await caption.getByRole('button', { name: 'Why?' }).click();
   const explanation = page.locator('.why-explanation');
   await expect(explanation).toContainText('Your put fruit pear was lost');
