@@ -83,9 +83,6 @@ export function outlines(selectors: Readonly<Record<string, string>>): Record<st
       rounded(
         words(
           ...geometry,
-          // Members are placed by a style.
-          element.matches('.member-place') &&
-            element.getAttribute('style')?.match(/translate\(.*\)/)?.[0],
           !isGroup && paint(style),
           style.opacity !== '1' && `opacity ${style.opacity}`,
         ),

@@ -220,7 +220,8 @@ const PlacedMember = memo(function PlacedMember({
     <g
       className={dimmed ? 'member-place dimmed' : 'member-place'}
       data-member={member.name}
-      style={{ transform: `translate(${place.x}px, ${place.y}px)` }}
+      // WebKit would apply the zoom twice to a translation in CSS.
+      transform={`translate(${place.x} ${place.y})`}
     >
       <MemberBody shape={settled} {...{ radius, hidesLabel }} {...body} />
     </g>
