@@ -35,6 +35,7 @@ import { localPreferences } from '#web/app/local-preferences.ts';
 import { onUpdateStatus } from '#web/app/offline-copy.ts';
 import { persistRunInTab, loadTabRun } from '#web/app/tab-run.ts';
 import { deleteSiteData } from '#web/app/site-data.ts';
+import { copyText } from '#web/app/copy-text.ts';
 
 /**
  * One shared handler, because a `then` per playground on the pending promise would keep them all in
@@ -42,15 +43,6 @@ import { deleteSiteData } from '#web/app/site-data.ts';
  */
 let onEngineLost = (_reason: string): void => undefined;
 void engine.lost.then((reason) => onEngineLost(reason));
-
-async function copyText(text: string): Promise<boolean> {
-  try {
-    await navigator.clipboard.writeText(text);
-    return true;
-  } catch {
-    return false;
-  }
-}
 
 /** Opens the tab during the click, since a popup blocker would reject it later. */
 function openTab(address: Promise<string>): void {

@@ -151,7 +151,7 @@ function ToolsPart({
   copy,
   act,
 }: {
-  readonly copy: (text: string) => void;
+  readonly copy: (text: Promise<string>) => Promise<void>;
   readonly act: (work: () => Promise<void>) => void;
 }): JSX.Element {
   const messages = useMessages();
@@ -178,6 +178,11 @@ function ToolsPart({
     const { timeline } = playground.store.getState();
     return diagramSvg({ history: found, timeline, now, busy: BUSY, messages, nameOf });
   };
+  const mermaid = async (): Promise<string> => {
+    const { found, now } = await known();
+    const from = Math.max(0, now - EXPORT_RANGE_MICROS);
+    return formatMermaid(found, { from, to: now, only, messages, nameOf });
+  };
   const exports: readonly (readonly [string, () => Promise<void>])[] = [
     [labels.svg, async () => saveFile('space-time.svg', await svg(), 'image/svg+xml')],
     [
@@ -187,21 +192,7 @@ function ToolsPart({
         saveFile('space-time.png', await svgToPng(await svg()));
       },
     ],
-    [
-      only === undefined ? labels.mermaid : labels.mermaidOfSelection,
-      async () => {
-        const { found, now } = await known();
-        copy(
-          formatMermaid(found, {
-            from: Math.max(0, now - EXPORT_RANGE_MICROS),
-            to: now,
-            only,
-            messages,
-            nameOf,
-          }),
-        );
-      },
-    ],
+    [only === undefined ? labels.mermaid : labels.mermaidOfSelection, () => copy(mermaid())],
     [
       labels.shiviz,
       async () => saveFile('shiviz.log', formatShiviz((await known()).found, messages)),
@@ -315,8 +306,9 @@ export function ShareDialog(): JSX.Element {
       },
     );
   };
-  const copy = (text: string): void => {
-    void copyText(text).then((isCopied) => setSaid({ type: 'copy', text, isCopied }));
+  const copy = async (text: string | Promise<string>): Promise<void> => {
+    const isCopied = await copyText(text);
+    setSaid({ type: 'copy', text: await text, isCopied });
   };
   const saveTrace = async (known: ExportedRun): Promise<void> => {
     const trace = await traceJson();
@@ -374,6 +366,7 @@ export function ShareDialog(): JSX.Element {
         {shared?.address !== undefined && <EmbedPart address={shared.address} copy={copy} />}
         <p
           className={said.type === 'failed' ? 'share-said share-failed' : 'share-said'}
+          data-status={said.type}
           role="status"
         >
           <CopyStatus result={said.type === 'copy' ? said : undefined} />

@@ -63,8 +63,11 @@ export interface PageEnvironment {
   readonly lessons: LessonFiles;
   /** Returns the wall-clock time in ms. */
   readonly wall: () => number;
-  /** Copies text to the clipboard. Resolves to false if the browser denies it. */
-  readonly copy: (text: string) => Promise<boolean>;
+  /**
+   * Copies text to the clipboard. Resolves to false if the browser denies it. WebKit allows it only
+   * during a click, so pass a promise instead of awaiting the text first.
+   */
+  readonly copy: (text: string | Promise<string>) => Promise<boolean>;
   /** Returns this page's URL with a different fragment. */
   readonly addressWith: (fragment: string) => string;
   /** Opens a URL in a new tab. */

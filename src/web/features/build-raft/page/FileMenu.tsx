@@ -28,22 +28,29 @@ interface Replacement {
   readonly step?: Stage;
 }
 
+/** Throws without a fragment, which leaves the clipboard as it is. */
+function addressOf(fragment: string | undefined): string {
+  if (fragment === undefined) throw new Error('the code is too long for a link');
+  // The current query may contain the secret for the client ports.
+  const query = formatRoute('', { page: 'build-raft' });
+  return `${location.origin}${location.pathname}${query}${fragment}`;
+}
+
 async function shareCode(
   { work, store, codeOf }: Session,
-  copy: (text: string) => Promise<boolean>,
+  copy: (text: Promise<string>) => Promise<boolean>,
 ): Promise<FileNotice> {
   const code = codeOf(work.store.getState());
   const { check } = store.getState();
   // The failure of an earlier version would point to the wrong lines.
   const hasFailure = check.type === 'finished' && failureOf(check)?.source === code;
-  const fragment = await (hasFailure
+  const fragment = hasFailure
     ? encodeCodeLink(code, check.step, failureOf(check))
-    : encodeCodeLink(code, work.store.getState().step));
-  if (fragment === undefined) return { type: 'tooLongForLink', code };
-  // The current query may contain the secret for the client ports.
-  const query = formatRoute('', { page: 'build-raft' });
-  const address = `${location.origin}${location.pathname}${query}${fragment}`;
-  return { type: (await copy(address)) ? 'linkCopied' : 'linkReady', code, address, hasFailure };
+    : encodeCodeLink(code, work.store.getState().step);
+  const address = fragment.then(addressOf);
+  const isCopied = await copy(address);
+  if ((await fragment) === undefined) return { type: 'tooLongForLink', code };
+  return { type: isCopied ? 'linkCopied' : 'linkReady', code, address: await address, hasFailure };
 }
 
 /** Clears the input, so that the same file can be chosen again. */
