@@ -72,6 +72,11 @@ const FORBIDDEN: readonly Violation[] = [
     "switch (start.profile) { case '3.5': break; }",
     'playground(no-profile-check)',
   ],
+  ...[
+    'export const x = element?.getBoundingClientRect();',
+    'export const { offsetX } = event;',
+    "import { drag } from 'd3';\nexport const x = drag();",
+  ].map((code, i): Violation => [`src/web/raw-${i}.ts`, code, 'playground(no-raw-coordinates)']),
   ['src/web/wait.test.ts', "page.waitForFunction('window.ready');", 'playground(no-string-wait)'],
   ['src/etcd/raft/todo.ts', '// TODO: finish\nexport const x = 1;', 'playground(planned-todo)'],
   [

@@ -1,6 +1,7 @@
 /** Custom lint rules for project conventions that no published rule covers. */
 
 import { linearRegex } from './linear-regex.mjs';
+import { noRawCoordinates } from './raw-coordinates.mjs';
 
 const WRAPPED_LINES_MAX = 8;
 
@@ -163,6 +164,7 @@ export default {
     'reasoned-assertion': reasonedAssertion,
     'no-double-assertion': noDoubleAssertion,
     'no-profile-check': noProfileCheck,
+    'no-raw-coordinates': noRawCoordinates,
     'no-string-wait': noStringWait,
     'planned-todo': plannedTodo,
     'short-comment': shortComment,

@@ -8,6 +8,7 @@ import { englishClassroom } from '#i18n/en/classroom.ts';
 import { TEXT_FIELD } from '#web/shared/commands/field-keys.ts';
 import type { Point } from '#web/shared/drawing/point.ts';
 import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
+import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import '#web/features/classroom/classroom.css';
 
 const DIRECTIONS: Readonly<Record<string, Point>> = {
@@ -19,26 +20,28 @@ const DIRECTIONS: Readonly<Record<string, Point>> = {
 /** Makes an arrow key prefer targets in the same row or column. */
 const SIDEWAYS_COST = 3;
 
-const targets = (): readonly SVGElement[] =>
-  [...document.querySelectorAll<SVGElement>('main :is([data-member], [data-entry])')].filter(
-    (target) => {
-      const { width, left, right } = target.getBoundingClientRect();
-      return width > 0 && right > 0 && left < innerWidth;
-    },
-  );
+const targets = (): readonly SVGElement[] => [
+  ...document.querySelectorAll<SVGElement>('main :is([data-member], [data-entry])'),
+];
+
+function isInView(target: Element): boolean {
+  const { width, left, right } = boxInWindow(target);
+  return width > 0 && right > 0 && left < innerWidth;
+}
 
 /** Identifies a target across redraws. An entry keeps the light when it is overwritten. */
 const idOf = ({ dataset }: SVGElement): string | undefined =>
   dataset['member'] ?? dataset['entry']?.replace(/ \d+$/, '');
 
 function centerOf(target: Element): Point {
-  const { x, y, width, height } = (target.querySelector('.disc') ?? target).getBoundingClientRect();
-  return { x: x + width / 2, y: y + height / 2 };
+  const { left, top, width, height } = boxInWindow(target.querySelector('.disc') ?? target);
+  return { x: left + width / 2, y: top + height / 2 };
 }
 
 /** Returns the ID of the target nearest to a point, optionally in one direction only. */
 function nearest(from: Point, direction?: Point): string | undefined {
   const candidates = targets().flatMap((target) => {
+    if (!isInView(target)) return [];
     const center = centerOf(target);
     const [x, y] = [center.x - from.x, center.y - from.y];
     if (direction === undefined) return { target, cost: Math.hypot(x, y) };
@@ -51,7 +54,7 @@ function nearest(from: Point, direction?: Point): string | undefined {
 }
 
 const find = (id: string | undefined): SVGElement | undefined =>
-  targets().find((target) => idOf(target) === id);
+  targets().find((target) => idOf(target) === id && isInView(target));
 
 export function Spotlight(): JSX.Element {
   const messages = useMessages(englishClassroom);
@@ -92,7 +95,8 @@ export function Spotlight(): JSX.Element {
     let request = 0;
     // Members glide and logs scroll without a render of this component.
     const follow = (): void => {
-      const box = find(id)?.getBoundingClientRect();
+      const lit = find(id);
+      const box = lit && boxInWindow(lit);
       light.current?.toggleAttribute('hidden', box === undefined);
       for (const side of ['left', 'top', 'width', 'height'] as const)
         light.current?.style.setProperty(side, `${box?.[side] ?? 0}px`);

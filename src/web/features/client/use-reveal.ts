@@ -1,10 +1,12 @@
 import { useEffect, useRef, type RefObject } from 'react';
+import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 
 /** On a phone, a user who cannot see the Send button is watching the cluster above it. */
 function isFormBelowFold(part: Element): boolean {
   const send = part.closest('.client-panel')?.querySelector('[type="submit"]');
-  const fold = part.closest('main')?.getBoundingClientRect().bottom ?? Infinity;
-  return (send?.getBoundingClientRect().top ?? 0) >= fold;
+  const main = part.closest('main');
+  if (!send || !main) return false;
+  return boxInWindow(send).top >= boxInWindow(main).bottom;
 }
 
 /** Scrolls just far enough to show a part of the Client panel whenever `version` changes. */

@@ -25,6 +25,7 @@ import { useManualWords } from '#web/features/manual/use-manual-words.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { useEscape } from '#web/shared/hooks/use-escape.ts';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 
 export type Subject =
   | { readonly type: 'messages'; readonly messages: readonly WaitingMessage[] }
@@ -176,9 +177,9 @@ export function MoveMenu({
   const { subject } = sections;
   useLayoutEffect(() => {
     const menu = ref.current;
-    const origin = menu?.offsetParent?.getBoundingClientRect();
-    if (!menu || !origin) return;
-    const at = opener.getBoundingClientRect();
+    if (!menu?.offsetParent) return;
+    const origin = boxInWindow(menu.offsetParent);
+    const at = boxInWindow(opener);
     const { scale, members } = cluster;
     const inViewport = (box: Box): Box =>
       boxAt(
@@ -198,11 +199,12 @@ export function MoveMenu({
       ?.querySelectorAll('.manual-target, .manual-log, .manual-tools > *, .manual-headline');
     const { clientWidth, clientHeight } = document.documentElement;
     menu.style.maxHeight = '';
-    const box = placeMenu(menu.getBoundingClientRect(), {
+    const box = placeMenu(boxInWindow(menu), {
       viewport: { width: clientWidth, height: clientHeight },
-      opener: subject.type === 'link' ? boxAt(at.x + at.width / 2, at.y + at.height / 2, 0, 0) : at,
+      opener:
+        subject.type === 'link' ? boxAt(at.left + at.width / 2, at.top + at.height / 2, 0, 0) : at,
       concerned: members.filter(({ member }) => names.includes(member.name)).flatMap(boxesOf),
-      others: [...(others ?? [])].map((each) => each.getBoundingClientRect()),
+      others: [...(others ?? [])].map(boxInWindow),
     });
     menu.style.maxHeight = `${Math.ceil(heightOf(box))}px`;
     menu.style.left = `${box.left - origin.left}px`;

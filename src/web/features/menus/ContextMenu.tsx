@@ -13,6 +13,7 @@ import {
 import { MenuList } from '#web/shared/menu/MenuList.tsx';
 import { menuContent, type MenuContent } from '#web/features/menus/menu-content.ts';
 import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
+import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 
 /** Minimum distance from the window's edge, in pixels. */
 const EDGE = 8;
@@ -113,7 +114,7 @@ function Menu({ menu }: { readonly menu: MenuState }): JSX.Element | undefined {
   useLayoutEffect(() => {
     const element = ref.current;
     if (element === null) return;
-    const { width, height } = element.getBoundingClientRect();
+    const { width, height } = boxInWindow(element);
     setPlace({
       left: Math.max(EDGE, Math.min(menu.x, window.innerWidth - width - EDGE)),
       top: Math.max(EDGE, Math.min(menu.y, window.innerHeight - height - EDGE)),

@@ -21,6 +21,7 @@ import { Stack } from '#web/shared/components/Flex.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { puzzleRoute } from '#web/shared/course/puzzle-catalog.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 
 /** The buttons are never `disabled`, which would cost them the focus. */
 function Tools({ attempt, canUndo, undo, startOver, move }: AttemptControls): JSX.Element {
@@ -134,7 +135,7 @@ export function PuzzlePlayer({ open }: { readonly open: OpenPuzzle }): JSX.Eleme
   useEffect(() => {
     const board = page.current?.querySelector('.manual-board');
     if (!board || (hasOutcome && isAtEnd)) return;
-    const isCutOff = board.getBoundingClientRect().bottom > window.innerHeight;
+    const isCutOff = boxInWindow(board).bottom > window.innerHeight;
     if (mode !== 'attack' ? at === 0 : hasMoved && isCutOff)
       board.scrollIntoView({ block: 'nearest' });
   }, [at, hasMoved, mode, hasOutcome, isAtEnd]);

@@ -1,9 +1,10 @@
 import { useEffect, useRef, type RefObject } from 'react';
 import { drag, select, type D3DragEvent } from 'd3';
+import { patchScreenCtm } from '#web/shared/hooks/pointer-position.ts';
 
 /**
  * Seeks while the referenced element is pressed or dragged.
- * @param timeAt returns the time (µs) at a distance in px from the element's left edge
+ * @param timeAt returns the time (µs) at a distance in px from the left edge of its drawing
  * @param seek must keep its identity during a drag
  */
 export function useScrubbing(
@@ -17,16 +18,16 @@ export function useScrubbing(
   });
   useEffect(() => {
     const element = ref.current;
-    if (element === null) return undefined;
+    const drawing = element?.querySelector('svg');
+    if (!element || !drawing) return undefined;
+    patchScreenCtm(drawing);
     type Drag = D3DragEvent<HTMLDivElement, unknown, unknown>;
     const scrub = drag<HTMLDivElement, unknown>()
-      .container(element)
+      .container(drawing)
       .on('start', (start: Drag) => {
         // Seeking can move the visible time range, so keep the one in which the drag started.
         const timeAtStart = latest.current;
-        // d3 reports screen pixels, which differ from the drawing's under CSS zoom.
-        const zoom = element.getBoundingClientRect().width / element.offsetWidth;
-        const move = ({ x }: Drag): void => seek(timeAtStart(x / zoom));
+        const move = ({ x }: Drag): void => seek(timeAtStart(x));
         start.on('drag', move);
         move(start);
       });

@@ -3,7 +3,7 @@
  *
  * Presentation mode uses CSS `zoom`, which browsers treat differently. Chromium and Firefox include
  * it in bounding boxes, but WebKit (2.50) does not. Only Chromium includes it in an SVG's screen
- * matrix. All code that locates a pointer from a box or matrix must therefore go through this file.
+ * matrix. The lint rule `no-raw-coordinates` therefore sends all measurements through this file.
  */
 
 import type { Point } from '#web/shared/drawing/point.ts';
@@ -32,27 +32,30 @@ function boxesCountZoom(): boolean {
   return isZoomInBoxes;
 }
 
-/** An element's bounds in window px. `zoom` is the number of window px per element px. */
-interface WindowBox {
-  readonly left: number;
-  readonly top: number;
-  readonly right: number;
-  readonly bottom: number;
-  readonly zoom: number;
+type Bounds = Pick<DOMRectReadOnly, 'left' | 'top' | 'right' | 'bottom' | 'width' | 'height'>;
+
+const scaled = (box: Bounds, scale: number): Bounds => ({
+  left: box.left * scale,
+  top: box.top * scale,
+  right: box.right * scale,
+  bottom: box.bottom * scale,
+  width: box.width * scale,
+  height: box.height * scale,
+});
+
+/**
+ * Returns an element's bounds in window px, the unit of `clientX` and `innerWidth`. `zoom` is the
+ * number of window px per element px.
+ */
+export function boxInWindow(element: Element): Bounds & { readonly zoom: number } {
+  const zoom = zoomOf(element);
+  return { ...scaled(element.getBoundingClientRect(), boxesCountZoom() ? 1 : zoom), zoom };
 }
 
-/** Returns an element's bounds in pointer (client) coordinates. */
-export function boxInWindow(element: Element): WindowBox {
-  const zoom = zoomOf(element);
-  const { left, top, right, bottom } = element.getBoundingClientRect();
-  const scale = boxesCountZoom() ? 1 : zoom;
-  return {
-    left: left * scale,
-    top: top * scale,
-    right: right * scale,
-    bottom: bottom * scale,
-    zoom,
-  };
+/** Returns an element's bounds in its own px, the unit of its styles and of `scrollTop`. */
+export function boxBeforeZoom(element: Element): Bounds {
+  const box = boxInWindow(element);
+  return scaled(box, 1 / box.zoom);
 }
 
 /** Returns the pointer position in the drawing's coordinates. */

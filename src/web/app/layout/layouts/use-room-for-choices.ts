@@ -1,6 +1,7 @@
 /** Makes room for a step's question and choices when the picture is above the step card. */
 
 import { useLayoutEffect, type RefObject } from 'react';
+import { boxBeforeZoom } from '#web/shared/hooks/pointer-position.ts';
 
 const OPEN_CARD = '.step-card:is([data-phase="asking"], [data-phase="doing"])';
 const QUESTION = ':scope > :is(.lesson-text, .lesson-answers, .lesson-cue)';
@@ -9,7 +10,7 @@ const PADDING = 4;
 
 /** Returns the distance from the top of the first element to the bottom of the last. */
 function spanOf(elements: Iterable<Element>): number {
-  const boxes = [...elements].map((element) => element.getBoundingClientRect());
+  const boxes = [...elements].map((element) => boxBeforeZoom(element));
   return (boxes.at(-1)?.bottom ?? 0) - (boxes[0]?.top ?? 0);
 }
 
@@ -21,7 +22,7 @@ function measure(main: HTMLElement): void {
   if (!card || !body) return;
   const missing = spanOf(body.querySelectorAll(QUESTION)) + 2 * PADDING - body.clientHeight;
   if (missing < 1) return;
-  const height = Math.ceil(card.getBoundingClientRect().height + missing);
+  const height = Math.ceil(boxBeforeZoom(card).height + missing);
   main.style.setProperty('--card-height', `${height}px`);
   main.toggleAttribute('data-crowded', true);
 }

@@ -12,6 +12,7 @@ import { FileList } from '#web/features/analysis/diagnosis/FileList.tsx';
 import { Introduction } from '#web/features/analysis/diagnosis/Introduction.tsx';
 import { PasteBox } from '#web/features/analysis/diagnosis/PasteBox.tsx';
 import { ToolLayout } from '#web/features/analysis/page/ToolLayout.tsx';
+import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import '#web/features/analysis/diagnosis/diagnosis.css';
 
 /** Includes the advice for every rule, which the empty page does not need. */
@@ -68,7 +69,7 @@ function useScrollToResult(
   const isAdding = reading?.files.some((file) => done?.files.includes(file) !== true) === true;
   const wasAdding = useRef(false);
   useEffect(() => {
-    const top = result.current?.getBoundingClientRect().top ?? 0;
+    const top = result.current === null ? 0 : boxInWindow(result.current).top;
     if ((isAdding || wasAdding.current) && (top < 0 || top > window.innerHeight / 2))
       result.current?.scrollIntoView({ block: 'start' });
     // The button that added them may have disappeared.

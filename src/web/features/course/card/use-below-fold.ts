@@ -2,6 +2,7 @@
 
 import { useEffect, useState, type RefObject } from 'react';
 import { reducedMotion } from '#web/shared/hooks/frame-ticker.ts';
+import { boxBeforeZoom } from '#web/shared/hooks/pointer-position.ts';
 
 /** Hidden height, in px, that is too small to hold a line of text. */
 const SLACK = 8;
@@ -29,11 +30,10 @@ export function useBelowFold(scroller: RefObject<HTMLElement | null>): BelowFold
     const element = scroller.current;
     if (element === null) return undefined;
     const measure = (): void => {
-      const fold = element.getBoundingClientRect().bottom + SLACK;
+      const fold = boxBeforeZoom(element).bottom + SLACK;
       const count = (selector: string): number =>
-        [...element.querySelectorAll(selector)].filter(
-          (part) => part.getBoundingClientRect().bottom > fold,
-        ).length;
+        [...element.querySelectorAll(selector)].filter((part) => boxBeforeZoom(part).bottom > fold)
+          .length;
       setHasAnything(count(ANYTHING) > 0);
       setHasEssentials(count(`${ESSENTIALS}, ${CHOICES}`) > 0);
       setChoices(count(CHOICES));

@@ -9,13 +9,19 @@ const SIZES = {
   'abridged tight': [12],
 } as const;
 
+/** Under zoom, WebKit can round an element's scroll size up and its client size down. */
+const ROUNDING = 1;
+
+const overflowOf = (body: HTMLElement): number =>
+  Math.max(body.scrollHeight - body.clientHeight, body.scrollWidth - body.clientWidth);
+
 /** Uses the largest type that fits. Before it gets small, optional parts are hidden. */
 function fit(body: HTMLElement): void {
   for (const [form, sizes] of Object.entries(SIZES))
     for (const size of sizes) {
       body.setAttribute('data-form', form);
       body.style.setProperty('--type', `${size}px`);
-      if (body.scrollHeight <= body.clientHeight && body.scrollWidth <= body.clientWidth) return;
+      if (overflowOf(body) <= ROUNDING) return;
     }
 }
 

@@ -8,6 +8,7 @@ import {
   type Group,
 } from '#web/features/course/panels/majorities/groups.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 
 interface MarkRowProps {
   readonly label: string;
@@ -29,7 +30,7 @@ export function MarkRow({ label, mark, size, group, onChange }: MarkRowProps): J
     if (!currentTarget.hasPointerCapture(pointerId)) return;
     const distance = clientX - press.current.x;
     if (Math.abs(distance) > CLICK_SLACK) press.current.isDrag = true;
-    const to = member + Math.round(distance / currentTarget.getBoundingClientRect().width);
+    const to = member + Math.round(distance / boxInWindow(currentTarget).width);
     onChange(pushed(press.current.group, member, to, size).group);
   };
   const nudge = (event: KeyboardEvent, member: number): void => {
