@@ -9,6 +9,7 @@ import { readPreferences } from '#web/store/saved/preferences.ts';
 import { FailureMessage } from '#web/shared/components/ErrorBoundary.tsx';
 import { engine } from '#web/app/engine.ts';
 import { PREFERS_DARK } from '#web/app/sync-document.ts';
+import { ignoreInputMethodKeys } from '#web/app/input-method.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
 import { keepOfflineCopy } from '#web/app/offline-copy.ts';
 import { showPlayground } from '#web/app/show-playground.tsx';
@@ -42,6 +43,7 @@ function main(): void {
   if (document.getElementById('old-browser')?.hidden === false) return;
   const root = document.getElementById('root');
   if (root === null) throw new Error('index.html has no #root');
+  ignoreInputMethodKeys();
   const parameters = new URLSearchParams(location.search);
   const attached = parameters.get('attached');
   if (attached !== null) {

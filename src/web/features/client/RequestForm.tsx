@@ -22,6 +22,7 @@ import {
 import { inputOf, previewOf } from '#web/features/client/request-draft.ts';
 import { sendAndSuggest } from '#web/features/client/suggested-value.ts';
 import { ValueInput } from '#web/shared/components/ValueInput.tsx';
+import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
 const METHODS: readonly RequestDraft['method'][] = ['put', 'get', 'watch', 'del'];
 
@@ -76,9 +77,7 @@ function DraftField({ field }: { readonly field: 'key' | 'value' }): JSX.Element
         name={field}
         value={value}
         required={field === 'key'}
-        spellCheck={false}
-        autoCapitalize="off"
-        autoComplete="off"
+        {...VERBATIM}
         onChange={({ target }) =>
           editRequest(
             field === 'key' ? { key: target.value } : { value: target.value, isValueTyped: true },

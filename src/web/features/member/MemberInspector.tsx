@@ -17,6 +17,7 @@ import '#web/shared/styles/sections.css';
 import '#web/features/member/inspector.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
+import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
 function Section({
   title,
@@ -131,6 +132,7 @@ function LogConsole({ name }: { readonly name: string }): JSX.Element {
     <div className="log-console">
       <div className="feed-filter" role="search" aria-label={messages.log}>
         <input
+          {...VERBATIM}
           type="search"
           aria-label={messages.search}
           placeholder={messages.search}

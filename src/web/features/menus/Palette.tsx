@@ -8,6 +8,7 @@ import { findItems, paletteItems, type PaletteItem } from '#web/features/menus/p
 import { runCommand } from '#web/shared/commands/page-commands.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
 /** Returns a callback that runs a palette item. */
 function useRun(): (item: PaletteItem) => void {
@@ -81,9 +82,7 @@ export function Palette(): JSX.Element {
         aria-activedescendant={chosen === undefined ? undefined : `palette-${chosen.id}`}
         placeholder={messages.controls.palette.placeholder}
         value={query}
-        spellCheck={false}
-        autoCapitalize="off"
-        autoComplete="off"
+        {...VERBATIM}
         onChange={(event) => {
           setQuery(event.target.value);
           setAt(0);

@@ -24,6 +24,7 @@ import { SPAN, useGestures, type VisibleWindow } from '#web/features/space-time/
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { pointOn } from '#web/shared/hooks/pointer-position.ts';
 import type { Size } from '#web/shared/hooks/use-size.ts';
+import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
 const ZOOM = 1.6;
 /** Below this width (px), the diagram's toolbar moves under the other controls. */
@@ -51,7 +52,7 @@ function Filters({ filter, onFilter }: FilterProps): JSX.Element {
         aria-label={messages.views.search}
         placeholder={messages.views.search}
         value={filter.text}
-        spellCheck={false}
+        {...VERBATIM}
         onChange={(event) => {
           onFilter({ ...filter, text: event.target.value });
         }}

@@ -18,6 +18,7 @@ import {
   type BarKey,
 } from '#web/features/terminal/use-line-editor.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { VERBATIM } from '#web/shared/components/verbatim.ts';
 import '#web/shared/styles/box-table.css';
 
 /** Returns the classes that keep the columns of an output line aligned. */
@@ -160,10 +161,7 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
           ref={input}
           aria-label={label}
           value={typing.value}
-          spellCheck={false}
-          autoCapitalize="off"
-          autoComplete="off"
-          autoCorrect="off"
+          {...VERBATIM}
           onChange={(event) => {
             typing.setValue(event.target.value);
           }}

@@ -150,7 +150,6 @@ export function useLineEditor(
       set(next);
     },
     onKeyDown: (event) => {
-      if (event.nativeEvent.isComposing) return;
       if (event.ctrlKey) return onControl(event);
       if (onSearchKey(event)) return;
       if (event.key === 'Enter') enter();

@@ -8,6 +8,7 @@ import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
 /** Suggested conditions, in `play until` syntax. */
 const SUGGESTED_CONDITIONS = [
@@ -80,9 +81,7 @@ export function BreakpointsDialog(): JSX.Element {
           <input
             className="mono"
             value={condition}
-            spellCheck={false}
-            autoCapitalize="off"
-            autoComplete="off"
+            {...VERBATIM}
             placeholder="term > 3"
             onChange={(event) => {
               setCondition(event.target.value);

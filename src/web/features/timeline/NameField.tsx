@@ -21,7 +21,7 @@ export function NameField({ label, name, onName }: NameFieldProps): JSX.Element 
           setText(event.target.value);
         }}
         onKeyDown={(event) => {
-          if (event.key === 'Enter' && !event.nativeEvent.isComposing) event.currentTarget.blur();
+          if (event.key === 'Enter') event.currentTarget.blur();
         }}
         onBlur={() => {
           if (text.trim() !== name) onName(text.trim());

@@ -151,7 +151,7 @@ export function useKeyboard(): void {
       act(event, isDoublePress(event), playground);
     };
     const onKeyDown = (event: KeyboardEvent): void => {
-      if (event.isComposing || event.defaultPrevented) return;
+      if (event.defaultPrevented) return;
       if (store.getState().dialog === undefined && withModifier(event, playground)) {
         event.preventDefault();
         return;

@@ -3,6 +3,7 @@
 import type { JSX } from 'react';
 import { Select } from '#web/shared/components/Select.tsx';
 import { ValueInput } from '#web/shared/components/ValueInput.tsx';
+import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
 interface TextFieldProps {
   readonly label: string;
@@ -37,9 +38,7 @@ export function TextField({
         inputMode={numeric === true ? 'numeric' : 'text'}
         pattern={numeric === true ? '[0-9]*' : undefined}
         placeholder={placeholder}
-        spellCheck={false}
-        autoCapitalize="off"
-        autoComplete="off"
+        {...VERBATIM}
         onChange={(event) => {
           onChange(event.target.value);
         }}

@@ -17,7 +17,7 @@ export function ValueInput(
       wrap="off"
       enterKeyHint="go"
       onKeyDown={(event) => {
-        if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing) return;
+        if (event.key !== 'Enter' || event.shiftKey) return;
         event.preventDefault();
         event.currentTarget.form?.querySelector<HTMLElement>('[type="submit"]')?.click();
       }}

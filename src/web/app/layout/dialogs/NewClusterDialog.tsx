@@ -14,6 +14,7 @@ import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
 const SIZES = [1, 3, 5, 7] as const;
 
@@ -107,6 +108,7 @@ function MoreSettings({ more, change }: MoreProps): JSX.Element {
         <label className="field field-small">
           <span>{messages.snapshotCount}</span>
           <input
+            {...VERBATIM}
             className="mono"
             inputMode="numeric"
             placeholder={messages.snapshotDefault}
@@ -117,6 +119,7 @@ function MoreSettings({ more, change }: MoreProps): JSX.Element {
         <label className="field field-small">
           <span>{messages.latency}</span>
           <input
+            {...VERBATIM}
             className="mono"
             placeholder="2ms..8ms"
             pattern="\s*\d+(\.\d+)?(us|µs|ms|s)(\.\.\d+(\.\d+)?(us|µs|ms|s))?\s*"
@@ -195,6 +198,7 @@ export function NewClusterDialog(): JSX.Element {
         <label className="field field-small">
           <span>{messages.actions.seed}</span>
           <input
+            {...VERBATIM}
             className="mono"
             inputMode="numeric"
             pattern="[0-9]{1,15}"

@@ -7,6 +7,7 @@ import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { SampleButton } from '#web/features/analysis/page/SampleButton.tsx';
+import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
 /** Longer text never enters the box, because laying it out would block the page. */
 const DRAFT_LENGTH_MAX = 20_000;
@@ -63,9 +64,7 @@ export function PasteBox(): JSX.Element {
         placeholder={messages.placeholder}
         value={draft}
         // Spell checkers may send the text to a server, and form history would store it.
-        spellCheck={false}
-        autoComplete="off"
-        autoCapitalize="off"
+        {...VERBATIM}
         // Some phone keyboards insert the clipboard without a paste event.
         onChange={({ target: { value } }) =>
           value.length > DRAFT_LENGTH_MAX ? submit(value) : setDraft(value)

@@ -4,6 +4,7 @@ import type { JSX } from 'react';
 import { Select } from '#web/shared/components/Select.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { FEED_GROUPS, type FeedFilter } from '#web/features/analysis/explain/feed-filter.ts';
+import { VERBATIM } from '#web/shared/components/verbatim.ts';
 import '#web/shared/styles/sections.css';
 
 interface EventFilterProps {
@@ -19,6 +20,7 @@ export function EventFilter({ filter, onFilter }: EventFilterProps): JSX.Element
   return (
     <div className="feed-filter" role="search" aria-label={messages.events.filter}>
       <input
+        {...VERBATIM}
         type="search"
         aria-label={messages.events.search}
         placeholder={messages.events.search}

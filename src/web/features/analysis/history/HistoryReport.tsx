@@ -11,6 +11,7 @@ import { operationsScene } from '#web/features/analysis/drawing/operations-scene
 import { englishHistory } from '#i18n/en/history.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
+import { VERBATIM } from '#web/shared/components/verbatim.ts';
 import '#web/shared/styles/sections.css';
 import '#web/features/analysis/explain/explain.css';
 import '#web/features/analysis/safety/safety.css';
@@ -118,6 +119,7 @@ export function HistoryReport({ history }: { readonly history: HistoryState }): 
         <label>
           {messages.initial}{' '}
           <input
+            {...VERBATIM}
             type="text"
             value={initial}
             placeholder={messages.initialHint}

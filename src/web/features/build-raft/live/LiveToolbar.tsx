@@ -6,6 +6,7 @@ import type { LiveCommand, LiveUpdate } from '#protocol/build-raft/live.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
 interface ControlProps {
   readonly latest: LiveUpdate;
@@ -80,6 +81,7 @@ function RequestForm({
       }}
     >
       <input
+        {...VERBATIM}
         type="text"
         aria-label={live.key}
         placeholder={live.key}
@@ -89,6 +91,7 @@ function RequestForm({
       />
       <span aria-hidden>=</span>
       <input
+        {...VERBATIM}
         type="text"
         aria-label={live.value}
         placeholder={live.value}

@@ -43,7 +43,7 @@ function problemOf(
 
 function useRunKey(run: () => void): void {
   const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
-    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || event.isComposing) return;
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
     // On a link, the same keys open a new tab.
     if (event.target instanceof Element && event.target.closest('dialog, a') !== null) return;
     event.preventDefault();

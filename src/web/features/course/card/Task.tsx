@@ -11,6 +11,7 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import { distinctCommands } from '#web/features/course/action-command.ts';
 import { Prose } from '#web/features/course/card/Prose.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
+import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
 interface Props {
   readonly lesson: LessonView;
@@ -118,10 +119,7 @@ function CommandField({ isReady }: { readonly isReady: boolean }): JSX.Element {
         value={line}
         // oxlint-disable-next-line jsx-a11y/no-autofocus -- the user has just opened the field
         autoFocus
-        spellCheck={false}
-        autoCapitalize="off"
-        autoComplete="off"
-        autoCorrect="off"
+        {...VERBATIM}
         onChange={({ target }) => setLine(target.value)}
       />
       <Button type="submit" aria-disabled={!canRun}>

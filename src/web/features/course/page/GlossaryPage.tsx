@@ -11,6 +11,7 @@ import { Sentence } from '#web/features/course/Sentence.tsx';
 import { localeOf } from '#i18n/registry/language.ts';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
 function Definition({ term }: { readonly term: TaughtTerm }): JSX.Element {
   const messages = useMessages(englishCourse).glossary;
@@ -44,6 +45,7 @@ export function GlossaryPage(): JSX.Element {
       <PageHeading title={messages.title} summary={messages.about} />
       <Row gap={12} className="course-search">
         <input
+          {...VERBATIM}
           type="search"
           aria-label={messages.search}
           placeholder={messages.search}

@@ -20,6 +20,7 @@ import {
 } from '#web/features/data/parts/use-data.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
 interface PutFormProps {
   readonly view: DataView;
@@ -76,8 +77,7 @@ export function PutForm({
           className="mono"
           rows={known === undefined ? 2 : 5}
           value={value}
-          spellCheck={false}
-          autoCapitalize="off"
+          {...VERBATIM}
           onChange={(event) => {
             setValue(event.target.value);
           }}
