@@ -31,17 +31,10 @@ export function StepPicture({ name, stepIndex, alt }: StepPictureProps): JSX.Ele
         // A replaced playground never answers, and must not hold up the pictures of the next one.
         const left = new Promise((resolve) => signal.addEventListener('abort', resolve));
         queue = Promise.race([drawn.catch(() => undefined), left]).then(() => done.abort());
-        return drawn;
+        return drawn.then((svg) => svg && svgAddress(svg));
       },
       [playground, name, stepIndex],
     ),
   );
-  return (
-    <img
-      className="step-picture"
-      src={value && svgAddress(value)}
-      alt={alt}
-      aria-busy={isPending}
-    />
-  );
+  return <img className="step-picture" src={value} alt={alt} aria-busy={isPending} />;
 }

@@ -223,9 +223,16 @@ export function standaloneSvg(element: Element, fonts: readonly EmbeddedFont[]):
   );
 }
 
-/** The page's content security policy allows images from `data:` but not from `blob:`. */
-export const svgAddress = (svg: string): string =>
-  `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
+async function decodeSvg(svg: string): Promise<HTMLImageElement> {
+  const image = new Image();
+  // The page's content security policy allows images from `data:` but not from `blob:`.
+  image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
+  await image.decode();
+  return image;
+}
+
+/** Returns an address for `img`. WebKit would omit the text of an image that is not decoded yet. */
+export const svgAddress = async (svg: string): Promise<string> => (await decodeSvg(svg)).src;
 
 /** Draws SVG source on a canvas, which it resizes to `scale` pixels for each unit. */
 export async function paintSvg(
@@ -233,9 +240,7 @@ export async function paintSvg(
   scale: number,
   canvas: HTMLCanvasElement,
 ): Promise<CanvasRenderingContext2D> {
-  const image = new Image();
-  image.src = svgAddress(svg);
-  await image.decode();
+  const image = await decodeSvg(svg);
   canvas.width = Math.round(image.width * scale);
   canvas.height = Math.round(image.height * scale);
   const context = canvas.getContext('2d', { willReadFrequently: true });
