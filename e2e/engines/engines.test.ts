@@ -10,9 +10,14 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => server.close());
 
-test.describe('main user journey', () => {
+const JOURNEYS = [
+  ['main', 'election, put, kill, partition, heal, terminal, link, layouts and back navigation'],
+  ['pictures', 'geometry of Present mode, a lecture, a puzzle, a small embed and a phone'],
+] as const;
+
+for (const [journey, title] of JOURNEYS) {
   for (const { name, find } of ENGINES) {
-    test(`works in ${name}: election, put, kill, partition, heal, terminal, link, layouts and back navigation`, async () => {
+    test(`works in ${name}: ${title}`, async () => {
       let open: OpenBrowser | undefined;
       let missing = '';
       try {
@@ -23,7 +28,7 @@ test.describe('main user journey', () => {
       test.skip(open === undefined, `no ${name}: ${missing}`);
       if (open === undefined) return;
       await runJourney({
-        server,
+        server: { ...server, begin: (onReport) => `${server.begin(onReport)}&${journey}` },
         open,
         log: (line) => console.log(`${name}: ${line}`),
         onRelaunch: (reason) =>
@@ -34,4 +39,4 @@ test.describe('main user journey', () => {
       });
     });
   }
-});
+}

@@ -3,6 +3,7 @@
  * performs a new user's first actions and posts the results. It needs no browser automation, so it
  * runs in any browser that can open a URL.
  */
+import { lecture, presentMode, smallPictures } from './pictures.ts';
 import { User } from './user.ts';
 import type { JourneyReport } from '../journey-server.ts';
 
@@ -151,6 +152,16 @@ async function restoreEarlierRun(kept: boolean): Promise<void> {
   await postReport({ type: 'done' });
 }
 
+async function pictures(): Promise<void> {
+  await step('begun');
+  await smallPictures(user);
+  await step('a puzzle, a small embed and a phone');
+  await presentMode(user);
+  await step('Present mode');
+  await lecture(user);
+  await postReport({ type: 'done' });
+}
+
 function attempt(part: () => Promise<void>): void {
   part().catch((error: unknown) =>
     postReport({ type: 'failed', message: error instanceof Error ? error.message : String(error) }),
@@ -158,7 +169,8 @@ function attempt(part: () => Promise<void>): void {
 }
 
 addEventListener('pageshow', ({ persisted }) => {
-  if (parameters.has('elsewhere')) attempt(elsewhere);
+  if (parameters.has('pictures')) attempt(pictures);
+  else if (parameters.has('elsewhere')) attempt(elsewhere);
   else if (sessionStorage.getItem(LEFT) === null) attempt(go);
   else attempt(() => restoreEarlierRun(persisted));
 });

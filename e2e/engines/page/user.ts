@@ -42,12 +42,26 @@ export class User {
    * @returns wall-clock milliseconds from the start of navigation to the first leader
    */
   async open(address: string = SITE): Promise<number> {
+    this.#load(address);
+    return this.arrive();
+  }
+
+  /** Opens a page of the site in a window of the given size, in px. */
+  visit(query: string, width: number, height: number): void {
+    this.#load(SITE + query);
+    this.#setSize(width, height);
+  }
+
+  #setSize(width: number, height: number): void {
+    Object.assign(this.#frame.style, { width: `${width}px`, height: `${height}px` });
+  }
+
+  #load(address: string): void {
     // Use a new iframe each time, because navigating an existing one adds to the tab's history.
     this.#frame.remove();
     this.#frame = document.createElement('iframe');
     this.#frame.src = address;
     document.body.append(this.#frame);
-    return this.arrive();
   }
 
   async reload(): Promise<number> {
@@ -84,6 +98,10 @@ export class User {
   /** Waits for an entry by its accessible name, because a narrow window shortens its label. */
   logEntry(member: string, says: string): Promise<Element> {
     const selector = `.log-card [data-entry^="${member} "][aria-label*="${says}"]`;
+    return this.find(selector);
+  }
+
+  find(selector: string): Promise<Element> {
     return this.until(selector, () => this.#document.querySelector(selector) ?? undefined);
   }
 
@@ -103,9 +121,15 @@ export class User {
     (await this.member(member, /./)).dispatchEvent(new MouseEvent('click', { bubbles: true }));
   }
 
-  /** Resizes the window (in px) and waits until nothing is clipped or covered. */
-  async fits(width: number, height: number): Promise<void> {
-    Object.assign(this.#frame.style, { width: `${width}px`, height: `${height}px` });
+  /** Sends pointer events to the element at a position in the window. */
+  points(types: readonly string[], clientX: number, clientY: number): void {
+    const init = { clientX, clientY, view: this.#document.defaultView, bubbles: true };
+    for (const type of types)
+      this.#document.elementFromPoint(clientX, clientY)?.dispatchEvent(new MouseEvent(type, init));
+  }
+
+  async resize(width: number, height: number): Promise<Window> {
+    this.#setSize(width, height);
     const view = this.#document.defaultView;
     if (view === null) throw new Error('the frame has no window');
     await this.until(
@@ -116,13 +140,25 @@ export class User {
     await new Promise((resolve) =>
       view.requestAnimationFrame(() => view.requestAnimationFrame(resolve)),
     );
-    let faults: readonly string[] = [];
-    await this.until(
-      'a whole layout',
-      () => (faults = collectLayoutDefects({ fits: true }, view)).length === 0,
-    ).catch(() => {
-      throw new Error(`at ${width} × ${height}: ${faults.join('; ')}`);
-    });
+    return view;
+  }
+
+  /** Waits until `look` finds no defects, and otherwise reports the last ones. */
+  async seesNo(what: string, look: (page: Document) => readonly string[]): Promise<void> {
+    let defects: readonly string[] = [];
+    await this.until(what, () => (defects = look(this.#document)).length === 0).catch(
+      (cause: unknown) => {
+        throw new Error(`${what}: ${defects.join('; ')}`, { cause });
+      },
+    );
+  }
+
+  /** Resizes the window (in px) and waits until nothing is clipped or covered. */
+  async fits(width: number, height: number): Promise<void> {
+    const view = await this.resize(width, height);
+    await this.seesNo(`layout defects at ${width} × ${height}`, () =>
+      collectLayoutDefects({ fits: true }, view),
+    );
   }
 
   /** Runs a command in the terminal. */
