@@ -8,6 +8,7 @@ import { contentSecurityPolicy } from './tools/vite/csp.ts';
 import { courseBuild } from './tools/vite/course.ts';
 import { docsPages } from './tools/vite/docs.ts';
 import { earlyEngine } from './tools/vite/early.ts';
+import { translatableJsx } from './tools/vite/jsx.ts';
 import { translatedNotices } from './tools/vite/languages.ts';
 import { linkPreview } from './tools/vite/social.ts';
 import { thirdPartyNotices } from './tools/vite/notices.mjs';
@@ -28,6 +29,7 @@ export default defineConfig({
   base: './',
   plugins: [
     react(),
+    translatableJsx(),
     contentCatalogs(),
     withoutClutter(),
     courseBuild(),

@@ -123,7 +123,10 @@ export function outlines(selectors: Readonly<Record<string, string>>): Record<st
       const inline = control(node);
       if (node.matches('small')) run += ' ';
       if (inline !== undefined) run += ` ${inline} `;
-      else if (node instanceof HTMLElement && getComputedStyle(node).display.startsWith('inline'))
+      else if (
+        node.matches('text-run') ||
+        (node instanceof HTMLElement && getComputedStyle(node).display.startsWith('inline'))
+      )
         node.childNodes.forEach(visit);
       else {
         flush();

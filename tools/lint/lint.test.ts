@@ -43,6 +43,11 @@ const FORBIDDEN: readonly Violation[] = [
     `export const x = <${tag} />;`,
     'react(forbid-elements)',
   ]),
+  ...["Name = (): string => 'a'", 'x = <p {...props} key="a" />'].map((code, i): Violation => [
+    `src/web/features/bare-text-${i}.tsx`,
+    `export const ${code};`,
+    'playground(no-bare-text)',
+  ]),
   ['src/sim/say.ts', "console.log('x');", 'eslint(no-console)'],
   ['src/etcd/raft/any.ts', 'export const x: any = 1;', 'typescript(no-explicit-any)'],
   [

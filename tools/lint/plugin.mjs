@@ -158,10 +158,38 @@ const noProfileCheck = {
   },
 };
 
+/** Forbids the ways around `translatableProps`, which leave text that page translation breaks. */
+const noBareText = {
+  meta: {
+    type: 'problem',
+    messages: {
+      returned: 'Return the text in a fragment, so that it is safe to translate.',
+      key: 'Put the key before the spread. Otherwise, this element bypasses our JSX runtime.',
+    },
+  },
+  create(context) {
+    const checkComponent = ({ id, parent, returnType }) => {
+      const type = returnType?.typeAnnotation;
+      if (!type || !/^[A-Z][a-z]/.test((id ?? parent.id)?.name ?? '')) return;
+      if ((type.types ?? [type]).some((each) => /^TS(?:String|Number)Keyword$/.test(each.type)))
+        context.report({ node: type, messageId: 'returned' });
+    };
+    return {
+      FunctionDeclaration: checkComponent,
+      FunctionExpression: checkComponent,
+      ArrowFunctionExpression: checkComponent,
+      'JSXSpreadAttribute ~ JSXAttribute[name.name="key"]'(node) {
+        context.report({ node, messageId: 'key' });
+      },
+    };
+  },
+};
+
 export default {
   meta: { name: 'playground' },
   rules: {
     'reasoned-assertion': reasonedAssertion,
+    'no-bare-text': noBareText,
     'no-double-assertion': noDoubleAssertion,
     'no-profile-check': noProfileCheck,
     'no-raw-coordinates': noRawCoordinates,

@@ -45,7 +45,11 @@ function WatchNotes({ watch }: Props): JSX.Element {
           <Reason request={watch}>{client.watchWaits}</Reason>
         </p>
       )}
-      {stderr !== '' && <p className="client-warning">{stderr}</p>}
+      {stderr !== '' && (
+        <p className="client-warning" translate="no">
+          {stderr}
+        </p>
+      )}
       {events.length === 0 && !hasDroppedEvents && state !== 'request-waiting' && (
         <p className="quiet">
           {record?.fact.reason !== undefined ? (

@@ -64,10 +64,10 @@ export function ValuePreview({
 }: {
   readonly stored: StoredKey;
   readonly revision: number;
-}): string {
+}): JSX.Element {
   const { value } = useValue(stored, revision);
   const object = readEnvelope(value);
-  return showLine(object === undefined ? value : utf8(titleOf(object)));
+  return <>{showLine(object === undefined ? value : utf8(titleOf(object)))}</>;
 }
 
 function KeyItem({

@@ -14,6 +14,7 @@ import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { usePageTitle } from '#web/shared/hooks/use-page-title.ts';
+import { translatableProps } from '#web/shared/jsx/translatable-props.ts';
 
 const DOCUMENTS = groups.flatMap(({ documents }) => documents);
 
@@ -22,7 +23,8 @@ function render(node: DocumentNode): ReactNode {
   const children = node.children?.map(render) ?? [];
   // Each render copies the route, so that following the same link again counts as a navigation.
   if ('to' in node) return createElement(PageLink, { to: { ...node.to } }, ...children);
-  return createElement(node.tag, node.props, ...children);
+  // A document never changes, so its text needs no wrappers.
+  return createElement(node.tag, translatableProps(node.tag, node.props ?? {}), ...children);
 }
 
 function DocumentNodes({ nodes }: { readonly nodes: readonly DocumentNode[] }): JSX.Element {

@@ -4,6 +4,7 @@
  */
 
 import { fontRules, type EmbeddedFont } from '#web/features/export/fonts.ts';
+import { TEXT_RUN } from '#web/shared/jsx/translatable-props.ts';
 
 const FONT_STYLES = ['font-family', 'font-size', 'font-weight', 'font-style'] as const;
 /** These are written only where they differ from the parent's. */
@@ -148,7 +149,7 @@ function copyText(node: Node, parent: Element, clip: DOMRect): string {
     'xml:space': 'preserve',
   };
   const generated = (pseudo: string): string =>
-    node === parent.lastChild
+    parent.lastChild?.contains(node) === true
       ? (/^"(.*?)"/.exec(getComputedStyle(parent, pseudo).content)?.[1] ?? '')
       : '';
   return linesOf(node, parent, clip)
@@ -184,6 +185,10 @@ function copyBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration): 
   });
 }
 
+/** Wrapped text takes its decoration and generated content from the element around it. */
+const unwrapText = (node: Node): readonly Node[] =>
+  isElement(node) && node.localName === TEXT_RUN ? [...node.childNodes] : [node];
+
 function copyElement(element: Element, clip: DOMRect): string {
   if (element.localName === 'svg') return copyShape(element);
   const style = getComputedStyle(element);
@@ -193,9 +198,11 @@ function copyElement(element: Element, clip: DOMRect): string {
     style.overflow === 'visible' ? clip : intersect(element.getBoundingClientRect(), clip);
   const content = [
     ...[...element.getClientRects()].map((box) => copyBox(intersect(box, clip), style)),
-    ...[...element.childNodes].map((child) =>
-      isElement(child) ? copyElement(child, inner) : copyText(child, element, inner),
-    ),
+    ...[...element.childNodes]
+      .flatMap(unwrapText)
+      .map((child) =>
+        isElement(child) ? copyElement(child, inner) : copyText(child, element, inner),
+      ),
   ].join('');
   return style.opacity === '1' ? content : tag('g', { opacity: style.opacity }, content);
 }

@@ -15,7 +15,7 @@ export function NoteLine({ note }: { readonly note: TerminalNote }): JSX.Element
         <RichTextView spans={noteSentence(note, templates)} wraps />
       </p>
       {note.lines?.map((line, at) => (
-        <div key={at}>
+        <div key={at} translate="no">
           <CommandLine line={line} />
         </div>
       ))}

@@ -37,12 +37,12 @@ function Line({
   if (line.note !== undefined) return <NoteLine note={line.note} />;
   if (line.kind === 'output' || line.kind === 'error')
     return (
-      <div className={`tline tline-${line.kind}${tableClasses(line.text)}`}>
+      <div className={`tline tline-${line.kind}${tableClasses(line.text)}`} translate="no">
         {line.text === '' ? ' ' : line.text}
       </div>
     );
   return (
-    <div className={`tline tline-${line.kind}`}>
+    <div className={`tline tline-${line.kind}`} translate="no">
       {line.prompt !== '' && <span className="prompt">{line.prompt} </span>}
       <CommandLine line={line.text === '' ? ' ' : line.text} />
       {line.kind === 'click' && <span className="quiet"> # {clicked}</span>}
@@ -144,7 +144,7 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
   return (
     <>
       {typing.choices.length > 0 && (
-        <div className="tline quiet" role="status">
+        <div className="tline quiet" role="status" translate="no">
           {typing.choices.join('  ')}
         </div>
       )}
@@ -154,7 +154,7 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
         </div>
       )}
       <Row as="label" align="baseline" className="terminal-line">
-        <span className="prompt" aria-hidden>
+        <span className="prompt" translate="no" aria-hidden>
           {busy ? ' ' : prompt}
         </span>
         <input

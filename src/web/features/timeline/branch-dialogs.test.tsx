@@ -80,7 +80,9 @@ describe('the comparison', () => {
   ])('shows a differing action at %i µs as a command line', (at, summary) => {
     const html = compared({ divergence: { a: undefined, b: { at, line: 'play kill etcd-2' } } });
     expect(html).toContain(summary);
-    expect(html).toMatch(/No further action.*Branch 2 \(current\).*<code>play kill etcd-2<\/code>/);
+    expect(html).toMatch(
+      /No further action.*Branch 2 \(current\).*<code translate="no">play kill etcd-2<\/code>/,
+    );
   });
 
   it('marks a frozen member, and entries that only look the same', () => {

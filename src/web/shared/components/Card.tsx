@@ -1,8 +1,9 @@
 /** A bordered surface. The styles are in containers.css. */
 
-import { createElement, type JSX } from 'react';
+import type { JSX } from 'react';
 import { classNames } from '#web/shared/components/class-names.ts';
 import type { ElementProps, Gap } from '#web/shared/components/Flex.tsx';
+import { jsx } from '#web/shared/jsx/jsx-runtime.ts';
 
 interface CardProps {
   /** Use `compact` inside a panel. Without padding, the content reaches the border. */
@@ -20,7 +21,7 @@ export function Card({
   className,
   ...rest
 }: CardProps & ElementProps): JSX.Element {
-  return createElement(as ?? 'div', {
+  return jsx(as ?? 'div', {
     className: classNames(
       'card',
       padding && `card-${padding}`,

@@ -1,7 +1,8 @@
 /** Stacks and rows, which space their children evenly. The styles are in containers.css. */
 
-import { createElement, type ComponentProps, type JSX } from 'react';
+import type { ComponentProps, JSX } from 'react';
 import { classNames } from '#web/shared/components/class-names.ts';
+import { jsx } from '#web/shared/jsx/jsx-runtime.ts';
 
 /** A step of the spacing scale, in px. */
 export type Gap = 0 | 2 | 4 | 6 | 8 | 12 | 16 | 24 | 32;
@@ -43,7 +44,7 @@ export function Stack({
   className,
   ...rest
 }: StackProps & ElementProps): JSX.Element {
-  return createElement(as ?? 'div', {
+  return jsx(as ?? 'div', {
     className: classNames(`stack gap-${gap}`, align && `align-${align}`, className),
     ...rest,
   });
@@ -60,7 +61,7 @@ interface RowProps {
 
 export function Row(props: RowProps & ElementProps): JSX.Element {
   const { as, gap = 8, lineGap, align = 'center', justify, wrap, className, ...rest } = props;
-  return createElement(as ?? 'div', {
+  return jsx(as ?? 'div', {
     className: classNames(
       `row gap-${gap} align-${align}`,
       lineGap !== undefined && `line-gap-${lineGap}`,

@@ -1,6 +1,6 @@
 /** Renders all formatted text: bold, code and glossary terms. */
 
-import type { JSX, ReactNode } from 'react';
+import type { JSX } from 'react';
 import type { RichText, TextSpan } from '#base/text/text-span.ts';
 import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -14,10 +14,10 @@ interface SpanProps {
   readonly wraps: boolean;
 }
 
-function Span({ span: { type, text }, wraps }: SpanProps): ReactNode {
+function Span({ span: { type, text }, wraps }: SpanProps): JSX.Element {
   switch (type) {
     case 'plain':
-      return wraps ? text : <NonBreakingNames text={text} />;
+      return wraps ? <>{text}</> : <NonBreakingNames text={text} />;
     case 'bold':
       return (
         <strong>

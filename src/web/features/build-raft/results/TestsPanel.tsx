@@ -34,7 +34,7 @@ function talliesOf(check: Check): readonly TestTally[] {
 const passedTests = (check: Check): readonly TestTally[] =>
   talliesOf(check).filter(({ passed, planned }) => passed >= planned);
 
-function Summary({ check }: { readonly check: Check }): string | undefined {
+function useSummary(check: Check): string | undefined {
   const { tests } = useMessages(englishWorkbench);
   if (check.type === 'canceled') return tests.canceled;
   if (check.type !== 'finished') return undefined;
@@ -118,6 +118,7 @@ export function TestsPanel(props: TestsPanelProps): JSX.Element {
   const code = useStore(session.work.store, session.codeOf);
   const scoreboardText = useMessages(englishScoreboard);
   const scoreboard = useRef<HTMLTableElement>(null);
+  const summary = useSummary(check);
   const passed = passedTests(check);
   const outcome = check.type === 'finished' ? check.outcome : undefined;
   const metrics = outcome?.type === 'checked' ? outcome.result.metrics : undefined;
@@ -138,7 +139,7 @@ export function TestsPanel(props: TestsPanelProps): JSX.Element {
           {check.type === 'finished' && check.code !== code ? (
             <span className="raft-outdated">{tests.outdated}</span>
           ) : (
-            <Summary check={check} />
+            summary
           )}
         </p>
       </header>

@@ -101,7 +101,9 @@ function ClientResponses({ heard }: Pick<LessonView, 'heard'>): JSX.Element | un
               <CommandLine line={line} />
             </code>
           </dt>
-          <dd data-error={isError}>{answer.trim()}</dd>
+          <dd data-error={isError} translate="no">
+            {answer.trim()}
+          </dd>
         </div>
       ))}
     </dl>

@@ -35,7 +35,7 @@ function Input({ entry }: { readonly entry: TranscriptEntry }): JSX.Element | un
       {parts.map(({ name, lines, outcome }) => (
         <div key={name} data-outcome={outcome}>
           <dt>{messages.txn[name]}</dt>
-          <dd>{lines.join('\n')}</dd>
+          <dd translate="no">{lines.join('\n')}</dd>
           {outcome && <dd className="transcript-outcome">{messages.outcomes[outcome]}</dd>}
         </div>
       ))}
@@ -58,7 +58,7 @@ function Command({ entry, isLatest }: CommandProps): JSX.Element {
   );
   return (
     <li>
-      <p className="transcript-line">
+      <p className="transcript-line" translate="no">
         <span className="transcript-client">
           {isGenericClient(entry.client) ? messages.client : entry.client}
           {entry.member !== undefined && ` → ${entry.member}`} ${' '}

@@ -44,7 +44,10 @@ function WatcherEvents({ watcher }: { readonly watcher: WatcherView }): JSX.Elem
       {delivered.map((change) => (
         <li key={`${change.modRevision} ${byteId(change.key)}`}>
           <span className="mono quiet">{change.modRevision}</span>
-          <span className={`change-kind ${change.tombstone ? 'change-delete' : 'change-put'}`}>
+          <span
+            className={`change-kind ${change.tombstone ? 'change-delete' : 'change-put'}`}
+            translate="no"
+          >
             {change.tombstone ? '− DELETE' : '+ PUT'}
           </span>
           <strong className="mono">{showBytes(change.key)}</strong>

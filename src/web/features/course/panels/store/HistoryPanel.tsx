@@ -49,7 +49,7 @@ function Cells({ row }: { readonly row: HistoryRow }): JSX.Element {
         <>
           <th scope="row">–</th>
           <td className="panel-remark" colSpan={3}>
-            {row.key} {messages.unchanged}
+            <span translate="no">{row.key}</span> {messages.unchanged}
           </td>
         </>
       );
@@ -59,7 +59,7 @@ function Cells({ row }: { readonly row: HistoryRow }): JSX.Element {
           <th scope="row">
             {row.revision} {row.isKept && <span className="panel-kept">{messages.kept}</span>}
           </th>
-          <td data-delete={row.change.tombstone || undefined}>
+          <td data-delete={row.change.tombstone || undefined} translate="no">
             {row.change.tombstone ? 'delete' : 'put'}
           </td>
           <td>

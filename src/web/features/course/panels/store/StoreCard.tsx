@@ -21,7 +21,7 @@ export const rowLimit = ({ picture }: PictureView): number => (picture.hasCluste
 /** A key that is shortened at its start, because keys with a common prefix differ at the end. */
 export function KeyName({ name }: { readonly name: string }): JSX.Element {
   return (
-    <span className="panel-key" title={name}>
+    <span className="panel-key" title={name} translate="no">
       <bdi dir="ltr">{name}</bdi>
     </span>
   );
@@ -31,7 +31,7 @@ export function ValueCell({ stored }: { readonly stored: StoredKey }): JSX.Eleme
   const text =
     stored.size > VALUE_BYTES_MAX ? `(${humanBytes(stored.size)})` : showLine(stored.value);
   return (
-    <td className="panel-value" title={text}>
+    <td className="panel-value" title={text} translate="no">
       {text}
     </td>
   );
