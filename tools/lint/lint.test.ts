@@ -172,7 +172,12 @@ interface Diagnostic {
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'lint-'));
   mkdirSync(join(folder, 'tools/lint'), { recursive: true });
-  for (const file of ['.oxlintrc.json', 'tools/lint/plugin.mjs', 'tools/lint/linear-regex.mjs'])
+  for (const file of [
+    '.oxlintrc.json',
+    'tools/lint/plugin.mjs',
+    'tools/lint/linear-regex.mjs',
+    'tools/lint/raw-coordinates.mjs',
+  ])
     copyFileSync(join(ROOT, file), join(folder, file));
   symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction');
   const options = {
