@@ -1,7 +1,6 @@
 /** The cluster view's drawing area, with the selected member's card. */
 
 import { lazy, useMemo, type JSX } from 'react';
-import { selectedMember } from '#protocol/selection.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { MemberCard } from '#web/features/member/MemberCard.tsx';
 import { fittingScale, minClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
@@ -13,7 +12,9 @@ import { ExpectedCluster } from '#web/features/cluster/ExpectedCluster.tsx';
 import { KillButtons } from '#web/features/cluster/KillButtons.tsx';
 import { useGlide } from '#web/features/cluster/use-glide.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
-import { presentationZoom } from '#web/shared/styles/breakpoints.ts';
+import { clamp } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { useMedia } from '#web/shared/hooks/use-media.ts';
+import { LANDSCAPE, presentationZoom } from '#web/shared/styles/breakpoints.ts';
 import { isPanelOpen } from '#web/store/navigation/layout.ts';
 
 const SpaceTime = lazy(async () => ({
@@ -29,6 +30,8 @@ const SPACE_TIME_HEIGHT = 218;
 const SHRUNK_HEIGHT = 110;
 /** Below this width, a partition needs these heights for its buttons and indexes, in pixels. */
 const SPLIT = { width: 440, few: 290, many: 390 } as const;
+/** Beside a panel, a narrower ring (in pixels) shrinks a little, so that it stays a triangle. */
+const TRIANGLE = { width: 338, leastScale: 0.84 } as const;
 
 /** Keeps text readable on a projector, but leaves a larger cluster room for roles and messages. */
 function projectedScale(fitting: number, count: number): number {
@@ -53,9 +56,10 @@ export function ClusterViewArea({ extra }: { readonly extra?: ClusterExtra }): J
   const [ref, place] = useSize<HTMLDivElement>({ isUrgent: true });
   const count = useAppState((state) => state.frame?.members.length ?? 0);
   const expectsNewCluster = useAppState((state) => state.expectsNewCluster);
+  const leastScale = useMedia(LANDSCAPE) ? TRIANGLE.leastScale : 1;
   const fitting =
     maxScale === undefined
-      ? 1
+      ? clamp(place.width / TRIANGLE.width, leastScale, 1)
       : fittingScale(count, place.width, place.height, maxScale, largeText);
   const zoom = largeText ? projectedScale(fitting, count) : fitting;
   const size = useMemo(
@@ -63,12 +67,7 @@ export function ClusterViewArea({ extra }: { readonly extra?: ClusterExtra }): J
     [place, zoom],
   );
   const scene = useClusterViewScene(size, extra);
-  const selected = useAppState((state) => selectedMember(state.selected));
   const choosing = useAppState((state) => state.choosing);
-  const detailed = useAppState(
-    (state) => isPanelOpen(state, 'details') && state.preferences.railTab === 'member',
-  );
-  const shape = scene?.members.find((each) => each.member.name === selected);
   const wanted = useAppState(({ preferences }) =>
     preferences.table ? 'table' : preferences.stage,
   );
@@ -114,11 +113,7 @@ export function ClusterViewArea({ extra }: { readonly extra?: ClusterExtra }): J
             <SpaceTime size={size} />
           </LazyPart>
         )}
-        {scene !== undefined &&
-          shape !== undefined &&
-          choosing === undefined &&
-          view === 'ring' &&
-          !detailed && <MemberCard shape={shape} scene={scene} />}
+        {scene !== undefined && !largeText && <MemberCard scene={scene} />}
       </div>
     </div>
   );

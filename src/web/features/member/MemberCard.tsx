@@ -1,8 +1,11 @@
-/** A card beside the selected member, with its status and actions. */
+/** The selected member's card, with its status and actions. */
 
 import { sum } from 'd3';
 import type { CSSProperties, JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
+import { selectedMember } from '#protocol/selection.ts';
+import { isPanelOpen } from '#web/store/navigation/layout.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import type {
@@ -89,20 +92,19 @@ export function MemberActions({ member, onDone }: MemberActionsProps): JSX.Eleme
   );
 }
 
-export function MemberCard({
-  shape,
-  scene,
-}: {
-  readonly shape: MemberShape;
-  readonly scene: ClusterViewScene;
-}): JSX.Element {
+interface CardProps {
+  readonly member: MemberView;
+  readonly className?: string;
+  readonly style?: CSSProperties;
+  /** Whether the card may hide an action's effect, in which case the action closes it. */
+  readonly covers: boolean;
+}
+
+function Card({ member, className = 'member-card', style, covers }: CardProps): JSX.Element {
   const messages = useMessages();
   const { select, showTab, openMenu, takeOver } = useActions();
   useClickAway();
-  const { member } = shape;
   const alone = useAppState((state) => state.frame?.members.length === 1);
-  // If the card covers the ring, close it after an action so that the effect is visible.
-  const covers = useLayout().maxScale !== undefined || scene.isCompact;
   const faults = formatMemberFaults(member, messages);
   const facts: readonly (readonly [string, string])[] = [
     [messages.member.term, String(member.term)],
@@ -112,11 +114,7 @@ export function MemberCard({
     ...(faults === '' ? [] : [[messages.controls.table.faults, faults] as const]),
   ];
   return (
-    <section
-      className={scene.isCompact ? 'member-card member-card-sheet' : 'member-card'}
-      aria-label={member.name}
-      {...(scene.isCompact ? {} : { style: placeOf(shape, scene) })}
-    >
+    <section className={className} aria-label={member.name} style={style}>
       <header>
         <h2>{member.name}</h2>
         <span className="quiet">{memberStatus(member, messages)}</span>
@@ -154,4 +152,37 @@ export function MemberCard({
       </Row>
     </section>
   );
+}
+
+/** Returns the name of the member whose card is open. The Member tab replaces the card. */
+function memberWithCard(state: PlaygroundState): string | undefined {
+  const { table, stage, railTab } = state.preferences;
+  const isDetailed = isPanelOpen(state, 'details') && railTab === 'member';
+  if (isDetailed || table || stage !== 'ring' || state.choosing !== undefined) return undefined;
+  return selectedMember(state.selected);
+}
+
+/** Shows the card beside its member, or across a narrow view. */
+export function MemberCard({
+  scene,
+}: {
+  readonly scene: ClusterViewScene;
+}): JSX.Element | undefined {
+  const name = useAppState(memberWithCard);
+  const isScaled = useLayout().maxScale !== undefined;
+  const shape = scene.members.find(({ member }) => member.name === name);
+  if (shape === undefined) return undefined;
+  return scene.isCompact ? (
+    <Card member={shape.member} className="member-card member-card-sheet" covers />
+  ) : (
+    <Card member={shape.member} style={placeOf(shape, scene)} covers={isScaled} />
+  );
+}
+
+/** Shows the card as one row, for a view whose large text leaves no room beside the members. */
+export function MemberBar(): JSX.Element | undefined {
+  const member = useAppState((state) =>
+    state.frame?.members.find(({ name }) => name === memberWithCard(state)),
+  );
+  return member && <Card member={member} className="member-card member-card-bar" covers />;
 }

@@ -8,7 +8,7 @@ import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
-import { NARROW, UPRIGHT_PHONE } from '#web/shared/styles/breakpoints.ts';
+import { LANDSCAPE, NARROW, UPRIGHT_PHONE } from '#web/shared/styles/breakpoints.ts';
 import { Staggered } from '#web/shared/components/Staggered.tsx';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
 import { ClusterCard, PresetSwitch, StatusBar } from '#web/app/layout/parts/ClusterCard.tsx';
@@ -60,14 +60,16 @@ function Introduction(): JSX.Element | undefined {
 export function PlaygroundLayout(): JSX.Element {
   // A phone scrolls the introduction away, and keeps the headline in view instead.
   const isPhone = useMedia(UPRIGHT_PHONE);
+  // In a short window, the members need the whole height of their column.
+  const isShort = useMedia(LANDSCAPE);
   const banner = (
-    <Banner isNested={isPhone}>
+    <Banner isNested={isPhone || isShort}>
       <Introduction />
     </Banner>
   );
   return (
     <>
-      {!isPhone && banner}
+      {!isPhone && !isShort && banner}
       <Workspace
         name="playground"
         top={
@@ -80,6 +82,7 @@ export function PlaygroundLayout(): JSX.Element {
         }
         side={
           <SideColumn>
+            {isShort && banner}
             <Panels />
           </SideColumn>
         }

@@ -6,6 +6,7 @@ import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { EventCaption } from '#web/features/cluster/EventCaption.tsx';
 import { ChoosingBar } from '#web/features/faults/ChoosingBar.tsx';
 import { FaultButtons } from '#web/features/faults/FaultToolbar.tsx';
+import { MemberBar } from '#web/features/member/MemberCard.tsx';
 import { QuickPut } from '#web/features/client/QuickPut.tsx';
 import { TimelineSection } from '#web/app/layout/parts/TimelineSection.tsx';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
@@ -40,6 +41,9 @@ export function PresentationLayout(): JSX.Element {
         </ClusterFrame>
         <LogSection />
       </Workspace>
+      <ErrorBoundary>
+        <MemberBar />
+      </ErrorBoundary>
       <footer className="presenter-row">
         <ErrorBoundary>
           <QuickPut />
