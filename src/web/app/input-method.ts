@@ -11,6 +11,7 @@ export function ignoreInputMethodKeys(): void {
     (event) => {
       // Safari ends the composition before it sends the last key, so only `keyCode` identifies it.
       const endsComposition =
+        // oxlint-disable-next-line typescript/no-deprecated -- it has no replacement for this case
         (event.key === 'Enter' || event.key === 'Escape') && event.keyCode === HANDLED_BY_IME;
       if (event.isComposing || endsComposition) event.stopImmediatePropagation();
       // The browser must not submit the form or close the dialog either.
