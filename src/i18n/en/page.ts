@@ -363,6 +363,7 @@ export const english = defineNamespace('page', {
       names.length === 1 ? `${names.join()} has diverged` : `${names.length} logs have diverged`,
     conflictAt: (index: number | undefined): string =>
       index === undefined ? 'Logs conflict' : `Logs conflict at index ${index}`,
+    endsAt: (index: number): string => `ends at index ${index}`,
     overwritten: 'overwritten',
     leaderKnows: (leader: string): string => `● match ▸ next, as tracked by ${leader}`,
     bootstrap: 'bootstrap',

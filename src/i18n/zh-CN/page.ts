@@ -303,6 +303,7 @@ export const messages: LocaleMessages = {
     diverged: (names) =>
       names.length === 1 ? `${names.join()} 已分叉` : `${names.length} 份日志已分叉`,
     conflictAt: (index) => (index === undefined ? '日志存在冲突' : `日志在索引 ${index} 处冲突`),
+    endsAt: (index) => `止于索引 ${index}`,
     overwritten: '已被覆盖',
     leaderKnows: (leader) => `● match ▸ next，${leader} 所知`,
     bootstrap: '启动条目',

@@ -23,6 +23,10 @@ import {
 import { useOlderCells, withOlderCells } from '#web/features/log/use-older-cells.ts';
 import { EntryNotes } from '#web/features/log/drawing/EntryNotes.tsx';
 import { useEntryNotes } from '#web/features/log/use-entry-notes.ts';
+import { useMedia } from '#web/shared/hooks/use-media.ts';
+import { UPRIGHT_PHONE } from '#web/shared/styles/breakpoints.ts';
+
+const MIN_COLUMNS = 3;
 
 /** Returns the entry that a DOM element represents. */
 function entryOf(target: EventTarget | null): LogEntryRef | undefined {
@@ -76,7 +80,9 @@ export const LogMatrix = memo(function LogMatrix({
     ({ lesson, hasSquares }) =>
       hasSquares || lesson?.illustration?.picture.details.includes('squares'),
   );
-  const [box, viewport] = useLogViewport(members, wantsSquares);
+  // On a phone or a projector, whole labels matter more than another entry.
+  const minColumns = useMedia(UPRIGHT_PHONE) || hasAudience ? 0 : MIN_COLUMNS;
+  const [box, viewport] = useLogViewport(members, { wantsSquares, minColumns });
   const { strip, window } = viewport;
   const older = useOlderCells(members, window);
   const rows = useMemo(

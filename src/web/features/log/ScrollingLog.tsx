@@ -12,7 +12,6 @@ import {
   type ReactNode,
   type RefObject,
 } from 'react';
-import type { EntryView } from '#protocol/frame.ts';
 import {
   LogDrawing,
   LogNames,
@@ -32,9 +31,11 @@ import {
   logWindow,
   logX,
   type LogStrip,
+  type StripOptions,
 } from '#web/features/log/drawing/log-strip.ts';
-import type { ChipContent } from '#web/shared/drawing/entry-chip.ts';
-import { useSize } from '#web/shared/hooks/use-size.ts';
+import { LogEnds } from '#web/features/log/LogEnds.tsx';
+import { stripContent } from '#web/features/log/strip-content.ts';
+import { useSize, type Size } from '#web/shared/hooks/use-size.ts';
 import '#web/features/log/log.css';
 
 /** The rendered window moves in steps of this many px, so that scrolling rarely renders. */
@@ -52,24 +53,28 @@ interface LogViewport {
   readonly left: number;
   readonly width: number;
   readonly isFollowing: boolean;
+  /** An invisible box of the size that the log has in the tallest window. */
+  readonly ruler: RefObject<HTMLDivElement | null>;
   readonly setScrolled: (left: number | undefined) => void;
 }
 
 /** Returns a ref for the log's box, and the part of the log that is in view. */
 export function useLogViewport(
   rows: readonly LogRow[],
-  wantsSquares = false,
+  { wantsSquares, minColumns = 0 }: Omit<StripOptions, 'tallestRow'> = {},
 ): readonly [RefObject<HTMLDivElement | null>, LogViewport] {
   const [box, size] = useSize<HTMLDivElement>();
+  const [ruler, tallest] = useSize<HTMLDivElement>();
   const [scrolled, setScrolled] = useState<number>();
   const viewport = useMemo(() => {
     const width = Math.max(0, size.width - namesWidth(rows));
-    const row = logRowHeight(rows, size.height - SCROLLBAR, ROW_MAX);
-    const strip = logStrip(rows, width, row, wantsSquares);
+    const rowIn = ({ height }: Size): number => logRowHeight(rows, height - SCROLLBAR, ROW_MAX);
+    const [row, tallestRow] = [rowIn(size), rowIn(tallest)];
+    const strip = logStrip(rows, width, row, { wantsSquares, minColumns, tallestRow });
     const left = Math.min(scrolled ?? Infinity, Math.max(0, logWidth(strip) - width));
     const window = logWindow(strip, left, width, STEP);
-    return { strip, window, left, width, isFollowing: scrolled === undefined, setScrolled };
-  }, [rows, size, scrolled, wantsSquares]);
+    return { strip, window, left, width, isFollowing: scrolled === undefined, ruler, setScrolled };
+  }, [rows, size, ruler, tallest, scrolled, wantsSquares, minColumns]);
   return [box, viewport];
 }
 
@@ -83,8 +88,6 @@ interface ScrollingLogProps extends LogDrawingProps {
   readonly children?: ReactNode;
 }
 
-const termOnly = ({ term }: EntryView): ChipContent => ({ term });
-
 /** Returns the CSS variables from which stylesheets derive a log's height. */
 export const logHeightStyle = (rows: readonly LogRow[]): Record<string, number> => ({
   '--members': Math.max(1, rows.length),
@@ -93,7 +96,7 @@ export const logHeightStyle = (rows: readonly LogRow[]): Record<string, number> 
 
 export function ScrollingLog(props: ScrollingLogProps): JSX.Element {
   const { box, viewport, focus, handlers, children, ...drawing } = props;
-  const { strip, left, width, isFollowing, setScrolled } = viewport;
+  const { strip, left, width, isFollowing, ruler, setScrolled } = viewport;
   const { scene, messages } = drawing;
   const rows = scene.rows.map(({ member }) => member);
   const [scroller, settled] = useSize<HTMLDivElement>();
@@ -145,12 +148,17 @@ export function ScrollingLog(props: ScrollingLogProps): JSX.Element {
             <LogDrawing
               {...drawing}
               left={left}
-              contentOf={strip.isSquare ? termOnly : undefined}
+              contentOf={stripContent(strip, rows, messages.log)}
+            />
+            <LogEnds
+              {...{ scene, strip, scroller, messages }}
+              left={isFollowing ? left : undefined}
             />
             {children}
           </svg>
         </div>
       </div>
+      <div className="log-ruler" ref={ruler} />
     </div>
   );
 }

@@ -2,9 +2,9 @@
 
 import type { JSX } from 'react';
 import {
-  LETTER,
   chipFontSize,
   chipMargins,
+  labelRoom,
   shortLabel,
   type ChipContent,
 } from '#web/shared/drawing/entry-chip.ts';
@@ -27,7 +27,7 @@ export function EntryChip(props: EntryChipProps): JSX.Element {
   const size = chipFontSize(height);
   const termSize = Math.max(12, Math.round(label ? size * 1.2 : Math.min(width, height) * 0.58));
   const [start, end] = chipMargins(props, height);
-  const room = Math.floor((width - start - end + 0.5) / (LETTER * size));
+  const room = labelRoom(props, width, height);
   const baseline = (fontSize: number): number => Math.round(height / 2 + fontSize * 0.35);
   const check = label
     ? `M${width - end / 2 - 5} ${height / 2}l3 3l5 -7`

@@ -12,7 +12,7 @@ export interface ChipContent {
 }
 
 /** The width of a monospace character, relative to the font size. */
-export const LETTER = 0.6;
+const LETTER = 0.6;
 
 export const chipFontSize = (height: number): number =>
   Math.max(12, Math.min(18, Math.round(height * 0.46)));
@@ -37,6 +37,12 @@ export function chipWidth(content: ChipContent, height: number): number {
   if (!content.label) return Math.max(height, 8 * `${content.term ?? ''}`.length + 4);
   const [start, end] = chipMargins(content, height);
   return start + Math.ceil(textColumns(content.label) * LETTER * chipFontSize(height)) + end;
+}
+
+/** Returns the number of columns that a chip has for its label. */
+export function labelRoom(content: ChipContent, width: number, height: number): number {
+  const [start, end] = chipMargins(content, height);
+  return Math.floor((width - start - end + 0.5) / (LETTER * chipFontSize(height)));
 }
 
 /**

@@ -181,7 +181,8 @@ function StruckEntries(props: RowProps): JSX.Element | undefined {
 
 function Row(props: RowProps): JSX.Element {
   const { row, scene, messages, leader, selected, lit, isDimmed } = props;
-  const { name, isUnknown } = row.member;
+  const { name, isUnknown, lastIndex } = row.member;
+  const absence = lastIndex > 0 ? messages.log.endsAt(lastIndex) : messages.member.none;
   const height = scene.row;
   const peer = props.peers?.find((each) => each.name === name);
   const beforeNext = scene.columns.find(({ to }) => to + 1 === peer?.next);
@@ -212,7 +213,7 @@ function Row(props: RowProps): JSX.Element {
       <StruckEntries {...props} />
       {nextX !== undefined && <NextMark x={nextX} y={height / 2} />}
       {row.parts.every(({ type }) => type === 'missing') && (
-        <g role="cell" className="block" aria-label={isUnknown ? '?' : messages.member.none}>
+        <g role="cell" className="block" aria-label={isUnknown ? '?' : absence}>
           {isUnknown &&
             row.parts.map(({ from, x, width }) => (
               <text key={from} x={x + width / 2} y={height / 2 + 4}>

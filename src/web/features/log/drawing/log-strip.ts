@@ -20,13 +20,15 @@ export interface LogStrip extends LogRange {
   readonly row: number;
   /** Whether entries show only their term. */
   readonly isSquare: boolean;
+  /** Whether the columns are narrower than their labels, so that enough of them are in view. */
+  readonly isSqueezed?: boolean;
 }
 
 const BLOCK = 112;
 /** Space after the last column for the next-index marker. */
 const END = 12;
 /** The label lengths that columns are sized for. Few steps keep the columns from jumping. */
-const LETTERS = { least: 7, usual: 11, steps: [9, 11, 15, 19, 24] } as const;
+const LETTERS = { squeezed: 6, least: 7, usual: 11, steps: [9, 11, 15, 19, 24] } as const;
 
 const foldedTo = ({ log }: LogRow): number => Math.max(log.bootstrapTo, log.compactedTo);
 
@@ -50,6 +52,23 @@ export const logX = (index: number, { first, cell }: LogStrip): number =>
 
 export const logWidth = (strip: LogStrip): number => logX(strip.last + 1, strip) + END;
 
+export interface StripOptions {
+  readonly wantsSquares?: boolean | undefined;
+  /** The number of columns to keep in view, with smaller type and then with shorter labels. */
+  readonly minColumns?: number;
+  /** The row height in the tallest window, which decides how many columns fit in any window. */
+  readonly tallestRow?: number;
+}
+
+const labeledWidth = (letters: number, row: number): number =>
+  chipWidth({ term: 1, label: 'x'.repeat(letters), state: 'committed' }, row);
+
+/** Lowers a row until its type fits `letters` in `width`, or gets no smaller. */
+const rowFitting = (letters: number, width: number, row: number): number =>
+  labeledWidth(letters, row) > Math.max(width, labeledWidth(letters, LOG.rowMin))
+    ? rowFitting(letters, width, row - 1)
+    : row;
+
 /**
  * Sizes the columns for a view that is `room` wide. Entries become squares on request, or if that
  * is the only way to see the whole stretch in which the logs disagree.
@@ -58,15 +77,12 @@ export function logStrip(
   rows: readonly LogRow[],
   room: number,
   row: number,
-  wantsSquares = false,
+  { wantsSquares = false, minColumns = 0, tallestRow = row }: StripOptions = {},
 ): LogStrip {
   const range = rangeOf(rows);
-  const chips = (cell: number): LogStrip => ({ ...range, cell, row, isSquare: false });
-  const widthFor = (letters: number): number =>
-    chipWidth({ term: 1, label: 'x'.repeat(letters), state: 'committed' }, row);
   const share = (columns: number): number => (room - END) / Math.max(1, columns) - LOG.gap;
   const disputed = range.last + 1 - (disputedIndexes(rows)[0] ?? range.last);
-  const isCrowded = disputed > 1 && share(disputed) < widthFor(LETTERS.least);
+  const isCrowded = disputed > 1 && share(disputed) < labeledWidth(LETTERS.least, row);
   // The index above a square must fit too.
   const least = Math.max(LOG.rowMin, 8 * `${range.last}`.length);
   if (wantsSquares || (isCrowded && share(disputed) >= least)) {
@@ -78,6 +94,14 @@ export function logStrip(
     .flatMap(({ log }) => log.cells)
     .reduce((most, { index, label }) => Math.max(most, index < range.first ? 0 : label.length), 0);
   const needed = Math.max(LETTERS.least, Math.min(longest, LETTERS.usual));
+  const rowMax = rowFitting(needed, share(minColumns), tallestRow);
+  const widthFor = (letters: number): number => labeledWidth(letters, rowMax);
+  const chips = (cell: number): LogStrip => ({
+    ...range,
+    cell,
+    row: Math.min(row, rowMax),
+    isSquare: false,
+  });
   const fitting = LETTERS.steps.filter(
     (letters) => letters >= needed && logWidth(chips(widthFor(letters))) <= room,
   );
@@ -85,7 +109,11 @@ export function logStrip(
   if (letters !== undefined) return chips(widthFor(letters));
   // Whole columns fill the view, so that none is cut off.
   const columns = Math.floor((room - END) / (widthFor(needed) + LOG.gap));
-  return chips(columns < 1 ? widthFor(needed) : share(Math.max(columns, isCrowded ? 0 : disputed)));
+  const shown = Math.max(columns, isCrowded ? 0 : disputed);
+  const wanted = Math.min(minColumns, range.last + 1 - range.first);
+  if (columns < wanted && shown <= wanted && share(wanted) >= widthFor(LETTERS.squeezed))
+    return { ...chips(share(wanted)), isSqueezed: true };
+  return chips(columns < 1 ? widthFor(needed) : share(shown));
 }
 
 /** Returns the indexes in a horizontal range. Empty columns fill the view of a short log. */
