@@ -15,6 +15,7 @@ import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { memberStatus } from '#i18n/member-status.ts';
 import { tableFaults } from '#web/features/cluster/table-faults.ts';
+import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
 /** Maximum number of messages listed. */
@@ -64,11 +65,17 @@ function Members(): JSX.Element {
       <tbody>
         {frame?.members.map((member) => (
           <tr key={member.name}>
-            <th scope="row">{member.name}</th>
-            <td>{memberStatus(member, messages)}</td>
+            <th scope="row">
+              <NonBreakingNames text={member.name} />
+            </th>
+            <td>
+              <NonBreakingNames text={memberStatus(member, messages)} />
+            </td>
             <td className="mono">{member.term}</td>
             <td className="mono">{member.commit}</td>
-            <td>{tableFaults(member, frame, messages)}</td>
+            <td>
+              <NonBreakingNames text={tableFaults(member, frame, messages)} />
+            </td>
             <td>
               <ActionsOf target={{ type: 'member', name: member.name }} name={member.name} />
             </td>
@@ -88,7 +95,9 @@ function Links(): JSX.Element {
     <>
       {partition.length > 1 && (
         <p>
-          {messages.stage.cut}: {partition.map((side) => messages.names(side)).join(' | ')}
+          <NonBreakingNames
+            text={`${messages.stage.cut}: ${partition.map((side) => messages.names(side)).join(' | ')}`}
+          />
         </p>
       )}
       {links.length === 0 ? (
@@ -100,8 +109,12 @@ function Links(): JSX.Element {
           <tbody>
             {links.map(({ from, to, cut, note }) => (
               <tr key={`${from}>${to}`}>
-                <th scope="row">{clientName(from, messages)}</th>
-                <td>{clientName(to, messages)}</td>
+                <th scope="row">
+                  <NonBreakingNames text={clientName(from, messages)} />
+                </th>
+                <td>
+                  <NonBreakingNames text={clientName(to, messages)} />
+                </td>
                 <td>
                   {messages.clauses([...(cut ? [table.cut] : []), ...(note === '' ? [] : [note])])}
                 </td>
@@ -133,8 +146,12 @@ function Messages(): JSX.Element {
           {inFlight.slice(0, MESSAGES_MAX).map(({ id, kind, from, to, arrivesAt, lost }) => (
             <tr key={`${id}${lost === undefined ? '' : '-lost'}`}>
               <th scope="row">{messages.kinds[kind]}</th>
-              <td>{clientName(from, messages)}</td>
-              <td>{clientName(to, messages)}</td>
+              <td>
+                <NonBreakingNames text={clientName(from, messages)} />
+              </td>
+              <td>
+                <NonBreakingNames text={clientName(to, messages)} />
+              </td>
               <td className="mono">
                 {lost === undefined ? `${formatTime(arrivesAt)} s` : messages.legend.lost}
               </td>

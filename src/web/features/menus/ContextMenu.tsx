@@ -111,15 +111,18 @@ function Menu({ menu }: { readonly menu: MenuState }): JSX.Element | undefined {
   useEffect(() => {
     if (gone) closeMenu();
   }, [gone, closeMenu]);
+  // The focused entry's command resizes the menu. Past the first entry, the menu only moves
+  // sideways, so that the same entry stays under the pointer.
+  const keepsTop = (content?.groups.flat() ?? []).findIndex(({ id }) => id === focused?.id) > 0;
   useLayoutEffect(() => {
     const element = ref.current;
     if (element === null) return;
     const { width, height } = boxInWindow(element);
-    setPlace({
+    setPlace(({ top }) => ({
       left: Math.max(EDGE, Math.min(menu.x, window.innerWidth - width - EDGE)),
-      top: Math.max(EDGE, Math.min(menu.y, window.innerHeight - height - EDGE)),
-    });
-  }, [menu]);
+      top: keepsTop ? top : Math.max(EDGE, Math.min(menu.y, window.innerHeight - height - EDGE)),
+    }));
+  }, [menu, focused, keepsTop]);
   if (content === undefined) return undefined;
   const choose = (entry: MenuEntry): void => {
     if ('menu' in entry) return openMenu(entry.menu, menu.x, menu.y);

@@ -169,7 +169,7 @@ export function ClusterCard({ hasStatus = true, settings, action }: ClusterCardP
     <ClusterFrame>
       <header className="cluster-header">
         {hasStatus && <Status />}
-        <div className="cluster-bar">
+        <div className="cluster-bar cluster-bar-wrapping">
           <FaultToolbar />
           <ViewSwitch />
           <div className="cluster-settings">
