@@ -6,6 +6,8 @@
 interface Rules {
   /** Whether the page must fit the window without scrolling. */
   readonly fits: boolean;
+  /** A selector for an open menu, which is checked alone because it covers the page. */
+  readonly menu?: string;
 }
 
 /**
@@ -13,7 +15,7 @@ interface Rules {
  * @param view the page's window
  */
 export function collectLayoutDefects(
-  { fits }: Rules,
+  { fits, menu }: Rules,
   view: Window & typeof globalThis = window,
 ): readonly string[] {
   const { document, innerWidth, innerHeight, HTMLElement, SVGElement } = view;
@@ -54,6 +56,8 @@ export function collectLayoutDefects(
     });
   };
   const scrolls = (element: Element): boolean =>
+    // Nothing shows that the toolbar can scroll.
+    !element.matches('.cluster-header > .cluster-bar') &&
     /auto|scroll/.test(getComputedStyle(element).overflow);
   const isOutside = (a: Box, b: Box): boolean =>
     a.right <= b.left + slack ||
@@ -227,9 +231,9 @@ export function collectLayoutDefects(
         : [`${name} is covered by ${cover === null ? 'nothing' : nameOf(cover).slice(0, 60)}`];
     });
 
-  /** Lists words in command lines that wrap even though they would fit on one line. */
+  /** Lists words that wrap in Table, or in a command line on which they would fit. */
   const brokenWords = (root: Element): readonly string[] =>
-    [...root.querySelectorAll('code, .tline:not(.tline-output, .tline-error)')]
+    [...root.querySelectorAll('code, .tline:not(.tline-output, .tline-error), .ring-table')]
       .filter(isSeen)
       .flatMap((line) => {
         const walker = document.createTreeWalker(line, NodeFilter.SHOW_TEXT);
@@ -237,9 +241,11 @@ export function collectLayoutDefects(
           [line, ...parentsOf(line)]
             .find((each) => getComputedStyle(each).display !== 'inline')
             ?.getBoundingClientRect().width ?? 0;
+        // Prose may wrap after a hyphen, but a member's name may not.
+        const words = line.matches('.ring-table') ? /\w+(?:-\d+)?/g : /[!-~]+/g;
         const broken: string[] = [];
         for (let at = walker.nextNode(); at !== null; at = walker.nextNode())
-          for (const { 0: word, index } of (at.textContent ?? '').matchAll(/[!-~]+/g)) {
+          for (const { 0: word, index } of (at.textContent ?? '').matchAll(words)) {
             const range = document.createRange();
             range.setStart(at, index);
             range.setEnd(at, index + word.length);
@@ -274,12 +280,14 @@ export function collectLayoutDefects(
     });
   };
 
-  const dialog = document.querySelector('dialog[open]');
+  const dialog = document.querySelector(menu ?? 'dialog[open]');
   const root = dialog ?? document.body;
   const faults: string[] = [];
   const page = document.documentElement;
   if (page.scrollWidth > innerWidth)
     faults.push(`the page is ${page.scrollWidth - innerWidth} px too wide`);
+  if (menu !== undefined && !isInside(root.getBoundingClientRect(), window_))
+    faults.push(`${nameOf(root)} lies outside the window`);
   if (fits && page.scrollHeight > innerHeight)
     faults.push(`the page is ${page.scrollHeight - innerHeight} px too high`);
   for (const control of root.querySelectorAll(CONTROLS)) {
