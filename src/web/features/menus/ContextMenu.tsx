@@ -3,6 +3,7 @@
 import { useEffect, useLayoutEffect, useRef, useState, type JSX } from 'react';
 import { Button } from '#web/shared/components/Button.tsx';
 import type { MenuState } from '#web/store/state.ts';
+import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
 import {
   useActions,
@@ -62,7 +63,7 @@ function LineOf({ entry }: { readonly entry: MenuEntry | undefined }): JSX.Eleme
   const line = entry !== undefined && 'line' in entry ? entry.line : '';
   return (
     <div className="menu-line">
-      <code>{line === '' ? '\u00a0' : `$ ${line}`}</code>
+      <code>{line === '' ? '\u00a0' : <CommandLine line={`$ ${line}`} />}</code>
       <Button
         variant="link"
         disabled={line === ''}
