@@ -56,12 +56,15 @@ const logInView = (page: Page): Promise<{ labels: string[]; blank: string[] }> =
     return { labels, blank: blank.map((row) => `the log of ${row.ariaLabel} looks empty`) };
   });
 
-/** Resizes the window, and waits until the page has stopped changing. */
+/** Resizes the window, and waits until the drawings have followed. */
 async function resize(playground: Playground, width: number, height: number): Promise<void> {
   await playground.page.setViewportSize({ width, height });
   for (let [before, after] = ['unknown', '']; before !== after;) {
     await playground.drawn();
-    [before, after] = [after, await playground.page.locator('.work').innerHTML()];
+    before = after;
+    after = await playground.page
+      .locator('.work svg, .entry-chip')
+      .evaluateAll((all) => JSON.stringify(all.map((each) => each.getBoundingClientRect())));
   }
 }
 
