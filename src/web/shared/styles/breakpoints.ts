@@ -31,7 +31,7 @@ export const PHONE = TOO_SMALL.map((query) => `${query} and (pointer: coarse)`).
  */
 export const UPRIGHT_PHONE = `(width < ${width.upright}px)`;
 
-/** Matches short windows with two columns, such as a phone in landscape or a laptop at 200% zoom. */
+/** Matches short windows with two columns: a phone in landscape or a laptop at 200% zoom. */
 export const LANDSCAPE = `(width > ${width.phone}px) and (height <= ${height.landscape}px)`;
 
 /** Returns the zoom at which a presentation, which needs 800 × 600 px, fills a window. */
