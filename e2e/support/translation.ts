@@ -38,7 +38,10 @@ export function emulateTranslation(): void {
 
 /** Lists the elements that `<text-run>` wrappers move or resize, compared with bare text. */
 export function movedByWrappers(): readonly string[] {
-  const elements = [...document.querySelectorAll('body :not(text-run, font, svg *)')];
+  // The contents of a closed <details> have no reliable layout.
+  const elements = [...document.querySelectorAll('body :not(text-run, font, svg *)')].filter(
+    (element) => element.checkVisibility(),
+  );
   const measure = (): DOMRect[] => elements.map((element) => element.getBoundingClientRect());
   const wrapped = measure();
   const runs = [...document.querySelectorAll('text-run')].map(

@@ -3,6 +3,7 @@
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { assert } from '#base/assert.ts';
+import { translatableJsx } from '../../vite/jsx.ts';
 
 /** Returns a script that defines `app`, with the exports of `mount-app.ts`. */
 export async function bundleApp(): Promise<string> {
@@ -15,6 +16,7 @@ export async function bundleApp(): Promise<string> {
     define: { 'process.env.NODE_ENV': '"production"' },
     oxc: { jsx: { runtime: 'automatic', development: false } },
     plugins: [
+      translatableJsx(),
       {
         name: 'only-cluster-pages',
         enforce: 'pre',
