@@ -168,6 +168,7 @@ const noBareText = {
     },
   },
   create(context) {
+    if (!context.filename.endsWith('.tsx')) return {};
     const checkComponent = ({ id, parent, returnType }) => {
       const type = returnType?.typeAnnotation;
       if (!type || !/^[A-Z][a-z]/.test((id ?? parent.id)?.name ?? '')) return;
