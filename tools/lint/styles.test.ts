@@ -91,6 +91,10 @@ const offBreakpoints = (css: string): readonly string[] =>
     .flatMap((query) => query.match(/\([^()]*(?:width|height)[^()]*\)/g) ?? [])
     .filter((condition) => !CONDITIONS.has(condition));
 
+/** Under zoom, WebKit gets these wrong. Containers have 14 px type, so write `calc(560em / 14)`. */
+const zoomedContainers = (css: string): readonly string[] =>
+  (css.match(/@container[^{]+/g) ?? []).filter((query) => /\d(?:px|rem)/.test(query));
+
 const literalQueries = (code: string): readonly string[] =>
   code.match(/\((?:min-|max-)?(?:width|height)[ :<=>]+\d+px\)/g) ?? [];
 
@@ -115,6 +119,12 @@ describe.each([
     paths: /\.css$/,
     check: offBreakpoints,
     bad: ['@media (width <= 700px) {', '@media print, (min-width: 760px) {'],
+  },
+  {
+    rule: 'container queries use em',
+    paths: /\.css$/,
+    check: zoomedContainers,
+    bad: ['@container (width < 560px) {', '@container (width >= 35rem) {'],
   },
   {
     rule: 'scripts import the breakpoints',

@@ -31,7 +31,7 @@ export function StepPicture({ name, stepIndex, alt }: StepPictureProps): JSX.Ele
         // A replaced playground never answers, and must not hold up the pictures of the next one.
         const left = new Promise((resolve) => signal.addEventListener('abort', resolve));
         queue = Promise.race([drawn.catch(() => undefined), left]).then(() => done.abort());
-        return drawn.then((svg) => svg && svgAddress(svg));
+        return drawn.then(async (svg) => svg && svgAddress(svg));
       },
       [playground, name, stepIndex],
     ),
