@@ -73,7 +73,7 @@ export async function lecture(user: User): Promise<void> {
 export async function smallPictures(user: User): Promise<void> {
   user.visit('?page=course/puzzles/two-leaders', 1024, 600);
   await membersInPlace(user, 'a puzzle', 3);
-  user.visit('?embed', 640, 400);
+  user.visit('?embed', 640, 300);
   await user.leader();
   await membersInPlace(user, 'a small embed', 3);
   user.visit('?position=figure-7', 390, 700);
