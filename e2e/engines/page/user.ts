@@ -128,7 +128,7 @@ export class User {
       this.#document.elementFromPoint(clientX, clientY)?.dispatchEvent(new MouseEvent(type, init));
   }
 
-  async resize(width: number, height: number): Promise<Window> {
+  async resize(width: number, height: number): Promise<typeof window> {
     this.#setSize(width, height);
     const view = this.#document.defaultView;
     if (view === null) throw new Error('the frame has no window');

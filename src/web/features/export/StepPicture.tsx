@@ -19,7 +19,7 @@ export function StepPicture({ name, stepIndex, alt }: StepPictureProps): JSX.Ele
   const { playground } = usePage();
   const { value, isPending } = useTask(
     useCallback(
-      (signal: AbortSignal) => {
+      (signal: AbortSignal): Promise<string | undefined> => {
         const done = new AbortController();
         const drawn = queue.then(async () => {
           signal.throwIfAborted();
@@ -31,7 +31,7 @@ export function StepPicture({ name, stepIndex, alt }: StepPictureProps): JSX.Ele
         // A replaced playground never answers, and must not hold up the pictures of the next one.
         const left = new Promise((resolve) => signal.addEventListener('abort', resolve));
         queue = Promise.race([drawn.catch(() => undefined), left]).then(() => done.abort());
-        return drawn.then(async (svg) => svg && svgAddress(svg));
+        return drawn.then((svg) => (svg === undefined ? undefined : svgAddress(svg)));
       },
       [playground, name, stepIndex],
     ),
