@@ -104,7 +104,7 @@ test.describe('the Events tab', () => {
     const choice = page.getByLabel('Request to inspect');
     await expect(choice.locator('option', { hasText: 'put foo lost' })).toHaveCount(1);
     await choice.selectOption({ index: 1 });
-    await expect(why(playground).getByRole('heading')).toHaveText('Why is “put foo lost” hanging?');
+    await expect(why(playground).getByRole('heading')).toHaveText('Why is put foo lost hanging?');
     await expect(why(playground)).toContainText(
       /has not acknowledged entry \d+: the link to the leader is cut\./,
     );

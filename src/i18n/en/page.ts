@@ -23,6 +23,7 @@ import type { FactSentence } from '#i18n/fact-sentence.ts';
 import { formatShortDuration, formatTime } from '#i18n/measure.ts';
 import type { RichText } from '#base/text/text-span.ts';
 import type { ClusterSummary } from '#i18n/cluster-summary.ts';
+import type { MarkCode } from '#i18n/sentence-code.ts';
 
 const ROLES: Readonly<Record<MemberRole, string>> = {
   follower: 'follower',
@@ -89,7 +90,7 @@ export const english = defineNamespace('page', {
     release: (profile: string): string => `etcd ${profile}`,
   },
   headline: (situation: ClusterSummary): RichText => englishHeadline(situation),
-  fact: (item: FeedItem): FactSentence => englishFact(item),
+  fact: (item: FeedItem, code?: MarkCode): FactSentence => englishFact(item, code),
   list: (names: readonly string[]): string => englishList(names),
   /** Joins names without a conjunction, such as in a table. */
   names: (names: readonly string[]): string => names.join(', '),

@@ -15,12 +15,12 @@ import { englishFact, englishList } from '#i18n/en/cluster/facts.ts';
 import { englishFault, REPLACE, WITHOUT_QUORUM } from '#i18n/en/cluster/faults.ts';
 import { RULE, type FactSentence } from '#i18n/fact-sentence.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
+import { unmarked, type MarkCode } from '#i18n/sentence-code.ts';
+import { briefLabel } from '#protocol/brief-label.ts';
 
 /** An explanation and the source of the rule behind it. */
 export interface WhySentence {
   readonly text: string;
-  /** Related shell command. */
-  readonly code?: string;
   readonly rule?: string | undefined;
 }
 
@@ -126,7 +126,7 @@ const Client = (name: string): string => (name === 'you' ? 'Your client' : name)
 const has = (names: readonly string[]): string => (names.length === 1 ? 'has' : 'have');
 const are = (names: readonly string[]): string => (names.length === 1 ? 'is' : 'are');
 
-function question(asked: WhyQuestion): string {
+function question(asked: WhyQuestion, code = unmarked): string {
   switch (asked.type) {
     case 'no-leader':
       return 'Why is there no leader?';
@@ -140,12 +140,12 @@ function question(asked: WhyQuestion): string {
       return entryQuestion(asked);
     case 'request':
       return {
-        waiting: `Why is “${asked.label}” hanging?`,
-        done: `Why did “${asked.label}” succeed?`,
-        failed: `Why did “${asked.label}” fail?`,
-        'given-up': `Why did “${asked.label}” time out?`,
-        streams: `Why is “${asked.label}” still open?`,
-        closed: `Why did “${asked.label}” end?`,
+        waiting: `Why is ${code(briefLabel(asked.label))} hanging?`,
+        done: `Why did ${code(briefLabel(asked.label))} succeed?`,
+        failed: `Why did ${code(briefLabel(asked.label))} fail?`,
+        'given-up': `Why did ${code(briefLabel(asked.label))} time out?`,
+        streams: `Why is ${code(briefLabel(asked.label))} still open?`,
+        closed: `Why did ${code(briefLabel(asked.label))} end?`,
       }[asked.state];
     case 'message':
       return {
@@ -154,7 +154,7 @@ function question(asked: WhyQuestion): string {
         lost: `Why was the ${KINDS[asked.kind]} from ${asked.from} to ${asked.to} lost?`,
       }[asked.state];
     case 'event':
-      return eventQuestion(asked);
+      return eventQuestion(asked, code);
     case 'link':
       return {
         cut: `Why can’t messages get from ${asked.from} to ${asked.to}?`,
@@ -164,13 +164,13 @@ function question(asked: WhyQuestion): string {
     case 'client':
       return `What is ${client(asked.client)} waiting for?`;
     case 'key':
-      return `Why does ${asked.key} have this value?`;
+      return `Why does ${code(asked.key)} have this value?`;
     case 'lease':
       return `How long will lease ${asked.lease} last?`;
     case 'watch':
       return asked.state === 'open'
-        ? `What does the watch on ${asked.label} see?`
-        : `Why did the watch on ${asked.label} end?`;
+        ? `What does the watch on ${code(asked.label)} see?`
+        : `Why did the watch on ${code(asked.label)} end?`;
     case 'term':
       return `Why did term ${asked.term} start?`;
     case 'forgotten':
@@ -229,7 +229,10 @@ function entryQuestion({
   }
 }
 
-function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }>): string {
+function eventQuestion(
+  { item }: Extract<WhyQuestion, { readonly type: 'event' }>,
+  code: MarkCode,
+): string {
   const who = item.member ?? '';
   const { fact } = item;
   switch (fact.type) {
@@ -267,11 +270,11 @@ function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }
       return `Why does ${fact.to} need a snapshot?`;
     case 'request-waiting':
     case 'request-resumed':
-      return `Why did “${fact.label}” have to wait?`;
+      return `Why did ${code(briefLabel(fact.label))} have to wait?`;
     case 'read-stale':
-      return `Why ${fact.isCertain ? 'did' : 'could'} “${fact.label}” return stale data?`;
+      return `Why ${fact.isCertain ? 'did' : 'could'} ${code(briefLabel(fact.label))} return stale data?`;
     case 'write-settled':
-      return `What happened to “${fact.label}”?`;
+      return `What happened to ${code(briefLabel(fact.label))}?`;
     case 'watch-cancelled':
       return 'Why did this watch end?';
     case 'message-lost':
@@ -279,18 +282,18 @@ function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }
     case 'crashed':
       return `Why did ${who} crash?`;
     default: {
-      const { actor, text } = englishFact(item);
+      const { actor, text } = englishFact(item, code);
       return `Why: ${actor} ${text}`;
     }
   }
 }
 
-function reason(fact: WhyFact): WhySentence {
+function reason(fact: WhyFact, code = unmarked): WhySentence {
   switch (fact.type) {
     case 'happened': {
       if (fact.item.fact.type === 'command')
-        return { text: 'You ran the command', code: fact.item.fact.line };
-      const event = englishFact(fact.item);
+        return { text: `You ran the command ${code(fact.item.fact.line)}` };
+      const event = englishFact(fact.item, code);
       // The event also describes the disk, which may have changed since.
       if (fact.item.fact.type === 'killed' && !fact.item.fact.powerLoss)
         return { text: `${event.actor} was killed.` };
@@ -589,7 +592,7 @@ function reason(fact: WhyFact): WhySentence {
         text:
           fact.revision > 0
             ? `The client requested events starting at revision ${fact.revision}.`
-            : `It watches ${fact.key} from the moment it was created.`,
+            : `It watches ${code(fact.key)} from the moment it was created.`,
       };
     case 'compacted':
       return {
@@ -617,13 +620,13 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'key-state':
       return fact.value === undefined
-        ? { text: `${fact.member} has no key ${fact.key} now.` }
+        ? { text: `${fact.member} has no key ${code(fact.key)} now.` }
         : {
-            text: `On ${fact.member} it is “${fact.value}”, written at revision ${fact.revision}, version ${fact.version}.`,
+            text: `On ${fact.member} it is ${code(fact.value || '""')}, written at revision ${fact.revision}, version ${fact.version}.`,
           };
     case 'lease-state':
       return {
-        text: `It was granted for ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '; only the leader tracks its expiry' : `, with ${formatShortDuration(fact.leftMicros)} left`}. ${fact.keys.length === 0 ? 'No keys are attached to it.' : `When it expires, ${englishList(fact.keys)} will be deleted.`}`,
+        text: `It was granted for ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '; only the leader tracks its expiry' : `, with ${formatShortDuration(fact.leftMicros)} left`}. ${fact.keys.length === 0 ? 'No keys are attached to it.' : `When it expires, ${englishList(fact.keys.map(code))} will be deleted.`}`,
       };
     case 'lease-gone':
       return {

@@ -16,6 +16,8 @@ import type { FactSentence } from '#i18n/fact-sentence.ts';
 import type { WhySentence, ExplainMessages } from '#i18n/en/why.ts';
 import { CHINESE_RULE as RULE, chineseSentence } from '#i18n/zh-CN/page/sentence.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
+import { unmarked, type MarkCode } from '#i18n/sentence-code.ts';
+import { briefLabel } from '#protocol/brief-label.ts';
 
 type Kind = MessageView['kind'];
 
@@ -107,7 +109,7 @@ const spaced = (name: string): string => (name === 'you' ? client(name) : ` ${na
 const route = ({ from, to }: { readonly from: string; readonly to: string }): string =>
   `从${spaced(from)}到${spaced(to)}`;
 
-function question(asked: WhyQuestion): string {
+function question(asked: WhyQuestion, code = unmarked): string {
   switch (asked.type) {
     case 'no-leader':
       return '为什么没有领导者？';
@@ -121,12 +123,12 @@ function question(asked: WhyQuestion): string {
       return entryQuestion(asked);
     case 'request':
       return {
-        waiting: `“${asked.label}”为什么一直没有响应？`,
-        done: `“${asked.label}”为什么成功？`,
-        failed: `“${asked.label}”为什么失败？`,
-        'given-up': `“${asked.label}”为什么超时？`,
-        streams: `“${asked.label}”为什么还开着？`,
-        closed: `“${asked.label}”为什么结束了？`,
+        waiting: `${code(briefLabel(asked.label))} 为什么一直没有响应？`,
+        done: `${code(briefLabel(asked.label))} 为什么成功？`,
+        failed: `${code(briefLabel(asked.label))} 为什么失败？`,
+        'given-up': `${code(briefLabel(asked.label))} 为什么超时？`,
+        streams: `${code(briefLabel(asked.label))} 为什么还开着？`,
+        closed: `${code(briefLabel(asked.label))} 为什么结束了？`,
       }[asked.state];
     case 'message':
       return {
@@ -135,7 +137,7 @@ function question(asked: WhyQuestion): string {
         lost: `从 ${asked.from} 到 ${asked.to} 的${KINDS[asked.kind]}为什么丢失？`,
       }[asked.state];
     case 'event':
-      return eventQuestion(asked);
+      return eventQuestion(asked, code);
     case 'link':
       return {
         cut: `为什么${route(asked)}的消息无法送达？`,
@@ -145,13 +147,13 @@ function question(asked: WhyQuestion): string {
     case 'client':
       return `${client(asked.client)}在等什么？`;
     case 'key':
-      return `键 ${asked.key} 为什么是这个值？`;
+      return `键 ${code(asked.key)} 为什么是这个值？`;
     case 'lease':
       return `租约 ${asked.lease} 还有多久？`;
     case 'watch':
       return asked.state === 'open'
-        ? `对 ${asked.label} 的监听看到了什么？`
-        : `对 ${asked.label} 的监听为什么结束？`;
+        ? `对 ${code(asked.label)} 的监听看到了什么？`
+        : `对 ${code(asked.label)} 的监听为什么结束？`;
     case 'term':
       return `任期 ${asked.term} 为什么开始？`;
     case 'forgotten':
@@ -208,7 +210,10 @@ function entryQuestion({
   }
 }
 
-function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }>): string {
+function eventQuestion(
+  { item }: Extract<WhyQuestion, { readonly type: 'event' }>,
+  code: MarkCode,
+): string {
   const who = item.member ?? '';
   const { fact } = item;
   switch (fact.type) {
@@ -244,11 +249,11 @@ function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }
       return `${fact.to} 为什么得到快照？`;
     case 'request-waiting':
     case 'request-resumed':
-      return `为什么“${fact.label}”需要等待？`;
+      return `为什么 ${code(briefLabel(fact.label))} 需要等待？`;
     case 'read-stale':
-      return `为什么“${fact.label}”${fact.isCertain ? '' : '可能'}返回了过时的数据？`;
+      return `为什么 ${code(briefLabel(fact.label))} ${fact.isCertain ? '' : '可能'}返回了过时的数据？`;
     case 'write-settled':
-      return `“${fact.label}”的结果如何？`;
+      return `${code(briefLabel(fact.label))} 的结果如何？`;
     case 'watch-cancelled':
       return '这个监听为什么结束？';
     case 'message-lost':
@@ -256,18 +261,18 @@ function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }
     case 'crashed':
       return `${who} 为什么崩溃？`;
     default: {
-      const { actor, text } = chineseFact(item);
+      const { actor, text } = chineseFact(item, code);
       return `为什么：${chineseSentence(actor, text)}`;
     }
   }
 }
 
-function reason(fact: WhyFact): WhySentence {
+function reason(fact: WhyFact, code = unmarked): WhySentence {
   switch (fact.type) {
     case 'happened': {
       if (fact.item.fact.type === 'command')
-        return { text: '你执行了命令', code: fact.item.fact.line };
-      const event = chineseFact(fact.item);
+        return { text: `你执行了命令 ${code(fact.item.fact.line)}` };
+      const event = chineseFact(fact.item, code);
       // The event also describes the disk, which may have changed since.
       if (fact.item.fact.type === 'killed' && !fact.item.fact.powerLoss)
         return { text: sentence({ ...event, text: '被杀死了' }) };
@@ -546,7 +551,7 @@ function reason(fact: WhyFact): WhySentence {
         text:
           fact.revision > 0
             ? `它要从修订版本 ${fact.revision} 开始。`
-            : `它从创建时起监听 ${fact.key}。`,
+            : `它从创建时起监听 ${code(fact.key)}。`,
       };
     case 'compacted':
       return {
@@ -574,13 +579,13 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'key-state':
       return fact.value === undefined
-        ? { text: `${fact.member} 现在没有键 ${fact.key}。` }
+        ? { text: `${fact.member} 现在没有键 ${code(fact.key)}。` }
         : {
-            text: `在 ${fact.member} 上它是“${fact.value}”，写于修订版本 ${fact.revision}，版本 ${fact.version}。`,
+            text: `在 ${fact.member} 上它是 ${code(fact.value || '""')}，写于修订版本 ${fact.revision}，版本 ${fact.version}。`,
           };
     case 'lease-state':
       return {
-        text: `它的期限是 ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '，只有领导者在倒计时' : `，还剩 ${formatShortDuration(fact.leftMicros)}`}。${fact.keys.length === 0 ? '没有键使用它。' : `结束时会删除 ${chineseList(fact.keys)}。`}`,
+        text: `它的期限是 ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '，只有领导者在倒计时' : `，还剩 ${formatShortDuration(fact.leftMicros)}`}。${fact.keys.length === 0 ? '没有键使用它。' : `结束时会删除 ${chineseList(fact.keys.map(code))}。`}`,
       };
     case 'lease-gone':
       return { text: `${fact.member} 现在没有这个租约：它已撤销、已到期，或尚未创建。` };

@@ -7,6 +7,7 @@
 import type { EventId } from '#base/brand.ts';
 import { externalActivity } from '#sim/external-clients/labels.ts';
 import { commandLineOf } from '#terminal/command-line.ts';
+import { briefLabel } from '#protocol/brief-label.ts';
 
 const LABELS_MAX = 20_000;
 const LABEL_CHARS_MAX = 60;
@@ -46,10 +47,12 @@ const shorten = (text: string): string =>
  */
 export const activityOf = (argv: readonly string[]): string =>
   shorten(
-    externalActivity(argv) ??
-      commandLineOf(argv)?.label ??
-      argv
-        .slice(1)
-        .filter((word) => !word.startsWith('--'))
-        .join(' '),
+    briefLabel(
+      externalActivity(argv) ??
+        commandLineOf(argv)?.label ??
+        argv
+          .slice(1)
+          .filter((word) => !word.startsWith('--'))
+          .join(' '),
+    ),
   );

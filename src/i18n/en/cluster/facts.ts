@@ -8,6 +8,8 @@ import { englishPropertyName } from '#i18n/en/cluster/properties.ts';
 import { englishRequestRecord, englishRequestName } from '#i18n/en/cluster/requests.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
 import { isUser } from '#i18n/user.ts';
+import { unmarked, type MarkCode } from '#i18n/sentence-code.ts';
+import { briefLabel } from '#protocol/brief-label.ts';
 
 type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
 
@@ -33,7 +35,8 @@ const LOST: Readonly<Record<FactOf<'message-lost'>['reason'], string>> = {
 };
 
 /** A request has no label if the run was restored while it was in progress. */
-const request = ({ label }: { readonly label: string }): string => label || 'a request';
+const request = ({ label }: { readonly label: string }, code: MarkCode): string =>
+  label ? code(briefLabel(label)) : 'a request';
 
 const who = (client: string): string => (isUser(client) ? 'you' : client);
 const whose = (client: string): string => (isUser(client) ? 'your' : `${client}’s`);
@@ -124,7 +127,7 @@ function partitioned(sides: FactOf<'partitioned'>['sides']): string {
 }
 
 /** Returns the long and short forms of an event. */
-export function englishFact(item: FeedItem): FactSentence {
+export function englishFact(item: FeedItem, code = unmarked): FactSentence {
   const { fact } = item;
   const actor = item.member ?? 'the network';
   switch (fact.type) {
@@ -198,7 +201,7 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'appended':
       return {
         actor,
-        text: `appended ${entries(fact.count, fact.index)} to its log${fact.label === '' ? '' : `: ${fact.label}`}`,
+        text: `appended ${entries(fact.count, fact.index)} to its log${fact.label === '' ? '' : `: ${code(briefLabel(fact.label))}`}`,
         rule: RULE.replication,
       };
     case 'replicated':
@@ -238,8 +241,8 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'applied':
       return {
         actor,
-        text: `applied entry ${fact.index}${fact.label === '' ? '' : ` (${fact.label})`}${fact.revision > 0 ? `: its store is at revision ${fact.revision}` : ''}`,
-        short: `${actor} applied entry ${fact.index}${fact.label === '' ? '' : `: ${fact.label}`}`,
+        text: `applied entry ${fact.index}${fact.label === '' ? '' : ` (${code(briefLabel(fact.label))})`}${fact.revision > 0 ? `: its store is at revision ${fact.revision}` : ''}`,
+        short: `${actor} applied entry ${fact.index}${fact.label === '' ? '' : `: ${code(briefLabel(fact.label))}`}`,
       };
     case 'saved':
       return {
@@ -251,38 +254,44 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'forwarded':
       return {
         actor,
-        text: `is not the leader, so it forwarded ${request(fact)} to ${fact.to}`,
+        text: `is not the leader, so it forwarded ${request(fact, code)} to ${fact.to}`,
         rule: RULE.clients,
       };
     case 'request':
       return {
         actor: fact.client,
-        text: `sent ${request(fact)}${item.member === undefined ? '' : ` to ${item.member}`}`,
-        short: item.member && `${item.member} received ${request(fact)} from ${who(fact.client)}`,
+        text: `sent ${request(fact, code)}${item.member === undefined ? '' : ` to ${item.member}`}`,
+        short:
+          item.member && `${item.member} received ${request(fact, code)} from ${who(fact.client)}`,
       };
     case 'answered':
       if (fact.ok && mayStillFail(fact.label))
-        return { actor, text: `responded to a call from ${whose(fact.client)} ${fact.label}` };
+        return {
+          actor,
+          text: `responded to a call from ${whose(fact.client)} ${code(briefLabel(fact.label))}`,
+        };
       return fact.ok
         ? {
             actor,
-            text: `responded to ${who(fact.client)}: ${request(fact)} succeeded${fact.revision > 0 ? `, revision ${fact.revision}` : ''}`,
-            short: isUser(fact.client) ? `Your ${fact.label || 'request'} succeeded` : undefined,
+            text: `responded to ${who(fact.client)}: ${request(fact, code)} succeeded${fact.revision > 0 ? `, revision ${fact.revision}` : ''}`,
+            short: isUser(fact.client)
+              ? `Your ${fact.label ? request(fact, code) : 'request'} succeeded`
+              : undefined,
           }
         : {
             actor,
-            text: `could not complete ${whose(fact.client)} ${englishRequestName(fact.label)}: ${fact.error}`,
+            text: `could not complete ${whose(fact.client)} ${englishRequestName(fact.label, code)}: ${fact.error}`,
           };
     case 'request-waiting':
     case 'request-resumed':
     case 'read-stale':
     case 'request-failed':
     case 'write-settled':
-      return englishRequestRecord(fact);
+      return englishRequestRecord(fact, code);
     case 'watch-created':
       return {
         actor,
-        text: `created a watch on ${fact.label} for ${who(fact.client)}${fact.startRevision > 0 ? `, from revision ${fact.startRevision}` : ''}`,
+        text: `created a watch on ${code(fact.label)} for ${who(fact.client)}${fact.startRevision > 0 ? `, from revision ${fact.startRevision}` : ''}`,
       };
     case 'watch-fired':
       return {
@@ -371,7 +380,7 @@ export function englishFact(item: FeedItem): FactSentence {
         text: `lost ${messageName(fact.kind)} from ${fact.from} to ${fact.to}: ${LOST[fact.reason]}`,
       };
     case 'command':
-      return { actor: 'you', text: fact.line };
+      return { actor: 'you', text: code(fact.line) };
     case 'ticks-lost':
       return {
         actor,

@@ -8,6 +8,8 @@ import type {
   WriteResult,
 } from '#protocol/request-record.ts';
 import { RULE, type FactSentence } from '#i18n/fact-sentence.ts';
+import type { MarkCode } from '#i18n/sentence-code.ts';
+import { briefLabel } from '#protocol/brief-label.ts';
 
 const ENDINGS: Readonly<Record<FailureKind, string>> = {
   'timed-out': 'timed out',
@@ -90,11 +92,14 @@ function resultText({ type, problem }: WriteResult, reason: Obstacle | undefined
 }
 
 /** A request has no label if the run was restored while it was in progress. */
-export const englishRequestName = (label: string): string =>
-  label.replace(/^watch (?!-)/, 'watch on ').replace(/^(?=\S*[:/])/, 'request to ') || 'request';
+export function englishRequestName(label: string, code: MarkCode): string {
+  if (label === '') return 'request';
+  if (/^watch (?!-)/.test(label)) return `watch on ${code(label.slice('watch '.length))}`;
+  return /^\S*[:/]/.test(label) ? `request to ${code(label)}` : code(briefLabel(label));
+}
 
-export function englishRequestRecord(fact: RequestRecord): FactSentence {
-  const actor = `Your ${englishRequestName(fact.label)}`;
+export function englishRequestRecord(fact: RequestRecord, code: MarkCode): FactSentence {
+  const actor = `Your ${englishRequestName(fact.label, code)}`;
   switch (fact.type) {
     case 'request-waiting':
       return { actor, text: `is waiting${because(fact.reason, false)}` };

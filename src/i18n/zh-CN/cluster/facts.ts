@@ -11,6 +11,8 @@ import { chineseViolations } from '#i18n/zh-CN/cluster/violations.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
 import { isUser } from '#i18n/user.ts';
 import { translateViolation } from '#protocol/violation-messages.ts';
+import { unmarked, type MarkCode } from '#i18n/sentence-code.ts';
+import { briefLabel } from '#protocol/brief-label.ts';
 
 type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
 
@@ -32,7 +34,8 @@ const LOST: Readonly<Record<FactOf<'message-lost'>['reason'], string>> = {
 };
 
 /** Names a request, with the spaces that Latin text needs around it. */
-const request = ({ label }: { readonly label: string }): string => (label ? ` ${label} ` : '请求');
+const request = ({ label }: { readonly label: string }, code: MarkCode): string =>
+  label ? ` ${code(briefLabel(label))} ` : '请求';
 
 /** Formats a client name for use mid-sentence, with spaces around Latin names only. */
 const who = (client: string): string => (isUser(client) ? '你' : ` ${client} `);
@@ -120,7 +123,7 @@ function partitioned(sides: FactOf<'partitioned'>['sides']): string {
 }
 
 /** Returns the long and short forms of an event. */
-export function chineseFact(item: FeedItem): FactSentence {
+export function chineseFact(item: FeedItem, code = unmarked): FactSentence {
   const { fact } = item;
   const actor = item.member ?? '网络';
   switch (fact.type) {
@@ -193,7 +196,7 @@ export function chineseFact(item: FeedItem): FactSentence {
     case 'appended':
       return {
         actor,
-        text: `把${entries(fact.count, fact.index)} 追加到自己的日志${fact.label === '' ? '' : `：${fact.label}`}`,
+        text: `把${entries(fact.count, fact.index)} 追加到自己的日志${fact.label === '' ? '' : `：${code(briefLabel(fact.label))}`}`,
         rule: RULE.replication,
       };
     case 'replicated':
@@ -233,8 +236,8 @@ export function chineseFact(item: FeedItem): FactSentence {
     case 'applied':
       return {
         actor,
-        text: `应用条目 ${fact.index}${fact.label === '' ? '' : `（${fact.label}）`}${fact.revision > 0 ? `：存储到达修订版本 ${fact.revision}` : ''}`,
-        short: `${actor} 应用条目 ${fact.index}${fact.label === '' ? '' : `：${fact.label}`}`,
+        text: `应用条目 ${fact.index}${fact.label === '' ? '' : `（${code(briefLabel(fact.label))}）`}${fact.revision > 0 ? `：存储到达修订版本 ${fact.revision}` : ''}`,
+        short: `${actor} 应用条目 ${fact.index}${fact.label === '' ? '' : `：${code(briefLabel(fact.label))}`}`,
       };
     case 'saved':
       return {
@@ -244,35 +247,42 @@ export function chineseFact(item: FeedItem): FactSentence {
         rule: RULE.persistence,
       };
     case 'forwarded':
-      return { actor, text: `不是领导者，把${request(fact)}转发给 ${fact.to}`, rule: RULE.clients };
+      return {
+        actor,
+        text: `不是领导者，把${request(fact, code)}转发给 ${fact.to}`,
+        rule: RULE.clients,
+      };
     case 'request':
       return {
         actor: fact.client === 'you' ? '你' : fact.client,
-        text: `${item.member === undefined ? '' : `向 ${item.member} `}发送${request(fact).trimEnd()}`,
+        text: `${item.member === undefined ? '' : `向 ${item.member} `}发送${request(fact, code).trimEnd()}`,
         short:
           item.member &&
-          `${item.member} 收到${who(fact.client)}的请求${fact.label && `：${fact.label}`}`,
+          `${item.member} 收到${who(fact.client)}的请求${fact.label && `：${code(briefLabel(fact.label))}`}`,
       };
     case 'answered':
       if (fact.ok && mayStillFail(fact.label))
-        return { actor, text: `响应了${who(fact.client)}的${request(fact)}中的一次调用` };
+        return { actor, text: `响应了${who(fact.client)}的${request(fact, code)}中的一次调用` };
       return fact.ok
         ? {
             actor,
-            text: `响应${who(fact.client)}的请求：${request(fact).trimStart()}已完成${fact.revision > 0 ? `，修订版本 ${fact.revision}` : ''}`,
-            short: isUser(fact.client) ? `你的${request(fact)}已完成` : undefined,
+            text: `响应${who(fact.client)}的请求：${request(fact, code).trimStart()}已完成${fact.revision > 0 ? `，修订版本 ${fact.revision}` : ''}`,
+            short: isUser(fact.client) ? `你的${request(fact, code)}已完成` : undefined,
           }
-        : { actor, text: `未能为${who(fact.client)}完成${request(fact).trimEnd()}：${fact.error}` };
+        : {
+            actor,
+            text: `未能为${who(fact.client)}完成${request(fact, code).trimEnd()}：${fact.error}`,
+          };
     case 'request-waiting':
     case 'request-resumed':
     case 'read-stale':
     case 'request-failed':
     case 'write-settled':
-      return chineseRequestRecord(fact);
+      return chineseRequestRecord(fact, code);
     case 'watch-created':
       return {
         actor,
-        text: `为${who(fact.client)}监听 ${fact.label}${fact.startRevision > 0 ? `，从修订版本 ${fact.startRevision} 起` : ''}`,
+        text: `为${who(fact.client)}监听 ${code(fact.label)}${fact.startRevision > 0 ? `，从修订版本 ${fact.startRevision} 起` : ''}`,
       };
     case 'watch-fired':
       return {
@@ -358,7 +368,7 @@ export function chineseFact(item: FeedItem): FactSentence {
         text: `丢失了从 ${fact.from} 到 ${fact.to} 的${messageName(fact.kind)}：${LOST[fact.reason]}`,
       };
     case 'command':
-      return { actor: '你', text: fact.line };
+      return { actor: '你', text: code(fact.line) };
     case 'ticks-lost':
       return { actor, text: `磁盘繁忙时错过了 ${fact.count} 个 tick：它的计时器变慢了` };
     case 'violated':

@@ -9,6 +9,8 @@ import type {
 } from '#protocol/request-record.ts';
 import type { FactSentence } from '#i18n/fact-sentence.ts';
 import { CHINESE_RULE as RULE } from '#i18n/zh-CN/page/sentence.ts';
+import type { MarkCode } from '#i18n/sentence-code.ts';
+import { briefLabel } from '#protocol/brief-label.ts';
 
 const ENDINGS: Readonly<Record<FailureKind, string>> = {
   'timed-out': '已超时',
@@ -91,8 +93,8 @@ function resultText({ type, problem }: WriteResult, reason: Obstacle | undefined
     : '已提交，但比较条件不成立';
 }
 
-export function chineseRequestRecord(fact: RequestRecord): FactSentence {
-  const actor = fact.label === '' ? '你的请求' : `你的 ${fact.label}`;
+export function chineseRequestRecord(fact: RequestRecord, code: MarkCode): FactSentence {
+  const actor = fact.label === '' ? '你的请求' : `你的 ${code(briefLabel(fact.label))}`;
   switch (fact.type) {
     case 'request-waiting':
       return { actor, text: `正在等待${because(fact.reason, false)}` };

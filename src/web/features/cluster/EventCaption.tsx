@@ -26,6 +26,8 @@ import { clientName } from '#web/shared/text/client-name.ts';
 import { eventSubject } from '#web/shared/text/event-subject.ts';
 import { shortEventText } from '#web/shared/text/event-text.ts';
 import type { Playground } from '#web/store/playground.ts';
+import { withCode, type MarkCode } from '#i18n/sentence-code.ts';
+import { toPlainText } from '#base/text/text-span.ts';
 
 /** Wall-clock interval for rechecking events that were held back. */
 const POLL_MILLIS = 200;
@@ -65,10 +67,11 @@ function useNewestEvent(): CaptionEvent | undefined {
   return useSyncExternalStore(subscribe, read, read);
 }
 
-function sentence(event: CaptionEvent, messages: LocaleMessages): string {
-  if (event.type === 'fact') return messages.events.sentence(shortEventText(event.item, messages));
+function sentence(event: CaptionEvent, messages: LocaleMessages, code: MarkCode): string {
+  if (event.type === 'fact')
+    return messages.events.sentence(shortEventText(event.item, messages, code));
   if (event.type === 'outcome')
-    return messages.caption.outcome(event.entry.label, event.isCommitted, event.lacking);
+    return messages.caption.outcome(code(event.entry.label), event.isCommitted, event.lacking);
   const { from, to, kind } = event.message;
   return messages.caption[event.type](
     clientName(from, messages),
@@ -100,10 +103,11 @@ export function EventCaption(): JSX.Element {
       lastCommand === undefined &&
       feed.find(({ fact }) => fact.type === 'healed')?.id === item.id,
   );
-  const told = event === undefined ? '' : sentence(event, messages);
-  const text = isSetUp ? messages.caption.position : told;
+  const told = (code: MarkCode): string =>
+    event === undefined ? '' : sentence(event, messages, code);
+  const text = withCode(isSetUp ? () => messages.caption.position : told);
   const subject = isSetUp ? undefined : subjectOf(event);
-  const ref = useShrinkToFit(text, 'what-happened-long');
+  const ref = useShrinkToFit(toPlainText(text), 'what-happened-long');
   return (
     <p ref={ref} className="what-happened" aria-label={messages.caption.label}>
       <GlossaryText text={text} />{' '}

@@ -19,6 +19,8 @@ import '#web/features/analysis/explain/decision-point.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { longEventText } from '#web/shared/text/event-text.ts';
+import { withCode } from '#i18n/sentence-code.ts';
+import { SentenceText } from '#web/shared/glossary/SentenceText.tsx';
 
 type Decided = Extract<DecisionPointResult, { readonly type: 'decided' }>;
 
@@ -75,7 +77,11 @@ function Step({ step, asked }: StepProps): JSX.Element {
       {facts.length > 0 && (
         <details className="quiet">
           <summary>{messages.events}</summary>
-          {all.clauses(facts.map((item) => longEventText(item, all)))}
+          <SentenceText
+            spans={withCode((code) =>
+              all.clauses(facts.map((item) => longEventText(item, all, code))),
+            )}
+          />
         </details>
       )}
       <Button onClick={() => seek(before)}>

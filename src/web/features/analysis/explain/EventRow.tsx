@@ -11,6 +11,7 @@ import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
 import { isFailure } from '#web/features/analysis/explain/feed-filter.ts';
 import { eventSubject } from '#web/shared/text/event-subject.ts';
 import { longEventText, shortEventText } from '#web/shared/text/event-text.ts';
+import { withCode } from '#i18n/sentence-code.ts';
 
 /** An event's relation to the hovered or selected item. */
 export type EventMark = 'selected' | 'cause' | 'effect' | undefined;
@@ -30,10 +31,11 @@ function Sentence({ item, detailed }: SentenceProps): JSX.Element {
         $ <CommandLine line={text} />
       </code>
     );
-  const sentence = detailed ? longEventText(item, messages) : shortEventText(item, messages);
+  const eventText = detailed ? longEventText : shortEventText;
+  const sentence = withCode((code) => messages.events.sentence(eventText(item, messages, code)));
   return (
     <>
-      <JargonText text={messages.events.sentence(sentence)} />
+      <JargonText text={sentence} />
       {detailed && rule !== undefined && <small>{rule}</small>}
     </>
   );

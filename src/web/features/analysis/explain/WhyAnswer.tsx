@@ -11,13 +11,13 @@ import { formatTime } from '#i18n/measure.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
-import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
 import { useLiveQuery } from '#web/shared/hooks/use-live-query.ts';
 import { queryableOutcome, outcomeAt } from '#web/features/analysis/explain/queryable-outcome.ts';
 import { DecisionPointButton } from '#web/features/analysis/explain/DecisionPointPanel.tsx';
+import { withCode } from '#i18n/sentence-code.ts';
+import { SentenceText } from '#web/shared/glossary/SentenceText.tsx';
 import '#web/shared/styles/sections.css';
 import '#web/features/analysis/explain/explain.css';
-import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 /** Returns the selection that a reason links to. */
 function selectionOf({ fact, event, at }: WhyReason): Selection | undefined {
@@ -28,18 +28,11 @@ function selectionOf({ fact, event, at }: WhyReason): Selection | undefined {
 }
 
 function Text({ reason }: { readonly reason: WhyReason }): JSX.Element {
-  const { text, code, rule } = useMessages(englishWhy).reason(reason.fact);
+  const why = useMessages(englishWhy);
+  const { rule } = why.reason(reason.fact);
   return (
     <>
-      <NonBreakingNames text={text} />
-      {code !== undefined && (
-        <>
-          {' '}
-          <code>
-            <CommandLine line={code} />
-          </code>
-        </>
-      )}
+      <SentenceText spans={withCode((code) => why.reason(reason.fact, code).text)} />
       {rule !== undefined && <small>{rule}</small>}
     </>
   );
@@ -143,7 +136,7 @@ export function WhyAnswer(): JSX.Element {
         <>
           <header>
             <h2>
-              <NonBreakingNames text={why.question(answer.question)} />
+              <SentenceText spans={withCode((code) => why.question(answer.question, code))} />
             </h2>
             {selected?.type === 'event' && (
               <Button
