@@ -13,6 +13,13 @@ const membersInPlace = (user: User, view: string, count: number): Promise<void> 
 /** Clicks halfway between the start and the playhead, which must then be under the pointer. */
 async function timeline(user: User): Promise<void> {
   const drawing = await user.find('.timeline-drawing');
+  await user.find('.playhead');
+  const slider = await user.find('.timeline-slider');
+  // The timeline renders later than the rest of a new layout.
+  await user.until(
+    'the timeline to fill its place',
+    () => Math.abs(Number(drawing.getAttribute('width')) - slider.clientWidth) <= 1,
+  );
   const share = shareOfWidth(await user.find('.playhead'), drawing) / 2;
   const { left, right, y } = await user.until('the timeline', () => hitRow(drawing));
   const { seconds } = user;
@@ -21,7 +28,11 @@ async function timeline(user: User): Promise<void> {
   await user.seesNo('gap between the pointer and the playhead', (page) => {
     const playhead = page.querySelector('.playhead');
     const gap = playhead && (shareOfWidth(playhead, drawing) - share) * (right - left);
-    return gap !== null && Math.abs(gap) < 3 ? [] : [`${gap} px`];
+    return gap !== null && Math.abs(gap) < 3
+      ? []
+      : [
+          `${gap} px after a click at ${share} of ${left}–${right}, from ${seconds} to ${user.seconds} s`,
+        ];
   });
 }
 

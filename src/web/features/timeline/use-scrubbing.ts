@@ -1,4 +1,4 @@
-import { useEffect, useRef, type RefObject } from 'react';
+import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
 import { drag, select, type D3DragEvent } from 'd3';
 import { patchScreenCtm } from '#web/shared/hooks/pointer-position.ts';
 
@@ -13,7 +13,8 @@ export function useScrubbing(
 ): RefObject<HTMLDivElement | null> {
   const ref = useRef<HTMLDivElement>(null);
   const latest = useRef(timeAt);
-  useEffect(() => {
+  // A press must use the scale that is on screen.
+  useLayoutEffect(() => {
     latest.current = timeAt;
   });
   useEffect(() => {
