@@ -179,10 +179,10 @@ export function MemberCard({
   );
 }
 
-/** Shows the card as one row, for a view whose large text leaves no room beside the members. */
-export function MemberBar(): JSX.Element | undefined {
+/** Lets a layout place the card, if its large text leaves no room beside the members. */
+export function MemberBar({ className }: { readonly className: string }): JSX.Element | undefined {
   const member = useAppState((state) =>
     state.frame?.members.find(({ name }) => name === memberWithCard(state)),
   );
-  return member && <Card member={member} className="member-card member-card-bar" covers />;
+  return member && <Card member={member} className={`member-card ${className}`} covers />;
 }

@@ -42,7 +42,7 @@ export function PresentationLayout(): JSX.Element {
         <LogSection />
       </Workspace>
       <ErrorBoundary>
-        <MemberBar />
+        <MemberBar className="member-card-bar" />
       </ErrorBoundary>
       <footer className="presenter-row">
         <ErrorBoundary>
