@@ -13,7 +13,8 @@ import type {
 import type { Attempt } from '#runtime/requests/attempt.ts';
 import type { FollowedWrite } from '#runtime/requests/follow-write.ts';
 import type { SavedRequests } from '#runtime/client-panel/saved-requests.ts';
-import type { RunningRequest, SavedRecords } from '#runtime/requests/request-records.ts';
+import type { SavedRecords } from '#runtime/requests/request-records.ts';
+import type { RunningRequest } from '#runtime/requests/running-request.ts';
 
 interface Fact1 {
   readonly label: string;

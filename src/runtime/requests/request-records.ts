@@ -3,19 +3,12 @@
  * became of it. A request ends with its process, so an attempt that is retried does not count.
  */
 
-import { eventId, millis } from '#base/brand.ts';
+import { eventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { isSymptom } from '#etcd/api/errors.ts';
 import { gatewayOf } from '#etcd/server/contract/versions.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
 import type { Obstacle, RecordedRequest, RequestRecord } from '#protocol/request-record.ts';
-import {
-  currentObstacle,
-  hasFailedQuietly,
-  noteReply,
-  noteTraced,
-  type Attempt,
-} from '#runtime/requests/attempt.ts';
+import { noteReply, noteTraced, type Attempt } from '#runtime/requests/attempt.ts';
 import { callKind, httpKind } from '#runtime/requests/call-kind.ts';
 import {
   locateWrite,
@@ -24,54 +17,18 @@ import {
   resultOf,
   type FollowedWrite,
 } from '#runtime/requests/follow-write.ts';
-import { isDelay, strongerOf } from '#runtime/requests/obstacle.ts';
 import { latestRevision, outdatedRead } from '#runtime/requests/outdated-read.ts';
 import { forEachEventOf } from '#runtime/requests/read-events.ts';
-import { subcommandOf } from '#runtime/frame/command-line.ts';
-import { activityOf } from '#runtime/frame/labels.ts';
+import { failureOf } from '#runtime/requests/request-failure.ts';
+import { newRequest, type RunningRequest } from '#runtime/requests/running-request.ts';
+import { sampleRequest } from '#runtime/requests/sample-request.ts';
+import { restoredWait, savedWait, type SavedWait } from '#runtime/requests/wait.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
-import { isStreamCall } from '#runtime/frame/stream-calls.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import type { ClientCallEvent } from '#sim/state/sim-state.ts';
 
 /** Older writes with an unknown outcome are no longer followed. */
 const UNSETTLED_MAX = 32;
-/** Exit codes above this mean that a signal ended the process. */
-const SIGNALED = 128;
-/** Interval at which a running request's obstacle is looked up. */
-const SAMPLE_MICROS = millis(100);
-/** A shorter wait is not reported, so that moving on to another member goes without saying. */
-const WAIT_MICROS = millis(200);
-
-/** Commands that make a single write. Others, such as `lock`, make several. */
-const WRITE_COMMANDS = new Set(['put', 'del', 'txn', 'compaction', 'lease grant', 'lease revoke']);
-
-const ENDLESS_COMMANDS = new Set(['lock', 'elect']);
-
-/** Mutable. Checkpoints store these fields. */
-export interface RunningRequest {
-  readonly label: string;
-  readonly isSingleWrite: boolean;
-  /** Set if the program's timers only pace its reconnections. */
-  readonly hasNoTimeout?: boolean;
-  /** The latest one for each member, oldest first. */
-  attempts: readonly Attempt[];
-  /** Whether its program has given up on a call when a timer fired. */
-  hasTimedOut: boolean;
-  sampledAt: number;
-  /** Whether a member has served it, so that a later wait is a reconnection. */
-  hasConnected?: true;
-  /** Set while it waits without a timeout. */
-  wait?: Wait | undefined;
-}
-
-interface Wait {
-  readonly since: number;
-  /** The obstacle in its record. Null once that is gone, and only the next retry is awaited. */
-  shown?: Obstacle | null;
-  /** The obstacle in the feed, which lists a wait once. */
-  listed?: Obstacle;
-}
 
 /** A new state of a request's record. */
 export interface RecordUpdate extends RecordedRequest {
@@ -85,14 +42,13 @@ export interface UnsettledWrite {
   readonly write: FollowedWrite;
 }
 
+type SavedRunningRequest = Omit<RunningRequest, 'wait'> & { readonly wait?: SavedWait | undefined };
+
 export interface SavedRecords {
-  readonly running: readonly (readonly [process: string, request: RunningRequest])[];
+  readonly running: readonly (readonly [process: string, request: SavedRunningRequest])[];
   readonly unsettled: readonly UnsettledWrite[];
   readonly endedAt: number | undefined;
 }
-
-const isSameObstacle = (a: Wait['shown'], b: Obstacle): boolean =>
-  JSON.stringify(a) === JSON.stringify(b);
 
 /** Mutable. One per run. */
 export class RequestRecords {
@@ -115,7 +71,12 @@ export class RequestRecords {
 
   resume(saved: SavedRecords): void {
     const { running, unsettled, endedAt } = structuredClone(saved);
-    this.#running = new Map(running);
+    this.#running = new Map(
+      running.map(([process, { wait, ...request }]) => [
+        process,
+        { ...request, ...(wait && { wait: restoredWait(wait) }) },
+      ]),
+    );
     this.#unsettled = unsettled;
     this.endedAt = endedAt;
     this.#listWrites();
@@ -123,7 +84,11 @@ export class RequestRecords {
 
   save(): SavedRecords {
     const { endedAt } = this;
-    return structuredClone({ running: [...this.#running], unsettled: this.#unsettled, endedAt });
+    const running = [...this.#running].map(
+      ([process, { wait, ...request }]) =>
+        [process, { ...request, ...(wait && { wait: savedWait(wait) }) }] as const,
+    );
+    return structuredClone({ running, unsettled: this.#unsettled, endedAt });
   }
 
   #listWrites(): void {
@@ -169,14 +134,7 @@ export class RequestRecords {
   ): void {
     const { core } = this.#run.sim;
     const argv = client.processes.get(process)?.argv ?? [];
-    const request = this.#running.get(process) ?? {
-      label: activityOf(argv),
-      isSingleWrite: argv[0] === 'curl' || WRITE_COMMANDS.has(subcommandOf(argv)),
-      hasNoTimeout: ENDLESS_COMMANDS.has(subcommandOf(argv)),
-      attempts: [],
-      hasTimedOut: false,
-      sampledAt: -SAMPLE_MICROS,
-    };
+    const request = this.#running.get(process) ?? newRequest(argv);
     const id = { client: client.actor, call };
     const slot = core.slots[member - 1];
     const { isWrite, ...kind } =
@@ -256,92 +214,25 @@ export class RequestRecords {
     this.#running.delete(process);
     this.endedAt = this.#run.sim.now;
     const attempt = request.attempts.at(-1);
-    // curl exits with 0 after any HTTP response, and `lease keep-alive` does whenever it stops.
-    const isRejected =
-      attempt !== undefined && request.hasNoTimeout !== true && hasFailedQuietly(attempt);
-    const isAbandoned = code === 0 && !isRejected && request.wait?.listed !== undefined;
-    const isStopped = code > SIGNALED || (isAbandoned && !request.hasTimedOut);
-    if (attempt !== undefined && (code !== 0 || isRejected || isAbandoned))
-      this.#failed(process, request, attempt, isStopped);
+    const failure = attempt && failureOf(this.#run, request, attempt, code);
+    if (attempt !== undefined && failure !== undefined) {
+      const update = this.#updateOf(process, attempt, failure.fact);
+      const write = failure.unsettled;
+      this.#updates.push(update);
+      if (write !== undefined)
+        this.#unsettled = [...this.#unsettled, { update, write }].slice(-UNSETTLED_MAX);
+    }
     this.#listWrites();
   }
 
-  #failed(process: string, request: RunningRequest, attempt: Attempt, isStopped: boolean): void {
-    const { write, error } = attempt;
-    // A gRPC client retries a refused connection until its deadline.
-    const isTimeout =
-      request.hasTimedOut || (attempt.end === 'refused' && attempt.method !== undefined);
-    const kind = isStopped ? 'stopped' : isTimeout ? 'timed-out' : attempt.end;
-    if (kind === undefined) return;
-    // Any other error is its own reason, and tells the client that its write had no effect.
-    const isDefinite = error !== undefined && !isSymptom(error);
-    const given: Obstacle | undefined =
-      error === undefined || (kind === 'timed-out' && !isDefinite)
-        ? undefined
-        : { type: 'error', text: error };
-    const obstacle = strongerOf(attempt.obstacle, currentObstacle(this.#run, attempt));
-    const reason = isStopped ? undefined : isDefinite ? given : (obstacle ?? given);
-    const { label } = request;
-    const update = this.#updateOf(process, attempt, {
-      type: 'request-failed',
-      label,
-      kind,
-      reason,
-    });
-    this.#updates.push(update);
-    if (write !== undefined && kind !== 'refused' && !isDefinite)
-      this.#unsettled = [...this.#unsettled, { update, write }].slice(-UNSETTLED_MAX);
-  }
-
-  /** Looks up what is in a running request's way, and reports it if no timeout will. */
   #sample(process: string, request: RunningRequest): void {
-    const { core, now } = this.#run.sim;
     const attempt = request.attempts.at(-1);
     if (attempt === undefined) return;
-    const isStream = isStreamCall(attempt.method ?? '');
-    const isOpen = attempt.stage === 'answering' && attempt.end === undefined;
-    // No further step may follow a fault, so a stream's cheap look-up is made after each one.
-    const isDue = now >= request.sampledAt + SAMPLE_MICROS;
-    if (!isDue && !(isStream && (!attempt.needsQuorum || request.wait))) return;
-    if (isDue) request.sampledAt = now;
-    const found = currentObstacle(this.#run, attempt);
-    // An old fault does not explain a failure of a stream that has worked since.
-    attempt.obstacle = isOpen ? found : strongerOf(attempt.obstacle, found);
-    const timers = core.clients.get(attempt.client)?.processes.get(process)?.timers;
-    if (!isStream && request.hasNoTimeout !== true && timers?.size !== 0) return;
-    const obstacle = isDelay(found) ? undefined : found;
-    if (obstacle !== undefined) this.#waits(process, request, attempt, obstacle);
-    else if (isOpen) this.#resumes(process, request, attempt);
-    else if (request.wait?.shown && request.attempts.length === 1) {
-      request.wait.shown = null;
-      const fact = { type: 'request-waiting', label: request.label, reason: undefined } as const;
-      this.#updates.push({ ...this.#updateOf(process, attempt, fact), isQuiet: true });
-    }
-  }
-
-  #waits(process: string, request: RunningRequest, attempt: Attempt, reason: Obstacle): void {
-    const { now } = this.#run.sim;
-    const wait = (request.wait ??= { since: now });
-    const isLong = now >= wait.since + WAIT_MICROS;
-    if (!isLong && reason.type !== 'frozen' && reason.type !== 'unreachable') return;
-    // The caption is narrating the fault that broke an open stream, and must not be interrupted.
-    const isNews = isLong && request.hasConnected !== true && wait.listed === undefined;
-    // A request with several endpoints tries them in turn.
-    const isSame =
-      request.attempts.length > 1 ? wait.shown !== undefined : isSameObstacle(wait.shown, reason);
-    if (isSame && !isNews) return;
-    wait.shown = reason;
-    if (isNews) wait.listed = reason;
-    const fact = { type: 'request-waiting', label: request.label, reason } as const;
-    this.#updates.push({ ...this.#updateOf(process, attempt, fact), isQuiet: !isNews });
-  }
-
-  #resumes(process: string, request: RunningRequest, attempt: Attempt): void {
-    const { shown, listed } = request.wait ?? {};
-    [request.wait, request.hasConnected] = [undefined, true];
-    if (shown === undefined) return;
-    const fact = { type: 'request-resumed', label: request.label, reason: listed } as const;
-    this.#updates.push({ ...this.#updateOf(process, attempt, fact), isQuiet: !listed });
+    const report = sampleRequest(this.#run, process, request, attempt);
+    if (report === undefined) return;
+    const { type, reason, isQuiet } = report;
+    const fact = { type, label: request.label, reason };
+    this.#updates.push({ ...this.#updateOf(process, attempt, fact), isQuiet });
   }
 
   /**

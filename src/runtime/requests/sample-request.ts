@@ -1,0 +1,75 @@
+/** Looks up what is in a running request's way, and reports it if no timeout will. */
+
+import { millis } from '#base/brand.ts';
+import type { Obstacle } from '#protocol/request-record.ts';
+import type { ReadableRun } from '#runtime/frame/readable-run.ts';
+import { isStreamCall } from '#runtime/frame/stream-calls.ts';
+import { currentObstacle, type Attempt } from '#runtime/requests/attempt.ts';
+import { isDelay, strongerOf } from '#runtime/requests/obstacle.ts';
+import { SAMPLE_MICROS, type RunningRequest } from '#runtime/requests/running-request.ts';
+
+/** A shorter wait is not reported, so that moving on to another member goes without saying. */
+const WAIT_MICROS = millis(200);
+
+interface WaitReport {
+  readonly type: 'request-waiting' | 'request-resumed';
+  readonly reason: Obstacle | undefined;
+  readonly isQuiet: boolean;
+}
+
+function isReported({ wait, attempts }: RunningRequest, obstacle: Obstacle): boolean {
+  // A request with several endpoints tries them in turn.
+  if (attempts.length > 1) return wait?.state.type !== 'unreported';
+  return (
+    wait?.state.type === 'blocked' &&
+    JSON.stringify(wait.state.obstacle) === JSON.stringify(obstacle)
+  );
+}
+
+function block(request: RunningRequest, obstacle: Obstacle, now: number): WaitReport | undefined {
+  const wait = (request.wait ??= { since: now, state: { type: 'unreported' } });
+  const isLong = now >= wait.since + WAIT_MICROS;
+  if (!isLong && obstacle.type !== 'frozen' && obstacle.type !== 'unreachable') return undefined;
+  // The caption is narrating the fault that broke an open stream, and must not be interrupted.
+  const isNews = isLong && request.hasConnected !== true && wait.listed === undefined;
+  if (!isNews && isReported(request, obstacle)) return undefined;
+  wait.state = { type: 'blocked', obstacle };
+  if (isNews) wait.listed = obstacle;
+  return { type: 'request-waiting', reason: obstacle, isQuiet: !isNews };
+}
+
+function awaitRetry({ wait, attempts }: RunningRequest): WaitReport | undefined {
+  if (wait?.state.type !== 'blocked' || attempts.length > 1) return undefined;
+  wait.state = { type: 'retrying' };
+  return { type: 'request-waiting', reason: undefined, isQuiet: true };
+}
+
+function resume(request: RunningRequest): WaitReport | undefined {
+  const { wait } = request;
+  [request.wait, request.hasConnected] = [undefined, true];
+  if (wait === undefined || wait.state.type === 'unreported') return undefined;
+  return { type: 'request-resumed', reason: wait.listed, isQuiet: wait.listed === undefined };
+}
+
+/** Updates a request and its latest attempt after a step. Returns any change to its record. */
+export function sampleRequest(
+  run: ReadableRun,
+  process: string,
+  request: RunningRequest,
+  attempt: Attempt,
+): WaitReport | undefined {
+  const { core, now } = run.sim;
+  const isStream = isStreamCall(attempt.method ?? '');
+  const isOpen = attempt.stage === 'answering' && attempt.end === undefined;
+  // No further step may follow a fault, so a stream's cheap look-up is made after each one.
+  const isDue = now >= request.sampledAt + SAMPLE_MICROS;
+  if (!isDue && !(isStream && (!attempt.needsQuorum || request.wait))) return undefined;
+  if (isDue) request.sampledAt = now;
+  const found = currentObstacle(run, attempt);
+  // An old fault does not explain a failure of a stream that has worked since.
+  attempt.obstacle = isOpen ? found : strongerOf(attempt.obstacle, found);
+  const timers = core.clients.get(attempt.client)?.processes.get(process)?.timers;
+  if (!isStream && request.hasNoTimeout !== true && timers?.size !== 0) return undefined;
+  if (found !== undefined && !isDelay(found)) return block(request, found, now);
+  return isOpen ? resume(request) : awaitRetry(request);
+}
