@@ -3,8 +3,8 @@
 import { elementAt } from '#base/assert.ts';
 import { EMPTY_BYTES, equalBytes, utf8, type Bytes } from '#base/bytes.ts';
 import { isRunning } from '#base/process-status.ts';
-import { clusterOf, freshestOf } from '#runtime/requests/cluster-members.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
+import { clusterOf, freshestOf } from '#sim/state/cluster-members.ts';
 import { canRecoverFromDisk, type SimMember } from '#sim/state/sim-member.ts';
 import { byteId, showLine } from '#protocol/data/byte-text.ts';
 import {
@@ -56,7 +56,7 @@ function compare(value: Value, latest: Value): KeyCopy {
 
 export async function readKeyCopies(run: ReadableRun, query: KeyCopiesQuery): Promise<KeyCopies> {
   const member = run.sim.core.slots.find(({ name }) => name === query.member);
-  const cluster = member === undefined ? [] : clusterOf(run, member);
+  const cluster = member === undefined ? [] : clusterOf(run.sim.core, member);
   const members = cluster.map((each) => ({ name: each.name, isDown: !isRunning(each) }));
   const source = freshestOf(cluster);
   if (source === undefined) return { members, rows: [] };

@@ -2,9 +2,9 @@
 
 import { equalBytes, utf8, type Bytes } from '#base/bytes.ts';
 import { isRunning } from '#base/process-status.ts';
-import { clusterOf, freshestOf } from '#runtime/requests/cluster-members.ts';
 import { VALUE_MAX, valueOf, type Value } from '#runtime/client-panel/read-key-copies.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
+import { clusterOf, freshestOf } from '#sim/state/cluster-members.ts';
 import { isDataDirInitialized, type SimMember } from '#sim/state/sim-member.ts';
 import { showLine } from '#protocol/data/byte-text.ts';
 import type { MemberStates, MemberValue } from '#protocol/data/member-states.ts';
@@ -17,7 +17,7 @@ async function ownValue(run: ReadableRun, member: SimMember, key: Bytes): Promis
   const found = last?.keys.find(([each]) => equalBytes(each, key));
   if (found !== undefined) return found[1];
   if (last?.more === false) return 'absent';
-  const source = freshestOf(clusterOf(run, member));
+  const source = freshestOf(clusterOf(run.sim.core, member));
   return source === undefined ? 'unknown' : valueOf(run, member, source, key);
 }
 

@@ -7,7 +7,6 @@ import { isInRange, keyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { WatcherView } from '#protocol/data/data.ts';
 import type { KeyItem, WatchEvent, WatchObject } from '#protocol/data/objects.ts';
 import { shownClientName } from '#protocol/lesson-picture.ts';
-import { clusterOf, freshestOf } from '#runtime/requests/cluster-members.ts';
 import { readWatchers } from '#runtime/data/read-watchers.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import {
@@ -24,6 +23,7 @@ import {
   shownItem,
   shownText,
 } from '#runtime/objects/object-source.ts';
+import { clusterOf, freshestOf } from '#sim/state/cluster-members.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 
 /** A restored cluster reuses revisions, so the revision alone does not identify a change. */
@@ -132,7 +132,7 @@ export async function readWatches(
     watches.slice(-ITEMS_MAX).map(async (watch): Promise<WatchObject> => {
       const { range, state } = watch;
       const own = elementAt(run.sim.core.slots, watch.member - 1);
-      const member = freshestOf(clusterOf(run, own));
+      const member = freshestOf(clusterOf(run.sim.core, own));
       const changes = member ? await readLatestChanges({ run, member }, requestRange(range)) : [];
       const erased = member ? erasedDeletions(known, watch, member, changes) : [];
       const events = eventsOf(watch, [...erased, ...changes]);

@@ -155,7 +155,7 @@ function isInTransit(core: SimState, write: FollowedWrite, to: number, sent?: nu
 }
 
 /** Returns the message in which a member has just forwarded a proposal. */
-function forwardOf(
+function proposalInFlight(
   core: SimState,
   from: number,
   request: bigint,
@@ -227,7 +227,8 @@ export function locateWrite(
   if (place.type !== 'member') return undefined;
   if (stepped.includes(place.actor)) {
     const request = write.requests.at(-1);
-    const forward = request === undefined ? undefined : forwardOf(core, place.actor, request);
+    const forward =
+      request === undefined ? undefined : proposalInFlight(core, place.actor, request);
     if (forward !== undefined) [write.place, write.forwardedTo] = [forward, forward.actor];
     if (news !== undefined || (hasFailed && forward === undefined))
       return askHolder(run, write, place.actor, news?.append);

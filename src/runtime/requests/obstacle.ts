@@ -3,8 +3,8 @@
 import { millis, NO_NODE } from '#base/brand.ts';
 import { isDown } from '#base/process-status.ts';
 import type { DownCause, Obstacle } from '#protocol/request-record.ts';
-import { clusterOf } from '#runtime/requests/cluster-members.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
+import { clusterOf } from '#sim/state/cluster-members.ts';
 import { isSlower } from '#sim/state/links.ts';
 import { reachesQuorum } from '#sim/state/reachable-quorum.ts';
 import { diskProblemOf, isStartingUp, type SimMember } from '#sim/state/sim-member.ts';
@@ -144,7 +144,7 @@ export function obstacleOf(run: ReadableRun, call: BlockedCall): Obstacle | unde
   const own = linkFaults(core, client, actor, core.options.clientLatency);
   if (!call.needsQuorum) return notServing ?? soleFault(own) ?? stall(core, [member]);
 
-  const cluster = clusterOf(run, member);
+  const cluster = clusterOf(core, member);
   const up = cluster.filter(({ life }) => life === 'up');
   // A member that has lost its leader may be separated from one that the others still follow.
   const leader =

@@ -3,15 +3,15 @@
 import { equalBytes } from '#base/bytes.ts';
 import type { OutdatedRead } from '#protocol/request-record.ts';
 import type { CallKind } from '#runtime/requests/call-kind.ts';
-import { clusterOf, freshestOf } from '#runtime/requests/cluster-members.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
+import { clusterOf, freshestOf } from '#sim/state/cluster-members.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 
 /** Maximum number of keys to compare. */
 const COMPARED_MAX = 100;
 
 export const latestRevision = (run: ReadableRun, member: SimMember): number =>
-  Math.max(...clusterOf(run, member).map(({ status }) => status?.revision ?? 0));
+  Math.max(...clusterOf(run.sim.core, member).map(({ status }) => status?.revision ?? 0));
 
 /** Returns undefined if the result is the same at both revisions. */
 export async function outdatedRead(
@@ -20,7 +20,7 @@ export async function outdatedRead(
   { hasValues, ...range }: NonNullable<CallKind['localRead']>,
   { served: revision, latest }: { readonly served: number; readonly latest: number },
 ): Promise<OutdatedRead | undefined> {
-  const { actor } = freshestOf(clusterOf(run, member)) ?? member;
+  const { actor } = freshestOf(clusterOf(run.sim.core, member)) ?? member;
   const [served, current] = await Promise.all(
     [revision, latest].map((at) =>
       run.ask(actor, { type: 'keys', ...range, revision: at, limit: COMPARED_MAX }),

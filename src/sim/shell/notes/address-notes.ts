@@ -5,7 +5,7 @@ import { isRunning } from '#base/process-status.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 import { redirected, type ClientLine } from '#sim/shell/notes/client-line.ts';
-import { clusterAround } from '#sim/shell/notes/cluster-facts.ts';
+import { membersKnownTo } from '#sim/shell/notes/cluster-facts.ts';
 import { restoreNote } from '#sim/shell/server/advice/restored-data.ts';
 import { hostOf, memberAt, urlAt } from '#sim/state/endpoint.ts';
 import { canRecoverFromDisk, type SimMember } from '#sim/state/sim-member.ts';
@@ -119,7 +119,7 @@ export function leaderlessNote(core: SimState, line: ClientLine): TerminalNote |
   const leads = ({ life, status }: SimMember): boolean =>
     status?.role === 'leader' &&
     (life === 'up' || (life === 'frozen' && status.id === member.status?.lead));
-  return clusterAround(core, member).some(leads)
+  return membersKnownTo(core, member).some(leads)
     ? undefined
     : { id: 'waits-for-leader', lines: ['play status'] };
 }

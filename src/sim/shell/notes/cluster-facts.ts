@@ -1,16 +1,17 @@
 /** Looks up the facts that notes state. The same output can have several causes. */
 
 import { formatId } from '#etcd/server/contract/ids.ts';
+import { clusterOf } from '#sim/state/cluster-members.ts';
 import { isLoaded, type SimMember } from '#sim/state/sim-member.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 
-/** Returns the members of the cluster that a member belongs to, including itself. */
-export function clusterAround({ slots }: SimState, member: SimMember): readonly SimMember[] {
-  const { id, members = [] } = member.cluster ?? {};
-  // A restore can keep the cluster's ID and leave members behind.
-  const isListed = ({ status }: SimMember): boolean =>
-    status !== undefined && members.some((one) => one.id === formatId(status.id));
-  return slots.filter((slot) => slot === member || (slot.cluster?.id === id && isListed(slot)));
+/** Narrows a member's cluster to its member list, because a restore can leave members behind. */
+export function membersKnownTo(core: SimState, member: SimMember): readonly SimMember[] {
+  const listed = new Set(member.cluster?.members.map(({ id }) => id));
+  return clusterOf(core, member).filter(
+    (each) =>
+      each === member || (each.status !== undefined && listed.has(formatId(each.status.id))),
+  );
 }
 
 /** Returns the members that have applied the most entries. */

@@ -8,7 +8,7 @@ import type { JobWait } from '#sim/conditions/waits.ts';
 import { inspectMember } from '#sim/shell/inspect-member.ts';
 import { membersAt, unreachableNote } from '#sim/shell/notes/address-notes.ts';
 import { CONNECTION_FLAG, flagText, type ClientLine } from '#sim/shell/notes/client-line.ts';
-import { clusterAround, mostCurrent, witnessIn } from '#sim/shell/notes/cluster-facts.ts';
+import { membersKnownTo, mostCurrent, witnessIn } from '#sim/shell/notes/cluster-facts.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 import { parseGoInt } from '#terminal/etcdctl/flags.ts';
@@ -155,7 +155,7 @@ export function* valueNote(
   const [command, operand = ''] = line.words;
   const result = (): Result => {
     const targets = membersAt(core, line);
-    const cluster = targets[0] === undefined ? [] : clusterAround(core, targets[0]);
+    const cluster = targets[0] === undefined ? [] : membersKnownTo(core, targets[0]);
     return { core, line, output, targets, cluster };
   };
   if (code === 0 && command === 'get' && /^\/registry(?:\/|$)/.test(operand) && output === '')

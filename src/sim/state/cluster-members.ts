@@ -1,11 +1,11 @@
 /** Selects members for queries that compare their data. */
 
-import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { isLoaded, type SimMember } from '#sim/state/sim-member.ts';
+import type { SimState } from '#sim/state/sim-state.ts';
 
 /** Returns the members of `member`'s cluster. A run can contain several clusters. */
-export const clusterOf = (run: ReadableRun, member: SimMember): readonly SimMember[] =>
-  run.sim.core.slots.filter(
+export const clusterOf = ({ slots }: SimState, member: SimMember): readonly SimMember[] =>
+  slots.filter(
     (each) =>
       each === member || (each.cluster?.id === member.cluster?.id && each.ended !== 'removed'),
   );
