@@ -8,3 +8,7 @@ import { commandLineOf } from '#terminal/command-line.ts';
  */
 export const subcommandOf = (argv: readonly string[]): string =>
   commandLineOf(argv)?.etcdctl?.subcommand ?? '';
+
+/** Returns whether a Boolean flag of a v3 etcdctl command is on. */
+export const hasFlag = (argv: readonly string[], name: string): boolean =>
+  commandLineOf(argv)?.etcdctl?.flags[name] === true;

@@ -1,7 +1,7 @@
 /** Classifies a call by its method and body. */
 
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
-import { RangeRequest, TxnRequest } from '#etcd/api/gen/rpc.ts';
+import { MemberListRequest, RangeRequest, TxnRequest } from '#etcd/api/gen/rpc.ts';
 import { gatewayMethod, type GatewayRelease } from '#etcd/api/json/gateway.ts';
 import { requestFromJson } from '#etcd/api/json/request.ts';
 import {
@@ -14,23 +14,20 @@ import {
 } from '#etcd/api/rpc.ts';
 import { WireError } from '#etcd/api/wire.ts';
 import { isReadOnlyTxn, isSerializableTxn } from '#etcd/server/kv/txn.ts';
+import { localReadOf, type LocalRead } from '#runtime/requests/outdated-read.ts';
 
 export interface CallKind {
   /** Whether it changes keys or leases through a single log entry. */
   readonly isWrite: boolean;
   readonly needsQuorum: boolean;
-  /** The keys of a serializable read of the current revision. */
-  readonly localRead?: {
-    readonly key: Bytes;
-    readonly rangeEnd: Bytes;
-    readonly hasValues: boolean;
-  };
+  readonly localRead?: LocalRead;
 }
 
 const pathsOf = (...methods: readonly { readonly path: string }[]): ReadonlySet<string> =>
   new Set(methods.map(({ path }) => path));
 
-const { Put, DeleteRange, Txn, Compact, Range } = KVService;
+const { Put, DeleteRange, Txn, Compact, Range, RangeStream } = KVService;
+const { MemberList } = ClusterService;
 const WRITES = pathsOf(
   Put,
   DeleteRange,
@@ -42,7 +39,6 @@ const WRITES = pathsOf(
 const { Status, Hash, HashKV, Defragment, Snapshot } = MaintenanceService;
 const LOCAL = pathsOf(
   WatchService.Watch,
-  ClusterService.MemberList,
   LeaseService.LeaseLeases,
   Status,
   Hash,
@@ -50,6 +46,10 @@ const LOCAL = pathsOf(
   Defragment,
   Snapshot,
 );
+
+/** Methods whose request says whether they need a quorum. */
+const DECODED = pathsOf(Range, RangeStream, Txn, MemberList);
+const QUORUM_PROBES = new Set(['/health', '/readyz', '/readyz/linearizable_read']);
 
 const kindOf = (path: string): CallKind => ({
   isWrite: WRITES.has(path),
@@ -69,14 +69,15 @@ export function httpKind(
   const [path = '', query = ''] = target.split('?');
   const method = gatewayMethod(path);
   if (method !== undefined) {
-    if (method.path !== Range.path && method.path !== Txn.path) return kindOf(method.path);
+    if (!DECODED.has(method.path)) return kindOf(method.path);
     const decoded = requestFromJson(gateway, method.requestType, fromUtf8(body));
     return decoded.type === 'ok'
       ? callKind(method.path, method.request.encode(decoded.message).finish())
       : INVALID;
   }
-  const needsQuorum = verb !== 'GET' || query.includes('quorum=true') || path === '/health';
-  return { isWrite: false, needsQuorum: needsQuorum && !query.includes('serializable=true') };
+  const needsQuorum = verb !== 'GET' || query.includes('quorum=true') || QUORUM_PROBES.has(path);
+  const isLocal = /serializable=true|exclude=linearizable_read/.test(query);
+  return { isWrite: false, needsQuorum: needsQuorum && !isLocal };
 }
 
 export function callKind(method: string, body: Bytes): CallKind {
@@ -89,14 +90,15 @@ export function callKind(method: string, body: Bytes): CallKind {
 }
 
 function decodedKind(method: string, body: Bytes): CallKind {
-  if (method === Range.path) {
-    const { serializable, revision, key, rangeEnd, keysOnly, countOnly } =
-      RangeRequest.decode(body);
-    const isCurrent = serializable && revision === 0n;
+  if (method === MemberList.path)
+    return { isWrite: false, needsQuorum: MemberListRequest.decode(body).linearizable };
+  if (method === Range.path || method === RangeStream.path) {
+    const request = RangeRequest.decode(body);
+    const isCurrent = request.serializable && request.revision === 0n;
     return {
       isWrite: false,
-      needsQuorum: !serializable,
-      ...(isCurrent && { localRead: { key, rangeEnd, hasValues: !keysOnly && !countOnly } }),
+      needsQuorum: !request.serializable,
+      ...(isCurrent && { localRead: localReadOf(request) }),
     };
   }
   const txn = method === Txn.path ? TxnRequest.decode(body) : undefined;

@@ -238,6 +238,21 @@ describe('a failed write', () => {
     expect(lab.fact('write-settled').fact).toMatchObject({ reason: { type: 'over-quota' } });
   });
 
+  it.each<[string, Partial<RunOptions>, string]>([
+    ['a Raft rule is disabled', { broken: ['forget-vote-on-restart'] }, 'true'],
+    ['a cluster was forced', {}, 'play kill etcd-1; play start etcd-1 --force-new-cluster'],
+  ])('is not called lost if %s', async (_, options, line) => {
+    const { lab } = await play(
+      [
+        [`play isolate etcd-3; at etcd-3: ${PUT}`, 0.4, 'put k v: timed-out (cut-off)'],
+        [`play kill etcd-3; ${line}`, 5],
+      ],
+      3,
+      options,
+    );
+    expect(lab.leader).toBeDefined();
+  });
+
   it('is not called lost while a duplicate of its proposal is in flight', async () => {
     const { lab, leader, follower, run, endings } = await cluster(5);
     await run(
@@ -295,6 +310,22 @@ describe('the reason for a failure', () => {
     await run(fault, seconds + 0.01);
     await run(`at etcd-1: ${request}`, 0.4);
     expect(lab.fact('request-failed').fact).toMatchObject({ reason });
+  });
+
+  it.each([
+    ...[
+      'member list',
+      'endpoint health --cluster',
+      'endpoint status --cluster',
+      'endpoint hashkv --cluster',
+      'defrag --cluster',
+    ].map((command) => `etcdctl --command-timeout=300ms ${command}`),
+    `curl -m 0.3 127.0.0.1:2379/v3/cluster/member/list -d '{"linearizable":true}'`,
+    'curl -m 0.3 127.0.0.1:2379/readyz',
+  ])('of %s is the missing quorum', async (line) => {
+    const { lab, run } = await cluster();
+    await run(`play kill etcd-2 etcd-3; ${line}`, 0.4);
+    expect(lab.fact('request-failed').fact).toMatchObject({ reason: { type: 'majority-down' } });
   });
 
   it('is a fault that was repaired too late', () =>

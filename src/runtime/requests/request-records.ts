@@ -23,6 +23,7 @@ import { failureOf } from '#runtime/requests/request-failure.ts';
 import { newRequest, type RunningRequest } from '#runtime/requests/running-request.ts';
 import { sampleRequest } from '#runtime/requests/sample-request.ts';
 import { restoredWait, savedWait, type SavedWait } from '#runtime/requests/wait.ts';
+import { hasFlag } from '#runtime/frame/command-line.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import type { ClientCallEvent } from '#sim/state/sim-state.ts';
@@ -193,8 +194,10 @@ export class RequestRecords {
     if (event.type !== 'request-answered' || event.code !== 0 || !localRead || !member) return;
     const revisions = { served: event.revision, latest: latestRevision(this.#run, member) };
     if (revisions.latest <= revisions.served) return;
+    const argv = this.#run.sim.core.clients.get(attempt.client)?.processes.get(process)?.argv;
+    const read = { ...localRead, hasKeys: !hasFlag(argv ?? [], 'print-value-only') };
     this.#readChecks.push(async () => {
-      const outdated = await outdatedRead(this.#run, member, localRead, revisions);
+      const outdated = await outdatedRead(this.#run, member, read, revisions);
       if (outdated === undefined) return;
       const fact = {
         type: 'read-stale',
