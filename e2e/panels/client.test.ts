@@ -115,6 +115,15 @@ test('a reload keeps a watch, its events and the last result', async ({ playgrou
   await expect(await playground.request('get', 'fruit')).toContainText('pear', { timeout: 30_000 });
 });
 
+test('a watch on a frozen member waits for it to thaw', async ({ playground }) => {
+  await playground.openCluster(7);
+  const watch = await playground.request('watch', 'fruit', { through: 'etcd-1' });
+  await playground.clickMemberAction('etcd-1', 'Freeze');
+  await expect(watch).toContainText('etcd-1 is frozen. The watch is waiting for it to thaw.');
+  await playground.clickMemberAction('etcd-1', 'Thaw');
+  await expect(watch).not.toContainText('is waiting');
+});
+
 test('a value keeps its lines', async ({ playground, page }) => {
   await playground.openCluster(7);
   const value = playground.requestForm.getByLabel('Value');

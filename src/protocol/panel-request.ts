@@ -79,7 +79,13 @@ export type RequestStep =
         | 'responding';
     }
   | { readonly type: 'forwarded' | 'forward-lost'; readonly leader: string }
-  | { readonly type: 'replicating'; readonly written: number; readonly quorum: number };
+  | {
+      readonly type: 'replicating';
+      readonly written: number;
+      readonly quorum: number;
+      /** Set once a later leader has replaced a copy of the entry. */
+      readonly isOverwritten?: true;
+    };
 
 export interface RequestProgress {
   /** The member that the request was sent to. */

@@ -205,6 +205,25 @@ describe('the progress of a request', () => {
     });
   });
 
+  it('says that a put was overwritten while its client still waits', async () => {
+    const page = await after('play isolate etcd-1');
+    await page.controller.execute('request-1', 'etcdctl --command-timeout=60s put a 1');
+    await page.run('sleep 4; play heal; sleep 0.5', 60 * SECOND);
+    expect(lastRequest(page)?.code).toBeUndefined();
+    expect(lastRequest(page)?.progress?.step).toMatchObject({ isOverwritten: true });
+  });
+
+  it('says that a watch waits for a frozen member only while it is frozen', async () => {
+    const page = await after();
+    await progressOf(page, 'etcdctl --endpoints=127.0.0.1:2379,127.0.0.1:2479 watch a -w json');
+    await page.run('play freeze etcd-1; sleep 1', 60 * SECOND);
+    expect(lastRequest(page)?.record?.fact.reason).toEqual({ type: 'frozen', member: 'etcd-1' });
+    await page.run('play kill etcd-1 etcd-2; sleep 1', 60 * SECOND);
+    expect(lastRequest(page)?.record?.fact.reason).toMatchObject({ type: 'down' });
+    await page.run('play restart etcd-2; play freeze etcd-2; sleep 5', 60 * SECOND);
+    expect(lastRequest(page)?.record?.fact.reason).toEqual({ type: 'frozen', member: 'etcd-2' });
+  });
+
   it('stops blaming a restarted member while a watch awaits its next retry', async () => {
     const page = await after('play kill etcd-2');
     await page.controller.execute('request-1', `${AT_2} watch a -w json`);

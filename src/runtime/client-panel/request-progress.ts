@@ -9,6 +9,21 @@ import type { SimMember } from '#sim/state/sim-member.ts';
 import { routeTo } from '#sim/state/sim-state.ts';
 import type { RequestProgress, RequestStep } from '#protocol/panel-request.ts';
 
+function isOverwritten(context: ExplainContext, trace: RequestTrace): boolean {
+  const { appended, replicas, index = 0 } = trace;
+  return [appended?.known, ...replicas.map((each) => each.appended)].some(
+    (copy) =>
+      copy !== undefined &&
+      context.index.lastRaft(
+        context.end,
+        copy.actor,
+        ['conflict-found', 'snapshot-restored'],
+        (event, { place }) =>
+          place > copy.place && (event.type === 'snapshot-restored' || event.index <= index),
+      ) !== undefined,
+  );
+}
+
 /** Counts the voters that have the entry on disk. */
 function replicationOf(context: ExplainContext, trace: RequestTrace, leader: number): RequestStep {
   const voters = simMemberAt(context, leader)?.status?.voters ?? [];
@@ -17,7 +32,12 @@ function replicationOf(context: ExplainContext, trace: RequestTrace, leader: num
       save?.completed !== undefined &&
       voters.includes(simMemberAt(context, actor)?.status?.id ?? NO_NODE),
   ).length;
-  return { type: 'replicating', written, quorum: majorityOf(voters.length) };
+  return {
+    type: 'replicating',
+    written,
+    quorum: majorityOf(voters.length),
+    ...(isOverwritten(context, trace) && { isOverwritten: true }),
+  };
 }
 
 function stepOf(context: ExplainContext, trace: RequestTrace, member: SimMember): RequestStep {

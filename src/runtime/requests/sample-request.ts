@@ -18,12 +18,11 @@ interface WaitReport {
 }
 
 function isReported({ wait, attempts }: RunningRequest, obstacle: Obstacle): boolean {
-  // A request with several endpoints tries them in turn.
-  if (attempts.length > 1) return wait?.state.type !== 'unreported';
-  return (
-    wait?.state.type === 'blocked' &&
-    JSON.stringify(wait.state.obstacle) === JSON.stringify(obstacle)
-  );
+  if (wait?.state.type !== 'blocked') return false;
+  const shown = wait.state.obstacle;
+  // A request with several endpoints tries those that are down in turn.
+  if (attempts.length > 1 && shown.type === 'down' && obstacle.type === 'down') return true;
+  return JSON.stringify(shown) === JSON.stringify(obstacle);
 }
 
 function block(request: RunningRequest, obstacle: Obstacle, now: number): WaitReport | undefined {

@@ -20,6 +20,8 @@ function step(current: RequestStep, member: string): string {
     case 'forward-lost':
       return `Forwarded to ${current.leader}, but lost on the way.`;
     case 'replicating':
+      if (current.isOverwritten === true)
+        return 'Overwritten by a new leader. The client is still waiting.';
       return current.written < current.quorum
         ? `Waiting for a quorum: ${current.written} of ${current.quorum} copies written.`
         : 'Not committed yet. The leader is waiting for acknowledgments.';
@@ -113,7 +115,12 @@ export const englishClient = {
   watchEnded: 'Watch ended',
   watchEvents: 'Events',
   noEvents: 'No events yet. Put a new value to see one.',
-  watchWaits: 'The watch will reconnect automatically.',
+  watchWaits: {
+    frozen: 'The watch is waiting for it to thaw.',
+    unreachable: 'The watch is waiting for a repair.',
+    'not-serving': 'The watch is waiting for it.',
+    retrying: 'The watch keeps trying to reconnect.',
+  },
   watchResumed: 'The watch had to wait, and is connected now.',
   unlogged: 'never logged',
   watchAgain: 'Watch again',

@@ -19,6 +19,7 @@ function step(current: RequestStep, member: string): string {
     case 'forward-lost':
       return `已转发给 ${current.leader}，但在途中丢失。`;
     case 'replicating':
+      if (current.isOverwritten === true) return '已被新领导者覆盖，客户端仍在等待。';
       return current.written < current.quorum
         ? `等待多数派：需要 ${current.quorum} 份副本，已写入 ${current.written} 份。`
         : '尚未提交，领导者正在等待确认。';
@@ -105,7 +106,12 @@ export const chineseClient: typeof englishClient = {
   watchEnded: '监听已结束',
   watchEvents: '事件',
   noEvents: '还没有事件。写入一个新值试试。',
-  watchWaits: '监听会自动重新连接。',
+  watchWaits: {
+    frozen: '监听正在等待它解冻。',
+    unreachable: '监听正在等待连接修复。',
+    'not-serving': '监听正在等待该成员。',
+    retrying: '监听会不断尝试重新连接。',
+  },
   watchResumed: '监听此前一直在等待，现已连接。',
   unlogged: '未写入日志',
   watchAgain: '重新监听',

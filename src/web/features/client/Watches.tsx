@@ -37,12 +37,15 @@ function WatchNotes({ watch }: Props): JSX.Element {
   const { client } = useMessages();
   const { record, events, hasDroppedEvents, stderr } = watch;
   const state = record?.fact.type;
+  const obstacle = record?.fact.reason?.type;
+  // These leave the call open, so the client does not try another member.
+  const isHeld = obstacle === 'frozen' || obstacle === 'unreachable' || obstacle === 'not-serving';
   if (watch.awaitsLeader === true) return <p>{client.awaitsLeader}</p>;
   return (
     <>
       {state === 'request-waiting' && (
         <p className="client-warning">
-          <Reason request={watch}>{client.watchWaits}</Reason>
+          <Reason request={watch}>{client.watchWaits[isHeld ? obstacle : 'retrying']}</Reason>
         </p>
       )}
       {stderr !== '' && (
