@@ -12,10 +12,6 @@ export interface FactSentence {
   readonly rule?: string;
 }
 
-/** Returns whether a command may still wait or fail after a successful response. */
-export const mayStillFail = (label: string): boolean =>
-  /^(?:lock|elect|lease keep-alive) | --cluster\b/.test(label);
-
 /** Sources cited by event sentences. */
 export const RULE = {
   terms: 'Raft §5.1',

@@ -108,6 +108,8 @@ export type FeedEvent =
       readonly ok: boolean;
       readonly error: string;
       readonly revision: number;
+      /** Set if the call is only a part of its command, as for `lock`. */
+      readonly mayStillFail?: true;
     }
   | RequestRecord
   | {

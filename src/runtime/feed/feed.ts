@@ -13,6 +13,7 @@ import { LOAD_CLIENT } from '#base/load-client.ts';
 import { memberOfEvent, type ActorNames } from '#runtime/frame/actor-names.ts';
 import { traceFeedEvent, type EventMemory } from '#runtime/feed/sim-feed-events.ts';
 import { newRaftMemory, raftFeedEvent, type RaftMemory } from '#runtime/feed/raft-feed-events.ts';
+import { PartialCalls } from '#runtime/feed/partial-calls.ts';
 import { isRoutineEvent } from '#runtime/feed/routine-events.ts';
 import { TERMINAL_CLIENT } from '#runtime/terminal/terminals.ts';
 import { decodeAs, decodePlain } from '#base/serializable.ts';
@@ -70,6 +71,7 @@ export class FeedBuilder {
     acknowledged: new Map(),
     saves: new Map(),
     lostTicks: new Map(),
+    partialCalls: new PartialCalls(),
   };
   readonly #labelByCall = new Map<string, string>();
   readonly #labelByRequest = new Map<bigint, string>();
@@ -265,9 +267,10 @@ export class FeedBuilder {
     const label = this.#labels.note(
       event.id,
       event.cause,
-      ownLabel(event, this.#actorNames) ?? this.#labelOfRequest(event),
+      this.#noteProcess(event) ?? ownLabel(event, this.#actorNames) ?? this.#labelOfRequest(event),
     );
     this.#noteRequest(event, label);
+    this.#memory.partialCalls.note(event);
     this.#listener?.add(event, label);
     if (event.type === 'request-answered' && this.isAbandoned?.(event.client, event.call) === true)
       return;
@@ -279,6 +282,16 @@ export class FeedBuilder {
         found.member ?? memberOfEvent(this.#actorNames, event.id),
         this.#raft.get(eventActor(event.id))?.term,
       );
+  }
+
+  /** Records the start of a program, and returns the label of its command line. */
+  #noteProcess(event: TraceEvent): string | undefined {
+    if (event.type !== 'process-started') return undefined;
+    const words = decodePlain(event.argv);
+    if (!Array.isArray(words)) return undefined;
+    const argv = words.map(String);
+    this.#memory.partialCalls.started(event.process, argv);
+    return activityOf(argv);
   }
 
   /**
@@ -361,17 +374,12 @@ export class FeedBuilder {
   }
 }
 
-/**
- * Returns the label that an event introduces: a program's command line, or a request from an
- * external client or from `play traffic`.
- */
+/** Returns the label of a request from an external client or from `play traffic`. */
 function ownLabel(event: TraceEvent, actorNames: ActorNames): string | undefined {
   // Generated values are padded to their size with dots and spaces.
   if (event.type === 'call-opened' && actorNames.actorName(eventActor(event.id)) === LOAD_CLIENT)
     return callLabel(event.method, event.body)?.replace(/(?<![ .])[ .]+$/, '');
   // Encoded by the simulator.
   if (event.type === 'command') return externalRequestLabel(decodeAs<SimCommand>(event.command));
-  if (event.type !== 'process-started') return undefined;
-  const argv = decodePlain(event.argv);
-  return Array.isArray(argv) ? activityOf(argv.map(String)) : undefined;
+  return undefined;
 }

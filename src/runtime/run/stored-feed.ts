@@ -15,6 +15,15 @@ export const storedFeed = (items: readonly FeedItem[]): StoredFeed => ({
 const itemsIn = <Item>(part: Serializable): readonly Item[] =>
   Array.isArray(part) ? fromSerializable<readonly Item[]>(part) : [];
 
+/** Older checkpoints have only the label in place of `mayStillFail`. */
+function migrateResponse(item: FeedItem): FeedItem {
+  const { fact } = item;
+  return fact.type === 'answered' &&
+    /^(?:lock|elect|lease keep-alive) |^(?:endpoint|defrag).* --cluster(?: |$)/.test(fact.label)
+    ? { ...item, fact: { ...fact, mayStillFail: true } }
+    : item;
+}
+
 /** `requestFeed` goes with format 1 of the saved requests. */
 export const restoredFeed = ({
   feed,
@@ -22,7 +31,7 @@ export const restoredFeed = ({
   requestFeed,
 }: Partial<StoredFeed & { readonly requestFeed: Serializable }>): readonly FeedItem[] =>
   [
-    ...itemsIn<FeedItem>(feed),
+    ...itemsIn<FeedItem>(feed).map(migrateResponse),
     ...itemsIn<FeedItem>(recordFeed),
     ...itemsIn<FeedItem1>(requestFeed).map(migrateFeedItem),
   ].toSorted((a, b) => a.seq - b.seq);

@@ -1,7 +1,7 @@
 /** English sentences for every event in a run. */
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-import { mayStillFail, RULE, type FactSentence } from '#i18n/fact-sentence.ts';
+import { RULE, type FactSentence } from '#i18n/fact-sentence.ts';
 import { englishAction } from '#i18n/en/cluster/actions.ts';
 import { englishFault } from '#i18n/en/cluster/faults.ts';
 import { englishPropertyName } from '#i18n/en/cluster/properties.ts';
@@ -265,7 +265,7 @@ export function englishFact(item: FeedItem, code = unmarked): FactSentence {
           item.member && `${item.member} received ${request(fact, code)} from ${who(fact.client)}`,
       };
     case 'answered':
-      if (fact.ok && mayStillFail(fact.label))
+      if (fact.ok && fact.mayStillFail === true)
         return {
           actor,
           text: `responded to a call from ${whose(fact.client)} ${code(briefLabel(fact.label))}`,

@@ -1,7 +1,7 @@
 /** Chinese sentences for every event in a run. */
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-import { mayStillFail, type FactSentence } from '#i18n/fact-sentence.ts';
+import type { FactSentence } from '#i18n/fact-sentence.ts';
 import { CHINESE_RULE as RULE } from '#i18n/zh-CN/page/sentence.ts';
 import { chineseAction } from '#i18n/zh-CN/cluster/actions.ts';
 import { chineseFault } from '#i18n/zh-CN/cluster/faults.ts';
@@ -261,7 +261,7 @@ export function chineseFact(item: FeedItem, code = unmarked): FactSentence {
           `${item.member} 收到${who(fact.client)}的请求${fact.label && `：${code(briefLabel(fact.label))}`}`,
       };
     case 'answered':
-      if (fact.ok && mayStillFail(fact.label))
+      if (fact.ok && fact.mayStillFail === true)
         return { actor, text: `响应了${who(fact.client)}的${request(fact, code)}中的一次调用` };
       return fact.ok
         ? {

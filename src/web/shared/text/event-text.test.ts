@@ -12,7 +12,10 @@ it.each([
     'etcd-1 is not the leader, so it forwarded a request to etcd-2',
   ],
   [{ ...answered, ok: true }, 'Your request succeeded'],
-  [{ ...answered, ok: true, label: 'lock m' }, 'etcd-1 responded to a call from your lock m'],
+  [
+    { ...answered, ok: true, label: 'lock m', mayStillFail: true },
+    'etcd-1 responded to a call from your lock m',
+  ],
   [{ ...answered, ok: false }, 'etcd-1 could not complete your request: timed out'],
 ] as [FeedEvent, string][])('leaves no gap for a request without a label: %j', (fact, text) => {
   const item = { id: 1, cause: 0, seq: 1, at: 0, member: 'etcd-1', term: 2, fact };

@@ -1,0 +1,44 @@
+import { expect, it } from 'vitest';
+import { restoredFeed, storedFeed } from '#runtime/run/stored-feed.ts';
+import { LiveRunFixture } from '#runtime/testing/live-run-fixture.ts';
+
+const AUTH = 'etcdctl user add root:p; etcdctl auth enable';
+
+it.each([
+  ['put a 1', 1, 'true'],
+  ['put -- a --cluster', 1, 'true'],
+  ['endpoint status --cluster=false', 1, 'true'],
+  ['endpoint status --cluster', 0, 'true'],
+  ['lock m', 0, 'true'],
+  ['elect m a', 0, 'true'],
+  ['move-leader 1', 0, 'true'],
+  ['--user root:p put a 1', 1, AUTH],
+  ['--user root:p put a 1 --lease=1', 0, AUTH],
+])('says that "%s" succeeded %i times', async (command, count, setup) => {
+  const lab = new LiveRunFixture(7, { nodes: 3 });
+  await lab.untilLeader();
+  for (const line of [setup, `etcdctl ${command}`]) {
+    lab.items.length = 0;
+    await lab.type(line);
+    await lab.pass(1_000_000);
+  }
+  const responses = lab.items.flatMap(({ fact }) =>
+    fact.type === 'answered' && fact.ok ? fact : [],
+  );
+  expect(responses).not.toEqual([]);
+  expect(responses.filter(({ mayStillFail }) => mayStillFail !== true)).toHaveLength(count);
+  expect(restoredFeed(storedFeed(lab.items))).toEqual(lab.items);
+});
+
+it.each(['lock m', 'defrag --cluster'])('recognizes "%s" in an older checkpoint', (label) => {
+  const fact = {
+    type: 'answered',
+    client: 'you',
+    label,
+    ok: true,
+    error: '',
+    revision: 1,
+  } as const;
+  const item = { seq: 1, id: 1, cause: 0, at: 0, member: 'etcd-1', term: 2, fact };
+  expect(restoredFeed(storedFeed([item]))).toMatchObject([{ fact: { mayStillFail: true } }]);
+});

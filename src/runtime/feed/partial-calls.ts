@@ -1,0 +1,44 @@
+/** Finds the calls after whose successful response a command may still wait or fail. */
+
+import { eventActor } from '#base/brand.ts';
+import { AuthService, MaintenanceService } from '#etcd/api/rpc.ts';
+import type { TraceEvent } from '#etcd/trace/event.ts';
+import { hasFlag, subcommandOf } from '#runtime/frame/command-line.ts';
+
+const ONGOING_COMMANDS = new Set(['lock', 'elect', 'lease keep-alive']);
+/** The feed can miss the events that end processes and calls. */
+const MEMORY_MAX = 20_000;
+
+function isPartial(argv: readonly string[], method: string): boolean {
+  const subcommand = subcommandOf(argv);
+  if (subcommand === 'move-leader') return method !== MaintenanceService.MoveLeader.path;
+  return (
+    ONGOING_COMMANDS.has(subcommand) ||
+    hasFlag(argv, 'cluster') ||
+    method === AuthService.Authenticate.path
+  );
+}
+
+/** Mutable. Owned by the feed. */
+export class PartialCalls {
+  readonly #argvByProcess = new Map<string, readonly string[]>();
+  readonly #calls = new Set<string>();
+
+  started(process: string, argv: readonly string[]): void {
+    if (this.#argvByProcess.size > MEMORY_MAX) this.#argvByProcess.clear();
+    if (subcommandOf(argv) !== '') this.#argvByProcess.set(process, argv);
+  }
+
+  note(event: TraceEvent): void {
+    if (event.type === 'process-exited') this.#argvByProcess.delete(event.process);
+    if (event.type !== 'call-opened') return;
+    const argv = this.#argvByProcess.get(event.process);
+    if (argv === undefined || !isPartial(argv, event.method)) return;
+    if (this.#calls.size > MEMORY_MAX) this.#calls.clear();
+    this.#calls.add(`${eventActor(event.id)}/${event.call}`);
+  }
+
+  has(client: number, call: number): boolean {
+    return this.#calls.has(`${client}/${call}`);
+  }
+}
