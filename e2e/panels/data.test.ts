@@ -236,30 +236,37 @@ test('a transaction highlights the branch that was taken', async ({ playground, 
   await expect(page.getByRole('region', { name: 'else, taken' })).toContainText('me');
 });
 
+/** Clicks a button of the membership dialog, which closes to show the change, and reopens it. */
+async function changeMembers(playground: Playground, name: string): Promise<void> {
+  const dialog = playground.page.getByRole('dialog');
+  await dialog.getByRole('button', { name }).click();
+  await expect(dialog).toBeHidden();
+  await openView(playground, 'Members');
+}
+
 test('a learner can be added, started and promoted after catching up', async ({
   playground,
   page,
 }) => {
-  await open(playground, 'Members');
-  await expect(page.getByText('3 voters: quorum is 2.')).toBeVisible();
-  // etcd rejects membership changes until its members have been connected for five seconds.
+  await playground.open();
+  await playground.setSpeed('2×');
+  // etcd rejects membership changes until all members have been connected for five seconds.
+  await playground.type('play kill etcd-3; play run 6s; echo down$?');
+  await expect(playground.output).toContainText('down0');
+  await openView(playground, 'Members');
   await page.getByRole('button', { name: 'Add etcd-4 as a learner' }).click();
-  const said = page.getByRole('region', { name: 'Last command run' }).getByRole('status');
-  await expect(said).toHaveText(/done|failed/);
-  while ((await said.textContent()) !== 'done') {
-    await expect(
-      page.getByText('Error: etcdserver: unhealthy cluster', { exact: true }),
-    ).toBeVisible();
-    await expect(page.getByText('connected for five simulated seconds')).toBeVisible();
-    await page.waitForTimeout(1000);
-    await page.getByRole('button', { name: 'Add etcd-4 as a learner' }).click();
-    await expect(said).toHaveText(/done|failed/);
-  }
+  await expect(page.getByRole('dialog')).toContainText('Error: etcdserver: unhealthy cluster');
+  await expect(page.getByText('connected for five simulated seconds')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await playground.type('play restart etcd-3; play run 7s; echo up$?');
+  await expect(playground.output).toContainText('up0');
+  await openView(playground, 'Members');
+  await changeMembers(playground, 'Add etcd-4 as a learner');
   await expect(page.getByText('3 voters: quorum is 2.')).toBeVisible();
   await expect(page.getByText('added, not started')).toBeVisible();
-  await page.getByRole('button', { name: 'Start etcd-4' }).click();
+  await changeMembers(playground, 'Start etcd-4');
   await expect(page.getByText('It has caught up.')).toBeVisible();
-  await page.getByRole('button', { name: 'Promote etcd-4' }).click();
+  await changeMembers(playground, 'Promote etcd-4');
   await expect(page.getByText('4 voters: quorum is 3.')).toBeVisible();
   await expect(playground.member('etcd-4')).toBeVisible();
 });
@@ -271,7 +278,7 @@ test('leadership can be transferred, and a dead member is replaced by removing i
   await open(playground, 'Members');
   const { leader, term } = await playground.waitForLeader();
   const other = ['etcd-1', 'etcd-2', 'etcd-3'].find((name) => name !== leader) ?? '';
-  await page.getByRole('button', { name: `Transfer leadership to ${other}` }).click();
+  await changeMembers(playground, `Transfer leadership to ${other}`);
   expect((await playground.waitForLeader({ after: term })).leader).toBe(other);
   // etcd considers a member healthy only after five seconds of virtual time.
   const handed = await playground.seconds();
@@ -281,11 +288,11 @@ test('leadership can be transferred, and a dead member is replaced by removing i
   await openView(playground, 'Members');
   await page.getByRole('button', { name: `Replace ${leader}` }).click();
   await expect(page.getByText('Always remove it before adding its replacement')).toBeVisible();
-  await page.getByRole('button', { name: `Remove ${leader} from the cluster` }).click();
+  await changeMembers(playground, `Remove ${leader} from the cluster`);
   await expect(page.getByText('2 voters: quorum is 2.')).toBeVisible();
   await expect(page.getByText('not in the cluster')).toBeVisible();
-  await page.getByRole('button', { name: 'Add etcd-4 as a voter' }).click();
-  await page.getByRole('button', { name: 'Start etcd-4' }).click();
+  await changeMembers(playground, 'Add etcd-4 as a voter');
+  await changeMembers(playground, 'Start etcd-4');
   await expect(page.getByText('3 voters: quorum is 2.')).toBeVisible();
   await expect(playground.member('etcd-4')).toHaveAccessibleName(/follower/, { timeout: 30_000 });
 });

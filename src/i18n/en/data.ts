@@ -288,7 +288,7 @@ export const englishData = defineNamespace('data', {
   members: {
     explained: (voters: number, quorum: number): string =>
       `${plural(voters, 'voter', 'voters')}: quorum is ${quorum}.`,
-    asked: (member: string): string => `as applied on ${member}`,
+    asked: (member: string): string => `Reported by ${member}.`,
     name: 'Member',
     unstarted: 'added, not started',
     leader: 'leader',

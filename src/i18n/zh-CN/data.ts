@@ -245,7 +245,7 @@ export const messages: DataMessages = {
   },
   members: {
     explained: (voters, quorum) => `${voters} 个投票成员：多数派是 ${quorum}。`,
-    asked: (member) => `以 ${member} 已应用的为准`,
+    asked: (member) => `以 ${member} 已应用的为准。`,
     name: '成员',
     unstarted: '已添加，未启动',
     leader: '领导者',
