@@ -15,6 +15,7 @@ import {
   useMessages,
   usePage,
 } from '#web/shared/hooks/playground-context.ts';
+import { categoryOf } from '#web/features/cluster/latest-result.ts';
 import { useShrinkToFit } from '#web/shared/hooks/use-shrink-to-fit.ts';
 import {
   EMPTY_CAPTION,
@@ -89,6 +90,11 @@ function subjectOf(event: CaptionEvent | undefined): Selection | undefined {
   return event?.type === 'fact' ? eventSubject(event.item) : undefined;
 }
 
+const LAST_STEPS = ['what-happened-small', 'what-happened-tall'];
+/** An ordinary caption wraps first, so that a visitor can keep following the suggestions. */
+const FITTING_STEPS = ['what-happened-wrapped', 'what-happened-alone', ...LAST_STEPS];
+const FAILURE_STEPS = ['what-happened-alone', 'what-happened-wrapped', ...LAST_STEPS];
+
 export function EventCaption(): JSX.Element {
   const messages = useMessages();
   const event = useNewestEvent();
@@ -107,7 +113,8 @@ export function EventCaption(): JSX.Element {
     event === undefined ? '' : sentence(event, messages, code);
   const text = withCode(isSetUp ? () => messages.caption.position : told);
   const subject = isSetUp ? undefined : subjectOf(event);
-  const ref = useShrinkToFit(toPlainText(text), 'what-happened-long');
+  const isFailure = item !== undefined && categoryOf(item) === 'failure';
+  const ref = useShrinkToFit(toPlainText(text), isFailure ? FAILURE_STEPS : FITTING_STEPS);
   return (
     <p ref={ref} className="what-happened" aria-label={messages.caption.label}>
       <GlossaryText text={text} />{' '}

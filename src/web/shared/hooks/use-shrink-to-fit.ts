@@ -5,19 +5,26 @@ import { useLayoutEffect, useRef, type RefObject } from 'react';
 /** Allowed glyph overflow from a tight line height, in em. An extra line overflows by more. */
 const OVERHANG = 0.2;
 
-function fit(element: HTMLElement, smaller: string): void {
-  element.classList.toggle(smaller, false);
+function overflows(element: HTMLElement): boolean {
   const overhang = OVERHANG * Number.parseFloat(getComputedStyle(element).fontSize);
-  element.classList.toggle(smaller, element.scrollHeight > element.clientHeight + overhang);
+  return element.scrollHeight > element.clientHeight + overhang;
+}
+
+function fit(element: HTMLElement, steps: readonly string[]): void {
+  for (const step of steps) element.classList.toggle(step, false);
+  for (const step of steps) {
+    if (!overflows(element)) return;
+    element.classList.add(step);
+  }
 }
 
 /**
- * @param smaller class that shrinks the text
+ * @param steps a constant list of classes that make room, which are added until the text fits
  * @returns a ref for the element, which must have a limited height
  */
 export function useShrinkToFit(
   text: string,
-  smaller: string,
+  steps: readonly string[],
 ): RefObject<HTMLParagraphElement | null> {
   const ref = useRef<HTMLParagraphElement>(null);
   const isEmpty = text === '';
@@ -25,16 +32,29 @@ export function useShrinkToFit(
     const element = ref.current;
     if (element === null || text === '') return undefined;
     // Measuring forces a layout. Just before the paint, the browser can reuse it.
-    const request = requestAnimationFrame(() => fit(element, smaller));
+    const request = requestAnimationFrame(() => fit(element, steps));
     return () => cancelAnimationFrame(request);
-  }, [text, smaller]);
+  }, [text, steps]);
   useLayoutEffect(() => {
     const element = ref.current;
     if (element === null || isEmpty) return undefined;
-    // Observe the parent row, because the paragraph is only as wide as its text.
-    const observer = new ResizeObserver(() => fit(element, smaller));
+    let request = 0;
+    // Fitting can resize the element, which is an error inside an observer's callback.
+    const refit = (): void => {
+      cancelAnimationFrame(request);
+      request = requestAnimationFrame(() => fit(element, steps));
+    };
+    const observer = new ResizeObserver(refit);
+    // A neighbor can narrow the paragraph, and its row can widen without it.
+    observer.observe(element);
     observer.observe(element.parentElement ?? element);
-    return () => observer.disconnect();
-  }, [isEmpty, smaller]);
+    document.fonts.addEventListener('loadingdone', refit);
+    return () => {
+      observer.disconnect();
+      document.fonts.removeEventListener('loadingdone', refit);
+      cancelAnimationFrame(request);
+      element.classList.remove(...steps);
+    };
+  }, [isEmpty, steps]);
   return ref;
 }

@@ -9,6 +9,8 @@ import { useShrinkToFit } from '#web/shared/hooks/use-shrink-to-fit.ts';
 import { useKeepUnchanged } from '#web/shared/hooks/use-keep-unchanged.ts';
 import { useGlossary } from '#web/shared/glossary/use-glossary.ts';
 
+const FITTING_STEPS = ['headline-long'];
+
 export function Headline(): JSX.Element {
   const messages = useMessages();
   const keep = useKeepUnchanged<ClusterSummary | undefined>();
@@ -28,7 +30,7 @@ function Sentence({
 }): JSX.Element {
   const { markTerms } = useGlossary();
   const text = toPlainText(phrase);
-  const ref = useShrinkToFit(text, 'headline-long');
+  const ref = useShrinkToFit(text, FITTING_STEPS);
   return (
     <p
       ref={ref}
