@@ -101,6 +101,16 @@ describe('the check of a lost put', async () => {
     ['an outcome must match the repaired store', settling('committed')],
   ])('enforces that %s', (rule, tamper) => expect(brokenRules(played, tamper)).toContain(rule));
 
+  it('notices a repair that hides it', () => {
+    const clicks = played.clicks.map((each) => ({
+      ...each,
+      after: { ...each.after, caption: undefined },
+    }));
+    expect(problemsOf({ ...played, clicks }).map(({ rule }) => rule)).toContain(
+      'a repair must not hide a failed write',
+    );
+  });
+
   it('notices a rewind that reveals the future', () => {
     const { rows } = assertDefined(played.requests.at(-1), 'a request').after;
     const rewinds = played.rewinds.map((each) => ({ ...each, rows }));

@@ -232,6 +232,18 @@ function showsEffect({ at, line, after }: Click, { requests, witness }: PlayedCa
   return type === 'watch-created' || (type === 'vote-refused' && line.startsWith('play timeout'));
 }
 
+const isFault = (fact: FeedEvent): boolean =>
+  ['crashed', 'crash-point', 'stopped', 'violated'].includes(fact.type) ||
+  (fact.type === 'action' && fact.kind === 'unrepaired');
+
+/** Returns the write that had failed before a successful repair, if it is the latest request. */
+function failedWriteBefore(click: Click, played: PlayedCase): SentRequest | undefined {
+  if (click !== played.clicks.at(-1) || !played.isRepaired) return undefined;
+  const request = played.requests.at(-2);
+  if (request?.exit === undefined || request.exit.code === 0) return undefined;
+  return ['put', 'del'].includes(request.input.method) ? request : undefined;
+}
+
 function* clickProblems(click: Click, played: PlayedCase): Generator<Problem> {
   const { at, after } = click;
   const action = click === played.clicks.at(-1) ? 'the repair' : 'a fault';
@@ -247,11 +259,18 @@ function* clickProblems(click: Click, played: PlayedCase): Generator<Problem> {
   const { caption } = after;
   const shown = captionText(caption, english);
   const outcome = outcomeBy(elementAt(played.requests, 0), after.at - LAG_MICROS);
+  const failed = failedWriteBefore(click, played);
+  const isFailureShown = failed !== undefined && isAbout(failed, shown);
+  const hasOtherFault = after.rows.some(
+    ({ at: time, fact }) => time > (failed?.exit?.at ?? at) && isFault(fact),
+  );
+  if (failed !== undefined && !isFailureShown && !hasOtherFault)
+    yield { rule: 'a repair must not hide a failed write', shown };
   if (outcome !== undefined && outcome.at > at) {
     if (!showsNews(after, outcome.at, played))
       yield { rule: 'the caption must rest on the follow-up', shown };
   } else if (rows.length > 0 && !showsNews(after, at, played) && !showsEffect(click, played))
-    if (caption?.type !== 'fact' || !isOwn(caption.item))
+    if (!isFailureShown && (caption?.type !== 'fact' || !isOwn(caption.item)))
       yield { rule: `the caption must rest on ${action} or on news`, shown };
 }
 

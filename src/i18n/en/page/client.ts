@@ -122,7 +122,7 @@ export const englishClient = {
     retrying: 'The watch keeps trying to reconnect.',
   },
   watchResumed: 'The watch had to wait, and is connected now.',
-  unlogged: 'never logged',
+  outcomes: { unlogged: 'never logged', lost: 'lost', committed: 'committed' },
   watchAgain: 'Watch again',
   dismiss: 'Dismiss',
 

@@ -113,7 +113,7 @@ export const chineseClient: typeof englishClient = {
     retrying: '监听会不断尝试重新连接。',
   },
   watchResumed: '监听此前一直在等待，现已连接。',
-  unlogged: '未写入日志',
+  outcomes: { unlogged: '未写入日志', lost: '已丢失', committed: '已提交' },
   watchAgain: '重新监听',
   dismiss: '关闭',
 

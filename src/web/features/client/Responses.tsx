@@ -4,11 +4,12 @@ import { useState, type JSX } from 'react';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import type { PanelRequest } from '#protocol/panel-request.ts';
-import { isRunning } from '#web/store/requests/shown-requests.ts';
+import { isFailedWrite, isRunning, isWrite } from '#web/store/requests/shown-requests.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
-import { PausedNote, Progress, Result } from '#web/features/client/RequestStatus.tsx';
+import { PausedNote, Progress, Result, WhyLink } from '#web/features/client/RequestStatus.tsx';
+import { requestGist } from '#web/features/client/request-gist.ts';
 import { shortened } from '#web/features/client/request-result.ts';
 import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
 import { isPast } from '#web/features/timeline/is-past.ts';
@@ -16,7 +17,39 @@ import { useReveal } from '#web/features/client/use-reveal.ts';
 
 const LABEL_MAX = 40;
 
-function Response({ request }: { readonly request: PanelRequest }): JSX.Element {
+/**
+ * Returns an earlier write to compare the latest one with: one that had the opposite result in the
+ * same partition, or else a failure directly before a success in a partition.
+ */
+function counterpartOf([latest, ...earlier]: readonly PanelRequest[]): PanelRequest | undefined {
+  if (latest === undefined || !isWrite(latest) || !latest.partition?.length) return undefined;
+  const sides = JSON.stringify(latest.partition);
+  return earlier.find((each, at) => {
+    const isSameSplit = JSON.stringify(each.partition) === sides;
+    // A write to the minority can time out after the repair.
+    if (latest.code === 0) return isFailedWrite(each) && (isSameSplit || at === 0);
+    return isSameSplit && isWrite(each) && each.code === 0;
+  });
+}
+
+function BriefResult({ request }: { readonly request: PanelRequest }): JSX.Element {
+  const messages = useMessages();
+  if (!isFailedWrite(request)) return <Result request={request} />;
+  return (
+    <>
+      <span className="client-warning">{requestGist(request, messages)}</span>{' '}
+      <WhyLink request={request} />
+    </>
+  );
+}
+
+interface ResponseProps {
+  readonly request: PanelRequest;
+  readonly isBrief: boolean;
+}
+
+function Response({ request, isBrief }: ResponseProps): JSX.Element {
+  const Ending = isBrief ? BriefResult : Result;
   const { client } = useMessages();
   const { stopRequest } = useActions();
   const { input, id } = request;
@@ -28,7 +61,7 @@ function Response({ request }: { readonly request: PanelRequest }): JSX.Element 
       <div>
         <code>{shortened(label.join(' '), LABEL_MAX)}</code>
         <span aria-hidden="true"> → </span>
-        {isRunning(request) ? <Progress request={request} /> : <Result request={request} />}
+        {isRunning(request) ? <Progress request={request} /> : <Ending request={request} />}
       </div>
       {isRunning(request) && !isReplayed && (
         <Button variant="link" size="inline" onClick={() => stopRequest(id)}>
@@ -47,6 +80,8 @@ export function Responses(): JSX.Element {
     .toReversed();
   const hasDropped = useAppState(({ frame }) => frame?.requests?.hasDropped === true);
   const current = requests.filter((each, at) => at === 0 || isRunning(each));
+  const brief = showsAll ? undefined : counterpartOf(requests);
+  const listed = requests.filter((each) => showsAll || each === brief || current.includes(each));
   const isBusy = current.some(isRunning);
   const finished = requests.find((each) => !isRunning(each));
   // On a phone, the first line is directly below the form, so only a long result needs scrolling.
@@ -56,8 +91,8 @@ export function Responses(): JSX.Element {
     <>
       <Row align="baseline" className="client-responses client-item">
         <ul ref={list} aria-label={client.responses} aria-live="polite">
-          {(showsAll ? requests : current).map((request) => (
-            <Response key={request.id} request={request} />
+          {listed.map((request) => (
+            <Response key={request.id} request={request} isBrief={request === brief} />
           ))}
         </ul>
         {current.length < requests.length && (showsAll || !isBusy) && (

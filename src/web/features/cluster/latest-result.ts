@@ -57,8 +57,10 @@ export function categoryOf({ fact }: FeedItem): Category {
 const isResult = (item: FeedItem): boolean =>
   ['news', 'success', 'failure'].includes(categoryOf(item));
 
+const WRITE_LABEL = /^(put|del|txn)\b/;
+
 const isWritten = ({ fact }: FeedItem): boolean =>
-  fact.type === 'answered' && fact.ok && /^(put|del|txn)\b/.test(fact.label);
+  fact.type === 'answered' && fact.ok && WRITE_LABEL.test(fact.label);
 
 /** Returns whether a leader appends or sends a write's entry in this event. */
 const carries = ({ fact }: FeedItem, write: WriteOutcome | undefined): boolean =>
@@ -145,11 +147,39 @@ function isAbout(
   );
 }
 
+/** Returns whether an event is a repair, or a result that follows from one. */
+function isRecovery({ fact }: FeedItem): boolean {
+  if (fact.type === 'started') return fact.incarnation > 1;
+  if (fact.type !== 'action')
+    return ['healed', 'thawed', 'became-leader', 'request-resumed'].includes(fact.type);
+  return fact.kind === 'members'
+    ? ['restarted', 'thawed'].includes(fact.change)
+    : fact.kind === 'repaired';
+}
+
+const startsRequest = ({ fact }: FeedItem): boolean =>
+  fact.type === 'command' && !fact.line.startsWith('play ');
+
+/**
+ * Returns the user's failed write if the cluster has only recovered since. The drawing and the
+ * headline show a recovery, but not what became of the write.
+ */
+function standingFailure({ feed, headline, now }: NarratedRun): FeedItem | undefined {
+  const resultAt = feed.findLast(isResult)?.at ?? now;
+  if (headline.type !== 'leader' || now <= resultAt + EPISODE_MICROS) return undefined;
+  const item = feed.findLast((each) => (isResult(each) ? !isRecovery(each) : startsRequest(each)));
+  const fact = item?.fact;
+  const hasFailed = fact?.type === 'request-failed' && WRITE_LABEL.test(fact.label);
+  return hasFailed || fact?.type === 'write-settled' ? item : undefined;
+}
+
 /** Returns the caption for a moment at which nothing is happening. */
 export function restingEvent(
   run: NarratedRun,
   { items, hasTraffic }: LatestResult,
 ): RestingEvent | undefined {
+  const failure = standingFailure(run);
+  if (failure !== undefined) return { type: 'fact', item: failure };
   const at = items.findLastIndex((item) => categoryOf(item) !== 'replication');
   const item = items[at] ?? items.findLast(({ fact }) => fact.type === 'committed') ?? items.at(-1);
   if (item === undefined) return undefined;

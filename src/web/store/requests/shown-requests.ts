@@ -2,7 +2,7 @@
 
 import { historyOf, type BranchTime } from '#protocol/branch-history.ts';
 import type { TerminalEvent, Update } from '#protocol/controller.ts';
-import type { PanelRequest } from '#protocol/panel-request.ts';
+import { STOPPED_CODE, type PanelRequest } from '#protocol/panel-request.ts';
 import { currentBranch, type TimelineState } from '#web/store/terminal/recorded-output.ts';
 
 /** A request that is in transit to the simulator, or was refused by it. Its ID is negative. */
@@ -32,10 +32,16 @@ export const shownRequests = (state: RequestsState): readonly PanelRequest[] => 
   ...state.unsentRequests.filter((request) => wasMade(request, state)),
 ];
 
+export const isWrite = ({ input }: PanelRequest): boolean =>
+  input.method === 'put' || input.method === 'del';
+
+export const isFailedWrite = (request: PanelRequest): boolean =>
+  isWrite(request) && ![undefined, 0, STOPPED_CODE].includes(request.code);
+
 /**
  * Returns the user's latest request, clicked or typed, if it has finished and the network is as it
  * was then. Inside a later partition, an earlier OK would look like a write that a minority has
- * committed.
+ * committed. A failed write stays until the next request.
  */
 export function currentResponse(state: RequestsState): PanelRequest | undefined {
   const { requests, partition } = state.frame ?? {};
@@ -44,6 +50,7 @@ export function currentResponse(state: RequestsState): PanelRequest | undefined 
   if (clicked !== undefined && clicked.id < 0 && isRunning(clicked)) return undefined;
   const latest = [clicked, typed].find((each) => each !== undefined && each.id >= latestId);
   if (latest === undefined || isRunning(latest)) return undefined;
+  if (isFailedWrite(latest)) return latest;
   return JSON.stringify(latest.partition) === JSON.stringify(partition) ? latest : undefined;
 }
 

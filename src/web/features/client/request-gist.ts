@@ -1,0 +1,41 @@
+/** Puts a finished request's result into a few words. */
+
+import type { LocaleMessages } from '#i18n/en/page.ts';
+import type { PanelRequest } from '#protocol/panel-request.ts';
+import type { FailureKind } from '#protocol/request-record.ts';
+import { resultOf, type RequestResult } from '#web/features/client/request-result.ts';
+
+const lastClause = (error: string): string => error.replace(/^.*: /, '');
+
+function gistOf(
+  result: RequestResult,
+  kind: FailureKind | undefined,
+  { client }: LocaleMessages,
+): string {
+  switch (result.type) {
+    case 'ok':
+    case 'keys':
+      return client.ok;
+    case 'no-key':
+      return client.noKey;
+    case 'stopped':
+      return client.stopped;
+    case 'deleted':
+      return client.deleted(result.count);
+    case 'value':
+      return result.text || client.emptyValue;
+    case 'error':
+      return kind === 'timed-out' || kind === 'refused' || kind === 'disconnected'
+        ? client.failures[kind]
+        : lastClause(result.text);
+  }
+}
+
+/** Returns what the client saw, together with what only the record knows. */
+export function requestGist(request: PanelRequest, messages: LocaleMessages): string {
+  const { client } = messages;
+  const fact = request.record?.fact;
+  const gist = gistOf(resultOf(request), fact && 'kind' in fact ? fact.kind : undefined, messages);
+  if (fact?.type === 'write-settled') return `${gist} · ${client.outcomes[fact.result.type]}`;
+  return fact?.type === 'read-stale' && fact.isCertain ? `${client.copies.stale} · ${gist}` : gist;
+}
