@@ -21,6 +21,7 @@ test('a put to an isolated leader times out, is explained, and is lost after the
   await expect(put).toContainText('Error: context deadline exceeded');
   await put.getByRole('button', { name: 'Why?' }).click();
   await expect(page.getByText(/Why did .*put fruit pear.* time out/)).toBeVisible();
+  await page.getByRole('tab', { name: 'Client' }).click();
   await expect(put).toBeInViewport({ ratio: 0.99 });
   await expect(page.locator('.key-table table')).toBeInViewport({ ratio: 0.99 });
 

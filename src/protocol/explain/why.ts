@@ -445,7 +445,7 @@ export interface WhyReason {
 
 export interface WhyExplanation {
   readonly question: WhyQuestion;
-  /** Reasons, most immediate first. */
+  /** Reasons, starting with the cause. */
   readonly reasons: readonly WhyReason[];
   /** Causal chain of the event, most immediate cause first. */
   readonly chain: readonly WhyReason[];

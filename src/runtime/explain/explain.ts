@@ -3,6 +3,7 @@
  */
 
 import { eventActor, type EventId } from '#base/brand.ts';
+import { arrangeReasons } from '#runtime/explain/arrange-reasons.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import {
   feedReasons,
@@ -21,7 +22,6 @@ import { whyLink } from '#runtime/explain/link.ts';
 import { whyMessage } from '#runtime/explain/message.ts';
 import { failureOf, REQUEST_MICROS, whyRecorded } from '#runtime/explain/request-record.ts';
 import { callOfEvent, whyClient, whyRequest } from '#runtime/explain/request.ts';
-import type { FeedEvent } from '#protocol/feed.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { WhyExplanation, WhyReason } from '#protocol/explain/why.ts';
 
@@ -38,24 +38,23 @@ async function whyOf(
       reasons: [],
       root: undefined,
     };
-  // Facts about the displayed time need no timestamp.
-  const reasons = distinct(part.reasons).map((reason) =>
-    reason.of === context.now ? { ...reason, of: undefined } : reason,
+  const { question, root, rootIn = context } = part;
+  const causes = root === undefined ? [] : chainOf(rootIn, root);
+  // A message was sent because of the event before it.
+  const trigger =
+    question.type === 'message' && question.state !== 'lost' ? causes.slice(0, 1) : [];
+  const { reasons, moments } = arrangeReasons(
+    question,
+    // Facts about the displayed time need no timestamp.
+    distinct([...trigger, ...part.reasons]).map((reason) =>
+      reason.of === context.now ? { ...reason, of: undefined } : reason,
+    ),
   );
   const known = new Set(
     reasons.filter(({ fact }) => fact.type === 'happened').map(({ event }) => event),
   );
-  const chain =
-    part.root === undefined
-      ? []
-      : distinct(chainOf(part.rootIn ?? context, part.root)).filter(
-          ({ event }) => !known.has(event),
-        );
-  return {
-    question: part.question,
-    reasons: reasons.filter((each) => !isRestated(each, reasons)),
-    chain,
-  };
+  const chain = distinct([...moments, ...causes]).filter(({ event }) => !known.has(event));
+  return { question, reasons, chain };
 }
 
 async function explainSelection(
@@ -210,15 +209,6 @@ async function whyTerm(context: ExplainContext, term: number): Promise<Explanati
     root: began,
   };
 }
-
-/** Events that add nothing to a sentence about the state that they caused. */
-const PLAIN_FAULTS = new Set<FeedEvent['type']>(['killed', 'frozen', 'wiped', 'link-changed']);
-
-/** Returns whether another reason already describes a fault, and links to its event. */
-const isRestated = ({ fact, event }: WhyReason, reasons: readonly WhyReason[]): boolean =>
-  fact.type === 'happened' &&
-  PLAIN_FAULTS.has(fact.item.fact.type) &&
-  reasons.some((other) => other.event === event && other.fact.type !== 'happened');
 
 /** Removes duplicate reasons. */
 function distinct(reasons: readonly WhyReason[]): readonly WhyReason[] {

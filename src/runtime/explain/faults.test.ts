@@ -45,8 +45,8 @@ describe('a member', () => {
   });
 
   it.each([
-    [false, 'claims no-quorum-check'],
-    [true, 'no-ballot no-ballot timed-out stepped-down'],
+    [false, 'no-quorum-check claims'],
+    [true, 'timed-out no-ballot no-ballot stepped-down'],
   ])('is explained as an isolated leader with CheckQuorum %s', async (checkQuorum, kinds) => {
     const lab = await runWith('play isolate etcd-3', 'get k', 4, { checkQuorum });
     expect(kindsOf(await why(lab.inquiry, { type: 'member', name: 'etcd-3' }))).toBe(kinds);
@@ -104,19 +104,15 @@ describe('a request', () => {
     [
       'put k v',
       'play isolate etcd-3',
-      'deadline obstacle appended stepped-down minority-side other-leader will-be-replaced',
+      'minority-side appended stepped-down other-leader will-be-replaced deadline',
     ],
-    ['get k', 'play kill etcd-3', 'not-connected obstacle'],
-    ['del k', 'play freeze etcd-3', 'deadline obstacle'],
-    ['put k v', 'play disk etcd-3 --full', 'connection-broke obstacle crashed'],
-    ['put k v', 'play disk etcd-3 --latency 500ms', 'answered slow-disk holders acknowledged'],
-    ['put k v', 'play disk etcd-1 --latency 500ms', 'answered holders acknowledged'],
-    [
-      'watch k',
-      'play isolate etcd-3',
-      'error obstacle stream-needs-leader minority-side leads-elsewhere',
-    ],
-    ['watch k --rev 1', 'etcdctl put k v; etcdctl compact 2', 'watch-from compacted applied'],
+    ['get k', 'play kill etcd-3', 'obstacle not-connected'],
+    ['del k', 'play freeze etcd-3', 'obstacle deadline'],
+    ['put k v', 'play disk etcd-3 --full', 'obstacle crashed connection-broke'],
+    ['put k v', 'play disk etcd-3 --latency 500ms', 'slow-disk holders acknowledged'],
+    ['put k v', 'play disk etcd-1 --latency 500ms', 'holders acknowledged'],
+    ['watch k', 'play isolate etcd-3', 'minority-side stream-needs-leader leads-elsewhere error'],
+    ['watch k --rev 1', 'etcdctl put k v; etcdctl compact 2', 'compacted applied watch-from'],
   ])('such as %s after %s keeps its explanation', async (request, fault, kinds) => {
     const answers = await explainLastCall(await runWith(fault, request, 6));
     expect(answers.map(kindsOf)).toEqual([kinds, kinds]);
@@ -127,14 +123,20 @@ describe('a request', () => {
       'read-stale',
       'play isolate etcd-3; sleep 3; at etcd-1: etcdctl put k v',
       'get k --consistency=s',
-      'read-stale local-read minority-side',
+      'minority-side local-read',
     ],
-    ['request-resumed', 'play kill etcd-3', 'watch k', 'request-resumed no-timeout killed started'],
+    ['request-resumed', 'play kill etcd-3', 'watch k', 'killed no-timeout started'],
     [
       'write-settled',
       'play isolate etcd-3; sleep 3',
       'put k v',
-      'write-settled deadline obstacle waits-for-leader minority-side leads-elsewhere',
+      'minority-side waits-for-leader leads-elsewhere',
+    ],
+    [
+      'write-settled',
+      'play kill etcd-1; play kill etcd-2; sleep 3',
+      'put k v',
+      'alive waits-for-leader killed killed',
     ],
   ] as const)('is explained from its record after %s', async (type, fault, request, kinds) => {
     const lab = new LiveRunFixture(7);
@@ -144,7 +146,10 @@ describe('a request', () => {
     await lab.type('play heal; play restart all', 'other');
     await lab.pass(2 * SECOND);
     const { id, at } = lab.fact(type);
-    expect(kindsOf(await why(lab.inquiry, { type: 'event', id, at }))).toBe(kinds);
+    const answer = await why(lab.inquiry, { type: 'event', id, at });
+    expect(kindsOf(answer)).toBe(kinds);
+    // The record only repeats the caption, but its moment keeps a link.
+    expect(answer.chain[0]).toMatchObject({ event: id, at });
   });
 
   it('keeps its name when another request breaks its connection', async () => {

@@ -4,7 +4,7 @@ import type { WhyFact, WhyReason } from '#protocol/explain/why.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import { isRequestRecord, type RequestRecord } from '#protocol/request-record.ts';
 import type { Selection } from '#protocol/selection.ts';
-import { whyEntryNow, whyMember } from '#runtime/explain/cluster.ts';
+import { whyEntryNow, whyMember, whyNoLeader } from '#runtime/explain/cluster.ts';
 import { processStatusAt } from '#runtime/explain/connectivity.ts';
 import {
   eventReason,
@@ -61,12 +61,13 @@ async function memberReasons(
   { fact, member = '' }: RecordItem,
 ): Promise<readonly WhyReason[]> {
   const { reasons = [] } = (await whyMember(then, member)) ?? {};
+  const slot = simMemberNamed(then, member);
   if (fact.type === 'read-stale')
     return [
       eventReason({ type: 'local-read' }, undefined),
-      ...reasons.filter((each) => LAG_FACTS.has(each.fact.type)),
+      ...[...reasons, ...whyNoLeader(then, slot)].filter((each) => LAG_FACTS.has(each.fact.type)),
     ];
-  const actor = simMemberNamed(then, member)?.actor;
+  const actor = slot?.actor;
   const rule = eventReason({ type: 'no-timeout' }, undefined);
   if (fact.type === 'request-waiting' || actor === undefined) return [rule, ...reasons];
   const { known: back } = processStatusAt(then, actor, then.end);

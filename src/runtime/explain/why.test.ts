@@ -505,7 +505,7 @@ describe('message explanations', () => {
     const { lab, leader, others } = await minority();
     const lost = lab.fact('message-lost', (fact) => fact.from === leader);
     const answer = await whyOf(lab.inquiry, eventOf(lost));
-    expect(factsOf(answer, 'blocked')[0]).toMatchObject({ from: leader });
+    expect(answer.reasons).toHaveLength(1);
     expect(factsOf(answer, 'happened').some(({ item }) => item.fact.type === 'partitioned')).toBe(
       true,
     );

@@ -237,6 +237,8 @@ export interface PlaygroundState {
   readonly needsTime: boolean;
   /** The selected item, which the Events tab explains. */
   readonly selected: Selection | undefined;
+  /** Whether the explanation may take the client's room. Merely selecting an item leaves it. */
+  readonly isWhyExpanded: boolean;
   /**
    * The hovered or focused item. It takes precedence over the selection for highlighting causes and
    * effects.
@@ -358,6 +360,7 @@ export function initialPlaygroundState(
     lastCommand: undefined,
     needsTime: false,
     selected: undefined,
+    isWhyExpanded: false,
     pointed: undefined,
     related: UNRELATED,
     choosing: undefined,

@@ -14,7 +14,7 @@ export function revealPanel(panel: Panel): void {
     cardOf(panel)?.querySelector<HTMLElement>('input[name="key"]')?.focus();
 }
 
-export function askWhy(actions: Playground['actions'], selection: Selection): void {
+export function askWhy(actions: Playground['actions'], selection: Selection | undefined): void {
   actions.explain(selection);
   revealPanel('details');
 }

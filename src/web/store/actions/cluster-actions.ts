@@ -61,9 +61,12 @@ export function clusterActions(tools: ActionContext) {
       if (!isSameSelection(pointed, store.getState().pointed)) store.setState({ pointed });
     },
     /** Selects an item and explains it in the Events tab. */
-    explain: (selected: Selection) => {
-      store.setState({ selected });
+    explain: (selected: Selection | undefined) => {
+      store.setState({ selected, isWhyExpanded: true });
       showTab('why');
+    },
+    collapseWhy: () => {
+      if (store.getState().isWhyExpanded) store.setState({ isWhyExpanded: false });
     },
     /**
      * Handles a click on a member. Toggles its side while choosing a partition, and otherwise

@@ -9,6 +9,7 @@ import type { PageMode } from '#web/store/state.ts';
 export function navigationActions({ store, prefer }: ActionContext) {
   const setPanelOpen = (panel: Panel, isOpen: boolean): void => {
     if (isOpen && panel !== 'log') store.setState({ lastOpenedPanel: panel });
+    if (panel === 'client' || panel === 'terminal') store.setState({ isWhyExpanded: false });
     if (!layoutOptionsOf(store.getState()).fixedPanels)
       store.setState(({ openPanels }) => ({ openPanels: { ...openPanels, [panel]: isOpen } }));
     else if (panel === 'log') prefer({ log: isOpen });

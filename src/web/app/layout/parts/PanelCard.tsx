@@ -22,7 +22,7 @@ function selectedTab(state: PlaygroundState, panels: readonly SidePanel[]): Pane
 export function PanelCard({ panels }: { readonly panels: readonly SidePanel[] }): JSX.Element {
   const messages = useMessages();
   const id = useId();
-  const { showTab } = useActions();
+  const { showTab, collapseWhy } = useActions();
   const tabs = panels.flatMap<PanelTab>((panel) => (panel === 'details' ? SIDE_PANEL_TABS : panel));
   const tab = useAppState((state) => selectedTab(state, panels));
   const label = messages.names(panels.map((panel) => messages.panels[panel]));
@@ -47,6 +47,7 @@ export function PanelCard({ panels }: { readonly panels: readonly SidePanel[] })
       className="side-panel"
       data-panel={panels.join(' ')}
       data-selected={tab}
+      onFocus={panels.includes('details') ? undefined : collapseWhy}
       data-tall={(isSidePanelTab(tab) && sidePanel(tab).isTall) || undefined}
       {...(panels[0] === 'details' ? { role: 'region', 'aria-label': label } : {})}
     >

@@ -3,6 +3,7 @@
 import { memo, type JSX } from 'react';
 import type { FeedItem } from '#protocol/feed.ts';
 import { formatTime } from '#i18n/measure.ts';
+import { askWhy } from '#web/shared/commands/reveal-panel.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
@@ -47,7 +48,7 @@ export const EventRow = memo(function EventRow({
   mark,
 }: SentenceProps & { readonly mark: EventMark }): JSX.Element {
   const { events } = useMessages();
-  const { select } = useActions();
+  const actions = useActions();
   const selection = eventSubject(item);
   const pointing = useHoverHighlight(selection);
   const tone = isFailure(item.fact) ? ' event-failure' : '';
@@ -68,7 +69,7 @@ export const EventRow = memo(function EventRow({
           variant="plain"
           className="event"
           aria-pressed={mark === 'selected'}
-          onClick={() => select(mark === 'selected' ? undefined : selection)}
+          onClick={() => askWhy(actions, selection)}
           {...pointing}
         >
           {body}

@@ -2,6 +2,7 @@
 
 import { lazy, useEffect, useRef, useState, type JSX } from 'react';
 import { flushSync } from 'react-dom';
+import { askWhy } from '#web/shared/commands/reveal-panel.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -14,7 +15,9 @@ const Explanation = lazy(async () => ({
 
 export function WhyTab(): JSX.Element {
   const { events } = useMessages();
-  const { select, leaveDecided } = useActions();
+  const actions = useActions();
+  const { select, leaveDecided, collapseWhy } = actions;
+  const isExpanded = useAppState((state) => state.isWhyExpanded);
   const selected = useAppState((state) => state.selected);
   const leader = useAppState(({ frame }) =>
     frame?.headline.type === 'leader' ? frame.headline.leader : undefined,
@@ -30,9 +33,13 @@ export function WhyTab(): JSX.Element {
   const back = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     tab.current?.scrollTo({ top: 0 });
-    // The event that was clicked is now hidden, so the keyboard continues at the explanation.
-    if (document.activeElement?.closest('.events')) back.current?.focus({ preventScroll: true });
   }, [selected, asksLeader]);
+  useEffect(() => {
+    // The link that was clicked may now be hidden, so the keyboard continues at the explanation.
+    const hidden = isExpanded ? '.events, [data-panel="client terminal"]' : '.events';
+    if (!isExplaining) collapseWhy();
+    else if (document.activeElement?.closest(hidden)) back.current?.focus({ preventScroll: true });
+  }, [isExplaining, isExpanded, collapseWhy]);
   const close = (): void => {
     // The list can only take the focus once it is displayed again.
     flushSync(() => {
@@ -47,6 +54,7 @@ export function WhyTab(): JSX.Element {
       {isExplaining && (
         <div
           className="why-explanation"
+          data-expanded={isExpanded || undefined}
           onKeyDown={(event) => {
             if (event.key !== 'Escape') return;
             event.stopPropagation();
@@ -68,7 +76,7 @@ export function WhyTab(): JSX.Element {
         <Button
           variant="link"
           onClick={() => {
-            select(undefined);
+            askWhy(actions, undefined);
             setAsksLeader(true);
           }}
         >
