@@ -27,32 +27,23 @@ function selectionOf({ fact, event, at }: WhyReason): Selection | undefined {
     : { type: 'event', id: event, at };
 }
 
+/** Renders a reason's text, with its timestamp if that differs from the time shown. */
 function Text({ reason }: { readonly reason: WhyReason }): JSX.Element {
   const why = useMessages(englishWhy);
   const { rule } = why.reason(reason.fact);
   return (
     <>
+      {reason.of !== undefined && (
+        <span className="reason-time">{why.asOf(`${formatTime(reason.of)} s`)} </span>
+      )}
       <SentenceText spans={withCode((code) => why.reason(reason.fact, code).text)} />
       {rule !== undefined && <small>{rule}</small>}
     </>
   );
 }
 
-/** Renders a reason, with its timestamp if that differs from the time shown. */
+/** Renders a reason, as a button if it links to an event. */
 function Reason({ reason }: { readonly reason: WhyReason }): JSX.Element {
-  const why = useMessages(englishWhy);
-  return (
-    <>
-      {reason.of !== undefined && (
-        <span className="reason-time">{why.asOf(`${formatTime(reason.of)} s`)} </span>
-      )}
-      <ReasonText reason={reason} />
-    </>
-  );
-}
-
-/** Renders a reason's text, as a button if it links to an event. */
-function ReasonText({ reason }: { readonly reason: WhyReason }): JSX.Element {
   const { select, seek } = useActions();
   const why = useMessages(englishWhy);
   const selection = selectionOf(reason);
