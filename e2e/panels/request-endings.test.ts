@@ -38,7 +38,7 @@ test('a put to an isolated leader times out, is explained, and is lost after the
   await caption.getByRole('button', { name: 'Why?' }).click();
   const explanation = page.locator('.why-explanation');
   await expect(explanation).toContainText('Your put fruit pear was lost');
-  await expect(explanation).toContainText('truncated');
+  await expect(explanation.getByRole('listitem').first()).toContainText('entry overwrites it');
 });
 
 test('a late put without a majority never enters a log, and still says why after the repair', async ({
