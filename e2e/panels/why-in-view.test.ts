@@ -19,9 +19,10 @@ test('Why? shows why a put without a majority failed, from every link and in eve
   await playground.openCluster(1);
   await page.getByRole('button', { name: 'More faults' }).click();
   await page.getByRole('menuitem', { name: 'Kill a majority' }).click();
-  await playground.type('play run 4s');
-  await playground.request('put', 'fruit', { value: 'fig' });
+  await playground.type('echo kept');
   await playground.setSpeed('2×');
+  await expect(page.locator('.member-role').filter({ hasText: 'pre-candidate' })).toBeVisible();
+  await playground.request('put', 'fruit', { value: 'fig' });
   await expect(page.getByLabel('Latest event')).toContainText('never entered a log');
   await playground.pause();
   const back = page.getByRole('button', { name: 'Back to events' });
@@ -43,7 +44,7 @@ test('Why? shows why a put without a majority failed, from every link and in eve
     await expectCauseFrom(page, '.what-happened');
     await tab('Terminal').click();
     await expect(playground.output).toBeInViewport();
-    await expect(playground.output).toContainText('play run 4s');
+    await expect(playground.output).toContainText('kept');
     await back.click();
   });
 

@@ -9,7 +9,8 @@ type Kind = WhyFact['type'] | FeedEvent['type'];
 const kindOf = ({ fact }: WhyReason): Kind =>
   fact.type === 'happened' ? fact.item.fact.type : fact.type;
 
-const rulesOutQuorum = ({ fact }: WhyReason): boolean =>
+/** Returns whether a reason shows that too few voters are left, or within reach. */
+export const rulesOutQuorum = ({ fact }: WhyReason): boolean =>
   fact.type === 'alive'
     ? fact.up.length < fact.needed
     : fact.type === 'split' || fact.type === 'minority-side';

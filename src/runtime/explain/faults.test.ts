@@ -152,6 +152,18 @@ describe('a request', () => {
     expect(answer.chain[0]).toMatchObject({ event: id, at });
   });
 
+  it.each([
+    ['play kill etcd-3; play kill etcd-2', 'alive'],
+    ['play isolate etcd-1', 'minority-side'],
+  ])('starts with the missing quorum if it was forwarded just after %s', async (fault, cause) => {
+    const lab = new LiveRunFixture(7);
+    await lab.untilLeader();
+    await lab.type(`sleep 1; ${fault}; at etcd-1: etcdctl put k v`);
+    await lab.pass(7 * SECOND);
+    const answer = await why(lab.inquiry, { type: 'client', name: 'you' });
+    expect(kindsOf(answer)).toMatch(new RegExp(`^${cause} forwarded-to`));
+  });
+
   it('keeps its name when another request breaks its connection', async () => {
     const lab = await runWith('play disk etcd-3 --full', 'watch k', 0.1);
     await lab.type('etcdctl put k v', 'other');

@@ -18,6 +18,7 @@ import {
   type ExplainContext,
   type Explanation,
 } from '#runtime/explain/context.ts';
+import { rulesOutQuorum } from '#runtime/explain/arrange-reasons.ts';
 import { cutBefore, notServing } from '#runtime/explain/connectivity.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import { outcomeOf, traceRequest, type RequestTrace } from '#runtime/explain/request-trace.ts';
@@ -180,9 +181,15 @@ async function stuckReasons(
   ending?: Partial<RequestRecord>,
 ): Promise<readonly WhyReason[]> {
   const obstacle = ending?.type === undefined ? obstacleNow(context, trace) : ending.reason;
+  const member = trace.received && simMemberAt(context, trace.received.actor);
+  // A request that was forwarded before the leader was missed does not wait for an election.
+  const lacksLeader =
+    (obstacle?.type === 'majority-down' || obstacle?.type === 'cut-off') &&
+    member?.status?.lead === NO_NODE;
   return [
     ...obstacleReasons(context, trace.opened.known.id, obstacle, ending !== undefined),
     ...(await progressReasons(context, trace)),
+    ...(lacksLeader ? whyNoLeader(context, member).filter(rulesOutQuorum) : []),
   ];
 }
 
