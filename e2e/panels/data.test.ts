@@ -261,7 +261,9 @@ test('a learner can be added, started and promoted after catching up', async ({
   await playground.type('play restart etcd-3; play run 7s; echo up$?');
   await expect(playground.output).toContainText('up0');
   await openView(playground, 'Members');
-  await changeMembers(playground, 'Add etcd-4 as a learner');
+  await page.getByRole('button', { name: 'Add etcd-4 as a learner' }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await page.locator('.kill-button', { hasText: /^Start$/ }).click();
   await expect(page.getByText('3 voters: quorum is 2.')).toBeVisible();
   await expect(page.getByText('added, not started')).toBeVisible();
   await changeMembers(playground, 'Start etcd-4');

@@ -13,6 +13,8 @@ interface KillButtonProps {
   readonly action: 'kill' | 'restart' | 'start';
   readonly box: Box;
   readonly isHidden: boolean | undefined;
+  /** A member that was only added has no process yet. The membership dialog creates it. */
+  readonly isUnstarted: boolean;
 }
 
 const KillButton = memo(function KillButton({
@@ -20,9 +22,10 @@ const KillButton = memo(function KillButton({
   action,
   box,
   isHidden,
+  isUnstarted,
 }: KillButtonProps): JSX.Element {
   const text = useMessages().actions[action];
-  const { clickMemberAction } = useActions();
+  const { clickMemberAction, show } = useActions();
   const { left, top, right, bottom } = box;
   return (
     <Button
@@ -31,7 +34,11 @@ const KillButton = memo(function KillButton({
       style={{ left, top, width: right - left, height: bottom - top }}
       data-hidden={isHidden || undefined}
       aria-label={`${text} ${name}`}
-      onClick={() => clickMemberAction(action === 'kill' ? 'kill' : 'restart', name)}
+      onClick={() =>
+        isUnstarted
+          ? show('members')
+          : clickMemberAction(action === 'kill' ? 'kill' : 'restart', name)
+      }
     >
       <span>{text}</span>
     </Button>
@@ -43,14 +50,15 @@ export function KillButtons({ scene }: { readonly scene: ClusterViewScene }): JS
   const isPicking = useAppState(
     (state) => state.choosing !== undefined || expectedClickTarget(state) === 'member',
   );
+  const isLesson = useAppState(({ lesson }) => lesson !== undefined);
   const unstarted = useAppState(({ frame }) => frame?.membership?.unstarted);
   return (
     <div hidden={isPicking}>
       {scene.members.map(({ member, label, text, hidesButton }) => {
-        // A removed member cannot rejoin, and one that was only added has no process to start.
+        const isUnstarted = unstarted?.includes(member.name) === true;
+        // A removed member cannot rejoin, and a lesson starts its own new members.
         const isGone =
-          text.life === 'absent' &&
-          (member.incarnation > 0 || unstarted?.includes(member.name) === true);
+          text.life === 'absent' && (member.incarnation > 0 || (isUnstarted && isLesson));
         if (label.button === undefined || isGone) return undefined;
         const action = isDown(member) ? (member.incarnation === 0 ? 'start' : 'restart') : 'kill';
         return (
@@ -60,6 +68,7 @@ export function KillButtons({ scene }: { readonly scene: ClusterViewScene }): JS
             action={action}
             box={label.button}
             isHidden={hidesButton}
+            isUnstarted={isUnstarted}
           />
         );
       })}
