@@ -180,3 +180,29 @@ describe('a request', () => {
     expect(kindsOf(later)).toContain('stepped-down');
   });
 });
+
+describe('a committed write', () => {
+  it.each([
+    ['play freeze etcd-1', ['frozen']],
+    ['play kill etcd-1', ['dead']],
+    ['play isolate etcd-1', ['cut']],
+    ['play heal', []],
+  ])('names the fault that keeps it from a member after %s', async (fault, expected) => {
+    const lab = await runWith(fault, 'put k v', 0.5);
+    const { commit: index, term } = assertDefined(lab.slot('etcd-3').status, 'a status');
+    const { reasons } = await why(lab.inquiry, { type: 'entry', member: 'etcd-3', index, term });
+    expect(reasons.flatMap(({ fact }) => (fact.type === 'missing-ack' ? fact.reason : []))).toEqual(
+      expected,
+    );
+  });
+
+  it.each([
+    ['etcd-3', /^partitioned healed holders/],
+    ['etcd-1', /^holders/],
+  ])('starts with the repair only if it waited for it, with %s isolated', async (member, kinds) => {
+    const lab = await runWith(`play isolate ${member}; sleep 4`, 'put k v', 5);
+    await lab.type('play heal', 'other');
+    await lab.pass(2 * SECOND);
+    expect(kindsOf(await why(lab.inquiry, { type: 'client', name: 'you' }))).toMatch(kinds);
+  });
+});

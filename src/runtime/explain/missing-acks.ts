@@ -6,6 +6,8 @@ import type { SimMember } from '#sim/state/sim-member.ts';
 import type { IndexedEvent } from '#runtime/explain/event-index.ts';
 import {
   deliveryOf,
+  queryRaft,
+  simMemberNamed,
   stateReason,
   votersOf,
   type ExplainContext,
@@ -137,4 +139,23 @@ export function acknowledgements(
     );
   });
   return { reasons: [held, ...lacks], have: holders.length, needed };
+}
+
+const FAULTS: readonly MissingReason[] = ['dead', 'crashed', 'frozen', 'cut'];
+
+/** Returns the faults that keep a leader's committed entry from the remaining voters. */
+export async function whyLacking(
+  context: ExplainContext,
+  leader: SimMember,
+  index: number,
+): Promise<readonly WhyReason[]> {
+  if (leader.life !== 'up' || leader.status?.role !== 'leader') return [];
+  const raft = await queryRaft(context, leader);
+  if (raft === undefined) return [];
+  // A new leader has no acknowledgments from before its term, even for entries that a voter has.
+  const lacks = (voter: string): boolean =>
+    (simMemberNamed(context, voter)?.status?.lastIndex ?? 0) < index;
+  return acknowledgements(context, leader, index, raft).reasons.filter(
+    ({ fact }) => fact.type === 'missing-ack' && FAULTS.includes(fact.reason) && lacks(fact.voter),
+  );
 }

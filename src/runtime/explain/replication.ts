@@ -30,7 +30,7 @@ import {
 } from '#runtime/explain/context.ts';
 import { areConnected, processStatusAt } from '#runtime/explain/connectivity.ts';
 import { slowDiskReasons } from '#runtime/explain/disk.ts';
-import { acknowledgements, missingAckReason } from '#runtime/explain/missing-acks.ts';
+import { whyLacking, acknowledgements, missingAckReason } from '#runtime/explain/missing-acks.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
 /** Finds the retained event in which a leader committed an index by quorum. */
@@ -181,7 +181,10 @@ export async function whyEntry(
   if (index <= status.commit && (present ?? term) === term)
     return {
       question: entryQuestion(member, index, 'committed'),
-      reasons: committedReasons(context, slot, index),
+      reasons: [
+        ...committedReasons(context, slot, index),
+        ...(await whyLacking(context, slot, index)),
+      ],
       root,
     };
   if (present !== term)

@@ -157,11 +157,24 @@ async function lastReasons(
   return obstacleReasons(context, id, record?.fact.reason, true);
 }
 
+/** Returns the repair that a write waited for, if its member was cut off from the leader. */
+function healReasons(
+  context: ExplainContext,
+  { received, commit }: RequestTrace,
+): readonly WhyReason[] {
+  if (received === undefined || commit === undefined) return [];
+  const healed = context.index.lastTrace(commit.known.place, ['network-healed'])?.known;
+  if (healed === undefined || healed.place < received.place) return [];
+  const { cut, known } = cutBefore(context, received.actor, commit.known.actor, healed.place);
+  return cut ? [known, healed].flatMap((each) => feedReasons(context, each)) : [];
+}
+
 function doneReasons(context: ExplainContext, trace: RequestTrace): readonly WhyReason[] {
   const { answered, commit, readConfirmed, index } = trace;
   const waiters = [answered?.known.actor, trace.leader];
   return [
     ...feedReasons(context, answered?.known),
+    ...healReasons(context, trace),
     ...(answered === undefined || (commit ?? readConfirmed) === undefined
       ? []
       : slowDiskReasons(context, waiters, trace.opened.known.place, answered.known.place)),
