@@ -61,4 +61,11 @@ test('Why? shows why a put without a majority failed, from every link and in eve
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.getByRole('button', { name: 'Present', exact: true }).click();
   await expectCauseFrom(page, '.what-happened');
+
+  await test.step('the next action brings the client back', async () => {
+    await page.keyboard.press('w');
+    await expectCauseFrom(page, '.what-happened');
+    await page.getByRole('button', { name: 'Repair everything' }).click();
+    await expect(playground.requestForm).toBeInViewport();
+  });
 });

@@ -79,6 +79,8 @@ function createTools(given: PageEnvironment): ActionContext {
       store.setState((state) => ({
         lastCommand: { line, error: undefined },
         terminals: withClick(state.terminals, line),
+        // The user has moved on from the explanation, and may need the client next.
+        isWhyExpanded: false,
       }));
       send(env.controller.execute(PAGE_TERMINAL, line));
     },
