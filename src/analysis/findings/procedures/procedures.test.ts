@@ -96,10 +96,10 @@ it('leads from a “yes” to the hash check, which is not among the main steps'
     procedure.aside === undefined ? [] : { ...procedure, asideSteps: procedure.aside.steps },
   );
   for (const { mainSteps, asideSteps } of nonEmpty(asking, 'procedures')) {
-    expect(asideSteps.slice(-3)).toMatchObject(
-      ['acceptCluster', 'writeTestKey', 'checkSameData'].map((id) => ({ id })),
+    expect(asideSteps.slice(-4)).toMatchObject(
+      ['acceptCluster', 'writeTestKey', 'checkSameData', 'repeatCompaction'].map((id) => ({ id })),
     );
-    expect(toPlainText(asideSteps.at(-3)?.text ?? [])).toContain('come back for the hash check');
+    expect(toPlainText(asideSteps.at(-4)?.text ?? [])).toContain('come back for the hash check');
     expect(mainSteps.map(({ command }) => command).join()).not.toContain('hashkv');
   }
 });

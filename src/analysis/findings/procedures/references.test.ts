@@ -63,6 +63,7 @@ const EXITS: Partial<Record<StepId, readonly Exit[]>> = {
   checkSameData: [
     exit(REBUILD, 'the same compact_revision have different hashes', { hashesDiffer: true }),
   ],
+  repeatCompaction: [exit(REBUILD, 'it lacks writes', { hashesDiffer: true })],
   confirmNotListed: [
     exit('readd-learner', 'It is a learner', { isLearner: true }),
     exit('remove-unstarted-member', 'voter with a mistyped URL', { isLearner: false }),

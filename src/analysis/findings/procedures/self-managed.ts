@@ -62,7 +62,7 @@ function stepsOf(id: OfferedId, platform: SelfManagedPlatform, setup: Setup): St
   ];
   // A forced start can drop applied writes from the log that new members replay, and members that
   // were restored or emptied may differ among themselves.
-  const hashCheck: StepId[] = ['writeTestKey', 'checkSameData'];
+  const hashCheck: StepId[] = ['writeTestKey', 'checkSameData', 'repeatCompaction'];
   const rejoin = (premise: Procedure['premise'], ...repair: readonly StepId[]): Steps => ({
     // Removing a failed member costs nothing, so `member add` can report another learner later.
     premise: hasLearners && id !== 'replace-member' ? [...premise, 'confirmNoLearner'] : premise,

@@ -241,6 +241,12 @@ export const STEPS = {
     reveals: ['revision'],
   },
   checkSameData: { effect: 'checks', command: `${ETCDCTL} ${HASHES}` },
+  // Each member applies a compaction separately, so a repeat affects only those that missed it.
+  repeatCompaction: {
+    effect: 'destroys',
+    command: `${ETCDCTL} compact {compactRevision}`,
+    reveals: ['compactRevision'],
+  },
   checkRestored: {
     effect: 'checks',
     command: `${ON_ALL} endpoint status -w json`,

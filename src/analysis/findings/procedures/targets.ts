@@ -25,6 +25,7 @@ export type ProvenTargets = {
 export type Target =
   | keyof ProvenTargets
   | 'revision'
+  | 'compactRevision'
   | 'newMemberId'
   | 'newPeerUrl'
   | 'newToken'

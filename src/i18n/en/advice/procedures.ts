@@ -158,7 +158,7 @@ export const procedures: ProcedureText = {
     auth:
       'Add any missing TLS flags to each etcdctl command, and `--user=root` if ' +
       'authentication is on.',
-    comeBack: ' After its last step, come back for the hash check in the two steps below.',
+    comeBack: ' After its last step, come back for the hash check in the three steps below.',
     placeholders: 'The steps show how to find the values in `<angle-brackets>`.',
   },
   steps: {
@@ -634,13 +634,27 @@ export const procedures: ProcedureText = {
         'Compare the hashes, because a restore or a forced start can leave members that differ.' +
         IF_COMPACTED,
       outcomes: [
-        'Every running member has the same `hash`: the check has passed.',
-        'An error, or a different `compact_revision`, is not a mismatch. Repeat the previous step ' +
-          'and this one. If that does not help, leave the cluster running, keep all copies, and ' +
-          'check again later.',
+        'Every running member has the same `hash`: the check has passed. Skip the compaction below.',
+        'An error, or a different `compact_revision`: the data is unverified, and a member may ' +
+          'lack keys. Repeat the previous step and this one. If `compact_revision` still differs, ' +
+          'take the next step. If an error persists, leave the cluster running, and keep all ' +
+          'copies until this check passes.',
         'Members with the same `compact_revision` have different hashes: stop here. Use ' +
           '`--procedure rebuild-from-member`, with the database of a member that you kept.',
       ],
+    },
+    repeatCompaction: {
+      text:
+        'Only if `compact_revision` keeps differing, compact again, with the highest one as ' +
+        '`<compact-revision>`. Then repeat the previous two steps.',
+      expect:
+        'The error "has been compacted" is normal here. Afterward, all members have the same ' +
+        '`compact_revision`. If a member’s `revision` stays below `<compact-revision>` although ' +
+        'it has the same `raftAppliedIndex` as the others, it lacks writes. Treat that as ' +
+        'different hashes, and use `--procedure rebuild-from-member`.',
+      warning:
+        'Members that missed this compaction discard the history before that revision, and ' +
+        'watchers that still need it must start over. Current values are kept.',
     },
     checkRestored: {
       text: 'Check that the members form one cluster.',

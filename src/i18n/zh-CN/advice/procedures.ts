@@ -144,7 +144,7 @@ export const procedures: ProcedureText = {
     everyMember: '每一步都要用各成员自己的值在所有成员上完成，然后再执行下一步。',
     allEndpoints: '`<all-endpoints>` 是所有成员的客户端 URL，以逗号分隔。',
     auth: '请给每条 etcdctl 命令补上缺少的 TLS 参数；如果启用了认证，再加上 `--user=root`。',
-    comeBack: '完成它的最后一步后，请回到这里，执行下面两步哈希检查。',
+    comeBack: '完成它的最后一步后，请回到这里，执行下面三步哈希检查。',
     placeholders: '各步骤会说明如何查到 `<尖括号>` 中的值。',
   },
   steps: {
@@ -554,12 +554,24 @@ export const procedures: ProcedureText = {
     checkSameData: {
       text: '比较哈希值，因为恢复或强制启动可能使各成员的数据不一致。' + IF_COMPACTED,
       outcomes: [
-        '所有运行中的成员的 `hash` 都相同：检查通过。',
-        '命令报错或 `compact_revision` 不同，都不代表数据不一致。请重复上一步和这一步。如果仍然如此，' +
-          '请让集群继续运行，保留所有副本，稍后再检查。',
+        '所有运行中的成员的 `hash` 都相同：检查通过。请跳过下面的压缩。',
+        '命令报错或 `compact_revision` 不同：数据尚未得到验证，可能有成员缺少键。请重复上一步和这一步。' +
+          '如果 `compact_revision` 仍然不同，请执行下一步。如果持续报错，请让集群继续运行，' +
+          '并保留所有副本，直到检查通过。',
         '`compact_revision` 相同的成员哈希值却不同：请到此为止，改用 ' +
           '`--procedure rebuild-from-member`，并选择某个保留下来的成员的数据库。',
       ],
+    },
+    repeatCompaction: {
+      text:
+        '仅当 `compact_revision` 始终不同时，才以其中最大的作为 `<compact-revision>` 再压缩一次，' +
+        '然后重复前两步。',
+      expect:
+        '此处出现“has been compacted”错误是正常的。之后所有成员的 `compact_revision` 都相同。' +
+        '如果某个成员的 `raftAppliedIndex` 与其他成员相同，`revision` 却始终低于 `<compact-revision>`，' +
+        '说明它缺少写入。请按哈希值不一致处理，改用 `--procedure rebuild-from-member`。',
+      warning:
+        '错过这次压缩的成员会丢弃该修订版本之前的历史，仍需要这些历史的监听必须重新开始。当前值会保留。',
     },
     checkRestored: {
       text: '确认各成员组成了同一个集群。',

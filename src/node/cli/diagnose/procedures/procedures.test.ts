@@ -21,6 +21,7 @@ import {
   damageWal,
   fillDatabase,
   lose,
+  putWithoutLog,
   removeMember,
   SMALL_QUOTA,
   wipe,
@@ -107,6 +108,57 @@ function acceptLoss(site: Site, key: string, { steps }: DescribedProcedure, anno
   expect(toPlainText(first?.warning ?? [])).toMatch(announcement);
   site.acknowledged.delete(key);
 }
+
+/** Compacts the only member's history, and returns a second machine with a finding to add it by. */
+async function compactAndGrow(site: Site, { program, version }: typeof NEW) {
+  const first = site.machine(1);
+  const [revision] = numbersOf(await site.etcdctl(first, 'get any -w json'), 'revision');
+  await site.etcdctl(first, `compact --physical ${revision}`, /has been compacted/);
+  const added = site.createMachine('cp2', { platform: 'systemd', program });
+  site.machines.push(added);
+  const finding = bareFinding('member-removed', {
+    rule: 'forced-new-cluster',
+    setup: { ...BARE_SETUP, platform: 'systemd', version, history: 'changed' },
+  });
+  return { added, finding };
+}
+
+describe.concurrent('the hash check after a compaction', () => {
+  it('passes on an idle cluster without compacting it again', async (context) => {
+    const site = await startSite(context, { platform: 'systemd', size: 1 }, OLD);
+    const { added, finding } = await compactAndGrow(site, OLD);
+    const { transcript } = await repair(site, finding, 'add-member', added);
+    expect(transcript).not.toMatch(/\$ etcdctl .* compact /);
+  });
+
+  // With many keys, the added member stays below the revision of the compaction.
+  it.for([
+    [1, NEW],
+    [12, OLD],
+  ] as const)(
+    'leads to a rebuild if a member lacks %i of the keys',
+    async ([length, etcd], context) => {
+      const site = await startSite(context, { platform: 'systemd', size: 1 }, etcd);
+      await putWithoutLog(
+        site,
+        Array.from({ length }, (_, at) => `dropped-${at}`),
+      );
+      const { added, finding } = await compactAndGrow(site, etcd);
+      const operator = new Operator(site, HANG_MILLIS);
+      expect(
+        await operator.follow(finding, 'add-member', added),
+        operator.transcript,
+      ).toMatchObject({
+        step: 'repeatCompaction',
+        alternative: 'rebuild-from-member',
+      });
+      expect(await site.read(added)).not.toContain('dropped-0');
+      await repair(site, finding, 'rebuild-from-member', undefined, {
+        'last-key': 'key/dropped-0',
+      });
+    },
+  );
+});
 
 describe.concurrent('a printed procedure', () => {
   it('replaces a member whose WAL is damaged, and asks for the password', async (context) => {

@@ -86,6 +86,21 @@ export async function forceNewCluster(machine: Machine): Promise<void> {
   machine.configure({ 'force-new-cluster': 'true' });
 }
 
+/**
+ * Writes keys that the only member keeps in its database but not in its log. A forced start does
+ * the same to the last writes, but only with the right timing.
+ */
+export async function putWithoutLog(site: Site, keys: readonly string[]): Promise<void> {
+  const only = site.machine(1);
+  await only.stop('SIGTERM');
+  await runOn(only, `cp -a ${only.walDir} older-wal`);
+  for (const key of keys) await site.put(key);
+  await only.stop('SIGTERM');
+  await runOn(only, `rm -r ${only.walDir} && mv older-wal ${only.walDir}`);
+  // etcd ignores new entries until its log has caught up with its database.
+  await Promise.all(keys.map(() => site.etcdctl(only, '--command-timeout=2s del nothing')));
+}
+
 /** Wipes a machine, and leaves it turned off. */
 export async function lose(machine: Machine): Promise<void> {
   machine.setEnabled(false);

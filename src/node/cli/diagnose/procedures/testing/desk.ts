@@ -1,6 +1,7 @@
 /** The interface between the operator and its readings of the steps. */
 
 import type { ProcedureId } from '#analysis/findings/procedures/procedure.ts';
+import type { StepId } from '#analysis/findings/procedures/steps.ts';
 import type { Machine, Outcome } from '#node/cli/diagnose/procedures/testing/machine.ts';
 import type { Site } from '#node/cli/diagnose/procedures/testing/site.ts';
 
@@ -48,6 +49,8 @@ export interface Desk {
   notesOn(machine: Machine): Notes;
   /** Runs the step's command once. The value `endpoints` replaces the printed ones. */
   run(machine?: Machine, values?: Readonly<Record<string, string>>): Promise<Outcome>;
+  /** Runs the command of any step of this procedure once. */
+  runStep(id: StepId, values?: Readonly<Record<string, string>>): Promise<Outcome>;
   /** Repeats an attempt for a while, until there is no objection or a final one. */
   insist(attempt: () => Promise<Response>): Promise<Response>;
   /** Diagnoses and repairs a member other than the subject. */

@@ -33,3 +33,11 @@ export const hashesOf = (output: string): { endpoint: string; hash: string; comp
   [...output.matchAll(/"Endpoint":"([^"]+)".*?"hash":(\d+)(?:,"compact_revision":(-?\d+))?/g)].map(
     ([, endpoint = '', hash = '', compacted = '0']) => ({ endpoint, hash, compacted }),
   );
+
+export function isMismatch(output: string): boolean {
+  const rows = hashesOf(output);
+  return rows.some((a) => rows.some((b) => a.compacted === b.compacted && a.hash !== b.hash));
+}
+
+export const hasOneHash = (output: string): boolean =>
+  new Set(hashesOf(output).map(({ hash }) => hash)).size === 1;

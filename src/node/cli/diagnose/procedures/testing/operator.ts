@@ -109,6 +109,30 @@ export class Operator {
       this.transcript += `# ${step.id}\n`;
       const isOnAll = notes.includes(englishAdvice.procedures.notes.everyMember);
       const on = isOnAll ? site.machines : [state.subject ?? site.machine(1)];
+      const run = async (
+        stepId: StepId,
+        own: Readonly<Record<string, string>> = {},
+        machine = assertDefined(on[0], 'a machine'),
+      ) => {
+        const template = steps.find((one) => one.id === stepId)?.command;
+        const command = assertDefined(template, `the command of ${stepId}`)
+          .replaceAll(' /etc/kubernetes/', ` ${machine.root}/etc/kubernetes/`)
+          .replaceAll(/etcdctl(?= (--endpoints=[^&]+))/g, (name, request: string) =>
+            [name, ...missingFlags(request, machine)].filter(Boolean).join(' '),
+          )
+          .replace(/(?<=--endpoints=)\S+/, (printed) => own['endpoints'] ?? printed)
+          .replaceAll(/<([a-z-]+)>/g, (_, name: string) => {
+            const isAboutOne = isOnAll || state.subject !== undefined;
+            const setting = isAboutOne ? SETTINGS[name]?.(machine) : undefined;
+            if (setting !== undefined && shown.text.includes(setting)) return setting;
+            const value = own[name] ?? values.get(name) ?? this.#valueOf(name, machine);
+            if (value === undefined) throw new MissingValue(`no step has shown <${name}>`);
+            return value;
+          });
+        const outcome = await this.#run(command, machine);
+        shown.text += outcome.output;
+        return outcome;
+      };
       const desk: Desk = {
         site,
         state,
@@ -121,25 +145,8 @@ export class Operator {
           compared.set(machine, own);
           return own;
         },
-        run: async (machine = assertDefined(on[0], 'a machine'), own = {}) => {
-          const command = assertDefined(step.command, `the command of ${step.id}`)
-            .replaceAll(' /etc/kubernetes/', ` ${machine.root}/etc/kubernetes/`)
-            .replaceAll(/etcdctl(?= (--endpoints=[^&]+))/g, (name, request: string) =>
-              [name, ...missingFlags(request, machine)].filter(Boolean).join(' '),
-            )
-            .replace(/(?<=--endpoints=)\S+/, (printed) => own['endpoints'] ?? printed)
-            .replaceAll(/<([a-z-]+)>/g, (_, name: string) => {
-              const isAboutOne = isOnAll || state.subject !== undefined;
-              const setting = isAboutOne ? SETTINGS[name]?.(machine) : undefined;
-              if (setting !== undefined && shown.text.includes(setting)) return setting;
-              const value = own[name] ?? values.get(name) ?? this.#valueOf(name, machine);
-              if (value === undefined) throw new MissingValue(`no step has shown <${name}>`);
-              return value;
-            });
-          const outcome = await this.#run(command, machine);
-          shown.text += outcome.output;
-          return outcome;
-        },
+        run: (machine, own) => run(step.id, own, machine),
+        runStep: run,
         insist: async (attempt) => {
           let objection: Objection | undefined;
           await within(patienceMillis, async () => {

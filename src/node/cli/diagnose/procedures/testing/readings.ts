@@ -15,10 +15,13 @@ import {
 } from '#node/cli/diagnose/procedures/testing/desk.ts';
 import {
   hashesOf,
+  hasOneHash,
+  isMismatch,
   numbersOf,
   rowsOf,
   type Row,
 } from '#node/cli/diagnose/procedures/testing/etcdctl-output.ts';
+import { HASH_READINGS } from '#node/cli/diagnose/procedures/testing/hash-readings.ts';
 import type { Machine, Outcome } from '#node/cli/diagnose/procedures/testing/machine.ts';
 import { OLD_KEY, type Site } from '#node/cli/diagnose/procedures/testing/site.ts';
 
@@ -127,14 +130,6 @@ const confirmFailed: Reading = (desk) =>
     values.set('healthy-ids', others.map((row) => row['ID']).join());
     return note(desk, 'healthy-endpoint', healthy.clientUrl);
   });
-
-function isMismatch(output: string): boolean {
-  const rows = hashesOf(output);
-  return rows.some((a) => rows.some((b) => a.compacted === b.compacted && a.hash !== b.hash));
-}
-
-const hasOneHash = (output: string): boolean =>
-  new Set(hashesOf(output).map(({ hash }) => hash)).size === 1;
 
 const findOddHash = inspect(({ stdout }, desk) => {
   const { site, state } = desk;
@@ -516,12 +511,7 @@ const READINGS: Partial<Record<StepId, Reading>> = {
   disarm: request(),
 
   compareHashes: read((output) => (hasOneHash(output) ? undefined : notYet('the hashes differ'))),
-  writeTestKey: findRevision,
-  checkSameData: inspect((outcome) => {
-    if (isMismatch(outcome.stdout)) return stop('the hashes differ', 'rebuild-from-member');
-    const isComplete = !outcome.output.includes('required revision');
-    return isComplete && hasOneHash(outcome.stdout) ? undefined : failure(outcome);
-  }),
+  ...HASH_READINGS,
   checkRestored,
   checkTolerance,
 };
