@@ -52,7 +52,8 @@ export interface Finding {
 }
 
 /** The parts of a finding that its commands depend on. */
-export type RepairContext = Pick<Finding, 'values' | 'targets' | 'setup'>;
+export type RepairContext = Pick<Finding, 'values' | 'targets' | 'setup'> &
+  Partial<Pick<Finding, 'rule'>>;
 
 export interface FileSummary {
   readonly name: string;

@@ -79,7 +79,7 @@ export const STORAGE_STEPS = {
   'db-behind-snapshot': {
     check: ['listDataFiles', 'checkOthersHealth'],
     fix: [],
-    procedures: REPLACE_OR_RESTORE,
+    procedures: REPAIR_DATABASE,
   },
   'db-fault': {
     check: ['checkDatabase', 'findDiskErrors', 'checkOthersHealth'],

@@ -37,10 +37,10 @@ const ownRevision = (folder: string): string =>
  * Lists the current keys, and the kept side's keys at the member's revision if it has that one.
  * The shell asks for the password, because etcdctl would write its prompt into the list.
  */
-function requestKeys(setup: Setup, side: Side): string {
+export function requestKeys(setup: Setup, side: Side, flags = ''): string {
   const get =
     `${isBefore(setup, '3.4') ? 'ETCDCTL_API=3 ' : ''}etcdctl --endpoints=${SOCKET} ` +
-    `--dial-timeout=1m ${GET_ALL}`;
+    `--dial-timeout=1m ${GET_ALL}${flags}`;
   const current =
     `while ${get} 2>&1 >../${side}.txt | tee -a ../${side}.log | ` +
     "grep -qE 'name is empty|authentication failed' && read -rsp 'Password for root: '; " +
@@ -53,14 +53,19 @@ function requestKeys(setup: Setup, side: Side): string {
 }
 
 /**
- * Serves a copy only while it is listed, which leaves its leases little time to expire. After a
- * failed restore, etcd must not start, because an empty listing would match any cluster's first
- * revision. The shell's `ETCD*` variables could point both programs at the real member.
+ * After a failed restore, etcd must not start, because an empty listing would match any cluster's
+ * first revision. The shell's `ETCD*` variables could point both programs at the real member.
  */
-const listCopy = (side: Side) => (setup: Setup) =>
-  `(unset \${!ETCD@}; cd ${SCRATCH}/${side} && test -d member/wal || exit; ` +
+export const enterCopy = (side: Side): string =>
+  `unset \${!ETCD@}; cd ${SCRATCH}/${side} && test -d member/wal || exit`;
+
+export const serveCopy = (side: Side): string =>
   'etcd --data-dir=. --listen-peer-urls=unix://peer:0 ' +
-  `--listen-client-urls=${SOCKET} --advertise-client-urls=${SOCKET} 2>>../${side}.log & ` +
+  `--listen-client-urls=${SOCKET} --advertise-client-urls=${SOCKET} 2>>../${side}.log &`;
+
+/** Serves a copy only while it is listed, which leaves its leases little time to expire. */
+const listCopy = (side: Side) => (setup: Setup) =>
+  `(${enterCopy(side)}; ${serveCopy(side)} ` +
   `${requestKeys(setup, side)}; kill $!; wait; grep '^.Count' ../${side}.txt)`;
 
 const linePerKey = (list: string): string => `<(grep -A5 '^.Key' ${list}.txt | paste - - - - - -)`;

@@ -80,18 +80,18 @@ function stepsOf(procedure: Procedure, setup: Setup, targets: ProvenTargets): Pl
 /** Returns the steps for the finding's platform, unless it has none for this repair. */
 function adapt(
   id: ProcedureId,
-  setup: Setup,
+  context: RepairContext,
 ): { id: ProcedureId; procedure: Procedure; isManaged: boolean } | undefined {
-  const { platform } = setup;
+  const { platform } = context.setup;
   if (id === 'use-controller') {
     const procedure = GUIDES.controller[id];
     return typeof procedure === 'object' ? { id, procedure, isManaged: true } : undefined;
   }
   if (!isManaged(platform))
-    return { id, procedure: selfManagedProcedure(id, platform, setup), isManaged: false };
+    return { id, procedure: selfManagedProcedure(id, platform, context), isManaged: false };
   const guide = GUIDES[platform];
   if (guide[id] === 'etcd')
-    return { id, procedure: selfManagedProcedure(id, 'unknown', setup), isManaged: false };
+    return { id, procedure: selfManagedProcedure(id, 'unknown', context), isManaged: false };
   // A managed platform sets the peer URLs itself.
   const own = id in guide || id === 'update-peer-url' ? id : 'use-controller';
   const procedure = guide[own];
@@ -100,14 +100,16 @@ function adapt(
 
 function applies(id: OfferedId, { cause, rule, setup }: Finding): boolean {
   if (id === 'readd-learner') return !isBefore(setup, '3.4');
-  if (!setup.isOnlyMember) return true;
+  const isBehind = rule === 'db-behind-snapshot';
+  if (!setup.isOnlyMember) return !(isBehind && id === 'replay-wal');
   // The only member has no peer to get data from, and its own database may be the damaged one.
-  const isUnreadable = cause === 'db-damaged' && rule !== 'db-behind-snapshot';
+  const isUnreadable = cause === 'db-damaged' && !isBehind;
   return !id.startsWith('replace-') && !(id === 'rebuild-from-member' && isUnreadable);
 }
 
-function planOf(offered: ProcedureId, { setup, targets: all }: RepairContext): Plan[] {
-  const adapted = adapt(offered, setup);
+function planOf(offered: ProcedureId, context: RepairContext): Plan[] {
+  const { setup, targets: all } = context;
+  const adapted = adapt(offered, context);
   if (adapted === undefined) return [];
   const { id, procedure } = adapted;
   const isOnEveryMember = isRestore(id) && !setup.isOnlyMember;

@@ -52,7 +52,7 @@ it('warns of each loss, which follows a premise and a backup, and precedes a pro
 
 it('copies a member’s data before it removes the member or moves its files', () => {
   const replacesData =
-    /^(?:move(?:Data|Database|Wal)Aside|(?:reset|replace|rebuild|restore)On|followController)/;
+    /^(?:move(?:Data|Database|Wal|Snapshots)Aside|(?:reset|replace|rebuild|restore)On|followController)/;
   const replacing = ALL.filter(({ procedure }) =>
     procedure.steps.some(({ id }) => replacesData.test(id)),
   );
@@ -65,6 +65,13 @@ it('copies a member’s data before it removes the member or moves its files', (
 
 it('compares a member’s data with the kept data before it gives any up', () => {
   const replacing = everyProcedure(englishAdvice, SELF_MANAGED)
+    // The only member is rebuilt from its own database.
+    .filter(
+      ({ rule, setup, procedure }) =>
+        rule !== 'db-behind-snapshot' ||
+        !setup.isOnlyMember ||
+        procedure.id !== 'rebuild-from-member',
+    )
     .map(({ procedure }) => procedure.steps.map(({ id }) => id))
     .filter((ids) => ids.includes('moveDataAside'));
   const comparisons = Object.values(COMPARISONS).map((ids) => ids.join());

@@ -6,7 +6,7 @@ import type { AdviceCatalog } from '#analysis/findings/advice.ts';
 import { requestedProcedure, type DescribedStep } from '#analysis/findings/describe.ts';
 import { PROCEDURE_IDS, type ProcedureId } from '#analysis/findings/procedures/procedure.ts';
 import { STEPS, type StepId } from '#analysis/findings/procedures/steps.ts';
-import { MANAGED, SELF_MANAGED, type Platform } from '#analysis/findings/setup.ts';
+import { MANAGED, SELF_MANAGED } from '#analysis/findings/setup.ts';
 import { BARE_SETUP } from '#analysis/findings/testing/bare-diagnosis.ts';
 import { toPlainText } from '#base/text/text-span.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
@@ -75,6 +75,12 @@ const EXITS: Partial<Record<StepId, readonly Exit[]>> = {
     exit('replace-member', 'if other members have a quorum', { hasQuorum: true }),
     exit(REBUILD, 'or else', NO_QUORUM),
   ],
+  confirmOnlyMember: [
+    exit('replace-member', 'if other members have a quorum', { hasQuorum: true }),
+    exit(REBUILD, 'or else', NO_QUORUM),
+  ],
+  tryOlderSnapshots: [exit(REBUILD, 'the WAL cannot supply the writes', NO_QUORUM)],
+  confirmRecovered: [exit(REBUILD, 'The old key is not listed', NO_QUORUM)],
   confirmDatabase: [
     exit('replay-wal', ONCE),
     exit('restore-backup', 'None of your keys lists snap/db', NO_DATABASE),
@@ -102,21 +108,24 @@ const EXITS: Partial<Record<StepId, readonly Exit[]>> = {
 const wordsOf = ({ text, outcomes, expect: expected = [] }: DescribedStep): string =>
   [text, ...outcomes, expected].map(toPlainText).join(' ');
 
-const stepsOf = (id: ProcedureId, platform: Platform, catalog: AdviceCatalog = englishAdvice) =>
-  requestedProcedure(id, { setup: { ...BARE_SETUP, platform }, targets: {}, values: {} }, catalog)
-    .steps;
-
 const contradicts = (a: Situation, b: Situation): boolean => {
   const facts = new Map(Object.entries(a));
   return Object.entries(b).some(([name, value]) => facts.get(name) === !value);
 };
 
-describe.for([...SELF_MANAGED, ...MANAGED])('the procedures for %s', (platform) => {
-  const procedures = new Map(PROCEDURE_IDS.map((id) => [id, stepsOf(id, platform)]));
+const CASES = [...SELF_MANAGED, ...MANAGED].flatMap((platform) =>
+  ['db-header', 'db-behind-snapshot'].map((rule) => ({ platform, rule })),
+);
+
+describe.for(CASES)('the procedures for $rule on $platform', ({ platform, rule }) => {
+  const context = { rule, setup: { ...BARE_SETUP, platform }, targets: {}, values: {} };
+  const stepsOf = (id: ProcedureId, catalog: AdviceCatalog = englishAdvice) =>
+    requestedProcedure(id, context, catalog).steps;
+  const procedures = new Map(PROCEDURE_IDS.map((id) => [id, stepsOf(id)]));
 
   it('have exactly the known references, in both languages', () => {
     for (const catalog of [englishAdvice, chineseAdvice])
-      for (const step of PROCEDURE_IDS.flatMap((id) => stepsOf(id, platform, catalog))) {
+      for (const step of PROCEDURE_IDS.flatMap((id) => stepsOf(id, catalog))) {
         const named = wordsOf(step).match(/(?<=--procedure )[a-z-]+/g) ?? [];
         const known = (EXITS[step.id] ?? []).flatMap(({ to }) =>
           to === 'no safe repair' ? [] : to,

@@ -1,9 +1,10 @@
 /** etcd's own procedures. `src/node/cli/diagnose/procedures` runs each of them on real etcd. */
 
+import type { RepairContext } from '#analysis/findings/diagnosis.ts';
 import { COMPARISONS } from '#analysis/findings/procedures/comparison-steps.ts';
 import type { Procedure, OfferedId } from '#analysis/findings/procedures/procedure.ts';
 import type { StepId, StepWith } from '#analysis/findings/procedures/steps.ts';
-import { isBefore, type SelfManagedPlatform, type Setup } from '#analysis/findings/setup.ts';
+import { isBefore, type SelfManagedPlatform } from '#analysis/findings/setup.ts';
 
 interface Controls {
   readonly findSettings: readonly StepWith<'looks-up'>[];
@@ -44,9 +45,14 @@ const when = <Step extends StepId>(condition: boolean, step: Step): Step[] =>
 
 type Steps = Omit<Procedure, 'check'>;
 
-function stepsOf(id: OfferedId, platform: SelfManagedPlatform, setup: Setup): Steps {
+function stepsOf(
+  id: OfferedId,
+  platform: SelfManagedPlatform,
+  { setup, rule }: RepairContext,
+): Steps {
   const { findSettings, stop, configure, start } = CONTROLS[platform];
   const { hasWalDir, isOnlyMember } = setup;
+  const isBehind = rule === 'db-behind-snapshot';
   const hasLearners = !isBefore(setup, '3.4');
   const copy = [...when(hasWalDir, 'copyWal'), 'copyData'] as const;
   const stopAndCopy = [...stop, ...copy] as const;
@@ -81,7 +87,8 @@ function stepsOf(id: OfferedId, platform: SelfManagedPlatform, setup: Setup): St
     'dropForceFlag',
     ...when(kept === 'database', 'chooseDatabase'),
     ...when(!isOnlyMember, 'shareChosen'),
-    ...COMPARISONS[kept],
+    // The member's database would be compared with its own copy.
+    ...(isOnlyMember && isBehind && kept === 'database' ? [] : COMPARISONS[kept]),
     unpack,
     ...moveAside,
     'useRestored',
@@ -123,6 +130,19 @@ function stepsOf(id: OfferedId, platform: SelfManagedPlatform, setup: Setup): St
         repair: ['updatePeerUrl', 'useNewPeerUrl', 'proveVoter'],
       };
     case 'replay-wal':
+      if (isBehind)
+        return {
+          premise: ['confirmDown', ...findSettings, 'confirmOnlyMember'],
+          backup: stopAndCopy,
+          repair: [
+            'copyForTrial',
+            'tryOlderSnapshots',
+            'confirmRecovered',
+            'moveSnapshotsAside',
+            start,
+            'checkRestored',
+          ],
+        };
       return {
         premise: ['confirmDown', ...findSettings, 'confirmWholeWal'],
         backup: stopAndCopy,
@@ -163,5 +183,5 @@ function stepsOf(id: OfferedId, platform: SelfManagedPlatform, setup: Setup): St
 export const selfManagedProcedure = (
   id: OfferedId,
   platform: SelfManagedPlatform,
-  setup: Setup,
-): Procedure => ({ ...stepsOf(id, platform, setup), check: 'checkTolerance' });
+  context: RepairContext,
+): Procedure => ({ ...stepsOf(id, platform, context), check: 'checkTolerance' });

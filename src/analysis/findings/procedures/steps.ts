@@ -1,5 +1,6 @@
 /** The steps of all procedures, without their sentences. Those are in each language's advice. */
 
+import { CATCH_UP_STEPS } from '#analysis/findings/procedures/catch-up-steps.ts';
 import {
   COMPARISON_STEPS,
   findLastKey,
@@ -257,6 +258,7 @@ export const STEPS = {
     command: `${LIST_MEMBERS} && ${ETCDCTL} endpoint health --cluster`,
   },
 
+  ...CATCH_UP_STEPS,
   ...COMPARISON_STEPS,
   ...MANAGED_STEPS,
 } as const satisfies Record<string, StepDefinition>;

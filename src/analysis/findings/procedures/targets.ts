@@ -29,6 +29,8 @@ export type Target =
   | 'newMemberId'
   | 'newPeerUrl'
   | 'newToken'
+  | 'snapFile'
+  | 'oldKey'
   | 'lastKey'
   | 'savedSnapshot'
   | 'memberEndpoint'

@@ -17,17 +17,17 @@ export function everyProcedure(
   advice: AdviceCatalog,
   platforms: readonly Platform[],
   parts: Partial<Finding> = {},
-): { setup: Setup; procedure: DescribedProcedure }[] {
+): { rule: string; setup: Setup; procedure: DescribedProcedure }[] {
   const rules = new Map(
     [...STEPS_BY_RULE].map(([rule, { procedures }]) => [procedures?.join(), rule]),
   ).values();
   const setups = platforms.flatMap((platform) =>
     VARIANTS.map((variant) => ({ ...BARE_SETUP, ...variant, platform })),
   );
-  return [...rules].flatMap((rule) =>
+  return [...rules, 'db-behind-snapshot'].flatMap((rule) =>
     setups.flatMap((setup) =>
       describeFinding(bareFinding('db-damaged', { ...parts, rule, setup }), advice).procedures.map(
-        (procedure) => ({ setup, procedure }),
+        (procedure) => ({ rule, setup, procedure }),
       ),
     ),
   );

@@ -27,6 +27,10 @@ const ONLY_IN_WAL =
   ' If its database cannot be opened and a `.wal` file is listed, try `--procedure replay-wal`, ' +
   'unless you already have.';
 
+const NO_REPLAY =
+  ' Otherwise, stop here. Use `--procedure replace-member` if other members have a quorum, or ' +
+  'else `--procedure rebuild-from-member`, which can also use an older database.';
+
 const IF_COMPACTED =
   ' If the revision has been compacted, omit `--rev`, and compare only members with the ' +
   'same `revision`.';
@@ -73,8 +77,8 @@ export const procedures: ProcedureText = {
     'replay-wal': {
       title: 'Recreate the database from the WAL',
       when:
-        'Choose this if the member has never taken a Raft snapshot, so that its WAL has ' +
-        'every write.',
+        'Choose this if the member has never taken a Raft snapshot, or is the only member ' +
+        'and its database is older than its snapshot.',
     },
     'rebuild-from-member': {
       title: 'Rebuild the cluster from a member’s database',
@@ -245,7 +249,8 @@ export const procedures: ProcedureText = {
         'directories as well. Then take the first case that applies.',
       outcomes: [
         'A member lists `snap/db`: continue.',
-        'A member lists a `.wal` file, and has no `.snap` file in `member/snap`: stop here and ' +
+        'A member lists a `.wal` file, and has no `.snap` file in `member/snap`, or is the only ' +
+          'member and its database is older than its snapshot: stop here and ' +
           'try `--procedure replay-wal` on it, unless you already have.',
         'An earlier key lists `snap/db`: continue with that key. This database is older, so you ' +
           'lose every write made after it was last saved, including your last key.',
@@ -291,9 +296,45 @@ export const procedures: ProcedureText = {
       text: 'Confirm that the WAL has every write.',
       expect:
         'There is no `.snap` file, and the WAL starts with ' +
-        '`0000000000000000-0000000000000000.wal`. Otherwise, stop here. Use ' +
-        '`--procedure replace-member` if other members have a quorum, or else ' +
-        '`--procedure rebuild-from-member`, which can also use an older database.',
+        '`0000000000000000-0000000000000000.wal`.' +
+        NO_REPLAY,
+    },
+    confirmOnlyMember: 'Confirm that this is the cluster’s only member.' + NO_REPLAY,
+    copyForTrial: {
+      text: 'Make a second copy, on which to try the repair.',
+      warning:
+        'This deletes any earlier `etcd-compare`. The new one holds all keys and values, so ' +
+        'delete it after the repair.',
+    },
+    tryOlderSnapshots: {
+      text:
+        'Try the repair. This Bash command moves the copy’s `.snap` files aside, newest first, ' +
+        'until `etcd` starts on it, with no network ports. Use the member’s release. Add neither ' +
+        'TLS flags nor `--user`.',
+      expect:
+        'It prints each `<snap-file>` that it moved, and a `Count`. Without a `Count`, see the end ' +
+        'of `etcd-compare/own.log`. If etcd was not found, ran out of memory or disk space, or ' +
+        'needed more than the command’s 600 seconds, correct that and go back one step. Otherwise, ' +
+        'the WAL cannot supply the writes: stop here and use ' +
+        '`--procedure rebuild-from-member`, which gives them up.',
+      warning: 'The copy needs as much memory as the member, and can take minutes to start.',
+    },
+    confirmRecovered: {
+      text:
+        'Look for two keys in the repaired copy. `<old-key>` is one of your oldest, unchanged ' +
+        'since before any restore from a backup. `<last-key>` is the last that you know was ' +
+        'created before the failure.' +
+        KEY_SOURCE,
+      outcomes: [
+        'Both are listed: continue.',
+        'Only the old key is listed: the WAL lacks the last writes. Continue, unless a backup ' +
+          'has them.',
+        'The old key is not listed: stop here and use `--procedure rebuild-from-member`.',
+      ],
+    },
+    moveSnapshotsAside: {
+      text: 'Move the same files aside on the member, by running this for each `<snap-file>`.',
+      warning: 'Leave any older `.snap` files in place, because etcd may need them to start.',
     },
     confirmFull: {
       text: 'Confirm that the database is full.',
@@ -377,7 +418,9 @@ export const procedures: ProcedureText = {
       expect: 'It prints a `Count`.' + OWN_FAILED,
     },
     unpackDatabase: {
-      text: 'Unpack the chosen database too.',
+      text:
+        'Unpack the chosen database too. If it is this member’s own, the comparison cannot show ' +
+        'which writes it lacks.',
       expect: UNPACKED + ' and choose a different file.',
     },
     unpackSnapshot: {

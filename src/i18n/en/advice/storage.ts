@@ -189,8 +189,7 @@ export const storage: AreaText<'storage'> = {
   'db-behind-snapshot': {
     title: titles('The database of {member} is missing or older than its last snapshot.'),
     what: [
-      '`member/snap/db` lacks changes that the member had already applied, and etcd cannot ' +
-        'rebuild them from the WAL.',
+      '`member/snap/db` lacks changes that the member had already applied, so etcd does not start.',
       'Its last snapshot is at index {index}.',
       'The usual reasons are a power failure, or a file that was deleted or copied while etcd ran.',
       ...LATER_START,

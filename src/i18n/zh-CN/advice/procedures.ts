@@ -29,6 +29,10 @@ const UNPACKED = '输出 `Unpacked`。否则请查看 `etcd-compare/kept.log`';
 const ONLY_IN_WAL =
   '如果该成员的数据库无法打开，且列出了 `.wal` 文件，请尝试 `--procedure replay-wal`（已经试过则不必再试）。';
 
+const NO_REPLAY =
+  '否则请到此为止：其他成员构成多数派时改用 `--procedure replace-member`，不构成时改用 ' +
+  '`--procedure rebuild-from-member`，该方案也可以使用较旧的数据库。';
+
 const IF_COMPACTED = '如果该修订版本已被压缩，请去掉 `--rev`，并且只比较 `revision` 相同的成员。';
 
 export const procedures: ProcedureText = {
@@ -67,7 +71,7 @@ export const procedures: ProcedureText = {
     },
     'replay-wal': {
       title: '用 WAL 重建数据库',
-      when: '如果该成员从未生成过 Raft 快照，WAL 中就有全部写入，请选择此方案。',
+      when: '如果该成员从未生成过 Raft 快照，或者它是唯一的成员且数据库比快照旧，请选择此方案。',
     },
     'rebuild-from-member': {
       title: '用某个成员的数据库重建集群',
@@ -225,7 +229,8 @@ export const procedures: ProcedureText = {
       text: '列出包含该键的文件。如果所有成员都没有，请一并搜索旧的数据目录。然后按第一种符合的情况处理。',
       outcomes: [
         '有成员列出 `snap/db`：请继续。',
-        '有成员列出 `.wal` 文件，且它的 `member/snap` 中没有 `.snap` 文件：请到此为止，对它尝试 ' +
+        '有成员列出 `.wal` 文件，且它的 `member/snap` 中没有 `.snap` 文件，' +
+          '或者它是唯一的成员且数据库比快照旧：请到此为止，对它尝试 ' +
           '`--procedure replay-wal`（已经试过则不必再试）。',
         '换一个较早的键能列出 `snap/db`：请用这个键继续。该数据库较旧，它最后一次保存之后的所有写入都会' +
           '丢失，包括你最后创建的键。',
@@ -269,9 +274,38 @@ export const procedures: ProcedureText = {
     confirmWholeWal: {
       text: '确认 WAL 包含全部写入。',
       expect:
-        '没有 `.snap` 文件，且 WAL 从 `0000000000000000-0000000000000000.wal` 开始。' +
-        '否则请到此为止：其他成员构成多数派时改用 `--procedure replace-member`，不构成时改用 ' +
-        '`--procedure rebuild-from-member`，该方案也可以使用较旧的数据库。',
+        '没有 `.snap` 文件，且 WAL 从 `0000000000000000-0000000000000000.wal` 开始。' + NO_REPLAY,
+    },
+    confirmOnlyMember: '确认它是集群中唯一的成员。' + NO_REPLAY,
+    copyForTrial: {
+      text: '再复制一份，用来试验修复。',
+      warning: '这会删除已有的 `etcd-compare`。新目录存放所有键和值，修复后请删除它。',
+    },
+    tryOlderSnapshots: {
+      text:
+        '试验修复。这条 Bash 命令会从新到旧逐个移走副本中的 `.snap` 文件，直到 `etcd` 能在副本上启动，' +
+        '不占用网络端口。请使用与该成员相同的版本。不要添加 TLS 参数或 `--user`。',
+      expect:
+        '输出移走的每个 `<snap-file>`，以及 `Count`。如果没有 `Count`，请查看 `etcd-compare/own.log` ' +
+        '的末尾。如果是找不到 etcd、内存或磁盘空间不足，或者命令中的 600 秒不够用，' +
+        '请解决后回到上一步。否则说明 WAL 无法提供这些写入：' +
+        '请到此为止，改用 `--procedure rebuild-from-member`，该方案会放弃这些写入。',
+      warning: '副本需要的内存与该成员相当，启动可能需要几分钟。',
+    },
+    confirmRecovered: {
+      text:
+        '在修复后的副本中查找两个键。`<old-key>` 是你最早的键之一；如果曾从备份恢复，它应在恢复之前写入' +
+        '且此后未被修改。`<last-key>` 是你所知的故障前最后创建的键。' +
+        KEY_SOURCE,
+      outcomes: [
+        '两个键都已列出：请继续。',
+        '只列出了较早的键：WAL 缺少最后的写入。除非备份中有这些写入，否则请继续。',
+        '没有列出较早的键：请到此为止，改用 `--procedure rebuild-from-member`。',
+      ],
+    },
+    moveSnapshotsAside: {
+      text: '对每个 `<snap-file>` 运行这条命令，在该成员上把同样的文件移到一旁。',
+      warning: '请把更旧的 `.snap` 文件留在原处，etcd 启动时可能需要它们。',
     },
     confirmFull: {
       text: '确认数据库已满。',
@@ -344,7 +378,7 @@ export const procedures: ProcedureText = {
       expect: '输出 `Count`。' + OWN_FAILED,
     },
     unpackDatabase: {
-      text: '把选定的数据库也解包。',
+      text: '把选定的数据库也解包。如果它就是该成员自己的数据库，比较无法显示它缺少哪些写入。',
       expect: UNPACKED + '，并另选一个文件。',
     },
     unpackSnapshot: {

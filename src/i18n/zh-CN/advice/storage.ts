@@ -156,7 +156,7 @@ export const storage: AreaText<'storage'> = {
   'db-behind-snapshot': {
     title: titles('{member} 的数据库缺失，或者比它最近的快照还旧。'),
     what: [
-      '`member/snap/db` 缺少该成员已经应用过的修改，etcd 无法从 WAL 重建这些修改。',
+      '`member/snap/db` 缺少该成员已经应用过的修改，因此 etcd 无法启动。',
       '它最近的快照位于索引 {index}。',
       '常见原因是断电，或者在 etcd 运行时删除、复制了文件。',
       ...LATER_START,

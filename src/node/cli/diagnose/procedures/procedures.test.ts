@@ -1,6 +1,6 @@
 /** Breaks real etcd clusters, diagnoses their logs, and runs the procedures as they are printed. */
 
-import { closeSync, openSync, readFileSync, writeFileSync, writeSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, rmSync, writeFileSync, writeSync } from 'node:fs';
 import { describe, expect, it, type TestContext } from 'vitest';
 
 import { describeFinding, type DescribedProcedure } from '#analysis/findings/describe.ts';
@@ -21,8 +21,10 @@ import {
   damageWal,
   fillDatabase,
   lose,
+  purgeWal,
   putWithoutLog,
   removeMember,
+  restoreSnapshot,
   SMALL_QUOTA,
   wipe,
 } from '#node/cli/diagnose/procedures/testing/damage.ts';
@@ -160,6 +162,77 @@ describe.concurrent('the hash check after a compaction', () => {
   );
 });
 
+describe.concurrent('the only member, with a database that is older than its snapshot,', () => {
+  const flags = { 'snapshot-count': '2', 'max-snapshots': '0' };
+  const options = { platform: 'systemd', size: 1, flags } as const;
+  const later = ['one', 'two', 'three', 'four', 'five', 'last'];
+  const known = { 'last-key': 'key/last' };
+
+  async function rollBackDatabase(site: Site, meanwhile?: typeof purgeWal): Promise<Finding> {
+    const only = site.machine(1);
+    await site.etcdctl(only, 'snapshot save older.db');
+    await meanwhile?.(site);
+    for (const key of later) await site.put(key);
+    await only.stop('SIGTERM');
+    // A snapshot is a database followed by its SHA-256 hash.
+    writeFileSync(only.database, readFileSync(`${only.root}/older.db`).subarray(0, -32));
+    const finding = await diagnose(site, 'db-behind-snapshot');
+    expect(describeFinding(finding, englishAdvice).procedures[0]?.id).toBe('replay-wal');
+    return finding;
+  }
+
+  const tryReplay = (site: Site, finding: Finding) =>
+    new Operator(site, HANG_MILLIS, known).follow(finding, 'replay-wal', site.machine(1));
+
+  it('recovers every key from a separate WAL directory', async (context) => {
+    const site = await startSite(context, { ...options, hasWalDir: true }, OLD);
+    await repair(site, await rollBackDatabase(site), 'replay-wal', site.machine(1), known);
+  });
+
+  it('recovers every key if only earlier WAL segments were purged', async (context) => {
+    const site = await startSite(context, options);
+    await purgeWal(site);
+    for (const key of later) await site.put(`before-${key}`);
+    await repair(site, await rollBackDatabase(site), 'replay-wal', site.machine(1), known);
+  });
+
+  it('falls back to that database if the WAL does not reach back to it', async (context) => {
+    const site = await startSite(context, { ...options, flags: { 'snapshot-count': '20' } });
+    const finding = await rollBackDatabase(site, async () => {
+      await purgeWal(site);
+      for (let n = 0; n < 20; n++) await site.put('one');
+    });
+    expect(await tryReplay(site, finding)).toMatchObject({ step: 'tryOlderSnapshots' });
+    for (const key of later)
+      acceptLoss(
+        site,
+        key,
+        procedureOf(finding, 'rebuild-from-member'),
+        /not in this file are lost/,
+      );
+    const { transcript } = await repair(
+      site,
+      finding,
+      'rebuild-from-member',
+      site.machine(1),
+      known,
+    );
+    expect(transcript).not.toContain('Result: identical');
+  });
+
+  it('rejects a replay that lacks the keys of a restored backup', async (context) => {
+    const site = await startSite(context, { platform: 'systemd', size: 1 });
+    const only = site.machine(1);
+    await site.etcdctl(only, 'snapshot save nightly.db');
+    await restoreSnapshot(only, site, 'nightly.db');
+    await site.put('last');
+    await only.stop('SIGTERM');
+    rmSync(only.database);
+    const finding = await diagnose(site, 'db-behind-snapshot');
+    expect(await tryReplay(site, finding)).toMatchObject({ step: 'confirmRecovered' });
+  });
+});
+
 describe.concurrent('a printed procedure', () => {
   it('replaces a member whose WAL is damaged, and asks for the password', async (context) => {
     const site = await startSite(context, { platform: 'systemd', flags: { 'bcrypt-cost': '4' } });
@@ -295,22 +368,6 @@ describe.concurrent('a printed procedure', () => {
     const finding = await diagnose(site, 'removed-member-started');
     const { transcript } = await repair(site, finding, 'add-member', added);
     expect(transcript).not.toMatch(/\$ etcdctl .* member (?:add|remove)/);
-  });
-
-  it('rebuilds the only member from a database that is older than its snapshot', async (context) => {
-    const flags = { 'snapshot-count': '2' };
-    const site = await startSite(context, { platform: 'systemd', size: 1, flags });
-    const only = site.machine(1);
-    await site.etcdctl(only, 'snapshot save older.db');
-    const later = ['one', 'two', 'three', 'four', 'five', 'last'];
-    for (const key of later) await site.put(key);
-    await only.stop('SIGTERM');
-    // A snapshot is a database followed by its SHA-256 hash.
-    writeFileSync(only.database, readFileSync(`${only.root}/older.db`).subarray(0, -32));
-    const finding = await diagnose(site, 'db-behind-snapshot');
-    expect(describeFinding(finding, englishAdvice).procedures[0]?.id).toBe('rebuild-from-member');
-    for (const key of later) site.acknowledged.delete(key);
-    await repair(site, finding, 'rebuild-from-member', only, { 'last-key': 'key/last' });
   });
 
   it('rebuilds a cluster from its only survivor', async (context) => {

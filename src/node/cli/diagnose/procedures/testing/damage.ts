@@ -101,6 +101,17 @@ export async function putWithoutLog(site: Site, keys: readonly string[]): Promis
   await Promise.all(keys.map(() => site.etcdctl(only, '--command-timeout=2s del nothing')));
 }
 
+/** Fills the first WAL segment with rejected writes, and deletes it as etcd eventually would. */
+export async function purgeWal(site: Site): Promise<void> {
+  const only = site.machine(1);
+  const segments = () => readdirSync(only.walDir).filter((name) => name.endsWith('.wal'));
+  const first = assertDefined(segments()[0], 'a WAL file');
+  writeFileSync(join(only.root, 'large'), 'x'.repeat(1_500_000));
+  while (segments().length === 1)
+    await site.etcdctl(only, 'put filler --lease=1 < large', /lease not found/);
+  rmSync(join(only.walDir, first));
+}
+
 /** Wipes a machine, and leaves it turned off. */
 export async function lose(machine: Machine): Promise<void> {
   machine.setEnabled(false);

@@ -34,6 +34,7 @@ const PROGRAMS = [
   'mv',
   'paste',
   'rm',
+  'sleep',
   'tail',
   'tee',
   'touch',

@@ -203,6 +203,7 @@ export class Operator {
       'client-cert-file': flags['cert-file'],
       'client-key-file': flags['key-file'],
       'log-file': 'etcd.log',
+      'old-key': `key/${OLD_KEY}`,
       'new-peer-url': machine.peerUrl,
       'new-token': `restored-${this.copies.length}`,
     };

@@ -437,6 +437,25 @@ const READINGS: Partial<Record<StepId, Reading>> = {
     const isWhole = !/\.snap$/m.test(stdout) && /^0{16}-0{16}\.wal$/m.test(stdout);
     return isWhole ? undefined : stop('the WAL is incomplete');
   },
+  confirmOnlyMember: async ({ site }) =>
+    site.machines.length === 1 ? undefined : stop('there are other members'),
+  tryOlderSnapshots: async (desk) => {
+    const { stdout } = await desk.run();
+    return stdout.includes('"Count"')
+      ? note(desk, 'snap-files', stdout)
+      : stop('the copy does not start', 'rebuild-from-member');
+  },
+  confirmRecovered: async (desk) =>
+    (await desk.run()).stdout.includes(OLD_KEY)
+      ? undefined
+      : stop('the copy lacks the old key', 'rebuild-from-member'),
+  moveSnapshotsAside: async (desk) => {
+    for (const file of desk.values.get('snap-files')?.match(/\S+\.snap/g) ?? []) {
+      const outcome = await desk.run(undefined, { 'snap-file': file });
+      if (!outcome.isOk) return failure(outcome);
+    }
+    return undefined;
+  },
   confirmFull: inspect(({ stdout }) => {
     if (stdout.includes('CORRUPT')) return stop('there is a CORRUPT alarm');
     if (rowsOf(stdout).length === 0) return notYet('no member responds');
