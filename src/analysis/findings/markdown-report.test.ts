@@ -20,6 +20,7 @@ const ADVICE: AdviceCatalog = {
       steps: {
         requestMemberList: 'Test it.',
         joinCluster: 'Join it.',
+        restoreIfLost: 'Restore it.',
         createCluster: { text: 'Remove it.', warning: 'Data is lost.' },
       },
     },

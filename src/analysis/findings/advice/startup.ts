@@ -122,7 +122,7 @@ export const STARTUP_STEPS = {
       'checkOthersHealth',
       { id: 'requestMemberList', command: 'curl {otherPeerUrl}/members' },
     ],
-    fix: ['joinCluster', { id: 'createCluster', hasWarning: true }],
+    fix: ['joinCluster', 'restoreIfLost', { id: 'createCluster', hasWarning: true }],
   },
   'start-bootstrap-method': { check: ['showSettings'], fix: ['keepOneMethod'] },
   'start-srv-discovery': {

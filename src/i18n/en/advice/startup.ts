@@ -1,6 +1,7 @@
 /** Advice for members that fail to start. */
 
 import { titles, type AreaText } from '#analysis/findings/advice.ts';
+import { NO_SAFE_REPAIR } from '#i18n/en/advice/cautions.ts';
 import { LATER_START } from '#i18n/en/advice/shared.ts';
 
 const MEMBER_URLS = {
@@ -469,6 +470,10 @@ export const startup: AreaText<'startup'> = {
       joinCluster:
         'To join a cluster, list its running members in `--initial-cluster`, and make their peer ' +
         'ports reachable.',
+      restoreIfLost:
+        'If all other members have lost their data, this one has none to rebuild from. With a ' +
+        'backup, run `diagnose` with `--procedure restore-backup`. Without one, there is ' +
+        NO_SAFE_REPAIR,
       createCluster: {
         text: 'To create a cluster, use `--initial-cluster-state=new`.',
         warning: 'This creates an empty cluster. Do not use it if the cluster had data before.',

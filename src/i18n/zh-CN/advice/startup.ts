@@ -1,6 +1,7 @@
 /** Advice for members that fail to start. */
 
 import { titles, type AreaText } from '#analysis/findings/advice.ts';
+import { NO_SAFE_REPAIR } from '#i18n/zh-CN/advice/cautions.ts';
 import { LATER_START } from '#i18n/zh-CN/advice/shared.ts';
 
 const MEMBER_URLS = {
@@ -392,6 +393,10 @@ export const startup: AreaText<'startup'> = {
       joinCluster:
         '要加入已有集群，请在 `--initial-cluster` 中列出正在运行的成员，' +
         '并确保它们的 peer 端口可以访问。',
+      restoreIfLost:
+        '如果其他成员的数据都已丢失，该成员也没有可用于重建的数据。如果有备份，请运行 `diagnose` 并加上 ' +
+        '`--procedure restore-backup`。否则就' +
+        NO_SAFE_REPAIR,
       createCluster: {
         text: '要创建新集群，请使用 `--initial-cluster-state=new`。',
         warning: '这会创建一个空集群。如果集群以前有数据，不要这样做。',

@@ -465,6 +465,24 @@ describe.concurrent('a printed procedure', () => {
     await repair(site, finding, 'restore-backup', only, { 'snapshot-file': 'nightly.db' });
   });
 
+  it('restores a backup if only a member that never joined is left', async (context) => {
+    const site = await startSite(context, { platform: 'systemd', size: 1 });
+    const backup = `${site.folder}/nightly.db`;
+    await site.etcdctl(site.machine(1), `snapshot save ${backup}`);
+    await lose(site.machine(1));
+    const left = site.createMachine('cp2', { platform: 'systemd', program: NEW.program });
+    site.machines.push(left);
+    left.configure({ 'initial-cluster': site.initialCluster, 'initial-cluster-state': 'existing' });
+    left.setEnabled(true);
+    await left.supervise();
+    const finding = assertDefined(site.diagnose()?.findings[0], 'a finding');
+    const { fix } = describeFinding(finding, englishAdvice);
+    expect(fix.map(({ text }) => toPlainText(text)).join()).toMatch(
+      /--procedure restore-backup.*no safe repair\. Keep every member’s data directory and WAL/,
+    );
+    await repair(site, finding, 'restore-backup', undefined, { 'snapshot-file': backup });
+  });
+
   it('recreates the only member’s database from its WAL', async (context) => {
     const site = await startSite(context, { platform: 'systemd', size: 1 });
     await damageDatabase(site.machine(1));
