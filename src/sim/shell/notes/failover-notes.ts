@@ -7,7 +7,8 @@ import { redirected, type ClientLine } from '#sim/shell/notes/client-line.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 
-const COMMANDS = new Set(['put', 'get', 'del', 'txn', 'watch']);
+/** Commands that address each endpoint instead of choosing one. */
+const PER_ENDPOINT = new Set(['endpoint', 'defrag', 'snapshot', 'move-leader']);
 
 /** Explains a command that failed on a first endpoint without a leader, while another has one. */
 export function leaderlessEndpointNote(
@@ -16,9 +17,9 @@ export function leaderlessEndpointNote(
   output: string,
   code: number,
 ): TerminalNote | undefined {
-  if (code === 0 || line.isHttp || line.isV2 || !COMMANDS.has(line.words[0] ?? ''))
+  if (code === 0 || line.isHttp || line.isV2 || PER_ENDPOINT.has(line.words[0] ?? ''))
     return undefined;
-  if (!/deadline exceeded|no leader/.test(output)) return undefined;
+  if (!/deadline exceeded|request timed out|no leader/.test(output)) return undefined;
   const [first = '', ...others] = line.endpoints;
   const member = memberOf(core, first);
   const leader = leaderSimMember(core)?.status?.id;
