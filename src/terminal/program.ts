@@ -27,6 +27,8 @@ export interface ProgramStart {
    * ignored.
    */
   readonly hasTls?: true;
+  /** Set in a run with the option of this name. */
+  readonly clientRetries?: true;
 }
 
 /**

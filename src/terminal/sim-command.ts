@@ -158,6 +158,7 @@ export interface RunOptionsInput extends Partial<
   readonly storage?: 'sync' | 'async';
   readonly timeGrid?: boolean;
   readonly failover?: boolean;
+  readonly clientRetries?: boolean;
   readonly clientPort?: number;
   /** Rules to break deliberately (`--break`). */
   readonly broken?: readonly BrokenRule[];

@@ -11,10 +11,11 @@ import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 
 /**
  * Returns the `play new` line, omitting deliberately broken rules, which are not part of a
- * scenario. Failover is left at its default, because a chaos run's etcdctl has a single endpoint.
+ * scenario. etcdctl's options keep their defaults, because in a chaos run it has a single endpoint
+ * and no user.
  */
 export const firstLine = (seed: number, options: RunOptions): string =>
-  formatPlayNew(seed, { ...options, broken: [], failover: true });
+  formatPlayNew(seed, { ...options, broken: [], failover: true, clientRetries: true });
 
 /** Returns a command's scenario line, or undefined if it has none (such as files and stdin). */
 function commandLine(command: TimedCommand['command']): string | undefined {

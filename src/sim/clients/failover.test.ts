@@ -200,3 +200,16 @@ describe('a run with failover', () => {
     expect(runScenarioLines(formatRunAsScenario(sim)).hash).toBe(hash);
   });
 });
+
+it("reports the learner's error if the other endpoints are stopped", () => {
+  const lab = new ShellFixture({ nodes: 3, failover: true, clientRetries: true });
+  lab.line(`play run 6s; etcdctl member add etcd-4 --peer-urls=http://127.0.0.1:2680 --learner
+    play start etcd-4; play run 2s; play kill etcd-1; play run 3s`);
+  for (const endpoints of [':2679,:2379', ':2379,:2679'])
+    for (const command of ['put a 1', 'get a', 'lease keep-alive --once 1']) {
+      const { printed } = lab.begin(`etcdctl --endpoints=${endpoints} ${command}`, '');
+      lab.pass(5000);
+      expect(printed().stderr).toContain('rpc not supported for learner');
+    }
+  expect(lab.line('etcdctl --endpoints=:2679,:2379,:2479 put a 1').all).toBe('OK\n');
+});

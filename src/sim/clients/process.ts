@@ -128,6 +128,7 @@ function startProgram(
         columns,
         profile: newestRelease(core),
         ...(anyMemberUsesTls(core) ? { hasTls: true } : {}),
+        ...(core.options.clientRetries === true && { clientRetries: true }),
       },
       connectionsOf(core, client, process),
     ),

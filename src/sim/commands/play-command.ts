@@ -248,6 +248,7 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
     storage,
     timeGrid: flagBoolean(flags, 'time-grid'),
     failover: flagBoolean(flags, 'failover'),
+    clientRetries: flagBoolean(flags, 'client-retries'),
     clientPort,
     broken,
     ...paper,

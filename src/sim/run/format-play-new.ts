@@ -22,6 +22,7 @@ export const NEW_FLAGS = inPrintedOrder<NewFlag>(
     { field: 'snapshotLatency', playFlag: 'snapshot-latency', kind: 'latency' },
     { field: 'timeGrid', playFlag: 'time-grid', kind: 'switch' },
     { field: 'failover', playFlag: 'failover', kind: 'switch' },
+    { field: 'clientRetries', playFlag: 'client-retries', kind: 'switch' },
     { field: 'epochMillis', playFlag: 'epoch', kind: 'count' },
     { field: 'broken', playFlag: 'break', kind: 'text' },
     { field: 'checkQuorum', playFlag: 'check-quorum', kind: 'switch' },
@@ -57,8 +58,9 @@ export function formatPlayNew(seed: number, { settings, ...options }: RunOptions
   const defaults: Readonly<Record<string, unknown>> = {
     ...presetRunOptions(options.preset, options.profile),
     failover: true,
+    clientRetries: true,
   };
-  const values: OptionValues = { failover: false, ...options };
+  const values: OptionValues = { failover: false, clientRetries: false, ...options };
   const flags = NEW_FLAGS.filter(
     ({ field }) => JSON.stringify(values[field]) !== JSON.stringify(defaults[field]),
   ).map(({ field, playFlag, kind }) => `--${playFlag}=${formatValue(kind, values[field])}`);

@@ -62,6 +62,11 @@ export interface RunOptions extends CoreSettings<InPlayNew>, Partial<ExtraSettin
    * from earlier releases do not, and must replay without it.
    */
   readonly failover?: true;
+  /**
+   * Makes etcdctl log in again while a command runs, and use up its retries on a learner if no
+   * other endpoint is up. Like `failover`, it is missing from the runs of earlier releases.
+   */
+  readonly clientRetries?: true;
   /** One-way latency between members. */
   readonly peerLatency: LatencyRange;
   /** One-way latency between a client and a member. */
@@ -183,6 +188,7 @@ export const runOptionsSchema = v.pipe(
     clientPort: v.exactOptional(whole(1, CLIENT_PORT_MAX)),
     timeGrid: v.exactOptional(v.literal(false)),
     failover: v.exactOptional(v.literal(true)),
+    clientRetries: v.exactOptional(v.literal(true)),
     preset: v.exactOptional(v.literal('paper')),
     rejectStaleTerms: v.exactOptional(v.literal(true)),
     maxAppendEntries: v.exactOptional(whole(1, Number.MAX_SAFE_INTEGER)),
@@ -235,6 +241,7 @@ export function optionsFromInput(input: RunOptionsInput): {
       ...(input.clientPort === undefined ? {} : { clientPort: input.clientPort }),
       ...(input.timeGrid === false ? { timeGrid: false } : {}),
       ...(input.failover === false ? {} : { failover: true }),
+      ...(input.clientRetries === false ? {} : { clientRetries: true }),
       ...(preset === undefined ? {} : { preset }),
       ...(input.rejectStaleTerms === true ? { rejectStaleTerms: true } : {}),
       ...(maxAppendEntries === undefined ? {} : { maxAppendEntries }),

@@ -237,6 +237,8 @@ class Runner {
       help: (stream, text) => effect(helpOutput(stream, text)),
       open: (stream, method, body, endpoint) =>
         record({ type: 'open', stream, method, body, endpoint }),
+      logInAndOpen: (stream, method, body) =>
+        record({ type: 'open', stream, method, body, endpoint: undefined, logsIn: true }),
       send: (stream, body) => record({ type: 'send', stream, body }),
       close: (stream) => record({ type: 'close', stream }),
       call: (lane, method, body, manner) => record({ type: 'call', lane, method, body, manner }),
@@ -246,6 +248,7 @@ class Runner {
       timer: (timer, afterMicros) => effect({ type: 'timer', timer, afterMicros }),
       cancelTimer: (timer) => effect({ type: 'cancel-timer', timer }),
       setToken: (token) => record({ type: 'token', token }),
+      setCredentials: (credentials) => record({ type: 'credentials', credentials }),
       setOffer: (offer) => record({ type: 'offer', offer }),
       setFound: (found) => record({ type: 'found', endpoints: found }),
       setDestination: (destination) => record({ type: 'destination', destination }),
@@ -257,6 +260,7 @@ class Runner {
     for (const o of operations) {
       if (o.type === 'effect') this.#emit(o.effect);
       else if (o.type === 'token') s.token = o.token;
+      else if (o.type === 'credentials') s.credentials = o.credentials;
       else if (o.type === 'offer') s.offer = o.offer;
       else if (o.type === 'found') s.found = o.endpoints;
       else if (o.type === 'destination') s.destination = o.destination;
@@ -265,15 +269,18 @@ class Runner {
       else if (o.type === 'send') this.#transport.sendOnStream(o.stream, o.body);
       else if (o.type === 'close') this.#transport.closeStream(o.stream);
       else
-        this.#transport.openStream({
-          stream: o.stream,
-          call: 0,
-          method: o.method,
-          first: o.body,
-          index: s.pinned,
-          fixed: o.endpoint,
-          refused: 0,
-        });
+        this.#transport.openStream(
+          {
+            stream: o.stream,
+            call: 0,
+            method: o.method,
+            first: o.body,
+            index: s.pinned,
+            fixed: o.endpoint,
+            refused: 0,
+          },
+          o.logsIn,
+        );
     }
   }
 

@@ -121,6 +121,8 @@ export interface ScriptContext extends CommandLine {
   help(stream: 'stdout' | 'stderr', text: string): void;
   /** Opens a streaming call with its first message. Responses arrive through `next`. */
   open(stream: number, method: string, body: Bytes, endpoint?: string): void;
+  /** Like `open`, but first replaces the user's token, which may have become invalid. */
+  logInAndOpen(stream: number, method: string, body: Bytes): void;
   send(stream: number, body: Bytes): void;
   close(stream: number): void;
   /**

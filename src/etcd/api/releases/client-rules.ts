@@ -27,6 +27,8 @@ export interface ClientRules {
   readonly tlsLibrary: 'go-1.19' | 'go';
   /** Whether the client authenticates again for each stream and directly dialed endpoint. */
   readonly reauthenticates: boolean;
+  /** Whether the client opens a new stream when a watch is rejected for its token. */
+  readonly reopensRejectedWatch: boolean;
   /** Whether the client has a named logger, which `ETCD_CLIENT_DEBUG` controls. */
   readonly hasClientLogger: boolean;
   /** Retry warning: its source line. */

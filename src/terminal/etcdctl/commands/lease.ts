@@ -203,7 +203,8 @@ function* keepAliveWait(ctx: ScriptContext, data: Serializable): Script {
   if (event.type === 'signal') return exit(event.signal === 'INT' ? 130 : 143);
   if (event.type === 'timer') {
     if (event.timer === GIVE_UP_TIMER) return expired(ctx, id);
-    if (event.timer === REOPEN_TIMER) ctx.open(STREAM, LeaseService.LeaseKeepAlive.path, renew);
+    if (event.timer === REOPEN_TIMER)
+      ctx.logInAndOpen(STREAM, LeaseService.LeaseKeepAlive.path, renew);
     else ctx.send(STREAM, renew);
     return again;
   }

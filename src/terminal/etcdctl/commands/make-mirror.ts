@@ -21,7 +21,7 @@ import { connect } from '#terminal/etcdctl/connection/connect.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { readHidden } from '#terminal/etcdctl/connection/hidden-input.ts';
-import type { LoginContext } from '#terminal/etcdctl/connection/run-state.ts';
+import type { Destination, LoginContext } from '#terminal/etcdctl/connection/run-state.ts';
 import { loadClientTlsConfig } from '#terminal/etcdctl/connection/secure.ts';
 import {
   enterPhase,
@@ -102,9 +102,11 @@ function printCount(ctx: ScriptContext, total: number): void {
 }
 
 /** Authenticates with the destination cluster. */
-function* login(ctx: LoginContext): Generator<IoRequest, string, IoResult> {
+function* login(
+  ctx: LoginContext,
+): Generator<IoRequest, Pick<Destination, 'token' | 'credentials'>, IoResult> {
   const user = flagString(ctx, 'dest-user');
-  if (user === '') return '';
+  if (user === '') return { token: '' };
   const given = flagString(ctx, 'dest-password');
   const [name = '', secret] = given === '' ? user.split(/:(.*)/s) : [user, given];
   const password = secret ?? (yield* readHidden(ctx, 'Destination Password: '));
@@ -116,10 +118,10 @@ function* login(ctx: LoginContext): Generator<IoRequest, string, IoResult> {
   if (answer.type !== 'called')
     return fail(Exit.Error, `internal: ${answer.type} instead of the end of a call`);
   const result = decodeCallResult(AuthService.Authenticate, answer.answer);
-  if (result.ok) return result.value.token;
-  return result.error.message === ERRORS.AuthNotEnabled.message
-    ? ''
-    : fail(Exit.BadConnection, formatCallError(result.error));
+  if (!result.ok && result.error.message !== ERRORS.AuthNotEnabled.message)
+    return fail(Exit.BadConnection, formatCallError(result.error));
+  const token = result.ok ? result.value.token : '';
+  return { token, ...(ctx.start.clientRetries === true && { credentials: request }) };
 }
 
 function* makeMirror(ctx: ScriptContext): Script {
@@ -134,7 +136,7 @@ function* makeMirror(ctx: ScriptContext): Script {
   };
   const offer = yield* loadClientTlsConfig(ctx, names);
   ctx.setDestination({ endpoint: destination, token: '', offer });
-  ctx.setDestination({ endpoint: destination, token: yield* login(ctx), offer });
+  ctx.setDestination({ endpoint: destination, ...(yield* login(ctx)), offer });
   yield* connect(ctx);
   if (flagBool(ctx, 'no-dest-prefix') && flagString(ctx, 'dest-prefix') !== '')
     fail(
@@ -216,7 +218,7 @@ function watchFrom(ctx: ScriptContext, { revision }: Mirror): void {
     rangeEnd: prefix.length === 0 ? FROM_FIRST : prefixEnd(prefix),
     startRevision: revision + 1n,
   });
-  ctx.open(
+  ctx.logInAndOpen(
     STREAM,
     WatchService.Watch.path,
     WatchRequest.encode({ requestUnion: { type: 'createRequest', value } }).finish(),
@@ -240,6 +242,9 @@ function operationOf(ctx: ScriptContext, { type, kv }: Event): RequestOp {
       };
 }
 
+/** Exits with a nil error, because etcdctl does not check why its watch ended. */
+const watchEnded = (): never => fail(Exit.Error, '<nil>');
+
 /** Waits for changes and applies them at the destination, preserving transaction boundaries. */
 function* follow(ctx: ScriptContext, plain: Serializable): Script {
   const data = plain as Mirror; // Only this file enters the phase.
@@ -247,12 +252,14 @@ function* follow(ctx: ScriptContext, plain: Serializable): Script {
   if (event.type === 'signal') return exit(event.signal === 'INT' ? 130 : 143);
   if (event.type === 'timer' && event.timer === COUNT_TIMER) printCount(ctx, data.total);
   if (event.type === 'timer' && event.timer === REOPEN_TIMER) watchFrom(ctx, data);
-  if (event.type === 'stream-end') ctx.timer(REOPEN_TIMER, REOPEN_MICROS);
+  if (event.type === 'stream-end') {
+    if (event.error?.message === ERRORS.AuthFailed.message) return watchEnded();
+    ctx.timer(REOPEN_TIMER, REOPEN_MICROS);
+  }
   if (event.type !== 'stream') return enterPhase('make-mirror follow', data);
   const response = WatchResponse.decode(event.body);
   if (response.compactRevision !== 0n) return fail(Exit.Error, ERRORS.Compacted.message);
-  // The watch ended without an error, so the message is a nil error.
-  if (response.canceled) return fail(Exit.Error, '<nil>');
+  if (response.canceled) return watchEnded();
   let { total, revision } = data;
   const news = response.events.filter(({ kv }) => (kv?.modRevision ?? 0n) > data.revision);
   for (const at of new Set(news.map(({ kv }) => kv?.modRevision ?? 0n))) {

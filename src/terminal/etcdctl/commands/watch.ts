@@ -195,7 +195,7 @@ function* watchEvents(ctx: ScriptContext, plain: Serializable): Script {
 
 function reopen(ctx: ScriptContext, data: WatchData): void {
   for (const [i, w] of data.watchers.entries()) {
-    if (i === 0) ctx.open(STREAM, WatchService.Watch.path, createRequest(w));
+    if (i === 0) ctx.logInAndOpen(STREAM, WatchService.Watch.path, createRequest(w));
     else ctx.send(STREAM, createRequest(w));
   }
 }
@@ -250,7 +250,8 @@ function onLine(ctx: ScriptContext, data: WatchData, line: string, end: boolean)
   if (problem !== '') return refuse(`Invalid command ${line} (${problem})`);
   if (hasTwoEnds(args, parsed.values)) return refuse(`Invalid command ${line} (${TWO_ENDS})`);
   const watcher = makeWatcher(args, parsed.values, exec);
-  if (data.watchers.length === 0) ctx.open(STREAM, WatchService.Watch.path, createRequest(watcher));
+  if (data.watchers.length === 0)
+    ctx.logInAndOpen(STREAM, WatchService.Watch.path, createRequest(watcher));
   else ctx.send(STREAM, createRequest(watcher));
   return again({ ...data, watchers: [...data.watchers, watcher] });
 }
@@ -317,6 +318,15 @@ function onCanceled(
   r: WatchResponse,
   at: number,
 ): PhaseResult {
+  const { clientRetries, profile } = ctx.start;
+  if (
+    clientRetries === true &&
+    clientRules(profile).reopensRejectedWatch &&
+    r.cancelReason.endsWith(ERRORS.InvalidAuthToken.message)
+  ) {
+    ctx.close(STREAM);
+    return onStreamEnd(ctx, data, undefined);
+  }
   printWatch(ctx, r);
   const reason =
     r.compactRevision !== 0n

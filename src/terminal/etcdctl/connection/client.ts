@@ -20,6 +20,7 @@ import {
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import type { CallEvent } from '#terminal/program.ts';
 import type { ConnectionFailure } from '#base/tls/handshake.ts';
+import { isTokenError } from '#terminal/etcdctl/connection/login.ts';
 
 /** A call in progress. */
 export interface UnaryCall {
@@ -46,6 +47,8 @@ export interface UnaryCall {
   /** The reason a connection to a listening member failed. */
   readonly failure?: ConnectionFailure;
   readonly manner?: UnaryCallOptions;
+  /** Whether attempts fetch a new token, after which the call itself is repeated. */
+  readonly isLoggingIn?: boolean;
 }
 
 /** The next action for a call. */
@@ -100,7 +103,7 @@ const next = (call: UnaryCall): UnaryCall => ({
 });
 
 /** Returns whether a learner rejected a call, which it does before the call has any effect. */
-export const isLearnerError = ({ message }: ApiError): boolean =>
+export const isLearnerError = ({ message }: Pick<ApiError, 'message'>): boolean =>
   message === ERRORS.NotSupportedForLearner.message;
 
 function failed(call: UnaryCall, error: ApiError, failsOver = false): CallStep {
@@ -108,7 +111,8 @@ function failed(call: UnaryCall, error: ApiError, failsOver = false): CallStep {
   const isRetryable =
     (failsOver && isLearnerError(error)) ||
     error.code === Code.DeadlineExceeded ||
-    (error.code === Code.Unavailable && RETRYABLE_METHODS.has(call.method));
+    (error.code === Code.Unavailable &&
+      (call.isLoggingIn === true || RETRYABLE_METHODS.has(call.method)));
   if (isRetryable && retries < ATTEMPTS_MAX)
     return { type: 'pause', call: { ...next(call), retries }, afterMicros: RETRY_MICROS };
   return { type: 'done', call, body: EMPTY_BYTES, error };
@@ -140,6 +144,14 @@ export function onCallEvent(call: UnaryCall, event: CallEvent, failsOver: boolea
     case 'http-body':
       return { type: 'wait', call };
   }
+}
+
+/** Returns the login that follows a call's failure, if a new token can help. */
+export function loginAfter(call: UnaryCall, error: ApiError | undefined): CallStep | undefined {
+  const retries = (call.retries ?? 0) + 1;
+  return error !== undefined && isTokenError(error.message) && retries < ATTEMPTS_MAX
+    ? { type: 'attempt', call: { ...call, retries, isLoggingIn: true } }
+    : undefined;
 }
 
 /** Fails a call at the command timeout. */

@@ -170,7 +170,11 @@ function* credentials(
     password = yield* readHidden(ctx, 'Password: ');
     name = user;
   }
-  return password === '' ? undefined : AuthenticateRequest.create({ name, password });
+  if (password === '') return undefined;
+  const login = AuthenticateRequest.create({ name, password });
+  if (ctx.start.clientRetries === true)
+    ctx.setCredentials(AuthenticateRequest.encode(login).finish());
+  return login;
 }
 
 /**

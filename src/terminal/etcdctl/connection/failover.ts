@@ -25,7 +25,17 @@ export function readyIndex(
   index: number,
   states: ConnectionStates | undefined,
 ): number {
-  if (states?.(endpoints[index] ?? '') !== 'silent') return index;
+  return states?.(endpoints[index] ?? '') === 'silent'
+    ? firstReady(endpoints, index, states)
+    : index;
+}
+
+/** Returns the index of the first ready endpoint from `index` on, or `index` if there is none. */
+export function firstReady(
+  endpoints: readonly string[],
+  index: number,
+  states: ConnectionStates,
+): number {
   const inTurn = endpoints.map((_, offset) => (index + offset) % endpoints.length);
   return inTurn.find((each) => states(endpoints[each] ?? '') === 'ready') ?? index;
 }
@@ -68,3 +78,13 @@ export function isRejectedStream(
     return method === WatchService.Watch.path || method === LeaseService.LeaseKeepAlive.path;
   return renewsLease(line, method) && error.message === ERRORS.NoLeader.message;
 }
+
+/** Returns whether `lease keep-alive --once` reports a rejection, having no other member to try. */
+export const givesUp = (
+  { start, flags }: CommandLine,
+  endpoints: readonly string[],
+  states: ConnectionStates,
+): boolean =>
+  start.clientRetries === true &&
+  flags['once'] === true &&
+  endpoints.filter((each) => states(each) === 'ready').length < 2;

@@ -20,6 +20,7 @@ import type {
 export interface Destination {
   readonly endpoint: string;
   readonly token: string;
+  readonly credentials?: Bytes;
   readonly offer: ClientTlsConfig | 'waived' | undefined;
 }
 
@@ -35,6 +36,8 @@ export interface Stream {
   readonly index: number;
   readonly fixed: string | undefined;
   readonly refused: number;
+  /** Set while `call` is the login that precedes the stream. Messages wait in `unsent`. */
+  readonly login?: { readonly response: Bytes; readonly unsent: readonly Bytes[] };
 }
 
 /** The full state of a running command, as plain data. */
@@ -47,6 +50,8 @@ export interface RunnerState extends CommandLine {
   input: Bytes;
   inputEnded: boolean;
   token: string;
+  /** The encoded request for logging in again. Only kept in a run with `clientRetries`. */
+  credentials?: Bytes;
   /** TLS settings from the certificate flags. Undefined if no flag enables TLS. */
   offer?: ClientTlsConfig | 'waived' | undefined;
   /** Endpoints from `--discovery-srv`, which replace the given ones. */
@@ -74,6 +79,7 @@ export type ScriptOperation =
       readonly method: string;
       readonly body: Bytes;
       readonly endpoint: string | undefined;
+      readonly logsIn?: true;
     }
   | { readonly type: 'send'; readonly stream: number; readonly body: Bytes }
   | { readonly type: 'close'; readonly stream: number }
@@ -87,6 +93,7 @@ export type ScriptOperation =
     }
   | { readonly type: 'destination'; readonly destination: Destination }
   | { readonly type: 'token'; readonly token: string }
+  | { readonly type: 'credentials'; readonly credentials: Bytes }
   | { readonly type: 'found'; readonly endpoints: readonly string[] }
   | { readonly type: 'offer'; readonly offer: ClientTlsConfig | 'waived' | undefined };
 
@@ -98,6 +105,7 @@ export interface Launch extends CommandLine {
 /** A script context that can also store connection settings and an auth token. */
 export interface LoginContext extends ScriptContext {
   setToken(token: string): void;
+  setCredentials(credentials: Bytes): void;
   setOffer(offer: ClientTlsConfig | 'waived' | undefined): void;
   setFound(endpoints: readonly string[]): void;
   setDestination(destination: Destination): void;

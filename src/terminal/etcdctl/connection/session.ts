@@ -92,7 +92,7 @@ export function onSessionEvent(ctx: ScriptContext, lease: bigint, event: IoResul
     }
     if (event.timer === RENEW_TIMER) ctx.send(KEEP_ALIVE_STREAM, renewal(lease));
     if (event.timer === REOPEN_TIMER)
-      ctx.open(KEEP_ALIVE_STREAM, LeaseService.LeaseKeepAlive.path, renewal(lease));
+      ctx.logInAndOpen(KEEP_ALIVE_STREAM, LeaseService.LeaseKeepAlive.path, renewal(lease));
   }
   if (event.type === 'stream-end' && event.stream === KEEP_ALIVE_STREAM) {
     ctx.cancelTimer(RENEW_TIMER);
@@ -167,7 +167,7 @@ export function* isOldest(
     key: before.key,
     startRevision: (r.header?.revision ?? 0n) + 1n,
   });
-  ctx.open(
+  ctx.logInAndOpen(
     WATCH_STREAM,
     WatchService.Watch.path,
     WatchRequest.encode({ requestUnion: { type: 'createRequest', value } }).finish(),

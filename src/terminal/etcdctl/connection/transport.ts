@@ -5,10 +5,12 @@
 
 import type { SimTime } from '#base/brand.ts';
 import { encodeLossless, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
-import { errorFromStatus, type ApiError } from '#etcd/api/errors.ts';
+import { Code, errorFromStatus, type ApiError } from '#etcd/api/errors.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
 import type { CallEvent, ConnectionStates, ProgramEffect } from '#terminal/program.ts';
 import {
+  isLearnerError,
+  loginAfter,
   onCallEvent,
   onDeadline,
   REDIAL_MICROS,
@@ -18,11 +20,14 @@ import {
 } from '#terminal/etcdctl/connection/client.ts';
 import { failureLine } from '#terminal/etcdctl/connection/client-log.ts';
 import {
+  firstReady,
+  givesUp,
   isRejectedStream,
   keepaliveOf,
   readyIndex,
   requiresLeader,
 } from '#terminal/etcdctl/connection/failover.ts';
+import { asLogin, tokenOf } from '#terminal/etcdctl/connection/login.ts';
 import { dial } from '#terminal/etcdctl/connection/secure.ts';
 import { requestSizeError, responseSizeError } from '#terminal/etcdctl/connection/size-limits.ts';
 import type { HttpOutcome, HttpRequest } from '#terminal/etcdctl/connection/http-call.ts';
@@ -169,7 +174,7 @@ export class Transport {
   }
 
   /** Returns the credentials for the cluster that a call goes to. */
-  #access({ manner }: UnaryCall): Pick<RunnerState, 'token' | 'offer'> {
+  #access({ manner }: UnaryCall): Pick<RunnerState, 'token' | 'offer' | 'credentials'> {
     const { destination } = this.#state;
     return manner?.side === 'destination' && destination !== undefined ? destination : this.#state;
   }
@@ -183,13 +188,15 @@ export class Transport {
       const states = this.#failover(call.endpoints);
       call = { ...call, attempt, index: readyIndex(call.endpoints, call.index, states) };
       const address = call.endpoints[call.index] ?? '';
+      const { offer, token, credentials } = this.#access(call);
       this.#emit({
         type: 'open',
         call: attempt,
-        ...dial(s, this.#access(call).offer, address),
+        ...dial(s, offer, address),
         method: call.method,
         body: call.body,
-        token: this.#access(call).token,
+        token,
+        ...(call.isLoggingIn === true && credentials !== undefined && asLogin(credentials)),
         // A connection that was never established cannot break.
         ...(states?.(address) === 'ready' && keepaliveOf(s)),
       });
@@ -240,29 +247,70 @@ export class Transport {
       return this.#finishRequest(request, { type: timer % 2 === 0 ? 'head-timeout' : 'deadline' });
     }
     const stream = s.streams.find((x) => x.stream === timer - STREAM_TIMERS);
-    if (stream !== undefined) this.openStream({ ...stream, refused: 0 });
+    if (stream !== undefined) this.openStream({ ...stream, refused: 0 }, true);
   }
 
   /** Handles an event on a call. */
   onCall(number: number, event: CallEvent): void {
     const s = this.#state;
     const call = s.calls.find((c) => c.attempt === number);
-    if (call !== undefined)
-      return this.#applyStep(
-        onCallEvent(call, event, this.#failover(call.endpoints) !== undefined),
-      );
+    if (call !== undefined) return this.#applyStep(this.#stepAfter(call, event));
     if (s.requests.some((r) => r.call === number)) return this.#onHttp(number, event);
     const stream = s.streams.find((x) => x.call === number);
-    if (stream === undefined) return;
+    if (stream !== undefined) this.#onStream(stream, event);
+  }
+
+  #stepAfter(call: UnaryCall, event: CallEvent): CallStep {
+    const s = this.#state;
+    const states = this.#failover(call.endpoints);
+    const step = onCallEvent(call, event, states !== undefined);
+    if (event.type !== 'end' || s.start.clientRetries !== true) return step;
+    if (step.type === 'pause' && states !== undefined && isLearnerError(event)) {
+      // gRPC does not wait for a stopped member while the learner's connection is ready.
+      const index = firstReady(call.endpoints, step.call.index, states);
+      return { ...step, call: { ...step.call, index } };
+    }
+    const access = this.#access(call);
+    if (step.type !== 'done' || access.credentials === undefined) return step;
+    if (call.isLoggingIn !== true) return loginAfter(call, step.error) ?? step;
+    const token = tokenOf(step.body, step.error);
+    if (token === undefined) return step;
+    if (access === s.destination) s.destination = { ...s.destination, token };
+    else s.token = token;
+    return { type: 'attempt', call: { ...call, isLoggingIn: false, response: EMPTY_BYTES } };
+  }
+
+  #onStream(stream: Stream, event: CallEvent): void {
+    const { login, ...loggedIn } = stream;
     if (event.type === 'message')
-      return this.#enqueue({ type: 'stream', stream: stream.stream, body: event.body });
+      return login === undefined
+        ? this.#enqueue({ type: 'stream', stream: stream.stream, body: event.body })
+        : this.#update({ ...stream, login: { ...login, response: event.body } });
     if (event.type === 'refused') return this.#onRefused(stream);
-    if (event.type !== 'end' && event.type !== 'broken') return;
+    if (event.type === 'broken') return this.#endStream(stream, TRANSPORT_CLOSING);
+    if (event.type !== 'end') return;
+    const error = errorFromStatus(event.code, event.message);
+    if (login === undefined) return this.#endStream(stream, error);
+    if (error?.code === Code.DeadlineExceeded) return this.openStream(stream);
+    const token = tokenOf(login.response, error);
+    if (token === undefined) return this.#endStream(stream, error);
+    this.#state.token = token;
+    this.openStream(loggedIn);
+    for (const body of login.unsent) this.sendOnStream(stream.stream, body);
+  }
+
+  #update(stream: Stream): void {
+    this.#state.streams = this.#state.streams.map((x) => (x.stream === stream.stream ? stream : x));
+  }
+
+  #endStream(stream: Stream, error: ApiError | undefined): void {
+    const s = this.#state;
     s.streams = s.streams.filter((x) => x !== stream);
-    const error =
-      event.type === 'broken' ? TRANSPORT_CLOSING : errorFromStatus(event.code, event.message);
+    const states = this.#streamFailover(stream);
     const movesOn =
-      this.#streamFailover(stream) !== undefined && isRejectedStream(s, stream.method, error);
+      states !== undefined &&
+      isRejectedStream(s, stream.method, error) &&
+      !givesUp(s, endpointsOf(s), states);
     // The script reopens the stream as it does after a broken connection.
     if (movesOn) s.pinned = (stream.index + 1) % endpointsOf(s).length;
     this.#enqueue({
@@ -273,8 +321,10 @@ export class Transport {
   }
 
   /** Opens or reopens a stream. */
-  openStream(stream: Stream): void {
+  openStream(stream: Stream, logsIn = stream.login !== undefined): void {
     const s = this.#state;
+    const credentials = logsIn ? s.credentials : undefined;
+    const login = stream.login ?? { response: EMPTY_BYTES, unsent: [] };
     const call = s.nextCall++;
     const endpoints = endpointsOf(s);
     const states = this.#streamFailover(stream);
@@ -282,7 +332,7 @@ export class Transport {
     const way = dial(s, s.offer, stream.fixed ?? endpoints[index % endpoints.length] ?? '');
     s.streams = [
       ...s.streams.filter((x) => x.stream !== stream.stream),
-      { ...stream, call, index },
+      { ...stream, call, index, ...(credentials !== undefined && { login }) },
     ];
     const requireLeader = requiresLeader(s, stream.method, states !== undefined);
     this.#emit({
@@ -292,14 +342,19 @@ export class Transport {
       method: stream.method,
       body: stream.first,
       token: s.token,
+      ...(credentials !== undefined && asLogin(credentials)),
       ...(requireLeader && { requireLeader }),
       ...(states !== undefined && keepaliveOf(s)),
     });
+    if (credentials !== undefined) this.#emit({ type: 'half-close', call });
   }
 
   sendOnStream(number: number, body: Bytes): void {
     const stream = this.#state.streams.find((x) => x.stream === number);
-    if (stream !== undefined) this.#emit({ type: 'send', call: stream.call, body });
+    if (stream === undefined) return;
+    const { call, login } = stream;
+    if (login === undefined) this.#emit({ type: 'send', call, body });
+    else this.#update({ ...stream, login: { ...login, unsent: [...login.unsent, body] } });
   }
 
   closeStream(number: number): void {
@@ -322,7 +377,7 @@ export class Transport {
       call: 0,
     };
     if (moved.refused < count) return this.openStream(moved);
-    this.#state.streams = this.#state.streams.map((x) => (x === stream ? moved : x));
+    this.#update(moved);
     this.#emit({ type: 'timer', timer: STREAM_TIMERS + stream.stream, afterMicros: REDIAL_MICROS });
   }
 

@@ -1,0 +1,28 @@
+/**
+ * Logging in while a command runs, as in clientv3/retry_interceptor.go: before a new stream, and
+ * after a call's token is rejected. The login is a stage of that stream or call, so it shares its
+ * endpoint, deadline and redialing. testdata/etcd/login.txt has the results of real etcdctl.
+ */
+
+import type { Bytes } from '#base/bytes.ts';
+import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
+import { AuthService } from '#etcd/api/rpc.ts';
+
+const TOKEN_ERRORS = [ERRORS.InvalidAuthToken, ERRORS.UserEmpty, ERRORS.AuthOldRevision];
+
+/** Returns whether an error text calls for a new token. The request then had no effect. */
+export const isTokenError = (text: string): boolean =>
+  TOKEN_ERRORS.some(({ message }) => text.endsWith(message));
+
+/** Returns the fields that turn an `open` effect into a login. */
+export const asLogin = (body: Bytes) => ({
+  method: AuthService.Authenticate.path,
+  body,
+  token: '',
+});
+
+/** Returns a login's token, which is empty if auth is disabled, or undefined if it failed. */
+export function tokenOf(response: Bytes, error: ApiError | undefined): string | undefined {
+  if (error === undefined) return AuthService.Authenticate.response.decode(response).token;
+  return error.message === ERRORS.AuthNotEnabled.message ? '' : undefined;
+}
