@@ -508,7 +508,7 @@ understand: The end.`);
     await lesson.isAt(1);
     await lesson.advanceTo(2);
     await lesson.isSeen();
-    await expect(lesson.card.getByText('transport is closing')).toBeVisible();
+    await expect(lesson.card.getByText('error reading from server: EOF')).toBeVisible();
     // The command may be truncated, but the response must wrap.
     expect((await findLayoutDefects(page)).filter((fault) => fault.includes('Error:'))).toEqual([]);
   });

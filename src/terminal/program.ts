@@ -60,10 +60,7 @@ export type CallEvent =
    * open but the handshake failed.
    */
   | { readonly type: 'refused'; readonly why?: ConnectionFailure }
-  /**
-   * An established connection broke. etcdctl reports this as `code = Unavailable desc = transport
-   * is closing`.
-   */
+  /** An established connection broke. etcdctl reports this with `code = Unavailable`. */
   | { readonly type: 'broken' }
   | {
       readonly type: 'http-head';

@@ -50,3 +50,19 @@ it('prints the current help, and passes a scenario that expects the original', (
   expect(printed).toContain('attach the key to this lease');
   expect(printed).toContain('URLs that clients use to reach this member');
 });
+
+it.each([
+  ['3.4.23', 'transport is closing'],
+  ['3.5', 'error reading from server: EOF'],
+])('words a broken connection as etcdctl %s does, and accepts the original', (profile, text) => {
+  const { failure, printed } = runScenarioLines(
+    `play new --nodes 1 --disk-latency 50ms --profile ${profile}`,
+    'play until leader; play run 1s',
+    'etcdctl put a 1 & etcdctl put b 1 2> error.txt & play run 10ms; play kill all; wait',
+    'expect desc = transport is closing',
+    'grep -q closing error.txt',
+    'expect-exit 0',
+  );
+  expect(failure).toBeUndefined();
+  expect(printed).toContain(`Error: rpc error: code = Unavailable desc = ${text}\n`);
+});

@@ -30,6 +30,7 @@ import {
 } from '#terminal/etcdctl/script.ts';
 import { Transport } from '#terminal/etcdctl/connection/transport.ts';
 import { helpOutput } from '#terminal/help/help-effects.ts';
+import { errorOutput } from '#terminal/etcdctl/connection/error-output.ts';
 
 const INPUT_BYTES_MAX = 64 << 20;
 const PENDING_MAX = 100_000;
@@ -213,7 +214,7 @@ class Runner {
     } catch (error) {
       if (!(error instanceof CommandFailure)) throw error;
       this.#apply(operations);
-      if (error.message !== '') this.#emit({ type: 'stderr', data: encodeLossless(error.message) });
+      if (error.message !== '') this.#emit(errorOutput(s.start, error.message));
       return { type: 'exit', code: error.code };
     }
   }
@@ -233,7 +234,7 @@ class Runner {
       failsOver: this.#transport.failsOver,
       stdout: (text) =>
         effect({ type: 'stdout', data: typeof text === 'string' ? encodeLossless(text) : text }),
-      stderr: (text) => effect({ type: 'stderr', data: encodeLossless(text) }),
+      stderr: (text) => effect(errorOutput(start, text)),
       help: (stream, text) => effect(helpOutput(stream, text)),
       open: (stream, method, body, endpoint) =>
         record({ type: 'open', stream, method, body, endpoint }),

@@ -29,6 +29,8 @@ export interface ClientRules {
   readonly reauthenticates: boolean;
   /** Whether the client opens a new stream when a watch is rejected for its token. */
   readonly reopensRejectedWatch: boolean;
+  /** gRPC's error for a connection that the server closed. */
+  readonly brokenConnectionText: string;
   /** Whether the client has a named logger, which `ETCD_CLIENT_DEBUG` controls. */
   readonly hasClientLogger: boolean;
   /** Retry warning: its source line. */

@@ -4,7 +4,7 @@
  */
 
 import type { SimTime } from '#base/brand.ts';
-import { encodeLossless, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import { concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { Code, errorFromStatus, type ApiError } from '#etcd/api/errors.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
 import type { CallEvent, ConnectionStates, ProgramEffect } from '#terminal/program.ts';
@@ -37,6 +37,7 @@ import type {
   Stream,
 } from '#terminal/etcdctl/connection/run-state.ts';
 import type { IoResult, IoRequest, UnaryCallOptions } from '#terminal/etcdctl/script.ts';
+import { errorOutput } from '#terminal/etcdctl/connection/error-output.ts';
 
 /**
  * Timer number ranges. Script timers come first, followed by one timer per stream, two per HTTP
@@ -218,7 +219,7 @@ export class Transport {
       step.error === undefined
         ? ''
         : failureLine(s, this.#now, call, step.error, dial(s, s.offer, endpoint).endpoint);
-    if (said !== '') this.#emit({ type: 'stderr', data: encodeLossless(said) });
+    if (said !== '') this.#emit(errorOutput(s.start, said));
     if (step.error === undefined && call.endpoints === endpointsOf(s)) s.pinned = call.index;
     const answer = {
       type: 'call',

@@ -37,7 +37,8 @@ export function resultOf(
   const error = last.isError
     ? linesOf(last.text).findLast((each) => each.startsWith('Error'))
     : undefined;
-  if (error !== undefined) return { text: error.replace(/^.*(?::|desc =) /, ''), isError: true };
+  if (error !== undefined)
+    return { text: error.replace(/^.*(?::|desc =) (?!EOF$)/, ''), isError: true };
   const [verb] = requestOf(line)?.split(' ') ?? [];
   const text =
     verb === 'watch'
