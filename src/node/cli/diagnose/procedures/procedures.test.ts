@@ -1,6 +1,6 @@
 /** Breaks real etcd clusters, diagnoses their logs, and runs the procedures as they are printed. */
 
-import { closeSync, openSync, readFileSync, rmSync, writeFileSync, writeSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, unlinkSync, writeFileSync, writeSync } from 'node:fs';
 import { describe, expect, it, type TestContext } from 'vitest';
 
 import { describeFinding, type DescribedProcedure } from '#analysis/findings/describe.ts';
@@ -227,7 +227,7 @@ describe.concurrent('the only member, with a database that is older than its sna
     await restoreSnapshot(only, site, 'nightly.db');
     await site.put('last');
     await only.stop('SIGTERM');
-    rmSync(only.database);
+    unlinkSync(only.database);
     const finding = await diagnose(site, 'db-behind-snapshot');
     expect(await tryReplay(site, finding)).toMatchObject({ step: 'confirmRecovered' });
   });
