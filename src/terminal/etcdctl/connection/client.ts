@@ -147,9 +147,13 @@ export function onCallEvent(call: UnaryCall, event: CallEvent, failsOver: boolea
 }
 
 /** Returns the login that follows a call's failure, if a new token can help. */
-export function loginAfter(call: UnaryCall, error: ApiError | undefined): CallStep | undefined {
+export function loginAfter(
+  call: UnaryCall,
+  error: ApiError | undefined,
+  token: string,
+): CallStep | undefined {
   const retries = (call.retries ?? 0) + 1;
-  return error !== undefined && isTokenError(error.message) && retries < ATTEMPTS_MAX
+  return error !== undefined && isTokenError(error.message, token) && retries < ATTEMPTS_MAX
     ? { type: 'attempt', call: { ...call, retries, isLoggingIn: true } }
     : undefined;
 }

@@ -8,11 +8,15 @@ import type { Bytes } from '#base/bytes.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
 
-const TOKEN_ERRORS = [ERRORS.InvalidAuthToken, ERRORS.UserEmpty, ERRORS.AuthOldRevision];
+const TOKEN_ERRORS = [ERRORS.InvalidAuthToken, ERRORS.AuthOldRevision];
 
-/** Returns whether an error text calls for a new token. The request then had no effect. */
-export const isTokenError = (text: string): boolean =>
-  TOKEN_ERRORS.some(({ message }) => text.endsWith(message));
+/**
+ * Returns whether an error text calls for a new token. The request then had no effect. If it had a
+ * token, an empty user name is its own argument, which no login can correct.
+ */
+export const isTokenError = (text: string, token: string): boolean =>
+  TOKEN_ERRORS.some(({ message }) => text.endsWith(message)) ||
+  (token === '' && text.endsWith(ERRORS.UserEmpty.message));
 
 /** Returns the fields that turn an `open` effect into a login. */
 export const asLogin = (body: Bytes) => ({

@@ -273,7 +273,7 @@ export class Transport {
     }
     const access = this.#access(call);
     if (step.type !== 'done' || access.credentials === undefined) return step;
-    if (call.isLoggingIn !== true) return loginAfter(call, step.error) ?? step;
+    if (call.isLoggingIn !== true) return loginAfter(call, step.error, access.token) ?? step;
     const token = tokenOf(step.body, step.error);
     if (token === undefined) return step;
     if (access === s.destination) s.destination = { ...s.destination, token };
