@@ -74,7 +74,7 @@ async function checkValues(
 function isInside({ element }: DrawnMember, box: Element): boolean {
   const [x = NaN, y = NaN] =
     element
-      .getAttribute('style')
+      .getAttribute('transform')
       ?.match(/-?[\d.]+/g)
       ?.map(Number) ?? [];
   const [right, down] = [x - numberAt(box, 'x'), y - numberAt(box, 'y')];
