@@ -101,16 +101,25 @@ export const test = base.extend<TabOptions, WorkerFixtures>({
     { scope: 'worker' },
   ],
   // Playwright applies the test's options to new contexts.
-  context: async ({ browser, sharedContexts, locale, hasTouch, isMobile }, use, { tags }) => {
-    if (tags.includes(FRESH_BROWSER.tag)) {
+  context: async ({ browser, sharedContexts, locale, hasTouch, isMobile }, use, info) => {
+    if (info.tags.includes(FRESH_BROWSER.tag)) {
       const context = await browser.newContext();
       await use(context);
       await context.close();
       return;
     }
     const key = JSON.stringify([locale, hasTouch, isMobile]);
+    // Further tabs get these defaults, or they would depend on which test happened to run first.
+    const {
+      viewport = null,
+      colorScheme = null,
+      serviceWorkers = 'block',
+      contextOptions,
+    } = info.project.use;
+    const defaults = { viewport, colorScheme, serviceWorkers, ...contextOptions };
     const context =
-      sharedContexts.get(key) ?? (await browser.browserType().launchPersistentContext(''));
+      sharedContexts.get(key) ??
+      (await browser.browserType().launchPersistentContext('', defaults));
     sharedContexts.set(key, context);
     for (const shared of [context, ...context.pages()])
       Object.assign(shared, { addInitScript: refuse, route: refuse, setOffline: refuse });
