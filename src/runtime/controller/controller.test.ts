@@ -257,6 +257,23 @@ describe('controller', () => {
     ]);
   });
 
+  it('does not count a learner among the voters after a rewind', FULL_RUN_ONLY, async () => {
+    const page = await withLeader();
+    await page.run(
+      'sleep 6; etcdctl member add etcd-4 --learner --peer-urls=http://127.0.0.1:2680',
+    );
+    await page.run('play start etcd-4; sleep 12');
+    expect(page.frame.members).toHaveLength(4);
+    const [at, old] = [page.frame.now - SECOND, page.leader];
+    await page.controller.seek(at);
+    await page.until(() => page.frame.isRewound, SECOND);
+    await page.controller.execute('main', 'play kill leader');
+    await page.controller.play();
+    await page.until(() => page.leader !== undefined && page.leader !== old, 30 * SECOND);
+    const won = page.feed.findLast(({ fact }) => fact.type === 'became-leader');
+    expect(won).toMatchObject({ member: page.leader, fact: { votes: 2, voters: 3 } });
+  });
+
   it('exports and loads a run as a script, and keeps the cluster if the script is invalid', async () => {
     const page = await new Page(new FakeStorage()).boot();
     await page.until(() => page.leader !== undefined, 8 * SECOND);

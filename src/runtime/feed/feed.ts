@@ -244,7 +244,8 @@ export class FeedBuilder {
 
   #newRaftMemory(actor: number): RaftMemory {
     const fresh = newRaftMemory(
-      this.#actorNames.members,
+      // After a checkpoint, no event tells which members are learners or were removed.
+      this.#actorNames.voterCount(actor) || this.#actorNames.members,
       this.#actorNames.actorName(actor),
       this.#refusals,
     );

@@ -8,6 +8,8 @@ export interface ActorNames {
   actorName(actor: number): string;
   /** Returns the name of the member with this Raft ID, or the ID in hex if it is unknown. */
   nodeName(id: NodeId): string;
+  /** Returns the number of voters that a member knows now, or 0 if it knows none. */
+  voterCount(actor: number): number;
   /** Highest actor number that belongs to a member. */
   readonly members: number;
   readonly heartbeatMicros: number;

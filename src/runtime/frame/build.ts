@@ -62,6 +62,7 @@ export function actorNamesOf(sim: () => Simulator): ActorNames {
           ? actorName(core(), actor)
           : String(actor),
     nodeName: (id) => core().slotById.get(id)?.name ?? idToHex(id),
+    voterCount: (actor) => core().slots[actor - 1]?.status?.voters.length ?? 0,
     get members() {
       return core().slots.length;
     },
