@@ -96,6 +96,7 @@ const FACTS: { readonly [T in WhyFact['type']]: Extract<WhyFact, { readonly type
   'local-read': { type: 'local-read' },
   'no-timeout': { type: 'no-timeout' },
   'held-by-network': { type: 'held-by-network', client: 'you', member: a },
+  'committed-after-heal': { type: 'committed-after-heal', member: a, leader: b },
   'waits-for-leader': { type: 'waits-for-leader', member: a },
   'not-serving': { type: 'not-serving', member: a, waitsFor: 'leader', held: 2 },
   'forwarded-to': { type: 'forwarded-to', member: a, leader: b, arrived: false },

@@ -512,6 +512,10 @@ function reason(fact: WhyFact, code = unmarked): WhySentence {
       return { text: `${fact.member} is not processing messages, and its queue is full.` };
     case 'obstacle':
       return { text: englishObstacleSentence(fact.obstacle, fact.hasEnded) };
+    case 'committed-after-heal':
+      return {
+        text: `${fact.member} was cut off from ${fact.leader}, which committed the write only after the network was healed.`,
+      };
     case 'held-by-network':
       return {
         text: `The link between ${client(fact.client)} and ${fact.member} is cut, so the data is queued until it reconnects.`,

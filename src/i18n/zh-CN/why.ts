@@ -480,6 +480,10 @@ function reason(fact: WhyFact, code = unmarked): WhySentence {
       return { text: `${fact.member} 没有读取消息，它的接收队列已满。` };
     case 'obstacle':
       return { text: chineseObstacleSentence(fact.obstacle, fact.hasEnded) };
+    case 'committed-after-heal':
+      return {
+        text: `${fact.member} 曾与 ${fact.leader} 断开，网络恢复后 ${fact.leader} 才提交了这次写入。`,
+      };
     case 'held-by-network':
       return {
         text: `${client(fact.client)}与 ${fact.member} 之间的链路被切断：发出的内容在那里等待。`,

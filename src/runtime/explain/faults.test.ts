@@ -197,7 +197,7 @@ describe('a committed write', () => {
   });
 
   it.each([
-    ['etcd-3', /^partitioned healed holders/],
+    ['etcd-3', /^committed-after-heal holders/],
     ['etcd-1', /^holders/],
   ])('starts with the repair only if it waited for it, with %s isolated', async (member, kinds) => {
     const lab = await runWith(`play isolate ${member}; sleep 4`, 'put k v', 5);

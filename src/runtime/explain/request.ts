@@ -165,8 +165,10 @@ function healReasons(
   if (received === undefined || commit === undefined) return [];
   const healed = context.index.lastTrace(commit.known.place, ['network-healed'])?.known;
   if (healed === undefined || healed.place < received.place) return [];
-  const { cut, known } = cutBefore(context, received.actor, commit.known.actor, healed.place);
-  return cut ? [known, healed].flatMap((each) => feedReasons(context, each)) : [];
+  const { cut } = cutBefore(context, received.actor, commit.known.actor, healed.place);
+  if (!cut) return [];
+  const [member, leader] = [nameOf(context, received.actor), nameOf(context, commit.known.actor)];
+  return [eventReason({ type: 'committed-after-heal', member, leader }, healed)];
 }
 
 function doneReasons(context: ExplainContext, trace: RequestTrace): readonly WhyReason[] {

@@ -19,6 +19,7 @@ const wasSignalled = (m: Moment, { actor, at }: RecordedEvent): boolean =>
 export const REQUEST_CLAIMS: Claims<
   | 'obstacle'
   | 'held-by-network'
+  | 'committed-after-heal'
   | 'waits-for-leader'
   | 'not-serving'
   | 'forwarded-to'
@@ -43,6 +44,8 @@ export const REQUEST_CLAIMS: Claims<
 > = {
   obstacle: ({ obstacle, call }, m) => isTrueObstacle(obstacle, call, m.at, m.witness),
   'held-by-network': ({ client, member }, m) => m.isCut(client, member) || m.isCut(member, client),
+  'committed-after-heal': ({ member, leader }, m) =>
+    m.recorded?.event.type === 'network-healed' && m.isCut(member, leader),
   'waits-for-leader': ({ member }, m) =>
     m.memberWas(member, ({ life, status }) => life === 'up' && status?.lead === 0n),
   'not-serving': async ({ member, waitsFor, held }, m) => {
