@@ -83,10 +83,7 @@ test('a failed write with a long key outlasts the repair, and fits every layout'
   await checkWidths(390, 800, 1366);
 });
 
-test('writes on both sides of a split both stay in the Client panel', async ({
-  playground,
-  page,
-}) => {
+test('writes on both sides of a split both stay in view', async ({ playground, page }) => {
   const through = await isolateLeader(playground, 5);
   await pass(playground, 4);
   await playground.request('put', 'fruit', { value: 'fig', through });
@@ -101,4 +98,14 @@ test('writes on both sides of a split both stay in the Client panel', async ({
   ]);
   await expect(playground.answers).toBeInViewport({ ratio: 0.99 });
   await expect(page.locator('.key-table table')).toBeInViewport({ ratio: 0.99 });
+
+  const caption = page.getByLabel('Latest event');
+  await expect(caption).not.toContainText('Earlier');
+  await page.getByRole('button', { name: 'Present', exact: true }).click();
+  await expect(caption).toContainText('Earlier: put fruit fig → timed out · never logged');
+  await expect.poll(() => overflow(page)).toBeLessThan(4);
+  await caption.getByRole('button', { name: 'Why?' }).last().click();
+  await expect(page.locator('.why-answer h2')).toContainText('put fruit fig');
+  await playground.clickMemberAction(leader, 'Kill');
+  await expect(caption).not.toContainText('Earlier');
 });

@@ -107,6 +107,7 @@ export const english = defineNamespace('page', {
   caption: {
     position: 'What will Raft do from this position?',
     label: 'Latest event',
+    earlier: (request: string, result: string): string => `Earlier: ${request} → ${result}`,
     outcome: (write: string, isCommitted: boolean, lacking: readonly string[]): string =>
       // Naming the members that lack an uncommitted entry would suggest that it needs them all.
       !isCommitted

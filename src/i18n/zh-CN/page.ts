@@ -52,6 +52,7 @@ export const messages: LocaleMessages = {
   caption: {
     position: '从这个局面开始，Raft 会怎么做？',
     label: '刚刚发生了什么',
+    earlier: (request, result) => `之前：${request} → ${result}`,
     outcome: (write, isCommitted, lacking) =>
       !isCommitted
         ? `${write} 尚未提交，正在等待多数派确认。`

@@ -4,33 +4,15 @@ import { useState, type JSX } from 'react';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import type { PanelRequest } from '#protocol/panel-request.ts';
-import { isFailedWrite, isRunning, isWrite } from '#web/store/requests/shown-requests.ts';
+import { counterpartOf, isFailedWrite, isRunning } from '#web/store/requests/shown-requests.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { PausedNote, Progress, Result, WhyLink } from '#web/features/client/RequestStatus.tsx';
-import { requestGist } from '#web/features/client/request-gist.ts';
-import { shortened } from '#web/features/client/request-result.ts';
+import { requestGist, shortRequestLabel } from '#web/features/client/request-gist.ts';
 import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
 import { isPast } from '#web/features/timeline/is-past.ts';
 import { useReveal } from '#web/features/client/use-reveal.ts';
-
-const LABEL_MAX = 40;
-
-/**
- * Returns an earlier write to compare the latest one with: one that had the opposite result in the
- * same partition, or else a failure directly before a success in a partition.
- */
-function counterpartOf([latest, ...earlier]: readonly PanelRequest[]): PanelRequest | undefined {
-  if (latest === undefined || !isWrite(latest) || !latest.partition?.length) return undefined;
-  const sides = JSON.stringify(latest.partition);
-  return earlier.find((each, at) => {
-    const isSameSplit = JSON.stringify(each.partition) === sides;
-    // A write to the minority can time out after the repair.
-    if (latest.code === 0) return isFailedWrite(each) && (isSameSplit || at === 0);
-    return isSameSplit && isWrite(each) && each.code === 0;
-  });
-}
 
 function BriefResult({ request }: { readonly request: PanelRequest }): JSX.Element {
   const messages = useMessages();
@@ -55,11 +37,10 @@ function Response({ request, isBrief }: ResponseProps): JSX.Element {
   const { input, id } = request;
   // A request in the past is only being replayed.
   const isReplayed = useAppState(({ frame }) => isPast(frame));
-  const label = [input.method, input.key, ...(input.method === 'put' ? [input.value] : [])];
   return (
     <Row as="li" align="baseline" className="client-item">
       <div>
-        <code>{shortened(label.join(' '), LABEL_MAX)}</code>
+        <code>{shortRequestLabel(input)}</code>
         <span aria-hidden="true"> → </span>
         {isRunning(request) ? <Progress request={request} /> : <Ending request={request} />}
       </div>

@@ -1,9 +1,17 @@
-/** Puts a finished request's result into a few words. */
+/** Puts a request and its result into a few words. */
 
 import type { LocaleMessages } from '#i18n/en/page.ts';
-import type { PanelRequest } from '#protocol/panel-request.ts';
+import type { PanelRequest, RequestInput } from '#protocol/panel-request.ts';
 import type { FailureKind } from '#protocol/request-record.ts';
-import { resultOf, type RequestResult } from '#web/features/client/request-result.ts';
+import { resultOf, shortened, type RequestResult } from '#web/features/client/request-result.ts';
+
+const LABEL_MAX = 40;
+
+export const requestLabel = (input: RequestInput): string =>
+  `${input.method} ${input.key}${input.method === 'put' ? ` ${input.value}` : ''}`;
+
+export const shortRequestLabel = (input: RequestInput): string =>
+  shortened(requestLabel(input), LABEL_MAX);
 
 const lastClause = (error: string): string => error.replace(/^.*: /, '');
 

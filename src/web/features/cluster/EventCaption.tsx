@@ -15,6 +15,10 @@ import {
   useMessages,
   usePage,
 } from '#web/shared/hooks/playground-context.ts';
+import { requestGist, shortRequestLabel } from '#web/features/client/request-gist.ts';
+import { WhyLink } from '#web/features/client/RequestStatus.tsx';
+import { earlierFailure } from '#web/features/cluster/earlier-failure.ts';
+import { SentenceText } from '#web/shared/glossary/SentenceText.tsx';
 import { categoryOf } from '#web/features/cluster/latest-result.ts';
 import { useShrinkToFit } from '#web/shared/hooks/use-shrink-to-fit.ts';
 import {
@@ -95,7 +99,12 @@ const LAST_STEPS = ['what-happened-small', 'what-happened-tall'];
 const FITTING_STEPS = ['what-happened-wrapped', 'what-happened-alone', ...LAST_STEPS];
 const FAILURE_STEPS = ['what-happened-alone', 'what-happened-wrapped', ...LAST_STEPS];
 
-export function EventCaption(): JSX.Element {
+interface EventCaptionProps {
+  /** Adds a failed write from the other side of a partition, in place of the Client panel. */
+  readonly showsEarlier?: boolean;
+}
+
+export function EventCaption({ showsEarlier = false }: EventCaptionProps): JSX.Element {
   const messages = useMessages();
   const event = useNewestEvent();
   const actions = useActions();
@@ -114,7 +123,21 @@ export function EventCaption(): JSX.Element {
   const text = withCode(isSetUp ? () => messages.caption.position : told);
   const subject = isSetUp ? undefined : subjectOf(event);
   const isFailure = item !== undefined && categoryOf(item) === 'failure';
-  const ref = useShrinkToFit(toPlainText(text), isFailure ? FAILURE_STEPS : FITTING_STEPS);
+  const earlier = useAppState((state) =>
+    showsEarlier && !isFailure ? earlierFailure(state) : undefined,
+  );
+  const addition =
+    earlier &&
+    withCode((code) =>
+      messages.caption.earlier(
+        code(shortRequestLabel(earlier.input)),
+        requestGist(earlier, messages),
+      ),
+    );
+  const ref = useShrinkToFit(
+    toPlainText([...text, ...(addition ?? [])]),
+    isFailure ? FAILURE_STEPS : FITTING_STEPS,
+  );
   return (
     <p ref={ref} className="what-happened" aria-label={messages.caption.label}>
       <GlossaryText text={text} />{' '}
@@ -122,6 +145,11 @@ export function EventCaption(): JSX.Element {
         <Button variant="link" onClick={() => askWhy(actions, subject)}>
           {messages.events.why}
         </Button>
+      )}
+      {earlier && addition && (
+        <span className="what-happened-earlier">
+          <SentenceText spans={addition} /> <WhyLink request={earlier} />
+        </span>
       )}
     </p>
   );

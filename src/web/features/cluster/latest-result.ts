@@ -160,6 +160,10 @@ function isRecovery({ fact }: FeedItem): boolean {
 const startsRequest = ({ fact }: FeedItem): boolean =>
   fact.type === 'command' && !fact.line.startsWith('play ');
 
+/** Returns the latest result or start of a request, disregarding any recovery since. */
+export const lastBeforeRecovery = (feed: readonly FeedItem[]): FeedItem | undefined =>
+  feed.findLast((each) => (isResult(each) ? !isRecovery(each) : startsRequest(each)));
+
 /**
  * Returns the user's failed write if the cluster has only recovered since. The drawing and the
  * headline show a recovery, but not what became of the write.
@@ -167,7 +171,7 @@ const startsRequest = ({ fact }: FeedItem): boolean =>
 function standingFailure({ feed, headline, now }: NarratedRun): FeedItem | undefined {
   const resultAt = feed.findLast(isResult)?.at ?? now;
   if (headline.type !== 'leader' || now <= resultAt + EPISODE_MICROS) return undefined;
-  const item = feed.findLast((each) => (isResult(each) ? !isRecovery(each) : startsRequest(each)));
+  const item = lastBeforeRecovery(feed);
   const fact = item?.fact;
   const hasFailed = fact?.type === 'request-failed' && WRITE_LABEL.test(fact.label);
   return hasFailed || fact?.type === 'write-settled' ? item : undefined;

@@ -3,7 +3,7 @@
 import { useMemo } from 'react';
 import { REQUEST_TERMINAL } from '#base/text/request-terminal.ts';
 import type { PanelRequest } from '#protocol/panel-request.ts';
-import { requestGist } from '#web/features/client/request-gist.ts';
+import { requestGist, requestLabel } from '#web/features/client/request-gist.ts';
 import { resultOf } from '#web/features/client/request-result.ts';
 import { currentResponse, isRunning } from '#web/store/requests/shown-requests.ts';
 import type { DrawnClient } from '#web/features/cluster/drawing/cluster-data.ts';
@@ -34,7 +34,7 @@ export function useUserOutcome(): Outcome | undefined {
     if (isBusy || shown === undefined) return undefined;
     const { input, progress, members, terminal, record } = shown;
     const fact = record?.fact;
-    const request = `${input.method} ${input.key}${input.method === 'put' ? ` ${input.value}` : ''}`;
+    const request = requestLabel(input);
     if (fact?.type === 'request-waiting' && isRunning(shown))
       return { state: 'pending', request, result: messages.stage.waiting, member: record?.member };
     return {

@@ -32,11 +32,28 @@ export const shownRequests = (state: RequestsState): readonly PanelRequest[] => 
   ...state.unsentRequests.filter((request) => wasMade(request, state)),
 ];
 
-export const isWrite = ({ input }: PanelRequest): boolean =>
+const isWrite = ({ input }: PanelRequest): boolean =>
   input.method === 'put' || input.method === 'del';
 
 export const isFailedWrite = (request: PanelRequest): boolean =>
   isWrite(request) && ![undefined, 0, STOPPED_CODE].includes(request.code);
+
+/**
+ * Returns an earlier write to compare the latest one with: one that had the opposite result in the
+ * same partition, or else a failure directly before a success in a partition. The newest comes first.
+ */
+export function counterpartOf([latest, ...earlier]: readonly PanelRequest[]):
+  | PanelRequest
+  | undefined {
+  if (latest === undefined || !isWrite(latest) || !latest.partition?.length) return undefined;
+  const sides = JSON.stringify(latest.partition);
+  return earlier.find((each, at) => {
+    const isSameSplit = JSON.stringify(each.partition) === sides;
+    // A write to the minority can time out after the repair.
+    if (latest.code === 0) return isFailedWrite(each) && (isSameSplit || at === 0);
+    return isSameSplit && isWrite(each) && each.code === 0;
+  });
+}
 
 /**
  * Returns the user's latest request, clicked or typed, if it has finished and the network is as it

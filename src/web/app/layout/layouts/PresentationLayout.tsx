@@ -36,7 +36,7 @@ export function PresentationLayout(): JSX.Element {
       <Banner />
       <Workspace name="presentation" side={side}>
         <ClusterFrame>
-          {isChoosing ? <ChoosingBar /> : <EventCaption />}
+          {isChoosing ? <ChoosingBar /> : <EventCaption showsEarlier />}
           <ClusterContent />
         </ClusterFrame>
         <LogSection />
