@@ -70,6 +70,37 @@ it.each([
   },
 );
 
+// A login uses up request IDs, from which the lease IDs in released scenarios are derived.
+it.each([
+  'lock held',
+  'elect held me',
+  'elect -l held',
+  'watch key',
+  'watch -i',
+  'make-mirror --prefix=key --dest-prefix=copy --dest-user=root:pw :2379',
+])('does not log in again for `%s` while its token is valid', (line) => {
+  const [released, current] = [{}, { clientRetries: true } as const].map((options) => {
+    const lab = new ShellFixture(options);
+    lab.line(`${ENABLE}; ${ROOT} put held/0 x`);
+    const { run } = lab.begin(`${ROOT} ${line}`, undefined);
+    lab.pass(50);
+    lab.session.input(run, 'watch key\n', false);
+    return lab.line(`play run 2s; ${ROOT} lease grant 60`).stdout;
+  });
+  expect(released).toContain('granted');
+  expect(current).toBe(released);
+});
+
+it('mirrors new keys although its token expired during the first copy', () => {
+  const { sim } = runScenarioLines('play new --nodes 3 -- --auth-token-ttl=2');
+  const lab = new ShellFixture(sim.core.options);
+  lab.line(`${ENABLE}; ${ROOT} put key1 old; ${ROOT} put key2 old; ${ROOT} put key3 old`);
+  expect(lab.line('play link etcd-2 > you --latency 1200ms').code).toBe(0);
+  lab.begin(`${ROOT} make-mirror --prefix=key --dest-prefix=copy --dest-user=root:pw :2479`, '');
+  lab.line(`play run 10s; play heal; ${ROOT} put key4 new; play run 3s`);
+  expect(lab.line(`${ROOT} get copy4`).stdout).toBe('copy4\nnew\n');
+});
+
 it('resumes every watch of a stream with a password that was typed', () => {
   const lab = new ShellFixture({ clientRetries: true });
   lab.line(ENABLE);

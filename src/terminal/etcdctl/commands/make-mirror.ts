@@ -18,6 +18,7 @@ import { ERRORS } from '#etcd/api/errors.ts';
 import { clientRules } from '#etcd/api/releases/rules.ts';
 import { AuthService, KVService, WatchService, type Method } from '#etcd/api/rpc.ts';
 import { connect } from '#terminal/etcdctl/connection/connect.ts';
+import { needsLogin } from '#terminal/etcdctl/connection/login.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { readHidden } from '#terminal/etcdctl/connection/hidden-input.ts';
@@ -211,14 +212,18 @@ function* copy(ctx: ScriptContext, plain: Serializable): Script {
   });
 }
 
-function watchFrom(ctx: ScriptContext, { revision }: Mirror): void {
+function watchFrom(
+  ctx: ScriptContext,
+  { revision }: Mirror,
+  open: 'open' | 'logInAndOpen' = 'open',
+): void {
   const prefix = prefixOf(ctx);
   const value = WatchCreateRequest.create({
     key: prefix.length === 0 ? FROM_FIRST : prefix,
     rangeEnd: prefix.length === 0 ? FROM_FIRST : prefixEnd(prefix),
     startRevision: revision + 1n,
   });
-  ctx.logInAndOpen(
+  ctx[open](
     STREAM,
     WatchService.Watch.path,
     WatchRequest.encode({ requestUnion: { type: 'createRequest', value } }).finish(),
@@ -251,7 +256,7 @@ function* follow(ctx: ScriptContext, plain: Serializable): Script {
   const event = yield { type: 'next', lines: false };
   if (event.type === 'signal') return exit(event.signal === 'INT' ? 130 : 143);
   if (event.type === 'timer' && event.timer === COUNT_TIMER) printCount(ctx, data.total);
-  if (event.type === 'timer' && event.timer === REOPEN_TIMER) watchFrom(ctx, data);
+  if (event.type === 'timer' && event.timer === REOPEN_TIMER) watchFrom(ctx, data, 'logInAndOpen');
   if (event.type === 'stream-end') {
     if (event.error?.message === ERRORS.AuthFailed.message) return watchEnded();
     ctx.timer(REOPEN_TIMER, REOPEN_MICROS);
@@ -259,7 +264,11 @@ function* follow(ctx: ScriptContext, plain: Serializable): Script {
   if (event.type !== 'stream') return enterPhase('make-mirror follow', data);
   const response = WatchResponse.decode(event.body);
   if (response.compactRevision !== 0n) return fail(Exit.Error, ERRORS.Compacted.message);
-  if (response.canceled) return watchEnded();
+  if (response.canceled) {
+    if (!needsLogin(ctx, response.cancelReason)) return watchEnded();
+    ctx.close(STREAM);
+    ctx.timer(REOPEN_TIMER, REOPEN_MICROS);
+  }
   let { total, revision } = data;
   const news = response.events.filter(({ kv }) => (kv?.modRevision ?? 0n) > data.revision);
   for (const at of new Set(news.map(({ kv }) => kv?.modRevision ?? 0n))) {

@@ -13,6 +13,7 @@ import { goQuote } from '#base/text/go-quote.ts';
 import { childError } from '#terminal/etcdctl/connection/child-error.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect, reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
+import { needsLogin } from '#terminal/etcdctl/connection/login.ts';
 import { eventName } from '#terminal/etcdctl/output/display.ts';
 import { parseFlags, type FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { lineWords } from '#terminal/etcdctl/go-scan.ts';
@@ -250,8 +251,7 @@ function onLine(ctx: ScriptContext, data: WatchData, line: string, end: boolean)
   if (problem !== '') return refuse(`Invalid command ${line} (${problem})`);
   if (hasTwoEnds(args, parsed.values)) return refuse(`Invalid command ${line} (${TWO_ENDS})`);
   const watcher = makeWatcher(args, parsed.values, exec);
-  if (data.watchers.length === 0)
-    ctx.logInAndOpen(STREAM, WatchService.Watch.path, createRequest(watcher));
+  if (data.watchers.length === 0) ctx.open(STREAM, WatchService.Watch.path, createRequest(watcher));
   else ctx.send(STREAM, createRequest(watcher));
   return again({ ...data, watchers: [...data.watchers, watcher] });
 }
@@ -318,12 +318,8 @@ function onCanceled(
   r: WatchResponse,
   at: number,
 ): PhaseResult {
-  const { clientRetries, profile } = ctx.start;
-  if (
-    clientRetries === true &&
-    clientRules(profile).reopensRejectedWatch &&
-    r.cancelReason.endsWith(ERRORS.InvalidAuthToken.message)
-  ) {
+  const reopens = at === 0 || clientRules(ctx.start.profile).reopensRejectedWatch;
+  if (reopens && needsLogin(ctx, r.cancelReason)) {
     ctx.close(STREAM);
     return onStreamEnd(ctx, data, undefined);
   }

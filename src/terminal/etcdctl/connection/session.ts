@@ -167,7 +167,7 @@ export function* isOldest(
     key: before.key,
     startRevision: (r.header?.revision ?? 0n) + 1n,
   });
-  ctx.logInAndOpen(
+  ctx.open(
     WATCH_STREAM,
     WatchService.Watch.path,
     WatchRequest.encode({ requestUnion: { type: 'createRequest', value } }).finish(),
