@@ -14,6 +14,8 @@ import { STAMP, type StepDefinition } from '#analysis/findings/procedures/step-d
 const IS_SERVING = "grep -qs 'ready to serve' ../own.log";
 
 export const CATCH_UP_STEPS = {
+  // The log of a failed start does not show how many members there are.
+  preferReplay: { effect: 'confirms' },
   // The copy keeps its identity and member list, so it would contact any other members.
   confirmOnlyMember: { effect: 'confirms' },
   // Copying a symbolic link would let the trial write to the member's own files.

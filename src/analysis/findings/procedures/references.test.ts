@@ -79,6 +79,7 @@ const EXITS: Partial<Record<StepId, readonly Exit[]>> = {
     exit('replace-member', 'if other members have a quorum', { hasQuorum: true }),
     exit(REBUILD, 'or else', NO_QUORUM),
   ],
+  preferReplay: [exit('replay-wal', ONCE)],
   tryOlderSnapshots: [exit(REBUILD, 'the WAL cannot supply the writes', NO_QUORUM)],
   confirmRecovered: [exit(REBUILD, 'The old key is not listed', NO_QUORUM)],
   confirmDatabase: [

@@ -151,7 +151,12 @@ function stepsOf(
     case 'rebuild-from-member':
       // Without a database to restore, the members must not be stopped.
       return {
-        premise: ['confirmOutage', ...findSettings, 'confirmDatabase'],
+        premise: [
+          'confirmOutage',
+          ...when(isBehind && !isOnlyMember, 'preferReplay'),
+          ...findSettings,
+          'confirmDatabase',
+        ],
         backup: ['stopClients', ...stopAndCopy],
         repair: restore('database', 'restoreDatabase'),
       };

@@ -249,8 +249,7 @@ export const procedures: ProcedureText = {
         'directories as well. Then take the first case that applies.',
       outcomes: [
         'A member lists `snap/db`: continue.',
-        'A member lists a `.wal` file, and has no `.snap` file in `member/snap`, or is the only ' +
-          'member and its database is older than its snapshot: stop here and ' +
+        'A member lists a `.wal` file, and has no `.snap` file in `member/snap`: stop here and ' +
           'try `--procedure replay-wal` on it, unless you already have.',
         'An earlier key lists `snap/db`: continue with that key. This database is older, so you ' +
           'lose every write made after it was last saved, including your last key.',
@@ -300,6 +299,9 @@ export const procedures: ProcedureText = {
         NO_REPLAY,
     },
     confirmOnlyMember: 'Confirm that this is the cluster’s only member.' + NO_REPLAY,
+    preferReplay:
+      'If the cluster has only this member, stop here and try `--procedure replay-wal`, unless ' +
+      'you already have. It may recover the writes that the database lacks.',
     copyForTrial: {
       text: 'Make a second copy, on which to try the repair.',
       warning:

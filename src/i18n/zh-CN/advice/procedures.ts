@@ -229,8 +229,7 @@ export const procedures: ProcedureText = {
       text: '列出包含该键的文件。如果所有成员都没有，请一并搜索旧的数据目录。然后按第一种符合的情况处理。',
       outcomes: [
         '有成员列出 `snap/db`：请继续。',
-        '有成员列出 `.wal` 文件，且它的 `member/snap` 中没有 `.snap` 文件，' +
-          '或者它是唯一的成员且数据库比快照旧：请到此为止，对它尝试 ' +
+        '有成员列出 `.wal` 文件，且它的 `member/snap` 中没有 `.snap` 文件：请到此为止，对它尝试 ' +
           '`--procedure replay-wal`（已经试过则不必再试）。',
         '换一个较早的键能列出 `snap/db`：请用这个键继续。该数据库较旧，它最后一次保存之后的所有写入都会' +
           '丢失，包括你最后创建的键。',
@@ -277,6 +276,9 @@ export const procedures: ProcedureText = {
         '没有 `.snap` 文件，且 WAL 从 `0000000000000000-0000000000000000.wal` 开始。' + NO_REPLAY,
     },
     confirmOnlyMember: '确认它是集群中唯一的成员。' + NO_REPLAY,
+    preferReplay:
+      '如果集群只有这一个成员，请到此为止，先尝试 `--procedure replay-wal`（已经试过则不必再试）。' +
+      '它有可能找回数据库缺少的写入。',
     copyForTrial: {
       text: '再复制一份，用来试验修复。',
       warning: '这会删除已有的 `etcd-compare`。新目录存放所有键和值，修复后请删除它。',

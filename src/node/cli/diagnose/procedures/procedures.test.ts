@@ -189,6 +189,16 @@ describe.concurrent('the only member, with a database that is older than its sna
     await repair(site, await rollBackDatabase(site), 'replay-wal', site.machine(1), known);
   });
 
+  it('is sent from a rebuild to the replay if the log does not list the members', async (context) => {
+    const site = await startSite(context, options);
+    const proven = await rollBackDatabase(site);
+    const finding = { ...proven, setup: { ...proven.setup, isOnlyMember: false } };
+    const operator = new Operator(site, HANG_MILLIS, known);
+    const stop = await operator.follow(finding, 'rebuild-from-member', site.machine(1));
+    expect(stop).toMatchObject({ step: 'preferReplay' });
+    await repair(site, finding, 'replay-wal', site.machine(1), known);
+  });
+
   it('recovers every key if only earlier WAL segments were purged', async (context) => {
     const site = await startSite(context, options);
     await purgeWal(site);

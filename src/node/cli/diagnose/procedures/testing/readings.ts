@@ -437,6 +437,8 @@ const READINGS: Partial<Record<StepId, Reading>> = {
     const isWhole = !/\.snap$/m.test(stdout) && /^0{16}-0{16}\.wal$/m.test(stdout);
     return isWhole ? undefined : stop('the WAL is incomplete');
   },
+  preferReplay: async ({ site }) =>
+    site.machines.length === 1 ? stop('it is the only member', 'replay-wal') : undefined,
   confirmOnlyMember: async ({ site }) =>
     site.machines.length === 1 ? undefined : stop('there are other members'),
   tryOlderSnapshots: async (desk) => {
