@@ -160,6 +160,15 @@ const VARIANTS: readonly FeedEvent[] = [
   },
   { type: 'started', incarnation: 1 },
   { type: 'killed', powerLoss: true },
+  {
+    type: 'answered',
+    client: 'you',
+    label: '',
+    ok: true,
+    error: '',
+    revision: 2,
+    mayStillFail: true,
+  },
 ];
 
 const item = (fact: FeedEvent): FeedItem => ({
@@ -224,7 +233,7 @@ describe.each<readonly [string, LocaleMessages]>([
       const sentence = messages.fact(item(fact));
       expect(sentence.actor).not.toBe('');
       expect(sentence.text.trim()).not.toBe('');
-      expect(sentence.text).not.toMatch(/undefined|NaN|\[object/);
+      expect(sentence.text).not.toMatch(/undefined|NaN|\[object|your $/);
     },
   );
 

@@ -268,7 +268,7 @@ export function englishFact(item: FeedItem, code = unmarked): FactSentence {
       if (fact.ok && fact.mayStillFail === true)
         return {
           actor,
-          text: `responded to a call from ${whose(fact.client)} ${code(briefLabel(fact.label))}`,
+          text: `responded to a call from ${fact.label ? `${whose(fact.client)} ${request(fact, code)}` : who(fact.client)}`,
         };
       return fact.ok
         ? {
