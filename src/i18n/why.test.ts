@@ -101,6 +101,7 @@ const FACTS: { readonly [T in WhyFact['type']]: Extract<WhyFact, { readonly type
   'not-serving': { type: 'not-serving', member: a, waitsFor: 'leader', held: 2 },
   'forwarded-to': { type: 'forwarded-to', member: a, leader: b, arrived: false },
   'waits-for-read-index': { type: 'waits-for-read-index', member: a, leader: b },
+  'got-read-index': { type: 'got-read-index', member: a, index: 9 },
   'waits-to-apply': { type: 'waits-to-apply', member: a, index: 9, applied: 8 },
   'answer-on-the-way': { type: 'answer-on-the-way', member: a, client: 'you' },
   streams: { type: 'streams' },

@@ -552,6 +552,11 @@ function reason(fact: WhyFact, code = unmarked): WhySentence {
             : `A linearizable read waits until ${fact.leader} has confirmed its leadership with a quorum.`,
         rule: RULE.readIndex,
       };
+    case 'got-read-index':
+      return {
+        text: `The leader confirmed read index ${fact.index}, so ${fact.member} could respond once it had applied that entry.`,
+        rule: RULE.readIndex,
+      };
     case 'waits-to-apply':
       return {
         text: `It needs ${fact.member} to apply entry ${fact.index}; so far it has applied up to index ${fact.applied}.`,

@@ -517,6 +517,11 @@ function reason(fact: WhyFact, code = unmarked): WhySentence {
             : `线性一致读要等 ${fact.leader} 从多数派确认自己仍是领导者。`,
         rule: RULE.readIndex,
       };
+    case 'got-read-index':
+      return {
+        text: `领导者确认了读索引 ${fact.index}，因此 ${fact.member} 应用该条目后即可响应。`,
+        rule: RULE.readIndex,
+      };
     case 'waits-to-apply':
       return {
         text: `它需要 ${fact.member} 的存储里有条目 ${fact.index}，目前应用到 ${fact.applied}。`,

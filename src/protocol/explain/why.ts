@@ -355,6 +355,7 @@ export type WhyFact =
     }
   | { readonly type: 'held-by-network'; readonly client: string; readonly member: string }
   | { readonly type: 'committed-after-heal'; readonly member: string; readonly leader: string }
+  | { readonly type: 'got-read-index'; readonly member: string; readonly index: number }
   | { readonly type: 'waits-for-leader'; readonly member: string }
   /**
    * The member is up but has not yet published itself through the log. Until it does, `held` client

@@ -20,7 +20,7 @@ import { whyLeads, winOf } from '#runtime/explain/election.ts';
 import { chainOf, eventReasons } from '#runtime/explain/event.ts';
 import { whyLink } from '#runtime/explain/link.ts';
 import { whyMessage } from '#runtime/explain/message.ts';
-import { failureOf, REQUEST_MICROS, whyRecorded } from '#runtime/explain/request-record.ts';
+import { recordedFailure, REQUEST_MICROS, whyRecorded } from '#runtime/explain/request-record.ts';
 import { callOfEvent, whyClient, whyRequest } from '#runtime/explain/request.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { WhyExplanation, WhyReason } from '#protocol/explain/why.ts';
@@ -118,7 +118,7 @@ async function explainByReplay(
   const actor = eventActor(id as EventId);
   // A failed request is selected by the event that opened it, and the time at which it ended.
   const isCall = context.run.sim.core.clients.has(actor);
-  const endedAt = failureOf(context, id)?.at ?? at;
+  const endedAt = recordedFailure(context, id)?.at ?? at;
   const since = isCall ? Math.max(0, endedAt - REQUEST_MICROS) : undefined;
   const then = await context.earlier(at, since);
   const answer = then && ((await whyEvent(then, id)) ?? (await whyLastResponder(then, actor)));

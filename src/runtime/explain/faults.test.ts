@@ -125,6 +125,12 @@ describe('a request', () => {
       'get k --consistency=s',
       'minority-side local-read',
     ],
+    [
+      'read-stale',
+      'play link etcd-3 > etcd-1 --cut; sleep 3; at etcd-3: etcdctl put k v',
+      'version; at etcd-1: etcdctl get k --consistency=s',
+      'blocked local-read',
+    ],
     ['request-resumed', 'play kill etcd-3', 'watch k', 'killed no-timeout started'],
     [
       'write-settled',
@@ -194,6 +200,11 @@ describe('a committed write', () => {
     expect(reasons.flatMap(({ fact }) => (fact.type === 'missing-ack' ? fact.reason : []))).toEqual(
       expected,
     );
+  });
+
+  it('gives the read index of a get instead of restating its success', async () => {
+    const lab = await runWith('true', 'get k', 1);
+    expect(kindsOf(await why(lab.inquiry, { type: 'client', name: 'you' }))).toBe('got-read-index');
   });
 
   it.each([

@@ -5,14 +5,17 @@ import type { FeedItem } from '#protocol/feed.ts';
 import { isRequestRecord, type RequestRecord } from '#protocol/request-record.ts';
 import type { Selection } from '#protocol/selection.ts';
 import { whyEntryNow, whyMember, whyNoLeader } from '#runtime/explain/cluster.ts';
-import { processStatusAt } from '#runtime/explain/connectivity.ts';
+import { cutBefore, processStatusAt } from '#runtime/explain/connectivity.ts';
 import {
   eventReason,
   feedReasons,
   simMemberNamed,
+  stateReason,
   type ExplainContext,
   type Explanation,
 } from '#runtime/explain/context.ts';
+import { leaderSimMember } from '#sim/state/names.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
 
 /** Longer than the timeouts of etcdctl and etcd. */
 export const REQUEST_MICROS = 8_000_000;
@@ -28,7 +31,7 @@ const findRecord = (
     .findLast(matches);
 
 /** @param id the event that opened the request's call */
-export const failureOf = (context: ExplainContext, id: number): RecordItem | undefined =>
+export const recordedFailure = (context: ExplainContext, id: number): RecordItem | undefined =>
   findRecord(context, (item) => item.id === id && item.fact.type === 'request-failed');
 
 /** Returns the record that a selection stands for, unless it is a plain failure. */
@@ -55,6 +58,15 @@ const LAG_FACTS: ReadonlySet<WhyFact['type']> = new Set<WhyFact['type']>([
   'slow-disk',
 ]);
 
+function cutFromLeader(context: ExplainContext, member: SimMember): readonly WhyReason[] {
+  const leader = leaderSimMember(context.run.sim.core);
+  if (leader === undefined) return [];
+  const { cut, known } = cutBefore(context, leader.actor, member.actor, context.end);
+  return cut
+    ? [stateReason(context, { type: 'blocked', from: leader.name, to: member.name }, known)]
+    : [];
+}
+
 /** Explains a stale read by its member's lag, and a wait by its member's last stop and start. */
 async function memberReasons(
   then: ExplainContext,
@@ -62,11 +74,13 @@ async function memberReasons(
 ): Promise<readonly WhyReason[]> {
   const { reasons = [] } = (await whyMember(then, member)) ?? {};
   const slot = simMemberNamed(then, member);
-  if (fact.type === 'read-stale')
-    return [
-      eventReason({ type: 'local-read' }, undefined),
-      ...[...reasons, ...whyNoLeader(then, slot)].filter((each) => LAG_FACTS.has(each.fact.type)),
-    ];
+  if (fact.type === 'read-stale') {
+    const lag = [...reasons, ...whyNoLeader(then, slot)].filter((each) =>
+      LAG_FACTS.has(each.fact.type),
+    );
+    const causes = lag.length > 0 || slot === undefined ? lag : cutFromLeader(then, slot);
+    return [...causes, eventReason({ type: 'local-read' }, undefined)];
+  }
   const actor = slot?.actor;
   const rule = eventReason({ type: 'no-timeout' }, undefined);
   if (fact.type === 'request-waiting' || actor === undefined) return [rule, ...reasons];

@@ -35,7 +35,7 @@ import {
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 import type { RequestRecord } from '#protocol/request-record.ts';
 import { obstacleNow, obstacleReasons, targetMember } from '#runtime/explain/request-obstacle.ts';
-import { failureOf } from '#runtime/explain/request-record.ts';
+import { recordedFailure } from '#runtime/explain/request-record.ts';
 import { isStreamCall } from '#runtime/frame/stream-calls.ts';
 
 /**
@@ -149,7 +149,7 @@ async function lastReasons(
   const end = answered?.known ?? cancelled ?? failed?.known ?? ended?.known;
   if (end === undefined || end.at <= opened.known.at) return [];
   const { id } = opened.known;
-  const record = failureOf(context, id);
+  const record = recordedFailure(context, id);
   const then = await context.earlier(end.at - 1);
   const trace = then && traceRequest(then, id);
   if (then !== undefined && trace !== undefined)
@@ -171,6 +171,16 @@ function healReasons(
   return [eventReason({ type: 'committed-after-heal', member, leader }, healed)];
 }
 
+function readIndexReasons(
+  context: ExplainContext,
+  { readConfirmed }: RequestTrace,
+): readonly WhyReason[] {
+  if (readConfirmed === undefined) return [];
+  const { known, event } = readConfirmed;
+  const member = nameOf(context, known.actor);
+  return [eventReason({ type: 'got-read-index', member, index: event.index }, known)];
+}
+
 function doneReasons(context: ExplainContext, trace: RequestTrace): readonly WhyReason[] {
   const { answered, commit, readConfirmed, index } = trace;
   const waiters = [answered?.known.actor, trace.leader];
@@ -182,7 +192,7 @@ function doneReasons(context: ExplainContext, trace: RequestTrace): readonly Why
       : slowDiskReasons(context, waiters, trace.opened.known.place, answered.known.place)),
     ...(commit !== undefined && index !== undefined
       ? whyCommitted(context, commit, index)
-      : feedReasons(context, readConfirmed?.known)),
+      : readIndexReasons(context, trace)),
   ];
 }
 

@@ -24,6 +24,7 @@ export const REQUEST_CLAIMS: Claims<
   | 'not-serving'
   | 'forwarded-to'
   | 'waits-for-read-index'
+  | 'got-read-index'
   | 'waits-to-apply'
   | 'answer-on-the-way'
   | 'streams'
@@ -84,6 +85,10 @@ export const REQUEST_CLAIMS: Claims<
         status !== undefined &&
         (status.lead === 0n ? undefined : m.idName(status.lead)) === leader,
     ),
+  'got-read-index': ({ member, index }, m) =>
+    m.recorded?.event.type === 'read-confirmed' &&
+    m.recorded.actor === m.actor(member) &&
+    m.recorded.event.index === index,
   'waits-to-apply': ({ member, index, applied: count }, m) => applied(m, member, index, count),
   'answer-on-the-way': ({ member, client }, m) => {
     const { recorded } = m;
