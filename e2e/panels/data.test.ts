@@ -264,9 +264,10 @@ test('a learner can be added, started and promoted after catching up', async ({
   await page.getByRole('button', { name: 'Add etcd-4 as a learner' }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
   await page.locator('.kill-button', { hasText: /^Start$/ }).click();
+  await expect(playground.member('etcd-4')).toBeVisible();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await openView(playground, 'Members');
   await expect(page.getByText('3 voters: quorum is 2.')).toBeVisible();
-  await expect(page.getByText('added, not started')).toBeVisible();
-  await changeMembers(playground, 'Start etcd-4');
   await expect(page.getByText('It has caught up.')).toBeVisible();
   await changeMembers(playground, 'Promote etcd-4');
   await expect(page.getByText('4 voters: quorum is 3.')).toBeVisible();
@@ -294,7 +295,9 @@ test('leadership can be transferred, and a dead member is replaced by removing i
   await expect(page.getByText('2 voters: quorum is 2.')).toBeVisible();
   await expect(page.getByText('not in the cluster')).toBeVisible();
   await changeMembers(playground, 'Add etcd-4 as a voter');
-  await changeMembers(playground, 'Start etcd-4');
+  await expect(page.getByText('added, not started')).toBeVisible();
+  await page.getByRole('button', { name: 'Start etcd-4' }).click();
+  await expect(page.getByRole('button', { name: 'Add etcd-5 as a voter' })).toBeVisible();
   await expect(page.getByText('3 voters: quorum is 2.')).toBeVisible();
   await expect(playground.member('etcd-4')).toHaveAccessibleName(/follower/, { timeout: 30_000 });
 });

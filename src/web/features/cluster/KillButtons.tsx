@@ -1,11 +1,14 @@
 /** The Kill or Restart button of each member. They are HTML elements on top of the drawing. */
 
+import { greatest } from 'd3';
 import { memo, type JSX } from 'react';
 import { isDown } from '#base/process-status.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import type { Box } from '#web/features/cluster/drawing/cluster-view-shape.ts';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
+import { nameOf, numberOf, peerUrlOf } from '#web/features/data/member-numbers.ts';
+import type { Playground } from '#web/store/playground.ts';
 import { expectedClickTarget } from '#web/store/actions/lesson-actions.ts';
 
 interface KillButtonProps {
@@ -13,8 +16,18 @@ interface KillButtonProps {
   readonly action: 'kill' | 'restart' | 'start';
   readonly box: Box;
   readonly isHidden: boolean | undefined;
-  /** A member that was only added has no process yet. The membership dialog creates it. */
+  /** A member that was only added has no process yet, and its ID stands for its name. */
   readonly isUnstarted: boolean;
+}
+
+/** Starts a member that was added with its default peer URL, or else opens the membership dialog. */
+async function startAdded({ store, source, actions }: Playground, id: string): Promise<void> {
+  const running = store.getState().frame?.members.filter((each) => !isDown(each)) ?? [];
+  const member = greatest(running, ({ applied }) => applied)?.name ?? '';
+  const cluster = await source.ask({ type: 'cluster', member }).catch(() => undefined);
+  const row = cluster?.rows.find((each) => each.id === id);
+  if (row?.peerUrls.includes(peerUrlOf(numberOf(row)))) actions.say(`play start ${nameOf(row)}`);
+  else actions.show('members');
 }
 
 const KillButton = memo(function KillButton({
@@ -25,7 +38,8 @@ const KillButton = memo(function KillButton({
   isUnstarted,
 }: KillButtonProps): JSX.Element {
   const text = useMessages().actions[action];
-  const { clickMemberAction, show } = useActions();
+  const { playground } = usePage();
+  const { clickMemberAction } = playground.actions;
   const { left, top, right, bottom } = box;
   return (
     <Button
@@ -36,7 +50,7 @@ const KillButton = memo(function KillButton({
       aria-label={`${text} ${name}`}
       onClick={() =>
         isUnstarted
-          ? show('members')
+          ? void startAdded(playground, name)
           : clickMemberAction(action === 'kill' ? 'kill' : 'restart', name)
       }
     >

@@ -26,7 +26,9 @@ function useCloseOnChange(): void {
   const change = useAppState(newestChange);
   const runId = useAppState(({ data }) => data.runs.at(-1)?.id ?? 0);
   const [opened] = useState({ change, runId });
-  const output = last !== undefined && last.id > opened.runId ? last.output : undefined;
+  // Starting a member changes no membership, and the dialog has the next step.
+  const isChange = last !== undefined && last.id > opened.runId && !last.line.startsWith('play ');
+  const output = isChange ? last.output : undefined;
   const isAccepted = output?.busy === true ? change > opened.change : output?.code === 0;
   useEffect(() => {
     if (isAccepted) show(undefined);

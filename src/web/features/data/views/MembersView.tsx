@@ -12,6 +12,7 @@ import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { etcdctlLine } from '#web/store/command-lines.ts';
 import { AddMember } from '#web/features/data/AddMember.tsx';
+import { nameOf, numberOf, peerUrlOf } from '#web/features/data/member-numbers.ts';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
@@ -23,21 +24,6 @@ import {
 } from '#web/features/data/parts/use-data.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
-
-const FIRST_PEER_PORT = 2380;
-const PORTS_APART = 100;
-
-/** Derives a member's number from its name or peer port, or returns 0 if neither has one. */
-function numberOf(row: ClusterRow): number {
-  const named = Number(/^etcd-(\d+)$/.exec(row.name)?.[1] ?? 0);
-  if (named > 0) return named;
-  const port = Number(/:(\d+)\/?$/.exec(row.peerUrls[0] ?? '')?.[1] ?? 0);
-  return port >= FIRST_PEER_PORT ? Math.floor((port - FIRST_PEER_PORT) / PORTS_APART) + 1 : 0;
-}
-
-const nameOf = (row: ClusterRow): string => (row.name === '' ? `etcd-${numberOf(row)}` : row.name);
-const peerUrlOf = (number: number): string =>
-  `http://127.0.0.1:${FIRST_PEER_PORT + (number - 1) * PORTS_APART}`;
 
 function Badge({
   row,
