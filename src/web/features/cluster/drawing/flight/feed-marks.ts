@@ -5,13 +5,13 @@ import type { EntryView, TallyView } from '#protocol/frame.ts';
 
 export type Loss = Extract<FeedEvent, { readonly type: 'message-lost' }>;
 
-/** After these events, an older mark could blame a link that works. */
-const CLEARS_MARKS: ReadonlySet<FeedEvent['type']> = new Set([
+const NETWORK_CHANGES: ReadonlySet<FeedEvent['type']> = new Set([
   'healed',
   'partitioned',
   'link-changed',
-  'started',
 ]);
+/** After these events, an older mark could blame a link that works. */
+const CLEARS_MARKS: ReadonlySet<FeedEvent['type']> = new Set([...NETWORK_CHANGES, 'started']);
 
 /**
  * Returns the latest loss on each link since the network last changed. A message that the user
@@ -31,7 +31,12 @@ export function recentLosses(feed: readonly FeedItem[]): readonly Loss[] {
         ? each.fact.from === member
         : each.fact.type === 'message-lost' && each.fact.to === member,
     )?.fact.type === 'acknowledged';
-  return [...byLink.values()].filter(({ reason, to }) => reason !== 'dead' || !hasResponded(to));
+  // A message that was sent just before a heal is reported as lost after it.
+  const isHealed =
+    feed.findLast(({ fact }) => NETWORK_CHANGES.has(fact.type))?.fact.type === 'healed';
+  return [...byLink.values()].filter(({ reason, to }) =>
+    reason === 'cut' || reason === 'loss' ? !isHealed : reason !== 'dead' || !hasResponded(to),
+  );
 }
 
 /** Returns whether applying a committed entry returned an error, such as a full quota. */

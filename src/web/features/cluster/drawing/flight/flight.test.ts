@@ -126,7 +126,11 @@ describe('a message', () => {
     const later = { ...item, at: 9_000_000, fact: request };
     expect(recentLosses([item, later])).toEqual([lost]);
     expect(recentLosses([{ ...item, fact: { ...lost, reason: 'dropped' } }, later])).toEqual([]);
-    expect(recentLosses([item, { ...item, fact: { type: 'healed' } }])).toEqual([]);
+    const healed = { ...item, fact: { type: 'healed' } } as const;
+    const split = { ...item, fact: { type: 'partitioned', sides: [['a'], ['b']] } } as const;
+    expect(recentLosses([item, healed])).toEqual([]);
+    expect(recentLosses([split, healed, item])).toEqual([]);
+    expect(recentLosses([healed, split, item])).toEqual([lost]);
     const missed = { ...item, fact: { ...lost, reason: 'dead' } } as const;
     const ack = { ...item, fact: { type: 'acknowledged', index: 9, from: 'b' } } as const;
     expect(recentLosses([missed, ack])).toEqual([]);
