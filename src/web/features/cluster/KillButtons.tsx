@@ -20,7 +20,7 @@ interface KillButtonProps {
   readonly isUnstarted: boolean;
 }
 
-/** Starts a member that was added with its default peer URL, or else opens the membership dialog. */
+/** Starts a member that was added with its default peer URL, or else opens the dialog. */
 async function startAdded({ store, source, actions }: Playground, id: string): Promise<void> {
   const running = store.getState().frame?.members.filter((each) => !isDown(each)) ?? [];
   const member = greatest(running, ({ applied }) => applied)?.name ?? '';

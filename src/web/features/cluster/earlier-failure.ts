@@ -5,7 +5,7 @@ import { categoryOf, lastBeforeRecovery } from '#web/features/cluster/latest-res
 import { counterpartOf } from '#web/store/requests/shown-requests.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 
-/** Returns the write that failed before the latest one succeeded, until the next request or fault. */
+/** Returns the write that failed before the latest success, until the next request or fault. */
 export function earlierFailure({ frame, feed }: PlaygroundState): PanelRequest | undefined {
   const { list = [], latestId = 0 } = frame?.requests ?? {};
   const requests = list.filter(({ input }) => input.method !== 'watch').toReversed();

@@ -40,7 +40,7 @@ export const isFailedWrite = (request: PanelRequest): boolean =>
 
 /**
  * Returns an earlier write to compare the latest one with: one that had the opposite result in the
- * same partition, or else a failure directly before a success in a partition. The newest comes first.
+ * same partition, or else a failure directly before a success in a partition.
  */
 export function counterpartOf([latest, ...earlier]: readonly PanelRequest[]):
   | PanelRequest
