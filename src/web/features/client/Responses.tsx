@@ -19,7 +19,7 @@ function BriefResult({ request }: { readonly request: PanelRequest }): JSX.Eleme
   if (!isFailedWrite(request)) return <Result request={request} />;
   return (
     <>
-      <span className="client-warning">{requestGist(request, messages)}</span>{' '}
+      <span className="client-brief">{requestGist(request, messages)}</span>{' '}
       <WhyLink request={request} />
     </>
   );
