@@ -97,7 +97,12 @@ function subjectOf(event: CaptionEvent | undefined): Selection | undefined {
 const LAST_STEPS = ['what-happened-small', 'what-happened-tall'];
 /** An ordinary caption wraps first, so that a visitor can keep following the suggestions. */
 const FITTING_STEPS = ['what-happened-wrapped', 'what-happened-alone', ...LAST_STEPS];
-const FAILURE_STEPS = ['what-happened-alone', 'what-happened-wrapped', ...LAST_STEPS];
+const FAILURE_STEPS = [
+  'what-happened-alone',
+  'what-happened-tight',
+  'what-happened-wrapped',
+  ...LAST_STEPS,
+];
 
 interface EventCaptionProps {
   /** Adds a failed write from the other side of a partition, in place of the Client panel. */
