@@ -35,6 +35,7 @@ const REPORTED = [
   'replicating-a-write',
   'figure-8',
   'break-lease-clock',
+  'break-commit-older-term',
 ];
 const NAMES = FILES.map(([path]) => path.replace(/^content\/|\.play$/g, ''));
 const SAMPLE = NAMES.filter((name, index) => index % 4 === 0 && !REPORTED.includes(basename(name)));

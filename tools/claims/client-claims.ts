@@ -1,9 +1,11 @@
 /** Checks the results that are drawn beside clients, and the rows of a request history. */
 
 import { fromUtf8 } from '#base/bytes.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import type { RequestRow } from '#protocol/examples.ts';
 import { countUpTo, lastBetween } from '#runtime/explain/testing/witness.ts';
 import type { ClientActor } from '#sim/state/client.ts';
+import { newestRelease } from '#sim/state/releases.ts';
 import type { ClientShape } from '#web/features/cluster/drawing/client-layout.ts';
 import { fieldChecker, isTrueText, type Wordings } from './checks.ts';
 import type { Evidence } from './evidence.ts';
@@ -24,10 +26,16 @@ interface Outcome {
 /** Returns the output of a client's processes so far, oldest first. */
 function outputOf({ client, run }: Omit<Outcome, 'request'>) {
   const all = run.witness.trace('process-output');
+  // The trace has one wording for a broken connection, but the terminal prints the release's.
+  const { brokenConnectionText } = clientRules(newestRelease(run.run.sim.core));
   return all
     .slice(0, countUpTo(all, run.at))
     .filter(({ actor }) => isNamed(run.name(actor), client))
-    .map(({ at, event }) => ({ at, text: fromUtf8(event.data), isError: event.stderr }));
+    .map(({ at, event }) => ({
+      at,
+      text: fromUtf8(event.data).replace('transport is closing', brokenConnectionText),
+      isError: event.stderr,
+    }));
 }
 
 /** A command is listed once it is entered. Its process starts within this many µs. */
