@@ -258,6 +258,18 @@ describe.concurrent('a printed procedure', () => {
     expect(copies).toHaveLength(2);
   });
 
+  it('rebuilds a pair without a replay if one database is behind its snapshot', async (context) => {
+    const flags = { 'snapshot-count': '2' };
+    const site = await startSite(context, { platform: 'systemd', size: 2, flags });
+    const broken = site.machine(2);
+    await site.read(broken);
+    await broken.stop('SIGTERM');
+    unlinkSync(broken.database);
+    const finding = await diagnose(site, 'db-behind-snapshot');
+    const { completed } = await repair(site, finding, 'rebuild-from-member', broken);
+    expect(completed).toContain('preferReplay');
+  });
+
   it('tells later changes from lost writes after a compaction', async (context) => {
     const site = await startSite(context, { platform: 'systemd' });
     const [healthy, broken] = [site.machine(1), site.machine(3)];
