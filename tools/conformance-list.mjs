@@ -56,7 +56,7 @@ function casesOf({ kind, path }) {
     .sort();
 }
 
-/** Without `--all`, `npm test` replays every fifth recording of etcd and the known failures. */
+/** Plain `npm test` replays every fifth recording of etcd and the known failures. */
 function pathsToRun(suite) {
   if (process.env['SAMPLE_TESTS'] !== '1' || suite.kind === 'raft') return [suite.path];
   return casesOf(suite).filter(

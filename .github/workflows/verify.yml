@@ -47,16 +47,15 @@ jobs:
     runs-on: ubuntu-latest
     # Debian has the etcd releases that the tests compare with, and the browser that made the screenshots.
     container:
-      image: node:20-bookworm
+      image: node:24-bookworm
       options: --init --ipc=host
-    timeout-minutes: 90
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v7
       # The container runs as root, but the runner owns the checkout and the home directory.
       - name: Take ownership of the checkout
         run: chown -R root:root "$GITHUB_WORKSPACE" "$HOME"
-      - name: npm test -- --all
-        run: .ci/run --strict
+      - run: npm test -- --all --strict
       - run: npm run zip
       - uses: actions/upload-artifact@v7
         with:

@@ -168,7 +168,7 @@ test.describe('menus and commands', () => {
     await expect(page.getByText('all links: 5–60 ms, loss 10%')).toBeVisible();
   });
 
-  test('Ctrl-Z undoes the last action and keeps the original branch', async ({
+  test('Ctrl-Z undoes the last action and keeps the original branch @ci', async ({
     playground,
     page,
   }) => {
@@ -185,7 +185,7 @@ test.describe('menus and commands', () => {
 });
 
 test.describe('time controls', () => {
-  test('a bookmark can be added, visited and renamed, and survives a reload', async ({
+  test('a bookmark can be added, visited and renamed, and survives a reload @ci', async ({
     playground,
     page,
   }) => {
@@ -246,7 +246,7 @@ test.describe('time controls', () => {
     }
   });
 
-  test('a breakpoint pauses the run when its condition becomes true', async ({
+  test('a breakpoint pauses the run when its condition becomes true @ci', async ({
     playground,
     page,
   }) => {
@@ -355,7 +355,7 @@ test.describe('history', () => {
 });
 
 test.describe('accessible alternatives', () => {
-  test("the table view offers the ring's actions, and events are announced", async ({
+  test("the table view offers the ring's actions, and events are announced @ci", async ({
     playground,
     page,
   }) => {

@@ -132,7 +132,7 @@ test.describe('accessibility', () => {
     }
   });
 
-  test('the page switches to Chinese and remains accessible', async ({ playground, page }) => {
+  test('the page switches to Chinese and remains accessible @ci', async ({ playground, page }) => {
     await playground.open();
     const heights = (): Promise<readonly number[]> =>
       page
@@ -174,7 +174,7 @@ test.describe('responsive layout', () => {
     }
   });
 
-  test('a small phone has no horizontal overflow', async ({ playground, page }) => {
+  test('a small phone has no horizontal overflow @ci', async ({ playground, page }) => {
     await page.setViewportSize({ width: 320, height: 640 });
     await playground.open();
     await playground.openPanel('Details');

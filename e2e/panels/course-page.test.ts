@@ -119,7 +119,7 @@ for (const [path, name] of [
     await expect(end).toBeInViewport({ ratio: 0.99, ...LESSON_PATIENCE });
   });
 
-test('progress in the numbered lessons counts for their successors', async ({ page }) => {
+test('progress in the numbered lessons counts for their successors @ci', async ({ page }) => {
   await page.goto('?page=course');
   await page.evaluate(
     (stored) => localStorage.setItem('etcd-playground.course', stored),
@@ -134,7 +134,9 @@ test('progress in the numbered lessons counts for their successors', async ({ pa
   );
 });
 
-test('a link to a numbered lesson ignores its step and is corrected in place', async ({ page }) => {
+test('a link to a numbered lesson ignores its step and is corrected in place @ci', async ({
+  page,
+}) => {
   await page.goto('?page=course');
   await page.goto('?lesson=08-one-put&beat=99');
   await new LessonCard(page).isAt(1);

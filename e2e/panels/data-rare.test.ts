@@ -41,7 +41,7 @@ test('exceeding the quota raises an alarm that is explained and can be disarmed'
   await expect(await playground.request('put', 'small', { value: '1' })).toContainText('OK');
 });
 
-test('enabling authentication in the Users view rejects anonymous requests', async ({
+test('enabling authentication in the Users view rejects anonymous requests @ci', async ({
   playground,
   page,
 }) => {

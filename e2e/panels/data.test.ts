@@ -192,7 +192,7 @@ test('a watch runs in its own terminal, is listed with its events, and can be st
   await expect(page.getByText('No watchers.')).toBeVisible();
 });
 
-test('a lease counts down only on the leader and deletes its key on expiry', async ({
+test('a lease counts down only on the leader and deletes its key on expiry @ci', async ({
   playground,
   page,
 }) => {
@@ -221,7 +221,7 @@ test('a lease counts down only on the leader and deletes its key on expiry', asy
   await expect(page.getByText('No keys yet. Put the first one.')).toBeVisible();
 });
 
-test('a transaction highlights the branch that was taken', async ({ playground, page }) => {
+test('a transaction highlights the branch that was taken @ci', async ({ playground, page }) => {
   await open(playground, 'Transaction');
   await expect(page.getByLabel('Equivalent etcdctl command')).toContainText('create("lock") = "0"');
   await page.getByRole('button', { name: 'Run', exact: true }).last().click();
@@ -244,7 +244,7 @@ async function changeMembers(playground: Playground, name: string): Promise<void
   await openView(playground, 'Members');
 }
 
-test('a learner can be added, started and promoted after catching up', async ({
+test('a learner can be added, started and promoted after catching up @ci', async ({
   playground,
   page,
 }) => {

@@ -87,7 +87,7 @@ test.describe('the Course page', () => {
 });
 
 test.describe('a question', () => {
-  test('marks the answers, explains the mistake and keeps the explanation in view', async ({
+  test('marks the answers, explains the mistake and keeps the explanation in view @ci', async ({
     page,
   }) => {
     await page.setViewportSize({ width: 1280, height: 600 });
@@ -477,7 +477,7 @@ test.describe("a user's lesson without a picture", () => {
     await expect(lesson.result).toContainText('Shortest known: one command');
   });
 
-  test('links an ID of an earlier release in `again:` to the lesson that replaced it', async ({
+  test('links an ID of an earlier release in `again:` to the lesson that replaced it @ci', async ({
     playground,
     page,
   }) => {

@@ -23,7 +23,7 @@ test.describe('the terminal', () => {
     await expect(playground.output).toContainText(/fruit after\s*OK/);
   });
 
-  test('puts, gets and deletes', async ({ playground }) => {
+  test('puts, gets and deletes @ci', async ({ playground }) => {
     await playground.type('etcdctl put foo bar');
     await expect(playground.output).toContainText('OK');
     await playground.type('etcdctl get foo');

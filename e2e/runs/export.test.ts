@@ -97,7 +97,7 @@ test('an SVG has the page’s labels and fonts, and canceling leaves the run alo
   expect(await playground.seconds()).toBe(2.2);
 });
 
-test('a GIF and a video have the right length and end with the current picture', async ({
+test('a GIF and a video have the right length and end with the current picture @ci', async ({
   playground,
   page,
 }) => {

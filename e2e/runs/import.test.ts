@@ -40,7 +40,10 @@ test('an unrecognized file is rejected, a scenario replaces the cluster, and und
   await expect(playground.output).toHaveText(/^mine\s*1$/);
 });
 
-test('a client history is checked without replacing the cluster', async ({ playground, page }) => {
+test('a client history is checked without replacing the cluster @ci', async ({
+  playground,
+  page,
+}) => {
   await playground.open();
   const run = (await playground.runLine.textContent()) ?? '';
   await page.getByRole('button', { name: 'Share' }).click();
@@ -75,7 +78,7 @@ test('a client history is checked without replacing the cluster', async ({ playg
   await expect(playground.runLine).toHaveText(run);
 });
 
-test('imported etcd logs are analyzed without replacing the cluster and can be reproduced', async ({
+test('imported etcd logs are analyzed without replacing the cluster and can be reproduced @ci', async ({
   playground,
   page,
 }) => {
@@ -166,7 +169,7 @@ test('Enter submits the New cluster dialog', async ({ playground, page }) => {
   await expect(playground.member('etcd-5')).toBeVisible();
 });
 
-test('an etcd snapshot file starts a cluster, and a corrupt one changes nothing', async ({
+test('an etcd snapshot file starts a cluster, and a corrupt one changes nothing @ci', async ({
   playground,
   page,
 }) => {

@@ -191,7 +191,7 @@ test('an embedded playground has no site header', async ({ page, playground }) =
 });
 
 test.describe('the Docs page', () => {
-  test('follows links to headings, and restores the scroll position', async ({
+  test('follows links to headings, and restores the scroll position @ci', async ({
     page,
     playground,
   }) => {

@@ -53,14 +53,14 @@ async function expectEverything(playground: Playground): Promise<void> {
 }
 
 test.describe('a session stored by the first release', FRESH_BROWSER, () => {
-  test('is fully restored', async ({ playground, page }) => {
+  test('is fully restored @ci', async ({ playground, page }) => {
     await leavePlayground(page);
     await writeStorage(page, unpack(released('everything.storage')));
     await page.goto('./');
     await expectEverything(playground);
   });
 
-  test('is restored with a notice when a different engine version recorded it', async ({
+  test('is restored with a notice when a different engine version recorded it @ci', async ({
     playground,
     page,
   }) => {
@@ -81,7 +81,7 @@ test.describe('a session stored by the first release', FRESH_BROWSER, () => {
   });
 });
 
-test('links from the first release open at their shared time, either paused or running in an embed', async ({
+test('links from the first release open at their shared time, either paused or running in an embed @ci', async ({
   playground,
   page,
 }) => {

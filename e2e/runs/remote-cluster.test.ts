@@ -169,7 +169,7 @@ for (const release of ETCD_RELEASES)
 
     // These do not depend on the release.
     if (release === ETCD_RELEASES[0]) {
-      test('the page switches from a simulated cluster to a remote one and back', async ({
+      test('the page switches from a simulated cluster to a remote one and back @ci', async ({
         page,
       }) => {
         await page.goto(await servePage('--client-port', '0'));

@@ -96,7 +96,7 @@ test.describe('sharing', () => {
     await expect(await playground.request('get', 'foo')).toContainText('bar');
   });
 
-  test('creates a link that opens paused at the same time with the same panel', async ({
+  test('creates a link that opens paused at the same time with the same panel @ci', async ({
     page,
     browser,
     baseURL,

@@ -10,7 +10,9 @@ test('an open course list shows the progress of another tab', async ({ page, con
   await expect(lesson).toContainText(/step 2 of \d/);
 });
 
-test('samples of real clusters move out of the database of earlier releases', async ({ page }) => {
+test('samples of real clusters move out of the database of earlier releases @ci', async ({
+  page,
+}) => {
   await page.goto('./real.html');
   await page.evaluate(async () => {
     const request = indexedDB.open('real-clusters', 1);

@@ -49,7 +49,7 @@ test.describe('the built site', () => {
     expect(outcome.violations).toContain('connect-src');
   });
 
-  test('reloads offline', async ({ page }) => {
+  test('reloads offline @ci', async ({ page }) => {
     await page.goto('./');
     await page.evaluate(async () =>
       navigator.serviceWorker.ready.then((registration) => registration.active?.state),

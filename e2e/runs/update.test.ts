@@ -312,7 +312,7 @@ test('a returning visitor can follow the host’s redirect, and keeps the offlin
   });
 });
 
-test('a released service worker hands over to this version', async ({ page, host }) => {
+test('a released service worker hands over to this version @ci', async ({ page, host }) => {
   const worker = readFileSync('e2e/released/worker-1/sw.txt');
   host.respond = (request, response) =>
     request.url === `${BASE}sw.js`

@@ -1,5 +1,5 @@
 /**
- * The programs that only `npm test -- --all` installs: real etcd, its clients, kube-apiserver,
+ * The programs that only `--ci` and `--all` install: real etcd, its clients, kube-apiserver,
  * FFmpeg, Go, Python, Firefox and WebKit.
  */
 import { installCommand, installPackages } from './apt.mjs';

@@ -12,7 +12,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
-import { sampleEvery } from '#base/testing/sampling.ts';
+import { sampleOutsideCi } from '#base/testing/sampling.ts';
 import { listTree } from '#node/files/list-folder.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { isLesson } from '#runtime/lessons/lesson-lines.ts';
@@ -140,7 +140,7 @@ describe('examples', () => {
     );
 
   it.each(
-    sampleEvery(
+    sampleOutsideCi(
       6,
       TUTORIALS.filter((document) => blocks(read(document), 'console').length > 0),
     ),

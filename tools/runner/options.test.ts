@@ -31,7 +31,7 @@ describe('test tiers', () => {
     );
   });
 
-  it('only --all installs other programs', () => {
+  it('--all installs other programs, and --only does not', () => {
     const commands = [
       [],
       ['--quick'],
@@ -50,12 +50,12 @@ describe('test tiers', () => {
 
   it('only --all runs every seed', () => {
     const commands = [[], ['--quick'], ['--all'], ['--all', '--only', 'unit']];
-    expect(commands.map((args) => parseOptions(args).isSampled)).toEqual([
-      true,
-      true,
-      false,
-      false,
-    ]);
+    expect(commands.map((args) => parseOptions(args).sampling)).toEqual(['1', '1', '0', '0']);
+  });
+
+  it('--ci differs from --all only in its sampling, which --all turns off', () => {
+    expect(parseOptions(['--ci'])).toEqual({ ...parseOptions(['--all']), sampling: 'ci' });
+    expect(parseOptions(['--ci', '--all'])).toEqual(parseOptions(['--all']));
   });
 
   it('reference only test files that exist', () => {

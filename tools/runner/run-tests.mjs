@@ -43,7 +43,7 @@ async function startInstalling({ stages, installsExtras }, progress) {
  * @returns {Promise<boolean>} whether everything passed
  */
 export async function runTests(options) {
-  const { stages, strict, isSampled } = options;
+  const { stages, strict, sampling } = options;
   const progress = createProgress();
   const prepare = await startInstalling(options, progress);
   stopOnSignals(progress);
@@ -53,7 +53,7 @@ export async function runTests(options) {
     for (const stage of stages.filter((each) => each.priority === priority)) {
       progress.update(stage.name);
       const outcome = await runStage(stage, {
-        prepare: async () => ({ ...(await prepare(stage)), SAMPLE_TESTS: isSampled ? '1' : '0' }),
+        prepare: async () => ({ ...(await prepare(stage)), SAMPLE_TESTS: sampling }),
         onOutput: (text) => progress.update(stage.name, text),
       });
       const result = strict ? { ...outcome, ...forbidSkips(outcome) } : outcome;

@@ -6,7 +6,7 @@ import { playwrightReport, vitestReport } from './reports.mjs';
 /**
  * @typedef {object} Stage
  * @property {string} name
- * @property {string[]} tiers any of `quick`, `default` and `all`
+ * @property {string[]} tiers any of `quick`, `default` and `all`, whose stages `--ci` runs too
  * @property {string[][]} steps npm scripts with their arguments; the stage stops at the first that
  *   fails
  * @property {Record<string, string>} [env]
@@ -26,7 +26,7 @@ const NORMAL = 0;
 /** Any lower, and the short checks would still be running on one core after everything else. */
 const LOW = 3;
 
-/** The browser tests that `npm test` runs without `--all`, unless they are tagged `@full`. */
+/** The browser tests that plain `npm test` runs, unless they are tagged `@full`. */
 export const MAIN_BROWSER_TESTS = ['e2e/visual/', 'e2e/cluster-view/journeys.test.ts'];
 
 /** tsc and the type-aware linter are Go programs, and collect garbage too eagerly. */
@@ -34,12 +34,16 @@ const LAZY_GO_GC = { GOGC: '400', GOMEMLIMIT: '4GiB' };
 
 const reportFile = (name) => join(ROOT, 'reports', `${name.replaceAll(' ', '-')}.json`);
 
-/** @param {string} name @param {string[]} args for Playwright @param {Stage['env']} [env] */
-function playwrightStage(name, args, env) {
+/**
+ * @param {string} name
+ * @param {string[]} args for Playwright
+ * @param {{ env?: Stage['env'], reporters?: string[] }} [options]
+ */
+function playwrightStage(name, args, { env, reporters = [] } = {}) {
   const file = reportFile(name);
   return {
     name,
-    steps: [['e2e', ...args, '--reporter=list,json']],
+    steps: [['e2e', ...args, `--reporter=${['list', 'json', ...reporters].join()}`]],
     report: { file, read: playwrightReport },
     env: { ...env, PLAYWRIGHT_JSON_OUTPUT_NAME: file },
   };
@@ -114,15 +118,13 @@ export const STAGES = [
     ...playwrightStage(
       'main browser',
       [...MAIN_BROWSER_TESTS, '--grep-invert=@full', '--workers=50%'],
-      {
-        E2E_SITE_ONLY: '1',
-      },
+      { env: { E2E_SITE_ONLY: '1' } },
     ),
     tiers: ['default'],
     needs: ['chromium'],
   },
   {
-    ...playwrightStage('browser', []),
+    ...playwrightStage('browser', [], { reporters: ['./tools/runner/browser-sample.ts'] }),
     tiers: ['all'],
     needs: ['chromium', 'etcd', 'clients', 'ffmpeg'],
   },

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { fromUtf8 } from '#base/bytes.ts';
-import { sampleEvery } from '#base/testing/sampling.ts';
+import { sampleOutsideCi } from '#base/testing/sampling.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
@@ -38,7 +38,7 @@ function play(text: string) {
 }
 
 describe('scenarios in testdata', () => {
-  it.each(sampleEvery(4, FILES))('%s', (file) => {
+  it.each(sampleOutsideCi(4, FILES))('%s', (file) => {
     const text = readFileSync(new URL(file, FOLDER), 'utf8');
     const once = play(text);
     expect(once.failure).toBeUndefined();

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
-import { sampleEvery } from '#base/testing/sampling.ts';
+import { sampleOutsideCi } from '#base/testing/sampling.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
 import { checkRules } from '#runtime/lessons/check-lesson.ts';
 import { checkGuided } from '#runtime/lessons/guided/check-guided.ts';
@@ -34,7 +34,7 @@ function expectValid(lesson: Lesson, played: PlayedLesson): void {
 }
 
 describe('the course', () => {
-  it.each(sampleEvery(11, COURSE_LESSONS))('%s matches its run', (name) => {
+  it.each(sampleOutsideCi(11, COURSE_LESSONS))('%s matches its run', (name) => {
     const lesson = courseLesson(name);
     const played = playStaged(lesson);
     expect(played.misleading).toEqual([]);
@@ -111,7 +111,7 @@ it('scores a cue, its avoidance, and a cue that never occurs', () => {
 });
 
 it.each([
-  ...sampleEvery(8, SCENARIO_IDS).map((id) => `content/scenarios/${id}.play`),
+  ...sampleOutsideCi(8, SCENARIO_IDS).map((id) => `content/scenarios/${id}.play`),
   ...RELEASED.map((file) => `testdata/lessons/${file}`),
 ])('%s matches its run', (file) => {
   const read = readLesson(readFileSync(new URL(file, ROOT), 'utf8'));

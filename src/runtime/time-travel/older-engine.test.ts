@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+import { CI_AND_FULL_RUN } from '#base/testing/sampling.ts';
 import { resetEngine, setEngine } from '#runtime/testing/other-engine.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
@@ -39,7 +39,7 @@ const earliest = (page: Page): number => page.frame.since;
 describe('a stored run from another engine version', () => {
   it(
     'resumes at its position and allows rewinding once a replay matches',
-    FULL_RUN_ONLY,
+    CI_AND_FULL_RUN,
     async () => {
       const before = await played();
       const now = Math.floor(before.frame.now);
@@ -68,7 +68,7 @@ describe('a stored run from another engine version', () => {
 
   it(
     'resumes at its position but reports the past as unreachable if the replay differs',
-    FULL_RUN_ONLY,
+    CI_AND_FULL_RUN,
     async () => {
       const before = await played();
       const now = Math.floor(before.frame.now);
@@ -96,7 +96,7 @@ describe('a stored run from another engine version', () => {
 });
 
 describe('a run file from another engine version', () => {
-  it('resumes from its saved state', FULL_RUN_ONLY, async () => {
+  it('resumes from its saved state', CI_AND_FULL_RUN, async () => {
     const before = await played();
     const keys = await before.keys('etcd-1');
     const { file } = await before.controller.share({
@@ -118,7 +118,7 @@ describe('a run file from another engine version', () => {
 
   it(
     'is replayed from its commands and verified if its state is missing or corrupt',
-    FULL_RUN_ONLY,
+    CI_AND_FULL_RUN,
     async () => {
       const shared = await (await played()).controller.share();
       const file = shared.file.replace(/("state": ")[^"]{40}/, '$1');

@@ -3,12 +3,12 @@ import { expect, it } from 'vitest';
 import { EVERY_FAULT, LATE_MESSAGES, RARE_FAULTS } from '#analysis/chaos/fault-plans/mix.ts';
 import { runChaos } from '#analysis/chaos/run.ts';
 import { seedPlan } from '#analysis/chaos/seed-plan.ts';
-import { sampleEvery, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+import { sampleOutsideCi, CI_AND_FULL_RUN } from '#base/testing/sampling.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
 /** Regression seeds: runs in which a checker once found a violation, kept unchanged. */
 it.each(
-  sampleEvery(14, [
+  sampleOutsideCi(14, [
     [
       1018,
       5,
@@ -56,7 +56,7 @@ it.each([
   ],
 ] as const)(
   'seed %d of the seldom mix with %d members: %s',
-  FULL_RUN_ONLY,
+  CI_AND_FULL_RUN,
   (seed, nodes, _found) => {
     expect(
       runChaos(seedPlan(seed, nodes, 60_000_000, RARE_FAULTS), createEtcdHost()).violations,
@@ -66,7 +66,7 @@ it.each([
 
 it(
   'seed 2365 with 5 members on 3.5: a frozen leader ticks before checking its leases, as in 3.5.16',
-  FULL_RUN_ONLY,
+  CI_AND_FULL_RUN,
   () => {
     expect(
       runChaos(seedPlan(2365, 5, 60_000_000, EVERY_FAULT, [], '3.5'), createEtcdHost()).violations,
@@ -76,7 +76,7 @@ it(
 
 it(
   'seed 893 of the late mix: a deposed leader does not know a lease that its successor granted',
-  FULL_RUN_ONLY,
+  CI_AND_FULL_RUN,
   () => {
     expect(
       runChaos(seedPlan(893, 3, 30_000_000, LATE_MESSAGES), createEtcdHost()).violations,

@@ -1,0 +1,24 @@
+/** A Playwright reporter that samples each file of browser tests for `npm test -- --ci`. */
+import { resolve } from 'node:path';
+import type { Reporter, Suite, TestCase, TestRun } from '@playwright/test/reporter';
+import { IS_CI_RUN, sampleEvery } from '#base/testing/sampling.ts';
+import { MAIN_BROWSER_TESTS } from './stages.mjs';
+
+const isMain = ({ location, tags }: TestCase): boolean =>
+  !tags.includes('@full') &&
+  MAIN_BROWSER_TESTS.some((path) => location.file.startsWith(resolve(path)));
+
+export default class BrowserSample implements Reporter {
+  preprocess({ suite, testRun }: { suite: Suite; testRun: TestRun }): Promise<void> {
+    // `--only browser` runs the whole stage.
+    if (!IS_CI_RUN) return Promise.resolve();
+    for (const file of suite.suites.flatMap((project) => project.suites)) {
+      const tests = file.allTests();
+      const sample = sampleEvery(6, tests);
+      for (const test of tests)
+        if (!sample.includes(test) && !test.tags.includes('@ci') && !isMain(test))
+          testRun.skip(test, 'most browser tests run only with --all');
+    }
+    return Promise.resolve();
+  }
+}
