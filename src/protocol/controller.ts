@@ -38,15 +38,20 @@ export interface NewRunOptions {
   readonly profile?: EtcdVersion;
   readonly preset?: 'paper';
   readonly rejectStaleTerms?: boolean;
+  readonly paperElections?: boolean;
   /** Rules to break deliberately, to demonstrate that the checkers catch the violations. */
   readonly broken?: readonly BrokenRule[];
 }
 
 /**
- * The cluster that the page offers as "Raft paper". The preset alone drops stale requests, which
- * released lessons and scenarios depend on.
+ * The cluster that the page offers as "Raft paper", and that `play new --paper` starts. The preset
+ * alone keeps etcd's rules for stale requests and elections, which released lessons depend on.
  */
-export const PAPER_CLUSTER = { preset: 'paper', rejectStaleTerms: true } as const;
+export const PAPER_CLUSTER = {
+  preset: 'paper',
+  rejectStaleTerms: true,
+  paperElections: true,
+} as const;
 
 /** Output of a command run from a terminal or form. */
 export type TerminalEvent =

@@ -145,6 +145,7 @@ export interface RunOptionsInput extends Partial<
   readonly profile?: string;
   readonly preset?: 'paper';
   readonly rejectStaleTerms?: boolean;
+  readonly paperElections?: boolean;
   readonly maxAppendEntries?: number;
   readonly checkQuorum?: boolean;
   readonly latency?: LatencyRange;

@@ -32,9 +32,7 @@ async function send(page: Page, input: RequestInput, url: string): Promise<Drawn
 export async function playPanelRun(seed: number, requests: number) {
   const random = createPrng(seed, 'claims/panel');
   const page = await new Page(new FakeStorage()).boot();
-  await page.run(
-    `play new --nodes 3 --seed ${seed}${seed % 2 === 1 ? ' --preset paper --reject-stale-terms' : ''}`,
-  );
+  await page.run(`play new --nodes 3 --seed ${seed}${seed % 2 === 1 ? ' --paper' : ''}`);
   await page.controller.setSpeed({ type: 'fixed', rate: 10 });
   await page.run('play until leader; sleep 0.5', WAIT_MICROS);
   const responses: DrawnResponse[] = [];

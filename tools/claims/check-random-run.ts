@@ -79,7 +79,7 @@ function randomExample(seed: number, actions: number): string {
   });
   return `lesson: Random
 picture: value fruit
-play new --nodes ${names.length} --seed ${seed}${seed % 2 === 1 ? ' --preset paper --reject-stale-terms' : ''}
+play new --nodes ${names.length} --seed ${seed}${seed % 2 === 1 ? ' --paper' : ''}
 play until "leader" --within 10s
 play run 100ms
 see: Watch.

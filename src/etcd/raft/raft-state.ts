@@ -95,6 +95,12 @@ export interface RaftSettings {
    * etcd-io/raft has no such setting, and drops most of these requests.
    */
   readonly rejectStaleTerms: boolean;
+  /**
+   * Elect as in the paper's figure 2: a higher term alone resets only a leader's election timer, a
+   * rejected candidate waits for its timeout, and knowing the leader is no reason to reject a vote.
+   * Deviation: etcd-io/raft has no such setting.
+   */
+  readonly paperElections: boolean;
   readonly readOnly: ReadOnlyOption;
   readonly disableProposalForwarding: boolean;
   readonly disableConfChangeValidation: boolean;

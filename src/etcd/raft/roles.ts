@@ -11,9 +11,8 @@ import { appendProposals } from '#etcd/raft/proposal.ts';
 import { ReadQueue } from '#etcd/raft/reads/read-only.ts';
 
 /**
- * Resets state for a term or role change, and picks a new election timeout. The vote is cleared
- * only if the term is new: a candidate that loses and becomes a follower has already voted for
- * itself.
+ * Resets state for a term or role change. The vote is cleared only if the term is new: a candidate
+ * that loses and becomes a follower has already voted for itself.
  */
 function reset(raft: RaftState, term: Term): void {
   if (raft.term !== term) {
@@ -22,6 +21,10 @@ function reset(raft: RaftState, term: Term): void {
     raft.vote = NO_NODE;
   }
   raft.lead = NO_NODE;
+}
+
+/** Restarts the election timer with a new random timeout. */
+export function restartElectionTimer(raft: RaftState): void {
   raft.electionElapsed = 0;
   // Uniform in [electionTicks, 2 * electionTicks - 1], so that split votes are rare and quickly
   // resolved (paper §5.2).
@@ -39,6 +42,14 @@ export function becomeFollower(
   reason: RaftEventFields<'became-follower'>['reason'],
 ): void {
   reset(raft, term);
+  // In the paper, a candidate that cannot win does not delay the others by raising the term. A
+  // leader has no running timer to keep.
+  const keepsTimer =
+    raft.settings.paperElections &&
+    reason === 'higher-term' &&
+    lead === NO_NODE &&
+    raft.role.type !== 'leader';
+  if (!keepsTimer) restartElectionTimer(raft);
   raft.lead = lead;
   raft.role = { type: 'follower' };
   raft.emit({ type: 'became-follower', term, lead, reason });
@@ -48,6 +59,7 @@ export function becomeFollower(
 export function becomeCandidate(raft: RaftState): void {
   assert(raft.role.type !== 'leader', () => `leader of term ${raft.term} cannot become candidate`);
   reset(raft, termOf(raft.term + 1));
+  restartElectionTimer(raft);
   raft.vote = raft.id;
   raft.role = { type: 'candidate', votes: new Map() };
   raft.emit({ type: 'became-candidate', term: raft.term });
@@ -81,6 +93,7 @@ export function becomeLeader(raft: RaftState): LeaderRole {
     () => `${raft.role.type} of term ${raft.term} cannot become leader`,
   );
   reset(raft, raft.term);
+  restartElectionTimer(raft);
   raft.lead = raft.id;
   const last = raft.log.lastIndex();
   const progress = new Map<NodeId, Progress>();

@@ -40,6 +40,7 @@ export function settingsOf(config: RaftConfig): RaftSettings {
     checkQuorum: false,
     preVote: false,
     rejectStaleTerms: false,
+    paperElections: false,
     readOnly: 'safe',
     disableProposalForwarding: false,
     disableConfChangeValidation: false,

@@ -11,7 +11,7 @@ it(
   FULL_RUN_ONLY,
   async () => {
     const first = await new Page(new FakeStorage()).boot();
-    await first.run('play new --preset paper --reject-stale-terms --nodes 3 --seed 7');
+    await first.run('play new --paper --nodes 3 --seed 7');
     await first.run('play until leader; etcdctl put x fig; play run 20s', WAIT);
     const page = await first.reload();
     await page.run('play kill followers; play restart all; play run 500ms', WAIT);
@@ -19,7 +19,7 @@ it(
     expect(page.frame.headline).toMatchObject({ type: 'leader', term: 1, commit: 2 });
     expect(page.frame.members.map(({ log }) => log.bootstrapTo)).toEqual([0, 0, 0]);
     await page.run('play script');
-    expect(page.output()).toContain('--reject-stale-terms');
+    expect(page.output()).toMatch(/^play new .* --paper$/m);
     expect(await page.isReproducible()).toBe(true);
   },
 );
@@ -30,6 +30,6 @@ it('opens a link to the preset without replacing the stored run', async () => {
   const linked = await new Page(own.storage).boot('', 'paper');
   expect(linked.frame.run).toMatchObject({ preset: 'paper', nodes: 5, storage: 'memory' });
   await linked.run('play script');
-  expect(linked.output()).toContain('--reject-stale-terms');
+  expect(linked.output()).toMatch(/^play new .* --paper$/m);
   expect((await linked.reload()).frame.run.preset).toBeUndefined();
 });

@@ -81,6 +81,7 @@ const NEW_FLAG_KINDS = inPrintedOrder<readonly [string, FlagKind]>(
     ['profile', 'text'],
     ['empty', 'switch'],
     ...NEW_FLAGS.map(({ playFlag, kind }) => [playFlag, kind] as const),
+    ['paper', 'switch'],
   ],
   ([name]) => name,
   'nodes seed profile prevote check-quorum election-timeout heartbeat latency disk-latency ' +
@@ -150,19 +151,26 @@ function readBroken(
       );
 }
 
-function readPaperOptions(
-  { flags }: PlayArgs,
-  head: Word,
-): Pick<RunOptionsInput, 'preset' | 'maxAppendEntries'> | ReturnType<typeof syntaxError> {
-  const preset = flagText(flags, 'preset');
+function readPaperOptions({ flags }: PlayArgs, head: Word): RunOptionsInput | LineSyntaxError {
+  // `--paper` is short for the preset and both switches, which can still be turned off.
+  const paper = flagBoolean(flags, 'paper');
+  const preset = flagText(flags, 'preset') ?? (paper === true ? 'paper' : undefined);
   if (preset !== undefined && preset !== 'paper')
     return syntaxError(`--preset: the value must be paper, not ${goQuote(preset)}`, head.column);
   if (preset !== undefined && flagBoolean(flags, 'empty') === true)
-    return syntaxError('--empty starts no members, so remove --preset', head.column);
+    return syntaxError(
+      `--empty starts no members, so remove ${paper === true ? '--paper' : '--preset'}`,
+      head.column,
+    );
   const maxAppendEntries = flagNumber(flags, 'max-append-entries');
   if (maxAppendEntries === 0)
     return syntaxError('--max-append-entries: the value must be at least 1, not 0', head.column);
-  return omitUndefined({ preset, maxAppendEntries } as const);
+  return omitUndefined({
+    preset,
+    rejectStaleTerms: flagBoolean(flags, 'reject-stale-terms') ?? paper,
+    paperElections: flagBoolean(flags, 'paper-elections') ?? paper,
+    maxAppendEntries,
+  } as const);
 }
 
 /** Only the words after `--` can still look like flags. */
@@ -236,7 +244,6 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
     seed: flagNumber(flags, 'seed'),
     profile,
     checkQuorum: flagBoolean(flags, 'check-quorum'),
-    rejectStaleTerms: flagBoolean(flags, 'reject-stale-terms'),
     ...settings,
     latency: flagRange(flags, 'latency'),
     diskLatency: flagRange(flags, 'disk-latency'),

@@ -32,6 +32,7 @@ export const NEW_FLAGS = inPrintedOrder<NewFlag>(
     { field: 'preset', playFlag: 'preset', kind: 'text' },
     { field: 'rejectStaleTerms', playFlag: 'reject-stale-terms', kind: 'switch' },
     { field: 'maxAppendEntries', playFlag: 'max-append-entries', kind: 'count' },
+    { field: 'paperElections', playFlag: 'paper-elections', kind: 'switch' },
   ],
   ({ playFlag }) => playFlag,
   'preset prevote check-quorum heartbeat election-timeout storage snapshot-count catch-up-entries ' +
@@ -55,8 +56,11 @@ function formatValue(kind: FlagKind, value: OptionValue): string {
  * of its profile and preset.
  */
 export function formatPlayNew(seed: number, { settings, ...options }: RunOptions): string {
+  const { preset, rejectStaleTerms, paperElections } = options;
+  const isPaper = preset === 'paper' && rejectStaleTerms === true && paperElections === true;
   const defaults: Readonly<Record<string, unknown>> = {
-    ...presetRunOptions(options.preset, options.profile),
+    ...presetRunOptions(preset, options.profile),
+    ...(isPaper && { preset, rejectStaleTerms, paperElections }),
     failover: true,
     clientRetries: true,
   };
@@ -69,6 +73,7 @@ export function formatPlayNew(seed: number, { settings, ...options }: RunOptions
     options.nodes === 0 ? '--empty' : `--nodes ${options.nodes}`,
     `--seed ${seed}`,
     `--profile ${options.profile}`,
+    ...(isPaper ? ['--paper'] : []),
     ...flags,
     ...(settings === undefined ? [] : ['--', ...recordedFlagWords(settings)]),
   ].join(' ');

@@ -83,6 +83,8 @@ export interface RunOptions extends CoreSettings<InPlayNew>, Partial<ExtraSettin
   readonly preset?: 'paper';
   /** Members reject requests from an earlier term, as in Figure 2 of the Raft paper. */
   readonly rejectStaleTerms?: true;
+  /** Members follow Figure 2's rules for election timers, rejected candidates and late votes. */
+  readonly paperElections?: true;
   /** The most entries in one AppendEntries message. */
   readonly maxAppendEntries?: number;
   /** The server settings that the other options cannot express. */
@@ -191,6 +193,7 @@ export const runOptionsSchema = v.pipe(
     clientRetries: v.exactOptional(v.literal(true)),
     preset: v.exactOptional(v.literal('paper')),
     rejectStaleTerms: v.exactOptional(v.literal(true)),
+    paperElections: v.exactOptional(v.literal(true)),
     maxAppendEntries: v.exactOptional(whole(1, Number.MAX_SAFE_INTEGER)),
     ...Object.fromEntries(
       OPTIONAL_SETTINGS.map((s) => [s.field, v.exactOptional(settingSchema(s))]),
@@ -244,6 +247,7 @@ export function optionsFromInput(input: RunOptionsInput): {
       ...(input.clientRetries === false ? {} : { clientRetries: true }),
       ...(preset === undefined ? {} : { preset }),
       ...(input.rejectStaleTerms === true ? { rejectStaleTerms: true } : {}),
+      ...(input.paperElections === true ? { paperElections: true } : {}),
       ...(maxAppendEntries === undefined ? {} : { maxAppendEntries }),
       ...collectSettings(NEW_SETTINGS, ({ field }) => given[field]),
       ...(Object.keys(settings).length === 0 ? {} : { settings }),
@@ -349,6 +353,7 @@ export function memberConfig(
     ...settingsOf(options),
     ...(preset === undefined ? {} : { presetCluster: presetClusterOf(options) }),
     ...(options.rejectStaleTerms === true ? { rejectStaleTerms: true } : {}),
+    ...(options.paperElections === true ? { paperElections: true } : {}),
     ...(maxAppendEntries === undefined ? {} : { maxAppendEntries }),
   };
 }

@@ -152,6 +152,35 @@ describe('the paper preset', () => {
     expect(hashOf('--reject-stale-terms=false')).toBe(hashOf(''));
   });
 
+  it.each([
+    ['--paper', '--preset paper --reject-stale-terms --paper-elections'],
+    ['--paper --paper-elections=false', '--preset paper --reject-stale-terms'],
+    ['--paper --reject-stale-terms=false', '--preset paper --paper-elections'],
+    ['--paper=false', ''],
+  ])('treats "%s" as "%s", also in scripts and links', (short, long) => {
+    const { sim, hash } = runScenarioLines(`play new ${short}`);
+    expect(runScenarioLines(`play new ${long}`).hash).toBe(hash);
+    expect(runScenarioLines(formatPlayNew(sim.seed, sim.options)).hash).toBe(hash);
+    const stored = decodeRunSpec(encodeRunSpec(newRunSpec(sim.seed, sim.options)));
+    expect(JSON.stringify(stored)).toContain(JSON.stringify(sim.options));
+  });
+
+  it.each([1, 2, 3, 7])(
+    'elects within one timeout despite an outdated candidate (seed %d)',
+    (seed) => {
+      afterWrite(
+        `--paper --nodes 3 --seed ${seed}`,
+        'play kill 3',
+        'etcdctl put x pear',
+        'play kill 1',
+        'play restart 3',
+        'play run 900ms',
+        'play timeout 3',
+        "play until 'role = leader on etcd-2' --within 1100ms",
+      );
+    },
+  );
+
   it('keeps overriding flags in scripts and links', () => {
     const { sim, hash } = runScenarioLines(
       'play new --prevote --preset paper --max-append-entries 2 --reject-stale-terms',
@@ -166,6 +195,7 @@ describe('the paper preset', () => {
   it.each([
     ['--preset book', 'must be paper, not "book"'],
     ['--preset paper --empty', 'remove --preset'],
+    ['--paper --empty', 'remove --paper'],
     ['--max-append-entries 0', 'at least 1'],
   ])('rejects %s', (flags, message) => {
     expect(runScenarioLines('play new', `play new ${flags}`).failure).toContain(message);

@@ -11,6 +11,8 @@ export const HELP_HEAD = `play new [--nodes 3] [--seed 7] [--profile ${PROFILES_
          [--break RULE,…]                      … that breaks rules of Raft or etcd on purpose: watch the checks find it
          [--preset paper] [--max-append-entries N]     … as in the Raft paper: five members, term 0, empty logs
          [--reject-stale-terms]                … whose members reject requests from earlier terms, as in Figure 2
+         [--paper-elections]                   … whose members vote and reset their timers as in Figure 2
+         [--paper]                             short for --preset paper --reject-stale-terms --paper-elections
 `;
 
 export const HELP_START = `play start NODE [--force-new-cluster] [--snapshot-count N] [--heartbeat 100ms] …     start an added or stopped member

@@ -58,7 +58,7 @@ export function partitionLine(chosen: readonly string[], all: readonly string[])
 export interface NewClusterInput {
   readonly nodes: number;
   readonly seed: number | undefined;
-  /** Also rejects stale terms, like `PAPER_CLUSTER`. */
+  /** Stands for all of `PAPER_CLUSTER`. */
   readonly preset?: 'paper' | undefined;
   readonly profile?: string | undefined;
   readonly preVote?: boolean | undefined;
@@ -88,7 +88,7 @@ export function newClusterLine(input: NewClusterInput): string {
       value === undefined
         ? line
         : `${line} --${name}${typeof value === 'boolean' ? `=${value}` : ` ${value}`}`,
-    input.preset === undefined ? 'play new' : 'play new --preset paper --reject-stale-terms',
+    input.preset === undefined ? 'play new' : 'play new --paper',
   );
 }
 

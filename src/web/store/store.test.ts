@@ -118,13 +118,11 @@ describe('clicks', () => {
     ).toContainEqual(['click', 'play heal']);
   });
 
-  it('start a Raft paper cluster of any size with --reject-stale-terms', () => {
+  it('start a Raft paper cluster of any size with --paper', () => {
     const { actions, sent } = testPlayground();
     actions.receive(update());
     actions.newRun({ nodes: 3, seed: 7, preset: 'paper' });
-    expect(sent).toEqual([
-      'execute page play new --preset paper --reject-stale-terms --nodes 3 --seed 7',
-    ]);
+    expect(sent).toEqual(['execute page play new --paper --nodes 3 --seed 7']);
   });
 
   it('partition the chosen members from the rest', () => {

@@ -29,3 +29,7 @@ it.each([3, 4, 5, 6])('the paper preset stays safe with seed %d', FULL_RUN_ONLY,
 it.each([7, 10])('rejecting stale terms stays safe with seed %d', FULL_RUN_ONLY, (seed) =>
   expectSafe(seed, { rejectStaleTerms: true }),
 );
+
+it.each([8, 15])('the paper’s election rules stay safe with seed %d', FULL_RUN_ONLY, (seed) =>
+  expectSafe(seed, { rejectStaleTerms: true, paperElections: true }),
+);

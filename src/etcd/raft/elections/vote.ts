@@ -8,6 +8,7 @@ import { NO_NODE, type NodeId, type Term } from '#base/brand.ts';
 import type { RaftState } from '#etcd/raft/raft-state.ts';
 import type { RaftEventFields } from '#etcd/raft/event.ts';
 import type { MsgVote } from '#etcd/raft/message.ts';
+import { restartElectionTimer } from '#etcd/raft/roles.ts';
 import { sendAfterAppend } from '#etcd/raft/send.ts';
 
 type Ballot = RaftEventFields<'vote-cast'>;
@@ -84,9 +85,10 @@ function rejectionReason(
 ): RaftEventFields<'vote-rejected'>['reason'] | undefined {
   const { broken } = raft.settings;
   const isFuturePreVote = message.type === 'MsgPreVote' && message.term > raft.term;
+  const ignoresLeader = raft.settings.paperElections && message.type === 'MsgVote';
   const isFree =
     raft.vote === message.from ||
-    (raft.vote === NO_NODE && raft.lead === NO_NODE) ||
+    (raft.vote === NO_NODE && (raft.lead === NO_NODE || ignoresLeader)) ||
     isFuturePreVote ||
     broken.voteTwice === true;
   if (!isFree) return raft.vote === NO_NODE ? 'follows-a-leader' : 'voted-for-other';
@@ -119,7 +121,15 @@ export function handleVote(raft: RaftState, message: MsgVote): void {
       isFirst,
       () => `second vote in term ${raft.term}: for ${message.from} after ${raft.vote}`,
     );
-    raft.electionElapsed = 0;
-    raft.vote = message.from;
+    recordVote(raft, message.from);
   }
+}
+
+/** Records a granted vote, which resets the election timer. */
+export function recordVote(raft: RaftState, candidate: NodeId): void {
+  raft.vote = candidate;
+  // etcd picks a new timeout when it adopts the term. Without one, a voter would keep the same
+  // timeout through every election.
+  if (raft.settings.paperElections) restartElectionTimer(raft);
+  else raft.electionElapsed = 0;
 }

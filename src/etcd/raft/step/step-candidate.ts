@@ -45,6 +45,7 @@ function handleVoteResponse(raft: RaftState, role: CandidateRole, message: MsgVo
   if (!isMine) return; // a response from the other election phase
   const result = countVote(raft, role, message);
   if (result === 'lost') {
+    if (raft.settings.paperElections && role.type === 'candidate') return;
     // Keep the current term, because a pre-vote response may carry a future one.
     becomeFollower(raft, raft.term, NO_NODE, 'election-lost');
   } else if (result === 'won') {

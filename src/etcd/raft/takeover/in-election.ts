@@ -11,7 +11,7 @@ import type { Message, MsgVote, MsgVoteResp } from '#etcd/raft/message.ts';
 import { broadcastAppend } from '#etcd/raft/replication/replicate.ts';
 import { becomeFollower, becomeLeader } from '#etcd/raft/roles.ts';
 import { sendAfterAppend } from '#etcd/raft/send.ts';
-import { ballotOf } from '#etcd/raft/elections/vote.ts';
+import { ballotOf, recordVote } from '#etcd/raft/elections/vote.ts';
 
 /** Grants or rejects a vote regardless of the rules. */
 export function decideVote(raft: RaftState, message: MsgVote, { does }: ManualAction): boolean {
@@ -36,10 +36,7 @@ export function decideVote(raft: RaftState, message: MsgVote, { does }: ManualAc
     term: reject ? raft.term : message.term,
     reject,
   });
-  if (!reject && isReal && message.term === raft.term) {
-    raft.vote = message.from;
-    raft.electionElapsed = 0;
-  }
+  if (!reject && isReal && message.term === raft.term) recordVote(raft, message.from);
   return true;
 }
 

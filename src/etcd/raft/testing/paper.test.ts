@@ -126,6 +126,51 @@ describe('§5.1 with rejectStaleTerms', () => {
   });
 });
 
+describe.each([true, false])('§5.2 with paperElections = %s', (paperElections) => {
+  const config = { paperElections };
+  const later = { from: 2, term: 9 };
+  const outdated = msgVote('MsgVote', later, 1, 1);
+
+  /** Returns whether a message resets a timer that has run for 3 of its 99 ticks. */
+  function resetsTimer(role: RoleType, message: Message): boolean {
+    const lone = inRole(role, { config });
+    lone.node.setRandomizedElectionTimeout(99);
+    for (let i = 0; i < 3; i++) lone.node.tick();
+    lone.step(message);
+    const isReset = lone.status.randomizedElectionTimeout !== 99;
+    expect(lone.status).toMatchObject({
+      role: 'follower',
+      term: 9,
+      electionElapsed: isReset ? 0 : 3,
+    });
+    return isReset;
+  }
+
+  it.each(ROLES)('a higher term alone resets the timer of a %s only as the rules say', (role) => {
+    for (const message of [outdated, msgVoteResp('MsgVoteResp', later, true)])
+      expect(resetsTimer(role, message)).toBe(!paperElections || role === 'leader');
+  });
+
+  it.each(ROLES)('a %s resets its timer for a granted vote or a new leader', (role) => {
+    for (const message of [msgVote('MsgVote', later, 8, 2), msgApp(later, 2, 2)])
+      expect(resetsTimer(role, message)).toBe(true);
+  });
+
+  it('a candidate that a majority rejects stays a candidate only in the paper', () => {
+    const lone = inRole('candidate', { config });
+    lone.step(...[2, 3].map((from) => msgVoteResp('MsgVoteResp', { from, term: 3 }, true)));
+    expect(lone.status.role).toBe(paperElections ? 'candidate' : 'follower');
+  });
+
+  it('a follower that knows the leader grants its unused vote only in the paper', () => {
+    const lone = inRole('follower', { config });
+    lone.step(msgApp({ from: 3, term: 9 }, 2, 2));
+    expect(lone.step(outdated)).toMatchObject([{ reject: true }]);
+    expect(lone.step(msgVote('MsgVote', later, 2, 2))).toMatchObject([{ reject: !paperElections }]);
+    expect(lone.status.lead).toBe(id(3));
+  });
+});
+
 describe('§5.2 leader election', () => {
   it('servers start up as followers', () => {
     expect(new TestNode().status.role).toBe('follower');

@@ -75,6 +75,8 @@ export interface MemberConfig extends CoreSettings {
   readonly maxAppendEntries?: number;
   /** Rejects requests from an earlier term, as in the Raft paper. etcd drops most of them. */
   readonly rejectStaleTerms?: true;
+  /** Uses the Raft paper's rules for election timers, rejected candidates and late votes. */
+  readonly paperElections?: true;
 }
 
 /**

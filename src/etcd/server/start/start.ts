@@ -99,6 +99,7 @@ export function raftSettings(
     checkQuorum: config.checkQuorum && !isRuleDisabled(config, 'no-check-quorum'),
     preVote: config.preVote && !isRuleDisabled(config, 'no-pre-vote'),
     rejectStaleTerms: config.rejectStaleTerms === true,
+    paperElections: config.paperElections === true,
     disableConfChangeValidation: isRuleDisabled(config, 'many-conf-changes'),
     onEvent,
     broken: coreBroken(config),
