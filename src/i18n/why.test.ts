@@ -77,6 +77,8 @@ const FACTS: { readonly [T in WhyFact['type']]: Extract<WhyFact, { readonly type
   },
   'backs-up': { type: 'backs-up', leader: a, follower: b, to: 7 },
   conflict: { type: 'conflict', member: a, index: 9, ownTerm: 2, newTerm: 3 },
+  'fell-behind': { type: 'fell-behind', member: a, index: 5, fault: 'cut' },
+  'caught-up': { type: 'caught-up', member: a, leader: b, first: 4, last: 5, after: 'down' },
   'never-committed': { type: 'never-committed', index: 9 },
   'commit-learned': { type: 'commit-learned', member: a, leader: b, index: 9 },
   'needs-snapshot': { type: 'needs-snapshot', member: a, next: 5, first: 9 },

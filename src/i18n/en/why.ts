@@ -6,6 +6,7 @@ import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type { MessageView } from '#protocol/frame.ts';
 import type {
   BallotReason,
+  CatchUpFault,
   MissingReason,
   SilenceReason,
   WhyFact,
@@ -13,6 +14,7 @@ import type {
 } from '#protocol/explain/why.ts';
 import { englishFact, englishList } from '#i18n/en/cluster/facts.ts';
 import { englishFault, REPLACE, WITHOUT_QUORUM } from '#i18n/en/cluster/faults.ts';
+import { englishEndedFault, inPastTense } from '#i18n/en/cluster/past-tense.ts';
 import { RULE, type FactSentence } from '#i18n/fact-sentence.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
 import { unmarked, type MarkCode } from '#i18n/sentence-code.ts';
@@ -103,6 +105,19 @@ const DISK_PROBLEMS: Readonly<Record<DiskProblem, string>> = {
   full: 'is full, and etcd exits when it cannot write. “Repair everything” frees the space and restarts it',
   fsync:
     'fails every fsync, which makes etcd exit. “Repair everything” fixes the disk and restarts it',
+};
+
+const ENDED_DISK_PROBLEMS: Readonly<Record<DiskProblem, string>> = {
+  wiped: 'had been wiped',
+  corrupt: 'was corrupt',
+  full: 'was full',
+  fsync: 'failed every fsync',
+};
+
+const CATCH_UP: Readonly<Record<CatchUpFault, { state: string; after: string }>> = {
+  down: { state: 'down', after: 'After restarting, ' },
+  frozen: { state: 'frozen', after: 'Once it was running again, ' },
+  cut: { state: 'cut off from the leader', after: 'Once a leader could reach it, ' },
 };
 
 const EFFECT = { none: '', unknown: ' The request may or may not have taken effect.' } as const;
@@ -230,7 +245,7 @@ function entryQuestion({
 }
 
 function eventQuestion(
-  { item }: Extract<WhyQuestion, { readonly type: 'event' }>,
+  { item, isPast }: Extract<WhyQuestion, { readonly type: 'event' }>,
   code: MarkCode,
 ): string {
   const who = item.member ?? '';
@@ -282,18 +297,46 @@ function eventQuestion(
     case 'crashed':
       return `Why did ${who} crash?`;
     default: {
-      const { actor, text } = englishFact(item, code);
+      const { actor, text } = (isPast ? englishEndedFault : englishFact)(item, code);
       return `Why: ${actor} ${text}`;
     }
   }
 }
 
-function reason(fact: WhyFact, code = unmarked): WhySentence {
+/** The facts that state a fault, or its direct effect. */
+const FAULT_STATES: ReadonlySet<WhyFact['type']> = new Set<WhyFact['type']>([
+  'alive',
+  'blocked',
+  'by-chance',
+  'claims',
+  'forwarded-to',
+  'held-by-network',
+  'inbox-full',
+  'leads-elsewhere',
+  'link-setting',
+  'minority-side',
+  'missing-ack',
+  'no-ballot',
+  'other-leader',
+  'silent',
+  'slow-disk',
+  'split',
+  'waits-for-leader',
+]);
+
+function reason(fact: WhyFact, code = unmarked, isPast = false): WhySentence {
+  const stated = statement(fact, code, isPast);
+  return isPast && FAULT_STATES.has(fact.type)
+    ? { ...stated, text: inPastTense(stated.text) }
+    : stated;
+}
+
+function statement(fact: WhyFact, code: MarkCode, isPast: boolean): WhySentence {
   switch (fact.type) {
     case 'happened': {
       if (fact.item.fact.type === 'command')
         return { text: `You ran the command ${code(fact.item.fact.line)}` };
-      const event = englishFact(fact.item, code);
+      const event = (isPast ? englishEndedFault : englishFact)(fact.item, code);
       // The event also describes the disk, which may have changed since.
       if (fact.item.fact.type === 'killed' && !fact.item.fact.powerLoss)
         return { text: `${event.actor} was killed.` };
@@ -453,6 +496,23 @@ function reason(fact: WhyFact, code = unmarked): WhySentence {
         text: `At index ${fact.index}, ${fact.member} had an entry of term ${fact.ownTerm}, but the leader has one of term ${fact.newTerm}. The leader’s entry overwrites it.`,
         rule: RULE.replication,
       };
+    case 'fell-behind':
+      return {
+        text: `${fact.member} was ${CATCH_UP[fact.fault].state} when entry ${fact.index} was replicated, so it fell behind.`,
+      };
+    case 'caught-up': {
+      const { member, leader, first, last, after } = fact;
+      const start = `${after === undefined ? '' : CATCH_UP[after].after}${member} caught up: ${leader} sent it`;
+      return first === undefined
+        ? {
+            text: `${start} a snapshot up to entry ${last}, because the log had been compacted.`,
+            rule: RULE.compaction,
+          }
+        : {
+            text: `${start} ${first === last ? `entry ${last}` : `entries ${first}–${last}`}.`,
+            rule: RULE.replication,
+          };
+    }
     case 'never-committed':
       return {
         text: `The entries from index ${fact.index} onward were never committed, so they were never acknowledged to a client.`,
@@ -511,7 +571,7 @@ function reason(fact: WhyFact, code = unmarked): WhySentence {
     case 'inbox-full':
       return { text: `${fact.member} is not processing messages, and its queue is full.` };
     case 'obstacle':
-      return { text: englishObstacleSentence(fact.obstacle, fact.hasEnded) };
+      return { text: englishObstacleSentence(fact.obstacle, fact.hasEnded || isPast) };
     case 'committed-after-heal':
       return {
         text: `${fact.member} was cut off from ${fact.leader}, which committed the write only after the network was healed.`,
@@ -616,7 +676,9 @@ function reason(fact: WhyFact, code = unmarked): WhySentence {
     case 'loading':
       return { text: `${fact.member} is still loading its data, and takes no part in Raft yet.` };
     case 'disk-unusable':
-      return { text: `${fact.member}’s disk ${DISK_PROBLEMS[fact.problem]}.` };
+      return {
+        text: `${fact.member}’s disk ${(isPast ? ENDED_DISK_PROBLEMS : DISK_PROBLEMS)[fact.problem]}.`,
+      };
     case 'slow-disk':
       return {
         text: `${fact.member} ${fact.isDone ? 'waited' : 'has waited'} ${formatShortDuration(fact.micros)} for its slow disk to finish an fsync.`,

@@ -1,9 +1,11 @@
 /** Chinese questions, explanations and labels for the Events tab. */
 
 import type { DiskProblem } from '#base/process-status.ts';
+import type { FeedItem } from '#protocol/feed.ts';
 import type { MessageView } from '#protocol/frame.ts';
 import type {
   BallotReason,
+  CatchUpFault,
   MissingReason,
   SilenceReason,
   WhyFact,
@@ -98,6 +100,30 @@ const DISK_PROBLEMS: Readonly<Record<DiskProblem, string>> = {
   full: '已满，etcd 无法写入时会退出。“全部修复”会释放空间并重启它',
   fsync: '每次 fsync 都失败，etcd 会因此退出。“全部修复”会修好磁盘并重启它',
 };
+
+const ENDED_DISK_PROBLEMS: Readonly<Record<DiskProblem, string>> = {
+  wiped: '当时已被清空',
+  corrupt: '数据当时已损坏',
+  full: '当时已满',
+  fsync: '当时每次 fsync 都失败',
+};
+
+const CATCH_UP: Readonly<Record<CatchUpFault, { state: string; after: string }>> = {
+  down: { state: '没有运行', after: '重启后，' },
+  frozen: { state: '处于冻结状态', after: '恢复运行后，' },
+  cut: { state: '与领导者断开', after: '与领导者恢复通信后，' },
+};
+
+/** Describes the event of a fault that has ended. Earlier states already start with their time. */
+function endedFault(item: FeedItem, code: MarkCode): FactSentence {
+  const { actor, text, rule } = chineseFact(item, code);
+  const { fact } = item;
+  return {
+    actor: `此前，${actor}`,
+    text: fact.type === 'crashed' ? `崩溃：${fact.reason}` : text,
+    rule,
+  };
+}
 
 const EFFECT = { none: '', unknown: '请求是否生效不得而知。' } as const;
 
@@ -211,7 +237,7 @@ function entryQuestion({
 }
 
 function eventQuestion(
-  { item }: Extract<WhyQuestion, { readonly type: 'event' }>,
+  { item, isPast }: Extract<WhyQuestion, { readonly type: 'event' }>,
   code: MarkCode,
 ): string {
   const who = item.member ?? '';
@@ -261,18 +287,18 @@ function eventQuestion(
     case 'crashed':
       return `${who} 为什么崩溃？`;
     default: {
-      const { actor, text } = chineseFact(item, code);
+      const { actor, text } = (isPast ? endedFault : chineseFact)(item, code);
       return `为什么：${chineseSentence(actor, text)}`;
     }
   }
 }
 
-function reason(fact: WhyFact, code = unmarked): WhySentence {
+function reason(fact: WhyFact, code = unmarked, isPast = false): WhySentence {
   switch (fact.type) {
     case 'happened': {
       if (fact.item.fact.type === 'command')
         return { text: `你执行了命令 ${code(fact.item.fact.line)}` };
-      const event = chineseFact(fact.item, code);
+      const event = (isPast ? endedFault : chineseFact)(fact.item, code);
       // The event also describes the disk, which may have changed since.
       if (fact.item.fact.type === 'killed' && !fact.item.fact.powerLoss)
         return { text: sentence({ ...event, text: '被杀死了' }) };
@@ -421,6 +447,23 @@ function reason(fact: WhyFact, code = unmarked): WhySentence {
         text: `在 ${fact.index} 处 ${fact.member} 是任期 ${fact.ownTerm} 的条目，领导者的是任期 ${fact.newTerm}：以领导者的日志为准。`,
         rule: RULE.replication,
       };
+    case 'fell-behind':
+      return {
+        text: `复制条目 ${fact.index} 时，${fact.member} ${CATCH_UP[fact.fault].state}，因此落后了。`,
+      };
+    case 'caught-up': {
+      const { member, leader, first, last, after } = fact;
+      const start = `${after === undefined ? '' : CATCH_UP[after].after}${member} 赶上了进度：`;
+      return first === undefined
+        ? {
+            text: `${start}日志已被压缩，所以 ${leader} 向它发送了截至条目 ${last} 的快照。`,
+            rule: RULE.compaction,
+          }
+        : {
+            text: `${start}${leader} 向它发送了条目 ${first === last ? last : `${first}–${last}`}。`,
+            rule: RULE.replication,
+          };
+    }
     case 'never-committed':
       return {
         text: `从 ${fact.index} 起的条目从未提交，所以没有客户端收到过成功响应。`,
@@ -479,7 +522,7 @@ function reason(fact: WhyFact, code = unmarked): WhySentence {
     case 'inbox-full':
       return { text: `${fact.member} 没有读取消息，它的接收队列已满。` };
     case 'obstacle':
-      return { text: chineseObstacleSentence(fact.obstacle, fact.hasEnded) };
+      return { text: chineseObstacleSentence(fact.obstacle, fact.hasEnded || isPast) };
     case 'committed-after-heal':
       return {
         text: `${fact.member} 曾与 ${fact.leader} 断开，网络恢复后 ${fact.leader} 才提交了这次写入。`,
@@ -575,7 +618,9 @@ function reason(fact: WhyFact, code = unmarked): WhySentence {
     case 'loading':
       return { text: `${fact.member} 仍在加载数据，尚未参与 Raft。` };
     case 'disk-unusable':
-      return { text: `${fact.member} 的磁盘${DISK_PROBLEMS[fact.problem]}。` };
+      return {
+        text: `${fact.member} 的磁盘${(isPast ? ENDED_DISK_PROBLEMS : DISK_PROBLEMS)[fact.problem]}。`,
+      };
     case 'slow-disk':
       return {
         text: `${fact.member} 的磁盘很慢，它为一次 fsync ${fact.isDone ? '' : '已经'}等待了 ${formatShortDuration(fact.micros)}。`,

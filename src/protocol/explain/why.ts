@@ -40,6 +40,9 @@ export type MissingReason =
   | 'lost'
   | 'missed';
 
+/** Why a member did not receive an entry along with the others. */
+export type CatchUpFault = 'down' | 'frozen' | 'cut';
+
 /** Index and term of a log entry. */
 export interface LogPosition {
   readonly index: number;
@@ -87,7 +90,8 @@ export type WhyQuestion =
       readonly to: string;
       readonly state: 'travels' | 'arrived' | 'lost';
     }
-  | { readonly type: 'event'; readonly item: FeedItem }
+  /** `isPast` is set if the event's fault has ended. */
+  | { readonly type: 'event'; readonly item: FeedItem; readonly isPast?: true }
   | {
       readonly type: 'link';
       readonly from: string;
@@ -288,6 +292,21 @@ export type WhyFact =
       readonly ownTerm: number;
       readonly newTerm: number;
     }
+  | {
+      readonly type: 'fell-behind';
+      readonly member: string;
+      readonly index: number;
+      readonly fault: CatchUpFault;
+    }
+  /** The member received entries `first` to `last`, or a snapshot if `first` is undefined. */
+  | {
+      readonly type: 'caught-up';
+      readonly member: string;
+      readonly leader: string;
+      readonly first: number | undefined;
+      readonly last: number;
+      readonly after: CatchUpFault | undefined;
+    }
   | { readonly type: 'never-committed'; readonly index: number }
   | {
       readonly type: 'commit-learned';
@@ -443,6 +462,8 @@ export interface WhyReason {
    * events up to, the displayed time.
    */
   readonly of: number | undefined;
+  /** Set if the fact is an earlier state, or the event of a fault that has ended. */
+  readonly isPast?: true;
 }
 
 export interface WhyExplanation {

@@ -45,8 +45,9 @@ function isRestated(reason: WhyReason, other: WhyReason, question: WhyQuestion):
         : OBSTACLE_DETAILS[fact.obstacle.type]?.includes(kindOf(other)) === true;
     case 'deadline':
       return fact.effect === 'none';
-    // The other results tell what became of an entry, which no other reason ties to the request.
     case 'write-settled':
+      // The caption reports a lost write, and links to the question about its entry.
+      if (fact.result.type === 'lost') return question.type === 'entry';
       return fact.result.type === 'unlogged' && other.fact.type === 'obstacle';
     case 'read-stale':
       return other.fact.type !== 'local-read';

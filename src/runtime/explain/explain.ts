@@ -22,6 +22,7 @@ import { whyLink } from '#runtime/explain/link.ts';
 import { whyMessage } from '#runtime/explain/message.ts';
 import { recordedFailure, REQUEST_MICROS, whyRecorded } from '#runtime/explain/request-record.ts';
 import { callOfEvent, whyClient, whyRequest } from '#runtime/explain/request.ts';
+import { questionWithTense, reasonWithTense } from '#runtime/explain/tense.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { WhyExplanation, WhyReason } from '#protocol/explain/why.ts';
 
@@ -54,7 +55,11 @@ async function whyOf(
     reasons.filter(({ fact }) => fact.type === 'happened').map(({ event }) => event),
   );
   const chain = distinct([...moments, ...causes]).filter(({ event }) => !known.has(event));
-  return { question, reasons, chain };
+  return {
+    question: questionWithTense(context, question),
+    reasons: reasons.map((reason) => reasonWithTense(context, reason)),
+    chain: chain.map((reason) => reasonWithTense(context, reason)),
+  };
 }
 
 async function explainSelection(

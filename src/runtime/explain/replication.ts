@@ -28,6 +28,7 @@ import {
   votersOf,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
+import { whyCaughtUp } from '#runtime/explain/catch-up.ts';
 import { areConnected, processStatusAt } from '#runtime/explain/connectivity.ts';
 import { slowDiskReasons } from '#runtime/explain/disk.ts';
 import { whyLacking, acknowledgements, missingAckReason } from '#runtime/explain/missing-acks.ts';
@@ -183,6 +184,7 @@ export async function whyEntry(
       question: entryQuestion(member, index, 'committed'),
       reasons: [
         ...committedReasons(context, slot, index),
+        ...whyCaughtUp(context, { index, term }, commitOf(context, index)?.known),
         ...(await whyLacking(context, slot, index)),
       ],
       root,

@@ -5,7 +5,7 @@
 
 import type { LatencyRange } from '#terminal/sim-command.ts';
 
-type Setting = LatencyRange | number | boolean | string | undefined;
+export type Setting = LatencyRange | number | boolean | string | undefined;
 
 const valueText = (value: Exclude<Setting, undefined>): string =>
   typeof value === 'object'

@@ -1,5 +1,6 @@
 /** A check for each kind of reason. A missing kind is a compile error. */
 
+import { CATCH_UP_CLAIMS } from '#runtime/explain/testing/catch-up-claims.ts';
 import type { Claims, FactKind } from '#runtime/explain/testing/claim.ts';
 import { ELECTION_CLAIMS } from '#runtime/explain/testing/election-claims.ts';
 import { isFeedItemTrue } from '#runtime/explain/testing/feed-claims.ts';
@@ -12,6 +13,7 @@ const CLAIMS: Claims<FactKind> = {
   happened: ({ item }, moment) => isFeedItemTrue(item, moment),
   ...ELECTION_CLAIMS,
   ...LOG_CLAIMS,
+  ...CATCH_UP_CLAIMS,
   ...NETWORK_CLAIMS,
   ...REQUEST_CLAIMS,
 };

@@ -10,7 +10,7 @@ import { falsePageClaims } from '#runtime/explain/testing/page-claims.ts';
 import { isForgotten, isTrueQuestion, selectionsAt } from '#runtime/explain/testing/questions.ts';
 import type { Witness } from '#runtime/explain/testing/witness.ts';
 import type { RandomRun } from '#runtime/explain/testing/random-run.ts';
-import type { WhyReason } from '#protocol/explain/why.ts';
+import type { WhyExplanation, WhyReason } from '#protocol/explain/why.ts';
 
 /** Counts of the queries and claims checked so far. Mutable. */
 export class Tally {
@@ -36,6 +36,8 @@ export interface QuerySampling {
    * Fraction of queries that may replay an earlier time. The others treat it as no longer retained.
    */
   readonly replayed: number;
+  /** Checks an explanation's wording, which only a test may import. */
+  readonly findFalseText?: (answer: WhyExplanation, now: Moment) => readonly string[];
 }
 
 /**
@@ -117,6 +119,9 @@ async function falseClaimsAt(
       count(tally.claims, reason.fact.type);
       if (!(await isSo(reason))) found.push(`${JSON.stringify(reason)}, ${asked}`);
     }
+    for (const text of how.findFalseText?.({ question, reasons, chain }, momentOf(context.now)) ??
+      [])
+      found.push(`“${text}”, ${asked}`);
     // Occasionally follow a reason to its event, as a user would.
     const chosen =
       random.nextBelow(8) === 0 ? reasons[random.nextBelow(reasons.length + 1)] : undefined;

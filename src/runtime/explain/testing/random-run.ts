@@ -55,8 +55,13 @@ export function randomSpec(
 }
 
 /** @param micros virtual time to run with faults */
-export function randomRun(seed: number, mix: FaultMix, micros: number): RandomRun {
-  const { spec, witness, endsAt } = randomSpec(seed, mix, micros);
+export function randomRun(
+  seed: number,
+  mix: FaultMix,
+  micros: number,
+  options: Partial<RunOptions> = {},
+): RandomRun {
+  const { spec, witness, endsAt } = randomSpec(seed, mix, micros, options);
   const lab = new LiveRunFixture(spec.seed, spec.options, spec.commands);
   lab.onStep = (run) => witness.look(run.played, run.sim.core);
   return { lab, witness, endsAt, verdicts: new Map() };

@@ -36,7 +36,7 @@ function Text({ reason }: { readonly reason: WhyReason }): JSX.Element {
       {reason.of !== undefined && (
         <span className="reason-time">{why.asOf(`${formatTime(reason.of)} s`)} </span>
       )}
-      <SentenceText spans={withCode((code) => why.reason(reason.fact, code).text)} />
+      <SentenceText spans={withCode((code) => why.reason(reason.fact, code, reason.isPast).text)} />
       {rule !== undefined && <small>{rule}</small>}
     </>
   );
