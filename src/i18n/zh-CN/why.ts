@@ -121,7 +121,7 @@ function endedFault(item: FeedItem, code: MarkCode): FactSentence {
   return {
     actor: `此前，${actor}`,
     text: fact.type === 'crashed' ? `崩溃：${fact.reason}` : text,
-    rule,
+    ...(rule !== undefined && { rule }),
   };
 }
 

@@ -43,5 +43,5 @@ export function englishEndedFault(item: FeedItem, code: MarkCode): FactSentence 
   const { actor, text, rule } = englishFact(item, code);
   // A crash keeps etcd's error as it is, and no longer needs advice.
   if (item.fact.type === 'crashed') return { actor, text: `crashed: ${item.fact.reason}` };
-  return { actor, text: inPastTense(text), rule };
+  return { actor, text: inPastTense(text), ...(rule !== undefined && { rule }) };
 }
