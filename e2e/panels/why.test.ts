@@ -79,7 +79,9 @@ test.describe('the Events tab', () => {
     await expect(why(playground).getByRole('heading')).toHaveText(
       `Why is ${leader} the leader in term 2?`,
     );
-    await expect(why(playground)).toContainText('voted for it; quorum is 2.');
+    await expect(why(playground)).toContainText(
+      /The cluster was new.*ran out first.*from itself and etcd-\d; quorum is 2\./,
+    );
     await expect(why(playground)).toContainText('Raft §5.2');
     await expect(feed(playground)).toBeHidden();
     await expect(page.getByRole('button', { name: 'Back to events' })).toBeFocused();
@@ -141,7 +143,7 @@ test.describe('the Events tab', () => {
     await startCluster(playground, 3);
     await askWhyLeader(playground);
     await why(playground)
-      .getByRole('button', { name: /voted for it;/ })
+      .getByRole('button', { name: /votes, from itself/ })
       .click();
     await expect(page.getByRole('button', { name: 'Return to present' })).toBeVisible();
     await expect.poll(() => playground.seconds()).toBeLessThan(2);

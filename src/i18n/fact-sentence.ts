@@ -29,3 +29,9 @@ export const RULE = {
   readIndex: 'Dissertation §6.4',
   publish: 'etcd, server/etcdserver: publish',
 } as const;
+
+/** An explanation and the source of the rule behind it. */
+export interface WhySentence {
+  readonly text: string;
+  readonly rule?: string | undefined;
+}

@@ -21,6 +21,11 @@ export interface FeedBase {
   readonly term: number | undefined;
 }
 
+/** What caused or preceded an election that was not an ordinary one. */
+export type ElectionPrelude =
+  | { readonly type: 'split-vote' }
+  | { readonly type: 'log-behind' | 'returning-member'; readonly member: string };
+
 export type FeedEvent =
   /**
    * `skipped` means that etcd fast-forwarded ticks at startup, so less time passed than `ticks`
@@ -35,7 +40,12 @@ export type FeedEvent =
   | { readonly type: 'became-follower'; readonly lead: string | undefined }
   | { readonly type: 'became-pre-candidate' }
   | { readonly type: 'became-candidate' }
-  | { readonly type: 'became-leader'; readonly votes: number; readonly voters: number }
+  | {
+      readonly type: 'became-leader';
+      readonly votes: number;
+      readonly voters: number;
+      readonly after?: ElectionPrelude;
+    }
   | {
       readonly type: 'stepped-down';
       /** `rejected` means that the higher term came with `byMember`'s rejection of a request. */

@@ -13,18 +13,13 @@ import type {
   WhyQuestion,
 } from '#protocol/explain/why.ts';
 import { englishFact, englishList } from '#i18n/en/cluster/facts.ts';
+import { englishElection } from '#i18n/en/cluster/elections.ts';
 import { englishFault, REPLACE, WITHOUT_QUORUM } from '#i18n/en/cluster/faults.ts';
 import { englishEndedFault, inPastTense } from '#i18n/en/cluster/past-tense.ts';
-import { RULE, type FactSentence } from '#i18n/fact-sentence.ts';
+import { RULE, type FactSentence, type WhySentence } from '#i18n/fact-sentence.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
 import { unmarked, type MarkCode } from '#i18n/sentence-code.ts';
 import { briefLabel } from '#protocol/brief-label.ts';
-
-/** An explanation and the source of the rule behind it. */
-export interface WhySentence {
-  readonly text: string;
-  readonly rule?: string | undefined;
-}
 
 type Kind = MessageView['kind'];
 
@@ -351,11 +346,15 @@ function statement(fact: WhyFact, code: MarkCode, isPast: boolean): WhySentence 
           fact.state === 'arrived' ? `${a(what)} arrived${took}.` : `The ${what} was lost${took}.`,
       };
     }
+    case 'first-election':
+    case 'leader-lost':
+    case 'campaigns-failed':
+    case 'voter-restarted':
+    case 'timers-aligned':
     case 'timed-out':
-      return {
-        text: `${fact.member} received nothing from a leader for ${of(fact.ticks, 'tick')}, about ${formatShortDuration(fact.micros)} by its clock. That is its randomized election timeout${fact.skipped ? '; etcd shortens the first timeout after startup' : ''}.`,
-        rule: RULE.election,
-      };
+    case 'majority':
+    case 'leader-kept':
+      return englishElection(fact);
     case 'asked-to-campaign':
       return fact.by === 'user'
         ? { text: `You triggered an election timeout on ${fact.member}.` }
@@ -365,7 +364,7 @@ function statement(fact: WhyFact, code: MarkCode, isPast: boolean): WhySentence 
           };
     case 'last-heard':
       return {
-        text: `${fact.member} last heard from ${fact.leader} ${formatShortDuration(fact.before)} earlier.`,
+        text: `${fact.member} last heard from ${fact.leader} ${formatShortDuration(fact.before)} earlier${fact.hadOlderTerm === true ? ', but that message had an older term and did not reset its timer' : ''}.`,
       };
     case 'never-heard':
       return { text: `${fact.member} had not seen a leader since it started.` };
@@ -386,11 +385,6 @@ function statement(fact: WhyFact, code: MarkCode, isPast: boolean): WhySentence 
     case 'no-ballot':
       return {
         text: `${fact.voter} has not responded to ${fact.candidate}: ${NO_BALLOT[fact.reason]}.`,
-      };
-    case 'majority':
-      return {
-        text: `${fact.have} of ${fact.of} voted for it; quorum is ${fact.needed}.`,
-        rule: RULE.election,
       };
     case 'voted-for':
       return {

@@ -13,9 +13,10 @@ import type {
 } from '#protocol/explain/why.ts';
 import { chineseObstacleSentence } from '#i18n/zh-CN/cluster/requests.ts';
 import { chineseFact, chineseList } from '#i18n/zh-CN/cluster/facts.ts';
+import { chineseElection } from '#i18n/zh-CN/cluster/elections.ts';
 import { chineseFault, REPLACE, WITHOUT_QUORUM } from '#i18n/zh-CN/cluster/faults.ts';
-import type { FactSentence } from '#i18n/fact-sentence.ts';
-import type { WhySentence, ExplainMessages } from '#i18n/en/why.ts';
+import type { FactSentence, WhySentence } from '#i18n/fact-sentence.ts';
+import type { ExplainMessages } from '#i18n/en/why.ts';
 import { CHINESE_RULE as RULE, chineseSentence } from '#i18n/zh-CN/page/sentence.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
 import { unmarked, type MarkCode } from '#i18n/sentence-code.ts';
@@ -315,18 +316,22 @@ function reason(fact: WhyFact, code = unmarked, isPast = false): WhySentence {
             : `${what}${took}${took === '' ? '' : '后'}丢失。`,
       };
     }
+    case 'first-election':
+    case 'leader-lost':
+    case 'campaigns-failed':
+    case 'voter-restarted':
+    case 'timers-aligned':
     case 'timed-out':
-      return {
-        text: `${fact.member} 已有 ${fact.ticks} 个 tick（按自己的时钟约 ${formatShortDuration(fact.micros)}）没有收到领导者的消息：这是它随机抽到的选举超时${fact.skipped ? '；etcd 启动后的第一次等待会缩短' : ''}。`,
-        rule: RULE.election,
-      };
+    case 'majority':
+    case 'leader-kept':
+      return chineseElection(fact);
     case 'asked-to-campaign':
       return fact.by === 'user'
         ? { text: `你让 ${fact.member} 立即超时。` }
         : { text: `领导者把领导权交给 ${fact.member}，让它立即竞选。`, rule: RULE.transfer };
     case 'last-heard':
       return {
-        text: `在此之前 ${formatShortDuration(fact.before)}，${fact.member} 最后一次收到 ${fact.leader} 的消息。`,
+        text: `在此之前 ${formatShortDuration(fact.before)}，${fact.member} 最后一次收到 ${fact.leader} 的消息${fact.hadOlderTerm === true ? '，但该消息的任期较旧，没有重置计时器' : ''}。`,
       };
     case 'never-heard':
       return { text: `${fact.member} 启动以来没有收到过任何领导者的消息。` };
@@ -346,11 +351,6 @@ function reason(fact: WhyFact, code = unmarked, isPast = false): WhySentence {
       };
     case 'no-ballot':
       return { text: `${fact.voter} 还没有响应 ${fact.candidate}：${NO_BALLOT[fact.reason]}。` };
-    case 'majority':
-      return {
-        text: `${fact.of} 个投票成员中有 ${fact.have} 个投给它，多数派至少 ${fact.needed} 个。`,
-        rule: RULE.election,
-      };
     case 'voted-for':
       return {
         text: `${fact.voter} 在任期 ${fact.term} 已投票给${fact.voter === fact.votedFor ? '自己' : ` ${fact.votedFor}`}，一个任期只有一票。`,

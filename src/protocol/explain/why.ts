@@ -5,6 +5,7 @@
  */
 
 import type { DiskProblem } from '#base/process-status.ts';
+import type { ElectionFact } from '#protocol/explain/election-facts.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { MemberRole, MessageView } from '#protocol/frame.ts';
 import type { Obstacle } from '#protocol/request-record.ts';
@@ -125,13 +126,7 @@ export type WhyFact =
       readonly micros: number | undefined;
       readonly loss: 'cut' | 'loss' | 'dead' | 'tls' | 'dropped' | undefined;
     }
-  | {
-      readonly type: 'timed-out';
-      readonly member: string;
-      readonly ticks: number;
-      readonly micros: number;
-      readonly skipped: boolean;
-    }
+  | ElectionFact
   | {
       readonly type: 'asked-to-campaign';
       readonly member: string;
@@ -142,6 +137,7 @@ export type WhyFact =
       readonly member: string;
       readonly leader: string;
       readonly before: number;
+      readonly hadOlderTerm?: boolean;
     }
   | { readonly type: 'never-heard'; readonly member: string }
   | {
@@ -168,12 +164,6 @@ export type WhyFact =
       readonly voter: string;
       readonly candidate: string;
       readonly reason: BallotReason;
-    }
-  | {
-      readonly type: 'majority';
-      readonly have: number;
-      readonly needed: number;
-      readonly of: number;
     }
   | {
       readonly type: 'voted-for';

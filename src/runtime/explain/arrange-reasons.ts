@@ -84,8 +84,6 @@ function causesOf(question: WhyQuestion): readonly Kind[] {
     case 'pre-candidate':
     case 'became-pre-candidate':
       return CAMPAIGN;
-    case 'leads':
-      return ['majority', 'ballot'];
     case 'stale-leader':
       return ['will-step-down', 'no-quorum-check'];
     case 'behind':
@@ -120,7 +118,8 @@ export function arrangeReasons(
   question: WhyQuestion,
   all: readonly WhyReason[],
 ): { readonly reasons: readonly WhyReason[]; readonly moments: readonly WhyReason[] } {
-  const causes = causesOf(question);
+  // A won election is already told in order.
+  const causes = all.some(({ fact }) => fact.type === 'majority') ? [] : causesOf(question);
   const rank = (reason: WhyReason): number => {
     const place = causes.indexOf(kindOf(reason));
     if (place >= 0) return place - causes.length;

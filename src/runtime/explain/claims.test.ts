@@ -85,6 +85,8 @@ const RARE_REASONS: ReadonlySet<string> = new Set<WhyFact['type']>([
   // Only the user's own requests have these, so faults.test.ts covers them.
   'local-read',
   'no-timeout',
+  // election-win.test.ts covers this.
+  'timers-aligned',
 ]);
 
 async function expectTrueClaims(

@@ -18,14 +18,9 @@ import {
   type ExplainContext,
   type Voters,
 } from '#runtime/explain/context.ts';
+import { whyLeads } from '#runtime/explain/election-win.ts';
 import { ballotsOf } from '#runtime/explain/ballots.ts';
-import {
-  whyCampaign,
-  whyLeads,
-  whySilent,
-  whySteppedDown,
-  winOf,
-} from '#runtime/explain/election.ts';
+import { whyCampaign, whySilent, whySteppedDown, winOf } from '#runtime/explain/election.ts';
 import { hasLostQuorum, whyBehind, whyEntry, whyStale } from '#runtime/explain/replication.ts';
 import { processStatusAt, notServing } from '#runtime/explain/connectivity.ts';
 import { isStartingUp, type SimMember } from '#sim/state/sim-member.ts';
@@ -80,7 +75,7 @@ async function whyLeadsNow(
   const won = await winOf(context, leader.status?.term ?? 0, leader.actor);
   const stale = await staleReasons(context, leader);
   return {
-    reasons: [...stale, ...(won === undefined ? [] : whyLeads(won.q, won.known))],
+    reasons: [...(won === undefined ? [] : await whyLeads(context, won.known, won.q)), ...stale],
     root: won?.known,
     rootIn: won?.q,
   };

@@ -1,5 +1,5 @@
 /**
- * Explains campaigns, votes, election wins and step-downs, using Raft events and the messages that
+ * Explains campaigns and step-downs, using Raft events and the messages that
  * carried them.
  */
 
@@ -19,7 +19,8 @@ import {
   type ExplainContext,
 } from '#runtime/explain/context.ts';
 import { lastLeaderMessage, silenceOf } from '#runtime/explain/connectivity.ts';
-import { BALLOTS } from '#runtime/explain/ballots.ts';
+import { whyReplaced } from '#runtime/explain/leader-loss.ts';
+import { hadOlderTerm, timerStartOf } from '#runtime/explain/timer-start.ts';
 import { sentKind } from '#runtime/frame/message-text.ts';
 import type { SilenceReason, WhyReason } from '#protocol/explain/why.ts';
 
@@ -46,7 +47,11 @@ export function whyCampaign(
     feedFact?.type === 'election-timeout'
       ? { micros: feedFact.afterMicros, skipped: feedFact.skipped }
       : { micros: ticksToMicros(context, event.ticks), skipped: false };
-  const timed = eventReason({ type: 'timed-out', member, ticks: event.ticks, ...time }, known);
+  const start = timerStartOf(context, started);
+  const timed = eventReason(
+    { type: 'timed-out', member, ticks: event.ticks, ...time, start },
+    known,
+  );
   return [timed, ...whySilent(context, actor, known)];
 }
 
@@ -80,7 +85,13 @@ export function whySilent(
   const leader = nameOf(context, speaker);
   const last = stateReason(
     context,
-    { type: 'last-heard', member, leader, before: (when?.at ?? context.now) - heard.at },
+    {
+      type: 'last-heard',
+      member,
+      leader,
+      before: (when?.at ?? context.now) - heard.at,
+      hadOlderTerm: hadOlderTerm(context, heard),
+    },
     heard,
     when,
   );
@@ -103,7 +114,7 @@ export function whySilent(
 }
 
 /** Returns the number of voters in a member's configuration at the time of one of its events. */
-function countAt(context: ExplainContext, { actor, place }: IndexedEvent): number {
+export function voterCountAt(context: ExplainContext, { actor, place }: IndexedEvent): number {
   const slot = simMemberAt(context, actor);
   return slot === undefined ? 0 : votersOf(context, slot, place).count;
 }
@@ -145,67 +156,6 @@ export async function winOf(
   return then && known && { q: then, known };
 }
 
-/** Explains an election win: the votes received and why the member campaigned. */
-export function whyLeads(context: ExplainContext, won: IndexedEvent): readonly WhyReason[] {
-  const asked = context.index.lastRaft(won.place, won.actor, ['became-candidate']);
-  const counted = context.index.lastRaft(
-    won.place,
-    won.actor,
-    ['votes-counted'],
-    (event, known) => event.message === 'MsgVoteResp' && known.place > (asked?.known.place ?? -1),
-  );
-  const of = countAt(context, won);
-  const majority =
-    counted === undefined || of === 0
-      ? []
-      : [
-          eventReason(
-            { type: 'majority', have: counted.event.granted, needed: majorityOf(of), of },
-            counted.known,
-          ),
-        ];
-  const received = context.index
-    .between(asked?.known.place ?? won.place, won.place)
-    .flatMap((known) =>
-      known.actor === won.actor &&
-      isRaft(known, ['vote-received']) &&
-      known.raft.message === 'MsgVoteResp'
-        ? [
-            eventReason(
-              {
-                type: 'ballot',
-                voter: idName(context, known.raft.peer),
-                candidate: nameOf(context, won.actor),
-                granted: !known.raft.rejected,
-                pre: false,
-              },
-              voteCastEvent(context, known),
-            ),
-          ]
-        : [],
-    );
-  return [
-    ...majority,
-    ...received,
-    ...whyCampaign(context, won.actor, asked?.known.place ?? won.place),
-  ];
-}
-
-/** Returns the event in which a received vote was cast. */
-function voteCastEvent(context: ExplainContext, received: IndexedEvent): IndexedEvent {
-  const delivered = context.index.get(received.cause);
-  if (delivered === undefined || !isTrace(delivered, ['message-delivered'])) return received;
-  const candidate = simMemberAt(context, received.actor)?.status?.id;
-  return (
-    context.index.lastRaft(
-      delivered.place,
-      delivered.trace.from,
-      BALLOTS,
-      (event) => event.peer === candidate,
-    )?.known ?? received
-  );
-}
-
 /** Explains why a member became a candidate: the pre-vote that it won and why it campaigned. */
 export function whyCandidate(context: ExplainContext, known: IndexedEvent): readonly WhyReason[] {
   const counted = context.index.lastRaft(
@@ -215,7 +165,7 @@ export function whyCandidate(context: ExplainContext, known: IndexedEvent): read
     (event) => event.message === 'MsgPreVoteResp' && event.result === 'won',
   );
   const followsPreVote = counted !== undefined && counted.known.cause === known.cause;
-  const voters = countAt(context, known);
+  const voters = voterCountAt(context, known);
   const won =
     followsPreVote && voters > 0
       ? [
@@ -323,6 +273,21 @@ export function whyNewerTerm(context: ExplainContext, known: IndexedEvent): read
             event.term === messageTerm && simMemberOfId(context, event.peer)?.actor === known.actor,
         )
       : undefined;
+  const hasLed = context.index.itemOf(known.id)?.fact.type === 'stepped-down';
+  const replaced = hasLed ? whyReplaced(context, nameOf(context, known.actor), known) : [];
+  if (replaced.length > 0) {
+    const thawed = context.index.lastTrace(
+      known.place,
+      ['member-thawed'],
+      ({ member }, { at }) => member === known.actor && at > (replaced[0]?.at ?? at),
+    );
+    return [
+      ...replaced,
+      ...feedReasons(context, thawed?.known),
+      ...feedReasons(context, refusal?.known),
+      reason,
+    ];
+  }
   return [
     ...feedReasons(context, refusal?.known),
     reason,

@@ -178,6 +178,11 @@ export class EventIndex implements EventListener {
     return this.#all.slice(Math.max(0, from), Math.max(0, to));
   }
 
+  /** Returns the feed items of the events at positions [from, to). */
+  itemsBetween(from: number, to: number): readonly FeedItem[] {
+    return this.between(from, to).flatMap(({ id }) => this.itemOf(id) ?? []);
+  }
+
   /** Time of the first event in µs. */
   get since(): number {
     return this.#all[0]?.at ?? 0;

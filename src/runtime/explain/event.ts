@@ -21,13 +21,12 @@ import {
   whyCandidate,
   whyCampaign,
   whyLeaderRefused,
-  whyLeads,
   whyNewerTerm,
-  whySilent,
   whySteppedDown,
 } from '#runtime/explain/election.ts';
 import { whyGranted, whyRefused } from '#runtime/explain/ballots.ts';
 import { restartReasons } from '#runtime/explain/disk.ts';
+import { whyLeaderKept } from '#runtime/explain/leader-kept.ts';
 import { whyLost } from '#runtime/explain/message.ts';
 import {
   whyAppendRefused,
@@ -50,15 +49,11 @@ function raftReasons(context: ExplainContext, known: IndexedRaftEvent): readonly
   const { raft } = known;
   switch (raft.type) {
     case 'election-started':
-      return raft.reason === 'timeout'
-        ? whySilent(context, known.actor, known)
-        : whyCampaign(context, known.actor, known.place + 1);
+      return whyCampaign(context, known.actor, known.place + 1);
     case 'became-pre-candidate':
       return whyCampaign(context, known.actor, known.place);
     case 'became-candidate':
       return whyCandidate(context, known);
-    case 'became-leader':
-      return whyLeads(context, known);
     case 'became-follower':
       return raft.reason === 'higher-term' || raft.reason === 'quorum-not-active'
         ? whySteppedDown(context, known, raft)
@@ -112,6 +107,9 @@ function traceReasons(context: ExplainContext, known: IndexedTraceEvent): readon
       const journey = sent === undefined ? undefined : deliveryOf(context, sent);
       return journey === undefined ? [] : whyLost(context, journey);
     }
+    case 'network-healed':
+    case 'member-started':
+      return whyLeaderKept(context, known);
     case 'watch-cancelled':
       return whyWatchEnded(context, known);
     case 'member-crashed':

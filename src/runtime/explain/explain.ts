@@ -16,7 +16,8 @@ import { relatedTo } from '#runtime/explain/related.ts';
 import { requestLifecycleOf, requestsOf } from '#runtime/explain/request-lifecycle.ts';
 import { whyCluster, whyMember, whyEntryNow } from '#runtime/explain/cluster.ts';
 import { whyKey, whyLease, whyWatch } from '#runtime/explain/data.ts';
-import { whyLeads, winOf } from '#runtime/explain/election.ts';
+import { whyLeads } from '#runtime/explain/election-win.ts';
+import { winOf } from '#runtime/explain/election.ts';
 import { chainOf, eventReasons } from '#runtime/explain/event.ts';
 import { whyLink } from '#runtime/explain/link.ts';
 import { whyMessage } from '#runtime/explain/message.ts';
@@ -161,7 +162,11 @@ async function whyEvent(context: ExplainContext, id: number): Promise<Explanatio
   if (message !== undefined) return message;
   const item = context.index.itemOf(id);
   if (item === undefined) return whyHiddenEvent(context, known);
-  return { question: { type: 'event', item }, reasons: eventReasons(context, known), root: known };
+  const reasons =
+    item.fact.type === 'became-leader'
+      ? await whyLeads(context, known)
+      : eventReasons(context, known);
+  return { question: { type: 'event', item }, reasons, root: known };
 }
 
 /**
@@ -196,7 +201,7 @@ async function whyTerm(context: ExplainContext, term: number): Promise<Explanati
     const { q: then, known } = won;
     return {
       question: { type: 'term', term },
-      reasons: [...feedReasons(then, known), ...whyLeads(then, known)],
+      reasons: [...(await whyLeads(context, known, then)), ...feedReasons(then, known)],
       root: known,
       rootIn: then,
     };

@@ -61,9 +61,10 @@ describe('leader explanations', () => {
     await lab.pass(SECOND / 2);
     const answer = await whyOf(lab.inquiry, undefined);
     expect(answer.question).toEqual({ type: 'leads', leader, term: 2 });
-    expect(factsOf(answer, 'majority')).toEqual([{ type: 'majority', have: 3, needed: 3, of: 5 }]);
-    expect(factsOf(answer, 'ballot').filter(({ granted }) => granted)).toHaveLength(3);
-    expect(factsOf(answer, 'never-heard')).toEqual([{ type: 'never-heard', member: leader }]);
+    expect(factsOf(answer, 'majority')).toMatchObject([
+      { voters: { length: 3 }, needed: 3, of: 5 },
+    ]);
+    expect(answer.reasons[0]?.fact).toEqual({ type: 'first-election' });
     // A timer cannot have run for longer than the run.
     const [timed] = factsOf(answer, 'timed-out');
     expect(timed?.micros).toBeLessThanOrEqual(lab.run.playhead);
@@ -714,7 +715,10 @@ describe('selecting a reason', () => {
     await lab.pass(SECOND);
     await lab.type(`play kill ${leader}`);
     await lab.until(() => lab.leader !== undefined && lab.leader !== leader);
-    const { reasons } = await whyOf(lab.inquiry, undefined);
+    const reasons = [
+      ...(await whyOf(lab.inquiry, undefined)).reasons,
+      ...(await whyOf(lab.inquiry, eventOf(lab.fact('became-candidate')))).reasons,
+    ];
     const behind = async (type: WhyFact['type']): Promise<WhyExplanation['question']> => {
       const { event: id = 0, at = 0 } = reasons.find(({ fact }) => fact.type === type) ?? {};
       return (await whyOf(lab.inquiry, { type: 'event', id, at })).question;
@@ -780,7 +784,7 @@ describe('two leaders in one term', () => {
     expect(new Set(leaders().map(({ status }) => status?.term)).size).toBe(1);
     for (const { name } of leaders()) {
       const answer = await whyOf(lab.inquiry, { type: 'member', name });
-      expect(new Set(factsOf(answer, 'ballot').map(({ candidate }) => candidate))).toEqual(
+      expect(new Set(factsOf(answer, 'majority').map(({ member }) => member))).toEqual(
         new Set([name]),
       );
     }

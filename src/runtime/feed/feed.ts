@@ -13,6 +13,7 @@ import { LOAD_CLIENT } from '#base/load-client.ts';
 import { memberOfEvent, type ActorNames } from '#runtime/frame/actor-names.ts';
 import { traceFeedEvent, type EventMemory } from '#runtime/feed/sim-feed-events.ts';
 import { newRaftMemory, raftFeedEvent, type RaftMemory } from '#runtime/feed/raft-feed-events.ts';
+import { ElectionSteps } from '#runtime/feed/campaigns.ts';
 import { PartialCalls } from '#runtime/feed/partial-calls.ts';
 import { isRoutineEvent } from '#runtime/feed/routine-events.ts';
 import { TERMINAL_CLIENT } from '#runtime/terminal/terminals.ts';
@@ -79,6 +80,7 @@ export class FeedBuilder {
   readonly #proposedBy = new Map<number, { readonly label: string; readonly at: number }>();
   readonly #refusals = new Map<string, boolean>();
   readonly #leaders = new Map<string, number>();
+  readonly #election = new ElectionSteps();
   readonly #listener: EventListener | undefined;
   /** Time of the simulator's last event, in µs. */
   #now: number | undefined;
@@ -109,6 +111,7 @@ export class FeedBuilder {
     this.#listener = listener;
     this.#seq = seq;
     this.#pending = [...past];
+    for (const item of past) this.#election.add(item);
   }
 
   get seq(): number {
@@ -229,7 +232,11 @@ export class FeedBuilder {
     this.#listener?.addRaft(event.id, event.at, raft, event.cause, label);
     const memory = this.#raft.get(actor) ?? this.#newRaftMemory(actor);
     this.#raft.set(actor, memory);
-    const fact = raftFeedEvent(raft, memory, this.#actorNames, label, event.at);
+    let fact = raftFeedEvent(raft, memory, this.#actorNames, label, event.at);
+    if (fact?.type === 'became-leader') {
+      const after = this.#election.preludeTo(memory.term, memory.name, fact.voters);
+      if (after !== undefined) fact = { ...fact, after };
+    }
     if (fact !== undefined)
       this.#push(event, fact, memberOfEvent(this.#actorNames, event.id), memory.term);
   }
@@ -355,7 +362,7 @@ export class FeedBuilder {
       };
       return;
     }
-    this.#pending.push({
+    const item: FeedItem = {
       seq: ++this.#seq,
       id: event.id,
       cause: event.cause,
@@ -363,7 +370,9 @@ export class FeedBuilder {
       member,
       term: term === 0 ? undefined : term,
       fact,
-    });
+    };
+    this.#pending.push(item);
+    this.#election.add(item);
   }
 
   #forget(): void {

@@ -96,12 +96,15 @@ export function raftFeedEvent(
       memory.votes = event.granted;
       return undefined;
     case 'vote-cast':
+      // After a checkpoint, this may be the first event that gives the member's term.
+      memory.term = event.term;
       return {
         type: 'vote-granted',
         to: actorNames.nodeName(event.peer),
         pre: event.message === 'MsgPreVote',
       };
     case 'vote-rejected':
+      memory.term = event.term;
       return {
         type: 'vote-refused',
         to: actorNames.nodeName(event.peer),

@@ -67,6 +67,19 @@ const NO_MATCH: Readonly<Record<string, string>> = {
 
 const messageName = (kind: string): string => MESSAGES[kind] ?? `a message (${kind})`;
 
+function howWon({ after, votes, voters }: FactOf<'became-leader'>): string {
+  switch (after?.type) {
+    case undefined:
+      return `with ${votes} of ${voters} votes`;
+    case 'split-vote':
+      return 'after a split vote';
+    case 'log-behind':
+      return `after ${after.member} lost with an outdated log`;
+    case 'returning-member':
+      return `after ${after.member}’s return deposed the leader`;
+  }
+}
+
 function steppedDown(actor: string, fact: FactOf<'stepped-down'>): Omit<FactSentence, 'actor'> {
   switch (fact.reason) {
     case 'quorum-lost':
@@ -170,7 +183,7 @@ export function englishFact(item: FeedItem, code = unmarked): FactSentence {
       return {
         actor,
         text: `became leader in term ${item.term ?? '?'} with ${fact.votes} of ${fact.voters} votes`,
-        short: `${actor} won the election for term ${item.term ?? '?'} with ${fact.votes} of ${fact.voters} votes`,
+        short: `${actor} won the election for term ${item.term ?? '?'} ${howWon(fact)}`,
         rule: RULE.election,
       };
     case 'stepped-down':

@@ -66,6 +66,19 @@ const NO_MATCH: Readonly<Record<string, string>> = {
 
 const messageName = (kind: string): string => MESSAGES[kind] ?? `消息（${kind}）`;
 
+function prelude({ after }: FactOf<'became-leader'>): string {
+  switch (after?.type) {
+    case undefined:
+      return '';
+    case 'split-vote':
+      return '，此前出现过选票瓜分';
+    case 'log-behind':
+      return `，此前 ${after.member} 因日志落后而落选`;
+    case 'returning-member':
+      return `，此前 ${after.member} 重新连上，迫使领导者退位`;
+  }
+}
+
 function steppedDown(actor: string, fact: FactOf<'stepped-down'>): Omit<FactSentence, 'actor'> {
   switch (fact.reason) {
     case 'quorum-lost':
@@ -165,7 +178,7 @@ export function chineseFact(item: FeedItem, code = unmarked): FactSentence {
     case 'became-leader':
       return {
         actor,
-        text: `以 ${fact.votes}/${fact.voters} 票赢得任期 ${item.term ?? '?'}`,
+        text: `以 ${fact.votes}/${fact.voters} 票赢得任期 ${item.term ?? '?'}${prelude(fact)}`,
         rule: RULE.election,
       };
     case 'stepped-down':

@@ -7,11 +7,13 @@ import { isFeedItemTrue } from '#runtime/explain/testing/feed-claims.ts';
 import { LOG_CLAIMS } from '#runtime/explain/testing/log-claims.ts';
 import type { Moment } from '#runtime/explain/testing/moment.ts';
 import { NETWORK_CLAIMS, REQUEST_CLAIMS } from '#runtime/explain/testing/request-claims.ts';
+import { WIN_CLAIMS } from '#runtime/explain/testing/win-claims.ts';
 import type { WhyFact } from '#protocol/explain/why.ts';
 
 const CLAIMS: Claims<FactKind> = {
   happened: ({ item }, moment) => isFeedItemTrue(item, moment),
   ...ELECTION_CLAIMS,
+  ...WIN_CLAIMS,
   ...LOG_CLAIMS,
   ...CATCH_UP_CLAIMS,
   ...NETWORK_CLAIMS,

@@ -3,6 +3,7 @@
 import { simMemberOf, upTo, type WitnessSnapshot } from '#runtime/explain/testing/witness.ts';
 import type { Claims } from '#runtime/explain/testing/claim.ts';
 import type { RecordedDelivery, Moment } from '#runtime/explain/testing/moment.ts';
+import { isTimerStart } from '#runtime/explain/testing/win-claims.ts';
 import type { LogPosition, SilenceReason } from '#protocol/explain/why.ts';
 
 const majority = (of: number): number => Math.floor(of / 2) + 1;
@@ -48,7 +49,6 @@ export const ELECTION_CLAIMS: Claims<
   | 'pre-vote-won'
   | 'ballot'
   | 'no-ballot'
-  | 'majority'
   | 'voted-for'
   | 'compared-logs'
   | 'in-lease'
@@ -59,7 +59,7 @@ export const ELECTION_CLAIMS: Claims<
   | 'split-vote'
   | 'next-timeout'
 > = {
-  'timed-out': ({ member, ticks, micros }, m) => {
+  'timed-out': ({ member, ticks, micros, start, isFirst }, m) => {
     const { recorded } = m;
     if (
       recorded?.event.type !== 'election-started' ||
@@ -67,6 +67,11 @@ export const ELECTION_CLAIMS: Claims<
       recorded.actor !== m.actor(member)
     )
       return false;
+    if (start !== undefined && !isTimerStart(m, start, recorded)) return false;
+    const rivals = upTo(m.core('election-started'), recorded.at).filter(
+      ({ actor }) => actor !== recorded.actor,
+    );
+    if (isFirst === true && rivals.some(({ at }) => at > (start?.at ?? 0))) return false;
     const { term } = recorded.event;
     // The duration is approximate. The first tick may have come right after the last message, and a
     // frozen member gets a missed tick when it thaws.
@@ -85,7 +90,14 @@ export const ELECTION_CLAIMS: Claims<
       return m.trace('timeout-forced').some(({ event }) => event.member === m.actor(member));
     return m.core('timeout-now-received').some(({ actor }) => actor === m.actor(member));
   },
-  'last-heard': ({ member, leader, before }, m) => {
+  'last-heard': ({ member, leader, before, hadOlderTerm }, m) => {
+    if (hadOlderTerm === true) {
+      const sent = m.witness.get(m.recorded?.cause ?? 0)?.event;
+      const terms = m.witness
+        .stills(m.at - before)
+        .map((still) => simMemberOf(still, member)?.status?.term ?? 0);
+      if (sent?.type !== 'message-sent' || sent.term >= Math.max(...terms)) return false;
+    }
     const heard = m.heard(member);
     const last = heard.some(
       ({ event, at }) => event.from === m.actor(leader) && at === m.at - before,
@@ -161,20 +173,6 @@ export const ELECTION_CLAIMS: Claims<
       );
     if (reason === 'cut') return m.isCut(voter, candidate) || m.isCut(candidate, voter);
     return isSilent(m, voter, candidate, reason);
-  },
-  majority: ({ have, needed, of }, m) => {
-    const { recorded } = m;
-    if (
-      recorded?.event.type !== 'votes-counted' ||
-      recorded.event.granted !== have ||
-      recorded.event.message !== 'MsgVoteResp'
-    )
-      return false;
-    return (
-      needed === majority(of) &&
-      have >= needed &&
-      votersAt(m, recorded.actor, recorded.at).includes(of)
-    );
   },
   'voted-for': ({ voter, votedFor, term }, m) => {
     const actor = m.actor(voter);

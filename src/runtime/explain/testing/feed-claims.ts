@@ -6,6 +6,7 @@
 import { isTrueFailure } from '#runtime/explain/testing/failure-claims.ts';
 import type { Moment } from '#runtime/explain/testing/moment.ts';
 import type { RecordedEvent } from '#runtime/explain/testing/witness.ts';
+import { isTruePrelude } from '#runtime/explain/testing/win-claims.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { isRequestRecord, type RequestRecord } from '#protocol/request-record.ts';
 
@@ -73,9 +74,10 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
   'became-pre-candidate': hasEventType('became-pre-candidate'),
   'became-candidate': (_fact, { event }, _m, item) =>
     event.type === 'became-candidate' && event.term === item.term,
-  'became-leader': ({ votes, voters }, recorded, m, item) =>
+  'became-leader': ({ votes, voters, after }, recorded, m, item) =>
     recorded.event.type === 'became-leader' &&
     recorded.event.term === item.term &&
+    (after === undefined || isTruePrelude(after, recorded, m)) &&
     votes * 2 > voters &&
     wasThen(m, recorded, ({ status }) => status?.voters.length === voters),
   'stepped-down': ({ reason, byMember, newTerm }, recorded, m) => {

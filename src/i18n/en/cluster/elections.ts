@@ -1,0 +1,156 @@
+/** English sentences that explain an election. */
+
+import { englishList } from '#i18n/en/cluster/facts.ts';
+import { RULE, type WhySentence } from '#i18n/fact-sentence.ts';
+import { formatShortDuration } from '#i18n/measure.ts';
+import { termRanges } from '#i18n/term-ranges.ts';
+import type { ElectionFact, TimerStart } from '#protocol/explain/election-facts.ts';
+
+type FactOf<T extends ElectionFact['type']> = Extract<ElectionFact, { readonly type: T }>;
+
+const was = (names: readonly string[]): string => (names.length === 1 ? 'was' : 'were');
+const notRunning = (names: readonly string[]): string =>
+  `${englishList(names)} ${was(names)} not running`;
+
+function leaderLost({ leader, term, how, peers }: FactOf<'leader-lost'>): WhySentence {
+  const who = `${leader}, the leader of term ${term},`;
+  const others = englishList(peers);
+  switch (how) {
+    case 'killed':
+    case 'frozen':
+      return { text: `${who} was ${how}, so its heartbeats stopped.` };
+    case 'crashed':
+    case 'stopped':
+      return { text: `${who} ${how}.` };
+    case 'removed':
+      return { text: `${who} was removed from the cluster.` };
+    case 'cut':
+      return { text: `${who} was cut off from ${others}.` };
+    case 'quorum-lost':
+      return {
+        text: `${who} stepped down because it lost contact with a majority${peers.length === 0 ? '' : `: ${notRunning(peers)}`}.`,
+        rule: RULE.checkQuorum,
+      };
+    case 'transferred':
+      return {
+        text: `${who} handed over to ${others}, which started an election without waiting for its timer.`,
+        rule: RULE.transfer,
+      };
+    case 'deposed':
+      return {
+        text: `${who} stepped down when it received a higher term from ${others}.`,
+        rule: RULE.terms,
+      };
+    case 'returning-member':
+      return {
+        text: `${others} came back with a higher term, which forced ${who} to step down.`,
+        rule: RULE.terms,
+      };
+  }
+}
+
+function campaignsFailed({
+  reason,
+  terms,
+  candidates,
+  peers,
+  wasCut,
+}: FactOf<'campaigns-failed'>): WhySentence {
+  const isPreVote = terms.length === 0;
+  const [who, others] = [englishList(candidates), englishList(peers)];
+  const when = `${terms.length === 1 ? 'Term' : 'Terms'} ${englishList(termRanges(terms))}`;
+  const failed = (why: string, rule: string): WhySentence =>
+    isPreVote
+      ? { text: `A pre-vote failed, so it raised no term: ${why}.`, rule: RULE.preVote }
+      : { text: `${when} had no winner: ${why}.`, rule };
+  switch (reason) {
+    case 'split-vote':
+      return {
+        text: `${when} ended in a split vote: ${who} voted for ${candidates.length === 1 ? 'itself' : 'themselves'}, and no candidate got a majority.`,
+        rule: RULE.election,
+      };
+    case 'log-behind':
+      return failed(
+        `${others} rejected ${who}, whose ${candidates.length === 1 ? 'log was' : 'logs were'} outdated`,
+        RULE.upToDate,
+      );
+    case 'lease':
+      return failed(
+        `${others} still recognized a leader and did not support ${who}`,
+        RULE.checkQuorum,
+      );
+    case 'unreachable': {
+      const cut = wasCut ? ` ${was(candidates)} cut off and` : '';
+      const down = peers.length === 0 ? '' : ` while ${notRunning(peers)}`;
+      return failed(`${who}${cut} could not reach a majority${down}`, RULE.election);
+    }
+    case 'unfinished':
+      return failed(`${who} did not receive enough votes in time`, RULE.election);
+  }
+}
+
+function timerStart(start: TimerStart): string {
+  switch (start.by) {
+    case 'leader':
+      return `it last heard from ${start.peer} as its leader`;
+    case 'vote':
+      return `it voted for ${start.peer}`;
+    case 'higher-term':
+      return `it adopted a higher term from ${start.peer}`;
+    case 'startup':
+      return 'it started';
+    case 'campaign':
+      return 'its previous attempt';
+    case 'follower':
+      return 'it became a follower';
+    case 'user':
+      return 'you set it';
+  }
+}
+
+function timedOut({ member, ticks, micros, skipped, start, isFirst }: FactOf<'timed-out'>): string {
+  const time = `about ${formatShortDuration(micros)}`;
+  const when =
+    start === undefined ? ` after ${time} by its clock` : `, ${time} after ${timerStart(start)}`;
+  const length = skipped
+    ? 'randomized; etcd shortens the first timeout after startup'
+    : `${start?.by === 'user' ? '' : 'a randomized timeout of '}${ticks} ${ticks === 1 ? 'tick' : 'ticks'}`;
+  return `${member}’s election timer ran out${isFirst === true ? ' first' : ''}${when} (${length}).`;
+}
+
+function majority({ member, voters, behind, needed, of }: FactOf<'majority'>): string {
+  const names = [
+    ...(voters.includes(member) ? ['itself'] : []),
+    ...voters.filter((voter) => voter !== member),
+  ];
+  const logs =
+    behind.length === 0
+      ? ''
+      : ` Its log was more up to date than ${englishList(behind.map((name) => `${name}’s`))}.`;
+  return `${member} got ${voters.length} of ${of} votes, from ${englishList(names)}; quorum is ${needed}.${logs}`;
+}
+
+export function englishElection(fact: ElectionFact): WhySentence {
+  switch (fact.type) {
+    case 'first-election':
+      return { text: 'The cluster was new and had no leader yet.' };
+    case 'leader-lost':
+      return leaderLost(fact);
+    case 'campaigns-failed':
+      return campaignsFailed(fact);
+    case 'voter-restarted':
+      return {
+        text: `${englishList(fact.members)} ${was(fact.members)} restarted and could vote again.`,
+      };
+    case 'timers-aligned':
+      return { text: `You aligned the election timers of ${englishList(fact.members)}.` };
+    case 'timed-out':
+      return { text: timedOut(fact), rule: RULE.election };
+    case 'majority':
+      return { text: majority(fact), rule: RULE.election };
+    case 'leader-kept':
+      return {
+        text: `No member has a higher term, and ${fact.leader} is still the leader in term ${fact.term}.`,
+      };
+  }
+}

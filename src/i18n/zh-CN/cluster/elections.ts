@@ -1,0 +1,129 @@
+/** Chinese sentences that explain an election. */
+
+import { chineseList } from '#i18n/zh-CN/cluster/facts.ts';
+import { CHINESE_RULE as RULE } from '#i18n/zh-CN/page/sentence.ts';
+import type { WhySentence } from '#i18n/fact-sentence.ts';
+import { formatShortDuration } from '#i18n/measure.ts';
+import { termRanges } from '#i18n/term-ranges.ts';
+import type { ElectionFact, TimerStart } from '#protocol/explain/election-facts.ts';
+
+type FactOf<T extends ElectionFact['type']> = Extract<ElectionFact, { readonly type: T }>;
+
+function leaderLost({ leader, term, how, peers }: FactOf<'leader-lost'>): WhySentence {
+  const who = `任期 ${term} 的领导者 ${leader}`;
+  const others = chineseList(peers);
+  switch (how) {
+    case 'killed':
+      return { text: `${who} 被杀死，心跳随之中断。` };
+    case 'frozen':
+      return { text: `${who} 被冻结，心跳随之中断。` };
+    case 'crashed':
+      return { text: `${who} 崩溃了。` };
+    case 'stopped':
+      return { text: `${who} 停止了运行。` };
+    case 'removed':
+      return { text: `${who} 被移出了集群。` };
+    case 'cut':
+      return { text: `${who} 当时与 ${others} 之间的网络被切断。` };
+    case 'quorum-lost':
+      return {
+        text: `${who} 因联系不上多数派而退位${peers.length === 0 ? '' : `：当时 ${others} 没有运行`}。`,
+        rule: RULE.checkQuorum,
+      };
+    case 'transferred':
+      return {
+        text: `${who} 把领导权交给 ${others}，后者不等计时器到期就发起了选举。`,
+        rule: RULE.transfer,
+      };
+    case 'deposed':
+      return { text: `${who} 从 ${others} 得知更高的任期，随即退位。`, rule: RULE.terms };
+    case 'returning-member':
+      return { text: `${others} 带着更高的任期重新连上，迫使${who} 退位。`, rule: RULE.terms };
+  }
+}
+
+function campaignsFailed({
+  reason,
+  terms,
+  candidates,
+  peers,
+  wasCut,
+}: FactOf<'campaigns-failed'>): WhySentence {
+  const [who, others] = [chineseList(candidates), chineseList(peers)];
+  const when = `任期 ${chineseList(termRanges(terms))}`;
+  const failed = (why: string, rule: string): WhySentence =>
+    terms.length === 0
+      ? { text: `预投票未通过，任期没有因此增加：${why}。`, rule: RULE.preVote }
+      : { text: `${when} 没有选出领导者：${why}。`, rule };
+  switch (reason) {
+    case 'split-vote':
+      return {
+        text: `${when} 出现选票瓜分：${who} 把票投给了自己，没有候选者得到多数票。`,
+        rule: RULE.election,
+      };
+    case 'log-behind':
+      return failed(`${who} 的日志落后，被 ${others} 拒绝`, RULE.upToDate);
+    case 'lease':
+      return failed(`${others} 当时仍认为有领导者，没有支持 ${who}`, RULE.checkQuorum);
+    case 'unreachable':
+      return failed(
+        `当时 ${peers.length === 0 ? '' : `${others} 没有运行，`}${who} ${wasCut ? '的网络被切断，' : ''}联系不上多数派`,
+        RULE.election,
+      );
+    case 'unfinished':
+      return failed(`${who} 没有及时收到足够的选票`, RULE.election);
+  }
+}
+
+function timerStart(start: TimerStart): string {
+  switch (start.by) {
+    case 'leader':
+      return `它最后一次接受领导者 ${start.peer} 的消息`;
+    case 'vote':
+      return `它给 ${start.peer} 投票`;
+    case 'higher-term':
+      return `它从 ${start.peer} 得知更高的任期`;
+    case 'startup':
+      return '它启动';
+    case 'campaign':
+      return '它上一次竞选';
+    case 'follower':
+      return '它成为跟随者';
+    case 'user':
+      return '你设置计时器';
+  }
+}
+
+function timedOut({ member, ticks, micros, skipped, start, isFirst }: FactOf<'timed-out'>): string {
+  const since = start === undefined ? '按它自己的时钟历时' : `距${timerStart(start)}`;
+  const length = skipped
+    ? 'etcd 启动后的第一次等待会缩短'
+    : `${start?.by === 'user' ? '' : '随机抽到的超时为 '}${ticks} 个 tick`;
+  return `${member} 的选举计时器${isFirst === true ? '最先' : ''}到期，${since}约 ${formatShortDuration(micros)}（${length}）。`;
+}
+
+function majority({ member, voters, behind, needed, of }: FactOf<'majority'>): string {
+  const logs = behind.length === 0 ? '' : `当时它的日志比 ${chineseList(behind)} 的新。`;
+  return `${member} 得到 ${of} 票中的 ${voters.length} 票，来自 ${chineseList(voters)}；多数派至少 ${needed} 个。${logs}`;
+}
+
+export function chineseElection(fact: ElectionFact): WhySentence {
+  switch (fact.type) {
+    case 'first-election':
+      return { text: '集群是新建的，当时还没有领导者。' };
+    case 'leader-lost':
+      return leaderLost(fact);
+    case 'campaigns-failed':
+      return campaignsFailed(fact);
+    case 'voter-restarted':
+      return { text: `${chineseList(fact.members)} 重启后又可以投票了。` };
+    case 'timers-aligned':
+      return { text: `你对齐了 ${chineseList(fact.members)} 的选举计时器。` };
+    case 'timed-out':
+      return { text: timedOut(fact), rule: RULE.election };
+    case 'majority':
+      return { text: majority(fact), rule: RULE.election };
+    case 'leader-kept':
+      return { text: `没有成员的任期更高，${fact.leader} 仍是任期 ${fact.term} 的领导者。` };
+  }
+}

@@ -1,0 +1,219 @@
+/**
+ * Explains a won election in three parts: why there was one, why earlier attempts failed, and why
+ * this member won.
+ */
+
+import { majorityOf } from '#base/majority.ts';
+import {
+  eventReason,
+  idName,
+  nameOf,
+  simMemberAt,
+  type ExplainContext,
+} from '#runtime/explain/context.ts';
+import { voterCountAt, whyCampaign } from '#runtime/explain/election.ts';
+import { isRaft, isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
+import { whyCampaignsFailed } from '#runtime/explain/failed-campaigns.ts';
+import { leadershipsUpTo, whyLeaderLost, type Leadership } from '#runtime/explain/leader-loss.ts';
+import { campaignsIn } from '#runtime/feed/campaigns.ts';
+import type { WhyReason } from '#protocol/explain/why.ts';
+
+/** How far before a win a replay may start, in virtual µs. */
+const REPLAY_MICROS_MAX = 60_000_000;
+
+/** Each run's last answer that needed a replay, because the page repeats its queries. */
+const replayed = new WeakMap<
+  ExplainContext['run'],
+  { readonly won: IndexedEvent; readonly reasons: readonly WhyReason[] }
+>();
+
+/**
+ * Explains a win, replaying the time since the last leader if that is no longer retained.
+ * @param shown the context of the displayed time
+ * @param context a context that contains the win
+ */
+export async function whyLeads(
+  shown: ExplainContext,
+  won: IndexedEvent,
+  context = shown,
+): Promise<readonly WhyReason[]> {
+  if (!isRaft(won, ['became-leader'])) return [];
+  const { term } = won.raft;
+  const previous = leadershipsUpTo(context, won.at).findLast((each) => each.term !== term);
+  const since = troubleSince(context, won, previous);
+  if (context.index.since <= since) return winReasons(context, won, term, previous);
+  const last = replayed.get(shown.run);
+  if (last?.won.id === won.id && last.won.at === won.at) return last.reasons;
+  const then = await shown.earlier(won.at, since);
+  const again = then?.index.get(won.id);
+  if (then === undefined || again === undefined) return winReasons(context, won, term, previous);
+  const reasons = winReasons(then, again, term, previous);
+  replayed.set(shown.run, { won, reasons });
+  return reasons;
+}
+
+/** Returns a time before the fault that led to a win. A timer runs for under two base timeouts. */
+function troubleSince(
+  context: ExplainContext,
+  won: IndexedEvent,
+  previous: Leadership | undefined,
+): number {
+  const from = previous?.from ?? 0;
+  const timeouts = context.run.timeline.items.flatMap((item) =>
+    item.type === 'mark' && item.kind === 'election' && item.at > from ? [item.at] : [],
+  );
+  const noticed = Math.min(won.at, previous?.to ?? Infinity, ...timeouts);
+  const timeout = simMemberAt(context, won.actor)?.config.electionMicros ?? 0;
+  return Math.max(0, noticed - 3 * timeout, won.at - REPLAY_MICROS_MAX);
+}
+
+function winReasons(
+  context: ExplainContext,
+  won: IndexedEvent,
+  term: number,
+  previous: Leadership | undefined,
+): readonly WhyReason[] {
+  const { index } = context;
+  const asked = index.lastRaft(won.place, won.actor, ['became-candidate'])?.known;
+  const votes = asked && votesFor(context, asked, won);
+  const voters = votes?.fact.type === 'majority' ? votes.fact.voters : [];
+  const [trigger, ...silence] = whyCampaign(context, won.actor, (asked ?? won).place);
+  // Terms start over after a restore.
+  const cause =
+    previous === undefined
+      ? firstElection(context, won)
+      : previous.term < term
+        ? whyLeaderLost(context, previous, won)
+        : undefined;
+  const how = cause?.fact.type === 'leader-lost' ? cause.fact.how : undefined;
+  const since = cause?.at ?? previous?.from ?? 0;
+  const campaigns = campaignsIn(
+    index.itemsBetween(index.endAt(previous?.from ?? -1), won.place),
+  ).filter((each) =>
+    each.term === undefined
+      ? // The pre-votes of a leader that is still cut off delay no one.
+        each.start.at >= since &&
+        (how !== 'cut' || each.candidate !== previous?.leader || voters.includes(each.candidate))
+      : each.term > (previous?.term ?? 0) && each.term < term,
+  );
+  const failures = whyCampaignsFailed(context, campaigns);
+  const attempts = [
+    ...failures.flatMap((failure) => [...alignedTimers(context, failure), failure]),
+    ...restartsOf(context, voters, cause?.at ?? won.at, won),
+  ].sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
+  const isHandedOver =
+    how === 'transferred' &&
+    trigger?.fact.type === 'asked-to-campaign' &&
+    trigger.fact.by === 'leader';
+  const own = trigger === undefined || isHandedOver ? [] : [markFirst(context, trigger, won)];
+  // A leader that the winning campaign itself deposed is an effect of the election.
+  const story =
+    cause === undefined ||
+    (how === 'deposed' && attempts.length === 0 && since > (trigger?.at ?? Infinity))
+      ? [...silence, ...attempts, ...own, cause]
+      : [cause, ...attempts, ...own];
+  return [...story, votes].filter((reason) => reason !== undefined);
+}
+
+function firstElection({ index }: ExplainContext, won: IndexedEvent): WhyReason | undefined {
+  const hasHadLeader = index.lastOf(won.place, ['became-leader'], () => true) !== undefined;
+  const started = index.lastTrace(
+    won.place,
+    ['member-started'],
+    ({ member, incarnation }) => member === won.actor && incarnation === 1,
+  );
+  return index.since > 0 || hasHadLeader
+    ? undefined
+    : eventReason({ type: 'first-election' }, started?.known);
+}
+
+/** Returns a reason if the user brought about a split vote by aligning the timers. */
+function alignedTimers(context: ExplainContext, { fact, event }: WhyReason): readonly WhyReason[] {
+  const known = context.index.get(event);
+  if (fact.type !== 'campaigns-failed' || fact.reason !== 'split-vote' || known === undefined)
+    return [];
+  const set = context.index.lastTrace(
+    known.place,
+    ['timer-set'],
+    ({ member }) => member === known.actor,
+  );
+  const drawn = context.index.lastRaft(known.place - 1, known.actor, ['election-timeout-drawn']);
+  if (set === undefined || set.known.place < (drawn?.known.place ?? -1)) return [];
+  const members = context.index
+    .effectsOf(set.known.cause)
+    .flatMap((each) =>
+      isTrace(each, ['timer-set']) && each.trace.ticks === set.event.ticks
+        ? [nameOf(context, each.trace.member)]
+        : [],
+    );
+  return members.length < 2 ? [] : [eventReason({ type: 'timers-aligned', members }, set.known)];
+}
+
+/** Returns the restarts, from a time on, of the members that made up the majority. */
+function restartsOf(
+  context: ExplainContext,
+  voters: readonly string[],
+  since: number,
+  won: IndexedEvent,
+): readonly WhyReason[] {
+  const restarts = voters.flatMap((member) => {
+    const started = context.index.lastTrace(
+      won.place,
+      ['member-started'],
+      (event) => nameOf(context, event.member) === member,
+    );
+    return started !== undefined && started.event.incarnation > 1 && started.known.at >= since
+      ? [{ member, known: started.known }]
+      : [];
+  });
+  const members = restarts.map(({ member }) => member);
+  const [last] = restarts.toSorted((a, b) => b.known.place - a.known.place);
+  return last === undefined ? [] : [eventReason({ type: 'voter-restarted', members }, last.known)];
+}
+
+/** Adds to the winner's timeout whether it came before every other member's. */
+function markFirst({ index }: ExplainContext, reason: WhyReason, won: IndexedEvent): WhyReason {
+  const { fact, at } = reason;
+  if (fact.type !== 'timed-out' || fact.start === undefined || at === undefined) return reason;
+  const rival = index.lastOf(
+    index.endAt(at),
+    ['election-started'],
+    ({ actor }) => actor !== won.actor,
+  );
+  return {
+    ...reason,
+    fact: { ...fact, isFirst: rival === undefined || rival.at <= fact.start.at },
+  };
+}
+
+function votesFor(
+  context: ExplainContext,
+  asked: IndexedEvent,
+  won: IndexedEvent,
+): WhyReason | undefined {
+  const member = nameOf(context, won.actor);
+  const granted = new Set<string>();
+  const older = new Set<string>();
+  let counted: IndexedEvent | undefined;
+  for (const known of context.index.between(asked.place, won.place)) {
+    const { raft, actor } = known;
+    if (
+      raft?.type === 'vote-cast' &&
+      raft.message === 'MsgVote' &&
+      idName(context, raft.peer) === member
+    ) {
+      if ((raft.logTerm - raft.peerLogTerm || raft.index - raft.peerIndex) < 0)
+        older.add(nameOf(context, actor));
+    } else if (actor !== won.actor) continue;
+    if (raft?.type === 'votes-counted') counted = known;
+    if (raft?.type === 'vote-received' && !raft.rejected) granted.add(idName(context, raft.peer));
+  }
+  const of = voterCountAt(context, won);
+  if (counted === undefined || of === 0 || granted.size === 0) return undefined;
+  const voters = [...granted].sort();
+  const behind = voters.filter((voter) => older.has(voter));
+  return eventReason(
+    { type: 'majority', member, voters, behind, needed: majorityOf(of), of },
+    counted,
+  );
+}

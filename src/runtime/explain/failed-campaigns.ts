@@ -1,0 +1,125 @@
+/** Explains the campaigns that elected no leader, merging those that failed for the same reason. */
+
+import { majorityOf } from '#base/majority.ts';
+import { cutBefore, processStatusAt } from '#runtime/explain/connectivity.ts';
+import {
+  eventReason,
+  simMemberAt,
+  votersOf,
+  type ExplainContext,
+} from '#runtime/explain/context.ts';
+import type { IndexedEvent } from '#runtime/explain/event-index.ts';
+import { refusalOf, votersWho, type Campaign } from '#runtime/feed/campaigns.ts';
+import type { CampaignFailure } from '#protocol/explain/election-facts.ts';
+import type { WhyReason } from '#protocol/explain/why.ts';
+
+interface Reach {
+  readonly voters: number;
+  /** The other voters that were not running. */
+  readonly down: readonly string[];
+  /** The running voters behind a cut link, and the latest event that cut one. */
+  readonly cut: readonly string[];
+  readonly cutBy: IndexedEvent | undefined;
+  readonly hasQuorum: boolean;
+}
+
+/** Returns which voters a member could exchange messages with at a trace position. */
+export function reachOf(context: ExplainContext, actor: number, place: number): Reach {
+  const member = simMemberAt(context, actor);
+  const { slots, count } = member ? votersOf(context, member, place) : { slots: [], count: 0 };
+  const down: string[] = [];
+  const cut: string[] = [];
+  let cutBy: IndexedEvent | undefined;
+  for (const other of slots.filter((slot) => slot !== member)) {
+    const link = [
+      cutBefore(context, actor, other.actor, place),
+      cutBefore(context, other.actor, actor, place),
+    ].find((way) => way.cut);
+    if (processStatusAt(context, other.actor, place).life !== 'up') down.push(other.name);
+    else if (link !== undefined) {
+      cut.push(other.name);
+      if ((link.known?.place ?? -1) > (cutBy?.place ?? -1)) cutBy = link.known;
+    }
+  }
+  const hasQuorum = slots.length - down.length - cut.length >= majorityOf(count);
+  return { voters: count, down: down.sort(), cut: cut.sort(), cutBy, hasQuorum };
+}
+
+interface Failure extends Campaign {
+  readonly known: IndexedEvent;
+  readonly reason: CampaignFailure;
+  readonly reach: Reach;
+}
+
+function failureOf(context: ExplainContext, campaign: Campaign): Failure | undefined {
+  const known = context.index.get(campaign.start.id);
+  if (known === undefined) return undefined;
+  const reach = reachOf(context, known.actor, known.place);
+  if (reach.voters === 0) return undefined;
+  const isAlone = !reach.hasQuorum && campaign.answers.size < majorityOf(reach.voters);
+  const reason = refusalOf(campaign, reach.voters) ?? (isAlone ? 'unreachable' : 'unfinished');
+  // Such a pre-vote succeeded or was overtaken, and leaves no term to account for.
+  if (reason === 'unfinished' && campaign.term === undefined) return undefined;
+  return { ...campaign, known, reason, reach };
+}
+
+/** If a term's candidates failed for different reasons, the first of these explains the term. */
+const PRIORITY: readonly CampaignFailure[] = [
+  'split-vote',
+  'log-behind',
+  'lease',
+  'unreachable',
+  'unfinished',
+];
+
+const sortedNames = (names: readonly string[]): readonly string[] => [...new Set(names)].sort();
+
+function peersOf({ reason, reach }: Failure, group: readonly Failure[]): readonly string[] {
+  if (reason === 'unreachable')
+    return reach.down.filter((name) => group.every((each) => each.reach.down.includes(name)));
+  return reason === 'log-behind' || reason === 'lease'
+    ? sortedNames(group.flatMap((each) => votersWho(each, reason)))
+    : [];
+}
+
+/**
+ * Returns one reason per kind of failure, oldest first, each linked to its first campaign.
+ * @param campaigns pre-votes, and campaigns in terms without a winner
+ */
+export function whyCampaignsFailed(
+  context: ExplainContext,
+  campaigns: readonly Campaign[],
+): readonly WhyReason[] {
+  const all = campaigns.flatMap((campaign) => failureOf(context, campaign) ?? []);
+  const groups = new Map<string, [Failure, ...Failure[]]>();
+  for (const failure of all) {
+    const { term, reason } = failure;
+    const isOutranked = (other: Failure): boolean =>
+      other.term === term && PRIORITY.indexOf(other.reason) < PRIORITY.indexOf(reason);
+    if (term !== undefined && all.some(isOutranked)) continue;
+    const key = `${reason}/${term === undefined}`;
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [failure]);
+    else group.push(failure);
+  }
+  return [...groups.values()].map((group) => {
+    const [first] = group;
+    const { reason } = first;
+    const terms = [...new Set(group.flatMap(({ term }) => term ?? []))].sort((a, b) => a - b);
+    const rivals =
+      reason === 'split-vote'
+        ? all.filter(({ term }) => term !== undefined && terms.includes(term))
+        : group;
+    return eventReason(
+      {
+        type: 'campaigns-failed',
+        reason,
+        terms,
+        candidates: sortedNames(rivals.map(({ candidate }) => candidate)),
+        peers: peersOf(first, group),
+        wasCut: reason === 'unreachable' && group.every(({ reach }) => reach.cut.length > 0),
+      },
+      first.known,
+    );
+  });
+}
