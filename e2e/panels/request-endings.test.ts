@@ -39,6 +39,7 @@ test('a put to an isolated leader times out, is explained, and is lost after the
   const explanation = page.locator('.why-explanation');
   await expect(explanation).toContainText('Your put fruit pear was lost');
   await expect(explanation.getByRole('listitem').first()).toContainText('entry overwrites it');
+  await expect(explanation.locator('.reasons')).not.toContainText('was lost');
 });
 
 test('a late put without a majority never enters a log, and still says why after the repair', async ({

@@ -69,3 +69,21 @@ test('Why? shows why a put without a majority failed, from every link and in eve
     await expect(playground.requestForm).toBeInViewport();
   });
 });
+
+test('Why? shows how a repaired member caught up @ci', async ({ playground, page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await playground.openCluster(1);
+  const first = await playground.waitForLeader();
+  await playground.clickMemberAction(first.leader, 'Freeze');
+  const { leader: through } = await playground.waitForLeader({ after: first.term });
+  const put = await playground.request('put', 'fruit', { value: 'fig', through });
+  await expect(put).toContainText('OK');
+  await page.getByRole('button', { name: 'Repair everything' }).click();
+  const caption = page.getByLabel('Latest event');
+  await expect(caption).toContainText('every member has it');
+  await playground.pause();
+  await caption.getByRole('button', { name: 'Why?' }).click();
+  const reasons = page.locator('.reasons');
+  await expect(reasons).toContainText(`${first.leader} was frozen`);
+  await expect(reasons.getByRole('listitem').filter({ hasText: 'caught up' })).toBeInViewport();
+});
