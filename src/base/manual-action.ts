@@ -98,6 +98,8 @@ export type DefaultDecisionReason =
   | 'majority'
   | 'no-majority'
   | 'lost'
+  /** A quorum has rejected a candidate that follows the paper's election rules. */
+  | 'awaits-timeout'
   /** The entries are on a quorum but belong to an earlier term (Raft paper, figure 8). */
   | 'older-term'
   | 'goes-back'

@@ -45,6 +45,7 @@ const REASONS: Readonly<Record<DefaultDecisionReason, true>> = {
   elected: true,
   majority: true,
   'no-majority': true,
+  'awaits-timeout': true,
   lost: true,
   'older-term': true,
   'goes-back': true,

@@ -45,6 +45,8 @@ export interface DecisionPrompt {
   /** Quorum size. */
   readonly majority: number;
   readonly choices: readonly ManualAction[];
+  /** A quorum has rejected the candidate, and the rules in force have it wait for its timeout. */
+  readonly awaitsTimeout?: true;
 }
 
 export interface VerdictView {

@@ -163,12 +163,20 @@ const SAME_TERM_CHOICES: (typeof CHOICES)['append'] = {
   'step-down': { text: 'Become a follower', because: 'It has already won this term.' },
 };
 
+/** Choices for a rejected candidate, which has no more votes to wait for. */
+const REJECTED_CHOICES: (typeof CHOICES)['append'] = {
+  ...CHOICES.votes,
+  wait: { text: 'Wait', because: 'I can try again when my timer runs out.' },
+};
+
 function choicesOf({
   kind,
   entries: sent,
   term,
   self,
+  awaitsTimeout,
 }: DecisionPrompt): (typeof CHOICES)['append'] {
+  if (awaitsTimeout) return REJECTED_CHOICES;
   if (kind === 'other-leader' && term === self.term) return SAME_TERM_CHOICES;
   return kind === 'append' && sent.length === 0 ? PROBE_CHOICES : CHOICES[kind];
 }
@@ -216,6 +224,8 @@ const REASONS: Readonly<Record<DefaultDecisionReason, (asked: DecisionPrompt) =>
       ? 'You do not have a quorum yet.'
       : 'A quorum has not acknowledged any later entry.',
   lost: () => 'A quorum rejected you.',
+  'awaits-timeout': () =>
+    'A quorum rejected you. In the Raft paper, you stay a candidate until you time out, hear from the winner or see a higher term.',
   'older-term': () =>
     'A quorum has it, but it is from an earlier term: it is committed only along with an entry from your own term.',
   'goes-back': () =>

@@ -125,12 +125,19 @@ const SAME_TERM_CHOICES: (typeof CHOICES)['append'] = {
   'step-down': { text: '转为跟随者', because: '它已经赢得了这个任期。' },
 };
 
+const REJECTED_CHOICES: (typeof CHOICES)['append'] = {
+  ...CHOICES.votes,
+  wait: { text: '等待', because: '选举超时后我可以再试一次。' },
+};
+
 function choicesOf({
   kind,
   entries: sent,
   term,
   self,
+  awaitsTimeout,
 }: DecisionPrompt): (typeof CHOICES)['append'] {
+  if (awaitsTimeout) return REJECTED_CHOICES;
   if (kind === 'other-leader' && term === self.term) return SAME_TERM_CHOICES;
   return kind === 'append' && sent.length === 0 ? PROBE_CHOICES : CHOICES[kind];
 }
@@ -169,6 +176,8 @@ const REASONS: Readonly<Record<DefaultDecisionReason, (asked: DecisionPrompt) =>
   'no-majority': ({ kind }) =>
     kind === 'votes' ? '还没有得到多数派的选票。' : '后面的条目还没有得到多数派的确认。',
   lost: () => '多数派反对你。',
+  'awaits-timeout': () =>
+    '多数派拒绝了你。按照 Raft 论文，你仍是候选者，直到选举超时、收到当选者的消息或发现更高的任期。',
   'older-term': () => '多数派有它，但它属于更早的任期：只能和你自己任期的条目一起提交。',
   'goes-back': () => '再往前总有一处日志一致。从那里起，它接收你的日志。',
   behind: () => '你缺的条目，领导者已经没有了。',

@@ -33,3 +33,20 @@ it('opens a link to the preset without replacing the stored run', async () => {
   expect(linked.output()).toMatch(/^play new .* --paper$/m);
   expect((await linked.reload()).frame.run.preset).toBeUndefined();
 });
+
+it.each([
+  ['--paper', true],
+  ['--preset paper', false],
+])('with %s, a refused vote leaves the timer ring running: %s', async (flags, keepsRunning) => {
+  const page = await new Page(new FakeStorage()).boot();
+  await page.controller.pause();
+  await page.run(`play new ${flags} --nodes 3 --seed 7`);
+  await page.run('play isolate 3; play timeout 1; play run 500ms', WAIT);
+  await page.run('play kill 1; play heal; play run 300ms', WAIT);
+  const before = page.frame.members[1]?.timer;
+  expect(before).toBeDefined();
+  await page.run('play timeout 3; play run 50ms; play timeout 3; play run 50ms', WAIT);
+  const voter = page.frame.members[1];
+  expect(voter?.term).toBeGreaterThan(1);
+  expect(voter?.timer?.startedAt === before?.startedAt).toBe(keepsRunning);
+});

@@ -18,7 +18,7 @@ function placeOf(message: Message): TakeoverLogPosition {
 }
 
 export function decisionPromptOf(
-  { event, kind, message, standing, choices }: PendingDecision,
+  { event, kind, message, standing, choices, own }: PendingDecision,
   actorNames: ActorNames,
 ): DecisionPrompt {
   const { status, raft } = standing;
@@ -57,5 +57,6 @@ export function decisionPromptOf(
     votes: votes.map(nameOf),
     majority: majorityOf(status.voters.length),
     choices,
+    ...(own.reason === 'awaits-timeout' && { awaitsTimeout: true }),
   };
 }

@@ -3,6 +3,7 @@
  * docs/internals/checkers.md.
  */
 
+import { NO_NODE } from '#base/brand.ts';
 import type {
   ManualAction,
   Guarantee,
@@ -30,7 +31,8 @@ export function guaranteeAtRisk(
   switch (kind) {
     case 'vote':
       if (does !== 'grant') return undefined;
-      if (own.reason === 'follows-a-leader') return undefined;
+      if (message.term === status.term && status.vote === NO_NODE && status.lead !== NO_NODE)
+        return undefined;
       if (ONE_VOTE.has(own.reason)) return 'election-safety';
       return message.type === 'MsgVote' && isBehind(message, status)
         ? 'leader-completeness'

@@ -44,7 +44,9 @@ export function deriveDefaultAction(
       return {
         won: own('lead', 'majority'),
         pending: own('wait', 'no-majority'),
-        lost: own('step-down', 'lost'),
+        lost: has(events, 'became-follower')
+          ? own('step-down', 'lost')
+          : own('wait', 'awaits-timeout'),
       }[counted.result];
     }
     case 'append': {

@@ -451,6 +451,37 @@ it('a member that acknowledges a snapshot without installing it panics, and no d
   );
 });
 
+describe.each([
+  { flags: '--preset paper', rejected: 'step-down: lost', late: 'refuse: follows-a-leader' },
+  { flags: '--paper', rejected: 'wait: awaits-timeout', late: 'refuse: log-not-up-to-date' },
+])('the correct decision with $flags', ({ flags, rejected, late }) => {
+  const answerOf = ({ own }: PendingDecision): string => `${own.decision.does}: ${own.reason}`;
+
+  function questionsOf(member: string, script: string): readonly PendingDecision[] {
+    const asked: PendingDecision[] = [];
+    const person = new ScriptedUser((question) => void asked.push(question), member);
+    const text = `${script.replace('play new', `play new ${flags}`)}\n`;
+    const { violations, failure } = runCheckedScenario(
+      { text, broken: [], disruption: false, atEnd: 'nothing', person: person.look },
+      createEtcdHost(),
+    );
+    expect({ failure, violations }).toEqual({ failure: undefined, violations: [] });
+    return asked;
+  }
+
+  it(`is "${rejected}" for a candidate that a quorum rejects`, () => {
+    const asked = questionsOf('etcd-1', `${ELECTION} etcd-2 etcd-3\nplay run 50ms`);
+    expect(asked.map(answerOf)).toContain(rejected);
+  });
+
+  it(`is "${late}" for a vote request that arrives after the leader is known`, () => {
+    const asked = questionsOf('etcd-5', LATE_CANDIDATE).filter(({ kind }) => kind === 'vote');
+    expect(asked.map(answerOf)).toEqual([late]);
+    for (const { kind, own, message, standing } of asked)
+      expect(guaranteeAtRisk(kind, { does: 'grant' }, own, message, standing)).toBeUndefined();
+  });
+});
+
 describe('a user who decides as the members would', () => {
   it('leaves the traces of chaos runs unchanged', FULL_RUN_ONLY, () => {
     for (let seed = 1; seed <= 2; seed++) {

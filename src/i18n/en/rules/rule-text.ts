@@ -103,6 +103,7 @@ export const englishRuleText: Readonly<Record<RaftRule, RuleText>> = {
     exact:
       'Set `votedFor` to `candidateId`. Rejecting a candidate is no reason to reset the timer.',
     without: 'Voters time out and compete with the candidate that they chose.',
+    etcd: 'Adopting a higher term also resets the timer. A member that knows the term’s leader grants no new vote.',
   },
   'take-office': {
     name: 'Start tracking followers',

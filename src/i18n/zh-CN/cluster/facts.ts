@@ -143,7 +143,7 @@ export function chineseFact(item: FeedItem, code = unmarked): FactSentence {
     case 'election-timeout':
       return {
         actor,
-        text: `已有 ${fact.ticks} 个 tick（随机抽到，按自己的时钟约 ${formatShortDuration(fact.afterMicros)}${fact.skipped ? '；etcd 启动后的第一次等待会缩短' : ''}）没有收到领导者的消息：选举计时器到期`,
+        text: `已有 ${fact.ticks} 个 tick（随机抽到，按自己的时钟约 ${formatShortDuration(fact.afterMicros)}${fact.skipped ? '；etcd 启动后的第一次等待会缩短' : ''}）没有收到本任期领导者的消息：选举计时器到期`,
         short: `${actor} 的选举计时器到期`,
         rule: RULE.election,
       };

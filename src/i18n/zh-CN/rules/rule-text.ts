@@ -84,6 +84,7 @@ export const chineseRuleText: typeof englishRuleText = {
     text: '没有规则禁止时，就投出选票，并重置选举计时器。',
     exact: '把 `votedFor` 设为 `candidateId`。不要因为拒绝了候选者而重置计时器。',
     without: '投票者会超时，与自己选的候选者竞争。',
+    etcd: '改用更高的任期也会重置计时器。已知本任期领导者的成员不再投出新的选票。',
   },
   'take-office': {
     name: '开始记录进度',
