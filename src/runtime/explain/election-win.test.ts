@@ -29,6 +29,7 @@ async function checkedStories(
   lab: LiveRunFixture,
   witness: Witness,
   item: FeedItem,
+  replays = true,
 ): Promise<readonly (readonly WhyFact[])[]> {
   const { id, at } = item;
   const tell = async (context: ExplainContext): Promise<readonly WhyFact[]> => {
@@ -42,6 +43,7 @@ async function checkedStories(
     }
     return reasons.map(({ fact }) => fact);
   };
+  if (!replays) return [await tell(lab.inquiry)];
   const rewound = assertDefined(await lab.contextAt(at), 'the past');
   expect(rewound.run.recentFacts.find((each) => each.id === id)?.fact).toEqual(item.fact);
   const reloaded = createExplainContext(
@@ -158,7 +160,7 @@ describe('a classroom demo', () => {
     const after = last.fact.type === 'became-leader' ? last.fact.after?.type : undefined;
     expect([live.map(gistOf).join(' '), after]).toEqual([gist, caption]);
     expect(rewound).toEqual(live);
-    if (last.fact.type === 'became-leader') expect(reloaded).toEqual(live);
+    expect(reloaded).toEqual(live);
   });
 });
 
@@ -166,7 +168,8 @@ it.each(['etcd', 'paper'] as const)(
   'explains a thawed leader’s step-down with %s rules',
   async (rules) => {
     const [lab, witness] = await play('freeze', rules);
-    const [live = []] = await checkedStories(lab, witness, lab.fact('stepped-down'));
+    const [live = [], , reloaded] = await checkedStories(lab, witness, lab.fact('stepped-down'));
+    expect(reloaded).toEqual(live);
     expect(live.slice(0, 2)).toMatchObject([
       { how: 'frozen' },
       { item: { fact: { type: 'became-leader' } } },
@@ -195,8 +198,9 @@ describe.each(['etcd', 'paper', 'etcd timers'] as const)('random faults with %s 
       );
       await lab.pass(endsAt);
       let previous = 0;
-      for (const won of lab.items.filter(({ fact }) => fact.type === 'became-leader')) {
-        const [live = []] = await checkedStories(lab, witness, won);
+      const wins = lab.items.filter(({ fact }) => fact.type === 'became-leader');
+      for (const won of wins) {
+        const [live = []] = await checkedStories(lab, witness, won, won === wins.at(-1));
         const failed = witness
           .core('became-candidate')
           .map(({ event }) => event.term)

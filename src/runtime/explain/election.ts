@@ -19,7 +19,7 @@ import {
   type ExplainContext,
 } from '#runtime/explain/context.ts';
 import { lastLeaderMessage, silenceOf } from '#runtime/explain/connectivity.ts';
-import { whyReplaced } from '#runtime/explain/leader-loss.ts';
+import { leadershipsUpTo, whyReplaced } from '#runtime/explain/leader-loss.ts';
 import { hadOlderTerm, timerStartOf } from '#runtime/explain/timer-start.ts';
 import { sentKind } from '#runtime/frame/message-text.ts';
 import type { SilenceReason, WhyReason } from '#protocol/explain/why.ts';
@@ -273,7 +273,7 @@ export function whyNewerTerm(context: ExplainContext, known: IndexedEvent): read
             event.term === messageTerm && simMemberOfId(context, event.peer)?.actor === known.actor,
         )
       : undefined;
-  const hasLed = context.index.itemOf(known.id)?.fact.type === 'stepped-down';
+  const hasLed = leadershipsUpTo(context, known.at).some(({ to }) => to === known.at);
   const replaced = hasLed ? whyReplaced(context, nameOf(context, known.actor), known) : [];
   if (replaced.length > 0) {
     const thawed = context.index.lastTrace(

@@ -100,6 +100,9 @@ async function explainSelection(
 /** Longer than a response takes to reach its client. */
 const RESPONSE_MICROS = 500_000;
 
+/** How far back a replay looks for the fault before a step-down or repair. */
+const FAULT_MICROS = 20_000_000;
+
 /** Each run's last answer that needed a replay, because the page repeats its queries. */
 const replayed = new WeakMap<
   ExplainContext['run'],
@@ -125,7 +128,11 @@ async function explainByReplay(
   // A failed request is selected by the event that opened it, and the time at which it ended.
   const isCall = context.run.sim.core.clients.has(actor);
   const endedAt = recordedFailure(context, id)?.at ?? at;
-  const since = isCall ? Math.max(0, endedAt - REQUEST_MICROS) : undefined;
+  const endsFault = context.run.recentFacts.some(
+    (item) => item.id === id && ['stepped-down', 'healed', 'started'].includes(item.fact.type),
+  );
+  const micros = isCall ? REQUEST_MICROS : endsFault ? FAULT_MICROS : undefined;
+  const since = micros === undefined ? undefined : Math.max(0, endedAt - micros);
   const then = await context.earlier(at, since);
   const answer = then && ((await whyEvent(then, id)) ?? (await whyLastResponder(then, actor)));
   if (answer !== undefined) replayed.set(context.run, { id, at, answer });
@@ -160,7 +167,10 @@ async function whyEvent(context: ExplainContext, id: number): Promise<Explanatio
   }
   const message = isTrace(known, ['message-sent']) ? whyMessage(context, known) : undefined;
   if (message !== undefined) return message;
-  const item = context.index.itemOf(id);
+  // A trace that starts after a leader's election does not show its role change as a step-down.
+  const item =
+    context.index.itemOf(id) ??
+    context.run.recentFacts.find((each) => each.id === id && each.fact.type === 'stepped-down');
   if (item === undefined) return whyHiddenEvent(context, known);
   const reasons =
     item.fact.type === 'became-leader'

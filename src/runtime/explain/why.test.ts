@@ -626,7 +626,10 @@ describe('member explanations', () => {
     expect(refused).toMatchObject({ member: witness, fact: { to: leader, kind: 'MsgHeartbeat' } });
     expect(steppedDown.fact).toMatchObject({ reason: 'rejected', byMember: witness });
     const answer = await whyOf(lab.inquiry, eventOf(steppedDown));
-    expect(factsOf(answer, 'happened')).toMatchObject([{ item: refused }]);
+    expect(factsOf(answer, 'happened')).toMatchObject([
+      { item: { member: rival, fact: { type: 'became-leader' } } },
+      { item: refused },
+    ]);
     expect(factsOf(answer, 'newer-term')).toMatchObject([{ from: witness, kind: 'append-nack' }]);
     expect(factsOf(await whyOf(lab.inquiry, eventOf(refused)), 'older-term')).toMatchObject([
       { from: leader },
