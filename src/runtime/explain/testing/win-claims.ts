@@ -58,7 +58,7 @@ export function isTimerStart(m: Moment, start: TimerStart, timeout: RecordedEven
   }
 }
 
-/** Returns whether a member raised its term before a repair, and had the term that `fell` adopts. */
+/** Returns whether a member campaigned before a repair, and had the term that `fell` adopts. */
 function hasReturned(m: Moment, member: string, fell: RecordedEvent): boolean {
   const { event } = fell;
   const led = m
