@@ -148,7 +148,8 @@ export class User {
     let defects: readonly string[] = [];
     await this.until(what, () => (defects = look(this.#document)).length === 0).catch(
       (cause: unknown) => {
-        throw new Error(`${what}: ${defects.join('; ')}`, { cause });
+        // Only the message reaches the test, and the cause has the page's text.
+        throw new Error(`${what}: ${defects.join('; ')}\n${String(cause)}`, { cause });
       },
     );
   }
