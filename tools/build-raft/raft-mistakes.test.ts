@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { ENGLISH_EXPLANATIONS } from '#analysis/build-raft/explain/en/catalog.ts';
 import { explainViolation } from '#analysis/build-raft/explain/explain-violation.ts';
 import { assertDefined } from '#base/assert.ts';
-import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+import { FULL_RUN_ONLY, sampleEvery } from '#base/testing/sampling.ts';
 import { formatFailureFile, parseFailureFile } from '#protocol/build-raft/failure-file.ts';
 import type { Failure } from '#protocol/build-raft/verdict.ts';
 import { applyEdits, BUGS } from './raft-bugs.ts';
@@ -59,14 +59,16 @@ it('names an ignored term, and marks nothing if no code adopts terms', async () 
   expect(blame).toBeUndefined();
 });
 
-it.each([
-  ['step2-announces-last-index-as-commit', 'late-messages', 'misreported-commit'],
-  ['step4-disk-vote-not-saved', 'unsaved-vote', 'write-not-started'],
-  ['step4-disk-write-covers-later-entries', 'unsaved-entries', 'write-was-earlier'],
-  ['step6-compares-with-own-snapshot', 'matching-snapshot', 'installed-old-snapshot'],
-  ['step6-length-as-last-index', 'first-snapshots', 'exception'],
-  ['step7-refused-vote-resets-timer', 'starvation', 'reset-without-vote'],
-])('marks the faulty line of %s', async (name, test, kind) => {
+it.each(
+  sampleEvery<[string, string, string]>(5, [
+    ['step2-announces-last-index-as-commit', 'late-messages', 'misreported-commit'],
+    ['step4-disk-vote-not-saved', 'unsaved-vote', 'write-not-started'],
+    ['step4-disk-write-covers-later-entries', 'unsaved-entries', 'write-was-earlier'],
+    ['step6-compares-with-own-snapshot', 'matching-snapshot', 'installed-old-snapshot'],
+    ['step6-length-as-last-index', 'first-snapshots', 'exception'],
+    ['step7-refused-vote-resets-timer', 'starvation', 'reset-without-vote'],
+  ]),
+)('marks the faulty line of %s', async (name, test, kind) => {
   const mistake = { ...knownBug(name), test };
   const { violation, blame } = assertDefined(await failureOf(mistake), 'failure');
   const lines = blame?.lines ?? [];

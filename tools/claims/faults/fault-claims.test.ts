@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '#base/assert.ts';
+import { sampleSize } from '#base/testing/sampling.ts';
 import { FAULT_MENU } from '#protocol/fault-menu.ts';
 import type { FeedEvent } from '#protocol/feed.ts';
 import { isRequestRecord, type WriteResult } from '#protocol/request-record.ts';
@@ -11,7 +12,7 @@ import { playCase, type PlayedCase } from './play-case.ts';
 import { problemsOf } from './required-claims.ts';
 
 const CASES = await faultCases();
-const SAMPLE_SIZE = 25;
+const SAMPLE_SIZE = sampleSize(25);
 
 function caseOf(name: string, pauseSeconds = 0): FaultCase {
   const found = CASES.find((each) => each.name.startsWith(name));

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { checkSolution } from '#analysis/build-raft/check.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 import { runCheckRaft } from '#node/cli/check-raft/run-check-raft.ts';
 import { cleanUp } from '#node/files/busy-files.mjs';
@@ -125,7 +126,7 @@ describe.each(LANGUAGES)(
       expect(await check(await commandFor())).toMatchObject({ step: 1, rule: 'election-liveness' });
     });
 
-    it('passes one seed of each test once its TODOs are done', async () => {
+    it('passes one seed of each test once its TODOs are done', FULL_RUN_ONLY, async () => {
       const options = { step: 5, seeds: 1, baseSeed: 1 } as const;
       expect(violationOf(connect(await commandFor(solution)), options)).toBeUndefined();
     });
