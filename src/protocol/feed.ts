@@ -120,6 +120,8 @@ export type FeedEvent =
       readonly revision: number;
       /** Set if the call is only a part of its command, as for `lock`. */
       readonly mayStillFail?: true;
+      /** Whether the call proposed a put, a delete or a transaction. */
+      readonly isKeyWrite?: boolean;
     }
   | RequestRecord
   | {

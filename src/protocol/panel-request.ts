@@ -44,6 +44,8 @@ export interface PanelRequest {
   readonly progress?: RequestProgress | undefined;
   /** The sides of the partition when it ended. */
   readonly partition?: readonly (readonly string[])[];
+  /** Set once another partition has started since it ended, even one with the same sides. */
+  readonly predatesPartition?: true;
   /** Absent if it simply succeeded, or has not ended yet. */
   readonly record?: RecordedRequest | undefined;
   /** A watch's latest events, newest first. */

@@ -87,7 +87,7 @@ type RequestState =
   | { readonly type: 'request-waiting' }
   /** Its stream has opened after such a wait. */
   | { readonly type: 'request-resumed' }
-  | { readonly type: 'request-failed'; readonly kind: FailureKind }
+  | { readonly type: 'request-failed'; readonly kind: FailureKind; readonly isWrite?: boolean }
   | { readonly type: 'write-settled'; readonly kind: FailureKind; readonly result: WriteResult }
   | ({ readonly type: 'read-stale'; readonly member: string } & OutdatedRead);
 

@@ -60,6 +60,8 @@ export class RequestLog {
   #trace: TraceWindow;
   #hasEnded = false;
   #typed: TypedCommand | null = null;
+  /** Identifies the partition. Each has new arrays, and an added member joins the first side. */
+  #lastSide: readonly number[] | undefined;
   readonly records: RequestRecords;
 
   constructor(run: ExplainedRun) {
@@ -70,6 +72,7 @@ export class RequestLog {
 
   /** @param stored undefined for the state in a run file, and in the oldest checkpoints */
   resume(stored: SavedRequests | SavedRequests1 | undefined, feed: readonly FeedItem[]): void {
+    this.#lastSide = this.#run.sim.core.links.sides.at(-1);
     const saved = stored?.format === 1 ? migrateRequests(stored, feed) : stored;
     if (saved?.format !== REQUESTS_FORMAT) return this.#resumeWithoutHistory();
     this.#requests = new Map(saved.requests);
@@ -168,7 +171,20 @@ export class RequestLog {
     this.#update(process, withOutput(request, isError, text));
   }
 
+  /** Marks the finished requests if a partition has just started. */
+  #notePartition(): void {
+    const side = this.#run.sim.core.links.sides.at(-1);
+    if (side === undefined || side === this.#lastSide) return;
+    this.#lastSide = side;
+    for (const process of [...this.#requests.keys(), this.#typed?.process ?? '']) {
+      const request = this.#find(process);
+      if (request?.code !== undefined)
+        this.#update(process, { ...request, predatesPartition: true });
+    }
+  }
+
   exited(process: string, code: number): void {
+    this.#notePartition();
     this.records.exited(process, code);
     const request = this.#find(process);
     if (request === undefined) return;
@@ -183,6 +199,7 @@ export class RequestLog {
 
   /** Returns the records that changed in the last step, and adds them to the requests. */
   takeUpdates(): readonly RecordUpdate[] {
+    this.#notePartition();
     const updates = this.records.take();
     for (const { process, member, id, at, fact } of updates) {
       const request = this.#find(process);

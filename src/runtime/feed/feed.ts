@@ -14,6 +14,7 @@ import { memberOfEvent, type ActorNames } from '#runtime/frame/actor-names.ts';
 import { traceFeedEvent, type EventMemory } from '#runtime/feed/sim-feed-events.ts';
 import { newRaftMemory, raftFeedEvent, type RaftMemory } from '#runtime/feed/raft-feed-events.ts';
 import { ElectionSteps } from '#runtime/feed/campaigns.ts';
+import { KeyWrites } from '#runtime/feed/key-writes.ts';
 import { PartialCalls } from '#runtime/feed/partial-calls.ts';
 import { isRoutineEvent } from '#runtime/feed/routine-events.ts';
 import { TERMINAL_CLIENT } from '#runtime/terminal/terminals.ts';
@@ -73,6 +74,7 @@ export class FeedBuilder {
     saves: new Map(),
     lostTicks: new Map(),
     partialCalls: new PartialCalls(),
+    keyWrites: new KeyWrites(),
   };
   readonly #labelByCall = new Map<string, string>();
   readonly #labelByRequest = new Map<bigint, string>();
@@ -279,6 +281,7 @@ export class FeedBuilder {
     );
     this.#noteRequest(event, label);
     this.#memory.partialCalls.note(event);
+    this.#memory.keyWrites.note(event);
     this.#listener?.add(event, label);
     if (event.type === 'request-answered' && this.isAbandoned?.(event.client, event.call) === true)
       return;

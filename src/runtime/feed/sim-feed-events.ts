@@ -8,6 +8,7 @@ import { fromUtf8 } from '#base/bytes.ts';
 import { INNER_CLIENT } from '#etcd/server/state/outbox.ts';
 import { decodeAs } from '#base/serializable.ts';
 import { formatShownCommand } from '#runtime/feed/shown-command.ts';
+import type { KeyWrites } from '#runtime/feed/key-writes.ts';
 import type { PartialCalls } from '#runtime/feed/partial-calls.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
@@ -31,6 +32,7 @@ export interface EventMemory {
   /** Ticks missed during the current write, keyed by actor. */
   readonly lostTicks: Map<number, number>;
   readonly partialCalls: PartialCalls;
+  readonly keyWrites: KeyWrites;
 }
 
 /** The message fields needed to describe its delivery or loss. */
@@ -255,6 +257,7 @@ function memberFeedEvent(
           ok: event.code === 0,
           error: event.message,
           revision: event.revision,
+          isKeyWrite: memory.keyWrites.take(event.client, event.call),
           ...(memory.partialCalls.has(event.client, event.call) && { mayStillFail: true }),
         },
       };

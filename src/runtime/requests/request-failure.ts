@@ -1,6 +1,7 @@
 /** Decides whether a request has failed when its process exits, and why. */
 
 import { isSymptom } from '#etcd/api/errors.ts';
+import { AuthService } from '#etcd/api/rpc.ts';
 import type { FailureKind, Obstacle, RequestRecord } from '#protocol/request-record.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { currentObstacle, hasFailedQuietly, type Attempt } from '#runtime/requests/attempt.ts';
@@ -53,8 +54,11 @@ export function failureOf(
       : { type: 'error', text: error };
   const obstacle = strongerOf(attempt.obstacle, currentObstacle(run, attempt));
   const reason = kind === 'stopped' ? undefined : isDefinite ? given : (obstacle ?? given);
+  // A write can fail while its client is still logging in.
+  const isLogin = attempt.method === AuthService.Authenticate.path;
+  const isWrite = write !== undefined || (isLogin && request.isSingleWrite);
   return {
-    fact: { type: 'request-failed', label: request.label, kind, reason },
+    fact: { type: 'request-failed', label: request.label, kind, reason, isWrite },
     unsettled: kind === 'refused' || isDefinite ? undefined : write,
   };
 }

@@ -7,6 +7,7 @@ const failed = (label: string): FeedEvent => ({
   label,
   kind: 'timed-out',
   reason: undefined,
+  isWrite: label.startsWith('put'),
 });
 
 it('restores failed requests in their place among the other events', () => {

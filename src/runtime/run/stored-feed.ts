@@ -24,6 +24,17 @@ function migrateResponse(item: FeedItem): FeedItem {
     : item;
 }
 
+const WRITE_LABEL = /^(?:put|del|txn)\b|^\S*\/kv\/(?:put|deleterange|txn)\b/;
+
+/** Older checkpoints have only the label in place of `isWrite` and `isKeyWrite`. */
+function migrateWrite(item: FeedItem): FeedItem {
+  const { fact } = item;
+  if (fact.type === 'request-failed')
+    return { ...item, fact: { ...fact, isWrite: fact.isWrite ?? WRITE_LABEL.test(fact.label) } };
+  if (fact.type !== 'answered' || fact.isKeyWrite !== undefined) return item;
+  return { ...item, fact: { ...fact, isKeyWrite: WRITE_LABEL.test(fact.label) } };
+}
+
 /** `requestFeed` goes with format 1 of the saved requests. */
 export const restoredFeed = ({
   feed,
@@ -34,4 +45,6 @@ export const restoredFeed = ({
     ...itemsIn<FeedItem>(feed).map(migrateResponse),
     ...itemsIn<FeedItem>(recordFeed),
     ...itemsIn<FeedItem1>(requestFeed).map(migrateFeedItem),
-  ].toSorted((a, b) => a.seq - b.seq);
+  ]
+    .map(migrateWrite)
+    .toSorted((a, b) => a.seq - b.seq);

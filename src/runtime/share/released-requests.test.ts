@@ -62,6 +62,14 @@ it.each(FORMS)('opens a released $form with its requests and their endings', asy
     'put logged 1': expect.stringMatching(/^timed out: .*etcd-4/),
     'put unlogged 1': expect.stringMatching(/^timed out: .*etcd-4/),
   });
+  const writes = page.feed.flatMap(({ fact }) =>
+    (fact.type === 'request-failed' && fact.isWrite) ||
+    (fact.type === 'answered' && fact.ok && fact.isKeyWrite)
+      ? fact.label
+      : [],
+  );
+  expect(writes).toEqual(expect.arrayContaining(['put settled 1', 'put fruit pear']));
+  expect(writes).not.toContain('get fruit');
   const outcomes = sentences(page, 'write-settled');
   expect(outcomes['put settled 1']).toContain('was lost');
   expect(Object.keys(outcomes)).not.toContain('put logged 1');

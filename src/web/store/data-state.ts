@@ -9,7 +9,12 @@ import {
 import { EMPTY_TERMINAL } from '#web/store/terminal/terminal-history.ts';
 
 /** A command run by a data view, with its output. */
-export interface RunState extends RecordedOutput {
+export interface RunPurpose {
+  /** Set if the command starts a member's process instead of sending a request. */
+  readonly startsMember?: true;
+}
+
+export interface RunState extends RecordedOutput, RunPurpose {
   readonly id: number;
   readonly view: DataView;
   /** Name of its terminal in the simulation worker. */
@@ -43,6 +48,7 @@ export function withRun(
   data: DataState,
   view: DataView,
   line: string,
+  purpose?: RunPurpose,
 ): { readonly data: DataState; readonly run: RunState; readonly interrupted: string | undefined } {
   const names = Array.from({ length: SLOTS }, (_, i) => `data-${i + 1}`);
   const busy = data.runs.filter(({ output }) => output.busy);
@@ -54,6 +60,7 @@ export function withRun(
     view,
     terminal,
     line,
+    ...purpose,
     output: { ...EMPTY_TERMINAL, busy: true },
     versions: [],
   };

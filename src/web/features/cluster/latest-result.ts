@@ -57,10 +57,8 @@ export function categoryOf({ fact }: FeedItem): Category {
 const isResult = (item: FeedItem): boolean =>
   ['news', 'success', 'failure'].includes(categoryOf(item));
 
-const WRITE_LABEL = /^(put|del|txn)\b/;
-
 const isWritten = ({ fact }: FeedItem): boolean =>
-  fact.type === 'answered' && fact.ok && WRITE_LABEL.test(fact.label);
+  fact.type === 'answered' && fact.ok && fact.isKeyWrite === true && !fact.mayStillFail;
 
 /** Returns whether a leader appends or sends a write's entry in this event. */
 const carries = ({ fact }: FeedItem, write: WriteOutcome | undefined): boolean =>
@@ -173,7 +171,7 @@ function standingFailure({ feed, headline, now }: NarratedRun): FeedItem | undef
   if (headline.type !== 'leader' || now <= resultAt + EPISODE_MICROS) return undefined;
   const item = lastBeforeRecovery(feed);
   const fact = item?.fact;
-  const hasFailed = fact?.type === 'request-failed' && WRITE_LABEL.test(fact.label);
+  const hasFailed = fact?.type === 'request-failed' && fact.isWrite === true;
   return hasFailed || fact?.type === 'write-settled' ? item : undefined;
 }
 

@@ -140,7 +140,7 @@ describe('latest event caption', () => {
     const feed = [
       item(1, APPENDED),
       item(2, COMMITTED),
-      item(3, { ...answered, error: '', revision: 2 }, 2),
+      item(3, { ...answered, error: '', revision: 2, isKeyWrite: true }, 2),
     ];
     let state = updateCaption(EMPTY_CAPTION, seen(feed.slice(0, 1)), 0);
     const told = [500, 1_000, 2_500, 9_000].map((wall) => {
@@ -197,7 +197,15 @@ describe('after a write that an isolated member missed', () => {
   };
   const facts: readonly FeedEvent[] = [
     COMMITTED,
-    { type: 'answered', client: 'you', label: 'put fruit fig', ok: true, error: '', revision: 2 },
+    {
+      type: 'answered',
+      client: 'you',
+      label: 'put fruit fig',
+      ok: true,
+      error: '',
+      revision: 2,
+      isKeyWrite: true,
+    },
     lost,
     lost,
     { type: 'became-candidate' },

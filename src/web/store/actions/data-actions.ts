@@ -3,7 +3,7 @@
 import type { ResponseFor, DataQuery, DataSource } from '#protocol/data/data.ts';
 import type { SimController } from '#protocol/controller.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
-import { withRun, type DataState } from '#web/store/data-state.ts';
+import { withRun, type DataState, type RunPurpose } from '#web/store/data-state.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import { withEntered } from '#web/store/terminal/terminal-history.ts';
 import { withClick, withNewTab, withScreen } from '#web/store/terminal/terminal-tabs.ts';
@@ -41,8 +41,8 @@ export function dataActions(tools: ActionContext) {
       change((data) => ({ ...data, member }));
     },
     /** Runs a data view's shell command and returns the run's ID. */
-    runLine: (view: DataView, line: string) => {
-      const { data, run, interrupted } = withRun(store.getState().data, view, line);
+    runLine: (view: DataView, line: string, purpose?: RunPurpose) => {
+      const { data, run, interrupted } = withRun(store.getState().data, view, line, purpose);
       store.setState((state) => ({
         data,
         lastCommand: { line, error: undefined },

@@ -48,6 +48,7 @@ export function counterpartOf([latest, ...earlier]: readonly PanelRequest[]):
   if (latest === undefined || !isWrite(latest) || !latest.partition?.length) return undefined;
   const sides = JSON.stringify(latest.partition);
   return earlier.find((each, at) => {
+    if (each.predatesPartition) return false;
     const isSameSplit = JSON.stringify(each.partition) === sides;
     // A write to the minority can time out after the repair.
     if (latest.code === 0) return isFailedWrite(each) && (isSameSplit || at === 0);
@@ -68,6 +69,7 @@ export function currentResponse(state: RequestsState): PanelRequest | undefined 
   const latest = [clicked, typed].find((each) => each !== undefined && each.id >= latestId);
   if (latest === undefined || isRunning(latest)) return undefined;
   if (isFailedWrite(latest)) return latest;
+  if (latest.predatesPartition && partition?.length) return undefined;
   return JSON.stringify(latest.partition) === JSON.stringify(partition) ? latest : undefined;
 }
 

@@ -27,7 +27,7 @@ function useCloseOnChange(): void {
   const runId = useAppState(({ data }) => data.runs.at(-1)?.id ?? 0);
   const [opened] = useState({ change, runId });
   // Starting a member changes no membership, and the dialog has the next step.
-  const isChange = last !== undefined && last.id > opened.runId && !last.line.startsWith('play ');
+  const isChange = last !== undefined && last.id > opened.runId && !last.startsMember;
   const output = isChange ? last.output : undefined;
   const isAccepted = output?.busy === true ? change > opened.change : output?.code === 0;
   useEffect(() => {

@@ -3,8 +3,10 @@
 import { lazy, useEffect, type JSX } from 'react';
 import { Loadable } from '#web/shared/components/Loadable.tsx';
 import { ConfirmDialog } from '#web/shared/components/ConfirmDialog.tsx';
+import { CopyStatus } from '#web/shared/components/CopyStatus.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { ErrorBoundary, LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
+import { Stack } from '#web/shared/components/Flex.tsx';
 import { GlossaryTooltip } from '#web/shared/glossary/GlossaryTooltip.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ContextMenu } from '#web/features/menus/ContextMenu.tsx';
@@ -66,6 +68,21 @@ function PresetDialog(): JSX.Element {
   );
 }
 
+/** Not lazy, because it also shows the report of a failed download. */
+function UncopiedDialog(): JSX.Element | undefined {
+  const { share } = useMessages();
+  const { showUncopied } = useActions();
+  const text = useAppState((state) => state.uncopied);
+  if (text === undefined) return undefined;
+  return (
+    <Dialog title={share.copyManually} onClose={() => showUncopied(undefined)}>
+      <Stack as="form">
+        <CopyStatus result={{ text, isCopied: false }} />
+      </Stack>
+    </Dialog>
+  );
+}
+
 function FailedDialog({ message }: { readonly message: JSX.Element }): JSX.Element {
   return <Dialog title={useMessages().failedPart.title}>{message}</Dialog>;
 }
@@ -102,6 +119,7 @@ export function Overlays(): JSX.Element {
         </ErrorBoundary>
       )}
       <ErrorBoundary wrap={asNotice}>
+        <UncopiedDialog />
         <FileDropZone />
         <LiveAnnouncer />
         <GlossaryTooltip />

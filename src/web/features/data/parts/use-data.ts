@@ -10,7 +10,7 @@ import type { DataView } from '#protocol/data/data-view.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import { selectedMember } from '#protocol/selection.ts';
 import { etcdctlLine } from '#web/store/command-lines.ts';
-import { lastShownRun, type RunState } from '#web/store/data-state.ts';
+import { lastShownRun, type RunPurpose, type RunState } from '#web/store/data-state.ts';
 import { useActions, usePage, useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** Minimum interval between queries. */
@@ -134,7 +134,7 @@ export interface ViewCommands {
   /** Builds an etcdctl command for the target member. */
   readonly etcdctl: (...words: readonly string[]) => string;
   /** Runs a command and echoes it. */
-  readonly run: (line: string) => number;
+  readonly run: (line: string, purpose?: RunPurpose) => number;
   readonly last: RunState | undefined;
 }
 
@@ -146,7 +146,7 @@ export function useViewCommands(view: DataView): ViewCommands {
   const url = member?.clientUrl ?? '';
   return {
     etcdctl: (...words) => etcdctlLine(url, words),
-    run: (line) => runLine(view, line),
+    run: (line, purpose) => runLine(view, line, purpose),
     last,
   };
 }

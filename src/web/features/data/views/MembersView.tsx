@@ -169,7 +169,7 @@ export function AddMemberWizard({
           <Button
             variant="primary"
             onClick={() => {
-              run(`play start ${name}`);
+              run(`play start ${name}`, { startsMember: true });
             }}
           >
             {messages.members.start(name)}
