@@ -78,6 +78,7 @@ function createTools(given: PageEnvironment): ActionContext {
     click: (line) => {
       store.setState((state) => ({
         lastCommand: { line, error: undefined },
+        actionCount: state.actionCount + 1,
         terminals: withClick(state.terminals, line),
         // The user has moved on from the explanation, and may need the client next.
         isWhyExpanded: false,

@@ -233,6 +233,10 @@ export interface PlaygroundState {
   readonly requestDraft: RequestDraft;
   readonly data: DataState;
   readonly lastCommand: LastCommand | undefined;
+  /** The number of commands, such as faults and repairs, that the cluster's controls have run. */
+  readonly actionCount: number;
+  /** Text that the clipboard refused, shown for the user to copy. */
+  readonly uncopied: string | undefined;
   /** Whether a command is blocked because the simulation is paused. */
   readonly needsTime: boolean;
   /** The selected item, which the Events tab explains. */
@@ -358,6 +362,8 @@ export function initialPlaygroundState(
     requestDraft: FIRST_REQUEST,
     data: INITIAL_DATA_STATE,
     lastCommand: undefined,
+    actionCount: 0,
+    uncopied: undefined,
     needsTime: false,
     selected: undefined,
     isWhyExpanded: false,

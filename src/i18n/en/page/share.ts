@@ -9,6 +9,7 @@ export const englishShare = {
     'Links, QR codes, embeds and files are not encrypted. Anyone who receives one can read this data.',
   copyLink: 'Copy link',
   copied: 'Copied.',
+  copyManually: 'Copy manually',
   notCopied: 'The clipboard is unavailable. Copy the text below.',
   showQr: 'QR code',
   openFile: 'Open a file…',

@@ -10,6 +10,7 @@ export const chineseShare: typeof englishShare = {
   notEncrypted: '链接、二维码、嵌入代码和文件都未加密，任何收到的人都能读取这些数据。',
   copyLink: '复制链接',
   copied: '已复制。',
+  copyManually: '手动复制',
   notCopied: '剪贴板不可用，请复制下面的文本。',
   showQr: '二维码',
   openFile: '打开文件…',

@@ -10,6 +10,7 @@ import { useAppState, useMessages } from '#web/shared/hooks/playground-context.t
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { usePageTitle } from '#web/shared/hooks/use-page-title.ts';
+import { useSingleAction } from '#web/shared/hooks/use-single-action.ts';
 import { useSteadyPress } from '#web/shared/hooks/use-steady-press.ts';
 import { useLessonTitle } from '#web/features/course/use-lesson-title.ts';
 import { Overlays } from '#web/app/layout/dialogs/Overlays.tsx';
@@ -95,6 +96,7 @@ function ClusterPage(): JSX.Element {
 
 export function App(): JSX.Element {
   useSteadyPress();
+  useSingleAction();
   const page = useAppState((state) => state.route.page);
   // The header is outside of the layouts, so that its links keep the focus between pages.
   const hasHeader = useAppState(({ mode }) => mode === 'page' || page !== 'playground');

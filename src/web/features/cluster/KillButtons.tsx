@@ -48,11 +48,11 @@ const KillButton = memo(function KillButton({
       style={{ left, top, width: right - left, height: bottom - top }}
       data-hidden={isHidden || undefined}
       aria-label={`${text} ${name}`}
-      onClick={() =>
-        isUnstarted
-          ? void startAdded(playground, name)
-          : clickMemberAction(action === 'kill' ? 'kill' : 'restart', name)
-      }
+      onClick={({ detail }) => {
+        if (!isUnstarted) clickMemberAction(action === 'kill' ? 'kill' : 'restart', name);
+        // This command follows a query, which can be too late for `useSingleAction`.
+        else if (detail <= 1) void startAdded(playground, name);
+      }}
     >
       <span>{text}</span>
     </Button>

@@ -11,6 +11,7 @@ import { CardPicture } from '#web/features/examples/CardPicture.tsx';
 import { englishExamples } from '#i18n/en/examples.ts';
 import { QrCode } from '#web/shared/components/QrCode.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useCopy } from '#web/shared/hooks/use-copy.ts';
 
 interface ExampleCardProps {
   readonly id: ExampleId;
@@ -20,10 +21,10 @@ interface ExampleCardProps {
 export function ExampleCard({ id, example }: ExampleCardProps): JSX.Element {
   const messages = useMessages(englishExamples);
   const { lesson, share } = useMessages();
-  const { copy, lessonLink } = useActions();
+  const { lessonLink } = useActions();
+  const { copy, copied, reset } = useCopy();
   const [, title] = useLocalizeLessonText()(example.title);
   const isOpening = useAppState((state) => state.lessonOpening === id);
-  const [isCopied, setCopied] = useState(false);
   const [showsQr, setShowsQr] = useState(false);
   const heading = useId();
   const link = lessonLink(id, 0);
@@ -52,10 +53,10 @@ export function ExampleCard({ id, example }: ExampleCardProps): JSX.Element {
           variant="text"
           aria-describedby={heading}
           aria-live="polite"
-          onClick={() => void copy(link).then(setCopied)}
-          onBlur={() => setCopied(false)}
+          onClick={() => copy(link)}
+          onBlur={reset}
         >
-          {isCopied ? share.copied : messages.copyLink}
+          {copied === link ? share.copied : messages.copyLink}
         </Button>
         <Button variant="text" aria-describedby={heading} onClick={() => setShowsQr(true)}>
           {messages.qr}

@@ -11,6 +11,7 @@ import {
   useAppState,
   useMessages,
 } from '#web/shared/hooks/playground-context.ts';
+import { useCopy } from '#web/shared/hooks/use-copy.ts';
 import { MenuList } from '#web/shared/menu/MenuList.tsx';
 import { menuContent, type MenuContent } from '#web/features/menus/menu-content.ts';
 import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
@@ -58,8 +59,7 @@ function Entries({
 
 function LineOf({ entry }: { readonly entry: MenuEntry | undefined }): JSX.Element {
   const messages = useMessages();
-  const { copy } = useActions();
-  const [copied, setCopied] = useState('');
+  const { copy, copied } = useCopy();
   const line = entry !== undefined && 'line' in entry ? entry.line : '';
   return (
     <div className="menu-line">
@@ -68,13 +68,9 @@ function LineOf({ entry }: { readonly entry: MenuEntry | undefined }): JSX.Eleme
         variant="link"
         disabled={line === ''}
         aria-label={messages.controls.copyLine}
-        onClick={() => {
-          void copy(line).then((done) => {
-            setCopied(done ? line : '');
-          });
-        }}
+        onClick={() => copy(line)}
       >
-        <CopyIcon done={copied !== '' && copied === line} />
+        <CopyIcon done={copied === line} />
       </Button>
     </div>
   );

@@ -3,7 +3,7 @@
  * links to the direct connection page.
  */
 
-import { useState, type JSX } from 'react';
+import type { JSX } from 'react';
 import { englishRemote, type RemoteMessages } from '#i18n/en/remote.ts';
 import { Button, buttonClass } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
@@ -12,6 +12,7 @@ import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useCopy } from '#web/shared/hooks/use-copy.ts';
 import '#web/shared/styles/forms.css';
 import '#web/features/remote/remote.css';
 
@@ -28,8 +29,7 @@ const SAMPLE_COMMANDS = [
 ] as const;
 
 function Sample({ sample }: Pick<RemoteMessages['attach'], 'sample'>): JSX.Element {
-  const { copy } = useActions();
-  const [copied, setCopied] = useState('');
+  const { copy, copied } = useCopy();
   return (
     <Card as="section" padding="normal" gap={12} className="attach-card">
       <h2>{sample.title}</h2>
@@ -40,11 +40,7 @@ function Sample({ sample }: Pick<RemoteMessages['attach'], 'sample'>): JSX.Eleme
             <code>
               <CommandLine line={line} />
             </code>
-            <Button
-              variant="icon"
-              aria-label={sample.copy(line)}
-              onClick={() => void copy(line).then((isDone) => setCopied(isDone ? line : ''))}
-            >
+            <Button variant="icon" aria-label={sample.copy(line)} onClick={() => copy(line)}>
               <CopyIcon done={copied === line} />
             </Button>
           </p>

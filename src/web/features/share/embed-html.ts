@@ -10,7 +10,7 @@ const LOG = { header: 60, row: 20 } as const;
 const LESSON = { width: 1000, height: 680 } as const;
 
 const iframe = (source: string, width: number, height: number): string =>
-  `<iframe src="${source}" title="etcd playground" width="${width}" height="${height}"></iframe>`;
+  `<iframe src="${source}" title="etcd playground" width="${width}" height="${height}" allow="clipboard-write"></iframe>`;
 
 export const lessonEmbedHtml = (link: string): string =>
   iframe(`${link}&embed`, LESSON.width, LESSON.height);

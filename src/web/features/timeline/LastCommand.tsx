@@ -1,7 +1,8 @@
-import { useState, type JSX } from 'react';
+import type { JSX } from 'react';
 import { Button } from '#web/shared/components/Button.tsx';
 import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useCopy } from '#web/shared/hooks/use-copy.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { lastCommandLine } from '#web/store/requests/last-command-line.ts';
 
@@ -10,8 +11,7 @@ export function LastCommand(): JSX.Element | undefined {
   const messages = useMessages();
   const line = useAppState(lastCommandLine);
   const error = useAppState((state) => state.lastCommand?.error);
-  const { copy } = useActions();
-  const [copied, setCopied] = useState('');
+  const { copy, copied } = useCopy();
   if (line === undefined) return undefined;
   return (
     <p className="last-command" title={messages.actions.lastCommand}>
@@ -22,15 +22,7 @@ export function LastCommand(): JSX.Element | undefined {
       <code tabIndex={0}>
         <CommandLine line={line} />
       </code>
-      <Button
-        variant="link"
-        aria-label={messages.controls.copyLine}
-        onClick={() => {
-          void copy(line).then((done) => {
-            setCopied(done ? line : '');
-          });
-        }}
-      >
+      <Button variant="link" aria-label={messages.controls.copyLine} onClick={() => copy(line)}>
         <CopyIcon done={copied === line} />
       </Button>
       {error !== undefined && (

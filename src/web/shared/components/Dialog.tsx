@@ -5,7 +5,7 @@ import { LoadFailureMessage } from '#web/shared/components/ErrorBoundary.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { PHONE } from '#web/shared/styles/breakpoints.ts';
 
-const FIRST_FIELD = 'form :is(input:checked, input:not([type=radio]))';
+const FIRST_FIELD = 'form :is(input:checked, input:not([type=radio]), textarea[readonly])';
 
 /** Modal dialog. The browser traps focus, and Escape closes it. */
 interface DialogProps {

@@ -228,6 +228,7 @@ export function pageActions(tools: ActionContext) {
       send(env.controller.startOver());
     },
     copy: env.copy,
+    showUncopied: (uncopied: string | undefined) => store.setState({ uncopied, menu: undefined }),
     deleteStored: () => {
       const preferences = readPreferences(undefined);
       store.setState({

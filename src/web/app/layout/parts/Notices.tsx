@@ -10,21 +10,17 @@ import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
 import type { BadParameter, NoticeState, PlaygroundState } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useCopy } from '#web/shared/hooks/use-copy.ts';
 import { hasLesson } from '#web/store/actions/lesson-actions.ts';
 import { newestNotice } from '#web/app/layout/parts/newest-notice.ts';
 
 function CopyReport({ report }: { readonly report: string }): JSX.Element {
   const messages = useMessages();
-  const { copy } = useActions();
-  const [copied, setCopied] = useState(false);
+  const { copy, copied } = useCopy();
   const isSensitive = useMemo(() => sensitiveInRunFile(report).length > 0, [report]);
   return (
-    <Button
-      onClick={() => {
-        void copy(report).then(setCopied);
-      }}
-    >
-      {copied
+    <Button onClick={() => copy(report)}>
+      {copied === report
         ? messages.notices.copied
         : isSensitive
           ? messages.notices.copySensitiveReport

@@ -1,12 +1,13 @@
 /** Optional parts of a guided step. */
 
-import { useState, type JSX } from 'react';
+import type { JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
-import { useActions, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useCopy } from '#web/shared/hooks/use-copy.ts';
 import { Prose } from '#web/features/course/card/Prose.tsx';
 import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 
@@ -19,15 +20,15 @@ export function Snippet({
   readonly snippet: NonNullable<GuidedView['snippet']>;
 }): JSX.Element {
   const messages = useMessages(englishPlayer);
-  const { copy } = useActions();
+  const { copy, copied } = useCopy();
   const { title } = snippet;
   const [, text] = useLocalizeLessonText()(snippet.text);
-  const [isCopied, setIsCopied] = useState(false);
+  const isCopied = copied === text;
   return (
     <figure className="lesson-snippet" data-long={text.split('\n').length > SHORT_LINES}>
       <figcaption>
         <span>{title && <Sentence text={title} />}</span>
-        <Button variant="link" onClick={() => void copy(text).then(setIsCopied)}>
+        <Button variant="link" onClick={() => copy(text)}>
           <CopyIcon done={isCopied} /> {isCopied ? messages.copied : messages.copy}
         </Button>
       </figcaption>
