@@ -39,6 +39,23 @@ test('Enter that confirms IME input runs nothing', async ({ page, playground }) 
   await composeTwice(page.locator('.terminal-line input'), 'ec', 'ho');
 });
 
+test('Enter that confirms IME input does not connect real.html', async ({ page }) => {
+  await page.goto('./real.html');
+  const form = page.locator('form');
+  await form.evaluate((element) =>
+    element.addEventListener('submit', (event) => {
+      // Nothing may connect to the default endpoint.
+      event.preventDefault();
+      event.stopPropagation();
+      element.toggleAttribute('data-submitted', true);
+    }),
+  );
+  await composeTwice(form.getByRole('textbox').first(), 'et', 'cd');
+  await expect(form).not.toHaveAttribute('data-submitted');
+  await page.keyboard.press('Enter');
+  await expect(form).toHaveAttribute('data-submitted');
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 360, height: 780 }, hasTouch: true, isMobile: true });
 

@@ -10,6 +10,7 @@ import { handleRemoteQuery, type RemotePageQuery } from '#runtime/remote/handle-
 import { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 import { DirectPage } from '#web/features/remote/DirectPage.tsx';
 import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
+import { ignoreInputMethodKeys } from '#web/app/input-method.ts';
 import { keepOfflineCopy } from '#web/app/offline-copy.ts';
 import { openRemotePage } from '#web/app/remote-page.tsx';
 import '#web/app/styles.ts';
@@ -17,6 +18,7 @@ import '#web/app/styles.ts';
 const HOME = './';
 
 keepOfflineCopy();
+ignoreInputMethodKeys();
 
 const element = document.getElementById('root');
 if (element === null) throw new Error('real.html has no #root');
