@@ -28,3 +28,17 @@ test('a step shows two separate majorities, whatever the learner did before', as
   await lesson.advanceTo(2);
   await expect(page.locator('.majority-verdict')).toContainText('Two leaders in one term!');
 });
+
+test('in a lecture, tiles keep the arrows only if reached by keyboard', async ({ page }) => {
+  await page.goto('./?lesson=election-restriction&beat=11&lecture=raft');
+  const tiles = page.locator('.majority-row').last().getByRole('button');
+  await tiles.first().dragTo(tiles.last());
+  await expect(page.locator('.step-card')).toHaveAttribute('data-phase', 'standing');
+  const step = page.url();
+  for (const key of ['Tab', 'Tab', 'ArrowLeft']) await page.keyboard.press(key);
+  await expect(tiles.nth(1)).toHaveAttribute('aria-pressed', 'true');
+  await expect(page).toHaveURL(step);
+  await tiles.nth(1).dragTo(tiles.first());
+  await page.keyboard.press('ArrowRight');
+  await expect(page).not.toHaveURL(step);
+});

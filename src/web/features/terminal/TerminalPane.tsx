@@ -159,6 +159,7 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
         </span>
         <input
           ref={input}
+          data-active={focused || undefined}
           aria-label={label}
           value={typing.value}
           {...VERBATIM}

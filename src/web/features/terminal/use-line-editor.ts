@@ -1,6 +1,13 @@
 /** Terminal line editing: history, history search, completion and shell shortcuts. */
 
-import { useState, type ClipboardEvent, type KeyboardEvent, type RefObject } from 'react';
+import {
+  useLayoutEffect,
+  useState,
+  type ClipboardEvent,
+  type KeyboardEvent,
+  type RefObject,
+} from 'react';
+import { takeTypedAhead } from '#web/shared/commands/terminal-keys.ts';
 import { searchInputHistory } from '#web/store/terminal/terminal-history.ts';
 import { usePaste } from '#web/features/terminal/use-paste.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
@@ -61,6 +68,14 @@ export function useLineEditor(
   const [search, setSearch] = useState<Search>();
   const [choices, setChoices] = useState<readonly string[]>([]);
   const { onPaste, afterPastes, endLine } = usePaste(terminal, setText);
+  useLayoutEffect(() => {
+    if (playground.store.getState().terminals.active !== terminal) return;
+    const lines = takeTypedAhead().split('\n');
+    const draft = lines.pop();
+    for (const line of lines) type(terminal, line);
+    // oxlint-disable-next-line react/set-state-in-effect -- keys can arrive until the commit
+    if (draft) setText(draft);
+  }, [playground, terminal, type]);
   const typed = (): readonly string[] =>
     screenOf(playground.store.getState().terminals, terminal).typed;
   const set = (text: string): void => {

@@ -3,6 +3,10 @@
 /** The fields that keep their keys while the spotlight is on. */
 export const TEXT_FIELD = 'input:not(.lesson-hands *, [type="range"]), textarea';
 
+/** The elements that keep their keys even if the pointer gave them the focus. */
+export const NEEDS_KEYS =
+  'input:not([type="checkbox"], [type="radio"], [type="range"]), textarea, [contenteditable], dialog, [role="menu"]';
+
 export function isTyping(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLElement &&

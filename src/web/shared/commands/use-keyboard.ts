@@ -10,8 +10,9 @@ import { selectedMember } from '#protocol/selection.ts';
 import type { Playground } from '#web/store/playground.ts';
 import { commandOfKey, runCommand, type PageCommand } from '#web/shared/commands/page-commands.ts';
 import { createDoublePressDetector } from '#web/shared/commands/double-press.ts';
-import { isFieldKey, isTyping, TEXT_FIELD } from '#web/shared/commands/field-keys.ts';
+import { isFieldKey, isTyping, NEEDS_KEYS, TEXT_FIELD } from '#web/shared/commands/field-keys.ts';
 import { isForwardKey, lessonKeyHandler } from '#web/shared/commands/lesson-keys.ts';
+import { notePress, passToTerminal } from '#web/shared/commands/terminal-keys.ts';
 import { usePage } from '#web/shared/hooks/playground-context.ts';
 import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
 
@@ -21,9 +22,6 @@ function isButton(target: EventTarget | null): boolean {
     ':is(button, [role="button"], a, summary):not(.lesson-answers [aria-disabled="true"])';
   return target instanceof Element && target.closest(control) !== null;
 }
-
-const NEEDS_KEYS =
-  'input:not([type="checkbox"], [type="radio"], [type="range"]), textarea, [contenteditable], dialog, [role="menu"]';
 
 /** Returns true for elements that handle navigation keys themselves. */
 function handlesNavigationKeys(target: EventTarget | null): boolean {
@@ -122,6 +120,21 @@ function withModifier(event: KeyboardEvent, playground: Playground): boolean {
   );
 }
 
+/** Returns whether a key changes the step of a presented lesson, whichever control was clicked. */
+function changesStep(event: KeyboardEvent, playground: Playground): boolean {
+  const { key, target, ctrlKey, metaKey, altKey } = event;
+  const state = playground.store.getState();
+  if (ctrlKey || metaKey || altKey || state.hasSpotlight || state.dialog !== undefined)
+    return false;
+  if (!(target instanceof Element) || target.closest(NEEDS_KEYS) !== null) return false;
+  if (target.matches('select') && (key === 'ArrowUp' || key === 'ArrowDown')) return false;
+  return (
+    layoutOptionsOf(state).hasAudience &&
+    key in CLICKER &&
+    lessonKeyHandler(key, playground) !== undefined
+  );
+}
+
 /** Listens for global shortcuts while a cluster is shown. */
 export function useKeyboard(): void {
   const { playground } = usePage();
@@ -140,12 +153,18 @@ export function useKeyboard(): void {
         target.closest(NEEDS_KEYS) === null
       );
     };
-    // Runs before the focused control, which would take Space as another click.
+    // Runs before the focused control, which would take Space as another click, or keep an arrow.
     const onKeyDownCapture = (event: KeyboardEvent): void => {
       // A tooltip is gone by the time that the key bubbles.
       closesPopup = event.key === 'Escape' && hasNativePopup();
       if (event.key === 'Tab') isFocusFromPointer = false;
-      if (event.key !== ' ' || !passesClicked(event)) return;
+      if (!closesPopup && passToTerminal(event, store.getState()))
+        return event.stopImmediatePropagation();
+      const isForPresenter =
+        event.key === ' '
+          ? passesClicked(event)
+          : isFocusFromPointer && changesStep(event, playground);
+      if (!isForPresenter) return;
       event.preventDefault();
       event.stopPropagation();
       act(event, isDoublePress(event), playground);
@@ -182,10 +201,14 @@ export function useKeyboard(): void {
         return;
       if (act(event, isDouble, playground)) event.preventDefault();
     };
+    const onPointerDown = (event: PointerEvent): void => {
+      isFocusFromPointer = true;
+      notePress(event, store.getState());
+    };
     const listening = new AbortController();
     const { signal } = listening;
     const early = { signal, capture: true };
-    window.addEventListener('pointerdown', () => (isFocusFromPointer = true), early);
+    window.addEventListener('pointerdown', onPointerDown, early);
     window.addEventListener('keydown', onKeyDownCapture, early);
     window.addEventListener('keydown', onKeyDown, { signal });
     return () => listening.abort();

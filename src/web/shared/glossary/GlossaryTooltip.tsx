@@ -60,7 +60,7 @@ export function GlossaryTooltip(): JSX.Element {
     document.addEventListener('focusin', look, options);
     // A key or a new element under the pointer can mean that the term is gone.
     for (const type of ['pointerover', 'focusout', 'scroll', 'keydown'])
-      document.addEventListener(type, leave, options);
+      window.addEventListener(type, leave, options);
     return () => listening.abort();
   }, []);
   const entry = shown?.means

@@ -3,6 +3,7 @@
 import { lazy, useLayoutEffect, type ComponentType, type JSX } from 'react';
 import { assert, assertDefined } from '#base/assert.ts';
 import type { PanelTab } from '#web/store/navigation/panel.ts';
+import { startTypeAhead } from '#web/shared/commands/terminal-keys.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { WhyTab } from '#web/features/analysis/explain/WhyTab.tsx';
 import { ClientPanel } from '#web/features/client/ClientPanel.tsx';
@@ -29,26 +30,8 @@ const TABS: Readonly<Record<string, ComponentType>> = {
   })),
 };
 
-/**
- * Swallows characters typed while the terminal loads, so that they do not trigger shortcuts. Escape
- * returns to the shortcuts, as it does in the terminal.
- */
 function TerminalPlaceholder(): undefined {
-  useLayoutEffect(() => {
-    const swallow = (event: KeyboardEvent): void => {
-      if (event.key === 'Escape') {
-        stop();
-        // The terminal does not take the focus from its tab.
-        document
-          .querySelector<HTMLElement>('[data-tab="terminal"]')
-          ?.focus({ preventScroll: true });
-      } else if (event.key.length === 1 && !event.ctrlKey && !event.metaKey && !event.altKey)
-        event.stopImmediatePropagation();
-    };
-    const stop = (): void => window.removeEventListener('keydown', swallow, { capture: true });
-    window.addEventListener('keydown', swallow, { capture: true });
-    return stop;
-  }, []);
+  useLayoutEffect(() => startTypeAhead(), []);
 }
 
 export function PanelBody({ tab }: { readonly tab: PanelTab }): JSX.Element {

@@ -2,6 +2,7 @@
 
 import { useId, useRef, type JSX, type KeyboardEvent } from 'react';
 import { elementAt } from '#base/assert.ts';
+import { expectCommand, focusPrompt } from '#web/shared/commands/terminal-keys.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { frontPanelOf, isPanelOpen } from '#web/store/navigation/layout.ts';
@@ -29,9 +30,10 @@ export function PanelCard({ panels }: { readonly panels: readonly SidePanel[] })
   const card = useRef<HTMLDivElement>(null);
   const select = (next: PanelTab): void => {
     showTab(next);
+    if (next !== 'terminal') return;
+    expectCommand();
     // On a phone, the terminal's prompt and key bar would otherwise be below the screen.
-    if (next === 'terminal')
-      requestAnimationFrame(() => card.current?.scrollIntoView({ block: 'nearest' }));
+    requestAnimationFrame(() => card.current?.scrollIntoView({ block: 'nearest' }));
   };
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
     const step = ARROWS[event.key];
@@ -62,7 +64,12 @@ export function PanelCard({ panels }: { readonly panels: readonly SidePanel[] })
             aria-selected={tab === each}
             aria-controls={id}
             tabIndex={tab === each ? 0 : -1}
-            onClick={() => select(each)}
+            onClick={({ detail }) => {
+              select(each);
+              // A keyboard user stays in the tab list, and a tap must not open a keyboard.
+              const isMouse = detail > 0 && !matchMedia('(any-pointer: coarse)').matches;
+              if (each === 'terminal' && isMouse) focusPrompt();
+            }}
           >
             {isSidePanelTab(each) ? sidePanel(each).labels().tab : messages.panels[each]}
           </Button>
