@@ -13,10 +13,23 @@ import {
 } from '#web/shared/hooks/playground-context.ts';
 import { isPutting } from '#web/store/requests/shown-requests.ts';
 
+/** A larger cluster scrolls anyway, so its columns keep their full width. */
+const FITTED_MEMBERS_MAX = 5;
+/** A longer value is cut off anyway, so it may get shorter still to make room. */
+const SHORT_VALUE_MAX = 10;
+
 const isOutdated = ({ type }: KeyCopy): boolean => type === 'stale' || type === 'missing';
 
 /** Shortens a key to its end, because long keys usually share a prefix. */
 const keyEnd = (key: string): string => key.replace(/^.{2,}(.{9})$/su, '…$1');
+
+function Value({ text }: { readonly text: string }): JSX.Element {
+  return (
+    <code title={text} className={text.length > SHORT_VALUE_MAX ? 'key-value-long' : undefined}>
+      <span>{text}</span>
+    </code>
+  );
+}
 
 interface CellProps {
   readonly copy: KeyCopy;
@@ -35,7 +48,7 @@ function Cell(props: CellProps): JSX.Element {
   const content =
     'value' in copy ? (
       <>
-        {copy.value === '' ? emptyValue : <code title={copy.value}>{copy.value}</code>}
+        {copy.value === '' ? emptyValue : <Value text={copy.value} />}
         {copy.type === 'stale' && <span> {copies.stale}</span>}
       </>
     ) : (
@@ -109,7 +122,11 @@ export function KeyTable(): JSX.Element | undefined {
   return (
     <div className="key-table">
       <div className="key-table-scroll" role="group" aria-label={client.copies.title} tabIndex={0}>
-        <table aria-label={client.copies.title}>
+        <table
+          aria-label={client.copies.title}
+          className={members.length <= FITTED_MEMBERS_MAX ? 'key-table-fitted' : undefined}
+          data-members={members.length}
+        >
           <thead>
             <tr>
               <th scope="col">{client.key}</th>

@@ -11,10 +11,15 @@ import type { ClusterExtra } from '#web/features/cluster/drawing/cluster-data.ts
 import { ExpectedCluster } from '#web/features/cluster/ExpectedCluster.tsx';
 import { KillButtons } from '#web/features/cluster/KillButtons.tsx';
 import { useGlide } from '#web/features/cluster/use-glide.ts';
-import { useSize } from '#web/shared/hooks/use-size.ts';
+import { useSize, type Size } from '#web/shared/hooks/use-size.ts';
 import { clamp } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
-import { LANDSCAPE, presentationZoom } from '#web/shared/styles/breakpoints.ts';
+import {
+  LANDSCAPE,
+  NOT_WIDESCREEN,
+  presentationZoom,
+  SMALL_FRAME,
+} from '#web/shared/styles/breakpoints.ts';
 import { isPanelOpen } from '#web/store/navigation/layout.ts';
 
 const SpaceTime = lazy(async () => ({
@@ -32,11 +37,27 @@ const SHRUNK_HEIGHT = 110;
 const SPLIT = { width: 440, few: 290, many: 390 } as const;
 /** Beside a panel, a narrower ring (in pixels) shrinks a little, so that it stays a triangle. */
 const TRIANGLE = { width: 338, leastScale: 0.84 } as const;
+/** With less room, three members in large type form a zigzag, whose labels cover a link. */
+const LARGE_TRIANGLE = { width: 380, height: 210 } as const;
 
 /** Keeps text readable on a projector, but leaves a larger cluster room for roles and messages. */
 function projectedScale(fitting: number, count: number): number {
   const least = presentationZoom(window);
   return Math.max(least, count > 3 ? Math.min(fitting, 1.2 * least) : fitting);
+}
+
+function useZoom({ width, height }: Size, count: number, isRing: boolean): number {
+  const { largeText, maxScale } = useLayout();
+  const leastScale = useMedia(LANDSCAPE) ? TRIANGLE.leastScale : 1;
+  const mayZigzag = useMedia(NOT_WIDESCREEN) && count === 3;
+  const isSmallFrame = useMedia(SMALL_FRAME);
+  if (maxScale === undefined) return clamp(width / TRIANGLE.width, leastScale, 1);
+  // At full size, a ring drops its buttons and indexes before it shrinks its text.
+  if (!largeText) return isSmallFrame && isRing ? 1 : fittingScale(count, width, height, maxScale);
+  const most = mayZigzag
+    ? Math.min(maxScale, width / LARGE_TRIANGLE.width, height / LARGE_TRIANGLE.height)
+    : maxScale;
+  return projectedScale(fittingScale(count, width, height, most, true), count);
 }
 
 function Ring({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
@@ -56,23 +77,18 @@ export function ClusterViewArea({ extra }: { readonly extra?: ClusterExtra }): J
   const [ref, place] = useSize<HTMLDivElement>({ isUrgent: true });
   const count = useAppState((state) => state.frame?.members.length ?? 0);
   const expectsNewCluster = useAppState((state) => state.expectsNewCluster);
-  const leastScale = useMedia(LANDSCAPE) ? TRIANGLE.leastScale : 1;
-  const fitting =
-    maxScale === undefined
-      ? clamp(place.width / TRIANGLE.width, leastScale, 1)
-      : fittingScale(count, place.width, place.height, maxScale, largeText);
-  const zoom = largeText ? projectedScale(fitting, count) : fitting;
-  const size = useMemo(
-    () => ({ width: Math.floor(place.width / zoom), height: Math.floor(place.height / zoom) }),
-    [place, zoom],
-  );
-  const scene = useClusterViewScene(size, extra);
   const choosing = useAppState((state) => state.choosing);
   const wanted = useAppState(({ preferences }) =>
     preferences.table ? 'table' : preferences.stage,
   );
   // Partition sides can only be chosen on the ring.
   const view = choosing === undefined ? wanted : 'ring';
+  const zoom = useZoom(place, count, view === 'ring');
+  const size = useMemo(
+    () => ({ width: Math.floor(place.width / zoom), height: Math.floor(place.height / zoom) }),
+    [place, zoom],
+  );
+  const scene = useClusterViewScene(size, extra);
   const yieldsToLog = useAppState(
     (state) =>
       isPanelOpen(state, 'log') &&

@@ -4,7 +4,15 @@
  */
 export const BREAKPOINTS = {
   width: { upright: 576, phone: 600, narrow: 760, tablet: 940, laptop: 1240, desktop: 1400 },
-  height: { landscape: 520, projector: 600, short: 660, phone: 740, laptop: 790, desktop: 1000 },
+  height: {
+    embed: 440,
+    landscape: 520,
+    projector: 600,
+    short: 660,
+    phone: 740,
+    laptop: 790,
+    desktop: 1000,
+  },
 } as const;
 
 const { width, height } = BREAKPOINTS;
@@ -33,6 +41,12 @@ export const UPRIGHT_PHONE = `(width < ${width.upright}px)`;
 
 /** Matches short windows with two columns: a phone in landscape or a laptop at 200% zoom. */
 export const LANDSCAPE = `(width > ${width.phone}px) and (height <= ${height.landscape}px)`;
+
+/** Matches a 4:3 projector and a tablet in either orientation. */
+export const NOT_WIDESCREEN = '(aspect-ratio < 3 / 2)';
+
+/** Matches frames in which an embed's controls and details give way to the members. */
+export const SMALL_FRAME = `(height <= ${height.embed}px), (width <= ${width.phone}px) and (height <= ${height.landscape}px)`;
 
 /** Returns the zoom at which a presentation, which needs 800 × 600 px, fills a window. */
 export const presentationZoom = (view: { innerWidth: number; innerHeight: number }): number =>
