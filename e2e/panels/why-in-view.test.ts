@@ -7,7 +7,7 @@ const PLACES = ['.what-happened', '.client-responses', '.event-list'] as const;
 async function expectCauseFrom(page: Page, place: (typeof PLACES)[number]): Promise<void> {
   await page.locator(place).getByText('Why?').first().click();
   const cause = page.locator('.reasons > li').first();
-  await expect(cause).toContainText('1 of 3 voters was left; an election needed 2');
+  await expect(cause).toContainText('1 of 3 voters is left; an election needs 2');
   await expect(cause).toBeInViewport({ ratio: 0.99 });
 }
 

@@ -63,6 +63,6 @@ describe('English catalog', () => {
       skipped: true,
     });
     for (const { text } of [event, reason])
-      expect(text).toContain('; etcd shortens the first timeout after startup');
+      expect(text).toContain('; the first timeout after startup is shortened');
   });
 });

@@ -240,11 +240,13 @@ function entryQuestion({
 }
 
 function eventQuestion(
-  { item, isPast }: Extract<WhyQuestion, { readonly type: 'event' }>,
+  { item, isPast, keptLeader }: Extract<WhyQuestion, { readonly type: 'event' }>,
   code: MarkCode,
 ): string {
   const who = item.member ?? '';
   const { fact } = item;
+  if (keptLeader !== undefined)
+    return `Why was ${keptLeader} still the leader after ${fact.type === 'healed' ? 'the repair' : `${who} started`}?`;
   switch (fact.type) {
     case 'election-timeout':
       return `Why did ${who}’s election timer fire?`;
@@ -307,6 +309,7 @@ const FAULT_STATES: ReadonlySet<WhyFact['type']> = new Set<WhyFact['type']>([
   'forwarded-to',
   'held-by-network',
   'inbox-full',
+  'leader-kept',
   'leads-elsewhere',
   'link-setting',
   'minority-side',
@@ -321,9 +324,10 @@ const FAULT_STATES: ReadonlySet<WhyFact['type']> = new Set<WhyFact['type']>([
 
 function reason(fact: WhyFact, code = unmarked, isPast = false): WhySentence {
   const stated = statement(fact, code, isPast);
-  return isPast && FAULT_STATES.has(fact.type)
-    ? { ...stated, text: inPastTense(stated.text) }
-    : stated;
+  if (!isPast || !FAULT_STATES.has(fact.type)) return stated;
+  // After a timestamp, "was cut" would read as the moment of the fault.
+  const text = stated.text.replace(/ is (?=cut|frozen|partitioned)/, ' is still ');
+  return { ...stated, text: inPastTense(text) };
 }
 
 function statement(fact: WhyFact, code: MarkCode, isPast: boolean): WhySentence {

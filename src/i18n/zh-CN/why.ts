@@ -238,11 +238,13 @@ function entryQuestion({
 }
 
 function eventQuestion(
-  { item, isPast }: Extract<WhyQuestion, { readonly type: 'event' }>,
+  { item, isPast, keptLeader }: Extract<WhyQuestion, { readonly type: 'event' }>,
   code: MarkCode,
 ): string {
   const who = item.member ?? '';
   const { fact } = item;
+  if (keptLeader !== undefined)
+    return `${fact.type === 'healed' ? '网络恢复' : `${who} 启动`}后，${keptLeader} 为什么仍是领导者？`;
   switch (fact.type) {
     case 'election-timeout':
       return `${who} 的选举计时器为什么到期？`;

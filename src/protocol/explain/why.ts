@@ -91,8 +91,14 @@ export type WhyQuestion =
       readonly to: string;
       readonly state: 'travels' | 'arrived' | 'lost';
     }
-  /** `isPast` is set if the event's fault has ended. */
-  | { readonly type: 'event'; readonly item: FeedItem; readonly isPast?: true }
+  | {
+      readonly type: 'event';
+      readonly item: FeedItem;
+      /** Set if the event's fault has ended. */
+      readonly isPast?: true;
+      /** The leader, if the event is a repair or restart that no election followed. */
+      readonly keptLeader?: string;
+    }
   | {
       readonly type: 'link';
       readonly from: string;
@@ -452,7 +458,7 @@ export interface WhyReason {
    * events up to, the displayed time.
    */
   readonly of: number | undefined;
-  /** Set if the fact is an earlier state, or the event of a fault that has ended. */
+  /** Set if the fact is an earlier state or a fault's event, unless the fault is still active. */
   readonly isPast?: true;
 }
 

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { FAULT_MIXES } from '#analysis/chaos/fault-plans/mix.ts';
 import { assertDefined } from '#base/assert.ts';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+import { englishWhy } from '#i18n/en/why.ts';
 import { PAPER_CLUSTER } from '#protocol/controller.ts';
 import type { WhyFact } from '#protocol/explain/why.ts';
 import type { FeedItem } from '#protocol/feed.ts';
@@ -77,6 +78,8 @@ const DEMOS = {
   ],
   return: ['play isolate etcd-1', 6, 'play heal', 4],
   isolate: ['play isolate etcd-3', 4],
+  // The successor wins before the old leader's quorum check fails.
+  replace: [0.6, 'play isolate etcd-3', 3],
   freeze: ['play freeze etcd-3', 3, 'play thaw etcd-3', 1],
   majority: ['play kill etcd-3', 'play kill etcd-2', 5, 'play restart etcd-2', 4],
   followers: ['play kill etcd-1', 'play kill etcd-2', 5, 'play restart etcd-2', 4],
@@ -117,12 +120,7 @@ describe('a classroom demo', () => {
     ['kill', 'paper', 'killed timer:leader majority', undefined],
     ['split', 'etcd', 'killed timers-aligned split-vote timer:campaign majority', 'split-vote'],
     ['split', 'paper', 'killed timers-aligned split-vote timer:campaign majority', 'split-vote'],
-    [
-      'outdated',
-      'etcd',
-      'killed voter-restarted lease log-behind timer:leader majority',
-      'log-behind',
-    ],
+    ['outdated', 'etcd', 'killed voter-restarted log-behind timer:leader majority', 'log-behind'],
     ['outdated', 'paper', 'killed voter-restarted log-behind timer:leader majority', 'log-behind'],
     [
       'outdated',
@@ -177,6 +175,37 @@ it.each(['etcd', 'paper'] as const)(
     expect(live.at(-1)?.type).toBe('newer-term');
   },
 );
+
+it.each(['etcd', 'paper'] as const)('explains a handover with %s rules', async (rules) => {
+  const [lab, witness] = await play('transfer', rules);
+  const answered = lab.items.findLast(({ fact }) => fact.type === 'answered');
+  const stories = await checkedStories(lab, witness, assertDefined(answered, 'the response'));
+  const [live = [], , reloaded] = stories;
+  expect(live.map(gistOf)).toEqual(['transferred', 'majority']);
+  expect(reloaded).toEqual(live);
+  const { reasons } = await explainQueries.why(lab.inquiry, { type: 'member', name: 'etcd-1' });
+  expect(reasons.map(({ fact }) => fact)).toEqual(live);
+});
+
+async function englishAnswer(lab: LiveRunFixture, { id, at }: FeedItem): Promise<string> {
+  const { question, reasons } = await explainQueries.why(lab.inquiry, { type: 'event', id, at });
+  return [
+    englishWhy.question(question),
+    ...reasons.map(({ fact, isPast }) => englishWhy.reason(fact, undefined, isPast).text),
+  ].join('\n');
+}
+
+it('names an isolated leader’s successor, and uses the present tense until the repair', async () => {
+  const [lab] = await play('replace', 'etcd');
+  const fell = lab.fact('stepped-down');
+  expect(await englishAnswer(lab, fell)).toMatch(/to etcd-3 is cut\.\netcd-1 became leader/);
+  await lab.type('play heal');
+  await lab.pass(SECOND);
+  expect(await englishAnswer(lab, fell)).toContain('to etcd-3 was still cut.');
+  expect(await englishAnswer(lab, lab.fact('healed'))).toContain(
+    'Why was etcd-1 still the leader after the repair?',
+  );
+});
 
 describe.each(['etcd', 'paper', 'etcd timers'] as const)('random faults with %s rules', (rules) => {
   const SEEDS = Number(process.env['ELECTION_SEEDS'] ?? 1);

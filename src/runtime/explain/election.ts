@@ -217,7 +217,8 @@ export function whySteppedDown(
       needed: majorityOf(voters.count),
       of: voters.count,
     } as const;
-    return [eventReason(facts, check.known), ...silent];
+    const [, ...successor] = whyReplaced(context, leader.name, known);
+    return [eventReason(facts, check.known), ...silent, ...successor];
   }
   return whyNewerTerm(context, known);
 }

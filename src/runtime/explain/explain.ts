@@ -121,21 +121,25 @@ async function explainByReplay(
   )
     return undefined;
   const { id, at } = selection;
+  const kinds = context.run.recentFacts
+    .filter((item) => item.id === id)
+    .map(({ fact }) => fact.type);
+  // Until its response arrives, a request would be explained as hanging.
+  const isAnswer = kinds.includes('answered') && at + RESPONSE_MICROS < context.now;
+  const until = isAnswer ? at + RESPONSE_MICROS : at;
   const last = replayed.get(context.run);
-  if (last?.id === id && last.at === at) return last.answer;
+  if (last?.id === id && last.at === until) return last.answer;
   // An event selection holds an event ID.
   const actor = eventActor(id as EventId);
   // A failed request is selected by the event that opened it, and the time at which it ended.
   const isCall = context.run.sim.core.clients.has(actor);
   const endedAt = recordedFailure(context, id)?.at ?? at;
-  const endsFault = context.run.recentFacts.some(
-    (item) => item.id === id && ['stepped-down', 'healed', 'started'].includes(item.fact.type),
-  );
-  const micros = isCall ? REQUEST_MICROS : endsFault ? FAULT_MICROS : undefined;
+  const endsFault = kinds.some((kind) => ['stepped-down', 'healed', 'started'].includes(kind));
+  const micros = isCall || isAnswer ? REQUEST_MICROS : endsFault ? FAULT_MICROS : undefined;
   const since = micros === undefined ? undefined : Math.max(0, endedAt - micros);
-  const then = await context.earlier(at, since);
+  const then = await context.earlier(until, since);
   const answer = then && ((await whyEvent(then, id)) ?? (await whyLastResponder(then, actor)));
-  if (answer !== undefined) replayed.set(context.run, { id, at, answer });
+  if (answer !== undefined) replayed.set(context.run, { id, at: until, answer });
   return answer;
 }
 
@@ -176,7 +180,9 @@ async function whyEvent(context: ExplainContext, id: number): Promise<Explanatio
     item.fact.type === 'became-leader'
       ? await whyLeads(context, known)
       : eventReasons(context, known);
-  return { question: { type: 'event', item }, reasons, root: known };
+  const last = reasons.at(-1)?.fact;
+  const kept = last?.type === 'leader-kept' ? { keptLeader: last.leader } : {};
+  return { question: { type: 'event', item, ...kept }, reasons, root: known };
 }
 
 /**

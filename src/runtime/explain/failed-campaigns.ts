@@ -97,6 +97,10 @@ export function whyCampaignsFailed(
     const isOutranked = (other: Failure): boolean =>
       other.term === term && PRIORITY.indexOf(other.reason) < PRIORITY.indexOf(reason);
     if (term !== undefined && all.some(isOutranked)) continue;
+    // A candidate with an outdated log would have lost the pre-vote anyway.
+    const isOutdated = (other: Failure): boolean =>
+      other.candidate === failure.candidate && other.reason === 'log-behind';
+    if (term === undefined && reason === 'lease' && all.some(isOutdated)) continue;
     const key = `${reason}/${term === undefined}`;
     const group = groups.get(key);
     if (group === undefined) groups.set(key, [failure]);

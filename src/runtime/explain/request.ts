@@ -5,6 +5,7 @@
 
 import { NO_NODE, nodeId } from '#base/brand.ts';
 import { decodePlain } from '#base/serializable.ts';
+import { MaintenanceService } from '#etcd/api/rpc.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import {
   eventReason,
@@ -25,6 +26,7 @@ import { outcomeOf, traceRequest, type RequestTrace } from '#runtime/explain/req
 import { whyEntryNow, whyNoLeader } from '#runtime/explain/cluster.ts';
 import { hasLostQuorum, whyCommitted, whyStale } from '#runtime/explain/replication.ts';
 import { slowDiskReasons } from '#runtime/explain/disk.ts';
+import { whyLeads } from '#runtime/explain/election-win.ts';
 import { whyLost } from '#runtime/explain/message.ts';
 import {
   cancellationReasons,
@@ -76,7 +78,10 @@ async function requestReasons(
   const client = nameOf(context, trace.client);
   switch (what) {
     case 'done':
-      return { reasons: doneReasons(context, trace), root: ended?.known };
+      return {
+        reasons: [...doneReasons(context, trace), ...(await transferReasons(context, trace))],
+        root: ended?.known,
+      };
     case 'failed':
       return {
         reasons: [
@@ -179,6 +184,18 @@ function readIndexReasons(
   const { known, event } = readConfirmed;
   const member = nameOf(context, known.actor);
   return [eventReason({ type: 'got-read-index', member, index: event.index }, known)];
+}
+
+/** Explains the election that a leadership transfer waited for. */
+async function transferReasons(
+  context: ExplainContext,
+  { opened, answered }: RequestTrace,
+): Promise<readonly WhyReason[]> {
+  if (opened.event.method !== MaintenanceService.MoveLeader.path || answered === undefined)
+    return [];
+  const won = context.index.lastOf(answered.known.place, ['became-leader'], () => true);
+  // A transfer to the current leader needs no election.
+  return won === undefined || won.place < opened.known.place ? [] : whyLeads(context, won);
 }
 
 function doneReasons(context: ExplainContext, trace: RequestTrace): readonly WhyReason[] {

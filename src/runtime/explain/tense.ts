@@ -1,9 +1,10 @@
 /** Decides which parts of an explanation no longer describe the displayed time. */
 
 import { isRunning } from '#base/process-status.ts';
-import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
+import type { WhyFact, WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import { isRequestRecord } from '#protocol/request-record.ts';
+import { whyNoLeader } from '#runtime/explain/cluster.ts';
 import {
   nameOf,
   simMemberNamed,
@@ -102,9 +103,49 @@ function hasEnded(context: ExplainContext, { fact, member, at }: FeedItem): bool
   }
 }
 
+/** Returns whether a fact about an earlier time states a fault that is still active. */
+function continues(context: ExplainContext, fact: WhyFact): boolean {
+  const { links, clients } = context.run.sim.core;
+  const actorOf = (name: string): number | undefined =>
+    [...simMembers(context), ...clients.values()].find((each) => each.name === name)?.actor;
+  const isCut = (from: string, to: string): boolean => {
+    const [source, target] = [actorOf(from), actorOf(to)];
+    return source !== undefined && target !== undefined && links.isCut(source, target);
+  };
+  const areApart = (one: string, other: string): boolean => isCut(one, other) || isCut(other, one);
+  const is = (name: string, life: string): boolean => simMemberNamed(context, name)?.life === life;
+  switch (fact.type) {
+    case 'silent':
+      return fact.reason === 'cut' ? isCut(fact.member, fact.to) : is(fact.member, fact.reason);
+    case 'no-ballot':
+    case 'missing-ack':
+      return fact.reason === 'cut'
+        ? areApart(fact.voter, fact.type === 'no-ballot' ? fact.candidate : fact.leader)
+        : is(fact.voter, fact.reason);
+    case 'blocked':
+      return isCut(fact.from, fact.to);
+    case 'held-by-network':
+      return areApart(fact.client, fact.member);
+    case 'link-setting':
+      return !linkDiffers(context, fact.from, fact.to, fact.setting);
+    case 'alive':
+    case 'split':
+    case 'minority-side':
+      return whyNoLeader(
+        context,
+        fact.type === 'minority-side' ? simMemberNamed(context, fact.member) : undefined,
+      ).some(
+        (now) => now.fact.type === fact.type && JSON.stringify(now.fact) === JSON.stringify(fact),
+      );
+    default:
+      return false;
+  }
+}
+
 function isPast(context: ExplainContext, { fact, of }: WhyReason): boolean {
   if (fact.type === 'happened') return hasEnded(context, fact.item);
-  if (fact.type !== 'disk-unusable') return of !== undefined && of < context.now;
+  if (fact.type !== 'disk-unusable')
+    return of !== undefined && of < context.now && !continues(context, fact);
   // Its advice applies for as long as the problem lasts.
   const slot = simMemberNamed(context, fact.member);
   return slot === undefined || diskProblemOf(slot) !== fact.problem;

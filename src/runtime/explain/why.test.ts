@@ -347,7 +347,9 @@ describe('request explanations', () => {
       state: expect.stringMatching(/given-up|failed/) as string,
     }); // Asymmetric matchers are untyped.
     expect(factsOf(later, 'minority-side')).toHaveLength(1);
-    expect(later.reasons.filter(({ of }) => of !== undefined)).toEqual(ended);
+    expect(later.reasons.filter(({ of }) => of !== undefined)).toEqual(
+      ended.map((reason) => ({ ...reason, isPast: true })),
+    );
     for (const { of } of ended) expect(of).toBeLessThan(lab.run.playhead - 3 * SECOND);
   });
 

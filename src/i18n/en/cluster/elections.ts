@@ -43,7 +43,7 @@ function leaderLost({ leader, term, how, peers }: FactOf<'leader-lost'>): WhySen
       };
     case 'returning-member':
       return {
-        text: `${others} came back with a higher term, which forced ${who} to step down.`,
+        text: `${others} had raised its term while it was cut off. On its return, the higher term forced ${who} to step down.`,
         rule: RULE.terms,
       };
   }
@@ -61,7 +61,7 @@ function campaignsFailed({
   const when = `${terms.length === 1 ? 'Term' : 'Terms'} ${englishList(termRanges(terms))}`;
   const failed = (why: string, rule: string): WhySentence =>
     isPreVote
-      ? { text: `A pre-vote failed, so it raised no term: ${why}.`, rule: RULE.preVote }
+      ? { text: `Pre-voting failed without starting a new term: ${why}.`, rule: RULE.preVote }
       : { text: `${when} had no winner: ${why}.`, rule };
   switch (reason) {
     case 'split-vote':
@@ -76,13 +76,16 @@ function campaignsFailed({
       );
     case 'lease':
       return failed(
-        `${others} still recognized a leader and did not support ${who}`,
+        `${others} still believed that the leader was alive and did not support ${who}`,
         RULE.checkQuorum,
       );
     case 'unreachable': {
-      const cut = wasCut ? ` ${was(candidates)} cut off and` : '';
-      const down = peers.length === 0 ? '' : ` while ${notRunning(peers)}`;
-      return failed(`${who}${cut} could not reach a majority${down}`, RULE.election);
+      const faults = [
+        ...(wasCut ? [`${candidates.length === 1 ? 'it was' : 'they were'} cut off`] : []),
+        ...(peers.length === 0 ? [] : [notRunning(peers)]),
+      ];
+      const during = faults.length === 0 ? '' : ` while ${faults.join(' and ')}`;
+      return failed(`${who} could not reach a majority${during}`, RULE.election);
     }
     case 'unfinished':
       return failed(`${who} did not receive enough votes in time`, RULE.election);
@@ -113,7 +116,7 @@ function timedOut({ member, ticks, micros, skipped, start, isFirst }: FactOf<'ti
   const when =
     start === undefined ? ` after ${time} by its clock` : `, ${time} after ${timerStart(start)}`;
   const length = skipped
-    ? 'randomized; etcd shortens the first timeout after startup'
+    ? 'randomized; the first timeout after startup is shortened'
     : `${start?.by === 'user' ? '' : 'a randomized timeout of '}${ticks} ${ticks === 1 ? 'tick' : 'ticks'}`;
   return `${member}’s election timer ran out${isFirst === true ? ' first' : ''}${when} (${length}).`;
 }

@@ -67,16 +67,17 @@ const NO_MATCH: Readonly<Record<string, string>> = {
 
 const messageName = (kind: string): string => MESSAGES[kind] ?? `a message (${kind})`;
 
-function howWon({ after, votes, voters }: FactOf<'became-leader'>): string {
+/** Ends the caption of a win, which must fit on one line in Present mode. */
+function howWon({ after, votes, voters }: FactOf<'became-leader'>, winner: string): string {
   switch (after?.type) {
     case undefined:
-      return `with ${votes} of ${voters} votes`;
+      return ` with ${votes} of ${voters} votes`;
     case 'split-vote':
-      return 'after a split vote';
+      return ' after a split vote';
     case 'log-behind':
-      return `after ${after.member} lost with an outdated log`;
+      return `; ${after.member}’s log was outdated`;
     case 'returning-member':
-      return `after ${after.member}’s return deposed the leader`;
+      return `, which ${after.member === winner ? 'its' : `${after.member}’s`} return had forced`;
   }
 }
 
@@ -147,7 +148,7 @@ export function englishFact(item: FeedItem, code = unmarked): FactSentence {
     case 'election-timeout':
       return {
         actor,
-        text: `reached its election timeout after ${fact.ticks} ticks without a leader, about ${formatShortDuration(fact.afterMicros)} by its clock (randomized${fact.skipped ? '; etcd shortens the first timeout after startup' : ''})`,
+        text: `reached its election timeout after ${fact.ticks} ticks without a leader, about ${formatShortDuration(fact.afterMicros)} by its clock (randomized${fact.skipped ? '; the first timeout after startup is shortened' : ''})`,
         short: `${actor} reached its election timeout`,
         rule: RULE.election,
       };
@@ -183,7 +184,7 @@ export function englishFact(item: FeedItem, code = unmarked): FactSentence {
       return {
         actor,
         text: `became leader in term ${item.term ?? '?'} with ${fact.votes} of ${fact.voters} votes`,
-        short: `${actor} won the election for term ${item.term ?? '?'} ${howWon(fact)}`,
+        short: `${actor} won the election for term ${item.term ?? '?'}${howWon(fact, actor)}`,
         rule: RULE.election,
       };
     case 'stepped-down':

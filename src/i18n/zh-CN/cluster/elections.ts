@@ -38,7 +38,10 @@ function leaderLost({ leader, term, how, peers }: FactOf<'leader-lost'>): WhySen
     case 'deposed':
       return { text: `${who} 从 ${others} 得知更高的任期，随即退位。`, rule: RULE.terms };
     case 'returning-member':
-      return { text: `${others} 带着更高的任期重新连上，迫使${who} 退位。`, rule: RULE.terms };
+      return {
+        text: `${others} 在网络断开期间提高了任期。重新连上后，更高的任期迫使${who} 退位。`,
+        rule: RULE.terms,
+      };
   }
 }
 
@@ -58,13 +61,13 @@ function campaignsFailed({
   switch (reason) {
     case 'split-vote':
       return {
-        text: `${when} 出现选票瓜分：${who} 把票投给了自己，没有候选者得到多数票。`,
+        text: `${when} 出现选票瓜分：${who} 把票投给了自己，没有候选者得到多数派的选票。`,
         rule: RULE.election,
       };
     case 'log-behind':
       return failed(`${who} 的日志落后，被 ${others} 拒绝`, RULE.upToDate);
     case 'lease':
-      return failed(`${others} 当时仍认为有领导者，没有支持 ${who}`, RULE.checkQuorum);
+      return failed(`${others} 当时仍认为领导者还在运行，没有支持 ${who}`, RULE.checkQuorum);
     case 'unreachable':
       return failed(
         `当时 ${peers.length === 0 ? '' : `${others} 没有运行，`}${who} ${wasCut ? '的网络被切断，' : ''}联系不上多数派`,
@@ -97,7 +100,7 @@ function timerStart(start: TimerStart): string {
 function timedOut({ member, ticks, micros, skipped, start, isFirst }: FactOf<'timed-out'>): string {
   const since = start === undefined ? '按它自己的时钟历时' : `距${timerStart(start)}`;
   const length = skipped
-    ? 'etcd 启动后的第一次等待会缩短'
+    ? '启动后的第一次等待会缩短'
     : `${start?.by === 'user' ? '' : '随机抽到的超时为 '}${ticks} 个 tick`;
   return `${member} 的选举计时器${isFirst === true ? '最先' : ''}到期，${since}约 ${formatShortDuration(micros)}（${length}）。`;
 }

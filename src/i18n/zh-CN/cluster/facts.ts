@@ -73,9 +73,9 @@ function prelude({ after }: FactOf<'became-leader'>): string {
     case 'split-vote':
       return '，此前出现过选票瓜分';
     case 'log-behind':
-      return `，此前 ${after.member} 因日志落后而落选`;
+      return `，${after.member} 因日志落后而落选`;
     case 'returning-member':
-      return `，此前 ${after.member} 重新连上，迫使领导者退位`;
+      return `，选举由 ${after.member} 重连引起`;
   }
 }
 
@@ -143,7 +143,7 @@ export function chineseFact(item: FeedItem, code = unmarked): FactSentence {
     case 'election-timeout':
       return {
         actor,
-        text: `已有 ${fact.ticks} 个 tick（随机抽到，按自己的时钟约 ${formatShortDuration(fact.afterMicros)}${fact.skipped ? '；etcd 启动后的第一次等待会缩短' : ''}）没有收到本任期领导者的消息：选举计时器到期`,
+        text: `已有 ${fact.ticks} 个 tick（随机抽到，按自己的时钟约 ${formatShortDuration(fact.afterMicros)}${fact.skipped ? '；启动后的第一次等待会缩短' : ''}）没有收到本任期领导者的消息：选举计时器到期`,
         short: `${actor} 的选举计时器到期`,
         rule: RULE.election,
       };
