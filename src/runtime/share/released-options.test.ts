@@ -34,6 +34,15 @@ const RUNS = [
     },
     keys: ['fruit'],
   },
+  {
+    name: 'uncorrected',
+    behavior: 'an idle watch misses every second notification',
+    head: {
+      at: 5_857_000,
+      trace: '0117a05e80421070e580f12873ef9eac1fb8a6a669c57d9c3b3e8a53ffaa0d77',
+    },
+    keys: ['color'],
+  },
 ];
 
 it.each(
