@@ -39,6 +39,7 @@ const SUITES = [
   { name: 'gateway', kind: 'gateway', path: join(DATA, 'random') },
   { name: 'etcd-3.5', kind: 'etcd', path: join(DATA, '3.5.16', 'transcripts') },
   { name: 'gateway-3.5', kind: 'gateway', path: join(DATA, '3.5.16', 'random') },
+  { name: 'upstream-3.5', kind: 'etcd', path: join(DATA, 'upstream-3.5.16') },
   { name: 'etcd-3.6', kind: 'etcd', path: join(DATA, '3.6.14', 'transcripts') },
   { name: 'gateway-3.6', kind: 'gateway', path: join(DATA, '3.6.14', 'random') },
   { name: 'etcd-3.7', kind: 'etcd', path: join(DATA, '3.7.1', 'transcripts') },

@@ -10,8 +10,9 @@ import type { SimTime } from '#base/brand.ts';
 import type { Serializable, SerializableShape } from '#base/serializable.ts';
 import type { FileResponse, FileRequest } from '#terminal/file-request.ts';
 import type { ConnectionFailure, TlsClient } from '#base/tls/handshake.ts';
+import type { Compatibility } from '#base/compatibility-level.ts';
 
-export interface ProgramStart {
+export interface ProgramStart extends Compatibility {
   /** Command line, starting with the program name. */
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
@@ -108,6 +109,8 @@ export type ProgramEffect =
        * call if it loses its leader.
        */
       readonly requireLeader?: boolean;
+      /** The `client-api-version` metadata. Defaults to that of the simulated etcdctl. */
+      readonly apiVersion?: string;
       /**
        * Enables flow control: the program reports consumed bytes with `take`. Otherwise, responses
        * are consumed on arrival.

@@ -160,6 +160,7 @@ export interface RunOptionsInput extends Partial<
   readonly timeGrid?: boolean;
   readonly failover?: boolean;
   readonly clientRetries?: boolean;
+  readonly compatibilityLevel?: number;
   readonly clientPort?: number;
   /** Rules to break deliberately (`--break`). */
   readonly broken?: readonly BrokenRule[];

@@ -9,6 +9,7 @@ import { releaseOf } from '#base/etcd-version.ts';
 import { createPrng } from '#base/prng.ts';
 import { V2_EVERY } from '#analysis/chaos/traffic-plan.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
+import { NEWEST_LEVEL } from '#base/compatibility-level.ts';
 
 /**
  * Heartbeat interval and election timeout pairs (ms), varied as in etcd's robustness tests.
@@ -45,6 +46,7 @@ export function chaosOptions(
   return {
     ...base,
     ...snapshots,
+    compatibilityLevel: NEWEST_LEVEL,
     nodes,
     broken,
     storage: seed % 4 === 0 ? 'async' : 'sync',

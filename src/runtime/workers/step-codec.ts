@@ -126,7 +126,8 @@ function writeItem(w: Writer, texts: TextWriter, item: InboxItem): void {
       texts.write(item.method);
       w.bytes(item.body);
       texts.write(item.token);
-      w.bool(item.requireLeader ?? false);
+      w.bool(item.requireLeader ?? false).bool(item.apiVersion !== undefined);
+      if (item.apiVersion !== undefined) texts.write(item.apiVersion);
       return;
     case 'call-message':
       writeCall(w, item.id).bytes(item.body);
@@ -180,7 +181,8 @@ function readOpening(r: Reader, texts: TextReader, cause: EventId): InboxItem {
     token: texts.read(),
     cause,
   } as const;
-  return r.bool() ? { ...call, requireLeader: true } : call;
+  const opening = r.bool() ? { ...call, requireLeader: true } : call;
+  return r.bool() ? { ...opening, apiVersion: texts.read() } : opening;
 }
 
 function readPeer(r: Reader, cause: EventId): InboxItem {

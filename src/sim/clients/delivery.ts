@@ -256,10 +256,11 @@ function withClientIdentity(item: CallItem, client: string): CallItem {
 }
 
 function withCause(item: CallItem, cause: EventId): InboxItem {
-  if (item.type !== 'call' || item.requireLeader !== undefined) return extended(item, { cause });
+  if (item.type !== 'call' || item.requireLeader !== undefined || item.apiVersion === undefined)
+    return extended(item, { cause });
   // The most frequent item is spelled out, which is several times faster than a generic copy.
-  const { type, id, method, body, token } = item;
-  return { type, id, method, body, token, cause };
+  const { type, id, method, body, token, apiVersion } = item;
+  return { type, id, method, body, token, apiVersion, cause };
 }
 
 function deliverToClient(core: SimState, item: SimEvent): void {

@@ -36,6 +36,8 @@ import {
   type SimState,
 } from '#sim/state/sim-state.ts';
 import { legacyHelpBytes } from '#terminal/help/legacy-help.ts';
+import { atLevel } from '#base/compatibility-level.ts';
+import { releaseOf } from '#base/etcd-version.ts';
 
 /** Delay before a port with no listener refuses a connection. */
 const REFUSE_MICROS = millis(1);
@@ -129,6 +131,7 @@ function startProgram(
         profile: newestRelease(core),
         ...(anyMemberUsesTls(core) ? { hasTls: true } : {}),
         ...(core.options.clientRetries === true && { clientRetries: true }),
+        ...atLevel(core.options.compatibilityLevel),
       },
       connectionsOf(core, client, process),
     ),
@@ -342,7 +345,7 @@ function openCall(
     connection: effect.connection,
     again:
       effect.type === 'open' && canRetryCall(client, effect.method)
-        ? openingOf(id, effect)
+        ? openingOf(core, id, effect)
         : undefined,
     repeats: 0,
     keepalive:
@@ -373,7 +376,7 @@ function openCall(
     return;
   }
   if (effect.type === 'open')
-    sendCallItem(core, client.actor, member, openingOf(id, effect), event);
+    sendCallItem(core, client.actor, member, openingOf(core, id, effect), event);
   else
     sendCallItem(
       core,
@@ -393,10 +396,13 @@ function openCall(
 
 /** Builds the first segment of a call. */
 function openingOf(
+  core: SimState,
   id: CallId,
-  { method, body, token, requireLeader }: Extract<OpenEffect, { readonly type: 'open' }>,
+  effect: Extract<OpenEffect, { readonly type: 'open' }>,
 ): CallItem {
-  const item = { type: 'call', id, method, body, token } as const;
+  const { method, body, token, requireLeader } = effect;
+  const apiVersion = effect.apiVersion ?? releaseOf(newestRelease(core)).api;
+  const item = { type: 'call', id, method, body, token, apiVersion } as const;
   return requireLeader === true ? { ...item, requireLeader } : item;
 }
 

@@ -31,6 +31,7 @@ import { NEW_FLAGS } from '#sim/run/format-play-new.ts';
 import { CORE_DEFAULTS, flattenSettings } from '#etcd/api/settings/values.ts';
 import { explainSettings } from '#sim/commands/explain-issue.ts';
 import { readSharedSettings } from '#terminal/recorded-launch.ts';
+import { NEWEST_LEVEL } from '#base/compatibility-level.ts';
 
 export type PlayResult =
   | { readonly type: 'ok'; readonly command: PlayCommand<SimCommand> }
@@ -237,6 +238,12 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
       `--client-port: the value must be from 1 to ${CLIENT_PORT_MAX}, not ${clientPort}`,
       head.column,
     );
+  const compatibilityLevel = flagNumber(flags, 'compatibility-level');
+  if (compatibilityLevel !== undefined && compatibilityLevel > NEWEST_LEVEL)
+    return syntaxError(
+      `--compatibility-level: the value must be from 0 to ${NEWEST_LEVEL}, not ${compatibilityLevel}`,
+      head.column,
+    );
   const paper = readPaperOptions(split, head);
   if ('message' in paper) return paper;
   const options: RunOptionsInput = omitUndefined({
@@ -256,6 +263,7 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
     timeGrid: flagBoolean(flags, 'time-grid'),
     failover: flagBoolean(flags, 'failover'),
     clientRetries: flagBoolean(flags, 'client-retries'),
+    compatibilityLevel,
     clientPort,
     broken,
     ...paper,

@@ -21,6 +21,7 @@ export type ExternalInput =
       readonly open?: true;
       readonly token?: string;
       readonly requireLeader?: true;
+      readonly apiVersion?: string;
     }
   | {
       readonly do: 'http';
@@ -55,6 +56,7 @@ const schema = v.variant('do', [
     open: v.exactOptional(v.literal(true)),
     token: v.exactOptional(v.string()),
     requireLeader: v.exactOptional(v.literal(true)),
+    apiVersion: v.exactOptional(v.string()),
   }),
   v.object({
     do: v.literal('http'),
@@ -79,11 +81,12 @@ export function encodeExternalInputWith(toBase64: Base64Encoder, input: External
   if (input.do !== 'call')
     return `${JSON.stringify('body' in input ? extended(input, { body: toBase64(input.body) }) : input)}\n`;
   // Most inputs are calls, and most of a call is its body, which needs no escaping.
-  const { call, method, open, token, requireLeader } = input;
+  const { call, method, open, token, requireLeader, apiVersion } = input;
   const options =
     (open === true ? ',"open":true' : '') +
     (token === undefined ? '' : `,"token":${JSON.stringify(token)}`) +
-    (requireLeader === true ? ',"requireLeader":true' : '');
+    (requireLeader === true ? ',"requireLeader":true' : '') +
+    (apiVersion === undefined ? '' : `,"apiVersion":${JSON.stringify(apiVersion)}`);
   const quoted = methodByPath(method) === undefined ? JSON.stringify(method) : `"${method}"`;
   // Joining makes a flat string, which is faster to read.
   return [

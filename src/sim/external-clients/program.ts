@@ -14,6 +14,7 @@ import {
 import { fromUtf8Between, utf8 } from '#base/bytes.ts';
 import { fromSerializable, type Serializable } from '#base/serializable.ts';
 import { readExternalInput, type ExternalInput } from '#sim/external-clients/input.ts';
+import { UNKNOWN_API_VERSION } from '#etcd/server/contract/step.ts';
 
 export const EXTERNAL_PROGRAM = 'outside-client';
 
@@ -35,6 +36,7 @@ function effectsOf(endpoint: string, input: ExternalInput): readonly ProgramEffe
         method,
         body,
         token,
+        apiVersion: input.apiVersion ?? UNKNOWN_API_VERSION,
         paced: true,
       };
       const opened = requireLeader === true ? { ...plain, requireLeader } : plain;

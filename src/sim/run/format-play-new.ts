@@ -23,6 +23,7 @@ export const NEW_FLAGS = inPrintedOrder<NewFlag>(
     { field: 'timeGrid', playFlag: 'time-grid', kind: 'switch' },
     { field: 'failover', playFlag: 'failover', kind: 'switch' },
     { field: 'clientRetries', playFlag: 'client-retries', kind: 'switch' },
+    { field: 'compatibilityLevel', playFlag: 'compatibility-level', kind: 'count' },
     { field: 'epochMillis', playFlag: 'epoch', kind: 'count' },
     { field: 'broken', playFlag: 'break', kind: 'text' },
     { field: 'checkQuorum', playFlag: 'check-quorum', kind: 'switch' },
@@ -53,7 +54,7 @@ function formatValue(kind: FlagKind, value: OptionValue): string {
 
 /**
  * Formats the `play new` command for a run, with flags for options that differ from the defaults
- * of its profile and preset.
+ * of its profile and preset. It always has the compatibility level, whose default can rise.
  */
 export function formatPlayNew(seed: number, { settings, ...options }: RunOptions): string {
   const { preset, rejectStaleTerms, paperElections } = options;
@@ -64,7 +65,12 @@ export function formatPlayNew(seed: number, { settings, ...options }: RunOptions
     failover: true,
     clientRetries: true,
   };
-  const values: OptionValues = { failover: false, clientRetries: false, ...options };
+  const values: OptionValues = {
+    failover: false,
+    clientRetries: false,
+    compatibilityLevel: 0,
+    ...options,
+  };
   const flags = NEW_FLAGS.filter(
     ({ field }) => JSON.stringify(values[field]) !== JSON.stringify(defaults[field]),
   ).map(({ field, playFlag, kind }) => `--${playFlag}=${formatValue(kind, values[field])}`);

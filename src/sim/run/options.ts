@@ -28,9 +28,11 @@ import {
 import { CORE_SCHEMAS, settingSchema, sharedSettingsSchema } from '#sim/run/launch-schema.ts';
 import { NEW_SETTINGS } from '#terminal/play/play-settings.ts';
 import { CORE_SETTINGS } from '#etcd/api/settings/table.ts';
+import { atLevel, NEWEST_LEVEL, type Compatibility } from '#base/compatibility-level.ts';
 
 /** The server settings among these options apply to every member. */
-export interface RunOptions extends CoreSettings<InPlayNew>, Partial<ExtraSettings<InPlayNew>> {
+export interface RunOptions
+  extends Compatibility, CoreSettings<InPlayNew>, Partial<ExtraSettings<InPlayNew>> {
   readonly profile: EtcdVersion;
   /** Initial number of members, up to 9. With 0, members come only from later commands. */
   readonly nodes: number;
@@ -191,6 +193,7 @@ export const runOptionsSchema = v.pipe(
     timeGrid: v.exactOptional(v.literal(false)),
     failover: v.exactOptional(v.literal(true)),
     clientRetries: v.exactOptional(v.literal(true)),
+    compatibilityLevel: v.exactOptional(whole(1, NEWEST_LEVEL)),
     preset: v.exactOptional(v.literal('paper')),
     rejectStaleTerms: v.exactOptional(v.literal(true)),
     paperElections: v.exactOptional(v.literal(true)),
@@ -245,6 +248,7 @@ export function optionsFromInput(input: RunOptionsInput): {
       ...(input.timeGrid === false ? { timeGrid: false } : {}),
       ...(input.failover === false ? {} : { failover: true }),
       ...(input.clientRetries === false ? {} : { clientRetries: true }),
+      ...atLevel(input.compatibilityLevel ?? NEWEST_LEVEL),
       ...(preset === undefined ? {} : { preset }),
       ...(input.rejectStaleTerms === true ? { rejectStaleTerms: true } : {}),
       ...(input.paperElections === true ? { paperElections: true } : {}),
@@ -351,6 +355,7 @@ export function memberConfig(
     seed,
     broken: options.broken,
     ...settingsOf(options),
+    ...atLevel(options.compatibilityLevel),
     ...(preset === undefined ? {} : { presetCluster: presetClusterOf(options) }),
     ...(options.rejectStaleTerms === true ? { rejectStaleTerms: true } : {}),
     ...(options.paperElections === true ? { paperElections: true } : {}),

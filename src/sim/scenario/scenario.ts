@@ -34,6 +34,7 @@ import { Simulator, type RunListener } from '#sim/simulator/simulator.ts';
 import { parseScenarioLine, type ScenarioBody } from '#terminal/scenario-line.ts';
 import { lastLineOfCommand, parseShell } from '#terminal/shell/parse.ts';
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
+import { SAVED_RUN_HEADER } from '#sim/simulator/script.ts';
 
 /** The shell's exit code for an unknown command. */
 const NOT_FOUND = 127;
@@ -129,7 +130,11 @@ class Scenario {
   /** Replaces the current run with the one requested by a `play` command. */
   *#beginWanted(wanted: NewRun): DriverGenerator<string | undefined> {
     if (wanted.type === 'new') {
-      yield* this.#begin(wanted.options);
+      // A saved run that names no level is from before there were levels.
+      const isSaved = this.#lines
+        .slice(0, this.#start)
+        .some((line) => line.startsWith(SAVED_RUN_HEADER));
+      yield* this.#begin({ ...(isSaved && { compatibilityLevel: 0 }), ...wanted.options });
       return undefined;
     }
     const loaded = this.#setup.load?.(wanted.file, wanted.text) ?? {

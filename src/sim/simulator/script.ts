@@ -8,12 +8,15 @@ import { formatScriptLine } from '#sim/commands/sim-command-line.ts';
 import { formatPlayNew } from '#sim/run/format-play-new.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
+/** Starts every exported run. Files of earlier releases are recognized by it, so do not reword it. */
+export const SAVED_RUN_HEADER = '# A run of the etcd playground';
+
 /** Returns the scenario text, omitting commands that a replay has not reached yet. */
 export function formatRunAsScenario(sim: Simulator): string {
   const { engine, seed, options, commands } = sim.spec();
   const done = commands.filter(({ at }) => at <= sim.now);
   const lines = [
-    `# A run of the etcd playground (engine ${engine}). Play it again with: play load FILE`,
+    `${SAVED_RUN_HEADER} (engine ${engine}). Play it again with: play load FILE`,
     formatPlayNew(seed, options),
     ...done.map(({ at, command }) => `@${formatCommandTime(at)} ${formatScriptLine(command)}`),
     `@${formatCommandTime(Math.max(sim.played + 1, sim.now))} play status`,

@@ -148,8 +148,8 @@ export class Simulator {
     const { engine, seed, options } = setup.spec;
     const core = createCore(seed, options, setup.programs);
     const sim = new Simulator(setup, core);
-    // Scenarios get these by default, and keep their trace hash unless a client acts on them.
-    const { failover: _, clientRetries: __, ...traced } = options;
+    // Scenarios get these by default, and keep their trace hash unless one takes effect.
+    const { failover: _, clientRetries: __, compatibilityLevel: ___, ...traced } = options;
     const started = core.events.emit('run-started', simTime(0), NO_EVENT, {
       engine,
       seed,

@@ -15,6 +15,7 @@ import type { CrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
 import type { ServerSettings } from '#etcd/server/contract/settings.ts';
 import type { CoreSettings } from '#etcd/api/settings/values.ts';
+import type { Compatibility } from '#base/compatibility-level.ts';
 
 /** One member of `--initial-cluster`. */
 export interface InitialMember {
@@ -34,7 +35,7 @@ export interface PresetCluster {
 }
 
 /** A member's startup configuration. Mirrors etcd's flags, with times in virtual microseconds. */
-export interface MemberConfig extends CoreSettings {
+export interface MemberConfig extends Compatibility, CoreSettings {
   /** The etcd release to model. */
   readonly profile: EtcdVersion;
   readonly name: string;
@@ -230,6 +231,8 @@ export type InboxItem =
        * the call, and ends the stream if it loses its leader.
        */
       readonly requireLeader?: boolean;
+      /** Metadata `client-api-version`, which clientv3 sends with every call. */
+      readonly apiVersion?: string;
       readonly cause: EventId;
     }
   /** A subsequent request on a streaming call. */
@@ -492,3 +495,6 @@ export type InspectQuery =
   | { readonly type: 'metrics' }
   /** Digest of the entire engine state, for comparison after a seek. */
   | { readonly type: 'digest' };
+
+/** The API version that etcd reports for a client that sends none. */
+export const UNKNOWN_API_VERSION = 'unknown';

@@ -11,7 +11,8 @@ import {
   WORK_BUCKETS_MICROS,
   type MethodCounts,
 } from '#etcd/server/state/metrics.ts';
-import { serverVersion, type ServerState } from '#etcd/server/state/server-state.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
+import { clientRequestSamples } from '#etcd/server/metrics/client-versions.ts';
 
 /** Returns histograms of apply duration (3.5 and later) and range duration (3.6). */
 export function workMetrics({ metrics, config }: ServerState): readonly Metric[] {
@@ -86,17 +87,6 @@ export function callMetrics(server: ServerState): readonly Metric[] {
       .sort(([a], [b]) => a - b)
       .map(([code, value]) => ({ labels: `{${labelsOf(path, code)}}`, value })),
   );
-  const version = serverVersion(server).split('.').slice(0, 2).join('.');
-  const requests = (isUnary: boolean): number =>
-    calls.reduce(
-      (sum, [path, { started }]) =>
-        sum + ((methodByPath(path)?.kind === 'unary') === isUnary ? started : 0),
-      0,
-    );
-  const byType = [
-    ['stream', requests(false)],
-    ['unary', requests(true)],
-  ] as const;
   return [
     counter(
       'grpc_server_started_total',
@@ -132,13 +122,7 @@ export function callMetrics(server: ServerState): readonly Metric[] {
     counter(
       'etcd_server_client_requests_total',
       'Requests by the version of the client.',
-      versionRules(server.config).countsClientRequests
-        ? byType.flatMap(([type, value]) =>
-            value === 0
-              ? []
-              : [{ labels: `{client_api_version="${version}",type="${type}"}`, value }],
-          )
-        : [],
+      versionRules(server.config).countsClientRequests ? clientRequestSamples(server) : [],
     ),
   ];
 }

@@ -67,6 +67,7 @@ import {
   HEALTH_WATCH,
   watchHealth,
 } from '#etcd/server/responses/grpc-health.ts';
+import { countClientRequest } from '#etcd/server/metrics/client-versions.ts';
 
 type CallItem = Extract<InboxItem, { type: 'call' }>;
 type Handler = (server: ServerState, call: OpenCall, body: Bytes) => void;
@@ -116,7 +117,7 @@ export function onClientItem(server: ServerState, item: ClientItem): void {
  */
 export function openCall(
   server: ServerState,
-  { id, method, body, token, cause, requireLeader = false }: CallItem,
+  { id, method, body, token, cause, apiVersion, requireLeader = false }: CallItem,
   http?: HttpResponseState,
 ): void {
   const event = server.out.emit(
@@ -138,19 +139,14 @@ export function openCall(
   server.calls.open(call);
   if (http === undefined && id.client !== INNER_CLIENT)
     server.metrics.add('clientReceivedBytes', body.length);
+  const learnerError = checkLearnerSupport(server, call, body);
   if (isCounted(call)) {
     const counts = server.metrics.callsOf(method);
     counts.started++;
     counts.received++;
+    if (learnerError === undefined) countClientRequest(server, method, apiVersion);
   }
-  if (
-    failIfError(
-      server,
-      call,
-      checkLearnerSupport(server, call, body) ?? checkRequiredLeader(server, call),
-    )
-  )
-    return;
+  if (failIfError(server, call, learnerError ?? checkRequiredLeader(server, call))) return;
   const handler = HANDLERS.get(method);
   if (handler === undefined) {
     const known = methodByPath(method);

@@ -29,6 +29,7 @@ import { gatewayOf, versionRules } from '#etcd/server/contract/versions.ts';
 import { respondToPeerCall, endPeerCall } from '#etcd/server/responses/peer-calls.ts';
 import type { V2Call } from '#etcd/server/state/v2-calls.ts';
 import { v2Error, V2Code } from '#etcd/v2store/error.ts';
+import { hasCorrection } from '#base/compatibility-level.ts';
 
 const JSON_TYPE: Header = ['Content-Type', 'application/json'];
 const GRPC_TYPE: Header = ['Grpc-Metadata-Content-Type', 'application/grpc'];
@@ -59,7 +60,7 @@ export function httpMessage(
     const json = isGateway2(gateway)
       ? messageToProtoJson(type, response, isSpaced)
       : messageToJson(type, response);
-    const chunked = http.takesTrailers === true;
+    const chunked = isGateway2(gateway) && http.takesTrailers === true;
     // Only early v2 gateways set Content-Length regardless of size.
     sendHttpResponse(
       server,
@@ -124,7 +125,9 @@ export function httpEnd(
   if (http.kind === 'unary') {
     if (code === 0) return;
     const isNewer = isGateway2(gateway);
-    const chunked = !isNewer || http.takesTrailers === true;
+    const checksTeHeader =
+      isNewer || (gateway === '3.5' && hasCorrection(server.config, 'gatewayErrorFraming'));
+    const chunked = !checksTeHeader || http.takesTrailers === true;
     const headers = [
       ...(isNewer ? newerErrorHeaders(error) : [JSON_TYPE]),
       ...(chunked ? [TRAILER] : []),

@@ -1,7 +1,7 @@
 /** Versions of a member's checkpoint. See docs/internals/storage.md before changing a field. */
 
 /** The oldest readable version and the current one. */
-export const FORMAT_VERSIONS = { oldest: 10, newest: 18 };
+export const FORMAT_VERSIONS = { oldest: 10, newest: 19 };
 
 /** The first version that contains each addition. */
 export const SINCE = {
@@ -21,4 +21,6 @@ export const SINCE = {
   attempts: 17,
   /** Background work on a large store. */
   jobs: 18,
+  /** Requests by the client's API version. */
+  clientVersions: 19,
 };

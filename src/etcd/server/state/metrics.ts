@@ -141,12 +141,19 @@ export interface MethodCounts {
   readonly handled: Map<number, number>;
 }
 
+export interface RequestCounts {
+  stream: number;
+  unary: number;
+}
+
 /** Mutable and owned by the member. */
 export class Metrics {
   readonly #counters = new Map<Counter, number>();
   readonly #histograms = new Map<HistogramName, Observed>();
   /** Client calls, keyed by method path. */
   readonly calls = new Map<string, MethodCounts>();
+  /** Client calls, keyed by the client's API version. */
+  readonly clientRequests = new Map<string, RequestCounts>();
   /** Call durations, keyed by method path. Only recorded with `--metrics=extensive`. */
   readonly handling = new Map<string, Observed>();
   /** Round-trip times per peer. */
@@ -311,6 +318,9 @@ export class Metrics {
       w.varint(this.keyed[family].size);
       for (const [key, times] of this.keyed[family]) saveHistogram(w.text(key), times);
     }
+    w.varint(this.clientRequests.size);
+    for (const [version, { stream, unary }] of this.clientRequests)
+      w.text(version).varint(stream).varint(unary);
   }
 
   /** @throws DecodeError */
@@ -343,6 +353,9 @@ export class Metrics {
     for (const family of keyedFamilies(rules))
       for (let n = r.varint(); n > 0; n--)
         metrics.keyed[family].set(r.text(), readHistogram(r, BUCKETS_MICROS));
+    if (format < SINCE.clientVersions) return metrics;
+    for (let n = r.varint(); n > 0; n--)
+      metrics.clientRequests.set(r.text(), { stream: r.varint(), unary: r.varint() });
     return metrics;
   }
 }

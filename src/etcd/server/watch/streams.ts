@@ -29,6 +29,7 @@ import { fragmentLimit, fragmentsOf } from '#etcd/server/watch/fragments.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { observeWatchSend } from '#etcd/server/metrics/request-times.ts';
+import { hasCorrection } from '#base/compatibility-level.ts';
 
 const ZERO_KEY = Uint8Array.of(0);
 
@@ -230,7 +231,8 @@ function deliver(
     sendCanceled(server, call, watchId, 'compacted', { revision: 0, compactRevision });
     return;
   }
-  if (client.progress.has(watchId)) client.progress.set(watchId, false);
+  const isActive = events.length > 0 || !hasCorrection(server.config, 'progressEveryInterval');
+  if (isActive && client.progress.has(watchId)) client.progress.set(watchId, false);
   server.metrics.add('events', events.length);
   const fields = {
     client: call.id.client,

@@ -145,7 +145,7 @@ export class GrpcCall implements StreamListener {
   }
 
   #open(body: Uint8Array, isOpen: boolean): CallHandle {
-    const { method, token, requiresLeader, agent } = this.#headers;
+    const { method, token, requiresLeader, apiVersion, agent } = this.#headers;
     const input: Draft<Omit<Extract<ExternalInput, { do: 'call' }>, 'call'>> = {
       do: 'call',
       method,
@@ -155,6 +155,7 @@ export class GrpcCall implements StreamListener {
     if (isOpen) input.open = true;
     if (token !== '') input.token = token;
     if (requiresLeader) input.requireLeader = true;
+    if (apiVersion !== undefined) input.apiVersion = apiVersion;
     return (this.#call = this.#connection.open(agent, input, (event) => this.#receive(event)));
   }
 

@@ -87,6 +87,7 @@ export interface GrpcHeaders {
   readonly encoding: string;
   readonly token: string;
   readonly requiresLeader: boolean;
+  readonly apiVersion: string | undefined;
   readonly agent: string;
   /** The response's content type. */
   readonly contentType: string;
@@ -104,6 +105,7 @@ function readGrpcHeaders(headers: Headers): GrpcHeaders {
     encoding: headerText(headers, 'grpc-encoding'),
     token: headerText(headers, 'token') || headerText(headers, 'authorization'),
     requiresLeader: headerText(headers, 'hasleader') === 'true',
+    apiVersion: headers.get('client-api-version'),
     agent: headerText(headers, 'user-agent'),
     contentType: contentTypeOf(headers),
   };

@@ -1,0 +1,32 @@
+/**
+ * Corrections that change a trace. A run keeps the level that it started with, so that it replays
+ * without later corrections. See docs/internals/storage.md before adding one.
+ */
+
+/** The first level that has each correction. */
+const CORRECTIONS = {
+  /** An idle watch gets a progress notification in every interval, not in every second one. */
+  progressEveryInterval: 1,
+  /** The metrics label a request with its client's API version, not with the server's. */
+  clientApiVersion: 1,
+  /** The 3.5 gateway adds a trailer to an error only if the client accepts trailers. */
+  gatewayErrorFraming: 1,
+} as const;
+
+/** The level of a new run. */
+export const NEWEST_LEVEL: number = Math.max(...Object.values(CORRECTIONS));
+
+/** Part of a run's options, a member's configuration and a program's start. */
+export interface Compatibility {
+  /** Missing at level 0, which runs had before there were levels. */
+  readonly compatibilityLevel?: number;
+}
+
+/** Returns the fields that store a level. */
+export const atLevel = (compatibilityLevel = 0): Compatibility =>
+  compatibilityLevel === 0 ? {} : { compatibilityLevel };
+
+export const hasCorrection = (
+  { compatibilityLevel = 0 }: Compatibility,
+  correction: keyof typeof CORRECTIONS,
+): boolean => compatibilityLevel >= CORRECTIONS[correction];

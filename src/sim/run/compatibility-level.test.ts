@@ -1,0 +1,90 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { NEWEST_LEVEL } from '#base/compatibility-level.ts';
+import { formatRunAsScenario } from '#sim/simulator/script.ts';
+import { runScenarioLines } from '#sim/testing/play-lines.ts';
+
+const RELEASED = readFileSync(
+  new URL('../../../e2e/released/version-uncorrected-1/uncorrected.play', import.meta.url),
+  'utf8',
+);
+const RELEASED_HASH = 'ee95d3b0b6f89f7159d2af47dec6cd770fa5ace919376f617cf5143807fb119f';
+const RANGE = 'curl -si 127.0.0.1:2379/v3/kv/range';
+
+const run = (flags: string, ...lines: readonly string[]) =>
+  runScenarioLines(`play new --nodes 1 ${flags}`, 'play until leader', ...lines);
+
+describe('the compatibility level', () => {
+  it('is 0 in a scenario that a release saved, even after it is saved again', () => {
+    const { sim, hash } = runScenarioLines(RELEASED);
+    expect(hash).toBe(RELEASED_HASH);
+    expect(runScenarioLines(formatRunAsScenario(sim)).hash).toBe(RELEASED_HASH);
+  });
+
+  it('is the newest in a handwritten scenario, and is saved with the run', () => {
+    const { sim, hash } = runScenarioLines(...RELEASED.split('\n').slice(1));
+    expect(hash).not.toBe(RELEASED_HASH);
+    expect(formatRunAsScenario(sim)).toContain(`--compatibility-level=${NEWEST_LEVEL}`);
+    expect(runScenarioLines(formatRunAsScenario(sim)).hash).toBe(hash);
+  });
+
+  it('does not change the trace of a run that hits no correction', () => {
+    const lines = [
+      'play kill default; play restart default; play until leader',
+      'etcdctl put a 1',
+      'curl -s 127.0.0.1:2379/metrics',
+    ];
+    const { failure, hash } = run('', ...lines);
+    expect(failure).toBeUndefined();
+    expect(run('--compatibility-level 0', ...lines).hash).toBe(hash);
+  });
+
+  it('cannot be higher than the newest', () => {
+    expect(run(`--compatibility-level ${NEWEST_LEVEL + 1}`).failure).toContain(
+      `must be from 0 to ${NEWEST_LEVEL}`,
+    );
+  });
+});
+
+describe('a new run', () => {
+  it.each(['3.4', '3.5', '3.6', '3.7'])(
+    'notifies a watch after each idle interval on %s',
+    (name) => {
+      const { printed } = run(
+        `--profile ${name} -- --experimental-watch-progress-notify-interval=1s`,
+        `&w curl -sN 127.0.0.1:2379/v3/watch -d '{"create_request":{"key":"YQ==","progress_notify":true}}'`,
+        'play run 3500ms',
+        'etcdctl put a 1',
+        'play run 3s',
+      );
+      const revisions = [...printed.matchAll(/"revision":"(\d)","raft_term":"\d"\}\}\}/g)];
+      // The fourth of the six intervals has an event instead.
+      expect(revisions.map((match) => Number(match[1]))).toEqual([1, 1, 1, 2, 2]);
+    },
+  );
+
+  it("counts requests by their client's API version", () => {
+    const { printed } = run(
+      '',
+      'etcdctl put a 1; etcdctl get a',
+      `${RANGE} -d '{}'`,
+      String.raw`${RANGE} -d '{}' -H 'Grpc-Metadata-Client-Api-Version: a"b\c'`,
+      'curl -s 127.0.0.1:2379/metrics',
+    );
+    expect(printed.match(/\{client_api_version.*/g)).toEqual([
+      '{client_api_version="3.5",type="unary"} 2',
+      String.raw`{client_api_version="a\"b\\c",type="unary"} 1`,
+      '{client_api_version="unknown",type="unary"} 1',
+    ]);
+  });
+
+  it.each([
+    ['3.4', '', true],
+    ['3.5', '', false],
+    ['3.5', "-H 'TE: trailers'", true],
+  ])('frames a gateway error like etcd %s %s', (name, header, hasTrailer) => {
+    const { printed } = run(`--profile ${name}`, `${RANGE} -d '{}' ${header}`);
+    expect(printed.includes('}Grpc-Trailer-Content-Type')).toBe(hasTrailer);
+    expect(printed.includes('Content-Length')).toBe(!hasTrailer);
+  });
+});
