@@ -9,8 +9,10 @@ const CORRECTIONS = {
   progressEveryInterval: 1,
   /** The metrics label a request with its client's API version, not with the server's. */
   clientApiVersion: 1,
-  /** The 3.5 gateway adds a trailer to an error only if the client accepts trailers. */
-  gatewayErrorFraming: 1,
+  /** The 3.5 gateway frames and words errors like upstream's, not like that of 3.4. */
+  gatewayErrors: 1,
+  /** Before 3.6, periodic compaction runs even if its revision has not changed. */
+  idleCompaction: 1,
 } as const;
 
 /** The level of a new run. */

@@ -63,16 +63,31 @@ describe('a new run', () => {
     },
   );
 
-  it("counts requests by their client's API version", () => {
+  // etcd 3.4.23 and 3.5.16 compact revision 1 again in each period.
+  it.each([
+    ['--profile 3.4', 4],
+    ['--profile 3.5', 4],
+    ['--profile 3.6', 1],
+    ['--compatibility-level 0', 1],
+  ])('with %s compacts an idle store in %d of four periods', (flag, count) => {
+    const { printed } = runScenarioLines(
+      `play new --empty ${flag}`,
+      '&server etcd --logger zap --auto-compaction-retention 5s',
+      'play run 23s',
+    );
+    expect(printed.match(/completed auto periodic compaction/g), printed).toHaveLength(count);
+  });
+
+  it.each(['3.4', '3.5'])("counts requests by their client's API version on %s", (name) => {
     const { printed } = run(
-      '',
+      `--profile ${name}`,
       'etcdctl put a 1; etcdctl get a',
       `${RANGE} -d '{}'`,
       String.raw`${RANGE} -d '{}' -H 'Grpc-Metadata-Client-Api-Version: a"b\c'`,
       'curl -s 127.0.0.1:2379/metrics',
     );
     expect(printed.match(/\{client_api_version.*/g)).toEqual([
-      '{client_api_version="3.5",type="unary"} 2',
+      `{client_api_version="${name}",type="unary"} 2`,
       String.raw`{client_api_version="a\"b\\c",type="unary"} 1`,
       '{client_api_version="unknown",type="unary"} 1',
     ]);

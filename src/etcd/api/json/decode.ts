@@ -20,21 +20,30 @@ export type DecodeResult =
   | { readonly type: 'error'; readonly message: string };
 
 /** Never escapes this file. */
-class JsonDecodeError extends Error {}
+class JsonDecodeError extends Error {
+  readonly newerMessage: string;
+
+  constructor(message: string, newerMessage = message) {
+    super(message);
+    this.newerMessage = newerMessage;
+  }
+}
 
 /**
  * Decodes a request.
  * @param type full message name, such as `etcdserverpb.PutRequest`
  * @param text JSON; an empty string decodes to the zero message
+ * @param hasNewerErrors whether to use the wording of the jsonpb that etcd 3.5 pins
  */
-export function messageFromJson(type: string, text: string): DecodeResult {
+export function messageFromJson(type: string, text: string, hasNewerErrors = false): DecodeResult {
   const scanned = scanJson(text);
   if (scanned.type === 'error')
     return scanned.message === 'EOF' ? { type: 'ok', message: zeroMessage(type) } : scanned;
   try {
     return { type: 'ok', message: readMessage(type, scanned.node) };
   } catch (error) {
-    if (error instanceof JsonDecodeError) return { type: 'error', message: error.message };
+    if (error instanceof JsonDecodeError)
+      return { type: 'error', message: hasNewerErrors ? error.newerMessage : error.message };
     throw error;
   }
 }
@@ -158,7 +167,10 @@ function readEnum(type: string, node: JsonNode): number {
     // Names are looked up and reported verbatim, without unescaping.
     const value = ownValue(ENUMS[type] ?? {}, node.raw);
     if (value === undefined)
-      throw new JsonDecodeError(`unknown value ${goQuote(node.raw)} for enum ${goEnumName(type)}`);
+      throw new JsonDecodeError(
+        `unknown value ${goQuote(node.raw)} for enum ${goEnumName(type)}`,
+        `unknown value ${goQuote(`"${node.raw}"`)} for enum ${type}`,
+      );
     return value;
   }
   return Number(readInteger(node, goEnumName(type), -(2n ** 31n), 2n ** 31n - 1n));

@@ -7,7 +7,8 @@ export const requestFromJson = (
   gateway: GatewayRelease,
   type: string,
   json: string,
+  hasNewerErrors = false,
 ): DecodeResult =>
   isGateway2(gateway)
     ? messageFromProtoJson(type, json, gateway === '3.5 of Debian')
-    : messageFromJson(type, json);
+    : messageFromJson(type, json, hasNewerErrors);

@@ -30,7 +30,7 @@ export interface VersionRules {
   readonly findsLearnerFirst: boolean;
   /** Metrics: whether the legacy put, delete, txn and size metrics of `etcd_debugging` exist. */
   readonly hasDebugStoreMetrics: boolean;
-  /** Metrics: whether requests are counted by client version. */
+  /** Metrics: whether requests are counted by version even at compatibility level 0. */
   readonly countsClientRequests: boolean;
   /** Metrics: whether apply durations are exported. */
   readonly measuresApplyDuration: boolean;
@@ -150,6 +150,8 @@ export interface VersionRules {
   readonly keepsLearners: boolean;
   /** Watch: whether a negative revision is rejected. */
   readonly refusesNegativeWatches: boolean;
+  /** Periodic compaction: whether it skips a revision that it has already compacted. */
+  readonly skipsIdleCompaction: boolean;
   /** Quota: whether puts in nested transactions count. */
   readonly countsNestedPuts: boolean;
   /** Whether raising and disarming alarms is logged. */

@@ -14,6 +14,8 @@ import { goDuration } from '#base/text/go-duration.ts';
 import { isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
 import { registerProposal } from '#etcd/server/proposals/propose.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+import { hasCorrection } from '#base/compatibility-level.ts';
 
 /** Runs the compactor's check if it is due. */
 export function onAutoCompaction(server: ServerState, cause: EventId): void {
@@ -30,10 +32,13 @@ export function onAutoCompaction(server: ServerState, cause: EventId): void {
     const interval = compactor.isFirst
       ? settings.retentionMicros
       : Math.min(settings.retentionMicros, HOUR_MICROS);
+    const skipsIdle =
+      versionRules(server.config).skipsIdleCompaction ||
+      !hasCorrection(server.config, 'idleCompaction');
     if (
       !isLeader(server) ||
       now - compactor.lastSuccess < interval ||
-      oldest === compactor.lastRevision
+      (skipsIdle && oldest === compactor.lastRevision)
     )
       return;
     compactor.isFirst = false;

@@ -7,6 +7,7 @@ import type { VersionRules } from '#etcd/api/releases/version-rules.ts';
 import { KVService } from '#etcd/api/rpc.ts';
 import { releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
 import { settingsOf, type ServerSettings } from '#etcd/server/contract/settings.ts';
+import { hasCorrection, type Compatibility } from '#base/compatibility-level.ts';
 
 /** Returns the rules for a member's etcd version. */
 export const versionRules = ({ profile }: { readonly profile: EtcdVersion }): VersionRules =>
@@ -44,3 +45,7 @@ export const gatewayOf = (config: {
   settingsOf(config).newerGateway
     ? versionRules(config).newerGateway
     : versionRules(config).gateway;
+
+/** Reports whether the gateway's errors differ from 3.4's, which always have a trailer. */
+export const hasNewerGatewayErrors = (gateway: GatewayRelease, config: Compatibility): boolean =>
+  gateway === '3.5' ? hasCorrection(config, 'gatewayErrors') : gateway !== '3.4';

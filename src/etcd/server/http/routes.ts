@@ -37,7 +37,12 @@ import { isTokenPending } from '#etcd/server/auth/pending-token.ts';
 import { relayProposal } from '#etcd/server/proposals/peer-proposals.ts';
 import { DEADLINE_EXCEEDED, onClientItem, openCall } from '#etcd/server/requests/dispatch.ts';
 import { serveV2 } from '#etcd/server/v2/routes.ts';
-import { gatewayOf, servesV2, versionRules } from '#etcd/server/contract/versions.ts';
+import {
+  gatewayOf,
+  hasNewerGatewayErrors,
+  servesV2,
+  versionRules,
+} from '#etcd/server/contract/versions.ts';
 import { metricsUrlsOf } from '#etcd/server/contract/settings.ts';
 
 /** Handles an HTTP request. Client requests wait until the member is serving. */
@@ -310,7 +315,8 @@ function openGatewayCall(server: ServerState, ask: ParsedHttpRequest, method: Me
   const [first = '', ...more] = isStream ? jsonValues(text) : [text];
   const gateway = gatewayOf(server.config);
   const isNewer = isGateway2(gateway);
-  const decoded = requestFromJson(gateway, method.requestType, first);
+  const hasNewerErrors = hasNewerGatewayErrors(gateway, server.config);
+  const decoded = requestFromJson(gateway, method.requestType, first, hasNewerErrors);
   // The newer gateway opens a bidirectional stream before reading, and keeps it open if the body is
   // malformed.
   const isPassedOver = isNewer && method.kind === 'bidi' && decoded.type === 'error';

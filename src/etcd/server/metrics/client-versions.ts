@@ -6,6 +6,7 @@ import { UNKNOWN_API_VERSION } from '#etcd/server/contract/step.ts';
 import type { Sample } from '#etcd/server/metrics/format.ts';
 import type { RequestCounts } from '#etcd/server/state/metrics.ts';
 import { serverVersion, type ServerState } from '#etcd/server/state/server-state.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
 
 const typeOf = (method: string): keyof RequestCounts =>
   methodByPath(method)?.kind === 'unary' ? 'unary' : 'stream';
@@ -24,6 +25,7 @@ export function countClientRequest(
 
 function countsByVersion(server: ServerState): ReadonlyMap<string, RequestCounts> {
   if (hasCorrection(server.config, 'clientApiVersion')) return server.metrics.clientRequests;
+  if (!versionRules(server.config).countsClientRequests) return new Map();
   const counts = { stream: 0, unary: 0 };
   for (const [method, { started }] of server.metrics.calls) counts[typeOf(method)] += started;
   return new Map([[serverVersion(server).split('.').slice(0, 2).join('.'), counts]]);

@@ -107,6 +107,14 @@ it.each([
 describe('metrics used by 3.5 dashboards', () => {
   const put = (c: TestCluster, key: string) => c.call(c.leader, KVService.Put, { key: utf8(key) });
 
+  it('keep the requests of each client version across a checkpoint', () => {
+    const c = new TestCluster({ nodes: 1, config: { compatibilityLevel: 1 } }).boot();
+    put(c, 'a');
+    c.swap(c.leader);
+    const name = 'etcd_server_client_requests_total{client_api_version="unknown",type="unary"}';
+    expect(metricsOf(c, c.leader).get(name)).toBe(1);
+  });
+
   it('include client requests and gRPC calls by method and code', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     put(c, 'a');

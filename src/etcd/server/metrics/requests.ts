@@ -122,7 +122,7 @@ export function callMetrics(server: ServerState): readonly Metric[] {
     counter(
       'etcd_server_client_requests_total',
       'Requests by the version of the client.',
-      versionRules(server.config).countsClientRequests ? clientRequestSamples(server) : [],
+      clientRequestSamples(server),
     ),
   ];
 }

@@ -25,11 +25,10 @@ import {
 } from '#etcd/server/responses/http-head.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { sendMemberResponse, failMemberChange } from '#etcd/server/responses/v2-members.ts';
-import { gatewayOf, versionRules } from '#etcd/server/contract/versions.ts';
+import { gatewayOf, hasNewerGatewayErrors, versionRules } from '#etcd/server/contract/versions.ts';
 import { respondToPeerCall, endPeerCall } from '#etcd/server/responses/peer-calls.ts';
 import type { V2Call } from '#etcd/server/state/v2-calls.ts';
 import { v2Error, V2Code } from '#etcd/v2store/error.ts';
-import { hasCorrection } from '#base/compatibility-level.ts';
 
 const JSON_TYPE: Header = ['Content-Type', 'application/json'];
 const GRPC_TYPE: Header = ['Grpc-Metadata-Content-Type', 'application/grpc'];
@@ -125,9 +124,7 @@ export function httpEnd(
   if (http.kind === 'unary') {
     if (code === 0) return;
     const isNewer = isGateway2(gateway);
-    const checksTeHeader =
-      isNewer || (gateway === '3.5' && hasCorrection(server.config, 'gatewayErrorFraming'));
-    const chunked = !checksTeHeader || http.takesTrailers === true;
+    const chunked = !hasNewerGatewayErrors(gateway, server.config) || http.takesTrailers === true;
     const headers = [
       ...(isNewer ? newerErrorHeaders(error) : [JSON_TYPE]),
       ...(chunked ? [TRAILER] : []),

@@ -69,6 +69,14 @@ async function ask(
 }
 
 describe('gRPC', () => {
+  it('counts a call under the API version that its client sends', async () => {
+    await ask(RANGE, frameMessage(getA), { 'client-api-version': '3.7' });
+    await ask(RANGE, frameMessage(getA));
+    const metrics = await (await fetch(`${endpoint}/metrics`)).text();
+    expect(metrics).toContain('{client_api_version="3.7",type="unary"} 1\n');
+    expect(metrics).toContain('{client_api_version="unknown",type="unary"}');
+  });
+
   it.each([
     [
       'what is no message',
