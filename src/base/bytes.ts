@@ -29,6 +29,9 @@ export const equalBytes = (a: Bytes, b: Bytes): boolean =>
  */
 export const IN_HEAP_BYTES_MAX = 64;
 
+/** From this size on, reading four bytes at a time pays for the creation of a DataView. */
+export const WORDWISE_BYTES_MIN = 1024;
+
 /**
  * Returns the bytes in [from, to) as a view or a copy, whichever is cheaper. The result must not be
  * modified.
@@ -36,7 +39,7 @@ export const IN_HEAP_BYTES_MAX = 64;
 export const partOf = (bytes: Bytes, from: number, to: number): Bytes =>
   bytes.length <= IN_HEAP_BYTES_MAX ? bytes.slice(from, to) : bytes.subarray(from, to);
 
-export function concatBytes(parts: readonly Bytes[]): Bytes {
+export function concatBytes(parts: readonly Bytes[]): Uint8Array<ArrayBuffer> {
   let length = 0;
   for (const p of parts) length += p.length;
   const out = new Uint8Array(length);

@@ -3,7 +3,7 @@
  * measured at 1.5 GB/s versus 0.45 GB/s bytewise on 300-byte records.
  */
 
-import type { Bytes } from '#base/bytes.ts';
+import { WORDWISE_BYTES_MIN, type Bytes } from '#base/bytes.ts';
 
 const POLYNOMIAL = 0x82f63b78;
 const SLICES = 8;
@@ -28,6 +28,26 @@ function makeTables(): Int32Array {
 
 const TABLES = /* @__PURE__ */ makeTables();
 
+/** The main loop of {@link crc32c}, for long input. */
+function extendByWords(register: number, view: DataView): number {
+  const tables = TABLES;
+  let c = register | 0;
+  for (let i = 0, end = view.byteLength; i < end; i += SLICES) {
+    const low = c ^ view.getInt32(i, true);
+    const high = view.getInt32(i + 4, true);
+    c =
+      (tables[768 + (high & 0xff)] ?? 0) ^
+      (tables[512 + ((high >>> 8) & 0xff)] ?? 0) ^
+      (tables[256 + ((high >>> 16) & 0xff)] ?? 0) ^
+      (tables[high >>> 24] ?? 0) ^
+      (tables[1792 + (low & 0xff)] ?? 0) ^
+      (tables[1536 + ((low >>> 8) & 0xff)] ?? 0) ^
+      (tables[1280 + ((low >>> 16) & 0xff)] ?? 0) ^
+      (tables[1024 + (low >>> 24)] ?? 0);
+  }
+  return c;
+}
+
 /**
  * Extends a checksum with the bytes in [from, to).
  * @param previous the running checksum, or 0 at the start
@@ -37,6 +57,10 @@ export function crc32c(bytes: Bytes, previous = 0, from = 0, to = bytes.length):
   let c = ~previous;
   const whole = to - ((to - from) % SLICES);
   let i = from;
+  if (to - from >= WORDWISE_BYTES_MIN) {
+    c = extendByWords(c, new DataView(bytes.buffer, bytes.byteOffset + from, whole - from));
+    i = whole;
+  }
   for (; i < whole; i += SLICES) {
     c ^=
       (bytes[i] ?? 0) |

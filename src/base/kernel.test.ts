@@ -80,6 +80,18 @@ describe('codec', () => {
   });
 });
 
+test('crc32c of any part of a long view equals the bytewise checksum', () => {
+  const source = Uint8Array.from({ length: 4000 }, (_, i) => (i * i) % 257);
+  fc.assert(
+    fc.property(fc.nat(9), fc.nat(9), fc.nat(3000), fc.nat(), (offset, from, size, previous) => {
+      const view = source.subarray(offset);
+      let expected = previous;
+      for (let i = from; i < from + size; i++) expected = crc32c(view, expected, i, i + 1);
+      expect(crc32c(view, previous, from, from + size)).toBe(expected);
+    }),
+  );
+});
+
 test('crc32c matches the published check value', () => {
   expect(crc32c(utf8('123456789'))).toBe(0xe3069283);
   expect(crc32c(utf8('6789'), crc32c(utf8('12345')))).toBe(0xe3069283);

@@ -14,9 +14,34 @@ import {
 } from '#etcd/api/gen/rpc.ts';
 import { METHODS } from '#etcd/api/rpc.ts';
 import { BinaryReader, BinaryWriter, WireError } from '#etcd/api/wire.ts';
-import { toHex, utf8 } from '#base/bytes.ts';
+import { compareBytes, toHex, utf8 } from '#base/bytes.ts';
 
 describe('wire format', () => {
+  test('matches the protobuf library for long fields at any depth', () => {
+    const source = Uint8Array.from({ length: 71_000 }, (_, i) => i % 251);
+    const step = fc.oneof(
+      fc.constantFrom('fork' as const, 'join' as const),
+      fc.constantFrom(0, 1, 127, 1023, 1024, 16_380, 64_000, 70_000),
+    );
+    fc.assert(
+      fc.property(fc.array(step, { maxLength: 30, size: 'max' }), fc.boolean(), (steps, lends) => {
+        const [ours, theirs] = [new BinaryWriter(), new ReferenceWriter()];
+        for (const w of [ours, theirs]) {
+          let depth = 0;
+          for (const [i, one] of steps.entries())
+            if (typeof one === 'number') w.bytes(source.subarray(i, i + one));
+            else if (one === 'fork' || depth > 0) {
+              w[one]();
+              depth += one === 'fork' ? 1 : -1;
+            }
+          for (; depth > 0; depth--) w.join();
+        }
+        const bytes = lends ? ours.finishWith((view) => view.slice()) : ours.finish();
+        expect(compareBytes(bytes, theirs.finish())).toBe(0);
+      }),
+    );
+  });
+
   test("matches the protobuf library's output and round-trips it", () => {
     fc.assert(
       fc.property(

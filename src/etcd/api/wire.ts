@@ -5,7 +5,7 @@
  * fields. Fixed-width fields are only skipped.
  */
 
-import { fromUtf8, IN_HEAP_BYTES_MAX, utf8, type Bytes } from '#base/bytes.ts';
+import { concatBytes, fromUtf8, IN_HEAP_BYTES_MAX, utf8, type Bytes } from '#base/bytes.ts';
 
 /** Thrown when bytes do not decode as the expected message. */
 export class WireError extends Error {
@@ -48,6 +48,17 @@ const POOL: Uint8Array<ArrayBuffer>[] = [];
 const POOL_MAX = 4;
 const BUFFER_BYTES = 1024;
 const POOLED_BYTES_MAX = 64 * 1024;
+const BORROWED_BYTES_MIN = 1024;
+
+/** A long field of a large message. It stays out of the buffer, so that it is copied only once. */
+interface Borrowed {
+  /** The offset in the buffer at which it belongs. */
+  at: number;
+  readonly value: Bytes;
+}
+
+const borrowedFrom = (fields: readonly Borrowed[], start: number): readonly Borrowed[] =>
+  fields.slice(fields.findLastIndex(({ at }) => at < start) + 1);
 
 /**
  * Growable output buffer with chainable methods. `finish` copies the bytes out and resets the
@@ -57,6 +68,7 @@ export class BinaryWriter {
   #buffer = POOL.pop() ?? new Uint8Array(BUFFER_BYTES);
   #length = 0;
   #forks: number[] | undefined;
+  #borrowed: Borrowed[] | undefined;
 
   #reserve(extra: number): void {
     const need = this.#length + extra;
@@ -116,7 +128,13 @@ export class BinaryWriter {
     return this.uint64(value);
   }
 
+  /** @param value must not change until the message is finished */
   bytes(value: Bytes): this {
+    if (value.length >= BORROWED_BYTES_MIN && this.#length + value.length > POOLED_BYTES_MAX) {
+      this.uint32(value.length);
+      (this.#borrowed ??= []).push({ at: this.#length, value });
+      return this;
+    }
     this.#reserve(10 + value.length);
     this.#varint(value.length);
     this.#buffer.set(value, this.#length);
@@ -140,30 +158,48 @@ export class BinaryWriter {
   join(): this {
     const start = this.#forks?.pop();
     if (start === undefined) throw new WireError('join without fork');
-    const size = this.#length - start;
+    const buffered = this.#length - start;
+    const inside = this.#borrowed && borrowedFrom(this.#borrowed, start);
+    let size = buffered;
+    if (inside !== undefined) for (const { value } of inside) size += value.length;
     let prefix = FORK_PREFIX;
     for (let v = size; v >= 128; v = Math.floor(v / 128)) prefix++;
     if (prefix > FORK_PREFIX) {
       this.#reserve(prefix);
       this.#buffer.copyWithin(start - FORK_PREFIX + prefix, start, this.#length);
+      if (inside !== undefined) for (const field of inside) field.at += prefix - FORK_PREFIX;
     }
     this.#length = start - FORK_PREFIX;
     this.#varint(size);
-    this.#length += size;
+    this.#length += buffered;
     return this;
   }
 
   /** Returns a copy of the encoded bytes. */
   finish(): Uint8Array<ArrayBuffer> {
-    return this.#reset(this.#buffer.slice(0, this.#length));
+    return this.#reset(this.#withBorrowed() ?? this.#buffer.slice(0, this.#length));
   }
 
   /** Like {@link finish}, but leaves the copying to `copy`, which must not keep the view. */
   finishWith(copy: (view: Bytes) => Bytes): Bytes {
-    return this.#reset(copy(this.#buffer.subarray(0, this.#length)));
+    return this.#reset(copy(this.#withBorrowed() ?? this.#buffer.subarray(0, this.#length)));
+  }
+
+  /** Assembles the message. Returns undefined if all of it is in the buffer. */
+  #withBorrowed(): Uint8Array<ArrayBuffer> | undefined {
+    if (this.#borrowed === undefined) return undefined;
+    const parts: Bytes[] = [];
+    let from = 0;
+    for (const { at, value } of this.#borrowed) {
+      parts.push(this.#buffer.subarray(from, at), value);
+      from = at;
+    }
+    parts.push(this.#buffer.subarray(from, this.#length));
+    return concatBytes(parts);
   }
 
   #reset<T>(out: T): T {
+    this.#borrowed = undefined;
     this.#length = 0;
     if (POOL.length < POOL_MAX && this.#buffer.length <= POOLED_BYTES_MAX) POOL.push(this.#buffer);
     this.#buffer = EMPTY;

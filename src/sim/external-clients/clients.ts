@@ -17,7 +17,7 @@ import {
   type ExternalInput,
 } from '#sim/external-clients/input.ts';
 import { ClientNames } from '#sim/external-clients/names.ts';
-import { EXTERNAL_PROGRAM, stepOnInputs } from '#sim/external-clients/program.ts';
+import { EXTERNAL_PROGRAM, splitInputs, stepOnInputs } from '#sim/external-clients/program.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { findClient, routeTo, type SimState, type SimListener } from '#sim/state/sim-state.ts';
 import type { Simulator, SubmitResult } from '#sim/simulator/simulator.ts';
@@ -74,15 +74,6 @@ const withPlainBody = (input: ExternalInput): ExternalInput =>
 
 const refusalOf = (result: SubmitResult): string | undefined =>
   result.type === 'error' ? result.message : undefined;
-
-/** Splits input into command-sized pieces. */
-function piecesOf(all: string): readonly string[] {
-  // Lines are ASCII except for header values, which contain no surrogate pairs, so splitting is
-  // safe.
-  return Array.from({ length: Math.ceil(all.length / DATA_MAX) }, (_, i) =>
-    all.slice(i * DATA_MAX, (i + 1) * DATA_MAX),
-  );
-}
 
 /** Mutable. One per simulator. */
 export class ExternalClients {
@@ -246,14 +237,10 @@ export class ExternalClients {
       return refusalOf(
         sim.submitInput(process, text, isClosed, (state) => stepOnInputs(state, inputs)),
       );
-    const pieces = piecesOf(text);
-    for (const [i, data] of pieces.entries()) {
-      const refusal = give({
-        type: 'stdin',
-        process,
-        data,
-        end: isClosed && i === pieces.length - 1,
-      });
+    const pieces = splitInputs(text, inputs, DATA_MAX);
+    for (const [i, { data, step }] of pieces.entries()) {
+      const isEnd = isClosed && i === pieces.length - 1;
+      const refusal = refusalOf(sim.submitInput(process, data, isEnd, step));
       if (refusal !== undefined) return refusal;
     }
     return undefined;

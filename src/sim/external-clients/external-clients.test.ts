@@ -1,7 +1,9 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { simTime } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
+import type { Serializable } from '#base/serializable.ts';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { runNextStep, advanceTo } from '#sim/hosts/player.ts';
@@ -13,7 +15,7 @@ import {
 } from '#sim/external-clients/input.ts';
 import { externalActivity, externalRequestLabel } from '#sim/external-clients/labels.ts';
 import { agentName, SHARED_CLIENT } from '#sim/external-clients/names.ts';
-import { externalProgram } from '#sim/external-clients/program.ts';
+import { externalProgram, splitInputs } from '#sim/external-clients/program.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { COMMANDS_MAX, newRunSpec } from '#sim/commands/spec.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -57,6 +59,28 @@ describe('external client input', () => {
     '{"do":"cancel","call":-1}',
   ])('is ignored if invalid: %s', (line) => {
     expect(readExternalInput(line)).toBeUndefined();
+  });
+
+  it('is split into pieces whose steps equal those of the program', () => {
+    const anyInputs = fc.array(fc.constantFrom(...INPUTS));
+    fc.assert(
+      fc.property(anyInputs, fc.integer({ min: 1, max: 300 }), (inputs, size) => {
+        const text = inputs.map(encodeExternalInput).join('');
+        const pieces = splitInputs(text, inputs, size);
+        expect(pieces.map(({ data }) => data).join('')).toBe(text);
+        let state: Serializable = { endpoint: 'a:1', begun: '' };
+        for (const { data, step } of pieces) {
+          const plain: ReturnType<typeof externalProgram.step> = externalProgram.step(
+            state,
+            { type: 'stdin', data: utf8(data) },
+            simTime(0),
+          );
+          expect(step(state)).toEqual(plain);
+          expect(step({ endpoint: 'a:1', begun: 'other input' })).toBeUndefined();
+          state = plain.state;
+        }
+      }),
+    );
   });
 
   it('can arrive in pieces', () => {

@@ -74,6 +74,48 @@ export function stepOnInputs(
   return { state, effects };
 }
 
+/** The data of one `stdin` command, and the program's step on it. See {@link stepOnInputs}. */
+interface InputPiece {
+  readonly data: string;
+  readonly step: (state: Serializable) => ProgramStep | undefined;
+}
+
+/**
+ * Splits encoded inputs into pieces of at most `size` characters. Lines are ASCII except for header
+ * values, which contain no surrogate pairs, so splitting is safe.
+ * @param text one line for each of the inputs
+ */
+export function splitInputs(
+  text: string,
+  inputs: readonly ExternalInput[],
+  size: number,
+): readonly InputPiece[] {
+  const pieces: InputPiece[] = [];
+  let lineStart = 0;
+  let lineCount = 0;
+  for (let from = 0; from < text.length; from += size) {
+    const data = text.slice(from, from + size);
+    const before = text.slice(lineStart, from);
+    const firstLine = lineCount;
+    for (let at = data.indexOf('\n'); at >= 0; at = data.indexOf('\n', at + 1)) {
+      lineStart = from + at + 1;
+      lineCount++;
+    }
+    const completed = inputs.slice(firstLine, lineCount);
+    const after = text.slice(lineStart, from + size);
+    pieces.push({
+      data,
+      step: (state) => {
+        const { endpoint, begun } = fromSerializable<State>(state);
+        if (begun !== before) return undefined;
+        const effects = completed.flatMap((input) => effectsOf(endpoint, input));
+        return { state: { endpoint, begun: after }, effects };
+      },
+    });
+  }
+  return pieces;
+}
+
 const exit = (state: State, code: number): ProgramStep<State> => ({
   state: { ...state },
   effects: [{ type: 'exit', code }],

@@ -55,6 +55,17 @@ export const toVersion = ({
   lease,
 });
 
+/** Like {@link toVersion}, with a shortened value. */
+export const toShortVersion = (kv: KeyValue): KeyVersion => ({
+  key: bytesToKey(kv.key),
+  value: shortenedBytes(kv.value),
+  create: Number(kv.createRevision),
+  mod: Number(kv.modRevision),
+  version: Number(kv.version),
+  lease: kv.lease,
+  isShortened: true,
+});
+
 const ORDERS = new Map<number, Selection['order']>([
   [RangeRequest_SortOrder.NONE, 'none'],
   [RangeRequest_SortOrder.ASCEND, 'ascend'],
@@ -264,9 +275,9 @@ function knownRequest(method: string, body: Bytes, shortens: boolean): Request |
   }
 }
 
-const rangeResult = (r: RangeResponse): ActionResult => ({
+const rangeResult = (r: RangeResponse, shortens = false): ActionResult => ({
   type: 'range',
-  kvs: r.kvs.map(toVersion),
+  kvs: r.kvs.map(shortens ? toShortVersion : toVersion),
   count: Number(r.count),
   more: r.more,
 });
@@ -315,13 +326,18 @@ const alone = (response: WithHeader, result: ActionResult): OperationResponse =>
 
 /**
  * Decodes a response.
+ * @param shortens whether to shorten the values of a single range
  * @throws WireError
  */
-export function toOperationResponse(method: string, body: Bytes): OperationResponse {
+export function toOperationResponse(
+  method: string,
+  body: Bytes,
+  shortens = false,
+): OperationResponse {
   switch (method) {
     case KVService.Range.path: {
-      const response = KVService.Range.response.decode(body);
-      return alone(response, rangeResult(response));
+      const response = KVService.Range.response.decode(new BinaryReader(body, 'view'));
+      return alone(response, rangeResult(response, shortens));
     }
     case KVService.Put.path: {
       const response = KVService.Put.response.decode(body);

@@ -16,6 +16,8 @@ export interface KeyVersion {
   readonly mod: number;
   readonly version: number;
   readonly lease: bigint;
+  /** See {@link PutAction.isShortened}. */
+  readonly isShortened?: true;
 }
 
 export interface ReadAction {

@@ -18,6 +18,7 @@ import { CallKeys } from '#analysis/checker/history/call-keys.ts';
 import {
   toOperationResponse,
   toRequest,
+  toShortVersion,
   toVersion,
   toWatchRequest,
 } from '#analysis/checker/history/decode.ts';
@@ -101,7 +102,7 @@ export type WatchEnd = 'closed' | 'disconnected' | 'canceled' | 'compacted';
 
 /** Callbacks invoked as operations and watch responses are recorded. */
 export interface HistoryHooks {
-  /** Whether the hooks can do without the whole value of a put. */
+  /** Whether the hooks can do without whole values. */
   readonly acceptsShortValues?: boolean;
   opened(operation: Omit<Operation, 'outcome' | 'returnedAt'>): void;
   closed(operation: Operation): void;
@@ -123,6 +124,7 @@ const USUAL_RULES: MemberRules = { isRenewalBinding: () => true, keysOnlyOmitsLe
 export class HistoryRecorder {
   readonly #hooks: HistoryHooks;
   readonly #keeps: boolean;
+  readonly #shortens: boolean;
   readonly #rules: MemberRules;
   readonly #operations: (Operation | undefined)[] = [];
   readonly #keys = new CallKeys();
@@ -137,6 +139,7 @@ export class HistoryRecorder {
   constructor(hooks: HistoryHooks, keeps = true, rules: MemberRules = USUAL_RULES) {
     this.#hooks = hooks;
     this.#keeps = keeps;
+    this.#shortens = !keeps && hooks.acceptsShortValues === true;
     this.#rules = rules;
   }
 
@@ -224,7 +227,7 @@ export class HistoryRecorder {
       return;
     }
     this.#records++;
-    const asked = toRequest(method, body, !this.#keeps && this.#hooks.acceptsShortValues === true);
+    const asked = toRequest(method, body, this.#shortens);
     const request: Request =
       asked.type === 'txn' && this.#rules.keysOnlyOmitsLeases(member)
         ? withIndexReads(asked)
@@ -247,7 +250,7 @@ export class HistoryRecorder {
                 event.body,
                 this.#keeps ? Infinity : LIVE_STREAM_BYTES_MAX,
               )
-            : toOperationResponse(open.method, event.body);
+            : toOperationResponse(open.method, event.body, this.#shortens);
         // A keep-alive stream stays open, so its first response completes the operation. A TTL of 0
         // means that the lease is gone.
         if (open.method === LeaseService.LeaseKeepAlive.path)
@@ -343,13 +346,14 @@ export class HistoryRecorder {
         this.#hooks.watchEnded?.(watch, response.compactRevision === 0n ? 'canceled' : 'compacted');
         continue;
       }
+      const convert = this.#shortens ? toShortVersion : toVersion;
       const events: WatchedEvent[] = [];
       for (const { type, kv, prevKv } of response.events)
         if (kv !== undefined)
           events.push({
             type: type === 0 ? 'put' : 'delete',
-            kv: toVersion(kv),
-            previous: prevKv === undefined ? undefined : toVersion(prevKv),
+            kv: convert(kv),
+            previous: prevKv === undefined ? undefined : convert(prevKv),
           });
       const answer = { at, revision, events, fragment: response.fragment };
       if (this.#keeps) watch.answers.push(answer);

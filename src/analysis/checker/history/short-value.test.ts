@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 import { shortened, shortenedBytes } from '#analysis/checker/history/short-value.ts';
@@ -11,4 +12,14 @@ test.each([0, 32, 33, 1000])('a value of %i bytes has one short form', (length) 
 test('values that differ only at the end have different short forms', () => {
   const value = new Uint8Array(1000);
   expect(shortenedBytes(value.with(-1, 1))).not.toBe(shortenedBytes(value));
+});
+
+test('a view of any length and alignment has the short form of its text', () => {
+  const source = Uint8Array.from({ length: 4000 }, (_, i) => (i * i) % 257);
+  fc.assert(
+    fc.property(fc.nat(99), fc.nat(3000), (from, size) => {
+      const value = source.subarray(from, from + size);
+      expect(shortenedBytes(value)).toBe(shortened(bytesToKey(value)));
+    }),
+  );
 });

@@ -1,6 +1,6 @@
 /** The live checks compare long values by their prefix, length and FNV-1a hash. */
 
-import { fromLatin1, type Bytes } from '#base/bytes.ts';
+import { fromLatin1, WORDWISE_BYTES_MIN, type Bytes } from '#base/bytes.ts';
 
 const PREFIX_MAX = 32;
 const FNV_OFFSET = 0x811c9dc5 | 0;
@@ -19,11 +19,28 @@ export function shortened(value: string): string {
   return joined(value.slice(0, PREFIX_MAX), value.length, hash);
 }
 
+function hashWords(view: DataView): number {
+  let hash = FNV_OFFSET;
+  for (let i = 0, end = view.byteLength; i < end; i += 4) {
+    const word = view.getInt32(i, true);
+    hash = Math.imul(hash ^ (word & 0xff), FNV_PRIME);
+    hash = Math.imul(hash ^ ((word >>> 8) & 0xff), FNV_PRIME);
+    hash = Math.imul(hash ^ ((word >>> 16) & 0xff), FNV_PRIME);
+    hash = Math.imul(hash ^ (word >>> 24), FNV_PRIME);
+  }
+  return hash;
+}
+
 /** Like {@link shortened}, without first converting the whole value to a string. */
 export function shortenedBytes(value: Bytes): string {
   const { length } = value;
   if (length <= PREFIX_MAX) return fromLatin1(value, 0, length);
   let hash = FNV_OFFSET;
-  for (let i = PREFIX_MAX; i < length; i++) hash = Math.imul(hash ^ (value[i] ?? 0), FNV_PRIME);
+  let i = PREFIX_MAX;
+  if (length >= WORDWISE_BYTES_MIN) {
+    i = length - (length % 4);
+    hash = hashWords(new DataView(value.buffer, value.byteOffset + PREFIX_MAX, i - PREFIX_MAX));
+  }
+  for (; i < length; i++) hash = Math.imul(hash ^ (value[i] ?? 0), FNV_PRIME);
   return joined(fromLatin1(value, 0, PREFIX_MAX), length, hash);
 }

@@ -310,7 +310,7 @@ export class ClientChecks {
           last.by,
         );
       if (!action.keysOnly)
-        this.#learn(op, kv.key, kv.mod, kv.value, kv, (by ??= formatOperation(op)));
+        this.#learn(op, kv.key, kv.mod, kv.value, kv, (by ??= formatOperation(op)), kv.isShortened);
     }
   }
 

@@ -222,14 +222,15 @@ export class WatchChecks {
         before.by,
       );
     const whole = type === 'put' ? kv : undefined;
-    const other = known.learn({
+    const change = {
       key: kv.key,
       revision: kv.mod,
       value: whole?.value,
       whole,
       isPartial: isPartial || undefined,
       by: `${progress.name}: ${type} ${seen.key} of revision ${kv.mod}`,
-    });
+    };
+    const other = known.learn(change, kv.isShortened);
     if (other !== undefined)
       this.#report(
         'watch-reliable',

@@ -9,7 +9,7 @@ import type { ExternalInput } from '#sim/external-clients/input.ts';
 import type { CallEvent } from '#terminal/program.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import type { CallHandle, Connection } from '#node/server/connection.ts';
-import { FrameReader, frameMessage } from '#node/server/grpc/frames.ts';
+import { FrameReader, frameHead, frameMessage } from '#node/server/grpc/frames.ts';
 import { GRPC_TYPE, type GrpcHeaders } from '#node/server/grpc/headers.ts';
 import { encodeHeaders } from '#node/server/http2/hpack.ts';
 import type { Http2Stream, StreamListener } from '#node/server/http2/stream.ts';
@@ -18,6 +18,8 @@ import type { Http2Stream, StreamListener } from '#node/server/http2/stream.ts';
 const OVERHEAD_BYTES = 512 * 1024;
 /** Maximum `setTimeout` delay, about 24 days. */
 const TIMER_MILLIS_MAX = 2 ** 31 - 1;
+/** A longer response is sent after its frame's head, instead of being copied behind it. */
+const COPIED_BYTES_MAX = 256 * 1024;
 const GZIP = 'gzip';
 /** Nearly every response has these headers and trailers, so they are encoded only once. */
 const USUAL_HEADERS = encodeHeaders({ ':status': 200, 'content-type': GRPC_TYPE });
@@ -168,11 +170,15 @@ export class GrpcCall implements StreamListener {
     if (event.type !== 'message' || this.#isOver) return;
     if (!this.#hasResponded) this.#stream.respond(this.#responseHeaders());
     this.#hasResponded = true;
-    const { length } = event.body;
-    const frame = this.#isGzip
-      ? frameMessage(gzipSync(event.body), true)
-      : frameMessage(event.body);
-    this.#stream.write(frame, this.#isPaced ? () => this.#call?.take(length) : undefined);
+    const { body } = event;
+    const { length } = body;
+    const written = this.#isPaced ? () => this.#call?.take(length) : undefined;
+    if (this.#isGzip) this.#stream.write(frameMessage(gzipSync(body), true), written);
+    else if (length <= COPIED_BYTES_MAX) this.#stream.write(frameMessage(body), written);
+    else {
+      this.#stream.write(frameHead(length));
+      this.#stream.write(Buffer.from(body.buffer, body.byteOffset, length), written);
+    }
   }
 
   #responseHeaders(): Buffer {

@@ -12,6 +12,13 @@ export function frameMessage(message: Bytes, isCompressed = false): Buffer {
   return frame;
 }
 
+/** Returns the bytes that precede an uncompressed message. */
+export function frameHead(length: number): Buffer {
+  const head = Buffer.alloc(HEAD_BYTES);
+  head.writeUInt32BE(length, 1);
+  return head;
+}
+
 export type ReadFrame =
   /** `flag` is 1 for a compressed message. */
   | { readonly type: 'message'; readonly body: Buffer; readonly flag: number }
