@@ -9,6 +9,7 @@ import {
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { Backend, BackendListener } from '#node/server/connection.ts';
+import type { CallInterceptor } from '#node/server/headless-setup.ts';
 import { nativeBase64 } from '#node/server/native-encoders.ts';
 import { withHostAddresses } from '#node/server/ports/host-addresses.ts';
 import { MemberPorts } from '#node/server/ports/member-ports.ts';
@@ -18,6 +19,7 @@ export interface ClientBridgeSetup {
   readonly hostPort: number | undefined;
   readonly tls: ServerTls | undefined;
   readonly warn: Backend['warn'];
+  readonly interceptor: CallInterceptor | undefined;
   /** Called when there is input to submit. */
   readonly wake: () => void;
   /** Called when a port cannot be opened. */
@@ -40,8 +42,9 @@ export class ClientBridge {
     this.#setup = setup;
     const { hostPort, tls } = setup;
     this.scheme = tls === undefined ? 'http' : 'https';
+    const direct = this.#backend();
     const backend = withHostAddresses(
-      this.#backend(),
+      setup.interceptor?.wrap(direct) ?? direct,
       () =>
         this.#sim === undefined || hostPort === undefined ? [] : addressesOf(this.#sim, hostPort),
       this.scheme,

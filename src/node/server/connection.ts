@@ -8,7 +8,7 @@ import { Code } from '#etcd/api/errors.ts';
 import type { CallEvent } from '#terminal/program.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { ExternalConnection, ExternalListener } from '#sim/external-clients/clients.ts';
-import type { ExternalInput } from '#sim/external-clients/input.ts';
+import type { ExternalInput, ExternalRequest } from '#sim/external-clients/input.ts';
 
 /** The simulated cluster behind the ports, either in this process or in a browser tab. */
 export interface Backend {
@@ -130,7 +130,7 @@ export class Connection implements BackendListener {
    */
   open(
     agent: string,
-    input: WithoutCall<Extract<ExternalInput, { do: 'call' | 'http' }>>,
+    input: WithoutCall<ExternalRequest>,
     receive: (event: CallEvent) => void,
   ): CallHandle {
     if (this.#isClosed) return REFUSED_CALL;

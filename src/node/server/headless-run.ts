@@ -93,7 +93,7 @@ export class HeadlessRun {
       {
         react: (sim) => this.#react(sim),
         submitPending: (sim, isBehind) => this.#submitPending(sim, isBehind),
-        mode: (sim) => (this.#isSettingUp ? SKIPPING : this.#tasks.mode(sim.now)),
+        mode: (sim) => this.#clockMode(sim),
         fellBehind: () => setup.warn?.(TOO_SLOW),
       },
       { begun: (sim) => this.#begin(sim), over: (step, sim) => this.#afterStep(step, sim) },
@@ -154,6 +154,13 @@ export class HeadlessRun {
       hasPendingCommand: () => this.#hasPendingCommand(),
       violations: this.#seen.names,
     });
+  }
+
+  #clockMode(sim: Simulator): ClockMode {
+    if (this.#isSettingUp) return SKIPPING;
+    const mode = this.#tasks.mode(sim.now);
+    const wakeAt = this.#setup.interceptor?.wakeAt ?? Infinity;
+    return wakeAt < mode.wakeAt ? { ...mode, wakeAt } : mode;
   }
 
   #hasPendingCommand(): boolean {
@@ -273,10 +280,11 @@ export class HeadlessRun {
     if (this.#isSettingUp) return false;
     if (!isBehind) this.#tasks.admit();
     if (this.#react(sim)) return true;
-    const { print, beforeStep } = this.#setup;
+    const { print, beforeStep, interceptor } = this.#setup;
     const { clients } = this.#bridge;
     const before = this.#submitted;
     beforeStep?.(sim);
+    interceptor?.poll(sim);
     if (isBehind || !clients.isWaiting) return this.#submitted > before;
     for (const refusal of clients.submit(sim)) print(`a client was refused: ${refusal}\n`);
     if (this.#submitted === before) return false;

@@ -6,14 +6,25 @@ import type { ScenarioProgress } from '#sim/scenario/progress.ts';
 import type { ScenarioFailure } from '#sim/scenario/setup.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
+import type { Backend } from '#node/server/connection.ts';
 import type { ServerTls } from '#node/server/tls/load.ts';
 import type { LoggedViolation } from '#node/server/violation-log.ts';
+
+/** Can delay real clients' calls before they reach the simulator. */
+export interface CallInterceptor {
+  wrap(backend: Backend): Backend;
+  /** Passes on the calls that are due. Called before the clients' input is submitted. */
+  poll(sim: Simulator): void;
+  /** The simulated time at which a call is due, or Infinity. */
+  readonly wakeAt: number;
+}
 
 export interface HeadlessServerSetup {
   /** Called with each command of the run, even if the run is too long to be recorded. */
   readonly onCommand?: (command: SimCommand) => void;
   /** Called before each step after the set-up, and at least once a second. May submit commands. */
   readonly beforeStep?: (sim: Simulator) => void;
+  readonly interceptor?: CallInterceptor;
   /** Scenario source, or '' for none. */
   readonly text: string;
   readonly cluster: RunOptionsInput;

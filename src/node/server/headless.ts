@@ -39,6 +39,7 @@ export class HeadlessCluster {
       hostPort: setup.hostPort,
       tls: setup.tls,
       warn: setup.warn,
+      interceptor: setup.interceptor,
       wake: () => this.#run.wake(),
       failed: (port, error) => {
         this.#portFailure ??= new Error(

@@ -36,6 +36,9 @@ export type ExternalInput =
   /** Flow control: the client has consumed this many response bytes. */
   | { readonly do: 'take'; readonly call: number; readonly bytes: number };
 
+/** The input that opens a call. */
+export type ExternalRequest = Extract<ExternalInput, { do: 'call' | 'http' }>;
+
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
 const body = v.pipe(
   v.string(),

@@ -9,7 +9,7 @@ import { KVService, methodByPath } from '#etcd/api/rpc.ts';
 import { WireError } from '#etcd/api/wire.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
-import { readExternalInput, type ExternalInput } from '#sim/external-clients/input.ts';
+import { readExternalInput, type ExternalRequest } from '#sim/external-clients/input.ts';
 import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';
 
 /** Longer input is not decoded a second time for a label. */
@@ -49,7 +49,8 @@ export function externalRequestLabel(command: SimCommand): string | undefined {
   return request === undefined || another !== undefined ? undefined : labelOf(request);
 }
 
-function labelOf(request: Extract<ExternalInput, { do: 'call' | 'http' }>): string | undefined {
+/** Returns a gRPC or HTTP request's etcdctl-style label, or else its method. */
+export function labelOf(request: ExternalRequest): string | undefined {
   if (request.do === 'call') return callLabel(request.method, request.body);
   const fallback = `${request.method} ${request.target}`;
   const method = gatewayMethod(request.target);

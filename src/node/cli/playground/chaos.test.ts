@@ -58,6 +58,30 @@ describe('the counter example', () => {
 });
 
 describe('--chaos', () => {
+  it('finds a missing await, and names the swapped calls', async () => {
+    // Both calls leave in one write, so they overlap on a machine of any speed.
+    const command = node(`(async () => {
+      const session = http2.connect(process.env.ETCDCTL_ENDPOINTS).on('error', () => {});
+      const call = (method, body) => new Promise((resolve) => {
+        let reply = '';
+        session
+          .request({ ':method': 'POST', ':path': '/etcdserverpb.KV/' + method,
+            'content-type': 'application/grpc' })
+          .on('data', (data) => (reply += data)).on('error', () => {})
+          .on('close', () => (reply === '' ? process.exit(0) : resolve(reply)))
+          .end(Buffer.from([0, 0, 0, 0, body.length, ...body]));
+      });
+      const key = [10, 3, ...Buffer.from('job')];
+      const put = (value) => call('Put', [...key, 18, value.length, ...Buffer.from(value)]);
+      for (let i = 0; i < 30; i++) {
+        await Promise.all([put('started'), put('done')]);
+        if ((await call('Range', key)).includes('started')) process.exit(9);
+      }
+    })().finally(() => process.exit(0))`);
+    expect(await chaos(['--nodes', '1', '--fast', '--seeds', '1..40'], command)).toBe(9);
+    expect(output).toMatch(/Swapped calls:\n.*\n +\d+\.\d+s {2}put job started {2}put job done\n/);
+  });
+
   it("stops at the first failing seed with the command's code, and overwrites no file", async () => {
     writeFileSync('chaos-seed-5.play', 'earlier');
     const command = node('process.exit(process.env.ETCD_PLAYGROUND_SEED === "5" ? 7 : 0)');

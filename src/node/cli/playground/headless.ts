@@ -121,7 +121,10 @@ function choosePorts(
 
 /** Additions to a run that is one of many. Such a run leaves routine messages to its caller. */
 export interface RunHooks {
-  readonly setup: Pick<HeadlessServerSetup, 'recordedBytesMax' | 'onCommand' | 'beforeStep'>;
+  readonly setup: Pick<
+    HeadlessServerSetup,
+    'recordedBytesMax' | 'onCommand' | 'beforeStep' | 'interceptor'
+  >;
   /** More variables for the command. */
   readonly env: Readonly<Record<string, string>>;
   readonly onCommandStart: (command: ChildCommand) => void;

@@ -2,28 +2,41 @@
 
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
+import type { Swap } from '#node/cli/playground/chaos/call-swapper.ts';
 import type { FaultEvent } from '#node/cli/playground/chaos/fault-context.ts';
 import type { FaultKind } from '#node/cli/playground/chaos/fault-plan.ts';
 
 export const counted = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? '' : 's'}`;
 
+const formatTime = (micros: number): string => `${(micros / MICROS_PER_SECOND).toFixed(3)}s`;
+
 /** Returns a table of the events, with times as on the page's timeline. */
 export function formatFaultEvents(events: readonly FaultEvent[]): string {
-  const rows = [
+  return formatTable([
     ['Time', 'Target', 'Event', 'Command'],
-    ...events.map(({ atMicros, target, text, line }) => [
-      `${(atMicros / MICROS_PER_SECOND).toFixed(3)}s`,
-      target,
-      text,
-      line,
-    ]),
-  ];
+    ...events.map(({ atMicros, target, text, line }) => [formatTime(atMicros), target, text, line]),
+  ]);
+}
+
+/** Returns a table of the swaps, with a row for those that are left out. */
+export function formatSwaps(swaps: readonly Swap[]): string {
+  return formatTable([
+    ['Time', 'Sent first', 'Overtaken by'],
+    ...swaps.flatMap(({ number, atMicros, earlier, later }, i) => {
+      const omitted = number - (swaps[i - 1]?.number ?? 0) - 1;
+      const row = [formatTime(atMicros), earlier, later];
+      return omitted > 0 ? [['…', `${omitted} more`], row] : [row];
+    }),
+  ]);
+}
+
+function formatTable(rows: readonly (readonly string[])[]): string {
   const widthOf = (column: number): number =>
     rows.reduce((width, row) => Math.max(width, row[column]?.length ?? 0), 0);
   const widths = [0, 1, 2].map(widthOf);
   return rows
-    .map((row) => `  ${row.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join('  ')}`)
+    .map((row) => `  ${row.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join('  ')}`.trimEnd())
     .join('\n');
 }
 

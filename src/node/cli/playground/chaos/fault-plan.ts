@@ -22,7 +22,7 @@ export const CLUSTER_FAULTS = [
 
 export type ClusterFaultKind = (typeof CLUSTER_FAULTS)[number];
 export type ReplyFaultKind = 'lost reply' | 'delayed reply';
-export type FaultKind = ClusterFaultKind | ReplyFaultKind | 'client pause';
+export type FaultKind = ClusterFaultKind | ReplyFaultKind | 'client pause' | 'swapped calls';
 
 /** A fault starts after this many requests or this much time, whichever comes first. */
 export interface Trigger {

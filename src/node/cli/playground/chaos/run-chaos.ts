@@ -4,10 +4,12 @@ import { existsSync } from 'node:fs';
 
 import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
 import { SensitiveContent, sensitiveWarning } from '#base/files/sensitive-content.ts';
+import { CallSwapper } from '#node/cli/playground/chaos/call-swapper.ts';
 import {
   counted,
   formatFaultCounts,
   formatFaultEvents,
+  formatSwaps,
   rerunCommand,
 } from '#node/cli/playground/chaos/chaos-report.ts';
 import { FaultInjector } from '#node/cli/playground/chaos/fault-injector.ts';
@@ -31,6 +33,7 @@ interface SeedRun {
   /** Undefined if the cluster or the command could not start. */
   readonly result: HeadlessResult | undefined;
   readonly injector: FaultInjector;
+  readonly swapper: CallSwapper;
   readonly sensitive: SensitiveContent;
 }
 
@@ -40,6 +43,7 @@ async function runSeed(
   seed: number,
 ): Promise<SeedRun> {
   const injector = new FaultInjector(faultPlan(seed));
+  const swapper = new CallSwapper(seed);
   const sensitive = new SensitiveContent();
   let command: ChildCommand | undefined;
   let result: HeadlessResult | undefined;
@@ -52,6 +56,7 @@ async function runSeed(
         recordedBytesMax: FILE_BYTES_MAX,
         onCommand: (submitted) => sensitive.add(submitted),
         beforeStep: (sim) => injector.poll(sim),
+        interceptor: swapper,
       },
       env: { ETCD_PLAYGROUND_SEED: String(seed) },
       onCommandStart: (started) => {
@@ -74,6 +79,7 @@ async function runSeed(
     hasTimedOut,
     result: command?.hasStarted() === true ? result : undefined,
     injector,
+    swapper,
     sensitive,
   };
 }
@@ -98,17 +104,24 @@ function saveFailure({ seed, result, sensitive }: SeedRun, save: string | undefi
 }
 
 function reportFailure(run: SeedRun, save: string | undefined, args: readonly string[]): void {
-  const { seed, code, hasTimedOut, injector } = run;
+  const { seed, code, hasTimedOut } = run;
+  const { events } = run.injector;
+  const { swaps } = run.swapper;
   console.error(
     hasTimedOut
       ? `\nSeed ${seed} failed: the command timed out. Use --timeout to allow more time.`
       : `\nSeed ${seed} failed with exit code ${code}.`,
   );
-  console.error(
-    injector.events.length > 0
-      ? `\nInjected faults:\n${formatFaultEvents(injector.events)}`
-      : 'This run contains no faults, so check whether the command passes without --chaos.',
-  );
+  if (events.length > 0) console.error(`\nInjected faults:\n${formatFaultEvents(events)}`);
+  if (swaps.length > 0)
+    console.error(
+      `\nSwapped calls:\n${formatSwaps(swaps)}\n` +
+        'If the order of two calls matters, wait for the first reply before you send the second call.',
+    );
+  if (events.length === 0 && swaps.length === 0)
+    console.error(
+      'This run contains no faults, so check whether the command passes without --chaos.',
+    );
   saveFailure(run, save);
   console.error(`\nTo run this seed again:\n  ${rerunCommand(args, seed)}`);
   console.error(
@@ -116,7 +129,13 @@ function reportFailure(run: SeedRun, save: string | undefined, args: readonly st
   );
 }
 
-function reportPass({ seed, injector: { faults, requestCount } }: SeedRun): void {
+const faultsOf = ({ injector, swapper }: SeedRun): readonly FaultKind[] =>
+  injector.faults.concat(Array.from({ length: swapper.count }, (): FaultKind => 'swapped calls'));
+
+function reportPass(run: SeedRun): void {
+  const { seed } = run;
+  const { requestCount } = run.injector;
+  const faults = faultsOf(run);
   console.error(
     `Seed ${seed} passed: ${counted(requestCount, 'request')}, ${counted(faults.length, 'fault')}.`,
   );
@@ -155,7 +174,7 @@ export async function runChaos(
         return run.code;
       }
       reportPass(run);
-      faults = faults.concat(run.injector.faults);
+      faults = faults.concat(faultsOf(run));
     }
   } finally {
     await interruption.dispose();

@@ -1,0 +1,186 @@
+import { describe, expect, it } from 'vitest';
+
+import { assertDefined } from '#base/assert.ts';
+import { simTime } from '#base/brand.ts';
+import { utf8 } from '#base/bytes.ts';
+import { KVService, WatchService } from '#etcd/api/rpc.ts';
+import { describeCall } from '#node/cli/playground/chaos/call-description.ts';
+import { CallSwapper } from '#node/cli/playground/chaos/call-swapper.ts';
+import { formatSwaps } from '#node/cli/playground/chaos/chaos-report.ts';
+import type { BackendConnection, BackendListener } from '#node/server/connection.ts';
+import { latenciesOf } from '#node/server/latencies.ts';
+import { ExternalClients } from '#sim/external-clients/clients.ts';
+import type { ExternalInput, ExternalRequest } from '#sim/external-clients/input.ts';
+import { memberPortsOf } from '#sim/external-clients/member-ports.ts';
+import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
+import { playScenarioSync } from '#sim/scenario/driver.ts';
+import { formatRunAsScenario } from '#sim/simulator/script.ts';
+import { PROGRAMS } from '#sim/traffic/programs.ts';
+
+const ignore = (): void => undefined;
+const QUIET = { programs: PROGRAMS, print: ignore, output: ignore };
+
+/** Returns a put whose key is the call's number. */
+const put = (call: number): ExternalRequest => ({
+  do: 'call',
+  call,
+  method: KVService.Put.path,
+  body: Uint8Array.of(10, String(call).length, ...utf8(String(call))),
+});
+const post = (call: number, method: string, body: object): ExternalRequest => ({
+  do: 'http',
+  call,
+  method: 'POST',
+  target: `/v3/kv/${method}`,
+  headers: [],
+  body: utf8(JSON.stringify(body)),
+});
+
+/** Starts a cluster in virtual time, behind a swapper. */
+function start(fast = true) {
+  const host = createEtcdHost();
+  const { sim } = playScenarioSync(
+    { ...QUIET, text: '', options: (asked) => ({ ...latenciesOf({ fast }), ...asked }) },
+    host,
+  );
+  advanceTo(sim, host, simTime(3_000_000));
+  const clients = new ExternalClients();
+  sim.hear(clients.listener);
+  const swapper = new CallSwapper(1);
+  const passed: ExternalInput[] = [];
+  const listeners: BackendListener[] = [];
+  const backend = swapper.wrap({
+    connect: (about, listener) => {
+      const line = clients.connect(about, listener);
+      listeners.push(listener);
+      const send = (input: ExternalInput): void => {
+        passed.push(input);
+        line.say(input);
+      };
+      return { send, close: () => line.close(), isSilent: () => line.isSilent(sim) };
+    },
+  });
+  const replies = new Map<number, Uint8Array>();
+  const ports = memberPortsOf(sim).map(({ port }) => port);
+  const connect = (member = 0): BackendConnection =>
+    backend.connect(
+      { endpoint: `127.0.0.1:${ports[member]}`, agent: 'app', address: '127.0.0.1:50000' },
+      {
+        call: (call, event) => {
+          if (event.type === 'message') replies.set(call, event.body);
+        },
+        ended: ignore,
+      },
+    );
+  const run = (millis: number): void => {
+    for (let i = 0; i < millis; i++) {
+      swapper.poll(sim);
+      clients.submit(sim);
+      advanceTo(sim, host, simTime(sim.now + 1000));
+    }
+  };
+  const awaitRevision = (call: number): number => {
+    for (let i = 0; i < 200 && !replies.has(call); i++) run(1);
+    const reply = assertDefined(replies.get(call), `the reply to ${call}`);
+    return Number(KVService.Put.response.decode(reply).header?.revision);
+  };
+  return { sim, swapper, passed, listeners, connect, run, awaitRevision };
+}
+
+describe.each([true, false])('CallSwapper with fast = %s', (fast) => {
+  it.each([
+    ['in one read', 0, 0],
+    ['in separate reads', 5, 0],
+    ['at different members', 5, 1],
+  ])('swaps, reports and replays calls that arrive %s', (_, gapMillis, member) => {
+    const { sim, swapper, connect, run, awaitRevision } = start(fast);
+    const first = connect();
+    const second = member === 0 ? first : connect(member);
+    const swapped: object[] = [];
+    for (let call = 1; call < 60; call += 2) {
+      first.send(put(call));
+      run(gapMillis);
+      second.send(put(call + 1));
+      if (awaitRevision(call) > awaitRevision(call + 1))
+        swapped.push({ earlier: `put ${call}`, later: `put ${call + 1}` });
+    }
+    expect(swapped.length).toBeGreaterThan(5);
+    expect(swapper.swaps).toMatchObject(swapped);
+    const again = playScenarioSync({ ...QUIET, text: formatRunAsScenario(sim) }, createEtcdHost());
+    expect(again.sim.traceHash()).toEqual(sim.traceHash());
+  });
+});
+
+describe('CallSwapper', () => {
+  it('keeps the order of awaited calls, and delays them little', () => {
+    const { sim, swapper, connect, awaitRevision } = start();
+    const connection = connect();
+    const startedAt = sim.now;
+    for (let call = 1; call <= 300; call++) {
+      connection.send(put(call));
+      expect(awaitRevision(call)).toBe(call + 1);
+    }
+    expect(swapper.count).toBe(0);
+    expect((sim.now - startedAt) / 300).toBeLessThan(3000);
+  });
+
+  it('keeps the order within a stream, and releases it if the later call gets no reply', () => {
+    const { swapper, passed, connect, run } = start();
+    const connection = connect();
+    const stream = (call: number): ExternalInput[] => [
+      { do: 'call', call, method: WatchService.Watch.path, body: utf8(''), open: true },
+      { do: 'message', call, body: utf8('') },
+      { do: 'half-close', call },
+    ];
+    const calls = [1, 2, 3, 4, 5, 6, 7, 8];
+    for (const input of calls.flatMap(stream)) connection.send(input);
+    run(101);
+    expect(swapper.count).toBe(1);
+    expect(passed.toSorted((a, b) => a.call - b.call)).toEqual(calls.flatMap(stream));
+  });
+
+  it('keeps the order of pipelined HTTP requests', () => {
+    const { passed, connect, run } = start();
+    const connection = connect();
+    const requests = Array.from({ length: 10 }, (_, i) => post(i + 1, 'put', { key: 'YQ==' }));
+    for (const request of requests) connection.send(request);
+    run(30);
+    expect(passed).toEqual(requests);
+  });
+
+  it.each(['cancel', 'close', 'reset'])('holds no call after a %s', (action) => {
+    const { passed, listeners, connect } = start();
+    for (let call = 1; call <= 10; call++) {
+      const connection = connect();
+      connection.send(put(call));
+      if (action === 'cancel') connection.send({ do: 'cancel', call });
+      else if (action === 'close') connection.close();
+      else listeners.at(-1)?.reset?.();
+      expect(passed).toContainEqual(put(call));
+    }
+  });
+
+  it('lists only the first and last of many swaps', () => {
+    const { swapper, connect, awaitRevision } = start();
+    const connection = connect();
+    for (let call = 1; call < 200; call += 2) {
+      for (const each of [call, call + 1]) connection.send(put(each));
+      for (const each of [call, call + 1]) awaitRevision(each);
+    }
+    const lines = formatSwaps(swapper.swaps).split('\n');
+    expect(lines).toHaveLength(22);
+    expect(lines[11]).toContain(` ${swapper.count - 20} more`);
+  });
+});
+
+describe('describeCall', () => {
+  it.each([
+    ['txn a', post(1, 'txn', { success: [{ request_put: { key: btoa('a') } }] })],
+    ['put a\\n\\x1b', post(1, 'put', { key: btoa('a\n\u001B') })],
+    [`put ${'a'.repeat(56)}…`, post(1, 'put', { key: btoa('a'.repeat(99)) })],
+    ['Txn', { ...put(1), method: KVService.Txn.path, body: Uint8Array.of(255) }],
+  ])('returns %s', (text, request) => {
+    expect(describeCall(request)).toBe(text);
+  });
+});
