@@ -54,8 +54,19 @@ export interface MemberStatus {
   readonly state: 'running' | 'frozen' | 'stopped';
 }
 
+export interface ClientStatus {
+  /** The name of this connection in a fault, such as `grpc-go-1`. */
+  readonly name: string;
+  /** The name of all connections with the same user agent, such as `grpc-go`. */
+  readonly group: string;
+  /** The member that it is connected to. */
+  readonly member: string;
+}
+
 export interface ClusterStatus {
   readonly members: readonly MemberStatus[];
+  /** The open connections that have sent a request since the start or the last reset. */
+  readonly clients: readonly ClientStatus[];
   /** Null during an election, or without a quorum. */
   readonly leader: string | null;
   /** Simulated time since the start or the last reset. */
@@ -79,7 +90,7 @@ export interface Cluster {
   readonly control: string;
   /** Returns the name of the leader, waiting for an election if there is none. */
   leader(): Promise<string>;
-  /** Returns the current state of all members. */
+  /** Returns the current state of all members, and the clients that are connected to them. */
   status(): Promise<ClusterStatus>;
   /** Kills members, for example `'etcd-1'` or `'leader'`. Their data is kept. */
   kill(...names: readonly (string | readonly string[])[]): Promise<PlayResult>;

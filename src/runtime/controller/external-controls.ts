@@ -14,10 +14,10 @@ import {
   memberPortsOf,
   terminatedProcessesOf,
 } from '#sim/external-clients/member-ports.ts';
-import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';
 import { readToTab, textFromTab, type FromTab, type ToTab } from '#sim/external-clients/wire.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { ExternalControls } from '#protocol/controller.ts';
+import { EXTERNAL_PROGRAM } from '#sim/state/client.ts';
 
 /** Wall ms between polls of member state. */
 const POLL_MILLIS = 50;

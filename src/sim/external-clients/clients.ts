@@ -17,10 +17,11 @@ import {
   type ExternalInput,
 } from '#sim/external-clients/input.ts';
 import { ClientNames } from '#sim/external-clients/names.ts';
-import { EXTERNAL_PROGRAM, splitInputs, stepOnInputs } from '#sim/external-clients/program.ts';
-import type { ClientActor } from '#sim/state/client.ts';
+import { splitInputs, stepOnInputs } from '#sim/external-clients/program.ts';
+import { EXTERNAL_PROGRAM, type ClientActor } from '#sim/state/client.ts';
 import { findClient, routeTo, type SimState, type SimListener } from '#sim/state/sim-state.ts';
 import type { Simulator, SubmitResult } from '#sim/simulator/simulator.ts';
+import { templateFor } from '#sim/state/client-groups.ts';
 
 /** Connection details, known once it sends its first request. */
 export interface ExternalConnection {
@@ -130,6 +131,11 @@ export class ExternalClients {
    */
   abandon(processes: readonly string[]): void {
     this.#abandoned = processes;
+  }
+
+  /** Whether any connection has reached the simulator. */
+  get hasBeenUsed(): boolean {
+    return this.#begun > 0;
   }
 
   /** Whether there is anything to submit to the simulator. */
@@ -270,10 +276,10 @@ export interface ExternalConnectionHandle {
   isSilent(sim: Simulator): boolean;
 }
 
-/** Returns undefined until the world has created the connection's client. */
+/** Returns the connection's client or, until that exists, the template that it will copy. */
 function clientOf(core: SimState, connection: Connection): ClientActor | undefined {
   if (connection.client !== '') connection.actor ??= findClient(core, connection.client);
-  return connection.actor;
+  return connection.actor ?? templateFor(core, connection.client);
 }
 
 function isCut(core: SimState, connection: Connection): boolean {

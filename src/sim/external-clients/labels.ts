@@ -10,7 +10,7 @@ import { WireError } from '#etcd/api/wire.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { readExternalInput, type ExternalRequest } from '#sim/external-clients/input.ts';
-import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';
+import { EXTERNAL_PROGRAM } from '#sim/state/client.ts';
 
 /** Longer input is not decoded a second time for a label. */
 const DATA_CHARS_MAX = 16 * 1024;

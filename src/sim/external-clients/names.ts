@@ -4,8 +4,7 @@
  * names is created.
  */
 
-import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';
-import type { ClientActor } from '#sim/state/client.ts';
+import { EXTERNAL_PROGRAM, type ClientActor } from '#sim/state/client.ts';
 import { CLIENTS_MAX, type SimState } from '#sim/state/sim-state.ts';
 
 /** The client of all connections for which no name is left. */

@@ -15,8 +15,7 @@ import { fromUtf8Between, utf8 } from '#base/bytes.ts';
 import { fromSerializable, type Serializable } from '#base/serializable.ts';
 import { readExternalInput, type ExternalInput } from '#sim/external-clients/input.ts';
 import { UNKNOWN_API_VERSION } from '#etcd/server/contract/step.ts';
-
-export const EXTERNAL_PROGRAM = 'outside-client';
+import { EXTERNAL_PROGRAM } from '#sim/state/client.ts';
 
 /** `begun` holds an incomplete line. */
 interface State {

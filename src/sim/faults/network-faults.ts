@@ -155,12 +155,7 @@ const link = defineFault({
         for (const [x, y] of command.both
           ? [[a, b] as const, [b, a] as const]
           : [[a, b] as const]) {
-          core.links.change(core.links.get(x, y), command.settings);
-          core.events.emit('link-changed', nowOf(core), cause, {
-            from: x,
-            to: y,
-            setting: formatFaultSettings(command.settings),
-          });
+          changeLink(core, core.links.get(x, y), command.settings, cause);
         }
       }
       settleLinks(core);
@@ -286,6 +281,45 @@ export function healNetwork(core: SimState, cause: EventId): void {
   settleLinks(core);
 }
 
+/** Gives a new client the link faults of another client, and its side of the partition. */
+export function copyNetworkFaults(
+  core: SimState,
+  source: number,
+  client: number,
+  cause: EventId,
+): void {
+  const { links } = core;
+  for (const each of links.all()) {
+    const { from, to, cut, latency, loss, duplicate, reorder, bandwidth } = each;
+    if ((from !== source && to !== source) || isDefaultLink(each)) continue;
+    const copy = from === source ? links.get(client, to) : links.get(from, client);
+    const settings = Object.entries({ cut, latency, loss, duplicate, reorder, bandwidth });
+    const active = settings.filter(([, value]) => value !== false && value !== 0);
+    changeLink(core, copy, Object.fromEntries(active), cause);
+  }
+  if (!links.sides.flat().includes(source)) return;
+  const sides = links.sides.map((side) => (side.includes(source) ? side.concat(client) : side));
+  setSides(core, sides, cause);
+}
+
+type LinkSettings = Partial<
+  Pick<Link, 'cut' | 'latency' | 'loss' | 'duplicate' | 'reorder' | 'bandwidth'>
+>;
+
+function changeLink(core: SimState, changed: Link, settings: LinkSettings, cause: EventId): void {
+  core.links.change(changed, settings);
+  core.events.emit('link-changed', nowOf(core), cause, {
+    from: changed.from,
+    to: changed.to,
+    setting: formatFaultSettings(settings),
+  });
+}
+
+function setSides(core: SimState, sides: readonly (readonly number[])[], cause: EventId): void {
+  core.links.sides = sides.filter((side) => side.length > 0);
+  core.events.emit('network-partitioned', nowOf(core), cause, { sides: formatSides(core) });
+}
+
 const planInFlight = (core: SimState, event: number, act: (cause: EventId) => void): Plan =>
   flightOf(core, event) === undefined
     ? planError(`no message ${event} is in flight between members`)
@@ -316,8 +350,7 @@ function planSides(
           ...flat.map((actor) => [actor]),
         ];
   return ok((cause) => {
-    core.links.sides = sides.filter((side) => side.length > 0);
-    core.events.emit('network-partitioned', nowOf(core), cause, { sides: formatSides(core) });
+    setSides(core, sides, cause);
     settleLinks(core);
   });
 }

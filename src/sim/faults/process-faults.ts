@@ -48,6 +48,7 @@ import { checkRestart, restartSimMember } from '#sim/faults/launch.ts';
 import type { NamedActor } from '#sim/state/names.ts';
 import { ok, planError } from '#sim/state/plan.ts';
 import { getOrCreateClient, nowOf, type SimState } from '#sim/state/sim-state.ts';
+import { clientsInGroup } from '#sim/state/client-groups.ts';
 
 /** Maximum length of a crash reason, in UTF-16 code units. */
 const CRASH_REASON_MAX = 300;
@@ -302,7 +303,7 @@ const client = defineFault({
     if (refusal !== undefined) return planError(refusal);
     return ok((cause) => {
       const changed = getOrCreateClient(core, name);
-      changed.retry = retry;
+      for (const each of [changed, ...clientsInGroup(core, name)]) each.retry = retry;
       core.events.emit('client-changed', nowOf(core), cause, {
         client: changed.actor,
         setting: formatFaultSettings({ retry }),

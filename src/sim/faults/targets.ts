@@ -32,7 +32,10 @@ export function planEach(
   const wrong = resolved.targets.find((t) => t.explicit && !isEligible(t.target));
   if (wrong !== undefined) return planError(`${targetName(wrong.target)} ${reason}`);
   const targets = resolved.targets.filter((t) => isEligible(t.target)).map((t) => t.target);
-  if (targets.length === 0) return planError(`nothing to ${verb}: no matching member`);
+  if (targets.length === 0) {
+    const kind = resolved.targets[0]?.target.type ?? 'member';
+    return planError(`nothing to ${verb}: no matching ${kind}`);
+  }
   return ok((cause) => {
     for (const target of targets) act(target, cause);
   });

@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { sensitiveContent, SensitiveContent } from '#base/files/sensitive-content.ts';
 import { utf8 } from '#base/bytes.ts';
 import { encodeExternalInput, type ExternalInput } from '#sim/external-clients/input.ts';
-import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';
 import { keysToScenario } from '#sim/scenario/keys-to-scenario.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
+import { EXTERNAL_PROGRAM } from '#sim/state/client.ts';
 
 function play(text: string) {
   const loaded = loadScenario('test.play', text, PROGRAMS);

@@ -5,7 +5,7 @@ import { processRules } from '#etcd/api/releases/rules.ts';
 import { parsePlay } from '#sim/commands/play-command.ts';
 import { PLAY_HELP } from '#sim/commands/play-help.ts';
 import { activeFaults } from '#sim/faults/registry.ts';
-import { leaderSimMember } from '#sim/state/names.ts';
+import { clientNames, leaderSimMember } from '#sim/state/names.ts';
 import { isStartingUp, type SimMember } from '#sim/state/sim-member.ts';
 import type { PlayContext } from '#terminal/play/play-nodes.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
@@ -70,7 +70,7 @@ export interface PlayEnvironment {
 
 const contextOf = (sim: Simulator): PlayContext => ({
   members: sim.core.slots.map((s) => s.name),
-  clients: [...sim.core.clients.values()].map((c) => c.name),
+  clients: clientNames(sim.core),
   events: EVENT_KINDS,
 });
 

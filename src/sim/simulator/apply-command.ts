@@ -13,12 +13,15 @@ import {
   stepProcess,
 } from '#sim/clients/process.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
+import { refsOf } from '#sim/commands/command-refs.ts';
+import { joinGroup, planWithTemplates } from '#sim/faults/group-faults.ts';
 import { planFault } from '#sim/faults/registry.ts';
 import { refuseClient } from '#sim/faults/targets.ts';
 import { planFile } from '#sim/files/file-command.ts';
 import { planLaunch, planStart } from '#sim/faults/launch.ts';
 import { ok, planError, type Plan } from '#sim/state/plan.ts';
 import { clientOfProcess, hasProcess, nowOf, type SimState } from '#sim/state/sim-state.ts';
+import { EXTERNAL_PROGRAM } from '#sim/state/client.ts';
 
 /**
  * Returns the reason a command cannot be applied now, or undefined if it can. Has no side effects.
@@ -56,8 +59,12 @@ function planByType(core: SimState, command: SimCommand, shortcut?: StdinShortcu
     case 'stdin':
     case 'signal':
       return planProcess(core, command, shortcut);
-    default:
+    // These leave nothing for later connections to inherit.
+    case 'kill':
+    case 'thaw':
       return planFault(core, command);
+    default:
+      return planWithTemplates(core, refsOf(command), (state) => planFault(state, command));
   }
 }
 
@@ -75,7 +82,10 @@ function planProcess(
     if (!Object.hasOwn(core.programs, program)) return planError(`${program}: command not found`);
     const refusal = refuseClient(core, command.client);
     if (refusal !== undefined) return planError(refusal);
-    return ok((cause) => startProcess(core, command, cause));
+    return ok((cause) => {
+      if (program === EXTERNAL_PROGRAM) joinGroup(core, command.client, cause);
+      startProcess(core, command, cause);
+    });
   }
   const owner = clientOfProcess(core, command.process);
   if (owner === undefined)

@@ -13,6 +13,9 @@ import type { TraceBuffer } from '#etcd/trace/buffer.ts';
 import { TraceWriter } from '#etcd/trace/event.ts';
 import type { SimEvent, CallItem } from '#sim/state/event-queue.ts';
 
+/** The program that represents one connection of a real client. */
+export const EXTERNAL_PROGRAM = 'outside-client';
+
 /** An unfinished call. Its state is `opening` until it reaches the member. */
 export interface ClientCall {
   readonly call: number;
@@ -128,6 +131,8 @@ export const WINDOW_UPDATE_BYTES = 65_535 >> 2;
 export interface ClientActor {
   readonly actor: number;
   readonly name: string;
+  /** Set once a real connection has used this client. Absent in older checkpoints. */
+  isExternal?: true | undefined;
   frozen: boolean;
   clock: MemberClock;
   retry: RetryPolicy;
@@ -156,6 +161,7 @@ export interface ClientActor {
 const clientFrom = (from: ClientActor): ClientActor => ({
   actor: from.actor,
   name: from.name,
+  isExternal: from.isExternal,
   frozen: from.frozen,
   clock: from.clock,
   retry: from.retry,
@@ -204,9 +210,10 @@ const copies = (
   [...children].map(([number, child]) => [number, { ...child }]);
 
 export function saveClient(client: ClientActor): ClientState {
-  const { events, calls, processes, between: _, ...rest } = client;
+  const { events, calls, processes, isExternal, between: _, ...rest } = client;
   return {
     ...rest,
+    ...(isExternal && { isExternal }),
     backlog: [...client.backlog],
     calls: [...calls.values()].map((c) => ({ ...c })),
     processes: [...processes.values()].map((p) => ({

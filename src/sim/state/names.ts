@@ -1,12 +1,13 @@
 /**
- * Resolves command targets: members by name, number or role, and clients by name. The error for an
- * unknown name lists the existing ones.
+ * Resolves command targets: members by name, number or role, and clients by name or group. The
+ * error for an unknown name lists the existing ones.
  */
 
 import type { NodeRef } from '#terminal/sim-command.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { findClient, type SimState } from '#sim/state/sim-state.ts';
+import { clientsInGroup, groupNames } from '#sim/state/client-groups.ts';
 
 export type NamedActor =
   | { readonly type: 'member'; readonly slot: SimMember }
@@ -33,11 +34,14 @@ export function leaderSimMember(core: SimState): SimMember | undefined {
   return best;
 }
 
+/** Lists the names of clients and client groups. */
+export const clientNames = (core: SimState): readonly string[] => [
+  ...new Set([...[...core.clients.values()].map((c) => c.name), ...groupNames(core)]),
+];
+
 /** Lists member and client names for error messages. */
 export function knownNames(core: SimState): string {
-  return [...core.slots.map((s) => s.name), ...[...core.clients.values()].map((c) => c.name)].join(
-    ', ',
-  );
+  return [...core.slots.map((s) => s.name), ...clientNames(core)].join(', ');
 }
 
 /** Resolves references in order, without duplicates. */
@@ -77,9 +81,15 @@ function resolveRef(core: SimState, ref: NodeRef): TargetsResult {
   }
   const numbered = /^\d{1,4}$/.test(ref) ? core.slots[Number(ref) - 1] : undefined;
   if (numbered !== undefined) return members([numbered], true);
-  const client = findClient(core, ref);
-  if (client !== undefined)
-    return { type: 'ok', targets: [{ target: { type: 'client', client }, explicit: true }] };
+  const namesake = findClient(core, ref);
+  const group = clientsInGroup(core, ref);
+  const clients = namesake === undefined ? group : [namesake, ...group];
+  const explicit = group.length === 0;
+  if (clients.length > 0)
+    return {
+      type: 'ok',
+      targets: clients.map((client) => ({ target: { type: 'client', client }, explicit })),
+    };
   return {
     type: 'error',
     message: `no member ${JSON.stringify(ref)}: choose from ${knownNames(core)}`,

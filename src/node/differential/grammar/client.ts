@@ -10,9 +10,9 @@ import { KVService, WatchService, type Method } from '#etcd/api/rpc.ts';
 import { substituteCaptures, type Captures } from '#node/differential/compare.ts';
 import type { RequestOperation } from '#node/differential/operation.ts';
 import { encodeExternalInput, type ExternalInput } from '#sim/external-clients/input.ts';
-import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { ClientCallEvent } from '#sim/state/sim-state.ts';
+import { EXTERNAL_PROGRAM } from '#sim/state/client.ts';
 
 /** Chooses how each request travels. */
 export interface Routing {

@@ -7,8 +7,19 @@ export interface MemberStatus {
   readonly state: 'running' | 'frozen' | 'stopped';
 }
 
+export interface ClientStatus {
+  /** The name of this connection in a fault, such as `grpc-go-1`. */
+  readonly name: string;
+  /** The name of all connections with the same user agent, such as `grpc-go`. */
+  readonly group: string;
+  /** The member that it is connected to. */
+  readonly member: string;
+}
+
 export interface ClusterStatus {
   readonly members: readonly MemberStatus[];
+  /** The open connections that have sent a request since the start or the last reset. */
+  readonly clients: readonly ClientStatus[];
   /** Null during an election, or without a quorum. */
   readonly leader: string | null;
   /** Simulated time since the start or the last reset. */

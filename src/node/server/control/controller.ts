@@ -5,9 +5,12 @@ import type { ProcessStatus } from '#base/process-status.ts';
 import { whyUnreadable } from '#sim/run/scenario-limits.ts';
 import { formatRunAsScenario } from '#sim/simulator/script.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
+import { groupNameOf } from '#sim/state/client-groups.ts';
+import { routeTo } from '#sim/state/sim-state.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import {
   ControlError,
+  type ClientStatus,
   type ClusterControl,
   type ClusterStatus,
   type MemberStatus,
@@ -16,6 +19,7 @@ import { playTask, readControlLine, type ControlledRun } from '#node/server/cont
 import { isLeaderPossible, reachableLeader } from '#node/server/control/quorum.ts';
 import { timeoutMicros, skipTime, skipUntil } from '#node/server/control/skip.ts';
 import type { ControlTask } from '#node/server/control/tasks.ts';
+import { EXTERNAL_PROGRAM } from '#sim/state/client.ts';
 
 /** What the controller needs from a headless cluster. */
 export interface ControlTarget {
@@ -61,6 +65,15 @@ export function createControl(target: ControlTarget): ClusterControl {
   };
 }
 
+const clientsOf = ({ core }: Simulator): readonly ClientStatus[] =>
+  [...core.clients.values()].flatMap(({ name, processes }) =>
+    [...processes.values()].flatMap(({ argv: [program, endpoint] }) => {
+      if (program !== EXTERNAL_PROGRAM || endpoint === undefined) return [];
+      const member = core.slots[routeTo(core, endpoint) - 1]?.name;
+      return member === undefined ? [] : [{ name, group: groupNameOf(name) ?? name, member }];
+    }),
+  );
+
 const statusOf = (sim: Simulator, target: ControlTarget): ClusterStatus => ({
   members: sim.core.slots.map((member) => ({
     name: member.name,
@@ -69,6 +82,7 @@ const statusOf = (sim: Simulator, target: ControlTarget): ClusterStatus => ({
   })),
   leader: reachableLeader(sim)?.name ?? null,
   timeMillis: sim.now / 1000,
+  clients: clientsOf(sim),
 });
 
 function* awaitLeader(sim: Simulator): ControlTask<string> {

@@ -7,6 +7,7 @@ import { playWords } from '#terminal/shell/play-words.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import type { NodeRef } from '#terminal/sim-command.ts';
 import type { Word } from '#terminal/text/lexer.ts';
+import { refsOf } from '#sim/commands/command-refs.ts';
 import { parsePlay } from '#sim/commands/play-command.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
@@ -85,13 +86,6 @@ export function* playTask(run: ControlledRun, words: readonly Word[]): ControlTa
   if (command?.type === 'kill' && command.term === true)
     yield* skipUntil(sim, () => members.every(({ life }) => life !== 'up'));
   return { output, members: members.map(({ name }) => name) };
-}
-
-function refsOf(command: SimCommand): readonly NodeRef[] {
-  if (command.type === 'partition') return command.sides.flat();
-  if (command.type === 'link') return [command.from, command.to];
-  if ('nodes' in command) return command.nodes ?? [];
-  return 'node' in command ? [command.node] : [];
 }
 
 function membersOf(sim: Simulator, refs: readonly NodeRef[]): readonly SimMember[] {

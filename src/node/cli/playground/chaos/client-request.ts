@@ -5,8 +5,7 @@ import { messageFromJson } from '#etcd/api/json/decode.ts';
 import { gatewayMethod } from '#etcd/api/json/gateway.ts';
 import { KVService, LeaseService } from '#etcd/api/rpc.ts';
 import { WireError } from '#etcd/api/wire.ts';
-import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';
-import type { ClientActor } from '#sim/state/client.ts';
+import { EXTERNAL_PROGRAM, type ClientActor } from '#sim/state/client.ts';
 import type { ClientCallEvent, SimState } from '#sim/state/sim-state.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 
@@ -29,19 +28,38 @@ const WRITES: ReadonlySet<string> = new Set([
   KVService.DeleteRange.path,
 ]);
 
-function requestedTtl(body: Bytes, isJson: boolean): number | undefined {
-  const { request, requestType } = LeaseService.LeaseGrant;
+/** Decodes a gRPC message or a gateway body. Returns undefined if it is malformed. */
+export function readBody<T>(
+  codec: { decode(body: Bytes): T },
+  type: Parameters<typeof messageFromJson>[0],
+  body: Bytes,
+  isJson: boolean,
+): T | undefined {
   if (isJson) {
-    const read = messageFromJson(requestType, fromUtf8(body));
+    const read = messageFromJson(type, fromUtf8(body));
     // The message has the type that was asked for.
-    return read.type === 'ok' ? Number((read.message as { readonly TTL: bigint }).TTL) : undefined;
+    return read.type === 'ok' ? (read.message as T) : undefined;
   }
   try {
-    return Number(request.decode(body).TTL);
+    return codec.decode(body);
   } catch (error) {
     if (error instanceof WireError) return undefined;
     throw error;
   }
+}
+
+function requestedTtl(body: Bytes, isJson: boolean): number | undefined {
+  const { request, requestType } = LeaseService.LeaseGrant;
+  const grant = readBody(request, requestType, body, isJson);
+  return grant === undefined ? undefined : Number(grant.TTL);
+}
+
+/** Returns the gRPC method of a call, or undefined for an HTTP request outside the gateway. */
+export function methodPathOf(
+  event: Extract<ClientCallEvent, { type: 'open' }>,
+): string | undefined {
+  const target = event.target?.split('?')[0];
+  return target === undefined ? event.method : gatewayMethod(target)?.path;
 }
 
 /** Returns undefined unless the event opens a call from a real client to a member. */
@@ -57,7 +75,7 @@ export function clientRequestOf(
   if (member === undefined) return undefined;
   const { method, body } = event;
   const target = event.target?.split('?')[0];
-  const path = target === undefined ? method : gatewayMethod(target)?.path;
+  const path = methodPathOf(event);
   return {
     client,
     call,
