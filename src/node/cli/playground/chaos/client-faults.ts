@@ -2,9 +2,11 @@
 
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
+import { groupNameOf } from '#sim/state/client-groups.ts';
 import type { ClientRequest } from '#node/cli/playground/chaos/client-request.ts';
 import type { FaultContext, Waiting } from '#node/cli/playground/chaos/fault-context.ts';
-import type { FaultPlan, ReplyFault } from '#node/cli/playground/chaos/fault-plan.ts';
+import type { FaultKind, FaultPlan, ReplyFault } from '#node/cli/playground/chaos/fault-plan.ts';
+import { LeaseRenewals } from '#node/cli/playground/chaos/lease-renewals.ts';
 
 /** Longer leases are left alone, because the pause takes real time. */
 const LEASE_SECONDS_MAX = 15;
@@ -56,6 +58,47 @@ export function* injectReplyFaults(context: FaultContext, plan: FaultPlan): Wait
   }
 }
 
+/**
+ * Pauses a lease's owner and every connection that renews the lease. The rest of their group keeps
+ * running if possible, because it may include the rival that should take over a lock.
+ */
+function* pauseUntilExpiry(
+  context: FaultContext,
+  owner: string,
+  renewals: LeaseRenewals,
+  ttl: number,
+): Waiting {
+  const paused = new Set<string>();
+  function* pause(names: readonly string[], text: string, kind?: FaultKind): Waiting<boolean> {
+    const nodes = [...new Set(names)];
+    for (const name of nodes) paused.add(name);
+    return yield* context.run({ type: 'freeze', nodes }, nodes.join(', '), text, kind);
+  }
+  const running = (): readonly string[] =>
+    [...renewals.clients].flatMap(({ name, frozen }) => (frozen ? [] : [name]));
+  const text = `Client paused for longer than its ${ttl}s lease`;
+  if (!(yield* pause([owner, ...running()], text, 'client pause'))) return;
+  for (let escapes = 1; ; escapes++) {
+    // A renewal is noticed only after it has been sent, so the wait starts over.
+    yield* context.until(
+      () => running().length > 0,
+      (ttl + EXPIRY_MARGIN_SECONDS) * MICROS_PER_SECOND,
+    );
+    const names = running();
+    if (names.length === 0) break;
+    renewals.clients.clear();
+    // A client with more connections than there are members may open one for every renewal.
+    if (escapes > context.sim.core.slots.length)
+      yield* pause(
+        names.map((name) => groupNameOf(name) ?? name),
+        'All connections paused, because new ones kept renewing the lease',
+      );
+    else yield* pause(names, 'Also paused, because it renewed the lease');
+  }
+  for (const name of paused)
+    yield* context.run({ type: 'thaw', nodes: [name] }, name, 'Client resumed');
+}
+
 /** Pauses a client that has asked for a lease, for longer than the lease's TTL. */
 export function* injectClientPauses(context: FaultContext, plan: FaultPlan): Waiting<never> {
   const isGrant = ({ leaseSeconds }: ClientRequest): boolean =>
@@ -66,16 +109,15 @@ export function* injectClientPauses(context: FaultContext, plan: FaultPlan): Wai
       yield* context.request(isGrant);
       yield;
     }
-    const { client, leaseSeconds = 0 } = yield* context.request(isGrant);
+    const grant = yield* context.request(isGrant);
+    const { client, leaseSeconds = 0 } = grant;
+    const renewals = new LeaseRenewals(grant);
+    context.renewals = renewals;
     const ttl = Math.max(leaseSeconds, LEASE_SECONDS_MIN);
     // Let the client use the lease first, for example to acquire a lock.
     const nextCall = client.nextCall + requests;
     yield* context.until(() => client.nextCall >= nextCall, (ttl * MICROS_PER_SECOND) / 2);
-    const nodes = [client.name];
-    const text = `Client paused for longer than its ${ttl}s lease`;
-    if (!(yield* context.run({ type: 'freeze', nodes }, client.name, text, 'client pause')))
-      continue;
-    yield* context.sleep((ttl + EXPIRY_MARGIN_SECONDS) * MICROS_PER_SECOND);
-    yield* context.run({ type: 'thaw', nodes }, client.name, 'Client resumed');
+    yield* pauseUntilExpiry(context, client.name, renewals, ttl);
+    context.renewals = undefined;
   }
 }

@@ -6,6 +6,7 @@ import { checkCommand } from '#sim/simulator/apply-command.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { ClientRequest } from '#node/cli/playground/chaos/client-request.ts';
 import type { FaultKind, Trigger } from '#node/cli/playground/chaos/fault-plan.ts';
+import type { LeaseRenewals } from '#node/cli/playground/chaos/lease-renewals.ts';
 
 /** Code that yields whenever it waits for the simulator. It is resumed between steps. */
 export type Waiting<T = void> = Generator<void, T, void>;
@@ -34,6 +35,8 @@ export class FaultContext {
   requestCount = 0;
   /** Whether a link is cut to hold a reply. `play heal` would release the reply. */
   isHoldingReply = false;
+  /** Follows the lease that a client pause is aimed at. */
+  renewals: LeaseRenewals | undefined;
 
   constructor(sim: Simulator) {
     this.sim = sim;

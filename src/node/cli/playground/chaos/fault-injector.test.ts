@@ -4,6 +4,7 @@ import { hasConverged } from '#analysis/chaos/recovery.ts';
 import { simTime } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
 import { sampleEvery } from '#base/testing/sampling.ts';
+import { LeaseService } from '#etcd/api/rpc.ts';
 import { rerunCommand } from '#node/cli/playground/chaos/chaos-report.ts';
 import { FaultInjector } from '#node/cli/playground/chaos/fault-injector.ts';
 import {
@@ -74,7 +75,7 @@ function start(plan: FaultPlan, nodes = 3) {
     return isAnswered;
   };
   run(3000);
-  return { sim, injector, run, post };
+  return { sim, clients, injector, run, post };
 }
 
 const PUT = '{"key":"YQ=="}';
@@ -172,6 +173,54 @@ describe('FaultInjector', () => {
     // The put and the expiry each create a revision.
     expect(sim.core.slots[0]?.status?.revision).toBe(3);
     expect(injector.events.map(({ line }) => line)).toEqual(['play freeze app-1']);
+  });
+});
+
+describe('a client pause without other faults', () => {
+  const { LeaseGrant, LeaseKeepAlive } = LeaseService;
+
+  it.each([
+    ['a stream on another connection', true],
+    ['each connection in turn', true],
+    ['a new HTTP connection each time', false],
+  ])('expires a lease that is renewed through %s', (route, isRivalSpared) => {
+    const pauses = first({ next: () => ({ value: { skippedGrants: 0, requests: 4 } }) }, 1, {
+      skippedGrants: Infinity,
+    });
+    const { sim, clients, injector, run, post } = start({ ...shortPlan(1, 0, 0, 0), pauses });
+    const connect = () =>
+      clients.connect(
+        { endpoint: '127.0.0.1:2379', agent: 'app', address: '127.0.0.1:50000' },
+        { call: () => undefined, ended: () => undefined },
+      );
+    const http = (target: string, json: string): void =>
+      connect().say({ do: 'http', call: 1, method: 'POST', target, headers: [], body: utf8(json) });
+    const renewal = (ID: bigint) => {
+      const body = LeaseKeepAlive.request.encode({ ID }).finish();
+      return { do: 'call', call: 1, method: LeaseKeepAlive.path, body, open: true } as const;
+    };
+    const [rival, ...own] = [connect(), connect(), connect(), connect()] as const;
+    rival.say(renewal(8n));
+    const body = LeaseGrant.request.encode({ TTL: 3n, ID: 7n }).finish();
+    if (route.includes('HTTP')) http('/v3/lease/grant', '{"TTL":3,"ID":7}');
+    else own[0].say({ do: 'call', call: 1, method: LeaseGrant.path, body });
+    run(100);
+    post('kv/put', '{"key":"YQ==","lease":7}');
+    own[1].say(renewal(9n));
+    const revision = () => sim.core.slots[0]?.status?.revision;
+    const frozen = () => [...sim.core.clients.values()].filter((client) => client.frozen);
+    for (let call = 2; call < 20 && revision() === 2; call++) {
+      rival.say({ ...renewal(8n), call });
+      if (route.includes('HTTP')) http('/v3/lease/keepalive', '{"ID":"7"}');
+      else if (route.includes('turn')) own[call % 3]?.say({ ...renewal(7n), call });
+      else own[1].say({ do: 'message', call: 1, body: renewal(7n).body });
+      run(1000);
+    }
+    expect(revision()).toBe(3);
+    expect(rival.isSilent(sim)).toBe(!isRivalSpared);
+    run(4000);
+    expect(frozen()).toEqual([]);
+    expect(injector.faults).toEqual(['client pause']);
   });
 });
 

@@ -54,6 +54,7 @@ export class FaultInjector {
     );
     sim.hear({
       call: (client, call, event) => {
+        context.renewals?.observe(client, call, event);
         const request = clientRequestOf(sim.core, client, call, event);
         if (request === undefined) return;
         this.#requestCount++;
