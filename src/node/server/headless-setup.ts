@@ -59,4 +59,6 @@ export interface HeadlessResult {
   readonly sim: Simulator | undefined;
   /** How many instants of that world were played. */
   readonly instants: number;
+  /** Set if a reset discarded a run in which real clients had sent requests. */
+  readonly hasDroppedRequests?: boolean;
 }

@@ -27,6 +27,7 @@ export class HeadlessCluster {
   readonly #bridge: ClientBridge;
   readonly #violations = new ViolationLog();
   #run: HeadlessRun;
+  #hasDroppedRequests = false;
   #portFailure: Error | undefined;
   #drained: Promise<void> | undefined;
   /** The error for control calls once the cluster has stopped. */
@@ -107,7 +108,7 @@ export class HeadlessCluster {
       await this.#bridge.ports.close();
     }
     if (this.#portFailure !== undefined) throw this.#portFailure;
-    return end;
+    return { ...end, hasDroppedRequests: this.#hasDroppedRequests };
   }
 
   async #playRuns(played: () => void): Promise<HeadlessResult> {
@@ -144,6 +145,7 @@ export class HeadlessCluster {
 
   async #reset(): Promise<void> {
     this.#checkRunning();
+    this.#hasDroppedRequests ||= this.#bridge.clients.hasBeenUsed;
     this.#run.stop('the cluster was reset');
     this.#run = new HeadlessRun(this.#setup, this.#setUp, this.#bridge, this.#violations, true);
     this.#bridge.reset();

@@ -327,7 +327,8 @@ Headless:
   --enable-v2       also serve the v2 API
   --fast            answer as fast as possible, without simulated network or disk latency
   --json            when ready, print one line with the endpoints and the control address
-  --save FILE       on exit, save the run as a scenario that replays without the clients
+  --save FILE       on exit, save the run as a scenario that replays without the clients;
+                    it starts at the last reset, so earlier tests are not saved
   --trace FILE      write the trace to FILE
   etcd's own flags, such as --auth-token-ttl=2 or --quota-backend-bytes 65536, apply to every member.
   A flag that has no effect here prints a warning.

@@ -68,6 +68,20 @@ describe.each(['--save', '--trace'])('the file of %s', (flag) => {
   });
 });
 
+it.each([
+  ['put(); await reset()', true],
+  ['reset(); await put()', false],
+])('warns only if a reset dropped requests from the saved run: %s', async (calls, isDropped) => {
+  const program = `
+    const post = (url, body) => fetch(url, { method: 'POST', body });
+    const put = () => post(process.env.ETCDCTL_ENDPOINTS + '/v3/kv/put', '{"key":"YQ=="}');
+    const reset = () => post(process.env.ETCD_PLAYGROUND_CONTROL + '/reset', '');
+    await ${calls};`;
+  const command = [process.execPath, script('reset.mjs', program)];
+  expect(await run('--fast', '--save', join(folder, 'last.play'), '--', ...command)).toBe(0);
+  expect(said.includes('last.play starts at the last reset')).toBe(isDropped);
+});
+
 it('ends open calls gracefully when it gets SIGTERM', async () => {
   const others = new Set(process.listeners('SIGTERM'));
   const code = run('--json');

@@ -11,7 +11,6 @@ import { COMMANDS_MAX } from '#sim/commands/spec.ts';
 import { STEPS_MAX } from '#sim/scenario/load.ts';
 import type { ScenarioProgress } from '#sim/scenario/progress.ts';
 import { formatRunAsScenario } from '#sim/simulator/script.ts';
-import type { Simulator } from '#sim/simulator/simulator.ts';
 
 function isExpectation(line: string): boolean {
   const parsed = parseScenarioLine(line);
@@ -91,13 +90,19 @@ export async function whyFailed(
  * Writes the run as a scenario file, unless it could not be replayed. Returns whether it was
  * written.
  */
-export function saveRun(file: string, sim: Simulator): boolean {
+export function saveRun(file: string, { sim, hasDroppedRequests }: HeadlessResult): boolean {
+  if (sim === undefined) return false;
   const script = sim.isRecorded ? formatRunAsScenario(sim) : undefined;
   const problem =
     script === undefined
       ? `the run was too long to be recorded (the limits are ${COMMANDS_MAX} commands and ${FILE_BYTES_MAX / 1024 / 1024} MiB)`
       : writeScenario(file, script);
   if (problem !== undefined) console.error(`${file} was not written: ${problem}`);
+  else if (hasDroppedRequests === true)
+    console.error(
+      `Warning: ${file} starts at the last reset, so it does not contain earlier tests. ` +
+        'To keep a failed test, run it alone, or send POST /save to the control port before the next reset.',
+    );
   return problem === undefined;
 }
 
@@ -107,13 +112,14 @@ export function saveRun(file: string, sim: Simulator): boolean {
  */
 export function reportRun(
   { save }: HeadlessArguments,
-  { sim, instants }: HeadlessResult,
+  result: HeadlessResult,
   findings: readonly Finding[],
   print: (text: string) => void,
 ): boolean {
+  const { sim, instants } = result;
   for (const { message } of findings) console.error(message);
   if (sim !== undefined) print(`trace sha256 ${sim.traceHash().hash}\n`);
-  const isSaved = save === undefined || (sim !== undefined && saveRun(save, sim));
+  const isSaved = save === undefined || saveRun(save, result);
   if (save !== undefined && isSaved && instants > STEPS_MAX)
     console.error(
       `Warning: ${save} is too long for the page and for "play load". Replay it with --headless or "etcd-playground scenario".`,

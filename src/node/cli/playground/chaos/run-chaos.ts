@@ -93,7 +93,7 @@ function unusedFileName(seed: number): string {
 
 function saveFailure({ seed, result, sensitive }: SeedRun, save: string | undefined): void {
   const file = save ?? unusedFileName(seed);
-  if (result?.sim === undefined || !isWritable(file) || !saveRun(file, result.sim)) return;
+  if (result?.sim === undefined || !isWritable(file) || !saveRun(file, result)) return;
   console.error(`\nSaved the run to ${file}. It replays exactly, without your application.`);
   console.error(
     result.instants > STEPS_MAX
