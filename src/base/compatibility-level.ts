@@ -11,8 +11,8 @@ const CORRECTIONS = {
   clientApiVersion: 1,
   /** The 3.5 gateway frames and words errors like upstream's, not like that of 3.4. */
   gatewayErrors: 1,
-  /** Before 3.6, periodic compaction runs even if its revision has not changed. */
-  idleCompaction: 1,
+  /** Periodic compaction is not 10% late, and before 3.6 it also runs on an idle cluster. */
+  periodicCompaction: 1,
 } as const;
 
 /** The level of a new run. */

@@ -19,7 +19,7 @@ it(
     expect(page.frame.headline).toMatchObject({ type: 'leader', term: 1, commit: 2 });
     expect(page.frame.members.map(({ log }) => log.bootstrapTo)).toEqual([0, 0, 0]);
     await page.run('play script');
-    expect(page.output()).toMatch(/^play new .* --paper$/m);
+    expect(page.output()).toMatch(/^play new .* --paper --compatibility-level=\d+$/m);
     expect(await page.isReproducible()).toBe(true);
   },
 );
@@ -30,7 +30,7 @@ it('opens a link to the preset without replacing the stored run', async () => {
   const linked = await new Page(own.storage).boot('', 'paper');
   expect(linked.frame.run).toMatchObject({ preset: 'paper', nodes: 5, storage: 'memory' });
   await linked.run('play script');
-  expect(linked.output()).toMatch(/^play new .* --paper$/m);
+  expect(linked.output()).toMatch(/^play new .* --paper --compatibility-level=\d+$/m);
   expect((await linked.reload()).frame.run.preset).toBeUndefined();
 });
 

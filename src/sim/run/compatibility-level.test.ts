@@ -4,10 +4,11 @@ import { NEWEST_LEVEL } from '#base/compatibility-level.ts';
 import { formatRunAsScenario } from '#sim/simulator/script.ts';
 import { runScenarioLines } from '#sim/testing/play-lines.ts';
 
-const RELEASED = readFileSync(
-  new URL('../../../e2e/released/version-uncorrected-1/uncorrected.play', import.meta.url),
-  'utf8',
-);
+const released = (name: string): string =>
+  readFileSync(
+    new URL(`../../../e2e/released/version-uncorrected-1/${name}.play`, import.meta.url),
+    'utf8',
+  );
 const RELEASED_HASH = 'ee95d3b0b6f89f7159d2af47dec6cd770fa5ace919376f617cf5143807fb119f';
 const RANGE = 'curl -si 127.0.0.1:2379/v3/kv/range';
 
@@ -15,14 +16,17 @@ const run = (flags: string, ...lines: readonly string[]) =>
   runScenarioLines(`play new --nodes 1 ${flags}`, 'play until leader', ...lines);
 
 describe('the compatibility level', () => {
-  it('is 0 in a scenario that a release saved, even after it is saved again', () => {
-    const { sim, hash } = runScenarioLines(RELEASED);
-    expect(hash).toBe(RELEASED_HASH);
-    expect(runScenarioLines(formatRunAsScenario(sim)).hash).toBe(RELEASED_HASH);
+  it.each([
+    ['uncorrected', RELEASED_HASH],
+    ['compaction', '1dda33e7de9e59573e05d8e5f916766b1d6be24cdb7afb2ac46e536d62818ca1'],
+  ])('is 0 in the released %s.play, even after it is saved again', (name, expected) => {
+    const { sim, hash } = runScenarioLines(released(name));
+    expect(hash).toBe(expected);
+    expect(runScenarioLines(formatRunAsScenario(sim)).hash).toBe(expected);
   });
 
   it('is the newest in a handwritten scenario, and is saved with the run', () => {
-    const { sim, hash } = runScenarioLines(...RELEASED.split('\n').slice(1));
+    const { sim, hash } = runScenarioLines(...released('uncorrected').split('\n').slice(1));
     expect(hash).not.toBe(RELEASED_HASH);
     expect(formatRunAsScenario(sim)).toContain(`--compatibility-level=${NEWEST_LEVEL}`);
     expect(runScenarioLines(formatRunAsScenario(sim)).hash).toBe(hash);
@@ -73,7 +77,7 @@ describe('a new run', () => {
     const { printed } = runScenarioLines(
       `play new --empty ${flag}`,
       '&server etcd --logger zap --auto-compaction-retention 5s',
-      'play run 23s',
+      'play run 21s',
     );
     expect(printed.match(/completed auto periodic compaction/g), printed).toHaveLength(count);
   });

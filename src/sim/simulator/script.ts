@@ -8,7 +8,7 @@ import { formatScriptLine } from '#sim/commands/sim-command-line.ts';
 import { formatPlayNew } from '#sim/run/format-play-new.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
-/** Starts every exported run. Files of earlier releases are recognized by it, so do not reword it. */
+/** Starts a saved run. It identifies the files of earlier releases, so do not reword it. */
 export const SAVED_RUN_HEADER = '# A run of the etcd playground';
 
 /** Returns the scenario text, omitting commands that a replay has not reached yet. */

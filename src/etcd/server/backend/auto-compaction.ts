@@ -34,7 +34,7 @@ export function onAutoCompaction(server: ServerState, cause: EventId): void {
       : Math.min(settings.retentionMicros, HOUR_MICROS);
     const skipsIdle =
       versionRules(server.config).skipsIdleCompaction ||
-      !hasCorrection(server.config, 'idleCompaction');
+      !hasCorrection(server.config, 'periodicCompaction');
     if (
       !isLeader(server) ||
       now - compactor.lastSuccess < interval ||
@@ -98,6 +98,11 @@ export function onAutoCompacted(
   if (error === undefined || error.message === ERRORS.Compacted.message) {
     compactor.lastRevision = compactor.asked;
     compactor.lastSuccess = server.out.now;
+    // etcd's loop waits for the compaction, so its tenth sample from now completes a full period.
+    if (isPeriodic(server) && hasCorrection(server.config, 'periodicCompaction'))
+      compactor.at = simTime(
+        server.out.now + sampleIntervalOf(settingsOf(server.config).autoCompaction),
+      );
     const took = goDuration(server.out.now - compactor.askedAt);
     server.out.log(
       isPeriodic(server) ? 'periodic-completed' : 'revision-completed',
