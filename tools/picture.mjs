@@ -1,6 +1,7 @@
 /**
  * `npm run picture`: exports the README animation (docs/picture.gif) and captures the link preview
- * image (public/social.png) by clicking through the built site. Run the build first.
+ * image (public/social.png) and the labeled screenshot (docs/page-parts.png) by clicking through
+ * the built site. Run the build first.
  */
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,6 +18,13 @@ const SCRIPT = 'tools/picture.play';
 const ANIMATION = 'docs/picture.gif';
 const ANIMATION_BYTES_MAX = 1_500_000;
 const PREVIEW = 'public/social.png';
+const LABELED = 'docs/page-parts.png';
+const PARTS = {
+  Headline: '.headline',
+  Figure: 'g:has(> .client-mark)',
+  Caption: '.what-happened',
+  Timeline: '.timeline-slider',
+};
 
 const expect = baseExpect.configure({ timeout: 60_000 });
 const button = (scope, name) => scope.getByRole('button', { name, exact: true });
@@ -72,6 +80,24 @@ async function capturePreview(page, site) {
   await page.screenshot({ path: join(ROOT, PREVIEW) });
 }
 
+/** Outlines and names the parts that have no title on the page. */
+async function captureLabeled(page) {
+  await button(page, 'Pause').click();
+  for (const [name, selector] of Object.entries(PARTS))
+    await page.locator(selector).evaluate((part, text) => {
+      const { x, y, width, height } = part.getBoundingClientRect();
+      const { ownerDocument } = part;
+      const outline = ownerDocument.body.appendChild(ownerDocument.createElement('div'));
+      outline.style.cssText = `position: fixed; z-index: 999; left: ${x}px; top: ${y}px;
+        width: ${width}px; height: ${height}px; outline: 2px solid purple; outline-offset: 2px`;
+      const label = outline.appendChild(ownerDocument.createElement('b'));
+      label.style.cssText = `position: absolute; right: -4px; bottom: 100%; padding: 0 6px;
+        color: white; background: purple`;
+      label.textContent = text;
+    }, name);
+  await page.screenshot({ path: join(ROOT, LABELED) });
+}
+
 if (!existsSync(join(ROOT, 'dist', 'index.html'))) {
   console.error('dist has no built site; run npm run build first');
   process.exit(1);
@@ -102,8 +128,10 @@ try {
     console.error(`${ANIMATION} is larger than ${ANIMATION_BYTES_MAX / 1000} kB`);
     process.exitCode = 1;
   }
-  await capturePreview(await newPage(1200, 630), site);
-  console.log(PREVIEW);
+  const still = await newPage(1200, 630);
+  await capturePreview(still, site);
+  await captureLabeled(still);
+  console.log(`${PREVIEW}\n${LABELED}`);
 } finally {
   await browser.close();
   server.close();

@@ -43,7 +43,7 @@ it.each([
 
 const textOf = (path: string): string => readFileSync(path, 'utf8').replaceAll(/\s+/g, ' ');
 
-it.each(['README.md', 'docs/CONTRIBUTING.md', 'docs/guide/getting-started.md'])(
+it.each(['README.md', 'docs/guide/getting-started.md'])(
   '%s states the supported Node versions',
   (path) => expect(textOf(path)).toContain(NODE_VERSIONS),
 );

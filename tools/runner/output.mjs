@@ -34,6 +34,9 @@ export function formatResult(
   return [
     `${status.padEnd(4)}  ${name.padEnd(18)} ${counts}`,
     ...formatSkips(skips),
+    ...(skips.some((reason) => reason.includes('../shared'))
+      ? ['      The data in ../shared is optional. See testdata/README.md.']
+      : []),
     ...notices.map((notice) => `      Note: ${notice}`),
     ...failures.map(formatFailure),
     ...(unexplainedLog === undefined

@@ -156,6 +156,12 @@ describe('the output', () => {
     expect(lines.at(-1)).toBe('    …');
   });
 
+  it('says where to read about missing third-party data', () => {
+    const skips = ['../shared/histories is missing'];
+    const outcome = { passed: 1, failures: [], skips, notices: [], seconds: 1, logFile: '' };
+    expect(formatResult('unit', outcome)).toContain('testdata/README.md');
+  });
+
   it('groups skipped tests by reason, and shows notices', () => {
     const result = {
       ...NOTHING,
