@@ -39,6 +39,21 @@ test('a terminal user keeps typing after a click @ci', async ({ playground, page
   await expect(prompt).toHaveValue('echo half');
 });
 
+test('a terminal user keeps typing after a double click in a menu', async ({
+  playground,
+  page,
+}) => {
+  const prompt = page.getByRole('textbox', { name: 'Command line' });
+  await playground.openCluster(1);
+  await playground.waitForLeader();
+  await playground.openPanel('Terminal');
+  await expect(prompt).toBeFocused();
+  await page.getByRole('button', { name: 'Partition the network' }).click();
+  await page.getByRole('menuitem', { name: 'Isolate a follower' }).dblclick();
+  await page.keyboard.type('echo twice');
+  await expect(prompt).toHaveValue('echo twice');
+});
+
 test('shortcuts work after leaving the terminal', async ({ playground, page }) => {
   const prompt = page.getByRole('textbox', { name: 'Command line' });
   await playground.openCluster(1);

@@ -17,7 +17,10 @@ const STARTS_NO_COMMAND = /^[\d .,[\]\\?]$/;
  * Where keys go while the prompt lacks the focus. `pageUntilClick` lets a terminal user select a
  * member, and then either press `k`, or click Kill and type on.
  */
-let receiver: 'terminal' | 'page' | 'pageUntilClick' = 'page';
+type Receiver = 'terminal' | 'page' | 'pageUntilClick';
+
+let receiver: Receiver = 'page';
+let receiverBeforePress: Receiver = 'page';
 let isLoading = false;
 let typedAhead = '';
 
@@ -53,11 +56,20 @@ export function takeTypedAhead(): string {
 
 /** Reads the pressed element instead of the focus, because Safari does not focus buttons. */
 export function notePress({ target }: PointerEvent, state: PlaygroundState): void {
+  receiverBeforePress = receiver;
   if (receiver === 'page' && document.activeElement !== activePrompt()) return;
   const keepsTyping =
     state.choosing !== undefined ||
     (target instanceof Element && target.closest(KEEPS_TYPING) !== null);
   receiver = keepsTyping ? 'terminal' : 'pageUntilClick';
+}
+
+/**
+ * Takes back the second press of a double click, which may land on what a menu had covered. Only
+ * mouse events carry the click count.
+ */
+export function noteRelease({ detail }: MouseEvent): void {
+  if (detail > 1) receiver = receiverBeforePress;
 }
 
 /** AltGr, which Windows reports as Ctrl and Alt, also types characters. */

@@ -12,7 +12,7 @@ import { commandOfKey, runCommand, type PageCommand } from '#web/shared/commands
 import { createDoublePressDetector } from '#web/shared/commands/double-press.ts';
 import { isFieldKey, isTyping, NEEDS_KEYS, TEXT_FIELD } from '#web/shared/commands/field-keys.ts';
 import { isForwardKey, lessonKeyHandler } from '#web/shared/commands/lesson-keys.ts';
-import { notePress, passToTerminal } from '#web/shared/commands/terminal-keys.ts';
+import { notePress, noteRelease, passToTerminal } from '#web/shared/commands/terminal-keys.ts';
 import { usePage } from '#web/shared/hooks/playground-context.ts';
 import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
 
@@ -209,6 +209,7 @@ export function useKeyboard(): void {
     const { signal } = listening;
     const early = { signal, capture: true };
     window.addEventListener('pointerdown', onPointerDown, early);
+    window.addEventListener('mouseup', noteRelease, early);
     window.addEventListener('keydown', onKeyDownCapture, early);
     window.addEventListener('keydown', onKeyDown, { signal });
     return () => listening.abort();
