@@ -57,7 +57,12 @@ it.each(
   const page = new Page(isStored ? new FakeStorage(unpack(data)) : new FakeStorage());
   onTestFinished(() => page.tab.close());
   await page.boot(isStored ? '' : data.toString());
-  await page.controller.seek(0);
+  await page.controller.pause();
+  // An idle page compares the members' state after a rewind with the next checkpoint.
+  for (let at = 0; at < (isStored ? head.at : 1); at += 1_000_000) {
+    await page.controller.seek(at);
+    await page.tab.passExactly(400_000);
+  }
   await page.controller.seek(head.at);
 
   expect(parseSharedRun((await page.controller.share()).file)).toMatchObject({

@@ -256,11 +256,12 @@ function withClientIdentity(item: CallItem, client: string): CallItem {
 }
 
 function withCause(item: CallItem, cause: EventId): InboxItem {
-  if (item.type !== 'call' || item.requireLeader !== undefined || item.apiVersion === undefined)
-    return extended(item, { cause });
+  if (item.type !== 'call' || item.requireLeader !== undefined) return extended(item, { cause });
   // The most frequent item is spelled out, which is several times faster than a generic copy.
   const { type, id, method, body, token, apiVersion } = item;
-  return { type, id, method, body, token, apiVersion, cause };
+  return apiVersion === undefined
+    ? { type, id, method, body, token, cause }
+    : { type, id, method, body, token, apiVersion, cause };
 }
 
 function deliverToClient(core: SimState, item: SimEvent): void {

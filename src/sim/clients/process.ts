@@ -36,7 +36,7 @@ import {
   type SimState,
 } from '#sim/state/sim-state.ts';
 import { legacyHelpBytes } from '#terminal/help/legacy-help.ts';
-import { atLevel } from '#base/compatibility-level.ts';
+import { atLevel, hasCorrection } from '#base/compatibility-level.ts';
 import { releaseOf } from '#base/etcd-version.ts';
 
 /** Delay before a port with no listener refuses a connection. */
@@ -402,7 +402,10 @@ function openingOf(
 ): CallItem {
   const { method, body, token, requireLeader } = effect;
   const apiVersion = effect.apiVersion ?? releaseOf(newestRelease(core)).api;
-  const item = { type: 'call', id, method, body, token, apiVersion } as const;
+  // A member that holds the call saves it, and older checkpoints have no version.
+  const item = hasCorrection(core.options, 'clientApiVersion')
+    ? ({ type: 'call', id, method, body, token, apiVersion } as const)
+    : ({ type: 'call', id, method, body, token } as const);
   return requireLeader === true ? { ...item, requireLeader } : item;
 }
 

@@ -335,7 +335,8 @@ function openGatewayCall(server: ServerState, ask: ParsedHttpRequest, method: Me
   if (isTokenPending(server, token)) return holdItem(server, item);
   const isUnsaid = decoded.type === 'error' || (isStream && first.trim() === '');
   const body = isUnsaid ? EMPTY_BYTES : method.request.encode(decoded.message).finish();
-  const trailers = /trailers/i.test(headerOf(item, 'te')) ? { takesTrailers: true } : {};
+  const trailers =
+    hasNewerErrors && /trailers/i.test(headerOf(item, 'te')) ? { takesTrailers: true } : {};
   const http = { kind: isStream ? 'stream' : 'unary', started: false, ...trailers } as const;
   // A message with only default values is empty on the wire but must still be delivered.
   const isEmptyMessage = method.kind === 'bidi' && body.length === 0 && !isUnsaid;

@@ -12,10 +12,12 @@ const typeOf = (method: string): keyof RequestCounts =>
   methodByPath(method)?.kind === 'unary' ? 'unary' : 'stream';
 
 export function countClientRequest(
-  { metrics }: ServerState,
+  { metrics, config }: ServerState,
   method: string,
   version: string = UNKNOWN_API_VERSION,
 ): void {
+  // A replay must reach the same state as an older checkpoint, which has no such counts.
+  if (!hasCorrection(config, 'clientApiVersion')) return;
   // gRPC rejects an unknown method before etcd's interceptors run.
   if (methodByPath(method) === undefined) return;
   let counts = metrics.clientRequests.get(version);
