@@ -8,12 +8,12 @@ import {
 } from '#web/store/terminal/recorded-output.ts';
 import { EMPTY_TERMINAL } from '#web/store/terminal/terminal-history.ts';
 
-/** A command run by a data view, with its output. */
 export interface RunPurpose {
   /** Set if the command starts a member's process instead of sending a request. */
   readonly startsMember?: true;
 }
 
+/** A command run by a data view, with its output. */
 export interface RunState extends RecordedOutput, RunPurpose {
   readonly id: number;
   readonly view: DataView;

@@ -2,10 +2,9 @@
 
 import { fromUtf8 } from '#base/bytes.ts';
 import { goQuote } from '#base/text/go-quote.ts';
-import { messageFromJson } from '#etcd/api/json/decode.ts';
 import { gatewayMethod } from '#etcd/api/json/gateway.ts';
 import { KVService } from '#etcd/api/rpc.ts';
-import { WireError } from '#etcd/api/wire.ts';
+import { readBody } from '#node/cli/playground/chaos/client-request.ts';
 import type { ExternalRequest } from '#sim/external-clients/input.ts';
 import { labelOf } from '#sim/external-clients/labels.ts';
 
@@ -21,17 +20,8 @@ export const isRead = (request: ExternalRequest): boolean =>
 
 function txnOf(request: ExternalRequest): Txn | undefined {
   if (pathOf(request) !== KVService.Txn.path) return undefined;
-  if (request.do === 'http') {
-    const read = messageFromJson(KVService.Txn.requestType, fromUtf8(request.body));
-    // The message has the type that was asked for.
-    return read.type === 'ok' ? (read.message as Txn) : undefined;
-  }
-  try {
-    return KVService.Txn.request.decode(request.body);
-  } catch (error) {
-    if (error instanceof WireError) return undefined;
-    throw error;
-  }
+  const { request: codec, requestType } = KVService.Txn;
+  return readBody(codec, requestType, request.body, request.do === 'http');
 }
 
 function txnLabel({ compare, success }: Txn): string {
