@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
+import { RunStore } from '#runtime/run/store.ts';
 import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import { unpack } from '#runtime/testing/packed-files.ts';
 import { Page } from '#runtime/testing/test-page.ts';
@@ -45,6 +46,12 @@ const RUNS = [
   },
 ];
 
+async function checkpointTimes(data: Buffer): Promise<readonly number[]> {
+  const stored = await new RunStore(new FakeStorage(unpack(data)), () => undefined).load();
+  if (stored.type !== 'run') throw new Error('the stored run cannot be read');
+  return [stored.run.checkpoint, stored.run.newest].flatMap((each) => each?.at ?? []);
+}
+
 it.each(
   RUNS.flatMap((run) => [
     { ...run, form: 'stored run', suffix: 'storage' },
@@ -58,10 +65,11 @@ it.each(
   onTestFinished(() => page.tab.close());
   await page.boot(isStored ? '' : data.toString());
   await page.controller.pause();
-  // An idle page compares the members' state after a rewind with the next checkpoint.
-  for (let at = 0; at < (isStored ? head.at : 1); at += 1_000_000) {
-    await page.controller.seek(at);
-    await page.tab.passExactly(400_000);
+  await page.controller.seek(0);
+  // After a rewind, an idle page compares the members' state with the next checkpoint.
+  for (const at of isStored ? await checkpointTimes(data) : []) {
+    await page.controller.seek(at - 1);
+    await page.tab.passExactly(1_000_000);
   }
   await page.controller.seek(head.at);
 
