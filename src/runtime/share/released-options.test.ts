@@ -44,6 +44,15 @@ const RUNS = [
     },
     keys: ['color'],
   },
+  {
+    name: 'locks',
+    behavior: 'a waiting lock gives up during an outage',
+    head: {
+      at: 82_746_560,
+      trace: '50d88a43c9f35cae81d9c7f568d070aca22fcae503e0a2af8bcbe7bed7e2934b',
+    },
+    keys: ['gate/0'],
+  },
 ];
 
 async function checkpointTimes(data: Buffer): Promise<readonly number[]> {
