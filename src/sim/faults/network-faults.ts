@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 
+import { elementAt } from '#base/assert.ts';
 import type { EventId } from '#base/brand.ts';
 import { DECISIONS, takesIndex } from '#base/manual-action.ts';
 import { goQuote } from '#base/text/go-quote.ts';
@@ -11,13 +12,12 @@ import {
   formatFlag,
   formatLatencyRange,
 } from '#terminal/play/play-flags.ts';
-import { checkNode, readNodes, ROLES } from '#terminal/play/play-nodes.ts';
+import { readNodes, ROLES } from '#terminal/play/play-nodes.ts';
 import type { NodeRef } from '#terminal/sim-command.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import {
   defineFault,
   flag,
-  nodeRef,
   nodes,
   onMembersOrClients,
   syntaxError,
@@ -88,15 +88,22 @@ const isolate = defineFault({
   plan: (core, command) => planSides(core, 'isolate', [command.nodes]),
 });
 
-/** Changes a link in one direction, or in `both`. Each end may be a member or a client. */
+/** Returns the members and clients at one end of a link, which is stored with commas. */
+export const refsOfLinkEnd = (end: string): readonly NodeRef[] => end.split(',');
+const linkEnd = v.pipe(
+  v.string(),
+  v.check((end) => v.is(nodes, refsOfLinkEnd(end)), 'not a name'),
+);
+
+/** Changes the links between two groups of members or clients, in one direction or in `both`. */
 const link = defineFault({
   type: 'link',
   help: [
     'play link A > B --cut | --latency 50ms | --loss 10% | --duplicate 5% | --reorder 10% | --bandwidth 1MB     (<> both ways)',
   ],
   fields: {
-    from: nodeRef,
-    to: nodeRef,
+    from: linkEnd,
+    to: linkEnd,
     both: v.boolean(),
     /** Omitted fields are left unchanged. */
     settings: v.object({
@@ -109,30 +116,31 @@ const link = defineFault({
       bandwidth: flag('bandwidth', 'bandwidth', whole(0, 1e15)),
     }),
   },
-  parse(split, head, context) {
-    const [from, arrow, to, extra] = split.words;
-    const usage =
-      'play link needs two ends: play link etcd-1 > etcd-2 --cut, or <> for both directions';
-    if (
-      from === undefined ||
-      arrow === undefined ||
-      to === undefined ||
-      (arrow.text !== '>' && arrow.text !== '<>')
-    )
-      return syntaxError(usage, arrow?.column ?? head.column);
+  parse({ words }, head, context) {
+    const arrow = words.find(({ text }) => text === '>' || text === '<>');
+    if (arrow === undefined || arrow === words[0] || arrow === words.at(-1))
+      return syntaxError(
+        'play link needs two ends: play link etcd-1 > etcd-2 --cut, or <> for both directions',
+        (arrow ?? words[1] ?? head).column,
+      );
+    const at = words.indexOf(arrow);
+    const readEnd = (end: readonly Word[]) => readNodes(end, head, context, context?.clients);
+    const extra = words.slice(at + 2).find((word) => readEnd([word]).type === 'error');
     if (extra !== undefined)
       return syntaxError(
         `play link does not accept the argument ${goQuote(extra.text)} (see play help)`,
         extra.column,
       );
-    for (const end of [from, to]) {
-      const checked = checkNode(end.text, end.column, context, context?.clients);
-      if (checked !== undefined) return checked;
-    }
-    // `leader <> followers` and `all <> all` expand to every pair of distinct members.
-    if (from.text === to.text && !ROLES.has(from.text))
-      return syntaxError('the ends of a link must differ', to.column);
-    return { type: 'ok', from: from.text, to: to.text, both: arrow.text === '<>' };
+    const left = readEnd(words.slice(0, at));
+    if (left.type === 'error') return left;
+    const right = readEnd(words.slice(at + 1));
+    if (right.type === 'error') return right;
+    const from = left.nodes.join(',');
+    const to = right.nodes.join(',');
+    // Roles and lists, as in `all <> all`, expand to every pair of distinct members.
+    if (from === to && left.nodes.length === 1 && !ROLES.has(from))
+      return syntaxError('the ends of a link must differ', elementAt(words, at + 1).column);
+    return { type: 'ok', from, to, both: arrow.text === '<>' };
   },
   checkFlags: ({ settings }) =>
     Object.keys(settings).length === 0
@@ -140,9 +148,9 @@ const link = defineFault({
       : undefined,
   format: ({ from, to, both }, flags) => [from, both ? '<>' : '>', to, ...flags],
   plan(core, command) {
-    const from = resolveTargets(core, [command.from]);
+    const from = resolveTargets(core, refsOfLinkEnd(command.from));
     if (from.type === 'error') return from;
-    const to = resolveTargets(core, [command.to]);
+    const to = resolveTargets(core, refsOfLinkEnd(command.to));
     if (to.type === 'error') return to;
     const pairs = from.targets
       .flatMap((a) =>

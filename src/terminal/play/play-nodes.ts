@@ -56,7 +56,7 @@ export function readNodes(
   return { type: 'ok', nodes };
 }
 
-export function checkNode(
+function checkNode(
   name: string,
   column: number,
   context: PlayContext | undefined,

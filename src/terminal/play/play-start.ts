@@ -40,6 +40,8 @@ export function readStart(
       `play start takes one member, so remove ${goQuote(extra.text)} from the command`,
       extra.column,
     );
+  if (node.text.includes(','))
+    return problem('play start takes one member, so run it once for each', node.column);
   if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(node.text))
     return problem(`${goQuote(node.text)} is not a valid name for a member`, node.column);
   const changes = omitUndefined({
