@@ -101,6 +101,19 @@ it('mirrors new keys although its token expired during the first copy', () => {
   expect(lab.line(`${ROOT} get copy4`).stdout).toBe('copy4\nnew\n');
 });
 
+it('releases a lock although a change to the users has outdated its JWT', () => {
+  const { failure, printed } = runScenarioLines(
+    'play new --nodes 1 -- --auth-token=jwt,sign-method=RS256,ttl=300000000us',
+    'play until leader',
+    ENABLE,
+    `${ROOT} lock job -- ${ROOT} user add ann:pw; echo "exit $?"`,
+    `${ROOT} get --prefix job`,
+  );
+  expect(failure).toBeUndefined();
+  expect(printed).toContain('User ann created\nexit 0');
+  expect(printed).not.toContain('job/');
+});
+
 it('resumes every watch of a stream with a password that was typed', () => {
   const lab = new ShellFixture({ clientRetries: true });
   lab.line(ENABLE);
