@@ -13,6 +13,10 @@ const CORRECTIONS = {
   gatewayErrors: 1,
   /** Periodic compaction is not 10% late, and before 3.6 it also runs on an idle cluster. */
   periodicCompaction: 1,
+  /** A waiting `lock` or `elect` needs no leader, and outlasts its session. */
+  waitForTurn: 1,
+  /** `lock` and `elect` report a lost key or a failed watch like etcdctl. */
+  lockErrors: 1,
 } as const;
 
 /** The level of a new run. */

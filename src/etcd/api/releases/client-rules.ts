@@ -79,6 +79,8 @@ export interface ClientRules {
   readonly watchEofText: string;
   /** lock: whether it exits with its command's exit code. */
   readonly lockPassesExitCode: boolean;
+  /** lock: whether the mutex checks that its key still exists after waiting. */
+  readonly mutexChecksKey: boolean;
   /** Whether member lists are requested as linearizable reads. */
   readonly listsMembersLinearizably: boolean;
   /** member list: whether `--consistency` exists. */

@@ -1,6 +1,7 @@
 /** The etcdctl lock and elect commands. */
 
 import { encodeLossless, decodeLossless, prefixEnd, type Bytes } from '#base/bytes.ts';
+import { hasCorrection } from '#base/compatibility-level.ts';
 import { isPlainRecord, type Serializable } from '#base/serializable.ts';
 import {
   RangeRequest,
@@ -15,12 +16,14 @@ import type { Command } from '#terminal/etcdctl/command.ts';
 import { reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
 import { printRange } from '#terminal/etcdctl/output/kv-print.ts';
 import {
+  call,
   enterPhase,
   exit,
   Exit,
   fail,
   flagBool,
   flagInt,
+  formatCallError,
   mustCall,
   type PhaseResult,
   type Script,
@@ -43,6 +46,8 @@ import {
 /** TTL of an election's session, in seconds. */
 const ELECT_TTL = 60n;
 const CHILD = 1;
+
+const isElect = ({ flags }: ScriptContext): boolean => 'listen' in flags;
 
 function* lock(ctx: ScriptContext): Script {
   const [name] = ctx.args;
@@ -79,7 +84,8 @@ function* elect(ctx: ScriptContext): Script {
 /** Checks whether our claim is now the oldest. */
 function* wait(ctx: ScriptContext, data: Serializable): Script {
   const claim = claimOf(data);
-  return enterPhase((yield* isOldest(ctx, claim)) ? 'lock acquired' : 'lock queue', claim);
+  const isFirst = yield* isOldest(ctx, claim, ctx.phase === 'lock resume');
+  return enterPhase(isFirst ? 'lock acquired' : 'lock queue', claim);
 }
 
 /** Waits for the preceding claim to be deleted. */
@@ -90,12 +96,24 @@ function* queue(ctx: ScriptContext, data: Serializable): Script {
     yield* dropClaim(claim);
     return fail(Exit.Error, 'context canceled');
   }
-  // The real client notices an expired session only when its turn comes.
-  const waitsForTurn = ctx.failsOver === true && !('listen' in ctx.flags);
-  if (onSessionEvent(ctx, claim.lease, event) && !waitsForTurn) return sessionExpired('');
+  if (onSessionEvent(ctx, claim.lease, event)) {
+    // The real client notices an expired session only when its turn comes.
+    if (hasCorrection(ctx.start, 'waitForTurn'))
+      return enterPhase('lock queue', { ...claim, isExpired: true } satisfies Claim);
+    if (ctx.failsOver !== true || isElect(ctx)) return sessionExpired('');
+  }
   if (!needsRecheck(event)) return enterPhase('lock queue', claim);
   ctx.close(WATCH_STREAM);
-  return enterPhase('lock wait', claim);
+  const resumes = event.type === 'stream-end' && hasCorrection(ctx.start, 'lockErrors');
+  return enterPhase(resumes ? 'lock resume' : 'lock wait', claim);
+}
+
+/** Fails a lock whose key is gone when its turn comes. Only 3.4 still runs its command. */
+function reportLostKey(ctx: ScriptContext): void {
+  const isCorrected = hasCorrection(ctx.start, 'lockErrors');
+  if (isCorrected ? clientRules(ctx.start.profile).mutexChecksKey : ctx.failsOver === true)
+    fail(Exit.Error, 'mutex: session is expired');
+  if (!isCorrected || ctx.args.length === 1) fail(Exit.Error, 'lock lost on init');
 }
 
 function* acquired(ctx: ScriptContext, data: Serializable): Script {
@@ -105,10 +123,9 @@ function* acquired(ctx: ScriptContext, data: Serializable): Script {
     RangeRequest.create({ key: claim.key }),
   );
   // An election candidate does not notice yet that its proposal is gone.
-  if (r.kvs.length === 0 && !('listen' in ctx.flags))
-    fail(Exit.Error, ctx.failsOver === true ? 'mutex: session is expired' : 'lock lost on init');
+  if (r.kvs.length === 0 && !isElect(ctx)) reportLostKey(ctx);
   const [, ...command] = ctx.args;
-  if (command.length > 0 && !('listen' in ctx.flags)) {
+  if (command.length > 0 && !isElect(ctx)) {
     ctx.spawn(CHILD, command, {
       ...ctx.start.env,
       ETCD_LOCK_KEY: decodeLossless(claim.key),
@@ -117,6 +134,7 @@ function* acquired(ctx: ScriptContext, data: Serializable): Script {
     return enterPhase('lock run', { claim, signalled: false });
   }
   printRange(ctx, r);
+  if (claim.isExpired === true) return sessionExpired(isElect(ctx) ? 'elect: ' : '');
   return enterPhase('lock hold', claim);
 }
 
@@ -148,8 +166,7 @@ function* hold(ctx: ScriptContext, data: Serializable): Script {
     yield* dropClaim(claim);
     return exit();
   }
-  if (onSessionEvent(ctx, claim.lease, event))
-    return sessionExpired('listen' in ctx.flags ? 'elect: ' : '');
+  if (onSessionEvent(ctx, claim.lease, event)) return sessionExpired(isElect(ctx) ? 'elect: ' : '');
   return enterPhase('lock hold', claim);
 }
 
@@ -186,7 +203,12 @@ type Observation = {
  */
 function* observe(ctx: ScriptContext, data: Serializable): Script {
   const o = data as Observation; // Only `elect` and the observation phases enter it.
-  const r: RangeResponse = yield* mustCall(KVService.Range, firstUnder(o.prefix));
+  const result = yield* call(KVService.Range, firstUnder(o.prefix));
+  if (!result.ok) {
+    const hidesCause = hasCorrection(ctx.start, 'lockErrors');
+    return fail(Exit.Error, hidesCause ? 'elect: observer lost' : formatCallError(result.error));
+  }
+  const r = result.value;
   const [leader] = r.kvs;
   const again = (seen: bigint): PhaseResult =>
     enterPhase('elect events', { ...o, seen, watching: true });
@@ -234,6 +256,7 @@ export const lockCommands: readonly Command[] = [
     run: lock,
     phases: {
       'lock wait': wait,
+      'lock resume': wait,
       'lock queue': queue,
       'lock acquired': acquired,
       'lock run': runUnderLock,

@@ -4,6 +4,7 @@
  */
 
 import { MICROS_PER_SECOND } from '#base/brand.ts';
+import { hasCorrection } from '#base/compatibility-level.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import { LeaseService, WatchService } from '#etcd/api/rpc.ts';
 import { isLearnerError } from '#terminal/etcdctl/connection/client.ts';
@@ -59,12 +60,15 @@ const renewsLease = ({ flags }: CommandLine, method: string): boolean =>
 
 /**
  * Returns whether a stream ends when its member has no leader. In the real client, keep-alives and
- * `etcdctl watch` do, but the watch of a waiting lock does not. Without failover, every watch does
- * and no keep-alive, so that released runs keep their traces.
+ * `etcdctl watch` do, but the watches of `lock` and `elect` do not. The exceptions keep the traces
+ * of released runs.
  */
 export function requiresLeader(state: RunnerState, method: string, failsOver: boolean): boolean {
-  if (method === WatchService.Watch.path) return !(failsOver && state.phase.startsWith('lock '));
-  return failsOver && renewsLease(state, method);
+  if (method !== WatchService.Watch.path) return failsOver && renewsLease(state, method);
+  const isLock = state.phase.startsWith('lock ');
+  return hasCorrection(state.start, 'waitForTurn')
+    ? !isLock && !state.phase.startsWith('elect ')
+    : !(failsOver && isLock);
 }
 
 /** Returns whether a stream ended with an error that makes it move to the next endpoint. */

@@ -6,6 +6,7 @@
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { encodeLossless, concatBytes, prefixEnd, type Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
+import { Code } from '#etcd/api/errors.ts';
 import {
   Compare,
   Compare_CompareTarget,
@@ -26,8 +27,11 @@ import {
 import { KVService, LeaseService, WatchService } from '#etcd/api/rpc.ts';
 import { connect, reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
 import {
+  call,
   Exit,
   fail,
+  formatCallError,
+  formatGrpcError,
   mustCall,
   type IoResult,
   type IoRequest,
@@ -40,6 +44,8 @@ export type Claim = {
   readonly key: Bytes;
   readonly lease: bigint;
   readonly revision: bigint;
+  /** Set if the session expired while the claim waited. Its key may still exist. */
+  readonly isExpired?: true;
 };
 
 export const KEEP_ALIVE_STREAM = 1;
@@ -154,13 +160,21 @@ export function* makeClaim(
 
 /**
  * Looks for an older claim and, if there is one, watches its key.
+ * @param resumesWatch Whether the real client would resume its watch instead of reading.
  * @returns Whether this claim is now the oldest.
  */
 export function* isOldest(
   ctx: ScriptContext,
   claim: Claim,
+  resumesWatch: boolean,
 ): Generator<IoRequest, boolean, IoResult> {
-  const r = yield* mustCall(KVService.Range, lastBefore(claim));
+  const result = yield* call(KVService.Range, lastBefore(claim));
+  if (!result.ok) {
+    // The server cancels a denied watch with the whole gRPC status as the reason.
+    const isCanceled = resumesWatch && result.error.code === Code.PermissionDenied;
+    return fail(Exit.Error, (isCanceled ? formatGrpcError : formatCallError)(result.error));
+  }
+  const r = result.value;
   const [before] = r.kvs;
   if (before === undefined) return true;
   const value = WatchCreateRequest.create({
