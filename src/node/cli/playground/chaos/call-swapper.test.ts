@@ -140,6 +140,22 @@ describe('CallSwapper', () => {
     expect(passed.toSorted((a, b) => a.call - b.call)).toEqual(calls.flatMap(stream));
   });
 
+  it('reports no swap if the later call is still on its way to a different member', () => {
+    const { sim, swapper, connect, run, awaitRevision } = start();
+    const [first, second] = [connect(0), connect(1)];
+    second.send(put(100));
+    awaitRevision(100);
+    const settings = { latency: { minMicros: 150_000, maxMicros: 150_000 } };
+    sim.submit({ type: 'link', from: 'app-1', to: 'etcd-2', both: false, settings });
+    run(1);
+    for (let call = 1; call < 20; call += 2) {
+      first.send(put(call));
+      second.send(put(call + 1));
+      expect(awaitRevision(call)).toBeLessThan(awaitRevision(call + 1));
+    }
+    expect(swapper.swaps).toEqual([]);
+  });
+
   it('keeps the order of pipelined HTTP requests', () => {
     const { passed, connect, run } = start();
     const connection = connect();

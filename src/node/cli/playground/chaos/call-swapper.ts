@@ -83,7 +83,8 @@ export class CallSwapper implements CallInterceptor {
         const connection: BackendConnection = backend.connect(about, {
           call: (call, event) => {
             const later = this.#held?.later;
-            if (later?.connection === connection && later.request.call === call) this.#release();
+            if (later?.connection === connection && later.request.call === call)
+              this.#release(true);
             listener.call(call, event);
           },
           ended: (refusal) => {
@@ -152,14 +153,15 @@ export class CallSwapper implements CallInterceptor {
     connection.send(request);
   }
 
-  #release(): void {
+  #release(isLaterAnswered = false): void {
     if (this.#held === undefined) return;
     const { connection, request, following, later } = this.#held;
     this.#held = undefined;
     if (later === undefined) this.#misses = Math.min(this.#misses + 1, MISSES_MAX);
     else {
       this.#misses = Math.max(this.#misses - 1, 0);
-      this.#record(request, later.request);
+      // A call that is still waiting at a different member may yet take effect second.
+      if (isLaterAnswered || later.connection === connection) this.#record(request, later.request);
     }
     for (const input of [request, ...following]) connection.send(input);
   }
