@@ -17,6 +17,8 @@ const CORRECTIONS = {
   waitForTurn: 1,
   /** `lock` and `elect` report a lost key or a failed watch like etcdctl. */
   lockErrors: 1,
+  /** `play client grpc-go` covers `grpc-go-1` and the rest, not only an unrelated client. */
+  declaredGroups: 1,
 } as const;
 
 /** The level of a new run. */

@@ -30,12 +30,12 @@ export function planWithTemplates(
   for (const group of groups) {
     const refusal = refuseClient(copy, group);
     if (refusal !== undefined) return planError(refusal);
-    getOrCreateClient(copy, group);
+    getOrCreateClient(copy, group).namesGroup = true;
   }
   const checked = plan(copy);
   if (checked.type === 'error') return checked;
   return ok((cause) => {
-    for (const group of groups) getOrCreateClient(core, group);
+    for (const group of groups) getOrCreateClient(core, group).namesGroup = true;
     const planned = plan(core);
     assert(planned.type === 'ok', `the fault on ${groups.join(', ')} is no longer valid`);
     planned.value(cause);

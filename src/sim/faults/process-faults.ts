@@ -44,6 +44,7 @@ import {
   refuseClient,
 } from '#sim/faults/targets.ts';
 import { formatFaultSettings } from '#sim/run/format-settings.ts';
+import { hasCorrection } from '#base/compatibility-level.ts';
 import { checkRestart, restartSimMember } from '#sim/faults/launch.ts';
 import type { NamedActor } from '#sim/state/names.ts';
 import { ok, planError } from '#sim/state/plan.ts';
@@ -303,6 +304,7 @@ const client = defineFault({
     if (refusal !== undefined) return planError(refusal);
     return ok((cause) => {
       const changed = getOrCreateClient(core, name);
+      if (hasCorrection(core.options, 'declaredGroups')) changed.namesGroup = true;
       for (const each of [changed, ...clientsInGroup(core, name)]) each.retry = retry;
       core.events.emit('client-changed', nowOf(core), cause, {
         client: changed.actor,

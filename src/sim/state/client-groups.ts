@@ -11,7 +11,8 @@ import { findClient, type SimState } from '#sim/state/sim-state.ts';
 /** Returns a client's name without its number, or undefined if it has no number. */
 export const groupNameOf = (client: string): string | undefined => /^(.+)-\d+$/.exec(client)?.[1];
 
-const hasRun = (client: ClientActor): boolean => client.events.next > 1;
+const isTemplate = ({ namesGroup, events }: ClientActor): boolean =>
+  namesGroup === true && events.next <= 1;
 
 /** Returns the names of the groups that have had a connection. */
 export const groupNames = (core: SimState): readonly string[] =>
@@ -22,7 +23,7 @@ export const groupNames = (core: SimState): readonly string[] =>
 /** Returns a group's numbered clients, or none if the name does not stand for a group. */
 export function clientsInGroup(core: SimState, group: string): readonly ClientActor[] {
   const namesake = findClient(core, group);
-  if (namesake !== undefined && hasRun(namesake)) return [];
+  if (namesake !== undefined && !isTemplate(namesake)) return [];
   const clients = [...core.clients.values()].filter(({ name }) => groupNameOf(name) === group);
   // Clients from older checkpoints lack the mark, but must count as they do in a replay.
   return clients.some(({ isExternal }) => isExternal === true) ? clients : [];
@@ -32,5 +33,5 @@ export function clientsInGroup(core: SimState, group: string): readonly ClientAc
 export function templateFor(core: SimState, client: string): ClientActor | undefined {
   const group = groupNameOf(client);
   const template = group === undefined ? undefined : findClient(core, group);
-  return template === undefined || hasRun(template) ? undefined : template;
+  return template !== undefined && isTemplate(template) ? template : undefined;
 }

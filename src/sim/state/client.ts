@@ -133,6 +133,8 @@ export interface ClientActor {
   readonly name: string;
   /** Set once a real connection has used this client. Absent in older checkpoints. */
   isExternal?: true | undefined;
+  /** Set if the name stands for a client group, as long as this client runs nothing. */
+  namesGroup?: true | undefined;
   frozen: boolean;
   clock: MemberClock;
   retry: RetryPolicy;
@@ -162,6 +164,7 @@ const clientFrom = (from: ClientActor): ClientActor => ({
   actor: from.actor,
   name: from.name,
   isExternal: from.isExternal,
+  namesGroup: from.namesGroup,
   frozen: from.frozen,
   clock: from.clock,
   retry: from.retry,
@@ -210,10 +213,11 @@ const copies = (
   [...children].map(([number, child]) => [number, { ...child }]);
 
 export function saveClient(client: ClientActor): ClientState {
-  const { events, calls, processes, isExternal, between: _, ...rest } = client;
+  const { events, calls, processes, isExternal, namesGroup, between: _, ...rest } = client;
   return {
     ...rest,
     ...(isExternal && { isExternal }),
+    ...(namesGroup && { namesGroup }),
     backlog: [...client.backlog],
     calls: [...calls.values()].map((c) => ({ ...c })),
     processes: [...processes.values()].map((p) => ({

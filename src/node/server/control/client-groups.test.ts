@@ -31,8 +31,8 @@ function replay(sim: Simulator): Simulator {
 }
 
 /** Starts a cluster with a client that, like jetcd, has one connection for each endpoint. */
-async function start(endpoints = [0, 1, 2]) {
-  const cluster = await testCluster('play ready', {}, { fast: true });
+async function start(endpoints = [0, 1, 2], scenario = 'play ready') {
+  const cluster = await testCluster(scenario, {}, { fast: true });
   onTestFinished(async () => void (await cluster.stop()));
   const { control } = cluster;
   const dial = (index: number): GrpcClient => {
@@ -91,6 +91,18 @@ it('blocks the first connection of a declared group', async () => {
   void put(dial(0), 'k');
   await connected(1);
   expect(await keys()).toEqual([]);
+});
+
+it('keeps a declared client apart from its namesakes in a released run', async () => {
+  const { control, dial, connected, keys } = await start(
+    [],
+    'play new --compatibility-level=0\nplay ready',
+  );
+  await control.play('client tester --retry none');
+  await control.play('isolate tester');
+  void put(dial(0), 'k');
+  await connected(1);
+  expect(await keys()).toEqual(['k']);
 });
 
 it('applies the clock and the retry policy to old and new connections', async () => {
