@@ -10,7 +10,7 @@ import type { PlaygroundState } from '#web/store/state.ts';
 /** Pressing anything else, such as a member or the timeline, turns the shortcuts on. */
 const KEEPS_TYPING =
   'button, select, summary, label, [role="button"]:not([data-hit]), dialog, [popover], .terminal';
-/** Commands do not start with these, so they remain shortcuts while the line is empty. */
+/** Commands rarely start with these, so they remain shortcuts while the line is empty. */
 const STARTS_NO_COMMAND = /^[\d .,[\]\\?]$/;
 
 /**
