@@ -3,6 +3,7 @@
 import { endOf } from '#analysis/diagnose/endings.ts';
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember } from '#analysis/diagnose/facts/find-member.ts';
+import { isAfter, loggedBy } from '#analysis/diagnose/facts/starts.ts';
 import {
   isSamePeriod,
   outlasts,
@@ -14,11 +15,12 @@ import { clientFiles, detectSetup, logSources } from '#analysis/diagnose/repair/
 import { judgeHistory } from '#analysis/diagnose/repair/judge-history.ts';
 import { proveTargets } from '#analysis/diagnose/repair/prove-targets.ts';
 import { UNEXPLAINED_RULES, withFatalLines } from '#analysis/diagnose/rules/crashes/unexplained.ts';
-import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
-import { quote, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import { clockTime, isNear, SECOND } from '#analysis/diagnose/rules/performance/timing.ts';
+import { kindOf, quote, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import type { Cause } from '#analysis/findings/cause.ts';
-import type { Finding, Values } from '#analysis/findings/diagnosis.ts';
+import type { Evidence, Finding, Values } from '#analysis/findings/diagnosis.ts';
 import type { Setup } from '#analysis/findings/setup.ts';
+import { SERVER_SETTINGS } from '#analysis/logs/messages/identity.ts';
 
 /** Causes that concern the whole cluster, however many members report them. */
 const CLUSTER_WIDE: ReadonlySet<Cause> = new Set([
@@ -56,10 +58,29 @@ function commonValues(
   };
 }
 
-function replaces(other: Candidate, one: Candidate): boolean {
+/** Returns whether each of a finding's errors only reports the other's failure. */
+function isDueTo(one: Candidate, other: Candidate, facts: Facts): boolean {
+  const reasons = other.errors ?? other.evidence;
+  const kinds = [...new Set(reasons.map(kindOf))];
+  const starts = loggedBy(facts, one.member, SERVER_SETTINGS);
+  const isSameCrash = (error: Evidence, reason: Evidence): boolean =>
+    isNear(error, reason, SECOND) &&
+    starts.every((start) => isAfter(error, start) === isAfter(reason, start));
+  return (one.errors ?? one.evidence).every(
+    (error) =>
+      // A logger's panic repeats its message without the reason.
+      kinds.some((kind) => kind.startsWith(kindOf(error))) ||
+      (one.isCertain === false && reasons.some((reason) => isSameCrash(error, reason))),
+  );
+}
+
+function replaces(other: Candidate, one: Candidate, facts: Facts): boolean {
   const { cause } = other.rule;
   if (other === one || !outweighs(other, one) || outlasts(one, other)) return false;
   if (other.member === one.member && one.rule.unless?.includes(cause) === true) return true;
+  if (other.member === one.member && one.rule.unlessDueTo?.includes(cause) === true)
+    return isDueTo(one, other, facts);
+  if (other.errors !== undefined && one.bystanders?.includes(other.member) === true) return false;
   return one.unlessAnywhere?.includes(cause) === true && isSamePeriod(one, other);
 }
 
@@ -82,6 +103,9 @@ function isSameProblem(a: Candidate, b: Candidate): boolean {
   const { cause } = a.rule;
   if (cause !== b.rule.cause || VARIED.has(cause)) return false;
   if ((a.end === undefined) !== (b.end === undefined)) return false;
+  // Each fatal conflict has its own repair.
+  if (cause === 'membership-conflict' && a.errors !== undefined && b.errors !== undefined)
+    return false;
   return a.member === b.member || CLUSTER_WIDE.has(cause);
 }
 
@@ -128,7 +152,9 @@ function findProblems(rules: readonly Rule[], facts: Facts): Candidate[] {
       rule.detect(facts).map((found) => ({ rule, ...found, end: endOf(rule, found, facts) })),
     );
   const all = withOverrides(detected.filter(({ rule }) => rule.isLastResort !== true));
-  const kept = mergeDuplicates(all.filter((one) => !all.some((other) => replaces(other, one))));
+  const kept = mergeDuplicates(
+    all.filter((one) => !all.some((other) => replaces(other, one, facts))),
+  );
   const found = withFatalLines(kept, facts);
   const added = lastResort(
     found,
@@ -154,6 +180,7 @@ export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
   const ranked = rankFindings(findProblems(rules, facts));
   const current = ranked.filter(({ end }) => end === undefined);
   const setup = detectSetup(facts, current);
+  const behind = current.filter(({ rule }) => rule.id === 'db-behind-snapshot');
   return ranked.map((found) => {
     const { rule, member, role, evidence, end, isCertain = true } = found;
     return {
@@ -165,6 +192,7 @@ export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
       values: { ...commonValues(member, facts, setup), ...ownValues(found) },
       ...(end !== undefined && { isOver: true }),
       ...(found.isClientOnly === true && { isClientOnly: true }),
+      ...(behind.some((one) => one !== found && one.member === member) && { isAlsoBehind: true }),
       targets: proveTargets(found, current, facts, setup),
       setup: { ...setup, history: judgeHistory(found, current, facts) },
       evidence: end === undefined ? evidence : [...evidence, ...quote([{ ...end, count: 1 }])],

@@ -3,7 +3,7 @@
 import { follows } from '#analysis/diagnose/endings.ts';
 import { latest } from '#analysis/diagnose/facts/starts.ts';
 import type { Detection, Rule } from '#analysis/diagnose/rules/rule.ts';
-import { CAUSES, type Cause } from '#analysis/findings/cause.ts';
+import { CAUSES, UNUSABLE_DATA, type Cause } from '#analysis/findings/cause.ts';
 import type { Finding } from '#analysis/findings/diagnosis.ts';
 
 export interface Candidate extends Detection {
@@ -159,10 +159,10 @@ export interface RankedCandidate extends Candidate {
   readonly role: Finding['role'];
 }
 
-/** Ends each consequence together with the last of its origins. */
+/** Ends each consequence together with the last of its origins, except for damage. */
 function withInheritedEnds(candidates: readonly Candidate[]): readonly Candidate[] {
   const next = candidates.map((one) => {
-    if (one.end !== undefined) return one;
+    if (one.end !== undefined || UNUSABLE_DATA.includes(one.rule.cause)) return one;
     const origins = candidates.filter((other) => explains(other, one));
     const ends = origins.flatMap(({ end }) => end ?? []);
     return ends.length > 0 && ends.length === origins.length ? { ...one, end: latest(ends) } : one;

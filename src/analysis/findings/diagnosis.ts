@@ -44,6 +44,8 @@ export interface Finding {
   readonly isClientOnly?: boolean;
   /** Whether later input shows that the problem has ended. */
   readonly isOver?: boolean;
+  /** Whether another finding shows that the member's database is behind its snapshot. */
+  readonly isAlsoBehind?: boolean;
   readonly values: Values;
   /** The only values that the commands of its procedures may use. */
   readonly targets: ProvenTargets;
@@ -53,7 +55,7 @@ export interface Finding {
 
 /** The parts of a finding that its commands depend on. */
 export type RepairContext = Pick<Finding, 'values' | 'targets' | 'setup'> &
-  Partial<Pick<Finding, 'rule'>>;
+  Partial<Pick<Finding, 'rule' | 'isAlsoBehind'>>;
 
 export interface FileSummary {
   readonly name: string;

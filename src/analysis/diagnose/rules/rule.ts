@@ -33,6 +33,8 @@ export interface Detection {
   readonly until?: number | undefined;
   /** Causes that, found for any member in the same period, account for this evidence. */
   readonly unlessAnywhere?: readonly Cause[];
+  /** Members whose own fatal errors do not count for `unlessAnywhere`. */
+  readonly bystanders?: readonly (string | undefined)[];
   /** Causes whose findings in the same period would mislead. It replaces them, and comes first. */
   readonly overrides?: readonly Cause[];
 }
@@ -49,6 +51,8 @@ export interface Rule {
   readonly detect: (facts: Facts) => readonly Detection[];
   /** Causes that, found for the same member, account for this rule's evidence and replace it. */
   readonly unless?: readonly Cause[];
+  /** Like `unless`, but only if they are the reason for each error. Damage outlasts its cause. */
+  readonly unlessDueTo?: readonly Cause[];
   /** The default depends on the cause (`endings.ts`). */
   readonly proof?: Proof;
   /** Whether it says so little that it only applies if nothing else explains a failure. */

@@ -26,5 +26,6 @@ export const STORAGE_RULES: readonly Rule[] = [
     ...DAMAGE_RULES,
   ]),
   ...INCONSISTENCY_RULES,
-  ...snapshotRules(DAMAGE_RULES).map(quotingFreeForm),
+  // `db-not-opened` has no repair to offer in their place.
+  ...snapshotRules(DAMAGE_RULES.filter(({ id }) => id !== 'db-not-opened')).map(quotingFreeForm),
 ];

@@ -48,11 +48,11 @@ type Steps = Omit<Procedure, 'check'>;
 function stepsOf(
   id: OfferedId,
   platform: SelfManagedPlatform,
-  { setup, rule }: RepairContext,
+  { setup, rule, isAlsoBehind = false }: RepairContext,
 ): Steps {
   const { findSettings, stop, configure, start } = CONTROLS[platform];
   const { hasWalDir, isOnlyMember } = setup;
-  const isBehind = rule === 'db-behind-snapshot';
+  const isBehind = rule === 'db-behind-snapshot' || isAlsoBehind;
   const hasLearners = !isBefore(setup, '3.4');
   const copy = [...when(hasWalDir, 'copyWal'), 'copyData'] as const;
   const stopAndCopy = [...stop, ...copy] as const;
@@ -153,7 +153,7 @@ function stepsOf(
       return {
         premise: [
           'confirmOutage',
-          ...when(isBehind && !isOnlyMember, 'preferReplay'),
+          ...when(isAlsoBehind || (isBehind && !isOnlyMember), 'preferReplay'),
           ...findSettings,
           'confirmDatabase',
         ],

@@ -1,7 +1,7 @@
 /** The default output. Scripts rely on exactly one line that starts with `finding` per finding. */
 
 import type { AdviceCatalog } from '#analysis/findings/advice.ts';
-import { UNUSABLE_DATA } from '#analysis/findings/cause.ts';
+import { UNUSABLE_DATA, type Cause } from '#analysis/findings/cause.ts';
 import {
   describeFinding,
   requestedProcedure,
@@ -11,6 +11,7 @@ import {
 } from '#analysis/findings/describe.ts';
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
 import { isRestore, type ProcedureId } from '#analysis/findings/procedures/procedure.ts';
+import { followReferences } from '#analysis/findings/procedures/referred.ts';
 import type { ReportLabels } from '#analysis/findings/report/labels.ts';
 import {
   evidenceLine,
@@ -54,10 +55,32 @@ function stepLines(
   ];
 }
 
+/** Causes that can rank above other damage to the same member without offering its best repair. */
+const DEFERS_TO_DAMAGE: readonly Cause[] = [
+  'disk-full',
+  'disk-failing',
+  'version-mismatch',
+  'wal-damaged',
+];
+
+/** Returns the finding whose procedure is needed first. */
+function firstToRepair(described: readonly DescribedFinding[]): DescribedFinding | undefined {
+  const repairable = described.filter(({ procedures }) => procedures.length > 0);
+  const root = repairable.find(({ finding }) => finding.role === 'cause');
+  if (root === undefined || !DEFERS_TO_DAMAGE.includes(root.finding.cause)) return root;
+  const damage = repairable.filter(
+    ({ finding }) =>
+      finding.member === root.finding.member && UNUSABLE_DATA.includes(finding.cause),
+  );
+  const gentle = damage.find(
+    ({ procedures: [first] }) => first !== undefined && !isRestore(first.id),
+  );
+  return gentle ?? damage[0] ?? root;
+}
+
 /** Returns the one procedure to print, because each repair changes the next diagnosis. */
 function chooseProcedure(described: readonly DescribedFinding[]): DescribedProcedure | undefined {
-  const { finding, procedures: [first] = [] } =
-    described.find((one) => one.finding.role === 'cause' && one.procedures.length > 0) ?? {};
+  const { finding, procedures: [first] = [] } = firstToRepair(described) ?? {};
   if (finding === undefined || first === undefined) return undefined;
   // Members that are only stopped or cut off need no restore.
   return isRestore(first.id) && !UNUSABLE_DATA.includes(finding.cause) ? undefined : first;
@@ -145,10 +168,30 @@ function findingLines(
 
 /** Repeats the causes, because they have scrolled away by the end of a procedure. */
 function summaryLines(described: readonly DescribedFinding[], labels: ReportLabels): Line[] {
-  const causes = described.filter(({ finding }) => standingOf(finding) === 'cause');
+  const repaired = firstToRepair(described);
+  const causes = described.filter((one) => standingOf(one.finding) === 'cause' || one === repaired);
   return (causes.length > 0 ? causes : described.slice(0, 1)).map(({ finding, title, doubt }) =>
     prose(title, labels[doubt === undefined ? standingOf(finding) : 'uncertain'] + labels.colon),
   );
+}
+
+/** Prints a procedure that no finding lists, with a caution unless some advice leads to it. */
+function unofferedLines(
+  id: ProcedureId,
+  described: readonly DescribedFinding[],
+  { findings, setup }: Diagnosis,
+  advice: AdviceCatalog,
+  labels: ReportLabels,
+): Line[] {
+  const [referred] = described.flatMap(({ finding, check, fix, procedures }) => {
+    const steps = [check, fix, ...procedures.map((one) => one.steps)];
+    return followReferences(steps, finding, advice).get(id) ?? [];
+  });
+  const [subject = { setup, targets: {}, values: {} }] = findings;
+  return [
+    ...(referred === undefined ? [labels.notOffered] : []),
+    ...indented(procedureLines(referred ?? requestedProcedure(id, subject, advice), labels, true)),
+  ];
 }
 
 /** @param requested the procedure to print instead of the least destructive one */
@@ -159,7 +202,7 @@ export function textOutput(
   requested?: ProcedureId,
   columns = Infinity,
 ): string {
-  const { findings, files, setup } = diagnosis;
+  const { findings, files } = diagnosis;
   const described = findings.map((finding) => ({ ...describeFinding(finding, advice), finding }));
   const chosen =
     requested === undefined
@@ -182,14 +225,10 @@ export function textOutput(
       '',
     ];
   });
-  const [subject = { setup, targets: {}, values: {} }] = findings;
   const unoffered =
     requested === undefined || chosen !== undefined
       ? []
-      : [
-          labels.notOffered,
-          ...indented(procedureLines(requestedProcedure(requested, subject, advice), labels, true)),
-        ];
+      : unofferedLines(requested, described, diagnosis, advice, labels);
   const summaries = files.map((file) => `- ${file.name}: ${fileDetails(file, labels)}`);
   return [
     ...(findings.length === 0 ? [prose(splitCode(noFindingsText(diagnosis, labels))), ''] : blocks),

@@ -44,6 +44,7 @@ function fromLog(facts: Facts, added: Occurrence): Unstarted[] {
       // A firewall can also hide a member that is running.
       isCertain: failures.some(({ text }) => symptomOfError(text) === 'refused'),
       end: departureOf(facts, id),
+      bystanders: failures.flatMap(({ member }) => member ?? []),
     },
   ];
 }

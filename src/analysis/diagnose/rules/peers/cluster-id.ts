@@ -7,6 +7,7 @@ import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message
 import {
   emptyStartOf,
   isAfter,
+  loggedBy,
   SERVING,
   STARTED_ALONE,
   startsOf,
@@ -220,6 +221,10 @@ function detectSeparateClusters(facts: Facts): Detection[] {
       isCertain: tokens.size === 1,
       until: Infinity,
       unlessAnywhere: ['cluster-id-mismatch', 'data-lost', 'member-removed'],
+      // These members were serving their own cluster before they failed.
+      bystanders: [...starts].flatMap(([member, start]) =>
+        loggedBy(facts, member, SERVING).some((one) => isAfter(one, start)) ? [member] : [],
+      ),
     },
   ];
 }

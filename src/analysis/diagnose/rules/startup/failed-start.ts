@@ -1,5 +1,6 @@
 /** Helpers for the rules about errors that stop a member. */
 
+import { endOf } from '#analysis/diagnose/endings.ts';
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { TEMPORARY_DIRECTORY } from '#analysis/logs/messages/identity.ts';
 import type { Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
@@ -11,6 +12,7 @@ import {
   loggedBy,
   SERVING,
   STARTED_ALONE,
+  type Moment,
 } from '#analysis/diagnose/facts/starts.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import {
@@ -91,14 +93,23 @@ export const failure = ({ isCertain = true, isSymptom = false, ...rule }: Failur
     })),
 });
 
-/** Limits a rule to the members that none of the more specific rules reports. */
+/** Limits a rule to the members that none of the more specific rules reports at the time. */
 export const asFallback = (rule: Rule, specific: readonly Rule[]): Rule => ({
   ...rule,
   detect: (facts) => {
     const found = rule.detect(facts);
     if (found.length === 0) return found;
-    const reported = new Set(specific.flatMap((one) => one.detect(facts)).map((one) => one.member));
-    return found.filter(({ member }) => !reported.has(member));
+    const reported = specific.flatMap((other) =>
+      other.detect(facts).map((one) => ({ member: one.member, end: endOf(other, one, facts) })),
+    );
+    return found.flatMap((one) => {
+      const own = reported.filter(({ member }) => member === one.member);
+      const isNew = (line: Moment): boolean =>
+        own.every(({ end }) => end !== undefined && isAfter(line, end));
+      if (one.evidence.every(isNew)) return one;
+      const errors = one.errors?.filter(isNew) ?? [];
+      return errors.length === 0 ? [] : { ...one, errors, evidence: quoteKinds(errors) };
+    });
   },
 });
 

@@ -2,6 +2,7 @@
 
 import type { LogRecord } from '#analysis/logs/log-record.ts';
 import type { LogMessage } from '#analysis/logs/messages/log-message.ts';
+import { endOf, follows } from '#analysis/diagnose/endings.ts';
 import type { Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
   ANY_PROGRAM as speakers,
@@ -23,7 +24,7 @@ const mayBeDamage = ({ message, stack }: LogRecord): boolean =>
 
 const bboltPanic = (pattern: RegExp): LogMessage => ({ pattern, speakers });
 
-export const DATABASE_RULES: readonly Rule[] = firstThatApplies([
+const UNREADABLE: readonly Rule[] = [
   failure({
     id: 'db-header',
     cause: 'db-damaged',
@@ -54,25 +55,46 @@ export const DATABASE_RULES: readonly Rule[] = firstThatApplies([
       bboltPanic(/Page expected to be: \d|page \d+: has unexpected type\/flags/),
     ],
   }),
-  failure({
-    id: 'db-behind-snapshot',
-    cause: 'db-damaged',
-    // The WAL and the Raft snapshot are still there, so only the database file is at fault.
-    messages: [
-      // etcdserver/backend.go, which looks for this file only if the database is too old
-      { pattern: /failed to find database snapshot file|snap: snapshot file doesn't/, speakers },
-      {
-        pattern: /^failed to find \[SNAPSHOT-INDEX\]/,
-        fields: { index: 'snapshot-index', path: 'snapshot-file-path' },
-      },
-      { pattern: /^(?:panic: )?failed to recover v3 backend from snapshot$/, speakers },
-      { pattern: /recovering backend from snapshot error: (?:database|failed to f)/, speakers },
-      // etcdserver/server.go
-      { pattern: /does not match with snapshot \(index (?<index>\d+)\)/, speakers },
-      { pattern: /database file \([^()]+\) of the backend is missing/, speakers },
-    ],
-    unless: ['disk-full', 'file-permissions'],
-  }),
+];
+
+const BEHIND_SNAPSHOT = failure({
+  id: 'db-behind-snapshot',
+  cause: 'db-damaged',
+  // The WAL and the Raft snapshot are still there, so only the database file is at fault.
+  messages: [
+    // etcdserver/backend.go, which looks for this file only if the database is too old
+    { pattern: /failed to find database snapshot file|snap: snapshot file doesn't/, speakers },
+    {
+      pattern: /^failed to find \[SNAPSHOT-INDEX\]/,
+      fields: { index: 'snapshot-index', path: 'snapshot-file-path' },
+    },
+    { pattern: /^(?:panic: )?failed to recover v3 backend from snapshot$/, speakers },
+    { pattern: /recovering backend from snapshot error: (?:database|failed to f)/, speakers },
+    // etcdserver/server.go
+    { pattern: /does not match with snapshot \(index (?<index>\d+)\)/, speakers },
+    { pattern: /database file \([^()]+\) of the backend is missing/, speakers },
+  ],
+  unlessDueTo: ['disk-full', 'file-permissions'],
+});
+
+/** A start that finds the database too old has opened it, so an unreadable file is gone. */
+const untilOpened = (rule: Rule): Rule => ({
+  ...rule,
+  detect: (facts) =>
+    rule
+      .detect(facts)
+      .filter(
+        (found) =>
+          endOf(rule, found, facts) !== undefined ||
+          !BEHIND_SNAPSHOT.detect(facts).some(
+            ({ member, errors = [] }) => member === found.member && errors.some(follows(found)),
+          ),
+      ),
+});
+
+export const DATABASE_RULES: readonly Rule[] = firstThatApplies([
+  ...UNREADABLE.map(untilOpened),
+  BEHIND_SNAPSHOT,
   failure({
     id: 'db-fault',
     cause: 'db-damaged',
@@ -100,7 +122,7 @@ export const DATABASE_RULES: readonly Rule[] = firstThatApplies([
       { pattern: /^unexpected fault address|^fatal error: fault|^\[signal SIGBUS/, stack: BUS },
     ],
     // mvcc/backend/backend.go can be left without a transaction when defragmentation fails.
-    unless: ['disk-full'],
+    unlessDueTo: ['disk-full'],
   }),
   failure({
     id: 'db-contents',

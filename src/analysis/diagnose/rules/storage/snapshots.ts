@@ -32,7 +32,7 @@ const NOT_DEFRAGMENTED: LogMessage = {
 };
 const DEFRAGMENTED: LogMessage = { pattern: /^finished defragment/ };
 
-const unless: readonly Cause[] = [
+const HOST_FAILURES: readonly Cause[] = [
   'disk-full',
   'disk-failing',
   'file-permissions',
@@ -54,7 +54,7 @@ export const snapshotRules = (damageRules: readonly Rule[]): Rule[] => [
           speakers,
         },
       ],
-      unless,
+      unlessDueTo: HOST_FAILURES,
     }),
     failure({
       id: 'snapshot-index-mismatch',
@@ -113,6 +113,6 @@ export const snapshotRules = (damageRules: readonly Rule[]): Rule[] => [
         const member = lines.every((one) => facts.isInEtcdLog(one)) ? writer : undefined;
         return { member, isSymptom: true, evidence: quoteKinds(lines) };
       }),
-    unless,
+    unless: HOST_FAILURES,
   },
 ];

@@ -78,7 +78,7 @@ export const WAL_RULES: readonly Rule[] = firstThatApplies([
       { pattern: /^failed to (?:read WAL, cannot be repaired|repair WAL)/ },
       { pattern: /^(?:read wal|WAL) error \(/ },
     ],
-    unless: ['disk-full', 'disk-failing', 'file-permissions'],
+    unlessDueTo: ['disk-full', 'disk-failing', 'file-permissions'],
   }),
   {
     id: 'wal-truncated',

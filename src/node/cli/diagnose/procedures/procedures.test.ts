@@ -189,6 +189,18 @@ describe.concurrent('the only member, with a database that is older than its sna
     await repair(site, await rollBackDatabase(site), 'replay-wal', site.machine(1), known);
   });
 
+  it('recovers every key if its log also reports a full disk', async (context) => {
+    const site = await startSite(context, options);
+    const only = site.machine(1);
+    await rollBackDatabase(site);
+    only.log = only.log.replace(
+      'received signal; shutting down',
+      'failed to commit tx: no space left on device',
+    );
+    await diagnose(site, 'disk-full');
+    await repair(site, await diagnose(site, 'db-behind-snapshot'), 'replay-wal', only, known);
+  });
+
   it('is sent from a rebuild to the replay if the log does not list the members', async (context) => {
     const site = await startSite(context, options);
     const proven = await rollBackDatabase(site);

@@ -1,0 +1,262 @@
+/** Combines two faults in one input, and compares the advice with that for each fault alone. */
+
+import { describe, expect, it } from 'vitest';
+
+import { RULES } from '#analysis/diagnose/rules/table.ts';
+import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
+import {
+  adviceInput,
+  filesAt,
+  mapFiles,
+  recordedRepair,
+  type Files,
+} from '#analysis/diagnose/testing/recordings.ts';
+import { STEPS_BY_RULE } from '#analysis/findings/advice/by-rule.ts';
+import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
+import { planProcedures } from '#analysis/findings/procedures/plan.ts';
+import { PROCEDURE_IDS, type ProcedureId } from '#analysis/findings/procedures/procedure.ts';
+import { ENGLISH_LABELS } from '#analysis/findings/report/labels.ts';
+import { assertDefined, elementAt } from '#base/assert.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
+import { englishAdvice } from '#i18n/en/advice.ts';
+import { textOutput } from '#node/cli/diagnose/text-output.ts';
+
+/** A message that each rule reports. */
+const FAULTS: Readonly<Record<string, string>> = {
+  'disk-full': 'failed to defragment: no space left on device',
+  'disk-io-error': 'failed to commit tx: input/output error',
+  'data-dir-denied': 'failed to list data directory: open /srv/kv: permission denied',
+  'files-exhausted': 'failed to purge wal file: too many open files',
+  'memory-exhausted': 'failed to commit tx: cannot allocate memory',
+  'wal-checksum': 'discovery failed: walpb: crc mismatch',
+  'wal-record': 'discovery failed: unexpected block type 0',
+  'snap-file': 'failed to read a snap file: snap: crc mismatch',
+  'wal-incomplete': 'failed to open WAL: wal: file not found',
+  'wal-unreadable': 'failed to repair WAL: unexpected EOF',
+  'db-header': 'failed to open database: invalid database',
+  'db-pages': 'page 77 already freed',
+  'db-behind-snapshot': 'failed to recover v3 backend from snapshot',
+  'db-crash': 'fatal error: fault',
+  'db-contents': 'range failed to find revision pair',
+  'db-not-opened': 'failed to open database',
+  'data-dir-empty': 'tocommit(812) is out of range [lastIndex(0)].',
+  'data-dir-older': 'tocommit(812) is out of range [lastIndex(640)].',
+  'already-bootstrapped': 'discovery failed: member 7c1e has already been bootstrapped',
+  'files-deleted': 'failed to purge wal file: open /srv/kv/member/wal: no such file or directory',
+  'inconsistent-at-start': 'discovery failed: 7c1e found data inconsistency with peers',
+  'snapshot-not-applied': 'failed to restore mvcc store',
+  'snapshot-index-mismatch': 'unexpected committed entry index',
+  'membership-duplicate-name': 'two member with same name found',
+  'membership-not-applied': 'failed to update; member unknown',
+  'removed-member-started': 'the member has been permanently removed from the cluster',
+  'version-downgrade': 'cluster cannot be downgraded',
+  'start-member-count': 'discovery failed: member count is unequal',
+  'start-compaction': 'failed to verify flags: unknown auto-compaction-mode',
+};
+const IDS = Object.keys(FAULTS);
+
+/** Faults that take several members' logs. Most of their rules override or yield to others. */
+const RECORDINGS: Readonly<Record<string, Files>> = {
+  'majority-started-empty': adviceInput('empty-majority-same-id'),
+  'majority-started-stale': adviceInput('majority-rolled-back'),
+  'forced-new-cluster': adviceInput('forced-restarted'),
+  'peer-url-not-listed': adviceInput('peer-addresses-changed'),
+  'member-unstarted': recordedRepair('remove-unstarted-3.5').before,
+  'data-dir-copied': adviceInput('copied-data-dir'),
+  'hash-mismatch': adviceInput('corrupt-leader'),
+  'clusters-running-apart': filesAt('incidents/bootstrapped-separately'),
+  'cluster-id-rejected': filesAt('incidents/different-cluster-token'),
+  'quorum-lost': filesAt('incidents/two-of-three-lost'),
+};
+
+/** Words that only the replay for an old database has. */
+const TRIAL = 'Try the repair.';
+const GAPS = [500, 3 * 3_600_000];
+const STAMP = /(?<="ts":")[^"]+/g;
+const START = Date.parse('2025-05-06T10:00:00Z');
+
+const line = (time: number, msg: string | undefined, fields: object = {}): string =>
+  `${JSON.stringify({ level: 'warn', ts: new Date(time).toISOString(), caller: 'etcdserver/server.go:1', msg, ...fields })}\n`;
+
+const start = (time: number, size: number): string =>
+  line(time, 'starting an etcd server', { name: 'm1', 'member-initialized': true }) +
+  line(time, `7c1e switched to configuration voters=(${[0x7c1e, 2, 3].slice(0, size).join(' ')})`);
+
+const failedStart = (id: string, time: number, size: number): string =>
+  start(time, size) + line(time + 1, FAULTS[id]);
+
+const repairsOf = (finding: Finding): ProcedureId[] =>
+  finding.isOver === true
+    ? []
+    : planProcedures(STEPS_BY_RULE.get(finding.rule)?.procedures ?? [], finding).map(
+        ({ id }) => id,
+      );
+
+const findingOf = (id: string, input: string | Files): Finding => {
+  const { findings } = diagnoseText(input);
+  return assertDefined(
+    findings.find(({ rule }) => rule === id),
+    `${id} among ${findings.map(({ rule }) => rule).join()}`,
+  );
+};
+
+const print = (diagnosis: Diagnosis, requested?: ProcedureId): string =>
+  textOutput(diagnosis, englishAdvice, ENGLISH_LABELS, requested);
+
+/** Returns whether the least destructive repair for a fault alone is no longer offered. */
+function isHidden(alone: Finding, { findings }: Diagnosis): boolean {
+  const [needed] = repairsOf(alone);
+  const offered = findings.flatMap(repairsOf);
+  // A member that has been removed is replaced or moved by adding it again.
+  const isRejoin = needed === 'replace-member' || needed === 'move-member';
+  if (isRejoin && offered.includes('add-member')) return false;
+  return needed !== undefined && !offered.includes(needed);
+}
+
+it('has a fault for each rule with a repair that yields to another, and for that cause', () => {
+  const covered = RULES.filter(({ id }) => id in FAULTS).flatMap(({ id, cause }) => [id, cause]);
+  const needed = RULES.flatMap(({ id, cause, messages, unless = [], unlessDueTo = [] }) => {
+    // A failed member cannot be reached, which says nothing about its address or its peers.
+    if (cause === 'network' || messages.length === 0) return [];
+    const causes = [...unless, ...unlessDueTo];
+    return causes.length > 0 && STEPS_BY_RULE.get(id)?.procedures !== undefined
+      ? [id, ...causes]
+      : [];
+  });
+  expect(needed.filter((one) => !covered.includes(one))).toEqual([]);
+});
+
+const ruleOf = (id: string) =>
+  assertDefined(
+    RULES.find((rule) => rule.id === id),
+    id,
+  );
+
+/** Returns the faults whose findings can replace a rule's, or be merged with it. */
+function rivalsOf(id: string): string[] {
+  const { cause, unless = [], unlessDueTo = [] } = ruleOf(id);
+  const causes: readonly string[] = [cause, ...unless, ...unlessDueTo];
+  // These are a fallback for any damage, and the rule with its own variant of a repair.
+  const hasAll = ['snapshot-not-applied', 'db-behind-snapshot'].includes(id);
+  return IDS.filter((other) => other !== id && (hasAll || causes.includes(ruleOf(other).cause)));
+}
+
+describe.each([1, 3])('with %i members', (size) => {
+  const ids = IDS.filter((id) => size > 1 || id.startsWith('db-'));
+
+  it.each(sampleEvery(2, ids))('keeps the repair for %s beside another fault', (id) => {
+    const own = failedStart(id, START, size);
+    const alone = findingOf(id, own);
+    expect(alone.setup.isOnlyMember).toBe(size === 1);
+    const hiding = rivalsOf(id).flatMap((other) =>
+      GAPS.flatMap((gap) => {
+        const before = failedStart(other, START - gap, size);
+        const recovery =
+          start(START - 200, size) + line(START - 100, 'ready to serve client requests');
+        return Object.entries({
+          before: before + own,
+          resolved: before + recovery + own,
+          after: own + failedStart(other, START + gap, size),
+        }).flatMap(([order, log]) => {
+          const both = diagnoseText(log);
+          // The replay for an old database is of no use once that file has become unreadable.
+          const isSuperseded = order === 'after' && ['db-header', 'db-pages'].includes(other);
+          const lacksReplay =
+            id === 'db-behind-snapshot' &&
+            size === 1 &&
+            !isSuperseded &&
+            !print(both).includes(TRIAL);
+          return isHidden(alone, both) || lacksReplay ? `${other} ${order} ${gap}` : [];
+        });
+      }),
+    );
+    expect(hiding).toEqual([]);
+  });
+});
+
+it.each(sampleEvery(4, Object.entries(RECORDINGS)))(
+  'keeps both repairs when a fault follows %s',
+  (id, files) => {
+    const recorded = findingOf(id, files);
+    const stamps = Object.values(files).join('').match(STAMP) ?? [];
+    const end = Math.max(...stamps.map((stamp) => Date.parse(stamp)));
+    const [name, text] = elementAt(Object.entries(files), 0);
+    const lastStart =
+      text
+        .match(/^.*starting local member.*\n/gm)
+        ?.at(-1)
+        ?.replace('"starting', '"restarting') ?? '';
+    const faults = IDS.map((other) => findingOf(other, failedStart(other, START, 3)));
+    // Across members, rules yield to causes, so one fault with a repair stands for each cause.
+    const byCause = new Map(
+      faults
+        .toSorted((a, b) => repairsOf(a).length - repairsOf(b).length)
+        .map((one) => [one.cause, one]),
+    );
+    const hidden = [...byCause.values()].flatMap((added) =>
+      GAPS.flatMap((gap) => {
+        // A removal is only a fault if the member is started again.
+        const restart =
+          added.cause === 'member-removed'
+            ? lastStart.replace(STAMP, new Date(end + gap - 1).toISOString())
+            : '';
+        const both = diagnoseText({
+          ...files,
+          [name]: text + restart + line(end + gap, FAULTS[added.rule]),
+        });
+        // The member that differs from such a majority has the good data, and must not be replaced.
+        const isUnsafe = id.startsWith('majority-') && added.cause === 'data-inconsistent';
+        return [recorded, added]
+          .filter((one) => isHidden(one, both) !== (isUnsafe && one === added))
+          .map(({ rule }) => `${rule} with ${added.rule} ${gap}`);
+      }),
+    );
+    expect(hidden).toEqual([]);
+  },
+);
+
+const REPORTED = adviceInput('disk-full-then-old-database.log');
+
+it('frees the space and then repairs the database', () => {
+  const stepsIn = (text: string) =>
+    text.slice(text.indexOf('Procedure: '), text.lastIndexOf('Alternative (--procedure restore'));
+  const text = print(diagnoseText(REPORTED));
+  const alone = print(
+    diagnoseText(mapFiles(REPORTED, (log) => log.replace(/.*no space left.*/, ''))),
+  );
+  expect(text).toMatch(/Enlarge the volume[^]*^finding db-damaged[^]*Procedure: /m);
+  expect(stepsIn(text)).toContain(TRIAL);
+  expect(stepsIn(text)).toBe(stepsIn(alone));
+});
+
+it('sends another finding’s rebuild to the replay first', () => {
+  const log =
+    failedStart('disk-io-error', START, 1) + failedStart('db-behind-snapshot', START + 500, 1);
+  expect(print(diagnoseText(log), 'rebuild-from-member')).toContain(
+    'stop here and try --procedure replay-wal',
+  );
+});
+
+it('reports no damage if a full disk is the reason for the error', () => {
+  const message = 'failed to recover v3 backend from snapshot';
+  const log = `${line(START, message, { error: 'failed to rename database snapshot file (no space left on device)' })}panic: ${message}\n`;
+  expect(diagnoseText(log).findings.map(({ rule }) => rule)).toEqual(['disk-full']);
+});
+
+it.each(['db-behind-snapshot', 'wal-checksum', 'start-member-count'])(
+  'warns only about procedures that the advice for %s does not lead to',
+  (id) => {
+    const diagnosis = diagnoseText(line(START, FAULTS[id]));
+    const mentions = (text: string) =>
+      PROCEDURE_IDS.filter((one) => text.includes(`--procedure ${one}`));
+    const reached = new Set(mentions(print(diagnosis)));
+    for (const one of reached)
+      for (const next of mentions(print(diagnosis, one))) reached.add(next);
+    expect(
+      PROCEDURE_IDS.filter(
+        (one) => reached.has(one) && print(diagnosis, one).includes(ENGLISH_LABELS.notOffered),
+      ),
+    ).toEqual([]);
+    expect(print(diagnosis, 'update-peer-url')).toContain(ENGLISH_LABELS.notOffered);
+  },
+);
