@@ -139,7 +139,7 @@ test.describe('menus and commands', () => {
     await expect(playground.member('etcd-2')).toBeFocused();
   });
 
-  test('the command palette runs a fault preset and a typed command', async ({
+  test('the command palette runs a fault preset and a typed command @ci', async ({
     playground,
     page,
   }) => {

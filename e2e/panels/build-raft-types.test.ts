@@ -19,7 +19,7 @@ test.describe('with the service worker', () => {
   test.use({ serviceWorkers: 'allow' });
 
   test(
-    'only the editor downloads the service, which then works offline and in Chinese',
+    'only the editor downloads the service, which then works offline and in Chinese @ci',
     OPTIONS,
     async ({ page, playground }) => {
       const requested: string[] = [];

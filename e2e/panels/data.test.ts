@@ -170,7 +170,7 @@ test("the revision slider shows past revisions, and etcd's error for compacted o
   await expect(page.getByText('This revision has been compacted')).toBeVisible();
 });
 
-test('a watch runs in its own terminal, is listed with its events, and can be stopped', async ({
+test('a watch runs in its own terminal, is listed with its events, and can be stopped @ci', async ({
   playground,
   page,
 }) => {

@@ -187,7 +187,7 @@ test('the event feed can be searched and filtered', async ({ playground, page })
 });
 
 test.describe('request lifecycle', () => {
-  test('traces a put from the client to every disk and back', async ({ playground }) => {
+  test('traces a put from the client to every disk and back @ci', async ({ playground }) => {
     await startCluster(playground, 3);
     const table = await openRequestStages(playground, 'put a 1');
     for (const stage of [
@@ -254,7 +254,7 @@ test.describe('request lifecycle', () => {
   });
 });
 
-test("a member's process log can be viewed and searched", async ({ playground, page }) => {
+test("a member's process log can be viewed and searched @ci", async ({ playground, page }) => {
   const { leader } = await startCluster(playground, 3);
   await tab(playground, 'Member').click();
   await page

@@ -9,7 +9,7 @@ import { hashInNode, runCommand } from '../support/commands.ts';
 const SEEDS = Number(process.env['CHAOS_SEEDS'] ?? 2);
 const FIRST = 301;
 
-test(`chaos traces for ${SEEDS} seeds match between Node and Chromium with one worker per member`, async ({
+test(`chaos traces for ${SEEDS} seeds match between Node and Chromium with one worker per member @full`, async ({
   page,
 }) => {
   test.setTimeout(180_000 + SEEDS * 60_000);

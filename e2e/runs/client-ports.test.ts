@@ -123,7 +123,7 @@ test('npm run dev serves the sources with hot reload, and opens client ports for
   ).toPass();
 });
 
-test('writes from an external client appear in the page, and vice versa', async ({ page }) => {
+test('writes from an external client appear in the page, and vice versa @ci', async ({ page }) => {
   const port = await freeClientPort(3);
   await page.goto(await servePage('--client-port', String(port)));
   const post = async (member: number, path: string, body: unknown): Promise<string> => {

@@ -66,7 +66,7 @@ test.beforeAll(async ({ browser }) => {
 test.afterAll(() => recipient.page.close());
 
 for (const seed of seedRange('ROUTE_SEEDS', '3-4'))
-  test(`journey ${seed} looks the same by every route`, async ({ playground, page }) => {
+  test(`journey ${seed} looks the same by every route @full`, async ({ playground, page }) => {
     await page.goto('./');
     await stopPainting(page);
     await randomJourney(playground, seed);

@@ -48,7 +48,7 @@ test.describe('sharing', () => {
     expect(png.bytes.length).toBeGreaterThan(10_000);
   });
 
-  test('exports to Mermaid, ShiViz and JSON', async ({ page }) => {
+  test('exports to Mermaid, ShiViz and JSON @ci', async ({ page }) => {
     await page.getByRole('button', { name: 'Copy as Mermaid' }).click();
     await expect(page.getByText('Copied.')).toBeVisible();
     expect(await copied(page)).toMatch(

@@ -37,7 +37,7 @@ function holdLock(name: string): void {
 }
 
 test(
-  'a page waits for the storage, unless an open tab owns it',
+  'a page waits for the storage, unless an open tab owns it @full',
   FRESH_BROWSER,
   async ({ playground, page, context }) => {
     await playground.open();

@@ -4,9 +4,11 @@ import type { Reporter, Suite, TestCase, TestRun } from '@playwright/test/report
 import { IS_CI_RUN, sampleEvery } from '#base/testing/sampling.ts';
 import { MAIN_BROWSER_TESTS } from './stages.mjs';
 
-const isMain = ({ location, tags }: TestCase): boolean =>
-  !tags.includes('@full') &&
-  MAIN_BROWSER_TESTS.some((path) => location.file.startsWith(resolve(path)));
+const isSecondary = ({ tags }: TestCase): boolean => tags.includes('@full');
+
+const isMain = (test: TestCase): boolean =>
+  !isSecondary(test) &&
+  MAIN_BROWSER_TESTS.some((path) => test.location.file.startsWith(resolve(path)));
 
 export default class BrowserSample implements Reporter {
   preprocess({ suite, testRun }: { suite: Suite; testRun: TestRun }): Promise<void> {
@@ -14,7 +16,10 @@ export default class BrowserSample implements Reporter {
     if (!IS_CI_RUN) return Promise.resolve();
     for (const file of suite.suites.flatMap((project) => project.suites)) {
       const tests = file.allTests();
-      const sample = sampleEvery(6, tests);
+      const sample = sampleEvery(
+        12,
+        tests.filter((test) => !isSecondary(test)),
+      );
       for (const test of tests)
         if (!sample.includes(test) && !test.tags.includes('@ci') && !isMain(test))
           testRun.skip(test, 'most browser tests run only with --all');

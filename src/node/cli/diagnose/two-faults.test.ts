@@ -174,7 +174,7 @@ describe.each([1, 3])('with %i members', (size) => {
   });
 });
 
-it.each(sampleEvery(4, Object.entries(RECORDINGS)))(
+it.each(sampleEvery(10, Object.entries(RECORDINGS)))(
   'keeps both repairs when a fault follows %s',
   (id, files) => {
     const recorded = findingOf(id, files);

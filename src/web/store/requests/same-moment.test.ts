@@ -6,7 +6,7 @@
 import { expect, it } from 'vitest';
 import { assertDefined, elementAt } from '#base/assert.ts';
 import { createPrng } from '#base/prng.ts';
-import { seedRange } from '#base/testing/sampling.ts';
+import { sampleEvery, seedRange } from '#base/testing/sampling.ts';
 import { createController } from '#runtime/controller.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { presetLines } from '#web/store/presets.ts';
@@ -93,7 +93,7 @@ async function journey({ actions, controller, frame, play }: Visit, seed: number
 }
 
 // Seed 35 ends with several commands in one line, and 37 with a change that only a heartbeat makes.
-it.each(seedRange('ROUTE_SEEDS', '35-37'))(
+it.each(sampleEvery(2, seedRange('ROUTE_SEEDS', '35-37')))(
   'journey %i ends in the same state by every route',
   async (seed) => {
     const storage = new FakeStorage();

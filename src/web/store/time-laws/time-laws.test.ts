@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { assertDefined, elementAt } from '#base/assert.ts';
 import { isDown } from '#base/process-status.ts';
-import { seedRange } from '#base/testing/sampling.ts';
+import { sampleEvery, seedRange } from '#base/testing/sampling.ts';
 import { createController } from '#runtime/controller.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { presetLines } from '#web/store/presets.ts';
@@ -160,7 +160,7 @@ async function visit(seed: number): Promise<Visitor> {
 
 /** Each of these found a fault in the playground or in the model. */
 const REGRESSION_SEEDS = [5262, 5880, 7016];
-const SEEDS = [...seedRange('WALK_SEEDS', '1-12'), ...REGRESSION_SEEDS];
+const SEEDS = [...sampleEvery(3, seedRange('WALK_SEEDS', '1-12')), ...REGRESSION_SEEDS];
 
 it.each(SEEDS)('walk %i keeps the laws of time travel', async (seed) => {
   const visitor = await visit(seed);

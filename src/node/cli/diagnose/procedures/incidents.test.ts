@@ -3,6 +3,7 @@
 import { describe, expect, it, type TestContext } from 'vitest';
 
 import { assertDefined } from '#base/assert.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 import type { Incident } from '#node/cli/diagnose/procedures/incidents/incident.ts';
 import { judge, takeBaseline } from '#node/cli/diagnose/procedures/incidents/oracle.ts';
@@ -60,7 +61,7 @@ const INCIDENTS: Readonly<Record<string, Incident>> = {
 };
 
 describe.concurrent('following the advice', () => {
-  it.for(Object.entries(INCIDENTS))('repairs %s', async ([, incident], context) => {
+  it.for(sampleEvery(3, Object.entries(INCIDENTS)))('repairs %s', async ([, incident], context) => {
     const site = await reserveSite(context);
     const result = await runIncident(site, incident, { program, patienceMillis: HANG_MILLIS });
     // After later writes there are two histories, and one of them must be given up.
