@@ -240,7 +240,7 @@ test('the safety panel, a long command and the member card fit a short window', 
   await expect(page.locator('.member-card')).toBeInViewport({ ratio: 1 });
 });
 
-test('a phone shows the cluster, the log and the request form together', async ({
+test('a phone shows the cluster, the log and the request form together @ci', async ({
   page,
   playground,
 }) => {
