@@ -8,6 +8,7 @@ import {
   isSamePeriod,
   outlasts,
   outweighs,
+  predates,
   rankFindings,
   type Candidate,
 } from '#analysis/diagnose/rank-findings.ts';
@@ -74,13 +75,20 @@ function isDueTo(one: Candidate, other: Candidate, facts: Facts): boolean {
   );
 }
 
+function isBystander(other: Candidate, { bystanders, unrelated = [] }: Candidate): boolean {
+  if (bystanders === undefined) return false;
+  if (other.isClientOnly === true) return true;
+  return (other.errors === undefined ? unrelated : bystanders).includes(other.member);
+}
+
 function replaces(other: Candidate, one: Candidate, facts: Facts): boolean {
   const { cause } = other.rule;
   if (other === one || !outweighs(other, one) || outlasts(one, other)) return false;
+  if (predates(one, other)) return false;
   if (other.member === one.member && one.rule.unless?.includes(cause) === true) return true;
   if (other.member === one.member && one.rule.unlessDueTo?.includes(cause) === true)
     return isDueTo(one, other, facts);
-  if (other.errors !== undefined && one.bystanders?.includes(other.member) === true) return false;
+  if (isBystander(other, one)) return false;
   return one.unlessAnywhere?.includes(cause) === true && isSamePeriod(one, other);
 }
 

@@ -1,7 +1,7 @@
 /** Orders findings from root cause to consequences. */
 
 import { follows } from '#analysis/diagnose/endings.ts';
-import { latest } from '#analysis/diagnose/facts/starts.ts';
+import { earliest, latest } from '#analysis/diagnose/facts/starts.ts';
 import type { Detection, Rule } from '#analysis/diagnose/rules/rule.ts';
 import { CAUSES, UNUSABLE_DATA, type Cause } from '#analysis/findings/cause.ts';
 import type { Finding } from '#analysis/findings/diagnosis.ts';
@@ -113,9 +113,16 @@ export function outlasts(one: Candidate, { end }: Candidate): boolean {
   return one.rule.cause === 'no-quorum' || !follows(one)(end);
 }
 
+/** Returns whether a running member was unreachable long before another finding's fatal errors. */
+export function predates(one: Candidate, { errors = [] }: Candidate): boolean {
+  if (one.rule.cause !== 'network' || !isCertain(one) || one.end !== undefined) return false;
+  return Math.min(...timesOf(one)) + SAME_PERIOD < (earliest(errors)?.time ?? -Infinity);
+}
+
 function explains(origin: Candidate, effect: Candidate): boolean {
   const { cause } = effect.rule;
-  if (origin.isSymptom === true || outlasts(effect, origin)) return false;
+  if (origin.isSymptom === true || outlasts(effect, origin) || predates(effect, origin))
+    return false;
   // A supervisor also kills a member because of a problem that it already had.
   const isFirst = Math.min(...timesOf(origin)) < Math.min(...timesOf(effect));
   if (['crashed', 'stopped-from-outside'].includes(origin.rule.cause) && !isFirst) return false;

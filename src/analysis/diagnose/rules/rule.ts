@@ -33,8 +33,10 @@ export interface Detection {
   readonly until?: number | undefined;
   /** Causes that, found for any member in the same period, account for this evidence. */
   readonly unlessAnywhere?: readonly Cause[];
-  /** Members whose own fatal errors do not count for `unlessAnywhere`. */
+  /** Members whose own fatal errors do not count for `unlessAnywhere`. Nor do clients then. */
   readonly bystanders?: readonly (string | undefined)[];
+  /** The bystanders whose other problems do not count either. */
+  readonly unrelated?: readonly (string | undefined)[];
   /** Causes whose findings in the same period would mislead. It replaces them, and comes first. */
   readonly overrides?: readonly Cause[];
 }

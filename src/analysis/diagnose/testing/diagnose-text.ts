@@ -3,7 +3,7 @@ import type { Diagnosis, DiagnosisResult } from '#analysis/findings/diagnosis.ts
 import { utf8, type Bytes } from '#base/bytes.ts';
 
 /** One text, or several files by name. */
-type TestInput = string | Readonly<Record<string, string | Bytes>>;
+export type TestInput = string | Readonly<Record<string, string | Bytes>>;
 
 export function resultOf(input: TestInput): DiagnosisResult {
   const files = Object.entries(typeof input === 'string' ? { 'etcd.log': input } : input);

@@ -11,48 +11,30 @@ import {
   recordedRepair,
   type Files,
 } from '#analysis/diagnose/testing/recordings.ts';
+import {
+  FAULTS,
+  findingOf,
+  GAPS,
+  line,
+  repairsOf,
+  START,
+} from '#analysis/diagnose/testing/two-faults.ts';
 import { STEPS_BY_RULE } from '#analysis/findings/advice/by-rule.ts';
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
+import { COMPARISONS } from '#analysis/findings/procedures/comparison-steps.ts';
 import { planProcedures } from '#analysis/findings/procedures/plan.ts';
-import { PROCEDURE_IDS, type ProcedureId } from '#analysis/findings/procedures/procedure.ts';
+import {
+  PROCEDURE_IDS,
+  type OfferedId,
+  type ProcedureId,
+} from '#analysis/findings/procedures/procedure.ts';
+import { STEPS } from '#analysis/findings/procedures/steps.ts';
 import { ENGLISH_LABELS } from '#analysis/findings/report/labels.ts';
 import { assertDefined, elementAt } from '#base/assert.ts';
 import { sampleEvery } from '#base/testing/sampling.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
 import { textOutput } from '#node/cli/diagnose/text-output.ts';
 
-/** A message that each rule reports. */
-const FAULTS: Readonly<Record<string, string>> = {
-  'disk-full': 'failed to defragment: no space left on device',
-  'disk-io-error': 'failed to commit tx: input/output error',
-  'data-dir-denied': 'failed to list data directory: open /srv/kv: permission denied',
-  'files-exhausted': 'failed to purge wal file: too many open files',
-  'memory-exhausted': 'failed to commit tx: cannot allocate memory',
-  'wal-checksum': 'discovery failed: walpb: crc mismatch',
-  'wal-record': 'discovery failed: unexpected block type 0',
-  'snap-file': 'failed to read a snap file: snap: crc mismatch',
-  'wal-incomplete': 'failed to open WAL: wal: file not found',
-  'wal-unreadable': 'failed to repair WAL: unexpected EOF',
-  'db-header': 'failed to open database: invalid database',
-  'db-pages': 'page 77 already freed',
-  'db-behind-snapshot': 'failed to recover v3 backend from snapshot',
-  'db-crash': 'fatal error: fault',
-  'db-contents': 'range failed to find revision pair',
-  'db-not-opened': 'failed to open database',
-  'data-dir-empty': 'tocommit(812) is out of range [lastIndex(0)].',
-  'data-dir-older': 'tocommit(812) is out of range [lastIndex(640)].',
-  'already-bootstrapped': 'discovery failed: member 7c1e has already been bootstrapped',
-  'files-deleted': 'failed to purge wal file: open /srv/kv/member/wal: no such file or directory',
-  'inconsistent-at-start': 'discovery failed: 7c1e found data inconsistency with peers',
-  'snapshot-not-applied': 'failed to restore mvcc store',
-  'snapshot-index-mismatch': 'unexpected committed entry index',
-  'membership-duplicate-name': 'two member with same name found',
-  'membership-not-applied': 'failed to update; member unknown',
-  'removed-member-started': 'the member has been permanently removed from the cluster',
-  'version-downgrade': 'cluster cannot be downgraded',
-  'start-member-count': 'discovery failed: member count is unequal',
-  'start-compaction': 'failed to verify flags: unknown auto-compaction-mode',
-};
 const IDS = Object.keys(FAULTS);
 
 /** Faults that take several members' logs. Most of their rules override or yield to others. */
@@ -71,13 +53,7 @@ const RECORDINGS: Readonly<Record<string, Files>> = {
 
 /** Words that only the replay for an old database has. */
 const TRIAL = 'Try the repair.';
-const GAPS = [500, 3 * 3_600_000];
 const STAMP = /(?<="ts":")[^"]+/g;
-const START = Date.parse('2025-05-06T10:00:00Z');
-
-const line = (time: number, msg: string | undefined, fields: object = {}): string =>
-  `${JSON.stringify({ level: 'warn', ts: new Date(time).toISOString(), caller: 'etcdserver/server.go:1', msg, ...fields })}\n`;
-
 const start = (time: number, size: number): string =>
   line(time, 'starting an etcd server', { name: 'm1', 'member-initialized': true }) +
   line(time, `7c1e switched to configuration voters=(${[0x7c1e, 2, 3].slice(0, size).join(' ')})`);
@@ -85,38 +61,32 @@ const start = (time: number, size: number): string =>
 const failedStart = (id: string, time: number, size: number): string =>
   start(time, size) + line(time + 1, FAULTS[id]);
 
-const repairsOf = (finding: Finding): ProcedureId[] =>
-  finding.isOver === true
-    ? []
-    : planProcedures(STEPS_BY_RULE.get(finding.rule)?.procedures ?? [], finding).map(
-        ({ id }) => id,
-      );
-
-const findingOf = (id: string, input: string | Files): Finding => {
-  const { findings } = diagnoseText(input);
-  return assertDefined(
-    findings.find(({ rule }) => rule === id),
-    `${id} among ${findings.map(({ rule }) => rule).join()}`,
-  );
-};
-
 const print = (diagnosis: Diagnosis, requested?: ProcedureId): string =>
   textOutput(diagnosis, englishAdvice, ENGLISH_LABELS, requested);
+
+/** Returns the steps that back up or compare data. */
+const safeguardsOf = (id: OfferedId, finding: Finding) =>
+  planProcedures([id], finding)
+    .flatMap(({ steps }) => steps.map((step) => step.id))
+    .filter((step) => STEPS[step].effect === 'saves' || COMPARISONS.cluster.includes(step));
 
 /** Returns whether the least destructive repair for a fault alone is no longer offered. */
 function isHidden(alone: Finding, { findings }: Diagnosis): boolean {
   const [needed] = repairsOf(alone);
   const offered = findings.flatMap(repairsOf);
-  // A member that has been removed is replaced or moved by adding it again.
-  const isRejoin = needed === 'replace-member' || needed === 'move-member';
-  if (isRejoin && offered.includes('add-member')) return false;
+  // A member that has been removed is replaced by adding it again, which must be just as careful.
+  const rejoin = findings.find((one) => repairsOf(one).includes('add-member'));
+  if (needed === 'replace-member' && !offered.includes(needed) && rejoin !== undefined) {
+    const kept = safeguardsOf('add-member', rejoin);
+    return safeguardsOf(needed, alone).some((id) => !kept.includes(id));
+  }
   return needed !== undefined && !offered.includes(needed);
 }
 
 it('has a fault for each rule with a repair that yields to another, and for that cause', () => {
   const covered = RULES.filter(({ id }) => id in FAULTS).flatMap(({ id, cause }) => [id, cause]);
   const needed = RULES.flatMap(({ id, cause, messages, unless = [], unlessDueTo = [] }) => {
-    // A failed member cannot be reached, which says nothing about its address or its peers.
+    // `cluster-faults.test.ts` combines these.
     if (cause === 'network' || messages.length === 0) return [];
     const causes = [...unless, ...unlessDueTo];
     return causes.length > 0 && STEPS_BY_RULE.get(id)?.procedures !== undefined
@@ -198,7 +168,7 @@ it.each(sampleEvery(10, Object.entries(RECORDINGS)))(
         // A removal is only a fault if the member is started again.
         const restart =
           added.cause === 'member-removed'
-            ? lastStart.replace(STAMP, new Date(end + gap - 1).toISOString())
+            ? lastStart.replace(STAMP, new Date(end + gap - 200).toISOString())
             : '';
         const both = diagnoseText({
           ...files,

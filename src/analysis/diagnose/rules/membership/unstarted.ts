@@ -54,11 +54,14 @@ function fromList(facts: Facts): Unstarted[] {
   const voters = listed.filter(({ isLearner }) => !isLearner);
   // `status-unstarted-members` reports a list without a quorum.
   if (voters.filter(({ name }) => name !== undefined).length < majorityOf(voters.length)) return [];
+  const bystanders = listed.flatMap(({ id, name }) =>
+    name === undefined ? [] : nameOfMember(facts.members, id),
+  );
   return listed.flatMap(({ id, isLearner, peerUrls: [peerUrl], evidence }) => {
     if (hasStarted(facts, id)) return [];
     const member = nameOfMember(facts.members, id);
     const end = departureOf(facts, id);
-    return { id, isLearner, member, values: { peerUrl }, evidence: [evidence], end };
+    return { id, isLearner, member, values: { peerUrl }, evidence: [evidence], end, bystanders };
   });
 }
 

@@ -177,6 +177,14 @@ function defaultClusters(facts: Facts, latestStart: number): Detection[] {
   ];
 }
 
+/** Returns whether a member has served the cluster that it last started in, in any run. */
+function hasServedCluster(facts: Facts, last: Occurrence): boolean {
+  const first = loggedBy(facts, last.member, MEMBER_START).find(
+    ({ values }) => values.clusterId === last.values.clusterId,
+  );
+  return loggedBy(facts, last.member, SERVING).some((one) => isAfter(one, first ?? last));
+}
+
 function detectSeparateClusters(facts: Facts): Detection[] {
   const activity = activityOf(facts);
   const starts = new Map(facts.occurrences(MEMBER_START).map((start) => [start.member, start]));
@@ -223,7 +231,7 @@ function detectSeparateClusters(facts: Facts): Detection[] {
       unlessAnywhere: ['cluster-id-mismatch', 'data-lost', 'member-removed'],
       // These members were serving their own cluster before they failed.
       bystanders: [...starts].flatMap(([member, start]) =>
-        loggedBy(facts, member, SERVING).some((one) => isAfter(one, start)) ? [member] : [],
+        hasServedCluster(facts, start) ? [member] : [],
       ),
     },
   ];

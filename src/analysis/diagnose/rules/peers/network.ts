@@ -126,6 +126,20 @@ function endOfLinks(
   return wasCutOff && last ? firstAfter(loggedBy(facts, member, LEADER_KNOWN), last) : undefined;
 }
 
+/** Returns the members that are known not to be an unreachable peer. */
+function bystandersOf(
+  { members }: Facts,
+  links: readonly BrokenLink[],
+): Pick<Detection, 'bystanders' | 'unrelated'> {
+  // A peer that has started a cluster of its own logs a different ID.
+  if (new Set(members.flatMap(({ clusterId }) => clusterId ?? [])).size > 1) return {};
+  const bystanders = members.flatMap(({ id, name }) =>
+    id === undefined || links.some(({ peer }) => peer === name) ? [] : name,
+  );
+  const unrelated = bystanders.filter((name) => links.every(({ reporter }) => reporter !== name));
+  return { bystanders, unrelated };
+}
+
 function describeLinks(facts: Facts, member: string | undefined, links: readonly BrokenLink[]) {
   const toMember = links.filter(({ peer }) => peer === member);
   const [main] = toMember.length > 0 ? toMember : links;
@@ -143,6 +157,7 @@ function describeLinks(facts: Facts, member: string | undefined, links: readonly
     findMember(facts.members, main.peer)?.peerUrls[0]?.replace(/^\w+:\/\//, '');
   const names = others.size === 0 ? undefined : [...others].join(', ');
   const isPeerRunning = links.some((link) => link.isPeerRunning);
+  const end = endOfLinks(facts, member, links);
   const detection: Detection = {
     member,
     evidence: [...groupBy(links, ({ reporter, peer }) => `${reporter} ${peer}`).values()]
@@ -159,8 +174,9 @@ function describeLinks(facts: Facts, member: string | undefined, links: readonly
     },
     isCertain: isPeerRunning,
     until: latest(links.flatMap((link) => link.failures))?.time,
-    end: endOfLinks(facts, member, links),
+    end,
     unlessAnywhere: alternativesTo(symptom, duration, activityOf(facts).hasLog(main.peer)),
+    ...(end === undefined && duration >= BRIEF && bystandersOf(facts, links)),
   };
   // etcd blames an overloaded network even if it has no connection to the peer.
   const isDisconnected =

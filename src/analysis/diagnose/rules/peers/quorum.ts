@@ -257,6 +257,8 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
         isCertain && hasOwnProof
           ? []
           : [...MEMBER_FAILURES, ...(isCertain || cannotConnect ? [] : DELAYS)],
+      // Any member's failure can cost the quorum, but no client's can.
+      bystanders: [],
     },
   ];
 }
