@@ -44,7 +44,7 @@ export class ClientBridge {
     this.scheme = tls === undefined ? 'http' : 'https';
     const direct = this.#backend();
     const backend = withHostAddresses(
-      setup.interceptor?.wrap(direct) ?? direct,
+      setup.interceptor?.wrap(direct, setup.wake) ?? direct,
       () =>
         this.#sim === undefined || hostPort === undefined ? [] : addressesOf(this.#sim, hostPort),
       this.scheme,

@@ -12,7 +12,8 @@ import type { LoggedViolation } from '#node/server/violation-log.ts';
 
 /** Can delay real clients' calls before they reach the simulator. */
 export interface CallInterceptor {
-  wrap(backend: Backend): Backend;
+  /** @param wake requests a poll, which otherwise waits for the cluster's next step */
+  wrap(backend: Backend, wake: () => void): Backend;
   /** Passes on the calls that are due. Called before the clients' input is submitted. */
   poll(sim: Simulator): void;
   /** The simulated time at which a call is due, or Infinity. */

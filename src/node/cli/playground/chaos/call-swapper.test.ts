@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 
 import { assertDefined } from '#base/assert.ts';
 import { simTime } from '#base/brand.ts';
@@ -50,17 +50,20 @@ function start(fast = true) {
   const swapper = new CallSwapper(1);
   const passed: ExternalInput[] = [];
   const listeners: BackendListener[] = [];
-  const backend = swapper.wrap({
-    connect: (about, listener) => {
-      const line = clients.connect(about, listener);
-      listeners.push(listener);
-      const send = (input: ExternalInput): void => {
-        passed.push(input);
-        line.say(input);
-      };
-      return { send, close: () => line.close(), isSilent: () => line.isSilent(sim) };
+  const backend = swapper.wrap(
+    {
+      connect: (about, listener) => {
+        const line = clients.connect(about, listener);
+        listeners.push(listener);
+        const send = (input: ExternalInput): void => {
+          passed.push(input);
+          line.say(input);
+        };
+        return { send, close: () => line.close(), isSilent: () => line.isSilent(sim) };
+      },
     },
-  });
+    ignore,
+  );
   const replies = new Map<number, Uint8Array>();
   const ports = memberPortsOf(sim).map(({ port }) => port);
   const connect = (member = 0): BackendConnection =>
@@ -154,6 +157,17 @@ describe('CallSwapper', () => {
       expect(awaitRevision(call)).toBeLessThan(awaitRevision(call + 1));
     }
     expect(swapper.swaps).toEqual([]);
+  });
+
+  it('wakes the clock for a held call, whose wait starts with the next poll', () => {
+    const [send, wake] = [vi.fn<() => void>(), vi.fn<() => void>()];
+    const direct = { connect: () => ({ send, close: ignore, isSilent: () => false }) };
+    const connection = new CallSwapper(1)
+      .wrap(direct, wake)
+      .connect({ endpoint: '', agent: '', address: '' }, { call: ignore, ended: ignore });
+    for (let call = 1; call <= 10; call++) connection.send(put(call));
+    expect(send).toHaveBeenCalledTimes(9);
+    expect(wake).toHaveBeenCalledOnce();
   });
 
   it('keeps the order of pipelined HTTP requests', () => {

@@ -73,7 +73,7 @@ export class CallSwapper implements CallInterceptor {
     return this.#count;
   }
 
-  wrap(backend: Backend): Backend {
+  wrap(backend: Backend, wake: () => void): Backend {
     return {
       warn: backend.warn,
       connect: (about, listener) => {
@@ -97,7 +97,10 @@ export class CallSwapper implements CallInterceptor {
           },
         });
         return {
-          send: (input) => this.#send(connection, input),
+          send: (input) => {
+            this.#send(connection, input);
+            if (this.#held?.request === input) wake();
+          },
           close: () => {
             releaseOwn();
             connection.close();
