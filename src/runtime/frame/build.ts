@@ -20,6 +20,7 @@ import {
 import { membershipOf } from '#runtime/frame/membership.ts';
 import { talliesOf } from '#runtime/frame/tallies.ts';
 import type { ClientActor } from '#sim/state/client.ts';
+import { standsForGroup } from '#sim/state/client-groups.ts';
 import { isDefaultLink, type Link } from '#sim/state/links.ts';
 import { actorName, type SimState } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
@@ -95,7 +96,9 @@ export function buildFrame(
     members,
     ...(membership.voters.length > 0 && { membership }),
     ...(tallies.length > 0 && { tallies }),
-    clients: [...core.clients.values()].map((client) => clientView(client, core.held)),
+    clients: [...core.clients.values()]
+      .filter((client) => !standsForGroup(core, client))
+      .map((client) => clientView(client, core.held)),
     messages,
     crowd,
     links: core.links

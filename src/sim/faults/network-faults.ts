@@ -27,6 +27,7 @@ import { decideMessage, faultMessage, flightOf } from '#sim/network/message-faul
 import { settleLinks } from '#sim/network/sending.ts';
 import { formatFaultSettings } from '#sim/run/format-settings.ts';
 import { latencySchema, whole } from '#sim/run/options.ts';
+import { standsForGroup, templateFor } from '#sim/state/client-groups.ts';
 import { isDefaultLink, isSlower, type Link } from '#sim/state/links.ts';
 import { resolveTargets } from '#sim/state/names.ts';
 import { ok, planError, type Plan } from '#sim/state/plan.ts';
@@ -333,6 +334,20 @@ const planInFlight = (core: SimState, event: number, act: (cause: EventId) => vo
     ? planError(`no message ${event} is in flight between members`)
     : ok(act);
 
+/** Gives each actor its own side, except that a client group shares one. */
+function isolatedSides(core: SimState, actors: readonly number[]): readonly number[][] {
+  const sides = new Map<number, number[]>();
+  for (const actor of actors) {
+    const client = core.clients.get(actor);
+    const template = client && templateFor(core, client.name);
+    const isGrouped =
+      template !== undefined && actors.includes(template.actor) && standsForGroup(core, template);
+    const owner = isGrouped ? template.actor : actor;
+    sides.set(owner, [...(sides.get(owner) ?? []), actor]);
+  }
+  return [...sides.values()];
+}
+
 function planSides(
   core: SimState,
   type: 'partition' | 'isolate',
@@ -355,7 +370,7 @@ function planSides(
       ? [...named, members.filter((m) => !flat.includes(m))]
       : [
           ...before.map((side) => side.filter((actor) => !flat.includes(actor))),
-          ...flat.map((actor) => [actor]),
+          ...isolatedSides(core, flat),
         ];
   return ok((cause) => {
     setSides(core, sides, cause);

@@ -29,6 +29,10 @@ export function clientsInGroup(core: SimState, group: string): readonly ClientAc
   return clients.some(({ isExternal }) => isExternal === true) ? clients : [];
 }
 
+/** Returns whether a client is the template of a group that has had a connection. */
+export const standsForGroup = (core: SimState, client: ClientActor): boolean =>
+  isTemplate(client) && clientsInGroup(core, client.name).length > 0;
+
 /** Returns the template of the group that a client's name belongs to, if there is one. */
 export function templateFor(core: SimState, client: string): ClientActor | undefined {
   const group = groupNameOf(client);
