@@ -127,7 +127,7 @@ it('resumes every watch of a stream with a password that was typed', () => {
 it.each([
   ['watch a', 'authentication failed'],
   ['lock job sleep 8', 'authentication failed'],
-  ['elect -l seat', 'authentication failed'],
+  ['elect -l seat', 'elect: observer lost'],
   ['make-mirror --prefix=a :2379', '<nil>'],
 ])('ends `%s` if the password has changed', (line, error) => {
   const lab = new ShellFixture({ clientRetries: true });

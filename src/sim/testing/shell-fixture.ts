@@ -2,6 +2,7 @@
 
 import type { Program } from '#terminal/program.ts';
 import { concatBytes, fromUtf8, type Bytes } from '#base/bytes.ts';
+import { NEWEST_LEVEL } from '#base/compatibility-level.ts';
 import { driveSession } from '#sim/shell/drive.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { runNextStep } from '#sim/hosts/player.ts';
@@ -34,7 +35,12 @@ export class ShellFixture {
   ) {
     const programs = { ...PROGRAMS, ...more };
     this.sim = Simulator.begin({
-      spec: newRunSpec(1, { ...defaultRunOptions(), nodes: 1, ...options }),
+      spec: newRunSpec(1, {
+        ...defaultRunOptions(),
+        compatibilityLevel: NEWEST_LEVEL,
+        nodes: 1,
+        ...options,
+      }),
       programs,
       listener: {
         output: (process, stderr, data) => void this.session.output(process, stderr, data.slice()),

@@ -5,6 +5,7 @@
 
 import { elementAt } from '#base/assert.ts';
 import { millis } from '#base/brand.ts';
+import { NEWEST_LEVEL } from '#base/compatibility-level.ts';
 import { PROFILES, type EtcdVersion } from '#base/etcd-version.ts';
 import { SERVER_RULES } from '#etcd/api/releases/rules.ts';
 import { authSetup } from '#node/differential/generate-auth.ts';
@@ -66,6 +67,7 @@ export function grammarPlan(seed: number): GrammarPlan {
 
 const optionsOf = (plan: GrammarPlan): RunOptions => ({
   ...defaultRunOptions(plan.profile),
+  compatibilityLevel: NEWEST_LEVEL,
   snapshotCount: 50,
   snapshotCatchUpEntries: 10,
   ...(plan.hasLargeValues && { maxRequestBytes: LARGE_VALUE_BYTES + 1000 }),
