@@ -22,7 +22,7 @@ export function formatFaultEvents(events: readonly FaultEvent[]): string {
 /** Returns a table of the swaps, with a row for those that are left out. */
 export function formatSwaps(swaps: readonly Swap[]): string {
   return formatTable([
-    ['Time', 'Sent first', 'Overtaken by'],
+    ['Time', 'Arrived first', 'Overtaken by'],
     ...swaps.flatMap(({ number, atMicros, earlier, later }, i) => {
       const omitted = number - (swaps[i - 1]?.number ?? 0) - 1;
       const row = [formatTime(atMicros), earlier, later];
