@@ -5,10 +5,11 @@ import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember } from '#analysis/diagnose/facts/find-member.ts';
 import { isAfter, loggedBy } from '#analysis/diagnose/facts/starts.ts';
 import {
+  isBystander,
   isSamePeriod,
   outlasts,
   outweighs,
-  predates,
+  wasCutOffBefore,
   rankFindings,
   type Candidate,
 } from '#analysis/diagnose/rank-findings.ts';
@@ -64,6 +65,10 @@ function isDueTo(one: Candidate, other: Candidate, facts: Facts): boolean {
   const reasons = other.errors ?? other.evidence;
   const kinds = [...new Set(reasons.map(kindOf))];
   const starts = loggedBy(facts, one.member, SERVER_SETTINGS);
+  const signs = [
+    ...(one.isCertain === false ? reasons : []),
+    ...loggedBy(facts, one.member, one.rule.hostErrors ?? []),
+  ];
   const isSameCrash = (error: Evidence, reason: Evidence): boolean =>
     isNear(error, reason, SECOND) &&
     starts.every((start) => isAfter(error, start) === isAfter(reason, start));
@@ -71,20 +76,14 @@ function isDueTo(one: Candidate, other: Candidate, facts: Facts): boolean {
     (error) =>
       // A logger's panic repeats its message without the reason.
       kinds.some((kind) => kind.startsWith(kindOf(error))) ||
-      (one.isCertain === false && reasons.some((reason) => isSameCrash(error, reason))),
+      signs.some((sign) => isSameCrash(error, sign)),
   );
-}
-
-function isBystander(other: Candidate, { bystanders, unrelated = [] }: Candidate): boolean {
-  if (bystanders === undefined) return false;
-  if (other.isClientOnly === true) return true;
-  return (other.errors === undefined ? unrelated : bystanders).includes(other.member);
 }
 
 function replaces(other: Candidate, one: Candidate, facts: Facts): boolean {
   const { cause } = other.rule;
   if (other === one || !outweighs(other, one) || outlasts(one, other)) return false;
-  if (predates(one, other)) return false;
+  if (wasCutOffBefore(one, other)) return false;
   if (other.member === one.member && one.rule.unless?.includes(cause) === true) return true;
   if (other.member === one.member && one.rule.unlessDueTo?.includes(cause) === true)
     return isDueTo(one, other, facts);

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { MINUTE } from '#analysis/diagnose/rules/performance/timing.ts';
 import { RULES } from '#analysis/diagnose/rules/table.ts';
 import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
-import type { Files } from '#analysis/diagnose/testing/recordings.ts';
+import { filesAt, type Files } from '#analysis/diagnose/testing/recordings.ts';
 import {
   FAULTS,
   findingOf,
@@ -188,10 +188,11 @@ const EXPLAINED = [
   /^peer-\S+ by peer-/,
   // A member that has failed, or that has the wrong token, cannot be reached.
   /^peer-\S+ by (?:\S+ on m3|config-different-tokens)$/,
-  // These only suggest a lost quorum. Repairing the cause loses less than a rebuild would.
+  // Elections alone only suggest a lost quorum. Repairing the cause loses less than a rebuild would.
   /^quorum-lost by (?:\S+ on m|tls-scheme|config-different-tokens)/,
+  // The rejected client may be the etcdctl that ran the checks.
   /^status-no-leader, from health checks by tls-/,
-  // The new member may be the one that its peers reject.
+  // A mismatch among the peers also keeps a new member out, so it need not be removed.
   /^member-unstarted by (?:tls-scheme|config-different-tokens)/,
   // No member can be removed without a quorum.
   /^member-unstarted by (?:quorum-lost|status-unstarted-members)/,
@@ -242,6 +243,23 @@ it('reports a member that was cut off for hours before it failed', () => {
       ),
     );
   expect(GAPS.map(after)).toEqual([['disk-full'], ['disk-full', 'peer-no-route']]);
+});
+
+it.each(FAILURES)('keeps a proven loss of quorum when the survivor fails with %s', (id) => {
+  const log = Object.values(filesAt('incidents/two-of-three-lost/m3.log')).join('');
+  const end = Math.max(...(log.match(/(?<="ts":")[^"]+/g) ?? []).map((one) => Date.parse(one)));
+  for (const gap of GAPS)
+    expect(repairsOf(findingOf('quorum-lost', log + line(end + gap, FAULTS[id])))).toContain(
+      'rebuild-from-member',
+    );
+});
+
+it('does not blame a member’s failure for peers that refuse its connections', () => {
+  const refusals = [1, 3].map((n) =>
+    probeFails(`dial tcp 10.0.0.${n}:2380: connect: connection refused`, n)(START),
+  );
+  const input = inputOf([2], ...refusals, failure('start-compaction', 2)(START + MINUTE + 1000));
+  expect(causesIn(input)).toEqual(['peer-refused', 'start-compaction']);
 });
 
 it('adds nothing if the unreachable peer may be the member that failed', () => {

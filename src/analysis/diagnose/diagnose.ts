@@ -54,7 +54,9 @@ function* diagnoseFiles(
   given: readonly LogFile[],
   year: number,
 ): Generator<ReadingProgress, DiagnosisResult> {
-  const collector = new OccurrenceCollector(RULES.flatMap(({ messages }) => messages));
+  const collector = new OccurrenceCollector(
+    RULES.flatMap(({ messages, hostErrors = [] }) => [...messages, hostErrors]),
+  );
   const input = yield* readInput(given, year, collector);
   if (input.type === 'error') return input;
   const { files, observed, configs, statuses } = input;

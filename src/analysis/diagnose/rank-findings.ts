@@ -114,15 +114,23 @@ export function outlasts(one: Candidate, { end }: Candidate): boolean {
 }
 
 /** Returns whether a running member was unreachable long before another finding's fatal errors. */
-export function predates(one: Candidate, { errors = [] }: Candidate): boolean {
+export function wasCutOffBefore(one: Candidate, { errors = [] }: Candidate): boolean {
   if (one.rule.cause !== 'network' || !isCertain(one) || one.end !== undefined) return false;
   return Math.min(...timesOf(one)) + SAME_PERIOD < (earliest(errors)?.time ?? -Infinity);
 }
 
+/** Returns whether a finding is about a member or client that cannot cause the second one. */
+export function isBystander(other: Candidate, { bystanders, unrelated = [] }: Candidate): boolean {
+  if (bystanders === undefined) return false;
+  if (other.isClientOnly === true) return true;
+  return (other.errors === undefined ? unrelated : bystanders).includes(other.member);
+}
+
 function explains(origin: Candidate, effect: Candidate): boolean {
   const { cause } = effect.rule;
-  if (origin.isSymptom === true || outlasts(effect, origin) || predates(effect, origin))
+  if (origin.isSymptom === true || outlasts(effect, origin) || wasCutOffBefore(effect, origin))
     return false;
+  if (isBystander(origin, effect)) return false;
   // A supervisor also kills a member because of a problem that it already had.
   const isFirst = Math.min(...timesOf(origin)) < Math.min(...timesOf(effect));
   if (['crashed', 'stopped-from-outside'].includes(origin.rule.cause) && !isFirst) return false;

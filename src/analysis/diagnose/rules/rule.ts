@@ -33,9 +33,12 @@ export interface Detection {
   readonly until?: number | undefined;
   /** Causes that, found for any member in the same period, account for this evidence. */
   readonly unlessAnywhere?: readonly Cause[];
-  /** Members whose own fatal errors do not count for `unlessAnywhere`. Nor do clients then. */
+  /**
+   * Members whose own fatal errors do not account for it. If this is set, even to an empty list,
+   * findings about clients do not either.
+   */
   readonly bystanders?: readonly (string | undefined)[];
-  /** The bystanders whose other problems do not count either. */
+  /** The bystanders whose other problems do not account for it either. */
   readonly unrelated?: readonly (string | undefined)[];
   /** Causes whose findings in the same period would mislead. It replaces them, and comes first. */
   readonly overrides?: readonly Cause[];
@@ -55,6 +58,8 @@ export interface Rule {
   readonly unless?: readonly Cause[];
   /** Like `unless`, but only if they are the reason for each error. Damage outlasts its cause. */
   readonly unlessDueTo?: readonly Cause[];
+  /** Messages that blame a cause in `unlessDueTo` for the errors of the same crash. */
+  readonly hostErrors?: MessageKind;
   /** The default depends on the cause (`endings.ts`). */
   readonly proof?: Proof;
   /** Whether it says so little that it only applies if nothing else explains a failure. */

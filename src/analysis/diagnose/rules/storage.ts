@@ -26,6 +26,6 @@ export const STORAGE_RULES: readonly Rule[] = [
     ...DAMAGE_RULES,
   ]),
   ...INCONSISTENCY_RULES,
-  // `db-not-opened` has no repair to offer in their place.
+  // `db-not-opened` has no repair, so it must not replace a failed snapshot.
   ...snapshotRules(DAMAGE_RULES.filter(({ id }) => id !== 'db-not-opened')).map(quotingFreeForm),
 ];

@@ -72,6 +72,10 @@ function firstToRepair(described: readonly DescribedFinding[]): DescribedFinding
     ({ finding }) =>
       finding.member === root.finding.member && UNUSABLE_DATA.includes(finding.cause),
   );
+  // Only the replay for an old database is tried on a copy, so only it may use a damaged WAL.
+  const wal = damage.find(({ finding }) => finding.cause === 'wal-damaged');
+  if (wal !== undefined && wal.finding.isAlsoBehind !== true && root.finding.setup.isOnlyMember)
+    return wal;
   const gentle = damage.find(
     ({ procedures: [first] }) => first !== undefined && !isRestore(first.id),
   );

@@ -11,6 +11,7 @@ import {
   recordedRepair,
   type Files,
 } from '#analysis/diagnose/testing/recordings.ts';
+import { capnslog } from '#analysis/diagnose/testing/timed-lines.ts';
 import {
   FAULTS,
   findingOf,
@@ -211,6 +212,36 @@ it('reports no damage if a full disk is the reason for the error', () => {
   const message = 'failed to recover v3 backend from snapshot';
   const log = `${line(START, message, { error: 'failed to rename database snapshot file (no space left on device)' })}panic: ${message}\n`;
   expect(diagnoseText(log).findings.map(({ rule }) => rule)).toEqual(['disk-full']);
+});
+
+const TORN = Object.values(adviceInput('disk-full-torn-wal.log')).join('');
+
+it.each([
+  ['disk-full', TORN],
+  [
+    'data-dir-denied',
+    TORN.replace('failed to copy', 'failed to create backup file').replace(
+      /write (\S+) no space left on device/,
+      'open $1 permission denied',
+    ),
+  ],
+  [
+    'disk-full',
+    [
+      capnslog(0, 'etcdserver: raft save state and entries error: no space left on device'),
+      capnslog(60, 'wal: could not repair /srv/kv/member/wal/0-0.wal, failed to copy file'),
+      capnslog(60, 'etcdserver: WAL error (unexpected EOF) cannot be repaired'),
+    ].join('\n'),
+  ],
+])('reports only %s if etcd cannot back up a torn WAL (%#)', (id, log) => {
+  expect(diagnoseText(log).findings.map(({ rule }) => rule)).toEqual([id]);
+});
+
+it.each(['db-pages', 'db-crash', 'db-contents'])('does not replay a damaged WAL for %s', (id) => {
+  const damaged = failedStart('wal-checksum', START, 1);
+  const titleOf = (log: string) =>
+    assertDefined(/Procedure: .*/.exec(print(diagnoseText(log)))?.[0], 'a procedure');
+  expect(titleOf(damaged + failedStart(id, START + 500, 1))).toBe(titleOf(damaged));
 });
 
 it.each(['db-behind-snapshot', 'wal-checksum', 'start-member-count'])(

@@ -257,8 +257,8 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
         isCertain && hasOwnProof
           ? []
           : [...MEMBER_FAILURES, ...(isCertain || cannotConnect ? [] : DELAYS)],
-      // Any member's failure can cost the quorum, but no client's can.
-      bystanders: [],
+      // The survivor's own failure does not explain why most of its peers refuse connections.
+      bystanders: isCertain && !hasOwnProof && spell.end?.message !== LEADER_KNOWN ? [member] : [],
     },
   ];
 }

@@ -79,6 +79,10 @@ export const WAL_RULES: readonly Rule[] = firstThatApplies([
       { pattern: /^(?:read wal|WAL) error \(/ },
     ],
     unlessDueTo: ['disk-full', 'disk-failing', 'file-permissions'],
+    // wal/repair.go. etcd repairs a torn record by itself as soon as it can write a backup.
+    hostErrors: {
+      pattern: /^(?:could not repair \S+, )?failed to (?:copy|create backup file|truncate)/,
+    },
   }),
   {
     id: 'wal-truncated',
