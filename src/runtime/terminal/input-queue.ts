@@ -14,6 +14,8 @@ export class InputQueue {
   /** The remaining commands of the current paste, last first. They run before everything else. */
   #commands: QueuedInput[] = [];
   #later: QueuedInput[] = [];
+  /** How many of the later inputs came before the text that was typed into the current command. */
+  #olderCount = 0;
 
   get isFull(): boolean {
     return this.#later.length >= QUEUE_MAX;
@@ -49,12 +51,20 @@ export class InputQueue {
     ];
   }
 
+  /** Keeps the place of text that is typed into a command, in case that does not read it. */
+  holdPlace(): void {
+    if (!this.hasUnreadPaste) this.#olderCount = this.#later.length;
+  }
+
   /** Queues the typed lines that the last command did not read. */
   unread(lines: readonly string[]): void {
-    this.#later = [...lines.map((text) => ({ type: 'typed', text }) as const), ...this.#later];
+    const older = this.#later.splice(0, this.#olderCount);
+    const typed = lines.map((text) => ({ type: 'typed', text }) as const);
+    this.#later = [...older, ...typed, ...this.#later];
   }
 
   takeForShell(): QueuedInput | undefined {
+    this.#olderCount = 0;
     return this.#commands.pop() ?? this.#later.shift();
   }
 

@@ -24,6 +24,33 @@ describe('input typed while a command runs', () => {
     expect(page.output().replace(/,"reason":""/, '')).toBe(said);
   });
 
+  it.each([1, 2, 3])(
+    'keeps its order when %i lines are typed during each command',
+    async (count) => {
+      const page = await withLeader();
+      await page.controller.execute('main', 'sleep 1');
+      const typed: number[] = [];
+      for (let ended = 1; ended <= 3; ended++) {
+        for (let line = 0; line < count; line++) {
+          await page.controller.input('main', `echo ${typed.length}; sleep 1\n`, false);
+          typed.push(typed.length);
+        }
+        await page.until(() => page.exits().length >= ended, 10 * SECOND);
+      }
+      await page.until(() => page.exits().length > typed.length, 60 * SECOND);
+      expect(page.output()).toBe(`${typed.join('\n')}\n`);
+    },
+  );
+
+  it('follows a line that was entered before the UI saw the command start', async () => {
+    const page = await withLeader();
+    await page.controller.execute('main', 'sleep 1');
+    await page.controller.execute('main', 'echo first');
+    await page.controller.input('main', 'echo second\n', false);
+    await page.until(() => page.exits().length === 3, 10 * SECOND);
+    expect(page.output()).toBe('first\nsecond\n');
+  });
+
   it('goes to a program that reads stdin, and the rest runs as the next command', async () => {
     const page = await withLeader();
     await page.controller.execute('main', 'etcdctl user add anna');
