@@ -76,6 +76,9 @@ export function createExplainContext(
   const now = shown.playhead;
   const earlier = async (at: number, since?: number): Promise<ExplainContext | undefined> => {
     const then = await recall(at, since);
+    // A checkpoint from that very instant leaves none of its events to replay.
+    if (then !== undefined && since === undefined && Math.min(then.window.since, window.since) > at)
+      return earlier(at, at - 1);
     // After a reload, little of the branch's trace is retained, so the replayed window may reach
     // further back.
     return (

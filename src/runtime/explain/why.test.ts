@@ -748,6 +748,18 @@ describe('selecting a reason', () => {
 });
 
 describe('event from before a reload', () => {
+  it('is explained even if a checkpoint was taken at that instant', async () => {
+    const lab = new LiveRunFixture(7);
+    await lab.until(() => lab.leader !== undefined);
+    lab.past.add({ at: lab.run.played, ...(await lab.run.checkpoint()) });
+    await lab.pass(2 * SECOND);
+    const nothing = new TraceWindow(lab.run.actorNames);
+    const context = createExplainContext(lab.run, nothing, (at, since) => lab.recall(at, since));
+    const leader = { type: 'member', name: lab.leader ?? '' } as const;
+    for (const selection of [leader, eventOf(lab.fact('became-leader'))])
+      expect(factsOf(await whyOf(context, selection), 'majority')).toMatchObject([{ of: 3 }]);
+  });
+
   it('is explained by replaying its time', async () => {
     const lab = new LiveRunFixture(7);
     await lab.untilLeader();
