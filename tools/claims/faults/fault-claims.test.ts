@@ -32,6 +32,7 @@ const DEMOS = [
   caseOf('paper/3, play isolate etcd-1, put at etcd-1', 10),
   caseOf('etcd/3, play freeze etcd-2, put at etcd-2', 3),
   caseOf('paper/3, pair play freeze etcd-1; play disk etcd-1 --fail-fsync, put at etcd-2'),
+  caseOf('paper/5, play link etcd-1 > etcd-2 --cut, put at etcd-3'),
   caseOf('etcd/3, play disk etcd-2 --full, put at etcd-2'),
   caseOf('etcd/3, play kill etcd-2, get at etcd-2'),
   caseOf('etcd/3, play isolate etcd-2, watch at etcd-2'),

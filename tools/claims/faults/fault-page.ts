@@ -12,6 +12,7 @@ import { reachesMajority } from '#runtime/explain/testing/failure-claims.ts';
 import { snapshotOf, Witness } from '#runtime/explain/testing/witness.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { keyEvents } from '#web/features/analysis/explain/notable-events.ts';
+import { categoryOf } from '#web/features/cluster/latest-result.ts';
 import {
   EMPTY_CAPTION,
   updateCaption,
@@ -131,7 +132,11 @@ export class FaultPage {
     const before = exits.size;
     await send();
     await this.play(REQUEST_MICROS, () => exits.size > before);
-    return this.play();
+    const after = await this.play();
+    // The caption follows an election until it ends, which can take several rounds.
+    const isElecting =
+      after.caption?.type === 'fact' && categoryOf(after.caption.item) === 'election';
+    return isElecting && this.frame.headline.type !== 'leader' ? this.play() : after;
   }
 
   /** Returns the leader's keys and values, unless no leader with a quorum has applied its log. */
