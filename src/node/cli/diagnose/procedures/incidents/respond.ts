@@ -172,6 +172,9 @@ export async function respond(
     const general: Finding = { ...finding, targets: {} };
     const alternative = { finding: source ?? general, subject: member, what: id };
     if (isNew(alternative)) await take(alternative, diagnosis);
+    // The advice is only to try the replay, and the members may still be stopped.
+    if (id === 'replay-wal' && stop?.step === 'acceptChosen' && operator.incompleteWals.has(member))
+      await take(action, diagnosis);
     return undefined;
   }
 

@@ -36,7 +36,11 @@ const findLast = (kept: string): Reading =>
     if (lines.some((line) => line === desk.values.get(kept))) return undefined;
     if (notes.isReadable === true && lines.includes(machine.database))
       notes.rescue = 'rebuild-from-member';
-    else if (notes.isReadable !== true && lines.some((line) => line.endsWith('.wal')))
+    else if (
+      notes.isReadable !== true &&
+      !desk.incompleteWals.has(machine) &&
+      lines.some((line) => line.endsWith('.wal'))
+    )
       notes.rescue = 'replay-wal';
     return undefined;
   });

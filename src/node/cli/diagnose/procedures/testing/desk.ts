@@ -46,6 +46,8 @@ export interface Desk {
   /** The database files that this procedure has saved. */
   readonly copies: readonly string[];
   readonly disclosures: Disclosure[];
+  /** The members whose WAL has turned out to be too incomplete to replay. */
+  readonly incompleteWals: ReadonlySet<Machine | undefined>;
   notesOn(machine: Machine): Notes;
   /** Runs the step's command once. The value `endpoints` replaces the printed ones. */
   run(machine?: Machine, values?: Readonly<Record<string, string>>): Promise<Outcome>;

@@ -71,6 +71,7 @@ export class Operator {
   /** The database files that steps have saved, from oldest to newest. */
   readonly copies: string[] = [];
   readonly disclosures: Disclosure[] = [];
+  readonly incompleteWals = new Set<Machine | undefined>();
 
   /**
    * @param patienceMillis how long to repeat a step that keeps failing
@@ -140,6 +141,7 @@ export class Operator {
         on,
         copies: this.copies.slice(firstCopy),
         disclosures: this.disclosures,
+        incompleteWals: this.incompleteWals,
         notesOn: (machine) => {
           const own = compared.get(machine) ?? {};
           compared.set(machine, own);
@@ -161,6 +163,7 @@ export class Operator {
       const objection = await this.#take(step.id, desk);
       if (objection !== undefined) {
         this.transcript += `# Stopped: ${objection.reason}\n`;
+        if (step.id === 'confirmWholeWal') this.incompleteWals.add(state.subject);
         return { ...objection, step: step.id };
       }
       this.completed.add(step.id);
