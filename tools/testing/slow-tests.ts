@@ -26,7 +26,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/node/cli/commands.test.ts',
   'src/node/cli/diagnose/closed-loop.test.ts',
   'src/node/cli/diagnose/two-faults.test.ts',
-  'src/analysis/diagnose/cluster-faults.test.ts',
+  'src/node/cli/diagnose/cluster-faults.test.ts',
   'src/node/cli/incident/recorded.test.ts',
   'src/node/cli/incident/several-faults.test.ts',
   'src/node/cli/known-issues.test.ts',

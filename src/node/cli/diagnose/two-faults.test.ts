@@ -12,14 +12,6 @@ import {
   type Files,
 } from '#analysis/diagnose/testing/recordings.ts';
 import { capnslog } from '#analysis/diagnose/testing/timed-lines.ts';
-import {
-  FAULTS,
-  findingOf,
-  GAPS,
-  line,
-  repairsOf,
-  START,
-} from '#analysis/diagnose/testing/two-faults.ts';
 import { STEPS_BY_RULE } from '#analysis/findings/advice/by-rule.ts';
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
 import { COMPARISONS } from '#analysis/findings/procedures/comparison-steps.ts';
@@ -34,6 +26,14 @@ import { ENGLISH_LABELS } from '#analysis/findings/report/labels.ts';
 import { assertDefined, elementAt } from '#base/assert.ts';
 import { sampleEvery } from '#base/testing/sampling.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
+import {
+  FAULTS,
+  findingOf,
+  GAPS,
+  line,
+  repairsOf,
+  START,
+} from '#node/cli/diagnose/testing/two-faults.ts';
 import { textOutput } from '#node/cli/diagnose/text-output.ts';
 
 const IDS = Object.keys(FAULTS);
@@ -69,7 +69,9 @@ const print = (diagnosis: Diagnosis, requested?: ProcedureId): string =>
 const safeguardsOf = (id: OfferedId, finding: Finding) =>
   planProcedures([id], finding)
     .flatMap(({ steps }) => steps.map((step) => step.id))
-    .filter((step) => STEPS[step].effect === 'saves' || COMPARISONS.cluster.includes(step));
+    .filter(
+      (step) => STEPS[step].effect === 'saves' || new Set<string>(COMPARISONS.cluster).has(step),
+    );
 
 /** Returns whether the least destructive repair for a fault alone is no longer offered. */
 function isHidden(alone: Finding, { findings }: Diagnosis): boolean {

@@ -6,6 +6,9 @@ import { MINUTE } from '#analysis/diagnose/rules/performance/timing.ts';
 import { RULES } from '#analysis/diagnose/rules/table.ts';
 import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
 import { filesAt, type Files } from '#analysis/diagnose/testing/recordings.ts';
+import { STEPS_BY_RULE } from '#analysis/findings/advice/by-rule.ts';
+import { assertDefined } from '#base/assert.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import {
   FAULTS,
   findingOf,
@@ -13,10 +16,7 @@ import {
   line,
   repairsOf,
   START,
-} from '#analysis/diagnose/testing/two-faults.ts';
-import { STEPS_BY_RULE } from '#analysis/findings/advice/by-rule.ts';
-import { assertDefined } from '#base/assert.ts';
-import { sampleEvery } from '#base/testing/sampling.ts';
+} from '#node/cli/diagnose/testing/two-faults.ts';
 
 /** Returns the text that a fault at this time adds to each file. */
 type Fault = (time: number) => Files;
@@ -188,7 +188,7 @@ const EXPLAINED = [
   /^peer-\S+ by peer-/,
   // A member that has failed, or that has the wrong token, cannot be reached.
   /^peer-\S+ by (?:\S+ on m3|config-different-tokens)$/,
-  // Elections alone only suggest a lost quorum. Repairing the cause loses less than a rebuild would.
+  // Elections alone only suggest a lost quorum. Repairing the cause loses less than a rebuild.
   /^quorum-lost by (?:\S+ on m|tls-scheme|config-different-tokens)/,
   // The rejected client may be the etcdctl that ran the checks.
   /^status-no-leader, from health checks by tls-/,
