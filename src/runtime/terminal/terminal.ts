@@ -198,7 +198,7 @@ export class Terminal {
       for (const line of linesOf(text)) this.queue.add({ type: 'typed', text: line });
     else {
       if (input.length > 0) this.#type(input.splice(0).join('\n'));
-      this.queue.holdPlace();
+      if (run?.stdin.isReadable === false) this.queue.holdPlace();
       this.#write(text, end);
     }
     this.settle();

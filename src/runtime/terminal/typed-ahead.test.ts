@@ -51,6 +51,16 @@ describe('input typed while a command runs', () => {
     expect(page.output()).toBe('first\nsecond\n');
   });
 
+  it('stays ahead of such a line when more is typed', async () => {
+    const page = await withLeader();
+    await page.controller.execute('main', 'sleep 1');
+    await page.controller.input('main', 'echo first\n', false);
+    await page.controller.execute('main', 'echo second');
+    await page.controller.input('main', '', true);
+    await page.until(() => page.exits().length === 3, 10 * SECOND);
+    expect(page.output()).toBe('first\nsecond\n');
+  });
+
   it('goes to a program that reads stdin, and the rest runs as the next command', async () => {
     const page = await withLeader();
     await page.controller.execute('main', 'etcdctl user add anna');
