@@ -254,6 +254,21 @@ it.each(FAILURES)('keeps a proven loss of quorum when the survivor fails with %s
     );
 });
 
+it('reports no lost quorum if a member that fails was refused by only one peer', () => {
+  const rounds = [1, 3].map((n) =>
+    repeated(2, `${idOf(2)} [logterm: 2, index: 9] sent MsgVote request to ${idOf(n)} at term 3`),
+  );
+  const lines = [OBSERVED['quorum-lost'], OBSERVED['peer-refused'], ...rounds].flatMap(
+    (fault) => fault?.(START)['m2.log']?.split(/(?<=\n)/) ?? [],
+  );
+  const outage = { 'm2.log': lines.toSorted().join('') };
+  expect(findingOf('quorum-lost', inputOf([2], outage)).isCertain).toBe(true);
+  const removal = failure('removed-member-started', 2)(START + MINUTE + 1000);
+  expect(
+    diagnoseText(inputOf([2], outage, removal)).findings.map(({ rule }) => rule),
+  ).not.toContain('quorum-lost');
+});
+
 it('does not blame a member’s failure for peers that refuse its connections', () => {
   const refusals = [1, 3].map((n) =>
     probeFails(`dial tcp 10.0.0.${n}:2380: connect: connection refused`, n)(START),

@@ -227,6 +227,7 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
   const isCertain = size > 1 && unaccounted.length + unseen < quorum && !mayBeCutShort;
   const cannotConnect = failures.some(({ text }) => symptomOfError(text) !== 'silent');
   const hasOwnProof = peers.some((peer) => activity.hasLog(peer));
+  const isSurvivor = isCertain && !hasOwnProof && size - down.length < quorum;
   const attempts = attemptsOf(spell);
   const missing = size > 1 ? peers.filter((peer) => !responders.has(peer)) : [];
   return [
@@ -258,7 +259,7 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
           ? []
           : [...MEMBER_FAILURES, ...(isCertain || cannotConnect ? [] : DELAYS)],
       // The survivor's own failure does not explain why most of its peers refuse connections.
-      bystanders: isCertain && !hasOwnProof && spell.end?.message !== LEADER_KNOWN ? [member] : [],
+      bystanders: isSurvivor && spell.end?.message !== LEADER_KNOWN ? [member] : [],
     },
   ];
 }
