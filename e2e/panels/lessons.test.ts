@@ -233,6 +233,7 @@ test.describe('a guided lesson', () => {
     const picture = page.locator('.lesson-picture');
     await expect(picture).toContainText('OK');
     await lesson.button('Slow').click();
+    await page.keyboard.press('Shift+Tab');
     await scrubber.press('Home');
     await scrubber.press('ArrowRight');
     await expect(picture).not.toContainText('OK');

@@ -22,6 +22,11 @@ test('a live cluster commits a write, rewinds, and stops at an exception', async
   const committed = page.getByRole('cell', { name: /x="1", committed/ });
   await expect(committed).toHaveCount(3, { timeout: 60_000 });
   await expect(page.getByText(/^put x "1": acknowledged by s\d/)).toBeVisible();
+  // Space pauses and resumes, although Put has the focus.
+  for (const name of ['Play', 'Pause']) {
+    await page.keyboard.press('Space');
+    await expect(page.locator('.run-timeline').getByRole('button', { name })).toBeVisible();
+  }
   await page.setViewportSize({ width: 1280, height: 720 });
   await expect(page.getByRole('listbox', { name: 'Events' })).toBeInViewport({ ratio: 0.99 });
 

@@ -11,8 +11,8 @@ test('two majorities come apart only if one stops being a majority', async ({ pa
   await expect(verdict).toContainText('etcd-3 is still in both');
   await votes.nth(2).click();
   await expect(verdict).toContainText('Too few votes');
-  // These keys would otherwise control the lesson.
-  await page.keyboard.press('Space');
+  // After a click, these keys would control the lesson.
+  for (const key of ['Tab', 'Shift+Tab', 'Space']) await page.keyboard.press(key);
   await page.keyboard.press('ArrowLeft');
   await expect(verdict).toContainText('etcd-2 is still in both');
   await page.keyboard.press('Enter');

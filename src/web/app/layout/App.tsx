@@ -4,6 +4,7 @@ import { lazy, type JSX } from 'react';
 import { awaitsLesson, awaitsLinkedLesson } from '#web/store/actions/lesson-actions.ts';
 import { layoutOf, type LayoutName } from '#web/store/navigation/layout.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
+import { usePointerFocus } from '#web/shared/commands/pointer-focus.ts';
 import { useKeyboard } from '#web/shared/commands/use-keyboard.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -95,6 +96,7 @@ function ClusterPage(): JSX.Element {
 }
 
 export function App(): JSX.Element {
+  usePointerFocus();
   useSteadyPress();
   useSingleAction();
   const page = useAppState((state) => state.route.page);

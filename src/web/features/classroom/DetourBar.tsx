@@ -3,7 +3,7 @@
  * and bugs, so the bar also lists these, which would otherwise look like the behavior of Raft.
  */
 
-import type { JSX, MouseEvent } from 'react';
+import type { JSX } from 'react';
 import { englishClassroom } from '#i18n/en/classroom.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
@@ -15,9 +15,6 @@ const hasFaults = ({ frame }: PlaygroundState): boolean =>
   frame !== undefined &&
   (frame.links.some(({ cut, settings }) => settings || (cut && frame.partition.length === 0)) ||
     frame.members.some(({ inForce }) => inForce !== undefined));
-
-/** Keeps a click from taking the focus, so that Space still runs the cluster. */
-const keepFocus = (event: MouseEvent): void => event.preventDefault();
 
 function Elections(): JSX.Element {
   const messages = useMessages(englishClassroom);
@@ -32,7 +29,6 @@ function Elections(): JSX.Element {
           key={name}
           aria-label={messages.elect(name)}
           disabled={life !== 'up' || role === 'leader' || learner}
-          onMouseDown={keepFocus}
           onClick={() => clickMemberAction('timeout', name)}
         >
           {number}
@@ -72,9 +68,7 @@ export function DetourBar(): JSX.Element {
       {isFaulty && (
         <p>
           {messages.faults}
-          <Button onMouseDown={keepFocus} onClick={() => say('play heal --all')}>
-            {messages.heal}
-          </Button>
+          <Button onClick={() => say('play heal --all')}>{messages.heal}</Button>
         </p>
       )}
     </div>

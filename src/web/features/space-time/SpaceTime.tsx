@@ -21,6 +21,7 @@ import {
 import { clientName } from '#web/shared/text/client-name.ts';
 import { useHistory } from '#web/features/space-time/use-history.ts';
 import { SPAN, useGestures, type VisibleWindow } from '#web/features/space-time/use-shown-time.ts';
+import { useKeyAfterClick } from '#web/shared/commands/pointer-focus.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { pointOn } from '#web/shared/hooks/pointer-position.ts';
 import type { Size } from '#web/shared/hooks/use-size.ts';
@@ -110,6 +111,8 @@ export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
     shownTime,
     setShownTime,
   );
+  // A dragged diagram returns to the present along with the run.
+  useKeyAfterClick('End', gestures.toPresent);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.target !== event.currentTarget)
       return;

@@ -1,15 +1,15 @@
 /** Decides which keys belong to the focused field, and are therefore not shortcuts. */
 
-/** The fields that keep their keys while the spotlight is on. */
-export const TEXT_FIELD = 'input:not(.lesson-hands *, [type="range"]), textarea';
+import { hasPointerFocus } from '#web/shared/commands/pointer-focus.ts';
 
-/** The elements that keep their keys even if the pointer gave them the focus. */
-export const NEEDS_KEYS =
-  'input:not([type="checkbox"], [type="radio"], [type="range"]), textarea, [contenteditable], dialog, [role="menu"]';
+/** The fields that keep their keys while the spotlight is on. */
+export const TEXT_FIELD =
+  'input:not(.lesson-hands *, [type="checkbox"], [type="radio"], [type="range"]), textarea';
 
 export function isTyping(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLElement &&
+    !hasPointerFocus(target) &&
     (target.isContentEditable || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName))
   );
 }

@@ -3,7 +3,7 @@
  * returns with the first key instead of the click, so menus stay open and a tap opens no keyboard.
  */
 
-import { NEEDS_KEYS } from '#web/shared/commands/field-keys.ts';
+import { hasPointerFocus, NEEDS_KEYS } from '#web/shared/commands/pointer-focus.ts';
 import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 
@@ -85,8 +85,9 @@ function typeAhead(event: KeyboardEvent): boolean {
     document.querySelector<HTMLElement>('[data-tab="terminal"]')?.focus({ preventScroll: true });
     return false;
   }
-  // These may still press a focused button.
-  if (typedAhead === '' && (key === ' ' || key === 'Enter')) return key === ' ';
+  // These may still press a button that was reached by keyboard.
+  if (typedAhead === '' && (key === ' ' || key === 'Enter'))
+    return key === ' ' && !hasPointerFocus(event.target);
   if (isCharacter(event)) typedAhead += key;
   else if (key === 'Enter') typedAhead += '\n';
   else if (key === 'Backspace') typedAhead = typedAhead.replace(/.$/u, '');

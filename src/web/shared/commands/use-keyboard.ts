@@ -1,6 +1,6 @@
 /**
- * Global keyboard shortcuts. They are disabled while the user types, and focused buttons keep Space
- * and Enter. A control that a presenter has clicked does not keep the presenter's keys.
+ * Global keyboard shortcuts. They are disabled while the user types. A control keeps its own keys,
+ * such as Space and Enter, only if the user reached it by keyboard.
  */
 
 import { useLayoutEffect } from 'react';
@@ -10,8 +10,9 @@ import { selectedMember } from '#protocol/selection.ts';
 import type { Playground } from '#web/store/playground.ts';
 import { commandOfKey, runCommand, type PageCommand } from '#web/shared/commands/page-commands.ts';
 import { createDoublePressDetector } from '#web/shared/commands/double-press.ts';
-import { isFieldKey, isTyping, NEEDS_KEYS, TEXT_FIELD } from '#web/shared/commands/field-keys.ts';
+import { isFieldKey, isTyping, TEXT_FIELD } from '#web/shared/commands/field-keys.ts';
 import { isForwardKey, lessonKeyHandler } from '#web/shared/commands/lesson-keys.ts';
+import { followsClick } from '#web/shared/commands/pointer-focus.ts';
 import { notePress, noteRelease, passToTerminal } from '#web/shared/commands/terminal-keys.ts';
 import { usePage } from '#web/shared/hooks/playground-context.ts';
 import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
@@ -120,20 +121,8 @@ function withModifier(event: KeyboardEvent, playground: Playground): boolean {
   );
 }
 
-/** Returns whether a key changes the step of a presented lesson, whichever control was clicked. */
-function changesStep(event: KeyboardEvent, playground: Playground): boolean {
-  const { key, target, ctrlKey, metaKey, altKey } = event;
-  const state = playground.store.getState();
-  if (ctrlKey || metaKey || altKey || state.hasSpotlight || state.dialog !== undefined)
-    return false;
-  if (!(target instanceof Element) || target.closest(NEEDS_KEYS) !== null) return false;
-  if (target.matches('select') && (key === 'ArrowUp' || key === 'ArrowDown')) return false;
-  return (
-    layoutOptionsOf(state).hasAudience &&
-    key in CLICKER &&
-    lessonKeyHandler(key, playground) !== undefined
-  );
-}
+/** The keys that a control could take before they bubble up to the shortcuts. */
+const CONTROL_KEY = /^( |Enter|Home|End|Arrow|Page)/;
 
 /** Listens for global shortcuts while a cluster is shown. */
 export function useKeyboard(): void {
@@ -141,33 +130,22 @@ export function useKeyboard(): void {
   useLayoutEffect(() => {
     const { store, actions } = playground;
     const isDoublePress = createDoublePressDetector();
-    let isFocusFromPointer = false;
     let closesPopup = false;
-    const passesClicked = ({ key, target }: KeyboardEvent): boolean => {
-      const state = store.getState();
-      return (
-        isFocusFromPointer &&
-        (layoutOptionsOf(state).hasAudience || state.detour !== undefined) &&
-        /^(Page|.$)/.test(key) &&
-        target instanceof Element &&
-        target.closest(NEEDS_KEYS) === null
-      );
-    };
+    let isDouble = false;
     // Runs before the focused control, which would take Space as another click, or keep an arrow.
     const onKeyDownCapture = (event: KeyboardEvent): void => {
       // A tooltip is gone by the time that the key bubbles.
       closesPopup = event.key === 'Escape' && hasNativePopup();
-      if (event.key === 'Tab') isFocusFromPointer = false;
       if (!closesPopup && passToTerminal(event, store.getState()))
         return event.stopImmediatePropagation();
-      const isForPresenter =
-        event.key === ' '
-          ? passesClicked(event)
-          : isFocusFromPointer && changesStep(event, playground);
-      if (!isForPresenter) return;
-      event.preventDefault();
-      event.stopPropagation();
-      act(event, isDoublePress(event), playground);
+      if (store.getState().dialog !== undefined) return;
+      isDouble = isDoublePress(event);
+      if (!followsClick(event) || !CONTROL_KEY.test(event.key)) return;
+      // Space never repeats a click, even if there is nothing to pause.
+      if (act(event, isDouble, playground) || event.key === ' ') {
+        event.preventDefault();
+        event.stopPropagation();
+      }
     };
     const onKeyDown = (event: KeyboardEvent): void => {
       if (event.defaultPrevented) return;
@@ -188,8 +166,7 @@ export function useKeyboard(): void {
         return;
       }
       if (store.getState().dialog !== undefined) return;
-      const isDouble = isDoublePress(event);
-      if (isFieldKey(event) && !passesClicked(event)) return;
+      if (isFieldKey(event)) return;
       // Enter confirms a partition, even if the presenter's last button still has the focus.
       const confirms =
         store.getState().choosing !== undefined &&
@@ -201,14 +178,10 @@ export function useKeyboard(): void {
         return;
       if (act(event, isDouble, playground)) event.preventDefault();
     };
-    const onPointerDown = (event: PointerEvent): void => {
-      isFocusFromPointer = true;
-      notePress(event, store.getState());
-    };
     const listening = new AbortController();
     const { signal } = listening;
     const early = { signal, capture: true };
-    window.addEventListener('pointerdown', onPointerDown, early);
+    window.addEventListener('pointerdown', (event) => notePress(event, store.getState()), early);
     window.addEventListener('mouseup', noteRelease, early);
     window.addEventListener('keydown', onKeyDownCapture, early);
     window.addEventListener('keydown', onKeyDown, { signal });

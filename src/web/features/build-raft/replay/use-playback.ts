@@ -3,6 +3,7 @@
 import { useEffect, useEffectEvent, useState, type KeyboardEvent, type RefObject } from 'react';
 import { elementAt } from '#base/assert.ts';
 import type { RunEvent } from '#protocol/build-raft/run.ts';
+import { useKeyAfterClick } from '#web/shared/commands/pointer-focus.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 
 export const SPEEDS = { slow: 0.4, normal: 1, fast: 4, fastest: 20 } as const;
@@ -134,6 +135,11 @@ export function usePlayback({
     setProgress({ position: start, fraction: 0 });
     onPosition(start);
   };
+  useKeyAfterClick(' ', (event) => {
+    event.preventDefault();
+    event.stopPropagation();
+    toggle();
+  });
   const onKeyDown = (event: KeyboardEvent): void => {
     // A list goes forward in time downward, and a slider upward.
     const down = event.currentTarget.role === 'slider' ? -1 : 1;

@@ -89,8 +89,6 @@ export function AnimationControls({
           aria-valuetext={`${percent}%`}
           value={percent}
           onChange={({ target }) => void seek(target.valueAsNumber)}
-          // After a drag, the arrow keys of a clicker must move between steps again.
-          onPointerUp={({ currentTarget }) => currentTarget.blur()}
         />
       </div>
       <Button
