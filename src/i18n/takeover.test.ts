@@ -76,7 +76,14 @@ const asked = (
   term: 3,
   place: { index: 8, term: 2 },
   entries,
-  self: { term: 2, vote: undefined, lead: 'etcd-2', last: { index: 9, term: 2 }, commit: 8 },
+  self: {
+    term: 2,
+    vote: undefined,
+    lead: 'etcd-2',
+    last: { index: 9, term: 2 },
+    commit: 8,
+    stable: 9,
+  },
   others: [
     { name: 'etcd-1', index: 9 },
     { name: 'etcd-2', index: 8 },
@@ -84,6 +91,7 @@ const asked = (
   votes: ['etcd-1', 'etcd-3'],
   majority: 2,
   choices: [],
+  rule: undefined,
 });
 
 const decision = (does: DecisionName): ManualAction =>
@@ -136,10 +144,10 @@ describe.each([
 });
 
 it('gives the reason for following another member that fits its term', () => {
-  const reasonIn = (term: number): string =>
-    englishTakeover.because({ ...asked('other-leader'), term }, { does: 'step-down' });
-  expect(reasonIn(3)).toBe('Its term is higher than mine.');
-  expect(reasonIn(2)).toBe('It has already won this term.');
+  const reasonIn = (rule: DecisionPrompt['rule']): string =>
+    englishTakeover.because({ ...asked('other-leader'), rule }, { does: 'step-down' });
+  expect(reasonIn(undefined)).toBe('Its term is higher than mine.');
+  expect(reasonIn('same-term-leader')).toBe('It has already won this term.');
 });
 
 it('labels the vote with the term of the member, not of the request', () => {

@@ -16,6 +16,20 @@ export interface TakeoverLogPosition {
   readonly term: number;
 }
 
+/** A rule that takes precedence over the usual ones for a prompt, and so needs its own hints. */
+export type SpecialRule =
+  /** CheckQuorum: the request is ignored if a leader is active, which may or may not be so. */
+  | 'leader-lease'
+  /** etcd casts no new vote in a term whose leader it knows. */
+  | 'known-leader'
+  | 'rejects-stale-vote'
+  | 'ignores-stale-vote'
+  | 'ignores-stale-leader'
+  /** In the paper, a rejected candidate waits for its timeout. */
+  | 'awaits-timeout'
+  /** A candidate follows the winner of its own term. */
+  | 'same-term-leader';
+
 /** A message awaiting a decision, and the member's state when it arrives. */
 export interface DecisionPrompt {
   /** The event that sent the message. */
@@ -35,6 +49,8 @@ export interface DecisionPrompt {
     readonly lead: string | undefined;
     readonly last: TakeoverLogPosition;
     readonly commit: number;
+    /** Last durable index. */
+    readonly stable: number;
   };
   /**
    * For a leader, each voter's match index, including this message. For a candidate, `votes` lists
@@ -45,8 +61,7 @@ export interface DecisionPrompt {
   /** Quorum size. */
   readonly majority: number;
   readonly choices: readonly ManualAction[];
-  /** A quorum has rejected the candidate, and the rules in force have it wait for its timeout. */
-  readonly awaitsTimeout?: true;
+  readonly rule: SpecialRule | undefined;
 }
 
 export interface VerdictView {

@@ -9,7 +9,7 @@ import type {
   ManualPromptKind,
 } from '#base/manual-action.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
-import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
+import type { DecisionPrompt, SpecialRule, VerdictView } from '#protocol/takeover.ts';
 
 /** Joins names for use in a sentence. */
 const listed = (names: readonly string[]): string => names.join(names.length > 2 ? ', ' : ' and ');
@@ -20,8 +20,8 @@ const entries = ({ entries: sent }: DecisionPrompt): string => {
 };
 
 /** Counts the members, including the leader, known to have replicated the log up to `index`. */
-const holders = ({ others }: DecisionPrompt, index: number): number =>
-  1 + others.filter((other) => other.index >= index).length;
+const holders = ({ self, others }: DecisionPrompt, index: number): number =>
+  Number(self.stable >= index) + others.filter((other) => other.index >= index).length;
 
 const QUESTIONS: Readonly<Record<ManualPromptKind, (asked: DecisionPrompt) => string>> = {
   vote: ({ from, term, place }) =>
@@ -51,9 +51,7 @@ const QUESTIONS: Readonly<Record<ManualPromptKind, (asked: DecisionPrompt) => st
   'timeout-now': ({ from }) => `${from} is transferring leadership to you.`,
 };
 
-const IGNORE = { text: 'Ignore', because: 'Raft tolerates lost messages.' };
-
-/** Choices for each prompt, each with a rationale that may be right or wrong. */
+/** Choices for each prompt, each with a hint that is true only if the choice is correct. */
 const CHOICES: Readonly<
   Record<
     ManualPromptKind,
@@ -63,89 +61,92 @@ const CHOICES: Readonly<
   vote: {
     grant: {
       text: 'Grant vote',
-      because: 'I have not voted in its term, and its log is not behind mine.',
+      because: 'No other member has my vote in its term, and its log is not behind mine.',
     },
     refuse: {
       text: 'Reject',
-      because: 'I have already voted in its term, or my log is more up-to-date.',
+      because: 'Another member has my vote in its term, or my log is more up-to-date.',
     },
-    ignore: {
-      text: 'Ignore',
-      because: 'Its term is stale, or my leader is active (CheckQuorum).',
-    },
+    ignore: { text: 'Ignore', because: 'Only a granted vote needs a response.' },
   },
   'pre-vote': {
     grant: {
       text: 'Grant pre-vote',
-      because: 'I have no active leader either, and its log is not behind mine.',
+      because: 'No other member has my vote in its term, and its log is not behind mine.',
     },
-    refuse: { text: 'No', because: 'My log is more up-to-date.' },
-    ignore: { text: 'Ignore', because: 'I heard from a leader a moment ago.' },
+    refuse: {
+      text: 'No',
+      because: 'Another member has my vote in its term, or my log is more up-to-date.',
+    },
+    ignore: { text: 'Ignore', because: 'Only a granted vote needs a response.' },
   },
   votes: {
     lead: { text: 'Proceed', because: 'A quorum voted for me.' },
-    wait: { text: 'Wait', because: 'More votes may still come.' },
-    'step-down': { text: 'Step down', because: 'A quorum rejected me.' },
+    wait: { text: 'Wait', because: 'I need more votes and can still get them.' },
+    'step-down': { text: 'Step down', because: 'Too many members rejected me.' },
   },
   append: {
     append: { text: 'Append the entries', because: 'I have the preceding entry.' },
     refuse: { text: 'Reject', because: 'I do not have the preceding entry.' },
     acknowledge: {
       text: 'Acknowledge without storing',
-      because: 'That is faster. I can store them later.',
+      because: 'It is safe to store them later.',
     },
-    ignore: IGNORE,
+    ignore: { text: 'Ignore', because: 'The leader does not need a response.' },
   },
   'old-leader': {
-    append: { text: 'Accept', because: 'It was elected.' },
+    append: { text: 'Accept', because: 'It was elected in my term.' },
     refuse: {
       text: 'Reply with the new term',
       because: 'Its term is stale, so it needs to step down.',
     },
-    acknowledge: { text: 'Acknowledge without storing', because: 'That does no harm.' },
-    ignore: { text: 'Ignore', because: 'Its term is stale.' },
+    acknowledge: {
+      text: 'Acknowledge without storing',
+      because: 'An acknowledgment promises nothing.',
+    },
+    ignore: { text: 'Ignore', because: 'Only the current leader gets a response.' },
   },
   'other-leader': {
     'step-down': { text: 'Become a follower', because: 'Its term is higher than mine.' },
-    lead: { text: 'Lead that term', because: 'I was there first.' },
-    ignore: IGNORE,
+    lead: { text: 'Lead that term', because: 'An earlier claim to leadership takes priority.' },
+    ignore: { text: 'Ignore', because: 'Its term is stale.' },
   },
   commit: {},
   refused: {
-    resend: {
-      text: 'Retry with earlier entries',
-      because: 'Our logs match at an earlier index.',
-    },
-    count: { text: 'Count it anyway', because: 'It will have them soon.' },
-    ignore: IGNORE,
+    resend: { text: 'Retry with earlier entries', because: 'Our logs match at an earlier index.' },
+    count: { text: 'Count it anyway', because: 'An entry counts once I have sent it.' },
+    ignore: { text: 'Ignore', because: 'It will fetch the missing entries itself.' },
   },
   snapshot: {
-    append: { text: 'Install it', because: 'My log ends before it.' },
-    acknowledge: { text: 'Acknowledge and keep my log', because: 'The rest will arrive later.' },
-    ignore: IGNORE,
+    append: { text: 'Install it', because: 'I do not have its last entry.' },
+    acknowledge: { text: 'Acknowledge and keep my log', because: 'I already have its last entry.' },
+    ignore: { text: 'Ignore', because: 'The leader does not need a response.' },
   },
   read: {
-    answer: { text: 'Respond immediately', because: 'I am the leader, so my data is current.' },
+    answer: { text: 'Respond immediately', because: 'A leader’s data is always current.' },
     ask: {
       text: 'Confirm with a quorum first',
       because: 'Another member may be the leader by now.',
     },
-    ignore: IGNORE,
+    ignore: { text: 'Ignore', because: 'It can serve the read without me.' },
   },
   proposal: {
     append: {
       text: 'Append and replicate',
-      because: 'It is committed once a quorum has acknowledged it.',
+      because: 'I remain the leader, and a quorum must store it.',
     },
     commit: {
       text: 'Append and commit immediately',
       because: 'I am the leader, so my writes are final.',
     },
-    ignore: { text: 'Drop it', because: 'The client can try again.' },
+    ignore: { text: 'Drop it', because: 'I am giving up leadership.' },
   },
   'timeout-now': {
-    campaign: { text: 'Start an election now', because: 'The leader requested it.' },
-    ignore: { text: 'Ignore', because: 'My timer has not expired.' },
+    campaign: {
+      text: 'Start an election now',
+      because: 'The leader requested it, and I am ready.',
+    },
+    ignore: { text: 'Ignore', because: 'I must first apply a membership change or snapshot.' },
   },
 };
 
@@ -153,32 +154,54 @@ const CHOICES: Readonly<
 const PROBE_CHOICES: (typeof CHOICES)['append'] = {
   append: { text: 'Yes', because: 'I have that entry.' },
   refuse: { text: 'No', because: 'I do not have that entry.' },
-  acknowledge: { text: 'Acknowledge anyway', because: 'It will send the rest anyway.' },
-  ignore: IGNORE,
+  acknowledge: {
+    text: 'Acknowledge anyway',
+    because: 'My answer does not affect which entries it sends.',
+  },
+  ignore: { text: 'Ignore', because: 'The leader does not need a response.' },
 };
 
-/** Choices for a candidate that hears from the winner of its own term. */
-const SAME_TERM_CHOICES: (typeof CHOICES)['append'] = {
-  ...CHOICES['other-leader'],
-  'step-down': { text: 'Become a follower', because: 'It has already won this term.' },
+/** Hints that replace the usual ones where a special rule applies. */
+const SPECIAL_HINTS: Readonly<Record<SpecialRule, Partial<Record<DecisionName, string>>>> = {
+  'leader-lease': {
+    grant: 'I know of no active leader, and its log is not behind mine.',
+    refuse: 'I know of no active leader, but my log is more up-to-date.',
+    ignore: 'The leader was active a moment ago (CheckQuorum).',
+  },
+  'known-leader': {
+    grant: 'Its term has no leader yet, and its log is not behind mine.',
+    refuse: 'Its term already has a leader, or my log is more up-to-date.',
+  },
+  'rejects-stale-vote': {
+    grant: 'Its term is current, and its log is not behind mine.',
+    refuse: 'Its term is stale, or my log is more up-to-date.',
+  },
+  'ignores-stale-vote': {
+    grant: 'Its term is current, and its log is not behind mine.',
+    refuse: 'Its term is current, but my log is more up-to-date.',
+    ignore: 'Its term is stale.',
+  },
+  'ignores-stale-leader': {
+    refuse: 'Its term is stale, and PreVote or CheckQuorum is on.',
+    ignore: 'Its term is stale.',
+  },
+  'awaits-timeout': {
+    wait: 'I can try again when my timer runs out.',
+    'step-down': 'Its term is higher than mine.',
+  },
+  'same-term-leader': { 'step-down': 'It has already won this term.' },
 };
 
-/** Choices for a rejected candidate, which has no more votes to wait for. */
-const REJECTED_CHOICES: (typeof CHOICES)['append'] = {
-  ...CHOICES.votes,
-  wait: { text: 'Wait', because: 'I can try again when my timer runs out.' },
-};
+const choicesOf = ({ kind, entries: sent }: DecisionPrompt): (typeof CHOICES)['append'] =>
+  kind === 'append' && sent.length === 0 ? PROBE_CHOICES : CHOICES[kind];
 
-function choicesOf({
-  kind,
-  entries: sent,
-  term,
-  self,
-  awaitsTimeout,
-}: DecisionPrompt): (typeof CHOICES)['append'] {
-  if (awaitsTimeout) return REJECTED_CHOICES;
-  if (kind === 'other-leader' && term === self.term) return SAME_TERM_CHOICES;
-  return kind === 'append' && sent.length === 0 ? PROBE_CHOICES : CHOICES[kind];
+function hintText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): string {
+  const { kind, rule, self, others } = asked;
+  if (kind !== 'commit')
+    return (rule && SPECIAL_HINTS[rule][does]) ?? choicesOf(asked)[does]?.because ?? '';
+  return index === self.commit
+    ? 'A quorum has no later entry of my term.'
+    : `It is my term’s last entry on a quorum (${holders(asked, index)} of ${others.length + 1}).`;
 }
 
 function choiceText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): string {
@@ -306,10 +329,7 @@ export const englishTakeover = defineNamespace('takeover', {
   choices: 'Available actions',
   choice: choiceText,
   chosen: (asked: DecisionPrompt, chosen: ManualAction): string => `${choiceText(asked, chosen)}.`,
-  because: (asked: DecisionPrompt, { does, index = 0 }: ManualAction): string =>
-    asked.kind === 'commit'
-      ? `${holders(asked, index)} of ${asked.others.length + 1} have acknowledged it.`
-      : (choicesOf(asked)[does]?.because ?? ''),
+  because: hintText,
   upTo: 'Commit up to entry',
   decide: 'Decide',
   left: (seconds: number): string => `${seconds} s`,

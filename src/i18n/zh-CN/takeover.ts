@@ -6,7 +6,7 @@ import type {
   DefaultDecisionReason,
   ManualPromptKind,
 } from '#base/manual-action.ts';
-import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
+import type { DecisionPrompt, SpecialRule, VerdictView } from '#protocol/takeover.ts';
 import type { TakeoverMessages } from '#i18n/en/takeover.ts';
 
 const entries = ({ entries: sent }: DecisionPrompt): string => {
@@ -14,8 +14,8 @@ const entries = ({ entries: sent }: DecisionPrompt): string => {
   return first === last ? `条目 ${first ?? 0}` : `条目 ${first ?? 0} 到 ${last ?? 0}`;
 };
 
-const holders = ({ others }: DecisionPrompt, index: number): number =>
-  1 + others.filter((other) => other.index >= index).length;
+const holders = ({ self, others }: DecisionPrompt, index: number): number =>
+  Number(self.stable >= index) + others.filter((other) => other.index >= index).length;
 
 const QUESTIONS: Readonly<Record<ManualPromptKind, (asked: DecisionPrompt) => string>> = {
   vote: ({ from, term, place }) =>
@@ -43,8 +43,6 @@ const QUESTIONS: Readonly<Record<ManualPromptKind, (asked: DecisionPrompt) => st
   'timeout-now': ({ from }) => `${from} 把领导权交给你。`,
 };
 
-const IGNORE = { text: '不响应', because: 'Raft 能容忍消息丢失。' };
-
 const CHOICES: Readonly<
   Record<
     ManualPromptKind,
@@ -52,94 +50,108 @@ const CHOICES: Readonly<
   >
 > = {
   vote: {
-    grant: { text: '投它一票', because: '我在它的任期还没投过票，而且它的日志不比我的旧。' },
-    refuse: { text: '拒绝', because: '我在它的任期已经投过票，或者我的日志比它的新。' },
-    ignore: {
-      text: '不响应',
-      because: '它的任期比我的低，或者开启了 CheckQuorum 且我的领导者仍然活跃。',
-    },
+    grant: { text: '投它一票', because: '我在它的任期没投给别人，而且它的日志不比我的旧。' },
+    refuse: { text: '拒绝', because: '我在它的任期已经投给别人，或者我的日志比它的新。' },
+    ignore: { text: '不响应', because: '只有同意投票时才需要响应。' },
   },
   'pre-vote': {
-    grant: { text: '会投它', because: '我也收不到领导者的消息，而且它的日志不比我的旧。' },
-    refuse: { text: '不会', because: '我的日志比它的新。' },
-    ignore: { text: '不响应', because: '我刚刚还收到过领导者的消息。' },
+    grant: { text: '会投它', because: '我在它的任期没投给别人，而且它的日志不比我的旧。' },
+    refuse: { text: '不会', because: '我在它的任期已经投给别人，或者我的日志比它的新。' },
+    ignore: { text: '不响应', because: '只有同意投票时才需要响应。' },
   },
   votes: {
     lead: { text: '开始', because: '多数派支持我。' },
-    wait: { text: '等待', because: '可能还有选票会来。' },
-    'step-down': { text: '放弃', because: '多数派反对我。' },
+    wait: { text: '等待', because: '我的票还不够，但仍有可能凑够。' },
+    'step-down': { text: '放弃', because: '拒绝我的成员太多了。' },
   },
   append: {
     append: { text: '追加这些条目', because: '前一个条目我有。' },
     refuse: { text: '拒绝', because: '前一个条目我没有。' },
-    acknowledge: { text: '只确认，不保存', because: '这样更快，以后再存也来得及。' },
-    ignore: IGNORE,
+    acknowledge: { text: '只确认，不保存', because: '以后再存也是安全的。' },
+    ignore: { text: '不响应', because: '领导者不需要响应。' },
   },
   'old-leader': {
-    append: { text: '服从', because: '它是选出来的。' },
+    append: { text: '服从', because: '它是在我的任期当选的。' },
     refuse: { text: '告诉它新的任期', because: '它的任期已经结束，应该让它知道。' },
-    acknowledge: { text: '只确认，不保存', because: '这没有坏处。' },
-    ignore: { text: '不响应', because: '它的任期已经结束。' },
+    acknowledge: { text: '只确认，不保存', because: '确认不代表任何承诺。' },
+    ignore: { text: '不响应', because: '只有现任领导者才会得到响应。' },
   },
   'other-leader': {
     'step-down': { text: '转为跟随者', because: '它的任期比我的高。' },
-    lead: { text: '担任该任期的领导者', because: '是我先来的。' },
-    ignore: IGNORE,
+    lead: { text: '担任该任期的领导者', because: '谁先争取领导权，谁就优先。' },
+    ignore: { text: '不响应', because: '它的任期已经过期。' },
   },
   commit: {},
   refused: {
     resend: { text: '往回退，把更早的条目也发给它', because: '再往前，我们的日志是一致的。' },
-    count: { text: '照样算它有', because: '它很快就会有的。' },
-    ignore: IGNORE,
+    count: { text: '照样算它有', because: '条目只要发出去就算数。' },
+    ignore: { text: '不响应', because: '它会自己来取缺少的条目。' },
   },
   snapshot: {
-    append: { text: '安装快照', because: '我的日志没到那里。' },
-    acknowledge: { text: '说已接收，保留自己的日志', because: '其余的自己会来。' },
-    ignore: IGNORE,
+    append: { text: '安装快照', because: '它的最后一个条目我没有。' },
+    acknowledge: { text: '说已接收，保留自己的日志', because: '它的最后一个条目我已经有了。' },
+    ignore: { text: '不响应', because: '领导者不需要响应。' },
   },
   read: {
-    answer: { text: '马上响应', because: '我是领导者，没有谁知道得更多。' },
+    answer: { text: '马上响应', because: '领导者的数据总是最新的。' },
     ask: { text: '先问其他成员', because: '现在的领导者可能已经是别人。' },
-    ignore: IGNORE,
+    ignore: { text: '不响应', because: '没有我，它也能完成这次读取。' },
   },
   proposal: {
-    append: { text: '写入日志，发给所有成员', because: '多数派确认之后才算提交。' },
+    append: { text: '写入日志，发给所有成员', because: '我继续担任领导者，而它需要多数派保存。' },
     commit: { text: '写入日志，马上算作已提交', because: '我是领导者，我写的就是定论。' },
-    ignore: { text: '丢弃', because: '客户端可以再试。' },
+    ignore: { text: '丢弃', because: '我正在交出领导权。' },
   },
   'timeout-now': {
-    campaign: { text: '马上请求投票', because: '领导者要我这样做。' },
-    ignore: { text: '不响应', because: '我的计时器还没走完。' },
+    campaign: { text: '马上请求投票', because: '领导者要我这样做，而且我已准备好。' },
+    ignore: { text: '不响应', because: '我必须先应用成员变更或快照。' },
   },
 };
 
 const PROBE_CHOICES: (typeof CHOICES)['append'] = {
   append: { text: '有', because: '那个条目我有。' },
   refuse: { text: '没有', because: '那个条目我没有。' },
-  acknowledge: { text: '照样说有', because: '其余的它反正会发来。' },
-  ignore: IGNORE,
+  acknowledge: { text: '照样说有', because: '我的响应不影响它发送哪些条目。' },
+  ignore: { text: '不响应', because: '领导者不需要响应。' },
 };
 
-const SAME_TERM_CHOICES: (typeof CHOICES)['append'] = {
-  ...CHOICES['other-leader'],
-  'step-down': { text: '转为跟随者', because: '它已经赢得了这个任期。' },
+const SPECIAL_HINTS: Readonly<Record<SpecialRule, Partial<Record<DecisionName, string>>>> = {
+  'leader-lease': {
+    grant: '据我所知没有活跃的领导者，而且它的日志不比我的旧。',
+    refuse: '据我所知没有活跃的领导者，但我的日志比它的新。',
+    ignore: '领导者刚刚还是活跃的（CheckQuorum）。',
+  },
+  'known-leader': {
+    grant: '它的任期还没有领导者，而且它的日志不比我的旧。',
+    refuse: '它的任期已经有领导者，或者我的日志比它的新。',
+  },
+  'rejects-stale-vote': {
+    grant: '它的任期没有过期，而且它的日志不比我的旧。',
+    refuse: '它的任期已经过期，或者我的日志比它的新。',
+  },
+  'ignores-stale-vote': {
+    grant: '它的任期没有过期，而且它的日志不比我的旧。',
+    refuse: '它的任期没有过期，但我的日志比它的新。',
+    ignore: '它的任期已经过期。',
+  },
+  'ignores-stale-leader': {
+    refuse: '它的任期已经过期，而且开启了 PreVote 或 CheckQuorum。',
+    ignore: '它的任期已经过期。',
+  },
+  'awaits-timeout': { wait: '选举超时后我可以再试一次。', 'step-down': '它的任期比我的高。' },
+  'same-term-leader': { 'step-down': '它已经赢得了这个任期。' },
 };
 
-const REJECTED_CHOICES: (typeof CHOICES)['append'] = {
-  ...CHOICES.votes,
-  wait: { text: '等待', because: '选举超时后我可以再试一次。' },
-};
+const choicesOf = ({ kind, entries: sent }: DecisionPrompt): (typeof CHOICES)['append'] =>
+  kind === 'append' && sent.length === 0 ? PROBE_CHOICES : CHOICES[kind];
 
-function choicesOf({
-  kind,
-  entries: sent,
-  term,
-  self,
-  awaitsTimeout,
-}: DecisionPrompt): (typeof CHOICES)['append'] {
-  if (awaitsTimeout) return REJECTED_CHOICES;
-  if (kind === 'other-leader' && term === self.term) return SAME_TERM_CHOICES;
-  return kind === 'append' && sent.length === 0 ? PROBE_CHOICES : CHOICES[kind];
+function hintText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): string {
+  const { kind, rule, self, others } = asked;
+  if (kind !== 'commit')
+    return (rule && SPECIAL_HINTS[rule][does]) ?? choicesOf(asked)[does]?.because ?? '';
+  return index === self.commit
+    ? '多数派还没有本任期更靠后的条目。'
+    : `它是多数派已保存的本任期最后一个条目（${holders(asked, index)}/${others.length + 1}）。`;
 }
 
 function choiceText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): string {
@@ -251,10 +263,7 @@ export const messages: TakeoverMessages = {
   choices: '你可以',
   choice: choiceText,
   chosen: (asked, chosen) => `${choiceText(asked, chosen)}。`,
-  because: (asked, { does, index = 0 }) =>
-    asked.kind === 'commit'
-      ? `${asked.others.length + 1} 个成员中有 ${holders(asked, index)} 个已确认。`
-      : (choicesOf(asked)[does]?.because ?? ''),
+  because: hintText,
   upTo: '已提交到条目',
   decide: '决定',
   left: (seconds) => `${seconds} s`,

@@ -5,7 +5,7 @@ import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import { NO_NODE, nodeId } from '#base/brand.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import type { PendingDecision } from '#sim/takeover/pending-decision.ts';
-import type { DecisionPrompt, TakeoverLogPosition } from '#protocol/takeover.ts';
+import type { DecisionPrompt, SpecialRule, TakeoverLogPosition } from '#protocol/takeover.ts';
 
 /** Returns the log position that a message refers to. */
 function placeOf(message: Message): TakeoverLogPosition {
@@ -17,10 +17,39 @@ function placeOf(message: Message): TakeoverLogPosition {
   };
 }
 
-export function decisionPromptOf(
-  { event, kind, message, standing, choices, own }: PendingDecision,
-  actorNames: ActorNames,
-): DecisionPrompt {
+/** Returns whether an active leader would make the member ignore this message. */
+function isSubjectToLease({
+  message,
+  standing: { status },
+  checkQuorum,
+}: PendingDecision): boolean {
+  if (!checkQuorum || message.term <= status.term) return false;
+  if (message.type === 'MsgVote') return !message.transfer && status.lead !== NO_NODE;
+  return message.type === 'MsgPreVote';
+}
+
+function specialRuleOf(pending: PendingDecision): SpecialRule | undefined {
+  const { reason, decision } = pending.own;
+  const isIgnored = decision.does === 'ignore';
+  switch (reason) {
+    case 'lower-term':
+      return isIgnored ? 'ignores-stale-vote' : 'rejects-stale-vote';
+    case 'old-term':
+      return isIgnored ? 'ignores-stale-leader' : undefined;
+    case 'follows-a-leader':
+      return 'known-leader';
+    case 'awaits-timeout':
+      return 'awaits-timeout';
+    case 'elected':
+      return 'same-term-leader';
+    default:
+      // The hints must not reveal whether the lease has expired.
+      return isSubjectToLease(pending) ? 'leader-lease' : undefined;
+  }
+}
+
+export function decisionPromptOf(pending: PendingDecision, actorNames: ActorNames): DecisionPrompt {
+  const { event, kind, message, standing, choices } = pending;
   const { status, raft } = standing;
   const nameOf = (id: bigint): string => actorNames.nodeName(nodeId(id));
   const known = (id: bigint): string | undefined => (id === NO_NODE ? undefined : nameOf(id));
@@ -43,6 +72,7 @@ export function decisionPromptOf(
       lead: known(status.lead),
       last: { index: status.lastIndex, term: status.lastTerm },
       commit: status.commit,
+      stable: raft.stable,
     },
     others: raft.progress.flatMap(({ id, match, learner }) =>
       learner
@@ -57,6 +87,6 @@ export function decisionPromptOf(
     votes: votes.map(nameOf),
     majority: majorityOf(status.voters.length),
     choices,
-    ...(own.reason === 'awaits-timeout' && { awaitsTimeout: true }),
+    rule: specialRuleOf(pending),
   };
 }

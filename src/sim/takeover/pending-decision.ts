@@ -4,6 +4,7 @@
  */
 
 import type { ProgramRegistry } from '#terminal/program.ts';
+import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import { raftMessageIn } from '#etcd/server/contract/envelope.ts';
 import type { InboxItem, MemberStatus, StepInput } from '#etcd/server/contract/step.ts';
 import type { ManualAction, ManualPromptKind } from '#base/manual-action.ts';
@@ -29,6 +30,8 @@ export interface PendingDecision {
   readonly message: Message;
   /** The member's state when the message arrives. */
   readonly standing: MemberRaftState;
+  /** Whether the member runs with CheckQuorum. */
+  readonly checkQuorum: boolean;
   readonly choices: readonly ManualAction[];
   /** The member's action unless the user overrides it. */
   readonly own: DefaultAction;
@@ -115,13 +118,14 @@ export function findPendingDecision(
   // A member that is killed or started in this step decides nothing.
   if (op?.type !== 'step' || ops.length > 1) return undefined;
   const member = new MemberCopy(checkpoint, how, op.input, sim.core.slots[actor - 1]?.status);
+  const checkQuorum = how.config.checkQuorum && !isRuleDisabled(how.config, 'no-check-quorum');
   for (const item of op.input.items) {
     const place = item.type === 'peer' ? due[member.heard] : undefined;
     const isOpen =
       place?.message !== undefined && !place.isDecided && !isAnswered(place.flight.sent);
     const found = isOpen ? member.ask(item, place.message) : void member.take(item);
     if (found !== undefined && place !== undefined)
-      return { event: place.flight.sent, at, ...found };
+      return { event: place.flight.sent, at, checkQuorum, ...found };
     if (member.hasEnded) return undefined;
   }
   return undefined;
@@ -161,7 +165,10 @@ class MemberCopy {
   }
 
   /** Processes a message and returns the decision it required, if any. */
-  ask(item: InboxItem, message: Message): Omit<PendingDecision, 'event' | 'at'> | undefined {
+  ask(
+    item: InboxItem,
+    message: Message,
+  ): Omit<PendingDecision, 'event' | 'at' | 'checkQuorum'> | undefined {
     const raft = this.#host.inspect(this.#actor, { type: 'raft' });
     const standing = this.#status && raft && { status: this.#status, raft };
     const events = this.take(item);

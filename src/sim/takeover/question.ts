@@ -92,24 +92,29 @@ function ofAnswer(
   return message.index > status.commit && message.index > peer.match ? 'commit' : undefined;
 }
 
-/** Maximum number of indexes offered: the commit index plus the highest known log ends. */
+/** Maximum number of indexes offered: the current one, the correct one and the highest log ends. */
 const INDEXES_MAX = 4;
 
 /** Returns plausible commit indexes: the current one and each known end of a member's log. */
 function commitsFor(
   message: MsgAppResp,
   { status, raft }: MemberRaftState,
+  correct = status.commit,
 ): readonly ManualAction[] {
   const known = raft.progress.map(({ id, match }) =>
     id === message.from ? Math.max(match, message.index) : match,
   );
   const ends = [...new Set([...known, status.lastIndex])]
-    .filter((index) => index > status.commit)
+    .filter((index) => index > status.commit && index !== correct)
     .sort((a, b) => a - b);
-  return [status.commit, ...ends.slice(1 - INDEXES_MAX)].map((index) => ({
-    does: 'commit',
-    index,
-  }));
+  const required = new Set([status.commit, correct]);
+  const offered = [...required, ...ends.slice(required.size - INDEXES_MAX)];
+  return offered
+    .sort((a, b) => a - b)
+    .map((index) => ({
+      does: 'commit',
+      index,
+    }));
 }
 
 /**
@@ -147,7 +152,7 @@ export function choicesFor(
     case 'other-leader':
       return plain('step-down', 'lead', 'ignore');
     case 'commit':
-      return message.type === 'MsgAppResp' ? commitsFor(message, standing) : [];
+      return message.type === 'MsgAppResp' ? commitsFor(message, standing, correct?.index) : [];
     case 'refused':
       return plain('resend', 'count', 'ignore');
     case 'snapshot':
