@@ -5,6 +5,7 @@ import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { findLayoutDefects } from '../support/geometry.ts';
 import { etcdctlAt, pausedLink } from '../support/paused-link.ts';
 import { expect, test } from '../support/playground.ts';
+import { smallestType } from '../support/screen-size.ts';
 
 const SECOND = 1_000_000;
 
@@ -41,21 +42,6 @@ const labelsOnLinks = (page: Page) =>
       })
       .map((text) => text.textContent);
   });
-
-/** Returns the smallest font size on the screen, in pixels. */
-const smallestType = (page: Page, selector: string) =>
-  page
-    .locator(selector)
-    .evaluateAll((texts: SVGTextElement[]) =>
-      Math.min(
-        ...texts.map(
-          (text) =>
-            (Number.parseFloat(getComputedStyle(text).fontSize) *
-              text.getBoundingClientRect().width) /
-            text.getBBox().width,
-        ),
-      ),
-    );
 
 test('a failed write takes room from Events only if the Client needs it @ci', async ({
   page,

@@ -7,7 +7,8 @@ import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { findLayoutDefects } from '../support/geometry.ts';
 import { collectLayoutDefects } from '../support/layout-defects.ts';
 import { etcdctlAt, pausedLink } from '../support/paused-link.ts';
-import { expect, test, type Playground } from '../support/playground.ts';
+import { expect, test } from '../support/playground.ts';
+import { resize } from '../support/screen-size.ts';
 
 const STEP = Number(process.env['SWEEP_STEP'] ?? 0);
 const WIDTHS =
@@ -55,18 +56,6 @@ const logInView = (page: Page): Promise<{ labels: string[]; blank: string[] }> =
     });
     return { labels, blank: blank.map((row) => `the log of ${row.ariaLabel} looks empty`) };
   });
-
-/** Resizes the window, and waits until the drawings have followed. */
-async function resize(playground: Playground, width: number, height: number): Promise<void> {
-  await playground.page.setViewportSize({ width, height });
-  for (let [before, after] = ['unknown', '']; before !== after;) {
-    await playground.drawn();
-    before = after;
-    after = await playground.page
-      .locator('.work svg, .entry-chip')
-      .evaluateAll((all) => JSON.stringify(all.map((each) => each.getBoundingClientRect())));
-  }
-}
 
 /** A full sweep lists all defects, so it cannot wait long for each to go away. */
 const expectNone = (what: string, find: () => Promise<readonly string[]>): Promise<void> =>

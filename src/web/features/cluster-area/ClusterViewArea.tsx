@@ -39,6 +39,8 @@ const SPLIT = { width: 440, few: 290, many: 390 } as const;
 const TRIANGLE = { width: 338, leastScale: 0.84 } as const;
 /** With less room, three members in large type form a zigzag, whose labels cover a link. */
 const LARGE_TRIANGLE = { width: 380, height: 210 } as const;
+/** Below this scale, the text of an embedded ring is too small to read. */
+const READABLE_SCALE = 0.85;
 
 /** Keeps text readable on a projector, but leaves a larger cluster room for roles and messages. */
 function projectedScale(fitting: number, count: number): number {
@@ -52,8 +54,11 @@ function useZoom({ width, height }: Size, count: number, isRing: boolean): numbe
   const mayZigzag = useMedia(NOT_WIDESCREEN) && count === 3;
   const isSmallFrame = useMedia(SMALL_FRAME);
   if (maxScale === undefined) return clamp(width / TRIANGLE.width, leastScale, 1);
-  // At full size, a ring drops its buttons and indexes before it shrinks its text.
-  if (!largeText) return isSmallFrame && isRing ? 1 : fittingScale(count, width, height, maxScale);
+  if (!largeText) {
+    const fitting = fittingScale(count, width, height, maxScale);
+    // At full size, a ring drops its buttons and indexes before it shrinks its text.
+    return isRing && (isSmallFrame || fitting < READABLE_SCALE) ? 1 : fitting;
+  }
   const most = mayZigzag
     ? Math.min(maxScale, width / LARGE_TRIANGLE.width, height / LARGE_TRIANGLE.height)
     : maxScale;
