@@ -1,8 +1,11 @@
 /** The HTML that the Share dialog offers, opened at its suggested size. */
 import type { Page } from '@playwright/test';
+import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { collectLayoutDefects } from '../support/layout-defects.ts';
 import { LessonCard } from '../support/lesson-card.ts';
+import { pausedLink } from '../support/paused-link.ts';
 import { expect, test } from '../support/playground.ts';
+import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
 const embedHtml = (page: Page) => page.locator('input[value^="<iframe"]').inputValue();
 
@@ -52,4 +55,17 @@ test('an embed that is copied during a lesson shows that step', async ({ page })
   await openEmbed(page, await embedHtml(page));
   await card.isAt(2);
   await expect(page.locator('.lesson-picture')).toBeInViewport({ ratio: 0.99 });
+});
+
+test('a narrow embed does not focus its terminal on load', FRESH_BROWSER, async ({ page }) => {
+  // Playwright's own scripts count as user activity.
+  await page.addInitScript(() =>
+    Object.defineProperty(navigator, 'userActivation', { value: { hasBeenActive: false } }),
+  );
+  const link = pausedLink(newRunSpec(7, defaultRunOptions()), 1_000_000, { panels: 'terminal' });
+  await page.setViewportSize({ width: 720, height: 540 });
+  await page.goto(`./?embed#${link}`);
+  const prompt = page.locator('.terminal-line input');
+  await expect(prompt).toBeVisible();
+  await expect(prompt).not.toBeFocused();
 });
