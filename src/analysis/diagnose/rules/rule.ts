@@ -1,5 +1,6 @@
 /** The shape of a rule, and helpers for the common kinds. */
 
+import { groupBy } from '#base/group-by.ts';
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { latest } from '#analysis/diagnose/facts/starts.ts';
 import { compareNames } from '#analysis/logs/members/attribution.ts';
@@ -64,17 +65,6 @@ export interface Rule {
   readonly proof?: Proof;
   /** Whether it says so little that it only applies if nothing else explains a failure. */
   readonly isLastResort?: boolean;
-}
-
-export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
 }
 
 export const listOf = (names: Iterable<string>): string =>

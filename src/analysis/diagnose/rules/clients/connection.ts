@@ -17,13 +17,8 @@ import {
   spanOf,
   unresolved,
 } from '#analysis/diagnose/rules/recurring.ts';
-import {
-  groupBy,
-  quote,
-  quoteKinds,
-  type Detection,
-  type Rule,
-} from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
+import { quote, quoteKinds, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import { ANY_PROGRAM as speakers } from '#analysis/diagnose/rules/startup/failed-start.ts';
 import type { LogRecord } from '#analysis/logs/log-record.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';

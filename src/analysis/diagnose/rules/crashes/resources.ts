@@ -17,7 +17,8 @@ import {
   withHost,
 } from '#analysis/diagnose/rules/crashes/supervisors.ts';
 import { unresolved } from '#analysis/diagnose/rules/recurring.ts';
-import { groupBy, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
+import type { Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
   ANY_PROGRAM as speakers,
   failure,

@@ -32,9 +32,9 @@ import {
   spanOf,
   unresolved,
 } from '#analysis/diagnose/rules/recurring.ts';
+import { groupBy } from '#base/group-by.ts';
 import {
   countOf,
-  groupBy,
   quote,
   quoteKinds,
   type Detection,

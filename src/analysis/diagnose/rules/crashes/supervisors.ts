@@ -1,7 +1,7 @@
 /** Recognizes etcd in the reports of systemd and Kubernetes, which also cover other programs. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import { groupBy } from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
 import { ANY_PROGRAM as speakers } from '#analysis/diagnose/rules/startup/failed-start.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 

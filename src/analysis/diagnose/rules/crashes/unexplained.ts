@@ -11,9 +11,9 @@ import {
   killsOfEtcd,
 } from '#analysis/diagnose/rules/crashes/fatal-lines.ts';
 import { isNear, SECOND } from '#analysis/diagnose/rules/performance/timing.ts';
+import { groupBy } from '#base/group-by.ts';
 import {
   asFreeForm,
-  groupBy,
   kindOf,
   placeOf,
   quote,

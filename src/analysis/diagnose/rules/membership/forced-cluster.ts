@@ -6,13 +6,8 @@ import { nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
 import { renewalsOf } from '#analysis/diagnose/facts/repairs.ts';
 import { runsOf, type Run } from '#analysis/diagnose/facts/runs.ts';
 import { earliest, isAfter, latest, SERVING } from '#analysis/diagnose/facts/starts.ts';
-import {
-  groupBy,
-  listOf,
-  quote,
-  type Detection,
-  type Rule,
-} from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
+import { listOf, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import { REJECTIONS } from '#analysis/diagnose/rules/startup/removed-member.ts';
 import { TEMPORARY_DIRECTORY } from '#analysis/logs/messages/identity.ts';
 import type { Occurrence } from '#analysis/logs/messages/log-message.ts';

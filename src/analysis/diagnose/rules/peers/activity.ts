@@ -5,7 +5,7 @@ import { findMember, nameOfMember } from '#analysis/diagnose/facts/find-member.t
 import { MEMBER_START, SERVER_SETTINGS } from '#analysis/logs/messages/identity.ts';
 import type { Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import { PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
-import { groupBy } from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { goDuration } from '#base/text/go-duration.ts';

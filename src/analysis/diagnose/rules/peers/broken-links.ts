@@ -16,7 +16,7 @@ import {
   SHUTDOWN,
   VERSION_REQUEST_FAILED,
 } from '#analysis/diagnose/rules/peers/messages.ts';
-import { groupBy } from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
 import { BUFFER_FULL, PEER_ACTIVE, PROBE_FAILED } from '#analysis/logs/messages/links.ts';
 import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { findNetworkError, type NetworkError } from '#analysis/logs/messages/network-error.ts';

@@ -15,13 +15,8 @@ import {
 import { activityOf } from '#analysis/diagnose/rules/peers/activity.ts';
 import { lastFailureTime } from '#analysis/diagnose/rules/peers/broken-links.ts';
 import { SHUTDOWN } from '#analysis/diagnose/rules/peers/messages.ts';
-import {
-  countOf,
-  groupBy,
-  quote,
-  type Detection,
-  type Rule,
-} from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
+import { countOf, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import type { Values } from '#analysis/findings/diagnosis.ts';
 import { BECAME_LEADER } from '#analysis/logs/messages/raft.ts';
 

@@ -28,10 +28,10 @@ import {
 } from '#analysis/diagnose/rules/peers/broken-links.ts';
 import { LEADER_KNOWN, PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
+import { groupBy } from '#base/group-by.ts';
 import {
   asFreeForm,
   countOf,
-  groupBy,
   quote,
   type Detection,
   type Rule,

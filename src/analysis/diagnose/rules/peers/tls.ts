@@ -11,13 +11,8 @@ import {
 import { CLIENT_CALL, CLIENT_PORT, callsEtcd } from '#analysis/diagnose/input/client-signs.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { lastFailureTime } from '#analysis/diagnose/rules/peers/broken-links.ts';
-import {
-  countOf,
-  groupBy,
-  quote,
-  type Detection,
-  type Rule,
-} from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
+import { countOf, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 
 /** The kinds of error by rule ID, the most specific first. */
 const FAULTS = {

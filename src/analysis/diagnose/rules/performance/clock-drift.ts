@@ -18,7 +18,8 @@ import {
   roundedDuration,
   SECOND,
 } from '#analysis/diagnose/rules/performance/timing.ts';
-import { countOf, type Detection, groupBy, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
+import { countOf, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import { tookMillis } from '#analysis/logs/messages/server.ts';
 import { goMillis } from '#analysis/logs/time.ts';
 

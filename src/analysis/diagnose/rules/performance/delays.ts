@@ -14,7 +14,8 @@ import {
   overlapsAny,
   SECOND,
 } from '#analysis/diagnose/rules/performance/timing.ts';
-import { groupBy, quote } from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
+import { quote } from '#analysis/diagnose/rules/rule.ts';
 import type { Evidence, Values } from '#analysis/findings/diagnosis.ts';
 import {
   CONNECTION_FAILED,

@@ -11,7 +11,8 @@ import {
   overlapsAny,
   SECOND,
 } from '#analysis/diagnose/rules/performance/timing.ts';
-import { countOf, groupBy } from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
+import { countOf } from '#analysis/diagnose/rules/rule.ts';
 import { LEADER_CHANGED, LEADER_ELECTED, LEADER_LOST } from '#analysis/logs/messages/raft.ts';
 import { tookMillis } from '#analysis/logs/messages/server.ts';
 

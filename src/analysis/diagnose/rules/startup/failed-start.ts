@@ -15,9 +15,9 @@ import {
   type Moment,
 } from '#analysis/diagnose/facts/starts.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
+import { groupBy } from '#base/group-by.ts';
 import {
   firstValues,
-  groupBy,
   quoteKinds,
   type Detection,
   type Rule,

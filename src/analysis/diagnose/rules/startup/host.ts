@@ -4,7 +4,8 @@ import { MEMBER_START } from '#analysis/logs/messages/identity.ts';
 import type { LogMessage } from '#analysis/logs/messages/log-message.ts';
 import { isAfter, SERVING } from '#analysis/diagnose/facts/starts.ts';
 import { aboutUnit, withHost } from '#analysis/diagnose/rules/crashes/supervisors.ts';
-import { groupBy, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
+import type { Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
   ANY_PROGRAM as speakers,
   byMember,

@@ -8,13 +8,8 @@ import { nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
 import { MEMBER_START } from '#analysis/logs/messages/identity.ts';
 import type { LogMessage, Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import { isAfter, SERVING } from '#analysis/diagnose/facts/starts.ts';
-import {
-  countOf,
-  groupBy,
-  quote,
-  type Detection,
-  type Rule,
-} from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
+import { countOf, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
   ANY_PROGRAM,
   byMember,

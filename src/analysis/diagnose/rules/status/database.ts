@@ -1,7 +1,8 @@
 /** Alarms, hashes, and the size of the database. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import { groupBy, type Detection } from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
+import type { Detection } from '#analysis/diagnose/rules/rule.ts';
 import {
   findMember,
   latestPerMember,

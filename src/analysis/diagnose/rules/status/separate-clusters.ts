@@ -1,7 +1,8 @@
 /** Endpoints that belong to different clusters. */
 
 import { DEFAULT_MEMBER_ID } from '#analysis/logs/messages/identity.ts';
-import { groupBy, type Detection } from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
+import type { Detection } from '#analysis/diagnose/rules/rule.ts';
 import { quoteRows, type StatusRule } from '#analysis/diagnose/rules/status/status-rule.ts';
 import type { StatusReport } from '#analysis/diagnose/status/status-report.ts';
 import type { Evidence } from '#analysis/findings/diagnosis.ts';

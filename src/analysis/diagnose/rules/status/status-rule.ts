@@ -1,7 +1,8 @@
 /** Helpers that the rules for status output share. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import { groupBy, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
+import type { Detection, Rule } from '#analysis/diagnose/rules/rule.ts';
 import type { Evidence, KnownMember } from '#analysis/findings/diagnosis.ts';
 
 export type StatusRule = Omit<Rule, 'messages'>;

@@ -14,13 +14,8 @@ import {
 import { borrowedAt } from '#analysis/logs/members/borrowed-ids.ts';
 import { MEMBER_START } from '#analysis/logs/messages/identity.ts';
 import type { LogMessage } from '#analysis/logs/messages/log-message.ts';
-import {
-  groupBy,
-  quote,
-  quoteKinds,
-  type Detection,
-  type Rule,
-} from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
+import { quote, quoteKinds, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
   ANY_PROGRAM as speakers,
   failure,

@@ -3,13 +3,8 @@
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
-import {
-  asFreeForm,
-  groupBy,
-  quote,
-  type Detection,
-  type Rule,
-} from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
+import { asFreeForm, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
   ANY_PROGRAM as speakers,
   asFallback,

@@ -3,7 +3,8 @@
 import { nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
 import { CONNECTED, connectionsBeside } from '#analysis/diagnose/rules/clients/connection.ts';
 import { unresolved } from '#analysis/diagnose/rules/recurring.ts';
-import { groupBy, quoteKinds, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import { groupBy } from '#base/group-by.ts';
+import { quoteKinds, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
   ANY_PROGRAM as speakers,
   asFallback,
