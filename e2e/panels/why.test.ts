@@ -314,3 +314,16 @@ test('an in-flight message can be clicked and dropped', async ({ playground, pag
     .click();
   await expect(playground.lastLine).toHaveText(/^play message \d+ --drop$/);
 });
+
+test('the caption’s Why? explains a lost majority @ci', async ({ playground, page }) => {
+  await startCluster(playground, 3);
+  await playground.type('play kill etcd-2 etcd-3');
+  const caption = page.locator('.what-happened');
+  await expect(caption).toContainText('killed');
+  await caption.getByRole('button', { name: 'Why?' }).click();
+  await expect(why(playground).getByRole('heading')).toHaveText('Why is there no leader?');
+  await expect(why(playground).locator('.reasons > li')).toContainText([
+    '1 of 3 voters is left',
+    'etcd-2 and etcd-3 were killed.',
+  ]);
+});

@@ -52,6 +52,8 @@ export type FeedEvent =
       readonly reason: 'quorum-lost' | 'higher-term' | 'rejected' | 'removed';
       readonly byMember: string | undefined;
       readonly newTerm: number | undefined;
+      /** Set if `play timeout --step-down` made the quorum check fail. */
+      readonly isForced?: true;
     }
   /** The member rejected a message of type `kind`, which `to` sent as the leader of `staleTerm`. */
   | {

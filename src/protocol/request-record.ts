@@ -21,7 +21,7 @@ export type FailureKind =
 /** Why a member is not running. `stopped` covers a kill and a member that has not started. */
 export type DownCause = DiskProblem | 'removed' | 'crashed' | 'stopped';
 
-/** What keeps a request from completing. `member`, `from` and `to` are names. */
+/** What holds up a request, a heartbeat or a vote. `member`, `from` and `to` are names. */
 export type Obstacle =
   /** `isLeader` is set if the member is not the request's own, but the leader that it needed. */
   | {
@@ -47,10 +47,11 @@ export type Obstacle =
         /** The member's term changed during the request. */
         | 'leader-changed'
         | 'slow-disk'
-        | 'clock-rate'
         | 'over-quota';
       readonly member: string;
     }
+  /** Only explanations of elections state the rate. */
+  | { readonly type: 'clock-rate'; readonly member: string; readonly rate?: number }
   | {
       readonly type: 'cut-link' | 'lossy-link' | 'slow-link';
       readonly from: string;
@@ -63,6 +64,9 @@ export type Obstacle =
       readonly leader: string;
     }
   | { readonly type: 'error'; readonly text: string };
+
+export const isPlainStop = (obstacle: Obstacle): boolean =>
+  obstacle.type === 'down' && obstacle.cause === 'stopped';
 
 /** What became of a failed write, which the run shows but the client never learns. */
 export interface WriteResult {

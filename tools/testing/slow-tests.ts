@@ -97,6 +97,8 @@ export const SLOW_TESTS: readonly string[] = [
   'src/web/store/time-laws/time-laws.test.ts',
   'tools/build-raft/raft-bugs.test.ts',
   'tools/claims/claims.test.ts',
+  'tools/claims/elections/election-answers.test.ts',
+  'tools/claims/elections/election-causes.test.ts',
   'tools/claims/faults/fault-claims.test.ts',
   'tools/claims/puzzles/puzzle-claims.test.ts',
   'tools/docs/catalogs.test.ts',

@@ -1,7 +1,7 @@
 /** English questions, explanations and labels for the Events tab. */
 
 import type { DiskProblem } from '#base/process-status.ts';
-import { englishObstacleSentence } from '#i18n/en/cluster/requests.ts';
+import { englishObstacles, englishObstacleSentence } from '#i18n/en/cluster/requests.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type { MessageView } from '#protocol/frame.ts';
 import type {
@@ -12,7 +12,10 @@ import type {
   WhyFact,
   WhyQuestion,
 } from '#protocol/explain/why.ts';
-import { englishFact, englishList } from '#i18n/en/cluster/facts.ts';
+import { englishList } from '#i18n/en/cluster/list.ts';
+import { englishFact } from '#i18n/en/cluster/facts.ts';
+import { englishMerged } from '#i18n/en/cluster/merged-reasons.ts';
+import type { MergedFact } from '#i18n/merge-reasons.ts';
 import { englishElection } from '#i18n/en/cluster/elections.ts';
 import { englishFault, REPLACE, WITHOUT_QUORUM } from '#i18n/en/cluster/faults.ts';
 import { englishEndedFault, inPastTense } from '#i18n/en/cluster/past-tense.ts';
@@ -324,10 +327,18 @@ const FAULT_STATES: ReadonlySet<WhyFact['type']> = new Set<WhyFact['type']>([
 
 function reason(fact: WhyFact, code = unmarked, isPast = false): WhySentence {
   const stated = statement(fact, code, isPast);
-  if (!isPast || !FAULT_STATES.has(fact.type)) return stated;
-  // After a timestamp, "was cut" would read as the moment of the fault.
-  const text = stated.text.replace(/ is (?=cut|frozen|partitioned)/, ' is still ');
-  return { ...stated, text: inPastTense(text) };
+  return isPast && FAULT_STATES.has(fact.type)
+    ? { ...stated, text: asPastState(stated.text) }
+    : stated;
+}
+
+/** After a timestamp, "was cut" would read as the moment of the fault. */
+const asPastState = (text: string): string =>
+  inPastTense(text.replace(/ (is|are) (?=cut|frozen|partitioned)/, ' $1 still '));
+
+function merged(group: MergedFact, isPast = false): string {
+  const text = englishMerged(group, (fact) => reason(fact).text);
+  return isPast && FAULT_STATES.has(group.fact.type) ? asPastState(text) : text;
 }
 
 function statement(fact: WhyFact, code: MarkCode, isPast: boolean): WhySentence {
@@ -535,7 +546,7 @@ function statement(fact: WhyFact, code: MarkCode, isPast: boolean): WhySentence 
         text:
           fact.down.length === 0
             ? `All ${fact.of} voters are running; an election needs ${fact.needed} of them.`
-            : `${englishList(fact.down)} ${are(fact.down)} not running: ${fact.up.length} of ${fact.of} voters ${are(fact.up)} left; an election needs ${fact.needed}.`,
+            : `${fact.faults ? englishObstacles(fact.faults, false) : `${englishList(fact.down)} ${are(fact.down)} not running`}: ${fact.up.length} of ${fact.of} voters ${are(fact.up)} left; an election needs ${fact.needed}.`,
         rule: RULE.election,
       };
     case 'split':
@@ -707,6 +718,7 @@ function statement(fact: WhyFact, code: MarkCode, isPast: boolean): WhySentence 
 export const englishWhy = defineNamespace('why', {
   question,
   reason,
+  merged,
   title: 'Why',
   /** Heading of the causal chain. */
   chain: 'Causal chain',

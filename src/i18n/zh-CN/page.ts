@@ -2,7 +2,8 @@
  * Chinese message catalog. Technical terms include the English word on first use, as in “任期 term”.
  */
 
-import { chineseFact, chineseList } from '#i18n/zh-CN/cluster/facts.ts';
+import { chineseList } from '#i18n/zh-CN/cluster/list.ts';
+import { chineseFact } from '#i18n/zh-CN/cluster/facts.ts';
 import { chineseGlossary } from '#i18n/zh-CN/page/glossary.ts';
 import { chineseFaultToolbar, chineseNavigation } from '#i18n/zh-CN/page/navigation.ts';
 import { chineseViews } from '#i18n/zh-CN/page/views.ts';

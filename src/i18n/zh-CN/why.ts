@@ -11,8 +11,10 @@ import type {
   WhyFact,
   WhyQuestion,
 } from '#protocol/explain/why.ts';
-import { chineseObstacleSentence } from '#i18n/zh-CN/cluster/requests.ts';
-import { chineseFact, chineseList } from '#i18n/zh-CN/cluster/facts.ts';
+import { chineseObstacles, chineseObstacleSentence } from '#i18n/zh-CN/cluster/requests.ts';
+import { chineseList } from '#i18n/zh-CN/cluster/list.ts';
+import { chineseFact } from '#i18n/zh-CN/cluster/facts.ts';
+import { withNames, type MergedFact } from '#i18n/merge-reasons.ts';
 import { chineseElection } from '#i18n/zh-CN/cluster/elections.ts';
 import { chineseFault, REPLACE, WITHOUT_QUORUM } from '#i18n/zh-CN/cluster/faults.ts';
 import type { FactSentence, WhySentence } from '#i18n/fact-sentence.ts';
@@ -490,7 +492,7 @@ function reason(fact: WhyFact, code = unmarked, isPast = false): WhySentence {
         text:
           fact.down.length === 0
             ? `全部 ${fact.of} 个投票成员都在运行，选举需要其中 ${fact.needed} 个。`
-            : `${chineseList(fact.down)} 没有运行：${fact.of} 个投票成员剩下 ${fact.up.length} 个，选举需要 ${fact.needed} 个。`,
+            : `${fact.faults ? chineseObstacles(fact.faults, false) : `${chineseList(fact.down)} 没有运行`}：${fact.of} 个投票成员剩下 ${fact.up.length} 个，选举需要 ${fact.needed} 个。`,
         rule: RULE.election,
       };
     case 'split':
@@ -648,9 +650,21 @@ function reason(fact: WhyFact, code = unmarked, isPast = false): WhySentence {
   }
 }
 
+function merged({ fact, members, candidates }: MergedFact, isPast = false): string {
+  const text =
+    fact.type === 'no-ballot' && members.length === 0
+      ? `${chineseList(candidates)} 还在等待其他成员的响应：${NO_BALLOT[fact.reason]}。`
+      : reason(withNames(fact, chineseList(members), chineseList(candidates)), unmarked, isPast)
+          .text;
+  // An event may quote an error.
+  if (fact.type === 'happened') return text;
+  return (members.length === 1 ? text : text.replaceAll('它', '它们')).replace('两者', '双方');
+}
+
 export const messages: ExplainMessages = {
   question,
   reason,
+  merged,
   title: '为什么',
   chain: '来龙去脉',
   forgotten: '这件事早于目前保留的历史。在时间线上回到那一刻，即可重新查看。',

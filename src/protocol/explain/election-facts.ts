@@ -1,5 +1,7 @@
 /** Facts that explain an election: its cause, the attempts that failed, and the win. */
 
+import type { Obstacle } from '#protocol/request-record.ts';
+
 /** What last reset an election timer. `peer` is the leader, the candidate or the term's sender. */
 export type TimerStart = { readonly at: number } & (
   | { readonly by: 'leader' | 'vote' | 'higher-term'; readonly peer: string }
@@ -13,28 +15,47 @@ export type LeaderLoss =
   | 'stopped'
   | 'frozen'
   | 'removed'
+  | 'restarted'
+  /** By `play timeout --step-down`. */
+  | 'forced'
+  /** The members that missed its heartbeats. */
+  | 'unheard'
   /** The voters that it could not reach. */
   | 'cut'
   /** The voters that were not running. */
   | 'quorum-lost'
   /** Its chosen successor. */
   | 'transferred'
+  | 'shut-down'
   /** The member that sent it a higher term. */
   | 'deposed'
   /** The member that raised its term while it was cut off. */
   | 'returning-member';
 
 /** Why a campaign failed. `unfinished` says only that too few votes arrived. */
-export type CampaignFailure = 'split-vote' | 'log-behind' | 'lease' | 'unreachable' | 'unfinished';
+export type CampaignFailure =
+  | 'split-vote'
+  | 'log-behind'
+  | 'lease'
+  | 'unreachable'
+  /** The candidate stopped running. */
+  | 'interrupted'
+  /** A fault lost or delayed its votes. */
+  | 'obstructed'
+  /** The candidate saw a higher term. */
+  | 'overtaken'
+  | 'unfinished';
 
 export type ElectionFact =
-  | { readonly type: 'first-election' }
+  | { readonly type: 'first-election'; readonly isAfterWipe?: true }
   | {
       readonly type: 'leader-lost';
       readonly leader: string;
       readonly term: number;
       readonly how: LeaderLoss;
       readonly peers: readonly string[];
+      /** The cause, if `how` does not name it. */
+      readonly faults?: readonly Obstacle[];
     }
   | {
       readonly type: 'campaigns-failed';
@@ -46,6 +67,7 @@ export type ElectionFact =
       readonly peers: readonly string[];
       /** For `unreachable`, whether each campaign was cut off from a running voter. */
       readonly wasCut: boolean;
+      readonly faults?: readonly Obstacle[];
     }
   | { readonly type: 'voter-restarted'; readonly members: readonly string[] }
   | { readonly type: 'timers-aligned'; readonly members: readonly string[] }
@@ -54,6 +76,8 @@ export type ElectionFact =
       readonly member: string;
       readonly ticks: number;
       readonly micros: number;
+      /** The time since `start` on the timeline, if the member's clock showed a different one. */
+      readonly elapsed?: number;
       readonly skipped: boolean;
       readonly start?: TimerStart | undefined;
       /** Set if no other member started an election while this timer ran. */

@@ -328,6 +328,8 @@ export type WhyFact =
       readonly type: 'alive';
       readonly up: readonly string[];
       readonly down: readonly string[];
+      /** Why they are not running, unless all were simply stopped. */
+      readonly faults?: readonly Obstacle[];
       readonly needed: number;
       readonly of: number;
     }

@@ -6,7 +6,7 @@ import type { Obstacle } from '#protocol/request-record.ts';
 
 type Kind = WhyFact['type'] | FeedEvent['type'];
 
-const kindOf = ({ fact }: WhyReason): Kind =>
+export const kindOf = ({ fact }: WhyReason): Kind =>
   fact.type === 'happened' ? fact.item.fact.type : fact.type;
 
 /** Returns whether a reason shows that too few voters are left, or within reach. */
@@ -29,6 +29,7 @@ const OBSTACLE_DETAILS: Partial<Record<Obstacle['type'], readonly Kind[]>> = {
 function isRestated(reason: WhyReason, other: WhyReason, question: WhyQuestion): boolean {
   const fact = reason.fact.type === 'happened' ? reason.fact.item.fact : reason.fact;
   const isSameEvent = reason.event === other.event;
+  if (fact.type === 'frozen' && other.fact.type === 'alive' && other.fact.faults) return true;
   switch (fact.type) {
     case 'killed':
     case 'frozen':
@@ -66,7 +67,7 @@ function isRestated(reason: WhyReason, other: WhyReason, question: WhyQuestion):
   }
 }
 
-const SILENCE: readonly Kind[] = ['partitioned', 'silent'];
+const SILENCE: readonly Kind[] = ['leader-lost', 'partitioned', 'silent'];
 const CAMPAIGN: readonly Kind[] = [...SILENCE, 'timed-out', 'asked-to-campaign'];
 
 /** Returns the kinds that answer a question, where its most immediate reason does not. */
@@ -76,6 +77,7 @@ function causesOf(question: WhyQuestion): readonly Kind[] {
     case 'request':
       return ['obstacle'];
     case 'no-leader':
+      return [...SILENCE, 'asked-to-campaign', 'campaigns-failed'];
     case 'leaderless':
     case 'election-timeout':
       return SILENCE;

@@ -19,6 +19,7 @@ import {
   type Voters,
 } from '#runtime/explain/context.ts';
 import { whyLeads } from '#runtime/explain/election-win.ts';
+import { whyOutage } from '#runtime/explain/outage.ts';
 import { ballotsOf } from '#runtime/explain/ballots.ts';
 import { whyCampaign, whySilent, whySteppedDown, winOf } from '#runtime/explain/election.ts';
 import { hasLostQuorum, whyBehind, whyEntry, whyStale } from '#runtime/explain/replication.ts';
@@ -61,7 +62,11 @@ export async function whyCluster(context: ExplainContext): Promise<Explanation> 
   const question: WhyQuestion = fresh
     ? { type: 'booting' }
     : { type: 'no-leader', electing: electing.map(({ name }) => name) };
-  return { question, reasons: whyNoLeader(context, undefined), root: undefined };
+  return {
+    question,
+    reasons: await whyOutage(context, whyNoLeader(context, undefined)),
+    root: undefined,
+  };
 }
 
 /**

@@ -27,7 +27,7 @@ const LIFE = {
   'crash-point-reached': 'dead',
 } as const satisfies Record<string, ProcessStatus>;
 type LifeEvent = keyof typeof LIFE;
-const LIFE_EVENTS: readonly LifeEvent[] = [
+export const LIFE_EVENTS: readonly LifeEvent[] = [
   'member-started',
   'member-thawed',
   'member-killed',

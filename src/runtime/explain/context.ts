@@ -134,6 +134,9 @@ export const idName = (context: ExplainContext, id: bigint): string =>
   context.actorNames.nodeName(nodeId(id));
 export const ticksToMicros = (context: ExplainContext, ticks: number): number =>
   ticks * context.actorNames.heartbeatMicros;
+/** Returns the longest base election timeout of any member. */
+export const electionMicrosOf = (context: ExplainContext): number =>
+  Math.max(0, ...simMembers(context).map(({ config }) => config.electionMicros));
 
 export interface Voters {
   /** Excludes voters without a simulated member. Those are still included in `count`. */

@@ -5,16 +5,24 @@
 
 import { majorityOf } from '#base/majority.ts';
 import {
+  electionMicrosOf,
   eventReason,
   idName,
   nameOf,
-  simMemberAt,
+  simMembers,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
 import { voterCountAt, whyCampaign } from '#runtime/explain/election.ts';
 import { isRaft, isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import { whyCampaignsFailed } from '#runtime/explain/failed-campaigns.ts';
-import { leadershipsUpTo, whyLeaderLost, type Leadership } from '#runtime/explain/leader-loss.ts';
+import {
+  deposal,
+  leadershipsUpTo,
+  lossReason,
+  tenureOf,
+  whyLeaderLost,
+  type Leadership,
+} from '#runtime/explain/leader-loss.ts';
 import { campaignsIn } from '#runtime/feed/campaigns.ts';
 import type { WhyReason } from '#protocol/explain/why.ts';
 
@@ -40,7 +48,7 @@ export async function whyLeads(
   if (!isRaft(won, ['became-leader'])) return [];
   const { term } = won.raft;
   const previous = leadershipsUpTo(context, won.at).findLast((each) => each.term !== term);
-  const since = troubleSince(context, won, previous);
+  const since = troubleSince(context, won.at, previous);
   if (context.index.since <= since) return winReasons(context, won, term, previous);
   const last = replayed.get(shown.run);
   if (last?.won.id === won.id && last.won.at === won.at) return last.reasons;
@@ -52,19 +60,19 @@ export async function whyLeads(
   return reasons;
 }
 
-/** Returns a time before the fault that led to a win. A timer runs for under two base timeouts. */
-function troubleSince(
+/** Returns a time before the fault that ended a leadership. A timer runs for under two base timeouts. */
+export function troubleSince(
   context: ExplainContext,
-  won: IndexedEvent,
+  until: number,
   previous: Leadership | undefined,
 ): number {
   const from = previous?.from ?? 0;
   const timeouts = context.run.timeline.items.flatMap((item) =>
     item.type === 'mark' && item.kind === 'election' && item.at > from ? [item.at] : [],
   );
-  const noticed = Math.min(won.at, previous?.to ?? Infinity, ...timeouts);
-  const timeout = simMemberAt(context, won.actor)?.config.electionMicros ?? 0;
-  return Math.max(0, noticed - 3 * timeout, won.at - REPLAY_MICROS_MAX);
+  const noticed = Math.min(until, previous?.to ?? Infinity, ...timeouts);
+  const timeout = electionMicrosOf(context);
+  return Math.max(0, noticed - 3 * timeout, until - REPLAY_MICROS_MAX);
 }
 
 function winReasons(
@@ -80,49 +88,66 @@ function winReasons(
   const [trigger, ...silence] = whyCampaign(context, won.actor, (asked ?? won).place);
   // Terms start over after a restore.
   const cause =
-    previous === undefined
-      ? firstElection(context, won)
-      : previous.term < term
-        ? whyLeaderLost(context, previous, won)
-        : undefined;
+    previous !== undefined && previous.term < term
+      ? whyLeaderLost(context, previous, won)
+      : firstElection(context, won);
   const how = cause?.fact.type === 'leader-lost' ? cause.fact.how : undefined;
+  const isLeaderHampered = how === 'cut' || (cause !== undefined && 'faults' in cause.fact);
   const since = cause?.at ?? previous?.from ?? 0;
   const campaigns = campaignsIn(
     index.itemsBetween(index.endAt(previous?.from ?? -1), won.place),
   ).filter((each) =>
     each.term === undefined
-      ? // The pre-votes of a leader that is still cut off delay no one.
+      ? // The pre-votes of a leader that is still out of reach delay no one.
         each.start.at >= since &&
-        (how !== 'cut' || each.candidate !== previous?.leader || voters.includes(each.candidate))
+        (!isLeaderHampered ||
+          each.candidate !== previous?.leader ||
+          voters.includes(each.candidate))
       : each.term > (previous?.term ?? 0) && each.term < term,
   );
-  const failures = whyCampaignsFailed(context, campaigns);
+  const failures = whyCampaignsFailed(context, campaigns, won);
   const attempts = [
     ...failures.flatMap((failure) => [...alignedTimers(context, failure), failure]),
     ...restartsOf(context, voters, cause?.at ?? won.at, won),
   ].sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
   const isHandedOver =
-    how === 'transferred' &&
+    (how === 'transferred' || how === 'shut-down') &&
     trigger?.fact.type === 'asked-to-campaign' &&
     trigger.fact.by === 'leader';
   const own = trigger === undefined || isHandedOver ? [] : [markFirst(context, trigger, won)];
+  const isChallenged = how === undefined || how === 'unheard' || how === 'deposed';
+  const deposed = isChallenged ? whyDeposed(context, previous, won) : undefined;
   // A leader that the winning campaign itself deposed is an effect of the election.
-  const story =
-    cause === undefined ||
-    (how === 'deposed' && attempts.length === 0 && since > (trigger?.at ?? Infinity))
-      ? [...silence, ...attempts, ...own, cause]
-      : [cause, ...attempts, ...own];
-  return [...story, votes].filter((reason) => reason !== undefined);
+  const effect =
+    attempts.length === 0 && (deposed?.at ?? 0) > (trigger?.at ?? Infinity) ? deposed : undefined;
+  const opening = cause === undefined || (how === 'deposed' && effect) ? silence : [cause];
+  return [...opening, ...attempts, ...own, effect, votes].filter((reason) => reason !== undefined);
 }
 
-function firstElection({ index }: ExplainContext, won: IndexedEvent): WhyReason | undefined {
-  const hasHadLeader = index.lastOf(won.place, ['became-leader'], () => true) !== undefined;
+function whyDeposed(
+  context: ExplainContext,
+  previous: Leadership | undefined,
+  won: IndexedEvent,
+): WhyReason | undefined {
+  const loss = previous && deposal(context, tenureOf(context, previous, won)?.end);
+  return loss && lossReason(previous.leader, previous.term, loss);
+}
+
+function firstElection(context: ExplainContext, won: IndexedEvent): WhyReason | undefined {
+  const { index } = context;
+  const led = index.lastOf(won.place, ['became-leader'], () => true);
+  const wipes = simMembers(context).map(
+    ({ actor }) =>
+      index.lastTrace(won.place, ['member-wiped'], ({ member }) => member === actor)?.known,
+  );
+  if (wipes.every((wipe) => wipe !== undefined && wipe.place > (led?.place ?? -1)))
+    return eventReason({ type: 'first-election', isAfterWipe: true }, wipes[0]);
   const started = index.lastTrace(
     won.place,
     ['member-started'],
     ({ member, incarnation }) => member === won.actor && incarnation === 1,
   );
-  return index.since > 0 || hasHadLeader
+  return index.since > 0 || led !== undefined
     ? undefined
     : eventReason({ type: 'first-election' }, started?.known);
 }

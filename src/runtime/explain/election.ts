@@ -19,7 +19,13 @@ import {
   type ExplainContext,
 } from '#runtime/explain/context.ts';
 import { lastLeaderMessage, silenceOf } from '#runtime/explain/connectivity.ts';
-import { leadershipsUpTo, whyReplaced } from '#runtime/explain/leader-loss.ts';
+import {
+  leadershipsUpTo,
+  lossReason,
+  quorumLoss,
+  whyReplaced,
+} from '#runtime/explain/leader-loss.ts';
+import { missedHeartbeats } from '#runtime/explain/lost-contact.ts';
 import { hadOlderTerm, timerStartOf } from '#runtime/explain/timer-start.ts';
 import { sentKind } from '#runtime/frame/message-text.ts';
 import type { SilenceReason, WhyReason } from '#protocol/explain/why.ts';
@@ -48,8 +54,10 @@ export function whyCampaign(
       ? { micros: feedFact.afterMicros, skipped: feedFact.skipped }
       : { micros: ticksToMicros(context, event.ticks), skipped: false };
   const start = timerStartOf(context, started);
+  const elapsed = start === undefined ? time.micros : known.at - start.at;
+  const skew = Math.abs(elapsed - time.micros) > ticksToMicros(context, 1) && { elapsed };
   const timed = eventReason(
-    { type: 'timed-out', member, ticks: event.ticks, ...time, start },
+    { type: 'timed-out', member, ticks: event.ticks, ...time, ...skew, start },
     known,
   );
   return [timed, ...whySilent(context, actor, known)];
@@ -101,6 +109,8 @@ export function whySilent(
     stateReason(context, { type: 'silent', member: leader, to: member, reason: why }, since, when),
     ...feedReasons(context, since),
   ];
+  const cause = isVague(reason) && when !== undefined && whyUnheard(context, speaker, when);
+  if (cause) return [cause, last];
   if (reason !== 'unknown') return silent(reason, known);
   const stopped = context.index.lastRaft(place, speaker, [
     'became-follower',
@@ -111,6 +121,28 @@ export function whySilent(
   return stopped === undefined || stopped.event.type === 'became-leader'
     ? [last]
     : silent('not-leading', stopped.known);
+}
+
+const isVague = (reason: SilenceReason): boolean => reason === 'unknown' || reason === 'lost';
+
+/** Names the fault for which a member timed out although its leader was running. */
+function whyUnheard(
+  context: ExplainContext,
+  speaker: number,
+  timeout: IndexedEvent,
+): WhyReason | undefined {
+  const led = leadershipsUpTo(context, timeout.at).at(-1);
+  if (led?.leader !== nameOf(context, speaker) || (led.to ?? Infinity) < timeout.at)
+    return undefined;
+  const fault = missedHeartbeats(context, speaker, timeout.actor, timeout);
+  if (fault === undefined) return undefined;
+  const { member, known = timeout } = fault;
+  return lossReason(led.leader, led.term, {
+    how: 'unheard',
+    known,
+    peers: [member],
+    faults: [fault],
+  });
 }
 
 /** Returns the number of voters in a member's configuration at the time of one of its events. */
@@ -193,6 +225,9 @@ export function whySteppedDown(
     const check = context.index.lastRaft(known.place, known.actor, ['quorum-not-active']);
     const leader = simMemberAt(context, known.actor);
     if (check === undefined || leader === undefined) return [];
+    const loss = quorumLoss(context, known);
+    const cause = lossReason(leader.name, event.term, loss);
+    if (loss.how === 'forced') return [cause];
     const voters = votersOf(context, leader, known.place);
     // Active learners do not count toward the quorum.
     const heard = check.event.active.map((id) => idName(context, id));
@@ -218,7 +253,9 @@ export function whySteppedDown(
       of: voters.count,
     } as const;
     const [, ...successor] = whyReplaced(context, leader.name, known);
-    return [eventReason(facts, check.known), ...silent, ...successor];
+    const count = eventReason(facts, check.known);
+    const hasGap = silent.some(({ fact }) => fact.type === 'silent' && isVague(fact.reason));
+    return [...(hasGap && loss.faults ? [cause, count] : [count, ...silent]), ...successor];
   }
   return whyNewerTerm(context, known);
 }

@@ -114,6 +114,19 @@ export class EventIndex implements EventListener {
     return countWhile(this.#all, (known) => known.at <= at);
   }
 
+  /** Returns the first event at positions [from, to) that satisfies `holds`. */
+  first(
+    from: number,
+    to: number,
+    holds: (known: IndexedEvent) => boolean,
+  ): IndexedEvent | undefined {
+    for (let i = from; i < to; i++) {
+      const known = this.#all[i];
+      if (known === undefined || holds(known)) return known;
+    }
+    return undefined;
+  }
+
   /** Returns the last event before a position that satisfies `holds`. */
   last(before: number, holds: (known: IndexedEvent) => boolean): IndexedEvent | undefined {
     for (let i = Math.min(before, this.#all.length) - 1; i >= 0; i--) {

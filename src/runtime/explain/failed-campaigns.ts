@@ -1,6 +1,7 @@
 /** Explains the campaigns that elected no leader, merging those that failed for the same reason. */
 
 import { majorityOf } from '#base/majority.ts';
+import { sortedNames } from '#base/sorted-names.ts';
 import { cutBefore, processStatusAt } from '#runtime/explain/connectivity.ts';
 import {
   eventReason,
@@ -9,6 +10,8 @@ import {
   type ExplainContext,
 } from '#runtime/explain/context.ts';
 import type { IndexedEvent } from '#runtime/explain/event-index.ts';
+import { obstaclesOf, type Instant } from '#runtime/explain/observed-faults.ts';
+import { setbackOf, type Setback } from '#runtime/explain/setback.ts';
 import { refusalOf, votersWho, type Campaign } from '#runtime/feed/campaigns.ts';
 import type { CampaignFailure } from '#protocol/explain/election-facts.ts';
 import type { WhyReason } from '#protocol/explain/why.ts';
@@ -20,6 +23,8 @@ interface Reach {
   /** The running voters behind a cut link, and the latest event that cut one. */
   readonly cut: readonly string[];
   readonly cutBy: IndexedEvent | undefined;
+  /** Whether one of those links still worked in one direction. */
+  readonly isOneWay: boolean;
   readonly hasQuorum: boolean;
 }
 
@@ -30,49 +35,68 @@ export function reachOf(context: ExplainContext, actor: number, place: number): 
   const down: string[] = [];
   const cut: string[] = [];
   let cutBy: IndexedEvent | undefined;
+  let isOneWay = false;
   for (const other of slots.filter((slot) => slot !== member)) {
-    const link = [
+    const [link, back] = [
       cutBefore(context, actor, other.actor, place),
       cutBefore(context, other.actor, actor, place),
-    ].find((way) => way.cut);
+    ].filter((way) => way.cut);
     if (processStatusAt(context, other.actor, place).life !== 'up') down.push(other.name);
     else if (link !== undefined) {
       cut.push(other.name);
+      isOneWay ||= back === undefined;
       if ((link.known?.place ?? -1) > (cutBy?.place ?? -1)) cutBy = link.known;
     }
   }
   const hasQuorum = slots.length - down.length - cut.length >= majorityOf(count);
-  return { voters: count, down: down.sort(), cut: cut.sort(), cutBy, hasQuorum };
+  return { voters: count, down: down.sort(), cut: cut.sort(), cutBy, isOneWay, hasQuorum };
 }
 
 interface Failure extends Campaign {
   readonly known: IndexedEvent;
   readonly reason: CampaignFailure;
   readonly reach: Reach;
+  readonly faults?: Setback['faults'];
 }
 
-function failureOf(context: ExplainContext, campaign: Campaign): Failure | undefined {
+function failureOf(
+  context: ExplainContext,
+  campaign: Campaign,
+  until: Instant,
+): Failure | undefined {
   const known = context.index.get(campaign.start.id);
-  if (known === undefined) return undefined;
+  // On slow links, a term can be won after a later one has begun.
+  const hasWinner = context.index.lastOf(
+    context.end,
+    ['became-leader'],
+    ({ raft }) => raft?.type === 'became-leader' && raft.term === campaign.term,
+  );
+  if (known === undefined || hasWinner) return undefined;
   const reach = reachOf(context, known.actor, known.place);
   if (reach.voters === 0) return undefined;
   const isAlone = !reach.hasQuorum && campaign.answers.size < majorityOf(reach.voters);
-  const reason = refusalOf(campaign, reach.voters) ?? (isAlone ? 'unreachable' : 'unfinished');
+  const failure = { ...campaign, known, reach };
+  const refusal = refusalOf(campaign, reach.voters);
+  if (refusal !== undefined) return { ...failure, reason: refusal };
+  const setback = isAlone && !reach.isOneWay ? undefined : setbackOf(context, known, until);
+  if (setback?.faults !== undefined) return { ...failure, ...setback };
+  if (isAlone) return { ...failure, reason: 'unreachable' };
   // Such a pre-vote succeeded or was overtaken, and leaves no term to account for.
-  if (reason === 'unfinished' && campaign.term === undefined) return undefined;
-  return { ...campaign, known, reason, reach };
+  if (campaign.term === undefined) return undefined;
+  return { ...failure, reason: setback?.reason ?? 'unfinished' };
 }
 
 /** If a term's candidates failed for different reasons, the first of these explains the term. */
 const PRIORITY: readonly CampaignFailure[] = [
   'split-vote',
+  'interrupted',
   'log-behind',
   'lease',
+  'obstructed',
   'unreachable',
+  'overtaken',
   'unfinished',
 ];
-
-const sortedNames = (names: readonly string[]): readonly string[] => [...new Set(names)].sort();
 
 function peersOf({ reason, reach }: Failure, group: readonly Failure[]): readonly string[] {
   if (reason === 'unreachable')
@@ -89,8 +113,9 @@ function peersOf({ reason, reach }: Failure, group: readonly Failure[]): readonl
 export function whyCampaignsFailed(
   context: ExplainContext,
   campaigns: readonly Campaign[],
+  until: Instant,
 ): readonly WhyReason[] {
-  const all = campaigns.flatMap((campaign) => failureOf(context, campaign) ?? []);
+  const all = campaigns.flatMap((campaign) => failureOf(context, campaign, until) ?? []);
   const groups = new Map<string, [Failure, ...Failure[]]>();
   for (const failure of all) {
     const { term, reason } = failure;
@@ -121,7 +146,10 @@ export function whyCampaignsFailed(
         terms,
         candidates: sortedNames(rivals.map(({ candidate }) => candidate)),
         peers: peersOf(first, group),
-        wasCut: reason === 'unreachable' && group.every(({ reach }) => reach.cut.length > 0),
+        wasCut:
+          reason === 'unreachable' &&
+          group.every(({ reach }) => reach.cut.length > 0 && !reach.isOneWay),
+        ...(first.faults && { faults: obstaclesOf(group.flatMap(({ faults = [] }) => faults)) }),
       },
       first.known,
     );

@@ -46,6 +46,7 @@ export function whyLeaderKept(context: ExplainContext, repair: IndexedEvent): re
     ...whyCampaignsFailed(
       context,
       campaignsIn(items).filter((each) => each.term === undefined),
+      repair,
     ),
   ];
   return outlasted.length === 0

@@ -2,13 +2,7 @@
 
 import { NO_NODE } from '#base/brand.ts';
 import { lastLeaderMessage } from '#runtime/explain/connectivity.ts';
-import {
-  idName,
-  nameOf,
-  simMemberAt,
-  ticksToMicros,
-  type ExplainContext,
-} from '#runtime/explain/context.ts';
+import { idName, nameOf, ticksToMicros, type ExplainContext } from '#runtime/explain/context.ts';
 import {
   isRaft,
   isTrace,
@@ -16,6 +10,7 @@ import {
   type IndexedEvent,
   type RaftOf,
 } from '#runtime/explain/event-index.ts';
+import { clockRateAt } from '#runtime/explain/observed-faults.ts';
 import type { TimerStart } from '#protocol/explain/election-facts.ts';
 
 const NEW_TERM = ['became-follower', 'became-candidate'] as const;
@@ -26,6 +21,18 @@ export function hadOlderTerm({ index }: ExplainContext, delivered: IndexedEvent)
   const sent = index.get(delivered.trace.sent)?.trace;
   const own = index.lastRaft(delivered.place, delivered.trace.to, NEW_TERM)?.event.term;
   return sent?.type === 'message-sent' && own !== undefined && sent.term < own;
+}
+
+/** Returns the last leader message that could reset a member's timer. */
+export function lastAcceptedMessage(
+  context: ExplainContext,
+  actor: number,
+  place: number,
+): IndexedEvent | undefined {
+  let heard = lastLeaderMessage(context, actor, place);
+  while (heard !== undefined && hadOlderTerm(context, heard))
+    heard = lastLeaderMessage(context, actor, heard.place);
+  return heard;
 }
 
 /** Describes the role change for which a member drew a new timeout. */
@@ -49,12 +56,9 @@ function lastReset(
   { actor, place }: IndexedEvent,
 ): TimerStart | undefined {
   const { index } = context;
-  let heard = lastLeaderMessage(context, actor, place);
-  while (heard !== undefined && hadOlderTerm(context, heard))
-    heard = lastLeaderMessage(context, actor, heard.place);
   // Whether a role change resets the timer depends on the run's rules, so go by the draws.
   const [last] = [
-    heard,
+    lastAcceptedMessage(context, actor, place),
     index.lastRaft(place, actor, ['election-timeout-drawn'])?.known,
     index.lastRaft(place, actor, ['vote-cast'], ({ message }) => message === 'MsgVote')?.known,
     index.lastRaft(place, actor, ['election-started'], ({ reason }) => reason === 'timeout')?.known,
@@ -81,7 +85,7 @@ export function timerStartOf(
 ): TimerStart | undefined {
   const start = lastReset(context, known);
   if (start === undefined || start.by === 'startup') return start;
-  const rate = simMemberAt(context, known.actor)?.clock.rate ?? 1;
+  const rate = clockRateAt(context, known.actor, known.place);
   const ticks = ((known.at - start.at) * rate) / ticksToMicros(context, 1);
   return ticks >= event.ticks - 1 && ticks <= event.ticks ? start : undefined;
 }

@@ -86,6 +86,8 @@ export class FeedBuilder {
   readonly #listener: EventListener | undefined;
   /** Time of the simulator's last event, in µs. */
   #now: number | undefined;
+  /** Per member, the event of its last forced timeout. */
+  readonly #forced = new Map<number, EventId>();
   #pending: FeedItem[] = [];
   #bytes = 0;
   #sampleBytes = 0;
@@ -238,7 +240,8 @@ export class FeedBuilder {
     if (fact?.type === 'became-leader') {
       const after = this.#election.preludeTo(memory.term, memory.name, fact.voters);
       if (after !== undefined) fact = { ...fact, after };
-    }
+    } else if (fact?.type === 'stepped-down' && this.#forced.get(actor) === event.cause)
+      fact = { ...fact, isForced: true };
     if (fact !== undefined)
       this.#push(event, fact, memberOfEvent(this.#actorNames, event.id), memory.term);
   }
@@ -273,7 +276,7 @@ export class FeedBuilder {
         startedAt: event.at,
       });
       this.#proposedBy.delete(event.member);
-    }
+    } else if (event.type === 'timeout-forced') this.#forced.set(event.member, event.id);
     const label = this.#labels.note(
       event.id,
       event.cause,

@@ -14,7 +14,7 @@ export interface RaftMemory {
   role: 'follower' | 'pre-candidate' | 'candidate' | 'leader';
   votes: number;
   voters: number;
-  /** Start time in virtual µs, or undefined if unknown. */
+  /** Start time in virtual µs, if it is known and the first election timer may still be running. */
   startedAt: number | undefined;
   /** The member whose rejection is about to make this one a follower. */
   rejectedBy?: string | undefined;
@@ -40,6 +40,8 @@ export const newRaftMemory = (
   refusals,
 });
 
+const RESETS_TIMER: ReadonlySet<RaftEvent['type']> = new Set(['leader-found', 'became-candidate']);
+
 type VoteRefusal = Extract<FeedEvent, { readonly type: 'vote-refused' }>['reason'];
 const REFUSALS = {
   'voted-for-other': 'already-voted',
@@ -62,6 +64,8 @@ export function raftFeedEvent(
 ): FeedEvent | undefined {
   const name = (id: NodeId): string | undefined =>
     id === 0n ? undefined : actorNames.nodeName(id);
+  if (RESETS_TIMER.has(event.type) || (event.type === 'became-follower' && event.lead !== 0n))
+    memory.startedAt = undefined;
   switch (event.type) {
     case 'switched-to-configuration':
       memory.voters = event.config.voters.length;

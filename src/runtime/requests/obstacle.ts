@@ -5,7 +5,6 @@ import { isDown } from '#base/process-status.ts';
 import type { DownCause, Obstacle } from '#protocol/request-record.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { clusterOf } from '#sim/state/cluster-members.ts';
-import { isSlower } from '#sim/state/links.ts';
 import { reachesQuorum } from '#sim/state/reachable-quorum.ts';
 import { diskProblemOf, isStartingUp, type SimMember } from '#sim/state/sim-member.ts';
 import { actorName, type SimState } from '#sim/state/sim-state.ts';
@@ -37,7 +36,10 @@ function downCause(member: SimMember): DownCause {
   return life === 'crashed' || ended === 'crash-point' ? 'crashed' : 'stopped';
 }
 
-function processFault(slot: SimMember, role?: { readonly isLeader: true }): Obstacle | undefined {
+export function processFault(
+  slot: SimMember,
+  role?: { readonly isLeader: true },
+): Obstacle | undefined {
   if (isDown(slot)) return { type: 'down', member: slot.name, cause: downCause(slot), ...role };
   return slot.life === 'frozen' ? { type: 'frozen', member: slot.name, ...role } : undefined;
 }
@@ -75,8 +77,12 @@ function quorumFault(
   return { type: isVoter ? type : 'no-quorum', member: member.name };
 }
 
+/** Returns whether a link or a disk that takes this long counts as faulty. */
+export const isSlowerThan = (micros: number, usual: LatencyRange): boolean =>
+  micros >= SLOW_MICROS && micros > usual.maxMicros;
+
 const isSlow = (range: LatencyRange | undefined, usual: LatencyRange): boolean =>
-  range !== undefined && range.maxMicros >= SLOW_MICROS && isSlower(range, usual);
+  range !== undefined && isSlowerThan(range.maxMicros, usual);
 
 /** Returns the faults of the links between two actors. */
 function linkFaults(core: SimState, a: number, b: number, usual: LatencyRange): Obstacle[] {

@@ -1,10 +1,12 @@
 /** English sentences that explain an election. */
 
-import { englishList } from '#i18n/en/cluster/facts.ts';
+import { englishList } from '#i18n/en/cluster/list.ts';
+import { englishObstacle, englishObstacles, startSentence } from '#i18n/en/cluster/requests.ts';
 import { RULE, type WhySentence } from '#i18n/fact-sentence.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
 import { termRanges } from '#i18n/term-ranges.ts';
 import type { ElectionFact, TimerStart } from '#protocol/explain/election-facts.ts';
+import { isPlainStop } from '#protocol/request-record.ts';
 
 type FactOf<T extends ElectionFact['type']> = Extract<ElectionFact, { readonly type: T }>;
 
@@ -12,28 +14,56 @@ const was = (names: readonly string[]): string => (names.length === 1 ? 'was' : 
 const notRunning = (names: readonly string[]): string =>
   `${englishList(names)} ${was(names)} not running`;
 
-function leaderLost({ leader, term, how, peers }: FactOf<'leader-lost'>): WhySentence {
+function unheard({ leader, term, peers, faults = [] }: FactOf<'leader-lost'>): string {
+  const [fault] = faults;
+  const who = `${leader}, the leader of term ${term}`;
+  const cause = startSentence(englishObstacles(faults, true));
+  if (fault?.type === 'slow-disk' && fault.member === leader)
+    return `${who}, had a slow disk, and sent no heartbeats while it waited for an fsync.`;
+  if (fault?.type !== 'clock-rate')
+    return `${cause}, so ${englishList(peers)} received no heartbeat in time from ${who}.`;
+  return fault.member === leader
+    ? `${cause}, so it sent heartbeats too rarely as the leader of term ${term}.`
+    : `${cause}, so ${peers.length === 1 ? 'it' : 'they'} timed out before the next heartbeat from ${who}.`;
+}
+
+function leaderLost(fact: FactOf<'leader-lost'>): WhySentence {
+  const { leader, term, how, peers, faults = [] } = fact;
+  const [fault] = faults;
   const who = `${leader}, the leader of term ${term},`;
   const others = englishList(peers);
   switch (how) {
     case 'killed':
     case 'frozen':
+    case 'restarted':
       return { text: `${who} was ${how}, so its heartbeats stopped.` };
     case 'crashed':
     case 'stopped':
-      return { text: `${who} ${how}.` };
+      return fault?.type === 'down'
+        ? {
+            text: `${englishObstacle({ ...fault, member: who }, true)}, so its heartbeats stopped.`,
+          }
+        : { text: `${who} ${how}.` };
+    case 'forced':
+      return { text: `You forced ${who} to step down.` };
+    case 'unheard':
+      return { text: unheard(fact) };
     case 'removed':
       return { text: `${who} was removed from the cluster.` };
     case 'cut':
       return { text: `${who} was cut off from ${others}.` };
     case 'quorum-lost':
       return {
-        text: `${who} stepped down because it lost contact with a majority${peers.length === 0 ? '' : `: ${notRunning(peers)}`}.`,
+        text:
+          fault !== undefined
+            ? `${who} stepped down because it did not hear from a majority in time: ${englishObstacles(faults, true)}.`
+            : `${who} stepped down because it lost contact with a majority${peers.length === 0 ? '' : `: ${notRunning(peers)}`}.`,
         rule: RULE.checkQuorum,
       };
     case 'transferred':
+    case 'shut-down':
       return {
-        text: `${who} handed over to ${others}, which started an election without waiting for its timer.`,
+        text: `${who} ${how === 'shut-down' ? 'was shutting down and ' : ''}handed over to ${others}, which started an election without waiting for its timer.`,
         rule: RULE.transfer,
       };
     case 'deposed':
@@ -55,6 +85,7 @@ function campaignsFailed({
   candidates,
   peers,
   wasCut,
+  faults = [],
 }: FactOf<'campaigns-failed'>): WhySentence {
   const isPreVote = terms.length === 0;
   const [who, others] = [englishList(candidates), englishList(peers)];
@@ -80,13 +111,25 @@ function campaignsFailed({
         RULE.checkQuorum,
       );
     case 'unreachable': {
-      const faults = [
+      const states = [
         ...(wasCut ? [`${candidates.length === 1 ? 'it was' : 'they were'} cut off`] : []),
         ...(peers.length === 0 ? [] : [notRunning(peers)]),
       ];
-      const during = faults.length === 0 ? '' : ` while ${faults.join(' and ')}`;
+      const during = states.length === 0 ? '' : ` while ${states.join(' and ')}`;
       return failed(`${who} could not reach a majority${during}`, RULE.election);
     }
+    case 'interrupted':
+      return failed(
+        `${faults.every(isPlainStop) ? `${who} ${was(candidates)} killed` : englishObstacles(faults, true)} while campaigning`,
+        RULE.election,
+      );
+    case 'obstructed':
+      return failed(
+        `too few votes arrived in time, because ${englishObstacles(faults, true)}`,
+        RULE.election,
+      );
+    case 'overtaken':
+      return failed(`${who} saw a higher term before enough votes had arrived`, RULE.terms);
     case 'unfinished':
       return failed(`${who} did not receive enough votes in time`, RULE.election);
   }
@@ -111,13 +154,22 @@ function timerStart(start: TimerStart): string {
   }
 }
 
-function timedOut({ member, ticks, micros, skipped, start, isFirst }: FactOf<'timed-out'>): string {
-  const time = `about ${formatShortDuration(micros)}`;
+function timedOut({
+  member,
+  ticks,
+  micros,
+  elapsed,
+  skipped,
+  start,
+  isFirst,
+}: FactOf<'timed-out'>): string {
+  const time = `about ${formatShortDuration(elapsed ?? micros)}`;
+  const own = elapsed === undefined ? '' : `, or ${formatShortDuration(micros)} by its clock`;
   const when =
     start === undefined ? ` after ${time} by its clock` : `, ${time} after ${timerStart(start)}`;
   const length = skipped
     ? 'randomized; the first timeout after startup is shortened'
-    : `${start?.by === 'user' ? '' : 'a randomized timeout of '}${ticks} ${ticks === 1 ? 'tick' : 'ticks'}`;
+    : `${start?.by === 'user' ? '' : 'a randomized timeout of '}${ticks} ${ticks === 1 ? 'tick' : 'ticks'}${own}`;
   return `${member}’s election timer ran out${isFirst === true ? ' first' : ''}${when} (${length}).`;
 }
 
@@ -136,7 +188,11 @@ function majority({ member, voters, behind, needed, of }: FactOf<'majority'>): s
 export function englishElection(fact: ElectionFact): WhySentence {
   switch (fact.type) {
     case 'first-election':
-      return { text: 'The cluster was new and had no leader yet.' };
+      return {
+        text: fact.isAfterWipe
+          ? 'Every member was wiped, so the cluster started over without a leader.'
+          : 'The cluster was new and had no leader yet.',
+      };
     case 'leader-lost':
       return leaderLost(fact);
     case 'campaigns-failed':

@@ -1,5 +1,6 @@
 /** English sentences for every event in a run. */
 
+import { englishList } from '#i18n/en/cluster/list.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { RULE, type FactSentence } from '#i18n/fact-sentence.ts';
 import { englishAction } from '#i18n/en/cluster/actions.ts';
@@ -12,12 +13,6 @@ import { unmarked, type MarkCode } from '#i18n/sentence-code.ts';
 import { briefLabel } from '#protocol/brief-label.ts';
 
 type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
-
-/** Joins names as `a`, `a and b`, or `a, b and c`. */
-export function englishList(names: readonly string[]): string {
-  if (names.length < 2) return names.join('');
-  return `${names.slice(0, -1).join(', ')} and ${names.at(-1) ?? ''}`;
-}
 
 const entries = (count: number, index: number): string =>
   count === 1
@@ -84,6 +79,7 @@ function howWon({ after, votes, voters }: FactOf<'became-leader'>, winner: strin
 function steppedDown(actor: string, fact: FactOf<'stepped-down'>): Omit<FactSentence, 'actor'> {
   switch (fact.reason) {
     case 'quorum-lost':
+      if (fact.isForced) return { text: 'was forced to step down' };
       return {
         text: 'stepped down: it lost contact with a quorum for a full election timeout',
         short: `${actor} stepped down: it lost contact with a quorum`,

@@ -22,6 +22,8 @@ const PAST: Readonly<Record<string, string>> = {
   duplicates: 'duplicated',
   fails: 'failed',
   has: 'had',
+  have: 'had',
+  need: 'needed',
   is: 'was',
   jumps: 'jumped',
   needs: 'needed',

@@ -8,6 +8,8 @@ import type {
   WriteResult,
 } from '#protocol/request-record.ts';
 import { RULE, type FactSentence } from '#i18n/fact-sentence.ts';
+import { groupObstacles, type ObstacleGroup } from '#i18n/obstacle-groups.ts';
+import { englishList } from '#i18n/en/cluster/list.ts';
 import type { MarkCode } from '#i18n/sentence-code.ts';
 import { briefLabel } from '#protocol/brief-label.ts';
 
@@ -35,17 +37,30 @@ const DOWN: Readonly<Record<Exclude<DownCause, 'stopped'>, string>> = {
 };
 
 /** Returns a clause without final punctuation. */
-export function englishObstacle(obstacle: Obstacle, hasEnded: boolean): string {
+export const englishObstacles = (obstacles: readonly Obstacle[], hasEnded: boolean): string =>
+  groupObstacles(obstacles)
+    .map((group) => clause(group, hasEnded))
+    .join(', and ');
+
+export const englishObstacle = (obstacle: Obstacle, hasEnded: boolean): string =>
+  englishObstacles([obstacle], hasEnded);
+
+function clause({ obstacle, count, members, ends }: ObstacleGroup, hasEnded: boolean): string {
   if (obstacle.type === 'error') return obstacle.text;
-  const [is, has, cannot] = hasEnded ? ['was', 'had', 'could not'] : ['is', 'has', 'cannot'];
+  const [was, are, have] = count > 1 ? ['were', 'are', 'have'] : ['was', 'is', 'has'];
+  const [is, has, cannot] = hasEnded ? [was, 'had', 'could not'] : [are, have, 'cannot'];
+  const names = englishList(members);
   if ('from' in obstacle) {
     const states = { 'cut-link': 'cut', 'lossy-link': 'losing messages', 'slow-link': 'slow' };
-    return `the link from ${obstacle.from} to ${obstacle.to} ${is} ${states[obstacle.type]}`;
+    const links = ends
+      ? `the ${count > 1 ? 'links' : 'link'} from ${englishList(ends[0])} to ${englishList(ends[1])}`
+      : `links between ${names}`;
+    return `${links} ${is} ${states[obstacle.type]}`;
   }
-  const member = 'isLeader' in obstacle ? `the leader, ${obstacle.member},` : obstacle.member;
+  const member = 'isLeader' in obstacle ? `the leader, ${names},` : names;
   switch (obstacle.type) {
     case 'down':
-      return `${member} ${obstacle.cause === 'stopped' ? `${is} not running` : DOWN[obstacle.cause]}`;
+      return `${member} ${obstacle.cause === 'stopped' ? `${is} not running` : DOWN[obstacle.cause].replace(/^was/, was)}`;
     case 'frozen':
       return `${member} ${is} frozen`;
     case 'unreachable':
@@ -63,9 +78,9 @@ export function englishObstacle(obstacle: Obstacle, hasEnded: boolean): string {
     case 'leader-changed':
       return 'an election interrupted it';
     case 'slow-disk':
-      return `${member} ${has} a slow disk`;
+      return `${member} ${has} ${count > 1 ? 'slow disks' : 'a slow disk'}`;
     case 'clock-rate':
-      return `${member}’s clock ${is} running at the wrong rate`;
+      return `${count > 1 ? `the clocks of ${member}` : `${member}’s clock`} ${is} running at ${obstacle.rate === undefined ? 'the wrong rate' : `${obstacle.rate}× speed`}`;
     case 'over-quota':
       return `the database ${is} over its quota`;
     case 'leader-unreachable':
@@ -75,9 +90,12 @@ export function englishObstacle(obstacle: Obstacle, hasEnded: boolean): string {
   }
 }
 
-/** Returns a sentence. A member's name keeps its case. */
+/** Capitalizes an obstacle's clause. A member's name keeps its case. */
+export const startSentence = (text: string): string =>
+  text.replace(/^(?:the|an|too|links) /, (word) => word.charAt(0).toUpperCase() + word.slice(1));
+
 export const englishObstacleSentence = (obstacle: Obstacle, hasEnded: boolean): string =>
-  `${englishObstacle(obstacle, hasEnded).replace(/^(?:the|an|too) /, (word) => word.charAt(0).toUpperCase() + word.slice(1))}.`;
+  `${startSentence(englishObstacle(obstacle, hasEnded))}.`;
 
 const because = (reason: Obstacle | undefined, hasEnded = true): string =>
   reason === undefined ? '' : `: ${englishObstacle(reason, hasEnded)}`;

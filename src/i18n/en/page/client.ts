@@ -2,7 +2,7 @@
 
 import type { RequestStep } from '#protocol/panel-request.ts';
 import type { Obstacle } from '#protocol/request-record.ts';
-import { englishList } from '#i18n/en/cluster/facts.ts';
+import { englishList } from '#i18n/en/cluster/list.ts';
 import { englishObstacleSentence } from '#i18n/en/cluster/requests.ts';
 
 function step(current: RequestStep, member: string): string {

@@ -1,6 +1,6 @@
 /** English headline showing the leader, term, commit index and current faults. */
 
-import { englishList } from '#i18n/en/cluster/facts.ts';
+import { englishList } from '#i18n/en/cluster/list.ts';
 import { ENGLISH_PROPERTIES } from '#i18n/en/cluster/properties.ts';
 import { formatTime } from '#i18n/measure.ts';
 import { joinRichText, richText, type RichText } from '#base/text/text-span.ts';

@@ -1,15 +1,31 @@
 /** Chinese sentences that explain an election. */
 
-import { chineseList } from '#i18n/zh-CN/cluster/facts.ts';
+import { chineseList } from '#i18n/zh-CN/cluster/list.ts';
+import { chineseObstacle, chineseObstacles } from '#i18n/zh-CN/cluster/requests.ts';
 import { CHINESE_RULE as RULE } from '#i18n/zh-CN/page/sentence.ts';
 import type { WhySentence } from '#i18n/fact-sentence.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
 import { termRanges } from '#i18n/term-ranges.ts';
 import type { ElectionFact, TimerStart } from '#protocol/explain/election-facts.ts';
+import { isPlainStop } from '#protocol/request-record.ts';
 
 type FactOf<T extends ElectionFact['type']> = Extract<ElectionFact, { readonly type: T }>;
 
-function leaderLost({ leader, term, how, peers }: FactOf<'leader-lost'>): WhySentence {
+function unheard({ leader, peers, faults = [] }: FactOf<'leader-lost'>, who: string): string {
+  const [fault] = faults;
+  const cause = chineseObstacles(faults, true);
+  if (fault?.type === 'slow-disk' && fault.member === leader)
+    return `${who} 的磁盘当时很慢，它在等待 fsync 期间没有发送心跳。`;
+  if (fault?.type !== 'clock-rate')
+    return `${cause}，所以 ${chineseList(peers)} 没有及时收到${who} 的心跳。`;
+  return fault.member === leader
+    ? `${cause}，所以${who} 发送心跳的间隔过长。`
+    : `${cause}，所以还没等到${who} 的下一次心跳就超时了。`;
+}
+
+function leaderLost(fact: FactOf<'leader-lost'>): WhySentence {
+  const { leader, term, how, peers, faults = [] } = fact;
+  const [fault] = faults;
   const who = `任期 ${term} 的领导者 ${leader}`;
   const others = chineseList(peers);
   switch (how) {
@@ -18,21 +34,32 @@ function leaderLost({ leader, term, how, peers }: FactOf<'leader-lost'>): WhySen
     case 'frozen':
       return { text: `${who} 被冻结，心跳随之中断。` };
     case 'crashed':
-      return { text: `${who} 崩溃了。` };
     case 'stopped':
-      return { text: `${who} 停止了运行。` };
+      return fault?.type === 'down'
+        ? { text: `${chineseObstacle({ ...fault, member: who }, true)}，心跳随之中断。` }
+        : { text: `${who} ${how === 'crashed' ? '崩溃了' : '停止了运行'}。` };
+    case 'restarted':
+      return { text: `${who} 被重启，心跳随之中断。` };
+    case 'forced':
+      return { text: `你强制${who} 退位。` };
+    case 'unheard':
+      return { text: unheard(fact, who) };
     case 'removed':
       return { text: `${who} 被移出了集群。` };
     case 'cut':
       return { text: `${who} 当时与 ${others} 之间的网络被切断。` };
     case 'quorum-lost':
       return {
-        text: `${who} 因联系不上多数派而退位${peers.length === 0 ? '' : `：当时 ${others} 没有运行`}。`,
+        text:
+          fault !== undefined
+            ? `${who} 因没有及时收到多数派的消息而退位：${chineseObstacles(faults, true)}。`
+            : `${who} 因联系不上多数派而退位${peers.length === 0 ? '' : `：当时 ${others} 没有运行`}。`,
         rule: RULE.checkQuorum,
       };
     case 'transferred':
+    case 'shut-down':
       return {
-        text: `${who} 把领导权交给 ${others}，后者不等计时器到期就发起了选举。`,
+        text: `${who} ${how === 'shut-down' ? '在正常关闭前' : ''}把领导权交给 ${others}，后者不等计时器到期就发起了选举。`,
         rule: RULE.transfer,
       };
     case 'deposed':
@@ -51,6 +78,7 @@ function campaignsFailed({
   candidates,
   peers,
   wasCut,
+  faults = [],
 }: FactOf<'campaigns-failed'>): WhySentence {
   const [who, others] = [chineseList(candidates), chineseList(peers)];
   const when = `任期 ${chineseList(termRanges(terms))}`;
@@ -73,6 +101,15 @@ function campaignsFailed({
         `当时 ${peers.length === 0 ? '' : `${others} 没有运行，`}${who} ${wasCut ? '的网络被切断，' : ''}联系不上多数派`,
         RULE.election,
       );
+    case 'interrupted':
+      return failed(
+        `竞选期间，${faults.every(isPlainStop) ? `${who} 被杀死` : chineseObstacles(faults, false)}`,
+        RULE.election,
+      );
+    case 'obstructed':
+      return failed(`${chineseObstacles(faults, true)}，及时到达的选票不够`, RULE.election);
+    case 'overtaken':
+      return failed(`${who} 还没收到足够的选票，就得知了更高的任期`, RULE.terms);
     case 'unfinished':
       return failed(`${who} 没有及时收到足够的选票`, RULE.election);
   }
@@ -97,12 +134,21 @@ function timerStart(start: TimerStart): string {
   }
 }
 
-function timedOut({ member, ticks, micros, skipped, start, isFirst }: FactOf<'timed-out'>): string {
+function timedOut({
+  member,
+  ticks,
+  micros,
+  elapsed,
+  skipped,
+  start,
+  isFirst,
+}: FactOf<'timed-out'>): string {
   const since = start === undefined ? '按它自己的时钟历时' : `距${timerStart(start)}`;
+  const own = elapsed === undefined ? '' : `，按它自己的时钟是 ${formatShortDuration(micros)}`;
   const length = skipped
     ? '启动后的第一次等待会缩短'
-    : `${start?.by === 'user' ? '' : '随机抽到的超时为 '}${ticks} 个 tick`;
-  return `${member} 的选举计时器${isFirst === true ? '最先' : ''}到期，${since}约 ${formatShortDuration(micros)}（${length}）。`;
+    : `${start?.by === 'user' ? '' : '随机抽到的超时为 '}${ticks} 个 tick${own}`;
+  return `${member} 的选举计时器${isFirst === true ? '最先' : ''}到期，${since}约 ${formatShortDuration(elapsed ?? micros)}（${length}）。`;
 }
 
 function majority({ member, voters, behind, needed, of }: FactOf<'majority'>): string {
@@ -113,7 +159,11 @@ function majority({ member, voters, behind, needed, of }: FactOf<'majority'>): s
 export function chineseElection(fact: ElectionFact): WhySentence {
   switch (fact.type) {
     case 'first-election':
-      return { text: '集群是新建的，当时还没有领导者。' };
+      return {
+        text: fact.isAfterWipe
+          ? '所有成员的数据都被清空，集群重新开始，当时还没有领导者。'
+          : '集群是新建的，当时还没有领导者。',
+      };
     case 'leader-lost':
       return leaderLost(fact);
     case 'campaigns-failed':

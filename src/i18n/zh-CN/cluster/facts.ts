@@ -1,5 +1,6 @@
 /** Chinese sentences for every event in a run. */
 
+import { chineseList } from '#i18n/zh-CN/cluster/list.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { FactSentence } from '#i18n/fact-sentence.ts';
 import { CHINESE_RULE as RULE } from '#i18n/zh-CN/page/sentence.ts';
@@ -15,12 +16,6 @@ import { unmarked, type MarkCode } from '#i18n/sentence-code.ts';
 import { briefLabel } from '#protocol/brief-label.ts';
 
 type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
-
-/** `a`, `a 和 b`, `a、b 和 c`. */
-export function chineseList(names: readonly string[]): string {
-  if (names.length < 2) return names.join('');
-  return `${names.slice(0, -1).join('、')} 和 ${names.at(-1) ?? ''}`;
-}
 
 const entries = (count: number, index: number): string =>
   count === 1 ? `条目 ${index}` : count === 0 ? '0 个条目' : `条目 ${index - count + 1}–${index}`;
@@ -82,6 +77,7 @@ function prelude({ after }: FactOf<'became-leader'>): string {
 function steppedDown(actor: string, fact: FactOf<'stepped-down'>): Omit<FactSentence, 'actor'> {
   switch (fact.reason) {
     case 'quorum-lost':
+      if (fact.isForced) return { text: '被强制退位' };
       return {
         text: '退位：整整一个选举超时内没有收到多数派的消息',
         short: `${actor} 退位：收不到多数派的消息`,

@@ -9,6 +9,8 @@ import type {
 } from '#protocol/request-record.ts';
 import type { FactSentence } from '#i18n/fact-sentence.ts';
 import { CHINESE_RULE as RULE } from '#i18n/zh-CN/page/sentence.ts';
+import { groupObstacles, type ObstacleGroup } from '#i18n/obstacle-groups.ts';
+import { chineseList } from '#i18n/zh-CN/cluster/list.ts';
 import type { MarkCode } from '#i18n/sentence-code.ts';
 import { briefLabel } from '#protocol/brief-label.ts';
 
@@ -36,16 +38,26 @@ const DOWN: Readonly<Record<Exclude<DownCause, 'stopped'>, string>> = {
 };
 
 /** Returns a clause without final punctuation. */
-export function chineseObstacle(obstacle: Obstacle, hasEnded: boolean): string {
+export const chineseObstacles = (obstacles: readonly Obstacle[], hasEnded: boolean): string =>
+  groupObstacles(obstacles)
+    .map((group) => clause(group, hasEnded))
+    .join('，');
+
+export const chineseObstacle = (obstacle: Obstacle, hasEnded: boolean): string =>
+  chineseObstacles([obstacle], hasEnded);
+
+function clause({ obstacle, members, ends }: ObstacleGroup, hasEnded: boolean): string {
   if (obstacle.type === 'error') return obstacle.text;
   const then = hasEnded ? '当时' : '';
+  const names = chineseList(members);
   if ('from' in obstacle) {
     const states = { 'cut-link': '被切断', 'lossy-link': '在丢失消息', 'slow-link': '很慢' };
-    const from = obstacle.from === 'you' ? '你' : ` ${obstacle.from} `;
-    const to = obstacle.to === 'you' ? '你' : ` ${obstacle.to} `;
+    if (ends === undefined) return `${names} 之间${then}有多条链路${states[obstacle.type]}`;
+    const from = obstacle.from === 'you' ? '你' : ` ${chineseList(ends[0])} `;
+    const to = obstacle.to === 'you' ? '你' : ` ${chineseList(ends[1])} `;
     return `从${from}到${to}的链路${then}${states[obstacle.type]}`;
   }
-  const member = 'isLeader' in obstacle ? `领导者 ${obstacle.member}` : obstacle.member;
+  const member = 'isLeader' in obstacle ? `领导者 ${names}` : names;
   switch (obstacle.type) {
     case 'down':
       return `${member} ${obstacle.cause === 'stopped' ? `${then}没有运行` : DOWN[obstacle.cause]}`;
@@ -68,7 +80,7 @@ export function chineseObstacle(obstacle: Obstacle, hasEnded: boolean): string {
     case 'slow-disk':
       return `${member} 的磁盘${then}很慢`;
     case 'clock-rate':
-      return `${member} 的时钟速率${then}不正常`;
+      return `${member} 的时钟速率${then}${obstacle.rate === undefined ? '不正常' : `是正常的 ${obstacle.rate} 倍`}`;
     case 'over-quota':
       return `数据库${then}已超出配额`;
     case 'leader-unreachable':

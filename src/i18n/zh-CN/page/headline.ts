@@ -1,6 +1,6 @@
 /** Chinese headline. */
 
-import { chineseList } from '#i18n/zh-CN/cluster/facts.ts';
+import { chineseList } from '#i18n/zh-CN/cluster/list.ts';
 import { CHINESE_PROPERTIES } from '#i18n/zh-CN/cluster/properties.ts';
 import { formatTime } from '#i18n/measure.ts';
 import { joinRichText, richText, type RichText } from '#base/text/text-span.ts';

@@ -1,9 +1,14 @@
 /** Verifies election-related reasons against the run. */
 
-import { simMemberOf, upTo, type WitnessSnapshot } from '#runtime/explain/testing/witness.ts';
+import {
+  simMemberOf,
+  upTo,
+  type SimMemberSnapshot,
+  type WitnessSnapshot,
+} from '#runtime/explain/testing/witness.ts';
 import type { Claims } from '#runtime/explain/testing/claim.ts';
 import type { RecordedDelivery, Moment } from '#runtime/explain/testing/moment.ts';
-import { isTimerStart } from '#runtime/explain/testing/win-claims.ts';
+import { isTimerStart, wasForced } from '#runtime/explain/testing/win-claims.ts';
 import type { LogPosition, SilenceReason } from '#protocol/explain/why.ts';
 
 const majority = (of: number): number => Math.floor(of / 2) + 1;
@@ -59,7 +64,7 @@ export const ELECTION_CLAIMS: Claims<
   | 'split-vote'
   | 'next-timeout'
 > = {
-  'timed-out': ({ member, ticks, micros, start, isFirst }, m) => {
+  'timed-out': ({ member, ticks, micros, elapsed = micros, start, isFirst }, m) => {
     const { recorded } = m;
     if (
       recorded?.event.type !== 'election-started' ||
@@ -68,6 +73,10 @@ export const ELECTION_CLAIMS: Claims<
     )
       return false;
     if (start !== undefined && !isTimerStart(m, start, recorded)) return false;
+    // With a start, the sentence states a time on the timeline.
+    const isAbout = ({ config }: SimMemberSnapshot): boolean =>
+      start === undefined || Math.abs(recorded.at - start.at - elapsed) <= config.heartbeatMicros;
+    if (!m.memberWas(member, isAbout)) return false;
     const rivals = upTo(m.core('election-started'), recorded.at).filter(
       ({ actor }) => actor !== recorded.actor,
     );
@@ -249,6 +258,7 @@ export const ELECTION_CLAIMS: Claims<
     const { recorded } = m;
     if (
       recorded?.event.type !== 'quorum-not-active' ||
+      wasForced(m, recorded) ||
       needed !== majority(of) ||
       !votersAt(m, recorded.actor, recorded.at).includes(of)
     )

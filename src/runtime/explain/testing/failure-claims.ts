@@ -133,6 +133,29 @@ function isTrueOfLink(
   return (type === 'lossy-link' ? still.lossy : still.slow).has(`${sender}>${receiver}`);
 }
 
+/** Returns whether a process, disk, clock or link had a fault. */
+export function isActiveFault(fault: Obstacle, still: WitnessSnapshot, run: Witness): boolean {
+  if ('from' in fault) return isTrueOfLink(fault, still, run);
+  const member = 'member' in fault ? simMemberOf(still, fault.member) : undefined;
+  if (member === undefined) return false;
+  switch (fault.type) {
+    case 'down':
+      return isDown(member) && isTrueCause(fault.cause, member);
+    case 'frozen':
+      return member.life === 'frozen';
+    case 'slow-disk':
+      return (['wal', 'backend'] as const).some(
+        (target) =>
+          Math.max(member.latency[target].maxMicros, member.busyUntil[target] - still.at) >
+          SLOW_DISK_MICROS,
+      );
+    case 'clock-rate':
+      return member.clock.rate !== 1 && member.clock.rate === (fault.rate ?? member.clock.rate);
+    default:
+      return false;
+  }
+}
+
 function isTrueOfMember(
   reason: Extract<Obstacle, { readonly member: string }>,
   still: WitnessSnapshot,
@@ -147,9 +170,10 @@ function isTrueOfMember(
   if ('isLeader' in reason && reason.isLeader && !hasLed()) return false;
   switch (reason.type) {
     case 'down':
-      return isDown(member) && isTrueCause(reason.cause, member);
     case 'frozen':
-      return member.life === 'frozen';
+    case 'slow-disk':
+    case 'clock-rate':
+      return isActiveFault(reason, still, run);
     case 'unreachable':
       return !isLinked(still, call.actor, member.actor);
     case 'not-serving':
@@ -171,14 +195,6 @@ function isTrueOfMember(
       return member.life === 'up' && !member.status?.lead;
     case 'leader-changed':
       return member.status?.term !== stills[0]?.slots[member.actor - 1]?.status?.term;
-    case 'slow-disk':
-      return (['wal', 'backend'] as const).some(
-        (target) =>
-          Math.max(member.latency[target].maxMicros, member.busyUntil[target] - still.at) >
-          SLOW_DISK_MICROS,
-      );
-    case 'clock-rate':
-      return member.clock.rate !== 1;
     case 'over-quota':
       return run.trace('applied').some(({ event }) => event.what === 'alarm');
     case 'leader-unreachable':

@@ -6,7 +6,7 @@
 import { isTrueFailure } from '#runtime/explain/testing/failure-claims.ts';
 import type { Moment } from '#runtime/explain/testing/moment.ts';
 import type { RecordedEvent } from '#runtime/explain/testing/witness.ts';
-import { isTruePrelude } from '#runtime/explain/testing/win-claims.ts';
+import { isTruePrelude, wasForced } from '#runtime/explain/testing/win-claims.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { isRequestRecord, type RequestRecord } from '#protocol/request-record.ts';
 
@@ -80,7 +80,8 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
     (after === undefined || isTruePrelude(after, recorded, m)) &&
     votes * 2 > voters &&
     wasThen(m, recorded, ({ status }) => status?.voters.length === voters),
-  'stepped-down': ({ reason, byMember, newTerm }, recorded, m) => {
+  'stepped-down': ({ reason, byMember, newTerm, isForced = false }, recorded, m) => {
+    if (isForced !== wasForced(m, recorded)) return false;
     const { event } = recorded;
     if (
       event.type !== 'became-follower' ||

@@ -1,6 +1,7 @@
 /** Verifies reasons about requests, watches, keys and the network against the run. */
 
 import { fromUtf8, utf8 } from '#base/bytes.ts';
+import { wereActive } from '#runtime/explain/testing/win-claims.ts';
 import type { Claims } from '#runtime/explain/testing/claim.ts';
 import { isTrueObstacle } from '#runtime/explain/testing/failure-claims.ts';
 import type { Moment } from '#runtime/explain/testing/moment.ts';
@@ -212,7 +213,8 @@ export const NETWORK_CLAIMS: Claims<
       return state === 'arrived';
     });
   },
-  alive: ({ up, down, needed, of }, m) =>
+  alive: ({ up, down, faults, needed, of }, m) =>
+    wereActive(faults, m) &&
     needed === majority(of) &&
     up.length + down.length === of &&
     up.every((name) => m.memberWas(name, ({ life }) => life === 'up')) &&

@@ -1,6 +1,7 @@
 /** Verifies the story of a won election, and the caption's summary of it, against the run. */
 
 import type { Claims } from '#runtime/explain/testing/claim.ts';
+import { isActiveFault } from '#runtime/explain/testing/failure-claims.ts';
 import type { Moment } from '#runtime/explain/testing/moment.ts';
 import {
   isCut,
@@ -11,6 +12,7 @@ import {
 } from '#runtime/explain/testing/witness.ts';
 import type { ElectionFact, TimerStart } from '#protocol/explain/election-facts.ts';
 import type { ElectionPrelude } from '#protocol/feed.ts';
+import type { Obstacle } from '#protocol/request-record.ts';
 
 type FactOf<T extends ElectionFact['type']> = Extract<ElectionFact, { readonly type: T }>;
 
@@ -21,6 +23,31 @@ const isApart = (m: Moment, still: WitnessSnapshot, a: string, b: string): boole
   isCut(still, m.actor(a), m.actor(b)) || isCut(still, m.actor(b), m.actor(a));
 const isUp = (still: WitnessSnapshot, name: string): boolean =>
   simMemberOf(still, name)?.life === 'up';
+
+/** Returns whether each fault had been active by then. Its backlog can outlast its repair. */
+export function wereActive(faults: readonly Obstacle[] | undefined, m: Moment): boolean {
+  if (faults === undefined) return true;
+  const stills = m.witness.stillsBetween(0, m.at);
+  return faults.every((fault) => stills.some((still) => isActiveFault(fault, still, m.witness)));
+}
+
+export const wasForced = (m: Moment, { cause }: RecordedEvent): boolean =>
+  m.witness.get(cause)?.event.type === 'timeout-forced';
+
+/** Returns whether a member timed out or granted a pre-vote, as only one without a leader does. */
+const hasMissedLeader = (m: Moment, name: string, since: number): boolean =>
+  m
+    .core('election-started')
+    .some(
+      ({ actor, at, event }) =>
+        actor === m.actor(name) && at >= since && event.reason === 'timeout',
+    ) ||
+  m
+    .core('vote-cast')
+    .some(
+      ({ actor, at, event }) =>
+        actor === m.actor(name) && at >= since && event.message === 'MsgPreVote',
+    );
 
 /** Returns whether a timer was reset as stated, and then ran until `timeout` without a reset. */
 export function isTimerStart(m: Moment, start: TimerStart, timeout: RecordedEvent): boolean {
@@ -98,12 +125,24 @@ function isLeaderLost({ leader, term, how, peers }: FactOf<'leader-lost'>, m: Mo
   switch (how) {
     case 'killed':
       return befell('member-killed');
+    case 'restarted':
+      return (
+        befell('member-killed') &&
+        m.witness.effectsOf(recorded.cause).some((each) => each.event.type === 'member-started')
+      );
+    case 'forced':
+      return befell('became-follower') && wasForced(m, recorded);
+    case 'unheard':
+      return peers.length > 0 && peers.every((name) => hasMissedLeader(m, name, at));
     case 'frozen':
       return befell('member-frozen');
     case 'crashed':
       return befell('member-crashed', 'crash-point-reached');
     case 'stopped':
-      return befell('member-stopped', 'member-wiped');
+      return (
+        befell('member-stopped', 'member-wiped') ||
+        (befell('member-killed') && m.trace('member-wiped').some((each) => each.at === at))
+      );
     case 'removed':
       return (
         event.type === 'switched-to-configuration' &&
@@ -115,15 +154,24 @@ function isLeaderLost({ leader, term, how, peers }: FactOf<'leader-lost'>, m: Mo
         peers.length > 0 &&
         m.witness
           .stillsBetween(at, m.at)
-          .some((still) => leads(still) && peers.every((name) => isApart(m, still, leader, name)))
+          .some(
+            (still) =>
+              leads(still) &&
+              peers.every(
+                (name) =>
+                  isCut(still, led.actor, m.actor(name)) && isCut(still, m.actor(name), led.actor),
+              ),
+          )
       );
     case 'quorum-lost':
       return (
         befell('became-follower') &&
+        !wasForced(m, recorded) &&
         m.core('quorum-not-active').some((each) => each.at === at) &&
         m.witness.stills(at).some((still) => !peers.some((name) => isUp(still, name)))
       );
     case 'transferred':
+    case 'shut-down':
       return m
         .core('timeout-now-received')
         .some(
@@ -204,7 +252,20 @@ function haveFailed(
           (isPreVote || reason === 'lease' || each.event.term === term),
       );
     if (reason === 'split-vote') return isSplit(m, term);
+    if (reason === 'overtaken')
+      return m
+        .core('higher-term-received')
+        .some((each) => each.actor === actor && each.event.term === term);
+    if (reason === 'interrupted') {
+      const isCampaigning = (still: WitnessSnapshot): boolean =>
+        isUp(still, name) && simMemberOf(still, name)?.status?.term === term;
+      const ended = m.witness
+        .stillsBetween(at, m.at)
+        .find((still) => still.at >= at && !isCampaigning(still));
+      return ended !== undefined && !isUp(ended, name);
+    }
     return (
+      reason === 'obstructed' ||
       reason === 'unfinished' ||
       m.witness.stills(at).some((still) => {
         const voters = (simMemberOf(still, name)?.status?.voters ?? []).map(
@@ -249,11 +310,17 @@ export function isTruePrelude(after: ElectionPrelude, won: RecordedEvent, m: Mom
 }
 
 export const WIN_CLAIMS: Claims<Exclude<ElectionFact['type'], 'timed-out'>> = {
-  'first-election': (_fact, m) =>
-    m.recorded?.event.type === 'member-started' &&
-    m.core('became-leader')[0]?.actor === m.recorded.event.member,
-  'leader-lost': isLeaderLost,
-  'campaigns-failed': haveFailed,
+  'first-election': ({ isAfterWipe }, m) =>
+    isAfterWipe
+      ? m.was(({ slots }) =>
+          slots.every(({ actor }) =>
+            m.trace('member-wiped').some(({ event }) => event.member === actor),
+          ),
+        )
+      : m.recorded?.event.type === 'member-started' &&
+        m.core('became-leader')[0]?.actor === m.recorded.event.member,
+  'leader-lost': (fact, m) => isLeaderLost(fact, m) && wereActive(fact.faults, m),
+  'campaigns-failed': (fact, m) => haveFailed(fact, m) && wereActive(fact.faults, m),
   'voter-restarted': ({ members }, m) => {
     const restarts = m
       .trace('member-started')

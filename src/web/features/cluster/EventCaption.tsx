@@ -6,17 +6,12 @@
 import { useMemo, useSyncExternalStore, type JSX } from 'react';
 import { isPosition, type PlaygroundState } from '#web/store/state.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
-import type { Selection } from '#protocol/selection.ts';
 import { askWhy } from '#web/shared/commands/reveal-panel.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import {
-  useActions,
-  useAppState,
-  useMessages,
-  usePage,
-} from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import { requestGist, shortRequestLabel } from '#web/features/client/request-gist.ts';
 import { WhyLink } from '#web/features/client/RequestStatus.tsx';
+import { isAboutOutage, subjectOf } from '#web/features/cluster/caption-subject.ts';
 import { earlierFailure } from '#web/features/cluster/earlier-failure.ts';
 import { SentenceText } from '#web/shared/glossary/SentenceText.tsx';
 import { categoryOf } from '#web/features/cluster/latest-result.ts';
@@ -28,7 +23,6 @@ import {
 } from '#web/features/cluster/newest-event.ts';
 import { GlossaryText } from '#web/shared/glossary/GlossaryText.tsx';
 import { clientName } from '#web/shared/text/client-name.ts';
-import { eventSubject } from '#web/shared/text/event-subject.ts';
 import { shortEventText } from '#web/shared/text/event-text.ts';
 import type { Playground } from '#web/store/playground.ts';
 import { withCode, type MarkCode } from '#i18n/sentence-code.ts';
@@ -85,15 +79,6 @@ function sentence(event: CaptionEvent, messages: LocaleMessages, code: MarkCode)
   );
 }
 
-/** Returns the subject of the caption's "Why?" link, if it has one. */
-function subjectOf(event: CaptionEvent | undefined): Selection | undefined {
-  if (event?.type === 'outcome') {
-    const { index, term } = event.entry;
-    return { type: 'entry', member: event.member, index, term };
-  }
-  return event?.type === 'fact' ? eventSubject(event.item) : undefined;
-}
-
 const LAST_STEPS = ['what-happened-small', 'what-happened-tall'];
 /** An ordinary caption wraps first, so that a visitor can keep following the suggestions. */
 const FITTING_STEPS = ['what-happened-wrapped', 'what-happened-alone', ...LAST_STEPS];
@@ -112,7 +97,7 @@ interface EventCaptionProps {
 export function EventCaption({ showsEarlier = false }: EventCaptionProps): JSX.Element {
   const messages = useMessages();
   const event = useNewestEvent();
-  const actions = useActions();
+  const { store, actions } = usePage().playground;
   const item = event?.type === 'fact' ? event.item : undefined;
   // A position is built behind partitions. Their removal is not an event for the audience.
   const isSetUp = useAppState(
@@ -147,7 +132,12 @@ export function EventCaption({ showsEarlier = false }: EventCaptionProps): JSX.E
     <p ref={ref} className="what-happened" aria-label={messages.caption.label}>
       <GlossaryText text={text} />{' '}
       {subject !== undefined && (
-        <Button variant="link" onClick={() => askWhy(actions, subject)}>
+        <Button
+          variant="link"
+          onClick={() =>
+            askWhy(actions, isAboutOutage(item, store.getState()) ? undefined : subject)
+          }
+        >
           {messages.events.why}
         </Button>
       )}

@@ -7,6 +7,7 @@ import type { JSX } from 'react';
 import { englishWhy } from '#i18n/en/why.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { WhyExplanation as Answer, WhyReason } from '#protocol/explain/why.ts';
+import { mergeReasons, type Bullet } from '#i18n/merge-reasons.ts';
 import { formatTime } from '#i18n/measure.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -28,22 +29,26 @@ function selectionOf({ fact, event, at }: WhyReason): Selection | undefined {
 }
 
 /** Renders a reason's text, with its timestamp if that differs from the time shown. */
-function Text({ reason }: { readonly reason: WhyReason }): JSX.Element {
+function Text({ reason }: { readonly reason: Bullet }): JSX.Element {
   const why = useMessages(englishWhy);
-  const { rule } = why.reason(reason.fact);
+  const { fact, merged, isPast } = reason;
+  const { rule } = why.reason(fact);
+  const text = withCode((code) =>
+    merged ? why.merged(merged, isPast) : why.reason(fact, code, isPast).text,
+  );
   return (
     <>
       {reason.of !== undefined && (
         <span className="reason-time">{why.asOf(`${formatTime(reason.of)} s`)} </span>
       )}
-      <SentenceText spans={withCode((code) => why.reason(reason.fact, code, reason.isPast).text)} />
+      <SentenceText spans={text} />
       {rule !== undefined && <small>{rule}</small>}
     </>
   );
 }
 
 /** Renders a reason, as a button if it links to an event. */
-function Reason({ reason }: { readonly reason: WhyReason }): JSX.Element {
+function Reason({ reason }: { readonly reason: Bullet }): JSX.Element {
   const { select, seek } = useActions();
   const why = useMessages(englishWhy);
   const selection = selectionOf(reason);
@@ -83,7 +88,7 @@ function Reasons({ answer }: { readonly answer: Answer }): JSX.Element {
     <>
       {answer.reasons.length > 0 && (
         <ul className="reasons">
-          {answer.reasons.map((reason, place) => (
+          {mergeReasons(answer.reasons).map((reason, place) => (
             <li key={place}>
               <Reason reason={reason} />
             </li>

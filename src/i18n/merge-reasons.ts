@@ -1,0 +1,91 @@
+/** Merges the reasons of an explanation that differ only in the members' names. */
+
+import { groupBy } from '#base/group-by.ts';
+import { sortedNames } from '#base/sorted-names.ts';
+import { diskDamageOf } from '#protocol/disk-damage.ts';
+import type { WhyFact, WhyReason } from '#protocol/explain/why.ts';
+import type { FeedEvent } from '#protocol/feed.ts';
+
+export interface MergedFact {
+  /** The first of the facts. */
+  readonly fact: WhyFact;
+  /** Empty if the candidates are waiting for different voters. */
+  readonly members: readonly string[];
+  /** For `no-ballot`. */
+  readonly candidates: readonly string[];
+}
+
+/** A merged bullet links to the event of its first reason. */
+export interface Bullet extends WhyReason {
+  readonly merged?: MergedFact;
+}
+
+/** Other exits come with a description of the member's disk. */
+const isPlainExit = (event: FeedEvent): boolean =>
+  event.type === 'crashed'
+    ? !diskDamageOf(event.reason)
+    : event.type === 'killed' && !event.powerLoss;
+
+/** Returns the member that a fact is about, if its sentence can name several. */
+function memberOf(fact: WhyFact): string | undefined {
+  switch (fact.type) {
+    case 'ballot':
+    case 'no-ballot':
+    case 'missing-ack':
+    case 'voted-for':
+      return fact.voter;
+    case 'silent':
+      return fact.member;
+    case 'happened':
+      return isPlainExit(fact.item.fact) ? fact.item.member : undefined;
+    default:
+      return undefined;
+  }
+}
+
+/** Replaces the names that merged facts differ in. */
+export function withNames(fact: WhyFact, member: string, candidate: string): WhyFact {
+  switch (fact.type) {
+    case 'no-ballot':
+      return { ...fact, voter: member, candidate };
+    case 'voted-for':
+      return {
+        ...fact,
+        voter: member,
+        votedFor: fact.votedFor === fact.voter ? member : fact.votedFor,
+      };
+    case 'ballot':
+    case 'missing-ack':
+      return { ...fact, voter: member };
+    case 'silent':
+      return { ...fact, member };
+    case 'happened':
+      return { ...fact, item: { ...fact.item, member } };
+    default:
+      return fact;
+  }
+}
+
+function keyOf(reason: WhyReason): unknown {
+  const { fact, of, isPast } = reason;
+  if (memberOf(fact) === undefined) return reason;
+  return fact.type === 'happened'
+    ? JSON.stringify(fact.item.fact)
+    : JSON.stringify([withNames(fact, '', ''), of, isPast]);
+}
+
+export function mergeReasons(reasons: readonly WhyReason[]): readonly Bullet[] {
+  return [...groupBy(reasons, keyOf).values()].map((group) => {
+    const [first] = group;
+    if (group.length === 1) return first;
+    const members = sortedNames(group.flatMap(({ fact }) => memberOf(fact) ?? []));
+    const candidates = sortedNames(
+      group.flatMap(({ fact }) => (fact.type === 'no-ballot' ? fact.candidate : [])),
+    );
+    const hasEveryPair = members.length * candidates.length <= group.length;
+    return {
+      ...first,
+      merged: { fact: first.fact, members: hasEveryPair ? members : [], candidates },
+    };
+  });
+}
