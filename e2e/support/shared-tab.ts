@@ -60,6 +60,17 @@ const isReady = async (page: Page, site: string, mayShowLesson: boolean): Promis
     mayShowLesson ? '.run-summary, .guided' : '.run-summary',
   );
 
+/** Opens a link in the loaded page, with empty storage. */
+export async function openInPlace(page: Page, url: URL): Promise<void> {
+  url.searchParams.set('scope', randomUUID());
+  await page.evaluate((href) => {
+    sessionStorage.clear();
+    localStorage.clear();
+    history.replaceState(null, '', href);
+    dispatchEvent(new HashChangeEvent('hashchange'));
+  }, url.href);
+}
+
 /** Makes the test's first navigation reuse the loaded page, with its own database. */
 function keepLoaded(page: Page, site: string): void {
   page.goto = async (address) => {
@@ -67,13 +78,7 @@ function keepLoaded(page: Page, site: string): void {
     const url = new URL(address, site);
     if (url.origin + url.pathname !== site)
       throw new Error(`${address} is not the playground: use LOADS_PAGE`);
-    url.searchParams.set('scope', randomUUID());
-    await page.evaluate((href) => {
-      sessionStorage.clear();
-      localStorage.clear();
-      history.replaceState(null, '', href);
-      dispatchEvent(new HashChangeEvent('hashchange'));
-    }, url.href);
+    await openInPlace(page, url);
     return null;
   };
 }
