@@ -4,7 +4,7 @@ import { assertDefined } from '#base/assert.ts';
 import { simTime } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
 import { KVService, WatchService } from '#etcd/api/rpc.ts';
-import { describeCall } from '#node/cli/playground/chaos/call-description.ts';
+import { describeCall, sharesKey } from '#node/cli/playground/chaos/call-description.ts';
 import { CallSwapper } from '#node/cli/playground/chaos/call-swapper.ts';
 import { formatSwaps } from '#node/cli/playground/chaos/chaos-report.ts';
 import type { BackendConnection, BackendListener } from '#node/server/connection.ts';
@@ -21,12 +21,12 @@ import { PROGRAMS } from '#sim/traffic/programs.ts';
 const ignore = (): void => undefined;
 const QUIET = { programs: PROGRAMS, print: ignore, output: ignore };
 
-/** Returns a put whose key is the call's number. */
-const put = (call: number): ExternalRequest => ({
+/** Returns a put whose key defaults to the call's number. */
+const put = (call: number, key = String(call)): ExternalRequest => ({
   do: 'call',
   call,
   method: KVService.Put.path,
-  body: Uint8Array.of(10, String(call).length, ...utf8(String(call))),
+  body: Uint8Array.of(10, key.length, ...utf8(key)),
 });
 const post = (call: number, method: string, body: object): ExternalRequest => ({
   do: 'http',
@@ -202,15 +202,73 @@ describe('CallSwapper', () => {
     expect(lines).toHaveLength(22);
     expect(lines[11]).toContain(` ${swapper.count - 20} more`);
   });
+
+  it.each([
+    ['a few', (call: number) => call > 90 && call < 110],
+    ['many', (call: number) => call > 40],
+  ])('lists %s swaps of the same key first, and counts the omitted ones', (_, isSameKey) => {
+    const { swapper, connect, awaitRevision } = start();
+    const connection = connect();
+    let sameKeySwaps = 0;
+    for (let call = 1; call < 200; call += 2) {
+      connection.send(put(call));
+      connection.send(put(call + 1, isSameKey(call) ? String(call) : 'other'));
+      if (awaitRevision(call) > awaitRevision(call + 1) && isSameKey(call)) sameKeySwaps++;
+    }
+    const report = formatSwaps(swapper.swaps);
+    const [sameKey, others] = report.split('Other swaps:');
+    expect(sameKey?.match(/put (\d+) +put \1\n/g)).toHaveLength(Math.min(sameKeySwaps, 16));
+    expect(others?.match(/put other/g)).toHaveLength(Math.max(20 - sameKeySwaps, 4));
+    const omitted = [...report.matchAll(/(\d+) more/g)].map(([, count]) => Number(count));
+    expect(omitted.reduce((sum, count) => sum + count, 20)).toBe(swapper.count);
+  });
+});
+
+describe('sharesKey', () => {
+  const [a, b, c] = ['a', 'b', 'c'].map((key) => btoa(key));
+  const nested = { request_txn: { success: [{ request_put: { key: b } }] } };
+
+  it.each([
+    ['deleterange', { key: b }, true],
+    ['range', { key: a, range_end: c }, true],
+    ['range', { key: a, range_end: b }, false],
+    ['put', { key: a, value: b }, false],
+    ['txn', { compare: [{ key: b }] }, true],
+    ['txn', { failure: [nested] }, true],
+    ['compaction', {}, false],
+    ['put', {}, false],
+    ['range', { key: null, range_end: null }, false],
+    ['txn', { failure: [null, {}, { request_txn: {} }, { request_put: null }] }, false],
+  ])('compares a put of b with %s %j', (method, body, expected) => {
+    expect(sharesKey(put(1, 'b'), post(2, method, body))).toBe(expected);
+    expect(sharesKey(post(2, method, body), put(1, 'b'))).toBe(expected);
+  });
 });
 
 describe('describeCall', () => {
   it.each([
     ['txn a', post(1, 'txn', { success: [{ request_put: { key: btoa('a') } }] })],
     ['put a\\n\\x1b', post(1, 'put', { key: btoa('a\n\u001B') })],
-    [`put ${'a'.repeat(56)}…`, post(1, 'put', { key: btoa('a'.repeat(99)) })],
+    [`put ${'a'.repeat(56)}`, put(1, 'a'.repeat(56))],
+    [`put k ${'a'.repeat(54)}…`, post(1, 'put', { key: btoa('k'), value: btoa('a'.repeat(99)) })],
     ['Txn', { ...put(1), method: KVService.Txn.path, body: Uint8Array.of(255) }],
   ])('returns %s', (text, request) => {
     expect(describeCall(request)).toBe(text);
+  });
+
+  it('keeps both ends of a long key, and the start of its value', () => {
+    const body = { key: btoa(`/jobs/${'a'.repeat(99)}/17`), value: btoa('v'.repeat(99)) };
+    expect(describeCall(post(1, 'put', body))).toMatch(
+      /^put \/jobs\/a{10}…\w{4}…a{31}\/17 v{11}…$/,
+    );
+  });
+
+  it.each<[string, (key: string) => ExternalRequest]>([
+    ['a put', (key) => put(1, key)],
+    ['a txn', (key) => post(1, 'txn', { compare: [{ key: 'YQ==' }, { key: btoa(key) }] })],
+    ['a URL', (key) => post(1, key, {})],
+  ])('distinguishes long keys in %s, wherever they differ', (_, request) => {
+    const keys = [0, 58, 62, 98, 99].map((at) => `${'a'.repeat(at)}b`.padEnd(100, 'a'));
+    expect(new Set(keys.map((key) => describeCall(request(key)))).size).toBe(keys.length);
   });
 });

@@ -7,7 +7,7 @@
  */
 
 import { createPrng, type Prng } from '#base/prng.ts';
-import { describeCall, isRead } from '#node/cli/playground/chaos/call-description.ts';
+import { describeCall, isRead, sharesKey } from '#node/cli/playground/chaos/call-description.ts';
 import type { Backend, BackendConnection } from '#node/server/connection.ts';
 import type { CallInterceptor } from '#node/server/headless-setup.ts';
 import type { ExternalInput, ExternalRequest } from '#sim/external-clients/input.ts';
@@ -23,11 +23,13 @@ const INTERVAL_MIN = 2;
 const INTERVAL_MAX = 16;
 const MISSES_PER_STEP = 4;
 const MISSES_MAX = (INTERVAL_MAX - INTERVAL_MIN) * MISSES_PER_STEP;
-/** The report lists this many of the first swaps, and as many of the last. */
-const LISTED = 10;
+const LISTED_MAX = 20;
+/** Rows reserved for other swaps, because the order of different keys can matter too. */
+const OTHERS_LISTED_MIN = 4;
 
 export interface Swap {
-  /** Counts from 1, since the start or the last reset. */
+  readonly isSameKey: boolean;
+  /** Counts the swaps with the same `isSameKey` from 1, since the start or the last reset. */
   readonly number: number;
   readonly atMicros: number;
   readonly earlier: string;
@@ -56,16 +58,16 @@ export class CallSwapper implements CallInterceptor {
   #held: HeldCall | undefined;
   /** Rises when no call overtakes a held one, and falls when one does. */
   #misses = 0;
-  #swaps: Swap[] = [];
+  #swaps: Record<'sameKey' | 'others', Swap[]> = { sameKey: [], others: [] };
   #count = 0;
 
   constructor(seed: number) {
     this.#random = createPrng(seed, 'application-chaos/swaps');
   }
 
-  /** The first and last swaps since the start or the last reset. */
+  /** The first and last swaps since the start or the last reset, those of the same key first. */
   get swaps(): readonly Swap[] {
-    return this.#swaps;
+    return [...this.#swaps.sameKey, ...this.#swaps.others];
   }
 
   /** The number of all swaps. */
@@ -112,7 +114,7 @@ export class CallSwapper implements CallInterceptor {
   }
 
   poll(sim: Clock): void {
-    if (sim !== this.#sim) this.#swaps = [];
+    if (sim !== this.#sim) this.#swaps = { sameKey: [], others: [] };
     this.#sim = sim;
     const held = this.#held;
     if (held === undefined) return;
@@ -171,13 +173,19 @@ export class CallSwapper implements CallInterceptor {
 
   #record(earlier: ExternalRequest, later: ExternalRequest): void {
     this.#count++;
-    this.#swaps.push({
-      number: (this.#swaps.at(-1)?.number ?? 0) + 1,
+    const { sameKey, others } = this.#swaps;
+    const isSameKey = sharesKey(earlier, later);
+    const group = isSameKey ? sameKey : others;
+    group.push({
+      isSameKey,
+      number: (group.at(-1)?.number ?? 0) + 1,
       atMicros: this.#sim?.now ?? 0,
       earlier: describeCall(earlier),
       later: describeCall(later),
     });
-    if (this.#swaps.length > 2 * LISTED) this.#swaps.splice(LISTED, 1);
+    if (sameKey.length + others.length <= LISTED_MAX) return;
+    const trimmed = others.length > OTHERS_LISTED_MIN ? others : sameKey;
+    trimmed.splice(Math.floor(trimmed.length / 2), 1);
   }
 }
 

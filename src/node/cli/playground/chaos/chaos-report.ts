@@ -19,8 +19,16 @@ export function formatFaultEvents(events: readonly FaultEvent[]): string {
   ]);
 }
 
-/** Returns a table of the swaps, with a row for those that are left out. */
+/** Returns one table, or two if only some of the swaps share a key. */
 export function formatSwaps(swaps: readonly Swap[]): string {
+  const sameKey = swaps.filter(({ isSameKey }) => isSameKey);
+  const others = swaps.filter(({ isSameKey }) => !isSameKey);
+  if (sameKey.length === 0 || others.length === 0) return formatSwapTable(swaps);
+  return `  On the same key:\n${formatSwapTable(sameKey)}\n\n  Other swaps:\n${formatSwapTable(others)}`;
+}
+
+/** Returns a table of the swaps, with a row for those that are left out. */
+function formatSwapTable(swaps: readonly Swap[]): string {
   return formatTable([
     ['Time', 'Arrived first', 'Overtaken by'],
     ...swaps.flatMap(({ number, atMicros, earlier, later }, i) => {
