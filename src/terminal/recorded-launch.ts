@@ -133,7 +133,7 @@ function readRecordedFlags(
     const row = known.find((each) => each.flag === flag);
     if (row === undefined)
       return problem(
-        `play ${command} takes --FLAG=VALUE with etcd's ${command === 'new' ? 'cluster-wide ' : ''}flags, not ${JSON.stringify(word.text)}`,
+        `play ${command} takes --FLAG=VALUE with etcd's ${command === 'new' ? 'cluster-wide ' : ''}flags, not ${JSON.stringify(word.text)}. ${suggestFlag(command, word.text, known)}`,
         word.column,
       );
     const value = readValue(row.kind, text);
@@ -146,6 +146,25 @@ function readRecordedFlags(
     ...(Object.keys(settings).length > 0 ? { settings } : {}),
   };
   return { type: 'ok', flags: all };
+}
+
+/** Says what to use instead of a word that is not a recorded flag. */
+function suggestFlag(
+  command: 'launch' | 'new',
+  word: string,
+  known: readonly RecordedFlag[],
+): string {
+  const name = /^--([^=]+)/.exec(word)?.[1];
+  if (name === 'auto-compaction-mode' || name === 'auto-compaction-retention')
+    return 'Use --auto-compaction=1h to keep an hour of history, or --auto-compaction=1000 to keep 1,000 revisions.';
+  const row = known.find(({ flag }) => flag === name);
+  if (row !== undefined) return `Use --${row.flag}=${row.kind === 'switch' ? 'true' : 'VALUE'}.`;
+  const setting = SETTINGS.find(({ flag }) => flag === name);
+  if (setting?.type === 'choice' && setting.launchFlag !== undefined)
+    return `Use --${setting.launchFlag}=true for --${setting.flag}=${setting.choice}.`;
+  return command === 'new'
+    ? 'For other flags, run play new --empty, and start each member with the etcd command.'
+    : 'For other flags, start the member with the etcd command.';
 }
 
 function readValue(kind: Kind, text: string): Value {

@@ -10,6 +10,7 @@ import { memberConfigs, optionsFromInput } from '#sim/run/options.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { anySettings } from '#sim/testing/any-sim-command.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
+import { withLegacyWording } from '#terminal/play/legacy-wording.ts';
 import { NEW_SETTINGS } from '#terminal/play/play-settings.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 
@@ -49,17 +50,34 @@ it.each([
   expect(decodeRunSpec(encodeRunSpec(loaded.spec)).type === 'error').toBe(warns);
 });
 
+const parseNew = (flag: string) =>
+  parsePlay(['new', '--', flag].map((text) => ({ type: 'word', text, column: 1, quoted: false })));
+
 it.each([
   ['--data-dir=a', "etcd's cluster-wide flags"],
+  ['--data-dir=a', 'run play new --empty, and start each member with the etcd command'],
+  ['--auto-compaction-retention=1h', 'Use --auto-compaction=1h to keep'],
+  ['--auto-compaction-mode=revision', '--auto-compaction=1000 to keep'],
+  ['--metrics=extensive', 'Use --extensive-metrics=true for --metrics=extensive'],
+  ['--auth-token-ttl', 'Use --auth-token-ttl=VALUE'],
   ['--auth-token=jwt', '--auth-token: not of the form'],
   ['--auth-token-ttl=0', '--auth-token-ttl: the value must be at least 1'],
   ['--heartbeat-interval=1s', 'at least 5 times'],
 ])('rejects play new -- %s', (flag, message) => {
-  const words = ['new', '--', flag].map((text) => ({
-    type: 'word' as const,
-    text,
-    column: 1,
-    quoted: false,
-  }));
-  expect(parsePlay(words)).toMatchObject({ message: expect.stringContaining(message) });
+  expect(parseNew(flag)).toMatchObject({ message: expect.stringContaining(message) });
+});
+
+it.each([
+  ['--auto-compaction=1h', { autoCompaction: { retentionMicros: 3_600_000_000 } }],
+  ['--auto-compaction=1000', { autoCompaction: { retentionRevisions: 1000 } }],
+  ['--extensive-metrics=true', { extensiveMetrics: true }],
+])('accepts the suggested play new -- %s', (flag, settings) => {
+  expect(parseNew(flag)).toMatchObject({ command: { options: { settings } } });
+});
+
+it('leaves the suggestion out of an error that a scenario pipes or stores', () => {
+  const read = parseNew('--metrics=extensive');
+  expect(read.type === 'error' && withLegacyWording(read.message)).toBe(
+    `play new takes --FLAG=VALUE with etcd's cluster-wide flags, not "--metrics=extensive"`,
+  );
 });

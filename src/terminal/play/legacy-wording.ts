@@ -15,6 +15,9 @@ import { PROFILE_CHOICES_TEXT, PROFILES_DEFAULT_FIRST } from '#base/etcd-version
 
 const PLAY_HELP = new RegExp(`${escapeRegExp(HELP_HEAD)}.*?${escapeRegExp(HELP_TAIL)}`, 'gs');
 
+/** The suggestion depends on the rejected flag, so a row cannot remove it. */
+const FLAG_SUGGESTION = /(takes --FLAG=VALUE with etcd's .*")\. [^"\n]*\./g;
+
 /** The lists of profiles grow with each etcd release. */
 const LEGACY_PROFILES = {
   [PROFILES_DEFAULT_FIRST.join('|')]: '3.5|3.6|3.4.23',
@@ -32,5 +35,6 @@ export function withLegacyWording(output: string): string {
   return restore(output, LEGACY.other)
     .replaceAll(PLAY_HELP, (help) => restore(help, { ...LEGACY_PROFILES, ...LEGACY.help }))
     .replace(/(?<=there are new, start, ).*(?=, traffic)/, LEGACY.faultCommands)
+    .replaceAll(FLAG_SUGGESTION, '$1')
     .replace(/play: .*/g, (error) => restore(error, { ...LEGACY_PROFILES, ...LEGACY.errors }));
 }
