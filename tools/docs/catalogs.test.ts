@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 
 import { BREAK_RECIPES } from '#analysis/chaos/break-recipes.ts';
 import { ViolationMonitor } from '#analysis/checker/live/violation-monitor.ts';
-import { sampleEvery } from '#base/testing/sampling.ts';
+import { sampleEvery, sampleOutsideCi } from '#base/testing/sampling.ts';
 import { listFolder } from '#node/files/list-folder.ts';
 import { EXPERIMENT_IDS, type ExampleSummary } from '#protocol/examples.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
@@ -110,7 +110,7 @@ function violationsOf({ script }: Lesson): readonly string[] {
 }
 
 describe('experiments', () => {
-  it.each(sampleEvery(6, EXPERIMENT_IDS))(
+  it.each(sampleOutsideCi(6, EXPERIMENT_IDS))(
     '%s violates a guarantee only because of its broken rule',
     (id) => {
       const text = exampleText(id);

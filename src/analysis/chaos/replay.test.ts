@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+import { CI_AND_FULL_RUN, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { TINY_LAYOUT, withThresholds } from '#base/testing/tiny-thresholds.ts';
 
 import { chaosOptions } from '#analysis/chaos/clusters.ts';
@@ -66,7 +66,7 @@ it(
 
 it(
   'a chaos run with killed and restarted clients converts to a scenario with the same trace',
-  FULL_RUN_ONLY,
+  CI_AND_FULL_RUN,
   () => {
     // Regression from seed 671: the restarted client's name could not be parsed.
     const once = runChaos(seedPlan(671, 3, 33_000_000, mixOfSeed(671), []), createEtcdHost());

@@ -5,7 +5,7 @@ import { BREAK_RECIPES } from '#analysis/chaos/break-recipes.ts';
 import { runCheckedScenario } from '#analysis/chaos/checked-scenario.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { PROFILES } from '#base/etcd-version.ts';
-import { sampleEvery } from '#base/testing/sampling.ts';
+import { sampleOutsideCi } from '#base/testing/sampling.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
 /** Returns the properties violated in a rule's regression scenario. */
@@ -25,7 +25,7 @@ function violated(text: string, broken: readonly BrokenRule[]) {
 
 describe('known etcd issues are detected in their regression scenarios only when reintroduced', () => {
   it.each(
-    sampleEvery<readonly [BrokenRule, string]>(6, [
+    sampleOutsideCi<readonly [BrokenRule, string]>(6, [
       ['watch-back-in-time', 'a watch goes back in time after a partition and a snapshot'],
       ['watch-skip-slow', 'a slow watcher loses events'],
       [

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
-import { sampleEvery } from '#base/testing/sampling.ts';
+import { sampleOutsideCi } from '#base/testing/sampling.ts';
 import { listTree } from '#node/files/list-folder.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
 import { playStaged } from '#runtime/testing/staging.ts';
@@ -26,7 +26,7 @@ describe('known issues', () => {
     expect(files.toSorted()).toEqual(['fixed', ...KNOWN_ISSUE_IDS.map(knownIssueFile)].toSorted());
   });
 
-  it.each(sampleEvery(7, KNOWN_ISSUE_IDS))('%s', (id) => {
+  it.each(sampleOutsideCi(7, KNOWN_ISSUE_IDS))('%s', (id) => {
     const text = readFileSync(new URL(knownIssueFile(id), FOLDER), 'utf8');
     expect(text).toMatch(/^see: Reported: /m);
     expect(text, 'whether it is fixed').toMatch(

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 
-import { sampleEvery } from '#base/testing/sampling.ts';
+import { sampleOutsideCi } from '#base/testing/sampling.ts';
 import { filesUnder, runEtcdConformance } from '#node/conformance/etcd/run.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 
@@ -13,7 +13,7 @@ const FOLDER = fileURLToPath(new URL('../../../../testdata/transcripts', import.
 
 describe('simulated etcdctl and curl match the recorded output', () => {
   it.each(
-    sampleEvery(
+    sampleOutsideCi(
       4,
       nonEmpty(filesUnder(FOLDER, '.txt'), 'sessions').map((path) => [
         path.slice(FOLDER.length + 1),

@@ -4,7 +4,7 @@ import type { Operation, ReadAction, Watch } from '#analysis/checker/history/ope
 import { performedActions, possibleActions } from '#analysis/checker/history/txn-actions.ts';
 import { formatViolation } from '#analysis/checker/report/violation.ts';
 import { PROFILES } from '#base/etcd-version.ts';
-import { FULL_RUN_ONLY, IS_SAMPLED } from '#base/testing/sampling.ts';
+import { CI_AND_FULL_RUN, FULL_RUN_ONLY, IS_SAMPLED } from '#base/testing/sampling.ts';
 import { ERRORS } from '#etcd/api/errors.ts';
 import { WatchService } from '#etcd/api/rpc.ts';
 import { rewriting } from '#node/differential/grammar/tamper.ts';
@@ -169,6 +169,6 @@ it.each(FAULTS)('draws play $type with each of its flags', (fault) => {
   expect(words.flat()).toEqual(expect.arrayContaining([fault.type, ...flags]));
 });
 
-it('restarts a member that is still shutting down when the faults end', FULL_RUN_ONLY, () => {
+it('restarts a member that is still shutting down when the faults end', CI_AND_FULL_RUN, () => {
   expect(runGrammar(grammarPlan(87)).complete).toEqual([]);
 });

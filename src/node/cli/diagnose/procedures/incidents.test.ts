@@ -3,7 +3,7 @@
 import { describe, expect, it, type TestContext } from 'vitest';
 
 import { assertDefined } from '#base/assert.ts';
-import { sampleEvery } from '#base/testing/sampling.ts';
+import { sampleOutsideCi } from '#base/testing/sampling.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 import type { Incident } from '#node/cli/diagnose/procedures/incidents/incident.ts';
 import { judge, takeBaseline } from '#node/cli/diagnose/procedures/incidents/oracle.ts';
@@ -61,15 +61,18 @@ const INCIDENTS: Readonly<Record<string, Incident>> = {
 };
 
 describe.concurrent('following the advice', () => {
-  it.for(sampleEvery(3, Object.entries(INCIDENTS)))('repairs %s', async ([, incident], context) => {
-    const site = await reserveSite(context);
-    const result = await runIncident(site, incident, { program, patienceMillis: HANG_MILLIS });
-    // After later writes there are two histories, and one of them must be given up.
-    expect(result, JSON.stringify(result)).toMatchObject({
-      type: incident.laterWrites > 0 ? 'disclosed loss' : 'repaired',
-      disclosed: { unknown: [] },
-    });
-  });
+  it.for(sampleOutsideCi(3, Object.entries(INCIDENTS)))(
+    'repairs %s',
+    async ([, incident], context) => {
+      const site = await reserveSite(context);
+      const result = await runIncident(site, incident, { program, patienceMillis: HANG_MILLIS });
+      // After later writes there are two histories, and one of them must be given up.
+      expect(result, JSON.stringify(result)).toMatchObject({
+        type: incident.laterWrites > 0 ? 'disclosed loss' : 'repaired',
+        disclosed: { unknown: [] },
+      });
+    },
+  );
 });
 
 describe.concurrent('the oracle', () => {
