@@ -66,16 +66,18 @@ export function withNames(fact: WhyFact, member: string, candidate: string): Why
   }
 }
 
-function keyOf(reason: WhyReason): unknown {
+function keyOf(reason: WhyReason, next: WhyReason | undefined): unknown {
   const { fact, of, isPast } = reason;
-  if (memberOf(fact) === undefined) return reason;
+  // `older-term` relies on the ballot before it to name the voter.
+  if (memberOf(fact) === undefined || next?.fact.type === 'older-term') return reason;
   return fact.type === 'happened'
     ? JSON.stringify(fact.item.fact)
     : JSON.stringify([withNames(fact, '', ''), of, isPast]);
 }
 
 export function mergeReasons(reasons: readonly WhyReason[]): readonly Bullet[] {
-  return [...groupBy(reasons, keyOf).values()].map((group) => {
+  const groups = groupBy(reasons, (each) => keyOf(each, reasons[reasons.indexOf(each) + 1]));
+  return [...groups.values()].flatMap((group): Bullet | Bullet[] => {
     const [first] = group;
     if (group.length === 1) return first;
     const members = sortedNames(group.flatMap(({ fact }) => memberOf(fact) ?? []));
@@ -83,6 +85,8 @@ export function mergeReasons(reasons: readonly WhyReason[]): readonly Bullet[] {
       group.flatMap(({ fact }) => (fact.type === 'no-ballot' ? fact.candidate : [])),
     );
     const hasEveryPair = members.length * candidates.length <= group.length;
+    // Saving one bullet is not worth dropping the voters' names.
+    if (!hasEveryPair && group.length === 2) return group;
     return {
       ...first,
       merged: { fact: first.fact, members: hasEveryPair ? members : [], candidates },

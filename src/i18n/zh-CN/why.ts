@@ -658,7 +658,9 @@ function merged({ fact, members, candidates }: MergedFact, isPast = false): stri
           .text;
   // An event may quote an error.
   if (fact.type === 'happened') return text;
-  return (members.length === 1 ? text : text.replaceAll('它', '它们')).replace('两者', '双方');
+  return (members.length === 1 ? text : text.replaceAll('它', '它们'))
+    .replace('两者', '它们')
+    .replace('的一条消息', '有消息');
 }
 
 export const messages: ExplainMessages = {

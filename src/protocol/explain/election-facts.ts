@@ -67,6 +67,8 @@ export type ElectionFact =
       readonly peers: readonly string[];
       /** For `unreachable`, whether each campaign was cut off from a running voter. */
       readonly wasCut: boolean;
+      /** Set if other terms may have failed too, so that listing these would mislead. */
+      readonly isSample?: true;
       readonly faults?: readonly Obstacle[];
     }
   | { readonly type: 'voter-restarted'; readonly members: readonly string[] }

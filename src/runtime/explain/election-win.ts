@@ -94,12 +94,14 @@ function winReasons(
   const how = cause?.fact.type === 'leader-lost' ? cause.fact.how : undefined;
   const isLeaderHampered = how === 'cut' || (cause !== undefined && 'faults' in cause.fact);
   const since = cause?.at ?? previous?.from ?? 0;
+  // A quorum check notices a fault up to two timeouts late.
+  const faultAt = since - (how === 'quorum-lost' ? 2 * electionMicrosOf(context) : 0);
   const campaigns = campaignsIn(
     index.itemsBetween(index.endAt(previous?.from ?? -1), won.place),
   ).filter((each) =>
     each.term === undefined
       ? // The pre-votes of a leader that is still out of reach delay no one.
-        each.start.at >= since &&
+        each.start.at >= faultAt &&
         (!isLeaderHampered ||
           each.candidate !== previous?.leader ||
           voters.includes(each.candidate))

@@ -255,7 +255,10 @@ export function whySteppedDown(
     const [, ...successor] = whyReplaced(context, leader.name, known);
     const count = eventReason(facts, check.known);
     const hasGap = silent.some(({ fact }) => fact.type === 'silent' && isVague(fact.reason));
-    return [...(hasGap && loss.faults ? [cause, count] : [count, ...silent]), ...successor];
+    return [
+      ...(hasGap && 'faults' in cause.fact ? [cause, count] : [count, ...silent]),
+      ...successor,
+    ];
   }
   return whyNewerTerm(context, known);
 }

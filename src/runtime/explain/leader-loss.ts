@@ -73,7 +73,11 @@ export interface Loss {
 
 export function lossReason(leader: string, term: number, loss: Loss): WhyReason {
   const { how, known, peers = [], faults = [] } = loss;
-  const cause = faults.length > 0 && { faults: obstaclesOf(faults) };
+  const obstacles = obstaclesOf(faults);
+  // The peers of a lost quorum already are the stopped voters.
+  const stated = how === 'quorum-lost' ? peers.length : 0;
+  const isPlain = obstacles.length <= stated && obstacles.every(isPlainStop);
+  const cause = !isPlain && { faults: obstacles };
   return eventReason({ type: 'leader-lost', leader, term, how, peers, ...cause }, known);
 }
 
@@ -102,8 +106,7 @@ export function quorumLoss(context: ExplainContext, known: IndexedEvent): Loss {
   if (isForced(context, known)) return { how: 'forced', known };
   const faults = quorumFaults(context, known);
   const { down } = reachOf(context, known.actor, known.place);
-  const isPlain = faults.length <= down.length && obstaclesOf(faults).every(isPlainStop);
-  return { how: 'quorum-lost', known, ...(isPlain ? { peers: down } : { faults }) };
+  return { how: 'quorum-lost', known, peers: down, faults };
 }
 
 /** Explains a step-down for a higher term. */
@@ -238,7 +241,7 @@ export function whyLeaderLost(
   const left = departure(context, tenure);
   if (left !== undefined) return tell(left);
   const contact = lostContact(context, tenure);
-  const mayBeCut = contact?.faults?.some(({ obstacle }) => obstacle.type === 'cut-link') ?? true;
+  const mayBeCut = contact?.faults?.every(({ obstacle }) => obstacle.type === 'cut-link') ?? true;
   const loss = (mayBeCut ? separation(context, tenure) : undefined) ?? contact;
   if (loss !== undefined) return tell(loss);
   const candidacy = challenge(context, tenure);

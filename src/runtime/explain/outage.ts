@@ -13,8 +13,8 @@ import { campaignsIn } from '#runtime/feed/campaigns.ts';
 /** How far back to look for failed attempts, in election timeouts. */
 const RECENT_TIMEOUTS = 5;
 
-/** Each run's last cause that needed a replay, because the page repeats its queries. */
-const replayed = new WeakMap<
+/** Each run's last cause, because the page repeats its queries. */
+const remembered = new WeakMap<
   ExplainContext['run'],
   { readonly at: number; readonly cause: WhyReason | undefined }
 >();
@@ -24,13 +24,14 @@ async function causeOf(
   previous: Leadership,
 ): Promise<WhyReason | undefined> {
   const { to: at = Infinity } = previous;
-  const since = troubleSince(context, Math.min(at, context.now), previous);
-  if ((context.end > 0 && context.index.since <= since) || at > context.now)
-    return whyLeaderLost(context, previous);
-  const last = replayed.get(context.run);
+  if (at > context.now) return whyLeaderLost(context, previous);
+  const last = remembered.get(context.run);
   if (last?.at === at) return last.cause;
-  const cause = whyLeaderLost((await context.earlier(at, since)) ?? context, previous);
-  replayed.set(context.run, { at, cause });
+  const since = troubleSince(context, at, previous);
+  const isRetained = context.end > 0 && context.index.since <= since;
+  const then = isRetained ? context : await context.earlier(at, since);
+  const cause = whyLeaderLost(then ?? context, previous);
+  remembered.set(context.run, { at, cause });
   return cause;
 }
 
@@ -49,11 +50,25 @@ function withProcessFaults(context: ExplainContext, reason: WhyReason): WhyReaso
 /** The symptoms that a cause replaces. */
 const SYMPTOMS: ReadonlySet<string> = new Set([
   'silent',
-  'last-heard',
   'leader-lost',
   'quorum-check',
   'stepped-down',
 ]);
+
+/** Returns the latest attempts that a fault defeated. */
+function recentFailures(context: ExplainContext, since: number): readonly WhyReason[] {
+  const { index, now, end } = context;
+  const from = Math.max(since, now - RECENT_TIMEOUTS * electionMicrosOf(context));
+  const campaigns = campaignsIn(index.itemsBetween(index.endAt(from), end));
+  return whyCampaignsFailed(context, campaigns, { at: now, place: end }).flatMap(
+    (reason): WhyReason[] => {
+      const { fact } = reason;
+      if (fact.type !== 'campaigns-failed' || !(fact.faults || fact.wasCut)) return [];
+      const isSample = from > since || fact.terms.length > 1;
+      return [isSample ? { ...reason, fact: { ...fact, isSample } } : reason];
+    },
+  );
+}
 
 /** @param state the reasons that describe the cluster at the displayed time */
 export async function whyOutage(
@@ -61,13 +76,8 @@ export async function whyOutage(
   state: readonly WhyReason[],
 ): Promise<readonly WhyReason[]> {
   if (state.some(rulesOutQuorum)) return state.map((each) => withProcessFaults(context, each));
-  const { index, now, end } = context;
-  const previous = leadershipsUpTo(context, now).at(-1);
-  const recent = now - RECENT_TIMEOUTS * electionMicrosOf(context);
-  const items = index.itemsBetween(index.endAt(Math.max(recent, previous?.from ?? 0)), end);
-  const failures = whyCampaignsFailed(context, campaignsIn(items), { at: now, place: end }).filter(
-    ({ fact }) => fact.type === 'campaigns-failed' && (fact.faults !== undefined || fact.wasCut),
-  );
+  const previous = leadershipsUpTo(context, context.now).at(-1);
+  const failures = recentFailures(context, previous?.from ?? 0);
   const cause = previous && (await causeOf(context, previous));
   if (cause === undefined) return [...failures, ...state];
   const how = cause.fact.type === 'leader-lost' ? cause.fact.how : undefined;

@@ -62,6 +62,9 @@ function missingVotes(
   return isOrdinary ? [] : sufficientFaults(faults, enough);
 }
 
+/** By the start of each ended campaign, because the page repeats its queries. */
+const missedBy = new WeakMap<IndexedEvent, readonly ObservedFault[]>();
+
 /** Returns undefined if the campaign succeeded, is still open, or shows no reason. */
 export function setbackOf(
   context: ExplainContext,
@@ -77,7 +80,8 @@ export function setbackOf(
   if (end !== undefined && isRaft(end, ['became-candidate', 'became-leader'])) return undefined;
   const isPreVote = start.raft?.type === 'became-pre-candidate';
   if (end === undefined && (isPreVote || until.place === context.end)) return undefined;
-  const faults = missingVotes(context, start, end ?? until);
+  const faults = (end && missedBy.get(start)) ?? missingVotes(context, start, end ?? until);
+  if (end !== undefined) missedBy.set(start, faults);
   if (faults.length > 0) return { reason: 'obstructed', faults };
   if (end === undefined) return undefined;
   const obstacle = processFaultAt(context, actor, end.place + 1);

@@ -58,6 +58,12 @@ const DEMOS = {
     FIVE,
     ['play kill leader', 'play timeout etcd-1', 0.005, 'play kill etcd-1', 4],
   ],
+  'a kill that completes a cut': [
+    7,
+    {},
+    ['play link etcd-3 <> etcd-1 --cut', 3, 'play kill etcd-2', 4],
+  ],
+  'a long outage on slow links': [7, FIVE, ['play link all <> all --latency 2500ms', 20]],
   'a killed majority': [7, {}, ['play kill etcd-2 etcd-3', 3]],
 } as const;
 

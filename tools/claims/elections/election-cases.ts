@@ -85,7 +85,7 @@ const VARIANTS: Readonly<Record<string, Variant>> = {
 const TARGETS = {
   WHO: ['LEADER', 'FOLLOWER', 'followers', 'all'],
   WAY: [
-    ...['FOLLOWER', 'followers'].flatMap((to) => [
+    ...['followers', 'FOLLOWER'].flatMap((to) => [
       `LEADER > ${to}`,
       `${to} > LEADER`,
       `LEADER <> ${to}`,

@@ -85,11 +85,14 @@ function campaignsFailed({
   candidates,
   peers,
   wasCut,
+  isSample,
   faults = [],
 }: FactOf<'campaigns-failed'>): WhySentence {
   const isPreVote = terms.length === 0;
   const [who, others] = [englishList(candidates), englishList(peers)];
-  const when = `${terms.length === 1 ? 'Term' : 'Terms'} ${englishList(termRanges(terms))}`;
+  const when = isSample
+    ? 'Recent elections'
+    : `${terms.length === 1 ? 'Term' : 'Terms'} ${englishList(termRanges(terms))}`;
   const failed = (why: string, rule: string): WhySentence =>
     isPreVote
       ? { text: `Pre-voting failed without starting a new term: ${why}.`, rule: RULE.preVote }

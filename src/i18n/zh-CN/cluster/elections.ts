@@ -11,7 +11,7 @@ import { isPlainStop } from '#protocol/request-record.ts';
 
 type FactOf<T extends ElectionFact['type']> = Extract<ElectionFact, { readonly type: T }>;
 
-function unheard({ leader, peers, faults = [] }: FactOf<'leader-lost'>, who: string): string {
+function unheard({ leader, term, peers, faults = [] }: FactOf<'leader-lost'>, who: string): string {
   const [fault] = faults;
   const cause = chineseObstacles(faults, true);
   if (fault?.type === 'slow-disk' && fault.member === leader)
@@ -19,7 +19,7 @@ function unheard({ leader, peers, faults = [] }: FactOf<'leader-lost'>, who: str
   if (fault?.type !== 'clock-rate')
     return `${cause}，所以 ${chineseList(peers)} 没有及时收到${who} 的心跳。`;
   return fault.member === leader
-    ? `${cause}，所以${who} 发送心跳的间隔过长。`
+    ? `${cause}，所以它作为任期 ${term} 的领导者，发送心跳的间隔过长。`
     : `${cause}，所以还没等到${who} 的下一次心跳就超时了。`;
 }
 
@@ -78,6 +78,7 @@ function campaignsFailed({
   candidates,
   peers,
   wasCut,
+  isSample,
   faults = [],
 }: FactOf<'campaigns-failed'>): WhySentence {
   const [who, others] = [chineseList(candidates), chineseList(peers)];
@@ -85,7 +86,7 @@ function campaignsFailed({
   const failed = (why: string, rule: string): WhySentence =>
     terms.length === 0
       ? { text: `预投票未通过，任期没有因此增加：${why}。`, rule: RULE.preVote }
-      : { text: `${when} 没有选出领导者：${why}。`, rule };
+      : { text: `${isSample ? '最近的选举' : `${when} `}没有选出领导者：${why}。`, rule };
   switch (reason) {
     case 'split-vote':
       return {
