@@ -47,6 +47,15 @@ test('a screen reader keeps Space for the control that it pressed @ci', async ({
   await expect(playButton(page)).toHaveAccessibleName('Run');
 });
 
+test('a blank line in the terminal leaves Space to the page', async ({ playground, page }) => {
+  await playground.open(link('terminal.why').slice(1));
+  await page.getByRole('textbox', { name: 'Command line' }).click();
+  await page.keyboard.press('Space');
+  await page.getByRole('tab', { name: 'Rules' }).click();
+  await page.keyboard.press('Space');
+  await expect(playButton(page)).toHaveAccessibleName('Pause');
+});
+
 interface Scene {
   readonly address: string;
   readonly prepare?: (page: Page) => Promise<unknown>;
@@ -86,9 +95,9 @@ async function controlsOf(page: Page) {
 }
 
 async function open(page: Page, { address, prepare }: Scene) {
-  const before = await page.locator('.page').elementHandle();
+  await page.locator('.page').evaluate((old) => old.setAttribute('data-old', ''));
   await openInPlace(page, new URL(`./${address}`, page.url()));
-  await page.waitForFunction((old) => old?.isConnected === false, before);
+  await expect(page.locator('[data-old]')).toHaveCount(0);
   await expect(page.locator('.member-button, .lesson-picture').first()).toBeVisible();
   await prepare?.(page);
   await expect(playButton(page)).toBeEnabled();
@@ -153,10 +162,11 @@ test.describe('shortcuts work after a click on any control', () => {
   test.use(LOADS_PAGE);
 
   for (const [name, scene] of Object.entries(SCENES))
-    test(`in ${name} @ci`, async ({ playground: { page } }) => {
-      test.setTimeout(1_800_000);
+    test(`in ${name} @ci`, async ({ playground, page }) => {
+      test.setTimeout(900_000);
       page.on('popup', (popup) => void popup.close());
-      await page.goto('./');
+      // A link replaces the run in place only once the page has started.
+      await playground.open(link('log').slice(1));
       await open(page, scene);
       const kinds = new Set((await controlsOf(page)).map(({ kind }) => kind));
       expect(kinds.size).toBeGreaterThan(5);

@@ -30,11 +30,14 @@ export const hasPointerFocus = (target: EventTarget | null): boolean =>
 export const followsClick = ({ target, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean =>
   !(ctrlKey || metaKey || altKey) && hasPointerFocus(target);
 
+/** WebKitGTK reports no `key` for Shift+Tab. */
+export const isTab = ({ key, code }: KeyboardEvent): boolean => key === 'Tab' || code === 'Tab';
+
 function noteKey(event: KeyboardEvent): void {
   const { key, target } = event;
   // A pop-up returns the focus to its opener, which the user reached before these keys.
   if (target instanceof Element && target.closest(POPUP) !== null) return;
-  if (key === 'Tab') setPressed(false);
+  if (isTab(event)) setPressed(false);
   else if (followsClick(event) && key.startsWith('Arrow')) lastArrow = event;
 }
 

@@ -3,7 +3,7 @@
  * returns with the first key instead of the click, so menus stay open and a tap opens no keyboard.
  */
 
-import { hasPointerFocus, NEEDS_KEYS } from '#web/shared/commands/pointer-focus.ts';
+import { hasPointerFocus, isTab, NEEDS_KEYS } from '#web/shared/commands/pointer-focus.ts';
 import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 
@@ -119,13 +119,13 @@ export function passToTerminal(event: KeyboardEvent, state: PlaygroundState): bo
   const { key, target, ctrlKey, metaKey } = event;
   if (!(target instanceof Element) || target.closest('dialog, [role="menu"]')) return false;
   if (state.dialog !== undefined || state.choosing !== undefined) return false;
-  if (key === 'Tab' || target.closest(NEEDS_KEYS)) {
+  if (isTab(event) || target.closest(NEEDS_KEYS)) {
     receiver = 'page';
     return false;
   }
   if (isLoading) return typeAhead(event);
   const prompt = receiver === 'terminal' ? activePrompt() : null;
-  if (prompt === null || !isForPrompt(event, prompt.value, state)) {
+  if (prompt === null || !isForPrompt(event, prompt.value.trim(), state)) {
     // A digit selects a member for the next shortcut.
     if (prompt === null || /^(Escape|\d)$/.test(key)) receiver = 'page';
     return false;
