@@ -83,12 +83,18 @@ it.each<[string, Rule[], string[]]>([
   ],
   [
     'drops a finding that another explains away in the same period',
-    [found('network', 'b', 0, { unlessAnywhere: ['disk-slow'] }), found('disk-slow', 'a', 1)],
+    [
+      found('network', 'b', 0, { rivals: { why: 'same-period', causes: ['disk-slow'] } }),
+      found('disk-slow', 'a', 1),
+    ],
     ['disk-slow'],
   ],
   [
     'keeps it if the other is much later',
-    [found('network', 'b', 0, { unlessAnywhere: ['disk-slow'] }), found('disk-slow', 'a', 60)],
+    [
+      found('network', 'b', 0, { rivals: { why: 'same-period', causes: ['disk-slow'] } }),
+      found('disk-slow', 'a', 60),
+    ],
     ['disk-slow', 'network'],
   ],
 ])('%s', (_, rules, expected) => {

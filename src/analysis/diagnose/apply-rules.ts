@@ -5,11 +5,10 @@ import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember } from '#analysis/diagnose/facts/find-member.ts';
 import { isAfter, loggedBy } from '#analysis/diagnose/facts/starts.ts';
 import {
-  isBystander,
   isSamePeriod,
   outlasts,
   outweighs,
-  wasCutOffBefore,
+  mayAccountFor,
   rankFindings,
   type Candidate,
 } from '#analysis/diagnose/rank-findings.ts';
@@ -19,8 +18,9 @@ import { proveTargets } from '#analysis/diagnose/repair/prove-targets.ts';
 import { UNEXPLAINED_RULES, withFatalLines } from '#analysis/diagnose/rules/crashes/unexplained.ts';
 import { clockTime, isNear, SECOND } from '#analysis/diagnose/rules/performance/timing.ts';
 import { kindOf, quote, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import { REPAIR_BLOCKED } from '#analysis/diagnose/rules/storage/wal.ts';
 import type { Cause } from '#analysis/findings/cause.ts';
-import type { Evidence, Finding, Values } from '#analysis/findings/diagnosis.ts';
+import type { Evidence, Finding, Replaced, Values } from '#analysis/findings/diagnosis.ts';
 import type { Setup } from '#analysis/findings/setup.ts';
 import { SERVER_SETTINGS } from '#analysis/logs/messages/identity.ts';
 
@@ -67,7 +67,7 @@ function isDueTo(one: Candidate, other: Candidate, facts: Facts): boolean {
   const starts = loggedBy(facts, one.member, SERVER_SETTINGS);
   const signs = [
     ...(one.isCertain === false ? reasons : []),
-    ...loggedBy(facts, one.member, one.rule.hostErrors ?? []),
+    ...loggedBy(facts, one.member, REPAIR_BLOCKED),
   ];
   const isSameCrash = (error: Evidence, reason: Evidence): boolean =>
     isNear(error, reason, SECOND) &&
@@ -80,31 +80,36 @@ function isDueTo(one: Candidate, other: Candidate, facts: Facts): boolean {
   );
 }
 
-function replaces(other: Candidate, one: Candidate, facts: Facts): boolean {
-  const { cause } = other.rule;
-  if (other === one || !outweighs(other, one) || outlasts(one, other)) return false;
-  if (wasCutOffBefore(one, other)) return false;
-  if (other.member === one.member && one.rule.unless?.includes(cause) === true) return true;
-  if (other.member === one.member && one.rule.unlessDueTo?.includes(cause) === true)
-    return isDueTo(one, other, facts);
-  if (isBystander(other, one)) return false;
-  return one.unlessAnywhere?.includes(cause) === true && isSamePeriod(one, other);
+/** Returns whether `by` replaces `one` for the given reason. */
+function isReplaced(one: Candidate, by: Candidate, why: Replaced['why'], facts: Facts): boolean {
+  const [own, rival] = why === 'misleading' ? [by, one] : [one, by];
+  const { causes = [], except } = [own.rivals, own.rule.rivals].find((it) => it?.why === why) ?? {};
+  if (by.rule === one.rule || !causes.includes(rival.rule.cause) || except?.(rival)) return false;
+  if (why === 'misleading') return !outlasts(one, by) && isSamePeriod(one, by);
+  if (!mayAccountFor(by, one) || !outweighs(by, one)) return false;
+  if (why === 'same-period') return isSamePeriod(one, by);
+  return by.member === one.member && (why === 'same-member' || isDueTo(one, by, facts));
 }
 
-const overrides = (other: Candidate, one: Candidate): boolean =>
-  other.overrides?.includes(one.rule.cause) === true &&
-  other.rule !== one.rule &&
-  !outlasts(one, other) &&
-  isSamePeriod(one, other);
-
-/** Moves the errors of overridden findings to the one that overrides them. */
-const withOverrides = (all: readonly Candidate[]): Candidate[] =>
-  all
-    .filter((one) => !all.some((other) => overrides(other, one)))
-    .map((one) => {
-      const errors = all.flatMap((other) => (overrides(one, other) ? (other.errors ?? []) : []));
-      return errors.length === 0 ? one : { ...one, errors: [...(one.errors ?? []), ...errors] };
-    });
+/** Removes each replaced finding, and records it in those that take its place. */
+function replace(all: readonly Candidate[], reasons: Replaced['why'][], facts: Facts): Candidate[] {
+  const whyOf = (one: Candidate, by: Candidate) =>
+    reasons.find((why) => isReplaced(one, by, why, facts));
+  return all.flatMap((kept) => {
+    if (all.some((by) => whyOf(kept, by) !== undefined)) return [];
+    let { errors, replaces = [] } = kept;
+    const chain = new Set([kept]);
+    for (const by of chain)
+      for (const one of all) {
+        const why = chain.has(one) ? undefined : whyOf(one, by);
+        if (why === undefined) continue;
+        chain.add(one);
+        replaces = [...replaces, { cause: one.rule.cause, member: one.member, why }];
+        if (why === 'misleading' && one.errors) errors = [...(errors ?? []), ...one.errors];
+      }
+    return { ...kept, ...(errors && { errors }), replaces };
+  });
+}
 
 function isSameProblem(a: Candidate, b: Candidate): boolean {
   const { cause } = a.rule;
@@ -134,6 +139,7 @@ function mergeDuplicates(candidates: readonly Candidate[]): Candidate[] {
     const room = Math.max(0, EVIDENCE_MAX - kept.evidence.length);
     merged[index] = {
       ...kept,
+      replaces: [kept, one].flatMap(({ replaces = [] }) => replaces),
       isClientOnly: kept.isClientOnly === true && one.isClientOnly === true,
       evidence: [...kept.evidence, ...added.slice(0, room)],
     };
@@ -158,10 +164,10 @@ function findProblems(rules: readonly Rule[], facts: Facts): Candidate[] {
     .flatMap((rule) =>
       rule.detect(facts).map((found) => ({ rule, ...found, end: endOf(rule, found, facts) })),
     );
-  const all = withOverrides(detected.filter(({ rule }) => rule.isLastResort !== true));
-  const kept = mergeDuplicates(
-    all.filter((one) => !all.some((other) => replaces(other, one, facts))),
-  );
+  const all = detected.filter(({ rule }) => rule.isLastResort !== true);
+  // A misleading finding must go before it can replace another.
+  const sound = replace(all, ['misleading'], facts);
+  const kept = mergeDuplicates(replace(sound, ['same-member', 'same-crash', 'same-period'], facts));
   const found = withFatalLines(kept, facts);
   const added = lastResort(
     found,
@@ -195,6 +201,7 @@ export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
       cause: rule.cause,
       member,
       role,
+      replaces: found.replaces,
       isCertain: isCertain && found.isMemberUncertain !== true,
       values: { ...commonValues(member, facts, setup), ...ownValues(found) },
       ...(end !== undefined && { isOver: true }),

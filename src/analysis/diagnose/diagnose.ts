@@ -54,9 +54,7 @@ function* diagnoseFiles(
   given: readonly LogFile[],
   year: number,
 ): Generator<ReadingProgress, DiagnosisResult> {
-  const collector = new OccurrenceCollector(
-    RULES.flatMap(({ messages, hostErrors = [] }) => [...messages, hostErrors]),
-  );
+  const collector = new OccurrenceCollector(RULES.flatMap(({ messages }) => messages));
   const input = yield* readInput(given, year, collector);
   if (input.type === 'error') return input;
   const { files, observed, configs, statuses } = input;

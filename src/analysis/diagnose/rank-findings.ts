@@ -6,7 +6,7 @@ import type { Detection, Rule } from '#analysis/diagnose/rules/rule.ts';
 import { CAUSES, UNUSABLE_DATA, type Cause } from '#analysis/findings/cause.ts';
 import type { Finding } from '#analysis/findings/diagnosis.ts';
 
-export interface Candidate extends Detection {
+export interface Candidate extends Detection, Pick<Finding, 'replaces'> {
   readonly rule: Rule;
 }
 
@@ -95,8 +95,7 @@ const isSuspectedDelay = (one: Candidate): boolean =>
 
 /** Returns false if a guess or a minor finding would account for a certain one. */
 export const outweighs = (origin: Candidate, effect: Candidate): boolean =>
-  origin.isSymptom !== true &&
-  ((isCertain(origin) && origin.isMinor !== true) || !isCertain(effect));
+  (isCertain(origin) && origin.isMinor !== true) || !isCertain(effect);
 
 /** Returns whether the log shows that one problem was over before the first sign of another. */
 const wasOverBefore = (one: Candidate, other: Candidate, slack: number): boolean =>
@@ -114,23 +113,18 @@ export function outlasts(one: Candidate, { end }: Candidate): boolean {
 }
 
 /** Returns whether a running member was unreachable long before another finding's fatal errors. */
-export function wasCutOffBefore(one: Candidate, { errors = [] }: Candidate): boolean {
+function wasCutOffBefore(one: Candidate, { errors = [] }: Candidate): boolean {
   if (one.rule.cause !== 'network' || !isCertain(one) || one.end !== undefined) return false;
   return Math.min(...timesOf(one)) + SAME_PERIOD < (earliest(errors)?.time ?? -Infinity);
 }
 
-/** Returns whether a finding is about a member or client that cannot cause the second one. */
-export function isBystander(other: Candidate, { bystanders, unrelated = [] }: Candidate): boolean {
-  if (bystanders === undefined) return false;
-  if (other.isClientOnly === true) return true;
-  return (other.errors === undefined ? unrelated : bystanders).includes(other.member);
-}
+/** Returns false if one finding can neither replace another nor be its cause. */
+export const mayAccountFor = (origin: Candidate, effect: Candidate): boolean =>
+  origin.isSymptom !== true && !outlasts(effect, origin) && !wasCutOffBefore(effect, origin);
 
 function explains(origin: Candidate, effect: Candidate): boolean {
   const { cause } = effect.rule;
-  if (origin.isSymptom === true || outlasts(effect, origin) || wasCutOffBefore(effect, origin))
-    return false;
-  if (isBystander(origin, effect)) return false;
+  if (!mayAccountFor(origin, effect) || effect.rivals?.except?.(origin) === true) return false;
   // A supervisor also kills a member because of a problem that it already had.
   const isFirst = Math.min(...timesOf(origin)) < Math.min(...timesOf(effect));
   if (['crashed', 'stopped-from-outside'].includes(origin.rule.cause) && !isFirst) return false;
@@ -159,7 +153,7 @@ function tierOf(one: Candidate, all: readonly Candidate[]): number {
     other.isMinor !== true &&
     other.isSymptom !== true &&
     ![...NUISANCES, 'requests-slow', 'crashed'].includes(other.rule.cause);
-  if (one.overrides !== undefined) return -1;
+  if (one.rivals?.why === 'misleading') return -1;
   if (one.isSymptom === true) return 7;
   if (one.rule.cause === 'requests-slow') return 6;
   if (isSuspectedDelay(one)) return 5;

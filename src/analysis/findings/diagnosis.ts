@@ -30,6 +30,10 @@ export interface Evidence {
   readonly isFreeForm?: boolean;
 }
 
+export interface Replaced extends Pick<Finding, 'cause' | 'member'> {
+  readonly why: 'misleading' | 'same-member' | 'same-crash' | 'same-period';
+}
+
 export interface Finding {
   /** The ID of the rule that reported it, which also selects its text. */
   readonly rule: string;
@@ -46,6 +50,7 @@ export interface Finding {
   readonly isOver?: boolean;
   /** Whether another finding shows that the member's database is behind its snapshot. */
   readonly isAlsoBehind?: boolean;
+  readonly replaces?: readonly Replaced[] | undefined;
   readonly values: Values;
   /** The only values that the commands of its procedures may use. */
   readonly targets: ProvenTargets;

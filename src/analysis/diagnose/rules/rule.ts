@@ -6,7 +6,18 @@ import { latest } from '#analysis/diagnose/facts/starts.ts';
 import { compareNames } from '#analysis/logs/members/attribution.ts';
 import type { Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import type { Cause } from '#analysis/findings/cause.ts';
-import type { Evidence, Values } from '#analysis/findings/diagnosis.ts';
+import type { Evidence, Replaced, Values } from '#analysis/findings/diagnosis.ts';
+
+/** The findings that can replace one or, if they are `misleading`, that it replaces. */
+export interface Rivals {
+  readonly why: Replaced['why'];
+  readonly causes: readonly Cause[];
+  readonly except?: ((other: Detection) => boolean) | undefined;
+}
+
+/** Returns a test for findings about clients, or about the fatal errors of these members. */
+export const bystanders = (members: readonly (string | undefined)[]) => (other: Detection) =>
+  other.isClientOnly === true || (other.errors !== undefined && members.includes(other.member));
 
 export interface Detection {
   readonly member: string | undefined;
@@ -32,17 +43,7 @@ export interface Detection {
   readonly isSymptom?: boolean;
   /** The time of its last sign, in Unix milliseconds, if the quoted lines do not show it. */
   readonly until?: number | undefined;
-  /** Causes that, found for any member in the same period, account for this evidence. */
-  readonly unlessAnywhere?: readonly Cause[];
-  /**
-   * Members whose own fatal errors do not account for it. If this is set, even to an empty list,
-   * findings about clients do not either.
-   */
-  readonly bystanders?: readonly (string | undefined)[];
-  /** The bystanders whose other problems do not account for it either. */
-  readonly unrelated?: readonly (string | undefined)[];
-  /** Causes whose findings in the same period would mislead. It replaces them, and comes first. */
-  readonly overrides?: readonly Cause[];
+  readonly rivals?: Rivals;
 }
 
 /** Returns the lines that would show that a problem is over, if they came after its last sign. */
@@ -55,12 +56,7 @@ export interface Rule {
   /** The messages that `detect` asks for. Only these are collected from the logs. */
   readonly messages: readonly MessageKind[];
   readonly detect: (facts: Facts) => readonly Detection[];
-  /** Causes that, found for the same member, account for this rule's evidence and replace it. */
-  readonly unless?: readonly Cause[];
-  /** Like `unless`, but only if they are the reason for each error. Damage outlasts its cause. */
-  readonly unlessDueTo?: readonly Cause[];
-  /** Messages that blame a cause in `unlessDueTo` for the errors of the same crash. */
-  readonly hostErrors?: MessageKind;
+  readonly rivals?: Rivals;
   /** The default depends on the cause (`endings.ts`). */
   readonly proof?: Proof;
   /** Whether it says so little that it only applies if nothing else explains a failure. */

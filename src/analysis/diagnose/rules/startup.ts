@@ -26,7 +26,7 @@ const OTHER_SETTING = failure({
     { pattern: /^panic: (?:unrecognized level:|unknown level) "/ },
     { pattern: /unexpected error setting up [\w-]+(?: flag)?: / },
   ],
-  unless: ['tls'],
+  rivals: { why: 'same-member', causes: ['tls'] },
 });
 
 const OTHER_ERROR = failure({
@@ -43,7 +43,10 @@ const OTHER_ERROR = failure({
         level === 'fatal' && ['etcdmain', 'embed', 'pkg/flags'].includes(logger),
     },
   ],
-  unless: ['tls', 'cluster-id-mismatch', 'learner-stuck', 'file-limit', 'out-of-memory'],
+  rivals: {
+    why: 'same-member',
+    causes: ['tls', 'cluster-id-mismatch', 'learner-stuck', 'file-limit', 'out-of-memory'],
+  },
 });
 
 export const STARTUP_RULES: readonly Rule[] = [

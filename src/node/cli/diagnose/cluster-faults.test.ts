@@ -208,9 +208,7 @@ const ALL: readonly NamedFault[] = [
 ];
 
 it('has a fault for each rule with a repair that yields to another', () => {
-  const yielding = RULES.filter(
-    ({ id, unless, unlessDueTo }) => (unless ?? unlessDueTo) && STEPS_BY_RULE.get(id)?.procedures,
-  );
+  const yielding = RULES.filter(({ id, rivals }) => rivals && STEPS_BY_RULE.get(id)?.procedures);
   expect(yielding.map(({ id }) => id).filter((id) => !(id in OBSERVED || id in FAULTS))).toEqual(
     [],
   );

@@ -88,10 +88,10 @@ function isHidden(alone: Finding, { findings }: Diagnosis): boolean {
 
 it('has a fault for each rule with a repair that yields to another, and for that cause', () => {
   const covered = RULES.filter(({ id }) => id in FAULTS).flatMap(({ id, cause }) => [id, cause]);
-  const needed = RULES.flatMap(({ id, cause, messages, unless = [], unlessDueTo = [] }) => {
+  const needed = RULES.flatMap(({ id, cause, messages, rivals }) => {
     // `cluster-faults.test.ts` combines these.
     if (cause === 'network' || messages.length === 0) return [];
-    const causes = [...unless, ...unlessDueTo];
+    const causes = rivals?.causes ?? [];
     return causes.length > 0 && STEPS_BY_RULE.get(id)?.procedures !== undefined
       ? [id, ...causes]
       : [];
@@ -107,8 +107,8 @@ const ruleOf = (id: string) =>
 
 /** Returns the faults whose findings can replace a rule's, or be merged with it. */
 function rivalsOf(id: string): string[] {
-  const { cause, unless = [], unlessDueTo = [] } = ruleOf(id);
-  const causes: readonly string[] = [cause, ...unless, ...unlessDueTo];
+  const { cause, rivals } = ruleOf(id);
+  const causes: readonly string[] = [cause, ...(rivals?.causes ?? [])];
   // These are a fallback for any damage, and the rule with its own variant of a repair.
   const hasAll = ['snapshot-not-applied', 'db-behind-snapshot'].includes(id);
   return IDS.filter((other) => other !== id && (hasAll || causes.includes(ruleOf(other).cause)));

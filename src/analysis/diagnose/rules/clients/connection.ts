@@ -198,7 +198,7 @@ function report(facts: Facts, failures: readonly Occurrence[]): Detection[] {
       errors: [...failures, ...facts.occurrences(NOT_CONNECTED)],
       until: last.time,
       end: connected,
-      unlessAnywhere: [...MEMBER_FAILURES, 'stopped-from-outside'],
+      rivals: { why: 'same-period', causes: [...MEMBER_FAILURES, 'stopped-from-outside'] },
     },
   ];
 }

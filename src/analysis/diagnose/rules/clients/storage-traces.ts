@@ -60,7 +60,7 @@ export const STORAGE_TRACE_RULES: readonly Rule[] = [
           isClientOnly: true,
           evidence: quoteLongest(all),
           values: { count: countOf(all), worst: roundedDuration(longestMillis(all)) },
-          unlessAnywhere: ['requests-slow', 'no-quorum', ...DELAYS],
+          rivals: { why: 'same-period', causes: ['requests-slow', 'no-quorum', ...DELAYS] },
         },
       ];
     },

@@ -203,7 +203,7 @@ function detectListedStops(facts: Facts): Detection[] {
       member: undefined,
       isCertain: false,
       evidence: quoteKinds(lines),
-      unlessAnywhere: [...MEMBER_FAILURES, 'no-quorum'],
+      rivals: { why: 'same-period', causes: [...MEMBER_FAILURES, 'no-quorum'] },
     },
   ];
 }

@@ -61,7 +61,7 @@ function examine(facts: Facts, member: string): { expulsion?: Detection; flag?: 
   const end = repairOf(facts, run, expelled.length);
   // The removals are not over while the next start would repeat them.
   if (end !== undefined && hasFlag(last))
-    return { flag: { ...flag, overrides: ['member-removed'] } };
+    return { flag: { ...flag, rivals: { why: 'misleading', causes: ['member-removed'] } } };
   return {
     expulsion: {
       member,
@@ -71,7 +71,7 @@ function examine(facts: Facts, member: string): { expulsion?: Detection; flag?: 
         flagged: hasFlag(last) ? member : undefined,
       },
       end,
-      overrides: ['member-removed', 'membership-conflict'],
+      rivals: { why: 'misleading', causes: ['member-removed', 'membership-conflict'] },
     },
   };
 }

@@ -73,7 +73,10 @@ const streamRule = (id: string, message: LogMessage): Rule => ({
   messages: [message, SERVING],
   // The member that logs this keeps running while the other one is repaired.
   proof: (facts, found) => [...started(facts, found), ...anyRenewed(facts)],
-  unless: ['member-removed', 'data-lost', 'cluster-id-mismatch', 'peer-url-changed'],
+  rivals: {
+    why: 'same-member',
+    causes: ['member-removed', 'data-lost', 'cluster-id-mismatch', 'peer-url-changed'],
+  },
   detect: (facts) => {
     const changes = facts.occurrences(SIGNAL_RECEIVED, MEMBER_ADDED, SERVING);
     return byMember(facts, message).flatMap((all) => {
@@ -116,7 +119,7 @@ export const MEMBER_LIST_RULES: readonly Rule[] = [
     cause: 'membership-conflict',
     messages: [NOT_A_MEMBER, CONNECTED],
     detect: (facts) => detectUnlisted(facts, false),
-    unless: ['member-removed', 'data-lost'],
+    rivals: { why: 'same-member', causes: ['member-removed', 'data-lost'] },
   },
   failure({
     id: 'membership-duplicate-name',
@@ -147,7 +150,10 @@ export const MEMBER_LIST_RULES: readonly Rule[] = [
       },
       { pattern: /^removed all voters/, speakers },
     ],
-    unless: ['member-removed', 'data-lost', 'wal-damaged', 'db-damaged'],
+    rivals: {
+      why: 'same-member',
+      causes: ['member-removed', 'data-lost', 'wal-damaged', 'db-damaged'],
+    },
   }),
   streamRule('membership-wrong-receiver', WRONG_RECEIVER),
   streamRule('membership-unknown-sender', UNKNOWN_SENDER),

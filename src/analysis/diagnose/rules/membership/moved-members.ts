@@ -79,7 +79,7 @@ function detect(facts: Facts): Detection[] {
         advertisedUrls: urls('advertised'),
       },
       end: latest(moves.flatMap((move) => endOf(move) ?? [])),
-      overrides: ['network'],
+      rivals: { why: 'misleading', causes: ['network'] },
     },
   ];
 }

@@ -9,7 +9,7 @@ import { symptomOfError } from '#analysis/diagnose/rules/peers/broken-links.ts';
 import { LINK_FAILURES, PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
 import { detectLostQuorum } from '#analysis/diagnose/rules/peers/quorum.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
-import { quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import { bystanders, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { MEMBER_START, urlsIn } from '#analysis/logs/messages/identity.ts';
 import { CONFIGURATION_SWITCHED, hexIds } from '#analysis/logs/messages/raft.ts';
@@ -24,6 +24,13 @@ const hasStarted = (facts: Facts, id: string): boolean =>
   connectionsTo(facts, id).length > 0 ||
   facts.occurrences(MEMBER_START).some(({ origin }) => origin.writerId === id) ||
   facts.status.memberLists.flat().some((one) => one.id === id && one.name !== undefined);
+
+/** If the member was started and failed, its own error says more. */
+const ownErrors = (started: readonly string[]): Required<Detection>['rivals'] => ({
+  why: 'same-period',
+  causes: ['bad-config', 'tls', 'cluster-id-mismatch'],
+  except: bystanders(started),
+});
 
 function fromLog(facts: Facts, added: Occurrence): Unstarted[] {
   const { peerId: id, peerUrls } = added.values;
@@ -44,7 +51,7 @@ function fromLog(facts: Facts, added: Occurrence): Unstarted[] {
       // A firewall can also hide a member that is running.
       isCertain: failures.some(({ text }) => symptomOfError(text) === 'refused'),
       end: departureOf(facts, id),
-      bystanders: failures.flatMap(({ member }) => member ?? []),
+      rivals: ownErrors(failures.flatMap(({ member }) => member ?? [])),
     },
   ];
 }
@@ -54,14 +61,15 @@ function fromList(facts: Facts): Unstarted[] {
   const voters = listed.filter(({ isLearner }) => !isLearner);
   // `status-unstarted-members` reports a list without a quorum.
   if (voters.filter(({ name }) => name !== undefined).length < majorityOf(voters.length)) return [];
-  const bystanders = listed.flatMap(({ id, name }) =>
+  const started = listed.flatMap(({ id, name }) =>
     name === undefined ? [] : nameOfMember(facts.members, id),
   );
   return listed.flatMap(({ id, isLearner, peerUrls: [peerUrl], evidence }) => {
     if (hasStarted(facts, id)) return [];
     const member = nameOfMember(facts.members, id);
     const end = departureOf(facts, id);
-    return { id, isLearner, member, values: { peerUrl }, evidence: [evidence], end, bystanders };
+    const rivals = ownErrors(started);
+    return { id, isLearner, member, values: { peerUrl }, evidence: [evidence], end, rivals };
   });
 }
 
@@ -73,16 +81,13 @@ export const unstartedMembers = perFacts((facts): Unstarted[] => [
 function detect(facts: Facts, hasQuorum: boolean): Detection[] {
   const all = unstartedMembers(facts);
   const outage = all.length === 0 ? undefined : detectLostQuorum(facts).find(({ end }) => !end);
-  // If the member was started and failed, its own error says more.
-  const unlessAnywhere = ['bad-config', 'tls', 'cluster-id-mismatch'] as const;
-  if (hasQuorum)
-    return all.flatMap((one) => (outage && !one.end ? [] : { ...one, unlessAnywhere }));
+  if (hasQuorum) return all.filter(({ end }) => outage === undefined || end !== undefined);
   const [sign] = outage?.evidence ?? [];
   return all.flatMap((one) => {
     const [added] = one.evidence;
     if (sign === undefined || one.end !== undefined || one.isLearner) return [];
     if (added?.time !== undefined && isAfter(added, sign)) return [];
-    return { ...one, evidence: [...one.evidence, sign], unlessAnywhere, until: Infinity };
+    return { ...one, evidence: [...one.evidence, sign], until: Infinity };
   });
 }
 

@@ -16,7 +16,13 @@ import { activityOf } from '#analysis/diagnose/rules/peers/activity.ts';
 import { lastFailureTime } from '#analysis/diagnose/rules/peers/broken-links.ts';
 import { SHUTDOWN } from '#analysis/diagnose/rules/peers/messages.ts';
 import { groupBy } from '#base/group-by.ts';
-import { countOf, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import {
+  bystanders,
+  countOf,
+  quote,
+  type Detection,
+  type Rule,
+} from '#analysis/diagnose/rules/rule.ts';
 import type { Values } from '#analysis/findings/diagnosis.ts';
 import { BECAME_LEADER } from '#analysis/logs/messages/raft.ts';
 
@@ -223,11 +229,16 @@ function detectSeparateClusters(facts: Facts): Detection[] {
       // Different tokens suggest clusters that are meant to be separate.
       isCertain: tokens.size === 1,
       until: Infinity,
-      unlessAnywhere: ['cluster-id-mismatch', 'data-lost', 'member-removed'],
-      // These members were serving their own cluster before they failed.
-      bystanders: [...starts].flatMap(([member, start]) =>
-        hasServedCluster(facts, start) ? [member] : [],
-      ),
+      rivals: {
+        why: 'same-period',
+        causes: ['cluster-id-mismatch', 'data-lost', 'member-removed'],
+        // These members were serving their own cluster before they failed.
+        except: bystanders(
+          [...starts].flatMap(([member, start]) =>
+            hasServedCluster(facts, start) ? [member] : [],
+          ),
+        ),
+      },
     },
   ];
 }

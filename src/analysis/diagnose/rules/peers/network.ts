@@ -34,6 +34,7 @@ import {
   countOf,
   quote,
   type Detection,
+  type Rivals,
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
 import { CAUSES, type Cause } from '#analysis/findings/cause.ts';
@@ -57,7 +58,7 @@ const addressIn = (text: string): string | undefined =>
 
 /** Returns the causes that produce the same errors as the network would. */
 function alternativesTo(symptom: Symptom, duration: number, hasPeerLog: boolean): readonly Cause[] {
-  // The peer's own failures are in its log, and they replace the finding through `unless`.
+  // The peer's own failures are in its log, and they replace the finding as `same-member`.
   if (hasPeerLog && symptom !== 'overloaded')
     return ['tls', 'cluster-id-mismatch', 'member-removed', 'member-stalled'];
   const isWeak = !['dns', 'no-route', 'dial-timeout'].includes(symptom);
@@ -126,18 +127,14 @@ function endOfLinks(
   return wasCutOff && last ? firstAfter(loggedBy(facts, member, LEADER_KNOWN), last) : undefined;
 }
 
-/** Returns the members that are known not to be an unreachable peer. */
-function bystandersOf(
-  { members }: Facts,
-  links: readonly BrokenLink[],
-): Pick<Detection, 'bystanders' | 'unrelated'> {
+/** Returns a test for findings about members that are known not to be an unreachable peer. */
+function bystandersOf({ members }: Facts, links: readonly BrokenLink[]): Rivals['except'] {
   // A peer that has started a cluster of its own logs a different ID.
-  if (new Set(members.flatMap(({ clusterId }) => clusterId ?? [])).size > 1) return {};
-  const bystanders = members.flatMap(({ id, name }) =>
-    id === undefined || links.some(({ peer }) => peer === name) ? [] : name,
-  );
-  const unrelated = bystanders.filter((name) => links.every(({ reporter }) => reporter !== name));
-  return { bystanders, unrelated };
+  if (new Set(members.flatMap(({ clusterId }) => clusterId ?? [])).size > 1) return undefined;
+  return ({ member, errors, isClientOnly = false }) =>
+    isClientOnly ||
+    (findMember(members, member)?.id !== undefined &&
+      links.every(({ peer, reporter }) => peer !== member && (errors || reporter !== member)));
 }
 
 function describeLinks(facts: Facts, member: string | undefined, links: readonly BrokenLink[]) {
@@ -158,6 +155,8 @@ function describeLinks(facts: Facts, member: string | undefined, links: readonly
   const names = others.size === 0 ? undefined : [...others].join(', ');
   const isPeerRunning = links.some((link) => link.isPeerRunning);
   const end = endOfLinks(facts, member, links);
+  const causes = alternativesTo(symptom, duration, activityOf(facts).hasLog(main.peer));
+  const except = end === undefined && duration >= BRIEF ? bystandersOf(facts, links) : undefined;
   const detection: Detection = {
     member,
     evidence: [...groupBy(links, ({ reporter, peer }) => `${reporter} ${peer}`).values()]
@@ -175,8 +174,7 @@ function describeLinks(facts: Facts, member: string | undefined, links: readonly
     isCertain: isPeerRunning,
     until: latest(links.flatMap((link) => link.failures))?.time,
     end,
-    unlessAnywhere: alternativesTo(symptom, duration, activityOf(facts).hasLog(main.peer)),
-    ...(end === undefined && duration >= BRIEF && bystandersOf(facts, links)),
+    rivals: { why: 'same-period', causes, except },
   };
   // etcd blames an overloaded network even if it has no connection to the peer.
   const isDisconnected =
@@ -195,7 +193,7 @@ const linkRule = (id: string, ...symptoms: readonly (Symptom | 'disconnected')[]
   id,
   cause: 'network',
   messages: PEER_MESSAGES,
-  unless: NOT_NETWORK,
+  rivals: { why: 'same-member', causes: NOT_NETWORK },
   detect: (facts) =>
     [...blame(linksToStartedMembers(facts))]
       .flatMap(([member, links]) => describeLinks(facts, member, links))
@@ -227,9 +225,8 @@ function detectPartitions(facts: Facts): Detection[] {
       duration: healed === undefined ? undefined : roundedDuration(healed - at),
     };
     const until = latest([...stepDowns, ...elections])?.time;
-    return evidence.length === 0
-      ? []
-      : [{ member, evidence, values, until, unlessAnywhere: ['tls', 'cluster-id-mismatch'] }];
+    const rivals: Rivals = { why: 'same-period', causes: ['tls', 'cluster-id-mismatch'] };
+    return evidence.length === 0 ? [] : [{ member, evidence, values, until, rivals }];
   });
 }
 
@@ -296,7 +293,7 @@ function detectHighLatency(facts: Facts): Detection[] {
       evidence: quote(all, worst),
       values: { worst: goDuration(Math.round(rttOf(worst)) * 1000), peer: worst.member },
       isCertain: false,
-      unlessAnywhere: ['member-stalled', 'disk-slow'],
+      rivals: { why: 'same-period', causes: ['member-stalled', 'disk-slow'] },
     };
   });
 }
@@ -313,7 +310,7 @@ const detectRefusedUpgrades = (facts: Facts): Detection[] =>
     evidence: asFreeForm(quote(all)),
     isCertain: false,
     isClientOnly: true,
-    unlessAnywhere: NOT_NETWORK,
+    rivals: { why: 'same-period', causes: NOT_NETWORK },
   }));
 
 const rule = (id: string, messages: readonly MessageKind[], detect: Rule['detect']): Rule => ({
@@ -330,7 +327,7 @@ export const NETWORK_RULES: readonly Rule[] = [
 
   {
     ...rule('partition', PEER_MESSAGES, detectPartitions),
-    unless: [...NOT_NETWORK, 'disk-slow'],
+    rivals: { why: 'same-member', causes: [...NOT_NETWORK, 'disk-slow'] },
     proof: (facts, { member }) => loggedBy(facts, member, LEADER_KNOWN),
   },
   linkRule('peer-refused', 'refused', 'closed', 'dropped'),

@@ -23,7 +23,13 @@ import {
 } from '#analysis/diagnose/rules/peers/messages.ts';
 import { clockTime, fillsExcerpt } from '#analysis/diagnose/rules/performance/timing.ts';
 import { unresolved } from '#analysis/diagnose/rules/recurring.ts';
-import { countOf, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import {
+  bystanders,
+  countOf,
+  quote,
+  type Detection,
+  type Rule,
+} from '#analysis/diagnose/rules/rule.ts';
 import { parseInitialCluster } from '#analysis/logs/messages/identity.ts';
 import { PEER_ACTIVE } from '#analysis/logs/messages/links.ts';
 import type { LogMessage, MessageKind } from '#analysis/logs/messages/log-message.ts';
@@ -230,6 +236,10 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
   const isSurvivor = isCertain && !hasOwnProof && size - down.length < quorum;
   const attempts = attemptsOf(spell);
   const missing = size > 1 ? peers.filter((peer) => !responders.has(peer)) : [];
+  // One log cannot tell a lost quorum from a member that its own problem keeps out.
+  const causes = [...MEMBER_FAILURES, ...(isCertain || cannotConnect ? [] : DELAYS)];
+  // The survivor's own failure does not explain why most of its peers refuse connections.
+  const except = bystanders(isSurvivor && spell.end?.message !== LEADER_KNOWN ? [member] : []);
   return [
     {
       member: undefined,
@@ -253,13 +263,7 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
       isCertain,
       until: last.time,
       end: spell.end?.message === LEADER_KNOWN ? spell.end : undefined,
-      // One log cannot tell a lost quorum from a member that its own problem keeps out.
-      unlessAnywhere:
-        isCertain && hasOwnProof
-          ? []
-          : [...MEMBER_FAILURES, ...(isCertain || cannotConnect ? [] : DELAYS)],
-      // The survivor's own failure does not explain why most of its peers refuse connections.
-      bystanders: isSurvivor && spell.end?.message !== LEADER_KNOWN ? [member] : [],
+      rivals: { why: 'same-period', causes: isCertain && hasOwnProof ? [] : causes, except },
     },
   ];
 }
@@ -298,8 +302,8 @@ function detectRejectedClients(facts: Facts): Detection[] {
   const failedLocks = unresolved(facts.occurrences(LOCK_FAILED), facts.occurrences(LOCK_TAKEN));
   const evidence = quote([...facts.occurrences(CLIENT_NO_LEADER), ...failedLocks]);
   if (evidence.length === 0 || facts.occurrences(LEADER_KNOWN).length > 0) return [];
-  const unlessAnywhere = [...MEMBER_FAILURES, ...DELAYS];
-  return [{ member: undefined, evidence, isCertain: false, isClientOnly: true, unlessAnywhere }];
+  const rivals = { why: 'same-period', causes: [...MEMBER_FAILURES, ...DELAYS] } as const;
+  return [{ member: undefined, evidence, isCertain: false, isClientOnly: true, rivals }];
 }
 
 export const QUORUM_RULES: readonly Rule[] = [

@@ -53,7 +53,7 @@ export const BOOTSTRAP_RULES: readonly Rule[] = [
     isCertain: false,
     // etcdserver/server.go, and bootstrap.go in 3.6
     messages: [{ pattern: /cannot fetch cluster info from peer urls/, speakers }],
-    unless: ['tls'],
+    rivals: { why: 'same-member', causes: ['tls'] },
   }),
   failure({
     id: 'start-bootstrap-method',

@@ -107,7 +107,10 @@ function detectNoLeader(facts: Facts): Detection[] {
         endpoints: affected > 1 && endpoints.size > 0 ? [...endpoints].join(',') : undefined,
       },
       evidence: quoteRows([...without, ...silent]),
-      unlessAnywhere: without.length === 0 ? ['client-cannot-connect', 'tls'] : [],
+      rivals: {
+        why: 'same-period',
+        causes: without.length === 0 ? ['client-cannot-connect', 'tls'] : [],
+      },
     },
   ];
 }
@@ -125,7 +128,7 @@ export const AVAILABILITY_RULES: readonly StatusRule[] = [
   {
     id: 'status-member-isolated',
     cause: 'network',
-    unless: ['tls', 'cluster-id-mismatch', 'member-removed'],
+    rivals: { why: 'same-member', causes: ['tls', 'cluster-id-mismatch', 'member-removed'] },
     detect: (facts) =>
       othersHaveLeader(facts)
         ? perEndpoint(facts, leaderless(facts)).map((one) => ({ ...one, isCertain: false }))
@@ -144,7 +147,7 @@ export const AVAILABILITY_RULES: readonly StatusRule[] = [
     id: 'status-no-response',
     cause: 'network',
     // A timeout says little, so anything that explains it takes its place.
-    unless: EXPLANATIONS,
+    rivals: { why: 'same-member', causes: EXPLANATIONS },
     detect: (facts) => {
       if (detectNoLeader(facts).length > 0 || contradictions(facts).length > 0) return [];
       const isolated = new Set(leaderless(facts).map((one) => nameOf(facts, one)));
@@ -152,12 +155,15 @@ export const AVAILABILITY_RULES: readonly StatusRule[] = [
       return perEndpoint(facts, silent).map((one) => ({
         ...one,
         isCertain: false,
-        unlessAnywhere: [
-          // Unless another member responds, the problem may just as well be on the client's side.
-          ...(othersHaveLeader(facts) ? [] : (['client-cannot-connect', 'no-quorum'] as const)),
-          // An unknown address may belong to any member.
-          ...(facts.members.some(({ name }) => name === one.member) ? [] : EXPLANATIONS),
-        ],
+        rivals: {
+          why: 'same-period',
+          causes: [
+            // Unless another member responds, the problem may just as well be on the client's side.
+            ...(othersHaveLeader(facts) ? [] : (['client-cannot-connect', 'no-quorum'] as const)),
+            // An unknown address may belong to any member.
+            ...(facts.members.some(({ name }) => name === one.member) ? [] : EXPLANATIONS),
+          ],
+        },
       }));
     },
   },

@@ -107,7 +107,7 @@ export const PROGRESS_RULES: readonly StatusRule[] = [
   {
     id: 'status-replication-lag',
     cause: 'network',
-    unless: ['disk-slow', 'member-stalled'],
+    rivals: { why: 'same-member', causes: ['disk-slow', 'member-stalled'] },
     detect: detectReplicationLag,
   },
   { id: 'status-apply-lag', cause: 'requests-slow', detect: detectApplyLag },

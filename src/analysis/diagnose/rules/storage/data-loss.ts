@@ -65,7 +65,7 @@ export const DATA_LOSS_RULES: readonly Rule[] = firstThatApplies([
   failure({
     id: 'data-dir-empty',
     cause: 'data-lost',
-    unless: ['wal-damaged'],
+    rivals: { why: 'same-member', causes: ['wal-damaged'] },
     // A new log holds at most one entry for each initial member.
     messages: [
       { pattern: /tocommit\((?<commit>\d+)\) is out of range \[lastIndex\(\d\)/, speakers },
@@ -74,7 +74,7 @@ export const DATA_LOSS_RULES: readonly Rule[] = firstThatApplies([
   failure({
     id: 'data-dir-older',
     cause: 'data-lost',
-    unless: ['wal-damaged'],
+    rivals: { why: 'same-member', causes: ['wal-damaged'] },
     messages: [
       COMMIT_BEYOND_LOG,
       { pattern: /Was the raft log corrupted, truncated, or lost/, speakers },

@@ -74,7 +74,7 @@ const BEHIND_SNAPSHOT = failure({
     { pattern: /does not match with snapshot \(index (?<index>\d+)\)/, speakers },
     { pattern: /database file \([^()]+\) of the backend is missing/, speakers },
   ],
-  unlessDueTo: ['disk-full', 'file-permissions'],
+  rivals: { why: 'same-crash', causes: ['disk-full', 'file-permissions'] },
 });
 
 /** A start that finds the database too old has opened it, so an unreadable file is gone. */
@@ -122,7 +122,7 @@ export const DATABASE_RULES: readonly Rule[] = firstThatApplies([
       { pattern: /^unexpected fault address|^fatal error: fault|^\[signal SIGBUS/, stack: BUS },
     ],
     // mvcc/backend/backend.go can be left without a transaction when defragmentation fails.
-    unlessDueTo: ['disk-full'],
+    rivals: { why: 'same-crash', causes: ['disk-full'] },
   }),
   failure({
     id: 'db-contents',
@@ -145,6 +145,9 @@ export const DATABASE_RULES: readonly Rule[] = firstThatApplies([
     isCertain: false,
     // With zap, the reason is only in the line before the panic.
     messages: [{ pattern: /^(?:panic: )?failed to open database$/ }],
-    unless: ['disk-full', 'disk-failing', 'file-permissions', 'bad-config'],
+    rivals: {
+      why: 'same-member',
+      causes: ['disk-full', 'disk-failing', 'file-permissions', 'bad-config'],
+    },
   }),
 ]);

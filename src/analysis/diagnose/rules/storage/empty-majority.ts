@@ -211,7 +211,10 @@ function examine(
       until: end === undefined ? Infinity : undefined,
       // These would blame the member that has the data. If it has authentication on, it rejects the
       // writes of the empty cluster, which has no users.
-      overrides: ['data-lost', 'data-inconsistent', 'membership-conflict', 'auth'],
+      rivals: {
+        why: 'misleading',
+        causes: ['data-lost', 'data-inconsistent', 'membership-conflict', 'auth'],
+      },
     },
   ];
 }

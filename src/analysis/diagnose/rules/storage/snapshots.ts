@@ -55,7 +55,7 @@ export const snapshotRules = (damageRules: readonly Rule[]): Rule[] => [
           speakers,
         },
       ],
-      unlessDueTo: HOST_FAILURES,
+      rivals: { why: 'same-crash', causes: HOST_FAILURES },
     }),
     failure({
       id: 'snapshot-index-mismatch',
@@ -114,6 +114,6 @@ export const snapshotRules = (damageRules: readonly Rule[]): Rule[] => [
         const member = lines.every((one) => facts.isInEtcdLog(one)) ? writer : undefined;
         return { member, isSymptom: true, evidence: quoteKinds(lines) };
       }),
-    unless: HOST_FAILURES,
+    rivals: { why: 'same-member', causes: HOST_FAILURES },
   },
 ];

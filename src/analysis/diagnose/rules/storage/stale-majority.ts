@@ -144,7 +144,10 @@ function examine(facts: Facts, election: Election, runs: readonly Run[][]): Dete
       end,
       until: end === undefined ? Infinity : undefined,
       // These would blame the member that has the newer data.
-      overrides: ['data-lost', 'data-inconsistent', 'membership-conflict', 'network'],
+      rivals: {
+        why: 'misleading',
+        causes: ['data-lost', 'data-inconsistent', 'membership-conflict', 'network'],
+      },
     },
   ];
 }

@@ -20,6 +20,11 @@ const REPAIRED: LogMessage = { pattern: /^repaired WAL/ };
 
 const IN_WAL_PACKAGE = /\/wal\.(?:\(\*(?:WAL\)\.ReadAll|decoder\))|ValidSnapshotEntries)/;
 
+/** wal/repair.go. etcd repairs a torn record automatically as soon as it can write a backup. */
+export const REPAIR_BLOCKED: MessageKind = {
+  pattern: /^(?:could not repair \S+, )?failed to (?:copy|create backup file|truncate)/,
+};
+
 export const WAL_RULES: readonly Rule[] = firstThatApplies([
   failure({
     id: 'wal-checksum',
@@ -78,16 +83,12 @@ export const WAL_RULES: readonly Rule[] = firstThatApplies([
       { pattern: /^failed to (?:read WAL, cannot be repaired|repair WAL)/ },
       { pattern: /^(?:read wal|WAL) error \(/ },
     ],
-    unlessDueTo: ['disk-full', 'disk-failing', 'file-permissions'],
-    // wal/repair.go. etcd repairs a torn record by itself as soon as it can write a backup.
-    hostErrors: {
-      pattern: /^(?:could not repair \S+, )?failed to (?:copy|create backup file|truncate)/,
-    },
+    rivals: { why: 'same-crash', causes: ['disk-full', 'disk-failing', 'file-permissions'] },
   }),
   {
     id: 'wal-truncated',
     cause: 'wal-damaged',
-    messages: [REPAIRED, COMMIT_BEYOND_LOG, SERVING],
+    messages: [REPAIRED, REPAIR_BLOCKED, COMMIT_BEYOND_LOG, SERVING],
     detect: (facts) =>
       byMember(facts, COMMIT_BEYOND_LOG).flatMap((panics) => {
         const [panic] = panics;
