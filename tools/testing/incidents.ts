@@ -4,10 +4,11 @@
  * go to `reports/incidents`. Exits with 1 if any is made worse or cannot be run.
  */
 import { parseArgs } from 'node:util';
+import { hiddenProblems, reportsDown } from '#node/cli/diagnose/testing/hidden-problems.ts';
 import { errorMessage } from '#base/error-message.ts';
 import { generateIncident } from '#node/cli/diagnose/procedures/incidents/incident.ts';
 import { runIncident } from '#node/cli/diagnose/procedures/incidents/run-incident.ts';
-import { Site } from '#node/cli/diagnose/procedures/testing/site.ts';
+import { logsOf, Site } from '#node/cli/diagnose/procedures/testing/site.ts';
 import { exitOnSignals } from '#node/cli/exit-on-signals.ts';
 import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
 
@@ -39,6 +40,17 @@ process.on('exit', () => {
   for (const site of sites) site.destroy();
 });
 
+/** Returns the findings that a further log removes, and the stopped members without a finding. */
+function omissions(site: Site): string[] {
+  const diagnosis = site.diagnose();
+  return [
+    ...new Set(hiddenProblems(logsOf(site.machines)).map((pair) => `replaced: ${pair}`)),
+    ...site.machines.flatMap(({ name, isRunning }) =>
+      isRunning || (diagnosis && reportsDown(diagnosis, name)) ? [] : `not reported: ${name}`,
+    ),
+  ];
+}
+
 async function run(seed: number): Promise<string> {
   const incident = generateIncident(seed);
   const { platform, members, faults, input, data, laterWrites } = incident;
@@ -60,7 +72,15 @@ async function run(seed: number): Promise<string> {
     site = await Site.reserve();
     sites.add(site);
     const evidence = `reports/incidents/${seed}`;
-    const result = await runIncident(site, incident, { program, patienceMillis: 12_000, evidence });
+    const inspect = (broken: Site): void => {
+      for (const one of omissions(broken)) console.log(`${seed} ${one}`);
+    };
+    const result = await runIncident(site, incident, {
+      program,
+      patienceMillis: 12_000,
+      evidence,
+      inspect,
+    });
     const { type, reason, actions, remaining, disclosed } = result;
     counts[type]++;
     if (remaining.length > 0) notOver++;

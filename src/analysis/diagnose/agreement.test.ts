@@ -3,7 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { causesOf, diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
-import { adviceInput, subsetsOf } from '#analysis/diagnose/testing/recordings.ts';
+import { adviceInput } from '#analysis/diagnose/testing/recordings.ts';
+import { subsetsOf } from '#analysis/diagnose/testing/subsets.ts';
 import { capnslog, zap } from '#analysis/diagnose/testing/timed-lines.ts';
 import { analyzeAll } from '#analysis/incident/testing/analyze-all.ts';
 import { utf8 } from '#base/bytes.ts';

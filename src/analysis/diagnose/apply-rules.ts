@@ -50,6 +50,7 @@ function commonValues(
   return {
     ...clientFiles(member === undefined ? members : [member, ...others], setup),
     ...logSources(setup, platformSigns.units),
+    onlyMember: setup.isOnlyMember ? name : undefined,
     memberId: member?.id,
     dataDir: member?.flags['data-dir'],
     version: member?.version,
@@ -86,6 +87,7 @@ function isReplaced(one: Candidate, by: Candidate, why: Replaced['why'], facts: 
   const { causes = [], except } = [own.rivals, own.rule.rivals].find((it) => it?.why === why) ?? {};
   if (by.rule === one.rule || !causes.includes(rival.rule.cause) || except?.(rival)) return false;
   if (why === 'misleading') return !outlasts(one, by) && isSamePeriod(one, by);
+  if (by.rivals?.why === 'misleading' && by.rivals.except?.(one)) return false;
   if (!mayAccountFor(by, one) || !outweighs(by, one)) return false;
   if (why === 'same-period') return isSamePeriod(one, by);
   return by.member === one.member && (why === 'same-member' || isDueTo(one, by, facts));
@@ -95,19 +97,27 @@ function isReplaced(one: Candidate, by: Candidate, why: Replaced['why'], facts: 
 function replace(all: readonly Candidate[], reasons: Replaced['why'][], facts: Facts): Candidate[] {
   const whyOf = (one: Candidate, by: Candidate) =>
     reasons.find((why) => isReplaced(one, by, why, facts));
+  const isGuess = (one: Candidate, by: Candidate): boolean =>
+    whyOf(one, by) === one.rivals?.why && one.rivals?.isGuess?.(by) === true;
   return all.flatMap((kept) => {
-    if (all.some((by) => whyOf(kept, by) !== undefined)) return [];
+    const rivals = all.filter((by) => whyOf(kept, by) !== undefined);
+    if (rivals.some((by) => !isGuess(kept, by))) return [];
     let { errors, replaces = [] } = kept;
     const chain = new Set([kept]);
     for (const by of chain)
       for (const one of all) {
-        const why = chain.has(one) ? undefined : whyOf(one, by);
+        const why = chain.has(one) || isGuess(one, by) ? undefined : whyOf(one, by);
         if (why === undefined) continue;
         chain.add(one);
         replaces = [...replaces, { cause: one.rule.cause, member: one.member, why }];
         if (why === 'misleading' && one.errors) errors = [...(errors ?? []), ...one.errors];
       }
-    return { ...kept, ...(errors && { errors }), replaces };
+    return {
+      ...kept,
+      ...(errors && { errors }),
+      ...(rivals.length > 0 && { isCertain: false }),
+      replaces,
+    };
   });
 }
 
@@ -170,7 +180,7 @@ function findProblems(rules: readonly Rule[], facts: Facts): Candidate[] {
   const kept = mergeDuplicates(replace(sound, ['same-member', 'same-crash', 'same-period'], facts));
   const found = withFatalLines(kept, facts);
   const added = lastResort(
-    found,
+    found.filter(({ rule }) => rule.cause !== 'member-down'),
     detected.filter(({ rule }) => rule.isLastResort === true),
   );
   return added.length === 0 ? found : withFatalLines([...kept, ...added], facts);

@@ -3,7 +3,8 @@
 import { describe, expect, it } from 'vitest';
 
 import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
-import { adviceInput, recordedRepair, subsetsOf } from '#analysis/diagnose/testing/recordings.ts';
+import { adviceInput, recordedRepair } from '#analysis/diagnose/testing/recordings.ts';
+import { subsetsOf } from '#analysis/diagnose/testing/subsets.ts';
 import { journal, zap } from '#analysis/diagnose/testing/timed-lines.ts';
 import { describeFinding } from '#analysis/findings/describe.ts';
 import { sampleEvery } from '#base/testing/sampling.ts';

@@ -38,7 +38,7 @@ export const DELAYS: readonly Cause[] = ['member-stalled', 'disk-slow'];
 const CLUSTER_ORIGINS: Partial<Record<Cause, readonly Cause[]>> = {
   'no-quorum': [...MEMBER_FAILURES, ...DELAYS, 'stopped-from-outside', 'crashed', 'network'],
   'learner-stuck': ['tls', 'cluster-id-mismatch', 'network'],
-  'member-change-rejected': [...MEMBER_FAILURES, 'network', 'no-quorum'],
+  'member-change-rejected': [...MEMBER_FAILURES, 'network', 'no-quorum', 'member-down'],
   'client-cannot-connect': ['crashed'],
   'requests-slow': [...DELAYS, 'network', 'no-quorum', 'quota-full'],
 };
@@ -48,6 +48,7 @@ const MEMBER_ORIGINS: Partial<Record<Cause, readonly Cause[]>> = {
   'wal-damaged': ['disk-full', 'disk-failing'],
   'db-damaged': ['disk-full', 'disk-failing'],
   network: [...MEMBER_FAILURES, 'member-stalled', 'stopped-from-outside', 'crashed'],
+  'member-down': [...MEMBER_FAILURES, 'crashed', 'member-not-serving'],
   'clock-drift': ['member-stalled'],
   'requests-slow': MEMBER_FAILURES,
 };
@@ -118,15 +119,28 @@ function wasCutOffBefore(one: Candidate, { errors = [] }: Candidate): boolean {
   return Math.min(...timesOf(one)) + SAME_PERIOD < (earliest(errors)?.time ?? -Infinity);
 }
 
+/** Returns whether a problem may be that of a different client than the one that got a status. */
+const isOtherClient = (origin: Candidate, { rule, evidence }: Candidate): boolean =>
+  origin.isClientOnly === true &&
+  rule.messages.length === 0 &&
+  origin.evidence.every(
+    ({ file, text }) =>
+      text.startsWith('rejected connection') || evidence.every((one) => one.file !== file),
+  );
+
 /** Returns false if one finding can neither replace another nor be its cause. */
 export const mayAccountFor = (origin: Candidate, effect: Candidate): boolean =>
-  origin.isSymptom !== true && !outlasts(effect, origin) && !wasCutOffBefore(effect, origin);
+  origin.isSymptom !== true &&
+  !isOtherClient(origin, effect) &&
+  !outlasts(effect, origin) &&
+  !wasCutOffBefore(effect, origin);
 
 function explains(origin: Candidate, effect: Candidate): boolean {
   const { cause } = effect.rule;
   if (!mayAccountFor(origin, effect) || effect.rivals?.except?.(origin) === true) return false;
   // A supervisor also kills a member because of a problem that it already had.
-  const isFirst = Math.min(...timesOf(origin)) < Math.min(...timesOf(effect));
+  const isFirst =
+    cause === 'member-down' || Math.min(...timesOf(origin)) < Math.min(...timesOf(effect));
   if (['crashed', 'stopped-from-outside'].includes(origin.rule.cause) && !isFirst) return false;
   if (cause === 'no-quorum' && isSuspectedDelay(origin)) return false;
   // A member logs its failure at once, while other problems are often logged when they end.
@@ -137,9 +151,10 @@ function explains(origin: Candidate, effect: Candidate): boolean {
   const canLead =
     CLUSTER_ORIGINS[cause]?.includes(origin.rule.cause) === true ||
     (isRelated && MEMBER_ORIGINS[cause]?.includes(origin.rule.cause) === true);
-  // Slow requests say nothing about their cause, so even a guess comes before them.
+  // These say nothing about their cause, so even a guess comes before them.
   const isStrongEnough =
-    outweighs(origin, effect) || (cause === 'requests-slow' && origin.isMinor !== true);
+    outweighs(origin, effect) ||
+    (['requests-slow', 'member-down'].includes(cause) && origin.isMinor !== true);
   const times = timesOf(origin);
   const isTooLate =
     times.length > 0 && Math.min(...times) > (effect.until ?? Infinity) + LOGGING_DELAY;
@@ -159,6 +174,9 @@ function tierOf(one: Candidate, all: readonly Candidate[]): number {
   if (isSuspectedDelay(one)) return 5;
   // Any named cause says more than a crash without one.
   if (one.rule.cause === 'crashed') return 4;
+  // Restarting a member that has data is the surest way back to a quorum.
+  const hasDownMember = all.some(({ rule }) => ['member-down', 'peer-down'].includes(rule.id));
+  if (one.rule.id === 'member-unstarted-no-quorum' && hasDownMember) return 4;
   if (!isCertain(one)) return 3;
   if (!isOutage(one)) return 2;
   return all.some((other) => isOutage(other) && endsBefore(one, other)) ? 1 : 0;

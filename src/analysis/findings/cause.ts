@@ -33,6 +33,7 @@ export const CAUSES = [
   'learner-stuck',
   'no-quorum',
   'member-not-serving',
+  'member-down',
   'clock-drift',
   'auth',
   'client-api-missing',

@@ -30,6 +30,7 @@ export interface Evidence {
   readonly isFreeForm?: boolean;
 }
 
+/** A finding that is not reported, because another takes its place. */
 export interface Replaced extends Pick<Finding, 'cause' | 'member'> {
   readonly why: 'misleading' | 'same-member' | 'same-crash' | 'same-period';
 }
@@ -76,7 +77,7 @@ export interface FileSummary {
   readonly otherPrograms: number;
   /**
    * The signal that ended its last run, and that run's length if it was short.
-   * One stop is not a finding.
+   * A stop is a finding only if the peers' logs show that the member stayed down.
    */
   readonly finalStop?: { readonly line: number; readonly seconds: number | undefined };
 }

@@ -45,6 +45,7 @@ const LESSONS: Readonly<Partial<Record<Cause, string>>> = {
   'member-stalled': 'latency',
   'disk-slow': 'latency',
   network: 'partitions',
+  'member-down': 'quorum',
   'no-quorum': 'quorum',
   'requests-slow': 'latency',
 };

@@ -111,6 +111,8 @@ export const englishDiagnosis = defineNamespace('diagnosis', {
         `After a healthy start, ${member} is cut off from the other members. Watch its log fall behind while they keep committing.`,
       'no-quorum': (member: string): string =>
         `After a healthy start, too many members stop. Watch the leader ${member} step down, and writes time out.`,
+      down: (member: string): string =>
+        `After a healthy start, ${member} is killed. Watch the others keep committing without it.`,
       'wrong-date': (member: string): string =>
         `The clock of ${member} jumps, but the cluster keeps working. Compare the two dates in the terminal.`,
       'rejected-requests': (member: string): string =>

@@ -105,6 +105,7 @@ export const messages: typeof englishDiagnosis = {
         `集群正常启动后，${member} 将与其他成员断开。观察其他成员继续提交，而它的日志逐渐落后。`,
       'no-quorum': (member) =>
         `集群正常启动后，过多的成员将停止运行。观察领导者 ${member} 退位，以及写入超时。`,
+      down: (member) => `正常启动后，${member} 被杀死。观察其他成员在没有它的情况下继续提交。`,
       'wrong-date': (member) =>
         `${member} 的时钟会跳变，但集群仍正常工作。请比较终端中的两个日期。`,
       'rejected-requests': (member) =>

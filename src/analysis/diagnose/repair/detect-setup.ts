@@ -57,7 +57,7 @@ interface Membership {
 }
 
 /** Returns the membership in the last member list, or else in the last Raft configuration. */
-function lastMembership(facts: Facts): Membership | undefined {
+export function lastMembership(facts: Facts): Membership | undefined {
   const listed = facts.status.memberLists.at(-1);
   if (listed !== undefined) {
     const voters = listed.filter(({ isLearner }) => isLearner !== true).map(({ id }) => id);

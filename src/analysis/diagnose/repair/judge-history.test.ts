@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 
 import { diagnoseText, resultOf } from '#analysis/diagnose/testing/diagnose-text.ts';
-import { adviceInput, mapFiles, type Files } from '#analysis/diagnose/testing/recordings.ts';
+import { adviceInput, mapFiles } from '#analysis/diagnose/testing/recordings.ts';
+import type { Files } from '#analysis/diagnose/testing/subsets.ts';
 import {
   describeFinding,
   requestedProcedure,

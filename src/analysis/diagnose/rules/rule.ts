@@ -13,11 +13,19 @@ export interface Rivals {
   readonly why: Replaced['why'];
   readonly causes: readonly Cause[];
   readonly except?: ((other: Detection) => boolean) | undefined;
+  /** Selects the rivals that only might explain the finding, which then stays as uncertain. */
+  readonly isGuess?: (other: Detection) => boolean;
 }
 
 /** Returns a test for findings about clients, or about the fatal errors of these members. */
 export const bystanders = (members: readonly (string | undefined)[]) => (other: Detection) =>
   other.isClientOnly === true || (other.errors !== undefined && members.includes(other.member));
+
+/** Returns a test for findings that a member other than these is still unreachable. */
+export const unreachableBesides =
+  (members: readonly (string | undefined)[]) =>
+  ({ member, values, end }: Detection) =>
+    values?.['silentMember'] !== undefined && end === undefined && !members.includes(member);
 
 export interface Detection {
   readonly member: string | undefined;

@@ -13,6 +13,7 @@ import { MEMBER_LIST_RULES } from '#analysis/diagnose/rules/membership/member-li
 import { MOVED_MEMBERS } from '#analysis/diagnose/rules/membership/moved-members.ts';
 import { UNSTARTED_RULES } from '#analysis/diagnose/rules/membership/unstarted.ts';
 import { CLUSTER_ID_RULES } from '#analysis/diagnose/rules/peers/cluster-id.ts';
+import { MEMBER_DOWN } from '#analysis/diagnose/rules/peers/down-members.ts';
 import { NETWORK_RULES } from '#analysis/diagnose/rules/peers/network.ts';
 import { QUORUM_RULES } from '#analysis/diagnose/rules/peers/quorum.ts';
 import { TLS_RULES } from '#analysis/diagnose/rules/peers/tls.ts';
@@ -31,6 +32,7 @@ import { STORAGE_RULES } from '#analysis/diagnose/rules/storage.ts';
 const PEERS_RULES: readonly Rule[] = [
   ...TLS_RULES,
   ...CLUSTER_ID_RULES,
+  MEMBER_DOWN,
   ...NETWORK_RULES,
   ...UNSTARTED_RULES,
   ...QUORUM_RULES,

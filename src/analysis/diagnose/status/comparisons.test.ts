@@ -3,7 +3,8 @@
 import { describe, expect, it } from 'vitest';
 
 import { causesOf, diagnoseText, rulesOf } from '#analysis/diagnose/testing/diagnose-text.ts';
-import { adviceInput, filesAt, subsetsOf } from '#analysis/diagnose/testing/recordings.ts';
+import { adviceInput, filesAt } from '#analysis/diagnose/testing/recordings.ts';
+import { subsetsOf } from '#analysis/diagnose/testing/subsets.ts';
 
 const url = (n: number): string => `http://10.0.0.${n + 1}:2379`;
 

@@ -2,9 +2,8 @@
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 
+import type { Files } from '#analysis/diagnose/testing/subsets.ts';
 import { isClutter } from '#base/files/clutter.ts';
-
-export type Files = Readonly<Record<string, string>>;
 
 /** Returns a file, or the files in a folder, by path. */
 export function filesAt(input: string): Files {
@@ -30,18 +29,10 @@ export const mapFiles = (files: Files, change: (text: string, name: string) => s
 const MARK = '--- repair ---\n';
 
 /** Returns the logs up to the repair, and the whole logs. */
-export function recordedRepair(name: string): { before: Files; after: Files } {
-  const files = filesAt(`repairs/${name}`);
+export function recordedRepair(name: string, folder = 'repairs'): { before: Files; after: Files } {
+  const files = filesAt(`${folder}/${name}`);
   return {
-    before: mapFiles(files, (text) => text.slice(0, text.indexOf(MARK))),
+    before: mapFiles(files, (text) => text.split(MARK)[0] ?? text),
     after: mapFiles(files, (text) => text.replace(MARK, '')),
   };
-}
-
-/** Returns every selection of at least one file. */
-export function subsetsOf(files: Files): Files[] {
-  const all = Object.entries(files);
-  return Array.from({ length: 2 ** all.length - 1 }, (_, index) =>
-    Object.fromEntries(all.filter((_file, at) => ((index + 1) >> at) % 2 === 1)),
-  );
 }

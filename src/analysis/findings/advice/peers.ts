@@ -100,9 +100,18 @@ export const PEERS_STEPS = {
   },
 
   // Unreachable peers
+  'member-down': {
+    check: ['findWhyStopped', 'readUnitLog', 'readKernelLog'],
+    fix: ['startAgain', 'checkHealth'],
+  },
+  'peer-down': {
+    check: ['findWhyStopped', 'checkListener', 'testPeerPort', 'listMembers'],
+    fix: ['startAgain', 'correctListenUrls'],
+    procedures: ['update-peer-url'],
+  },
   'peer-dns': {
     check: ['lookUpHost', 'listMembers'],
-    fix: ['fixDns'],
+    fix: ['startStopped', 'fixDns'],
     procedures: ['update-peer-url'],
   },
   'peer-no-route': {
@@ -112,7 +121,7 @@ export const PEERS_STEPS = {
   },
   'peer-timeout': {
     check: ['testPeerPort', 'checkListener'],
-    fix: ['openPeerPort', 'repairLink'],
+    fix: ['startStopped', 'openPeerPort', 'repairLink'],
     procedures: ['update-peer-url'],
   },
   'peer-refused': {

@@ -73,6 +73,7 @@ export const SHARED_STEPS = {
   compareBootstrapFlags: {},
   testPeerPort: { command: 'nc -vz -w 3 {host} {port}' },
   checkListener: { command: 'ss -ltnp | grep etcd' },
+  startStopped: {},
   openPeerPort: {},
   lookUpHost: { command: 'getent hosts {host}' },
   fixDns: {},

@@ -27,6 +27,7 @@ function rewriteText(diagnosis: Diagnosis, rewrite: Rewrite): Diagnosis {
     files: diagnosis.files.map((file) => ({ ...file, name: rewrite(file.name) })),
     findings: diagnosis.findings.map((finding) => ({
       ...finding,
+      replaces: undefined,
       member: finding.member === undefined ? undefined : rewrite(finding.member),
       values: Object.fromEntries(
         Object.entries(finding.values).map(([name, value]) => [

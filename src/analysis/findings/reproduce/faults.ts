@@ -37,6 +37,7 @@ export type Sign =
   | 'slow-leader'
   | 'slow-member'
   | 'isolated'
+  | 'down'
   | 'no-quorum'
   | 'wrong-date'
   | 'rejected-requests';
@@ -245,6 +246,11 @@ export const FAULTS_BY_CAUSE: Readonly<Partial<Record<Cause, Fault>>> = {
     sign: 'isolated',
     sizeMin: 3,
     lines: (c) => [...healthy(c), `play isolate ${c.target.name}`, watch(c), run(3000)],
+  },
+  'member-down': {
+    sign: 'down',
+    sizeMin: 3,
+    lines: (c) => [...healthy(c), `play kill ${c.target.name}`, watch(c)],
   },
   'no-quorum': {
     sign: 'no-quorum',

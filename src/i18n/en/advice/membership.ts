@@ -13,7 +13,9 @@ const UNSTARTED = {
     '{member} was added and has never started.',
     'A member was added and has never started.',
   ],
-  doubt: 'It may be running behind a firewall. Its own log would settle it.',
+  doubt:
+    'It may be running behind a firewall, or its peers may reject it. ' +
+    'Its own log would settle it.',
 };
 const LISTED_AT = 'The cluster expects it at {peerUrl}.';
 

@@ -7,6 +7,28 @@ const OLDER_DATA =
   '{newerMembers} started without data when {olderMembers} already had some, so the older data ' +
   'is probably on {olderMembers}.';
 
+const FAULT_TOLERANCE = [
+  'With {left} of its {size} voting members left, the cluster can survive at most ' +
+    '{spare|more failure|more failures}.',
+  'With {bareQuorum} of its {size} voting members left, the cluster cannot survive ' +
+    'another failure.',
+  'The cluster has {left} of its {size} voting members left, and needs {lostQuorum} for a quorum.',
+  'This assumes that the {assumedSize} members in the input are its voting members.',
+];
+
+const RESTART = {
+  findWhyStopped:
+    'Find out why it stopped. Read the end of its log, and check whether a user, a supervisor, ' +
+    'a reboot or a lack of memory ended the process.',
+  startAgain:
+    'Fix any cause that you find, and start it again with its existing data. It catches up ' +
+    'automatically. If it does not start, diagnose its new log.',
+};
+
+const CORRECT_LISTEN_URLS =
+  'Make `--listen-peer-urls` cover the advertised address and port. Other machines cannot ' +
+  'reach `localhost`.';
+
 const REPORTERS = '{reporters} could not connect to it.';
 
 const PEERS = 'The log shows errors for {peers}.';
@@ -317,6 +339,32 @@ export const peers: AreaText<'peers'> = {
   },
 
   // Unreachable peers
+  'member-down': {
+    title: ['{member} has been down since {downSince}.', 'A member is down.'],
+    what: [
+      '{stoppedMember} shut down cleanly after a signal.',
+      '{failedMember} exited after an error.',
+      'The log of {killedMember} shows no clean shutdown, so it was killed or it crashed, unless ' +
+        'that log was copied earlier.',
+      REPORTERS,
+      ...FAULT_TOLERANCE,
+    ],
+    doubt: 'It may be running again. Newer logs from every member would settle it.',
+    steps: RESTART,
+  },
+  'peer-down': {
+    title: ['{member} seems to have been down since {downSince}.', 'A member seems to be down.'],
+    what: [
+      'It was running earlier, and now its peer connections are refused.',
+      REPORTERS,
+      SINCE,
+      ...FAULT_TOLERANCE,
+    ],
+    doubt:
+      'A firewall or a changed address can also cause this. Its own log from that time would show ' +
+      'whether it stopped, and whether it shut down cleanly.',
+    steps: { ...RESTART, correctListenUrls: CORRECT_LISTEN_URLS },
+  },
   'peer-dns': {
     title: [
       'The host name of {member} cannot be resolved by {reporters}.',
@@ -367,9 +415,7 @@ export const peers: AreaText<'peers'> = {
       'would show why.',
     steps: {
       startPeer: 'If etcd is stopped there, read the end of its log and start it again.',
-      correctListenUrls:
-        'Make `--listen-peer-urls` cover the advertised address and port. Other machines cannot ' +
-        'reach `localhost`.',
+      correctListenUrls: CORRECT_LISTEN_URLS,
     },
   },
   partition: {

@@ -99,6 +99,7 @@ export const sharedSteps: AdviceCatalog['sharedSteps'] = {
     'Test the peer port from another member’s machine, and then in the opposite direction.',
   checkListener:
     'On the unreachable machine, check that etcd runs and listens on its advertised peer address.',
+  startStopped: 'If {silentMember} has stopped, find out why, and start it again with its data.',
   openPeerPort:
     'Allow TCP traffic to the peer port (2380 by default) between all members, in firewalls, ' +
     'security groups and network policies.',

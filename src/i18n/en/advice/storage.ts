@@ -15,6 +15,10 @@ const KEEP_THE_WAL =
   'Do not delete or edit WAL files to get the member started: it would forget its votes and the ' +
   'entries that it acknowledged.';
 
+const MAY_BE_RECOVERABLE =
+  'Because {onlyMember} is the only member, keep a copy of its data directory: the writes ' +
+  'before the bad record may still be recoverable from that copy.';
+
 const TEMPORARY_COPY = {
   title: titles('{member} crashed on a temporary copy of its data.'),
   what: [
@@ -250,6 +254,7 @@ export const storage: AreaText<'storage'> = {
       'A record in the WAL does not match its checksum. etcd can only repair an incomplete ' +
         'last record, so it refuses to start.',
       KEEP_THE_WAL,
+      MAY_BE_RECOVERABLE,
       ...LATER_START,
     ],
   },
@@ -259,6 +264,7 @@ export const storage: AreaText<'storage'> = {
       'A record in the WAL is cut off or cannot be decoded. This usually follows a power ' +
         'failure or a full disk.',
       KEEP_THE_WAL,
+      MAY_BE_RECOVERABLE,
       ...LATER_START,
     ],
     steps: {
@@ -299,6 +305,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       'etcd could neither read nor repair the WAL, so it refuses to start.',
       KEEP_THE_WAL,
+      MAY_BE_RECOVERABLE,
       ...LATER_START,
     ],
   },

@@ -7,6 +7,25 @@ const OLDER_DATA =
   '{newerMembers} 启动时没有数据，而当时 {olderMembers} 已经有数据，' +
   '因此较早的数据很可能在 {olderMembers} 上。';
 
+const FAULT_TOLERANCE = [
+  '{size} 个投票成员还剩 {left} 个，集群最多还能承受 {spare} 个成员故障。',
+  '{size} 个投票成员还剩 {bareQuorum} 个，集群无法再承受任何成员故障。',
+  '{size} 个投票成员只剩 {left} 个，而多数派需要 {lostQuorum} 个。',
+  '这里假定输入中的 {assumedSize} 个成员就是全部投票成员。',
+];
+
+const RESTART = {
+  findWhyStopped:
+    '查明它停止的原因：查看其日志末尾，并确认进程是否因用户操作、管理程序、' +
+    '机器重启或内存不足而结束。',
+  startAgain:
+    '排除查到的原因，然后用原有数据重新启动它，它会自动追上进度。' +
+    '如果无法启动，请诊断它的新日志。',
+};
+
+const CORRECT_LISTEN_URLS =
+  '让 `--listen-peer-urls` 覆盖对外公布的地址和端口。其他机器无法访问 `localhost`。';
+
 const REPORTERS = '{reporters} 无法与它通信。';
 
 const PEERS = '日志中的错误涉及 {peers}。';
@@ -237,6 +256,27 @@ export const peers: AreaText<'peers'> = {
   },
 
   // Unreachable peers
+  'member-down': {
+    title: ['{member} 从 {downSince} 起一直处于停机状态。', '有成员处于停机状态。'],
+    what: [
+      '{stoppedMember} 收到信号后正常关闭。',
+      '{failedMember} 因错误而退出。',
+      '{killedMember} 的日志中没有正常关闭的记录，因此它是被杀死或崩溃的，' +
+        '除非这份日志是在此之前复制的。',
+      REPORTERS,
+      ...FAULT_TOLERANCE,
+    ],
+    doubt: '它可能已经重新运行。查看各成员更新的日志即可确定。',
+    steps: RESTART,
+  },
+  'peer-down': {
+    title: ['{member} 似乎从 {downSince} 起一直处于停机状态。', '有成员似乎处于停机状态。'],
+    what: ['它此前在运行，而现在发往它的对等连接都被拒绝。', REPORTERS, SINCE, ...FAULT_TOLERANCE],
+    doubt:
+      '防火墙或地址变更也会造成这种现象。它自己当时的日志可以说明它是否已停止，' +
+      '以及是否正常关闭。',
+    steps: { ...RESTART, correctListenUrls: CORRECT_LISTEN_URLS },
+  },
   'peer-dns': {
     title: ['{reporters} 无法解析 {member} 的主机名。', '无法解析对等成员的主机名。'],
     what: ['解析 `{host}` 失败，因此无法发起连接。', PEERS, SINCE],
@@ -267,8 +307,7 @@ export const peers: AreaText<'peers'> = {
     doubt: '最常见的原因是对等成员的进程没有运行，而网络正常。该成员自己的日志会说明原因。',
     steps: {
       startPeer: '如果那里的 etcd 已停止，请查看其日志末尾，然后重新启动。',
-      correctListenUrls:
-        '让 `--listen-peer-urls` 覆盖对外公布的地址和端口。其他机器无法访问 `localhost`。',
+      correctListenUrls: CORRECT_LISTEN_URLS,
     },
   },
   partition: {

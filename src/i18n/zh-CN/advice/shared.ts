@@ -76,6 +76,7 @@ export const sharedSteps: AdviceCatalog['sharedSteps'] = {
     '它们只在数据目录为空的首次启动时生效。',
   testPeerPort: '从另一个成员所在的机器测试对等端口，再反方向测试一次。',
   checkListener: '在无法访问的机器上，确认 etcd 正在运行并监听其对外公布的对等地址。',
+  startStopped: '如果 {silentMember} 已停止，请查明原因，然后用原有数据重新启动它。',
   openPeerPort:
     '在防火墙、安全组和网络策略中，放行所有成员之间发往对等端口（默认 2380）的 TCP 流量。',
   lookUpHost: '在报错的机器或容器中解析该名称。',

@@ -13,6 +13,10 @@ const WHICH_MEMBER =
 const KEEP_THE_WAL =
   '不要为了启动而删除或修改 WAL 文件，否则该成员会忘记自己投过的票和确认过的条目。';
 
+const MAY_BE_RECOVERABLE =
+  '{onlyMember} 是唯一的成员，请保留其数据目录的副本：' +
+  '损坏记录之前的写入也许仍能从副本中恢复。';
+
 const TEMPORARY_COPY = {
   title: titles('{member} 在数据的临时副本上崩溃了。'),
   what: [
@@ -204,6 +208,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       'WAL 中有一条记录与校验和不符。etcd 只能修复不完整的最后一条记录，因此拒绝启动。',
       KEEP_THE_WAL,
+      MAY_BE_RECOVERABLE,
       ...LATER_START,
     ],
   },
@@ -212,6 +217,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       'WAL 中有一条记录被截断或无法解码。这通常发生在断电或磁盘写满之后。',
       KEEP_THE_WAL,
+      MAY_BE_RECOVERABLE,
       ...LATER_START,
     ],
     steps: {
@@ -243,7 +249,12 @@ export const storage: AreaText<'storage'> = {
   },
   'wal-unreadable': {
     title: titles('{member} 的预写日志（WAL）已损坏。'),
-    what: ['etcd 既无法读取也无法修复 WAL，因此拒绝启动。', KEEP_THE_WAL, ...LATER_START],
+    what: [
+      'etcd 既无法读取也无法修复 WAL，因此拒绝启动。',
+      KEEP_THE_WAL,
+      MAY_BE_RECOVERABLE,
+      ...LATER_START,
+    ],
   },
   'wal-truncated': {
     title: titles('{member} 的预写日志（WAL）被截断了。'),

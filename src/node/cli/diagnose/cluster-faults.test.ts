@@ -5,7 +5,8 @@ import { expect, it } from 'vitest';
 import { MINUTE } from '#analysis/diagnose/rules/performance/timing.ts';
 import { RULES } from '#analysis/diagnose/rules/table.ts';
 import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
-import { filesAt, type Files } from '#analysis/diagnose/testing/recordings.ts';
+import { filesAt } from '#analysis/diagnose/testing/recordings.ts';
+import type { Files } from '#analysis/diagnose/testing/subsets.ts';
 import { STEPS_BY_RULE } from '#analysis/findings/advice/by-rule.ts';
 import { assertDefined } from '#base/assert.ts';
 import { sampleEvery } from '#base/testing/sampling.ts';
@@ -95,6 +96,13 @@ const OBSERVED: Readonly<Record<string, Fault>> = {
   'peer-no-route': probeFails('dial tcp 10.0.0.3:2380: connect: no route to host'),
   'peer-timeout': probeFails('dial tcp 10.0.0.3:2380: i/o timeout'),
   'peer-refused': probeFails('dial tcp 10.0.0.3:2380: connect: connection refused'),
+  'peer-down': (time) => ({
+    'm2.log':
+      line(time - 5000, 'peer became active', { 'peer-id': idOf(3) }) +
+      Object.values(probeFails('dial tcp 10.0.0.3:2380: connect: connection refused')(time)).join(
+        '',
+      ),
+  }),
   'peer-disconnected': repeated(
     2,
     'dropped internal Raft message since sending buffer is full (overloaded network)',
@@ -189,11 +197,7 @@ const EXPLAINED = [
   // A member that has failed, or that has the wrong token, cannot be reached.
   /^peer-\S+ by (?:\S+ on m3|config-different-tokens)$/,
   // Elections alone only suggest a lost quorum. Repairing the cause loses less than a rebuild.
-  /^quorum-lost by (?:\S+ on m|tls-scheme|config-different-tokens)/,
-  // The rejected client may be the etcdctl that ran the checks.
-  /^status-no-leader, from health checks by tls-/,
-  // A mismatch among the peers also keeps a new member out, so it need not be removed.
-  /^member-unstarted by (?:tls-scheme|config-different-tokens)/,
+  /^quorum-lost by (?:\S+ on m2|tls-scheme|config-different-tokens)/,
   // No member can be removed without a quorum.
   /^member-unstarted by (?:quorum-lost|status-unstarted-members)/,
   // One output contradicts the other.
@@ -201,6 +205,22 @@ const EXPLAINED = [
   // Both have the same repair, and each member's first mistake is reported.
   /^config-\S+ by config-/,
 ];
+
+/** How many such pairs each fault forms with those after it, so that no new one goes unnoticed. */
+const EXPLAINED_COUNTS: Readonly<Record<string, number>> = {
+  'peer-dns': 16,
+  'peer-no-route': 16,
+  'peer-timeout': 16,
+  'peer-refused': 16,
+  'peer-down': 16,
+  'peer-disconnected': 15,
+  'tls-scheme': 1,
+  'quorum-lost': 15,
+  'member-unstarted': 1,
+  'status-unstarted-members': 1,
+  'status-several-leaders': 1,
+  'config-different-tokens': 1,
+};
 
 const ALL: readonly NamedFault[] = [
   ...Object.entries(OBSERVED),
@@ -220,6 +240,7 @@ it.each(sampleEvery(9, Object.entries(OBSERVED)))(
     const others = ALL.slice(ALL.findIndex(([other]) => other === name) + 1);
     const hidden = others.flatMap((other) => hiddenRepairs([name, fault], other));
     expect(hidden.filter((label) => !EXPLAINED.some((one) => one.test(label)))).toEqual([]);
+    expect(hidden.length, name).toBe(EXPLAINED_COUNTS[name] ?? 0);
   },
 );
 
@@ -278,4 +299,15 @@ it('does not blame a member’s failure for peers that refuse its connections', 
 it('adds nothing if the unreachable peer may be the member that failed', () => {
   const anonymous = { 'other.log': line(START, FAULTS['wal-checksum']) };
   expect(causesIn(inputOf(LOGS, anonymous, noRoute(START + MINUTE)))).toEqual(['wal-checksum']);
+});
+
+it.each([
+  ['status-no-leader', 'status-no-leader, from health checks', 'tls-no-certificate, from a client'],
+  ['member-unstarted', 'member-unstarted', 'tls-scheme'],
+])('keeps %s as uncertain if a TLS error only might explain it', (rule, ...names) => {
+  const faults = names.map((name) => assertDefined(OBSERVED[name], name)(START));
+  expect(findingOf(rule, inputOf(LOGS, ...faults))).toMatchObject({
+    role: 'cause',
+    isCertain: false,
+  });
 });

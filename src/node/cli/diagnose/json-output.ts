@@ -28,12 +28,16 @@ const flattened = ({ id, title, intro, steps }: DescribedProcedure): object[] =>
 
 function findingJson(finding: Finding, { files }: Diagnosis, advice: AdviceCatalog): object {
   const { title, what, doubt, check, fix, procedures } = describeFinding(finding, advice);
+  const { replaces = [] } = finding;
   return {
     cause: finding.cause,
     member: finding.member ?? null,
     role: finding.role,
     certain: finding.isCertain,
     ...(finding.isOver === true && { resolved: true }),
+    ...(replaces.length > 0 && {
+      replaces: replaces.map((one) => ({ ...one, member: one.member ?? null })),
+    }),
     title: toPlainText(title),
     explanation: what.map(toPlainText),
     doubt: doubt === undefined ? null : toPlainText(doubt),

@@ -65,7 +65,10 @@ const DEFERS_TO_DAMAGE: readonly Cause[] = [
 
 /** Returns the finding whose procedure is needed first. */
 function firstToRepair(described: readonly DescribedFinding[]): DescribedFinding | undefined {
-  const repairable = described.filter(({ procedures }) => procedures.length > 0);
+  // An unreachable member is usually stopped or cut off, and then it needs no procedure.
+  const repairable = described.filter(
+    ({ finding, procedures }) => procedures.length > 0 && finding.cause !== 'network',
+  );
   const root = repairable.find(({ finding }) => finding.role === 'cause');
   if (root === undefined || !DEFERS_TO_DAMAGE.includes(root.finding.cause)) return root;
   const damage = repairable.filter(

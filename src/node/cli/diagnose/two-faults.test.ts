@@ -9,8 +9,8 @@ import {
   filesAt,
   mapFiles,
   recordedRepair,
-  type Files,
 } from '#analysis/diagnose/testing/recordings.ts';
+import type { Files } from '#analysis/diagnose/testing/subsets.ts';
 import { capnslog } from '#analysis/diagnose/testing/timed-lines.ts';
 import { STEPS_BY_RULE } from '#analysis/findings/advice/by-rule.ts';
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';

@@ -3,12 +3,8 @@
 import { describe, expect, it } from 'vitest';
 
 import { diagnoseText, rulesOf } from '#analysis/diagnose/testing/diagnose-text.ts';
-import {
-  adviceInput,
-  mapFiles,
-  subsetsOf,
-  type Files,
-} from '#analysis/diagnose/testing/recordings.ts';
+import { adviceInput, mapFiles } from '#analysis/diagnose/testing/recordings.ts';
+import { subsetsOf, type Files } from '#analysis/diagnose/testing/subsets.ts';
 import { zap } from '#analysis/diagnose/testing/timed-lines.ts';
 
 const without = (logs: Files, pattern: RegExp): Files =>

@@ -3,12 +3,8 @@
 import { describe, expect, it } from 'vitest';
 
 import { diagnoseText, rulesOf } from '#analysis/diagnose/testing/diagnose-text.ts';
-import {
-  adviceInput,
-  mapFiles,
-  recordedRepair,
-  type Files,
-} from '#analysis/diagnose/testing/recordings.ts';
+import { adviceInput, mapFiles, recordedRepair } from '#analysis/diagnose/testing/recordings.ts';
+import type { Files } from '#analysis/diagnose/testing/subsets.ts';
 import { zap } from '#analysis/diagnose/testing/timed-lines.ts';
 import { describeFinding } from '#analysis/findings/describe.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';

@@ -5,7 +5,13 @@ import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { runsOf, type Run } from '#analysis/diagnose/facts/runs.ts';
 import { firstAfter, isAfter, latest, loggedBy, SERVING } from '#analysis/diagnose/facts/starts.ts';
 import { LINK_FAILURES, PUBLISH_FAILED } from '#analysis/diagnose/rules/peers/messages.ts';
-import { listOf, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import {
+  listOf,
+  quote,
+  unreachableBesides,
+  type Detection,
+  type Rule,
+} from '#analysis/diagnose/rules/rule.ts';
 import { borrowedAt } from '#analysis/logs/members/borrowed-ids.ts';
 import { MEMBER_ADDED, urlsIn } from '#analysis/logs/messages/identity.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
@@ -79,7 +85,11 @@ function detect(facts: Facts): Detection[] {
         advertisedUrls: urls('advertised'),
       },
       end: latest(moves.flatMap((move) => endOf(move) ?? [])),
-      rivals: { why: 'misleading', causes: ['network'] },
+      rivals: {
+        why: 'misleading',
+        causes: ['network'],
+        except: unreachableBesides(moves.map(({ run }) => run.member)),
+      },
     },
   ];
 }

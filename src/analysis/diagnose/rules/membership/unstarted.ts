@@ -9,7 +9,13 @@ import { symptomOfError } from '#analysis/diagnose/rules/peers/broken-links.ts';
 import { LINK_FAILURES, PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
 import { detectLostQuorum } from '#analysis/diagnose/rules/peers/quorum.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
-import { bystanders, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import {
+  bystanders,
+  quote,
+  type Detection,
+  type Rivals,
+  type Rule,
+} from '#analysis/diagnose/rules/rule.ts';
 import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { MEMBER_START, urlsIn } from '#analysis/logs/messages/identity.ts';
 import { CONFIGURATION_SWITCHED, hexIds } from '#analysis/logs/messages/raft.ts';
@@ -26,10 +32,11 @@ const hasStarted = (facts: Facts, id: string): boolean =>
   facts.status.memberLists.flat().some((one) => one.id === id && one.name !== undefined);
 
 /** If the member was started and failed, its own error says more. */
-const ownErrors = (started: readonly string[]): Required<Detection>['rivals'] => ({
+const ownErrors = (member: string, started: readonly string[]): Rivals => ({
   why: 'same-period',
   causes: ['bad-config', 'tls', 'cluster-id-mismatch'],
   except: bystanders(started),
+  isGuess: (other) => other.member !== member && other.errors === undefined,
 });
 
 function fromLog(facts: Facts, added: Occurrence): Unstarted[] {
@@ -40,18 +47,22 @@ function fromLog(facts: Facts, added: Occurrence): Unstarted[] {
     .filter(({ values, text }) => values.peerId === id && symptomOfError(text) !== undefined);
   if (failures.length === 0) return [];
   const [peerUrl] = urlsIn(peerUrls);
+  const member = findMemberAt(facts.members, peerUrl)?.name ?? nameOfMember(facts.members, id);
   const { learners } = latest(facts.occurrences(CONFIGURATION_SWITCHED))?.values ?? {};
   return [
     {
       id,
       isLearner: hexIds(learners).includes(id),
-      member: findMemberAt(facts.members, peerUrl)?.name ?? nameOfMember(facts.members, id),
+      member,
       evidence: [...quote([added]), ...quote(failures)],
       values: { addedAt: clockTime(added), peerUrl },
       // A firewall can also hide a member that is running.
       isCertain: failures.some(({ text }) => symptomOfError(text) === 'refused'),
       end: departureOf(facts, id),
-      rivals: ownErrors(failures.flatMap(({ member }) => member ?? [])),
+      rivals: ownErrors(
+        member,
+        failures.flatMap((one) => one.member ?? []),
+      ),
     },
   ];
 }
@@ -68,7 +79,7 @@ function fromList(facts: Facts): Unstarted[] {
     if (hasStarted(facts, id)) return [];
     const member = nameOfMember(facts.members, id);
     const end = departureOf(facts, id);
-    const rivals = ownErrors(started);
+    const rivals = ownErrors(member, started);
     return { id, isLearner, member, values: { peerUrl }, evidence: [evidence], end, rivals };
   });
 }

@@ -2,6 +2,8 @@
 
 import { perFacts, type Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember, nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
+import { earliest } from '#analysis/diagnose/facts/starts.ts';
+import { PEER_ACTIVE } from '#analysis/logs/messages/links.ts';
 import { MEMBER_START, SERVER_SETTINGS } from '#analysis/logs/messages/identity.ts';
 import type { Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import { PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
@@ -68,12 +70,29 @@ export class Activity {
     const byWriter = [...groupBy(all, ({ member }) => member)];
     this.entries = new Map(byWriter.map(([member, own]) => [member, inTimeOrder(own)]));
     this.electionTimeout = incident?.electionTimeout ?? 1000;
-    this.lives = groupBy(
+    const lives = groupBy(
       (incident?.events ?? [])
         .filter((event) => LIFE_EVENTS.has(event.what) && !this.isDisproved(event))
         .map(atEarliest),
       ({ member }) => nameOf(member),
     );
+    // A log that was copied earlier lacks a later start, which the peers' connections show.
+    const connections = all.filter(({ message }) => message === PEER_ACTIVE);
+    for (const [name, life] of lives) {
+      const last = life.at(-1);
+      if (last === undefined || last.what === 'start') continue;
+      const since = Math.max(last.at, this.entries.get(name)?.at(-1)?.at ?? 0) + LAST_WORDS;
+      const back = earliest(connections.filter(({ peer, at = 0 }) => peer === name && at > since));
+      if (back?.at !== undefined)
+        life.push({ ...last, what: 'start', isCrash: false, at: back.at });
+    }
+    this.lives = lives;
+  }
+
+  /** Returns the stop or kill after which no log shows the member starting again. */
+  finalExit(member: string): IncidentEvent | undefined {
+    const last = this.lives.get(member)?.at(-1);
+    return last?.what === 'start' ? undefined : last;
   }
 
   /** Returns whether a member kept logging after its broken connections suggested a kill. */

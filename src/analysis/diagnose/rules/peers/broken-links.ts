@@ -75,7 +75,7 @@ interface Outage {
 /** How long a restart, a bootstrap or a shutdown may leave a peer unreachable, in milliseconds. */
 export const GRACE = 120_000;
 /** The prober reports a result that is up to this many milliseconds old. */
-const PROBE_AGE = 6000;
+export const PROBE_AGE = 6000;
 
 /** Returns the latest time at which a connection is known to have failed. */
 export function lastFailureTime(lines: readonly Occurrence[]): number | undefined {
@@ -86,7 +86,7 @@ export function lastFailureTime(lines: readonly Occurrence[]): number | undefine
   return first === undefined ? undefined : times.reduce((a, b) => Math.max(a, b), first);
 }
 
-function outagesIn(own: readonly Entry[]): Outage[] {
+export function outagesIn(own: readonly Entry[]): Outage[] {
   const all: Outage[] = [];
   const open = new Map<string, Outage>();
   const added = new Set<string>();
@@ -140,7 +140,7 @@ function wasRunning(peerEntries: readonly Entry[], since: number, { end }: Outag
 }
 
 /** Returns whether the peer's own log shows that it was down when an error occurred. */
-const isExplained = (activity: Activity, peer: string, { at }: Entry): boolean =>
+export const isExplained = (activity: Activity, peer: string, { at }: Entry): boolean =>
   at !== undefined && activity.wasDown(peer, at - PROBE_AGE, at + 1000);
 
 function linkOf(activity: Activity, outage: Outage): BrokenLink | undefined {

@@ -1,7 +1,7 @@
 /** Rules for peers that cannot be reached. */
 
 import { started } from '#analysis/diagnose/endings.ts';
-import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import { perFacts, type Facts } from '#analysis/diagnose/facts/facts.ts';
 import {
   findMember,
   findMemberAt,
@@ -9,7 +9,13 @@ import {
   nameOfMember,
 } from '#analysis/diagnose/facts/find-member.ts';
 import { connectionsTo, departureOf } from '#analysis/diagnose/facts/repairs.ts';
-import { firstAfter, latest, loggedBy, SERVING } from '#analysis/diagnose/facts/starts.ts';
+import {
+  earliest,
+  firstAfter,
+  latest,
+  loggedBy,
+  SERVING,
+} from '#analysis/diagnose/facts/starts.ts';
 import { MEMBER_START } from '#analysis/logs/messages/identity.ts';
 import type { LogMessage, Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import { MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
@@ -26,11 +32,13 @@ import {
   type BrokenLink,
   type Symptom,
 } from '#analysis/diagnose/rules/peers/broken-links.ts';
+import { downValues, linksToSilentMembers } from '#analysis/diagnose/rules/peers/down-members.ts';
 import { LEADER_KNOWN, PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import { groupBy } from '#base/group-by.ts';
 import {
   asFreeForm,
+  bystanders,
   countOf,
   quote,
   type Detection,
@@ -45,9 +53,14 @@ import { goDuration } from '#base/text/go-duration.ts';
 const NOT_NETWORK: readonly Cause[] = [...MEMBER_FAILURES, 'member-stalled'];
 const ANY_OTHER_CAUSE = CAUSES.filter(
   (cause) =>
-    !['network', 'no-quorum', 'requests-slow', 'learner-stuck', 'client-cannot-connect'].includes(
-      cause,
-    ),
+    ![
+      'network',
+      'no-quorum',
+      'requests-slow',
+      'learner-stuck',
+      'client-cannot-connect',
+      'member-down',
+    ].includes(cause),
 );
 
 /** Beside another problem, a peer that is away for less than this many milliseconds is noise. */
@@ -156,7 +169,8 @@ function describeLinks(facts: Facts, member: string | undefined, links: readonly
   const isPeerRunning = links.some((link) => link.isPeerRunning);
   const end = endOfLinks(facts, member, links);
   const causes = alternativesTo(symptom, duration, activityOf(facts).hasLog(main.peer));
-  const except = end === undefined && duration >= BRIEF ? bystandersOf(facts, links) : undefined;
+  const except =
+    end === undefined && duration >= BRIEF ? bystandersOf(facts, links) : bystanders([]);
   const detection: Detection = {
     member,
     evidence: [...groupBy(links, ({ reporter, peer }) => `${reporter} ${peer}`).values()]
@@ -165,6 +179,7 @@ function describeLinks(facts: Facts, member: string | undefined, links: readonly
     values: {
       [toMember.length > 0 ? 'reporters' : 'peers']: names,
       peer: [...others][0],
+      silentMember: isPeerRunning || toMember.length === 0 ? undefined : member,
       count: countOf(links.flatMap((link) => link.failures)),
       since: clockTime(failures[0]),
       duration: roundedDuration(duration),
@@ -189,15 +204,42 @@ function linksToStartedMembers(facts: Facts): BrokenLink[] {
   );
 }
 
+/** Gives each peer that seems to be down its own finding, and assigns the remaining links. */
+const linkProblems = perFacts((facts) => {
+  const all = linksToStartedMembers(facts);
+  const isOpen = (link: BrokenLink): boolean => endOfLink(facts, link) === undefined;
+  const refused = all.filter((link) => link.symptom === 'refused' && isOpen(link));
+  const down = linksToSilentMembers(facts).filter(
+    (link) => isOpen(link) && !refused.some((one) => one.peer === link.peer && one.isPeerRunning),
+  );
+  const covered = refused.filter(({ peer }) => down.some((link) => link.peer === peer));
+  const stopped = [...groupBy(down, ({ peer }) => peer)].flatMap(([member, links]) =>
+    describeLinks(facts, member, links).map(({ detection }): Detection => ({
+      ...detection,
+      values: {
+        ...detection.values,
+        ...downValues(facts, member),
+        since: clockTime(earliest(detection.evidence)),
+      },
+      rivals: { why: 'same-period', causes: MEMBER_FAILURES, except: bystandersOf(facts, links) },
+    })),
+  );
+  const rest = [...blame(all.filter((link) => !covered.includes(link)))];
+  return {
+    stopped,
+    others: rest.flatMap(([member, links]) => describeLinks(facts, member, links)),
+  };
+});
+
 const linkRule = (id: string, ...symptoms: readonly (Symptom | 'disconnected')[]): Rule => ({
   id,
   cause: 'network',
   messages: PEER_MESSAGES,
-  rivals: { why: 'same-member', causes: NOT_NETWORK },
+  rivals: { why: 'same-member', causes: NOT_NETWORK, except: bystanders([]) },
   detect: (facts) =>
-    [...blame(linksToStartedMembers(facts))]
-      .flatMap(([member, links]) => describeLinks(facts, member, links))
-      .flatMap(({ symptom, detection }) => (symptoms.includes(symptom) ? [detection] : [])),
+    linkProblems(facts).others.flatMap(({ symptom, detection }) =>
+      symptoms.includes(symptom) ? [detection] : [],
+    ),
 });
 
 /** A partition can be over before any connection times out, but the elections show it. */
@@ -321,6 +363,10 @@ const rule = (id: string, messages: readonly MessageKind[], detect: Rule['detect
 });
 
 export const NETWORK_RULES: readonly Rule[] = [
+  {
+    ...rule('peer-down', PEER_MESSAGES, (facts) => linkProblems(facts).stopped),
+    rivals: { why: 'same-member', causes: MEMBER_FAILURES, except: bystanders([]) },
+  },
   linkRule('peer-dns', 'dns'),
   linkRule('peer-no-route', 'no-route'),
   linkRule('peer-timeout', 'dial-timeout', 'silent'),

@@ -255,12 +255,12 @@ describe('network', () => {
       [],
     ],
     [
-      'ignores a peer whose log shows that it stopped',
+      'blames the stop that a peer’s log shows, and not the network',
       {
         'x.log': elected(0, A, A) + probe(20, B, REFUSED),
         'y.log': elected(0, B, A) + shutdown(10),
       },
-      [],
+      ['member-down y'],
     ],
     [
       'ignores the request for the member list in a bootstrap',

@@ -240,6 +240,9 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
   const causes = [...MEMBER_FAILURES, ...(isCertain || cannotConnect ? [] : DELAYS)];
   // The survivor's own failure does not explain why most of its peers refuse connections.
   const except = bystanders(isSurvivor && spell.end?.message !== LEADER_KNOWN ? [member] : []);
+  // A different member's failure does not keep this one out.
+  const isGuess = (other: Detection): boolean =>
+    spell.end === undefined && other.errors !== undefined && peers.includes(other.member ?? '');
   return [
     {
       member: undefined,
@@ -263,7 +266,12 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
       isCertain,
       until: last.time,
       end: spell.end?.message === LEADER_KNOWN ? spell.end : undefined,
-      rivals: { why: 'same-period', causes: isCertain && hasOwnProof ? [] : causes, except },
+      rivals: {
+        why: 'same-period',
+        causes: isCertain && hasOwnProof ? [] : causes,
+        except,
+        isGuess,
+      },
     },
   ];
 }

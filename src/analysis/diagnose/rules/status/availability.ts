@@ -110,6 +110,8 @@ function detectNoLeader(facts: Facts): Detection[] {
       rivals: {
         why: 'same-period',
         causes: without.length === 0 ? ['client-cannot-connect', 'tls'] : [],
+        // A problem between the peers may be the cause, but the outage is still real.
+        isGuess: ({ isClientOnly }) => isClientOnly !== true,
       },
     },
   ];
@@ -147,7 +149,7 @@ export const AVAILABILITY_RULES: readonly StatusRule[] = [
     id: 'status-no-response',
     cause: 'network',
     // A timeout says little, so anything that explains it takes its place.
-    rivals: { why: 'same-member', causes: EXPLANATIONS },
+    rivals: { why: 'same-member', causes: [...EXPLANATIONS, 'member-down'] },
     detect: (facts) => {
       if (detectNoLeader(facts).length > 0 || contradictions(facts).length > 0) return [];
       const isolated = new Set(leaderless(facts).map((one) => nameOf(facts, one)));

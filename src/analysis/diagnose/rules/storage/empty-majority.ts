@@ -22,7 +22,13 @@ import {
 import { LINK_FAILURES } from '#analysis/diagnose/rules/peers/messages.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import { oldestFirst } from '#analysis/diagnose/rules/recurring.ts';
-import { listOf, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import {
+  listOf,
+  quote,
+  unreachableBesides,
+  type Detection,
+  type Rule,
+} from '#analysis/diagnose/rules/rule.ts';
 import { MEMBER_ADDED } from '#analysis/logs/messages/identity.ts';
 import { PEER_ACTIVE } from '#analysis/logs/messages/links.ts';
 import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
@@ -213,7 +219,8 @@ function examine(
       // writes of the empty cluster, which has no users.
       rivals: {
         why: 'misleading',
-        causes: ['data-lost', 'data-inconsistent', 'membership-conflict', 'auth'],
+        causes: ['data-lost', 'data-inconsistent', 'membership-conflict', 'auth', 'member-down'],
+        except: unreachableBesides(keepers),
       },
     },
   ];

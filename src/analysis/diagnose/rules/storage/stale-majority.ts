@@ -17,7 +17,13 @@ import {
   startsOf,
   type Start,
 } from '#analysis/diagnose/facts/starts.ts';
-import { listOf, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import {
+  listOf,
+  quote,
+  unreachableBesides,
+  type Detection,
+  type Rule,
+} from '#analysis/diagnose/rules/rule.ts';
 import { EMPTY_MAJORITY } from '#analysis/diagnose/rules/storage/empty-majority.ts';
 import { PEER_ACTIVE, PEER_DEACTIVATED } from '#analysis/logs/messages/links.ts';
 import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
@@ -146,7 +152,8 @@ function examine(facts: Facts, election: Election, runs: readonly Run[][]): Dete
       // These would blame the member that has the newer data.
       rivals: {
         why: 'misleading',
-        causes: ['data-lost', 'data-inconsistent', 'membership-conflict', 'network'],
+        causes: ['data-lost', 'data-inconsistent', 'membership-conflict', 'network', 'member-down'],
+        except: unreachableBesides(kept.map(({ member }) => member)),
       },
     },
   ];

@@ -8,9 +8,8 @@ import {
   filesAt,
   mapFiles,
   recordedRepair,
-  subsetsOf,
-  type Files,
 } from '#analysis/diagnose/testing/recordings.ts';
+import { subsetsOf, type Files } from '#analysis/diagnose/testing/subsets.ts';
 import { describeFinding } from '#analysis/findings/describe.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
 

@@ -21,16 +21,19 @@ export interface RunOptions {
   readonly patienceMillis: number;
   /** The folder that gets the logs and the transcript, unless the incident is repaired. */
   readonly evidence?: string;
+  /** Is called between the incident and the response to it. */
+  readonly inspect?: (site: Site) => void;
 }
 
 export async function runIncident(
   site: Site,
   incident: Incident,
-  { program, patienceMillis, evidence }: RunOptions,
+  { program, patienceMillis, evidence, inspect }: RunOptions,
 ): Promise<Verdict & Response> {
   if (evidence !== undefined) await cleanUp(evidence);
   const backup = await causeIncident(site, incident, program, patienceMillis);
   const before = await takeBaseline(site, [backup], incident.laterWrites > 0);
+  inspect?.(site);
   const operator = new Operator(site, patienceMillis, { 'snapshot-file': backup });
   const response = await respond(site, operator, incident, patienceMillis);
   // The oracle kills members, which would clutter the logs.

@@ -1,0 +1,111 @@
+/** Diagnoses real clusters in which members were killed, stopped, restarted or removed. */
+
+import { describe, expect, it } from 'vitest';
+
+import { causesOf, diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
+import { filesAt, mapFiles, recordedRepair } from '#analysis/diagnose/testing/recordings.ts';
+import type { Files } from '#analysis/diagnose/testing/subsets.ts';
+import { englishAdvice } from '#i18n/en/advice.ts';
+import { englishReport } from '#i18n/en/diagnosis-report.ts';
+import { FAULTS, line } from '#node/cli/diagnose/testing/two-faults.ts';
+import { textOutput } from '#node/cli/diagnose/text-output.ts';
+
+const print = (files: Files) => textOutput(diagnoseText(files), englishAdvice, englishReport);
+const without = (files: Files, members: readonly string[]) =>
+  mapFiles(files, (text, path) => (members.some((one) => path.endsWith(`${one}.log`)) ? '' : text));
+
+/** Returns a JSON log as if it had been copied at a time, in Unix milliseconds. */
+function logUntil(text: string, time: number): string {
+  const later = [...text.matchAll(/^\{"level":"\w+","ts":"([^"]+)/gm)].find(
+    ([, ts = '']) => Date.parse(ts) > time,
+  );
+  return text.slice(0, later?.index);
+}
+
+describe.each([
+  ['leader-killed', ['m1'], 'no clean shutdown'],
+  ['follower-killed', ['m1'], 'no clean shutdown'],
+  ['leader-stopped', ['m1'], 'm1 shut down cleanly'],
+  ['follower-stopped', ['m1'], 'm1 shut down cleanly'],
+  ['two-of-five-killed', ['m3', 'm1'], 'With 3 of its 5'],
+])('%s', (name, down, detail) => {
+  const { before, after } = recordedRepair(name, 'down');
+
+  it('names each member that is down, and how it stopped', () => {
+    expect(causesOf(before)).toEqual(down.map((member) => `member-down ${member}`));
+    expect(print(before)).toContain(detail);
+  });
+
+  it('advises a start, with or without the member’s own log', () => {
+    const [all, survivors] = [print(before), print(without(before, down))];
+    const since = /\S+(?= (?:has|seems to have) been down)|down since \S+/g;
+    expect(survivors.match(since)).toEqual(all.match(since));
+    for (const text of [all, survivors]) {
+      expect(text).toMatch(/cannot survive another failure[^]*why it stopped[^]*start it again/);
+      expect(text).not.toContain('member update');
+    }
+  });
+
+  it('finds nothing after that start, even if one log was copied before it', () => {
+    expect(causesOf({ ...before, ...without(after, down) })).toEqual([]);
+    expect(causesOf(after)).toEqual([]);
+  });
+});
+
+it.each(['rolling-restart', 'killed-and-removed'])('finds nothing in %s', (name) => {
+  expect(causesOf(filesAt(`down/${name}`))).toEqual([]);
+});
+
+it.each(['m1', 'm2', 'm3'])('finds nothing if the log of %s predates a rolling restart', (name) => {
+  const files = mapFiles(filesAt('down/rolling-restart'), (text, path) =>
+    path.endsWith(`${name}.log`) ? logUntil(text, Date.parse('2027-01-02T01:26:36Z')) : text,
+  );
+  expect(causesOf(files)).toEqual([]);
+});
+
+it('lists a member that is down before one that never started', () => {
+  const files = filesAt('down/unstarted-and-dead');
+  for (const input of [files, without(files, ['m3'])])
+    expect(diagnoseText(input).findings).toMatchObject([
+      { member: 'm3', values: { left: 2, size: 4, lostQuorum: 3 } },
+      { rule: 'member-unstarted-no-quorum' },
+    ]);
+});
+
+it('records that a damaged WAL replaces the advice to start the member', () => {
+  const { findings } = diagnoseText(filesAt('incidents/wal-corrupted'));
+  expect(findings).toMatchObject([
+    {
+      cause: 'wal-damaged',
+      replaces: [{ cause: 'member-down', member: 'kv2', why: 'same-period' }],
+    },
+  ]);
+});
+
+const lastTimeIn = (text: string) =>
+  Math.max(...(text.match(/(?<="ts":")[^"]+/g) ?? []).map((one) => Date.parse(one)));
+
+it('says that writes in a corrupt WAL may be recoverable only if the member has no peers', () => {
+  const alone = mapFiles(
+    filesAt('advice/only-member-db-damaged.log'),
+    (text) => text + line(lastTimeIn(text) + 5000, FAULTS['wal-checksum']),
+  );
+  expect(print(alone)).toContain('may still be recoverable');
+  expect(print(filesAt('incidents/wal-corrupted'))).not.toContain('may still be recoverable');
+});
+
+it('keeps an unreachable member beside a majority with stale data', () => {
+  const peer = '7c1e000000000009';
+  const fields = { 'remote-peer-id': peer, error: 'dial tcp 10.0.0.9:2380: i/o timeout' };
+  const files = mapFiles(filesAt('advice/majority-restored'), (text, path) =>
+    path.endsWith('cp2.log')
+      ? text +
+        [5000, 65_000]
+          .map((delay) =>
+            line(lastTimeIn(text) + delay, 'prober detected unhealthy status', fields),
+          )
+          .join('')
+      : text,
+  );
+  expect(causesOf(files)).toEqual(['data-lost -', `network ${peer}`]);
+});
