@@ -133,11 +133,15 @@ async function expectChange(page: Page, key: string, read: () => Promise<string>
 
 /** Tries a key of each sort that a control could keep: Space, a character and a navigation key. */
 async function expectShortcuts(page: Page) {
-  const clicks = await page.evaluateHandle(() => {
+  const clicks = await page.evaluateHandle((popup) => {
     const seen = { count: 0 };
-    addEventListener('click', () => seen.count++, { capture: true, once: true });
+    // A pop-up whose code was still loading may open just before a key, and rightly take it.
+    const note = ({ target }: Event) => {
+      if (target instanceof Element && target.closest(popup) === null) seen.count++;
+    };
+    addEventListener('click', note, true);
     return seen;
-  });
+  }, POPUP);
   await expectChange(page, 'Space', () => attributes(playButton(page), 'aria-label'));
   await expectChange(page, '?', async () =>
     (await has(page, '.page-content')) ? '' : `${await has(page, 'dialog[open]')}`,

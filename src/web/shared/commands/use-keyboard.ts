@@ -138,11 +138,11 @@ export function useKeyboard(): void {
       closesPopup = event.key === 'Escape' && hasNativePopup();
       if (!closesPopup && passToTerminal(event, store.getState()))
         return event.stopImmediatePropagation();
-      if (store.getState().dialog !== undefined) return;
       isDouble = isDoublePress(event);
       if (!followsClick(event) || !CONTROL_KEY.test(event.key)) return;
+      const isHandled = store.getState().dialog === undefined && act(event, isDouble, playground);
       // Space never repeats a click, even if there is nothing to pause.
-      if (act(event, isDouble, playground) || event.key === ' ') {
+      if (isHandled || event.key === ' ') {
         event.preventDefault();
         event.stopPropagation();
       }
