@@ -119,7 +119,7 @@ const has = async (page: Page, selector: string) => (await page.locator(selector
 const attributes = (locator: Locator, name: string) =>
   locator.evaluateAll((all, key) => all.map((one) => one.getAttribute(key)).join(), name);
 
-/** Presses a key until it changes what `read` returns. The click's own effect may cancel one out. */
+/** Presses a key until it changes what `read` returns. The click's effect may undo one press. */
 async function expectChange(page: Page, key: string, read: () => Promise<string>) {
   await expect(async () => {
     if (await has(page, POPUP)) await page.keyboard.press('Escape');

@@ -60,7 +60,7 @@ export async function whyLeads(
   return reasons;
 }
 
-/** Returns a time before the fault that ended a leadership. A timer runs for under two base timeouts. */
+/** Returns a time before the fault that ended a leadership. A timer runs under two timeouts. */
 export function troubleSince(
   context: ExplainContext,
   until: number,

@@ -194,7 +194,7 @@ export const faultsOnRoundTrip = (
   ...faultsOnWay(context, member, peer, wait),
 ];
 
-/** Returns the fault that accounts for most of a wait. Waiting for a heartbeat interval is normal. */
+/** Returns the fault that accounts for most of a wait. One heartbeat interval is normal. */
 export function mainFault(
   context: ExplainContext,
   faults: readonly (ObservedFault | undefined)[],
