@@ -113,7 +113,8 @@ async function clickEach(page: Page, path: readonly string[]) {
   return true;
 }
 
-const POPUP = 'dialog[open], [role="menu"], select:open';
+/** These keep keys until Escape closes them, however they were opened. */
+const POPUP = 'dialog[open], [role="menu"], select:open, .spotlight';
 const FIELD = ':is(input:not([type="checkbox"], [type="radio"], [type="range"]), textarea):focus';
 const has = async (page: Page, selector: string) => (await page.locator(selector).count()) > 0;
 const attributes = (locator: Locator, name: string) =>
