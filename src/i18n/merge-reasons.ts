@@ -20,11 +20,11 @@ export interface Bullet extends WhyReason {
   readonly merged?: MergedFact;
 }
 
-/** Other exits come with a description of the member's disk. */
+/** A crash on a damaged disk comes with advice for that one member. */
 const isPlainExit = (event: FeedEvent): boolean =>
   event.type === 'crashed'
     ? !diskDamageOf(event.reason)
-    : event.type === 'killed' && !event.powerLoss;
+    : ['killed', 'crash-point', 'wiped'].includes(event.type);
 
 /** Returns the member that a fact is about, if its sentence can name several. */
 function memberOf(fact: WhyFact): string | undefined {

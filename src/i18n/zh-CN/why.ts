@@ -656,8 +656,8 @@ function merged({ fact, members, candidates }: MergedFact, isPast = false): stri
       ? `${chineseList(candidates)} 还在等待其他成员的响应：${NO_BALLOT[fact.reason]}。`
       : reason(withNames(fact, chineseList(members), chineseList(candidates)), unmarked, isPast)
           .text;
-  // An event may quote an error.
-  if (fact.type === 'happened') return text;
+  // A crash quotes an error.
+  if (fact.type === 'happened' && fact.item.fact.type === 'crashed') return text;
   return (members.length === 1 ? text : text.replaceAll('它', '它们'))
     .replace('两者', '它们')
     .replace('的一条消息', '有消息');

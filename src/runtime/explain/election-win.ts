@@ -111,7 +111,7 @@ function winReasons(
   const attempts = [
     ...failures.flatMap((failure) => [...alignedTimers(context, failure), failure]),
     ...restartsOf(context, voters, cause?.at ?? won.at, won),
-  ].sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
+  ];
   const isHandedOver =
     (how === 'transferred' || how === 'shut-down') &&
     trigger?.fact.type === 'asked-to-campaign' &&
@@ -121,9 +121,13 @@ function winReasons(
   const deposed = isChallenged ? whyDeposed(context, previous, won) : undefined;
   // A leader that the winning campaign itself deposed is an effect of the election.
   const effect =
-    attempts.length === 0 && (deposed?.at ?? 0) > (trigger?.at ?? Infinity) ? deposed : undefined;
+    (how !== 'deposed' || attempts.length === 0) && (deposed?.at ?? 0) > (trigger?.at ?? Infinity)
+      ? deposed
+      : undefined;
   const opening = cause === undefined || (how === 'deposed' && effect) ? silence : [cause];
-  return [...opening, ...attempts, ...own, effect, votes].filter((reason) => reason !== undefined);
+  const fall = deposed !== undefined && effect === undefined ? [deposed] : [];
+  const steps = [...attempts, ...fall].sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
+  return [...opening, ...steps, ...own, effect, votes].filter((reason) => reason !== undefined);
 }
 
 function whyDeposed(

@@ -53,6 +53,7 @@ const SYMPTOMS: ReadonlySet<string> = new Set([
   'leader-lost',
   'quorum-check',
   'stepped-down',
+  'message-lost',
 ]);
 
 /** Returns the latest attempts that a fault defeated. */

@@ -64,6 +64,13 @@ const DEMOS = {
     ['play link etcd-3 <> etcd-1 --cut', 3, 'play kill etcd-2', 4],
   ],
   'a long outage on slow links': [7, FIVE, ['play link all <> all --latency 2500ms', 20]],
+  'a power failure': [7, {}, ['play kill all --power-loss', 1]],
+  'wiped members': [7, {}, ['play wipe all', 1]],
+  'a crash point on every member': [
+    7,
+    {},
+    ['play kill all --at walBeforeSync --power-loss', PUT, 3],
+  ],
   'a killed majority': [7, {}, ['play kill etcd-2 etcd-3', 3]],
 } as const;
 

@@ -14,6 +14,9 @@ const MEMBERS: Phrases = [
   ['and responds', 'and respond'],
   ['to it yet', 'to them yet'],
   ['leader last sent it', 'leader last sent them'],
+  ['it also', 'they also'],
+  [/\bits (disk|log|database|vote)\b/g, 'their $1s'],
+  [/\bits\b/g, 'their'],
   ['itself', 'themselves'],
 ];
 
@@ -34,8 +37,8 @@ export function englishMerged(
 ): string {
   const [who, whom] = [englishList(members), englishList(candidates)];
   const stated = state(withNames(fact, who, whom));
-  // An event may quote an error.
-  if (fact.type === 'happened') return stated.replace(`${who} was`, `${who} were`);
+  // A crash quotes an error, and needs no plural.
+  if (fact.type === 'happened' && fact.item.fact.type === 'crashed') return stated;
   const text = replaceAll(stated, MESSAGES);
   if (members.length === 1) return text;
   const subject: Phrases =
@@ -44,6 +47,7 @@ export function englishMerged(
       : [
           [`${who} has`, `${who} have`],
           [`${who} is`, `${who} are`],
+          [`${who} was`, `${who} were`],
         ];
   return replaceAll(text, [...subject, ...MEMBERS]);
 }
