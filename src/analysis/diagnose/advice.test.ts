@@ -17,6 +17,7 @@ const HARMLESS = [
   /^(?:etcd --(?:help|version)|etcdutl check|bbolt check|docker ps|kubectl (?:get|scale) statefulset)\b/,
   /^systemctl (?:cat|show|daemon-reload|restart)\b/,
   /^(?:journalctl -u|crictl (?:ps|logs)|talosctl logs|containerd config dump|free -m|head -1)\b/,
+  /^journalctl _TRANSPORT=kernel$/,
   /^curl (?:-s )?\{\w+\}\S*$/,
   /^(?:openssl (?:verify|x509|s_client)|journalctl -k|ip -brief|date -u|timedatectl)\b/,
   /^diff <\(openssl x509 [^()]+\) <\(openssl pkey [^()]+\)$/,

@@ -96,7 +96,12 @@ const isSuspectedDelay = (one: Candidate): boolean =>
 
 /** Returns false if a guess or a minor finding would account for a certain one. */
 export const outweighs = (origin: Candidate, effect: Candidate): boolean =>
-  (isCertain(origin) && origin.isMinor !== true) || !isCertain(effect);
+  (isCertain(origin) && origin.isMinor !== true) ||
+  !isCertain(effect) ||
+  // Even a suspicion about a member's data rules out the advice to start it with that data.
+  (effect.rule.cause === 'member-down' &&
+    origin.member === effect.member &&
+    UNUSABLE_DATA.includes(origin.rule.cause));
 
 /** Returns whether the log shows that one problem was over before the first sign of another. */
 const wasOverBefore = (one: Candidate, other: Candidate, slack: number): boolean =>

@@ -38,7 +38,7 @@ const TALOSCTL: readonly (readonly [RegExp, string])[] = [
   [/^etcdctl \S+ member list.*/, 'etcd members'],
   [/^etcdctl \S+ alarm list$/, 'etcd alarm list'],
   [/^talosctl (logs .*)/, '$1'],
-  [/^journalctl -k.*/, 'dmesg'],
+  [/^journalctl (?:-k|_TRANSPORT=kernel).*/, 'dmesg'],
   [/^journalctl -u kubelet.*/, 'logs kubelet'],
   [/^ls -lR (\S+)$/, 'list -l -r $1'],
   [/^(?:df|findmnt) .*/, 'mounts'],

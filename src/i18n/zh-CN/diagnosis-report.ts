@@ -17,6 +17,7 @@ export const messages: ReportLabels = {
     count === 1 ? '操作流程' : `方案 ${index + 1}（共 ${count} 个，只选其一）`,
   alternative: (option) => `备选方案（${option}）`,
   laterProcedures: '仅当问题仍未解决时',
+  sameSteps: (member) => `检查和修复方法与 ${member} 相同。`,
   warning: '警告',
   colon: '：',
   space: '',

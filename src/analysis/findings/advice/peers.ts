@@ -101,7 +101,12 @@ export const PEERS_STEPS = {
 
   // Unreachable peers
   'member-down': {
-    check: ['findWhyStopped', 'readUnitLog', 'readKernelLog'],
+    check: [
+      'findWhyStopped',
+      // It may have stopped hours ago or before a reboot, and `-k` shows only the current boot.
+      { id: 'readUnitEnd', command: 'journalctl -u {logUnit} --no-pager -n 100' },
+      { id: 'readKernelHistory', command: 'journalctl _TRANSPORT=kernel' },
+    ],
     fix: ['startAgain', 'checkHealth'],
   },
   'peer-down': {

@@ -25,6 +25,7 @@ export interface ReportLabels {
   readonly alternative: (option: string) => string;
   /** Heads those procedures if the terminal prints none in full. */
   readonly laterProcedures: string;
+  readonly sameSteps: (member: string) => string;
   readonly warning: string;
   /** Follows a label, and includes the space before the text. */
   readonly colon: string;
@@ -57,6 +58,7 @@ export const ENGLISH_LABELS: ReportLabels = {
   procedure: (index, count) => (count === 1 ? 'Procedure' : `Alternative ${index + 1} of ${count}`),
   alternative: (option) => `Alternative (${option})`,
   laterProcedures: 'Only if the problem remains',
+  sameSteps: (member) => `Check and fix it in the same way as ${member}.`,
   warning: 'Warning',
   colon: ': ',
   space: ' ',

@@ -25,10 +25,6 @@ const RESTART = {
     'automatically. If it does not start, diagnose its new log.',
 };
 
-const CORRECT_LISTEN_URLS =
-  'Make `--listen-peer-urls` cover the advertised address and port. Other machines cannot ' +
-  'reach `localhost`.';
-
 const REPORTERS = '{reporters} could not connect to it.';
 
 const PEERS = 'The log shows errors for {peers}.';
@@ -350,7 +346,11 @@ export const peers: AreaText<'peers'> = {
       ...FAULT_TOLERANCE,
     ],
     doubt: 'It may be running again. Newer logs from every member would settle it.',
-    steps: RESTART,
+    steps: {
+      ...RESTART,
+      readUnitEnd: 'If systemd runs etcd, read the end of the `{logUnit}` unit’s journal there.',
+      readKernelHistory: 'Read the kernel log from that time.',
+    },
   },
   'peer-down': {
     title: ['{member} seems to have been down since {downSince}.', 'A member seems to be down.'],
@@ -363,7 +363,11 @@ export const peers: AreaText<'peers'> = {
     doubt:
       'A firewall or a changed address can also cause this. Its own log from that time would show ' +
       'whether it stopped, and whether it shut down cleanly.',
-    steps: { ...RESTART, correctListenUrls: CORRECT_LISTEN_URLS },
+    steps: {
+      ...RESTART,
+      correctListenUrls:
+        'If it is running, make `--listen-peer-urls` cover the advertised address and port.',
+    },
   },
   'peer-dns': {
     title: [
@@ -415,7 +419,9 @@ export const peers: AreaText<'peers'> = {
       'would show why.',
     steps: {
       startPeer: 'If etcd is stopped there, read the end of its log and start it again.',
-      correctListenUrls: CORRECT_LISTEN_URLS,
+      correctListenUrls:
+        'Make `--listen-peer-urls` cover the advertised address and port. Other machines cannot ' +
+        'reach `localhost`.',
     },
   },
   partition: {

@@ -23,9 +23,6 @@ const RESTART = {
     '如果无法启动，请诊断它的新日志。',
 };
 
-const CORRECT_LISTEN_URLS =
-  '让 `--listen-peer-urls` 覆盖对外公布的地址和端口。其他机器无法访问 `localhost`。';
-
 const REPORTERS = '{reporters} 无法与它通信。';
 
 const PEERS = '日志中的错误涉及 {peers}。';
@@ -267,7 +264,11 @@ export const peers: AreaText<'peers'> = {
       ...FAULT_TOLERANCE,
     ],
     doubt: '它可能已经重新运行。查看各成员更新的日志即可确定。',
-    steps: RESTART,
+    steps: {
+      ...RESTART,
+      readUnitEnd: '如果 etcd 由 systemd 运行，在那台机器上查看 `{logUnit}` 单元日志的末尾。',
+      readKernelHistory: '查看当时的内核日志。',
+    },
   },
   'peer-down': {
     title: ['{member} 似乎从 {downSince} 起一直处于停机状态。', '有成员似乎处于停机状态。'],
@@ -275,7 +276,10 @@ export const peers: AreaText<'peers'> = {
     doubt:
       '防火墙或地址变更也会造成这种现象。它自己当时的日志可以说明它是否已停止，' +
       '以及是否正常关闭。',
-    steps: { ...RESTART, correctListenUrls: CORRECT_LISTEN_URLS },
+    steps: {
+      ...RESTART,
+      correctListenUrls: '如果它仍在运行，让 `--listen-peer-urls` 覆盖对外公布的地址和端口。',
+    },
   },
   'peer-dns': {
     title: ['{reporters} 无法解析 {member} 的主机名。', '无法解析对等成员的主机名。'],
@@ -307,7 +311,8 @@ export const peers: AreaText<'peers'> = {
     doubt: '最常见的原因是对等成员的进程没有运行，而网络正常。该成员自己的日志会说明原因。',
     steps: {
       startPeer: '如果那里的 etcd 已停止，请查看其日志末尾，然后重新启动。',
-      correctListenUrls: CORRECT_LISTEN_URLS,
+      correctListenUrls:
+        '让 `--listen-peer-urls` 覆盖对外公布的地址和端口。其他机器无法访问 `localhost`。',
     },
   },
   partition: {

@@ -109,3 +109,43 @@ it('keeps an unreachable member beside a majority with stale data', () => {
   );
   expect(causesOf(files)).toEqual(['data-lost -', `network ${peer}`]);
 });
+
+it('prints the steps once if several members are down', () => {
+  const { before } = recordedRepair('two-of-five-killed', 'down');
+  for (const text of [print(before), print(without(before, ['m1', 'm3']))]) {
+    expect(text.match(/Find out why it stopped/g)).toHaveLength(1);
+    expect(text).toContain('in the same way as m3.');
+  }
+});
+
+it('limits the journal to neither the last hour nor the current boot', () => {
+  const { before } = recordedRepair('leader-killed', 'down');
+  expect(print(before).match(/journalctl.*/g)).toEqual([
+    'journalctl -u etcd --no-pager -n 100',
+    'journalctl _TRANSPORT=kernel',
+  ]);
+});
+
+it('reports a moved member’s peer as down only if the member reaches another', () => {
+  const alone = filesAt('advice/peer-addresses-changed/cp1.log');
+  expect(causesOf(alone)).toEqual(['peer-url-changed cp1', 'no-quorum -']);
+  const connected = mapFiles(
+    alone,
+    (text) =>
+      text + line(lastTimeIn(text) + 1, 'peer became active', { 'peer-id': 'ca81382fbbfbb0b4' }),
+  );
+  expect(causesOf(connected)).toContain('network cp3');
+});
+
+it('does not advise starting a member with data that may be another member’s', () => {
+  const { findings } = diagnoseText(without(filesAt('advice/copied-data-dir'), ['cp2']));
+  expect(findings).toMatchObject([{ rule: 'data-dir-copied', isCertain: false }]);
+});
+
+it('does not advise starting a member that was told of its removal', () => {
+  const error = 'the member has been permanently removed from the cluster';
+  const files = mapFiles(recordedRepair('follower-killed', 'down').before, (text, path) =>
+    path.endsWith('m1.log') ? text + line(lastTimeIn(text) + 1, 'server error', { error }) : text,
+  );
+  expect(causesOf(files)).toEqual(['member-not-serving m1']);
+});

@@ -148,9 +148,16 @@ const alternativeLines = (
   labels: ReportLabels,
 ): Line[] => section(labels.alternative(`--procedure ${id}`), [prose(when)]);
 
+/** Returns the member whose steps stand for this finding's, if several members are down. */
+function firstDownBefore(finding: Finding, findings: readonly Finding[]): string | undefined {
+  if (!['member-down', 'peer-down'].includes(finding.rule)) return undefined;
+  const first = findings.find((one) => one.rule === finding.rule && one.isOver !== true);
+  return first === finding || finding.isOver === true ? undefined : first?.member;
+}
+
 function findingLines(
   { finding, title, what, doubt, check, fix }: DescribedFinding,
-  { files }: Diagnosis,
+  { files, findings }: Diagnosis,
   labels: ReportLabels,
 ): Line[] {
   const member = finding.member?.replaceAll(/\s/g, '_') ?? '';
@@ -159,6 +166,7 @@ function findingLines(
   const steps = (all: readonly DescribedStep[]): Line[] =>
     all.flatMap((step) => stepLines(step, '- ', labels));
   const evidence = finding.evidence.map((one) => `> ${evidenceLine(one, files)}`);
+  const sameAs = firstDownBefore(finding, findings);
   return section(
     `finding ${finding.cause} ${member === '' ? '-' : member} ${prefix}${toPlainText(title)}`,
     [
@@ -167,8 +175,12 @@ function findingLines(
         ? []
         : [prose([...splitCode(labels.uncertain + labels.colon), ...doubt])]),
       ...section(labels.evidence, evidence),
-      ...section(labels.check, steps(check)),
-      ...section(standing === 'resolved' ? labels.prevent : labels.fix, steps(fix)),
+      ...(sameAs === undefined
+        ? [
+            ...section(labels.check, steps(check)),
+            ...section(standing === 'resolved' ? labels.prevent : labels.fix, steps(fix)),
+          ]
+        : [prose(splitCode(labels.sameSteps(sameAs)))]),
     ],
   );
 }

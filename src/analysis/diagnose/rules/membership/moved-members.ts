@@ -7,6 +7,7 @@ import { firstAfter, isAfter, latest, loggedBy, SERVING } from '#analysis/diagno
 import { LINK_FAILURES, PUBLISH_FAILED } from '#analysis/diagnose/rules/peers/messages.ts';
 import {
   listOf,
+  placeOf,
   quote,
   unreachableBesides,
   type Detection,
@@ -14,6 +15,7 @@ import {
 } from '#analysis/diagnose/rules/rule.ts';
 import { borrowedAt } from '#analysis/logs/members/borrowed-ids.ts';
 import { MEMBER_ADDED, urlsIn } from '#analysis/logs/messages/identity.ts';
+import { PEER_ACTIVE } from '#analysis/logs/messages/links.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 
 /** membership/cluster.go */
@@ -61,6 +63,15 @@ function moveOf(facts: Facts, run: Run): Move[] {
     : [{ run, listed, advertised, dials, listing }];
 }
 
+/** Returns a test for findings about unreachable peers that the moves do not explain. */
+function unrelatedTo(moves: readonly Move[]): (other: Detection) => boolean {
+  const isOtherPeer = unreachableBesides(moves.map(({ run }) => run.member));
+  // If a member has reached no peer since it moved, its peers have probably moved too.
+  const isolated = moves.filter(({ run }) => run.logged(PEER_ACTIVE).length === 0);
+  const errors = new Set(isolated.flatMap(({ run }) => run.logged(...LINK_FAILURES)).map(placeOf));
+  return (other) => isOtherPeer(other) && other.evidence.some((one) => !errors.has(placeOf(one)));
+}
+
 function detect(facts: Facts): Detection[] {
   const all = facts.members.flatMap(({ name }) =>
     runsOf(facts, name)
@@ -85,11 +96,7 @@ function detect(facts: Facts): Detection[] {
         advertisedUrls: urls('advertised'),
       },
       end: latest(moves.flatMap((move) => endOf(move) ?? [])),
-      rivals: {
-        why: 'misleading',
-        causes: ['network'],
-        except: unreachableBesides(moves.map(({ run }) => run.member)),
-      },
+      rivals: { why: 'misleading', causes: ['network'], except: unrelatedTo(moves) },
     },
   ];
 }
@@ -97,7 +104,7 @@ function detect(facts: Facts): Detection[] {
 export const MOVED_MEMBERS: Rule = {
   id: 'peer-url-not-listed',
   cause: 'peer-url-changed',
-  messages: [SERVING, PUBLISH_FAILED, MEMBER_UPDATED, ...LINK_FAILURES],
+  messages: [SERVING, PUBLISH_FAILED, MEMBER_UPDATED, PEER_ACTIVE, ...LINK_FAILURES],
   proof: noProof,
   detect,
 };

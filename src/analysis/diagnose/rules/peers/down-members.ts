@@ -3,7 +3,7 @@
 import { perFacts, type Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember, nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
 import { departureOf } from '#analysis/diagnose/facts/repairs.ts';
-import { latest, loggedBy } from '#analysis/diagnose/facts/starts.ts';
+import { isAfter, latest, loggedBy, SERVING } from '#analysis/diagnose/facts/starts.ts';
 import { MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
 import { lastMembership } from '#analysis/diagnose/repair/detect-setup.ts';
 import { DIVERGED } from '#analysis/diagnose/repair/prove-targets.ts';
@@ -28,7 +28,7 @@ import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import { listOf, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import type { Values } from '#analysis/findings/diagnosis.ts';
 import { PEER_ACTIVE } from '#analysis/logs/messages/links.ts';
-import { SIGNAL_RECEIVED } from '#analysis/logs/messages/server.ts';
+import { SELF_REMOVED, SIGNAL_RECEIVED } from '#analysis/logs/messages/server.ts';
 import { groupBy } from '#base/group-by.ts';
 import { majorityOf } from '#base/majority.ts';
 
@@ -128,10 +128,16 @@ export const downValues = (facts: Facts, name: string): Values => ({
   ...faultTolerance(facts),
 });
 
+/** Returns whether a member exited because it was removed, so that starting it would not help. */
+function wasRemoved(facts: Facts, member: string): boolean {
+  const served = latest(loggedBy(facts, member, SERVING));
+  return loggedBy(facts, member, SELF_REMOVED).some((one) => !served || isAfter(one, served));
+}
+
 function describe(facts: Facts, member: string, errors: readonly Entry[]): Detection[] {
   const activity = activityOf(facts);
   const exit = activity.finalExit(member);
-  if (exit === undefined || !activity.hasLog(member)) return [];
+  if (exit === undefined || !activity.hasLog(member) || wasRemoved(facts, member)) return [];
   const own = activity.entries.get(member) ?? [];
   const shutdown = own
     .slice(own.findLastIndex(isStart) + 1)
@@ -181,7 +187,7 @@ function describe(facts: Facts, member: string, errors: readonly Entry[]): Detec
 export const MEMBER_DOWN: Rule = {
   id: 'member-down',
   cause: 'member-down',
-  messages: PEER_MESSAGES,
+  messages: [...PEER_MESSAGES, SELF_REMOVED, SERVING],
   detect: (facts) =>
     [...silentMembers(facts)].flatMap(([name, errors]) => describe(facts, name, errors)),
 };
