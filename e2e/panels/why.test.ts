@@ -108,7 +108,7 @@ test.describe('the Events tab', () => {
     await choice.selectOption({ index: 1 });
     await expect(why(playground).getByRole('heading')).toHaveText('Why is put foo lost hanging?');
     await expect(why(playground)).toContainText(
-      /has not acknowledged entry \d+: the link to the leader is cut\./,
+      /etcd-1, etcd-2, etcd-4 and etcd-5 have not acknowledged entry \d+: the links to the leader are cut\./,
     );
     await playground.pause();
     await expect(why(playground)).toContainText('1 of 5; quorum is 3.');

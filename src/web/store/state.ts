@@ -243,6 +243,8 @@ export interface PlaygroundState {
   readonly selected: Selection | undefined;
   /** Whether the explanation may take the client's room. Merely selecting an item leaves it. */
   readonly isWhyExpanded: boolean;
+  /** Whether the Events tab has yet to open the question about the leader. */
+  readonly hasLeaderQuestion: boolean;
   /**
    * The hovered or focused item. It takes precedence over the selection for highlighting causes and
    * effects.
@@ -367,6 +369,7 @@ export function initialPlaygroundState(
     needsTime: false,
     selected: undefined,
     isWhyExpanded: false,
+    hasLeaderQuestion: false,
     pointed: undefined,
     related: UNRELATED,
     choosing: undefined,

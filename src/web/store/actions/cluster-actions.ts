@@ -60,11 +60,12 @@ export function clusterActions(tools: ActionContext) {
     point: (pointed: Selection | undefined) => {
       if (!isSameSelection(pointed, store.getState().pointed)) store.setState({ pointed });
     },
-    /** Selects an item and explains it in the Events tab. */
+    /** Selects an item and explains it in the Events tab. Without one, asks about the leader. */
     explain: (selected: Selection | undefined) => {
-      store.setState({ selected, isWhyExpanded: true });
+      store.setState({ selected, isWhyExpanded: true, hasLeaderQuestion: selected === undefined });
       showTab('why');
     },
+    takeLeaderQuestion: () => store.setState({ hasLeaderQuestion: false }),
     collapseWhy: () => {
       if (store.getState().isWhyExpanded) store.setState({ isWhyExpanded: false });
     },

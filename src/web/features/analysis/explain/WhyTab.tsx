@@ -16,7 +16,7 @@ const Explanation = lazy(async () => ({
 export function WhyTab(): JSX.Element {
   const { events } = useMessages();
   const actions = useActions();
-  const { select, leaveDecided, collapseWhy } = actions;
+  const { select, leaveDecided, collapseWhy, takeLeaderQuestion } = actions;
   const isExpanded = useAppState((state) => state.isWhyExpanded);
   const selected = useAppState((state) => state.selected);
   const leader = useAppState(({ frame }) =>
@@ -28,6 +28,11 @@ export function WhyTab(): JSX.Element {
   );
   const [asksLeader, setAsksLeader] = useState(false);
   if (asksLeader && selected !== undefined) setAsksLeader(false);
+  const hasQuestion = useAppState((state) => state.hasLeaderQuestion);
+  if (hasQuestion && !asksLeader && selected === undefined) setAsksLeader(true);
+  useEffect(() => {
+    if (hasQuestion) takeLeaderQuestion();
+  }, [hasQuestion, takeLeaderQuestion]);
   const isExplaining = selected !== undefined || asksLeader || hasDecisionPoint;
   const tab = useRef<HTMLDivElement>(null);
   const back = useRef<HTMLButtonElement>(null);
@@ -73,13 +78,7 @@ export function WhyTab(): JSX.Element {
         </div>
       )}
       <EventFeed>
-        <Button
-          variant="link"
-          onClick={() => {
-            askWhy(actions, undefined);
-            setAsksLeader(true);
-          }}
-        >
+        <Button variant="link" onClick={() => askWhy(actions, undefined)}>
           {events.whyLeader(leader)}
         </Button>
       </EventFeed>
