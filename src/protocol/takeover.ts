@@ -22,6 +22,8 @@ export type SpecialRule =
   | 'leader-lease'
   /** etcd casts no new vote in a term whose leader it knows. */
   | 'known-leader'
+  /** A member may vote again for the candidate that already has its vote in this term. */
+  | 'repeated-vote'
   | 'rejects-stale-vote'
   | 'ignores-stale-vote'
   | 'ignores-stale-leader'

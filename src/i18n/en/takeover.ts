@@ -61,22 +61,22 @@ const CHOICES: Readonly<
   vote: {
     grant: {
       text: 'Grant vote',
-      because: 'No other member has my vote in its term, and its log is not behind mine.',
+      because: 'I have not voted in its term, and its log is not behind mine.',
     },
     refuse: {
       text: 'Reject',
-      because: 'Another member has my vote in its term, or my log is more up-to-date.',
+      because: 'I have already voted in its term, or my log is more up-to-date.',
     },
     ignore: { text: 'Ignore', because: 'Only a granted vote needs a response.' },
   },
   'pre-vote': {
     grant: {
       text: 'Grant pre-vote',
-      because: 'No other member has my vote in its term, and its log is not behind mine.',
+      because: 'I have not voted in its term, and its log is not behind mine.',
     },
     refuse: {
       text: 'No',
-      because: 'Another member has my vote in its term, or my log is more up-to-date.',
+      because: 'I have already voted in its term, or my log is more up-to-date.',
     },
     ignore: { text: 'Ignore', because: 'Only a granted vote needs a response.' },
   },
@@ -168,6 +168,10 @@ const SPECIAL_HINTS: Readonly<Record<SpecialRule, Partial<Record<DecisionName, s
     refuse: 'I know of no active leader, but my log is more up-to-date.',
     ignore: 'The leader was active a moment ago (CheckQuorum).',
   },
+  'repeated-vote': {
+    grant: 'I already voted for it, and its log is not behind mine.',
+    refuse: 'I voted for a different candidate, or my log is more up-to-date.',
+  },
   'known-leader': {
     grant: 'Its term has no leader yet, and its log is not behind mine.',
     refuse: 'Its term already has a leader, or my log is more up-to-date.',
@@ -199,9 +203,12 @@ function hintText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): str
   const { kind, rule, self, others } = asked;
   if (kind !== 'commit')
     return (rule && SPECIAL_HINTS[rule][does]) ?? choicesOf(asked)[does]?.because ?? '';
+  const copies = holders(asked, index);
+  if (index !== self.commit && copies < asked.majority)
+    return `A quorum of ${asked.majority} has it (copies so far: ${copies}).`;
   return index === self.commit
     ? 'A quorum has no later entry of my term.'
-    : `It is my term’s last entry on a quorum (${holders(asked, index)} of ${others.length + 1}).`;
+    : `It is my term’s last entry on a quorum (${copies} of ${others.length + 1}).`;
 }
 
 function choiceText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): string {

@@ -50,13 +50,13 @@ const CHOICES: Readonly<
   >
 > = {
   vote: {
-    grant: { text: '投它一票', because: '我在它的任期没投给别人，而且它的日志不比我的旧。' },
-    refuse: { text: '拒绝', because: '我在它的任期已经投给别人，或者我的日志比它的新。' },
+    grant: { text: '投它一票', because: '我在它的任期还没投过票，而且它的日志不比我的旧。' },
+    refuse: { text: '拒绝', because: '我在它的任期已经投过票，或者我的日志比它的新。' },
     ignore: { text: '不响应', because: '只有同意投票时才需要响应。' },
   },
   'pre-vote': {
-    grant: { text: '会投它', because: '我在它的任期没投给别人，而且它的日志不比我的旧。' },
-    refuse: { text: '不会', because: '我在它的任期已经投给别人，或者我的日志比它的新。' },
+    grant: { text: '会投它', because: '我在它的任期还没投过票，而且它的日志不比我的旧。' },
+    refuse: { text: '不会', because: '我在它的任期已经投过票，或者我的日志比它的新。' },
     ignore: { text: '不响应', because: '只有同意投票时才需要响应。' },
   },
   votes: {
@@ -121,6 +121,10 @@ const SPECIAL_HINTS: Readonly<Record<SpecialRule, Partial<Record<DecisionName, s
     refuse: '据我所知没有活跃的领导者，但我的日志比它的新。',
     ignore: '领导者刚刚还是活跃的（CheckQuorum）。',
   },
+  'repeated-vote': {
+    grant: '我已经把票投给了它，而且它的日志不比我的旧。',
+    refuse: '我投的是另一个候选者，或者我的日志比它的新。',
+  },
   'known-leader': {
     grant: '它的任期还没有领导者，而且它的日志不比我的旧。',
     refuse: '它的任期已经有领导者，或者我的日志比它的新。',
@@ -149,9 +153,12 @@ function hintText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): str
   const { kind, rule, self, others } = asked;
   if (kind !== 'commit')
     return (rule && SPECIAL_HINTS[rule][does]) ?? choicesOf(asked)[does]?.because ?? '';
+  const copies = holders(asked, index);
+  if (index !== self.commit && copies < asked.majority)
+    return `它已有多数派所需的 ${asked.majority} 份（现有 ${copies} 份）。`;
   return index === self.commit
     ? '多数派还没有本任期更靠后的条目。'
-    : `它是多数派已保存的本任期最后一个条目（${holders(asked, index)}/${others.length + 1}）。`;
+    : `它是多数派已保存的本任期最后一个条目（${copies}/${others.length + 1}）。`;
 }
 
 function choiceText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): string {

@@ -28,6 +28,11 @@ function isSubjectToLease({
   return message.type === 'MsgPreVote';
 }
 
+const isRepeatedVote = ({ kind, message, standing: { status } }: PendingDecision): boolean =>
+  (kind === 'vote' || kind === 'pre-vote') &&
+  message.term === status.term &&
+  message.from === status.vote;
+
 function specialRuleOf(pending: PendingDecision): SpecialRule | undefined {
   const { reason, decision } = pending.own;
   const isIgnored = decision.does === 'ignore';
@@ -43,6 +48,7 @@ function specialRuleOf(pending: PendingDecision): SpecialRule | undefined {
     case 'elected':
       return 'same-term-leader';
     default:
+      if (isRepeatedVote(pending)) return 'repeated-vote';
       // The hints must not reveal whether the lease has expired.
       return isSubjectToLease(pending) ? 'leader-lease' : undefined;
   }

@@ -5,6 +5,7 @@ import { runCheckedScenario } from '#analysis/chaos/checked-scenario.ts';
 import { ScriptedUser } from '#analysis/checker/testing/scripted-user.ts';
 import { term as termOf } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
+import { majorityOf } from '#base/majority.ts';
 import { sampleEvery } from '#base/testing/sampling.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import {
@@ -228,17 +229,52 @@ describe.each([
     expect([...new Set(wrong)]).toEqual([]);
   });
 
-  it('counts only the members that have the entry on disk', () => {
+  it('counts the copies on disk, and gives the quorum size if there are too few', () => {
     for (const {
       situation: { facts },
       choice,
       text,
-    } of shown.filter(({ wording }) => wording.includes('#')))
-      expect(text.match(/\d+/g)?.map(Number)).toEqual([
-        facts.holders(choice.index ?? 0),
-        facts.voters,
-      ]);
+    } of shown.filter(({ wording }) => wording.includes('#'))) {
+      const [copies, quorum] = [facts.holders(choice.index ?? 0), majorityOf(facts.voters)];
+      expect(text.match(/\d+/g)?.map(Number)).toEqual(
+        copies < quorum ? [quorum, copies] : [copies, facts.voters],
+      );
+    }
   });
+});
+
+it.each([
+  [
+    'itself',
+    '1',
+    [
+      'I have not voted in its term, and its log is not behind mine.',
+      'I have already voted in its term, or my log is more up-to-date.',
+      '我在它的任期还没投过票，而且它的日志不比我的旧。',
+      '我在它的任期已经投过票，或者我的日志比它的新。',
+    ],
+  ],
+  [
+    'the sender',
+    '2',
+    [
+      'I already voted for it, and its log is not behind mine.',
+      'I voted for a different candidate, or my log is more up-to-date.',
+      '我已经把票投给了它，而且它的日志不比我的旧。',
+      '我投的是另一个候选者，或者我的日志比它的新。',
+    ],
+  ],
+])('words the vote hints for a member that voted for %s in the same term', (_, vote, sentences) => {
+  const shown = SITUATIONS.filter(
+    ({ asked: { kind, term, self } }) =>
+      (kind === 'vote' || kind === 'pre-vote') && term === self.term && self.vote === vote,
+  ).flatMap(({ asked }) =>
+    [englishTakeover, chineseTakeover].flatMap(({ because }) => [
+      because(asked, { does: 'grant' }),
+      because(asked, { does: 'refuse' }),
+    ]),
+  );
+  expect([...new Set(shown)]).toEqual(sentences);
 });
 
 describe('in a running cluster', () => {

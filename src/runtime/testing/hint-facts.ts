@@ -14,6 +14,8 @@ function termFacts({ term, vote, lead, electionElapsed, settings }: RaftState, m
     isStale: message.term < term,
     isHigher: message.term > term,
     isFromLeaderOfTerm: isSame && ['MsgApp', 'MsgHeartbeat', 'MsgSnap'].includes(message.type),
+    hasVoted: isSame && vote !== NO_NODE,
+    votedForSender: isSame && vote === message.from,
     votedForOther: isSame && vote !== NO_NODE && vote !== message.from,
     termHasLeader: isSame && lead !== NO_NODE,
     hasActiveLeader: lead !== NO_NODE && electionElapsed < settings.electionTicks,

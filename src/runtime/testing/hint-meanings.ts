@@ -10,13 +10,23 @@ const misconception: Predicate = () => false;
 /** `#` stands for a number. `index` is the commit index that the choice proposes. */
 export const HINT_MEANINGS: readonly (readonly [english: string, chinese: string, Predicate])[] = [
   [
-    'No other member has my vote in its term, and its log is not behind mine.',
-    '我在它的任期没投给别人，而且它的日志不比我的旧。',
-    (f) => !f.votedForOther && !f.isLogAhead,
+    'I have not voted in its term, and its log is not behind mine.',
+    '我在它的任期还没投过票，而且它的日志不比我的旧。',
+    (f) => !f.hasVoted && !f.isLogAhead,
   ],
   [
-    'Another member has my vote in its term, or my log is more up-to-date.',
-    '我在它的任期已经投给别人，或者我的日志比它的新。',
+    'I have already voted in its term, or my log is more up-to-date.',
+    '我在它的任期已经投过票，或者我的日志比它的新。',
+    (f) => f.hasVoted || f.isLogAhead,
+  ],
+  [
+    'I already voted for it, and its log is not behind mine.',
+    '我已经把票投给了它，而且它的日志不比我的旧。',
+    (f) => f.votedForSender && !f.isLogAhead,
+  ],
+  [
+    'I voted for a different candidate, or my log is more up-to-date.',
+    '我投的是另一个候选者，或者我的日志比它的新。',
     (f) => f.votedForOther || f.isLogAhead,
   ],
   ['Only a granted vote needs a response.', '只有同意投票时才需要响应。', misconception],
@@ -134,5 +144,10 @@ export const HINT_MEANINGS: readonly (readonly [english: string, chinese: string
     'It is my term’s last entry on a quorum (# of #).',
     '它是多数派已保存的本任期最后一个条目（#/#）。',
     (f, index) => f.lastOnQuorum === index,
+  ],
+  [
+    'A quorum of # has it (copies so far: #).',
+    '它已有多数派所需的 # 份（现有 # 份）。',
+    (f, index) => 2 * f.holders(index) > f.voters,
   ],
 ];
