@@ -222,6 +222,46 @@ describe.each([
   });
 });
 
+it.each([
+  ['cut', [a, b], ['etcd-3'], 'their links to etcd-3 are cut.', '通往 etcd-3 的链路被切断。'],
+  [
+    'cut',
+    ['etcd-3'],
+    [a, b],
+    'its links to etcd-1 and etcd-2 are cut.',
+    '通往 etcd-1 和 etcd-2 的链路被切断。',
+  ],
+  ['cut', [], [a, b], 'their links to those voters are cut.', '通往那些成员的链路被切断。'],
+  [
+    'lost',
+    [a, b],
+    ['etcd-3'],
+    'messages to or from etcd-3 were lost.',
+    '与 etcd-3 往来的消息丢失了。',
+  ],
+  [
+    'dead',
+    [a, b],
+    ['etcd-3', 'etcd-4'],
+    'etcd-1 and etcd-2 are down.',
+    'etcd-1 和 etcd-2 没有运行。',
+  ],
+  [
+    'not-asked',
+    [],
+    [a, b],
+    'no request has been sent to those voters yet.',
+    '还没有向那些成员请求。',
+  ],
+] as const)(
+  'names whom the merged reason %s is about, for voters %j and candidates %j',
+  (reason, members, candidates, english, chinese) => {
+    const merged = { fact: { ...FACTS['no-ballot'], reason }, members, candidates };
+    expect(englishWhy.merged(merged).split(': ')[1]).toBe(english);
+    expect(chineseWhy.merged(merged).split('：')[1]).toBe(chinese);
+  },
+);
+
 describe('English explanations', () => {
   it('use the correct article, and “itself” for a self-vote', () => {
     expect(

@@ -658,9 +658,14 @@ function merged({ fact, members, candidates }: MergedFact, isPast = false): stri
           .text;
   // A crash quotes an error.
   if (fact.type === 'happened' && fact.item.fact.type === 'crashed') return text;
-  return (members.length === 1 ? text : text.replaceAll('它', '它们'))
-    .replace('两者', '它们')
-    .replace('的一条消息', '有消息');
+  const named = (names: readonly string[]): string =>
+    members.length === 0 ? '那些成员' : ` ${chineseList(names)} `;
+  // After a list of candidates, “它们” could mean either group.
+  const voters = candidates.length > 1 ? named(members) : '它们';
+  return (members.length === 1 ? text : text.replaceAll('它', voters))
+    .replace('： ', '：')
+    .replace('两者之间的链路', `通往${named(candidates)}的链路`)
+    .replace('两者之间的一条消息', `与${named(candidates)}往来的消息`);
 }
 
 export const messages: ExplainMessages = {

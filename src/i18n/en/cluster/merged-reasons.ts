@@ -39,7 +39,12 @@ export function englishMerged(
   const stated = state(withNames(fact, who, whom));
   // A crash quotes an error, and needs no plural.
   if (fact.type === 'happened' && fact.item.fact.type === 'crashed') return stated;
-  const text = replaceAll(stated, MESSAGES);
+  const others = members.length === 0 ? 'those voters' : whom;
+  const text = replaceAll(stated, [
+    ...MESSAGES,
+    ['the links between them', `its links to ${others}`],
+    ['messages between them', `messages to or from ${others}`],
+  ]);
   if (members.length === 1) return text;
   const subject: Phrases =
     members.length === 0
@@ -49,5 +54,9 @@ export function englishMerged(
           [`${who} is`, `${who} are`],
           [`${who} was`, `${who} were`],
         ];
-  return replaceAll(text, [...subject, ...MEMBERS]);
+  const plural = replaceAll(text, [...subject, ...MEMBERS]);
+  // After a list of candidates, "they" could mean either group.
+  return candidates.length > 1
+    ? plural.replace(/\bthe[ym]\b/, members.length === 0 ? others : who)
+    : plural;
 }
