@@ -3,22 +3,34 @@
  */
 
 import { useEffect, useMemo, useRef, useState, type JSX, type KeyboardEvent } from 'react';
+import { shownLeaderOf } from '#protocol/member-roles.ts';
 import { MAIN_TERMINAL } from '#web/store/terminal/terminal-tabs.ts';
 import { findItems, paletteItems, type PaletteItem } from '#web/features/menus/palette-items.ts';
 import { runCommand } from '#web/shared/commands/page-commands.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { keyboardMenuPosition } from '#web/shared/hooks/pointer-position.ts';
 import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
 /** Returns a callback that runs a palette item. */
 function useRun(): (item: PaletteItem) => void {
   const { playground } = usePage();
-  const { show, say, showTab, setStepSize, type } = useActions();
+  const { show, say, showTab, setStepSize, type, clickMemberAction, openMenu } = useActions();
   return (item) => {
     show(undefined);
     switch (item.type) {
       case 'command':
         runCommand(item.command, playground);
+        break;
+      case 'button':
+        if (item.button === 'killLeader') {
+          // The leader may have changed since the palette opened.
+          const leader = shownLeaderOf(playground.store.getState().frame?.members ?? []);
+          if (leader !== undefined) clickMemberAction('kill', leader.name);
+        } else {
+          const { x, y } = keyboardMenuPosition();
+          openMenu({ type: item.button }, x, y);
+        }
         break;
       case 'step':
         setStepSize(item.step);

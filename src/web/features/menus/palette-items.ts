@@ -4,6 +4,8 @@
  */
 
 import { escapeRegExp } from '#base/text/escape-regexp.ts';
+import { shownLeaderOf } from '#protocol/member-roles.ts';
+import type { Frame } from '#protocol/frame.ts';
 import { linkLine } from '#web/store/command-lines.ts';
 import { STEP_CHOICES, type StepChoice } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
@@ -26,6 +28,7 @@ export type PaletteItem = {
   readonly keys: string | undefined;
 } & (
   | { readonly type: 'command'; readonly command: PageCommand }
+  | { readonly type: 'button'; readonly button: 'killLeader' | 'partitions' | 'faults' }
   | { readonly type: 'step'; readonly step: StepChoice }
   | { readonly type: 'line'; readonly line: string; readonly typed: boolean }
 );
@@ -52,6 +55,18 @@ const lines = (
         ]
       : [],
   );
+
+/** Returns the fault toolbar's available buttons, except for Repair, which is a preset. */
+function faultButtons({ members }: Frame, { faults }: LocaleMessages): readonly PaletteItem[] {
+  const buttons = [
+    ['killLeader', faults.killLeader, shownLeaderOf(members) !== undefined],
+    ['partitions', faults.partitions.text, members.length > 1],
+    ['faults', faults.faults.text, true],
+  ] as const;
+  return buttons.flatMap(([button, text, isAvailable]) =>
+    isAvailable ? [{ type: 'button', id: `button/${button}`, text, keys: undefined, button }] : [],
+  );
+}
 
 /** Returns all items in the order shown for an empty query. */
 export function paletteItems(
@@ -102,16 +117,34 @@ export function paletteItems(
       };
     }),
   );
-  return [...own, ...lines('preset', presets, (text) => text), ...steps, ...members, ...links];
+  return [
+    ...own,
+    ...lines('preset', presets, (text) => text),
+    ...steps,
+    ...members,
+    ...links,
+    ...faultButtons(frame, messages),
+  ];
 }
 
 /** Returns true if the query is a shell command rather than search terms. */
 const isLine = (query: string): boolean =>
   /^(play|etcdctl|etcdutl|curl|http|at)\s+\S/.test(query.trim());
 
+/** Returns true if the lowercase query is the item's whole command or its fault button's label. */
+function isExact(item: PaletteItem, query: string, { faults }: LocaleMessages): boolean {
+  const button = [faults.partitions, faults.repair, faults.faults].find(
+    ({ text }) => text === item.text,
+  );
+  const names = button === undefined ? [] : [button.text, button.short];
+  if (item.type === 'button') names.push(item.text);
+  if (item.type === 'line') names.push(item.line, item.line.replace(/^play /, ''));
+  return names.some((name) => name.toLowerCase() === query);
+}
+
 /**
- * Returns the items that contain every query word, best match first. A typed shell command always
- * comes first.
+ * Returns the items that contain every query word, best match first. An exact match comes first,
+ * followed by a typed shell command.
  */
 export function findItems(
   items: readonly PaletteItem[],
@@ -120,15 +153,17 @@ export function findItems(
 ): readonly PaletteItem[] {
   const asked = query.trim().toLowerCase();
   const wanted = asked.split(/\s+/).filter((word) => word !== '');
+  const exact = items.filter((item) => isExact(item, wanted.join(' '), messages));
   const scored = items.flatMap((item, at) => {
     const text = `${item.text} ${item.type === 'line' ? item.line : ''}`.toLowerCase();
-    if (!wanted.every((word) => text.includes(word))) return [];
+    if (exact.includes(item) || !wanted.every((word) => text.includes(word))) return [];
     const starts = item.text.toLowerCase().startsWith(asked)
       ? 0
       : new RegExp(`(^|[\\s:])${escapeRegExp(wanted[0] ?? '')}`).test(text)
         ? 1
         : 2;
-    return [{ item, rank: starts * 10_000 + at }];
+    // A partial label must not displace other items, as "Partition" would "Run or pause" for "pa".
+    return [{ item, rank: (item.type === 'button' ? 2 : starts) * 10_000 + at }];
   });
   const found = scored.sort((a, b) => a.rank - b.rank).map(({ item }) => item);
   const line = query.trim();
@@ -144,5 +179,5 @@ export function findItems(
         },
       ]
     : [];
-  return [...typed, ...found].slice(0, PALETTE_MAX);
+  return [...exact, ...typed, ...found].slice(0, PALETTE_MAX);
 }
