@@ -47,6 +47,27 @@ test('a screen reader keeps Space for the control that it pressed @ci', async ({
   await expect(playButton(page)).toHaveAccessibleName('Run');
 });
 
+test('a screen reader in Firefox keeps Space, and a tap does not @ci', async ({
+  playground,
+  page,
+}) => {
+  await playground.open(link('why').slice(1));
+  const member = playground.member('etcd-2');
+  await member.focus();
+  // Firefox's accessibility service sends this event with source 0. A touch screen is source 5.
+  const press = (source: number) =>
+    member.evaluate((element, mozInputSource) => {
+      const event = new MouseEvent('mousedown', { bubbles: true, detail: 1, buttons: 0 });
+      element.dispatchEvent(Object.assign(event, { mozInputSource }));
+    }, source);
+  await press(0);
+  await page.keyboard.press('Space');
+  await expect(member).toHaveAttribute('aria-pressed', 'true');
+  await press(5);
+  await page.keyboard.press('Space');
+  await expect(playButton(page)).toHaveAccessibleName('Pause');
+});
+
 test('a blank line in the terminal leaves Space to the page', async ({ playground, page }) => {
   await playground.open(link('terminal.why').slice(1));
   await page.getByRole('textbox', { name: 'Command line' }).click();

@@ -109,6 +109,48 @@ test('a buggy solution fails as it does in Node, is replayed, and passes once it
   expect(readFileSync(await (await download).path(), 'utf8')).toBe(CORRECT);
 });
 
+test('a student clicks in the code after a failure and types a repair @ci', async ({ page }) => {
+  const repair = 'const isFree = (vote) => vote === null; // One vote per term';
+  const code = CORRECT.replace(VOTE_CHECK, ' && isFree(persistent.votedFor)');
+  await enterCode(page, `${code}// Helpers`);
+  await button(page, 'Run tests').click();
+  await expect(button(page, 'Replay the failure')).toBeVisible();
+  // An arrow key would end the pointer's focus, and hide a shortcut that takes Space.
+  await editorOf(page).locator('.cm-line', { hasText: '// Helpers' }).click();
+  await page.keyboard.type(`\n${repair}`);
+  await expect(editorOf(page)).toContainText(repair);
+  await page.keyboard.press('ControlOrMeta+f');
+  await page.keyboard.type('One vote');
+  await expect(page.getByRole('textbox', { name: 'Find' })).toHaveValue('One vote');
+  await button(page, 'Run tests').click();
+  await expect(button(page, 'Continue to step 2')).toBeVisible({ timeout: 120_000 });
+});
+
+test('Space scrolls clicked text, and plays after a click on the replay @ci', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 640 });
+  await enterCode(page, VOTES_TWICE);
+  await button(page, 'Run tests').click();
+  await button(page, 'Hint').click();
+  await page.getByRole('tab', { name: 'Figure 2' }).click();
+  for (const panel of [page.getByRole('tabpanel', { name: 'Figure 2' }), testsOf(page)]) {
+    const heading = panel.getByRole('heading', { level: 3 }).first();
+    await heading.click();
+    const top = () => heading.evaluate((element) => element.getBoundingClientRect().top);
+    const before = await top();
+    await page.keyboard.press('Space');
+    await expect.poll(top).toBeLessThan(before);
+    await expect(button(page, 'Pause')).toBeHidden();
+  }
+  await freezeAnimationTime(page);
+  await button(page, 'Replay the failure').click();
+  await expect(button(page, 'Pause')).toBeVisible();
+  await page.keyboard.press('Space');
+  await expect(button(page, 'Pause')).toBeHidden();
+  await page.locator('.run-header').click();
+  await page.keyboard.press('Space');
+  await expect(button(page, 'Pause')).toBeVisible();
+});
+
 test(
   'errors point to their line, and an endless loop loses nothing',
   FRESH_BROWSER,

@@ -135,7 +135,9 @@ export function usePlayback({
     setProgress({ position: start, fraction: 0 });
     onPosition(start);
   };
-  useKeyAfterClick(' ', (event) => {
+  useKeyAfterClick(' ', (event, clicked) => {
+    // Space scrolls the text beside the replay. The buttons there lead into the replay.
+    if (clicked.closest('.raft-panel, .raft-tests') && !clicked.closest('button')) return;
     event.preventDefault();
     event.stopPropagation();
     toggle();
