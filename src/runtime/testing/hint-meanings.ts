@@ -146,7 +146,7 @@ export const HINT_MEANINGS: readonly (readonly [english: string, chinese: string
     (f, index) => f.lastOnQuorum === index,
   ],
   [
-    'A quorum of # has it (copies so far: #).',
+    'It has the # copies required (# so far).',
     '它已有多数派所需的 # 份（现有 # 份）。',
     (f, index) => 2 * f.holders(index) > f.voters,
   ],
