@@ -158,6 +158,21 @@ test.describe('menus and commands', () => {
     await expect(playground.lastLine).toHaveText('play heal');
   });
 
+  test('the command palette presses the fault buttons @ci', async ({ playground, page }) => {
+    const run = async (query: string) => {
+      await page.keyboard.press('Control+k');
+      await expect(page.getByRole('combobox', { name: 'Commands' })).toBeFocused();
+      await page.keyboard.type(`${query}\n`);
+    };
+    await playground.open();
+    const { leader } = await playground.waitForLeader();
+    await run('kill the leader');
+    await expect(playground.lastLine).toHaveText(`play kill ${leader}`);
+    await run('more faults');
+    await expect(page.getByRole('menuitem', { name: 'Flaky network' })).toBeVisible();
+    await expect(page.locator('[role="menu"] :focus')).toBeVisible();
+  });
+
   test('the More faults menu applies a fault preset', async ({ playground, page }) => {
     await playground.open();
     await page.getByRole('button', { name: 'More faults' }).click();

@@ -35,6 +35,10 @@ const CASES = [
 ].flatMap((cluster) =>
   [false, true].flatMap((hasTouch) => LAYOUTS.map((each) => ({ ...each, ...cluster, hasTouch }))),
 );
+/** Every sample includes the embed that Share offers, at both cluster sizes. */
+const DEFAULT_EMBEDS = CASES.filter(
+  ({ name, hasTouch }) => name === 'the default embed' && !hasTouch,
+);
 const PANELS = '.side-panel-body, .log-card';
 
 /** Lists the terms that are out of view, and the panels that scrolling does not reveal. */
@@ -59,7 +63,10 @@ const hiddenParts = (page: Page, needsTerms: boolean): Promise<string[]> =>
     return [...terms, ...unreachable].map((part) => `${part.classList.value} is hidden`);
   }, needsTerms);
 
-for (const { name, search, panels, nodes, leastPx, hasTouch } of sampleEvery(16, CASES))
+for (const { name, search, panels, nodes, leastPx, hasTouch } of new Set([
+  ...sampleEvery(16, CASES),
+  ...DEFAULT_EMBEDS,
+]))
   test.describe(hasTouch ? 'with touch' : 'with a mouse', () => {
     test.use({ hasTouch });
 
