@@ -36,6 +36,7 @@ import { onUpdateStatus } from '#web/app/offline-copy.ts';
 import { persistRunInTab, loadTabRun } from '#web/app/tab-run.ts';
 import { deleteSiteData } from '#web/app/site-data.ts';
 import { copyText } from '#web/app/copy-text.ts';
+import { trackReader } from '#web/shared/hooks/host-page.ts';
 
 /**
  * One shared handler, because a `then` per playground on the pending promise would keep them all in
@@ -183,7 +184,10 @@ export function showPlayground(place: HTMLElement): void {
     openTab,
   });
   const embedded = parameters.has('embed');
-  if (embedded) playground.actions.setMode('embed');
+  if (embedded) {
+    playground.actions.setMode('embed');
+    trackReader(signal);
+  }
   syncDocument(playground, { signal });
   const context = {
     playground,

@@ -1,5 +1,6 @@
 import { useEffect, useRef, type RefObject } from 'react';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
 
 /** On a phone, a user who cannot see the Send button is watching the cluster above it. */
 function isFormBelowFold(part: Element): boolean {
@@ -16,7 +17,7 @@ export function useReveal<T extends Element>(version: unknown): RefObject<T | nu
   useEffect(() => {
     const part = element.current;
     if (version !== revealed.current && part !== null && !isFormBelowFold(part))
-      part.scrollIntoView({ block: 'nearest' });
+      revealElement(part);
     revealed.current = version;
   }, [version]);
   return element;

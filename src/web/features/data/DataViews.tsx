@@ -17,6 +17,7 @@ import { V2View } from '#web/features/data/views/V2View.tsx';
 import { WatchersView } from '#web/features/data/views/WatchersView.tsx';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
 import '#web/shared/styles/forms.css';
 import '#web/features/data/data.css';
 
@@ -111,8 +112,7 @@ export function DataViews(): JSX.Element {
     // On a phone, the buttons form one scrolling row. Skip the initial view so that a page with the
     // buttons further down stays at the top.
     const current = buttons.current?.querySelector('[aria-current]');
-    if (view !== 'keys' || buttons.current?.scrollLeft !== 0)
-      current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    if (view !== 'keys' || buttons.current?.scrollLeft !== 0) revealElement(current);
   }, [view]);
   return (
     <>

@@ -16,6 +16,7 @@ import { useFlags, useViewCommands } from '#web/features/data/parts/use-data.ts'
 import { useValue } from '#web/features/data/parts/use-keys.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
 
 type Format = 'text' | 'json' | 'hex';
 
@@ -51,7 +52,7 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
   ];
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
-    section.current?.scrollIntoView({ block: 'nearest' });
+    revealElement(section.current);
   }, []);
   const toggle = (which: 'edit' | 'history'): void => {
     setPart(part === which ? 'value' : which);

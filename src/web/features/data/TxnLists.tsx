@@ -10,6 +10,7 @@ import { ChoiceField } from '#web/shared/components/TextField.tsx';
 import { TxnCompareRow } from '#web/features/data/TxnCompareRow.tsx';
 import { asKind, EMPTY_OP, SimpleFields } from '#web/features/data/TxnOpFields.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
 
 /** etcd's default limit on operations per transaction. */
 const OPS_MAX = 128;
@@ -74,7 +75,7 @@ function Branch({ title, ops, taken, answer, depth, onChange }: BranchProps): JS
   const messages = useMessages(englishData);
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
-    if (taken === true) section.current?.scrollIntoView({ block: 'nearest' });
+    if (taken === true) revealElement(section.current);
   }, [taken]);
   const mark = taken === undefined ? '' : taken ? messages.txn.taken : messages.txn.notTaken;
   return (

@@ -6,6 +6,7 @@
 import { useEffect, useRef, type RefObject } from 'react';
 import { fieldsOf } from '#base/serializable.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { isReaderAway } from '#web/shared/hooks/host-page.ts';
 
 /** Browsers limit how often a page may update its history entry. */
 const SAVE_DELAY_MILLIS = 400;
@@ -34,7 +35,7 @@ export function useReadingPosition<T extends HTMLElement>(): RefObject<T | null>
       `[data-section="${CSS.escape(route.section ?? '')}"]`,
     );
     if (typeof saved === 'number' && !isRepeated) window.scrollTo(0, saved);
-    else if (heading) {
+    else if (heading && !isReaderAway()) {
       heading.scrollIntoView();
       heading.querySelector('a')?.focus({ preventScroll: true });
     }

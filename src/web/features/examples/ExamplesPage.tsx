@@ -14,6 +14,7 @@ import { englishExamples } from '#i18n/en/examples.ts';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { isReaderAway } from '#web/shared/hooks/host-page.ts';
 import '#web/features/examples/examples.css';
 
 // The file is generated from this type, and a test checks that it is up to date.
@@ -25,7 +26,7 @@ function Section({ id, examples }: ExampleSection): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
   const headingId = useId();
   useLayoutEffect(() => {
-    if (route.section !== id) return;
+    if (route.section !== id || isReaderAway()) return;
     heading.current?.scrollIntoView();
     heading.current?.focus({ preventScroll: true });
   }, [route, id]);

@@ -20,6 +20,7 @@ import { CopyButton } from '#web/shared/components/CopyButton.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
+import { isReaderAway } from '#web/shared/hooks/host-page.ts';
 
 interface ExerciseProps extends ProvenProblem {
   readonly link: string;
@@ -43,7 +44,7 @@ export function Exercise(props: ExerciseProps): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
     // The button that asked for this problem has gone with the previous one.
-    if (document.activeElement?.contains(heading.current))
+    if (!isReaderAway() && document.activeElement?.contains(heading.current))
       heading.current?.focus({ preventScroll: true });
   }, []);
   const { question, given, how } = statementOf(problem, words);

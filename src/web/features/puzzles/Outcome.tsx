@@ -11,6 +11,7 @@ import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { puzzleRoute, PUZZLES } from '#web/shared/course/puzzle-catalog.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { formatRoute } from '#web/store/navigation/route.ts';
+import { isReaderAway, revealElement } from '#web/shared/hooks/host-page.ts';
 
 interface OutcomeProps {
   readonly open: OpenPuzzle;
@@ -37,9 +38,9 @@ export function Outcome({
     // The control that was pressed is gone, unless the learner is stepping through a replay.
     if (phase === 'defending' || document.activeElement?.closest('.manual-position ~ *')) return;
     const forward = box.current?.querySelector<HTMLElement>('[data-forward]');
-    forward?.focus({ preventScroll: true });
+    if (!isReaderAway()) forward?.focus({ preventScroll: true });
     // On a phone, this is below the picture.
-    if (isFreshWin) forward?.scrollIntoView({ block: 'nearest' });
+    if (isFreshWin) revealElement(forward);
   }, [phase, isFreshWin]);
   const count = attempt.steps.length;
   const best = puzzle.solution?.length ?? Infinity;

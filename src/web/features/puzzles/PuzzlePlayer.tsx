@@ -22,6 +22,7 @@ import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { puzzleRoute } from '#web/shared/course/puzzle-catalog.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
 
 /** The buttons are never `disabled`, which would cost them the focus. */
 function Tools({ attempt, canUndo, undo, startOver, move }: AttemptControls): JSX.Element {
@@ -136,8 +137,7 @@ export function PuzzlePlayer({ open }: { readonly open: OpenPuzzle }): JSX.Eleme
     const board = page.current?.querySelector('.manual-board');
     if (!board || (hasOutcome && isAtEnd)) return;
     const isCutOff = boxInWindow(board).bottom > window.innerHeight;
-    if (mode !== 'attack' ? at === 0 : hasMoved && isCutOff)
-      board.scrollIntoView({ block: 'nearest' });
+    if (mode !== 'attack' ? at === 0 : hasMoved && isCutOff) revealElement(board);
   }, [at, hasMoved, mode, hasOutcome, isAtEnd]);
   const watch = (next: typeof mode): void => {
     setMode(next);

@@ -19,6 +19,7 @@ import {
 } from '#web/features/terminal/use-line-editor.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { VERBATIM } from '#web/shared/components/verbatim.ts';
+import { isReaderAway } from '#web/shared/hooks/host-page.ts';
 import '#web/shared/styles/box-table.css';
 
 /** Returns the classes that keep the columns of an output line aligned. */
@@ -134,16 +135,14 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
     screenOf(state.terminals, name).goesOn ? '>' : screenOf(state.terminals, name).prompt,
   );
   const split = useAppState((state) => state.terminals.split);
-  const isEmbed = useAppState((state) => state.mode === 'embed');
   // After a lazy load, a passive effect would run too late for the first keys.
   useLayoutEffect(() => {
-    // WebKit scrolls to the caret despite `preventScroll`, but an embed must open on its cluster.
-    if (isEmbed && matchMedia(NARROW).matches && !navigator.userActivation.hasBeenActive) return;
+    if (isReaderAway()) return;
     // Leave the focus in the tab list while the user moves through it with the arrow keys.
     if (document.activeElement?.matches('[data-tab="terminal"]:focus-visible') === true) return;
     // On a phone, focusing would open the keyboard and cover the content.
     if (focused && !window.matchMedia(PHONE).matches) input.current?.focus({ preventScroll: true });
-  }, [focused, split, input, isEmbed]);
+  }, [focused, split, input]);
   return (
     <>
       {typing.choices.length > 0 && (

@@ -5,6 +5,7 @@ import type { PageId } from '#web/store/navigation/route.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
+import { isReaderAway } from '#web/shared/hooks/host-page.ts';
 
 type ContentPage = Exclude<PageId, 'playground'>;
 
@@ -35,7 +36,7 @@ export function ContentLayout({ page }: { readonly page: ContentPage }): JSX.Ele
     // A setting that is part of the address does not lead to a new page.
     if (document.activeElement?.closest('[data-keeps-focus]')) return;
     // As after a page load, the keyboard and screen readers start at the top of the new page.
-    main.current?.focus({ preventScroll: true });
+    if (!isReaderAway()) main.current?.focus({ preventScroll: true });
   }, [page, path]);
   return (
     <>

@@ -13,6 +13,7 @@ import { Introduction } from '#web/features/analysis/diagnosis/Introduction.tsx'
 import { PasteBox } from '#web/features/analysis/diagnosis/PasteBox.tsx';
 import { ToolLayout } from '#web/features/analysis/page/ToolLayout.tsx';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
 import '#web/features/analysis/diagnosis/diagnosis.css';
 
 /** Includes the advice for every rule, which the empty page does not need. */
@@ -71,7 +72,7 @@ function useScrollToResult(
   useEffect(() => {
     const top = result.current === null ? 0 : boxInWindow(result.current).top;
     if ((isAdding || wasAdding.current) && (top < 0 || top > window.innerHeight / 2))
-      result.current?.scrollIntoView({ block: 'start' });
+      revealElement(result.current, 'start');
     // The button that added them may have disappeared.
     if (isAdding && document.activeElement === document.body)
       result.current?.focus({ preventScroll: true });

@@ -21,6 +21,7 @@ import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { longEventText } from '#web/shared/text/event-text.ts';
 import { withCode } from '#i18n/sentence-code.ts';
 import { SentenceText } from '#web/shared/glossary/SentenceText.tsx';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
 
 type Decided = Extract<DecisionPointResult, { readonly type: 'decided' }>;
 
@@ -179,7 +180,7 @@ export function DecisionPointPanel({
   const isAsked = decided !== undefined;
   useEffect(() => {
     // The panel is below the reasons, so scroll it into view.
-    if (isAsked) ref.current?.scrollIntoView({ block: 'nearest' });
+    if (isAsked) revealElement(ref.current);
   }, [isAsked, answered]);
   const isHere = useAppState((state) => (state.lesson?.decided !== undefined) === isOfLesson);
   if (decided === undefined || !isHere) return undefined;

@@ -13,6 +13,7 @@ import { Row } from '#web/shared/components/Flex.tsx';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 import { Entries } from '#web/features/analysis/reachability/StateGrid.tsx';
 import { StepReplay } from '#web/features/analysis/reachability/StepReplay.tsx';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
 
 type Words = typeof englishReachability;
 type Possible = Extract<ReplayedResult, { readonly type: 'possible' }>;
@@ -115,7 +116,7 @@ export function ReachabilityResultView({
   const ref = useRef<HTMLElement>(null);
   useEffect(() => {
     // Reveal only the verdict, so that the sketch stays in view.
-    ref.current?.querySelector('[role=status]')?.scrollIntoView({ block: 'nearest' });
+    revealElement(ref.current?.querySelector('[role=status]'));
   }, [answer]);
   return (
     <Card ref={ref} as="section" padding="normal" gap={8} className="tool-card state-answer">

@@ -20,6 +20,7 @@ import type { Session, SideView } from '#web/features/build-raft/saved/session.t
 import { useProblemText } from '#web/features/build-raft/use-problem-text.ts';
 import { useSolutionRunner } from '#web/features/build-raft/use-solution-runner.ts';
 import { onlyLine, type LineMarks } from '#web/features/build-raft/editor/marked-line.ts';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
 
 interface WorkbenchProps {
   readonly session: Session;
@@ -77,9 +78,7 @@ export function Workbench({ session, isCopy = false, children }: WorkbenchProps)
   const editor = useRef<CodeViewHandle>(null);
   /** On a narrow screen, the cards are stacked and this one may be out of view. */
   const reveal = (selector: string): void =>
-    void requestAnimationFrame(() =>
-      grid.current?.querySelector(selector)?.scrollIntoView({ block: 'nearest' }),
-    );
+    void requestAnimationFrame(() => revealElement(grid.current?.querySelector(selector)));
   const show = (next: SideView): void => {
     session.show(next);
     reveal(next.type === 'brief' ? '.raft-brief' : '.run-viewer > .card');

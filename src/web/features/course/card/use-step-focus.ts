@@ -28,7 +28,8 @@ function useFocusRescue(card: ElementRef): void {
     const observer = new MutationObserver(() => {
       if (!(focused instanceof Node) || focused.isConnected) return;
       focused = null;
-      if (document.activeElement === document.body) element.focus({ preventScroll: true });
+      if (document.activeElement === document.body && mayTakeFocus())
+        element.focus({ preventScroll: true });
     });
     element.addEventListener('focusin', onFocus);
     observer.observe(element, { subtree: true, childList: true });

@@ -24,6 +24,7 @@ import {
 } from '#web/features/data/parts/use-data.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
 
 function Badge({
   row,
@@ -55,10 +56,6 @@ function Badge({
       )}
     </>
   );
-}
-
-function reveal(element: HTMLElement | null): void {
-  element?.scrollIntoView({ block: 'nearest' });
 }
 
 interface RowProps {
@@ -124,7 +121,7 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
         </Row>
       )}
       {sure && (
-        <Card ref={reveal} padding="compact" tone="muted" gap={6} className="data-note">
+        <Card ref={revealElement} padding="compact" tone="muted" gap={6} className="data-note">
           <p>
             {isDead && `${messages.members.replaceExplained} `}
             {messages.members.removeSure(name)} {messages.members.removeExplained(quorumWithout)}
