@@ -83,7 +83,12 @@ test.describe('an embed in an article', FRESH_BROWSER, () => {
   test('reveals the response to Send, and focuses the terminal when it is opened @ci', async ({
     page,
   }) => {
-    const embed = await openArticle(page, runWith('client').replace('stands', 'runs'), 720, 540);
+    const embed = await openArticle(
+      page,
+      runWith('client.why.log').replace('stands', 'runs'),
+      720,
+      540,
+    );
     await scrollTo(page, EMBED_TOP - 100);
     const response = embed.locator('.client-responses li').first();
     await expect(response).toContainText('fig');
