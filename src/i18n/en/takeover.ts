@@ -205,7 +205,7 @@ function hintText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): str
     return (rule && SPECIAL_HINTS[rule][does]) ?? choicesOf(asked)[does]?.because ?? '';
   const copies = holders(asked, index);
   if (index !== self.commit && copies < asked.majority)
-    return `It has the ${asked.majority} copies required (${copies} so far).`;
+    return `No quorum is needed; ${copies} of ${others.length + 1} is enough.`;
   return index === self.commit
     ? 'A quorum has no later entry of my term.'
     : `It is my term’s last entry on a quorum (${copies} of ${others.length + 1}).`;

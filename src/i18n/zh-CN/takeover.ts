@@ -155,7 +155,7 @@ function hintText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): str
     return (rule && SPECIAL_HINTS[rule][does]) ?? choicesOf(asked)[does]?.because ?? '';
   const copies = holders(asked, index);
   if (index !== self.commit && copies < asked.majority)
-    return `它已有多数派所需的 ${asked.majority} 份（现有 ${copies} 份）。`;
+    return `不需要多数派，${copies}/${others.length + 1} 就够了。`;
   return index === self.commit
     ? '多数派还没有本任期更靠后的条目。'
     : `它是多数派已保存的本任期最后一个条目（${copies}/${others.length + 1}）。`;

@@ -229,16 +229,15 @@ describe.each([
     expect([...new Set(wrong)]).toEqual([]);
   });
 
-  it('counts the copies on disk, and gives the quorum size if there are too few', () => {
+  it('counts the copies on disk, and never calls too few a quorum', () => {
     for (const {
       situation: { facts },
       choice,
       text,
     } of shown.filter(({ wording }) => wording.includes('#'))) {
       const [copies, quorum] = [facts.holders(choice.index ?? 0), majorityOf(facts.voters)];
-      expect(text.match(/\d+/g)?.map(Number)).toEqual(
-        copies < quorum ? [quorum, copies] : [copies, facts.voters],
-      );
+      expect(text.match(/\d+/g)?.map(Number)).toEqual([copies, facts.voters]);
+      expect(/on a quorum|多数派已保存/.test(text)).toBe(copies >= quorum);
     }
   });
 });

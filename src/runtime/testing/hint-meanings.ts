@@ -145,9 +145,5 @@ export const HINT_MEANINGS: readonly (readonly [english: string, chinese: string
     '它是多数派已保存的本任期最后一个条目（#/#）。',
     (f, index) => f.lastOnQuorum === index,
   ],
-  [
-    'It has the # copies required (# so far).',
-    '它已有多数派所需的 # 份（现有 # 份）。',
-    (f, index) => 2 * f.holders(index) > f.voters,
-  ],
+  ['No quorum is needed; # of # is enough.', '不需要多数派，#/# 就够了。', misconception],
 ];
