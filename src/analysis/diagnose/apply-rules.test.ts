@@ -8,6 +8,7 @@ import type { Cause } from '#analysis/findings/cause.ts';
 const FACTS: Facts = {
   occurrences: () => [],
   isWriterCertain: () => false,
+  logs: [],
   isInEtcdLog: () => false,
   files: [],
   platformSigns: { platforms: [], units: [] },

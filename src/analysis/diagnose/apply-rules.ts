@@ -5,6 +5,7 @@ import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember } from '#analysis/diagnose/facts/find-member.ts';
 import { isAfter, loggedBy } from '#analysis/diagnose/facts/starts.ts';
 import {
+  isDownRule,
   isSamePeriod,
   outlasts,
   outweighs,
@@ -16,6 +17,7 @@ import { clientFiles, detectSetup, logSources } from '#analysis/diagnose/repair/
 import { judgeHistory } from '#analysis/diagnose/repair/judge-history.ts';
 import { proveTargets } from '#analysis/diagnose/repair/prove-targets.ts';
 import { UNEXPLAINED_RULES, withFatalLines } from '#analysis/diagnose/rules/crashes/unexplained.ts';
+import { faultTolerance } from '#analysis/diagnose/rules/peers/fault-tolerance.ts';
 import { clockTime, isNear, SECOND } from '#analysis/diagnose/rules/performance/timing.ts';
 import { kindOf, quote, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import { REPAIR_BLOCKED } from '#analysis/diagnose/rules/storage/wal.ts';
@@ -213,8 +215,13 @@ export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
       role,
       replaces: found.replaces,
       isCertain: isCertain && found.isMemberUncertain !== true,
-      values: { ...commonValues(member, facts, setup), ...ownValues(found) },
+      values: {
+        ...commonValues(member, facts, setup),
+        ...ownValues(found),
+        ...(isDownRule(rule.id) && faultTolerance(facts, current)),
+      },
       ...(end !== undefined && { isOver: true }),
+      ...(found.hasPeerLogs === true && { hasPeerLogs: true }),
       ...(found.isClientOnly === true && { isClientOnly: true }),
       ...(behind.some((one) => one !== found && one.member === member) && { isAlsoBehind: true }),
       targets: proveTargets(found, current, facts, setup),

@@ -69,6 +69,10 @@ function* diagnoseFiles(
     ...known,
     logEntries: input.logEntries,
     files,
+    logs: attribution.streams.flatMap(({ stream: { period, hasInfo }, members: stated, label }) => {
+      const writers = stated.size === 0 && label !== undefined ? [label] : [...stated];
+      return period === undefined ? [] : { writers, lastTime: period.to, hasInfo };
+    }),
     platformSigns: input.platformSigns,
     members,
     borrowedIds: attribution.borrowedIds,

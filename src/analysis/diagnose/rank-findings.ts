@@ -31,6 +31,9 @@ export const MEMBER_FAILURES: readonly Cause[] = [
   'file-limit',
 ];
 
+/** Returns whether a rule reports only that a member is down, without a reason. */
+export const isDownRule = (id: string): boolean => id === 'member-down' || id === 'peer-down';
+
 /** Causes that make a running member unresponsive for a while. */
 export const DELAYS: readonly Cause[] = ['member-stalled', 'disk-slow'];
 
@@ -180,7 +183,7 @@ function tierOf(one: Candidate, all: readonly Candidate[]): number {
   // Any named cause says more than a crash without one.
   if (one.rule.cause === 'crashed') return 4;
   // Restarting a member that has data is the surest way back to a quorum.
-  const hasDownMember = all.some(({ rule }) => ['member-down', 'peer-down'].includes(rule.id));
+  const hasDownMember = all.some(({ rule }) => isDownRule(rule.id));
   if (one.rule.id === 'member-unstarted-no-quorum' && hasDownMember) return 4;
   if (!isCertain(one)) return 3;
   if (!isOutage(one)) return 2;

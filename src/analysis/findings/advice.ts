@@ -107,4 +107,6 @@ export interface AdviceCatalog {
   readonly over: string;
   /** Follows `over` if the problem or its repair may have lost writes. */
   readonly dataUnknown: string;
+  /** Replaces a rule's `doubt` if the input has the logs that it asks for. */
+  readonly unsettled: string;
 }

@@ -224,7 +224,7 @@ export function describeFinding(finding: Finding, catalog: AdviceCatalog): Descr
     doubt:
       finding.isCertain || isOver || advice.doubt === undefined
         ? undefined
-        : fill(advice.doubt, values),
+        : fill(finding.hasPeerLogs === true ? catalog.unsettled : advice.doubt, values),
     check: [...tools.map((text) => describeStep(text, undefined, {}, finding)), ...checks],
     fix: [
       ...fixes,

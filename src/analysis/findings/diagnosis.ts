@@ -47,6 +47,8 @@ export interface Finding {
   readonly isCertain: boolean;
   /** Whether all its evidence is about clients, which never justifies a procedure. */
   readonly isClientOnly?: boolean;
+  /** Whether the input has the peers' logs that its doubt would ask for. */
+  readonly hasPeerLogs?: boolean;
   /** Whether later input shows that the problem has ended. */
   readonly isOver?: boolean;
   /** Whether another finding shows that the member's database is behind its snapshot. */

@@ -56,7 +56,8 @@ function seenEnding(
   to: number,
 ): readonly LogObservation[] {
   const seen = within(record.all('stream-lost'), from, to).filter(
-    ({ about, member: by }) => about === member && by !== member,
+    // Healthy members close their connections to one that they remove.
+    ({ about, member: by, at }) => about === member && by !== member && !isRemoved(record, by, at),
   );
   const first = seen.find(({ logged, at }) => {
     const isEnd = logged.loss === 'broken' || logged.loss === 'goodbye';

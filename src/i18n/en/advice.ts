@@ -34,6 +34,9 @@ export const englishAdvice = defineNamespace<AdviceCatalog>('advice', {
   sharedSteps,
   procedures,
   over: 'The input shows no later sign of this problem.',
+  unsettled:
+    'These logs do not show whether a member is stopped, unreachable or working again. ' +
+    '`etcdctl endpoint health` shows each member’s current state.',
   dataUnknown:
     'It does not show whether any writes were lost. Keep any copies of the data until your ' +
     'applications have confirmed their latest keys.',

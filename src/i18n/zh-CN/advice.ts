@@ -33,5 +33,8 @@ export const messages: AdviceCatalog = {
   sharedSteps,
   procedures,
   over: '输入中此后没有再出现该问题的迹象。',
+  unsettled:
+    '这些日志无法说明成员是已停止、无法访问，还是已经恢复。' +
+    '`etcdctl endpoint health` 可以显示各成员当前的状态。',
   dataUnknown: '但输入无法表明是否丢失了写入。请保留数据副本，直到应用确认了最新的键。',
 };

@@ -8,6 +8,14 @@ import type { FileSummary, KnownMember } from '#analysis/findings/diagnosis.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
 import type { BorrowedId } from '#analysis/logs/members/borrowed-ids.ts';
 
+/** The lines of etcd in one file and source, including those that no rule knows. */
+interface EtcdLog {
+  /** The names or aliases of its writers. */
+  readonly writers: readonly string[];
+  readonly lastTime: number;
+  readonly hasInfo: boolean;
+}
+
 export interface Facts {
   /** Returns the occurrences of any of the messages, in the order of the input. */
   readonly occurrences: (...messages: readonly MessageKind[]) => readonly Occurrence[];
@@ -16,6 +24,7 @@ export interface Facts {
   /** Returns whether etcd wrote any line of the same file and source. */
   isInEtcdLog(occurrence: Occurrence): boolean;
   readonly files: readonly FileSummary[];
+  readonly logs: readonly EtcdLog[];
   readonly platformSigns: PlatformSigns;
   /** The number of entries in all logs. A wrapped line or a stack trace counts once. */
   readonly logEntries: number;

@@ -2,6 +2,7 @@
 
 import { groupBy } from '#base/group-by.ts';
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import { findMember } from '#analysis/diagnose/facts/find-member.ts';
 import { latest } from '#analysis/diagnose/facts/starts.ts';
 import { compareNames } from '#analysis/logs/members/attribution.ts';
 import type { Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
@@ -20,6 +21,10 @@ export interface Rivals {
 /** Returns a test for findings about clients, or about the fatal errors of these members. */
 export const bystanders = (members: readonly (string | undefined)[]) => (other: Detection) =>
   other.isClientOnly === true || (other.errors !== undefined && members.includes(other.member));
+
+/** Returns whether a finding is a fatal error that any member could have logged. */
+export const isUnidentifiedFailure = ({ members }: Facts, { member, errors }: Detection): boolean =>
+  errors !== undefined && findMember(members, member)?.id === undefined;
 
 /** Returns a test for findings that a member other than these is still unreachable. */
 export const unreachableBesides =
@@ -41,6 +46,8 @@ export interface Detection {
   readonly isMemberUncertain?: boolean;
   /** Whether all its evidence is about clients, which never justifies a procedure. */
   readonly isClientOnly?: boolean;
+  /** Whether the input has the peers' logs that its doubt would ask for. */
+  readonly hasPeerLogs?: boolean;
   /** The errors that it accounts for. Only these can prove that a member must be replaced. */
   readonly errors?: readonly Occurrence[];
   /** The line that shows that the problem is over. If it is missing, the rule's `proof` applies. */

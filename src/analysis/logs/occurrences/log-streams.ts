@@ -77,6 +77,8 @@ export class LogStream {
   isEtcd = false;
   /** Whether the format or the wrapper of any line shows that etcd wrote it. */
   hasEtcdLine = false;
+  /** Whether etcd wrote any line at the info level. */
+  hasInfo = false;
   /** False for the log of a client, whose file or host is not a member. */
   mayBeMember = false;
   /** The earliest and latest times of etcd's lines. */
@@ -102,6 +104,7 @@ export class LogStream {
     this.mayBeMember ||= suggestsMember(matched);
     this.isLog ||= !record.isGuess || matches.length > 0;
     this.hasEtcdLine ||= record.speaker === 'etcd' && !record.isGuess;
+    this.hasInfo ||= record.speaker === 'etcd' && record.level === 'info';
     this.trackTime(record);
     let match: Match | undefined;
     for (const one of matches) {

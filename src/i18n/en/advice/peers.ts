@@ -13,7 +13,6 @@ const FAULT_TOLERANCE = [
   'With {bareQuorum} of its {size} voting members left, the cluster cannot survive ' +
     'another failure.',
   'The cluster has {left} of its {size} voting members left, and needs {lostQuorum} for a quorum.',
-  'This assumes that the {assumedSize} members in the input are its voting members.',
 ];
 
 const RESTART = {
@@ -336,7 +335,11 @@ export const peers: AreaText<'peers'> = {
 
   // Unreachable peers
   'member-down': {
-    title: ['{member} has been down since {downSince}.', 'A member is down.'],
+    title: [
+      '{member} has been down since {downSince}.',
+      '{member} has been down since at least {downSinceAtLeast}.',
+      'A member is down.',
+    ],
     what: [
       '{stoppedMember} shut down cleanly after a signal.',
       '{failedMember} exited after an error.',
@@ -353,7 +356,11 @@ export const peers: AreaText<'peers'> = {
     },
   },
   'peer-down': {
-    title: ['{member} seems to have been down since {downSince}.', 'A member seems to be down.'],
+    title: [
+      '{member} seems to have been down since {downSince}.',
+      '{member} seems to have been down since at least {downSinceAtLeast}.',
+      'A member seems to be down.',
+    ],
     what: [
       'It was running earlier, and now its peer connections are refused.',
       REPORTERS,

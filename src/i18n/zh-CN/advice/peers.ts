@@ -11,7 +11,6 @@ const FAULT_TOLERANCE = [
   '{size} 个投票成员还剩 {left} 个，集群最多还能承受 {spare} 个成员故障。',
   '{size} 个投票成员还剩 {bareQuorum} 个，集群无法再承受任何成员故障。',
   '{size} 个投票成员只剩 {left} 个，而多数派需要 {lostQuorum} 个。',
-  '这里假定输入中的 {assumedSize} 个成员就是全部投票成员。',
 ];
 
 const RESTART = {
@@ -254,7 +253,11 @@ export const peers: AreaText<'peers'> = {
 
   // Unreachable peers
   'member-down': {
-    title: ['{member} 从 {downSince} 起一直处于停机状态。', '有成员处于停机状态。'],
+    title: [
+      '{member} 从 {downSince} 起一直处于停机状态。',
+      '{member} 至少从 {downSinceAtLeast} 起一直处于停机状态。',
+      '有成员处于停机状态。',
+    ],
     what: [
       '{stoppedMember} 收到信号后正常关闭。',
       '{failedMember} 因错误而退出。',
@@ -271,7 +274,11 @@ export const peers: AreaText<'peers'> = {
     },
   },
   'peer-down': {
-    title: ['{member} 似乎从 {downSince} 起一直处于停机状态。', '有成员似乎处于停机状态。'],
+    title: [
+      '{member} 似乎从 {downSince} 起一直处于停机状态。',
+      '{member} 似乎至少从 {downSinceAtLeast} 起一直处于停机状态。',
+      '有成员似乎处于停机状态。',
+    ],
     what: ['它此前在运行，而现在发往它的对等连接都被拒绝。', REPORTERS, SINCE, ...FAULT_TOLERANCE],
     doubt:
       '防火墙或地址变更也会造成这种现象。它自己当时的日志可以说明它是否已停止，' +

@@ -22,6 +22,7 @@ import {
 } from '#analysis/findings/report/lines.ts';
 import { joinRichText, splitCode, toPlainText, type RichText } from '#base/text/text-span.ts';
 import { wrapProse } from '#node/cli/diagnose/wrap-prose.ts';
+import { isDownRule } from '#analysis/diagnose/rank-findings.ts';
 
 type DescribedFinding = Description & { readonly finding: Finding };
 
@@ -150,7 +151,7 @@ const alternativeLines = (
 
 /** Returns the member whose steps stand for this finding's, if several members are down. */
 function firstDownBefore(finding: Finding, findings: readonly Finding[]): string | undefined {
-  if (!['member-down', 'peer-down'].includes(finding.rule)) return undefined;
+  if (!isDownRule(finding.rule)) return undefined;
   const first = findings.find((one) => one.rule === finding.rule && one.isOver !== true);
   return first === finding || finding.isOver === true ? undefined : first?.member;
 }

@@ -53,17 +53,16 @@ export class Activity {
   /** In milliseconds. */
   readonly electionTimeout: number;
   private readonly lives: ReadonlyMap<string, readonly IncidentEvent[]>;
+  private readonly shifts: ReadonlyMap<string | undefined, number>;
 
   constructor(readonly facts: Facts) {
     const { incident, members } = facts;
     const nameOf = (key: string): string => nameOfMember(members, key);
-    const shifts = new Map<string | undefined, number>(
-      incident?.clocks.map(({ member, shift }) => [nameOf(member), shift]),
-    );
+    this.shifts = new Map(incident?.clocks.map(({ member, shift }) => [nameOf(member), shift]));
     const all = [...PEER_MESSAGES, MEMBER_START, SERVER_SETTINGS].flatMap((message) =>
       facts.occurrences(message).map((one): Entry => {
         const { time, member, values } = one;
-        const at = time === undefined ? undefined : time + (shifts.get(member) ?? 0);
+        const at = time === undefined ? undefined : time + (this.shifts.get(member) ?? 0);
         return { ...one, message, at, peer: values.peerId && nameOf(values.peerId) };
       }),
     );
@@ -114,6 +113,40 @@ export class Activity {
 
   hasLog(member: string | undefined): boolean {
     return findMember(this.facts.members, member)?.hasLog ?? false;
+  }
+
+  private logsOf(member: string | undefined): Facts['logs'] {
+    const { logs, members } = this.facts;
+    return logs.filter(({ writers }) =>
+      writers.some((one) => nameOfMember(members, one) === member),
+    );
+  }
+
+  /** Unlike `hasLog`, also considers the logs that do not reveal their writer's ID. */
+  mayHaveLog(member: string): boolean {
+    const { logs, members } = this.facts;
+    const isUnidentified = (name: string): boolean =>
+      findMember(members, name)?.id === undefined && !this.entries.has(name);
+    return (
+      this.hasLog(member) ||
+      this.logsOf(member).length > 0 ||
+      (findMember(members, member)?.id === member &&
+        logs.some(({ writers }) => writers.some(isUnidentified)))
+    );
+  }
+
+  /** Returns the time of the last line, of any kind, in the logs that only this member wrote. */
+  endOfLog(member: string | undefined): number {
+    const own = this.logsOf(member).filter(({ writers }) => writers.length === 1);
+    return Math.max(...own.map(({ lastTime }) => lastTime)) + (this.shifts.get(member) ?? 0);
+  }
+
+  /** Without info lines, a log shows no start, signal, new connection or new leader. */
+  hasOnlyWarnings(member: string | undefined): boolean {
+    const own = this.logsOf(member);
+    if (own.length === 0 || own.some(({ hasInfo }) => hasInfo)) return false;
+    // A log collector may drop or rewrite the level.
+    return !this.entries.get(member)?.some((one) => isStart(one) || one.message === PEER_ACTIVE);
   }
 
   /** Returns whether a member's own log shows that it was not running at some time in a period. */

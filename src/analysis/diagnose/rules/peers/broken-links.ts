@@ -139,6 +139,13 @@ function wasRunning(peerEntries: readonly Entry[], since: number, { end }: Outag
   return end === undefined || elapsed(next, end) > 1000;
 }
 
+/** Returns the lines that errors preceded, and followed for longer than a stale probe can. */
+function linesAmid(lines: readonly Entry[], failures: readonly Entry[]): Entry[] {
+  const periodOf = ({ at = 0 }: Entry): number => Math.floor(at / PROBE_AGE);
+  const failed = new Set(failures.map(periodOf));
+  return lines.filter((line) => [-1, 0, 1, 2].every((step) => failed.has(periodOf(line) + step)));
+}
+
 /** Returns whether the peer's own log shows that it was down when an error occurred. */
 export const isExplained = (activity: Activity, peer: string, { at }: Entry): boolean =>
   at !== undefined && activity.wasDown(peer, at - PROBE_AGE, at + 1000);
@@ -154,7 +161,10 @@ function linkOf(activity: Activity, outage: Outage): BrokenLink | undefined {
   // A timeout is logged seconds after its cause, while a dying process logs a little longer.
   const lag = ['refused', 'closed', 'dropped'].includes(symptom) ? -LAST_WORDS : PROBE_AGE / 2;
   const peerEntries = activity.entries.get(peer) ?? [];
-  const isPeerRunning = wasRunning(peerEntries, (first?.at ?? Infinity) - lag, outage);
+  const startsLater = symptom === 'dropped' && elapsed(first, peerEntries[0]) > LAST_WORDS;
+  const mayHaveRestarted = startsLater || (lag < 0 && activity.hasOnlyWarnings(peer));
+  const signs = mayHaveRestarted ? linesAmid(peerEntries, failures) : peerEntries;
+  const isPeerRunning = wasRunning(signs, (first?.at ?? Infinity) - lag, outage);
   if (symptom === 'dropped' && (!isPeerRunning || end !== undefined)) return undefined;
   // A partitioned peer would have logged timeouts too, so one that stayed silent was paused.
   if (!isPeerRunning && end?.message === PEER_ACTIVE && peerEntries.length > 0) return undefined;

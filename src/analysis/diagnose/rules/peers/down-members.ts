@@ -1,68 +1,37 @@
 /** Members that ran, stopped, and are still down when the input ends. */
 
-import { perFacts, type Facts } from '#analysis/diagnose/facts/facts.ts';
-import { findMember, nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
-import { departureOf } from '#analysis/diagnose/facts/repairs.ts';
+import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import { findMember, findMemberAt } from '#analysis/diagnose/facts/find-member.ts';
 import { isAfter, latest, loggedBy, SERVING } from '#analysis/diagnose/facts/starts.ts';
 import { MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
-import { lastMembership } from '#analysis/diagnose/repair/detect-setup.ts';
 import { DIVERGED } from '#analysis/diagnose/repair/prove-targets.ts';
 import {
   activityOf,
   elapsed,
   isStart,
   LAST_WORDS,
-  type Activity,
   type Entry,
 } from '#analysis/diagnose/rules/peers/activity.ts';
 import {
-  GRACE,
   isExplained,
-  outagesIn,
   PROBE_AGE,
   symptomOfError,
   type BrokenLink,
 } from '#analysis/diagnose/rules/peers/broken-links.ts';
-import { PEER_MESSAGES, SHUTDOWN } from '#analysis/diagnose/rules/peers/messages.ts';
+import { PEER_INACTIVE, PEER_MESSAGES, SHUTDOWN } from '#analysis/diagnose/rules/peers/messages.ts';
+import {
+  hasLoggedSinceExit,
+  isRefused,
+  lastSignOfLife,
+  silentMembers,
+} from '#analysis/diagnose/rules/peers/silent-members.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import { listOf, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import type { Values } from '#analysis/findings/diagnosis.ts';
-import { PEER_ACTIVE } from '#analysis/logs/messages/links.ts';
+import { STREAM_LOST } from '#analysis/logs/messages/links.ts';
+import { findNetworkError } from '#analysis/logs/messages/network-error.ts';
 import { SELF_REMOVED, SIGNAL_RECEIVED } from '#analysis/logs/messages/server.ts';
 import { groupBy } from '#base/group-by.ts';
-import { majorityOf } from '#base/majority.ts';
-
-/** Returns the time of a member's last line, or of a peer's last new connection to it. */
-const lastSignOfLife = ({ entries }: Activity, name: string): number =>
-  [...entries.values()]
-    .flat()
-    .filter(
-      ({ member, peer, message }) => member === name || (peer === name && message === PEER_ACTIVE),
-    )
-    .reduce((last, { at = last }) => Math.max(last, at), -Infinity);
-
-/** The peers' errors about each member since its last sign of life, in time order. */
-const silentMembers = perFacts((facts): ReadonlyMap<string, readonly Entry[]> => {
-  const activity = activityOf(facts);
-  const open = [...activity.entries.values()]
-    .flatMap(outagesIn)
-    // The members of a cluster that is shut down stop one after another.
-    .filter(
-      ({ lines, end }) => !end || (end.message === SHUTDOWN && elapsed(lines[0], end) > GRACE),
-    );
-  return new Map(
-    [...groupBy(open, ({ peer }) => peer)].flatMap(([name, outages]) => {
-      const since = lastSignOfLife(activity, name) - LAST_WORDS;
-      const errors = outages
-        .flatMap(({ lines }) => lines.filter(({ at = NaN }) => at >= since))
-        .toSorted((a, b) => elapsed(b, a));
-      const isGone = errors.length === 0 || departureOf(facts, errors.at(-1)?.values.peerId);
-      return isGone ? [] : [[name, errors] as const];
-    }),
-  );
-});
-
-const isRefused = ({ text }: Entry): boolean => symptomOfError(text) === 'refused';
 
 /** Returns the links to members that ran, and now refuse connections without a known exit. */
 export function linksToSilentMembers(facts: Facts): BrokenLink[] {
@@ -85,48 +54,66 @@ export function linksToSilentMembers(facts: Facts): BrokenLink[] {
   });
 }
 
+/** Returns whether a member could have started again without any of the logs showing it. */
+export function mayBeBack(facts: Facts, name: string): boolean {
+  const activity = activityOf(facts);
+  const silent = silentMembers(facts);
+  const errors = silent.get(name) ?? [];
+  const hasStopped = (reporter = ''): boolean =>
+    elapsed(errors.at(-1), silent.get(reporter)?.findLast(isRefused)) > 2 * PROBE_AGE;
+  const reporters = [...new Set(errors.map(({ member }) => member))];
+  return (
+    !activity.hasLog(name) &&
+    reporters.every((one) => activity.hasOnlyWarnings(one) || hasStopped(one))
+  );
+}
+
 /** A timeout may come from an earlier partition, so it does not date an exit. */
 const showsExit = (error: Entry): boolean =>
   isRefused(error) || symptomOfError(error.text) === undefined;
 
-/** Returns the values that say how many more members the cluster can lose. */
-function faultTolerance(facts: Facts): Values {
+/** Returns when the peers lost a member, which is before they report refused connections. */
+export function downValues(facts: Facts, name: string): Values {
   const activity = activityOf(facts);
-  const listed = lastMembership(facts)?.voters;
-  const voters =
-    listed ?? facts.members.flatMap(({ id }) => (id && !departureOf(facts, id) ? id : []));
-  const size = voters.length;
-  // Clusters of two are rare, so the input probably leaves out a member.
-  if (listed === undefined && size < 3) return {};
-  const left = voters
-    .map((id) => nameOfMember(facts.members, id))
-    .filter((name) => {
-      const lastError = silentMembers(facts).get(name)?.at(-1);
-      if (lastError === undefined) return true;
-      return (
-        !activity.finalExit(name) &&
-        (lastError.at ?? 0) < lastSignOfLife(activity, name) + PROBE_AGE
-      );
-    }).length;
-  const quorum = majorityOf(size);
-  return {
-    size,
-    left,
-    spare: left > quorum ? left - quorum : undefined,
-    bareQuorum: left === quorum ? quorum : undefined,
-    lostQuorum: left < quorum ? quorum : undefined,
-    assumedSize: listed === undefined ? size : undefined,
-  };
+  const all = silentMembers(facts).get(name) ?? [];
+  // Warnings do not show a return, but a stream that closes was working until then.
+  const closed = all.findLast(
+    ({ message, member, text }) =>
+      message === STREAM_LOST &&
+      findNetworkError(text)?.isClosed === true &&
+      activity.hasOnlyWarnings(member),
+  );
+  const errors = all.filter((one) => elapsed(one, closed) < PROBE_AGE);
+  const first = errors.find(showsExit) ?? errors[0];
+  // The other errors repeat for as long as the member is down.
+  const showsStart = errors.some(
+    (one) =>
+      (one.message === STREAM_LOST || one.message === PEER_INACTIVE) &&
+      elapsed(first, one) < LAST_WORDS,
+  );
+  return { [showsStart ? 'downSince' : 'downSinceAtLeast']: clockTime(first), silentMember: name };
 }
 
-/** Returns when the peers lost a member, which is before they report refused connections. */
-export const downValues = (facts: Facts, name: string): Values => ({
-  downSince: clockTime(
-    silentMembers(facts).get(name)?.find(showsExit) ?? silentMembers(facts).get(name)?.[0],
-  ),
-  silentMember: name,
-  ...faultTolerance(facts),
-});
+/** Returns whether status output shows a member running. It may be newer than the logs. */
+export function hasResponded({ members, status }: Facts, name: string): boolean {
+  const { id } = findMember(members, name) ?? {};
+  return (
+    status.statusRuns.flat().some((row) => row.id === id) ||
+    status.probes.some(
+      ({ endpoint, error }) =>
+        error === undefined && findMemberAt(members, endpoint)?.name === name,
+    )
+  );
+}
+
+/** Returns whether a healthy endpoint that belongs to no known member could be this one's. */
+function mayHaveResponded({ members, status: { probes } }: Facts, name: string): boolean {
+  const owners = probes.map(({ endpoint }) => findMemberAt(members, endpoint));
+  return (
+    owners.every((owner) => owner?.name !== name) &&
+    probes.some(({ error }, at) => error === undefined && owners[at]?.id === undefined)
+  );
+}
 
 /** Returns whether a member exited because it was removed, so that starting it would not help. */
 function wasRemoved(facts: Facts, member: string): boolean {
@@ -147,7 +134,8 @@ function describe(facts: Facts, member: string, errors: readonly Entry[]): Detec
   const hasFailed =
     !isClean &&
     (shutdown !== undefined || (exit.what === 'stop' && exit.toldBy.includes(exit.member)));
-  const { id } = findMember(facts.members, member) ?? {};
+  const isExitOutdated = hasLoggedSinceExit(activity, member);
+  const showsHow = !isExitOutdated && (hasFailed || !activity.hasOnlyWarnings(member));
   const byReporter = [...groupBy(errors, (one) => one.member).values()].slice(0, 4);
   return [
     {
@@ -158,14 +146,17 @@ function describe(facts: Facts, member: string, errors: readonly Entry[]): Detec
       ],
       values: {
         ...downValues(facts, member),
-        ...(shutdown && { downSince: clockTime(shutdown) }),
-        [isClean ? 'stoppedMember' : hasFailed ? 'failedMember' : 'killedMember']: member,
+        ...(shutdown && !isExitOutdated && { downSince: clockTime(shutdown) }),
+        [isClean ? 'stoppedMember' : hasFailed ? 'failedMember' : 'killedMember']: showsHow
+          ? member
+          : undefined,
         reporters: listOf(errors.flatMap((one) => one.member ?? [])) || undefined,
       },
-      // Status output has no time, so it may be newer than the logs.
       isCertain:
         (isClean || hasFailed || errors.some(isRefused)) &&
-        facts.status.statusRuns.flat().every((row) => row.id !== id),
+        !isExitOutdated &&
+        !hasResponded(facts, member) &&
+        !mayHaveResponded(facts, member),
       until: Infinity,
       // With these problems, starting the member is not enough.
       rivals: {

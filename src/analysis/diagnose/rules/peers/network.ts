@@ -32,7 +32,11 @@ import {
   type BrokenLink,
   type Symptom,
 } from '#analysis/diagnose/rules/peers/broken-links.ts';
-import { downValues, linksToSilentMembers } from '#analysis/diagnose/rules/peers/down-members.ts';
+import {
+  downValues,
+  linksToSilentMembers,
+  mayBeBack,
+} from '#analysis/diagnose/rules/peers/down-members.ts';
 import { LEADER_KNOWN, PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import { groupBy } from '#base/group-by.ts';
@@ -40,6 +44,7 @@ import {
   asFreeForm,
   bystanders,
   countOf,
+  isUnidentifiedFailure,
   quote,
   type Detection,
   type Rivals,
@@ -187,6 +192,7 @@ function describeLinks(facts: Facts, member: string | undefined, links: readonly
       port: /:(\d+)$/.exec(address ?? '')?.[1],
     },
     isCertain: isPeerRunning,
+    hasPeerLogs: links.every(({ peer }) => activityOf(facts).mayHaveLog(peer)),
     until: latest(links.flatMap((link) => link.failures))?.time,
     end,
     rivals: { why: 'same-period', causes, except },
@@ -221,13 +227,22 @@ const linkProblems = perFacts((facts) => {
         ...downValues(facts, member),
         since: clockTime(earliest(detection.evidence)),
       },
-      rivals: { why: 'same-period', causes: MEMBER_FAILURES, except: bystandersOf(facts, links) },
+      rivals: {
+        why: 'same-period',
+        causes: MEMBER_FAILURES,
+        except: bystandersOf(facts, links),
+        isGuess: (other) => isUnidentifiedFailure(facts, other),
+      },
     })),
   );
   const rest = [...blame(all.filter((link) => !covered.includes(link)))];
+  const unproven = stopped.filter(({ member = '' }) => mayBeBack(facts, member));
   return {
-    stopped,
-    others: rest.flatMap(([member, links]) => describeLinks(facts, member, links)),
+    stopped: stopped.filter((one) => !unproven.includes(one)),
+    others: [
+      ...unproven.map((detection) => ({ symptom: 'refused' as const, detection })),
+      ...rest.flatMap(([member, links]) => describeLinks(facts, member, links)),
+    ],
   };
 });
 

@@ -12,7 +12,7 @@ import {
   type Activity,
   type Entry,
 } from '#analysis/diagnose/rules/peers/activity.ts';
-import { GRACE, symptomOfError } from '#analysis/diagnose/rules/peers/broken-links.ts';
+import { GRACE, PROBE_AGE, symptomOfError } from '#analysis/diagnose/rules/peers/broken-links.ts';
 import {
   LEADER_KNOWN,
   LINK_FAILURES,
@@ -26,6 +26,7 @@ import { unresolved } from '#analysis/diagnose/rules/recurring.ts';
 import {
   bystanders,
   countOf,
+  isUnidentifiedFailure,
   quote,
   type Detection,
   type Rule,
@@ -190,6 +191,15 @@ function respondersOf(spell: Spell, facts: Facts): Set<string> {
   return new Set([...ids].filter(isRegular).map((id) => nameOfMember(facts.members, id)));
 }
 
+/** A log of warnings shows a peer's return only in that the repeated errors about it end. */
+function hasRegainedMajority(spell: Spell, activity: Activity): boolean {
+  if (!activity.hasOnlyWarnings(spell.member)) return false;
+  const failures = failuresOf(spell);
+  const isRecent = (one: Entry): boolean => elapsed(one, failures.at(-1)) < 3 * PROBE_AGE;
+  if (isRecent(spell.last)) return false;
+  return 2 * namesIn(failures.filter(isRecent)).size <= namesIn(failures).size;
+}
+
 /** Returns the other voters, and how many more the input has probably left out. */
 function peersOf(spell: Spell, facts: Facts): { peers: string[]; unseen: number } {
   const { member } = spell;
@@ -215,6 +225,7 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
   const isSizeKnown = size > 1 && unseen === 0;
   const quorum = majorityOf(size);
   const responders = respondersOf(spell, facts);
+  if (hasRegainedMajority(spell, activity)) return [];
   if ((size > 1 && responders.size + 1 >= quorum) || isStray(spell, all, activity)) return [];
   const middle = first.at === undefined ? undefined : first.at + elapsed(first, last) / 2;
   const refusing = namesIn(failures.filter(({ text }) => symptomOfError(text) === 'refused'));
@@ -230,7 +241,12 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
   // An excerpt may end before the rest of its only round.
   const mayBeCutShort =
     countOf(attemptsOf(spell)) < 2 && failures.length === 0 && isQuotedRound(spell, facts);
-  const isCertain = size > 1 && unaccounted.length + unseen < quorum && !mayBeCutShort;
+  // Warnings do not show that this member stopped, or that the others then elected a leader.
+  const mayBeOutdated =
+    activity.hasOnlyWarnings(member) &&
+    peers.some((peer) => activity.endOfLog(peer) > activity.endOfLog(member) + SHUTDOWN_GRACE);
+  const isCertain =
+    size > 1 && unaccounted.length + unseen < quorum && !mayBeCutShort && !mayBeOutdated;
   const cannotConnect = failures.some(({ text }) => symptomOfError(text) !== 'silent');
   const hasOwnProof = peers.some((peer) => activity.hasLog(peer));
   const isSurvivor = isCertain && !hasOwnProof && size - down.length < quorum;
@@ -242,7 +258,10 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
   const except = bystanders(isSurvivor && spell.end?.message !== LEADER_KNOWN ? [member] : []);
   // A different member's failure does not keep this one out.
   const isGuess = (other: Detection): boolean =>
-    spell.end === undefined && other.errors !== undefined && peers.includes(other.member ?? '');
+    spell.end === undefined &&
+    other.errors !== undefined &&
+    (peers.includes(other.member ?? '') ||
+      (other.member !== member && isUnidentifiedFailure(facts, other)));
   return [
     {
       member: undefined,
@@ -264,6 +283,7 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
         missing: missing.length === 0 || asked.size === 0 ? undefined : missing.join(', '),
       },
       isCertain,
+      hasPeerLogs: isSizeKnown && peers.every((peer) => activity.mayHaveLog(peer)),
       until: last.time,
       end: spell.end?.message === LEADER_KNOWN ? spell.end : undefined,
       rivals: {

@@ -1,0 +1,105 @@
+/** Finds the members that a running peer still cannot reach when the input ends. */
+
+import { perFacts } from '#analysis/diagnose/facts/facts.ts';
+import { departureOf } from '#analysis/diagnose/facts/repairs.ts';
+import {
+  activityOf,
+  elapsed,
+  isStart,
+  LAST_WORDS,
+  type Activity,
+  type Entry,
+} from '#analysis/diagnose/rules/peers/activity.ts';
+import {
+  GRACE,
+  outagesIn,
+  PROBE_AGE,
+  symptomOfError,
+} from '#analysis/diagnose/rules/peers/broken-links.ts';
+import { LINK_FAILURES, PEER_REMOVED, SHUTDOWN } from '#analysis/diagnose/rules/peers/messages.ts';
+import { PEER_ACTIVE } from '#analysis/logs/messages/links.ts';
+import { groupBy } from '#base/group-by.ts';
+
+export const isRefused = ({ text }: Entry): boolean => symptomOfError(text) === 'refused';
+
+/** Returns the time of a member's last line, or of a peer's last new connection to it. */
+export const lastSignOfLife = (activity: Activity, name: string): number =>
+  [...activity.entries.values()]
+    .flat()
+    .filter(
+      ({ member, peer, message }) => member === name || (peer === name && message === PEER_ACTIVE),
+    )
+    .reduce((last, { at = last }) => Math.max(last, at), activity.endOfLog(name));
+
+/** Returns whether a member's log goes on after its last known exit. */
+export function hasLoggedSinceExit(activity: Activity, name: string): boolean {
+  const exit = activity.finalExit(name);
+  if (exit === undefined) return false;
+  const [from, to] = [exit.at, activity.endOfLog(name) - LAST_WORDS];
+  if (!exit.toldBy.includes(exit.member)) return from < to;
+  // A shutdown that the member announced can take a while, and ends when its peer port closes.
+  return [...activity.entries.values()]
+    .flat()
+    .some(
+      (one) =>
+        one.peer === name &&
+        one.at !== undefined &&
+        one.at >= from &&
+        one.at < to &&
+        isRefused(one),
+    );
+}
+
+/** Returns whether the writer closed a connection itself, or learned of its own removal. */
+const isFarewell = ({ message, member, peer, text, values, origin }: Entry): boolean =>
+  message === PEER_REMOVED
+    ? peer === member && values.peerId === (origin.writerId ?? values.peerId)
+    : /context canceled|permanently removed/.test(text);
+
+/** Leaves out the errors that a departing member logs about its healthy peers. */
+function whileRunning(own: readonly Entry[]): Entry[] {
+  const farewells = own.filter(isFarewell);
+  let isStopping = false;
+  return own.filter((entry) => {
+    isStopping = entry.message === SHUTDOWN || (isStopping && !isStart(entry));
+    if (!LINK_FAILURES.includes(entry.message)) return true;
+    if (isStopping) return false;
+    return (
+      symptomOfError(entry.text) !== undefined ||
+      farewells.every((one) => Math.abs(elapsed(one, entry)) > LAST_WORDS)
+    );
+  });
+}
+
+/** Returns the errors about a member since its last sign of life, in time order. */
+function currentErrors(activity: Activity, name: string, all: readonly Entry[]): Entry[] {
+  const seen = lastSignOfLife(activity, name);
+  // The member's last lines may be those of a start, and refusals are still reported after that.
+  const mayHaveStarted = activity.hasOnlyWarnings(name) || hasLoggedSinceExit(activity, name);
+  const since = (error: Entry): number =>
+    mayHaveStarted && isRefused(error) ? seen + PROBE_AGE : seen - LAST_WORDS;
+  return all.filter((one) => (one.at ?? NaN) >= since(one)).toSorted((a, b) => elapsed(b, a));
+}
+
+/** The peers' errors about each member since its last sign of life, in time order. */
+export const silentMembers = perFacts((facts): ReadonlyMap<string, readonly Entry[]> => {
+  const activity = activityOf(facts);
+  const open = [...activity.entries.values()]
+    .map(whileRunning)
+    .flatMap(outagesIn)
+    // The members of a cluster that is shut down stop one after another.
+    .filter(
+      ({ lines, end }) => !end || (end.message === SHUTDOWN && elapsed(lines[0], end) > GRACE),
+    );
+  return new Map(
+    [...groupBy(open, ({ peer }) => peer)].flatMap(([name, outages]) => {
+      const errors = currentErrors(
+        activity,
+        name,
+        outages.flatMap(({ lines }) => lines),
+      );
+      const isGone = errors.length === 0 || departureOf(facts, errors.at(-1)?.values.peerId);
+      return isGone ? [] : [[name, errors] as const];
+    }),
+  );
+});
