@@ -102,6 +102,20 @@ test.describe('an embed in an article', FRESH_BROWSER, () => {
     await expect(embed.locator('.terminal-line input')).toBeFocused();
   });
 
+  test('drops the caret while the prompt is off the screen, but loses no keys @ci', async ({
+    page,
+  }) => {
+    const prompt = (await openArticle(page, runWith('terminal'))).locator('.terminal-line input');
+    await scrollTo(page, EMBED_TOP - 100);
+    await prompt.click();
+    await page.keyboard.type('etcdctl');
+    await scrollTo(page, EMBED_TOP + 1000);
+    await expect(prompt).not.toBeFocused();
+    await scrollTo(page, EMBED_TOP - 100);
+    await page.keyboard.type(' get x');
+    await expect(prompt).toHaveValue('etcdctl get x');
+  });
+
   test('does not pull back a reader who has scrolled on @ci', async ({ page }) => {
     const embed = await openArticle(page, runWith('client'));
     await scrollTo(page, EMBED_TOP - 100);

@@ -20,6 +20,7 @@ import {
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { VERBATIM } from '#web/shared/components/verbatim.ts';
 import { isReaderAway } from '#web/shared/hooks/host-page.ts';
+import { useReleaseCaret } from '#web/features/terminal/use-release-caret.ts';
 import '#web/shared/styles/box-table.css';
 
 /** Returns the classes that keep the columns of an output line aligned. */
@@ -135,6 +136,7 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
     screenOf(state.terminals, name).goesOn ? '>' : screenOf(state.terminals, name).prompt,
   );
   const split = useAppState((state) => state.terminals.split);
+  useReleaseCaret(input);
   // After a lazy load, a passive effect would run too late for the first keys.
   useLayoutEffect(() => {
     if (isReaderAway()) return;
