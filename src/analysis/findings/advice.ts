@@ -32,6 +32,8 @@ export interface RuleText {
   readonly what: readonly string[];
   /** For uncertain findings: what else could explain them, and which log would settle it. */
   readonly doubt?: string;
+  /** The rule's own version of the catalog's `unsettled`. */
+  readonly unsettled?: string;
   /** The rule's own steps, by ID. One that needs an unknown value is left out. */
   readonly steps?: Readonly<Record<string, StepText>>;
 }

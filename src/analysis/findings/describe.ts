@@ -224,7 +224,10 @@ export function describeFinding(finding: Finding, catalog: AdviceCatalog): Descr
     doubt:
       finding.isCertain || isOver || advice.doubt === undefined
         ? undefined
-        : fill(finding.hasPeerLogs === true ? catalog.unsettled : advice.doubt, values),
+        : fill(
+            finding.hasPeerLogs === true ? (advice.unsettled ?? catalog.unsettled) : advice.doubt,
+            values,
+          ),
     check: [...tools.map((text) => describeStep(text, undefined, {}, finding)), ...checks],
     fix: [
       ...fixes,

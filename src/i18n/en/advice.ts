@@ -35,7 +35,7 @@ export const englishAdvice = defineNamespace<AdviceCatalog>('advice', {
   procedures,
   over: 'The input shows no later sign of this problem.',
   unsettled:
-    'These logs do not show whether a member is stopped, unreachable or working again. ' +
+    'These logs do not show whether the member is stopped, unreachable or working again. ' +
     '`etcdctl endpoint health` shows each member’s current state.',
   dataUnknown:
     'It does not show whether any writes were lost. Keep any copies of the data until your ' +

@@ -290,6 +290,9 @@ export const peers: AreaText<'peers'> = {
       'Without a leader, writes and linearizable reads fail.',
     ],
     doubt: 'The other members may have a quorum without this one. Their logs would settle it.',
+    unsettled:
+      'The other members may have a quorum without this one. `etcdctl endpoint health` would ' +
+      'settle it.',
     steps: {
       findRunningMembers:
         'Check which members are running. One that restarted without a quorum may not respond.',

@@ -12,6 +12,7 @@ import {
   EXCERPTS,
   judge,
   lastLines,
+  onlyWarnings,
   readRecording,
 } from '#node/cli/diagnose/testing/recorded-outages.ts';
 import { line } from '#node/cli/diagnose/testing/two-faults.ts';
@@ -27,7 +28,6 @@ const PATIENT = { timeout: 120_000 };
 
 /** The false statements that shortened logs still cause. None calls a running member down. */
 const KNOWN_ERRORS: Readonly<Record<string, string>> = {
-  'crash-during-maintenance, last 100 lines': 'network: certain partition node1',
   'full-stop-one-not-back, warnings': 'quorum: uncertain quorum-lost',
 };
 
@@ -109,6 +109,24 @@ describe.each([
       { member, isCertain: false },
     ]);
   });
+});
+
+it.each([40, 60, 100])('reports a lost quorum, not a partition, in the last %i lines', (count) => {
+  const causes = causesOf(mapFiles(recorded('crash-during-maintenance').logs, lastLines(count)));
+  expect(causes).toContain('no-quorum -');
+  expect(causes).not.toContain('network node1');
+});
+
+it('does not call a member down whose last warnings are those of its restart', () => {
+  const files = mapFiles(filesAt('../real-logs/03-leader-stopped'), (text, path) =>
+    path.endsWith('.log') ? onlyWarnings(text) : '',
+  );
+  expect(print(files)).not.toContain('down since');
+});
+
+it('warns that the others may have a quorum, even if their logs are given', () => {
+  const text = print(mapFiles(recorded('full-stop-one-not-back').logs, onlyWarnings));
+  expect(text).toContain('may have a quorum without this one. etcdctl endpoint health');
 });
 
 it('keeps a lost quorum beside the panic of an unidentified member', () => {

@@ -6,7 +6,7 @@ import { earliest } from '#analysis/diagnose/facts/starts.ts';
 import { PEER_ACTIVE } from '#analysis/logs/messages/links.ts';
 import { MEMBER_START, SERVER_SETTINGS } from '#analysis/logs/messages/identity.ts';
 import type { Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
-import { PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
+import { PEER_MESSAGES, SHUTDOWN } from '#analysis/diagnose/rules/peers/messages.ts';
 import { groupBy } from '#base/group-by.ts';
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
@@ -146,7 +146,9 @@ export class Activity {
     const own = this.logsOf(member);
     if (own.length === 0 || own.some(({ hasInfo }) => hasInfo)) return false;
     // A log collector may drop or rewrite the level.
-    return !this.entries.get(member)?.some((one) => isStart(one) || one.message === PEER_ACTIVE);
+    return !this.entries
+      .get(member)
+      ?.some((one) => isStart(one) || one.message === PEER_ACTIVE || one.message === SHUTDOWN);
   }
 
   /** Returns whether a member's own log shows that it was not running at some time in a period. */

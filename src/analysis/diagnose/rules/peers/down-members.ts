@@ -135,6 +135,8 @@ function describe(facts: Facts, member: string, errors: readonly Entry[]): Detec
     !isClean &&
     (shutdown !== undefined || (exit.what === 'stop' && exit.toldBy.includes(exit.member)));
   const isExitOutdated = hasLoggedSinceExit(activity, member);
+  const writers = new Set([member, ...errors.map((one) => one.member)]);
+  const wouldShowReturn = [...writers].some((one) => !activity.hasOnlyWarnings(one));
   const showsHow = !isExitOutdated && (hasFailed || !activity.hasOnlyWarnings(member));
   const byReporter = [...groupBy(errors, (one) => one.member).values()].slice(0, 4);
   return [
@@ -155,6 +157,7 @@ function describe(facts: Facts, member: string, errors: readonly Entry[]): Detec
       isCertain:
         (isClean || hasFailed || errors.some(isRefused)) &&
         !isExitOutdated &&
+        wouldShowReturn &&
         !hasResponded(facts, member) &&
         !mayHaveResponded(facts, member),
       until: Infinity,

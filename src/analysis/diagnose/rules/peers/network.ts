@@ -38,6 +38,7 @@ import {
   mayBeBack,
 } from '#analysis/diagnose/rules/peers/down-members.ts';
 import { LEADER_KNOWN, PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
+import { isLongSilent } from '#analysis/diagnose/rules/peers/silent-members.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import { groupBy } from '#base/group-by.ts';
 import {
@@ -51,6 +52,7 @@ import {
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
 import { CAUSES, type Cause } from '#analysis/findings/cause.ts';
+import type { KnownMember } from '#analysis/findings/diagnosis.ts';
 import { ELECTION_STARTED, STEPPED_DOWN } from '#analysis/logs/messages/raft.ts';
 import { goMillis } from '#analysis/logs/time.ts';
 import { goDuration } from '#base/text/go-duration.ts';
@@ -259,7 +261,7 @@ const linkRule = (id: string, ...symptoms: readonly (Symptom | 'disconnected')[]
 
 /** A partition can be over before any connection times out, but the elections show it. */
 function detectPartitions(facts: Facts): Detection[] {
-  const { entries } = activityOf(facts);
+  const activity = activityOf(facts);
   const events = facts.incident?.events ?? [];
   return events.flatMap(({ what, member: lane, from, at, isSuggested }): Detection[] => {
     if (what !== 'cut' || isSuggested) return [];
@@ -267,7 +269,12 @@ function detectPartitions(facts: Facts): Detection[] {
     const healed = events.find(
       (one) => one.what === 'heal' && one.member === lane && one.at > at,
     )?.at;
-    const own = (entries.get(member) ?? []).filter(
+    // The other side has no leader if all of its members have stopped.
+    const others = facts.members.filter(({ name, hasLog }) => hasLog && name !== member);
+    const isGone = ({ name }: KnownMember): boolean =>
+      activity.endOfLog(name) < at && isLongSilent(activity, name);
+    if (healed === undefined && others.length > 0 && others.every(isGone)) return [];
+    const own = (activity.entries.get(member) ?? []).filter(
       (entry) => entry.at !== undefined && entry.at >= from && entry.at <= (healed ?? Infinity),
     );
     const [elections = [], stepDowns = []] = [ELECTION_STARTED, STEPPED_DOWN].map((message) =>

@@ -74,10 +74,17 @@ function whileRunning(own: readonly Entry[]): Entry[] {
 /** Returns the errors about a member since its last sign of life, in time order. */
 function currentErrors(activity: Activity, name: string, all: readonly Entry[]): Entry[] {
   const seen = lastSignOfLife(activity, name);
-  // The member's last lines may be those of a start, and refusals are still reported after that.
-  const mayHaveStarted = activity.hasOnlyWarnings(name) || hasLoggedSinceExit(activity, name);
+  const isQuiet = activity.hasOnlyWarnings(name);
+  const hasRestarted =
+    hasLoggedSinceExit(activity, name) ||
+    (isQuiet &&
+      all.some(
+        (one) =>
+          isRefused(one) && one.at !== undefined && one.at < seen && one.at > seen - PROBE_AGE,
+      ));
+  // Peers still report errors for a while after a start, which may be the member's last line.
   const since = (error: Entry): number =>
-    mayHaveStarted && isRefused(error) ? seen + PROBE_AGE : seen - LAST_WORDS;
+    hasRestarted || (isQuiet && isRefused(error)) ? seen + PROBE_AGE : seen - LAST_WORDS;
   return all.filter((one) => (one.at ?? NaN) >= since(one)).toSorted((a, b) => elapsed(b, a));
 }
 
@@ -103,3 +110,9 @@ export const silentMembers = perFacts((facts): ReadonlyMap<string, readonly Entr
     }),
   );
 });
+
+/** Returns whether a member has refused connections for long after its last sign of life. */
+export function isLongSilent(activity: Activity, name: string): boolean {
+  const at = silentMembers(activity.facts).get(name)?.findLast(isRefused)?.at;
+  return at !== undefined && at > lastSignOfLife(activity, name) + 3 * PROBE_AGE;
+}

@@ -30,12 +30,15 @@ export const lastLines = (count: number) => (text: string) =>
     .slice(-count - 1)
     .join('\n');
 
+export const onlyWarnings = (text: string): string =>
+  text.replaceAll(/^(?:\{"level":"info"|\S+ \S+ (?:[IN] \||INFO:)).*\n/gm, '');
+
 /** The ways in which operators shorten a log. */
 export const EXCERPTS: Readonly<Record<string, (text: string) => string>> = {
   whole: (text) => text,
   'last 100 lines': lastLines(100),
   'last 20 lines': lastLines(20),
-  warnings: (text) => text.replaceAll(/^(?:\{"level":"info"|\S+ \S+ (?:[IN] \||INFO:)).*\n/gm, ''),
+  warnings: onlyWarnings,
 };
 
 const secondsOf = (clock: string): number => Date.parse(`1970-01-01T${clock.slice(0, 8)}Z`) / 1000;
