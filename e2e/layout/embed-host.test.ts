@@ -112,6 +112,7 @@ test.describe('an embed in an article', FRESH_BROWSER, () => {
     await scrollTo(page, EMBED_TOP + 1000);
     await expect(prompt).not.toBeFocused();
     await scrollTo(page, EMBED_TOP - 100);
+    await expect(prompt).toBeFocused();
     await page.keyboard.type(' get x');
     await expect(prompt).toHaveValue('etcdctl get x');
   });
