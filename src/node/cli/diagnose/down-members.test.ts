@@ -149,3 +149,16 @@ it('does not advise starting a member that was told of its removal', () => {
   );
   expect(causesOf(files)).toEqual(['member-not-serving m1']);
 });
+
+it('reports a firewall that refuses connections as a partition, even if the leader’s log is old', () => {
+  const files = mapFiles(filesAt('../real-logs/07-follower-cut'), (text, path) => {
+    if (!/etcd-[13]\.log$/.test(path)) return '';
+    const end = `${/"ts":"([^T]+)/.exec(text)?.[1]}T22:27:${path.endsWith('1.log') ? '08' : '56'}Z`;
+    return logUntil(text, Date.parse(end)).replaceAll(
+      /(T22:27:[1-5].*"error":")[^"]*/g,
+      '$1dial tcp 127.0.0.1:2380: connect: connection refused',
+    );
+  });
+  expect(causesOf(files)).toContain('network etcd-3');
+  expect(causesOf(files)).not.toContain('no-quorum -');
+});

@@ -38,7 +38,7 @@ import {
   mayBeBack,
 } from '#analysis/diagnose/rules/peers/down-members.ts';
 import { LEADER_KNOWN, PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
-import { isLongSilent } from '#analysis/diagnose/rules/peers/silent-members.ts';
+import { isLastSurvivor } from '#analysis/diagnose/rules/peers/silent-members.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import { groupBy } from '#base/group-by.ts';
 import {
@@ -52,7 +52,6 @@ import {
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
 import { CAUSES, type Cause } from '#analysis/findings/cause.ts';
-import type { KnownMember } from '#analysis/findings/diagnosis.ts';
 import { ELECTION_STARTED, STEPPED_DOWN } from '#analysis/logs/messages/raft.ts';
 import { goMillis } from '#analysis/logs/time.ts';
 import { goDuration } from '#base/text/go-duration.ts';
@@ -269,11 +268,7 @@ function detectPartitions(facts: Facts): Detection[] {
     const healed = events.find(
       (one) => one.what === 'heal' && one.member === lane && one.at > at,
     )?.at;
-    // The other side has no leader if all of its members have stopped.
-    const others = facts.members.filter(({ name, hasLog }) => hasLog && name !== member);
-    const isGone = ({ name }: KnownMember): boolean =>
-      activity.endOfLog(name) < at && isLongSilent(activity, name);
-    if (healed === undefined && others.length > 0 && others.every(isGone)) return [];
+    if (healed === undefined && isLastSurvivor(activity, member, at)) return [];
     const own = (activity.entries.get(member) ?? []).filter(
       (entry) => entry.at !== undefined && entry.at >= from && entry.at <= (healed ?? Infinity),
     );

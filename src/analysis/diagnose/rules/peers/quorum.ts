@@ -21,7 +21,7 @@ import {
   PUBLISH_FAILED,
   SHUTDOWN,
 } from '#analysis/diagnose/rules/peers/messages.ts';
-import { isLongSilent } from '#analysis/diagnose/rules/peers/silent-members.ts';
+import { isLastSurvivor } from '#analysis/diagnose/rules/peers/silent-members.ts';
 import { clockTime, fillsExcerpt } from '#analysis/diagnose/rules/performance/timing.ts';
 import { unresolved } from '#analysis/diagnose/rules/recurring.ts';
 import {
@@ -151,15 +151,12 @@ function isStray(spell: Spell, all: readonly Spell[], activity: Activity): boole
   if (from === undefined || to === undefined) return false;
   const isLeaderless = (member: string | undefined, at: number): boolean =>
     all.some((other) => other.member === member && covers(other, at, 3 * timeout));
-  // If no log shows a leader's exit, the timeline lets it lead until the end.
-  const wasGone = (name: string): boolean =>
-    activity.endOfLog(name) < from && spell.end === undefined && isLongSilent(activity, name);
+  if (spell.end === undefined && isLastSurvivor(activity, spell.member, from)) return false;
   const isLeading =
     (facts.incident?.lanes ?? [])
       .filter(
         ({ member, hasLog }) => hasLog && nameOfMember(facts.members, member) !== spell.member,
       )
-      .filter(({ member }) => !wasGone(nameOfMember(facts.members, member)))
       .flatMap(({ spans }) => spans.filter(({ role }) => role === 'leader'))
       .reduce(
         (sum, span) => sum + Math.max(0, Math.min(span.to, to) - Math.max(span.from, from)),

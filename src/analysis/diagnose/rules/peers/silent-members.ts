@@ -1,6 +1,7 @@
 /** Finds the members that a running peer still cannot reach when the input ends. */
 
 import { perFacts } from '#analysis/diagnose/facts/facts.ts';
+import { nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
 import { departureOf } from '#analysis/diagnose/facts/repairs.ts';
 import {
   activityOf,
@@ -111,8 +112,25 @@ export const silentMembers = perFacts((facts): ReadonlyMap<string, readonly Entr
   );
 });
 
-/** Returns whether a member has refused connections for long after its last sign of life. */
-export function isLongSilent(activity: Activity, name: string): boolean {
-  const at = silentMembers(activity.facts).get(name)?.findLast(isRefused)?.at;
-  return at !== undefined && at > lastSignOfLife(activity, name) + 3 * PROBE_AGE;
+/**
+ * Returns whether every other member had stopped by a time. If no log shows a leader's exit, the
+ * timeline lets it lead until the end, and the survivor looks partitioned.
+ */
+export function isLastSurvivor(
+  activity: Activity,
+  member: string | undefined,
+  time: number,
+): boolean {
+  const { facts } = activity;
+  const others = facts.members.flatMap(({ name }) => (name === member ? [] : name));
+  const isSilent = (name: string): boolean => {
+    const seen = lastSignOfLife(activity, name);
+    const refusal = silentMembers(facts).get(name)?.findLast(isRefused);
+    return seen < time && (refusal?.at ?? NaN) > seen + 3 * PROBE_AGE;
+  };
+  // A firewall also refuses connections, so the survivor's word is not enough.
+  const witnesses = others.flatMap((name) => activity.finalExit(name)?.toldBy ?? []);
+  return (
+    witnesses.some((one) => nameOfMember(facts.members, one) !== member) && others.every(isSilent)
+  );
 }
