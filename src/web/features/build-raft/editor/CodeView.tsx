@@ -121,9 +121,14 @@ export function CodeView({
       annotations: [fromProps.of(true), isolateHistory.of('full')],
     });
   }, [code]);
+  const shown = useRef({ code, marks });
   useEffect(() => {
-    if (view.current !== undefined) markLines(view.current, marks);
-  }, [marks]);
+    const before = shown.current;
+    shown.current = { code, marks };
+    if (view.current === undefined || (code !== before.code && marks === before.marks)) return;
+    // Marks that an edit or an undo brings back must not scroll away from the cursor.
+    markLines(view.current, code === before.code ? marks : { ...marks, focus: undefined });
+  }, [code, marks]);
   useEffect(() => {
     if (view.current === undefined) return;
     const { state } = view.current;

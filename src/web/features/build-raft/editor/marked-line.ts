@@ -1,7 +1,13 @@
 /** Marks the lines behind a failure, and shades those that ran in the selected event. */
 
 import { StateEffect, StateField, type Text } from '@codemirror/state';
-import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
+import {
+  Decoration,
+  EditorView,
+  WidgetType,
+  type BlockInfo,
+  type DecorationSet,
+} from '@codemirror/view';
 
 export interface LineMarks {
   readonly marked: readonly number[];
@@ -16,17 +22,21 @@ export const NO_MARKS: LineMarks = { marked: [], shaded: [] };
 export const onlyLine = (line: number): LineMarks => ({ marked: [line], shaded: [], focus: line });
 
 class Note extends WidgetType {
-  constructor(private readonly text: string) {
+  constructor(
+    private readonly text: string,
+    private readonly isAbove: boolean,
+  ) {
     super();
   }
 
   override eq(other: Note): boolean {
-    return other.text === this.text;
+    return other.text === this.text && other.isAbove === this.isAbove;
   }
 
   toDOM(): HTMLElement {
     const element = document.createElement('div');
     element.className = 'cm-line-note';
+    element.classList.toggle('cm-line-note-above', this.isAbove);
     element.textContent = this.text;
     return element;
   }
@@ -46,13 +56,20 @@ export const markedLine = StateField.define<DecorationSet>({
 
 const hasLine = (doc: Text, line: number): boolean => line >= 1 && line <= doc.lines;
 
+const noteAnchor = (doc: Text, line: number): number =>
+  doc.line(Math.min(line + 1, doc.lines)).from;
+
 function decorationsFor(doc: Text, { marked, shaded, note }: LineMarks): DecorationSet {
   const ranges = [...new Set([...marked, ...shaded])]
     .filter((line) => hasLine(doc, line))
     .map((line) => (marked.includes(line) ? MARK : SHADE).range(doc.line(line).from));
   if (note !== undefined && hasLine(doc, note.line)) {
-    const widget = Decoration.widget({ widget: new Note(note.text), block: true, side: 1 });
-    ranges.push(widget.range(doc.line(note.line).to));
+    // At the end of a line, a widget makes typing there swallow the line break. The note therefore
+    // comes before the next line, or before its own if that is the last.
+    const widget = new Note(note.text, note.line === doc.lines);
+    ranges.push(
+      Decoration.widget({ widget, block: true, side: -1 }).range(noteAnchor(doc, note.line)),
+    );
   }
   return Decoration.set(ranges, true);
 }
@@ -63,8 +80,10 @@ export function markLines(view: EditorView, marks: LineMarks): void {
   view.dispatch({ effects: setMarks.of(decorationsFor(doc, marks)) });
   if (marks.focus === undefined || !hasLine(doc, marks.focus)) return;
   const { from } = doc.line(marks.focus);
+  const to = marks.note?.line === marks.focus ? noteAnchor(doc, marks.focus) : from;
+  const blockAt = (at: number): BlockInfo => view.lineBlockAt(Math.min(at, view.state.doc.length));
   view.requestMeasure({
-    read: () => view.lineBlockAt(Math.min(from, view.state.doc.length)),
+    read: () => ({ top: blockAt(from).top, bottom: blockAt(to).bottom }),
     // A note changes the height, so CodeMirror restores its scroll position after measuring.
     write: ({ top, bottom }, { scrollDOM }) =>
       queueMicrotask(() => {

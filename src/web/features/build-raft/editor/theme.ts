@@ -45,6 +45,7 @@ const layout = EditorView.theme({
     fontWeight: '600',
   },
   '.cm-line-note::before': { content: '"↑ " / ""' },
+  '.cm-line-note-above::before': { content: '"↓ " / ""' },
   '&.cm-editor .cm-line.cm-marked-line': {
     backgroundColor: 'var(--highlight-ground)',
     boxShadow: 'inset 3px 0 0 var(--highlight)',
