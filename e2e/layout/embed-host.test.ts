@@ -64,6 +64,21 @@ const EMBEDS = [
   ['a puzzle', '&page=course/puzzles/two-leaders', '.manual-board'],
 ] as const;
 
+const SECTIONS = [
+  ['docs/reference/links&section=shared-runs', '[data-section="shared-runs"]'],
+  ['docs/guide/diagnose-a-cluster&section=causes', '[data-section="causes"]'],
+  ['course/rules&section=learner', '[data-rule="learner"] summary'],
+  ['examples&section=experiments', '.example-section:last-of-type h2'],
+] as const;
+
+test('an embed in its own tab focuses the terminal @ci', FRESH_BROWSER, async ({ page }) => {
+  await page.goto(`./?embed${runWith('terminal')}`);
+  const prompt = page.locator('.terminal-line input');
+  await expect(prompt).toBeVisible();
+  await page.keyboard.type('etcdctl put k v');
+  await expect(prompt).toHaveValue('etcdctl put k v');
+});
+
 test.describe('an embed in an article', FRESH_BROWSER, () => {
   for (const width of [1000, 375])
     for (const [name, link, part] of width === 1000 ? EMBEDS : sampleEvery(10, EMBEDS))
@@ -79,6 +94,16 @@ test.describe('an embed in an article', FRESH_BROWSER, () => {
           .evaluateAll((all) => all.filter(({ scrollTop }) => scrollTop > 0).length);
         expect(scrolled).toBe(0);
       });
+
+  for (const [link, section] of SECTIONS)
+    test(`opens ${link} without moving the article @ci`, async ({ page }) => {
+      const heading = (await openArticle(page, `&page=${link}`)).locator(section);
+      await expect(heading).toBeAttached();
+      expect(await hostState(page)).toEqual({ top: 0, focus: 'body' });
+      await scrollTo(page, EMBED_TOP - 100);
+      await expect(heading).toBeInViewport();
+      expect(await hostState(page)).toEqual({ top: EMBED_TOP - 100, focus: 'body' });
+    });
 
   test('reveals the response to Send, and focuses the terminal when it is opened @ci', async ({
     page,

@@ -6,7 +6,7 @@
 import { useEffect, useRef, type RefObject } from 'react';
 import { fieldsOf } from '#base/serializable.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
-import { isReaderAway } from '#web/shared/hooks/host-page.ts';
+import { openSection } from '#web/shared/hooks/host-page.ts';
 
 /** Browsers limit how often a page may update its history entry. */
 const SAVE_DELAY_MILLIS = 400;
@@ -31,14 +31,11 @@ export function useReadingPosition<T extends HTMLElement>(): RefObject<T | null>
     const isRepeated =
       previous.current.route !== route && previous.current.search === location.search;
     previous.current = { route, search: location.search };
-    const heading = content.current?.querySelector(
+    const heading = content.current?.querySelector<HTMLElement>(
       `[data-section="${CSS.escape(route.section ?? '')}"]`,
     );
     if (typeof saved === 'number' && !isRepeated) window.scrollTo(0, saved);
-    else if (heading && !isReaderAway()) {
-      heading.scrollIntoView();
-      heading.querySelector('a')?.focus({ preventScroll: true });
-    }
+    else if (heading) openSection(heading, 'start', heading.querySelector('a'));
 
     const shown = new AbortController();
     let timer: number | undefined;

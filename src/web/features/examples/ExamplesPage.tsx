@@ -14,7 +14,7 @@ import { englishExamples } from '#i18n/en/examples.ts';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { isReaderAway } from '#web/shared/hooks/host-page.ts';
+import { openSection } from '#web/shared/hooks/host-page.ts';
 import '#web/features/examples/examples.css';
 
 // The file is generated from this type, and a test checks that it is up to date.
@@ -26,9 +26,7 @@ function Section({ id, examples }: ExampleSection): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
   const headingId = useId();
   useLayoutEffect(() => {
-    if (route.section !== id || isReaderAway()) return;
-    heading.current?.scrollIntoView();
-    heading.current?.focus({ preventScroll: true });
+    if (route.section === id && heading.current !== null) openSection(heading.current);
   }, [route, id]);
   return (
     <section className="example-section" aria-labelledby={headingId}>

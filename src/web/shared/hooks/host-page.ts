@@ -10,7 +10,7 @@ let isAway = false;
 
 /**
  * Returns true in an embed until the reader clicks or types in it, and again once they click
- * outside it or scroll on. It is always false on the ordinary page.
+ * outside it or scroll on. It is always false on the ordinary page, and outside a frame.
  */
 export const isReaderAway = (): boolean => isAway;
 
@@ -22,8 +22,25 @@ export function revealElement(
   if (!isAway) element?.scrollIntoView({ block });
 }
 
+/** Shows a linked section. While the reader is away, only the embed's own window scrolls. */
+export function openSection(
+  section: HTMLElement,
+  block: 'start' | 'center' = 'start',
+  focused: HTMLElement | null = section,
+): void {
+  if (isAway) {
+    const { top, height } = section.getBoundingClientRect();
+    const margin = Number.parseFloat(getComputedStyle(section).scrollMarginTop);
+    window.scrollBy(0, top - (block === 'center' ? (innerHeight - height) / 2 : margin));
+  } else {
+    section.scrollIntoView({ block });
+    focused?.focus({ preventScroll: true });
+  }
+}
+
 /** Follows the reader of an embed until the signal aborts. */
 export function trackReader(signal: AbortSignal): void {
+  if (window.parent === window) return;
   isAway = true;
   // Unlike the document, this element does not move when the embed itself scrolls.
   const viewport = document.createElement('div');

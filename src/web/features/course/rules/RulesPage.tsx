@@ -9,7 +9,7 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { isReaderAway } from '#web/shared/hooks/host-page.ts';
+import { openSection } from '#web/shared/hooks/host-page.ts';
 
 export function RulesPage(): JSX.Element {
   const messages = useMessages(englishRules);
@@ -19,12 +19,10 @@ export function RulesPage(): JSX.Element {
   );
   const page = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (isReaderAway()) return undefined;
     // Wait for the navigation, which scrolls to the top.
     const frame = requestAnimationFrame(() => {
       const line = page.current?.querySelector<HTMLElement>(`[data-rule="${linked}"] summary`);
-      line?.scrollIntoView({ block: 'center' });
-      line?.focus();
+      if (line) openSection(line, 'center');
     });
     return () => cancelAnimationFrame(frame);
   }, [linked]);
