@@ -23,6 +23,7 @@ import type { RelatedEntry, RelatedTime } from '#protocol/explain/why.ts';
 import type { RequestInput } from '#protocol/panel-request.ts';
 import type { CourseProgress, FirstAnswers } from '#web/store/saved/course-progress.ts';
 import { INITIAL_DATA_STATE, type DataState } from '#web/store/data-state.ts';
+import { NO_DRAFTS, type Drafts } from '#web/store/drafts.ts';
 import type { Preferences, Theme } from '#web/store/saved/preferences.ts';
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import { INITIAL_GAME, type TakeoverGame } from '#web/store/takeover-game.ts';
@@ -231,6 +232,7 @@ export interface PlaygroundState {
   /** The IDs of ended watches that the user has closed. */
   readonly dismissedWatches: readonly number[];
   readonly requestDraft: RequestDraft;
+  readonly drafts: Drafts;
   readonly data: DataState;
   readonly lastCommand: LastCommand | undefined;
   /** The number of commands, such as faults and repairs, that the cluster's controls have run. */
@@ -362,6 +364,7 @@ export function initialPlaygroundState(
     unsentRequests: [],
     dismissedWatches: [],
     requestDraft: FIRST_REQUEST,
+    drafts: NO_DRAFTS,
     data: INITIAL_DATA_STATE,
     lastCommand: undefined,
     actionCount: 0,

@@ -16,6 +16,7 @@ import {
   type FirstAnswers,
 } from '#web/store/saved/course-progress.ts';
 import { withChangedRun } from '#web/store/data-state.ts';
+import { NO_DRAFTS } from '#web/store/drafts.ts';
 import { FEED_MAX, isPosition, type NoticeState, type PlaygroundState } from '#web/store/state.ts';
 import {
   currentBranch,
@@ -214,13 +215,17 @@ function withLesson(state: PlaygroundState, incoming: LessonView | 'none'): Play
   const keepsPolls =
     state.lecture !== undefined || (incoming !== 'none' && lesson?.name === incoming.name);
   const polls = keepsPolls ? state.polls : {};
+  // A leftover line would run together with the command that a lesson asks for.
+  const name = incoming === 'none' ? undefined : incoming.name;
+  const drafts = lesson?.name === name ? state.drafts : NO_DRAFTS;
   if (incoming === 'none')
-    return { ...state, lesson: undefined, openPanels: {}, firstAnswers: {}, polls };
+    return { ...state, lesson: undefined, openPanels: {}, firstAnswers: {}, polls, drafts };
   const isSame = lesson?.name === incoming.name && lesson.panels.join() === incoming.panels.join();
   const answers = firstAnswers(state, incoming);
   const next = {
     ...state,
     lesson: incoming,
+    drafts,
     openPanels: isSame ? state.openPanels : {},
     firstAnswers: answers,
     polls:

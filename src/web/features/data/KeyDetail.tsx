@@ -11,7 +11,8 @@ import { Card } from '#web/shared/components/Card.tsx';
 import { KeyHistory } from '#web/features/data/KeyHistory.tsx';
 import { readEnvelope, titleOf } from '#web/features/data/kubernetes/envelope.ts';
 import { useJsonText } from '#web/features/data/kubernetes/use-json-text.ts';
-import { PutForm } from '#web/features/data/parts/PutForm.tsx';
+import { newPutDraft } from '#web/store/drafts.ts';
+import { editFormOf, PutForm, useIsFormOpen } from '#web/features/data/parts/PutForm.tsx';
 import { useFlags, useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { useValue } from '#web/features/data/parts/use-keys.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -31,7 +32,7 @@ interface KeyDetailProps {
 export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps): JSX.Element {
   const messages = useMessages(englishData);
   const { writes, shell } = useFlags();
-  const { openInTerminal } = useActions();
+  const { openInTerminal, setPutDraft } = useActions();
   const { etcdctl, run } = useViewCommands('keys');
   const whole = useValue(stored, revision, true);
   const isLoaded = whole.isValueOmitted !== true;
@@ -40,7 +41,10 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
   const object = readEnvelope(whole.value);
   const isText = decodePrintable(whole.value) !== undefined;
   const [chosen, setChosen] = useState<Format>();
-  const [part, setPart] = useState<'value' | 'edit' | 'history'>('value');
+  const [showsHistory, setShowsHistory] = useState(false);
+  const form = editFormOf(stored.key);
+  const hasDraft = useIsFormOpen(form);
+  const part = showsHistory ? 'history' : hasDraft ? 'edit' : 'value';
   const format = chosen ?? (isJson ? 'json' : isText ? 'text' : 'hex');
   const name = showBytes(stored.key);
   const facts: readonly (readonly [string, string])[] = [
@@ -54,14 +58,20 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
   useEffect(() => {
     revealElement(section.current);
   }, []);
-  const toggle = (which: 'edit' | 'history'): void => {
-    setPart(part === which ? 'value' : which);
+  const toggleEdit = (): void => {
+    setShowsHistory(false);
+    if (part === 'edit') setPutDraft(form, undefined);
+    else if (!hasDraft) setPutDraft(form, newPutDraft(decodePrintable(whole.value), whole.lease));
+  };
+  const close = (): void => {
+    setPutDraft(form, undefined);
+    onClose();
   };
   return (
     <Card ref={section} as="section" padding="compact" gap={8} aria-label={name}>
       <Row lineGap={4} wrap className="key-detail-head">
         <h3 className="mono">{name}</h3>
-        <Button variant="icon" aria-label={messages.close} onClick={onClose}>
+        <Button variant="icon" aria-label={messages.close} onClick={close}>
           ×
         </Button>
       </Row>
@@ -75,9 +85,7 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
           <Button
             aria-pressed={part === 'edit'}
             disabled={!isLoaded || !isText || whole.value.length < whole.size}
-            onClick={() => {
-              toggle('edit');
-            }}
+            onClick={toggleEdit}
           >
             {messages.keys.edit}
           </Button>
@@ -85,7 +93,7 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
         <Button
           aria-pressed={part === 'history'}
           onClick={() => {
-            toggle('history');
+            setShowsHistory(!showsHistory);
           }}
         >
           {messages.keys.history}
@@ -111,15 +119,7 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
           </Button>
         )}
       </Row>
-      {part === 'edit' && (
-        <PutForm
-          view="keys"
-          known={{ key: stored.key, value: decodePrintable(whole.value) ?? '', lease: whole.lease }}
-          onDone={() => {
-            setPart('value');
-          }}
-        />
-      )}
+      {part === 'edit' && <PutForm view="keys" id={form} known={stored.key} />}
       {part === 'history' && (
         <KeyHistory of={stored.key} modRevision={isGone ? 0 : stored.modRevision} />
       )}

@@ -7,6 +7,8 @@ import {
   type KeyboardEvent,
   type RefObject,
 } from 'react';
+import { flushSync } from 'react-dom';
+import { EMPTY_LINE, lineOf, withRecalled } from '#web/store/drafts.ts';
 import { takeTypedAhead } from '#web/shared/commands/terminal-keys.ts';
 import { searchInputHistory } from '#web/store/terminal/terminal-history.ts';
 import { usePaste } from '#web/features/terminal/use-paste.ts';
@@ -59,34 +61,32 @@ export function useLineEditor(
   terminal: string,
   input: RefObject<HTMLInputElement | null>,
 ): LineEditor {
-  const { type, endInput, interrupt, clearTerminal, complete } = useActions();
+  const { type, endInput, interrupt, clearTerminal, complete, editLine } = useActions();
   const { playground } = usePage();
   const busy = useAppState((state) => screenOf(state.terminals, terminal).busy);
   const goesOn = useAppState((state) => screenOf(state.terminals, terminal).goesOn);
-  const [value, setText] = useState('');
-  const [back, setBack] = useState(0);
+  const value = useAppState(({ drafts }) => lineOf(drafts, terminal).text);
   const [search, setSearch] = useState<Search>();
   const [choices, setChoices] = useState<readonly string[]>([]);
-  const { onPaste, afterPastes, endLine } = usePaste(terminal, setText);
+  const { onPaste, afterPastes, endLine } = usePaste(terminal);
   useLayoutEffect(() => {
-    if (playground.store.getState().terminals.active !== terminal) return;
-    const lines = takeTypedAhead().split('\n');
-    const draft = lines.pop();
+    const { terminals, drafts } = playground.store.getState();
+    const ahead = terminals.active === terminal ? takeTypedAhead() : '';
+    if (ahead === '') return;
+    const lines = (lineOf(drafts, terminal).text + ahead).split('\n');
+    const text = lines.pop() ?? '';
     for (const line of lines) type(terminal, line);
-    // oxlint-disable-next-line react/set-state-in-effect -- keys can arrive until the commit
-    if (draft) setText(draft);
-  }, [playground, terminal, type]);
+    editLine(terminal, () => ({ ...EMPTY_LINE, text }));
+  }, [playground, terminal, type, editLine]);
   const typed = (): readonly string[] =>
     screenOf(playground.store.getState().terminals, terminal).typed;
   const set = (text: string): void => {
-    setText(text);
+    editLine(terminal, (line) => ({ ...line, text }));
     setChoices([]);
   };
-  const recall = (steps: number): void => {
-    const lines = typed();
-    const next = Math.min(lines.length, Math.max(0, steps));
-    setBack(next);
-    set(next === 0 ? '' : (lines.at(-next) ?? ''));
+  const recall = (step: -1 | 1): void => {
+    editLine(terminal, (line) => withRecalled(line, typed(), step));
+    setChoices([]);
   };
   const find = (text: string, skip: number): void => {
     const found = searchInputHistory(typed(), text, skip);
@@ -96,9 +96,8 @@ export function useLineEditor(
   };
   const stop = (): void => {
     endLine(value);
-    set('');
+    setChoices([]);
     setSearch(undefined);
-    setBack(0);
     if (busy || goesOn) interrupt(terminal);
   };
   const tab = async (cursor: number): Promise<void> => {
@@ -108,19 +107,17 @@ export function useLineEditor(
     if (only === undefined || input.current?.value !== value) return;
     const start = words.length === 1 ? only : commonPrefix(words);
     const rest = value.slice(cursor);
-    setText(
-      value.slice(0, from) +
-        start +
-        (words.length === 1 && !/[/=]$/.test(only) && !rest.startsWith(' ') ? ' ' : '') +
-        rest,
-    );
+    const needsSpace = words.length === 1 && !/[/=]$/.test(only) && !rest.startsWith(' ');
+    const completed = value.slice(0, from) + start + (needsSpace ? ' ' : '');
+    // A new value moves the caret to the end, so it must be rendered first.
+    flushSync(() => set(completed + rest));
+    if (rest !== '') input.current.setSelectionRange(completed.length, completed.length);
     setChoices(words.length === 1 ? [] : words);
   };
   const enter = (): void => {
     const line = value;
     endLine(line);
-    set('');
-    setBack(0);
+    setChoices([]);
     setSearch(undefined);
     afterPastes(line, (pasted) => type(terminal, pasted));
   };
@@ -160,16 +157,13 @@ export function useLineEditor(
     value,
     searching: search?.text,
     choices,
-    setValue: (next) => {
-      setBack(0);
-      set(next);
-    },
+    setValue: set,
     onKeyDown: (event) => {
       if (event.ctrlKey) return onControl(event);
       if (onSearchKey(event)) return;
       if (event.key === 'Enter') enter();
-      else if (event.key === 'ArrowUp') recall(back + 1);
-      else if (event.key === 'ArrowDown') recall(back - 1);
+      else if (event.key === 'ArrowUp') recall(-1);
+      else if (event.key === 'ArrowDown') recall(1);
       // On an empty line, let Tab move focus to avoid a keyboard trap.
       else if (event.key === 'Tab' && !event.shiftKey && value !== '')
         void tab(event.currentTarget.selectionStart ?? value.length);
@@ -181,7 +175,7 @@ export function useLineEditor(
       if (key === 'tab') void tab(input.current?.selectionStart ?? value.length);
       else if (key === 'interrupt') stop();
       else if (key === 'left' || key === 'right') moveCaret(input.current, key === 'left' ? -1 : 1);
-      else recall(back + (key === 'up' ? 1 : -1));
+      else recall(key === 'up' ? -1 : 1);
     },
   };
 }

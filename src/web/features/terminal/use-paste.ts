@@ -1,8 +1,9 @@
 /** Sends pasted text to the simulation worker, which decides what it means. */
 
-import { useRef, type ClipboardEvent, type Dispatch, type SetStateAction } from 'react';
+import { useRef, type ClipboardEvent } from 'react';
 import { flushSync } from 'react-dom';
-import { useActions } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { EMPTY_LINE, lineOf } from '#web/store/drafts.ts';
 
 /** Applies the result of a paste to the input line, which may have grown since. */
 type Edit = (line: string) => string;
@@ -15,15 +16,15 @@ interface Pasting {
   readonly endLine: (line: string) => void;
 }
 
-/** The line that a paste left waiting for Enter, if that paste ended with a line break. */
-interface WholeLine {
-  line: string;
-}
-
-export function usePaste(terminal: string, setLine: Dispatch<SetStateAction<string>>): Pasting {
-  const { paste } = useActions();
+export function usePaste(terminal: string): Pasting {
+  const { paste, editLine } = useActions();
+  const wholeLine = useAppState(({ drafts }) => lineOf(drafts, terminal).pasted);
+  const setLine = (edit: Edit): void =>
+    editLine(terminal, (old) => ({ ...old, text: edit(old.text) }));
+  const setWholeLine = (pasted: string | undefined): void =>
+    editLine(terminal, (old) => ({ ...old, pasted }));
   const pending = useRef<Promise<Edit>>(undefined);
-  const whole = useRef<WholeLine>(undefined);
+  const isWhole = useRef(false);
   const lineNumber = useRef(0);
 
   const onPaste: Pasting['onPaste'] = (event) => {
@@ -34,17 +35,17 @@ export function usePaste(terminal: string, setLine: Dispatch<SetStateAction<stri
     const inserted = after === '' ? pasted : pasted.replace(/\r?\n$/, '');
     const before = value.slice(0, selectionStart ?? value.length);
     // The user has not confirmed that line, so it must neither run nor take this text as arguments.
-    const replacesLine = value !== '' && before === value && whole.current?.line === value;
+    const replacesLine = value !== '' && before === value && wholeLine === value;
     const text = (replacesLine ? '' : before) + inserted + after;
     const isBlock = /[\r\n]/.test(text.trim());
     const shown = isBlock ? '' : text.replace(/[\r\n]/g, '');
     // Otherwise the browser inserts the text, which keeps the caret and the undo history.
     if (replacesLine || /[\r\n]/.test(pasted)) {
       event.preventDefault();
-      setLine(shown);
+      setLine(() => shown);
     }
-    const own = isBlock || text.endsWith('\n') ? { line: shown } : undefined;
-    whole.current = own;
+    isWhole.current = isBlock || text.endsWith('\n');
+    setWholeLine(isWhole.current ? shown : undefined);
     const startedIn = lineNumber.current;
     const done = Promise.resolve(pending.current)
       .then(() => paste(terminal, text))
@@ -52,7 +53,7 @@ export function usePaste(terminal: string, setLine: Dispatch<SetStateAction<stri
       .catch(() => undefined)
       .then((result): Edit => {
         const draft = result ?? value;
-        if (own !== undefined) own.line = result ?? '';
+        if (pending.current === done && isWhole.current) setWholeLine(result ?? '');
         const edit: Edit = (line) =>
           line.startsWith(shown) ? draft + line.slice(shown.length) : line;
         if (pending.current === done) pending.current = undefined;
@@ -70,7 +71,8 @@ export function usePaste(terminal: string, setLine: Dispatch<SetStateAction<stri
     endLine: (line) => {
       lineNumber.current++;
       // Several lines may yet leave a draft in an empty line.
-      if (line !== '') whole.current = undefined;
+      if (line !== '') isWhole.current = false;
+      editLine(terminal, () => EMPTY_LINE);
     },
     afterPastes: (line, act) => {
       if (pending.current === undefined) act(line);

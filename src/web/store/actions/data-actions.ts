@@ -4,6 +4,7 @@ import type { ResponseFor, DataQuery, DataSource } from '#protocol/data/data.ts'
 import type { SimController } from '#protocol/controller.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { withRun, type DataState, type RunPurpose } from '#web/store/data-state.ts';
+import type { PutDraft, PutFormId } from '#web/store/drafts.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import { withEntered } from '#web/store/terminal/terminal-history.ts';
 import { withClick, withNewTab, withScreen } from '#web/store/terminal/terminal-tabs.ts';
@@ -39,6 +40,12 @@ export function dataActions(tools: ActionContext) {
     /** Sets the member that the data views query. */
     askMember: (member: string) => {
       change((data) => ({ ...data, member }));
+    },
+    /** Opens or edits a form. Passing no draft closes it. */
+    setPutDraft: (form: PutFormId, draft: PutDraft | undefined) => {
+      store.setState(({ drafts }) => ({
+        drafts: { ...drafts, puts: { ...drafts.puts, [form]: draft } },
+      }));
     },
     /** Runs a data view's shell command and returns the run's ID. */
     runLine: (view: DataView, line: string, purpose?: RunPurpose) => {

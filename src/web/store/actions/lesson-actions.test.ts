@@ -1,5 +1,6 @@
 /** Tests for the course actions and for opening files. */
 import { describe, expect, it, vi } from 'vitest';
+import { lineOf } from '#web/store/drafts.ts';
 import { pollAt } from '#web/store/polls.ts';
 import { progressToFile } from '#web/store/saved/progress-file.ts';
 import type { LessonView } from '#protocol/lesson.ts';
@@ -31,6 +32,17 @@ describe('lesson actions', () => {
     lost: [],
     ways: undefined,
   };
+
+  it('starts a lesson with an empty terminal line, and keeps the line between steps', () => {
+    const { actions, store } = testPlayground();
+    const lineAfter = (next: LessonView) => {
+      actions.editLine('main', (line) => ({ ...line, text: 'etcdctl del' }));
+      actions.receive(update({ lesson: next }));
+      return lineOf(store.getState().drafts, 'main').text;
+    };
+    expect(lineAfter(lesson)).toBe('');
+    expect(lineAfter({ ...lesson, stepIndex: 1 })).toBe('etcdctl del');
+  });
 
   it('resumes a lesson and saves each step and its completion', async () => {
     const { actions, store, controller, sent, stored } = testPlayground();

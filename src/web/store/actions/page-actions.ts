@@ -16,6 +16,7 @@ import { isSnapshot, snapshotActions } from '#web/store/actions/snapshot-actions
 import { toolOf } from '#web/store/navigation/analyze-route.ts';
 import { viewOf } from '#web/store/navigation/shared-view.ts';
 import { INITIAL_TABS } from '#web/store/terminal/terminal-tabs.ts';
+import { NO_DRAFTS } from '#web/store/drafts.ts';
 import type { Language } from '#i18n/locales.ts';
 
 /** Progress files are small, and decoding a large file would block the page. */
@@ -238,6 +239,7 @@ export function pageActions(tools: ActionContext) {
         notices: [],
         unsentRequests: [],
         terminals: INITIAL_TABS,
+        drafts: NO_DRAFTS,
       });
       // After the change of state, which is itself stored.
       deletePreferences(env.storage);

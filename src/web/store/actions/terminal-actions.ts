@@ -1,4 +1,5 @@
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { EMPTY_LINE, lineOf, type LineDraft } from '#web/store/drafts.ts';
 import {
   EMPTY_TERMINAL,
   transcriptText,
@@ -22,6 +23,13 @@ export function terminalActions({ env, store, send }: ActionContext) {
   const tabs = (next: (old: TerminalTabs) => TerminalTabs): void => {
     store.setState((state) => ({ terminals: next(state.terminals) }));
   };
+  const editLine = (name: string, edit: (old: LineDraft) => LineDraft): void => {
+    const { drafts, terminals } = store.getState();
+    // A paste can finish after its terminal has closed.
+    if (!terminals.tabs.some((tab) => tab.name === name)) return;
+    const lines = { ...drafts.lines, [name]: edit(lineOf(drafts, name)) };
+    store.setState({ drafts: { ...drafts, lines } });
+  };
   const type = (name: string, line: string): void => {
     const { busy, goesOn } = screenOf(store.getState().terminals, name);
     if (busy) {
@@ -35,6 +43,7 @@ export function terminalActions({ env, store, send }: ActionContext) {
     if (!empty) send(env.controller.execute(name, line));
   };
   return {
+    editLine,
     /** Submits a line as a command, or as input to the running program. */
     type,
     /** Handles a paste, and returns the new text of the input line unless it was refused. */
@@ -57,6 +66,7 @@ export function terminalActions({ env, store, send }: ActionContext) {
     /** Closes a terminal and interrupts its program. The first terminal cannot be closed. */
     closeTerminal: (name: string) => {
       if (screenOf(store.getState().terminals, name).busy) send(env.controller.interrupt(name));
+      editLine(name, () => EMPTY_LINE);
       tabs((old) => withoutTab(old, name));
     },
     showTerminal: (active: string) => {

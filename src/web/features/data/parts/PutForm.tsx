@@ -3,11 +3,11 @@
  * lease.
  */
 
-import { useState, type JSX, type SubmitEvent } from 'react';
+import { type JSX, type SubmitEvent } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import { putLine } from '#protocol/data/key-commands.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
-import { utf8, type Bytes } from '#base/bytes.ts';
+import { toHex, utf8, type Bytes } from '#base/bytes.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
@@ -19,47 +19,57 @@ import {
   useViewCommands,
 } from '#web/features/data/parts/use-data.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
-import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import type { PutDraft, PutFormId } from '#web/store/drafts.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
 interface PutFormProps {
   readonly view: DataView;
+  readonly id: PutFormId;
   /** An existing key, in which case the key field is hidden. */
-  readonly known?: { readonly key: Bytes; readonly value: string; readonly lease: string };
-  /** The initially selected lease ID, in hex. */
-  readonly lease?: string;
-  readonly onDone: () => void;
+  readonly known?: Bytes;
 }
 
 const NEW = 'new';
 
-export function PutForm({
+export const editFormOf = (key: Bytes): PutFormId => `edit-${toHex(key)}`;
+
+export const useIsFormOpen = (id: PutFormId | undefined): boolean =>
+  useAppState(({ drafts }) => id !== undefined && drafts.puts[id] !== undefined);
+
+/** Renders the form while it has a draft. */
+export function PutForm(props: PutFormProps): JSX.Element | undefined {
+  const draft = useAppState(({ drafts }) => drafts.puts[props.id]);
+  return draft && <OpenForm {...props} draft={draft} />;
+}
+
+function OpenForm({
   view,
+  id: form,
   known,
-  lease: firstLease = known?.lease ?? '',
-  onDone,
-}: PutFormProps): JSX.Element {
+  draft,
+}: PutFormProps & { readonly draft: PutDraft }): JSX.Element {
   const messages = useMessages(englishData);
   const { shell } = useFlags();
   const member = useDataMember();
   const { etcdctl, run } = useViewCommands(view);
-  const [key, setKey] = useState('');
-  const [value, setValue] = useState(known?.value ?? '');
-  const [lease, setLease] = useState(firstLease);
-  const [ttl, setTtl] = useState('60');
+  const { setPutDraft } = useActions();
+  const { key, value, lease, firstLease, ttl } = draft;
+  const edit = (changes: Partial<PutDraft>): void => setPutDraft(form, { ...draft, ...changes });
   const leases =
     useData(member === undefined ? undefined : { type: 'leases', member: member.name })?.leases ??
     [];
-  const put = putLine(etcdctl, known?.key ?? utf8(key), utf8(value), lease === NEW ? '$ID' : lease);
+  const put = putLine(etcdctl, known ?? utf8(key), utf8(value), lease === NEW ? '$ID' : lease);
   // Grant the lease and put the key in one line, as a script would.
   const line =
     lease === NEW ? `ID=$(${etcdctl('lease', 'grant', ttl)} | cut -d' ' -f2) && ${put}` : put;
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     run(line);
-    onDone();
+    setPutDraft(form, undefined);
   };
-  const known16 = leases.map(({ id }) => id);
+  // The chosen lease may have expired since.
+  const leaseIds = new Set([firstLease, ...leases.map(({ id }) => id), lease]);
   return (
     <Card
       as="form"
@@ -69,7 +79,12 @@ export function PutForm({
       aria-label={known === undefined ? messages.keys.newKey : messages.keys.edit}
     >
       {known === undefined && (
-        <TextField label={messages.keys.key} value={key} onChange={setKey} required />
+        <TextField
+          label={messages.keys.key}
+          value={key}
+          onChange={(next) => edit({ key: next })}
+          required
+        />
       )}
       <label className="field">
         <span>{messages.keys.value}</span>
@@ -79,7 +94,7 @@ export function PutForm({
           value={value}
           {...VERBATIM}
           onChange={(event) => {
-            setValue(event.target.value);
+            edit({ value: event.target.value });
           }}
         />
       </label>
@@ -91,17 +106,15 @@ export function PutForm({
             ['', messages.keys.noLease],
             // This needs a shell to pass the first command's output to the second.
             ...(shell ? [[NEW, messages.keys.newLease] as const] : []),
-            ...[...new Set([...(firstLease === '' ? [] : [firstLease]), ...known16])].map(
-              (id) => [id, id] as const,
-            ),
+            ...[...leaseIds].filter((id) => id !== '' && id !== NEW).map((id) => [id, id] as const),
           ]}
-          onChange={setLease}
+          onChange={(next) => edit({ lease: next })}
         />
         {lease === NEW && (
           <TextField
             label={messages.keys.ttl}
             value={ttl}
-            onChange={setTtl}
+            onChange={(next) => edit({ ttl: next })}
             numeric
             required
             small

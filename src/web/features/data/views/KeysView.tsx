@@ -17,14 +17,16 @@ import { KeyDetail } from '#web/features/data/KeyDetail.tsx';
 import { KeyList } from '#web/features/data/KeyList.tsx';
 import { countText, KeyPager, Permissions, ScanControls } from '#web/features/data/KeyPaging.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
-import { PutForm } from '#web/features/data/parts/PutForm.tsx';
+import { newPutDraft } from '#web/store/drafts.ts';
+import { createPageStateHook } from '#web/features/data/parts/page-state.ts';
+import { editFormOf, PutForm, useIsFormOpen } from '#web/features/data/parts/PutForm.tsx';
 import { parseQuorumRead } from '#web/features/data/parts/quorum-read.ts';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
 import { useFlags, useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { useKeySearch } from '#web/features/data/parts/use-key-search.ts';
 import { useCurrentKey } from '#web/features/data/parts/use-keys.ts';
-import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const NONE: readonly StoredKey[] = [];
 type Reading = 'serializable' | 'linearizable';
@@ -76,6 +78,19 @@ function useRows(
   return [rows, toggle];
 }
 
+const useLastSelected = createPageStateHook<StoredKey | undefined>(undefined);
+
+/** Starts with the key that was being edited when the user left this view, if any. */
+function useSelectedKey(): ReturnType<typeof useLastSelected> {
+  const [last, setLast] = useLastSelected();
+  const [isShown, setShown] = useState(useIsFormOpen(last && editFormOf(last.key)));
+  const select = (next: StoredKey | undefined): void => {
+    setLast(next);
+    setShown(true);
+  };
+  return [isShown ? last : undefined, select];
+}
+
 function LayoutSwitch({
   isTree,
   onChange,
@@ -107,8 +122,9 @@ export function KeysView(): JSX.Element {
   const [typedPrefix, setPrefix] = useState('');
   const [typedSearch, setSearch] = useState('');
   const [isTree, setTree] = useState(true);
-  const [selected, setSelected] = useState<StoredKey>();
-  const [isNew, setNew] = useState(false);
+  const [selected, setSelected] = useSelectedKey();
+  const { setPutDraft } = useActions();
+  const isNew = useIsFormOpen('new');
   const isQuorum = reading === 'linearizable';
   const { search, needle, pageSize, unsearched, isPartial, searchesServer, pages, scanner } =
     useKeySearch(typedPrefix, typedSearch, !isQuorum);
@@ -211,21 +227,14 @@ export function KeysView(): JSX.Element {
           <Button
             aria-expanded={isNew}
             onClick={() => {
-              setNew(!isNew);
+              setPutDraft('new', isNew ? undefined : newPutDraft());
             }}
           >
             {messages.keys.newKey}
           </Button>
         )}
       </Row>
-      {isNew && (
-        <PutForm
-          view="keys"
-          onDone={() => {
-            setNew(false);
-          }}
-        />
-      )}
+      <PutForm view="keys" id="new" />
       {!isQuorum && page?.error !== undefined && <p className="data-error">{page.error}</p>}
       <Permissions page={unsearched?.readable === undefined ? page : unsearched} />
       {scanner !== undefined && <ScanControls scanner={scanner} text={search} />}
@@ -265,7 +274,7 @@ export function KeysView(): JSX.Element {
           variant="primary"
           className="data-start"
           onClick={() => {
-            setNew(true);
+            setPutDraft('new', newPutDraft());
           }}
         >
           {messages.keys.newKey}

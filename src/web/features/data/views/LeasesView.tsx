@@ -14,6 +14,7 @@ import { Card } from '#web/shared/components/Card.tsx';
 import { Collapsible } from '#web/features/data/parts/Collapsible.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
+import { newPutDraft } from '#web/store/drafts.ts';
 import { PutForm } from '#web/features/data/parts/PutForm.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
@@ -127,7 +128,9 @@ export function LeasesView(): JSX.Element {
     frame?.headline.type === 'leader' ? frame.headline.leader : '',
   );
   const [ttl, setTtl] = useState('30');
-  const [putting, setPutting] = useState<string>();
+  const { setPutDraft } = useActions();
+  const putting = useAppState(({ drafts }) => drafts.puts.lease?.firstLease);
+  const [showsForm, setShowsForm] = useState(false);
   const cursors = useCursors<number>();
   const [asked, setAsked] = useState(Date.now);
   const answer = useData(
@@ -136,6 +139,8 @@ export function LeasesView(): JSX.Element {
       : { type: 'leases', member: member.name, offset: cursors.current ?? 0, asked },
     'time',
   );
+  // Only its lease's button closes the form, so it does not return once that lease has expired.
+  if (!showsForm && answer?.leases.some(({ id }) => id === putting)) setShowsForm(true);
   const line = etcdctl('lease', 'grant', ttl);
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -181,21 +186,12 @@ export function LeasesView(): JSX.Element {
             key={lease.id}
             lease={lease}
             onPut={() => {
-              setPutting(putting === lease.id ? undefined : lease.id);
+              setPutDraft('lease', putting === lease.id ? undefined : newPutDraft('', lease.id));
             }}
           />
         ))}
       </Stack>
-      {putting !== undefined && (
-        <PutForm
-          key={putting}
-          view="leases"
-          lease={putting}
-          onDone={() => {
-            setPutting(undefined);
-          }}
-        />
-      )}
+      {showsForm && <PutForm view="leases" id="lease" />}
       {writes && (
         <Collapsible title={messages.leases.add} open={answer?.leases.length === 0}>
           <Card

@@ -1,0 +1,142 @@
+/** Unsent text survives a look elsewhere, until it is sent or canceled. */
+import type { Page } from '@playwright/test';
+import { expect, test } from '../support/playground.ts';
+
+const promptOf = (page: Page) => page.getByRole('textbox', { name: 'Command line' });
+const showTab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true }).click();
+const click = (page: Page, name: string | RegExp) =>
+  page.getByRole('button', { name, exact: true }).first().click();
+
+test.beforeEach(async ({ playground }) => {
+  await playground.open();
+  await playground.type('etcdctl put a 1; etcdctl put b 2');
+  await expect(playground.output).toContainText('OKOK');
+});
+
+test('each terminal keeps its line in memory until it is discarded', async ({
+  page,
+  playground,
+}) => {
+  const prompt = promptOf(page);
+  await page.keyboard.type('echo hunter2');
+  await showTab(page, 'Client');
+  await showTab(page, 'Terminal');
+  await page.keyboard.type(' x');
+  await expect(prompt).toHaveValue('echo hunter2 x');
+  await click(page, 'New terminal');
+  await page.keyboard.type('second');
+  await playground.goTo('Docs');
+  await expect(prompt).toBeHidden();
+  await page.goBack();
+  await expect(prompt).toHaveValue('second');
+  await click(page, 'More terminal actions');
+  await page.getByRole('menuitem', { name: 'Close terminal 2' }).click();
+  await expect(prompt).toHaveValue('echo hunter2 x');
+  const stored = await page.evaluate(() =>
+    JSON.stringify([localStorage, sessionStorage, history.state, location.href]),
+  );
+  expect(stored).not.toContain('hunter2');
+  await prompt.press('Control+c');
+  await click(page, 'New terminal');
+  await expect(prompt).toHaveValue('');
+  await showTab(page, 'terminal 1');
+  await expect(prompt).toHaveValue('');
+});
+
+for (const isBar of [false, true])
+  test(`the arrows and Tab work as in bash on the ${isBar ? 'key bar' : 'keyboard'} @ci`, async ({
+    page,
+  }) => {
+    const prompt = promptOf(page);
+    const names = { ArrowUp: 'Previous line', ArrowDown: 'Next line', Tab: 'Complete (Tab)' };
+    const press = (key: keyof typeof names) =>
+      isBar ? click(page, names[key]) : page.keyboard.press(key);
+    if (isBar) {
+      await page.setViewportSize({ width: 390, height: 844 });
+      await expect(page.getByRole('toolbar', { name: 'Terminal keys' })).toBeVisible();
+    }
+    await prompt.pressSequentially('etcdctl ge foo');
+    for (let left = 0; left < 4; left++) await page.keyboard.press('ArrowLeft');
+    await press('Tab');
+    await expect(prompt).toHaveValue('etcdctl get foo');
+    await page.keyboard.type('X');
+    await expect.soft(prompt).toHaveValue('etcdctl getX foo');
+    await press('ArrowDown');
+    await expect(prompt).toHaveValue('etcdctl getX foo');
+    await press('ArrowUp');
+    await page.keyboard.type('0');
+    await press('ArrowDown');
+    await expect(prompt).toHaveValue('etcdctl getX foo');
+    await press('ArrowUp');
+    await expect(prompt).toHaveValue('etcdctl put a 1; etcdctl put b 20');
+    await page.keyboard.press('Enter');
+    await press('ArrowUp');
+    await press('ArrowDown');
+    await expect(prompt).toHaveValue('');
+  });
+
+test('a paste replaces a restored line that was pasted whole @ci', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  for (const line of ['etcdctl del a', 'etcdctl get b']) {
+    await page.evaluate((text) => navigator.clipboard.writeText(text), `$ ${line}\n`);
+    await page.keyboard.press('ControlOrMeta+v');
+    await showTab(page, 'Client');
+    await showTab(page, 'Terminal');
+    await expect(promptOf(page)).toHaveValue(line);
+  }
+});
+
+for (const [view, opener] of [
+  ['Keys', 'New key'],
+  ['Leases', /^Attach a key/],
+] as const)
+  test(`a new key in ${view} is kept until it is put or canceled @ci`, async ({
+    page,
+    playground,
+  }) => {
+    const form = page.getByRole('form', { name: 'New key' });
+    await playground.type('etcdctl lease grant 1000');
+    await showTab(page, 'Data');
+    await click(page, view);
+    await click(page, opener);
+    for (const ending of [opener, 'Put']) {
+      await form.getByLabel('Key').pressSequentially('c');
+      await form.getByLabel('Value').pressSequentially('two\nlines');
+      await click(page, 'Watchers');
+      await click(page, view);
+      await showTab(page, 'Events');
+      await showTab(page, 'Data');
+      await expect(form.getByLabel('Key')).toHaveValue('c');
+      await expect(form.getByLabel('Value')).toHaveValue('two\nlines');
+      await expect(form.locator(':focus')).toHaveCount(0);
+      await click(page, ending);
+      await expect(form).toBeHidden();
+      await click(page, opener);
+      await expect(form.getByLabel('Value')).toHaveValue('');
+    }
+  });
+
+test('an edit stays with its key @ci', async ({ page, playground }) => {
+  const value = page.getByRole('form', { name: 'Edit' }).getByLabel('Value');
+  const rows = page.getByRole('treeitem');
+  await showTab(page, 'Data');
+  for (const row of [0, 1]) {
+    await rows.nth(row).click();
+    await click(page, 'Edit');
+    await value.press('End');
+    await page.keyboard.type('x');
+  }
+  await showTab(page, 'Events');
+  await showTab(page, 'Data');
+  await expect(value).toHaveValue('2x');
+  await expect(value).not.toBeFocused();
+  await click(page, 'Edit');
+  await click(page, 'Edit');
+  await expect(value).toHaveValue('2');
+  await rows.first().click();
+  await click(page, 'Leases');
+  await click(page, 'Keys');
+  await click(page, 'Put');
+  await expect(playground.lastLine).toHaveText(/put a 1x$/);
+  await expect(value).toBeHidden();
+});

@@ -1,0 +1,54 @@
+/** Unsent text, which outlives its panel. It can contain passwords, so never store or share it. */
+
+/** A terminal's input line. */
+export interface LineDraft {
+  readonly text: string;
+  /** The index of the history entry that is shown, or `new` for the line after them. */
+  readonly position: number | 'new';
+  /** The text that was left at other positions. As in bash, the arrow keys bring it back. */
+  readonly others: Readonly<Record<string, string>>;
+  /** The line that a paste left waiting for Enter, if that paste ended with a line break. */
+  readonly pasted?: string | undefined;
+}
+
+/** The fields of an open form that puts a key. */
+export interface PutDraft {
+  readonly key: string;
+  readonly value: string;
+  readonly lease: string;
+  /** The lease that the form was opened with. */
+  readonly firstLease: string;
+  readonly ttl: string;
+}
+
+/** An edit is identified by its key, in hex. */
+export type PutFormId = 'new' | 'lease' | `edit-${string}`;
+
+export interface Drafts {
+  /** By terminal name. */
+  readonly lines: Readonly<Record<string, LineDraft>>;
+  readonly puts: Readonly<Partial<Record<PutFormId, PutDraft | undefined>>>;
+}
+
+export const NO_DRAFTS: Drafts = { lines: {}, puts: {} };
+export const EMPTY_LINE: LineDraft = { text: '', position: 'new', others: {} };
+
+export const lineOf = ({ lines }: Drafts, terminal: string): LineDraft =>
+  lines[terminal] ?? EMPTY_LINE;
+
+/** Moves one entry back or forward in the history, and stops at either end. */
+export function withRecalled(line: LineDraft, history: readonly string[], step: -1 | 1): LineDraft {
+  const index = (line.position === 'new' ? history.length : line.position) + step;
+  if (index < 0 || index > history.length) return line;
+  const position = index === history.length ? 'new' : index;
+  const others = { ...line.others, [line.position]: line.text };
+  return { ...line, position, others, text: others[position] ?? history[index] ?? '' };
+}
+
+export const newPutDraft = (value = '', lease = ''): PutDraft => ({
+  key: '',
+  value,
+  lease,
+  firstLease: lease,
+  ttl: '60',
+});
