@@ -207,7 +207,7 @@ function hintText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): str
   if (index !== self.commit && copies < asked.majority)
     return `No quorum is needed; ${copies} of ${others.length + 1} is enough.`;
   return index === self.commit
-    ? 'A quorum has no later entry of my term.'
+    ? 'No quorum has acknowledged a later entry of my term.'
     : `It is my term’s last entry on a quorum (${copies} of ${others.length + 1}).`;
 }
 
@@ -321,6 +321,9 @@ export const englishTakeover = defineNamespace('takeover', {
     answers === 0 ? '' : `${right} of ${answers} correct`,
   round: (round: number): string => `Decision ${round}`,
   waits: 'Time runs until a message needs your decision.',
+  idle: (hasOtherLeader: boolean): string =>
+    `Nothing needs your decision yet. Send a write from Client, or ${hasOtherLeader ? 'kill the leader' : 'inject a fault'}.`,
+  reminder: 'Time and new faults are waiting for your decision.',
   paused: 'Time is paused.',
   past: 'You are viewing the past. Return to the present to decide, or run from here.',
   down: (member: string): string => `${member} is not running, so it receives no messages.`,

@@ -157,7 +157,7 @@ function hintText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): str
   if (index !== self.commit && copies < asked.majority)
     return `不需要多数派，${copies}/${others.length + 1} 就够了。`;
   return index === self.commit
-    ? '多数派还没有本任期更靠后的条目。'
+    ? '多数派还没有确认本任期更靠后的条目。'
     : `它是多数派已保存的本任期最后一个条目（${copies}/${others.length + 1}）。`;
 }
 
@@ -255,6 +255,9 @@ export const messages: TakeoverMessages = {
   score: (right, answers) => (answers === 0 ? '' : `${answers} 次对 ${right} 次`),
   round: (round) => `第 ${round} 个决定`,
   waits: '时间继续，直到有消息要你决定。',
+  idle: (hasOtherLeader) =>
+    `还没有需要你决定的消息。可以在“客户端”中写入一个键，或者${hasOtherLeader ? '杀死领导者' : '注入故障'}。`,
+  reminder: '你做出决定后，时间才会继续，新故障才会生效。',
   paused: '时间已暂停。',
   past: '这是过去。回到现在再决定，或者从这里继续运行。',
   down: (member) => `${member} 没有运行，所以收不到消息。`,

@@ -136,8 +136,8 @@ export const HINT_MEANINGS: readonly (readonly [english: string, chinese: string
     (f) => f.mustApplyFirst,
   ],
   [
-    'A quorum has no later entry of my term.',
-    '多数派还没有本任期更靠后的条目。',
+    'No quorum has acknowledged a later entry of my term.',
+    '多数派还没有确认本任期更靠后的条目。',
     (f, index) => f.lastOnQuorum <= index,
   ],
   [

@@ -29,6 +29,8 @@ export interface TakeoverGame {
    * Never true in timed mode.
    */
   readonly isGradeShown: boolean;
+  /** Whether the user has tried something that must wait for the pending decision. */
+  readonly isReminded: boolean;
 }
 
 const NEW_PLAYER: Player = { name: '', right: 0, answers: 0 };
@@ -38,6 +40,7 @@ export const INITIAL_GAME: TakeoverGame = {
   players: [NEW_PLAYER],
   next: 0,
   isGradeShown: false,
+  isReminded: false,
 };
 
 /** Sets the number of players, keeping the existing ones. */
@@ -62,8 +65,9 @@ export function withTakeoverUpdate(
         players: game.players.map(({ name }) => ({ ...NEW_PLAYER, name })),
         next: 0,
         isGradeShown: false,
+        isReminded: false,
       }
-    : game;
+    : { ...game, isReminded: game.isReminded && before.asked?.event === after.asked?.event };
   if (after.answers === (isNew ? 0 : before.answers)) return known;
   const { players, next } = known;
   const isRight = after.last?.isRight === true;

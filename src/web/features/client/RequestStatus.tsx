@@ -6,6 +6,7 @@ import { askWhy } from '#web/shared/commands/reveal-panel.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { decidingMember } from '#web/store/actions/takeover-actions.ts';
 import { resultOf } from '#web/features/client/request-result.ts';
 
 interface Props {
@@ -14,8 +15,16 @@ interface Props {
 
 export function PausedNote(): JSX.Element | false {
   const { client } = useMessages();
-  const isPaused = useAppState((state) => state.frame?.playing === false);
-  return isPaused && <p className="quiet">{client.paused}</p>;
+  const canRun = useAppState(
+    (state) => state.frame?.playing === false && decidingMember(state) === undefined,
+  );
+  return canRun && <p className="quiet">{client.paused}</p>;
+}
+
+export function DecisionNote(): JSX.Element | false {
+  const { transport } = useMessages();
+  const member = useAppState(decidingMember);
+  return member !== undefined && <p>{transport.needsDecision(member)}</p>;
 }
 
 export function Progress({ request }: Props): JSX.Element {

@@ -10,11 +10,13 @@ import { englishPlayer } from '#i18n/en/player.ts';
 import { englishTakeover } from '#i18n/en/takeover.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Stack, Row } from '#web/shared/components/Flex.tsx';
+import { boxBeforeZoom } from '#web/shared/hooks/pointer-position.ts';
 import { scrollToNew } from '#web/shared/hooks/scroll-to-new.ts';
 import { pendingPrompt } from '#web/store/actions/takeover-actions.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Choices } from '#web/features/takeover/Choices.tsx';
 import { LogRows } from '#web/features/takeover/LogRows.tsx';
+import { useRoomForDecision } from '#web/features/takeover/use-room-for-decision.ts';
 import type { DecisionPrompt, TakeoverView, VerdictView } from '#protocol/takeover.ts';
 import '#web/shared/styles/prompt-panel.css';
 import '#web/features/takeover/takeover.css';
@@ -42,6 +44,16 @@ function Clock(): JSX.Element {
   );
 }
 
+/** Explains why running, stepping or injecting a fault had no effect. */
+function Reminder(): JSX.Element | false {
+  const { reminder } = useMessages(englishTakeover);
+  return (
+    useAppState(({ game }) => game.isReminded) && (
+      <mark className="takeover-reminder">{reminder}</mark>
+    )
+  );
+}
+
 function DecisionPromptView({
   asked,
   round,
@@ -59,18 +71,21 @@ function DecisionPromptView({
           {messages.round(round)}
           {!isAlone && <strong> · {players[next]?.name || messages.player(next + 1)}</strong>}
         </span>
+        <Reminder />
         {grade === 'clock' && <Clock key={asked.event} />}
       </div>
       <p className="takeover-question">{messages.question(asked)}</p>
-      <dl className="takeover-self">
-        {messages.self(asked).map(([name, value]) => (
-          <div key={name}>
-            <dt>{name}</dt>
-            <dd>{value}</dd>
-          </div>
-        ))}
-      </dl>
-      <LogRows asked={asked} />
+      <div className="takeover-facts">
+        <dl className="takeover-self">
+          {messages.self(asked).map(([name, value]) => (
+            <div key={name}>
+              <dt>{name}</dt>
+              <dd>{value}</dd>
+            </div>
+          ))}
+        </dl>
+        <LogRows asked={asked} />
+      </div>
       <Choices key={asked.event} asked={asked} />
     </>
   );
@@ -132,9 +147,12 @@ function ContinueButton(): JSX.Element {
   const messages = useMessages(englishTakeover);
   const { goOn } = useActions();
   return (
-    <Button variant="primary" onClick={goOn}>
-      {messages.goOn}
-    </Button>
+    <>
+      <Reminder />
+      <Button variant="primary" onClick={goOn}>
+        {messages.goOn}
+      </Button>
+    </>
   );
 }
 
@@ -149,7 +167,13 @@ function Waiting({ member }: { readonly member: string }): JSX.Element | undefin
   const isOver = useAppState(
     ({ lesson }) => lesson?.phase === 'standing' || lesson?.phase === 'mistake',
   );
+  // A lesson causes its own decisions.
+  const isLesson = useAppState(({ lesson }) => lesson !== undefined);
+  const hasOtherLeader = useAppState(
+    ({ frame }) => frame?.headline.type === 'leader' && frame.headline.leader !== member,
+  );
   if (isOver) return undefined;
+  const running = isLesson ? messages.waits : messages.idle(hasOtherLeader);
   return (
     <p className="takeover-waits">
       {isPast
@@ -157,7 +181,7 @@ function Waiting({ member }: { readonly member: string }): JSX.Element | undefin
         : life !== undefined && isDown({ life })
           ? messages.down(member)
           : isPlaying
-            ? messages.waits
+            ? running
             : messages.paused}
     </p>
   );
@@ -172,11 +196,17 @@ export function Turn({ takeover }: { readonly takeover: TakeoverView }): JSX.Ele
   const waits = takeover.asked !== undefined && !isMistake;
   const ref = useRef<HTMLDivElement>(null);
   const isGuided = useAppState((state) => state.lesson?.guided !== undefined);
+  const isReminded = useAppState(({ game }) => game.isReminded);
+  useRoomForDecision(ref, waits ? takeover.asked.event : undefined);
   useEffect(() => {
     // The first decision comes up while the learner is still reading the task.
     if (isGuided && answers === 0) return;
-    scrollToNew(ref.current?.closest<HTMLElement>('.lesson-body') ?? null, ref.current);
-  }, [asked?.event, answers, isGuided]);
+    const body = ref.current?.closest<HTMLElement>('.lesson-body') ?? null;
+    // Reaching the last choice or the settings may have scrolled past the start.
+    if (body !== null && ref.current !== null)
+      body.scrollTop += Math.min(0, boxBeforeZoom(ref.current).top - boxBeforeZoom(body).top);
+    scrollToNew(body, ref.current);
+  }, [asked?.event, answers, isGuided, isReminded]);
   return (
     <Stack gap={12} className="takeover-turn" data-guided={isGuided} aria-live="polite" ref={ref}>
       {/* Timed mode does not pause for feedback, so show it alongside the next question. */}

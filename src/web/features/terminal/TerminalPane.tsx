@@ -4,6 +4,7 @@ import { memo, useEffect, useLayoutEffect, useRef, type JSX, type RefObject } fr
 import type { MemberView } from '#protocol/frame.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
+import { decidingMember } from '#web/store/actions/takeover-actions.ts';
 import { endpointsLine } from '#web/store/command-lines.ts';
 import type { TerminalBlock, TerminalLine } from '#web/store/terminal/terminal-history.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
@@ -222,9 +223,7 @@ function PausedNotice({ name }: { readonly name: string }): JSX.Element | undefi
     ({ terminals, frame }) =>
       screenOf(terminals, name).busy && frame?.playing === false && !frame.isRewound,
   );
-  const member = useAppState(({ takeover }) =>
-    takeover?.asked === undefined ? undefined : takeover.member,
-  );
+  const member = useAppState(decidingMember);
   if (!waits) return undefined;
   if (member !== undefined)
     return (

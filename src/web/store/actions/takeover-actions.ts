@@ -20,6 +20,16 @@ export const pendingPrompt = ({
 }: Pick<PlaygroundState, 'takeover' | 'frame' | 'game'>): DecisionPrompt | undefined =>
   frame?.isRewound === true || game.isGradeShown ? undefined : takeover?.asked;
 
+/** Returns the member whose decision keeps time from advancing, if any. */
+export const decidingMember = ({ takeover, frame }: PlaygroundState): string | undefined =>
+  takeover?.asked === undefined || frame?.isRewound === true ? undefined : takeover.member;
+
+/** Call this for an action that needs time to advance. */
+export function remindOfDecision(store: ActionContext['store']): void {
+  if (decidingMember(store.getState()) !== undefined)
+    store.setState(({ game }) => ({ game: { ...game, isReminded: true } }));
+}
+
 export function takeoverActions({ env, store, send }: ActionContext) {
   const { controller } = env;
   return {

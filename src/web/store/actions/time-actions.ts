@@ -2,6 +2,7 @@
 
 import type { PlaybackSpeed } from '#protocol/frame.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { remindOfDecision } from '#web/store/actions/takeover-actions.ts';
 import { layoutOptionsOf, stepOf } from '#web/store/navigation/layout.ts';
 import type { StepChoice } from '#web/store/saved/preferences.ts';
 import { isMoving } from '#web/store/reading-time.ts';
@@ -20,11 +21,15 @@ export function timeActions({ env, store, send, prefer }: ActionContext) {
       fetching = false;
     }
   };
+  const advance = (call: Promise<unknown>): void => {
+    remindOfDecision(store);
+    send(call);
+  };
+  const play = (): void => advance(env.controller.play());
   return {
-    play: () => send(env.controller.play()),
-    playOrPause: () =>
-      send(isMoving(store.getState()) ? env.controller.pause() : env.controller.play()),
-    step: () => send(env.controller.step(stepOf(store.getState()))),
+    play,
+    playOrPause: () => (isMoving(store.getState()) ? send(env.controller.pause()) : play()),
+    step: () => advance(env.controller.step(stepOf(store.getState()))),
     setStepSize: (step: StepChoice) =>
       prefer({ [layoutOptionsOf(store.getState()).stepPreference]: step }),
     /** Steps backward by the selected step size. */

@@ -4,7 +4,7 @@ import { useLayoutEffect, type RefObject } from 'react';
 import { boxBeforeZoom } from '#web/shared/hooks/pointer-position.ts';
 
 const OPEN_CARD = '.step-card:is([data-phase="asking"], [data-phase="doing"])';
-const QUESTION = ':scope > :is(.lesson-text, .lesson-answers, .lesson-cue)';
+const QUESTION = ':scope > :is(.lesson-text, .lesson-answers, .takeover-turn, .lesson-cue)';
 /** The padding below the last choice, in px. */
 const PADDING = 4;
 

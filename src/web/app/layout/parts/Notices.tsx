@@ -5,6 +5,7 @@
 
 import { useEffect, useMemo, useState, type JSX } from 'react';
 import { FOLLOW_PARAMETER } from '#protocol/follow-parameter.ts';
+import { decidingMember } from '#web/store/actions/takeover-actions.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
@@ -225,12 +226,15 @@ function SlowStart(): JSX.Element {
 export function PausedBar(): JSX.Element {
   const { transport } = useMessages();
   const { play } = useActions();
+  const member = useAppState(decidingMember);
   return (
     <div className="notice" role="status">
-      <p>{transport.needsTime}</p>
-      <Button variant="primary" onClick={play}>
-        {transport.run}
-      </Button>
+      <p>{member === undefined ? transport.needsTime : transport.needsDecision(member)}</p>
+      {member === undefined && (
+        <Button variant="primary" onClick={play}>
+          {transport.run}
+        </Button>
+      )}
     </div>
   );
 }

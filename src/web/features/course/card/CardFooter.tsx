@@ -14,7 +14,7 @@ import {
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { forwardOf, isWaiting, type Forward } from '#web/features/course/card/forward-state.ts';
-import type { BelowFold } from '#web/features/course/card/use-below-fold.ts';
+import type { BelowFold } from '#web/shared/course/use-below-fold.ts';
 import { useLecturePlace } from '#web/features/course/lecture/use-lecture-place.ts';
 import { listRouteOf } from '#web/features/course/lesson-list.ts';
 import { useNextLesson } from '#web/features/course/use-lesson-summaries.ts';

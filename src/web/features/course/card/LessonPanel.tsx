@@ -27,13 +27,14 @@ import { AnimationControls } from '#web/features/course/card/AnimationControls.t
 import { Answers } from '#web/features/course/card/Answers.tsx';
 import { CardFooter } from '#web/features/course/card/CardFooter.tsx';
 import { DrillLoss } from '#web/features/course/card/DrillSolutions.tsx';
+import { MoreBelow } from '#web/shared/course/MoreBelow.tsx';
 import { Poll } from '#web/features/course/card/Poll.tsx';
 import { Prose } from '#web/features/course/card/Prose.tsx';
 import { QuizResult } from '#web/features/course/card/QuizResult.tsx';
 import { Notes, SampleAnswer, Snippet } from '#web/features/course/card/StepExtras.tsx';
 import { Cue, OtherAnswers, StepResult } from '#web/features/course/card/StepResult.tsx';
 import { TaskActions, TaskHelp } from '#web/features/course/card/Task.tsx';
-import { useBelowFold, type BelowFold } from '#web/features/course/card/use-below-fold.ts';
+import { useBelowFold } from '#web/shared/course/use-below-fold.ts';
 import { useFittedType } from '#web/features/course/card/use-fitted-type.ts';
 import { useStepFocus } from '#web/features/course/card/use-step-focus.ts';
 import { LessonHeader } from '#web/features/course/LessonHeader.tsx';
@@ -186,23 +187,6 @@ function LessonEnd({ name }: { readonly name: string }): JSX.Element {
   );
 }
 
-/** Shows that the card can be scrolled. On a phone, the footer has the button for that. */
-function MoreBelow({ below }: { readonly below: BelowFold }): JSX.Element {
-  const messages = useMessages(englishPlayer);
-  const isNarrow = useMedia(NARROW);
-  const { hasAnything, choices, scrollDown } = below;
-  // Keyboards and screen readers reach the content without this button.
-  return (
-    <div className="lesson-more" data-has-more={hasAnything} aria-hidden>
-      {hasAnything && !isNarrow && (
-        <Button variant="plain" tabIndex={-1} onClick={scrollDown}>
-          {choices > 0 ? messages.moreChoices(choices) : messages.more} ↓
-        </Button>
-      )}
-    </div>
-  );
-}
-
 /** Shows that the clicker worked while the next scene is being simulated. */
 function SceneLoading(): JSX.Element | undefined {
   const { loading } = useMessages(englishPlayer).lecture;
@@ -254,7 +238,7 @@ function StepCard({ lesson }: { readonly lesson: LessonView }): JSX.Element {
         )}
       </div>
       <SceneLoading />
-      <MoreBelow below={below} />
+      <MoreBelow below={below} hasButton={!isNarrow} />
       <PhoneTranscript lesson={lesson} isPinned />
       {lesson.animation && (
         <AnimationControls

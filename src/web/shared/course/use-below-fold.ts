@@ -11,8 +11,9 @@ const PAGE = 0.8;
 const ANYTHING = ':scope > :not(.lesson-leave, .lesson-rules, :empty), .lesson-rules > div';
 const CHOICES = ':scope > .lesson-answers button[aria-disabled="false"]';
 /** Leaves out notes, sources and links, which are optional. */
-const ESSENTIALS = `.lesson-text, .lesson-poll, .lesson-snippet, .lesson-cue, .takeover, .lesson-help,
-  .lesson-result > :not(.lesson-source, button), .lesson-own-words, .quiz-result, .path-end`;
+const ESSENTIALS = `.lesson-text, .lesson-poll, .lesson-snippet, .lesson-cue, .lesson-help,
+  .takeover-turn, .lesson-result > :not(.lesson-source, button), .lesson-own-words,
+  .quiz-result, .path-end`;
 
 export interface BelowFold {
   readonly hasAnything: boolean;
