@@ -18,6 +18,7 @@ import { judgeHistory } from '#analysis/diagnose/repair/judge-history.ts';
 import { proveTargets } from '#analysis/diagnose/repair/prove-targets.ts';
 import { UNEXPLAINED_RULES, withFatalLines } from '#analysis/diagnose/rules/crashes/unexplained.ts';
 import { faultTolerance } from '#analysis/diagnose/rules/peers/fault-tolerance.ts';
+import { quorumDoubtOf } from '#analysis/diagnose/rules/peers/quorum-doubt.ts';
 import { clockTime, isNear, SECOND } from '#analysis/diagnose/rules/performance/timing.ts';
 import { kindOf, quote, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import { REPAIR_BLOCKED } from '#analysis/diagnose/rules/storage/wal.ts';
@@ -153,6 +154,7 @@ function mergeDuplicates(candidates: readonly Candidate[]): Candidate[] {
       ...kept,
       replaces: [kept, one].flatMap(({ replaces = [] }) => replaces),
       isClientOnly: kept.isClientOnly === true && one.isClientOnly === true,
+      restsOnWarnings: kept.restsOnWarnings && (one.restsOnWarnings || one.isCertain === false),
       evidence: [...kept.evidence, ...added.slice(0, room)],
     };
   }
@@ -208,13 +210,15 @@ export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
   const behind = current.filter(({ rule }) => rule.id === 'db-behind-snapshot');
   return ranked.map((found) => {
     const { rule, member, role, evidence, end, isCertain = true } = found;
+    const quorumDoubt = quorumDoubtOf(found, facts);
     return {
       rule: rule.id,
       cause: rule.cause,
       member,
       role,
       replaces: found.replaces,
-      isCertain: isCertain && found.isMemberUncertain !== true,
+      isCertain: isCertain && found.isMemberUncertain !== true && quorumDoubt === undefined,
+      ...(quorumDoubt && { quorumDoubt }),
       values: {
         ...commonValues(member, facts, setup),
         ...ownValues(found),

@@ -3,6 +3,7 @@
  * for the finding's values (`base/text/template.ts`).
  */
 
+import type { QuorumDoubt } from '#analysis/findings/diagnosis.ts';
 import type { Areas } from '#analysis/findings/advice/by-rule.ts';
 import type { RuleSteps, SharedStepId, Step } from '#analysis/findings/advice/steps.ts';
 import type { ProcedureId } from '#analysis/findings/procedures/procedure.ts';
@@ -111,4 +112,5 @@ export interface AdviceCatalog {
   readonly dataUnknown: string;
   /** Replaces a rule's `doubt` if the input has the logs that it asks for. */
   readonly unsettled: string;
+  readonly quorumDoubts: Readonly<Record<QuorumDoubt, string>>;
 }

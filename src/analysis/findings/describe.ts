@@ -192,6 +192,12 @@ const preventionIn = ({ fix }: RuleSteps): RuleSteps => ({
   fix: fix.filter((step) => PREVENTION.has(typeof step === 'string' ? step : step.id)),
 });
 
+function doubtOf(finding: Finding, advice: RuleText, catalog: AdviceCatalog): string | undefined {
+  if (finding.quorumDoubt !== undefined) return catalog.quorumDoubts[finding.quorumDoubt];
+  if (advice.doubt === undefined || finding.hasPeerLogs !== true) return advice.doubt;
+  return advice.unsettled ?? catalog.unsettled;
+}
+
 export function describeFinding(finding: Finding, catalog: AdviceCatalog): Description {
   const { rule } = finding;
   const isOver = finding.isOver === true;
@@ -215,19 +221,14 @@ export function describeFinding(finding: Finding, catalog: AdviceCatalog): Descr
     });
   const [checks, fixes] = [steps(check), steps(fix)];
   const tools = toolsFor([...checks, ...fixes], finding, catalog.procedures);
+  const doubt = finding.isCertain || isOver ? undefined : doubtOf(finding, advice, catalog);
   return {
     isOver,
     title: fill(assertDefined(advice.title.find(usable), `title of ${rule}`), values),
     what: [...advice.what, ...(isOver ? ending : [])]
       .filter(usable)
       .map((sentence) => fill(sentence, values)),
-    doubt:
-      finding.isCertain || isOver || advice.doubt === undefined
-        ? undefined
-        : fill(
-            finding.hasPeerLogs === true ? (advice.unsettled ?? catalog.unsettled) : advice.doubt,
-            values,
-          ),
+    doubt: doubt === undefined ? undefined : fill(doubt, values),
     check: [...tools.map((text) => describeStep(text, undefined, {}, finding)), ...checks],
     fix: [
       ...fixes,

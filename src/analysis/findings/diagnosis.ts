@@ -49,6 +49,7 @@ export interface Finding {
   readonly isClientOnly?: boolean;
   /** Whether the input has the peers' logs that its doubt would ask for. */
   readonly hasPeerLogs?: boolean;
+  readonly quorumDoubt?: QuorumDoubt;
   /** Whether later input shows that the problem has ended. */
   readonly isOver?: boolean;
   /** Whether another finding shows that the member's database is behind its snapshot. */
@@ -117,3 +118,6 @@ export interface Diagnosis {
 export type DiagnosisResult =
   | { readonly type: 'ok'; readonly diagnosis: Diagnosis }
   | { readonly type: 'error'; readonly file: string; readonly problem: LogReadError };
+
+/** A reason why a cluster may have a quorum after all. */
+export type QuorumDoubt = 'onlyWarnings' | 'wasHealthy';

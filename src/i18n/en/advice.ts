@@ -37,6 +37,14 @@ export const englishAdvice = defineNamespace<AdviceCatalog>('advice', {
   unsettled:
     'These logs do not show whether the member is stopped, unreachable or working again. ' +
     '`etcdctl endpoint health` shows each member’s current state.',
+  quorumDoubts: {
+    onlyWarnings:
+      'Logs without info lines do not show a new leader, so the cluster may have a quorum. ' +
+      '`etcdctl endpoint health` would settle it.',
+    wasHealthy:
+      'A health check in the input succeeded, so a quorum existed when that command ran. ' +
+      'Run `etcdctl endpoint health` again before you repair anything.',
+  },
   dataUnknown:
     'It does not show whether any writes were lost. Keep any copies of the data until your ' +
     'applications have confirmed their latest keys.',

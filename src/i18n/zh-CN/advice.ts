@@ -36,5 +36,13 @@ export const messages: AdviceCatalog = {
   unsettled:
     '这些日志无法说明成员是已停止、无法访问，还是已经恢复。' +
     '`etcdctl endpoint health` 可以显示各成员当前的状态。',
+  quorumDoubts: {
+    onlyWarnings:
+      '没有 info 级别内容的日志不会显示新的领导者，因此集群可能仍有多数派可用。' +
+      '运行 `etcdctl endpoint health` 即可确定。',
+    wasHealthy:
+      '输入中有成功的健康检查，说明运行该命令时集群有多数派可用。' +
+      '修复之前，请再运行一次 `etcdctl endpoint health`。',
+  },
   dataUnknown: '但输入无法表明是否丢失了写入。请保留数据副本，直到应用确认了最新的键。',
 };

@@ -48,6 +48,8 @@ export interface Detection {
   readonly isClientOnly?: boolean;
   /** Whether the input has the peers' logs that its doubt would ask for. */
   readonly hasPeerLogs?: boolean;
+  /** Whether a lost quorum follows only from logs without info lines. */
+  readonly restsOnWarnings?: boolean | undefined;
   /** The errors that it accounts for. Only these can prove that a member must be replaced. */
   readonly errors?: readonly Occurrence[];
   /** The line that shows that the problem is over. If it is missing, the rule's `proof` applies. */

@@ -98,7 +98,12 @@ function detect(facts: Facts, hasQuorum: boolean): Detection[] {
     const [added] = one.evidence;
     if (sign === undefined || one.end !== undefined || one.isLearner) return [];
     if (added?.time !== undefined && isAfter(added, sign)) return [];
-    return { ...one, evidence: [...one.evidence, sign], until: Infinity };
+    return {
+      ...one,
+      evidence: [...one.evidence, sign],
+      until: Infinity,
+      restsOnWarnings: outage?.restsOnWarnings,
+    };
   });
 }
 

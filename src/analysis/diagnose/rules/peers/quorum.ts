@@ -4,6 +4,7 @@ import { endOf } from '#analysis/diagnose/endings.ts';
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember, nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
 import { DELAYS, MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
+import { lastMembership } from '#analysis/diagnose/repair/detect-setup.ts';
 import {
   activityOf,
   elapsed,
@@ -202,6 +203,12 @@ function hasRegainedMajority(spell: Spell, activity: Activity): boolean {
   return 2 * namesIn(failures.filter(isRecent)).size <= namesIn(failures).size;
 }
 
+/** Also covers lines that have no time or no known writer. Elections are logged as info. */
+const lacksInfoLines = (spell: Spell, activity: Activity): boolean =>
+  !spell.isAfterStart &&
+  linesOf(spell, ELECTION_STARTED, BECAME_CANDIDATE, VOTE_REQUESTED).length === 0 &&
+  (activity.hasOnlyWarnings(spell.member) || !activity.facts.logs.some(({ hasInfo }) => hasInfo));
+
 /** Returns the other voters, and how many more the input has probably left out. */
 function peersOf(spell: Spell, facts: Facts): { peers: string[]; unseen: number } {
   const { member } = spell;
@@ -249,6 +256,12 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
     peers.some((peer) => activity.endOfLog(peer) > activity.endOfLog(member) + SHUTDOWN_GRACE);
   const isCertain =
     size > 1 && unaccounted.length + unseen < quorum && !mayBeCutShort && !mayBeOutdated;
+  const isQuiet = lacksInfoLines(spell, activity);
+  // Warnings name only the peers that were unreachable.
+  const showsSize = isSizeKnown && (!isQuiet || lastMembership(facts)?.voters.length === size);
+  const provenDown = down.filter(
+    (peer) => activity.hasLog(peer) && !activity.hasOnlyWarnings(peer),
+  );
   const cannotConnect = failures.some(({ text }) => symptomOfError(text) !== 'silent');
   const hasOwnProof = peers.some((peer) => activity.hasLog(peer));
   const isSurvivor = isCertain && !hasOwnProof && size - down.length < quorum;
@@ -279,12 +292,13 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
         since: clockTime(first),
         duration: roundedDuration(durationOf(spell)),
         count: attempts.length === 0 ? undefined : countOf(attempts),
-        size: isSizeKnown ? size : undefined,
-        quorum: isSizeKnown ? quorum : undefined,
+        size: showsSize ? size : undefined,
+        quorum: showsSize ? quorum : undefined,
         down: down.length === 0 ? undefined : down.length,
         missing: missing.length === 0 || asked.size === 0 ? undefined : missing.join(', '),
       },
       isCertain,
+      restsOnWarnings: isQuiet && size - provenDown.length >= quorum,
       hasPeerLogs: isSizeKnown && peers.every((peer) => activity.mayHaveLog(peer)),
       until: last.time,
       end: spell.end?.message === LEADER_KNOWN ? spell.end : undefined,
@@ -314,7 +328,8 @@ export function detectLostQuorum(facts: Facts): Detection[] {
     .toSorted((a, b) => Number(b.isCertain) - Number(a.isCertain));
   // An outage that continues matters more than a longer one that is over.
   const main = outages.find(({ end }) => end === undefined) ?? outages[0];
-  return main === undefined ? [] : [main];
+  const isProven = outages.some((one) => one.isCertain && !one.end && !one.restsOnWarnings);
+  return main === undefined ? [] : [isProven ? { ...main, restsOnWarnings: false } : main];
 }
 
 /** api/v3rpc/rpctypes/error.go, as logged by a client. */

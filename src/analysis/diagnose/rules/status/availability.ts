@@ -117,6 +117,13 @@ function detectNoLeader(facts: Facts): Detection[] {
   ];
 }
 
+/** Returns whether too many members fail their checks for the rest to have a quorum. */
+export function majorityFailsChecks(facts: Facts): boolean {
+  const failed = countMembers(facts, [...leaderless(facts), ...unanswered(facts)]);
+  const size = voters(facts).length || new Set(facts.logs.flatMap(({ writers }) => writers)).size;
+  return detectNoLeader(facts).length > 0 && failed > 1 && 2 * failed >= size;
+}
+
 const perEndpoint = (facts: Facts, rows: readonly Quoted<Subject>[]): Detection[] =>
   latestPerMember(
     rows.map((row) => ({
