@@ -113,6 +113,18 @@ test('an idle takeover suggests a write, and Client then points to the decision 
   await expect(client).not.toContainText('Run the simulation');
 });
 
+test('old feedback does not hide the question about a new write @ci', async ({
+  page,
+  playground,
+}) => {
+  await takeOver(page, FOLLOWER, 'log.client');
+  await button(page, 'Send').click();
+  await choicesOf(page).first().click();
+  await expect(playground.answers).toContainText('OK');
+  await button(page, 'Send').click();
+  await expect(questionOf(page)).toContainText('sends entry 10');
+});
+
 for (const name of ['Run', 'Step', 'Kill the leader'])
   test(`${name} says that a decision is waiting @ci`, async ({ page }) => {
     const reminder = page.getByText('Time and new faults are waiting for your decision.');

@@ -16,7 +16,7 @@ import type {
   ActionContext,
 } from '#web/store/actions/action-context.ts';
 import { simulatedSource } from '#web/store/actions/data-actions.ts';
-import { remindOfDecision } from '#web/store/actions/takeover-actions.ts';
+import { noteActionInTakeover } from '#web/store/actions/takeover-actions.ts';
 import { readProgress } from '#web/store/saved/course-progress.ts';
 import { readPreferences } from '#web/store/saved/preferences.ts';
 import { syncWithStorage } from '#web/store/saved/sync.ts';
@@ -84,7 +84,7 @@ function createTools(given: PageEnvironment): ActionContext {
         // The user has moved on from the explanation, and may need the client next.
         isWhyExpanded: false,
       }));
-      remindOfDecision(store);
+      noteActionInTakeover(store);
       send(env.controller.execute(PAGE_TERMINAL, line));
     },
     prefer: (changed) => {

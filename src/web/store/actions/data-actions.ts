@@ -3,6 +3,7 @@
 import type { ResponseFor, DataQuery, DataSource } from '#protocol/data/data.ts';
 import type { SimController } from '#protocol/controller.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { noteActionInTakeover } from '#web/store/actions/takeover-actions.ts';
 import { withRun, type DataState, type RunPurpose } from '#web/store/data-state.ts';
 import type { PutDraft, PutFormId } from '#web/store/drafts.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
@@ -49,6 +50,7 @@ export function dataActions(tools: ActionContext) {
     },
     /** Runs a data view's shell command and returns the run's ID. */
     runLine: (view: DataView, line: string, purpose?: RunPurpose) => {
+      noteActionInTakeover(store);
       const { data, run, interrupted } = withRun(store.getState().data, view, line, purpose);
       store.setState((state) => ({
         data,

@@ -3,6 +3,7 @@
 import { REQUEST_TERMINAL } from '#base/text/request-terminal.ts';
 import type { RequestInput } from '#protocol/panel-request.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { noteActionInTakeover } from '#web/store/actions/takeover-actions.ts';
 import { executedLine, requestTarget, targetedLine } from '#web/store/requests/request-target.ts';
 import {
   isRunning,
@@ -58,6 +59,7 @@ export function requestActions({ env, store, send }: ActionContext) {
         },
         terminals: withClick(terminals, line),
       });
+      noteActionInTakeover(store);
       send(env.controller.execute(terminal, executedLine(input, target)));
     },
     /** Interrupts a running request, or dismisses a watch that has ended. */

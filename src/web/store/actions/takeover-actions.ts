@@ -24,10 +24,16 @@ export const pendingPrompt = ({
 export const decidingMember = ({ takeover, frame }: PlaygroundState): string | undefined =>
   takeover?.asked === undefined || frame?.isRewound === true ? undefined : takeover.member;
 
-/** Call this for an action that needs time to advance. */
-export function remindOfDecision(store: ActionContext['store']): void {
-  if (decidingMember(store.getState()) !== undefined)
-    store.setState(({ game }) => ({ game: { ...game, isReminded: true } }));
+/**
+ * Reminds the user that an action must wait for the pending decision. If there is none, the user
+ * has moved on from the last feedback, which must not hide the question that the action causes.
+ */
+export function noteActionInTakeover(store: ActionContext['store']): void {
+  const state = store.getState();
+  const { game, lesson } = state;
+  if (decidingMember(state) !== undefined) store.setState({ game: { ...game, isReminded: true } });
+  else if (game.isGradeShown && lesson === undefined)
+    store.setState({ game: { ...game, isGradeShown: false } });
 }
 
 export function takeoverActions({ env, store, send }: ActionContext) {

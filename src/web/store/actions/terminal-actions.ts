@@ -1,4 +1,5 @@
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { noteActionInTakeover } from '#web/store/actions/takeover-actions.ts';
 import { EMPTY_LINE, lineOf, type LineDraft } from '#web/store/drafts.ts';
 import {
   EMPTY_TERMINAL,
@@ -40,7 +41,9 @@ export function terminalActions({ env, store, send }: ActionContext) {
     // A blank line matters inside a quote or a here-document.
     const empty = line.trim() === '' && !goesOn;
     change(name, (screen) => ({ ...withEntered(screen, line, 'input'), busy: !empty }));
-    if (!empty) send(env.controller.execute(name, line));
+    if (empty) return;
+    noteActionInTakeover(store);
+    send(env.controller.execute(name, line));
   };
   return {
     editLine,

@@ -2,7 +2,7 @@
 
 import type { PlaybackSpeed } from '#protocol/frame.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
-import { remindOfDecision } from '#web/store/actions/takeover-actions.ts';
+import { noteActionInTakeover } from '#web/store/actions/takeover-actions.ts';
 import { layoutOptionsOf, stepOf } from '#web/store/navigation/layout.ts';
 import type { StepChoice } from '#web/store/saved/preferences.ts';
 import { isMoving } from '#web/store/reading-time.ts';
@@ -22,7 +22,7 @@ export function timeActions({ env, store, send, prefer }: ActionContext) {
     }
   };
   const advance = (call: Promise<unknown>): void => {
-    remindOfDecision(store);
+    noteActionInTakeover(store);
     send(call);
   };
   const play = (): void => advance(env.controller.play());
