@@ -3,6 +3,8 @@
  * `scrollIntoView()` scrolls it, even from another origin.
  */
 
+import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
+
 /** Reports each percent of the embed that enters or leaves the screen. */
 const THRESHOLDS = Array.from({ length: 101 }, (_, percent) => percent / 100);
 
@@ -29,7 +31,7 @@ export function openSection(
   focused: HTMLElement | null = section,
 ): void {
   if (isAway) {
-    const { top, height } = section.getBoundingClientRect();
+    const { top, height } = boxInWindow(section);
     const margin = Number.parseFloat(getComputedStyle(section).scrollMarginTop);
     window.scrollBy(0, top - (block === 'center' ? (innerHeight - height) / 2 : margin));
   } else {
