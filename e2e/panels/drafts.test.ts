@@ -140,3 +140,33 @@ test('an edit stays with its key @ci', async ({ page, playground }) => {
   await expect(playground.lastLine).toHaveText(/put a 1x$/);
   await expect(value).toBeHidden();
 });
+
+test('an untouched edit does not bring back an outdated value', async ({ page, playground }) => {
+  await showTab(page, 'Data');
+  await page.getByRole('treeitem').first().click();
+  await click(page, 'Edit');
+  await showTab(page, 'Events');
+  await playground.type('etcdctl put a newer');
+  await showTab(page, 'Data');
+  await page.getByRole('treeitem').first().click();
+  await expect(page.getByRole('region', { name: 'a', exact: true }).getByLabel('Value')).toHaveText(
+    'newer',
+  );
+});
+
+test('Down returns from a history search to the unsent line', async ({ page }) => {
+  await page.keyboard.type('put b');
+  await page.keyboard.press('Control+r');
+  await expect(promptOf(page)).toHaveValue(/^etcdctl put a/);
+  await page.keyboard.press('ArrowDown');
+  await expect(promptOf(page)).toHaveValue('put b');
+});
+
+test('a long line is restored with its end in view', async ({ page }) => {
+  await promptOf(page).fill('x'.repeat(200));
+  await showTab(page, 'Client');
+  await showTab(page, 'Terminal');
+  await expect
+    .poll(() => promptOf(page).evaluate((input) => input.scrollLeft))
+    .toBeGreaterThan(500);
+});

@@ -299,7 +299,7 @@ test.describe('the terminal on a phone', () => {
     await press('Previous line');
     await expect(input).toHaveValue('etcdctl put food 1');
     await press('Next line');
-    await expect(input).toHaveValue('');
+    await expect(input).toHaveValue('etcdctl membeXrY ');
     await playground.type('etcdctl watch food');
     await expect(
       playground.terminal.getByRole('button', { name: 'Interrupt', exact: true }),

@@ -19,6 +19,7 @@ export interface PutDraft {
   /** The lease that the form was opened with. */
   readonly firstLease: string;
   readonly ttl: string;
+  readonly isEdited?: true;
 }
 
 /** An edit is identified by its key, in hex. */
@@ -36,13 +37,24 @@ export const EMPTY_LINE: LineDraft = { text: '', position: 'new', others: {} };
 export const lineOf = ({ lines }: Drafts, terminal: string): LineDraft =>
   lines[terminal] ?? EMPTY_LINE;
 
+/** Shows the text of a position in the history, and keeps the text that it replaces. */
+export const withShown = (
+  line: LineDraft,
+  position: LineDraft['position'],
+  text: string,
+): LineDraft => ({
+  ...line,
+  position,
+  text,
+  others: { ...line.others, [line.position]: line.text },
+});
+
 /** Moves one entry back or forward in the history, and stops at either end. */
 export function withRecalled(line: LineDraft, history: readonly string[], step: -1 | 1): LineDraft {
   const index = (line.position === 'new' ? history.length : line.position) + step;
   if (index < 0 || index > history.length) return line;
   const position = index === history.length ? 'new' : index;
-  const others = { ...line.others, [line.position]: line.text };
-  return { ...line, position, others, text: others[position] ?? history[index] ?? '' };
+  return withShown(line, position, line.others[position] ?? history[index] ?? '');
 }
 
 export const newPutDraft = (value = '', lease = ''): PutDraft => ({

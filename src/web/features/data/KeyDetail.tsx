@@ -15,7 +15,7 @@ import { newPutDraft } from '#web/store/drafts.ts';
 import { editFormOf, PutForm, useIsFormOpen } from '#web/features/data/parts/PutForm.tsx';
 import { useFlags, useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { useValue } from '#web/features/data/parts/use-keys.ts';
-import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 import { revealElement } from '#web/shared/hooks/host-page.ts';
 
@@ -58,6 +58,14 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
   useEffect(() => {
     revealElement(section.current);
   }, []);
+  const { store } = usePage().playground;
+  // An untouched form must not come back, because its value may be outdated by then.
+  useEffect(
+    () => () => {
+      if (store.getState().drafts.puts[form]?.isEdited !== true) setPutDraft(form, undefined);
+    },
+    [store, form, setPutDraft],
+  );
   const toggleEdit = (): void => {
     setShowsHistory(false);
     if (part === 'edit') setPutDraft(form, undefined);

@@ -146,6 +146,10 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
     // On a phone, focusing would open the keyboard and cover the content.
     if (focused && !window.matchMedia(PHONE).matches) input.current?.focus({ preventScroll: true });
   }, [focused, split, input]);
+  useLayoutEffect(() => {
+    // The caret is at the end of a restored line.
+    if (input.current?.value) input.current.scrollTo({ left: input.current.scrollWidth });
+  }, [input]);
   return (
     <>
       {typing.choices.length > 0 && (

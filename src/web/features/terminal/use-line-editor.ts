@@ -8,7 +8,7 @@ import {
   type RefObject,
 } from 'react';
 import { flushSync } from 'react-dom';
-import { EMPTY_LINE, lineOf, withRecalled } from '#web/store/drafts.ts';
+import { EMPTY_LINE, lineOf, withRecalled, withShown } from '#web/store/drafts.ts';
 import { takeTypedAhead } from '#web/shared/commands/terminal-keys.ts';
 import { searchInputHistory } from '#web/store/terminal/terminal-history.ts';
 import { usePaste } from '#web/features/terminal/use-paste.ts';
@@ -92,7 +92,9 @@ export function useLineEditor(
     const found = searchInputHistory(typed(), text, skip);
     if (found !== undefined || text === '') setSearch({ text, skip });
     else setSearch({ text, skip: Math.max(0, skip - 1) });
-    if (found !== undefined) set(found);
+    if (found === undefined) return;
+    editLine(terminal, (line) => withShown(line, typed().lastIndexOf(found), found));
+    setChoices([]);
   };
   const stop = (): void => {
     endLine(value);

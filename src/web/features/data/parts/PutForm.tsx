@@ -55,7 +55,8 @@ function OpenForm({
   const { etcdctl, run } = useViewCommands(view);
   const { setPutDraft } = useActions();
   const { key, value, lease, firstLease, ttl } = draft;
-  const edit = (changes: Partial<PutDraft>): void => setPutDraft(form, { ...draft, ...changes });
+  const edit = (changes: Partial<PutDraft>): void =>
+    setPutDraft(form, { ...draft, ...changes, isEdited: true });
   const leases =
     useData(member === undefined ? undefined : { type: 'leases', member: member.name })?.leases ??
     [];

@@ -130,7 +130,11 @@ export function LeasesView(): JSX.Element {
   const [ttl, setTtl] = useState('30');
   const { setPutDraft } = useActions();
   const putting = useAppState(({ drafts }) => drafts.puts.lease?.firstLease);
-  const [showsForm, setShowsForm] = useState(false);
+  const hasText = useAppState(({ drafts: { puts } }) =>
+    Boolean(puts.lease?.key || puts.lease?.value),
+  );
+  // An empty form does not come back, because only its lease, which may be gone, can close it.
+  const [showsForm, setShowsForm] = useState(hasText);
   const cursors = useCursors<number>();
   const [asked, setAsked] = useState(Date.now);
   const answer = useData(
@@ -139,8 +143,6 @@ export function LeasesView(): JSX.Element {
       : { type: 'leases', member: member.name, offset: cursors.current ?? 0, asked },
     'time',
   );
-  // Only its lease's button closes the form, so it does not return once that lease has expired.
-  if (!showsForm && answer?.leases.some(({ id }) => id === putting)) setShowsForm(true);
   const line = etcdctl('lease', 'grant', ttl);
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -186,7 +188,9 @@ export function LeasesView(): JSX.Element {
             key={lease.id}
             lease={lease}
             onPut={() => {
-              setPutDraft('lease', putting === lease.id ? undefined : newPutDraft('', lease.id));
+              const isOpen = showsForm && putting === lease.id;
+              setShowsForm(true);
+              setPutDraft('lease', isOpen ? undefined : newPutDraft('', lease.id));
             }}
           />
         ))}
