@@ -275,7 +275,7 @@ export function RevisionsView(): JSX.Element {
                       {kv.modRevision === revision && <span aria-hidden="true">• </span>}
                       {showBytes(kv.key)}
                     </th>
-                    <td className="mono">
+                    <td className="mono table-value">
                       <ValuePreview stored={kv} revision={store.readAt} />
                     </td>
                     <td className="mono">{kv.modRevision}</td>
