@@ -19,6 +19,8 @@ import {
   useMessages,
 } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
+import { useMedia } from '#web/shared/hooks/use-media.ts';
+import { TOUCH } from '#web/shared/styles/breakpoints.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import { formatMemberFaults, memberStatus } from '#i18n/member-status.ts';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
@@ -27,6 +29,8 @@ import { useClickAway } from '#web/features/member/use-click-away.ts';
 
 /** In px. The height is an estimate, because it depends on the content. */
 const CARD = { width: 256, height: 220, gap: 30 } as const;
+/** The view's height that fits the card at full spacing, in px. Touch targets need more. */
+const ROOMY_VIEW = { usual: 240, touch: 290 } as const;
 
 /** Actions that have a button, in order. The rest are in the menu. */
 const VERBS = ['restart', 'kill', 'thaw', 'freeze', 'isolate', 'timeout'] as const;
@@ -94,13 +98,13 @@ export function MemberActions({ member, onDone }: MemberActionsProps): JSX.Eleme
 
 interface CardProps {
   readonly member: MemberView;
-  readonly className?: string;
+  readonly className: string;
   readonly style?: CSSProperties;
   /** Whether the card may hide an action's effect, in which case the action closes it. */
   readonly covers: boolean;
 }
 
-function Card({ member, className = 'member-card', style, covers }: CardProps): JSX.Element {
+function Card({ member, className, style, covers }: CardProps): JSX.Element {
   const messages = useMessages();
   const { select, showTab, openMenu, takeOver } = useActions();
   useClickAway();
@@ -170,12 +174,21 @@ export function MemberCard({
 }): JSX.Element | undefined {
   const name = useAppState(memberWithCard);
   const isScaled = useLayout().maxScale !== undefined;
+  const isTouch = useMedia(TOUCH);
   const shape = scene.members.find(({ member }) => member.name === name);
   if (shape === undefined) return undefined;
+  const needed = isTouch && !scene.isCompact ? ROOMY_VIEW.touch : ROOMY_VIEW.usual;
+  const className =
+    scene.height * scene.scale < needed ? 'member-card member-card-short' : 'member-card';
   return scene.isCompact ? (
-    <Card member={shape.member} className="member-card member-card-sheet" covers />
+    <Card member={shape.member} className={`${className} member-card-sheet`} covers />
   ) : (
-    <Card member={shape.member} style={placeOf(shape, scene)} covers={isScaled} />
+    <Card
+      member={shape.member}
+      className={className}
+      style={placeOf(shape, scene)}
+      covers={isScaled}
+    />
   );
 }
 
