@@ -1,6 +1,6 @@
 /** The cluster view's drawing area, with the selected member's card. */
 
-import { lazy, useMemo, type JSX } from 'react';
+import { lazy, useMemo, useState, type JSX } from 'react';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { MemberCard } from '#web/features/member/MemberCard.tsx';
 import { fittingScale, minClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
@@ -88,7 +88,13 @@ export function ClusterViewArea({ extra }: { readonly extra?: ClusterExtra }): J
   );
   // Partition sides can only be chosen on the ring.
   const view = choosing === undefined ? wanted : 'ring';
-  const zoom = useZoom(place, count, view === 'ring');
+  const [lanesHeight, setLanesHeight] = useState(SPACE_TIME_HEIGHT);
+  // A scaled view cannot grow, so it is enlarged only as far as its lanes fit.
+  const mostZoom =
+    view === 'time'
+      ? Math.max(largeText ? presentationZoom(window) : 1, place.height / lanesHeight)
+      : Infinity;
+  const zoom = Math.min(useZoom(place, count, view === 'ring'), mostZoom);
   const size = useMemo(
     () => ({ width: Math.floor(place.width / zoom), height: Math.floor(place.height / zoom) }),
     [place, zoom],
@@ -106,7 +112,7 @@ export function ClusterViewArea({ extra }: { readonly extra?: ClusterExtra }): J
   const minHeight = Math.max(
     yieldsToLog ? SHRUNK_HEIGHT : minClusterViewHeight(count, size.width, largeText),
     isSplit && size.width < SPLIT.width ? (count > 3 ? SPLIT.many : SPLIT.few) : 0,
-    view === 'time' ? SPACE_TIME_HEIGHT : 0,
+    view === 'time' ? Math.max(SPACE_TIME_HEIGHT, lanesHeight) : 0,
   );
   return (
     <div
@@ -131,7 +137,7 @@ export function ClusterViewArea({ extra }: { readonly extra?: ClusterExtra }): J
         )}
         {scene !== undefined && view === 'time' && (
           <LazyPart>
-            <SpaceTime size={size} />
+            <SpaceTime size={size} onMinHeight={setLanesHeight} />
           </LazyPart>
         )}
         {scene !== undefined && !largeText && <MemberCard scene={scene} />}

@@ -3,7 +3,14 @@
  * and panning by wheel, pinch, drag and keyboard.
  */
 
-import { useMemo, useState, type JSX, type KeyboardEvent, type MouseEvent } from 'react';
+import {
+  useLayoutEffect,
+  useMemo,
+  useState,
+  type JSX,
+  type KeyboardEvent,
+  type MouseEvent,
+} from 'react';
 import { selectedMember } from '#protocol/selection.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Select } from '#web/shared/components/Select.tsx';
@@ -14,6 +21,7 @@ import {
 } from '#web/features/space-time/drawing/space-time-flights.ts';
 import {
   axisOf,
+  minDiagramHeight,
   SPACE_TIME_LEFT,
   SPACE_TIME_RIGHT,
   spaceTimeScene,
@@ -30,6 +38,8 @@ import { VERBATIM } from '#web/shared/components/verbatim.ts';
 const ZOOM = 1.6;
 /** Below this width (px), the diagram's toolbar moves under the other controls. */
 const TOOLS_BESIDE = 980;
+/** The most that the toolbar takes above the diagram, in px. */
+const TOOLS_HEIGHT = 52;
 
 interface FilterProps {
   readonly filter: FlightFilter;
@@ -62,7 +72,13 @@ function Filters({ filter, onFilter }: FilterProps): JSX.Element {
   );
 }
 
-export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
+interface SpaceTimeProps {
+  readonly size: Size;
+  /** Receives the height that the toolbar and the lanes need, in px. */
+  readonly onMinHeight: (height: number) => void;
+}
+
+export function SpaceTime({ size, onMinHeight }: SpaceTimeProps): JSX.Element {
   const messages = useMessages();
   const { select, point, openMenu, seek } = useActions();
   const only = useAppState(
@@ -79,7 +95,13 @@ export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
   const known = useHistory(asked.group === 'heartbeat');
   const { width } = size;
   const narrow = width < TOOLS_BESIDE;
-  const height = Math.max(110, size.height - (narrow ? 108 : 56));
+  const needed = known === undefined ? 0 : minDiagramHeight(known.history);
+  useLayoutEffect(() => onMinHeight(TOOLS_HEIGHT + needed), [onMinHeight, needed]);
+  const height = Math.max(
+    110,
+    size.height - (narrow ? 108 : 56),
+    Math.min(needed, size.height - TOOLS_HEIGHT),
+  );
   const axis = useMemo(
     () => (known === undefined ? undefined : axisOf(known.history, known.now)),
     [known],

@@ -69,6 +69,10 @@ export const SPACE_TIME_LEFT = 92;
 export const SPACE_TIME_RIGHT = 22;
 const TOP = 26;
 const BOTTOM = 30;
+/** Minimum lane spacing (px) at which the bands and labels of neighbors stay apart. */
+const MIN_PITCH = 24;
+/** Further lanes add no height, or many clients would push the members far out of view. */
+const MAX_SPACED_LANES = 20;
 /** Minimum lane spacing (px) at which term labels clear the last lane. */
 const TERM_WORDS_PITCH = 42;
 /** Minimum distance between axis labels, in px. */
@@ -97,6 +101,10 @@ export function axisOf(history: SpaceTimeData, now: number): TimeAxis {
     })),
   );
 }
+
+/** Returns the height that keeps the lanes apart, in px. */
+export const minDiagramHeight = ({ clients, members }: SpaceTimeData): number =>
+  TOP + MIN_PITCH * Math.min(clients.length + members.length, MAX_SPACED_LANES) + BOTTOM;
 
 /** Lays out the history up to the displayed time. */
 export function spaceTimeScene(
