@@ -98,6 +98,7 @@ test('the end of the short path offers the full course', async ({ page, playgrou
   await lesson.isSeen();
   const end = page.getByRole('region', { name: 'What to do next' });
   await expect(end.getByRole('link')).toHaveText([/^Recap/, /^One more twist/, /^The full course/]);
+  await expect(end.locator('small')).toHaveText([/^\d+ min$/, /^[\d.]+ hours left$/]);
   await end.getByRole('link', { name: 'The full course' }).click();
   await expect(page).toHaveURL(/\?lesson=what-is-etcd&beat=1$/, LESSON_PATIENCE);
   await playground.goTo('Course');

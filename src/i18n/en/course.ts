@@ -17,6 +17,7 @@ export const englishCourse = defineNamespace('course', {
   lessons: (count: number): string => `${count} lessons`,
   duration: (minutes: number): string =>
     minutes < 100 ? `${minutes} min` : `${Math.round(minutes / 30) / 2} hours`,
+  timeLeft: (duration: string): string => `${duration} left`,
   finished: (done: number, all: number): string => `${done} of ${all} done`,
   atStep: (step: number, steps: number): string => `step ${step} of ${steps}`,
   started: 'started',

@@ -17,6 +17,7 @@ export const messages: typeof englishCourse = {
   lessons: (count) => `${count} 课`,
   duration: (minutes) =>
     minutes < 100 ? `${minutes} 分钟` : `${Math.round(minutes / 30) / 2} 小时`,
+  timeLeft: (duration) => `还需 ${duration}`,
   finished: (done, all) => `已完成 ${done}/${all}`,
   atStep: (step, steps) => `第 ${step}/${steps} 步`,
   started: '已开始',

@@ -25,12 +25,14 @@ function Suggestion({ group, path }: SuggestionProps): JSX.Element | undefined {
   const left = group.lessons.filter((name) => progress.lessons[name]?.done !== true);
   const [first] = lessonsNamed(left);
   if (first === undefined) return undefined;
+  const duration = messages.duration(minutesOf(left));
   return (
     <OpenLessonLink name={first.name} stepIndex={savedStepOf(first, progress)} path={path}>
       <strong>
         <Sentence text={group.title} />
       </strong>{' '}
-      <small>{messages.duration(minutesOf(left))}</small> <Sentence text={group.summary} />
+      <small>{left.length < group.lessons.length ? messages.timeLeft(duration) : duration}</small>{' '}
+      <Sentence text={group.summary} />
     </OpenLessonLink>
   );
 }
