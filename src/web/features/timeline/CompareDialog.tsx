@@ -120,8 +120,10 @@ function Differences<Value extends object>({
             return (
               <tr key={name}>
                 <th scope="row">{name}</th>
-                <td>{a ?? <span className="quiet">{comparing.none}</span>}</td>
-                <td>
+                <td className="table-value">
+                  {a ?? <span className="quiet">{comparing.none}</span>}
+                </td>
+                <td className="table-value">
                   {b ?? <span className="quiet">{comparing.none}</span>}
                   {a === b && <span className="quiet"> {comparing.otherContent}</span>}
                 </td>
@@ -174,8 +176,8 @@ function MemberPart({
                 <th scope="row">
                   {comparing.rows[row]} {a !== b && <span title={comparing.differs}>≠</span>}
                 </th>
-                <td>{a}</td>
-                <td>{b}</td>
+                <td className="table-value">{a}</td>
+                <td className="table-value">{b}</td>
               </tr>
             );
           })}
