@@ -170,3 +170,8 @@ test('a long line is restored with its end in view', async ({ page }) => {
     .poll(() => promptOf(page).evaluate((input) => input.scrollLeft))
     .toBeGreaterThan(500);
 });
+
+test('Up recalls a command again after it was cleared', async ({ page }) => {
+  for (const key of ['ArrowUp', 'Control+u', 'ArrowUp']) await page.keyboard.press(key);
+  await expect(promptOf(page)).toHaveValue('etcdctl put a 1; etcdctl put b 2');
+});

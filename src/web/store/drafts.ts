@@ -51,10 +51,12 @@ export const withShown = (
 
 /** Moves one entry back or forward in the history, and stops at either end. */
 export function withRecalled(line: LineDraft, history: readonly string[], step: -1 | 1): LineDraft {
-  const index = (line.position === 'new' ? history.length : line.position) + step;
+  // Clearing a recalled line starts over, and leaves that entry as it was.
+  const isCleared = line.text === '' && step < 0;
+  const index = (line.position === 'new' || isCleared ? history.length : line.position) + step;
   if (index < 0 || index > history.length) return line;
   const position = index === history.length ? 'new' : index;
-  return withShown(line, position, line.others[position] ?? history[index] ?? '');
+  return withShown(line, position, line.others[position] || (history[index] ?? ''));
 }
 
 export const newPutDraft = (value = '', lease = ''): PutDraft => ({
