@@ -137,15 +137,18 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
     screenOf(state.terminals, name).goesOn ? '>' : screenOf(state.terminals, name).prompt,
   );
   const split = useAppState((state) => state.terminals.split);
+  const isEmbed = useAppState((state) => state.mode === 'embed');
   useReleaseCaret(input);
   // After a lazy load, a passive effect would run too late for the first keys.
   useLayoutEffect(() => {
     if (isReaderAway()) return;
+    // WebKit scrolls to the caret despite `preventScroll`, but an embed must open on its cluster.
+    if (isEmbed && matchMedia(NARROW).matches && !navigator.userActivation.hasBeenActive) return;
     // Leave the focus in the tab list while the user moves through it with the arrow keys.
     if (document.activeElement?.matches('[data-tab="terminal"]:focus-visible') === true) return;
     // On a phone, focusing would open the keyboard and cover the content.
     if (focused && !window.matchMedia(PHONE).matches) input.current?.focus({ preventScroll: true });
-  }, [focused, split, input]);
+  }, [focused, split, input, isEmbed]);
   useLayoutEffect(() => {
     // The caret is at the end of a restored line.
     if (input.current?.value) input.current.scrollTo({ left: input.current.scrollWidth });
