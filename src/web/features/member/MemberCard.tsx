@@ -29,8 +29,8 @@ import { useClickAway } from '#web/features/member/use-click-away.ts';
 
 /** In px. The height is an estimate, because it depends on the content. */
 const CARD = { width: 256, height: 220, gap: 30 } as const;
-/** The view's height that fits the card at full spacing, in px. Touch targets need more. */
-const ROOMY_VIEW = { usual: 240, touch: 290 } as const;
+/** The view's height that fits the card at full spacing, in px. Touch and faults need more. */
+const ROOMY_VIEW = { usual: 240, touch: 290, faults: 80 } as const;
 
 /** Actions that have a button, in order. The rest are in the menu. */
 const VERBS = ['restart', 'kill', 'thaw', 'freeze', 'isolate', 'timeout'] as const;
@@ -174,10 +174,13 @@ export function MemberCard({
 }): JSX.Element | undefined {
   const name = useAppState(memberWithCard);
   const isScaled = useLayout().maxScale !== undefined;
+  const messages = useMessages();
   const isTouch = useMedia(TOUCH);
   const shape = scene.members.find(({ member }) => member.name === name);
   if (shape === undefined) return undefined;
-  const needed = isTouch && !scene.isCompact ? ROOMY_VIEW.touch : ROOMY_VIEW.usual;
+  const needed =
+    (isTouch && !scene.isCompact ? ROOMY_VIEW.touch : ROOMY_VIEW.usual) +
+    (formatMemberFaults(shape.member, messages) === '' ? 0 : ROOMY_VIEW.faults);
   const className =
     scene.height * scene.scale < needed ? 'member-card member-card-short' : 'member-card';
   return scene.isCompact ? (

@@ -13,6 +13,7 @@ import { MemberInspector } from '#web/features/member/MemberInspector.tsx';
 import { MemberActions } from '#web/features/member/MemberCard.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { memberStatus } from '#i18n/member-status.ts';
+import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 
@@ -87,7 +88,9 @@ function Progress({
       <tbody>
         {member.progress.map((peer) => (
           <tr key={peer.name}>
-            <th scope="row">{peer.name}</th>
+            <th scope="row">
+              <NonBreakingNames text={peer.name} />
+            </th>
             <td>
               {messages.member.states[peer.state]}
               {!peer.active && <span className="quiet"> · {messages.member.inactive}</span>}
