@@ -138,3 +138,27 @@ for (const name of ['Run', 'Step', 'Kill the leader'])
     await expect(page.locator('.takeover-verdict')).toContainText('Correct.');
     await expect(reminder).toBeHidden();
   });
+
+test.describe('on a tablet in landscape', () => {
+  test.use({ hasTouch: true, isMobile: true, viewport: { width: 1024, height: 690 } });
+
+  test('the choices leave room for Send, and do not take a tap that was meant for it', async ({
+    page,
+  }) => {
+    await takeOver(page, FOLLOWER, 'log.client');
+    const arrival = await page.locator('.takeover-turn').evaluateHandle((turn) => ({
+      pointerEvents: new Promise((resolve) => {
+        new MutationObserver(() => {
+          const choice = turn.querySelector('.lesson-answers button');
+          if (choice !== null) resolve(getComputedStyle(choice).pointerEvents);
+        }).observe(turn, { childList: true });
+      }),
+    }));
+    await button(page, 'Send').tap();
+    expect(await arrival.evaluate(({ pointerEvents }) => pointerEvents)).toBe('none');
+    await expect(choicesOf(page).last()).toBeInViewport(WHOLE);
+    await expect(button(page, 'Send')).toBeInViewport(WHOLE);
+    await choicesOf(page).first().tap();
+    await expect(page.locator('.takeover-verdict')).toContainText('Correct.');
+  });
+});

@@ -4,6 +4,7 @@
  */
 
 import { useLayoutEffect, type RefObject } from 'react';
+import { DOUBLE_PRESS_MILLIS } from '#web/shared/commands/double-press.ts';
 import { boxBeforeZoom } from '#web/shared/hooks/pointer-position.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
 
@@ -16,16 +17,19 @@ function measure(turn: HTMLElement, side: HTMLElement): void {
   if (card === null || body === null) return;
   turn.removeAttribute('data-crowded');
   const { top, height } = boxBeforeZoom(turn);
-  const toFirstChoice = boxBeforeZoom(turn.querySelector('button') ?? turn).bottom - top;
-  // A phone also needs room for the cluster.
-  const needed = matchMedia(NARROW).matches ? Math.min(height, toFirstChoice + MORE) : height;
+  // A phone also needs room for the cluster, so it shows only the first choices.
+  const isNarrow = matchMedia(NARROW).matches;
+  const choice = [...turn.querySelectorAll('button')].at(isNarrow ? 0 : -1);
+  const toChoice = boxBeforeZoom(choice ?? turn).bottom - top;
+  const needed = Math.min(height, toChoice + MORE);
   const frame = boxBeforeZoom(card).height - boxBeforeZoom(body).height + PADDING;
   side.style.setProperty('--decision-height', `${Math.ceil(frame + needed)}px`);
-  turn.toggleAttribute('data-crowded', toFirstChoice + PADDING / 2 > body.clientHeight);
+  turn.toggleAttribute('data-crowded', toChoice > body.clientHeight);
 }
 
 /**
- * Sets the height that takeover.css gives the card, and `data-crowded` if no choice fits even then.
+ * Sets the height that takeover.css gives the card, and `data-crowded` if the choices still do not
+ * fit below the facts.
  * @param event identifies the decision that is due, if any
  */
 export function useRoomForDecision(
@@ -46,7 +50,10 @@ export function useRoomForDecision(
     side.toggleAttribute('data-deciding', true);
     measure(turn, side);
     side.scrollTop = 0;
+    turn.toggleAttribute('data-arriving', true);
+    const timer = setTimeout(() => turn.removeAttribute('data-arriving'), DOUBLE_PRESS_MILLIS);
     return () => {
+      clearTimeout(timer);
       cancelAnimationFrame(frame);
       resized.disconnect();
       side.removeAttribute('data-deciding');
