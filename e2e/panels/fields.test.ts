@@ -2,6 +2,7 @@
 import type { Locator } from '@playwright/test';
 import { findLayoutDefects } from '../support/geometry.ts';
 import { expect, test } from '../support/playground.ts';
+import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
 /** Composes text and confirms it with Enter, in the order of Chrome's events and then Safari's. */
 async function composeTwice(field: Locator, first: string, second: string): Promise<void> {
@@ -39,22 +40,26 @@ test('Enter that confirms IME input runs nothing', async ({ page, playground }) 
   await composeTwice(page.locator('.terminal-line input'), 'ec', 'ho');
 });
 
-test('Enter that confirms IME input does not connect real.html', async ({ page }) => {
-  await page.goto('./real.html');
-  const form = page.locator('form');
-  await form.evaluate((element) =>
-    element.addEventListener('submit', (event) => {
-      // Nothing may connect to the default endpoint.
-      event.preventDefault();
-      event.stopPropagation();
-      element.toggleAttribute('data-submitted', true);
-    }),
-  );
-  await composeTwice(form.getByRole('textbox').first(), 'et', 'cd');
-  await expect(form).not.toHaveAttribute('data-submitted');
-  await page.keyboard.press('Enter');
-  await expect(form).toHaveAttribute('data-submitted');
-});
+test(
+  'Enter that confirms IME input does not connect real.html',
+  FRESH_BROWSER,
+  async ({ page }) => {
+    await page.goto('./real.html');
+    const form = page.locator('form');
+    await form.evaluate((element) =>
+      element.addEventListener('submit', (event) => {
+        // Nothing may connect to the default endpoint.
+        event.preventDefault();
+        event.stopPropagation();
+        element.toggleAttribute('data-submitted', true);
+      }),
+    );
+    await composeTwice(form.getByRole('textbox').first(), 'et', 'cd');
+    await expect(form).not.toHaveAttribute('data-submitted');
+    await page.keyboard.press('Enter');
+    await expect(form).toHaveAttribute('data-submitted');
+  },
+);
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 360, height: 780 }, hasTouch: true, isMobile: true });
