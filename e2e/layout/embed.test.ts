@@ -58,6 +58,10 @@ test('an embed that is copied during a lesson shows that step', async ({ page })
 });
 
 test('a narrow embed does not focus its terminal on load', FRESH_BROWSER, async ({ page }) => {
+  // Playwright's own scripts count as user activity.
+  await page.addInitScript(() =>
+    Object.defineProperty(navigator, 'userActivation', { value: { hasBeenActive: false } }),
+  );
   const link = pausedLink(newRunSpec(7, defaultRunOptions()), 1_000_000, { panels: 'terminal' });
   await page.setViewportSize({ width: 720, height: 540 });
   await page.goto(`./?embed#${link}`);
