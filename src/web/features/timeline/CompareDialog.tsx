@@ -176,8 +176,8 @@ function MemberPart({
                 <th scope="row">
                   {comparing.rows[row]} {a !== b && <span title={comparing.differs}>≠</span>}
                 </th>
-                <td className="table-value">{a}</td>
-                <td className="table-value">{b}</td>
+                <td>{a}</td>
+                <td>{b}</td>
               </tr>
             );
           })}
