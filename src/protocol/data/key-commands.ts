@@ -5,6 +5,7 @@
 
 import { decodeLossless, type Bytes } from '#base/bytes.ts';
 import { hexEscapes } from '#base/text/byte-escapes.ts';
+import { goQuoteBytes } from '#base/text/go-quote.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
 
 /** Builds an etcdctl command line from words that are already quoted. */
@@ -16,12 +17,18 @@ const DASH = 0x2d;
 const goLiteral = (bytes: Bytes): string =>
   `"${decodeLossless(bytes).replace(/[^\w ./:=,-]+/g, hexEscapes)}"`;
 
+const endOfFlags = (operands: readonly Bytes[]): readonly string[] =>
+  operands.some((operand) => operand[0] === DASH) ? ['--'] : [];
+
+const putWords = (lease: string): readonly string[] =>
+  lease === '' ? ['put'] : ['put', `--lease=${lease}`];
+
 function commandLine(
   etcdctl: Etcdctl,
   command: readonly string[],
   operands: readonly Bytes[],
 ): string {
-  const words = [...command, ...(operands.some((operand) => operand[0] === DASH) ? ['--'] : [])];
+  const words = [...command, ...endOfFlags(operands)];
   if (!operands.some((operand) => operand.includes(0)))
     return etcdctl(...words, ...operands.map(shellWord));
   // An argument ends at its first NUL, so it would name a different key. `etcdctl txn` reads
@@ -32,7 +39,28 @@ function commandLine(
 
 /** @param lease a lease ID in hex, a shell variable such as `$ID`, or empty for no lease */
 export const putLine = (etcdctl: Etcdctl, key: Bytes, value: Bytes, lease = ''): string =>
-  commandLine(etcdctl, lease === '' ? ['put'] : ['put', `--lease=${lease}`], [key, value]);
+  commandLine(etcdctl, putWords(lease), [key, value]);
+
+/** A put that is based on one version of its key. */
+export interface ConditionalPut {
+  readonly key: Bytes;
+  readonly value: Bytes;
+  /** A lease ID in hex, or empty for no lease. */
+  readonly lease: string;
+  /** The expected mod revision, or 0 if the key must not exist. */
+  readonly modRevision: number;
+}
+
+/** Builds a transaction that puts the key only if it has the expected mod revision. */
+export function compareAndSwapLine(
+  etcdctl: Etcdctl,
+  { key, value, lease, modRevision }: ConditionalPut,
+): string {
+  const operands = [key, value];
+  const compare = `mod(${goQuoteBytes(key)}) = "${modRevision}"`;
+  const put = [...putWords(lease), ...endOfFlags(operands), ...operands.map(goQuoteBytes)];
+  return `${etcdctl('txn')} <<'EOF'\n${compare}\n\n${put.join(' ')}\n\n\nEOF`;
+}
 
 export const deleteLine = (etcdctl: Etcdctl, key: Bytes): string =>
   commandLine(etcdctl, ['del'], [key]);

@@ -26,7 +26,7 @@ import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { formatRunAsScenario } from '#sim/simulator/script.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
-import { deleteLine, putLine, watchLine } from '#protocol/data/key-commands.ts';
+import { compareAndSwapLine, deleteLine, putLine, watchLine } from '#protocol/data/key-commands.ts';
 import { txnLine } from '#protocol/data/txn-text.ts';
 
 const RUNS = { numRuns: sampleSize(30) };
@@ -76,6 +76,23 @@ describe('commands of the data views', () => {
         expect(drain()).toEqual([]);
       }),
       RUNS,
+    );
+  });
+
+  it('compare and swap exactly the given bytes', () => {
+    const { run, drain } = cluster();
+    fc.assert(
+      fc.property(anyKey, anyBytes, anyBytes, (key, first, second) => {
+        const swap = (value: Bytes, modRevision: number): string =>
+          run(compareAndSwapLine(etcdctl, { key, value, lease: '', modRevision }));
+        swap(first, 0);
+        expect(swap(second, 0)).toBe('FAILURE\n');
+        const listed = run(LIST);
+        expect(parsePairs(listed)).toEqual([pair(key, first)]);
+        swap(second, Number(/"mod_revision":(\d+)/.exec(listed)?.[1]));
+        expect(drain()).toEqual([pair(key, second)]);
+      }),
+      { numRuns: sampleSize(200) },
     );
   });
 

@@ -12,7 +12,7 @@ import { runLine } from '#runtime/remote/run-line.ts';
 import { createRemoteReader } from '#node/server/attach/gateway.ts';
 import { ETCD_RELEASES, ETCDCTL_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { startEtcd } from '#node/server/testing/real-etcd.ts';
-import { deleteLine, putLine } from '#protocol/data/key-commands.ts';
+import { compareAndSwapLine, deleteLine, putLine } from '#protocol/data/key-commands.ts';
 import { txnLine } from '#protocol/data/txn-text.ts';
 
 const BASH = {
@@ -55,6 +55,10 @@ async function checkCommands(
         await run(putLine(etcdctl, longer, value));
         await run(deleteLine(etcdctl, longer));
       }
+      expect(await drain(endpoint)).toEqual([[base64(key), base64(value)]]);
+
+      for (const each of [value, utf8('refused')])
+        await run(compareAndSwapLine(etcdctl, { key, value: each, lease: '', modRevision: 0 }));
       expect(await drain(endpoint)).toEqual([[base64(key), base64(value)]]);
 
       const put = {
