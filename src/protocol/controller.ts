@@ -3,6 +3,7 @@
  * updates. All values are plain data.
  */
 
+import type { ChangeOutcome } from '#protocol/remote.ts';
 import type { TerminalNote } from '#base/notes/terminal-note.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import type { ManualAction } from '#base/manual-action.ts';
@@ -70,6 +71,8 @@ export type TerminalEvent =
       readonly terminal: string;
       readonly code: number;
       readonly isAbandoned?: true;
+      /** Only a real cluster reports this. */
+      readonly outcome?: ChangeOutcome | undefined;
     }
   /** A command holds the terminal. `note` names one that a reload or time travel brought back. */
   | { readonly type: 'running'; readonly terminal: string; readonly note?: TerminalNote }

@@ -126,6 +126,18 @@ export interface EtcdctlQuery {
   readonly agreed: boolean;
 }
 
+/** The facts about a change that its exit code does not give. */
+export type ChangeOutcome =
+  | { readonly type: 'stored'; readonly revision: number }
+  /** A transaction's comparison failed. etcdctl still exits with 0. */
+  | { readonly type: 'conflict' }
+  /** The change may have reached etcd, and may still be applied. */
+  | { readonly type: 'unknown' }
+  | { readonly type: 'denied' | 'too-large' | 'not-sent' };
+
+/** Size limit of a query from the page. Escapes can make a value of 1 MiB 3.5 times as long. */
+export const QUERY_MIB_MAX = 4;
+
 export interface EtcdctlResponse {
   readonly printed: readonly { readonly stderr: boolean; readonly text: string }[];
   readonly code: number;
@@ -134,6 +146,7 @@ export interface EtcdctlResponse {
    * write was sent.
    */
   readonly changes: boolean;
+  readonly outcome?: ChangeOutcome | undefined;
 }
 
 /**

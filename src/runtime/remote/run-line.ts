@@ -12,8 +12,9 @@ import type { CallEvent, ProgramEffect, ProgramEvent, ProgramStep } from '#termi
 import { simTime } from '#base/brand.ts';
 import { encodeLossless, fromUtf8, type Bytes } from '#base/bytes.ts';
 import { DEFAULT_PROFILE } from '#base/etcd-version.ts';
-import type { EtcdctlResponse, EtcdctlQuery } from '#protocol/remote.ts';
+import type { ChangeOutcome, EtcdctlResponse, EtcdctlQuery } from '#protocol/remote.ts';
 import { fromJson, gatewayPathOf, toJson } from '#runtime/remote/call.ts';
+import { changeOutcome } from '#runtime/remote/change-outcome.ts';
 import { isReadOnlyMethod } from '#etcd/api/read-only.ts';
 import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 
@@ -63,6 +64,7 @@ class LineRun {
   readonly #open = new Map<number, string>();
   readonly #printed: { stderr: boolean; text: string }[] = [];
   #state: ProgramStep['state'] = null;
+  #outcome: ChangeOutcome | undefined;
   #size = 0;
   #isOver = false;
   #end: (answer: EtcdctlResponse) => void = () => undefined;
@@ -108,7 +110,7 @@ class LineRun {
   #finish(code: number, changes = false): void {
     this.#isOver = true;
     for (const timer of this.#timers.values()) clearTimeout(timer);
-    this.#end({ printed: this.#printed, code, changes });
+    this.#end({ printed: this.#printed, code, changes, outcome: this.#outcome });
   }
 
   #print(stderr: boolean, text: string): void {
@@ -189,7 +191,17 @@ class LineRun {
       this.#receive(call, { type: 'end', code: Code.Unimplemented, message });
       return;
     }
+    const isChange = this.#reader.mayWrite && !isReadOnlyMethod(path);
+    const wasUnknown = this.#outcome?.type === 'unknown';
+    // The command can time out before the response arrives.
+    if (isChange) this.#outcome = { type: 'unknown' };
     void asked.then((answer) => {
+      if (isChange) {
+        const outcome = changeOutcome(path, answer);
+        const isApplied = answer.type === 'ok' && outcome?.type !== 'conflict';
+        // A rejected retry says nothing about the attempt before it.
+        if (isApplied || !wasUnknown) this.#outcome = outcome;
+      }
       if (answer.type === 'trouble') {
         const { kind, detail, code = Code.Unavailable } = answer;
         this.#receive(

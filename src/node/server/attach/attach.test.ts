@@ -155,9 +155,9 @@ describe('remote cluster API', () => {
       '{"type":"range","member":"1","key":"a","rangeEnd":"","limit":1,"revision":0}',
     ])
       expect(await ask(address, { origin: site }, body)).toEqual([400, 'not understood\n']);
-    expect(await ask(address, { origin: site }, `"${'x'.repeat(1024 * 1024)}"`)).toEqual([
-      400,
-      'not understood\n',
+    expect(await ask(address, { origin: site }, `"${'x'.repeat(4 * 1024 * 1024)}"`)).toEqual([
+      413,
+      'the request exceeds the limit of 4 MiB\n',
     ]);
   });
 

@@ -14,6 +14,7 @@ import {
   ATTACH_PATH,
   ATTACHED_PATH,
   parseWithBytes,
+  QUERY_MIB_MAX,
   stringifyWithBytes,
   type AttachResponse,
   type AttachQuery,
@@ -23,7 +24,7 @@ import { handleRemoteQuery, type RemotePageQuery } from '#runtime/remote/handle-
 import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 import { checkPageAccess } from '#node/server/page/access.ts';
 
-const REQUEST_BYTES_MAX = 1024 * 1024;
+const REQUEST_BYTES_MAX = QUERY_MIB_MAX * 1024 * 1024;
 /** The oldest attached cluster is dropped when this limit is exceeded. */
 const CLUSTERS_MAX = 16;
 
@@ -81,10 +82,16 @@ async function bodyOf(request: IncomingMessage): Promise<string | undefined> {
   // A request stream without an encoding yields buffers.
   for await (const part of request as AsyncIterable<Buffer>) {
     size += part.length;
-    if (size > REQUEST_BYTES_MAX) return undefined;
-    parts.push(part);
+    // Keep reading, because a browser that cannot finish sending does not read the response.
+    if (size <= REQUEST_BYTES_MAX) parts.push(part);
   }
-  return Buffer.concat(parts).toString();
+  return size > REQUEST_BYTES_MAX ? undefined : Buffer.concat(parts).toString();
+}
+
+function reject(response: ServerResponse, status: number, message: string): void {
+  response
+    .writeHead(status, { 'content-type': 'text/plain', connection: 'close' })
+    .end(`${message}\n`);
 }
 
 interface AttachOptions {
@@ -136,22 +143,13 @@ export class RemoteClusterHandler {
         status: '403',
         message: 'no cluster is attached',
       };
-      response
-        .writeHead(Number.parseInt(status, 10), {
-          'content-type': 'text/plain',
-          connection: 'close',
-        })
-        .end(`${message}\n`);
-      return;
+      return reject(response, Number.parseInt(status, 10), message);
     }
-    const text = (await bodyOf(request)) ?? '';
+    const text = await bodyOf(request);
+    if (text === undefined)
+      return reject(response, 413, `the request exceeds the limit of ${QUERY_MIB_MAX} MiB`);
     const found = path === ATTACH_PATH ? this.#attach(text) : this.#ask(secrets[at] ?? '', text);
-    if (found === undefined) {
-      response
-        .writeHead(400, { 'content-type': 'text/plain', connection: 'close' })
-        .end('not understood\n');
-      return;
-    }
+    if (found === undefined) return reject(response, 400, 'not understood');
     response
       .writeHead(200, { 'content-type': 'application/json', 'cache-control': 'no-store' })
       .end(stringifyWithBytes(await found));
