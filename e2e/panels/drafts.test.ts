@@ -175,3 +175,11 @@ test('Up recalls a command again after it was cleared', async ({ page }) => {
   for (const key of ['ArrowUp', 'Control+u', 'ArrowUp']) await page.keyboard.press(key);
   await expect(promptOf(page)).toHaveValue('etcdctl put a 1; etcdctl put b 2');
 });
+
+test('Interrupt drops a half-typed password', async ({ page, playground }) => {
+  await playground.type('etcdctl user add eve');
+  await expect(playground.output).toContainText('Password of eve');
+  await page.keyboard.type('hunter4');
+  await click(page, 'Interrupt');
+  await expect(promptOf(page)).toHaveValue('');
+});

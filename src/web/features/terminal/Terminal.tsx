@@ -1,6 +1,7 @@
 /** Terminals, shown as tabs or side by side. Each has its own shell. */
 
 import type { JSX, KeyboardEvent } from 'react';
+import { EMPTY_LINE } from '#web/store/drafts.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Select } from '#web/shared/components/Select.tsx';
 import { endpointsLine } from '#web/store/command-lines.ts';
@@ -85,7 +86,7 @@ function EndpointChoice(): JSX.Element | undefined {
 
 export function Terminal(): JSX.Element {
   const messages = useMessages();
-  const { interrupt, openTerminal } = useActions();
+  const { editLine, interrupt, openTerminal } = useActions();
   const { tabs, active, split } = useAppState((state) => state.terminals);
   const busy = useAppState((state) => screenOf(state.terminals, active).busy);
   const shown = split ? tabs : tabs.filter((tab) => tab.name === active);
@@ -104,6 +105,7 @@ export function Terminal(): JSX.Element {
             variant="text"
             title="Ctrl-C"
             onClick={() => {
+              editLine(active, () => EMPTY_LINE);
               interrupt(active);
             }}
           >
