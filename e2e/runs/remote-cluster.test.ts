@@ -43,8 +43,8 @@ for (const release of ETCD_RELEASES)
     }) => {
       await page.goto(writingAddress);
       await expect(page.getByText('Live cluster (writable)')).toBeVisible();
+      await page.getByRole('button', { name: 'New key' }).first().click();
       const putKey = async (value: string): Promise<void> => {
-        await page.getByRole('button', { name: 'New key' }).first().click();
         const form = page.getByRole('form', { name: 'New key' });
         await form.getByRole('textbox', { name: 'Key' }).fill('written');
         await form.getByRole('textbox', { name: 'Value' }).fill(value);
@@ -52,7 +52,9 @@ for (const release of ETCD_RELEASES)
       };
       await putKey('never');
       const question = page.getByRole('dialog', { name: 'Modify the live cluster?' });
-      await expect(question).toContainText(/etcdctl (?:--endpoints=\S+ )?put written never/);
+      await expect(question).toContainText(
+        /etcdctl (?:--endpoints=\S+ )?txn .*put "written" "never"/s,
+      );
       await question.getByRole('button', { name: 'Cancel' }).click();
       await expect(question).toHaveCount(0);
       await putKey('from the page');

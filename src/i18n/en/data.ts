@@ -40,6 +40,33 @@ export const englishData = defineNamespace('data', {
     busy: 'running',
     ok: 'done',
     failed: (code: number): string => `failed, exit code ${code}`,
+    conflict: 'comparison failed',
+    unknown: 'outcome unknown',
+    'not-sent': 'not sent',
+  },
+  shortened: '(command shortened)',
+  outcome: {
+    stored: (revision: number): string => `Your value was stored at revision ${revision}.`,
+    notWritten: 'Nothing was written.',
+    unknown:
+      'The outcome is unknown. The change may have been applied, or may still be applied. Check before you try again.',
+    denied:
+      'Nothing was written. Checking for a conflict needs read permission. If you have only write permission, use Overwrite.',
+    tooLarge: (mebibytes: number): string =>
+      `Nothing was written, because the request is too large. etcd’s default limit is 1.5 MiB (--max-request-bytes), and this page’s limit for a command is ${mebibytes} MiB.`,
+  },
+  conflict: {
+    title: 'Conflict',
+    below: 'Conflict: see below',
+    changed: 'This key has changed since you started.',
+    deleted: 'This key has been deleted since you started.',
+    exists: 'This key already exists.',
+    unexplained: 'This key was created, changed or deleted before your write arrived.',
+    stored: (revision: number): string => `Stored value (revision ${revision}):`,
+    same: (revision: number): string => `The stored value (revision ${revision}) matches yours.`,
+    empty: (revision: number): string => `The stored value (revision ${revision}) is empty.`,
+    lease: (lease: string): string => `Stored lease: ${lease}`,
+    overwrite: 'Overwrite',
   },
   lastLine: 'Last command run',
   pages: {
@@ -96,7 +123,15 @@ export const englishData = defineNamespace('data', {
     newLease: 'new lease',
     ttl: 'TTL (s)',
     put: 'Put',
+    discard: 'Discard',
     edit: 'Edit',
+    notEditable: {
+      binary: 'Binary data cannot be edited here.',
+      carriageReturns:
+        'This value cannot be edited here, because its carriage returns would be lost.',
+      size: (kibibytes: number): string =>
+        `Values larger than ${kibibytes} KiB cannot be edited here.`,
+    },
     remove: 'Delete',
     history: 'History',
     watch: 'Watch',
@@ -118,6 +153,8 @@ export const englishData = defineNamespace('data', {
   history: {
     title: (key: string): string => `History of ${key}`,
     none: 'This key has no history in this member’s store.',
+    unlisted:
+      'This page cannot list a deleted key’s history, but “etcdctl get --rev” can read its earlier values until they are compacted.',
     version: (version: number): string => `version ${version}`,
     deleted: 'deleted',
     tombstone: 'tombstone: the key was deleted',

@@ -40,6 +40,11 @@ export const englishRemote = defineNamespace('remote', {
   confirm: {
     title: 'Modify the live cluster?',
     explained: 'This command modifies a live cluster and cannot be undone here:',
+    ifAbsent: 'etcd stores the value only if the key does not exist.',
+    ifUnchanged: (revision: number): string =>
+      `etcd stores the value only if the key has not changed since revision ${revision}.`,
+    overwrites: 'This replaces the key’s value and lease, even if another client has changed them.',
+    value: 'New value:',
     send: 'Send command',
     cancel: 'Cancel',
   },

@@ -12,6 +12,10 @@ export const messages: RemoteMessages = {
   confirm: {
     title: '要修改真实集群吗？',
     explained: '这条命令会修改浏览器之外的集群，在这里无法撤销：',
+    ifAbsent: '只有这个键不存在时，etcd 才会写入。',
+    ifUnchanged: (revision) => `只有这个键在修订版本 ${revision} 之后没有被修改，etcd 才会写入。`,
+    overwrites: '这会替换这个键的值和租约，即使其他客户端已经修改过它们。',
+    value: '新的值：',
     send: '发送',
     cancel: '取消',
   },

@@ -4,12 +4,28 @@
  */
 
 import { errorMessage } from '#base/error-message.ts';
-import type { EtcdctlResponse, EtcdctlQuery } from '#protocol/remote.ts';
+import type { ChangeOutcome, EtcdctlResponse, EtcdctlQuery } from '#protocol/remote.ts';
 import type { TerminalEvent } from '#protocol/controller.ts';
 import type { PendingConfirmations } from '#web/features/remote/ConfirmCommand.tsx';
 
 /** The same exit code as Ctrl-C. */
 const NOT_SENT = 130;
+
+/** An HTTP error from the page's server, or from a proxy in front of it. */
+export class HttpError extends Error {
+  readonly status: number;
+
+  constructor(status: number, text: string) {
+    super(text);
+    this.status = status;
+  }
+}
+
+function outcomeOfError(error: unknown, isConfirmed: boolean): ChangeOutcome | undefined {
+  if (error instanceof HttpError && error.status < 500)
+    return error.status === 413 ? { type: 'too-large' } : undefined;
+  return isConfirmed ? { type: 'unknown' } : undefined;
+}
 
 interface Waiting {
   readonly line: string;
@@ -46,25 +62,29 @@ export class RemoteCommandRunner implements PendingConfirmations {
   };
 
   readonly execute = async (terminal: string, line: string): Promise<void> => {
+    let agreed = false;
     try {
-      let answer = await this.#query({ type: 'line', line, agreed: false });
+      let answer = await this.#query({ type: 'line', line, agreed });
       if (answer.changes) {
-        const agreed = await new Promise<boolean>((resolve) =>
+        agreed = await new Promise<boolean>((resolve) =>
           this.#wait([...this.#waiting, { line, answer: resolve }]),
         );
         answer = agreed
           ? await this.#query({ type: 'line', line, agreed })
-          : { printed: [], code: NOT_SENT, changes: false };
+          : { printed: [], code: NOT_SENT, changes: false, outcome: { type: 'not-sent' } };
       }
       const output = answer.printed.map(
         (printed) => ({ type: 'output', terminal, ...printed }) as const,
       );
-      this.#emit([...output, { type: 'exit', terminal, code: answer.code }]);
+      this.#emit([
+        ...output,
+        { type: 'exit', terminal, code: answer.code, outcome: answer.outcome },
+      ]);
     } catch (error) {
       const text = errorMessage(error);
       this.#emit([
         { type: 'output', terminal, stderr: true, text },
-        { type: 'exit', terminal, code: 1 },
+        { type: 'exit', terminal, code: 1, outcome: outcomeOfError(error, agreed) },
       ]);
     }
   };

@@ -31,7 +31,7 @@ import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
 import { openCopy } from '#web/app/cluster-copy.ts';
 import { PREFERS_DARK, syncDocument } from '#web/app/sync-document.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
-import { RemoteCommandRunner } from '#web/app/remote-command-runner.ts';
+import { HttpError, RemoteCommandRunner } from '#web/app/remote-command-runner.ts';
 import { createSampleStore } from '#web/app/sample-store.ts';
 
 const nothing = { answer: new Promise<never>(() => undefined), end: () => undefined };
@@ -135,10 +135,13 @@ function pageOf(playground: Playground, ask: QueryCluster) {
     },
   );
   let seen: RemoteClusterView | undefined;
+  const clusterIds: string[] = [];
   const look = async (): Promise<RemoteClusterView> => {
     // The server is from the same build.
     const cluster = (await ask({ type: 'look' })) as RemoteClusterView;
-    playground.actions.receive(updateOf(remoteFrame(cluster, now())));
+    // A different cluster at the same address counts as a new run, which drops the drafts.
+    if (cluster.id !== '' && cluster.id !== clusterIds.at(-1)) clusterIds.push(cluster.id);
+    playground.actions.receive(updateOf(remoteFrame(cluster, now(), clusterIds.length)));
     seen = cluster;
     return cluster;
   };
@@ -164,7 +167,7 @@ export function showRemoteCluster(element: HTMLElement, secret: string): void {
       body: stringifyWithBytes(query),
     });
     const text = await response.text();
-    if (!response.ok) throw new Error(text);
+    if (!response.ok) throw new HttpError(response.status, text);
     return parseWithBytes(text);
   }, home.pathname + home.search);
 }

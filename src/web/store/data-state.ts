@@ -1,6 +1,8 @@
 /** State of the data views: the open view and the commands they have run. */
 
 import type { DataView } from '#protocol/data/data-view.ts';
+import type { ConditionalPut } from '#protocol/data/key-commands.ts';
+import type { ChangeOutcome } from '#protocol/remote.ts';
 import {
   shownOutput,
   type RecordedOutput,
@@ -8,7 +10,15 @@ import {
 } from '#web/store/terminal/recorded-output.ts';
 import { EMPTY_TERMINAL } from '#web/store/terminal/terminal-history.ts';
 
+export interface RemotePut extends ConditionalPut {
+  /** Whether the user chose to skip the comparison. */
+  readonly isOverwrite?: boolean;
+  readonly isRestore?: true;
+}
+
 export interface RunPurpose {
+  /** Set if the command puts a key on a real cluster. */
+  readonly put?: RemotePut;
   /** Set if the command starts a member's process instead of sending a request. */
   readonly startsMember?: true;
 }
@@ -20,6 +30,16 @@ export interface RunState extends RecordedOutput, RunPurpose {
   /** Name of its terminal in the simulation worker. */
   readonly terminal: string;
   readonly line: string;
+  readonly outcome?: ChangeOutcome;
+}
+
+export type RunStatus = 'busy' | 'ok' | 'failed' | 'conflict' | 'unknown' | 'not-sent';
+
+export function statusOf({ output: { busy, code = 0 }, outcome }: RunState): RunStatus {
+  if (busy) return 'busy';
+  const type = outcome?.type;
+  if (type === 'conflict' || type === 'unknown' || type === 'not-sent') return type;
+  return code === 0 ? 'ok' : 'failed';
 }
 
 export interface DataState {

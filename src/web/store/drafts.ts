@@ -11,15 +11,20 @@ export interface LineDraft {
   readonly pasted?: string | undefined;
 }
 
-/** The fields of an open form that puts a key. */
-export interface PutDraft {
+interface PutFields {
+  /** Empty in an edit, which has no field for the key. */
   readonly key: string;
   readonly value: string;
   readonly lease: string;
-  /** The lease that the form was opened with. */
-  readonly firstLease: string;
+}
+
+/** An open form that puts a key. */
+export interface PutDraft extends PutFields {
   readonly ttl: string;
-  readonly isEdited?: true;
+  /** The version that the user started from. Its mod revision is 0 if the key did not exist. */
+  readonly base: PutFields & { readonly modRevision: number };
+  /** The form's latest command on a real cluster. */
+  readonly runId?: number;
 }
 
 /** An edit is identified by its key, in hex. */
@@ -59,10 +64,31 @@ export function withRecalled(line: LineDraft, history: readonly string[], step: 
   return withShown(line, position, line.others[position] || (history[index] ?? ''));
 }
 
-export const newPutDraft = (value = '', lease = ''): PutDraft => ({
+export const newPutDraft = (value = '', lease = '', modRevision = 0): PutDraft => ({
   key: '',
   value,
   lease,
-  firstLease: lease,
   ttl: '60',
+  base: { key: '', value, lease, modRevision },
 });
+
+/** Returns the draft only if it differs from the version that it started from. */
+export function ifEdited(draft: PutDraft | undefined): PutDraft | undefined {
+  if (draft === undefined) return undefined;
+  const { key, value, lease, base } = draft;
+  return key === base.key && value === base.value && lease === base.lease ? undefined : draft;
+}
+
+/** Returns the draft that remains once `sent` is stored: none, unless the user has kept typing. */
+export const afterStored = (
+  draft: PutDraft,
+  sent: PutFields,
+  modRevision: number,
+): PutDraft | undefined =>
+  ifEdited({
+    key: draft.key,
+    value: draft.value,
+    lease: draft.lease,
+    ttl: draft.ttl,
+    base: { key: sent.key, value: sent.value, lease: sent.lease, modRevision },
+  });

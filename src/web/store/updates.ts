@@ -96,8 +96,9 @@ function withTerminalEvent(state: PlaygroundState, event: TerminalEvent): Playgr
   const tabs = isBack ? withReopenedTab(asked.terminals, event.terminal) : asked.terminals;
   const terminals = withScreen(tabs, event.terminal, (screen) => withEvent(screen, event));
   if (terminals !== asked.terminals) return { ...asked, terminals };
+  const outcome = event.type === 'exit' ? event.outcome : undefined;
   const data = withChangedRun(asked.data, event.terminal, (run) =>
-    withRecordedEvent(run, event, state),
+    withRecordedEvent(outcome === undefined ? run : { ...run, outcome }, event, state),
   );
   return data === asked.data ? asked : { ...asked, data };
 }
@@ -357,6 +358,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     unsentRequests: fresh ? [] : stillUnsent(state.unsentRequests, update),
     dismissedWatches: fresh || isOtherBranch(state, update) ? [] : state.dismissedWatches,
     data: fresh ? { ...state.data, member: undefined, runs: [] } : state.data,
+    drafts: fresh ? { ...state.drafts, puts: {} } : state.drafts,
     endpoint: frame.members.some((member) => member.name === state.endpoint)
       ? state.endpoint
       : undefined,

@@ -1,9 +1,9 @@
 /** Details of one key: its value as text, JSON or hex, its metadata, and its actions. */
 
-import { useEffect, useRef, useState, type JSX } from 'react';
-import { englishData } from '#i18n/en/data.ts';
+import { useCallback, useEffect, useId, useRef, useState, type JSX } from 'react';
+import { englishData, type DataMessages } from '#i18n/en/data.ts';
 import { hexDump, showBytes, decodePrintable } from '#protocol/data/byte-text.ts';
-import type { StoredKey } from '#protocol/data/data.ts';
+import { VALUE_BYTES_MAX, type StoredKey } from '#protocol/data/data.ts';
 import { deleteLine, watchLine } from '#protocol/data/key-commands.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
@@ -11,9 +11,18 @@ import { Card } from '#web/shared/components/Card.tsx';
 import { KeyHistory } from '#web/features/data/KeyHistory.tsx';
 import { readEnvelope, titleOf } from '#web/features/data/kubernetes/envelope.ts';
 import { useJsonText } from '#web/features/data/kubernetes/use-json-text.ts';
-import { newPutDraft } from '#web/store/drafts.ts';
-import { editFormOf, PutForm, useIsFormOpen } from '#web/features/data/parts/PutForm.tsx';
+import { ifEdited, newPutDraft } from '#web/store/drafts.ts';
+import {
+  editFormOf,
+  PutForm,
+  useFormRun,
+  useIsFormOpen,
+} from '#web/features/data/parts/PutForm.tsx';
 import { useFlags, useViewCommands } from '#web/features/data/parts/use-data.ts';
+import { RestoreStatus } from '#web/features/data/parts/PutStatus.tsx';
+import { RunLine } from '#web/features/data/parts/RunLine.tsx';
+import { useNewestVersion, type KeyVersion } from '#web/features/data/parts/use-conflict.ts';
+import { statusOf, type RunState } from '#web/store/data-state.ts';
 import { useValue } from '#web/features/data/parts/use-keys.ts';
 import { useActions, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
@@ -26,10 +35,28 @@ interface KeyDetailProps {
   /** The revision at which the value is read; 0 for the newest. */
   readonly revision: number;
   readonly isGone: boolean;
+  /** The view's latest command, if it puts this key on a real cluster. */
+  readonly lastPut: RunState | undefined;
   readonly onClose: () => void;
 }
 
-export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps): JSX.Element {
+const CARRIAGE_RETURN = 0x0d;
+
+/** Returns why a text area cannot hold a value exactly, or undefined if it can. */
+function whyNotEditable({ value, size }: KeyVersion, { keys }: DataMessages): string | undefined {
+  if (size > VALUE_BYTES_MAX) return keys.notEditable.size(VALUE_BYTES_MAX / 1024);
+  if (value.length < size || decodePrintable(value) !== undefined) return undefined;
+  const isText = decodePrintable(value.filter((byte) => byte !== CARRIAGE_RETURN)) !== undefined;
+  return isText ? keys.notEditable.carriageReturns : keys.notEditable.binary;
+}
+
+export function KeyDetail({
+  stored,
+  revision,
+  isGone,
+  lastPut,
+  onClose,
+}: KeyDetailProps): JSX.Element {
   const messages = useMessages(englishData);
   const { writes, shell } = useFlags();
   const { openInTerminal, setPutDraft } = useActions();
@@ -45,6 +72,12 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
   const form = editFormOf(stored.key);
   const hasDraft = useIsFormOpen(form);
   const part = showsHistory ? 'history' : hasDraft ? 'edit' : 'value';
+  const newest = useNewestVersion(isGone ? { ...whole, modRevision: 0 } : whole);
+  const obstacle = writes && !hasDraft ? whyNotEditable(newest, messages) : undefined;
+  const isEditable = isLoaded && obstacle === undefined && newest.value.length === newest.size;
+  const obstacleId = useId();
+  const formRun = useFormRun(form);
+  const result = part === 'edit' && lastPut === formRun ? undefined : lastPut;
   const format = chosen ?? (isJson ? 'json' : isText ? 'text' : 'hex');
   const name = showBytes(stored.key);
   const facts: readonly (readonly [string, string])[] = [
@@ -60,16 +93,19 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
   }, []);
   const { store } = usePage().playground;
   // An untouched form must not come back, because its value may be outdated by then.
-  useEffect(
-    () => () => {
-      if (store.getState().drafts.puts[form]?.isEdited !== true) setPutDraft(form, undefined);
-    },
+  const dropUntouched = useCallback(
+    () => setPutDraft(form, ifEdited(store.getState().drafts.puts[form])),
     [store, form, setPutDraft],
   );
+  useEffect(() => dropUntouched, [dropUntouched]);
   const toggleEdit = (): void => {
     setShowsHistory(false);
     if (part === 'edit') setPutDraft(form, undefined);
-    else if (!hasDraft) setPutDraft(form, newPutDraft(decodePrintable(whole.value), whole.lease));
+    else if (!hasDraft)
+      setPutDraft(
+        form,
+        newPutDraft(decodePrintable(newest.value), newest.lease, newest.modRevision),
+      );
   };
   const close = (): void => {
     setPutDraft(form, undefined);
@@ -83,7 +119,7 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
           ×
         </Button>
       </Row>
-      {isGone && (
+      {isGone && part !== 'edit' && (
         <Card as="p" padding="compact" tone="muted" gap={6} className="data-note">
           {messages.keys.gone}
         </Card>
@@ -92,7 +128,8 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
         {writes && (
           <Button
             aria-pressed={part === 'edit'}
-            disabled={!isLoaded || !isText || whole.value.length < whole.size}
+            disabled={!hasDraft && !isEditable}
+            aria-describedby={obstacle && obstacleId}
             onClick={toggleEdit}
           >
             {messages.keys.edit}
@@ -101,6 +138,7 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
         <Button
           aria-pressed={part === 'history'}
           onClick={() => {
+            dropUntouched();
             setShowsHistory(!showsHistory);
           }}
         >
@@ -127,9 +165,22 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
           </Button>
         )}
       </Row>
+      {obstacle !== undefined && (
+        <p id={obstacleId} className="quiet">
+          {obstacle}
+        </p>
+      )}
       {part === 'edit' && <PutForm view="keys" id={form} known={stored.key} />}
+      {part === 'history' && result?.put?.isRestore === true && statusOf(result) !== 'ok' ? (
+        <RestoreStatus run={result} put={result.put} />
+      ) : (
+        <RunLine run={result} />
+      )}
       {part === 'history' && (
-        <KeyHistory of={stored.key} modRevision={isGone ? 0 : stored.modRevision} />
+        <KeyHistory
+          current={isGone ? { ...stored, lease: '', modRevision: 0 } : stored}
+          isBusy={lastPut?.output.busy === true}
+        />
       )}
       {part === 'value' && !isLoaded && !isGone && <p className="empty">{messages.loading}</p>}
       {part === 'value' && isLoaded && (

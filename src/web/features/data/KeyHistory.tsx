@@ -6,7 +6,6 @@
 import type { JSX } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';
-import { putLine } from '#protocol/data/key-commands.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
@@ -16,26 +15,30 @@ import {
   useData,
   useDataMember,
   useFlags,
+  useIsRealCluster,
   useViewCommands,
 } from '#web/features/data/parts/use-data.ts';
+import { useNewestVersion, type KeyVersion } from '#web/features/data/parts/use-conflict.ts';
 import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const NO_END = new Uint8Array(0);
 const PAGE = 30;
 
-/** @param modRevision of the key: its history is read again only when this changes */
-export function KeyHistory({
-  of: key,
-  modRevision,
-}: {
-  readonly of: Bytes;
-  readonly modRevision: number;
-}): JSX.Element {
+interface KeyHistoryProps {
+  /** The history is read again only when the mod revision changes. It is 0 for a deleted key. */
+  readonly current: KeyVersion;
+  /** Whether a put of this key is pending. */
+  readonly isBusy: boolean;
+}
+
+export function KeyHistory({ current, isBusy }: KeyHistoryProps): JSX.Element {
+  const { key, modRevision } = current;
+  const isReal = useIsRealCluster();
   const messages = useMessages(englishData);
   const { writes } = useFlags();
   const member = useDataMember();
-  const { etcdctl, run } = useViewCommands('keys');
+  const { put } = useViewCommands('keys');
   const cursors = useCursors<number>();
   const before = cursors.current ?? 0;
   const answer = useData(
@@ -44,16 +47,26 @@ export function KeyHistory({
       : { type: 'changes', member: member.name, key, rangeEnd: NO_END, before, limit: PAGE },
     before === 0 ? modRevision : 0,
   );
+  const newest = before === 0 ? answer?.changes[0] : undefined;
+  // Compare with the version that the list shows as current.
+  const base = useNewestVersion(newest ?? current);
+  const restore = (value: Bytes): void => {
+    if (!isBusy)
+      put({ key, value, lease: base.lease, modRevision: base.modRevision, isRestore: true });
+  };
   const name = showBytes(key);
   if (answer === undefined) return <p className="empty">{messages.loading}</p>;
   if (answer.error !== undefined) return <p className="data-error">{answer.error}</p>;
-  const newest = before === 0 ? answer.changes[0]?.modRevision : undefined;
   return (
     <>
-      {answer.changes.length === 0 && <p className="empty">{messages.history.none}</p>}
+      {answer.changes.length === 0 && (
+        <p className="empty">
+          {isReal && before === 0 ? messages.history.unlisted : messages.history.none}
+        </p>
+      )}
       <Stack as="ol" aria-label={messages.history.title(name)}>
         {answer.changes.map((change) => {
-          const isNow = change.modRevision === newest;
+          const isNow = change.modRevision === newest?.modRevision;
           return (
             <li
               key={change.modRevision}
@@ -73,7 +86,7 @@ export function KeyHistory({
                     variant="link"
                     aria-label={messages.history.backLabel(change.modRevision)}
                     onClick={() => {
-                      run(putLine(etcdctl, key, change.value));
+                      restore(change.value);
                     }}
                   >
                     {messages.history.back}

@@ -1,7 +1,10 @@
 /** Asks the user to confirm the equivalent command before a click changes a remote cluster. */
 
-import { useState, useSyncExternalStore, type JSX } from 'react';
+import { useEffect, useState, useSyncExternalStore, type JSX } from 'react';
 import type { RemoteMessages } from '#i18n/en/remote.ts';
+import { decodePrintable } from '#protocol/data/byte-text.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import type { RemotePut } from '#web/store/data-state.ts';
 import { ConfirmDialog } from '#web/shared/components/ConfirmDialog.tsx';
 
 /** Commands awaiting user confirmation. */
@@ -10,6 +13,47 @@ export interface PendingConfirmations {
   /** Returns the first pending command. */
   readonly line: () => string | undefined;
   readonly answer: (agreed: boolean) => void;
+}
+
+/**
+ * Drops the second half of a double click if the first opened or closed the dialog. It would press
+ * the button that has appeared under the pointer.
+ */
+function useDoubleClickGuard(): void {
+  useEffect(() => {
+    let wasInDialog = false;
+    const guard = (event: MouseEvent): void => {
+      const isInDialog = event.target instanceof Element && event.target.closest('dialog') !== null;
+      if (event.detail <= 1) wasInDialog = isInDialog;
+      if (isInDialog === wasInDialog) return;
+      event.preventDefault();
+      event.stopPropagation();
+    };
+    window.addEventListener('click', guard, true);
+    return () => window.removeEventListener('click', guard, true);
+  }, []);
+}
+
+function PutSummary({
+  put,
+  messages,
+}: {
+  readonly put: RemotePut;
+  readonly messages: RemoteMessages['confirm'];
+}): JSX.Element {
+  if (put.isOverwrite === true) return <p>{messages.overwrites}</p>;
+  const text = decodePrintable(put.value);
+  return (
+    <>
+      <p>{put.modRevision === 0 ? messages.ifAbsent : messages.ifUnchanged(put.modRevision)}</p>
+      {text?.includes('\n') === true && (
+        <>
+          <p>{messages.value}</p>
+          <pre className="value">{text}</pre>
+        </>
+      )}
+    </>
+  );
 }
 
 export function ConfirmCommand({
@@ -22,6 +66,8 @@ export function ConfirmCommand({
   const line = useSyncExternalStore(agreement.subscribe, agreement.line);
   // The next command needs a new dialog, even if its text is the same.
   const [answers, setAnswers] = useState(0);
+  const put = useAppState(({ data }) => data.runs.findLast((run) => run.line === line)?.put);
+  useDoubleClickGuard();
   return line === undefined ? null : (
     <ConfirmDialog
       key={`${answers} ${line}`}
@@ -36,6 +82,7 @@ export function ConfirmCommand({
     >
       <p>{messages.explained}</p>
       <pre className="value">{line}</pre>
+      {put !== undefined && <PutSummary put={put} messages={messages} />}
     </ConfirmDialog>
   );
 }

@@ -1,6 +1,6 @@
 /** Remote cluster page: member ring, member status, sample history and data views. */
 
-import { useEffect, useMemo, useRef, useState, type JSX } from 'react';
+import { useEffect, useMemo, useRef, useState, type JSX, type PropsWithChildren } from 'react';
 import type { RemoteClusterView } from '#protocol/remote.ts';
 import type { DataSource } from '#protocol/data/data.ts';
 import { englishRemote } from '#i18n/en/remote.ts';
@@ -21,6 +21,8 @@ import {
 } from '#web/features/remote/sample-history.ts';
 import { SampleTimeline } from '#web/features/remote/SampleTimeline.tsx';
 import { DataViews } from '#web/features/data/DataViews.tsx';
+import { RunLine } from '#web/features/data/parts/RunLine.tsx';
+import { statusOf } from '#web/store/data-state.ts';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import {
   PlaygroundContext,
@@ -91,21 +93,20 @@ function useCluster(look: () => Promise<RemoteClusterView>, kept: SampleStore): 
   return seen;
 }
 
-/** Renders the data views for the cluster's current state. */
-function RemoteDataViews({
+/** Makes the cluster the data source of its children. */
+function RemoteSource({
   sourceOf,
   mayWrite,
-}: Pick<RemoteClusterPageProps, 'sourceOf'> & Pick<RemoteClusterView, 'mayWrite'>): JSX.Element {
+  children,
+}: Pick<RemoteClusterPageProps, 'sourceOf'> &
+  Pick<RemoteClusterView, 'mayWrite'> &
+  PropsWithChildren): JSX.Element {
   const page = usePage();
   const context = useMemo(
     () => ({ ...page, playground: { ...page.playground, source: sourceOf(mayWrite) } }),
     [page, sourceOf, mayWrite],
   );
-  return (
-    <PlaygroundContext value={context}>
-      <DataViews />
-    </PlaygroundContext>
-  );
+  return <PlaygroundContext value={context}>{children}</PlaygroundContext>;
 }
 
 export interface RemoteClusterPageProps extends CopyActions {
@@ -141,6 +142,7 @@ export function RemoteClusterPage({
         : leader === undefined
           ? messages.noLeader
           : messages.leads(leader.name, leader.term);
+  const lastRun = useAppState(({ data }) => data.runs.at(-1));
   const kind = newest?.mayWrite === true ? 'write' : 'read';
   return (
     <div className="attached">
@@ -181,6 +183,12 @@ export function RemoteClusterPage({
               {messages.past}
             </Card>
           )}
+          {/* The views close when no member responds, but a change still needs its result. */}
+          {newest?.members.length === 0 && lastRun !== undefined && statusOf(lastRun) !== 'ok' && (
+            <RemoteSource sourceOf={sourceOf} mayWrite={newest.mayWrite}>
+              <RunLine run={lastRun} />
+            </RemoteSource>
+          )}
           {newest !== undefined && newest.members.length > 0 && (
             <Stack gap={12} hidden={past !== undefined}>
               <Card
@@ -190,7 +198,9 @@ export function RemoteClusterPage({
                 aria-label={messages.data}
               >
                 <ErrorBoundary>
-                  <RemoteDataViews sourceOf={sourceOf} mayWrite={newest.mayWrite} />
+                  <RemoteSource sourceOf={sourceOf} mayWrite={newest.mayWrite}>
+                    <DataViews />
+                  </RemoteSource>
                 </ErrorBoundary>
               </Card>
               <CopyForm {...copying} messages={messages} />

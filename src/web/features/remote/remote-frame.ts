@@ -106,7 +106,7 @@ export function remoteMemberView(cluster: RemoteClusterView, member: RemoteMembe
 }
 
 /** @param now the page's clock, in µs */
-export function remoteFrame(cluster: RemoteClusterView, now: number): Frame {
+export function remoteFrame(cluster: RemoteClusterView, now: number, generation = 1): Frame {
   const leader = leaderOf(cluster);
   const members = cluster.members
     .filter(({ status }) => status !== undefined)
@@ -117,7 +117,7 @@ export function remoteFrame(cluster: RemoteClusterView, now: number): Frame {
       profile: '',
       seed: 0,
       nodes: members.length,
-      generation: 1,
+      generation,
       heartbeatMicros: 0,
       electionMicros: 0,
       storage: 'memory',

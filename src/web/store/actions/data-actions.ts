@@ -4,7 +4,13 @@ import type { ResponseFor, DataQuery, DataSource } from '#protocol/data/data.ts'
 import type { SimController } from '#protocol/controller.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { noteActionInTakeover } from '#web/store/actions/takeover-actions.ts';
-import { withRun, type DataState, type RunPurpose } from '#web/store/data-state.ts';
+import {
+  statusOf,
+  withRun,
+  type DataState,
+  type RunPurpose,
+  type RunState,
+} from '#web/store/data-state.ts';
 import type { PutDraft, PutFormId } from '#web/store/drafts.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import { withEntered } from '#web/store/terminal/terminal-history.ts';
@@ -60,6 +66,15 @@ export function dataActions(tools: ActionContext) {
       if (interrupted !== undefined) send(env.controller.interrupt(interrupted));
       send(env.controller.execute(run.terminal, line));
       return run.id;
+    },
+    /** Calls back when a running command succeeds, even if its view has closed by then. */
+    onRunSuccess: (id: number, callback: (run: RunState) => void) => {
+      const unsubscribe = store.subscribe(({ data }) => {
+        const run = data.runs.find((one) => one.id === id);
+        if (run?.output.busy === true) return;
+        unsubscribe();
+        if (run !== undefined && statusOf(run) === 'ok') callback(run);
+      });
     },
     stopRun: (id: number) => {
       const run = store.getState().data.runs.find((one) => one.id === id);

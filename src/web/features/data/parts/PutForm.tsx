@@ -5,9 +5,9 @@
 
 import { type JSX, type SubmitEvent } from 'react';
 import { englishData } from '#i18n/en/data.ts';
-import { putLine } from '#protocol/data/key-commands.ts';
+import { compareAndSwapLine, putLine, type ConditionalPut } from '#protocol/data/key-commands.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
-import { toHex, utf8, type Bytes } from '#base/bytes.ts';
+import { equalBytes, toHex, utf8, type Bytes } from '#base/bytes.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
@@ -16,11 +16,21 @@ import {
   useData,
   useDataMember,
   useFlags,
+  useIsRealCluster,
   useViewCommands,
+  type ViewCommands,
 } from '#web/features/data/parts/use-data.ts';
-import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
-import type { PutDraft, PutFormId } from '#web/store/drafts.ts';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { PutStatus } from '#web/features/data/parts/PutStatus.tsx';
+import { COMMAND_CHARACTERS_MAX, ShortCommand } from '#web/features/data/parts/ShortCommand.tsx';
+import { useConflict } from '#web/features/data/parts/use-conflict.ts';
+import type { RunState } from '#web/store/data-state.ts';
+import { afterStored, type PutDraft, type PutFormId } from '#web/store/drafts.ts';
+import {
+  useActions,
+  useAppState,
+  useMessages,
+  usePage,
+} from '#web/shared/hooks/playground-context.ts';
 import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
 interface PutFormProps {
@@ -37,10 +47,32 @@ export const editFormOf = (key: Bytes): PutFormId => `edit-${toHex(key)}`;
 export const useIsFormOpen = (id: PutFormId | undefined): boolean =>
   useAppState(({ drafts }) => id !== undefined && drafts.puts[id] !== undefined);
 
+/** Returns the command that a form shows itself: its latest, unless that was for another key. */
+export const useFormRun = (id: PutFormId): RunState | undefined =>
+  useAppState(({ data, drafts }) => {
+    const draft = drafts.puts[id];
+    const run = data.runs.find((one) => one.id === draft?.runId);
+    if (draft === undefined || run?.put === undefined) return undefined;
+    return id === editFormOf(run.put.key) || equalBytes(utf8(draft.key), run.put.key)
+      ? run
+      : undefined;
+  });
+
 /** Renders the form while it has a draft. */
 export function PutForm(props: PutFormProps): JSX.Element | undefined {
   const draft = useAppState(({ drafts }) => drafts.puts[props.id]);
   return draft && <OpenForm {...props} draft={draft} />;
+}
+
+function simulatedLine(
+  etcdctl: ViewCommands['etcdctl'],
+  { key, value, lease }: ConditionalPut,
+  ttl: string,
+): string {
+  if (lease !== NEW) return putLine(etcdctl, key, value, lease);
+  // Grant the lease and put the key in one line, as a script would.
+  const grant = `ID=$(${etcdctl('lease', 'grant', ttl)} | cut -d' ' -f2)`;
+  return `${grant} && ${putLine(etcdctl, key, value, '$ID')}`;
 }
 
 function OpenForm({
@@ -52,33 +84,56 @@ function OpenForm({
   const messages = useMessages(englishData);
   const { shell } = useFlags();
   const member = useDataMember();
-  const { etcdctl, run } = useViewCommands(view);
-  const { setPutDraft } = useActions();
-  const { key, value, lease, firstLease, ttl } = draft;
-  const edit = (changes: Partial<PutDraft>): void =>
-    setPutDraft(form, { ...draft, ...changes, isEdited: true });
+  const isReal = useIsRealCluster();
+  const { etcdctl, ...commands } = useViewCommands(view);
+  const { store } = usePage().playground;
+  const { setPutDraft, onRunSuccess } = useActions();
+  const { key, value, lease, base, ttl } = draft;
+  const edit = (changes: Partial<PutDraft>): void => setPutDraft(form, { ...draft, ...changes });
   const leases =
     useData(member === undefined ? undefined : { type: 'leases', member: member.name })?.leases ??
     [];
-  const put = putLine(etcdctl, known ?? utf8(key), utf8(value), lease === NEW ? '$ID' : lease);
-  // Grant the lease and put the key in one line, as a script would.
-  const line =
-    lease === NEW ? `ID=$(${etcdctl('lease', 'grant', ttl)} | cut -d' ' -f2) && ${put}` : put;
+  const modRevision = key === base.key ? base.modRevision : 0;
+  const put = { key: known ?? utf8(key), value: utf8(value), lease, modRevision };
+  const attempt = useFormRun(form);
+  const conflict = useConflict(put.key, { modRevision, value: utf8(base.value) }, attempt);
+  // The preview shows only the start, and quoting a long value for a transaction is slow.
+  const line = isReal
+    ? compareAndSwapLine(etcdctl, { ...put, value: utf8(value.slice(0, COMMAND_CHARACTERS_MAX)) })
+    : simulatedLine(etcdctl, put, ttl);
+  const send = (isOverwrite: boolean): void => {
+    if (attempt?.output.busy === true) return;
+    const runId = commands.put({ ...put, isOverwrite });
+    edit({ runId });
+    onRunSuccess(runId, ({ outcome }) => {
+      const current = store.getState().drafts.puts[form];
+      if (current?.runId === runId && outcome?.type === 'stored')
+        setPutDraft(form, afterStored(current, draft, outcome.revision));
+    });
+  };
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    run(line);
+    if (isReal) return send(false);
+    commands.run(line);
     setPutDraft(form, undefined);
   };
   // The chosen lease may have expired since.
-  const leaseIds = new Set([firstLease, ...leases.map(({ id }) => id), lease]);
+  const leaseIds = new Set([base.lease, ...leases.map(({ id }) => id), lease]);
   return (
     <Card
       as="form"
       padding="compact"
       gap={8}
+      className="put-form"
       onSubmit={submit}
       aria-label={known === undefined ? messages.keys.newKey : messages.keys.edit}
     >
+      {/* The notice comes last so that it moves no field, and can therefore be out of view. */}
+      {conflict !== undefined && (
+        <span className="put-mark data-error" aria-hidden>
+          {messages.conflict.below}
+        </span>
+      )}
       {known === undefined && (
         <TextField
           label={messages.keys.key}
@@ -121,13 +176,15 @@ function OpenForm({
             small
           />
         )}
-        <Button type="submit" variant="primary">
-          {messages.keys.put}
-        </Button>
+        <Row className="put-buttons">
+          <Button type="submit" variant="primary">
+            {messages.keys.put}
+          </Button>
+          <Button onClick={() => setPutDraft(form, undefined)}>{messages.keys.discard}</Button>
+        </Row>
       </Row>
-      <code className="line-preview">
-        <CommandLine line={line} />
-      </code>
+      <PutStatus put={put} conflict={conflict} run={attempt} onOverwrite={() => send(true)} />
+      {line !== attempt?.line && <ShortCommand className="line-preview" line={line} />}
     </Card>
   );
 }

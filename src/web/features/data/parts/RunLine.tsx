@@ -1,16 +1,35 @@
 /** Shows the last command that a view ran, with its status and output. */
 
 import type { JSX } from 'react';
-import { englishData } from '#i18n/en/data.ts';
+import { englishData, type DataMessages } from '#i18n/en/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
-import type { RunState } from '#web/store/data-state.ts';
+import { statusOf, type RunState } from '#web/store/data-state.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { QUERY_MIB_MAX } from '#protocol/remote.ts';
+import { ShortCommand } from '#web/features/data/parts/ShortCommand.tsx';
+import { useIsRealCluster } from '#web/features/data/parts/use-data.ts';
+import { useRevealResult } from '#web/features/data/parts/use-reveal-result.ts';
 
 /** Maximum characters of output shown. */
 const SHOWN_MAX = 4000;
+
+/** Says in a sentence how a change to a real cluster ended. */
+function describeOutcome(run: RunState, { outcome: messages }: DataMessages): string | undefined {
+  const { outcome, put } = run;
+  if (outcome?.type === 'unknown') return messages.unknown;
+  if (outcome?.type === 'too-large') return messages.tooLarge(QUERY_MIB_MAX);
+  if (put === undefined || run.output.busy) return undefined;
+  if (outcome?.type === 'stored') return messages.stored(outcome.revision);
+  if (outcome?.type === 'denied' && put.isOverwrite !== true) return messages.denied;
+  return messages.notWritten;
+}
+
+/** Other successes do not scroll, so that the user keeps their place in a long list. */
+const needsAttention = (run: RunState): boolean =>
+  !run.output.busy &&
+  (run.view === 'keys' || run.put !== undefined || ['failed', 'unknown'].includes(statusOf(run)));
 
 export function RunLine({
   run,
@@ -21,20 +40,35 @@ export function RunLine({
 }): JSX.Element | null {
   const messages = useMessages(englishData);
   const { stopRun } = useActions();
+  const isReal = useIsRealCluster();
+  const ref = useRevealResult(isReal && run !== undefined && needsAttention(run) ? run : undefined);
   if (run === undefined) return null;
   const { busy, code = 0 } = run.output;
-  const state = busy ? 'busy' : code === 0 ? 'ok' : 'failed';
-  const text = quiet && state === 'ok' ? '' : outputText(run.output).slice(0, SHOWN_MAX);
+  const state = statusOf(run);
+  const sentence = describeOutcome(run, messages);
+  // The sentence replaces a transaction's SUCCESS or FAILURE.
+  const isQuiet = (quiet || run.put !== undefined) && code === 0;
+  const text = isQuiet && !busy ? '' : outputText(run.output).slice(0, SHOWN_MAX);
   return (
-    <Stack as="section" gap={4} className={`run run-${state}`} aria-label={messages.lastLine}>
+    <Stack
+      ref={ref}
+      as="section"
+      gap={4}
+      className={`run run-${state}`}
+      aria-label={messages.lastLine}
+    >
+      {sentence !== undefined && (
+        <p className="run-outcome" role="alert">
+          {sentence}
+        </p>
+      )}
       <Row lineGap={4} wrap className="run-line">
-        <code>
-          <CommandLine line={run.line} />
-        </code>
+        {/* A transaction is tall enough to scroll. */}
+        <ShortCommand line={run.line} tabIndex={run.line.includes('\n') ? 0 : undefined} />
         <span className="run-state" role="status">
           {state === 'failed' ? messages.run.failed(code) : messages.run[state]}
         </span>
-        {busy && (
+        {busy && !isReal && (
           <Button
             variant="link"
             onClick={() => {

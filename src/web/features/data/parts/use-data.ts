@@ -7,10 +7,16 @@ import { useEffect, useRef, useState } from 'react';
 import { byteId } from '#protocol/data/byte-text.ts';
 import type { ResponseFor, DataFlags, DataQuery } from '#protocol/data/data.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
+import { compareAndSwapLine, putLine } from '#protocol/data/key-commands.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import { selectedMember } from '#protocol/selection.ts';
 import { etcdctlLine } from '#web/store/command-lines.ts';
-import { lastShownRun, type RunPurpose, type RunState } from '#web/store/data-state.ts';
+import {
+  lastShownRun,
+  type RemotePut,
+  type RunPurpose,
+  type RunState,
+} from '#web/store/data-state.ts';
 import { useActions, usePage, useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** Minimum interval between queries. */
@@ -95,12 +101,14 @@ export function useLive<T>(
 export function useData<Q extends DataQuery>(
   query: Q | undefined,
   follows: Follows = 'store',
+  detail = 0,
 ): ResponseFor<Q> | undefined {
   const { source } = usePage().playground;
   return useLive(
     queryId(query),
     query === undefined ? undefined : () => source.ask(query),
     follows,
+    detail,
   );
 }
 
@@ -108,6 +116,9 @@ export function useData<Q extends DataQuery>(
 export function useFlags(): DataFlags {
   return usePage().playground.source.flags;
 }
+
+/** Returns whether changes go to a real cluster, where rewinding cannot undo them. */
+export const useIsRealCluster = (): boolean => !useFlags().internals;
 
 /**
  * Returns the member that the views query and send commands to, or undefined before the first
@@ -135,6 +146,8 @@ export interface ViewCommands {
   readonly etcdctl: (...words: readonly string[]) => string;
   /** Runs a command and echoes it. */
   readonly run: (line: string, purpose?: RunPurpose) => number;
+  /** Puts a key. On a real cluster, that is a compare-and-swap unless the user overwrites. */
+  readonly put: (put: RemotePut) => number;
   readonly last: RunState | undefined;
 }
 
@@ -144,9 +157,24 @@ export function useViewCommands(view: DataView): ViewCommands {
   const { runLine } = useActions();
   const last = useAppState((state) => lastShownRun(state, (each) => each.view === view));
   const url = member?.clientUrl ?? '';
+  const isReal = useIsRealCluster();
+  const { store } = usePage().playground;
+  const etcdctl: ViewCommands['etcdctl'] = (...words) => etcdctlLine(url, words);
+  const run: ViewCommands['run'] = (line, purpose) => {
+    // A double click must not send a change twice.
+    const pending = store.getState().data.runs.find((one) => one.output.busy && one.line === line);
+    return isReal && pending !== undefined ? pending.id : runLine(view, line, purpose);
+  };
   return {
-    etcdctl: (...words) => etcdctlLine(url, words),
-    run: (line, purpose) => runLine(view, line, purpose),
+    etcdctl,
+    run,
+    put: (put) =>
+      run(
+        isReal && put.isOverwrite !== true
+          ? compareAndSwapLine(etcdctl, put)
+          : putLine(etcdctl, put.key, put.value, put.lease),
+        isReal ? { put } : undefined,
+      ),
     last,
   };
 }

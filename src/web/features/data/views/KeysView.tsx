@@ -19,7 +19,12 @@ import { countText, KeyPager, Permissions, ScanControls } from '#web/features/da
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { newPutDraft } from '#web/store/drafts.ts';
 import { createPageStateHook } from '#web/features/data/parts/page-state.ts';
-import { editFormOf, PutForm, useIsFormOpen } from '#web/features/data/parts/PutForm.tsx';
+import {
+  editFormOf,
+  PutForm,
+  useFormRun,
+  useIsFormOpen,
+} from '#web/features/data/parts/PutForm.tsx';
 import { parseQuorumRead } from '#web/features/data/parts/quorum-read.ts';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
@@ -170,12 +175,17 @@ export function KeysView(): JSX.Element {
   };
   const revision = isQuorum ? (confirmed?.revision ?? 0) : 0;
   const current = useCurrentKey(selected?.key);
+  // The member's store has only committed writes, so one after the quorum read supersedes it.
   const confirmedKey =
-    isQuorum && selected !== undefined
+    isQuorum && selected !== undefined && (current?.modRevision ?? 0) <= revision
       ? keys.find(({ key }) => equalBytes(key, selected.key))
       : undefined;
   const chosen = confirmedKey ?? current ?? selected;
-  const shownRun = last !== undefined && last.id === asked.id ? undefined : last;
+  const isEditing = useIsFormOpen(chosen && editFormOf(chosen.key));
+  const newKeyRun = useFormRun('new');
+  const shownRun = last?.id === asked.id || last === newKeyRun ? undefined : last;
+  const isPutOfChosen =
+    chosen !== undefined && shownRun?.put !== undefined && equalBytes(shownRun.put.key, chosen.key);
   const isStoreEmpty = listed?.length === 0 && !isNarrowed && !isPartial;
   const emptyText =
     isNarrowed && !hasPrevious && !hasNext ? messages.keys.noMatch : messages.keys.emptyPage;
@@ -264,12 +274,13 @@ export function KeysView(): JSX.Element {
       ) : (
         listed !== undefined &&
         scan === undefined && (
-          <p className="empty">
+          // Keeps an open form in place when the last key is deleted.
+          <p className={isEditing ? 'empty key-list-short' : 'empty'}>
             {isStoreEmpty ? (writes ? messages.keys.empty : messages.keys.none) : emptyText}
           </p>
         )
       )}
-      {writes && isStoreEmpty && !isNew && !isQuorum && (
+      {writes && isStoreEmpty && !isNew && !isEditing && !isQuorum && (
         <Button
           variant="primary"
           className="data-start"
@@ -285,13 +296,14 @@ export function KeysView(): JSX.Element {
           key={rowId(chosen)}
           stored={chosen}
           revision={confirmedKey === undefined ? 0 : revision}
+          lastPut={isPutOfChosen ? shownRun : undefined}
           isGone={current === null}
           onClose={() => {
             setSelected(undefined);
           }}
         />
       )}
-      <RunLine run={shownRun} />
+      <RunLine run={isPutOfChosen ? undefined : shownRun} />
     </div>
   );
 }

@@ -15,7 +15,7 @@ import { Collapsible } from '#web/features/data/parts/Collapsible.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
 import { newPutDraft } from '#web/store/drafts.ts';
-import { PutForm } from '#web/features/data/parts/PutForm.tsx';
+import { PutForm, useFormRun } from '#web/features/data/parts/PutForm.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import {
@@ -129,11 +129,12 @@ export function LeasesView(): JSX.Element {
   );
   const [ttl, setTtl] = useState('30');
   const { setPutDraft } = useActions();
-  const putting = useAppState(({ drafts }) => drafts.puts.lease?.firstLease);
+  const putting = useAppState(({ drafts }) => drafts.puts.lease?.base.lease);
+  const formRun = useFormRun('lease');
   const hasText = useAppState(({ drafts: { puts } }) =>
     Boolean(puts.lease?.key || puts.lease?.value),
   );
-  // An empty form does not come back, because only its lease, which may be gone, can close it.
+  // An empty form does not come back, because its lease may be gone by then.
   const [showsForm, setShowsForm] = useState(hasText);
   const cursors = useCursors<number>();
   const [asked, setAsked] = useState(Date.now);
@@ -224,7 +225,7 @@ export function LeasesView(): JSX.Element {
           </Card>
         </Collapsible>
       )}
-      <RunLine run={last} />
+      <RunLine run={last === formRun ? undefined : last} />
     </div>
   );
 }

@@ -17,9 +17,11 @@ import {
   useData,
   useDataMember,
   useFlags,
+  useIsRealCluster,
   useViewCommands,
 } from '#web/features/data/parts/use-data.ts';
-import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { statusOf } from '#web/store/data-state.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const word = (text: string): string => shellWord(utf8(text));
 /** Quotes positional arguments, with `--` before them if one would be read as a flag. */
@@ -28,13 +30,17 @@ const operands = (...texts: readonly string[]): readonly string[] => [
   ...texts.map(word),
 ];
 
+/** etcdctl splits `name:password` at the first colon. */
+const newUserWords = (name: string, password: string): readonly string[] =>
+  name.includes(':')
+    ? [`--new-user-password=${word(password)}`, ...operands(name)]
+    : operands(`${name}:${password}`);
+
 /** Runs this view's commands, as the given user if there is one. */
-function useAuthLines(as: string): { readonly run: (...words: readonly string[]) => void } {
+function useAuthLines(as: string): { readonly run: (...words: readonly string[]) => number } {
   const { etcdctl, run } = useViewCommands('users');
   return {
-    run: (...words) => {
-      run(etcdctl(...(as === '' ? [] : [`--user=${word(as)}`]), ...words));
-    },
+    run: (...words) => run(etcdctl(...(as === '' ? [] : [`--user=${word(as)}`]), ...words)),
   };
 }
 
@@ -118,6 +124,10 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
   const [name, setName] = useState('');
   const [password, setPassword] = useState('');
   const [role, setRole] = useState('');
+  const isReal = useIsRealCluster();
+  const { onRunSuccess } = useActions();
+  const clearAfter = (id: number, clear: () => void): void =>
+    isReal ? onRunSuccess(id, clear) : clear();
   return (
     <>
       <h3>{messages.users.users}</h3>
@@ -187,9 +197,10 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
           aria-label={messages.users.addUser}
           onSubmit={(event) => {
             event.preventDefault();
-            run('user', 'add', ...operands(`${name}:${password}`));
-            setName('');
-            setPassword('');
+            clearAfter(run('user', 'add', ...newUserWords(name, password)), () => {
+              setName('');
+              setPassword('');
+            });
           }}
         >
           <TextField label={messages.users.name} value={name} onChange={setName} required />
@@ -218,8 +229,7 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
           aria-label={messages.users.addRole}
           onSubmit={(event) => {
             event.preventDefault();
-            run('role', 'add', ...operands(role));
-            setRole('');
+            clearAfter(run('role', 'add', ...operands(role)), () => setRole(''));
           }}
         >
           <TextField label={messages.users.role} value={role} onChange={setRole} required />
@@ -232,7 +242,7 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
 
 /**
  * Returns the auth query. It runs automatically with access to internals, where it is free.
- * Otherwise it runs on request and after each command.
+ * Otherwise it runs on request and after each successful command.
  */
 function useQuery(): {
   readonly query: AuthQuery | undefined;
@@ -242,7 +252,7 @@ function useQuery(): {
   const member = useDataMember()?.name;
   const [times, setTimes] = useState(0);
   const done = useAppState(
-    ({ data }) => data.runs.filter(({ view, output }) => view === 'users' && !output.busy).length,
+    ({ data }) => data.runs.filter((run) => run.view === 'users' && statusOf(run) === 'ok').length,
   );
   if (internals)
     return { query: member === undefined ? undefined : { type: 'auth', member }, again: undefined };
@@ -258,6 +268,7 @@ function useQuery(): {
 export function UsersView(): JSX.Element {
   const messages = useMessages(englishData);
   const { writes, shell } = useFlags();
+  const isReal = useIsRealCluster();
   const query = useQuery();
   const [as, setAs] = useState('');
   const { run } = useAuthLines(as);
@@ -287,6 +298,7 @@ export function UsersView(): JSX.Element {
         </Card>
       )}
       {auth?.error !== undefined && <p className="data-error">{auth.error}</p>}
+      {isReal && (auth === undefined || auth.error !== undefined) && <RunLine run={last} />}
       {auth !== undefined && auth.error === undefined && (
         <>
           <Card padding="compact" tone="muted">

@@ -17,7 +17,7 @@ import {
   useViewCommands,
   useFlags,
 } from '#web/features/data/parts/use-data.ts';
-import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { ShortCommand } from '#web/features/data/parts/ShortCommand.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const word = (text: string): string => shellWord(utf8(text));
@@ -77,9 +77,7 @@ export function V2View(): JSX.Element {
             {messages.v2.put}
           </Button>
         </Row>
-        <code className="line-preview">
-          <CommandLine line={line} />
-        </code>
+        <ShortCommand className="line-preview" line={line} />
       </Card>
       {answer?.error !== undefined && <p className="data-error">{answer.error}</p>}
       {answer !== undefined && answer.error === undefined && (

@@ -1,0 +1,348 @@
+/** Writes to a real etcd, while etcdctl writes the same keys and checks what is stored. */
+import { execFileSync } from 'node:child_process';
+import { expect, test, type Locator, type Page } from '@playwright/test';
+import { ETCD_RELEASES, ETCDCTL_RELEASES } from '#node/server/testing/etcd-releases.ts';
+import { addRestrictedUser, putKeys } from '#node/server/testing/fill-etcd.ts';
+import { hasEtcd, startEtcd, type RealEtcd } from '#node/server/testing/real-etcd.ts';
+import { axeViolationsInBothThemes } from '../support/accessibility.ts';
+import { servePage, stopServers } from '../support/commands.ts';
+import { REAL_SCROLLBARS } from '../support/scrollbars.ts';
+
+const [SERVER, CLIENT = ''] = [ETCD_RELEASES, ETCDCTL_RELEASES].map(
+  (releases) => releases.findLast(({ isMissing }) => !isMissing)?.program,
+);
+
+let etcd: RealEtcd;
+let url: string;
+let page: Page;
+
+test.use({ ...REAL_SCROLLBARS, viewport: { width: 1366, height: 650 } });
+test.skip(!hasEtcd || CLIENT === '', 'etcd is not installed');
+
+test.beforeEach(async ({ page: opened }, { tags }) => {
+  page = opened;
+  etcd = await startEtcd(tags.includes('@three') ? 3 : 1, [], SERVER);
+  [url = ''] = etcd.endpoints;
+  await expect(() => putKeys(url, ['cfg'], { value: 'replicas=3' })).toPass();
+});
+
+test.afterEach(async () => {
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
+  stopServers();
+  await etcd.stop();
+});
+
+const etcdctl = (...args: string[]) =>
+  execFileSync(
+    CLIENT,
+    [`--endpoints=${url}`, '--dial-timeout=30s', '--command-timeout=30s', ...args],
+    { encoding: 'utf8', maxBuffer: 2 ** 23 },
+  ).slice(0, -1);
+const stored = (key = 'cfg', ...flags: string[]) =>
+  etcdctl('get', key, '--print-value-only', ...flags);
+const grant = () => etcdctl('lease', 'grant', '600').split(' ')[1]?.replace(/^0+/, '') ?? '';
+
+const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).first();
+const field = (name: string) => page.getByRole('textbox', { name, exact: true });
+const dialog = () => page.getByRole('dialog');
+const result = () => page.getByRole('region', { name: 'Last command run' });
+const notice = () => page.getByRole('group', { name: 'Conflict' });
+const select = (key: string) => page.getByRole('treeitem', { name: new RegExp(`^${key}`) }).click();
+const open = async (...flags: string[]) =>
+  page.goto(await servePage('--write', '--attach', etcd.endpoints.join(), ...flags));
+
+async function expectShown(element: Locator, text: string | RegExp) {
+  await expect(element).toContainText(text);
+  await expect(element).toBeInViewport({ ratio: 0.99 });
+}
+
+async function send(name: string | RegExp, meanwhile?: () => unknown) {
+  await button(name).click();
+  await expect(dialog()).toBeVisible();
+  await meanwhile?.();
+  await button('Send command').click();
+}
+
+async function append(text: string) {
+  await field('Value').press('End');
+  await page.keyboard.type(text);
+}
+
+async function openEdit() {
+  await open();
+  await select('cfg');
+  await button('Edit').click();
+  await append(' debug=1');
+}
+
+async function fillNewKey(key: string, value: string, opener: string | RegExp = 'New key') {
+  await button(opener).click();
+  await field('Key').fill(key);
+  await field('Value').fill(value);
+}
+
+/** Holds the page's matching queries until the returned function is called. */
+async function hold(pattern: RegExp) {
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(/attached\?/, async (route) => {
+    if (pattern.test(route.request().postData() ?? '')) await released;
+    await route.continue();
+  });
+  return release;
+}
+
+test('a stale edit is refused until the user overwrites', async () => {
+  const lease = grant();
+  await openEdit();
+  await send('Put', async () => {
+    await expect(dialog()).toContainText('only if the key has not changed');
+    etcdctl('put', 'cfg', 'replicas=9', `--lease=${lease}`);
+  });
+  await expectShown(notice(), new RegExp(`has changed.*replicas=9.*Stored lease: ${lease}`));
+  await expectShown(result(), /Nothing was written.*comparison failed/s);
+  await send('Put');
+  await expectShown(result(), 'Nothing was written');
+  expect(stored()).toBe('replicas=9');
+  expect(await axeViolationsInBothThemes(page)).toEqual([]);
+  await send('Overwrite', () => expect(dialog()).toContainText("put cfg 'replicas=3 debug=1'"));
+  await expectShown(result(), 'Your value was stored');
+  await expect(field('Value')).toBeHidden();
+  expect(stored()).toBe('replicas=3 debug=1');
+});
+
+test('an edit stays in place when its key is deleted, and does not recreate it', async () => {
+  await openEdit();
+  const box = await field('Value').boundingBox();
+  etcdctl('del', 'cfg');
+  await expect(notice()).toContainText('has been deleted');
+  await expect(page.getByRole('treeitem')).toHaveCount(0);
+  await expect(field('Value')).toBeFocused();
+  expect(await field('Value').boundingBox()).toEqual(box);
+  await send('Put');
+  await expectShown(result(), 'Nothing was written');
+  expect(stored()).toBe('');
+});
+
+for (const [view, opener] of [
+  ['Keys', 'New key'],
+  ['Leases', /^Attach a key/],
+] as const)
+  test(`a new key in ${view} does not replace an existing one`, async () => {
+    grant();
+    await open();
+    await button(view).click();
+    await fillNewKey('cfg', 'new', opener);
+    await send('Put');
+    await expectShown(result(), 'Nothing was written');
+    await expectShown(notice(), /already exists.*replicas=3/);
+    await field('Key').fill('other');
+    await expect(button('Overwrite')).toBeHidden();
+    await send('Put');
+    await expectShown(result(), 'Your value was stored');
+    expect([stored(), stored('other')]).toEqual(['replicas=3', 'new']);
+  });
+
+test('Restore keeps the lease, and refuses a change that the user has not seen', async () => {
+  const lease = grant();
+  etcdctl('put', 'cfg', 'replicas=4', `--lease=${lease}`);
+  await open();
+  await select('cfg');
+  await button('History').click();
+  const restore = 'Restore the value from revision 2';
+  const expectRestored = async () => {
+    await expect(result()).toContainText('done');
+    expect(stored()).toBe('replicas=3');
+    expect(etcdctl('lease', 'timetolive', lease, '--keys')).toContain('[cfg]');
+  };
+  await send(restore);
+  await expectRestored();
+  await send(restore, () => etcdctl('put', 'cfg', 'replicas=9', '--ignore-lease'));
+  await expectShown(result(), 'Nothing was written');
+  await expectShown(notice(), 'replicas=9');
+  expect(stored()).toBe('replicas=9');
+  await send('Overwrite');
+  await expectRestored();
+});
+
+for (const reading of ['linearizable', 'serializable'])
+  test(
+    `edits in a row add up on every member, with ${reading} reads`,
+    { tag: '@three' },
+    async () => {
+      await open();
+      await page.getByRole('combobox', { name: 'Read', exact: true }).selectOption(reading);
+      await select('cfg');
+      await expect(button('Edit')).toBeEnabled();
+      // Without a poll, the page does not read the key again.
+      const release = await hold(/"look"/);
+      for (const index of [0, 1, 2]) {
+        await page.getByRole('combobox', { name: 'Endpoint' }).selectOption({ index });
+        for (const text of ['a', 'b']) {
+          await button('Edit').click();
+          await append(text);
+          await send('Put');
+          await expect(field('Value')).toBeHidden();
+        }
+      }
+      release();
+      expect(stored()).toBe('replicas=3ababab');
+      await expect(page.getByLabel('Value')).toHaveText('replicas=3ababab');
+    },
+  );
+
+test('text that is typed during a write stays, and can be put next', async () => {
+  await openEdit();
+  const release = await hold(/"agreed":true/);
+  await send('Put');
+  await append('0');
+  await expect(button('Stop')).toBeHidden();
+  release();
+  await expect(result()).toContainText('Your value was stored');
+  await send('Put');
+  await expect(field('Value')).toBeHidden();
+  expect(stored()).toBe('replicas=3 debug=10');
+});
+
+test('Cancel, Escape and an error keep the text and show the result', async () => {
+  await putKeys(
+    url,
+    Array.from({ length: 32 }, (_, i) => `k${i}`),
+  );
+  const lease = grant();
+  await open();
+  await select('cfg');
+  await fillNewKey('new', 'text');
+  await page.getByRole('combobox', { name: 'Lease' }).selectOption(lease);
+  for (const cancel of [() => button('Cancel').click(), () => dialog().press('Escape')]) {
+    await button('Put').click();
+    await cancel();
+    await expectShown(result(), 'not sent');
+  }
+  await send('Put', () => etcdctl('lease', 'revoke', lease));
+  await expectShown(result(), /failed, exit code 1.*lease not found/s);
+  await expect(field('Value')).toHaveValue('text');
+  expect(stored('new')).toBe('');
+});
+
+test('a write without a quorum has an unknown outcome', { tag: '@three' }, async () => {
+  await openEdit();
+  await page.getByRole('combobox', { name: 'Endpoint' }).selectOption({ index: 0 });
+  await send('Put', () => Promise.all([etcd.kill(1), etcd.kill(2)]));
+  await expectShown(result(), /may still be applied.*outcome unknown/s);
+  await expect(field('Value')).toHaveValue('replicas=3 debug=1');
+  expect(stored('cfg', '--consistency=s')).toBe('replicas=3');
+  await etcd.kill(0);
+  await expect(field('Value')).toBeHidden();
+  await expect(result()).toContainText('outcome unknown');
+});
+
+test('a write whose response is lost has an unknown outcome', async () => {
+  await openEdit();
+  await page.route(/attached\?/, async (route) => {
+    if (!route.request().postData()?.includes('"agreed":true')) return route.continue();
+    await route.fetch();
+    return route.abort();
+  });
+  await send('Put');
+  await expectShown(result(), 'outcome unknown');
+  await expect(notice()).toContainText('matches yours');
+  expect(stored()).toBe('replicas=3 debug=1');
+});
+
+test('a user who may only write can overwrite', async () => {
+  const { name, password } = await addRestrictedUser(url, [['WRITE', 'c', 'd']]);
+  await open(`--user=${name}:${password}`);
+  await fillNewKey('cfg', 'blind');
+  await send('Put');
+  await expectShown(result(), /failed.*permission denied/s);
+  expect(stored('cfg', `--user=root:${password}`)).toBe('replicas=3');
+  await send('Overwrite');
+  await expectShown(result(), 'Your value was stored');
+  expect(stored('cfg', `--user=root:${password}`)).toBe('blind');
+});
+
+test('a double click asks once and sends once', async () => {
+  const agreed: boolean[] = [];
+  page.on('request', (request) => {
+    const body = request.postData() ?? '';
+    if (body.includes(' del cfg')) agreed.push(body.includes('"agreed":true'));
+  });
+  await open();
+  await select('cfg');
+  const release = await hold(/"line"/);
+  await button('Delete').dblclick();
+  release();
+  // The dialog can open under the pointer between the two clicks.
+  await button('Send command').hover();
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  expect(stored()).toBe('replicas=3');
+  await button('Send command').dblclick();
+  await expectShown(result(), 'done');
+  expect(agreed).toEqual([false, true]);
+  expect(stored()).toBe('');
+});
+
+test("a deleted key's history points to etcdctl", async () => {
+  await open();
+  await select('cfg');
+  etcdctl('del', 'cfg');
+  await button('History').click();
+  await expect(page.getByRole('region', { name: 'cfg' })).toContainText('etcdctl get --rev');
+});
+
+test('the confirmation shows a long file whole, with a command that works in bash', async () => {
+  const yaml = Array.from({ length: 200 }, (_, i) => `名称${i}: {"a": '$x \\'}`).join('\n');
+  await open();
+  await fillNewKey('配置 a', yaml);
+  await button('Put').click();
+  await expect(button('Send command')).toBeInViewport({ ratio: 1 });
+  const [command = '', text] = await dialog().locator('pre').allTextContents();
+  expect(text).toBe(yaml);
+  expect(command).toContain(String.raw`put "配置 a" "名称0: {\"a\": '$x \\'}\n名称1`);
+  execFileSync('bash', ['--norc', '-c', command.replace('etcdctl', '"$0"'), CLIENT]);
+  expect(stored('配置 a')).toBe(yaml);
+});
+
+test('a request over a size limit names the limit', async () => {
+  await open();
+  await fillNewKey('big', '" '.repeat(900_000));
+  await button('Put').click();
+  await expectShown(result(), /too large.*4 MiB/s);
+  expect(stored('big')).toBe('');
+  // Without the transaction's escapes, this command has just under 1 MiB.
+  const value = '" '.repeat(349_000);
+  await field('Value').fill(value);
+  await send('Put');
+  await expect(field('Value')).toBeHidden();
+  expect(stored('big') === value).toBe(true);
+});
+
+test('a user with a colon in the name is added after a canceled attempt', async () => {
+  await open();
+  for (const name of ['More…', 'Users', 'Load users and roles']) await button(name).click();
+  const fields = page.getByRole('form', { name: 'Add user' }).getByRole('textbox');
+  await fields.first().fill('system:bob');
+  await fields.last().fill('secret');
+  await button('Add user').click();
+  await button('Cancel').click();
+  await expect(result()).toContainText('not sent');
+  await send('Add user');
+  await expect(fields.first()).toHaveValue('');
+  expect(etcdctl('user', 'list')).toBe('system:bob');
+  await addRestrictedUser(url, []);
+  expect(etcdctl('--user=system:bob', '--password=secret', 'user', 'get', 'system:bob')).toContain(
+    'User: system:bob',
+  );
+});
+
+test('an edit does not follow into another cluster at the same address', async () => {
+  await openEdit();
+  await page.route(/attached\?/, async (route) => {
+    if (!route.request().postData()?.includes('"look"')) return route.continue();
+    const body = await (await route.fetch()).text();
+    return route.fulfill({ body: body.replace('"id":"', '"id":"f') });
+  });
+  await expect(field('Value')).toBeHidden();
+});

@@ -1,0 +1,28 @@
+import type { ComponentProps, JSX } from 'react';
+import { englishData } from '#i18n/en/data.ts';
+import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
+
+export const COMMAND_CHARACTERS_MAX = 500;
+const LINES_MAX = 16;
+
+/** Shows the start of a command. Each word is an element, so a whole value would slow typing. */
+export function ShortCommand({
+  line,
+  ...rest
+}: { readonly line: string } & ComponentProps<'code'>): JSX.Element {
+  const messages = useMessages(englishData);
+  const start = line
+    .slice(0, COMMAND_CHARACTERS_MAX)
+    .replace(/[\ud800-\udbff]$/, '')
+    .split('\n', LINES_MAX)
+    .join('\n');
+  return (
+    <>
+      <code {...rest}>
+        <CommandLine line={start === line ? line : `${start}…`} />
+      </code>
+      {start !== line && <span className="quiet">{messages.shortened}</span>}
+    </>
+  );
+}

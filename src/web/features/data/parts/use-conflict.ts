@@ -1,0 +1,75 @@
+/** Hooks that relate a put to the stored version of its key. */
+
+import { MICROS_PER_SECOND } from '#base/brand.ts';
+import { EMPTY_BYTES, equalBytes, toHex, type Bytes } from '#base/bytes.ts';
+import type { StoredKey } from '#protocol/data/data.ts';
+import { useData, useDataMember, useIsRealCluster } from '#web/features/data/parts/use-data.ts';
+import { useSettled } from '#web/features/data/parts/use-keys.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import type { RunState } from '#web/store/data-state.ts';
+
+/** A key is looked up once the user has stopped typing its name for this long. */
+const LOOKUP_DELAY_MS = 300;
+/** After this time, reads win over the user's own write. The cluster may have been restored. */
+const CATCH_UP_MICROS = 30 * MICROS_PER_SECOND;
+
+export interface Conflict {
+  readonly type: 'changed' | 'deleted' | 'exists' | 'unexplained';
+  readonly stored?: StoredKey;
+}
+
+/**
+ * Follows a key, and returns how it differs from the version that the user started from.
+ * @param base has a value if the revision may come from another branch of a simulated run
+ * @param run the latest attempt to put the key
+ */
+export function useConflict(
+  key: Bytes,
+  base: { readonly modRevision: number; readonly value?: Bytes },
+  run: RunState | undefined,
+): Conflict | undefined {
+  const member = useDataMember()?.name;
+  const isReal = useIsRealCluster();
+  const id = toHex(key);
+  const isSettled = useSettled(id, LOOKUP_DELAY_MS) === id;
+  const isRejected = run?.outcome?.type === 'conflict';
+  const answer = useData(
+    member === undefined || id === '' || !isSettled
+      ? undefined
+      : { type: 'range', member, key, rangeEnd: EMPTY_BYTES, revision: 0, limit: 1 },
+    'store',
+    isRejected ? run.id : 0,
+  );
+  const fallback = isRejected ? ({ type: 'unexplained' } as const) : undefined;
+  if (answer === undefined || answer.error !== undefined) return fallback;
+  // A member that lags behind has no news about the key.
+  if (isReal && !isRejected && answer.revision < base.modRevision) return undefined;
+  const [stored] = answer.keys;
+  if (stored === undefined) return base.modRevision === 0 ? fallback : { type: 'deleted' };
+  if (base.modRevision === 0) return { type: 'exists', stored };
+  const isSame =
+    stored.modRevision === base.modRevision &&
+    (isReal || equalBytes(stored.value, base.value ?? stored.value));
+  return isSame ? fallback : { type: 'changed', stored };
+}
+
+export type KeyVersion = Pick<StoredKey, 'key' | 'value' | 'size' | 'lease' | 'modRevision'>;
+
+/** Returns the user's own write to a key until the page's reads catch up, and then `read`. */
+export function useNewestVersion(read: KeyVersion): KeyVersion {
+  const { put, outcome } =
+    useAppState(({ data, frame }) =>
+      data.runs.findLast(
+        (run) =>
+          run.outcome?.type === 'stored' &&
+          run.put !== undefined &&
+          equalBytes(run.put.key, read.key) &&
+          run.versions.some(({ at }) => frame !== undefined && frame.now - at < CATCH_UP_MICROS),
+      ),
+    ) ?? {};
+  // A deleted key has no revision to compare with.
+  if (put === undefined || outcome?.type !== 'stored' || read.modRevision === 0) return read;
+  return outcome.revision > read.modRevision
+    ? { ...put, size: put.value.length, modRevision: outcome.revision }
+    : read;
+}
