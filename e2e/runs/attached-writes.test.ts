@@ -247,6 +247,9 @@ test('a write whose response is lost has an unknown outcome', async () => {
   await send('Put');
   await expectShown(result(), 'outcome unknown');
   await expect(notice()).toContainText('matches yours');
+  await button('Put').click();
+  await button('Cancel').click();
+  await expectShown(result(), /earlier attempt is unknown.*not sent/s);
   expect(stored()).toBe('replicas=3 debug=1');
 });
 
@@ -303,6 +306,17 @@ test('the confirmation shows a long file whole, with a command that works in bas
   expect(command).toContain(String.raw`put "配置 a" "名称0: {\"a\": '$x \\'}\n名称1`);
   execFileSync('bash', ['--norc', '-c', command.replace('etcdctl', '"$0"'), CLIENT]);
   expect(stored('配置 a')).toBe(yaml);
+});
+
+test('a conflict in a long file shows the first changed line', async () => {
+  const yaml = Array.from({ length: 60 }, (_, i) => `line${i + 1}: old`).join('\n');
+  const theirs = yaml.replace('36: old', '36: new');
+  etcdctl('put', 'cfg', yaml);
+  await openEdit();
+  await send('Put', () => etcdctl('put', 'cfg', theirs));
+  await expectShown(notice(), 'in line 36');
+  await expect(notice().getByText('line36: new', { exact: true })).toBeInViewport();
+  expect(stored()).toBe(theirs);
 });
 
 test('a request over a size limit names the limit', async () => {

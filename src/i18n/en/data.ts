@@ -50,8 +50,10 @@ export const englishData = defineNamespace('data', {
     notWritten: 'Nothing was written.',
     unknown:
       'The outcome is unknown. The change may have been applied, or may still be applied. Check before you try again.',
+    earlierUnknown:
+      'This attempt changed nothing, but the outcome of your earlier attempt is unknown.',
     denied:
-      'Nothing was written. Checking for a conflict needs read permission. If you have only write permission, use Overwrite.',
+      'Nothing was written. You need both read and write permission for this key. Overwrite needs only write permission.',
     tooLarge: (mebibytes: number): string =>
       `Nothing was written, because the request is too large. etcd’s default limit is 1.5 MiB (--max-request-bytes), and this page’s limit for a command is ${mebibytes} MiB.`,
   },
@@ -63,9 +65,10 @@ export const englishData = defineNamespace('data', {
     exists: 'This key already exists.',
     unexplained: 'This key was created, changed or deleted before your write arrived.',
     stored: (revision: number): string => `Stored value (revision ${revision}):`,
-    same: (revision: number): string => `The stored value (revision ${revision}) matches yours.`,
+    same: 'Its value matches yours.',
     empty: (revision: number): string => `The stored value (revision ${revision}) is empty.`,
     lease: (lease: string): string => `Stored lease: ${lease}`,
+    firstChange: (line: number): string => `The first change is in line ${line}.`,
     overwrite: 'Overwrite',
   },
   lastLine: 'Last command run',

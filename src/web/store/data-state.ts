@@ -1,5 +1,6 @@
 /** State of the data views: the open view and the commands they have run. */
 
+import { equalBytes } from '#base/bytes.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import type { ConditionalPut } from '#protocol/data/key-commands.ts';
 import type { ChangeOutcome } from '#protocol/remote.ts';
@@ -40,6 +41,16 @@ export function statusOf({ output: { busy, code = 0 }, outcome }: RunState): Run
   const type = outcome?.type;
   if (type === 'conflict' || type === 'unknown' || type === 'not-sent') return type;
   return code === 0 ? 'ok' : 'failed';
+}
+
+/** Returns whether a command repeats an attempt that may have been applied, or still may be. */
+export function followsUnknown({ runs }: DataState, { id, line, put }: RunState): boolean {
+  const isSameChange = (other: RunState): boolean =>
+    put === undefined
+      ? other.line === line
+      : other.put?.modRevision === put.modRevision && equalBytes(other.put.key, put.key);
+  const statuses = runs.filter((run) => run.id <= id && isSameChange(run)).map(statusOf);
+  return statuses.lastIndexOf('unknown') > statuses.lastIndexOf('ok');
 }
 
 export interface DataState {

@@ -101,6 +101,7 @@ function OpenForm({
   const line = isReal
     ? compareAndSwapLine(etcdctl, { ...put, value: utf8(value.slice(0, COMMAND_CHARACTERS_MAX)) })
     : simulatedLine(etcdctl, put, ttl);
+  const isInResult = attempt?.line.startsWith(line.slice(0, COMMAND_CHARACTERS_MAX)) === true;
   const send = (isOverwrite: boolean): void => {
     if (attempt?.output.busy === true) return;
     const runId = commands.put({ ...put, isOverwrite });
@@ -184,7 +185,7 @@ function OpenForm({
         </Row>
       </Row>
       <PutStatus put={put} conflict={conflict} run={attempt} onOverwrite={() => send(true)} />
-      {line !== attempt?.line && <ShortCommand className="line-preview" line={line} />}
+      {!isInResult && <ShortCommand className="line-preview" line={line} />}
     </Card>
   );
 }

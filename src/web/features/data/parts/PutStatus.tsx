@@ -1,46 +1,15 @@
 /** Shows the result of a put, its conflict with the stored key, and the button that overwrites. */
 
 import type { JSX } from 'react';
-import { equalBytes } from '#base/bytes.ts';
 import { englishData } from '#i18n/en/data.ts';
-import { showBytes } from '#protocol/data/byte-text.ts';
-import type { StoredKey } from '#protocol/data/data.ts';
+import { ConflictNotice } from '#web/features/data/parts/ConflictNotice.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { useConflict, type Conflict } from '#web/features/data/parts/use-conflict.ts';
 import { useIsRealCluster, useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import { Card } from '#web/shared/components/Card.tsx';
 import { Stack } from '#web/shared/components/Flex.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import type { RemotePut, RunState } from '#web/store/data-state.ts';
-
-function StoredValue({
-  stored,
-  put,
-}: {
-  readonly stored: StoredKey;
-  readonly put: RemotePut;
-}): JSX.Element {
-  const { conflict: messages, keys } = useMessages(englishData);
-  const isCut = stored.value.length < stored.size;
-  const isSame = !isCut && equalBytes(stored.value, put.value);
-  return (
-    <>
-      <p>
-        {(isSame ? messages.same : stored.size === 0 ? messages.empty : messages.stored)(
-          stored.modRevision,
-        )}
-      </p>
-      {stored.size > 0 && (
-        <pre className="value" tabIndex={0}>
-          {showBytes(stored.value)}
-        </pre>
-      )}
-      {isCut && <p>{keys.cut}</p>}
-      {stored.lease !== put.lease && <p>{messages.lease(stored.lease || keys.noLease)}</p>}
-    </>
-  );
-}
 
 interface PutStatusProps {
   readonly put: RemotePut;
@@ -64,12 +33,7 @@ export function PutStatus({
   return (
     <Stack gap={6} className="put-status">
       <RunLine run={run} />
-      {conflict !== undefined && (
-        <Card padding="compact" tone="warning" gap={4} role="group" aria-label={messages.title}>
-          <strong role="status">{messages[conflict.type]}</strong>
-          {conflict.stored !== undefined && <StoredValue stored={conflict.stored} put={put} />}
-        </Card>
-      )}
+      {conflict !== undefined && <ConflictNotice conflict={conflict} put={put} />}
       {offersOverwrite && (
         <Button variant="danger" className="data-start" onClick={onOverwrite}>
           {messages.overwrite}

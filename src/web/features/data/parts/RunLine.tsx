@@ -5,8 +5,8 @@ import { englishData, type DataMessages } from '#i18n/en/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
-import { statusOf, type RunState } from '#web/store/data-state.ts';
-import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { followsUnknown, statusOf, type RunState } from '#web/store/data-state.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { QUERY_MIB_MAX } from '#protocol/remote.ts';
 import { ShortCommand } from '#web/features/data/parts/ShortCommand.tsx';
 import { useIsRealCluster } from '#web/features/data/parts/use-data.ts';
@@ -16,10 +16,15 @@ import { useRevealResult } from '#web/features/data/parts/use-reveal-result.ts';
 const SHOWN_MAX = 4000;
 
 /** Says in a sentence how a change to a real cluster ended. */
-function describeOutcome(run: RunState, { outcome: messages }: DataMessages): string | undefined {
+function describeOutcome(
+  run: RunState,
+  isRetry: boolean,
+  { outcome: messages }: DataMessages,
+): string | undefined {
   const { outcome, put } = run;
   if (outcome?.type === 'unknown') return messages.unknown;
   if (outcome?.type === 'too-large') return messages.tooLarge(QUERY_MIB_MAX);
+  if (isRetry && !run.output.busy) return messages.earlierUnknown;
   if (put === undefined || run.output.busy) return undefined;
   if (outcome?.type === 'stored') return messages.stored(outcome.revision);
   if (outcome?.type === 'denied' && put.isOverwrite !== true) return messages.denied;
@@ -41,11 +46,14 @@ export function RunLine({
   const messages = useMessages(englishData);
   const { stopRun } = useActions();
   const isReal = useIsRealCluster();
+  const isRetry = useAppState(
+    ({ data }) => isReal && run !== undefined && followsUnknown(data, run),
+  );
   const ref = useRevealResult(isReal && run !== undefined && needsAttention(run) ? run : undefined);
   if (run === undefined) return null;
   const { busy, code = 0 } = run.output;
   const state = statusOf(run);
-  const sentence = describeOutcome(run, messages);
+  const sentence = describeOutcome(run, isRetry, messages);
   // The sentence replaces a transaction's SUCCESS or FAILURE.
   const isQuiet = (quiet || run.put !== undefined) && code === 0;
   const text = isQuiet && !busy ? '' : outputText(run.output).slice(0, SHOWN_MAX);

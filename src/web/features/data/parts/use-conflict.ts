@@ -16,11 +16,12 @@ const CATCH_UP_MICROS = 30 * MICROS_PER_SECOND;
 export interface Conflict {
   readonly type: 'changed' | 'deleted' | 'exists' | 'unexplained';
   readonly stored?: StoredKey;
+  /** The value that the user started from. */
+  readonly before?: Bytes | undefined;
 }
 
 /**
  * Follows a key, and returns how it differs from the version that the user started from.
- * @param base has a value if the revision may come from another branch of a simulated run
  * @param run the latest attempt to put the key
  */
 export function useConflict(
@@ -47,10 +48,11 @@ export function useConflict(
   const [stored] = answer.keys;
   if (stored === undefined) return base.modRevision === 0 ? fallback : { type: 'deleted' };
   if (base.modRevision === 0) return { type: 'exists', stored };
+  // Another branch of a simulated run can have a different value at the same revision.
   const isSame =
     stored.modRevision === base.modRevision &&
     (isReal || equalBytes(stored.value, base.value ?? stored.value));
-  return isSame ? fallback : { type: 'changed', stored };
+  return isSame ? fallback : { type: 'changed', stored, before: base.value };
 }
 
 export type KeyVersion = Pick<StoredKey, 'key' | 'value' | 'size' | 'lease' | 'modRevision'>;
