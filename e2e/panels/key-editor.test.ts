@@ -50,6 +50,12 @@ test('Edit starts from a restored value if typing left no change', async ({ page
   await expect(valueOf(page)).toHaveValue('1');
 });
 
+test('rewinding under an edit does not report a deletion', async ({ page }) => {
+  await button(page, 'Edit').click();
+  await page.getByRole('slider').first().press('Home');
+  await expect(page.getByRole('group', { name: 'Conflict' })).toContainText('store is older');
+});
+
 test('Restore keeps the lease', async ({ page, playground }) => {
   await button(page, 'History').click();
   await button(page, /^Restore/).click();

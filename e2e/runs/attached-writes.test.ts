@@ -92,6 +92,14 @@ async function hold(pattern: RegExp) {
   return release;
 }
 
+async function loseResponses() {
+  await page.route(/attached\?/, async (route) => {
+    if (!route.request().postData()?.includes('"agreed":true')) return route.continue();
+    await route.fetch();
+    return route.abort();
+  });
+}
+
 test('a stale edit is refused until the user overwrites', async () => {
   const lease = grant();
   await openEdit();
@@ -198,7 +206,7 @@ test('text that is typed during a write stays, and can be put next', async () =>
   await append('0');
   await expect(button('Stop')).toBeHidden();
   release();
-  await expect(result()).toContainText('Your value was stored');
+  await expect(result()).toContainText('The text above has not been sent');
   await send('Put');
   await expect(field('Value')).toBeHidden();
   expect(stored()).toBe('replicas=3 debug=10');
@@ -239,11 +247,7 @@ test('a write without a quorum has an unknown outcome', { tag: '@three' }, async
 
 test('a write whose response is lost has an unknown outcome', async () => {
   await openEdit();
-  await page.route(/attached\?/, async (route) => {
-    if (!route.request().postData()?.includes('"agreed":true')) return route.continue();
-    await route.fetch();
-    return route.abort();
-  });
+  await loseResponses();
   await send('Put');
   await expectShown(result(), 'outcome unknown');
   await expect(notice()).toContainText('matches yours');
@@ -349,6 +353,28 @@ test('a user with a colon in the name is added after a canceled attempt', async 
   expect(etcdctl('--user=system:bob', '--password=secret', 'user', 'get', 'system:bob')).toContain(
     'User: system:bob',
   );
+});
+
+test('the roles reload after an unknown outcome, and the form keeps its text', async () => {
+  await open();
+  for (const name of ['More…', 'Users', 'Load users and roles']) await button(name).click();
+  const role = page.getByRole('form', { name: 'Add role' }).getByRole('textbox');
+  await role.fill('ops');
+  await loseResponses();
+  await send('Add role');
+  await expect(page.getByRole('listitem', { name: 'ops' })).toBeVisible();
+  await expectShown(result(), 'outcome unknown');
+  await expect(role).toHaveValue('ops');
+  expect(etcdctl('role', 'list')).toBe('ops');
+});
+
+test('returning to the keys does not scroll to an earlier read', async () => {
+  await open();
+  await page.getByRole('combobox', { name: 'Read', exact: true }).selectOption('linearizable');
+  await expect(page.getByText('A quorum confirmed')).toBeVisible();
+  for (const view of ['Leases', 'Keys']) await button(view).click();
+  await expect(page.getByRole('treeitem')).toContainText('replicas=3');
+  expect(await page.locator('.attached').evaluate(({ scrollTop }) => scrollTop)).toBe(0);
 });
 
 test('an edit does not follow into another cluster at the same address', async () => {

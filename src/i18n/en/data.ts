@@ -47,6 +47,7 @@ export const englishData = defineNamespace('data', {
   shortened: '(command shortened)',
   outcome: {
     stored: (revision: number): string => `Your value was stored at revision ${revision}.`,
+    previousStored: 'Your previous write was stored. The text above has not been sent.',
     notWritten: 'Nothing was written.',
     unknown:
       'The outcome is unknown. The change may have been applied, or may still be applied. Check before you try again.',
@@ -62,6 +63,7 @@ export const englishData = defineNamespace('data', {
     below: 'Conflict: see below',
     changed: 'This key has changed since you started.',
     deleted: 'This key has been deleted since you started.',
+    behind: 'This member’s store is older than the version that you started from.',
     exists: 'This key already exists.',
     unexplained: 'This key was created, changed or deleted before your write arrived.',
     stored: (revision: number): string => `Stored value (revision ${revision}):`,

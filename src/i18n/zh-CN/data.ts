@@ -34,6 +34,7 @@ export const messages: DataMessages = {
   shortened: '（命令过长，只显示开头）',
   outcome: {
     stored: (revision) => `你的值已写入，修订版本为 ${revision}。`,
+    previousStored: '上一次写入已成功。上面的文本还没有发送。',
     notWritten: '没有写入任何内容。',
     unknown: '结果未知。这次修改可能已经生效，也可能稍后生效。重试之前请先确认。',
     earlierUnknown: '这次尝试没有修改任何内容，但之前那次尝试的结果未知。',
@@ -46,6 +47,7 @@ export const messages: DataMessages = {
     below: '有冲突，见下方',
     changed: '在你开始操作之后，这个键已被修改。',
     deleted: '在你开始操作之后，这个键已被删除。',
+    behind: '该成员的存储比你开始操作时的版本旧。',
     exists: '这个键已经存在。',
     unexplained: '在你的写入到达之前，这个键已被创建、修改或删除。',
     stored: (revision) => `已存储的值（修订版本 ${revision}）：`,

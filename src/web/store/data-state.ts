@@ -20,6 +20,7 @@ export interface RemotePut extends ConditionalPut {
 export interface RunPurpose {
   /** Set if the command puts a key on a real cluster. */
   readonly put?: RemotePut;
+  readonly deletesKey?: true;
   /** Set if the command starts a member's process instead of sending a request. */
   readonly startsMember?: true;
 }

@@ -158,7 +158,7 @@ export function KeyDetail({
             variant="danger"
             disabled={isGone}
             onClick={() => {
-              run(deleteLine(etcdctl, stored.key));
+              run(deleteLine(etcdctl, stored.key), { deletesKey: true });
             }}
           >
             {messages.keys.remove}
@@ -174,7 +174,7 @@ export function KeyDetail({
       {part === 'history' && result?.put?.isRestore === true && statusOf(result) !== 'ok' ? (
         <RestoreStatus run={result} put={result.put} />
       ) : (
-        <RunLine run={result} />
+        <RunLine run={result} isBelowDraft={part === 'edit'} />
       )}
       {part === 'history' && (
         <KeyHistory

@@ -34,14 +34,19 @@ function describeOutcome(
 /** Other successes do not scroll, so that the user keeps their place in a long list. */
 const needsAttention = (run: RunState): boolean =>
   !run.output.busy &&
-  (run.view === 'keys' || run.put !== undefined || ['failed', 'unknown'].includes(statusOf(run)));
+  (run.deletesKey === true ||
+    run.put !== undefined ||
+    ['failed', 'unknown'].includes(statusOf(run)));
 
 export function RunLine({
   run,
   quiet = false,
+  isBelowDraft = false,
 }: {
   readonly run: RunState | undefined;
   readonly quiet?: boolean;
+  /** Whether the form above holds newer text, which must not seem to be stored. */
+  readonly isBelowDraft?: boolean;
 }): JSX.Element | null {
   const messages = useMessages(englishData);
   const { stopRun } = useActions();
@@ -53,7 +58,10 @@ export function RunLine({
   if (run === undefined) return null;
   const { busy, code = 0 } = run.output;
   const state = statusOf(run);
-  const sentence = describeOutcome(run, isRetry, messages);
+  const sentence =
+    isBelowDraft && state === 'ok'
+      ? messages.outcome.previousStored
+      : describeOutcome(run, isRetry, messages);
   // The sentence replaces a transaction's SUCCESS or FAILURE.
   const isQuiet = (quiet || run.put !== undefined) && code === 0;
   const text = isQuiet && !busy ? '' : outputText(run.output).slice(0, SHOWN_MAX);

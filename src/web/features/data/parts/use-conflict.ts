@@ -14,8 +14,8 @@ const LOOKUP_DELAY_MS = 300;
 const CATCH_UP_MICROS = 30 * MICROS_PER_SECOND;
 
 export interface Conflict {
-  readonly type: 'changed' | 'deleted' | 'exists' | 'unexplained';
-  readonly stored?: StoredKey;
+  readonly type: 'changed' | 'deleted' | 'exists' | 'behind' | 'unexplained';
+  readonly stored?: StoredKey | undefined;
   /** The value that the user started from. */
   readonly before?: Bytes | undefined;
 }
@@ -43,9 +43,10 @@ export function useConflict(
   );
   const fallback = isRejected ? ({ type: 'unexplained' } as const) : undefined;
   if (answer === undefined || answer.error !== undefined) return fallback;
-  // A member that lags behind has no news about the key.
-  if (isReal && !isRejected && answer.revision < base.modRevision) return undefined;
   const [stored] = answer.keys;
+  // The member lags or the run was rewound. A real cluster's comparison may still succeed.
+  if (answer.revision < base.modRevision)
+    return isReal && !isRejected ? undefined : { type: 'behind', stored };
   if (stored === undefined) return base.modRevision === 0 ? fallback : { type: 'deleted' };
   if (base.modRevision === 0) return { type: 'exists', stored };
   // Another branch of a simulated run can have a different value at the same revision.

@@ -1,6 +1,6 @@
 /** Manages users, roles and permissions, and toggles authentication. */
 
-import { useState, type JSX, type SubmitEvent } from 'react';
+import { useState, type Dispatch, type JSX, type SetStateAction, type SubmitEvent } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
 import type { AuthQueryResult, AuthQuery, RoleView } from '#protocol/data/data.ts';
@@ -117,17 +117,31 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
   );
 }
 
-function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: string }): JSX.Element {
+const NOTHING_TYPED = { name: '', password: '', role: '' };
+type Typed = typeof NOTHING_TYPED;
+
+interface UsersProps {
+  readonly auth: AuthQueryResult;
+  readonly as: string;
+  /** The forms' text, which outlives a reload of the users. */
+  readonly typed: Typed;
+  readonly setTyped: Dispatch<SetStateAction<Typed>>;
+}
+
+function Users({ auth, as, typed, setTyped }: UsersProps): JSX.Element {
   const messages = useMessages(englishData);
   const { writes } = useFlags();
   const { run } = useAuthLines(as);
-  const [name, setName] = useState('');
-  const [password, setPassword] = useState('');
-  const [role, setRole] = useState('');
+  const { name, password, role } = typed;
+  const setField = (field: keyof Typed) => (text: string) => setTyped({ ...typed, [field]: text });
   const isReal = useIsRealCluster();
   const { onRunSuccess } = useActions();
-  const clearAfter = (id: number, clear: () => void): void =>
-    isReal ? onRunSuccess(id, clear) : clear();
+  const clearAfter = (id: number, cleared: Partial<Typed>): void => {
+    // The user may have started on the next name by then.
+    const clear = (): void => setTyped((now) => (now === typed ? { ...now, ...cleared } : now));
+    if (isReal) onRunSuccess(id, clear);
+    else clear();
+  };
   return (
     <>
       <h3>{messages.users.users}</h3>
@@ -197,17 +211,22 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
           aria-label={messages.users.addUser}
           onSubmit={(event) => {
             event.preventDefault();
-            clearAfter(run('user', 'add', ...newUserWords(name, password)), () => {
-              setName('');
-              setPassword('');
+            clearAfter(run('user', 'add', ...newUserWords(name, password)), {
+              name: '',
+              password: '',
             });
           }}
         >
-          <TextField label={messages.users.name} value={name} onChange={setName} required />
+          <TextField
+            label={messages.users.name}
+            value={name}
+            onChange={setField('name')}
+            required
+          />
           <TextField
             label={messages.users.password}
             value={password}
-            onChange={setPassword}
+            onChange={setField('password')}
             required
           />
           <Button type="submit">{messages.users.addUser}</Button>
@@ -229,10 +248,15 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
           aria-label={messages.users.addRole}
           onSubmit={(event) => {
             event.preventDefault();
-            clearAfter(run('role', 'add', ...operands(role)), () => setRole(''));
+            clearAfter(run('role', 'add', ...operands(role)), { role: '' });
           }}
         >
-          <TextField label={messages.users.role} value={role} onChange={setRole} required />
+          <TextField
+            label={messages.users.role}
+            value={role}
+            onChange={setField('role')}
+            required
+          />
           <Button type="submit">{messages.users.addRole}</Button>
         </Row>
       )}
@@ -242,7 +266,7 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
 
 /**
  * Returns the auth query. It runs automatically with access to internals, where it is free.
- * Otherwise it runs on request and after each successful command.
+ * Otherwise it runs on request and after each command that may have changed something.
  */
 function useQuery(): {
   readonly query: AuthQuery | undefined;
@@ -252,7 +276,9 @@ function useQuery(): {
   const member = useDataMember()?.name;
   const [times, setTimes] = useState(0);
   const done = useAppState(
-    ({ data }) => data.runs.filter((run) => run.view === 'users' && statusOf(run) === 'ok').length,
+    ({ data }) =>
+      data.runs.filter((run) => run.view === 'users' && ['ok', 'unknown'].includes(statusOf(run)))
+        .length,
   );
   if (internals)
     return { query: member === undefined ? undefined : { type: 'auth', member }, again: undefined };
@@ -270,11 +296,13 @@ export function UsersView(): JSX.Element {
   const { writes, shell } = useFlags();
   const isReal = useIsRealCluster();
   const query = useQuery();
+  const [typed, setTyped] = useState(NOTHING_TYPED);
   const [as, setAs] = useState('');
   const { run } = useAuthLines(as);
   const { last } = useViewCommands('users');
   const cursors = useCursors<number>();
   const auth = useData(query.query && { ...query.query, offset: cursors.current ?? 0 }, 'time');
+  const isLoaded = auth !== undefined && auth.error === undefined;
   return (
     <div className="data-view scroll">
       <p className="quiet">{messages.users.explained}</p>
@@ -298,26 +326,27 @@ export function UsersView(): JSX.Element {
         </Card>
       )}
       {auth?.error !== undefined && <p className="data-error">{auth.error}</p>}
-      {isReal && (auth === undefined || auth.error !== undefined) && <RunLine run={last} />}
-      {auth !== undefined && auth.error === undefined && (
+      {isLoaded && (
+        <Card padding="compact" tone="muted">
+          <Row lineGap={4} wrap className="watcher-head">
+            <strong role="status">{auth.enabled ? messages.users.on : messages.users.off}</strong>
+            {writes && (
+              <Button
+                onClick={() => {
+                  run('auth', auth.enabled ? 'disable' : 'enable');
+                }}
+              >
+                {auth.enabled ? messages.users.disable : messages.users.enable}
+              </Button>
+            )}
+          </Row>
+        </Card>
+      )}
+      {(isLoaded || isReal) && <RunLine run={last} />}
+      {isLoaded && (
         <>
-          <Card padding="compact" tone="muted">
-            <Row lineGap={4} wrap className="watcher-head">
-              <strong role="status">{auth.enabled ? messages.users.on : messages.users.off}</strong>
-              {writes && (
-                <Button
-                  onClick={() => {
-                    run('auth', auth.enabled ? 'disable' : 'enable');
-                  }}
-                >
-                  {auth.enabled ? messages.users.disable : messages.users.enable}
-                </Button>
-              )}
-            </Row>
-          </Card>
-          <RunLine run={last} />
           <Pager cursors={cursors} next={auth.next} />
-          <Users auth={auth} as={as} />
+          <Users auth={auth} as={as} typed={typed} setTyped={setTyped} />
         </>
       )}
     </div>
