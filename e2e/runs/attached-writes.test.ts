@@ -210,6 +210,8 @@ test('text that is typed during a write stays, and can be put next', async () =>
   await send('Put');
   await expect(field('Value')).toBeHidden();
   expect(stored()).toBe('replicas=3 debug=10');
+  await button('Edit').click();
+  await expect(result()).toContainText('Your value was stored');
 });
 
 test('Cancel, Escape and an error keep the text and show the result', async () => {
@@ -346,8 +348,12 @@ test('a user with a colon in the name is added after a canceled attempt', async 
   await button('Add user').click();
   await button('Cancel').click();
   await expect(result()).toContainText('not sent');
+  const release = await hold(/"agreed":true/);
   await send('Add user');
+  await field('Role').fill('next');
+  release();
   await expect(fields.first()).toHaveValue('');
+  await expect(field('Role')).toHaveValue('next');
   expect(etcdctl('user', 'list')).toBe('system:bob');
   await addRestrictedUser(url, []);
   expect(etcdctl('--user=system:bob', '--password=secret', 'user', 'get', 'system:bob')).toContain(

@@ -24,7 +24,12 @@ import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { useNewestVersion, type KeyVersion } from '#web/features/data/parts/use-conflict.ts';
 import { statusOf, type RunState } from '#web/store/data-state.ts';
 import { useValue } from '#web/features/data/parts/use-keys.ts';
-import { useActions, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
+import {
+  useActions,
+  useAppState,
+  useMessages,
+  usePage,
+} from '#web/shared/hooks/playground-context.ts';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 import { revealElement } from '#web/shared/hooks/host-page.ts';
 
@@ -71,6 +76,7 @@ export function KeyDetail({
   const [showsHistory, setShowsHistory] = useState(false);
   const form = editFormOf(stored.key);
   const hasDraft = useIsFormOpen(form);
+  const isEdited = useAppState(({ drafts }) => ifEdited(drafts.puts[form]) !== undefined);
   const part = showsHistory ? 'history' : hasDraft ? 'edit' : 'value';
   const newest = useNewestVersion(isGone ? { ...whole, modRevision: 0 } : whole);
   const obstacle = writes && !hasDraft ? whyNotEditable(newest, messages) : undefined;
@@ -174,7 +180,7 @@ export function KeyDetail({
       {part === 'history' && result?.put?.isRestore === true && statusOf(result) !== 'ok' ? (
         <RestoreStatus run={result} put={result.put} />
       ) : (
-        <RunLine run={result} isBelowDraft={part === 'edit'} />
+        <RunLine run={result} isBelowDraft={part === 'edit' && isEdited} />
       )}
       {part === 'history' && (
         <KeyHistory

@@ -5,6 +5,7 @@ import { equalBytes, type Bytes } from '#base/bytes.ts';
 import { englishData } from '#i18n/en/data.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';
 import type { ConditionalPut } from '#protocol/data/key-commands.ts';
+import { firstChangedLine } from '#web/features/data/parts/first-changed-line.ts';
 import type { Conflict } from '#web/features/data/parts/use-conflict.ts';
 import { Card } from '#web/shared/components/Card.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -20,8 +21,7 @@ function StoredText({
   const { conflict: messages } = useMessages(englishData);
   const text = showBytes(value);
   const lines = text.split(/(?<=\n)/);
-  const oldLines = showBytes(before).split(/(?<=\n)/);
-  const first = lines.length > 1 ? lines.findIndex((line, at) => line !== oldLines[at]) : -1;
+  const first = firstChangedLine(showBytes(before), text);
   const changed = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     changed.current?.parentElement?.scrollTo(0, changed.current.offsetTop);

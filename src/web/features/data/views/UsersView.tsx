@@ -136,9 +136,10 @@ function Users({ auth, as, typed, setTyped }: UsersProps): JSX.Element {
   const setField = (field: keyof Typed) => (text: string) => setTyped({ ...typed, [field]: text });
   const isReal = useIsRealCluster();
   const { onRunSuccess } = useActions();
-  const clearAfter = (id: number, cleared: Partial<Typed>): void => {
+  const clearAfter = (id: number, field: 'name' | 'role', cleared: Partial<Typed>): void => {
     // The user may have started on the next name by then.
-    const clear = (): void => setTyped((now) => (now === typed ? { ...now, ...cleared } : now));
+    const clear = (): void =>
+      setTyped((now) => (now[field] === typed[field] ? { ...now, ...cleared } : now));
     if (isReal) onRunSuccess(id, clear);
     else clear();
   };
@@ -211,7 +212,7 @@ function Users({ auth, as, typed, setTyped }: UsersProps): JSX.Element {
           aria-label={messages.users.addUser}
           onSubmit={(event) => {
             event.preventDefault();
-            clearAfter(run('user', 'add', ...newUserWords(name, password)), {
+            clearAfter(run('user', 'add', ...newUserWords(name, password)), 'name', {
               name: '',
               password: '',
             });
@@ -248,7 +249,7 @@ function Users({ auth, as, typed, setTyped }: UsersProps): JSX.Element {
           aria-label={messages.users.addRole}
           onSubmit={(event) => {
             event.preventDefault();
-            clearAfter(run('role', 'add', ...operands(role)), { role: '' });
+            clearAfter(run('role', 'add', ...operands(role)), 'role', { role: '' });
           }}
         >
           <TextField
