@@ -323,6 +323,10 @@ test('a conflict in a long file shows the first changed line', async () => {
   await expectShown(notice(), 'in line 36');
   await expect(notice().getByText('line36: new', { exact: true })).toBeInViewport();
   expect(stored()).toBe(theirs);
+  etcdctl('put', 'cfg', yaml.slice(0, yaml.indexOf('line50')));
+  await expect(notice()).toContainText('at the end of the value');
+  etcdctl('put', 'cfg', `${yaml}\r`);
+  await expect(notice()).toHaveText(/\\x0d$/);
 });
 
 test('a request over a size limit names the limit', async () => {
@@ -353,6 +357,7 @@ test('a user with a colon in the name is added after a canceled attempt', async 
   await field('Role').fill('next');
   release();
   await expect(fields.first()).toHaveValue('');
+  await expect(fields.last()).toHaveValue('');
   await expect(field('Role')).toHaveValue('next');
   expect(etcdctl('user', 'list')).toBe('system:bob');
   await addRestrictedUser(url, []);

@@ -71,6 +71,7 @@ export const englishData = defineNamespace('data', {
     empty: (revision: number): string => `The stored value (revision ${revision}) is empty.`,
     lease: (lease: string): string => `Stored lease: ${lease}`,
     firstChange: (line: number): string => `The first change is in line ${line}.`,
+    endChanged: 'The change is at the end of the value.',
     overwrite: 'Overwrite',
   },
   lastLine: 'Last command run',

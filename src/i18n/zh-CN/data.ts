@@ -55,6 +55,7 @@ export const messages: DataMessages = {
     empty: (revision) => `已存储的值（修订版本 ${revision}）为空。`,
     lease: (lease) => `已存储的租约：${lease}`,
     firstChange: (line) => `第一处修改在第 ${line} 行。`,
+    endChanged: '修改在值的末尾。',
     overwrite: '覆盖',
   },
   lastLine: '上一次点击执行的命令',

@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef, type JSX } from 'react';
 import { equalBytes, type Bytes } from '#base/bytes.ts';
 import { englishData } from '#i18n/en/data.ts';
-import { showBytes } from '#protocol/data/byte-text.ts';
+import { decodePrintable, showBytes } from '#protocol/data/byte-text.ts';
 import type { ConditionalPut } from '#protocol/data/key-commands.ts';
 import { firstChangedLine } from '#web/features/data/parts/first-changed-line.ts';
 import type { Conflict } from '#web/features/data/parts/use-conflict.ts';
@@ -21,7 +21,9 @@ function StoredText({
   const { conflict: messages } = useMessages(englishData);
   const text = showBytes(value);
   const lines = text.split(/(?<=\n)/);
-  const first = firstChangedLine(showBytes(before), text);
+  // Binary data is shown on one line.
+  const first =
+    decodePrintable(value) === undefined ? -1 : firstChangedLine(showBytes(before), text);
   const changed = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     changed.current?.parentElement?.scrollTo(0, changed.current.offsetTop);
@@ -39,7 +41,9 @@ function StoredText({
           </>
         )}
       </pre>
-      {first >= 0 && <p>{messages.firstChange(first + 1)}</p>}
+      {first >= 0 && (
+        <p>{first < lines.length ? messages.firstChange(first + 1) : messages.endChanged}</p>
+      )}
     </>
   );
 }

@@ -136,10 +136,12 @@ function Users({ auth, as, typed, setTyped }: UsersProps): JSX.Element {
   const setField = (field: keyof Typed) => (text: string) => setTyped({ ...typed, [field]: text });
   const isReal = useIsRealCluster();
   const { onRunSuccess } = useActions();
-  const clearAfter = (id: number, field: 'name' | 'role', cleared: Partial<Typed>): void => {
-    // The user may have started on the next name by then.
-    const clear = (): void =>
-      setTyped((now) => (now[field] === typed[field] ? { ...now, ...cleared } : now));
+  const clearAfter = (id: number, ...fields: readonly (keyof Typed)[]): void => {
+    // The user may have typed something else by then.
+    const clear = (): void => {
+      for (const field of fields)
+        setTyped((now) => (now[field] === typed[field] ? { ...now, [field]: '' } : now));
+    };
     if (isReal) onRunSuccess(id, clear);
     else clear();
   };
@@ -212,10 +214,7 @@ function Users({ auth, as, typed, setTyped }: UsersProps): JSX.Element {
           aria-label={messages.users.addUser}
           onSubmit={(event) => {
             event.preventDefault();
-            clearAfter(run('user', 'add', ...newUserWords(name, password)), 'name', {
-              name: '',
-              password: '',
-            });
+            clearAfter(run('user', 'add', ...newUserWords(name, password)), 'name', 'password');
           }}
         >
           <TextField
@@ -249,7 +248,7 @@ function Users({ auth, as, typed, setTyped }: UsersProps): JSX.Element {
           aria-label={messages.users.addRole}
           onSubmit={(event) => {
             event.preventDefault();
-            clearAfter(run('role', 'add', ...operands(role)), 'role', { role: '' });
+            clearAfter(run('role', 'add', ...operands(role)), 'role');
           }}
         >
           <TextField
