@@ -117,6 +117,8 @@ export const englishData = defineNamespace('data', {
     scan: (text: string): string => `Scan for keys that contain “${text}”`,
     scanned: (matches: number, scanned: number, total: number): string =>
       `Scanned ${scanned} of ${plural(total, 'key', 'keys')}: ${plural(matches, 'match', 'matches')}`,
+    scanOutdated: (member: string, revision: number): string =>
+      `The scan started on ${member} at revision ${revision}, so its results may be outdated.`,
     scanPause: 'Pause scan',
     scanMore: 'Resume scan',
     scanAgain: 'Scan again',
@@ -151,6 +153,12 @@ export const englishData = defineNamespace('data', {
     version: 'Version',
     leaseOf: 'Lease',
     gone: 'This key is no longer in this member’s store.',
+    absent: 'This key is not in this member’s store.',
+    unreadable: (error: string): string => `This key cannot be read: ${error}`,
+    noMember: 'This key cannot be read, because no member is responding.',
+    lastRead: 'The value below is the last one that was read. It may be outdated.',
+    lagging: (revision: number): string =>
+      `This member has not reached revision ${revision}, so its own copy may be outdated.`,
     quorumWaits: 'Waiting for a quorum to confirm…',
     quorumFailed: 'The linearizable read failed:',
     quorumSaid: (revision: number): string =>

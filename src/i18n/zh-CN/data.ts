@@ -96,6 +96,8 @@ export const messages: DataMessages = {
     scan: (text) => `扫描包含“${text}”的键`,
     scanned: (matches, scanned, total) =>
       `已扫描 ${total} 个键中的 ${scanned} 个：${matches} 个匹配`,
+    scanOutdated: (member, revision) =>
+      `这次扫描从 ${member} 的修订版本 ${revision} 开始，结果可能已经过时。`,
     scanPause: '暂停扫描',
     scanMore: '继续扫描',
     scanAgain: '重新扫描',
@@ -128,6 +130,11 @@ export const messages: DataMessages = {
     version: '版本',
     leaseOf: '租约',
     gone: '该成员的存储里已经没有这个键了。',
+    absent: '该成员的存储里没有这个键。',
+    unreadable: (error) => `无法读取这个键：${error}`,
+    noMember: '没有成员响应，无法读取这个键。',
+    lastRead: '下面是最后一次读到的值，可能已经过时。',
+    lagging: (revision) => `该成员还没有追上修订版本 ${revision}，它自己的副本可能已经过时。`,
     quorumWaits: '正在等待多数派确认…',
     quorumFailed: '多数派没有响应：',
     quorumSaid: (revision) => `这次读取时，多数派确认了修订版本 ${revision}。`,

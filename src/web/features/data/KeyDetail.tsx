@@ -1,6 +1,7 @@
 /** Details of one key: its value as text, JSON or hex, its metadata, and its actions. */
 
 import { useCallback, useEffect, useId, useRef, useState, type JSX } from 'react';
+import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { englishData, type DataMessages } from '#i18n/en/data.ts';
 import { hexDump, showBytes, decodePrintable } from '#protocol/data/byte-text.ts';
 import { VALUE_BYTES_MAX, type StoredKey } from '#protocol/data/data.ts';
@@ -23,7 +24,8 @@ import { RestoreStatus } from '#web/features/data/parts/PutStatus.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { useNewestVersion, type KeyVersion } from '#web/features/data/parts/use-conflict.ts';
 import { statusOf, type RunState } from '#web/store/data-state.ts';
-import { useValue } from '#web/features/data/parts/use-keys.ts';
+import type { QuorumRead } from '#web/features/data/parts/quorum-read.ts';
+import { useOpenKey, type OpenKey } from '#web/features/data/parts/use-open-key.ts';
 import {
   useActions,
   useAppState,
@@ -36,10 +38,13 @@ import { revealElement } from '#web/shared/hooks/host-page.ts';
 type Format = 'text' | 'json' | 'hex';
 
 interface KeyDetailProps {
-  readonly stored: StoredKey;
-  /** The revision at which the value is read; 0 for the newest. */
-  readonly revision: number;
-  readonly isGone: boolean;
+  readonly subject: Bytes;
+  /** The member's keys on the list's current page. */
+  readonly listed: readonly StoredKey[] | undefined;
+  /** The list's quorum read, if it went through this member. */
+  readonly confirmed: QuorumRead | undefined;
+  /** The revision of the list's quorum read through any member, or 0. */
+  readonly quorumRevision: number;
   /** The view's latest command, if it puts this key on a real cluster. */
   readonly lastPut: RunState | undefined;
   readonly onClose: () => void;
@@ -55,10 +60,18 @@ function whyNotEditable({ value, size }: KeyVersion, { keys }: DataMessages): st
   return isText ? keys.notEditable.carriageReturns : keys.notEditable.binary;
 }
 
+/** Returns why the card has no current value, or undefined if it has one or is loading it. */
+function whyStale({ status, error, stored }: OpenKey, { keys }: DataMessages): string | undefined {
+  if (status === 'unreadable') return error === undefined ? keys.noMember : keys.unreadable(error);
+  if (status !== 'absent') return undefined;
+  return stored === undefined ? keys.absent : keys.gone;
+}
+
 export function KeyDetail({
-  stored,
-  revision,
-  isGone,
+  subject: key,
+  listed,
+  confirmed,
+  quorumRevision,
   lastPut,
   onClose,
 }: KeyDetailProps): JSX.Element {
@@ -66,26 +79,31 @@ export function KeyDetail({
   const { writes, shell } = useFlags();
   const { openInTerminal, setPutDraft } = useActions();
   const { etcdctl, run } = useViewCommands('keys');
-  const whole = useValue(stored, revision, true);
-  const isLoaded = whole.isValueOmitted !== true;
+  const open = useOpenKey(key, listed, confirmed);
+  const whole = open.stored ?? { ...open.version, value: EMPTY_BYTES, size: 0 };
+  const isLoaded = open.stored !== undefined;
+  const isGone = open.status === 'absent';
+  const isUnreadable = open.status === 'unreadable';
+  const stale = whyStale(open, messages);
   const json = useJsonText(whole.value);
   const isJson = json !== undefined;
   const object = readEnvelope(whole.value);
   const isText = decodePrintable(whole.value) !== undefined;
   const [chosen, setChosen] = useState<Format>();
   const [showsHistory, setShowsHistory] = useState(false);
-  const form = editFormOf(stored.key);
+  const form = editFormOf(key);
   const hasDraft = useIsFormOpen(form);
   const isEdited = useAppState(({ drafts }) => ifEdited(drafts.puts[form]) !== undefined);
   const part = showsHistory ? 'history' : hasDraft ? 'edit' : 'value';
   const newest = useNewestVersion(isGone ? { ...whole, modRevision: 0 } : whole);
   const obstacle = writes && !hasDraft ? whyNotEditable(newest, messages) : undefined;
-  const isEditable = isLoaded && obstacle === undefined && newest.value.length === newest.size;
+  const isEditable =
+    isLoaded && !isUnreadable && obstacle === undefined && newest.value.length === newest.size;
   const obstacleId = useId();
   const formRun = useFormRun(form);
   const result = part === 'edit' && lastPut === formRun ? undefined : lastPut;
   const format = chosen ?? (isJson ? 'json' : isText ? 'text' : 'hex');
-  const name = showBytes(stored.key);
+  const name = showBytes(key);
   const facts: readonly (readonly [string, string])[] = [
     ...(object === undefined ? [] : [[messages.keys.kubernetes, titleOf(object)] as const]),
     [messages.keys.created, String(whole.createRevision)],
@@ -118,16 +136,30 @@ export function KeyDetail({
     onClose();
   };
   return (
-    <Card ref={section} as="section" padding="compact" gap={8} aria-label={name}>
+    <Card
+      ref={section}
+      as="section"
+      padding="compact"
+      gap={8}
+      aria-label={name}
+      data-stale={stale && ''}
+    >
       <Row lineGap={4} wrap className="key-detail-head">
         <h3 className="mono">{name}</h3>
         <Button variant="icon" aria-label={messages.close} onClick={close}>
           ×
         </Button>
       </Row>
-      {isGone && part !== 'edit' && (
+      {/* The form reports a deletion as a conflict. */}
+      {stale !== undefined && !(isGone && part === 'edit') && (
+        <Card padding="compact" tone="muted" gap={6} className="data-note">
+          <p>{stale}</p>
+          {isLoaded && part === 'value' && <p>{messages.keys.lastRead}</p>}
+        </Card>
+      )}
+      {stale === undefined && (open.revision ?? Infinity) < quorumRevision && (
         <Card as="p" padding="compact" tone="muted" gap={6} className="data-note">
-          {messages.keys.gone}
+          {messages.keys.lagging(quorumRevision)}
         </Card>
       )}
       <Row gap={6} wrap>
@@ -153,7 +185,7 @@ export function KeyDetail({
         {shell && (
           <Button
             onClick={() => {
-              openInTerminal(watchLine(etcdctl, stored.key, ['--prev-kv']));
+              openInTerminal(watchLine(etcdctl, key, ['--prev-kv']));
             }}
           >
             {messages.keys.watch}
@@ -164,7 +196,7 @@ export function KeyDetail({
             variant="danger"
             disabled={isGone}
             onClick={() => {
-              run(deleteLine(etcdctl, stored.key), { deletesKey: true });
+              run(deleteLine(etcdctl, key), { deletesKey: true });
             }}
           >
             {messages.keys.remove}
@@ -176,19 +208,16 @@ export function KeyDetail({
           {obstacle}
         </p>
       )}
-      {part === 'edit' && <PutForm view="keys" id={form} known={stored.key} />}
+      {part === 'edit' && <PutForm view="keys" id={form} known={key} />}
       {part === 'history' && result?.put?.isRestore === true && statusOf(result) !== 'ok' ? (
         <RestoreStatus run={result} put={result.put} />
       ) : (
         <RunLine run={result} isBelowDraft={part === 'edit' && isEdited} />
       )}
       {part === 'history' && (
-        <KeyHistory
-          current={isGone ? { ...stored, lease: '', modRevision: 0 } : stored}
-          isBusy={lastPut?.output.busy === true}
-        />
+        <KeyHistory current={open.version} isBusy={lastPut?.output.busy === true} />
       )}
-      {part === 'value' && !isLoaded && !isGone && <p className="empty">{messages.loading}</p>}
+      {part === 'value' && open.status === 'loading' && <p className="empty">{messages.loading}</p>}
       {part === 'value' && isLoaded && (
         <>
           <Row lineGap={4} justify="between" wrap>

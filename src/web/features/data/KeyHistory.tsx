@@ -20,7 +20,8 @@ import {
 } from '#web/features/data/parts/use-data.ts';
 import { useNewestVersion, type KeyVersion } from '#web/features/data/parts/use-conflict.ts';
 import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
-import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { currentBranch } from '#web/store/terminal/recorded-output.ts';
 
 const NO_END = new Uint8Array(0);
 const PAGE = 30;
@@ -39,13 +40,16 @@ export function KeyHistory({ current, isBusy }: KeyHistoryProps): JSX.Element {
   const { writes } = useFlags();
   const member = useDataMember();
   const { put } = useViewCommands('keys');
-  const cursors = useCursors<number>();
+  // A page starts at a revision, which means something else on another branch.
+  const branch = useAppState(({ branches }) => currentBranch(branches));
+  const cursors = useCursors<number>(String(branch));
   const before = cursors.current ?? 0;
   const answer = useData(
     member === undefined
       ? undefined
       : { type: 'changes', member: member.name, key, rangeEnd: NO_END, before, limit: PAGE },
-    before === 0 ? modRevision : 0,
+    // An absent key can come and go between two reads.
+    before !== 0 ? 0 : modRevision === 0 && !isReal ? 'store' : modRevision,
   );
   const newest = before === 0 ? answer?.changes[0] : undefined;
   // Compare with the version that the list shows as current.

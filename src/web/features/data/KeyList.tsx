@@ -15,7 +15,7 @@ import type { KeyRow } from '#protocol/data/key-tree.ts';
 import { useFlags } from '#web/features/data/parts/use-data.ts';
 import { utf8 } from '#base/bytes.ts';
 import { readEnvelope, titleOf } from '#web/features/data/kubernetes/envelope.ts';
-import { useValue } from '#web/features/data/parts/use-keys.ts';
+import { useValueRead } from '#web/features/data/parts/use-keys.ts';
 import { placeBelow } from '#web/shared/hooks/pointer-position.ts';
 import { isMenuKey, useMenu } from '#web/shared/menu/use-menu.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -65,7 +65,7 @@ export function ValuePreview({
   readonly stored: StoredKey;
   readonly revision: number;
 }): JSX.Element {
-  const { value } = useValue(stored, revision);
+  const { value } = useValueRead(stored, revision).whole;
   const object = readEnvelope(value);
   return <>{showLine(object === undefined ? value : utf8(titleOf(object)))}</>;
 }

@@ -89,7 +89,7 @@ export function ScanControls({
   readonly text: string;
 }): JSX.Element {
   const { keys } = useMessages(englishData);
-  const { scan, isRunning, resume, pause } = scanner;
+  const { scan, isRunning, outdated, resume, pause } = scanner;
   const idle =
     scan === undefined ? keys.scan(text) : scan.next === undefined ? keys.scanAgain : keys.scanMore;
   return (
@@ -99,6 +99,9 @@ export function ScanControls({
           ? keys.byPrefix
           : keys.scanned(scan.matches.length, scan.scanned, scan.scanned + scan.remaining)}
       </p>
+      {outdated !== undefined && !isRunning && (
+        <p className="quiet">{keys.scanOutdated(outdated.member, outdated.revision)}</p>
+      )}
       {scan?.error !== undefined && <p className="data-error">{scan.error}</p>}
       <Button variant="link" onClick={isRunning ? pause : resume}>
         {isRunning ? keys.scanPause : idle}

@@ -8,6 +8,7 @@ import type { LogCell, MemberView } from '#protocol/frame.ts';
 import type { LogRange } from '#web/features/log/drawing/log-scene.ts';
 import { latestQueryRunner } from '#web/shared/hooks/latest-query.ts';
 import { useAppState, useQueries } from '#web/shared/hooks/playground-context.ts';
+import { historyId } from '#web/store/shown-moment.ts';
 
 /** Minimum wall-clock interval between queries. */
 const QUERY_MILLIS = 120;
@@ -46,8 +47,7 @@ interface CellsQuery {
 
 export function useOlderCells(members: readonly MemberView[], seen: LogRange): CellsByMember {
   const { log: logWindow } = useQueries();
-  const viewedAt = useAppState((state) => (state.frame?.isRewound === true ? state.frame.now : -1));
-  const generation = useAppState((state) => state.frame?.run.generation);
+  const history = useAppState(historyId);
   const [known, setKnown] = useState<{
     readonly epoch: string;
     readonly from: number;
@@ -74,7 +74,7 @@ export function useOlderCells(members: readonly MemberView[], seen: LogRange): C
       restMillis: QUERY_MILLIS,
     }),
   );
-  const epoch = `${generation}/${viewedAt}/${epochOf(members)}`;
+  const epoch = `${history}/${epochOf(members)}`;
   const needed = !isCovered(members, seen);
   const reaches = (to: number): boolean =>
     to >= seen.last || members.every(({ log }) => (log.cells[0]?.index ?? Infinity) <= to + 1);

@@ -9,7 +9,6 @@ export function usePanelData<T>(
   subject: string,
   read: (() => Promise<T>) | undefined,
 ): T | undefined {
-  const generation = useAppState(({ frame }) => frame?.run.generation);
   // A lesson can change the cluster while time stands still.
   const changes = useAppState(({ frame }) =>
     (frame?.members ?? []).reduce(
@@ -18,5 +17,5 @@ export function usePanelData<T>(
       0,
     ),
   );
-  return useLive(`${generation} ${subject}`, read, 'time', changes);
+  return useLive(subject, read, 'time', changes);
 }

@@ -4,6 +4,7 @@ import { useState, type JSX, type ReactNode } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
+import { useGeneration } from '#web/features/data/parts/use-data.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export interface Cursors<T> {
@@ -14,8 +15,9 @@ export interface Cursors<T> {
   readonly setTrail: (trail: readonly T[]) => void;
 }
 
-/** @param list identifies the list: a different one starts at its first page */
-export function useCursors<T>(list = ''): Cursors<T> {
+/** @param subject identifies the list: a different one, or another cluster's, starts at page 1 */
+export function useCursors<T>(subject = ''): Cursors<T> {
+  const list = `${useGeneration()} ${subject}`;
   const [state, setState] = useState<{ readonly list: string; readonly trail: readonly T[] }>({
     list,
     trail: [],

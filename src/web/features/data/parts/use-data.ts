@@ -17,6 +17,7 @@ import {
   type RunPurpose,
   type RunState,
 } from '#web/store/data-state.ts';
+import { historyId } from '#web/store/shown-moment.ts';
 import { useActions, usePage, useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** Minimum interval between queries. */
@@ -33,27 +34,34 @@ const queryId = (query: DataQuery | undefined): string =>
         )
         .join('\n');
 
+/** Returns a number that changes when a different run or real cluster is shown. */
+export const useGeneration = (): number | undefined =>
+  useAppState(({ frame }) => frame?.run.generation);
+
 /**
  * When a read is repeated: `store` when any member's store changes, `time` as time passes, and a
- * number when that number changes. It is always repeated when a member restarts or compacts.
+ * number when that number changes. It is always repeated when a member restarts or compacts, and
+ * on a jump to another branch or time.
  */
 type Follows = 'store' | 'time' | number;
 
 /**
  * Returns the newest result of `read`, which runs again as the cluster changes, one call at a time.
- * @param id identifies the subject: results for a different one are not returned
+ * @param subject results for a different subject or cluster are not returned
  * @param detail repeats the read when it changes, but keeps the previous result meanwhile
  */
 export function useLive<T>(
-  id: string,
+  subject: string,
   read: (() => Promise<T>) | undefined,
   follows: Follows,
-  detail = 0,
+  detail: number | string = 0,
 ): T | undefined {
   const { source } = usePage().playground;
+  const id = `${useGeneration()} ${subject}`;
   const [result, setResult] = useState<{ readonly id: string; readonly value: T }>();
   const isActive = read !== undefined;
-  const version = useAppState(({ frame }) => {
+  const version = useAppState((state) => {
+    const { frame } = state;
     if (frame === undefined || !isActive) return '';
     const members = frame.members
       .map((m) => `${m.compactRevision}.${m.life}.${m.incarnation}`)
@@ -62,7 +70,7 @@ export function useLive<T>(
       typeof follows === 'number'
         ? follows
         : frame.members.map((m) => `${m.revision}.${m.role}`).join(' ');
-    return `${frame.run.generation} ${frame.isRewound} ${members} ${changes} ${follows === 'time' ? frame.now : ''}`;
+    return `${historyId(state)} ${members} ${changes} ${follows === 'time' ? frame.now : ''}`;
   });
   const latest = useRef({ id, read, wanted: '', busy: false, askedAt: 0 });
   useEffect(() => {
@@ -74,13 +82,13 @@ export function useLive<T>(
     state.wanted = `${id} ${version} ${detail} ${isActive}`;
     const ask = (): void => {
       if (state.read === undefined || state.busy) return;
-      const { id: subject, wanted } = state;
+      const { id: asked, wanted } = state;
       state.busy = true;
       state.askedAt = performance.now();
       state
         .read()
         .then((value) => {
-          setResult({ id: subject, value });
+          setResult({ id: asked, value });
         })
         .catch(() => undefined) // Engine failures have their own banner.
         .finally(() => {

@@ -11,8 +11,14 @@ import {
   type KeyScan,
 } from '#protocol/data/key-pages.ts';
 import { useCursors, type Cursors } from '#web/features/data/parts/Pager.tsx';
-import { useData, useDataMember, useFlags, useLive } from '#web/features/data/parts/use-data.ts';
-import { usePage } from '#web/shared/hooks/playground-context.ts';
+import {
+  useDataMember,
+  useFlags,
+  useGeneration,
+  useLive,
+} from '#web/features/data/parts/use-data.ts';
+import { useAppState, usePage } from '#web/shared/hooks/playground-context.ts';
+import { hasHappened, shownMoment, type Moment } from '#web/store/shown-moment.ts';
 
 /** A row that is scrolled past within this time does not fetch its value. */
 const VALUE_DELAY_MS = 80;
@@ -35,51 +41,38 @@ export function useSettled<T>(value: T, millis: number, initial: T = value): T {
   return millis === 0 ? value : settled;
 }
 
+/** Returns the query for a single key. */
+export const keyQuery = (member: string, key: Bytes, revision = 0): RangeQuery => ({
+  type: 'range',
+  member,
+  key,
+  rangeEnd: EMPTY_BYTES,
+  revision,
+  limit: 1,
+});
+
 /**
  * Returns the key with its value, which is fetched if the listing omitted it, and again only when
  * the key changes.
  */
-export function useValue(stored: StoredKey, revision = 0, needsWhole = false): StoredKey {
+export function useValueRead(
+  stored: StoredKey,
+  revision = 0,
+  needsWhole = false,
+): { readonly whole: StoredKey; readonly error: string | undefined } {
   const member = useDataMember()?.name;
   const isMissing =
     stored.isValueOmitted === true || (needsWhole && stored.value.length < stored.size);
   const isDue = useSettled(true, isMissing && !needsWhole ? VALUE_DELAY_MS : 0, false);
   const { source } = usePage().playground;
   const answer = useLive(
-    `${member} ${toHex(stored.key)}`,
+    `${member} ${toHex(stored.key)} ${stored.createRevision}`,
     isMissing && isDue && member !== undefined
-      ? () =>
-          source.ask({
-            type: 'range',
-            member,
-            key: stored.key,
-            rangeEnd: EMPTY_BYTES,
-            revision,
-            limit: 1,
-          })
+      ? () => source.ask(keyQuery(member, stored.key, revision))
       : undefined,
     stored.modRevision,
   );
-  return (isMissing ? answer?.keys[0] : undefined) ?? stored;
-}
-
-/** Follows one key, whichever page is shown. Returns null if the key no longer exists. */
-export function useCurrentKey(key: Bytes | undefined): StoredKey | null | undefined {
-  const member = useDataMember()?.name;
-  const answer = useData(
-    key === undefined || member === undefined
-      ? undefined
-      : {
-          type: 'range',
-          member,
-          key,
-          rangeEnd: EMPTY_BYTES,
-          revision: 0,
-          limit: 1,
-          keysOnly: true,
-        },
-  );
-  return answer === undefined || answer.error !== undefined ? undefined : (answer.keys[0] ?? null);
+  return { whole: answer?.keys[0] ?? stored, error: answer?.error };
 }
 
 export interface KeyPages {
@@ -103,7 +96,7 @@ export function useKeyPages(
   const cursors = useCursors<Bytes>(`${toHex(key)} ${toHex(rangeEnd)}`);
   const [recounts, setRecounts] = useState(0);
   const range = { key: cursors.current ?? key, rangeEnd };
-  const id = `${member} ${toHex(range.key)} ${toHex(rangeEnd)} ${recounts}`;
+  const id = `${useGeneration()} ${member} ${toHex(range.key)} ${toHex(rangeEnd)} ${recounts}`;
   const known = useRef<{ readonly id: string; readonly page: KeyPage }>(undefined);
   const read = async (name: string): Promise<KeyPage> => {
     // Counting costs a simulated cluster nothing.
@@ -128,35 +121,46 @@ export function useKeyPages(
   return { page, range, cursors, recount };
 }
 
+interface ScanOrigin {
+  readonly member: string;
+  readonly revision: number;
+}
+
 export interface Scanner {
   /** Undefined until the user starts a scan. */
   readonly scan: KeyScan | undefined;
   readonly isRunning: boolean;
+  /** Where the scan started, if the endpoint or its store has changed since. */
+  readonly outdated: ScanOrigin | undefined;
   readonly resume: () => void;
   readonly pause: () => void;
 }
 
 /**
  * Scans a range for keys that contain `part`, one request at a time. Changing either argument
- * discards the scan.
+ * discards the scan, and so does leaving the history that it has read.
  */
 export function useKeyScan({ key, rangeEnd }: KeyRange, part: Bytes): Scanner {
-  const { source } = usePage().playground;
-  const member = useDataMember()?.name ?? '';
+  const { source, store } = usePage().playground;
+  const { name: member = '', revision = 0 } = useDataMember() ?? {};
   const id = [key, rangeEnd, part].map(toHex).join(' ');
   const [state, setState] = useState<{
     readonly id: string;
     readonly scan: KeyScan;
     readonly isRunning: boolean;
+    readonly origin: ScanOrigin;
+    readonly moment: Moment;
   }>();
-  if (state !== undefined && state.id !== id) setState(undefined);
+  const isLeft = useAppState((page) => state !== undefined && !hasHappened(state.moment, page));
+  if (state !== undefined && (state.id !== id || isLeft)) setState(undefined);
   const running = useRef<AbortController>(undefined);
-  useEffect(() => () => running.current?.abort(), [id]);
-  const run = async (start: KeyScan, signal: AbortSignal): Promise<void> => {
+  const hasScan = state !== undefined;
+  useEffect(() => (hasScan ? () => running.current?.abort() : undefined), [hasScan]);
+  const run = async (start: KeyScan, origin: ScanOrigin, signal: AbortSignal): Promise<void> => {
     const ask = (query: RangeQuery): Promise<RangeQueryResult> => source.ask(query);
     let scan: KeyScan = { ...start, error: undefined };
     for (let isRunning = true; !signal.aborted;) {
-      setState({ id, scan, isRunning });
+      setState({ id, scan, isRunning, origin, moment: shownMoment(store.getState()) });
       if (!isRunning) return;
       const before = scan;
       scan = await scanBatch(ask, { member, rangeEnd }, part, scan).catch((error: unknown) => ({
@@ -169,12 +173,18 @@ export function useKeyScan({ key, rangeEnd }: KeyRange, part: Bytes): Scanner {
       isRunning = scan.next !== undefined && scan.error === undefined && !isEnough;
     }
   };
+  const isCurrent = state?.origin.member === member && state.origin.revision === revision;
   return {
     scan: state?.scan,
     isRunning: state?.isRunning === true,
+    outdated: isCurrent ? undefined : state?.origin,
     resume: () => {
       running.current = new AbortController();
-      void run(state?.scan.next === undefined ? newScan(key) : state.scan, running.current.signal);
+      const { scan, origin } =
+        state?.scan.next === undefined
+          ? { scan: newScan(key), origin: { member, revision } }
+          : state;
+      void run(scan, origin, running.current.signal);
     },
     pause: () => {
       running.current?.abort();

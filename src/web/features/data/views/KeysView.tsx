@@ -1,7 +1,7 @@
 /** A searchable tree or list of one member's keys, with key details and a form for new keys. */
 
 import { useMemo, useState, type JSX } from 'react';
-import { equalBytes, toHex } from '#base/bytes.ts';
+import { equalBytes, toHex, type Bytes } from '#base/bytes.ts';
 import { englishData } from '#i18n/en/data.ts';
 import { shellWord, showBytes } from '#protocol/data/byte-text.ts';
 import { Button } from '#web/shared/components/Button.tsx';
@@ -28,9 +28,13 @@ import {
 import { parseQuorumRead } from '#web/features/data/parts/quorum-read.ts';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
-import { useFlags, useViewCommands } from '#web/features/data/parts/use-data.ts';
+import {
+  useDataMember,
+  useFlags,
+  useGeneration,
+  useViewCommands,
+} from '#web/features/data/parts/use-data.ts';
 import { useKeySearch } from '#web/features/data/parts/use-key-search.ts';
-import { useCurrentKey } from '#web/features/data/parts/use-keys.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const NONE: readonly StoredKey[] = [];
@@ -39,7 +43,7 @@ type Reading = 'serializable' | 'linearizable';
 /** Folders start expanded if there are at most this many keys. */
 const OPEN_UP_TO = 60;
 
-const rowId = ({ key }: StoredKey): string => `k${toHex(key)}`;
+const rowId = (key: Bytes): string => `k${toHex(key)}`;
 
 /** Returns the arguments of an `etcdctl get` that reads a range. */
 function getArguments({ key, rangeEnd }: KeyRange, flags: readonly string[]): readonly string[] {
@@ -74,7 +78,7 @@ function useRows(
       : listRows(names);
     return made.map((row) => {
       const stored = row.index === undefined ? undefined : keys[row.index];
-      return stored === undefined ? row : { ...row, id: rowId(stored) };
+      return stored === undefined ? row : { ...row, id: rowId(stored.key) };
     });
   }, [keys, isTree, isExpanded, hasPrevious, hasNext, toggled]);
   const toggle = (path: string, open: boolean): void => {
@@ -83,13 +87,13 @@ function useRows(
   return [rows, toggle];
 }
 
-const useLastSelected = createPageStateHook<StoredKey | undefined>(undefined);
+const useLastSelected = createPageStateHook<Bytes | undefined>(undefined);
 
 /** Starts with the key that was being edited when the user left this view, if any. */
 function useSelectedKey(): ReturnType<typeof useLastSelected> {
   const [last, setLast] = useLastSelected();
-  const [isShown, setShown] = useState(useIsFormOpen(last && editFormOf(last.key)));
-  const select = (next: StoredKey | undefined): void => {
+  const [isShown, setShown] = useState(useIsFormOpen(last && editFormOf(last)));
+  const select = (next: Bytes | undefined): void => {
     setLast(next);
     setShown(true);
   };
@@ -123,11 +127,16 @@ export function KeysView(): JSX.Element {
   const { writes, internals } = useFlags();
   const { etcdctl, run, last } = useViewCommands('keys');
   const [reading, setReading] = useState<Reading>('serializable');
-  const [asked, setAsked] = useState({ id: 0, range: '' });
+  const member = useDataMember()?.name;
+  const generation = useGeneration();
+  const unasked = { id: 0, range: '', member, generation };
+  const [asked, setAsked] = useState(unasked);
+  // A new cluster numbers its commands from the start.
+  if (asked.generation !== generation) setAsked(unasked);
   const [typedPrefix, setPrefix] = useState('');
   const [typedSearch, setSearch] = useState('');
   const [isTree, setTree] = useState(true);
-  const [selected, setSelected] = useSelectedKey();
+  const [chosen, setChosen] = useSelectedKey();
   const { setPutDraft } = useActions();
   const isNew = useIsFormOpen('new');
   const isQuorum = reading === 'linearizable';
@@ -140,19 +149,16 @@ export function KeysView(): JSX.Element {
   const quorumRun = useAppState((state) =>
     lastShownRun(state, (one) => one.id === asked.id && asked.range === rangeId),
   );
-  const confirmed = useMemo(
-    () =>
-      quorumRun === undefined || quorumRun.output.busy || quorumRun.output.code !== 0
-        ? undefined
-        : parseQuorumRead(outputText(quorumRun.output)),
-    [quorumRun],
-  );
-  const confirmedKeys = useMemo(
-    () => confirmed?.keys.map((kv) => ({ ...kv, isValueOmitted: !internals })),
-    [confirmed, internals],
-  );
+  const confirmed = useMemo(() => {
+    if (quorumRun === undefined || quorumRun.output.busy || quorumRun.output.code !== 0)
+      return undefined;
+    const read = parseQuorumRead(outputText(quorumRun.output));
+    return (
+      read && { ...read, keys: read.keys.map((kv) => ({ ...kv, isValueOmitted: !internals })) }
+    );
+  }, [quorumRun, internals]);
   const listed = isQuorum
-    ? confirmedKeys
+    ? confirmed?.keys
     : (scan?.matches ?? (page?.error === undefined ? page?.keys : undefined));
   const keys = useMemo(
     () =>
@@ -171,21 +177,15 @@ export function KeysView(): JSX.Element {
   });
   const askQuorum = (): void => {
     const flags = [`--limit=${pageSize}`, ...(internals ? [] : ['--keys-only']), '-w', 'json'];
-    setAsked({ id: run(etcdctl('get', ...getArguments(pages.range, flags))), range: rangeId });
+    const id = run(etcdctl('get', ...getArguments(pages.range, flags)));
+    setAsked({ id, range: rangeId, member, generation });
   };
   const revision = isQuorum ? (confirmed?.revision ?? 0) : 0;
-  const current = useCurrentKey(selected?.key);
-  // The member's store has only committed writes, so one after the quorum read supersedes it.
-  const confirmedKey =
-    isQuorum && selected !== undefined && (current?.modRevision ?? 0) <= revision
-      ? keys.find(({ key }) => equalBytes(key, selected.key))
-      : undefined;
-  const chosen = confirmedKey ?? current ?? selected;
-  const isEditing = useIsFormOpen(chosen && editFormOf(chosen.key));
+  const isEditing = useIsFormOpen(chosen && editFormOf(chosen));
   const newKeyRun = useFormRun('new');
   const shownRun = last?.id === asked.id || last === newKeyRun ? undefined : last;
   const isPutOfChosen =
-    chosen !== undefined && shownRun?.put !== undefined && equalBytes(shownRun.put.key, chosen.key);
+    chosen !== undefined && shownRun?.put !== undefined && equalBytes(shownRun.put.key, chosen);
   const isStoreEmpty = listed?.length === 0 && !isNarrowed && !isPartial;
   const emptyText =
     isNarrowed && !hasPrevious && !hasNext ? messages.keys.noMatch : messages.keys.emptyPage;
@@ -265,7 +265,7 @@ export function KeysView(): JSX.Element {
           revision={revision}
           selected={chosen === undefined ? undefined : rowId(chosen)}
           onSelect={(row) => {
-            setSelected(row.index === undefined ? undefined : keys[row.index]);
+            setChosen(row.index === undefined ? undefined : keys[row.index]?.key);
           }}
           onToggle={(row, open) => {
             toggle(row.id.slice(1), open);
@@ -294,12 +294,13 @@ export function KeysView(): JSX.Element {
       {chosen !== undefined && (
         <KeyDetail
           key={rowId(chosen)}
-          stored={chosen}
-          revision={confirmedKey === undefined ? 0 : revision}
+          subject={chosen}
+          listed={page?.keys}
+          confirmed={isQuorum && asked.member === member ? confirmed : undefined}
+          quorumRevision={revision}
           lastPut={isPutOfChosen ? shownRun : undefined}
-          isGone={current === null}
           onClose={() => {
-            setSelected(undefined);
+            setChosen(undefined);
           }}
         />
       )}

@@ -18,6 +18,7 @@ import {
   useData,
   useDataMember,
   useFlags,
+  useGeneration,
   useViewCommands,
   useLive,
 } from '#web/features/data/parts/use-data.ts';
@@ -52,7 +53,8 @@ function marksOf(changes: readonly StoredChange[]): readonly RevisionMark[] {
 }
 
 interface Marks {
-  readonly member: string;
+  /** The cluster and member that were read. */
+  readonly id: string;
   readonly marks: readonly RevisionMark[];
   /** The newest revision that has been read. */
   readonly revision: number;
@@ -63,9 +65,9 @@ interface Marks {
 function useMarks(member: string | undefined): Marks | undefined {
   const { source } = usePage().playground;
   const last = useRef<Marks>(undefined);
+  const id = `${useGeneration()} ${member}`;
   const read = async (name: string): Promise<Marks | undefined> => {
-    const known =
-      !source.flags.internals && last.current?.member === name ? last.current : undefined;
+    const known = !source.flags.internals && last.current?.id === id ? last.current : undefined;
     const answer = await source.ask({
       type: 'changes',
       member: name,
@@ -77,10 +79,10 @@ function useMarks(member: string | undefined): Marks | undefined {
     if (answer.error !== undefined) return known;
     const marks = [...marksOf(answer.changes), ...(known?.marks ?? [])].slice(0, MARKS_MAX);
     const compactRevision = Math.max(answer.compactRevision, known?.compactRevision ?? 0);
-    last.current = { member: name, marks, revision: answer.revision, compactRevision };
+    last.current = { id, marks, revision: answer.revision, compactRevision };
     return last.current;
   };
-  return useLive(member ?? '', member === undefined ? undefined : () => read(member), 'store');
+  return useLive(id, member === undefined ? undefined : () => read(member), 'store');
 }
 
 function ChangeList({ changes }: { readonly changes: readonly StoredChange[] }): JSX.Element {
