@@ -105,6 +105,7 @@ const FACTS: { readonly [T in WhyFact['type']]: Extract<WhyFact, { readonly type
   blocked: { type: 'blocked', from: a, to: b },
   'link-setting': { type: 'link-setting', from: a, to: b, setting: 'loss=0.5' },
   'by-chance': { type: 'by-chance', from: a, to: b },
+  'chosen-by-user': { type: 'chosen-by-user', member: 'etcd-1', from: 'etcd-2', isIgnored: false },
   'dropped-by-user': { type: 'dropped-by-user' },
   'inbox-full': { type: 'inbox-full', member: a },
   obstacle: { type: 'obstacle', obstacle: { type: 'frozen', member: a }, call: 1, hasEnded: true },

@@ -19,6 +19,8 @@ export interface FeedBase {
   readonly at: number;
   readonly member: string | undefined;
   readonly term: number | undefined;
+  /** Set if the user made this decision for a member. The fact's reason then does not apply. */
+  readonly isChosen?: true;
 }
 
 /** What caused or preceded an election that was not an ordinary one. */
@@ -103,7 +105,13 @@ export type FeedEvent =
       readonly existingTerm: number;
       readonly newTerm: number;
     }
-  | { readonly type: 'committed'; readonly index: number; readonly holders: readonly string[] }
+  | {
+      readonly type: 'committed';
+      readonly index: number;
+      readonly holders: readonly string[];
+      /** One of the holders that lacks the entry, and counts only because of the user's choice. */
+      readonly unstoredOn?: string;
+    }
   | {
       readonly type: 'applied';
       readonly index: number;

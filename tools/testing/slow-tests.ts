@@ -65,6 +65,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/runtime/share/released-packs.test.ts',
   'src/runtime/share/released-requests.test.ts',
   'src/runtime/share/released.test.ts',
+  'src/runtime/takeover/narration.test.ts',
   'src/runtime/takeover/takeover.test.ts',
   'src/runtime/terminal/client-notes.test.ts',
   'src/runtime/terminal/paste.test.ts',

@@ -575,6 +575,10 @@ function statement(fact: WhyFact, code: MarkCode, isPast: boolean): WhySentence 
       return { text: sentence(englishFault({ ...fact, type: 'link-changed' }, '')) };
     case 'by-chance':
       return { text: `The link from ${fact.from} to ${fact.to} drops messages at random.` };
+    case 'chosen-by-user':
+      return {
+        text: `You overrode Raft’s rules and ${fact.isIgnored ? `made ${fact.member} ignore` : `chose how ${fact.member} handled`} a message from ${fact.from}.`,
+      };
     case 'dropped-by-user':
       return { text: 'You dropped it.' };
     case 'inbox-full':

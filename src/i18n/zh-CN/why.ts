@@ -521,6 +521,10 @@ function reason(fact: WhyFact, code = unmarked, isPast = false): WhySentence {
       return { text: sentence(chineseFault({ ...fact, type: 'link-changed' }, '')) };
     case 'by-chance':
       return { text: `从 ${fact.from} 到 ${fact.to} 的链路会随机丢失消息。` };
+    case 'chosen-by-user':
+      return {
+        text: `你绕过了 Raft 的规则，${fact.isIgnored ? `让 ${fact.member} 忽略` : `替 ${fact.member} 决定如何处理`}来自 ${fact.from} 的一条消息。`,
+      };
     case 'dropped-by-user':
       return { text: '你丢弃了它。' };
     case 'inbox-full':

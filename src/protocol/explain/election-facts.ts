@@ -37,6 +37,8 @@ export type CampaignFailure =
   | 'split-vote'
   | 'log-behind'
   | 'lease'
+  /** The user decided against it, for a voter or for the candidate. */
+  | 'chosen'
   | 'unreachable'
   /** The candidate stopped running. */
   | 'interrupted'
@@ -63,7 +65,7 @@ export type ElectionFact =
       /** In ascending order. Empty for pre-votes, which start no term. */
       readonly terms: readonly number[];
       readonly candidates: readonly string[];
-      /** The voters that refused or, for `unreachable`, those that were never running. */
+      /** The members that refused or, for `unreachable`, the voters that were never running. */
       readonly peers: readonly string[];
       /** For `unreachable`, whether each campaign was cut off from a running voter. */
       readonly wasCut: boolean;

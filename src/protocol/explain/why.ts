@@ -362,6 +362,13 @@ export type WhyFact =
     }
   | { readonly type: 'by-chance'; readonly from: string; readonly to: string }
   | { readonly type: 'dropped-by-user' }
+  /** The user decided how `member` handled a message. */
+  | {
+      readonly type: 'chosen-by-user';
+      readonly member: string;
+      readonly from: string;
+      readonly isIgnored: boolean;
+    }
   | { readonly type: 'inbox-full'; readonly member: string }
   /** `call` is the event that opened the request's call. */
   | {

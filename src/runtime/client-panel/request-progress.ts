@@ -51,6 +51,7 @@ function stepOf(context: ExplainContext, trace: RequestTrace, member: SimMember)
       type: forward.end?.event.type === 'message-lost' ? 'forward-lost' : 'forwarded',
       leader: nameOf(context, leader),
     };
+  if (trace.readChoice !== undefined) return { type: 'received' };
   if (trace.readConfirmed !== undefined) return { type: 'confirmed' };
   if (trace.delivered === undefined) {
     return { type: isDown(member) || trace.failed !== undefined ? 'unreachable' : 'sent' };

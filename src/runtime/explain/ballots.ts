@@ -21,6 +21,7 @@ import {
   processStatusAt,
   lossOf,
 } from '#runtime/explain/connectivity.ts';
+import { choiceReason, whyChosen } from '#runtime/explain/user-choice.ts';
 import type { BallotReason, WhyReason } from '#protocol/explain/why.ts';
 
 type Ballot = RaftOf<'vote-cast' | 'vote-rejected' | 'vote-ignored-in-lease'>;
@@ -49,11 +50,21 @@ export function ballotsOf(
       );
     if (said !== undefined && isRaft(said, BALLOTS)) {
       const granted = said.raft.type === 'vote-cast';
+      const chosen = whyChosen(context, said);
       return [
         eventReason({ type: 'ballot', ...names, granted, pre }, said),
-        ...(granted ? [] : whyRefused(context, said, said.raft)),
+        ...(chosen === undefined ? whyRefused(context, said, said.raft) : [chosen]),
       ];
     }
+    const ignored = context.index.lastChoice(
+      context.end,
+      ({ known, event, sent }) =>
+        known.place >= from &&
+        event.from === candidate.actor &&
+        event.to === voter.actor &&
+        sent?.message === message,
+    );
+    if (ignored?.does === 'ignore') return [choiceReason(context, ignored)];
     const { reason, known } = unanswered(context, candidate, voter, from, message);
     return [stateReason(context, { type: 'no-ballot', ...names, reason }, known)];
   });

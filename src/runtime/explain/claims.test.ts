@@ -63,6 +63,7 @@ const QUESTIONS: readonly WhyQuestion['type'][] = [
 const RARE_REASONS: ReadonlySet<string> = new Set<WhyFact['type']>([
   'answer-on-the-way',
   'backs-up',
+  'chosen-by-user',
   'committed-after-heal',
   'compacted',
   'conflict',

@@ -24,6 +24,7 @@ import {
   type Leadership,
 } from '#runtime/explain/leader-loss.ts';
 import { campaignsIn } from '#runtime/feed/campaigns.ts';
+import { whyChosen } from '#runtime/explain/user-choice.ts';
 import type { WhyReason } from '#protocol/explain/why.ts';
 
 /** How far before a win a replay may start, in virtual µs. */
@@ -46,6 +47,8 @@ export async function whyLeads(
   context = shown,
 ): Promise<readonly WhyReason[]> {
   if (!isRaft(won, ['became-leader'])) return [];
+  const chosen = whyChosen(context, won);
+  if (chosen !== undefined) return [chosen];
   const { term } = won.raft;
   const previous = leadershipsUpTo(context, won.at).findLast((each) => each.term !== term);
   const since = troubleSince(context, won.at, previous);

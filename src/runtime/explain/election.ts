@@ -28,6 +28,7 @@ import {
 import { missedHeartbeats } from '#runtime/explain/lost-contact.ts';
 import { hadOlderTerm, timerStartOf } from '#runtime/explain/timer-start.ts';
 import { sentKind } from '#runtime/frame/message-text.ts';
+import { whyChosen } from '#runtime/explain/user-choice.ts';
 import type { SilenceReason, WhyReason } from '#protocol/explain/why.ts';
 
 /**
@@ -212,7 +213,11 @@ export function whyCandidate(context: ExplainContext, known: IndexedEvent): read
           ),
         ]
       : [];
-  return [...won, ...whyCampaign(context, known.actor, known.place)];
+  const chosen = whyChosen(context, known);
+  return [
+    ...(chosen === undefined ? won : [chosen]),
+    ...whyCampaign(context, known.actor, known.place),
+  ];
 }
 
 /** Explains why a leader stepped down. */

@@ -2,6 +2,7 @@
 
 import { eventActor, type EventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
+import type { DecisionName } from '#base/manual-action.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import { FeedBuilder, type EventListener } from '#runtime/feed/feed.ts';
 import type { RaftEvent, RaftEventType } from '#etcd/raft/event.ts';
@@ -41,6 +42,13 @@ export interface EventMatch<E> {
   readonly event: E;
 }
 
+/** The delivery of a message that the user decided how to handle. */
+export interface DecidedMessage extends EventMatch<TraceOf<'message-delivered'>> {
+  readonly does: DecisionName;
+  /** Undefined if the send event is no longer retained. */
+  readonly sent: TraceOf<'message-sent'> | undefined;
+}
+
 /** Mutable; owned by a trace window. */
 export class EventIndex implements EventListener {
   readonly #feed: FeedBuilder;
@@ -49,6 +57,7 @@ export class EventIndex implements EventListener {
   readonly #byCause = new Map<number, IndexedEvent[]>();
   readonly #byType = new Map<string, IndexedEvent[]>();
   readonly #itemById = new Map<number, FeedItem>();
+  readonly #choices: DecidedMessage[] = [];
 
   constructor(actorNames: ActorNames) {
     this.#feed = new FeedBuilder(actorNames, 0, [], this);
@@ -90,6 +99,29 @@ export class EventIndex implements EventListener {
     this.#byId.set(known.id, known);
     append(this.#byType, (known.trace ?? known.raft).type, known);
     if (known.cause !== 0) append(this.#byCause, known.cause, known);
+    if (!isTrace(known, ['message-delivered'])) return;
+    const does = this.#feed.choices.decisionOn(known.id);
+    if (does === undefined) return;
+    const sent = this.get(known.trace.sent)?.trace;
+    this.#choices.push({
+      known,
+      event: known.trace,
+      does,
+      sent: sent?.type === 'message-sent' ? sent : undefined,
+    });
+  }
+
+  /** Returns the user's last matching decision before a position. */
+  lastChoice(
+    before: number,
+    holds: (choice: DecidedMessage) => boolean,
+  ): DecidedMessage | undefined {
+    return this.#choices.findLast((choice) => choice.known.place < before && holds(choice));
+  }
+
+  /** Returns whether the user's decision, and not a rule, produced a Raft event. */
+  isForced({ raft, cause }: IndexedEvent): boolean {
+    return raft !== undefined && this.#feed.choices.isForced(raft, cause);
   }
 
   get(id: number): IndexedEvent | undefined {

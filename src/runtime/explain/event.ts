@@ -35,6 +35,7 @@ import {
   whySnapshot,
 } from '#runtime/explain/replication.ts';
 import { whyWatchEnded } from '#runtime/explain/data.ts';
+import { choiceReason, whyChosen } from '#runtime/explain/user-choice.ts';
 import type { WhyReason } from '#protocol/explain/why.ts';
 
 /** Maximum length of a causal chain. */
@@ -47,6 +48,8 @@ export function eventReasons(context: ExplainContext, known: IndexedEvent): read
 
 function raftReasons(context: ExplainContext, known: IndexedRaftEvent): readonly WhyReason[] {
   const { raft } = known;
+  const chosen = whyChosen(context, known);
+  if (chosen !== undefined) return [chosen];
   switch (raft.type) {
     case 'election-started':
       return whyCampaign(context, known.actor, known.place + 1);
@@ -106,6 +109,16 @@ function traceReasons(context: ExplainContext, known: IndexedTraceEvent): readon
       const sent = context.index.get(event.sent);
       const journey = sent === undefined ? undefined : deliveryOf(context, sent);
       return journey === undefined ? [] : whyLost(context, journey);
+    }
+    case 'message-delivered': {
+      // The leader's view of an acknowledgment that the user sent without storing the entries.
+      const choice = context.index.lastChoice(
+        known.place,
+        (each) => each.event.to === event.from && each.does === 'acknowledge',
+      );
+      return choice && context.index.itemOf(known.id)?.isChosen
+        ? [choiceReason(context, choice)]
+        : [];
     }
     case 'network-healed':
     case 'member-started':

@@ -5,6 +5,7 @@ import { sortedNames } from '#base/sorted-names.ts';
 import { cutBefore, processStatusAt } from '#runtime/explain/connectivity.ts';
 import {
   eventReason,
+  nameOf,
   simMemberAt,
   votersOf,
   type ExplainContext,
@@ -57,6 +58,23 @@ interface Failure extends Campaign {
   readonly reason: CampaignFailure;
   readonly reach: Reach;
   readonly faults?: Setback['faults'];
+  /** The member for which the user ignored a vote request, or did not act on a vote. */
+  readonly controlled?: string;
+}
+
+/** Returns the member for which the user gave up a vote in a campaign, without rejecting it. */
+function controlledIn(
+  context: ExplainContext,
+  { actor }: IndexedEvent,
+  { term }: Campaign,
+  until: Instant,
+): string | undefined {
+  const choice = context.index.lastChoice(until.place, ({ event, sent, does }) => {
+    if (sent === undefined || sent.term !== term) return false;
+    if (sent.message === 'MsgVote') return event.from === actor && does === 'ignore';
+    return sent.message === 'MsgVoteResp' && event.to === actor && !sent.reject && does !== 'lead';
+  });
+  return choice && nameOf(context, choice.event.to);
 }
 
 function failureOf(
@@ -78,6 +96,9 @@ function failureOf(
   const failure = { ...campaign, known, reach };
   const refusal = refusalOf(campaign, reach.voters);
   if (refusal !== undefined) return { ...failure, reason: refusal };
+  const controlled = controlledIn(context, known, campaign, until);
+  if (controlled !== undefined && reach.hasQuorum)
+    return { ...failure, reason: 'chosen', controlled };
   const setback = isAlone && !reach.isOneWay ? undefined : setbackOf(context, known, until);
   if (setback?.faults !== undefined) return { ...failure, ...setback };
   if (isAlone) return { ...failure, reason: 'unreachable' };
@@ -90,6 +111,7 @@ function failureOf(
 const PRIORITY: readonly CampaignFailure[] = [
   'split-vote',
   'interrupted',
+  'chosen',
   'log-behind',
   'lease',
   'obstructed',
@@ -101,8 +123,8 @@ const PRIORITY: readonly CampaignFailure[] = [
 function peersOf({ reason, reach }: Failure, group: readonly Failure[]): readonly string[] {
   if (reason === 'unreachable')
     return reach.down.filter((name) => group.every((each) => each.reach.down.includes(name)));
-  return reason === 'log-behind' || reason === 'lease'
-    ? sortedNames(group.flatMap((each) => votersWho(each, reason)))
+  return reason === 'log-behind' || reason === 'lease' || reason === 'chosen'
+    ? sortedNames(group.flatMap((each) => each.controlled ?? votersWho(each, reason)))
     : [];
 }
 

@@ -32,6 +32,7 @@ import { whyCaughtUp } from '#runtime/explain/catch-up.ts';
 import { areConnected, processStatusAt } from '#runtime/explain/connectivity.ts';
 import { slowDiskReasons } from '#runtime/explain/disk.ts';
 import { whyLacking, acknowledgements, missingAckReason } from '#runtime/explain/missing-acks.ts';
+import { choiceReason, whyChosen } from '#runtime/explain/user-choice.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
 /** Finds the retained event in which a leader committed an index by quorum. */
@@ -72,6 +73,11 @@ export function whyCommitted(
     known,
     known,
   );
+  const chosen = whyChosen(context, known);
+  if (chosen !== undefined) return [chosen, held];
+  const fact = context.index.itemOf(known.id)?.fact;
+  if (fact?.type === 'committed' && fact.unstoredOn !== undefined)
+    return [...feedReasons(context, known), held];
   const acknowledged = context.index.get(known.cause);
   const own = context.index.lastRaft(known.place, known.actor, ['became-leader'])?.event.term;
   const covered =
@@ -258,9 +264,19 @@ export async function whyEntry(
     leader !== undefined && leader !== leading
       ? replacedBy(context, leader, index, term, await termAt(context, leader, index))
       : [];
+  const choice = context.index.lastChoice(
+    context.end,
+    ({ event, sent, does }) =>
+      (event.from === leading.actor || event.to === leading.actor) &&
+      (sent?.message === 'MsgApp' || sent?.message === 'MsgAppResp') &&
+      sent.term === leading.status?.term &&
+      sent.index + sent.entries >= index &&
+      ['ignore', 'refuse', 'commit'].includes(does),
+  );
+  const chosen = choice === undefined ? [] : [choiceReason(context, choice)];
   return {
     question: entryQuestion(member, index, 'uncommitted'),
-    reasons: [...acks.reasons, ...rule, ...stale, ...rival],
+    reasons: [...chosen, ...acks.reasons, ...rule, ...stale, ...rival],
     root,
   };
 }
@@ -361,6 +377,8 @@ export function whyConflict(
   known: IndexedEvent,
   event: RaftOf<'conflict-found'>,
 ): readonly WhyReason[] {
+  const chosen = whyChosen(context, known);
+  if (chosen !== undefined) return [chosen];
   const reasons: WhyReason[] = [
     eventReason(
       {
@@ -377,9 +395,11 @@ export function whyConflict(
     known.place,
     (each) => isRaft(each, ['became-leader']) && each.raft.term === event.conflictingTerm,
   );
+  const commit = commitOf({ ...context, end: known.place }, event.index)?.known;
   return [
     ...reasons,
-    eventReason({ type: 'never-committed', index: event.index }, known),
+    (commit?.actor === known.actor ? whyChosen(context, commit) : undefined) ??
+      eventReason({ type: 'never-committed', index: event.index }, known),
     ...feedReasons(context, won),
   ];
 }
@@ -412,10 +432,12 @@ export function whyAppendRefused(
   const { peer, index, logTerm, ownTerm } = refusal.raft;
   const follower = nameOf(context, refusal.actor);
   const leader = idName(context, peer);
-  const mismatch = eventReason(
-    { type: 'log-mismatch', follower, leader, index, leaderTerm: logTerm, ownTerm },
-    refusal,
-  );
+  const mismatch =
+    whyChosen(context, refusal) ??
+    eventReason(
+      { type: 'log-mismatch', follower, leader, index, leaderTerm: logTerm, ownTerm },
+      refusal,
+    );
   // A stale rejection has no effect.
   const after = context.index
     .between(known.place, Math.min(known.place + 8, context.end))

@@ -7,6 +7,7 @@ import { nodeId } from '#base/brand.ts';
 import {
   isRaft,
   isTrace,
+  type DecidedMessage,
   type EventMatch,
   type IndexedEvent,
   type RaftOf,
@@ -51,6 +52,8 @@ export interface RequestTrace {
   readonly readWaiting: IndexedEvent | undefined;
   readonly readAsked: MessageDelivery | undefined;
   readonly readConfirmed: EventMatch<TraceOf<'read-confirmed'>> | undefined;
+  /** Set if the user made the leader give the read index without asking a quorum. */
+  readonly readChoice: DecidedMessage | undefined;
   readonly answered: EventMatch<TraceOf<'request-answered'>> | undefined;
   readonly reply: IndexedEvent | undefined;
   readonly ended: EventMatch<TraceOf<'call-ended'>> | undefined;
@@ -228,6 +231,7 @@ export function traceRequest(context: ExplainContext, id: number): RequestTrace 
     proposed?.event.forwarded === true ? forwardOf(context, proposed.known) : undefined;
   const entry = entryTrace(context, proposed, leader, forward);
   const readAsked = sentBy(context, own.readWaiting, 'MsgReadIndex');
+  const readConfirmed = confirmedBy(context, own);
   return {
     opened,
     client,
@@ -236,7 +240,16 @@ export function traceRequest(context: ExplainContext, id: number): RequestTrace 
     leader,
     ...entry,
     readAsked,
-    readConfirmed: confirmedBy(context, own),
+    readConfirmed,
+    readChoice:
+      readConfirmed &&
+      context.index.lastChoice(
+        readConfirmed.known.place,
+        ({ known: { place }, event, does }) =>
+          does === 'answer' &&
+          event.from === readConfirmed.known.actor &&
+          place > (own.readWaiting?.place ?? Infinity),
+      ),
   };
 }
 

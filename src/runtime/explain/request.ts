@@ -34,6 +34,7 @@ import {
   errorReason,
   isRefusal,
 } from '#runtime/explain/request-error.ts';
+import { choiceReason } from '#runtime/explain/user-choice.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 import type { RequestRecord } from '#protocol/request-record.ts';
 import { obstacleNow, obstacleReasons, targetMember } from '#runtime/explain/request-obstacle.ts';
@@ -178,9 +179,10 @@ function healReasons(
 
 function readIndexReasons(
   context: ExplainContext,
-  { readConfirmed }: RequestTrace,
+  { readConfirmed, readChoice }: RequestTrace,
 ): readonly WhyReason[] {
   if (readConfirmed === undefined) return [];
+  if (readChoice !== undefined) return [choiceReason(context, readChoice)];
   const { known, event } = readConfirmed;
   const member = nameOf(context, known.actor);
   return [eventReason({ type: 'got-read-index', member, index: event.index }, known)];

@@ -3,7 +3,11 @@
 import { majorityOf } from '#base/majority.ts';
 import type { ElectionPrelude, FeedEvent, FeedItem } from '#protocol/feed.ts';
 
-type Answer = 'granted' | Extract<FeedEvent, { readonly type: 'vote-refused' }>['reason'];
+/** `chosen` is a refusal that the user chose. */
+type Answer =
+  | 'granted'
+  | 'chosen'
+  | Extract<FeedEvent, { readonly type: 'vote-refused' }>['reason'];
 
 /** One member's request for votes or pre-votes. */
 export interface Campaign {
@@ -29,8 +33,9 @@ export function campaignsIn(items: readonly FeedItem[]): readonly Campaign[] {
         answers: new Map([[member, 'granted']]),
       });
     } else if (fact.type === 'vote-granted' || fact.type === 'vote-refused') {
-      const answer = fact.type === 'vote-granted' ? 'granted' : fact.reason;
-      if (answer === 'lower-term') continue;
+      const given = fact.type === 'vote-granted' ? 'granted' : fact.reason;
+      if (given === 'lower-term') continue;
+      const answer = given !== 'granted' && item.isChosen ? 'chosen' : given;
       // A voter that still follows a leader does not adopt the candidate's term.
       const isAnswered = ({ term }: Campaign): boolean =>
         term === undefined ? fact.pre : !fact.pre && (answer === 'lease' || term === item.term);
@@ -48,11 +53,12 @@ export const votersWho = ({ answers }: Campaign, answer: Answer): readonly strin
 export function refusalOf(
   campaign: Campaign,
   voters: number,
-): 'split-vote' | 'log-behind' | 'lease' | undefined {
+): 'split-vote' | 'chosen' | 'log-behind' | 'lease' | undefined {
   const count = (answer: Answer): number => votersWho(campaign, answer).length;
   const missing = majorityOf(voters) - count('granted');
   if (missing <= 0 || campaign.answers.size < majorityOf(voters)) return undefined;
   if (campaign.term !== undefined && count('already-voted') >= missing) return 'split-vote';
+  if (count('chosen') > 0) return 'chosen';
   if (count('log-behind') > 0) return 'log-behind';
   return count('lease') > 0 ? 'lease' : undefined;
 }

@@ -17,6 +17,7 @@ import { ElectionSteps } from '#runtime/feed/campaigns.ts';
 import { KeyWrites } from '#runtime/feed/key-writes.ts';
 import { PartialCalls } from '#runtime/feed/partial-calls.ts';
 import { isRoutineEvent } from '#runtime/feed/routine-events.ts';
+import { UserChoices } from '#runtime/feed/user-choices.ts';
 import { TERMINAL_CLIENT } from '#runtime/terminal/terminals.ts';
 import { decodeAs, decodePlain } from '#base/serializable.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
@@ -51,6 +52,11 @@ const CALL_KINDS = new Set<number>(
     (type) => TRACE_SCHEMA[type].kind,
   ),
 );
+
+const FLIGHT_ENDS = new Set<number>([
+  TRACE_SCHEMA['message-delivered'].kind,
+  TRACE_SCHEMA['message-lost'].kind,
+]);
 
 /** Receives the same events as the feed, along with their labels. */
 export interface EventListener {
@@ -93,6 +99,7 @@ export class FeedBuilder {
   #sampleBytes = 0;
   #updates = 0;
   #seq: number;
+  readonly choices = new UserChoices();
   /** Whether to decode fewer routine events, because playback needs the time. */
   isHurried = false;
   /** Whether the network is known to have no faults, so that healing it is not worth an item. */
@@ -156,7 +163,13 @@ export class FeedBuilder {
       if (actor === SIMULATOR) this.#now = at;
       const endsStall =
         kind === TRACE_SCHEMA['save-completed'].kind && this.#memory.lostTicks.has(actor);
-      if (endsStall || this.#isUsersCall(kind, actor, r) || !isRoutineEvent(kind, r))
+      const mayBeDecided = this.choices.isWaiting && FLIGHT_ENDS.has(kind);
+      if (
+        endsStall ||
+        mayBeDecided ||
+        this.#isUsersCall(kind, actor, r) ||
+        !isRoutineEvent(kind, r)
+      )
         this.#addRecord(block.subarray(start, start + length));
       else if (kind === TRACE_SCHEMA['save-completed'].kind)
         this.#listener?.saveEnded?.(actor, r.varint(), this.#now ?? at);
@@ -236,14 +249,21 @@ export class FeedBuilder {
     this.#listener?.addRaft(event.id, event.at, raft, event.cause, label);
     const memory = this.#raft.get(actor) ?? this.#newRaftMemory(actor);
     this.#raft.set(actor, memory);
+    this.choices.note(raft, event.cause, memory.name);
     let fact = raftFeedEvent(raft, memory, this.#actorNames, label, event.at);
     if (fact?.type === 'became-leader') {
       const after = this.#election.preludeTo(memory.term, memory.name, fact.voters);
       if (after !== undefined) fact = { ...fact, after };
     } else if (fact?.type === 'stepped-down' && this.#forced.get(actor) === event.cause)
       fact = { ...fact, isForced: true };
-    if (fact !== undefined)
-      this.#push(event, fact, memberOfEvent(this.#actorNames, event.id), memory.term);
+    else if (fact?.type === 'committed') {
+      const { index, holders } = fact;
+      const unstoredOn = holders.find((holder) => this.choices.lacks(holder, index));
+      if (unstoredOn !== undefined) fact = { ...fact, unstoredOn };
+    }
+    if (fact === undefined) return;
+    const isForced = this.choices.isForced(raft, event.cause);
+    this.#push(event, fact, memberOfEvent(this.#actorNames, event.id), memory.term, isForced);
   }
 
   /**
@@ -283,6 +303,7 @@ export class FeedBuilder {
       this.#noteProcess(event) ?? ownLabel(event, this.#actorNames) ?? this.#labelOfRequest(event),
     );
     this.#noteRequest(event, label);
+    this.#noteChoice(event);
     this.#memory.partialCalls.note(event);
     this.#memory.keyWrites.note(event);
     this.#listener?.add(event, label);
@@ -295,6 +316,20 @@ export class FeedBuilder {
         found.fact,
         found.member ?? memberOfEvent(this.#actorNames, event.id),
         this.#raft.get(eventActor(event.id))?.term,
+      );
+  }
+
+  #noteChoice(event: TraceEvent): void {
+    if (event.type === 'command') {
+      // Encoded by the simulator.
+      const command = decodeAs<SimCommand>(event.command);
+      if (command.type === 'decide') this.choices.decided(command.event, command.does);
+    } else if (
+      this.choices.isWaiting &&
+      (event.type === 'message-delivered' || event.type === 'message-lost')
+    )
+      this.choices.arrived(event, this.#memory.messages.get(event.cause), (actor) =>
+        this.#actorNames.actorName(actor),
       );
   }
 
@@ -349,6 +384,7 @@ export class FeedBuilder {
     fact: FeedEvent,
     member: string | undefined,
     term: number | undefined,
+    isForced = false,
   ): void {
     if (fact.type === 'healed' && this.isNetworkHealthy) return;
     if (fact.type === 'healed' || fact.type === 'partitioned' || fact.type === 'link-changed')
@@ -376,6 +412,7 @@ export class FeedBuilder {
       member,
       term: term === 0 ? undefined : term,
       fact,
+      ...((isForced || this.choices.isForcedResponse(fact)) && { isChosen: true }),
     };
     this.#pending.push(item);
     this.#election.add(item);

@@ -36,9 +36,11 @@ export interface EventMemory {
 }
 
 /** The message fields needed to describe its delivery or loss. */
-interface SentMessage {
+export interface SentMessage {
   readonly kind: string;
+  readonly term: number;
   readonly index: number;
+  readonly entries: number;
   readonly reject: boolean;
 }
 
@@ -195,7 +197,9 @@ function memberFeedEvent(
     case 'message-sent':
       memory.messages.set(event.id, {
         kind: event.message,
+        term: event.term,
         index: event.index,
+        entries: event.entries,
         reject: event.reject,
       });
       if (event.message !== 'MsgApp' || event.entries === 0) return undefined;

@@ -36,12 +36,18 @@ const headerOf = ({ message, to, term, index, reject, entries }: TraceOf<'messag
 function rulesOf(
   { index, run }: ExplainContext,
   tracker: RuleTracker,
-  { raft, trace }: IndexedEvent,
+  known: IndexedEvent,
 ): readonly RaftRule[] {
-  if (raft !== undefined) return tracker.event(raft);
+  const { raft, trace } = known;
+  if (raft !== undefined) {
+    const rules = tracker.event(raft);
+    return index.isForced(known) ? [] : rules;
+  }
   if (trace.type === 'message-sent') return tracker.sent(headerOf(trace));
   if (trace.type === 'snapshot-taken') return ['take-snapshot'];
   if (trace.type !== 'message-delivered') return [];
+  if (index.lastChoice(known.place + 1, (each) => each.known === known)?.does === 'ignore')
+    return [];
   const sent = index.get(trace.sent)?.trace;
   const from = [...run.sim.core.slotById].findLast(([, { actor }]) => actor === trace.from)?.[0];
   if (sent?.type !== 'message-sent' || from === undefined) return [];

@@ -241,6 +241,10 @@ export class LiveRun {
     this.#notedCommands = spec.commands.length;
     if (resumed !== undefined) this.#resume(resumed);
     this.feed.isNetworkHealthy = this.sim.core.links.isHealthy();
+    // A checkpoint can fall between a decision and the arrival of its message.
+    for (const { item } of this.sim.core.agenda.entries())
+      if (item.type === 'peer' && item.decision !== undefined)
+        this.feed.choices.decided(item.flight.sent, item.decision.does);
   }
 
   #resume(resumed: ResumedRunState): void {

@@ -108,6 +108,10 @@ function campaignsFailed({
         `${others} rejected ${who}, whose ${candidates.length === 1 ? 'log was' : 'logs were'} outdated`,
         RULE.upToDate,
       );
+    case 'chosen':
+      return {
+        text: failed(`your choice for ${others} kept ${who} from winning`, RULE.election).text,
+      };
     case 'lease':
       return failed(
         `${others} still believed that the leader was alive and did not support ${who}`,

@@ -4,6 +4,7 @@ import { englishList } from '#i18n/en/cluster/list.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { RULE, type FactSentence } from '#i18n/fact-sentence.ts';
 import { englishAction } from '#i18n/en/cluster/actions.ts';
+import { englishChoice } from '#i18n/en/cluster/choices.ts';
 import { englishFault } from '#i18n/en/cluster/faults.ts';
 import { englishPropertyName } from '#i18n/en/cluster/properties.ts';
 import { englishRequestRecord, englishRequestName } from '#i18n/en/cluster/requests.ts';
@@ -140,6 +141,8 @@ function partitioned(sides: FactOf<'partitioned'>['sides']): string {
 export function englishFact(item: FeedItem, code = unmarked): FactSentence {
   const { fact } = item;
   const actor = item.member ?? 'the network';
+  const choice = englishChoice(item);
+  if (choice !== undefined) return { actor, text: choice };
   switch (fact.type) {
     case 'election-timeout':
       return {

@@ -95,6 +95,8 @@ function campaignsFailed({
       };
     case 'log-behind':
       return failed(`${who} 的日志落后，被 ${others} 拒绝`, RULE.upToDate);
+    case 'chosen':
+      return { text: failed(`你替 ${others} 做的决定使 ${who} 未能当选`, RULE.election).text };
     case 'lease':
       return failed(`${others} 当时仍认为领导者还在运行，没有支持 ${who}`, RULE.checkQuorum);
     case 'unreachable':

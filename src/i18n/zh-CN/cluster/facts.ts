@@ -5,6 +5,7 @@ import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { FactSentence } from '#i18n/fact-sentence.ts';
 import { CHINESE_RULE as RULE } from '#i18n/zh-CN/page/sentence.ts';
 import { chineseAction } from '#i18n/zh-CN/cluster/actions.ts';
+import { chineseChoice } from '#i18n/zh-CN/cluster/choices.ts';
 import { chineseFault } from '#i18n/zh-CN/cluster/faults.ts';
 import { chinesePropertyName } from '#i18n/zh-CN/cluster/properties.ts';
 import { chineseRequestRecord } from '#i18n/zh-CN/cluster/requests.ts';
@@ -135,6 +136,8 @@ function partitioned(sides: FactOf<'partitioned'>['sides']): string {
 export function chineseFact(item: FeedItem, code = unmarked): FactSentence {
   const { fact } = item;
   const actor = item.member ?? '网络';
+  const choice = chineseChoice(item);
+  if (choice !== undefined) return { actor, text: choice };
   switch (fact.type) {
     case 'election-timeout':
       return {

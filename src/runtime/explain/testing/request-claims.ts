@@ -181,6 +181,7 @@ export const NETWORK_CLAIMS: Claims<
   | 'blocked'
   | 'link-setting'
   | 'by-chance'
+  | 'chosen-by-user'
   | 'dropped-by-user'
   | 'inbox-full'
   | 'crash'
@@ -264,6 +265,7 @@ export const NETWORK_CLAIMS: Claims<
   },
   'by-chance': ({ from, to }, m) =>
     m.was(({ lossy }) => lossy.has(`${m.actor(from)}>${m.actor(to)}`)),
+  'chosen-by-user': (_fact, m) => m.recorded?.event.type === 'message-delivered',
   'dropped-by-user': (_fact, m) => m.recorded?.event.type === 'command',
   'inbox-full': ({ member }, m) => m.memberWas(member, ({ life }) => life === 'frozen'),
   crash: ({ member, reason }, m) =>

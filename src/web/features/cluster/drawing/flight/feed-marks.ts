@@ -56,7 +56,16 @@ export function hasFailed(entry: Omit<EntryView, 'kind'>, feed: readonly FeedIte
   });
 }
 
-export const withFailure = (tally: TallyView, feed: readonly FeedItem[]): TallyView =>
-  tally.outcome === 'reached' && tally.entry !== undefined && hasFailed(tally.entry, feed)
-    ? { ...tally, outcome: 'failed' }
-    : tally;
+/** Corrects a tally whose write failed, or whose member leads only because the user chose to. */
+export function withFailure(tally: TallyView, feed: readonly FeedItem[]): TallyView {
+  if (tally.outcome !== 'reached') return tally;
+  if (tally.entry !== undefined)
+    return hasFailed(tally.entry, feed) ? { ...tally, outcome: 'failed' } : tally;
+  const isUnelected =
+    tally.subject === 'vote' &&
+    feed.some(
+      ({ fact, isChosen, member, term }) =>
+        isChosen && fact.type === 'became-leader' && member === tally.member && term === tally.term,
+    );
+  return isUnelected ? { ...tally, counted: 0, uncounted: 0, outcome: 'unelected' } : tally;
+}

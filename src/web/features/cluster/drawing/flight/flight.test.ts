@@ -187,6 +187,16 @@ it.each([
   expect(tallyText(withFailure({ ...copies, outcome: 'reached' }, feed), english)).toBe(text);
 });
 
+it('does not call a member elected if the user made it the leader', () => {
+  const { entry: _, ...counts } = copies;
+  const tally: TallyView = { ...counts, subject: 'vote', outcome: 'reached' };
+  const { member, term } = tally;
+  const fact: FeedEvent = { type: 'became-leader', votes: 1, voters: 3 };
+  const item = { seq: 1, id: 1, cause: 0, at: 0, member, term, fact };
+  expect(withFailure(tally, [item])).toBe(tally);
+  expect(withFailure(tally, [{ ...item, isChosen: true }]).outcome).toBe('unelected');
+});
+
 it.each<[string, TallyView]>([
   ['2 votes, 3 needed', votes],
   ['elected with 3 of 5', { ...votes, counted: 3, outcome: 'reached' }],
