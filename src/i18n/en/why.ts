@@ -577,7 +577,7 @@ function statement(fact: WhyFact, code: MarkCode, isPast: boolean): WhySentence 
       return { text: `The link from ${fact.from} to ${fact.to} drops messages at random.` };
     case 'chosen-by-user':
       return {
-        text: `You overrode Raft’s rules and ${fact.isIgnored ? `made ${fact.member} ignore` : `chose how ${fact.member} handled`} a message from ${fact.from}.`,
+        text: `You ${fact.isIgnored ? `made ${fact.member} ignore` : `chose how ${fact.member} handled`} a message from ${fact.from}, so Raft’s rules did not decide.`,
       };
     case 'dropped-by-user':
       return { text: 'You dropped it.' };

@@ -523,7 +523,7 @@ function reason(fact: WhyFact, code = unmarked, isPast = false): WhySentence {
       return { text: `从 ${fact.from} 到 ${fact.to} 的链路会随机丢失消息。` };
     case 'chosen-by-user':
       return {
-        text: `你绕过了 Raft 的规则，${fact.isIgnored ? `让 ${fact.member} 忽略` : `替 ${fact.member} 决定如何处理`}来自 ${fact.from} 的一条消息。`,
+        text: `你${fact.isIgnored ? `让 ${fact.member} 忽略` : `替 ${fact.member} 决定如何处理`}来自 ${fact.from} 的一条消息，没有交给 Raft 的规则来判断。`,
       };
     case 'dropped-by-user':
       return { text: '你丢弃了它。' };

@@ -11,7 +11,7 @@ import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
 const SECOND = 1_000_000;
-const CHOICE = /You overrode Raft’s rules|your choice/;
+const CHOICE = /Raft’s rules did not decide|your choice/;
 
 /** etcd-1 leads from the start, and the scripts begin after one second. */
 const START = `play new --nodes 3 --seed 7
