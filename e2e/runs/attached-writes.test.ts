@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { ETCD_RELEASES, ETCDCTL_RELEASES } from '#node/server/testing/etcd-releases.ts';
-import { addRestrictedUser, putKeys } from '#node/server/testing/fill-etcd.ts';
+import { addRestrictedUser, post, putKeys } from '#node/server/testing/fill-etcd.ts';
 import { hasEtcd, startEtcd, type RealEtcd } from '#node/server/testing/real-etcd.ts';
 import { axeViolationsInBothThemes } from '../support/accessibility.ts';
 import { servePage, stopServers } from '../support/commands.ts';
@@ -11,6 +11,10 @@ import { REAL_SCROLLBARS } from '../support/scrollbars.ts';
 const [SERVER, CLIENT = ''] = [ETCD_RELEASES, ETCDCTL_RELEASES].map(
   (releases) => releases.findLast(({ isMissing }) => !isMissing)?.program,
 );
+
+/** The leader must keep its role while the followers are paused. */
+const SMALL_QUOTA = ['--quota-backend-bytes=2097152', '--election-timeout=5000'];
+const LARGE = { value: 'x'.repeat(800_000) };
 
 let etcd: RealEtcd;
 let url: string;
@@ -21,7 +25,8 @@ test.skip(!hasEtcd || CLIENT === '', 'etcd is not installed');
 
 test.beforeEach(async ({ page: opened }, { tags }) => {
   page = opened;
-  etcd = await startEtcd(tags.includes('@three') ? 3 : 1, [], SERVER);
+  const flags = tags.includes('@quota') ? SMALL_QUOTA : [];
+  etcd = await startEtcd(tags.includes('@three') ? 3 : 1, flags, SERVER);
   [url = ''] = etcd.endpoints;
   await expect(() => putKeys(url, ['cfg'], { value: 'replicas=3' })).toPass();
 });
@@ -99,6 +104,14 @@ async function loseResponses() {
     return route.abort();
   });
 }
+
+/** Returns each member's ID and role, in the order of the endpoints. */
+const memberStates = () =>
+  etcd.endpoints.map((endpoint) => {
+    const status = execFileSync(CLIENT, [`--endpoints=${endpoint}`, 'endpoint', 'status']);
+    const [, id = '', , , isLeader] = String(status).split(', ');
+    return { id, endpoint, isLeader: isLeader === 'true' };
+  });
 
 test('a stale edit is refused until the user overwrites', async () => {
   const lease = grant();
@@ -387,6 +400,35 @@ test('returning to the keys does not scroll to an earlier read', async () => {
   await expect(page.getByRole('treeitem')).toContainText('replicas=3');
   expect(await page.locator('.attached').evaluate(({ scrollTop }) => scrollTop)).toBe(0);
 });
+
+test(
+  'a put that fills the quota may have been applied',
+  { tag: ['@three', '@quota'] },
+  async () => {
+    const index = memberStates().findIndex(({ isLeader }) => isLeader);
+    url = etcd.endpoints[index] ?? '';
+    const followers = etcd.processes.toSpliced(index, 1);
+    await post(url, 'lease/grant', { ID: 1, TTL: 600 });
+    const expectPending = (count: number) =>
+      expect
+        .poll(async () => (await fetch(`${url}/metrics`)).text(), { intervals: [20] })
+        .toContain(`etcd_server_proposals_pending ${count}`);
+    await openEdit();
+    // These pass the quota check before any is applied. The revocation updates the database's size.
+    await send('Put', async () => {
+      for (const follower of followers) follower.signal('SIGSTOP');
+      for (const key of ['a', 'b', 'c']) void putKeys(url, [key], LARGE).catch(() => undefined);
+      await expectPending(3);
+      void post(url, 'lease/revoke', { ID: 1 }).catch(() => undefined);
+      await expectPending(4);
+    });
+    await expectPending(5);
+    for (const follower of followers) follower.signal('SIGCONT');
+    await expect(result()).toContainText('database space exceeded');
+    expect(stored()).toBe('replicas=3 debug=1');
+    await expectShown(result(), /database is full.*may have been applied.*outcome unknown/s);
+  },
+);
 
 test('an edit does not follow into another cluster at the same address', async () => {
   await openEdit();

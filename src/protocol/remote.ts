@@ -132,7 +132,7 @@ export type ChangeOutcome =
   /** A transaction's comparison failed. etcdctl still exits with 0. */
   | { readonly type: 'conflict' }
   /** The change may have reached etcd, and may still be applied. */
-  | { readonly type: 'unknown' }
+  | { readonly type: 'unknown'; readonly reason?: 'no-space' }
   | { readonly type: 'denied' | 'too-large' | 'not-sent' };
 
 /** Size limit of a query from the page. Escapes can make a value of 1 MiB 3.5 times as long. */

@@ -4,7 +4,7 @@
  *
  * `effect` describes the outcome of a write. `definite` means that it did not and will not happen.
  * `unknown` means that it may have happened or may still happen, because a timed-out proposal can
- * commit later.
+ * commit later. For the one exception to `definite`, see {@link mayFollowWrite}.
  */
 
 /** gRPC status codes. */
@@ -197,6 +197,12 @@ export function errorFromStatus(code: number, message: string): ApiError | undef
   ];
   return refused.includes(known) ? definite(known, message) : unknown(known, message);
 }
+
+/**
+ * Returns whether a write may have been applied although etcd responded with this error. etcd
+ * applies the write that exceeds the quota, and then reports the same error as for a rejected one.
+ */
+export const mayFollowWrite = (message: string): boolean => message === ERRORS.NoSpace.message;
 
 /** Formats a status like grpc-go: `rpc error: code = NotFound desc = …`. */
 export const formatGrpcStatus = (error: {

@@ -51,6 +51,8 @@ export const englishData = defineNamespace('data', {
     notWritten: 'Nothing was written.',
     unknown:
       'The outcome is unknown. The change may have been applied, or may still be applied. Check before you try again.',
+    noSpace:
+      'The database is full. The change may have been applied anyway. Check before you try again.',
     earlierUnknown:
       'This attempt changed nothing, but the outcome of your earlier attempt is unknown.',
     denied:

@@ -37,6 +37,7 @@ export const messages: DataMessages = {
     previousStored: '上一次写入已成功。上面的文本还没有发送。',
     notWritten: '没有写入任何内容。',
     unknown: '结果未知。这次修改可能已经生效，也可能稍后生效。重试之前请先确认。',
+    noSpace: '数据库已满，但这次修改可能已经生效。重试之前请先确认。',
     earlierUnknown: '这次尝试没有修改任何内容，但之前那次尝试的结果未知。',
     denied: '没有写入任何内容。你需要这个键的读权限和写权限。“覆盖”只需要写权限。',
     tooLarge: (mebibytes) =>

@@ -1,6 +1,6 @@
 /** Classifies a real cluster's response to a change. */
 
-import { Code, errorFromStatus, ERRORS } from '#etcd/api/errors.ts';
+import { Code, errorFromStatus, ERRORS, mayFollowWrite } from '#etcd/api/errors.ts';
 import { KVService } from '#etcd/api/rpc.ts';
 import type { ChangeOutcome, RemoteFailure } from '#protocol/remote.ts';
 import { fromJson } from '#runtime/remote/call.ts';
@@ -32,6 +32,7 @@ export function changeOutcome(path: string, answer: GatewayResult): ChangeOutcom
   if (answer.type === 'trouble') {
     if (isError(answer, ERRORS.PermissionDenied)) return { type: 'denied' };
     if (isError(answer, ERRORS.RequestTooLarge)) return { type: 'too-large' };
+    if (mayFollowWrite(answer.detail)) return { type: 'unknown', reason: 'no-space' };
     return isRefusal(answer) ? undefined : { type: 'unknown' };
   }
   const isTxn = path === KVService.Txn.path;

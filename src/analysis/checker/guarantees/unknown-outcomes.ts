@@ -6,7 +6,7 @@
  */
 
 import { simTime } from '#base/brand.ts';
-import { ERRORS } from '#etcd/api/errors.ts';
+import { mayFollowWrite } from '#etcd/api/errors.ts';
 import { stateAt, type RevisionClaims } from '#analysis/checker/guarantees/operations.ts';
 import { checkLeaseEnd, leaseHistories } from '#analysis/checker/guarantees/leases.ts';
 import type { RevisionFloor } from '#analysis/checker/guarantees/order.ts';
@@ -54,10 +54,8 @@ export function checkUnclaimed(
   });
 }
 
-/** etcd applies the write that exceeds the quota, and then reports an error. */
 const isUncertain = (outcome: OperationResult): boolean =>
-  outcome.type === 'unknown' ||
-  (outcome.type === 'failed' && outcome.message === ERRORS.NoSpace.message);
+  outcome.type === 'unknown' || (outcome.type === 'failed' && mayFollowWrite(outcome.message));
 
 const unexplained = (step: RevisionChanges): Violation => ({
   property: 'linearizability',

@@ -22,7 +22,8 @@ function describeOutcome(
   { outcome: messages }: DataMessages,
 ): string | undefined {
   const { outcome, put } = run;
-  if (outcome?.type === 'unknown') return messages.unknown;
+  if (outcome?.type === 'unknown')
+    return outcome.reason === 'no-space' ? messages.noSpace : messages.unknown;
   if (outcome?.type === 'too-large') return messages.tooLarge(QUERY_MIB_MAX);
   if (isRetry && !run.output.busy) return messages.earlierUnknown;
   if (put === undefined || run.output.busy) return undefined;
