@@ -430,6 +430,25 @@ test(
   },
 );
 
+test('Disarm clears the alarms of a removed member', { tag: ['@three', '@quota'] }, async () => {
+  const { id = '', endpoint = '' } = memberStates().find(({ isLeader }) => !isLeader) ?? {};
+  url = etcd.endpoints.find((other) => other !== endpoint) ?? '';
+  await expect(async () => {
+    await expect(putKeys(endpoint, ['a'], LARGE)).rejects.toThrow('space exceeded');
+  }).toPass();
+  await expect(() => etcdctl('member', 'remove', id)).toPass();
+  // etcd uses the ID 0 if it cannot tell which member is corrupt.
+  await post(url, 'maintenance/alarm', { action: 'ACTIVATE', alarm: 'CORRUPT' });
+  await open();
+  await button('Storage').click();
+  const alarms = page.locator('.alarm');
+  await expect(alarms).toContainText(`NOSPACE on ${id}, which is not in the member list`);
+  await expect(alarms).toContainText('CORRUPT on an unidentified member');
+  await send('Disarm');
+  await expect(page.getByText('No alarms.')).toBeVisible();
+  expect(etcdctl('alarm', 'list')).toBe('');
+});
+
 test('an edit does not follow into another cluster at the same address', async () => {
   await openEdit();
   await page.route(/attached\?/, async (route) => {

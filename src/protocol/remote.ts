@@ -5,6 +5,7 @@
 
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import type { Bytes } from '#base/bytes.ts';
+import type { OrphanedAlarm } from '#protocol/data/data.ts';
 
 /** Why an endpoint could not be queried. */
 export type RemoteFailure =
@@ -90,6 +91,8 @@ export interface RemoteClusterView {
   readonly id: string;
   readonly members: readonly RemoteMemberView[];
   readonly endpoints: readonly RemoteEndpoint[];
+  /** Omitted if there are none. */
+  readonly orphanedAlarms?: readonly OrphanedAlarm[];
   /** Why the member list could not be read. If set, `members` may be incomplete or out of date. */
   readonly memberListError?: string;
   /** Set if the user cannot sign in because no member has a leader. */

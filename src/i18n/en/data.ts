@@ -395,6 +395,10 @@ export const englishData = defineNamespace('data', {
       'The database keeps every revision until it is compacted; its file shrinks only when it is defragmented.',
     noAlarm: 'No alarms.',
     alarm: (member: string, alarm: string): string => `${alarm} on ${member}`,
+    orphanedAlarm: (id: string, alarm: string): string =>
+      id === ''
+        ? `${alarm} on an unidentified member`
+        : `${alarm} on ${id}, which is not in the member list`,
     noSpace:
       'The cluster is rejecting writes. Compact, defragment each member while it is a follower, then disarm the alarm.',
     corrupt: 'The members’ data is inconsistent, so the cluster is rejecting writes.',

@@ -344,6 +344,8 @@ export const messages: DataMessages = {
     explained: '数据库保留每个修订版本，直到压缩；文件要整理碎片才会变小。',
     noAlarm: '没有告警。',
     alarm: (member, alarm) => `${member} 上的 ${alarm}`,
+    orphanedAlarm: (id, alarm) =>
+      id === '' ? `未知成员上的 ${alarm}` : `${id} 上的 ${alarm}（该成员不在成员列表中）`,
     noSpace:
       '集群不再接受写入：先压缩，再逐个整理成员的碎片（领导者要先转移领导权），最后解除告警。',
     corrupt: '成员的数据不一致：集群不再接受任何修改。',

@@ -292,10 +292,18 @@ export interface ClusterRow {
   readonly alarms: readonly string[];
 }
 
+/** An alarm whose member is not in the cluster. It still blocks writes until it is disarmed. */
+export interface OrphanedAlarm {
+  /** Member ID in hex, or empty if etcd could not identify the member. */
+  readonly id: string;
+  readonly alarm: string;
+}
+
 export interface ClusterQueryResult extends DataResponseBase {
   readonly type: 'cluster';
   readonly version: string;
   readonly rows: readonly ClusterRow[];
+  readonly orphanedAlarms: readonly OrphanedAlarm[];
   readonly voters: number;
   readonly quorum: number;
   readonly leader: string;

@@ -201,6 +201,21 @@ describe('watcher, lease and auth queries', () => {
 });
 
 describe('cluster query', () => {
+  it('lists the alarm of a removed member', async () => {
+    const tab = await new Tab().open();
+    await tab.pass(6 * SECOND);
+    const query = { type: 'cluster', member: tab.leader } as const;
+    const id = (await tab.ask(query)).rows.find(({ name }) => name !== tab.leader)?.id ?? '';
+    const alarm = { action: 'ACTIVATE', alarm: 'NOSPACE', memberID: String(BigInt(`0x${id}`)) };
+    await tab.run(
+      `curl -s http://127.0.0.1:2379/v3/maintenance/alarm -d '${JSON.stringify(alarm)}'`,
+    );
+    expect((await tab.ask(query)).orphanedAlarms).toEqual([]);
+    await tab.run(`etcdctl member remove ${id}`);
+    await tab.pass(SECOND);
+    expect((await tab.ask(query)).orphanedAlarms).toEqual([{ id, alarm: 'NOSPACE' }]);
+  });
+
   it('shows a learner before and after it starts', async () => {
     const tab = await new Tab().open();
     // Etcd rejects the request until the members have been connected for a few seconds.

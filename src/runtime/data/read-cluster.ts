@@ -60,6 +60,9 @@ export async function readCluster(
     type: 'cluster',
     version: known.version,
     rows: rows.sort((a, b) => placeOf(slots, a) - placeOf(slots, b)),
+    orphanedAlarms: known.raised
+      .filter(({ id }) => !known.members.some((one) => one.id === id))
+      .map(({ id, alarm }) => ({ id: id === 0n ? '' : idToHex(nodeId(id)), alarm })),
     voters,
     quorum: majorityOf(voters),
     leader: leader?.name ?? '',

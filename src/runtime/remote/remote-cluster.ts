@@ -38,7 +38,8 @@ const QUOTA = /^etcd_server_quota_backend_bytes (\S+)$/m;
 const VERSION = /"etcdserver":\s*"([^"]+)"/;
 /** Version 3.4, encoded as major * 100 + minor. */
 const FIRST_VERSION = 304;
-const ALARM = /memberID:(\d+) alarm:(\w+)/;
+/** etcd omits the member ID if it is 0. */
+const ALARM = /(?:memberID:(\d+) )?alarm:(\w+)/;
 const NOT_ETCD: GatewayFailure = {
   type: 'trouble',
   kind: 'not-etcd',
@@ -118,6 +119,10 @@ export class RemoteClusterReader {
       Promise.all(answering.map(({ url }) => this.#readQuota(url))),
     ]);
     const members = this.#members(listed, answering);
+    const orphanedAlarms = answering
+      .slice(0, 1)
+      .flatMap(alarmsOf)
+      .filter(({ id }) => !members.some((member) => member.id === id));
     const endpoints = seen.map((one, at): RemoteEndpoint => {
       const trouble = one.status === undefined ? one.trouble : signInTroubles[at];
       return {
@@ -137,6 +142,7 @@ export class RemoteClusterReader {
       id: first,
       members,
       endpoints,
+      ...(orphanedAlarms.length === 0 ? {} : { orphanedAlarms }),
       ...(error === undefined ? {} : { memberListError: error }),
       ...(isSignInBlocked ? { isSignInBlocked } : {}),
     };
@@ -315,12 +321,7 @@ export class RemoteClusterReader {
     const [newest] = answering;
     if (newest === undefined) return [];
     const known = listed.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
-    const alarms = newest.status.errors.flatMap((line) => {
-      const [, id, alarm] = ALARM.exec(line) ?? [];
-      return id === undefined || alarm === undefined
-        ? []
-        : [{ id: BigInt(id).toString(16), alarm }];
-    });
+    const alarms = alarmsOf(newest);
     return known.map((member) => {
       const own = answering.find(({ status }) => status.header.member_id === member.ID);
       return {
@@ -354,6 +355,13 @@ export class RemoteClusterReader {
     };
   }
 }
+
+const alarmsOf = ({ status }: Answering) =>
+  status.errors.flatMap((line) => {
+    const [, id, alarm] = ALARM.exec(line) ?? [];
+    if (alarm === undefined) return [];
+    return [{ id: id === undefined ? '' : BigInt(id).toString(16), alarm }];
+  });
 
 function isTooOld(version: string): boolean {
   const [major = NaN, minor = NaN] = version.split('.').map(Number);

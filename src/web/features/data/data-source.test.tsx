@@ -66,6 +66,7 @@ const cluster = (changed: Partial<ClusterRow>): ClusterQueryResult => ({
   error: undefined,
   version: '3.5.0',
   rows: [row(changed)],
+  orphanedAlarms: [],
   voters: 3,
   quorum: 2,
   leader: 'etcd-1',

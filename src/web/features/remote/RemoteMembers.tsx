@@ -2,10 +2,12 @@
 
 import type { JSX } from 'react';
 import type { RemoteClusterView, RemoteMemberView } from '#protocol/remote.ts';
+import { englishData } from '#i18n/en/data.ts';
 import type { RemoteMessages } from '#i18n/en/remote.ts';
 import { missingQuorum, memberDisplayName, stateOf } from '#web/features/remote/remote-frame.ts';
 import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface Props {
   readonly cluster: RemoteClusterView;
@@ -74,9 +76,10 @@ export function RemoteMembers({ cluster, messages }: Props): JSX.Element {
   );
 }
 
-/** Warns about a missing quorum, and about information that could not be read. */
+/** Warns about a missing quorum, alarms that the table cannot show, and missing information. */
 export function Warnings({ cluster, messages }: Props): JSX.Element {
   const missing = missingQuorum(cluster);
+  const { storage } = useMessages(englishData);
   return (
     <>
       {missing !== undefined && (
@@ -84,6 +87,11 @@ export function Warnings({ cluster, messages }: Props): JSX.Element {
           {messages.noQuorum(missing.answering, missing.voters, missing.quorum)}
         </p>
       )}
+      {cluster.orphanedAlarms?.map(({ id, alarm }) => (
+        <p key={`${id} ${alarm}`} className="data-error">
+          {storage.orphanedAlarm(id, alarm)}
+        </p>
+      ))}
       {cluster.isSignInBlocked === true && <p className="data-error">{messages.signInBlocked}</p>}
       {cluster.memberListError !== undefined && (
         <p className="data-error">

@@ -34,6 +34,7 @@ function clusterAnswer(cluster: RemoteClusterView, { member }: ClusterQuery): Cl
     quorum: majorityOf(voters),
     leader: leader?.name ?? '',
     lastIndex: Math.max(0, ...cluster.members.map(({ status }) => status?.index ?? 0)),
+    orphanedAlarms: cluster.orphanedAlarms ?? [],
     rows: cluster.members.map((one) => ({
       name: stateOf(one) === 'unstarted' ? '' : memberDisplayName(cluster, one),
       id: one.id,

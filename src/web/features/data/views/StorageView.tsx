@@ -5,8 +5,8 @@
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
-import { englishData } from '#i18n/en/data.ts';
-import type { ClusterRow } from '#protocol/data/data.ts';
+import { englishData, type DataMessages } from '#i18n/en/data.ts';
+import type { ClusterQueryResult, ClusterRow } from '#protocol/data/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
@@ -95,6 +95,13 @@ function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
   );
 }
 
+const alarmsOf = ({ rows, orphanedAlarms }: ClusterQueryResult, { storage }: DataMessages) => [
+  ...rows.flatMap(({ name, alarms }) =>
+    alarms.map((alarm) => ({ alarm, text: storage.alarm(name, alarm) })),
+  ),
+  ...orphanedAlarms.map(({ id, alarm }) => ({ alarm, text: storage.orphanedAlarm(id, alarm) })),
+];
+
 export function StorageView(): JSX.Element {
   const messages = useMessages(englishData);
   const { writes, shell } = useFlags();
@@ -108,8 +115,7 @@ export function StorageView(): JSX.Element {
   );
   const revision = /^\d{1,15}$/.test(to) ? to : String(member?.revision ?? 1);
   const line = etcdctl('compact', ...(physical ? ['--physical'] : []), revision);
-  const alarms =
-    cluster?.rows.flatMap((row) => row.alarms.map((alarm) => ({ alarm, name: row.name }))) ?? [];
+  const alarms = cluster === undefined ? [] : alarmsOf(cluster, messages);
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     run(line);
@@ -119,7 +125,8 @@ export function StorageView(): JSX.Element {
       <p className="quiet">{messages.storage.explained}</p>
       {cluster?.error !== undefined && <p className="data-error">{cluster.error}</p>}
       {alarms.length === 0 ? (
-        cluster !== undefined && (
+        cluster !== undefined &&
+        cluster.error === undefined && (
           <Card as="p" padding="compact" tone="muted" gap={6} className="data-note">
             {messages.storage.noAlarm}
           </Card>
@@ -127,9 +134,9 @@ export function StorageView(): JSX.Element {
       ) : (
         <Card padding="compact" tone="danger" gap={6} className="alarm" role="alert">
           <ul>
-            {alarms.map(({ alarm, name }) => (
-              <li key={`${name} ${alarm}`}>
-                <strong>! {messages.storage.alarm(name, alarm)}</strong>
+            {alarms.map(({ text }) => (
+              <li key={text}>
+                <strong>! {text}</strong>
               </li>
             ))}
           </ul>
