@@ -449,6 +449,24 @@ test('Disarm clears the alarms of a removed member', { tag: ['@three', '@quota']
   expect(etcdctl('alarm', 'list')).toBe('');
 });
 
+test('the confirmation shows the value as text only if the command escapes it', async () => {
+  await openEdit();
+  etcdctl('put', 'cfg', 'theirs');
+  for (const [action, value, isEscaped] of [
+    ['Put', '{"host":"db2"}', true],
+    ['Put', 'C:\\etcd', true],
+    ['Put', "it's plain", false],
+    ['Overwrite', "it's quoted", true],
+    ['Overwrite', '{"host":"db2"}', false],
+  ] as const) {
+    await field('Value').fill(value);
+    await button(action).click();
+    await expect(dialog().locator('pre')).toHaveText([/^etcdctl/, ...(isEscaped ? [value] : [])]);
+    await button('Cancel').click();
+    await expect(result()).toContainText('not sent');
+  }
+});
+
 test('an edit does not follow into another cluster at the same address', async () => {
   await openEdit();
   await page.route(/attached\?/, async (route) => {

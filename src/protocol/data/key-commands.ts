@@ -62,6 +62,10 @@ export function compareAndSwapLine(
   return `${etcdctl('txn')} <<'EOF'\n${compare}\n\n${put.join(' ')}\n\n\nEOF`;
 }
 
+/** Returns whether a put's command contains its value without any escapes. */
+export const showsValueVerbatim = (line: string, value: string): boolean =>
+  [` ${value}`, ` '${value}'`, ` "${value}"\n\n\nEOF`].some((end) => line.endsWith(end));
+
 export const deleteLine = (etcdctl: Etcdctl, key: Bytes): string =>
   commandLine(etcdctl, ['del'], [key]);
 

@@ -3,6 +3,7 @@
 import { useEffect, useState, useSyncExternalStore, type JSX } from 'react';
 import type { RemoteMessages } from '#i18n/en/remote.ts';
 import { decodePrintable } from '#protocol/data/byte-text.ts';
+import { showsValueVerbatim } from '#protocol/data/key-commands.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import type { RemotePut } from '#web/store/data-state.ts';
 import { ConfirmDialog } from '#web/shared/components/ConfirmDialog.tsx';
@@ -35,18 +36,21 @@ function useDoubleClickGuard(): void {
 }
 
 function PutSummary({
+  line,
   put,
   messages,
 }: {
+  readonly line: string;
   readonly put: RemotePut;
   readonly messages: RemoteMessages['confirm'];
 }): JSX.Element {
-  if (put.isOverwrite === true) return <p>{messages.overwrites}</p>;
+  const condition =
+    put.modRevision === 0 ? messages.ifAbsent : messages.ifUnchanged(put.modRevision);
   const text = decodePrintable(put.value);
   return (
     <>
-      <p>{put.modRevision === 0 ? messages.ifAbsent : messages.ifUnchanged(put.modRevision)}</p>
-      {text?.includes('\n') === true && (
+      <p>{put.isOverwrite === true ? messages.overwrites : condition}</p>
+      {text !== undefined && !showsValueVerbatim(line, text) && (
         <>
           <p>{messages.value}</p>
           <pre className="value">{text}</pre>
@@ -82,7 +86,7 @@ export function ConfirmCommand({
     >
       <p>{messages.explained}</p>
       <pre className="value">{line}</pre>
-      {put !== undefined && <PutSummary put={put} messages={messages} />}
+      {put !== undefined && <PutSummary line={line} put={put} messages={messages} />}
     </ConfirmDialog>
   );
 }
