@@ -15,6 +15,7 @@ const [SERVER, CLIENT = ''] = [ETCD_RELEASES, ETCDCTL_RELEASES].map(
 /** The leader must keep its role while the followers are paused. */
 const SMALL_QUOTA = ['--quota-backend-bytes=2097152', '--election-timeout=5000'];
 const LARGE = { value: 'x'.repeat(800_000) };
+const NEW_CLUSTER_ID = '--initial-cluster-token=other';
 
 let etcd: RealEtcd;
 let url: string;
@@ -103,6 +104,18 @@ async function loseResponses() {
     await route.fetch();
     return route.abort();
   });
+}
+
+/** Replaces the cluster. The page sees the outage, and then the data that `fill` writes. */
+async function recreate(fill: () => unknown, ...flags: string[]) {
+  await etcd.stop();
+  await expect(page.locator('.attached-views')).toBeHidden();
+  const release = await hold(/"look"/);
+  etcd.recreate(...flags);
+  await expect(() => etcdctl('get', 'cfg')).toPass();
+  await fill();
+  release();
+  await expect(page.locator('.attached-views')).toBeVisible();
 }
 
 /** Returns each member's ID and role, in the order of the endpoints. */
@@ -449,6 +462,58 @@ test('Disarm clears the alarms of a removed member', { tag: ['@three', '@quota']
   expect(etcdctl('alarm', 'list')).toBe('');
 });
 
+for (const change of ['value', 'lease'])
+  test(`only Overwrite replaces a different ${change} at the same revision`, async () => {
+    const value = change === 'value' ? 'replicas=9' : 'replicas=3';
+    await openEdit();
+    await recreate(() =>
+      etcdctl('put', 'cfg', value, ...(change === 'lease' ? [`--lease=${grant()}`] : [])),
+    );
+    await expect(notice()).toContainText(new RegExp(`at the same revision.*${value}`));
+    await expect(button('Put')).toBeDisabled();
+    await send('Overwrite');
+    await expectShown(result(), 'Your value was stored');
+    expect(stored()).toBe('replicas=3 debug=1');
+  });
+
+for (const action of ['Put', 'Restore the value from revision 2'])
+  test(`a repeated revision cancels the confirmation of "${action}"`, async () => {
+    etcdctl('put', 'cfg', 'replicas=4');
+    await openEdit();
+    if (action !== 'Put') for (const name of ['Discard', 'History']) await button(name).click();
+    await button(action).click();
+    await expect(dialog()).toBeVisible();
+    await recreate(() => ['replicas=8', 'replicas=9'].map((value) => etcdctl('put', 'cfg', value)));
+    await expectShown(result(), /not sent, because the key has changed/);
+    await expect(dialog()).toBeHidden();
+    expect(stored()).toBe('replicas=9');
+  });
+
+test('a new cluster ID keeps the text of an edit, and cancels its confirmation', async () => {
+  await openEdit();
+  await button('Put').click();
+  await expect(dialog()).toBeVisible();
+  await recreate(() => undefined, NEW_CLUSTER_ID);
+  await expectShown(result(), /not sent, because a different cluster/);
+  await expect(dialog()).toBeHidden();
+  await expect(field('Value')).toHaveValue('replicas=3 debug=1');
+  await expect(notice()).toContainText('older than the version that you started from');
+  await send('Overwrite');
+  await expectShown(result(), 'Your value was stored');
+  expect(stored()).toBe('replicas=3 debug=1');
+});
+
+test('a new cluster ID cancels the confirmation of Delete', async () => {
+  await open();
+  await select('cfg');
+  await button('Delete').click();
+  await expect(dialog()).toBeVisible();
+  await recreate(() => putKeys(url, ['cfg']), NEW_CLUSTER_ID);
+  await expectShown(result(), /not sent, because a different cluster/);
+  await expect(dialog()).toBeHidden();
+  expect(stored()).toBe('v');
+});
+
 test('the confirmation shows the value as text only if the command escapes it', async () => {
   await openEdit();
   etcdctl('put', 'cfg', 'theirs');
@@ -465,14 +530,4 @@ test('the confirmation shows the value as text only if the command escapes it', 
     await button('Cancel').click();
     await expect(result()).toContainText('not sent');
   }
-});
-
-test('an edit does not follow into another cluster at the same address', async () => {
-  await openEdit();
-  await page.route(/attached\?/, async (route) => {
-    if (!route.request().postData()?.includes('"look"')) return route.continue();
-    const body = await (await route.fetch()).text();
-    return route.fulfill({ body: body.replace('"id":"', '"id":"f') });
-  });
-  await expect(field('Value')).toBeHidden();
 });

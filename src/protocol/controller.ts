@@ -184,6 +184,8 @@ export interface Update {
   readonly notices: readonly Notice[];
   /** Whether `feed` replaces the earlier items because a different time is now shown. */
   readonly feedReset: boolean;
+  /** Set if the frame shows a real cluster, whose generation changes with the cluster ID. */
+  readonly isRealCluster?: true;
   /** The run's branches, or undefined if unchanged. */
   readonly branches: readonly BranchView[] | undefined;
   /** The run's bookmarks, or undefined if neither they nor the branches changed. */

@@ -129,6 +129,9 @@ export interface EtcdctlQuery {
   readonly agreed: boolean;
 }
 
+/** Why the page canceled a change that the user had not confirmed yet. */
+export type CancelReason = 'other-cluster' | 'repeated-revision';
+
 /** The facts about a change that its exit code does not give. */
 export type ChangeOutcome =
   | { readonly type: 'stored'; readonly revision: number }
@@ -136,7 +139,9 @@ export type ChangeOutcome =
   | { readonly type: 'conflict' }
   /** The change may have reached etcd, and may still be applied. */
   | { readonly type: 'unknown'; readonly reason?: 'no-space' }
-  | { readonly type: 'denied' | 'too-large' | 'not-sent' };
+  /** There is no reason if the user canceled. */
+  | { readonly type: 'not-sent'; readonly reason?: CancelReason | undefined }
+  | { readonly type: 'denied' | 'too-large' };
 
 /** Size limit of a query from the page. Escapes can make a value of 1 MiB 3.5 times as long. */
 export const QUERY_MIB_MAX = 4;

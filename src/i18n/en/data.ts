@@ -53,6 +53,12 @@ export const englishData = defineNamespace('data', {
       'The outcome is unknown. The change may have been applied, or may still be applied. Check before you try again.',
     noSpace:
       'The database is full. The change may have been applied anyway. Check before you try again.',
+    canceled: {
+      'other-cluster':
+        'The command was not sent, because a different cluster now responds at this address.',
+      'repeated-revision':
+        'The command was not sent, because the key has changed since you started.',
+    },
     earlierUnknown:
       'This attempt changed nothing, but the outcome of your earlier attempt is unknown.',
     denied:
@@ -64,6 +70,8 @@ export const englishData = defineNamespace('data', {
     title: 'Conflict',
     below: 'Conflict: see below',
     changed: 'This key has changed since you started.',
+    repeated:
+      'This key had a different value or lease at the same revision when you started. The cluster may have been recreated or restored. Only Overwrite can write your value.',
     deleted: 'This key has been deleted since you started.',
     behind: 'This member’s store is older than the version that you started from.',
     exists: 'This key already exists.',

@@ -38,6 +38,10 @@ export const messages: DataMessages = {
     notWritten: '没有写入任何内容。',
     unknown: '结果未知。这次修改可能已经生效，也可能稍后生效。重试之前请先确认。',
     noSpace: '数据库已满，但这次修改可能已经生效。重试之前请先确认。',
+    canceled: {
+      'other-cluster': '命令没有发送，因为现在在这个地址上响应的是另一个集群。',
+      'repeated-revision': '命令没有发送，因为在你开始操作之后，这个键已被修改。',
+    },
     earlierUnknown: '这次尝试没有修改任何内容，但之前那次尝试的结果未知。',
     denied: '没有写入任何内容。你需要这个键的读权限和写权限。“覆盖”只需要写权限。',
     tooLarge: (mebibytes) =>
@@ -47,6 +51,8 @@ export const messages: DataMessages = {
     title: '冲突',
     below: '有冲突，见下方',
     changed: '在你开始操作之后，这个键已被修改。',
+    repeated:
+      '这个键的修订版本没有变，但值或租约与你开始操作时不同。集群可能已被重建或从备份恢复。只有“覆盖”才能写入你的值。',
     deleted: '在你开始操作之后，这个键已被删除。',
     behind: '该成员的存储比你开始操作时的版本旧。',
     exists: '这个键已经存在。',

@@ -4,7 +4,12 @@
  */
 
 import { errorMessage } from '#base/error-message.ts';
-import type { ChangeOutcome, EtcdctlResponse, EtcdctlQuery } from '#protocol/remote.ts';
+import type {
+  CancelReason,
+  ChangeOutcome,
+  EtcdctlResponse,
+  EtcdctlQuery,
+} from '#protocol/remote.ts';
 import type { TerminalEvent } from '#protocol/controller.ts';
 import type { PendingConfirmations } from '#web/features/remote/ConfirmCommand.tsx';
 
@@ -28,6 +33,7 @@ function outcomeOfError(error: unknown, isConfirmed: boolean): ChangeOutcome | u
 }
 
 interface Waiting {
+  readonly terminal: string;
   readonly line: string;
   readonly answer: (agreed: boolean) => void;
 }
@@ -37,6 +43,8 @@ export class RemoteCommandRunner implements PendingConfirmations {
   readonly #query: (query: EtcdctlQuery) => Promise<EtcdctlResponse>;
   readonly #emit: (events: readonly TerminalEvent[]) => void;
   readonly #listeners = new Set<() => void>();
+  /** By terminal. A command can be canceled before its confirmation opens. */
+  readonly #canceled = new Map<string, CancelReason>();
   #waiting: readonly Waiting[] = [];
 
   /** @param tell Receives each command's output and exit code. */
@@ -61,17 +69,29 @@ export class RemoteCommandRunner implements PendingConfirmations {
     first?.answer(agreed);
   };
 
+  /** Keeps a terminal's change from being sent, unless the user has already confirmed it. */
+  cancel(terminal: string, reason: CancelReason): void {
+    this.#canceled.set(terminal, reason);
+    const canceled = this.#waiting.find((one) => one.terminal === terminal);
+    this.#wait(this.#waiting.filter((one) => one !== canceled));
+    canceled?.answer(false);
+  }
+
   readonly execute = async (terminal: string, line: string): Promise<void> => {
     let agreed = false;
+    this.#canceled.delete(terminal);
     try {
       let answer = await this.#query({ type: 'line', line, agreed });
       if (answer.changes) {
-        agreed = await new Promise<boolean>((resolve) =>
-          this.#wait([...this.#waiting, { line, answer: resolve }]),
-        );
+        agreed =
+          !this.#canceled.has(terminal) &&
+          (await new Promise<boolean>((resolve) =>
+            this.#wait([...this.#waiting, { terminal, line, answer: resolve }]),
+          ));
+        const reason = this.#canceled.get(terminal);
         answer = agreed
           ? await this.#query({ type: 'line', line, agreed })
-          : { printed: [], code: NOT_SENT, changes: false, outcome: { type: 'not-sent' } };
+          : { printed: [], code: NOT_SENT, changes: false, outcome: { type: 'not-sent', reason } };
       }
       const output = answer.printed.map(
         (printed) => ({ type: 'output', terminal, ...printed }) as const,

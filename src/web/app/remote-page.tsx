@@ -21,6 +21,7 @@ import {
 } from '#protocol/remote.ts';
 import type { DataResponse, DataQuery, DataSource } from '#protocol/data/data.ts';
 import type { Frame } from '#protocol/frame.ts';
+import { missesChange, type RunState } from '#web/store/data-state.ts';
 import { createPlayground, type Playground } from '#web/store/playground.ts';
 import { RemoteClusterPage } from '#web/features/remote/RemoteClusterPage.tsx';
 import { remoteFrame } from '#web/features/remote/remote-frame.ts';
@@ -42,6 +43,7 @@ const updateOf = (frame: Frame, terminal: readonly TerminalEvent[] = []): Update
   terminal,
   feed: [],
   feedReset: false,
+  isRealCluster: true,
   notices: [],
   timeline: undefined,
   branches: undefined,
@@ -134,13 +136,18 @@ function pageOf(playground: Playground, ask: QueryCluster) {
         playground.actions.receive(updateOf({ ...frame, now: now() }, events));
     },
   );
+  const busyRuns = (): readonly RunState[] =>
+    playground.store.getState().data.runs.filter(({ output }) => output.busy);
   let seen: RemoteClusterView | undefined;
   const clusterIds: string[] = [];
   const look = async (): Promise<RemoteClusterView> => {
     // The server is from the same build.
     const cluster = (await ask({ type: 'look' })) as RemoteClusterView;
-    // A different cluster at the same address counts as a new run, which drops the drafts.
-    if (cluster.id !== '' && cluster.id !== clusterIds.at(-1)) clusterIds.push(cluster.id);
+    // A different cluster at the same address counts as a new run.
+    if (cluster.id !== '' && cluster.id !== clusterIds.at(-1)) {
+      clusterIds.push(cluster.id);
+      for (const { terminal } of busyRuns()) lines.cancel(terminal, 'other-cluster');
+    }
     playground.actions.receive(updateOf(remoteFrame(cluster, now(), clusterIds.length)));
     seen = cluster;
     return cluster;
@@ -148,9 +155,15 @@ function pageOf(playground: Playground, ask: QueryCluster) {
   // The server is from the same build.
   const copy = async (query: CopyQuery): Promise<CopyResponse> =>
     (await ask(query)) as CopyResponse;
-  // The server is from the same build.
-  const askData = async (query: DataQuery): Promise<DataResponse> =>
-    (await ask(query)) as DataResponse;
+  const askData = async (query: DataQuery): Promise<DataResponse> => {
+    // The server is from the same build.
+    const answer = (await ask(query)) as DataResponse;
+    // A confirmation outlives the view that opened it, so check it against every read.
+    for (const { terminal, put } of busyRuns())
+      if (answer.type === 'range' && put !== undefined && missesChange(put, answer.keys))
+        lines.cancel(terminal, 'repeated-revision');
+    return answer;
+  };
   const sourceOf = (mayWrite: boolean): DataSource =>
     remoteDataSource(askData, mayWrite, () => seen, now);
   return { lines, look, copy, sourceOf };

@@ -1,9 +1,10 @@
 /** State of the data views: the open view and the commands they have run. */
 
 import { equalBytes } from '#base/bytes.ts';
+import type { StoredKey } from '#protocol/data/data.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import type { ConditionalPut } from '#protocol/data/key-commands.ts';
-import type { ChangeOutcome } from '#protocol/remote.ts';
+import type { CancelReason, ChangeOutcome } from '#protocol/remote.ts';
 import {
   shownOutput,
   type RecordedOutput,
@@ -11,7 +12,27 @@ import {
 } from '#web/store/terminal/recorded-output.ts';
 import { EMPTY_TERMINAL } from '#web/store/terminal/terminal-history.ts';
 
+/** The version of a key that a put is based on. Its mod revision is 0 if the key did not exist. */
+export type BaseVersion = Pick<
+  StoredKey,
+  'modRevision' | 'lease' | 'value' | 'size' | 'isValueOmitted'
+>;
+
+/**
+ * Returns whether two versions of a key differ although they have the same mod revision. That
+ * happens after a cluster is recreated or restored, and between branches of a simulated run.
+ */
+export function repeatsRevision(a: BaseVersion, b: BaseVersion): boolean {
+  if (a.modRevision !== b.modRevision) return false;
+  if (a.lease !== b.lease) return true;
+  if (a.isValueOmitted === true || b.isValueOmitted === true) return false;
+  // Reads truncate long values.
+  const length = Math.min(a.value.length, b.value.length);
+  return a.size !== b.size || !equalBytes(a.value.subarray(0, length), b.value.subarray(0, length));
+}
+
 export interface RemotePut extends ConditionalPut {
+  readonly base?: BaseVersion;
   /** Whether the user chose to skip the comparison. */
   readonly isOverwrite?: boolean;
   readonly isRestore?: true;
@@ -43,6 +64,18 @@ export function statusOf({ output: { busy, code = 0 }, outcome }: RunState): Run
   if (type === 'conflict' || type === 'unknown' || type === 'not-sent') return type;
   return code === 0 ? 'ok' : 'failed';
 }
+
+export const cancelReasonOf = ({ outcome }: RunState): CancelReason | undefined =>
+  outcome?.type === 'not-sent' ? outcome.reason : undefined;
+
+/** Returns whether a put's comparison would miss a change that these keys show. */
+export const missesChange = (
+  { key, base, isOverwrite }: RemotePut,
+  read: readonly StoredKey[],
+): boolean =>
+  base !== undefined &&
+  isOverwrite !== true &&
+  read.some((stored) => equalBytes(stored.key, key) && repeatsRevision(stored, base));
 
 /** Returns whether a command repeats an attempt that may have been applied, or still may be. */
 export function followsUnknown({ runs }: DataState, { id, line, put }: RunState): boolean {

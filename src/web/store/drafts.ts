@@ -23,8 +23,10 @@ export interface PutDraft extends PutFields {
   readonly ttl: string;
   /** The version that the user started from. Its mod revision is 0 if the key did not exist. */
   readonly base: PutFields & { readonly modRevision: number };
+  /** Set once a real cluster has shown a different version at the base's mod revision. */
+  readonly isRevisionRepeated?: true;
   /** The form's latest command on a real cluster. */
-  readonly runId?: number;
+  readonly runId?: number | undefined;
 }
 
 /** An edit is identified by its key, in hex. */
@@ -78,6 +80,18 @@ export function ifEdited(draft: PutDraft | undefined): PutDraft | undefined {
   const { key, value, lease, base } = draft;
   return key === base.key && value === base.value && lease === base.lease ? undefined : draft;
 }
+
+/** Unlinks the forms from all commands except `runs`, because a new command can reuse an ID. */
+export const withOnlyRuns = (
+  puts: Drafts['puts'],
+  runs: readonly { readonly id: number }[],
+): Drafts['puts'] =>
+  Object.fromEntries(
+    Object.entries(puts).map(([form, draft]) => [
+      form,
+      draft && { ...draft, runId: runs.find(({ id }) => id === draft.runId)?.id },
+    ]),
+  );
 
 /** Returns the draft that remains once `sent` is stored: none, unless the user has kept typing. */
 export const afterStored = (

@@ -15,8 +15,8 @@ import {
   type CourseProgress,
   type FirstAnswers,
 } from '#web/store/saved/course-progress.ts';
-import { withChangedRun } from '#web/store/data-state.ts';
-import { NO_DRAFTS } from '#web/store/drafts.ts';
+import { statusOf, withChangedRun } from '#web/store/data-state.ts';
+import { NO_DRAFTS, withOnlyRuns } from '#web/store/drafts.ts';
 import { FEED_MAX, isPosition, type NoticeState, type PlaygroundState } from '#web/store/state.ts';
 import {
   currentBranch,
@@ -304,6 +304,23 @@ function keepsLastCommand(state: PlaygroundState, update: Update, fresh: boolean
 const showsSquares = (state: PlaygroundState, { opened, frame }: Update, fresh: boolean): boolean =>
   opened?.['cells'] === 'squares' || isPosition(frame) || (state.hasSquares && !fresh);
 
+/**
+ * Drops the edits and commands of a simulated run. When a real cluster is replaced, the user still
+ * needs the edits, and the commands whose outcome is open.
+ */
+function dataForNewRun(
+  { data, drafts }: PlaygroundState,
+  { isRealCluster }: Update,
+): Pick<PlaygroundState, 'data' | 'drafts'> {
+  const runs = isRealCluster
+    ? data.runs.filter((run) => ['busy', 'unknown'].includes(statusOf(run)))
+    : [];
+  return {
+    data: { ...data, member: undefined, runs },
+    drafts: { ...drafts, puts: isRealCluster ? withOnlyRuns(drafts.puts, runs) : {} },
+  };
+}
+
 /** Applies an update to the state. A new run (a different generation) starts with an empty feed. */
 export function withUpdate(state: PlaygroundState, update: Update): PlaygroundState {
   const fresh =
@@ -357,8 +374,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     ),
     unsentRequests: fresh ? [] : stillUnsent(state.unsentRequests, update),
     dismissedWatches: fresh || isOtherBranch(state, update) ? [] : state.dismissedWatches,
-    data: fresh ? { ...state.data, member: undefined, runs: [] } : state.data,
-    drafts: fresh ? { ...state.drafts, puts: {} } : state.drafts,
+    ...(fresh ? dataForNewRun(state, update) : {}),
     endpoint: frame.members.some((member) => member.name === state.endpoint)
       ? state.endpoint
       : undefined,

@@ -17,6 +17,8 @@ export interface RealEtcd {
   /** Kills the member at this index. */
   readonly kill: (at: number) => Promise<void>;
   readonly stop: () => Promise<void>;
+  /** Starts a stopped cluster again at the same addresses, without its data. */
+  readonly recreate: (...flags: readonly string[]) => void;
 }
 
 export interface MemberAddress {
@@ -68,18 +70,25 @@ export async function startEtcd(
     peerPort: first + 100 * (count + at),
   }));
   const allFlags = [...(count === 1 ? QUICK_ELECTION : []), ...flags];
-  const processes = members.map((member) =>
-    spawnMember(member, members, { program, scheme, flags: allFlags }),
-  );
+  const spawnAll = (...more: readonly string[]): EtcdProcess[] =>
+    members.map((member) =>
+      spawnMember(member, members, { program, scheme, flags: [...allFlags, ...more] }),
+    );
+  const processes = spawnAll();
   return {
     endpoints: members.map(({ clientPort }) => loopbackUrl(clientPort, scheme)),
-    pids: processes.flatMap(({ pid }) => pid ?? []),
+    get pids() {
+      return processes.flatMap(({ pid }) => pid ?? []);
+    },
     processes,
     kill: async (at) => {
       await processes[at]?.stop();
     },
     stop: async () => {
       await Promise.all(processes.map((one) => one.stop()));
+    },
+    recreate: (...more) => {
+      processes.splice(0, count, ...spawnAll(...more));
     },
   };
 }

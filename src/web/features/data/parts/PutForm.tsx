@@ -3,7 +3,7 @@
  * lease.
  */
 
-import { type JSX, type SubmitEvent } from 'react';
+import { useEffect, type JSX, type SubmitEvent } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import { compareAndSwapLine, putLine, type ConditionalPut } from '#protocol/data/key-commands.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
@@ -22,8 +22,8 @@ import {
 } from '#web/features/data/parts/use-data.ts';
 import { PutStatus } from '#web/features/data/parts/PutStatus.tsx';
 import { COMMAND_CHARACTERS_MAX, ShortCommand } from '#web/features/data/parts/ShortCommand.tsx';
-import { useConflict } from '#web/features/data/parts/use-conflict.ts';
-import type { RunState } from '#web/store/data-state.ts';
+import { useConflict, type Conflict } from '#web/features/data/parts/use-conflict.ts';
+import type { BaseVersion, RunState } from '#web/store/data-state.ts';
 import { afterStored, type PutDraft, type PutFormId } from '#web/store/drafts.ts';
 import {
   useActions,
@@ -75,6 +75,33 @@ function simulatedLine(
   return `${grant} && ${putLine(etcdctl, key, value, '$ID')}`;
 }
 
+function baseVersionOf({ key, base }: PutDraft): BaseVersion {
+  const value = utf8(base.value);
+  const modRevision = key === base.key ? base.modRevision : 0;
+  return { modRevision, lease: base.lease, value, size: value.length };
+}
+
+/**
+ * Blocks Put once the key's revision has repeated, because the comparison would succeed. The block
+ * stays even if later reads fail or come from a lagging member.
+ */
+function useRepeatedRevision(
+  form: PutFormId,
+  draft: PutDraft,
+  read: Conflict | undefined,
+): { readonly conflict: Conflict | undefined; readonly isBlocked: boolean } {
+  const { setPutDraft } = useActions();
+  const isRead = read?.type === 'repeated';
+  const isKnown = draft.isRevisionRepeated === true && draft.key === draft.base.key;
+  useEffect(() => {
+    if (isRead && !isKnown) setPutDraft(form, { ...draft, isRevisionRepeated: true });
+  }, [isRead, isKnown, form, draft, setPutDraft]);
+  return {
+    conflict: read ?? (isKnown ? { type: 'repeated' } : undefined),
+    isBlocked: isRead || isKnown,
+  };
+}
+
 function OpenForm({
   view,
   id: form,
@@ -93,10 +120,12 @@ function OpenForm({
   const leases =
     useData(member === undefined ? undefined : { type: 'leases', member: member.name })?.leases ??
     [];
-  const modRevision = key === base.key ? base.modRevision : 0;
-  const put = { key: known ?? utf8(key), value: utf8(value), lease, modRevision };
+  const version = baseVersionOf(draft);
+  const { modRevision } = version;
+  const put = { key: known ?? utf8(key), value: utf8(value), lease, modRevision, base: version };
   const attempt = useFormRun(form);
-  const conflict = useConflict(put.key, { modRevision, value: utf8(base.value) }, attempt);
+  const read = useConflict(put.key, version, attempt);
+  const { conflict, isBlocked } = useRepeatedRevision(form, draft, read);
   // The preview shows only the start, and quoting a long value for a transaction is slow.
   const line = isReal
     ? compareAndSwapLine(etcdctl, { ...put, value: utf8(value.slice(0, COMMAND_CHARACTERS_MAX)) })
@@ -178,7 +207,7 @@ function OpenForm({
           />
         )}
         <Row className="put-buttons">
-          <Button type="submit" variant="primary">
+          <Button type="submit" variant="primary" disabled={isBlocked}>
             {messages.keys.put}
           </Button>
           <Button onClick={() => setPutDraft(form, undefined)}>{messages.keys.discard}</Button>

@@ -52,7 +52,7 @@ export function RestoreStatus({
   readonly put: RemotePut;
 }): JSX.Element {
   const commands = useViewCommands('keys');
-  const conflict = useConflict(put.key, { modRevision: put.modRevision }, run);
+  const conflict = useConflict(put.key, put.base ?? { modRevision: put.modRevision }, run);
   const lease = conflict?.type === 'deleted' ? '' : (conflict?.stored ?? put).lease;
   const overwrite = (): void => {
     commands.put({ ...put, lease, isOverwrite: true });

@@ -5,7 +5,7 @@ import { englishData, type DataMessages } from '#i18n/en/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
-import { followsUnknown, statusOf, type RunState } from '#web/store/data-state.ts';
+import { cancelReasonOf, followsUnknown, statusOf, type RunState } from '#web/store/data-state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { QUERY_MIB_MAX } from '#protocol/remote.ts';
 import { ShortCommand } from '#web/features/data/parts/ShortCommand.tsx';
@@ -24,6 +24,11 @@ function describeOutcome(
   const { outcome, put } = run;
   if (outcome?.type === 'unknown')
     return outcome.reason === 'no-space' ? messages.noSpace : messages.unknown;
+  const reason = cancelReasonOf(run);
+  if (reason !== undefined) {
+    const sentence = messages.canceled[reason];
+    return isRetry ? `${sentence} ${messages.earlierUnknown}` : sentence;
+  }
   if (outcome?.type === 'too-large') return messages.tooLarge(QUERY_MIB_MAX);
   if (isRetry && !run.output.busy) return messages.earlierUnknown;
   if (put === undefined || run.output.busy) return undefined;
@@ -37,6 +42,7 @@ const needsAttention = (run: RunState): boolean =>
   !run.output.busy &&
   (run.deletesKey === true ||
     run.put !== undefined ||
+    cancelReasonOf(run) !== undefined ||
     ['failed', 'unknown'].includes(statusOf(run)));
 
 export function RunLine({

@@ -7,12 +7,13 @@ import { usePage } from '#web/shared/hooks/playground-context.ts';
  * run.
  */
 export function createPageStateHook<T>(first: T): () => readonly [T, (next: T) => void] {
-  const kept = new WeakMap<Playground, T>();
+  // A real cluster's views get a new playground object after each outage, but the same store.
+  const kept = new WeakMap<Playground['store'], T>();
   return function useKept() {
-    const { playground } = usePage();
-    const [value, setValue] = useState(kept.get(playground) ?? first);
+    const { store } = usePage().playground;
+    const [value, setValue] = useState(kept.get(store) ?? first);
     const set = (next: T): void => {
-      kept.set(playground, next);
+      kept.set(store, next);
       setValue(next);
     };
     return [value, set];

@@ -6,7 +6,12 @@ import type { StoredKey } from '#protocol/data/data.ts';
 import { useData, useDataMember, useIsRealCluster } from '#web/features/data/parts/use-data.ts';
 import { useSettled } from '#web/features/data/parts/use-keys.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
-import type { RunState } from '#web/store/data-state.ts';
+import {
+  cancelReasonOf,
+  repeatsRevision,
+  type BaseVersion,
+  type RunState,
+} from '#web/store/data-state.ts';
 
 /** A key is looked up once the user has stopped typing its name for this long. */
 const LOOKUP_DELAY_MS = 300;
@@ -14,7 +19,7 @@ const LOOKUP_DELAY_MS = 300;
 const CATCH_UP_MICROS = 30 * MICROS_PER_SECOND;
 
 export interface Conflict {
-  readonly type: 'changed' | 'deleted' | 'exists' | 'behind' | 'unexplained';
+  readonly type: 'changed' | 'repeated' | 'deleted' | 'exists' | 'behind' | 'unexplained';
   readonly stored?: StoredKey | undefined;
   /** The value that the user started from. */
   readonly before?: Bytes | undefined;
@@ -26,14 +31,16 @@ export interface Conflict {
  */
 export function useConflict(
   key: Bytes,
-  base: { readonly modRevision: number; readonly value?: Bytes },
+  base: BaseVersion | Pick<BaseVersion, 'modRevision'>,
   run: RunState | undefined,
 ): Conflict | undefined {
   const member = useDataMember()?.name;
   const isReal = useIsRealCluster();
   const id = toHex(key);
   const isSettled = useSettled(id, LOOKUP_DELAY_MS) === id;
-  const isRejected = run?.outcome?.type === 'conflict';
+  const isRejected =
+    run !== undefined &&
+    (run.outcome?.type === 'conflict' || cancelReasonOf(run) === 'repeated-revision');
   const answer = useData(
     member === undefined || id === '' || !isSettled
       ? undefined
@@ -41,22 +48,30 @@ export function useConflict(
     'store',
     isRejected ? run.id : 0,
   );
+  const isReached = useAppState(
+    ({ frame, data }) =>
+      frame?.members.some(({ revision }) => revision >= base.modRevision) === true ||
+      data.runs.some(
+        ({ outcome }) => outcome?.type === 'stored' && outcome.revision >= base.modRevision,
+      ),
+  );
   const fallback = isRejected ? ({ type: 'unexplained' } as const) : undefined;
   if (answer === undefined || answer.error !== undefined) return fallback;
   const [stored] = answer.keys;
-  // The member lags or the run was rewound. A real cluster's comparison may still succeed.
+  // The member lags or the run was rewound. A real cluster's comparison may still succeed, unless
+  // no member has the revision, as in a recreated cluster.
   if (answer.revision < base.modRevision)
-    return isReal && !isRejected ? undefined : { type: 'behind', stored };
+    return isReal && isReached && !isRejected ? undefined : { type: 'behind', stored };
   if (stored === undefined) return base.modRevision === 0 ? fallback : { type: 'deleted' };
   if (base.modRevision === 0) return { type: 'exists', stored };
-  // Another branch of a simulated run can have a different value at the same revision.
-  const isSame =
-    stored.modRevision === base.modRevision &&
-    (isReal || equalBytes(stored.value, base.value ?? stored.value));
-  return isSame ? fallback : { type: 'changed', stored, before: base.value };
+  const before = 'value' in base && base.isValueOmitted !== true ? base.value : undefined;
+  if (stored.modRevision !== base.modRevision) return { type: 'changed', stored, before };
+  return 'value' in base && repeatsRevision(stored, base)
+    ? { type: isReal ? 'repeated' : 'changed', stored, before }
+    : fallback;
 }
 
-export type KeyVersion = Pick<StoredKey, 'key' | 'value' | 'size' | 'lease' | 'modRevision'>;
+export type KeyVersion = BaseVersion & Pick<StoredKey, 'key'>;
 
 /** Returns the user's own write to a key until the page's reads catch up, and then `read`. */
 export function useNewestVersion(read: KeyVersion): KeyVersion {
@@ -72,7 +87,8 @@ export function useNewestVersion(read: KeyVersion): KeyVersion {
     ) ?? {};
   // A deleted key has no revision to compare with.
   if (put === undefined || outcome?.type !== 'stored' || read.modRevision === 0) return read;
+  const { key, value, lease } = put;
   return outcome.revision > read.modRevision
-    ? { ...put, size: put.value.length, modRevision: outcome.revision }
+    ? { key, value, lease, size: value.length, modRevision: outcome.revision }
     : read;
 }
