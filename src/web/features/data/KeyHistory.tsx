@@ -56,7 +56,7 @@ export function KeyHistory({ current, isBusy }: KeyHistoryProps): JSX.Element {
   const base = useNewestVersion(newest ?? current);
   const restore = (value: Bytes): void => {
     if (!isBusy)
-      put({ key, value, lease: base.lease, modRevision: base.modRevision, isRestore: true });
+      put({ key, value, lease: base.lease, modRevision: base.modRevision, base, isRestore: true });
   };
   const name = showBytes(key);
   if (answer === undefined) return <p className="empty">{messages.loading}</p>;
