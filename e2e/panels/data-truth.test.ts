@@ -126,7 +126,8 @@ function cardCheck() {
           lastShown.modRevision,
         );
       expect(screen.note, 'the value is marked as not current').not.toEqual([]);
-      expectNoEdit(screen.enabled);
+      // Editing a deleted key creates it again.
+      if (own.error !== undefined) expectNoEdit(screen.enabled);
     }
     lastShown = { endpoint, jumps, modRevision };
   };

@@ -82,7 +82,8 @@ export function useOpenKey(
   const isKept = useAppState((state) => last !== undefined && hasHappened(last.moment, state));
   const kept = isKept && (member ?? last?.member) === last?.member ? last?.stored : undefined;
 
-  const known = { error, revision, version: found ?? last?.stored ?? absentKey(key) };
+  const newest = current?.modRevision === found?.modRevision ? current : found;
+  const known = { error, revision, version: newest ?? last?.stored ?? absentKey(key) };
   if (member === undefined || error !== undefined)
     return { ...known, status: 'unreadable', stored: kept };
   if (answer !== undefined && found === undefined)
