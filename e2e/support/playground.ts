@@ -224,7 +224,8 @@ export class Playground {
     const shown = name === 'Log' ? this.page.locator('.log-card') : control(true);
     // A lesson may open the panel on its own, in which case the click would close it.
     await expect(async () => {
-      if (await control(false).isVisible()) await control(false).click({ timeout: 5_000 });
+      if (!(await shown.isVisible()) && (await control(false).isVisible()))
+        await control(false).click({ timeout: 5_000 });
       await expect(shown).toBeVisible({ timeout: 1_000 });
     }).toPass({ timeout: 30_000 });
   }

@@ -50,6 +50,14 @@ export const CALM: VisualState = {
   commands: [put(1, 'a'), put(1.5, 'b')],
 };
 
+/** The old leader has an uncommitted entry, and the majority has committed another write. */
+export const PARTITIONED: VisualState = {
+  ...CALM,
+  name: 'partitioned',
+  seconds: 4.5,
+  commands: [...TWO_LEADERS, put(4, 'won')],
+};
+
 export const STATES: readonly VisualState[] = [
   CALM,
   {

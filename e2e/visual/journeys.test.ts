@@ -3,7 +3,7 @@
  * action is awaited before the next step, so it always happens at the same virtual time.
  */
 import { expect, FULL_MOTION, type Playground } from '../support/playground.ts';
-import { CALM, openState } from './cluster-states.ts';
+import { CALM, openState, PARTITIONED } from './cluster-states.ts';
 import { test } from './fixtures.ts';
 
 test.use(FULL_MOTION);
@@ -98,6 +98,20 @@ test('draws a network partition on a phone', async ({ playground, page, expectVi
   await electSuccessor(playground);
   await page.setViewportSize({ width: 390, height: 844 });
   await expectVisuals('partition-phone', ['cluster', 'timeline']);
+});
+
+test.describe('on a small phone', () => {
+  test.use({ viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true });
+
+  for (const [name, state] of [
+    ['client-phone', CALM],
+    ['client-partition-phone', PARTITIONED],
+  ] as const)
+    test(`draws the request form below the cluster as ${name}`, async ({ page, expectVisuals }) => {
+      await openState(page, state, {});
+      await page.getByRole('button', { name: 'Client', exact: true }).tap();
+      await expectVisuals(name, ['request']);
+    });
 });
 
 test.describe('in a tall window', () => {

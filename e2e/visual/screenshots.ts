@@ -9,6 +9,8 @@ export const SCREENSHOTS: readonly string[] = [
   'calm-phone-dark/page',
   'calm-wide-dark-zh/page',
   'calm-wide/page',
+  'client-partition-phone/page',
+  'client-phone/page',
   'course/page',
   'data/data',
   'data/terminal',

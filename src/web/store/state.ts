@@ -245,6 +245,8 @@ export interface PlaygroundState {
   readonly selected: Selection | undefined;
   /** Whether the explanation may take the client's room. Merely selecting an item leaves it. */
   readonly isWhyExpanded: boolean;
+  /** Whether an upright phone pins the Client panel below the cluster. */
+  readonly isClientDocked: boolean;
   /** Whether the Events tab has yet to open the question about the leader. */
   readonly hasLeaderQuestion: boolean;
   /**
@@ -372,6 +374,7 @@ export function initialPlaygroundState(
     needsTime: false,
     selected: undefined,
     isWhyExpanded: false,
+    isClientDocked: false,
     hasLeaderQuestion: false,
     pointed: undefined,
     related: UNRELATED,

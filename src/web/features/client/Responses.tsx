@@ -6,6 +6,7 @@ import { Row } from '#web/shared/components/Flex.tsx';
 import type { PanelRequest } from '#protocol/panel-request.ts';
 import { counterpartOf, isFailedWrite, isRunning } from '#web/store/requests/shown-requests.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useClientDock } from '#web/shared/hooks/use-client-dock.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { PausedNote, Progress, Result, WhyLink } from '#web/features/client/RequestStatus.tsx';
@@ -66,7 +67,8 @@ export function Responses(): JSX.Element {
   const isBusy = current.some(isRunning);
   const finished = requests.find((each) => !isRunning(each));
   // On a phone, the first line is directly below the form, so only a long result needs scrolling.
-  const sent = useMedia(NARROW) ? undefined : requests[0]?.id;
+  const isDocked = useClientDock() === 'open';
+  const sent = useMedia(NARROW) && !isDocked ? undefined : requests[0]?.id;
   const list = useReveal<HTMLUListElement>([sent, finished?.id].join());
   return (
     <>

@@ -6,6 +6,7 @@ import { Row } from '#web/shared/components/Flex.tsx';
 import type { PanelRequest, WatchEvent } from '#protocol/panel-request.ts';
 import { isDismissed, isRunning } from '#web/store/requests/shown-requests.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useClientDock } from '#web/shared/hooks/use-client-dock.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { Reason, WhyLink } from '#web/features/client/RequestStatus.tsx';
@@ -76,12 +77,16 @@ function Watch({ watch }: Props): JSX.Element {
   const result = isOpen ? undefined : resultOf(watch);
   const [showsAll, setShowsAll] = useState(false);
   const [latest, ...earlier] = watch.events;
+  // The dock has room for a few lines, so it follows the watch that has news.
+  const news = [latest?.revision, isOpen, watch.record?.fact.type].join();
+  const item = useReveal<HTMLLIElement>(news, '');
+  const isDocked = useClientDock() === 'open';
   const restart = (): void => {
     stopRequest(id);
     request(input, endpoint);
   };
   return (
-    <li>
+    <li ref={isDocked ? item : undefined}>
       <Row align="baseline" className="client-item">
         <div>
           <strong>{isOpen ? client.watching : client.watchEnded}</strong>{' '}
@@ -159,9 +164,10 @@ export function Watches(): JSX.Element | false {
   // On a phone, a write's response can push the event that it causes off the screen.
   const cause = useMedia(NARROW) ? write?.id : undefined;
   const list = useReveal<HTMLUListElement>([watches.at(-1)?.id, cause].join());
+  const isDocked = useClientDock() === 'open';
   return (
     watches.length > 0 && (
-      <ul ref={list} className="client-watches" aria-label={client.watches}>
+      <ul ref={isDocked ? undefined : list} className="client-watches" aria-label={client.watches}>
         {watches.map((watch) => (
           <Watch key={watch.id} watch={watch} />
         ))}

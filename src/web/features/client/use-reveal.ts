@@ -11,9 +11,12 @@ function isFormBelowFold(part: Element): boolean {
 }
 
 /** Scrolls just far enough to show a part of the Client panel whenever `version` changes. */
-export function useReveal<T extends Element>(version: unknown): RefObject<T | null> {
+export function useReveal<T extends Element>(
+  version: unknown,
+  initial = version,
+): RefObject<T | null> {
   const element = useRef<T>(null);
-  const revealed = useRef(version);
+  const revealed = useRef(initial);
   useEffect(() => {
     const part = element.current;
     if (version !== revealed.current && part !== null && !isFormBelowFold(part))

@@ -12,6 +12,7 @@ import { LinkHit } from '#web/features/cluster/LinkHit.tsx';
 import { LiveTimer } from '#web/features/cluster/LiveTimer.tsx';
 import { classNames } from '#web/shared/components/class-names.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useClientDock } from '#web/shared/hooks/use-client-dock.ts';
 import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 
@@ -114,7 +115,8 @@ function Client({
   children,
 }: PartProps<ClientShape>): JSX.Element {
   const { stage } = useMessages();
-  const { select } = useActions();
+  const { select, dockClient } = useActions();
+  const opensForm = useClientDock() === 'closed' && name === 'you';
   const isSelected = useAppState(
     ({ selected }) => selected?.type === 'client' && selected.name === name,
   );
@@ -127,7 +129,9 @@ function Client({
         state === 'pending' || state === 'frozen' ? request : undefined,
       )}
       isPressed={isSelected}
-      onPress={() => select(isSelected ? undefined : { type: 'client', name })}
+      onPress={() =>
+        opensForm ? dockClient(true) : select(isSelected ? undefined : { type: 'client', name })
+      }
     >
       {children}
     </DrawnButton>

@@ -74,7 +74,8 @@ function TimelineStatusBar({ children }: { readonly children: ReactNode }): JSX.
   );
 }
 
-export function TimelineCard(): JSX.Element {
+/** @param children a control at the end of the card */
+export function TimelineCard({ children }: { readonly children?: ReactNode }): JSX.Element {
   const messages = useMessages();
   const [ref, size] = useSize<HTMLDivElement>();
   const { largeText } = useLayout();
@@ -105,6 +106,7 @@ export function TimelineCard(): JSX.Element {
         </div>
       </div>
       <TimelineMenu isCompact={isCompact} />
+      {children}
     </Card>
   );
 }

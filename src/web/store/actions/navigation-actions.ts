@@ -10,6 +10,8 @@ export function navigationActions({ store, prefer }: ActionContext) {
   const setPanelOpen = (panel: Panel, isOpen: boolean): void => {
     if (isOpen && panel !== 'log') store.setState({ lastOpenedPanel: panel });
     if (panel === 'client' || panel === 'terminal') store.setState({ isWhyExpanded: false });
+    // A phone has no room for both the form and the terminal's keyboard.
+    if (isOpen && panel === 'terminal') store.setState({ isClientDocked: false });
     if (!layoutOptionsOf(store.getState()).fixedPanels)
       store.setState(({ openPanels }) => ({ openPanels: { ...openPanels, [panel]: isOpen } }));
     else if (panel === 'log') prefer({ log: isOpen });
@@ -25,6 +27,10 @@ export function navigationActions({ store, prefer }: ActionContext) {
       store.setState({ mode, dialog: undefined, openPanels: {} });
     },
     setPanelOpen,
+    dockClient: (isClientDocked: boolean) => {
+      if (isClientDocked) setPanelOpen('client', true);
+      store.setState({ isClientDocked });
+    },
     setSpotlight: (hasSpotlight: boolean) => store.setState({ hasSpotlight, spotlit: undefined }),
     moveSpotlight: (spotlit: string | undefined) => store.setState({ spotlit }),
     /** Selects a tab, and opens the panel that holds it. */

@@ -7,10 +7,12 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useClientDock } from '#web/shared/hooks/use-client-dock.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { LANDSCAPE, NARROW, UPRIGHT_PHONE } from '#web/shared/styles/breakpoints.ts';
 import { Staggered } from '#web/shared/components/Staggered.tsx';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
+import { ClientDock, ClientDockButton } from '#web/app/layout/parts/ClientDock.tsx';
 import { ClusterCard, PresetSwitch, StatusBar } from '#web/app/layout/parts/ClusterCard.tsx';
 import { LogSection, ShowLogButton } from '#web/app/layout/parts/LogSection.tsx';
 import { PanelCard } from '#web/app/layout/parts/PanelCard.tsx';
@@ -18,9 +20,9 @@ import { SideColumn, UpperPanelSplitter } from '#web/app/layout/parts/SideColumn
 import { TimelineSection } from '#web/app/layout/parts/TimelineSection.tsx';
 import { Workspace } from '#web/app/layout/parts/Workspace.tsx';
 
-function Panels(): JSX.Element {
+function Panels({ isDocked }: { readonly isDocked: boolean }): JSX.Element {
   return useMedia(NARROW) ? (
-    <PanelCard panels={['client', 'terminal', 'details']} />
+    <PanelCard panels={isDocked ? ['terminal', 'details'] : ['client', 'terminal', 'details']} />
   ) : (
     <>
       <PanelCard panels={['client', 'terminal']} />
@@ -62,11 +64,9 @@ export function PlaygroundLayout(): JSX.Element {
   const isPhone = useMedia(UPRIGHT_PHONE);
   // In a short window, the members need the whole height of their column.
   const isShort = useMedia(LANDSCAPE);
-  const banner = (
-    <Banner isNested={isPhone || isShort}>
-      <Introduction />
-    </Banner>
-  );
+  const dock = useClientDock();
+  const isDocked = dock === 'open';
+  const banner = <Banner isNested={isPhone || isShort}>{!isDocked && <Introduction />}</Banner>;
   return (
     <>
       {!isPhone && !isShort && banner}
@@ -83,19 +83,20 @@ export function PlaygroundLayout(): JSX.Element {
         side={
           <SideColumn>
             {isShort && banner}
-            <Panels />
+            <Panels isDocked={isDocked} />
           </SideColumn>
         }
       >
         <ClusterCard
           hasStatus={!isPhone}
           settings={<PresetSwitch />}
-          action={<SuggestedAction />}
+          action={isDocked ? undefined : <SuggestedAction />}
         />
         <LogSection whenClosed={<ShowLogButton />} />
       </Workspace>
+      {isDocked && <ClientDock />}
       <Staggered>
-        <TimelineSection />
+        <TimelineSection>{dock && <ClientDockButton isOpen={isDocked} />}</TimelineSection>
       </Staggered>
     </>
   );

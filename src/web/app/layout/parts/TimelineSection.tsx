@@ -1,11 +1,11 @@
-import type { JSX } from 'react';
+import type { JSX, ReactNode } from 'react';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { TimelineCard } from '#web/features/timeline/TimelineCard.tsx';
 
-export function TimelineSection(): JSX.Element {
+export function TimelineSection({ children }: { readonly children?: ReactNode }): JSX.Element {
   return (
     <ErrorBoundary>
-      <TimelineCard />
+      <TimelineCard>{children}</TimelineCard>
     </ErrorBoundary>
   );
 }
