@@ -531,3 +531,45 @@ test('the confirmation shows the value as text only if the command escapes it', 
     await expect(result()).toContainText('not sent');
   }
 });
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true });
+
+  const key = 'long'.repeat(30);
+
+  /** Returns how far the page and its Data view can scroll sideways, in px. */
+  const overflow = () =>
+    page
+      .locator('.attached, .data-view')
+      .evaluateAll((all) => Math.max(...all.map((each) => each.scrollWidth - each.clientWidth)));
+
+  test('the member table scrolls sideways, and the page does not', async () => {
+    etcdctl('put', key, 'new');
+    await open();
+    const table = page.locator('.real-table');
+    await expect(table).toBeVisible();
+    await button('More…').tap();
+    const views = page.getByRole('navigation', { name: 'Data views' }).getByRole('button');
+    for (const view of await views.all()) {
+      await view.tap();
+      expect(await overflow(), await view.innerText()).toBe(0);
+    }
+    await button('Revisions').tap();
+    await expect(page.locator('.changes')).toContainText(key);
+    expect(await overflow()).toBe(0);
+    await table.press('ArrowRight');
+    await expect.poll(() => table.evaluate((each) => each.scrollLeft)).toBeGreaterThan(0);
+  });
+
+  test('a conflict on a long key shows its result and Overwrite', async () => {
+    etcdctl('put', key, 'x'.repeat(200));
+    await open();
+    await fillNewKey(key, 'new');
+    await button('Put').tap();
+    await expect(button('Send command')).toBeInViewport({ ratio: 0.99 });
+    await button('Send command').tap();
+    await expectShown(result(), 'Nothing was written');
+    await expect(button('Overwrite')).toBeInViewport({ ratio: 0.99 });
+    expect(await overflow()).toBe(0);
+  });
+});
