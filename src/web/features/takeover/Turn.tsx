@@ -208,7 +208,14 @@ export function Turn({ takeover }: { readonly takeover: TakeoverView }): JSX.Ele
     scrollToNew(body, ref.current);
   }, [asked?.event, answers, isGuided, isReminded]);
   return (
-    <Stack gap={12} className="takeover-turn" data-guided={isGuided} aria-live="polite" ref={ref}>
+    <Stack
+      gap={12}
+      className="takeover-turn"
+      data-guided={isGuided}
+      data-asking={asked !== undefined}
+      aria-live="polite"
+      ref={ref}
+    >
       {/* Timed mode does not pause for feedback, so show it alongside the next question. */}
       {last !== undefined && (asked === undefined || grade === 'clock') && <Verdict last={last} />}
       <ViolatedGuarantees />

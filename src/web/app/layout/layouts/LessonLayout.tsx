@@ -12,17 +12,26 @@ import { Workspace } from '#web/app/layout/parts/Workspace.tsx';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useMedia } from '#web/shared/hooks/use-media.ts';
+import { PHONE } from '#web/shared/styles/breakpoints.ts';
+import { pendingPrompt } from '#web/store/actions/takeover-actions.ts';
 import { isPanelShown } from '#web/store/navigation/layout.ts';
 import type { Panel } from '#web/store/navigation/panel.ts';
 
 function PanelToggle({ panel }: { readonly panel: Panel }): JSX.Element {
   const messages = useMessages();
   const isShown = useAppState((state) => isPanelShown(state, panel));
+  const isAsking = useAppState(
+    (state) => state.lesson === undefined && pendingPrompt(state) !== undefined,
+  );
+  // On a phone, takeover.css hides the request form until the user has decided.
+  const isUnavailable = useMedia(PHONE) && isAsking && panel === 'client';
   return (
     <CommandButton
       id={panel === 'client' ? 'request' : panel}
       variant="outline"
       aria-pressed={isShown}
+      disabled={isUnavailable}
     >
       {messages.panels[panel]}
     </CommandButton>
