@@ -61,6 +61,8 @@ export interface SceneOptions {
   readonly size?: 'large' | 'thumbnail' | undefined;
   /** Whether buttons must be large enough for a finger. */
   readonly touch?: boolean;
+  /** Whether a partition gives up buttons, roles and long titles before it drops the indexes. */
+  readonly keepsIndexes?: boolean;
   /** Lines to reserve for notes, so that a new note does not move the members. */
   readonly noteLines?: number;
   /** Whether to leave out that a side cannot commit. */

@@ -1,7 +1,8 @@
 /** Checks that nothing in a cluster drawing overlaps, at the view sizes that the page uses. */
-import { polygonArea, range } from 'd3';
+import { cross, polygonArea, range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { sampleEvery } from '#base/testing/sampling.ts';
+import type { TallyView } from '#protocol/frame.ts';
 import { english } from '#i18n/en/page.ts';
 import { messages as chinese } from '#i18n/zh-CN/page.ts';
 import { detours } from '#web/features/cluster/drawing/client-layout.ts';
@@ -26,6 +27,7 @@ import {
   lineBox,
   type ClusterViewScene,
 } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { placeMeters } from '#web/features/cluster/drawing/flight/tally-layout.ts';
 import { planGlide, sceneDuring } from '#web/features/cluster/drawing/glide.ts';
 import { RING_WIDTH } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import {
@@ -307,12 +309,58 @@ it.each([190, 220, 260])(
   },
 );
 
-describe('when a partition forms or heals', () => {
-  const isolated = (count: number, name: string): string[][] => [
-    [name],
-    NAMES.slice(0, count).filter((each) => each !== name),
-  ];
+const isolated = (count: number, name: string): string[][] => [
+  [name],
+  NAMES.slice(0, count).filter((each) => each !== name),
+];
 
+const tallyOf = (member: string): TallyView => ({
+  member,
+  subject: 'vote',
+  term: 2,
+  voters: 3,
+  quorum: 2,
+  counted: 1,
+  uncounted: 0,
+  refused: 0,
+});
+
+it.each([
+  [3, 302, 290, 1],
+  [3, 342, 290, 2],
+  [3, 372, 290, 2],
+  [3, 386, 192, 1],
+  [3, 338, 206, 1],
+  [5, 342, 390, 2],
+  [5, 372, 390, 2],
+])(
+  'keeps the indexes of %i members in a partition on a phone, at %i × %i with up to %i clients',
+  (count, width, height, most) => {
+    const names = NAMES.slice(0, count);
+    const callers = [[], [busy(1)], [busy(2)], [busy(1), busy(2)]].filter(
+      ({ length }) => length <= most,
+    );
+    for (const [name, clients, messages] of cross(names, callers, [english, chinese])) {
+      const data = { partition: isolated(count, name), clients };
+      const scene = sceneOf(count, width, height, { messages, keepsIndexes: true }, data);
+      const indexes = scene.members.map(({ lines }) =>
+        lines
+          .flatMap(({ kind, text, size }) =>
+            kind === 'member-indexes' && size * scene.scale >= 13 ? text : [],
+          )
+          .join(' · '),
+      );
+      const title = `${name} is isolated, clients call [${clients.map(({ member }) => member).join()}]`;
+      expect(indexes, title).toEqual(names.map(() => messages.stage.indexes(999, 999)));
+      expect([clashes(scene), scene.clients.length], title).toEqual([[], clients.length]);
+      // An upright phone also has room for a tally on each side.
+      const tallies = data.partition.flatMap((side) => side.slice(0, 1).map(tallyOf));
+      if (height >= 290) expect(placeMeters(scene, tallies).meters, title).toHaveLength(2);
+    }
+  },
+);
+
+describe('when a partition forms or heals', () => {
   it.each([
     [3, 840, 300],
     [5, 840, 300],

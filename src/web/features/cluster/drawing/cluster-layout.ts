@@ -3,7 +3,7 @@
  * discs that fit. The members' states play no part, so nothing moves when they change.
  */
 
-import { range, sum } from 'd3';
+import { cross, range, sum } from 'd3';
 import { elementAt } from '#base/assert.ts';
 import { clientSize } from '#web/features/cluster/drawing/client-layout.ts';
 import {
@@ -84,6 +84,9 @@ const SHRINK = 0.92;
 /** The width of the longest title, relative to its font size. */
 const TITLE_WIDTH = 19;
 
+/** The weights that a side may have in a tight layout, in addition to one for each member. */
+const TIGHT_BASES = [1.5, 0.5, 4];
+
 /** Splits a length in proportion to the weights. Returns the parts' starts and ends. */
 function split(
   from: number,
@@ -96,13 +99,15 @@ function split(
   return weights.map((_, at) => [start(at), start(at + 1) - gap]);
 }
 
-/** Returns the groups' boxes, in rows of `columns`. */
-function regionBoxes({ width, height, groups }: LayoutNeeds, columns: number): readonly Box[] {
+/** Returns the groups' boxes, in rows of `columns`. A larger `base` makes them more alike. */
+function regionBoxes(
+  { width, height, groups }: LayoutNeeds,
+  columns: number,
+  base: number,
+): readonly Box[] {
   const gap = regionGap(width);
   const rows = range(0, groups.length, columns).map((at) =>
-    groups
-      .slice(at, at + columns)
-      .map(({ members }) => Math.min(members, 5) + (width < COMPACT_WIDTH ? 1.5 : 3)),
+    groups.slice(at, at + columns).map(({ members }) => Math.min(members, 5) + base),
   );
   const edge = groups.length > 1 ? Math.round(gap * 0.6) : 0;
   const heights = rows.map((row) => Math.max(...row));
@@ -129,6 +134,7 @@ function layOutRegion(
   group: Group,
   size: MemberSize,
   { groups, fonts, width }: LayoutNeeds,
+  { isTight }: LabelStyle,
 ): Scored<RegionLayout> | undefined {
   const isSide = groups.length > 1;
   const pad = width < COMPACT_WIDTH ? 4 : 14;
@@ -138,7 +144,7 @@ function layOutRegion(
     ? grow(box, -Math.round(width / 12), -Math.round(heightOf(box) / 4))
     : grow(box, -Math.max(pad, isSide ? 0 : Math.round(widthOf(box) / 2 - 480)), -2);
   const titleWidth = Math.min(widthOf(inner) - 4, TITLE_WIDTH * fonts.line);
-  const lines = titleWidth < TITLE_WIDTH * fonts.line ? 2 : 1;
+  const lines = titleWidth < TITLE_WIDTH * fonts.line && !isTight ? 2 : 1;
   const title = boxAt(
     inner.left + 2,
     // In a short view, the first client has to stay above the ring's labels.
@@ -206,21 +212,23 @@ function layOutRegions(
       width > 1.8 * height && groups.length === 1 && groups.every(({ members }) => members > 3),
   };
   const rows = needs.mayStack && (groups.length > 2 || width < 2 * height) ? [1, 2, 3] : [1];
+  const bases = style.isTight ? TIGHT_BASES : [width < COMPACT_WIDTH ? 1.5 : 3];
+  const grids = [...new Set(rows.map((count) => Math.ceil(groups.length / count)))];
   return bestOf(
-    [...new Set(rows.map((count) => Math.ceil(groups.length / count)))].map((columns, order) => {
+    cross(grids, bases).map(([columns, base]) => {
       const value: RegionLayout[] = [];
       let [score, link] = [Infinity, Infinity];
-      for (const [at, box] of regionBoxes(needs, columns).entries()) {
+      for (const [at, box] of regionBoxes(needs, columns, base).entries()) {
         const region =
           widthOf(box) < 6 * needs.fonts.line
             ? undefined
-            : layOutRegion(box, elementAt(groups, at), size, needs);
+            : layOutRegion(box, elementAt(groups, at), size, needs, style);
         if (region === undefined) return undefined;
         value.push(region.value);
         score = Math.min(score, region.score);
         link = Math.min(link, region.link);
       }
-      return { value, link, score: score * (order === 0 ? 1 : 0.8) };
+      return { value, link, score: score * (columns === grids[0] ? 1 : 0.8) };
     }),
   );
 }

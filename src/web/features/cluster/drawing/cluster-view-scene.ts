@@ -122,6 +122,7 @@ function labelStyles(
   data: ClusterData,
   texts: readonly MemberText[],
   options: SceneOptions,
+  isSplit: boolean,
 ): readonly LabelStyle[] {
   const { details = USUAL_DETAILS, size, noteLines = 0 } = options;
   const hasIndexes = details.includes('indexes');
@@ -153,7 +154,19 @@ function labelStyles(
           ...(hasValue ? [] : [{ ...narrow, button } as const]),
         ]
       : [spacious];
-  return [...first, full, plain, narrow, bare];
+  if (!isSplit || options.keepsIndexes !== true) return [...first, full, plain, narrow, bare];
+  const tight = { ...full, isTight: true } as const;
+  const wrapped = { ...tight, role: 'below', wrapsIndexes: true } as const;
+  return [
+    ...first.filter((style) => style.hasIndexes),
+    full,
+    tight,
+    wrapped,
+    { ...wrapped, role: undefined },
+    plain,
+    narrow,
+    bare,
+  ];
 }
 
 /** Returns each side's clients. One that the partition does not list is beside its member. */
@@ -275,7 +288,7 @@ export function clusterViewScene(data: ClusterData, options: SceneOptions): Clus
   const needs = {
     width: options.width,
     height: options.height,
-    styles: labelStyles(data, texts, options),
+    styles: labelStyles(data, texts, options, false),
     fonts,
     nameWidth: Math.ceil(Math.min(widest, NAME_WIDTH_MAX) * fonts.name),
     roleWidth: Math.max(
@@ -295,7 +308,7 @@ export function clusterViewScene(data: ClusterData, options: SceneOptions): Clus
         )
       : undefined;
   const { layout, seats } = arrange(
-    needs,
+    { ...needs, styles: labelStyles(data, texts, options, sides.length > 1) },
     sides.map(({ members }) => ({
       members: members.length,
       labelSides: members.flatMap((member) => usualSides?.[all.indexOf(member)] ?? []),

@@ -118,12 +118,18 @@ export interface LabelStyle {
   readonly button?: 'stacked' | 'flat';
   /** Whether the style is worth its room only if the discs stay large. */
   readonly isSpacious?: true;
+  /** Whether a partition's sides may be divided unevenly, with titles of one line. */
+  readonly isTight?: true;
+  /** Whether each index has its own line, which makes the label narrower. */
+  readonly wrapsIndexes?: true;
 }
 
 /** Widths of the longest role or vote, and of `log 999 · commit 999`, relative to the font size. */
 export const ROLE_WIDTH = 7.1;
 export const NOTE_WIDTH = 8.3;
 const INDEXES_WIDTH = 10.9;
+/** The width of `commit 999`. */
+const INDEX_WIDTH = 6.1;
 const GAP = 5;
 /** The height of a line and of a value's tag, beyond the font size. */
 const LEADING = 2;
@@ -138,17 +144,12 @@ export interface Metrics {
 
 /** Returns the room for the longest texts of a style. */
 export function labelSize(
-  { role, hasValue, hasIndexes, notes }: LabelStyle,
+  { role, hasValue, hasIndexes, wrapsIndexes, notes }: LabelStyle,
   { fonts, nameWidth, roleWidth }: Metrics,
 ) {
-  const widest = hasIndexes
-    ? INDEXES_WIDTH
-    : hasValue || notes > 0
-      ? NOTE_WIDTH
-      : role
-        ? roleWidth
-        : 0;
-  const lines = Number(role === 'below') + Number(hasIndexes) + notes;
+  const others = hasValue || notes > 0 ? NOTE_WIDTH : role ? roleWidth : 0;
+  const widest = wrapsIndexes ? Math.max(INDEX_WIDTH, others) : hasIndexes ? INDEXES_WIDTH : others;
+  const lines = Number(role === 'below') + (wrapsIndexes ? 2 : Number(hasIndexes)) + notes;
   return {
     labelWidth: Math.ceil(
       Math.max(
@@ -228,9 +229,11 @@ export function labelLines(
     ]);
   }
   if (style.hasIndexes && member.indexes !== undefined) {
-    // Long indexes get smaller type, because a shortened number would be wrong.
-    const size = Math.min(fonts.line, Math.floor(room / textWidth(member.indexes, 1)));
-    rows.push([part('member-indexes', member.indexes, room, size)]);
+    for (const text of style.wrapsIndexes ? member.indexes.split(' · ') : [member.indexes]) {
+      // Long indexes get smaller type, because a shortened number would be wrong.
+      const size = Math.min(fonts.line, Math.floor(room / textWidth(text, 1)));
+      rows.push([part('member-indexes', text, room, size)]);
+    }
   }
   let spare = style.notes - member.notes.length;
   for (const note of member.notes.slice(0, style.notes)) {
