@@ -78,7 +78,7 @@ function Ring({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
 /** Shows the members as a ring, a space-time diagram or a table, in the space that it is given. */
 export function ClusterViewArea({ extra }: { readonly extra?: ClusterExtra }): JSX.Element {
   const messages = useMessages();
-  const { largeText, maxScale } = useLayout();
+  const { largeText, maxScale, fixedPanels } = useLayout();
   const [ref, place] = useSize<HTMLDivElement>({ isUrgent: true });
   const count = useAppState((state) => state.frame?.members.length ?? 0);
   const expectsNewCluster = useAppState((state) => state.expectsNewCluster);
@@ -109,9 +109,12 @@ export function ClusterViewArea({ extra }: { readonly extra?: ClusterExtra }): J
   const isSplit = useAppState(
     ({ frame, lesson }) => lesson === undefined && (frame?.partition.length ?? 0) > 1,
   );
+  // A short window cannot show sides above each other, so they share the height of the ring.
+  const staysShort = useMedia(LANDSCAPE) && fixedPanels && count <= 3;
+  const grows = isSplit && !staysShort && size.width < SPLIT.width;
   const minHeight = Math.max(
     yieldsToLog ? SHRUNK_HEIGHT : minClusterViewHeight(count, size.width, largeText),
-    isSplit && size.width < SPLIT.width ? (count > 3 ? SPLIT.many : SPLIT.few) : 0,
+    grows ? (count > 3 ? SPLIT.many : SPLIT.few) : 0,
     view === 'time' ? Math.max(SPACE_TIME_HEIGHT, lanesHeight) : 0,
   );
   return (
