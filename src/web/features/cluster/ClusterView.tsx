@@ -19,7 +19,7 @@ import { useKeepUnchanged } from '#web/shared/hooks/use-keep-unchanged.ts';
 import { useMotion } from '#web/shared/hooks/use-motion.ts';
 import type { FlightHandle } from '#web/features/cluster/drawing/flight/FlightLayer.tsx';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
-import { TOUCH } from '#web/shared/styles/breakpoints.ts';
+import { NARROW, TOUCH } from '#web/shared/styles/breakpoints.ts';
 import type { Size } from '#web/shared/hooks/use-size.ts';
 import { ClusterDrawing } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
 import {
@@ -71,7 +71,9 @@ export function useClusterViewScene(
   const clients = useAppState((state) => state.frame?.clients);
   const links = useAppState((state) => state.frame?.links);
   const partition = useAppState((state) => state.frame?.partition);
-  const { largeText } = useLayout();
+  const { largeText, fixedPanels } = useLayout();
+  // On a phone, the Raft log is off screen during a partition.
+  const keepsIndexes = useMedia(NARROW) && fixedPanels;
   const touch = useMedia(TOUCH);
   const membership = useAppState((state) => state.frame?.membership);
   const hidesVerdict = useAppState((state) => state.frame?.run.ignoresQuorum === true);
@@ -108,6 +110,7 @@ export function useClusterViewScene(
         noteLines: extra?.noteLines ?? 0,
         messages,
         touch,
+        keepsIndexes,
         // In a small view, values and outcomes need the buttons' room. The menus have the actions.
         details:
           extra === undefined || size.width * size.height > ROOMY_AREA
@@ -127,6 +130,7 @@ export function useClusterViewScene(
     size,
     largeText,
     touch,
+    keepsIndexes,
     membership,
     choosing,
     outcome,

@@ -1,0 +1,67 @@
+/** Checks what the cluster's card shows on a phone without scrolling. */
+import type { Locator, Page } from '@playwright/test';
+import type { TimedCommand } from '#sim/commands/spec.ts';
+import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
+import { etcdctlAt, pausedLink } from '../support/paused-link.ts';
+import { expect, test } from '../support/playground.ts';
+
+const SIDEWAYS = { width: 740, height: 340 };
+const SIZES = [{ width: 360, height: 640 }, { width: 390, height: 664 }, SIDEWAYS];
+
+/** Isolates etcd-3, which is the leader with this seed, while a watch is open. */
+const PARTITION: readonly TimedCommand[] = [
+  etcdctlAt(800_000, 'watch', 'fruit'),
+  { at: 1_000_000, command: { type: 'isolate', nodes: ['etcd-3'] } },
+];
+const WRITES = [
+  ['majority', etcdctlAt(4_000_000, '--endpoints=127.0.0.1:2379', 'put', 'fruit', 'fig'), 4_100],
+  ['minority', etcdctlAt(1_100_000, '--endpoints=127.0.0.1:2579', 'put', 'fruit', 'fig'), 1_300],
+] as const;
+
+async function open(page: Page, commands: readonly TimedCommand[], millis: number): Promise<void> {
+  const spec = { ...newRunSpec(7, defaultRunOptions()), commands };
+  await page.goto(`./#${pausedLink(spec, millis * 1000, {})}`);
+  await expect(page.locator('.timeline-slider')).toHaveAttribute('aria-valuenow', String(millis));
+}
+
+async function expectOnScreen(parts: Locator): Promise<void> {
+  await expect(parts.first()).toBeAttached();
+  for (const part of await parts.all()) await expect(part).toBeInViewport({ ratio: 0.99 });
+}
+
+const killLeader = (page: Page): Locator => page.locator('.cluster-view-tools > button').first();
+
+for (const [locale, indexes] of [
+  ['en-US', /log \d+.*commit \d+/],
+  ['zh-CN', /日志 \d+.*提交 \d+/],
+] as const) {
+  test.describe(locale, () => {
+    test.use({ locale, hasTouch: true, isMobile: true });
+
+    for (const size of SIZES)
+      for (const [side, write, millis] of WRITES)
+        test(`every member shows its indexes after a write to the ${side} at ${size.width} × ${size.height}`, async ({
+          page,
+        }) => {
+          await page.setViewportSize(size);
+          await open(page, [...PARTITION, write], millis);
+          await expect(page.locator('.cluster-view-drawing .client')).toContainText('fruit');
+          await expect(page.locator('.member-label')).toHaveText([indexes, indexes, indexes]);
+          await expectOnScreen(page.locator('.member-button :is(.disc, text)'));
+          await expectOnScreen(killLeader(page));
+        });
+
+    test('a tap kills the leader from the first screen of a phone on its side', async ({
+      page,
+    }) => {
+      await page.setViewportSize(SIDEWAYS);
+      await open(page, [], 3_000);
+      await expectOnScreen(page.locator('.member-button :is(.disc, text)'));
+      await expectOnScreen(killLeader(page));
+      // A locator's tap would scroll.
+      const box = await killLeader(page).boundingBox();
+      await page.touchscreen.tap((box?.x ?? NaN) + 20, (box?.y ?? NaN) + 20);
+      await expect(page.locator('.member.life-dead')).toHaveCount(1);
+    });
+  });
+}
