@@ -158,11 +158,11 @@ for (const release of ETCDCTL_RELEASES)
     skipIfMissing(context, release);
     const cluster = await testCluster();
     // A busy machine can exceed the default timeouts.
-    const timeouts = { ETCDCTL_DIAL_TIMEOUT: '2m', ETCDCTL_COMMAND_TIMEOUT: '2m' };
-    const env = { ...process.env, ...timeouts, ETCDCTL_API: '3' };
+    const timeouts = ['--dial-timeout=2m', '--command-timeout=2m'];
+    const env = { ...process.env, ETCDCTL_API: '3' };
     const { stdout } = await promisify(execFile)(
       release.program,
-      [`--endpoints=${cluster.endpoints[0] ?? ''}`, 'endpoint', 'status', '--cluster'],
+      [...timeouts, `--endpoints=${cluster.endpoints[0] ?? ''}`, 'endpoint', 'status', '--cluster'],
       { env },
     );
     await cluster.stop();

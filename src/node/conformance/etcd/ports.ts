@@ -108,10 +108,9 @@ function withLongTimeouts(given: ProcessInvocation, isTimeoutWanted: boolean): P
   const timeout = `${TIMEOUT_SECONDS}s`;
   if (env['ETCDCTL_API'] === '2')
     return { ...given, args: [`--timeout=${timeout}`, `--total-timeout=${timeout}`, ...args] };
-  return {
-    ...given,
-    env: { ETCDCTL_DIAL_TIMEOUT: timeout, ETCDCTL_COMMAND_TIMEOUT: timeout, ...env },
-  };
+  // Most commands ignore the timeout's variable, and etcdctl rejects a flag that conflicts with it.
+  const flags = 'ETCDCTL_COMMAND_TIMEOUT' in env ? [] : [`--command-timeout=${timeout}`];
+  return { ...given, args: [...flags, ...args], env: { ETCDCTL_DIAL_TIMEOUT: timeout, ...env } };
 }
 
 /**
