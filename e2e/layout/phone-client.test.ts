@@ -1,10 +1,8 @@
-/**
- * Sends requests on an upright phone while watching the cluster. A locator's tap would scroll to
- * its target and hide the fault, so these tests tap coordinates.
- */
+/** Sends requests on an upright phone while watching the cluster, without any scrolling. */
 import type { Locator, Page } from '@playwright/test';
 import { axeViolationsInBothThemes } from '../support/accessibility.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
+import { tapOnScreen } from '../support/touch.ts';
 
 test.use({ hasTouch: true, isMobile: true });
 
@@ -12,20 +10,6 @@ const MEMBERS = ['etcd-1', 'etcd-2', 'etcd-3'];
 
 const button = (page: Page | Locator, name: string | RegExp) =>
   page.getByRole('button', { name, exact: true });
-
-/** Taps the middle of an element, once that is on screen and nothing covers it. */
-async function tap(target: Locator): Promise<void> {
-  let point;
-  await expect(async () => {
-    point = await target.evaluate((element) => {
-      const { x, y, width, height } = element.getBoundingClientRect();
-      const middle = { x: x + width / 2, y: y + height / 2 };
-      return element.contains(document.elementFromPoint(middle.x, middle.y)) ? middle : undefined;
-    });
-    expect(point, 'the target is on screen').toBeDefined();
-  }).toPass({ timeout: 30_000 });
-  await target.page().touchscreen.tap(point.x, point.y);
-}
 
 const expectWhole = (part: Locator) => expect(part).toBeInViewport({ ratio: 0.99 });
 
@@ -52,15 +36,15 @@ async function expectOneScreen(playground: Playground, { hasLog = true } = {}) {
 
 async function send(playground: Playground, method: string, member?: string) {
   const form = playground.requestForm;
-  await tap(button(form, method));
+  await tapOnScreen(button(form, method));
   if (member !== undefined)
     await form.getByRole('combobox', { name: 'Member' }).selectOption(member);
-  await tap(button(form, 'Send'));
+  await tapOnScreen(button(form, 'Send'));
 }
 
 async function openForm(playground: Playground, nodes = 3) {
   await playground.openCluster(1, { nodes });
-  await tap(button(playground.page, 'Client'));
+  await tapOnScreen(button(playground.page, 'Client'));
   await expectWhole(playground.requestForm);
 }
 
@@ -86,10 +70,10 @@ for (const viewport of [
       await send(playground, 'Put');
       await expectResult(playground, 'PUT pear');
       await expectOneScreen(playground);
-      await tap(button(playground.watches, 'Stop'));
+      await tapOnScreen(button(playground.watches, 'Stop'));
       await expect(playground.watches).toBeHidden();
       const { term } = await playground.waitForLeader();
-      await tap(button(page, 'Kill the leader'));
+      await tapOnScreen(button(page, 'Kill the leader'));
       await playground.waitForLeader({ after: term });
       await send(playground, 'Delete');
       await expectResult(playground, /Deleted/i);
@@ -99,8 +83,8 @@ for (const viewport of [
     test('writes on both sides of a partition and heals it', async ({ playground, page }) => {
       await openForm(playground);
       const old = await playground.waitForLeader();
-      await tap(button(page, 'Partition the network'));
-      await tap(page.getByRole('menuitem', { name: 'Isolate the leader' }));
+      await tapOnScreen(button(page, 'Partition the network'));
+      await tapOnScreen(page.getByRole('menuitem', { name: 'Isolate the leader' }));
       await send(playground, 'Put', old.leader);
       await expectResult(playground, /Error/);
       await expectOneScreen(playground, { hasLog: false });
@@ -108,7 +92,7 @@ for (const viewport of [
       await send(playground, 'Put', leader);
       await expectResult(playground, /^OK$/);
       await expectOneScreen(playground, { hasLog: false });
-      await tap(button(page, /^Repair everything/));
+      await tapOnScreen(button(page, /^Repair everything/));
       await expect(page.locator('.log-card')).toContainText('overwritten');
       await expectOneScreen(playground);
     });
@@ -119,23 +103,23 @@ test.describe('the form', () => {
 
   test('opens from "you" without a keyboard, and keeps its text', async ({ playground, page }) => {
     await playground.openCluster(1);
-    await tap(page.locator('.client-button .client-name'));
+    await tapOnScreen(page.locator('.client-button .client-name'));
     await expectWhole(playground.requestForm);
     await expect(page.locator('input:focus, textarea:focus')).toHaveCount(0);
     await expect(page.locator('.request-form')).toHaveCount(1);
     expect(await axeViolationsInBothThemes(page)).toEqual([]);
     const value = playground.requestForm.getByLabel('Value');
-    await tap(value);
+    await tapOnScreen(value);
     await page.setViewportSize({ width: 360, height: 340 });
     await value.fill('mine');
     await expectWhole(value);
     await expectWhole(button(page, 'Send'));
     await page.setViewportSize({ width: 360, height: 640 });
-    await tap(button(page, 'Client'));
+    await tapOnScreen(button(page, 'Client'));
     for (const part of ['.site-header', '.introduction', '.timeline-place'])
       await expectWhole(page.locator(part));
     await expect(page.locator('.request-form')).toHaveCount(1);
-    await tap(button(page, 'Client'));
+    await tapOnScreen(button(page, 'Client'));
     await expect(value).toHaveValue('mine');
   });
 
@@ -145,7 +129,7 @@ test.describe('the form', () => {
       await send(playground, 'Put');
       await expect(playground.answers).toContainText(`${value} → OK`);
     }
-    await tap(button(playground.page, /^1 earlier/));
+    await tapOnScreen(button(playground.page, /^1 earlier/));
     await expectResult(playground, 'put fruit fig');
   });
 

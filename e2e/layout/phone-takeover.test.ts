@@ -4,6 +4,7 @@ import { axeViolationsInBothThemes } from '../support/accessibility.ts';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { pausedLink } from '../support/paused-link.ts';
 import { expect, test } from '../support/playground.ts';
+import { tapOnScreen } from '../support/touch.ts';
 
 const PHONES = [
   { width: 360, height: 640 },
@@ -14,13 +15,12 @@ const WHOLE = { ratio: 0.99, timeout: 10_000 };
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-/** Taps by coordinates, because a locator's tap would scroll the target into view. */
+/** Taps a target that must be whole on screen and large enough for a finger. */
 async function tap(target: Locator): Promise<void> {
   await expect(target).toBeInViewport(WHOLE);
-  await expect(target).toHaveCSS('pointer-events', 'auto');
-  const { x, y, width, height } = await target.evaluate((each) => each.getBoundingClientRect());
+  const { width, height } = await target.evaluate((each) => each.getBoundingClientRect());
   expect(Math.min(width, height)).toBeGreaterThanOrEqual(44);
-  await target.page().touchscreen.tap(x + width / 2, y + height / 2);
+  await tapOnScreen(target);
 }
 
 async function takeOver(page: Page): Promise<void> {
