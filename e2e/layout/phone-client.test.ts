@@ -123,14 +123,33 @@ test.describe('the form', () => {
     await expect(value).toHaveValue('mine');
   });
 
-  test('shows earlier responses on request', async ({ playground }) => {
+  test('shows earlier responses on request, beside a watch', async ({ playground }) => {
     await openForm(playground);
     for (const value of ['fig', 'pear']) {
       await send(playground, 'Put');
       await expect(playground.answers).toContainText(`${value} → OK`);
     }
+    await send(playground, 'Watch');
+    await expectResult(playground, 'Watching');
+    await playground.page.locator('.client-panel').evaluate((panel) => panel.scrollTo(0, 0));
     await tapOnScreen(button(playground.page, /^1 earlier/));
     await expectResult(playground, 'put fruit fig');
+  });
+
+  test('shows the start of a long error after the results have scrolled', async ({
+    playground,
+    page,
+  }) => {
+    await openForm(playground);
+    const { leader } = await playground.waitForLeader();
+    await tapOnScreen(button(page, 'Partition the network'));
+    await tapOnScreen(page.getByRole('menuitem', { name: 'Isolate the leader' }));
+    await playground.pause();
+    await send(playground, 'Put', leader);
+    await expect(playground.answers).toContainText('put fruit fig');
+    await page.locator('.client-panel').evaluate((panel) => panel.scrollBy(0, 20));
+    await playground.resume();
+    await expectResult(playground, /Error/);
   });
 
   test('stays in place while five members scroll', async ({ playground, page }) => {

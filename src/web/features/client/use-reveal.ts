@@ -19,8 +19,11 @@ export function useReveal<T extends Element>(
   const revealed = useRef(initial);
   useEffect(() => {
     const part = element.current;
-    if (version !== revealed.current && part !== null && !isFormBelowFold(part))
+    if (version !== revealed.current && part !== null && !isFormBelowFold(part)) {
+      // A part can be taller than the dock. Approached from above, it shows its start.
+      part.closest('.client-dock .client-panel')?.scrollTo({ top: 0 });
       revealElement(part);
+    }
     revealed.current = version;
   }, [version]);
   return element;

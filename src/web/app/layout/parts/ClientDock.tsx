@@ -23,6 +23,7 @@ export function ClientDockButton({ isOpen }: { readonly isOpen: boolean }): JSX.
     <Button
       variant="outline"
       className="client-dock-button"
+      hasArrow={isOpen}
       aria-pressed={isOpen}
       onClick={() => dockClient(!isOpen)}
     >
