@@ -12,6 +12,7 @@ import { LEARNER_RULES } from '#analysis/diagnose/rules/membership/learners.ts';
 import { MEMBER_LIST_RULES } from '#analysis/diagnose/rules/membership/member-list.ts';
 import { MOVED_MEMBERS } from '#analysis/diagnose/rules/membership/moved-members.ts';
 import { UNSTARTED_RULES } from '#analysis/diagnose/rules/membership/unstarted.ts';
+import { MISSING_FIELD_RULES } from '#analysis/diagnose/rules/missing-fields.ts';
 import { CLUSTER_ID_RULES } from '#analysis/diagnose/rules/peers/cluster-id.ts';
 import { MEMBER_DOWN } from '#analysis/diagnose/rules/peers/down-members.ts';
 import { NETWORK_RULES } from '#analysis/diagnose/rules/peers/network.ts';
@@ -88,5 +89,6 @@ export const RULES: readonly Rule[] = [
   ]
     .flat()
     .map(quotingFreeForm),
+  ...MISSING_FIELD_RULES,
   ...UNEXPLAINED_RULES,
 ];

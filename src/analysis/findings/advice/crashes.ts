@@ -35,6 +35,7 @@ export const CRASHES_STEPS = {
   },
   'crash-seen-by-supervisor': { check: [...GET_LOG], fix: [] },
   'member-not-serving': { check: ['checkStatus', 'listMembers'], fix: ['keepData'] },
+  'error-fields-missing': { check: ['checkStatus'], fix: [] },
   'crash-fatal': { check: ['checkOthersHealth', 'searchMessage'], fix: ['restartWithData'] },
   'crash-killed': {
     check: ['readKernelLog', 'readUnitLog', 'checkOthersHealth'],

@@ -154,4 +154,5 @@ export const PEERS_STEPS = {
     procedures: ['replace-member'],
   },
   'peer-overloaded': { check: ['checkRoundTrip', 'checkStatus'], fix: ['addBandwidth'] },
+  'peer-fields-missing': { check: ['checkStatus'], fix: [] },
 } as const satisfies Record<string, RuleSteps>;

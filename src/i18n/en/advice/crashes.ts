@@ -126,6 +126,13 @@ export const crashes: AreaText<'crashes'> = {
         'members lack.',
     },
   },
+  'error-fields-missing': {
+    title: titles('{member} logged a failure, but the log lines are incomplete.'),
+    what: ['The lines lack the `error` field, which gives the cause.'],
+    doubt:
+      'The member may have exited or failed to start. Add the full lines, with all the fields ' +
+      'after the message.',
+  },
   'crash-fatal': {
     title: titles('{member} exited with a fatal error or panic.'),
     what: [

@@ -534,6 +534,13 @@ export const peers: AreaText<'peers'> = {
       replaceIfGone: 'Replace the member only if its machine is gone for good.',
     },
   },
+  'peer-fields-missing': {
+    title: ['Messages between members are dropped or fail, but the log lines are incomplete.'],
+    what: ['The lines lack the fields that name the peer or the error.'],
+    doubt:
+      'A peer may be stopped, removed, overloaded or unreachable. Add the full lines, with all ' +
+      'the fields after the message.',
+  },
   'peer-overloaded': {
     title: [
       'Raft messages to or from {member} are dropped because a buffer is full.',

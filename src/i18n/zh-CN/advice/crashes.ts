@@ -101,6 +101,11 @@ export const crashes: AreaText<'crashes'> = {
       keepData: '查明原因之前，请保留它的数据目录。其中可能有其他成员缺少的写入。',
     },
   },
+  'error-fields-missing': {
+    title: titles('{member} 记录了一次失败，但日志行不完整。'),
+    what: ['这些行缺少说明原因的 `error` 字段。'],
+    doubt: '该成员可能已退出或未能启动。请添加完整的日志行，包括消息之后的所有字段。',
+  },
   'crash-fatal': {
     title: titles('{member} 因致命错误或 panic 退出。'),
     what: [

@@ -399,6 +399,12 @@ export const peers: AreaText<'peers'> = {
       replaceIfGone: '只有它的机器已永久丢失时，才替换该成员。',
     },
   },
+  'peer-fields-missing': {
+    title: ['成员之间的消息被丢弃或发送失败，但日志行不完整。'],
+    what: ['这些行缺少指明对等成员或错误的字段。'],
+    doubt:
+      '对等成员可能已停止、被移除、过载或无法访问。请添加完整的日志行，包括消息之后的所有字段。',
+  },
   'peer-overloaded': {
     title: ['缓冲区已满，{member} 收发的 Raft 消息被丢弃。', '缓冲区已满，Raft 消息被丢弃。'],
     what: ['消息产生的速度超过了链路或对等成员的接收速度。Raft 会重试，但该成员会落后。', SINCE],
