@@ -1,4 +1,4 @@
-/** Notes about etcdctl, the HTTP clients and the file tools. */
+/** Notes about etcdctl, the HTTP clients, `play` and the file tools. */
 export type ClientNoteId =
   | 'unknown-address'
   | 'empty-address-variable'
@@ -32,6 +32,7 @@ export type ClientNoteId =
   | 'needs-user'
   | 'needs-token'
   | 'moved-to-etcdutl'
+  | 'nothing-split'
   | 'partial-command'
   | 'pipe-overflowed'
   | 'variable-truncated'

@@ -23,6 +23,7 @@ const HINTS: readonly (readonly [string, NoteId, string, string?])[] = [
   ['play kill etcd-1; etcdctl snapshot save a.db', 'member-unavailable', 'Snapshot saved'],
   ['play kill all; etcdctl watch a', 'all-members-stopped', 'north', 'etcdctl get zone'],
   ['play new --empty\netcdctl get a', 'no-cluster', 'OK', 'etcdctl put a 1'],
+  ['play partition etcd-1,etcd-2 etcd-3', 'nothing-split', 'etcd-1,etcd-2 / etcd-3', 'play status'],
   ['play kill 2 3; etcdctl lock a', 'waits-for-leader', 'etcd-2'],
   ['etcdctl lock a & sleep 0.2; etcdctl lock a', 'still-waiting', 'etcd-2'],
   [
@@ -87,6 +88,10 @@ describe('notes about clients', () => {
     ['etcdctl get a | etcdctl set b', ['v2-command', 'partial-command', 'v2-disabled']],
     ['etcdctl member remove 12 | cat', ['unknown-member-id']],
     ['etcdctl txn', ['reads-keyboard']],
+    ['for i in 1 2; do play partition all; done', ['nothing-split']],
+    ['play partition 1 / 2; play partition leader followers', ['nothing-split']],
+    ['play partition 1,2 / 3; play partition 1 2; play partition 3', []],
+    ['play partition 1 2 9', []],
     [
       'v=$(head -c 5000000 /dev/zero); echo "$v" "$v" "$v" "$v" | wc -c',
       ['variable-truncated', 'pipe-overflowed'],
@@ -109,6 +114,15 @@ describe('notes about clients', () => {
   ])('after %s are %j', async (command, ids) => {
     const { notes } = await (await TerminalUser.open()).paste(command, { seconds: 2 });
     expect(notes.map(({ id }) => id)).toEqual(ids);
+  });
+
+  it('leave the output and exit code of a partition that splits nothing', async () => {
+    const user = await TerminalUser.open();
+    const { output, notes } = await user.paste(
+      'play partition 1,2 3 2>&1 | wc -c; play partition all; echo $?',
+    );
+    expect(output).toBe('0\n0\n');
+    expect(notes.map(({ id }) => id)).toEqual(['nothing-split']);
   });
 
   it.each(['http', 'https'])('accept a bracketed IPv4 address with %s', async (scheme) => {

@@ -324,6 +324,11 @@ const NOTES: Readonly<Record<NoteId, Fact | typeof NO_FACT>> = {
     holds: [SAVE, restoreAs(1)],
     otherCauses: [[[`${SAVE}; ${restoreAs(2)}`, restoreAs(1)], 'start-restored']],
   },
+  'nothing-split': {
+    output: SILENT,
+    holds: 'play partition etcd-1,etcd-2 etcd-3',
+    otherCauses: [['play partition etcd-1,etcd-2 / etcd-3'], ['play partition etcd-1 etcd-2']],
+  },
   'still-waiting': NO_FACT,
   'keeps-running': NO_FACT,
   'still-running': NO_FACT,

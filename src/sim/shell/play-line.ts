@@ -22,6 +22,8 @@ import type { Bytes } from '#base/bytes.ts';
 import { readScript } from '#base/files/script.ts';
 import type { FileResponse, PlainFileRequest } from '#terminal/file-request.ts';
 import { makeCerts } from '#sim/shell/certs-line.ts';
+import { unsplitNote } from '#sim/shell/notes/partition-note.ts';
+import type { TerminalNote } from '#base/notes/terminal-note.ts';
 import { whyUnreadable } from '#sim/run/scenario-limits.ts';
 import { sensitiveContent, sensitiveWarning } from '#base/files/sensitive-content.ts';
 import { formatRunAsScenario } from '#sim/simulator/script.ts';
@@ -64,6 +66,8 @@ export interface PlayEnvironment {
   readonly waitsForStartup?: boolean;
   /** Called when the simulator refuses a command. */
   readonly onRefused?: (error: CommandError) => void;
+  /** Shows advice that is not part of the command's output. */
+  readonly note?: (note: TerminalNote | undefined) => void;
   /** Handles `play possible`, which runs its own cluster. */
   readonly possible?: ((file: Bytes) => ReachabilityOutput) | undefined;
 }
@@ -138,8 +142,12 @@ export function* playLine(words: readonly Word[], place: PlayEnvironment): Task<
   }
   const { command } = parsed;
   switch (command.type) {
-    case 'world':
-      return yield* submit([command.command], place);
+    case 'world': {
+      const code = yield* submit([command.command], place);
+      if (code === 0 && command.command.type === 'partition')
+        place.note?.(unsplitNote(place.sim().core));
+      return code;
+    }
     case 'new':
       return yield* newRun(command.options, place);
     case 'run':

@@ -411,6 +411,7 @@ export class ShellSession {
       possible,
       interactive,
       waitsForStartup: !interactive,
+      note: (note) => this.#advisor?.show(note),
       onRefused,
     });
   }

@@ -73,6 +73,9 @@ export const clientNotes: Readonly<Record<ClientNoteId, string>> = {
   'needs-token':
     'Authentication is enabled, so this request needs a token in its `Authorization` header.',
   'moved-to-etcdutl': 'Since etcd 3.6, only etcdutl has this command:',
+  'nothing-split':
+    'The network is not split, because all members are on the same side. Separate the sides with a ' +
+    'slash, for example:',
   'partial-command':
     'This corrects only one command. Keep the rest of your line, such as pipes and redirections.',
   'pipe-overflowed': 'Data was lost, because a pipe holds at most {mebibytes} MiB at once here.',

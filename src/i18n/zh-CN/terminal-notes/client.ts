@@ -43,6 +43,7 @@ export const clientNotes: Readonly<Record<ClientNoteId, string>> = {
     '已启用认证。请指定用户，并输入你设置的密码（在管道中请写成 `--user=root:PASSWORD`）：',
   'needs-token': '已启用认证，因此请求的 `Authorization` 头中需要带上令牌。',
   'moved-to-etcdutl': '从 etcd 3.6 起，只有 etcdutl 提供此命令：',
+  'nothing-split': '所有成员都在同一侧，因此没有形成网络分区。请用斜杠分隔各侧，例如：',
   'partial-command': '这里只更正了一条命令。请保留原命令行的其余部分，例如管道和重定向。',
   'pipe-overflowed': '部分数据已丢失，因为这里的管道一次最多容纳 {mebibytes} MiB。',
   'variable-truncated': '`{name}` 已被截断，因为这里的变量最多容纳 {limit} 个字符。',
