@@ -19,7 +19,7 @@ async function expectResult({ page, requestForm }: Playground, text: string | Re
   await expect(async () => {
     await expect(result).toBeInViewport({ ratio: 0.9, timeout: 1_000 });
     const [form, box] = [await requestForm.boundingBox(), await result.boundingBox()];
-    expect(box.y).toBeGreaterThanOrEqual(form.y + form.height - 1);
+    expect(box?.y).toBeGreaterThanOrEqual(form === null ? Infinity : form.y + form.height - 1);
   }).toPass({ timeout: 30_000 });
 }
 
