@@ -7,6 +7,7 @@ import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
 const FOLDER = new URL('../../../e2e/released/', import.meta.url);
+const PASSWORDS_END = 15_687_253;
 const RUNS = [
   {
     name: 'endpoints',
@@ -53,7 +54,31 @@ const RUNS = [
     },
     keys: ['gate/0'],
   },
+  {
+    name: 'passwords',
+    behavior: 'a piped password keeps its space',
+    head: {
+      at: PASSWORDS_END,
+      trace: 'cddba89254d4c2a8b3527cbcf73515347eb63bf36f96e0cc0ef7c464b7850484',
+    },
+    keys: ['orders/1', 'orders/2'],
+  },
 ];
+
+const FORMS = [
+  { form: 'stored run', suffix: 'storage' },
+  { form: 'run file', suffix: 'run.json' },
+  { form: 'link', suffix: 'link.txt' },
+];
+
+async function openReleased(name: string, suffix: string): Promise<{ page: Page; data: Buffer }> {
+  const data = readFileSync(new URL(`version-${name}-1/${name}.${suffix}`, FOLDER));
+  const isStored = suffix === 'storage';
+  const page = new Page(isStored ? new FakeStorage(unpack(data)) : new FakeStorage());
+  onTestFinished(() => page.tab.close());
+  await page.boot(isStored ? '' : data.toString());
+  return { page, data };
+}
 
 async function checkpointTimes(data: Buffer): Promise<readonly number[]> {
   const stored = await new RunStore(new FakeStorage(unpack(data)), () => undefined).load();
@@ -61,33 +86,46 @@ async function checkpointTimes(data: Buffer): Promise<readonly number[]> {
   return [stored.run.checkpoint, stored.run.newest].flatMap((each) => each?.at ?? []);
 }
 
-it.each(
-  RUNS.flatMap((run) => [
-    { ...run, form: 'stored run', suffix: 'storage' },
-    { ...run, form: 'run file', suffix: 'run.json' },
-    { ...run, form: 'link', suffix: 'link.txt' },
-  ]),
-)('replays a released $form in which $behavior', async ({ name, suffix, head, keys }) => {
-  const data = readFileSync(new URL(`version-${name}-1/${name}.${suffix}`, FOLDER));
-  const isStored = suffix === 'storage';
-  const page = new Page(isStored ? new FakeStorage(unpack(data)) : new FakeStorage());
-  onTestFinished(() => page.tab.close());
-  await page.boot(isStored ? '' : data.toString());
-  await page.controller.pause();
-  await page.controller.seek(0);
-  // After a rewind, an idle page compares the members' state with the next checkpoint.
-  for (const at of isStored ? await checkpointTimes(data) : []) {
-    await page.controller.seek(at - 1);
-    await page.tab.passExactly(1_000_000);
-  }
-  await page.controller.seek(head.at);
+it.each(RUNS.flatMap((run) => FORMS.map((form) => ({ ...run, ...form }))))(
+  'replays a released $form in which $behavior',
+  async ({ name, suffix, head, keys }) => {
+    const { page, data } = await openReleased(name, suffix);
+    await page.controller.pause();
+    await page.controller.seek(0);
+    // After a rewind, an idle page compares the members' state with the next checkpoint.
+    for (const at of suffix === 'storage' ? await checkpointTimes(data) : []) {
+      await page.controller.seek(at - 1);
+      await page.tab.passExactly(1_000_000);
+    }
+    await page.controller.seek(head.at);
 
-  expect(parseSharedRun((await page.controller.share()).file)).toMatchObject({
-    run: { head },
-  });
-  expect((await page.keys('etcd-1')).map(({ key }) => key)).toEqual(keys);
+    expect(parseSharedRun((await page.controller.share()).file)).toMatchObject({
+      run: { head },
+    });
+    expect((await page.keys('etcd-1')).map(({ key }) => key)).toEqual(keys);
+    expect(await page.isReproducible()).toBe(true);
+    expect(
+      page.notices.filter((each) => each.type !== 'restored' || each.older !== undefined),
+    ).toEqual([]);
+  },
+);
+
+it.each(FORMS)('keeps level 1 for new commands in a released $form', async ({ suffix }) => {
+  const { page } = await openReleased('passwords', suffix);
+  await page.controller.pause();
+  await page.controller.seek(PASSWORDS_END);
+  await page.controller.play();
+  const root = 'etcdctl --user root:key';
+  for (const line of [
+    `echo 'short birch' | ${root} user passwd courier --interactive=false`,
+    "etcdctl --user 'courier:short birch' get orders/1",
+    "etcdctl --user 'courier:short birch' make-mirror --prefix orders/ 127.0.0.1:2379",
+    `echo | ${root} user passwd courier --interactive=false`,
+    `curl -sf 127.0.0.1:2379/v3/auth/authenticate -d '{"name":"courier"}'`,
+  ])
+    await page.run(line);
+
+  expect(page.exits().slice(-5), page.output()).toEqual([0, 0, 1, 0, 0]);
+  expect(page.output()).toMatch(/kettle\s+Error: etcdserver: permission denied/);
   expect(await page.isReproducible()).toBe(true);
-  expect(
-    page.notices.filter((each) => each.type !== 'restored' || each.older !== undefined),
-  ).toEqual([]);
 });
