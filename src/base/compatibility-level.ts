@@ -19,6 +19,12 @@ const CORRECTIONS = {
   lockErrors: 1,
   /** `play client grpc-go` covers `grpc-go-1` and the rest, not only an unrelated client. */
   declaredGroups: 1,
+  /** A new password from a pipe is one word, and a prompt drops a final carriage return. */
+  passwordInput: 2,
+  /** From 3.5 on, a password change without a password stores the caller's hash. */
+  callerHash: 2,
+  /** `make-mirror` needs no permission outside its prefix, and treats `--rev` like etcdctl. */
+  mirrorStart: 2,
 } as const;
 
 /** The level of a new run. */
