@@ -7,7 +7,8 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { Permission, type Permission as PermissionMessage } from '#etcd/api/gen/auth.ts';
 import { ERRORS, unknownError, type ApiError } from '#etcd/api/errors.ts';
 import { isCovered } from '#etcd/auth/permission.ts';
-import { compareBytes, equalBytes, toHex, utf8, type Bytes } from '#base/bytes.ts';
+import { compareBytes, equalBytes, fromUtf8, toHex, utf8, type Bytes } from '#base/bytes.ts';
+import { fromBase64 } from '#base/text/base64.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 
 /** Name of the superuser and of its role. */
@@ -44,6 +45,16 @@ interface AuthContents {
 
 export const passwordHash = (user: string, password: string): string =>
   toHex(sha256(utf8(`${user}\n${password}`)));
+
+/**
+ * Returns the hash to store for a log entry's `hashedPassword`, or undefined if it is invalid. The
+ * field is a result of `passwordHash`, or a caller's own hash in base64.
+ */
+function decodeHash(hashedPassword: string): string | undefined {
+  if (/^[0-9a-f]{64}$/.test(hashedPassword)) return hashedPassword;
+  const decoded = fromBase64(hashedPassword);
+  return decoded.type === 'ok' ? fromUtf8(decoded.bytes) : undefined;
+}
 
 const NO_PASSWORD_USER = unknownError(
   'auth: authentication failed, password was given for no password user',
@@ -120,11 +131,15 @@ export class AuthStore {
     return this.#changed();
   }
 
-  changePassword(name: string, hash: string): AuthOutcome {
+  changePassword(name: string, hashedPassword: string): AuthOutcome {
     const user = this.#users.get(name);
     if (user === undefined) return ERRORS.UserNotFound;
     // A passwordless user stays passwordless (3.4.23, differential seed 90478).
-    if (!user.noPassword) this.#users.set(name, { ...user, hash });
+    if (user.noPassword) return this.#changed();
+    const hash = decodeHash(hashedPassword);
+    // etcd reports invalid base64 with this unrelated error.
+    if (hash === undefined) return NO_PASSWORD_USER;
+    this.#users.set(name, { ...user, hash });
     return this.#changed();
   }
 

@@ -79,7 +79,10 @@ export function readsInput(state: Serializable): boolean {
   const { ask } = fromSerializable<RunnerState>(state);
   return (
     ask !== undefined &&
-    (ask.type === 'input' || ask.type === 'line' || (ask.type === 'next' && ask.lines))
+    (ask.type === 'input' ||
+      ask.type === 'line' ||
+      ask.type === 'word' ||
+      (ask.type === 'next' && ask.lines))
   );
 }
 

@@ -37,6 +37,8 @@ export type IoRequest =
   | { readonly type: 'input' }
   /** The next line of standard input. */
   | { readonly type: 'line' }
+  /** The first word of the next line of standard input. The result has the type `input`. */
+  | { readonly type: 'word' }
   /** A file operation. */
   | { readonly type: 'file'; readonly request: FileRequest }
   /** The result of a call started with `call`, or a timer. Other events stay queued. */

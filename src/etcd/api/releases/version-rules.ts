@@ -24,6 +24,8 @@ export interface VersionRules {
   readonly refusesEmptyPermissions: boolean;
   /** Authenticate: whether a token sent with the request is checked. */
   readonly checksTokenOfLogin: boolean;
+  /** UserChangePassword: whether a request without a password supplies the hash instead. */
+  readonly acceptsPasswordHash: boolean;
   /** LeaseTimeToLive: whether listing the attached keys requires read permission on them. */
   readonly guardsKeysOfLeases: boolean;
   /** MemberPromote: whether the leader checks that the member exists before proposing. */

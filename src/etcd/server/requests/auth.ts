@@ -8,6 +8,7 @@ import { AuthService } from '#etcd/api/rpc.ts';
 import { Code } from '#etcd/api/errors.ts';
 import { passwordHash } from '#etcd/auth/auth-store.ts';
 import type { Bytes } from '#base/bytes.ts';
+import { hasCorrection } from '#base/compatibility-level.ts';
 import { fail } from '#etcd/server/responses/respond.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
@@ -28,6 +29,16 @@ function hashed<
 >(r: R): R {
   return { ...r, password: '', hashedPassword: passwordHash(r.name, r.password) };
 }
+
+const changePassword: Handler = (server, call, body) => {
+  const request = rpc.AuthUserChangePasswordRequest.decode(body);
+  const keepsHash =
+    request.password === '' &&
+    versionRules(server.config).acceptsPasswordHash &&
+    hasCorrection(server.config, 'callerHash');
+  const authUserChangePassword = keepsHash ? request : hashed(request);
+  proposeCall(server, call.id, { authUserChangePassword }, call.event);
+};
 
 /** 3.4 does not have this method. */
 const authStatus: Handler = (server, call) => {
@@ -75,12 +86,7 @@ export const AUTH_HANDLERS: readonly (readonly [string, Handler])[] = [
     AuthService.UserDelete.path,
     proposing((body) => ({ authUserDelete: rpc.AuthUserDeleteRequest.decode(body) })),
   ],
-  [
-    AuthService.UserChangePassword.path,
-    proposing((body) => ({
-      authUserChangePassword: hashed(rpc.AuthUserChangePasswordRequest.decode(body)),
-    })),
-  ],
+  [AuthService.UserChangePassword.path, changePassword],
   [
     AuthService.UserGrantRole.path,
     proposing((body) => ({ authUserGrantRole: rpc.AuthUserGrantRoleRequest.decode(body) })),

@@ -15,6 +15,7 @@ import { ERRORS } from '#etcd/api/errors.ts';
 import { clientRules } from '#etcd/api/releases/rules.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
 import { decodeLossless } from '#base/bytes.ts';
+import { hasCorrection } from '#base/compatibility-level.ts';
 import {
   requireArgCount,
   requireName,
@@ -86,11 +87,11 @@ function* authStatus(ctx: ScriptContext): Script {
   return exit();
 }
 
-/** Prompts twice for a new password, or reads one line with --interactive=false. */
+/** Prompts twice for a new password, or reads one word with --interactive=false. */
 function* readPassword(ctx: ScriptContext, name: string): Generator<IoRequest, string, IoResult> {
   if (!flagBool(ctx, 'interactive')) {
-    const line = yield { type: 'line' };
-    return line.type === 'line' ? decodeLossless(line.data) : '';
+    const read = yield { type: hasCorrection(ctx.start, 'passwordInput') ? 'word' : 'line' };
+    return read.type === 'input' || read.type === 'line' ? decodeLossless(read.data) : '';
   }
   const password = yield* readHidden(ctx, `Password of ${name}: `);
   if (password === '') return fail(Exit.BadArgs, 'empty password');

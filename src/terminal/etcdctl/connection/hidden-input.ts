@@ -1,6 +1,7 @@
 /** Password prompts, including the side effects of hiding the input. */
 
 import { decodeLossless } from '#base/bytes.ts';
+import { hasCorrection } from '#base/compatibility-level.ts';
 import type { IoResult, IoRequest, ScriptContext } from '#terminal/etcdctl/script.ts';
 
 /** Prints the side effects of hidden input: a newline and, without a terminal, stty's errors. */
@@ -18,5 +19,6 @@ export function* readHidden(
   ctx.stdout(prompt);
   const line = yield { type: 'line' };
   printSttyOutput(ctx);
-  return line.type === 'line' ? decodeLossless(line.data) : '';
+  const text = line.type === 'line' ? decodeLossless(line.data) : '';
+  return hasCorrection(ctx.start, 'passwordInput') ? text.replace(/\r$/, '') : text;
 }

@@ -1,6 +1,6 @@
 /** Provides results to a waiting command once they are available. */
 
-import { EMPTY_BYTES } from '#base/bytes.ts';
+import { decodeLossless, EMPTY_BYTES, encodeLossless } from '#base/bytes.ts';
 import type { RunnerState } from '#terminal/etcdctl/connection/run-state.ts';
 import type { IoResult, IoRequest } from '#terminal/etcdctl/script.ts';
 
@@ -26,6 +26,8 @@ export function takeIoResult(s: RunnerState, ask: IoRequest): IoResult | undefin
     }
     case 'line':
       return takeLine(s);
+    case 'word':
+      return takeWord(s);
     case 'file': {
       const answer = s.fileAnswer;
       s.fileAnswer = undefined;
@@ -68,4 +70,17 @@ function takeLine(s: RunnerState): IoResult | undefined {
   const data = s.input;
   s.input = EMPTY_BYTES;
   return { type: 'line', data, end: true };
+}
+
+/**
+ * Takes a word like Go's `fmt.Scanf("%s")`, which skips blanks but not a newline, and also consumes
+ * the character that ends the word.
+ */
+function takeWord(s: RunnerState): IoResult | undefined {
+  if (!s.inputEnded && !s.input.includes(10)) return undefined;
+  const [taken = '', word = ''] =
+    /^[^\P{White_Space}\n]*(\P{White_Space}*)\p{White_Space}?/u.exec(decodeLossless(s.input)) ?? [];
+  s.input = s.input.slice(encodeLossless(taken).length);
+  // Go replaces each byte that is not valid UTF-8.
+  return { type: 'input', data: encodeLossless(word.replaceAll(/\p{Surrogate}/gu, '\uFFFD')) };
 }
