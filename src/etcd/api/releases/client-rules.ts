@@ -119,6 +119,8 @@ export interface ClientRules {
   readonly showsRootPermissions: boolean;
   /** make-mirror: whether it can authenticate at the destination. */
   readonly hasMirrorLogin: boolean;
+  /** make-mirror: whether it reads its prefix instead of `foo` to get the current revision. */
+  readonly mirrorReadsPrefix: boolean;
   /** make-mirror: whether it has the flags that speed up the copy. */
   readonly hasMirrorTuning: boolean;
   /** Whether etcdctl has `migrate`, which moves v2 keys to v3. */

@@ -3,7 +3,9 @@
  * etcd 3.5.16.
  */
 
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { runScenarioLines } from '#sim/testing/play-lines.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const OTHER =
@@ -130,5 +132,60 @@ describe('make-mirror', () => {
     ).toBe('2\n');
     lab.session.signal(run, 'INT');
     lab.finish(run);
+  });
+});
+
+/** Mirrors for two seconds, with a put in between, and returns the errors and the copied keys. */
+function mirrored(lab: ShellFixture, flags: string, put = 'etcdctl put a/3 new'): string {
+  const { printed } = lab.begin(`etcdctl make-mirror ${flags} 127.0.0.1:3379`, undefined);
+  lab.pass(1000);
+  lab.line(put);
+  lab.pass(1000);
+  const keys = lab.line(`${there} get "" --from-key --keys-only`).stdout;
+  return `${printed().stderr}${keys}`.trim().replaceAll('\n\n', ' ');
+}
+
+describe('make-mirror with permission for one prefix', () => {
+  const DENIED = 'Error: etcdserver: permission denied';
+
+  it('passes mirror-renames-a-permitted-prefix.play', () => {
+    const file = new URL(
+      '../../../../testdata/etcd-differences/mirror-renames-a-permitted-prefix.play',
+      import.meta.url,
+    );
+    expect(runScenarioLines(readFileSync(file, 'utf8')).failure).toBeUndefined();
+  });
+
+  it.each([
+    ['3.4.23', '--prefix a/', DENIED],
+    ['3.5', '', DENIED],
+    ['3.5', '--prefix a', DENIED],
+    ['3.5', '--prefix a/', 'a/1 a/2 a/3'],
+    ['3.5', '--prefix a/ --no-dest-prefix', '1 2 3'],
+    ['3.6', '--prefix a/ --dest-prefix z/', 'z/1 z/2 z/3'],
+    ['3.7', '--prefix a/', 'a/1 a/2 a/3'],
+  ] as const)('on %s with "%s" gives %s', (profile, flags, expected) => {
+    const lab = twoClusters({ profile });
+    lab.line('etcdctl user add root:key; etcdctl user add ann:pw; etcdctl role add reader');
+    lab.line('etcdctl role grant-permission reader read a/ --prefix');
+    lab.line('etcdctl user grant-role ann reader; etcdctl auth enable');
+    const put = 'etcdctl --user root:key put a/3 new';
+    expect(mirrored(lab, `--user ann:pw ${flags}`, put)).toBe(expected);
+  });
+});
+
+// These results follow from etcd's source and etcd issue 22421. They were not recorded.
+describe.each(['3.6', '3.7'] as const)('make-mirror --rev on %s', (profile) => {
+  it.each([
+    [2, '--rev 1', 'a/1 a/2 a/3'],
+    [2, '--rev 3', '2 3'],
+    [2, '--rev 3 --dest-prefix a/', 'a/2 a/3'],
+    [2, '--rev 3 --no-dest-prefix', '2 3'],
+    [1, '--rev 1', 'Error: etcdserver: mvcc: required revision has been compacted'],
+    [1, '--rev 3', 'a/2 a/3'],
+  ])('at level %d with --prefix a/ %s gives %s', (compatibilityLevel, flags, expected) => {
+    const lab = twoClusters({ profile, compatibilityLevel });
+    lab.line('etcdctl compact 3');
+    expect(mirrored(lab, `--prefix a/ ${flags}`)).toBe(expected);
   });
 });

@@ -40,6 +40,7 @@ import {
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
 import { encodeLossless, concatBytes, prefixEnd, type Bytes } from '#base/bytes.ts';
+import { hasCorrection } from '#base/compatibility-level.ts';
 import { fromSerializable, type Serializable } from '#base/serializable.ts';
 
 const COUNT_TIMER = 1;
@@ -72,10 +73,24 @@ type CopyState = Mirror & {
 
 const prefixOf = (ctx: ScriptContext): Bytes => encodeLossless(flagString(ctx, 'prefix'));
 
+/** Reports whether `--rev` replaces the initial copy. In etcdctl, revision 1 does not. */
+const skipsCopy = (ctx: ScriptContext): boolean =>
+  flagInt(ctx, 'rev') > (hasCorrection(ctx.start, 'mirrorStart') ? 1n : 0n);
+
+/** Returns the key that is read to get the source's current revision. */
+function revisionKey(ctx: ScriptContext): Bytes {
+  const readsPrefix =
+    hasCorrection(ctx.start, 'mirrorStart') && clientRules(ctx.start.profile).mirrorReadsPrefix;
+  return readsPrefix && prefixOf(ctx).length > 0 ? prefixOf(ctx) : encodeLossless('foo');
+}
+
 /** Returns a key's name at the destination. */
 function renamed(ctx: ScriptContext, key: Bytes): Bytes {
   const to = flagString(ctx, 'dest-prefix');
-  if (to === '' && !flagBool(ctx, 'no-dest-prefix')) return key;
+  // etcdctl defaults to the source's prefix only when it makes the initial copy (etcd issue 22421).
+  const dropsPrefix =
+    flagBool(ctx, 'no-dest-prefix') || (hasCorrection(ctx.start, 'mirrorStart') && skipsCopy(ctx));
+  if (to === '' && !dropsPrefix) return key;
   return concatBytes([encodeLossless(to), key.subarray(prefixOf(ctx).length)]);
 }
 
@@ -145,8 +160,8 @@ function* makeMirror(ctx: ScriptContext): Script {
       '`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one',
     );
   ctx.timer(COUNT_TIMER, COUNT_MICROS);
-  const from = flagInt(ctx, 'rev');
-  if (from > 0n) {
+  if (skipsCopy(ctx)) {
+    const from = flagInt(ctx, 'rev');
     watchFrom(ctx, { total: 0, revision: from - 1n });
     return enterPhase('make-mirror follow', { total: 0, revision: from - 1n } satisfies Mirror);
   }
@@ -154,7 +169,7 @@ function* makeMirror(ctx: ScriptContext): Script {
     ctx,
     { total: 0 },
     KVService.Range,
-    RangeRequest.create({ key: encodeLossless('foo') }),
+    RangeRequest.create({ key: revisionKey(ctx) }),
   );
   const first = prefixOf(ctx).length === 0 ? FROM_FIRST : prefixOf(ctx);
   return enterPhase('make-mirror copy', {
