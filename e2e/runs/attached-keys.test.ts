@@ -78,6 +78,24 @@ test('pages, searches and scans a large store, and reads only the visible values
   await expect(page.getByRole('row', { name: /^k\/0050 v/ })).toBeVisible();
 });
 
+test('reads the open key again after a failed read', async ({ page }) => {
+  await page.goto(await servePage('--write', '--attach', url));
+  await expect(row(page, 'zebra stripes')).toBeVisible();
+  await page.route(/secret=/, async (route) => {
+    if (route.request().postData()?.includes('"range"') !== true) return route.continue();
+    const answer = await (await route.fetch()).json();
+    return route.fulfill({ json: { ...answer, keys: [], error: 'etcdserver: too many requests' } });
+  });
+  await row(page, 'zebra stripes').click();
+  const card = page.getByRole('region', { name: 'zebra' });
+  await expect(card).toContainText('This key cannot be read: etcdserver: too many requests');
+  await expect(button(page, 'Edit')).toBeDisabled();
+  await page.unrouteAll({ behavior: 'wait' });
+  await button(page, 'Read again').click();
+  await expect(card.getByLabel('Value')).toHaveText('stripes');
+  await expect(button(page, 'Edit')).toBeEnabled();
+});
+
 test('shows a restricted user the ranges that they may read', async ({ page }) => {
   await putKeys(url, ['app/color', 'secret']);
   const { name, password } = await addRestrictedUser(url, [['READ', 'app/', 'app0']]);

@@ -19,7 +19,7 @@ import {
   useFormRun,
   useIsFormOpen,
 } from '#web/features/data/parts/PutForm.tsx';
-import { useFlags, useViewCommands } from '#web/features/data/parts/use-data.ts';
+import { useFlags, useIsRealCluster, useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { RestoreStatus } from '#web/features/data/parts/PutStatus.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { useNewestVersion, type KeyVersion } from '#web/features/data/parts/use-conflict.ts';
@@ -77,6 +77,7 @@ export function KeyDetail({
 }: KeyDetailProps): JSX.Element {
   const messages = useMessages(englishData);
   const { writes, shell } = useFlags();
+  const isReal = useIsRealCluster();
   const { openInTerminal, setPutDraft } = useActions();
   const { etcdctl, run } = useViewCommands('keys');
   const open = useOpenKey(key, listed, confirmed);
@@ -154,6 +155,11 @@ export function KeyDetail({
       {stale !== undefined && !(isGone && part === 'edit') && (
         <Card padding="compact" tone="muted" gap={6} className="data-note">
           <p>{stale}</p>
+          {isReal && open.error !== undefined && (
+            <Button variant="link" onClick={open.retry}>
+              {messages.keys.readAgain}
+            </Button>
+          )}
           {isLoaded && part === 'value' && <p>{messages.keys.lastRead}</p>}
         </Card>
       )}

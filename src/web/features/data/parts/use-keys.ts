@@ -53,12 +53,13 @@ export const keyQuery = (member: string, key: Bytes, revision = 0): RangeQuery =
 
 /**
  * Returns the key with its value, which is fetched if the listing omitted it, and again only when
- * the key changes.
+ * the key or `retries` changes.
  */
 export function useValueRead(
   stored: StoredKey,
   revision = 0,
   needsWhole = false,
+  retries = 0,
 ): { readonly whole: StoredKey; readonly error: string | undefined } {
   const member = useDataMember()?.name;
   const isMissing =
@@ -66,11 +67,12 @@ export function useValueRead(
   const isDue = useSettled(true, isMissing && !needsWhole ? VALUE_DELAY_MS : 0, false);
   const { source } = usePage().playground;
   const answer = useLive(
-    `${member} ${toHex(stored.key)} ${stored.createRevision}`,
+    `${member} ${toHex(stored.key)}`,
     isMissing && isDue && member !== undefined
       ? () => source.ask(keyQuery(member, stored.key, revision))
       : undefined,
     stored.modRevision,
+    retries,
   );
   return { whole: answer?.keys[0] ?? stored, error: answer?.error };
 }

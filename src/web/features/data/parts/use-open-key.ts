@@ -19,6 +19,8 @@ export interface OpenKey {
   readonly version: StoredKey;
   /** The member's revision, if it has responded. */
   readonly revision: number | undefined;
+  /** Reads the key again. An idle cluster gives no other reason to, even after an error. */
+  readonly retry: () => void;
 }
 
 interface LastRead {
@@ -50,6 +52,7 @@ export function useOpenKey(
   const member = useDataMember()?.name;
   // A simulated member responds at once, so the card need not go blank when the endpoint changes.
   const subject = `${useIsRealCluster() ? member : ''} ${toHex(key)}`;
+  const [retries, setRetries] = useState(0);
   const read = useLive(
     subject,
     member === undefined
@@ -60,7 +63,7 @@ export function useOpenKey(
           answer: await source.ask({ ...keyQuery(member, key), keysOnly: true }),
         }),
     'store',
-    member,
+    `${member} ${retries}`,
   );
   const { answer, moment } = read ?? {};
   const find = (keys: readonly StoredKey[] | undefined): StoredKey | undefined =>
@@ -72,7 +75,7 @@ export function useOpenKey(
   const newer = isNewer ? confirmed : undefined;
   const revision = (newer ?? answer)?.revision;
   const found = find(newer?.keys) ?? find(answer?.keys ?? listed);
-  const { whole, error: valueError } = useValueRead(found ?? absentKey(key), 0, true);
+  const { whole, error: valueError } = useValueRead(found ?? absentKey(key), 0, true, retries);
   const error = answer?.error ?? valueError;
   const current = found === undefined || whole.isValueOmitted === true ? undefined : whole;
 
@@ -83,7 +86,8 @@ export function useOpenKey(
   const kept = isKept && (member ?? last?.member) === last?.member ? last?.stored : undefined;
 
   const newest = current?.modRevision === found?.modRevision ? current : found;
-  const known = { error, revision, version: newest ?? last?.stored ?? absentKey(key) };
+  const retry = (): void => setRetries(retries + 1);
+  const known = { error, revision, retry, version: newest ?? last?.stored ?? absentKey(key) };
   if (member === undefined || error !== undefined)
     return { ...known, status: 'unreadable', stored: kept };
   if (answer !== undefined && found === undefined)
