@@ -160,6 +160,16 @@ test.describe('the form', () => {
     expect(await playground.requestForm.boundingBox()).toEqual(before);
   });
 
+  test('gives way to a field in Data while the keyboard is open', async ({ playground, page }) => {
+    await openForm(playground);
+    await page.getByRole('tab', { name: 'Data' }).tap();
+    await page.getByRole('textbox', { name: 'Search' }).tap();
+    await page.setViewportSize({ width: 360, height: 340 });
+    await expect(playground.requestForm).toBeHidden();
+    await page.setViewportSize({ width: 360, height: 640 });
+    await expectWhole(playground.requestForm);
+  });
+
   test('gives way to the terminal', async ({ playground, page }) => {
     await openForm(playground);
     await page.getByRole('tab', { name: 'Terminal' }).tap();

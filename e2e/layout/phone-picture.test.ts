@@ -65,3 +65,13 @@ for (const [locale, indexes] of [
     });
   });
 }
+
+test('a laptop at 200% zoom keeps its caption and the full titles of a partition', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 683, height: 384 });
+  await open(page, [], 3_000);
+  await expectOnScreen(page.locator('.what-happened'));
+  await open(page, PARTITION, 4_000);
+  await expect(page.locator('.cluster-view-drawing')).toContainText('cannot commit');
+});

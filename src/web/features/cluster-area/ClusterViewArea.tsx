@@ -109,8 +109,8 @@ export function ClusterViewArea({ extra }: { readonly extra?: ClusterExtra }): J
   const isSplit = useAppState(
     ({ frame, lesson }) => lesson === undefined && (frame?.partition.length ?? 0) > 1,
   );
-  // A short window cannot show sides above each other, so they share the height of the ring.
-  const staysShort = useMedia(LANDSCAPE) && fixedPanels && count <= 3;
+  // A phone in landscape cannot show sides above each other, so they share the ring's height.
+  const staysShort = useMedia(`${LANDSCAPE} and (pointer: coarse)`) && fixedPanels && count <= 3;
   const grows = isSplit && !staysShort && size.width < SPLIT.width;
   const minHeight = Math.max(
     yieldsToLog ? SHRUNK_HEIGHT : minClusterViewHeight(count, size.width, largeText),

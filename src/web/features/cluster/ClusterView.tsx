@@ -19,7 +19,7 @@ import { useKeepUnchanged } from '#web/shared/hooks/use-keep-unchanged.ts';
 import { useMotion } from '#web/shared/hooks/use-motion.ts';
 import type { FlightHandle } from '#web/features/cluster/drawing/flight/FlightLayer.tsx';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
-import { NARROW, TOUCH } from '#web/shared/styles/breakpoints.ts';
+import { PHONE, TOUCH, UPRIGHT_PHONE } from '#web/shared/styles/breakpoints.ts';
 import type { Size } from '#web/shared/hooks/use-size.ts';
 import { ClusterDrawing } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
 import {
@@ -73,7 +73,7 @@ export function useClusterViewScene(
   const partition = useAppState((state) => state.frame?.partition);
   const { largeText, fixedPanels } = useLayout();
   // On a phone, the Raft log is off screen during a partition.
-  const keepsIndexes = useMedia(NARROW) && fixedPanels;
+  const keepsIndexes = useMedia(`${PHONE}, ${UPRIGHT_PHONE}`) && fixedPanels;
   const touch = useMedia(TOUCH);
   const membership = useAppState((state) => state.frame?.membership);
   const hidesVerdict = useAppState((state) => state.frame?.run.ignoresQuorum === true);
