@@ -109,7 +109,8 @@ test.describe('on a small phone', () => {
   ] as const)
     test(`draws the request form below the cluster as ${name}`, async ({ page, expectVisuals }) => {
       await openState(page, state, {});
-      await page.getByRole('button', { name: 'Client', exact: true }).tap();
+      // A tap's highlight fades outside the page, so a screenshot cannot wait for it.
+      await page.getByRole('button', { name: 'Client', exact: true }).click();
       await expectVisuals(name, ['request']);
     });
 });
