@@ -39,8 +39,11 @@ for (const viewport of PHONES)
       await expect(button(page, 'Run')).toBeVisible();
       const clock = page.locator('.clock');
       const before = await clock.innerText();
-      await tap(button(page, 'Step'));
-      await expect(clock).not.toHaveText(before);
+      // A step can be shorter than the millisecond that the clock shows.
+      await expect(async () => {
+        await tap(button(page, 'Step'));
+        await expect(clock).not.toHaveText(before, { timeout: 1_000 });
+      }).toPass({ timeout: 60_000 });
       await tap(button(page, 'Run'));
       await expect(button(page, 'Pause')).toBeInViewport(WHOLE);
     });

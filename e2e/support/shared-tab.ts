@@ -6,6 +6,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { test as base, type BrowserContext, type Page } from '@playwright/test';
+import { resumePainting } from './without-painting.ts';
 
 /** Pass after a test or group title to get a pristine browser context that the test may modify. */
 export const FRESH_BROWSER = { tag: '@fresh' } as const;
@@ -78,6 +79,7 @@ function keepLoaded(page: Page, site: string): void {
     const url = new URL(address, site);
     if (url.origin + url.pathname !== site)
       throw new Error(`${address} is not the playground: use LOADS_PAGE`);
+    await resumePainting(page);
     await openInPlace(page, url);
     return null;
   };

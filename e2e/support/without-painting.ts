@@ -9,8 +9,9 @@ const UNUSED_SIZE = { width: 391, height: 665 };
 const setOpacity = (page: Page, opacity: string | null): Promise<void> =>
   page.evaluate((value) => document.documentElement.style.setProperty('opacity', value), opacity);
 
-/** Stops painting until the page is reloaded. */
+/** Stops painting until the page is reloaded, or reused by the next test. */
 export const stopPainting = (page: Page): Promise<void> => setOpacity(page, FAINT);
+export const resumePainting = (page: Page): Promise<void> => setOpacity(page, null);
 
 /** @param check is given a function that resizes the page, but not the window behind it */
 export async function withoutPainting(
@@ -35,6 +36,6 @@ export async function withoutPainting(
     await session.detach();
     await page.setViewportSize(UNUSED_SIZE);
     await page.setViewportSize(finalSize);
-    await setOpacity(page, null);
+    await resumePainting(page);
   }
 }
