@@ -1,5 +1,6 @@
 /** A newcomer's first visit, at the default speed and with only visible, labeled controls. */
 import type { Locator, Page } from '@playwright/test';
+import { defaultRunOptions, newRunSpec, runToFragment } from '../support/engine.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 
 /** A way to operate controls. */
@@ -58,7 +59,7 @@ function keyboard({ keyboard: keys }: Page): Input {
   };
 }
 
-async function journey(playground: Playground, input: Input): Promise<void> {
+async function journey(playground: Playground, input: Input, address = './'): Promise<void> {
   // Three elections at the default speed take over a minute on a busy machine.
   test.slow();
   const { page, requestForm: form, answers, watches } = playground;
@@ -73,8 +74,15 @@ async function journey(playground: Playground, input: Input): Promise<void> {
     await expect(answers).toContainText(`put fruit ${value} → OK`);
     await expect(form.getByLabel('Value')).toHaveValue(value);
   };
+  // A member cancels its watches after two to three seconds without a leader.
+  const seeOrWatchAgain = async (value: string): Promise<void> => {
+    await expect(watches).toContainText(
+      new RegExp(`PUT ${value}|Watch ended fruit · etcd-\\d.*no leader`),
+    );
+    if (await button('Watch again').isVisible()) await input.press(button('Watch again'));
+  };
 
-  await page.goto('./');
+  await page.goto(address);
   await expect(page.getByText(/watch Raft keep its data consistent/)).toBeInViewport();
   for (const name of [
     'Kill the leader',
@@ -102,7 +110,9 @@ async function journey(playground: Playground, input: Input): Promise<void> {
   await input.press(button('Kill the leader'));
   const second = await playground.waitForLeader({ after: first.term, timeout: 60_000 });
   await put('kiwi');
-  await expect(watches).toContainText('kiwi');
+  // Only a split vote, which uses up a term, takes that long.
+  if (second.term === first.term + 1) await expect(watches).toContainText('PUT kiwi');
+  else await seeOrWatchAgain('kiwi');
 
   // Three members cannot survive a partition while one is down, so restart it first.
   await input.press(button(`Restart ${first.leader}`));
@@ -124,9 +134,8 @@ async function journey(playground: Playground, input: Input): Promise<void> {
 
   await input.press(button('Repair everything'));
   await expect(values).toHaveText(['pear', 'pear', 'pear']);
-  // The seed decides whether the watch was on the isolated member, which then canceled it.
-  await expect(watches).toContainText(/PUT pear|Watch ended fruit · etcd-\d.*no leader/);
-  if (await button('Watch again').isVisible()) await input.press(button('Watch again'));
+  // The seed decides whether the watch was on the isolated member.
+  await seeOrWatchAgain('pear');
   await put('mango');
   await expect(watches).toContainText('PUT mango');
   await expect(page.getByText('All 3 logs match')).toBeVisible();
@@ -152,6 +161,13 @@ test.describe('on a laptop', () => {
 
   test('the same journey works with the keyboard alone', ({ playground, page }) =>
     journey(playground, keyboard(page)));
+
+  test('the same journey works when split votes cancel the watch', ({ playground }) =>
+    journey(
+      playground,
+      pointer('click'),
+      `./#${runToFragment(newRunSpec(558, defaultRunOptions()))}`,
+    ));
 });
 
 test('the suggestions lead through a write, a crash and a partition in the paper’s Raft', async ({

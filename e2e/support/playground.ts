@@ -90,9 +90,9 @@ export class Playground {
   }
 
   /**
-   * Waits for the headline to name a leader, and returns the leader and term. About one election in
-   * a hundred is a split vote and takes twice as long, so the timeout only catches hangs. The
-   * controller's tests cover election time at each speed.
+   * Waits for the headline to name a leader, and returns the leader and term. A split vote makes
+   * an election take at least twice as long, so the timeout only catches hangs. The controller's
+   * tests cover election time at each speed.
    */
   async waitForLeader(
     options: { readonly after?: number; readonly timeout?: number } = {},
