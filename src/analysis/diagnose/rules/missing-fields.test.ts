@@ -63,6 +63,25 @@ describe.each(Object.entries(CUTS))('a log that is reduced to %s', (_, cut) => {
     expect(findingsOf(cut(log))).toEqual(['error-fields-missing?']);
   });
 
+  it.each(['../real-logs/12-nospace', 'repairs/free-space-3.5', 'advice/corrupt-leader/cp2.log'])(
+    'does not guess the type of the alarm in %s',
+    (path) => {
+      expect(findingsOf(mapFiles(filesAt(path), cut))).toEqual(['alarm-fields-missing?']);
+    },
+  );
+
+  it('does not guess the type of the alarm that fails a health check', () => {
+    const log = zap(0, 'serving /health false due to an alarm', ',"alarm":"alarm:NOSPACE"');
+    expect(findingsOf(cut(log))).toEqual(['alarm-fields-missing?']);
+  });
+
+  it.each([
+    ['message exceeded backend quota; raising alarm', 'quota-exceeded'],
+    ['failed compaction hash check', 'hash-mismatch'],
+  ])('takes the cause of an alarm from "%s"', (message, rule) => {
+    expect(findingsOf(cut(zap(0, message) + zap(0, 'alarm raised')))).toEqual([rule]);
+  });
+
   it('has an uncertain finding if an outage lasts longer than a restart', () => {
     const log = zap(0, 'peer became inactive') + zap(200, PROBE);
     expect(findingsOf(cut(log))).toEqual(['peer-fields-missing?']);

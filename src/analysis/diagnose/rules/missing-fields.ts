@@ -14,6 +14,7 @@ import {
 import { quoteKinds, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import { BUFFER_FULL, PEER_ACTIVE, PROBE_FAILED } from '#analysis/logs/messages/links.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
+import { ALARMS } from '#analysis/logs/messages/server.ts';
 import { groupBy } from '#base/group-by.ts';
 
 /** Failures that recur every few seconds while they last. Their fields name the peer. */
@@ -93,6 +94,15 @@ export const MISSING_FIELD_RULES: readonly Rule[] = [
     messages: [BUFFER_FULL, POLLS, POLL_WITHOUT_ERROR, SENDER_REMOVED, CHANGES, PEER_ACTIVE],
     proof: noProof,
     detect: (facts) => report(linkFailures(facts)),
+  },
+  {
+    id: 'alarm-fields-missing',
+    cause: 'quota-full',
+    messages: ALARMS,
+    rivals: { why: 'same-period', causes: ['quota-full', 'data-inconsistent'] },
+    // Disarming a CORRUPT alarm repairs nothing.
+    proof: noProof,
+    detect: (facts) => report(facts.occurrences(ALARMS).filter(({ values }) => !values['alarm'])),
   },
   {
     id: 'error-fields-missing',

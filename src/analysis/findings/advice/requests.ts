@@ -11,6 +11,10 @@ export const REQUESTS_STEPS = {
     fix: ['raiseQuota', 'autoCompact'],
     procedures: ['reclaim-space'],
   },
+  'alarm-fields-missing': {
+    check: [{ id: 'listAlarms', command: 'etcdctl --endpoints={endpoints} alarm list' }],
+    fix: [],
+  },
   'requests-slow-disk': { check: ['checkDiskMetrics'], fix: ['fixDiskFirst'] },
   'requests-slow-pause': { check: ['checkHealth'], fix: ['removePause'] },
   'requests-slow-defragmentation': {

@@ -36,6 +36,13 @@ export const ALARM_RAISED: LogMessage = {
   fields: { alarm: 'alarm', from: 'from' },
 };
 
+/** The signs of an active alarm. Only `alarm` says whether it is NOSPACE or CORRUPT. */
+export const ALARMS: readonly LogMessage[] = [
+  ALARM_RAISED,
+  // etcdserver/api/etcdhttp
+  { pattern: /^serving \/health false due to an alarm/, fields: { alarm: 'alarm' } },
+];
+
 /** etcdserver/apply.go. capnslog prints the member's ID in decimal. */
 export const ALARM_DISARMED: LogMessage = {
   pattern:

@@ -32,6 +32,14 @@ export const requests: AreaText<'requests'> = {
       compareSizes: 'Read the current `revision`, and compare `dbSize` with `dbSizeInUse`.',
     },
   },
+  'alarm-fields-missing': {
+    title: ['An alarm was raised, but the log lines are incomplete.'],
+    what: ['The lines lack the `alarm` field, which gives its type.'],
+    doubt:
+      'The database may have exceeded its quota (NOSPACE), or the members’ data may differ ' +
+      '(CORRUPT). Add the full lines, with all the fields after the message.',
+    steps: { listAlarms: 'See which alarm is active, if any.' },
+  },
   'requests-slow-disk': {
     title: [
       '{allDuring|request was|requests were} slow, and only during the slow writes.',

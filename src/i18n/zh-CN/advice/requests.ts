@@ -28,6 +28,13 @@ export const requests: AreaText<'requests'> = {
       compareSizes: '读取当前的 `revision`，并比较 `dbSize` 和 `dbSizeInUse`。',
     },
   },
+  'alarm-fields-missing': {
+    title: ['集群触发了告警，但日志行不完整。'],
+    what: ['这些行缺少说明告警类型的 `alarm` 字段。'],
+    doubt:
+      '可能是数据库超出了空间配额（NOSPACE），也可能是各成员的数据不一致（CORRUPT）。请添加完整的日志行，包括消息之后的所有字段。',
+    steps: { listAlarms: '查看告警是否仍然存在，以及它的类型。' },
+  },
   'requests-slow-disk': {
     title: [
       '有 {allDuring} 个慢请求，全部发生在磁盘写入缓慢期间。',

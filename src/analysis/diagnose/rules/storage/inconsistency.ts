@@ -10,7 +10,7 @@ import {
   asFallback,
   failure,
 } from '#analysis/diagnose/rules/startup/failed-start.ts';
-import { ALARM_RAISED } from '#analysis/logs/messages/server.ts';
+import { ALARMS } from '#analysis/logs/messages/server.ts';
 
 const AT_START = failure({
   id: 'inconsistent-at-start',
@@ -30,9 +30,6 @@ const MISMATCHES: readonly LogMessage[] = [
   { pattern: /^Detected compaction hash mismatch/, fields: FOLLOWER },
   { pattern: /^(?:hash \d+ at |compact )?revision \d+ from member (?<suspect>\w+), expected/ },
   { pattern: /^found hash mismatch|^mismatched hashes \d+ and/ },
-  ALARM_RAISED,
-  // etcdserver/api/etcdhttp
-  { pattern: /^serving \/health false due to an alarm/, fields: { alarm: 'alarm' } },
   { pattern: /^\/health error.*CORRUPT/ },
   { pattern: /etcdserver: corrupt cluster/, speakers },
 ];
@@ -47,8 +44,11 @@ const suspectOf = ({ values: { from = '', suspect = from } }: Occurrence): strin
  */
 function detectMismatches(facts: Facts): Detection[] {
   const lines = facts
-    .occurrences(...MISMATCHES)
-    .filter(({ values: { alarm } }) => alarm === undefined || alarm.includes('CORRUPT'));
+    .occurrences(MISMATCHES, ALARMS)
+    .filter(
+      ({ values, text }) =>
+        values['alarm']?.includes('CORRUPT') ?? !ALARMS.some(({ pattern }) => pattern.test(text)),
+    );
   if (lines.length === 0) return [];
   const bySuspect = groupBy(lines, suspectOf);
   if (bySuspect.size > 1) bySuspect.delete(undefined);
@@ -100,7 +100,7 @@ export const INCONSISTENCY_RULES: readonly Rule[] = [
     {
       id: 'hash-mismatch',
       cause: 'data-inconsistent',
-      messages: MISMATCHES,
+      messages: [MISMATCHES, ALARMS],
       detect: detectMismatches,
     },
     [AT_START],
