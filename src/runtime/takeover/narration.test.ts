@@ -14,7 +14,7 @@ const SECOND = 1_000_000;
 const CHOICE = /Raft’s rules did not decide|your choice/;
 
 /** etcd-1 leads from the start, and the scripts begin after one second. */
-const START = `play new --nodes 3 --seed 7
+const START = `play new --nodes 3 --seed 7 --catch-up-entries 0
 play run 20ms
 play timeout etcd-1
 play run 1s
@@ -27,13 +27,16 @@ interface Mistake {
   readonly member: string;
   readonly kind: ManualPromptKind;
   readonly does: DecisionName;
+  /** The index to commit. The default is the highest one offered. */
+  readonly index?: number;
   readonly when?: (asked: DecisionPrompt) => boolean;
   /** How long the run continues after the wrong answer, in µs. */
   readonly micros?: number;
 }
 
 /** Answers like Raft until the given prompt, answers that one wrongly, and releases control. */
-async function play({ script, member, kind, does, when, micros = 50_000 }: Mistake): Promise<Page> {
+async function play(mistake: Mistake): Promise<Page> {
+  const { script, member, kind, does, index, when, micros = 50_000 } = mistake;
   const page = await new Page(new FakeStorage(), { readingMicros: 20 }).boot();
   const { controller } = page;
   const file = new TextEncoder().encode(`${START}${script}\nplay run 10s\n`);
@@ -51,7 +54,9 @@ async function play({ script, member, kind, does, when, micros = 50_000 }: Mista
     await controller.setSpeed({ type: 'fixed', rate: micros / SECOND });
     await controller.decide(
       asked.event,
-      asked.choices.findLast((choice) => choice.does === does),
+      asked.choices.findLast(
+        (choice) => choice.does === does && choice.index === (index ?? choice.index),
+      ),
     );
     expect(page.takeover?.last).toMatchObject({ isRight: false, chosen: { does } });
     await controller.handBack();
@@ -80,11 +85,21 @@ async function why(page: Page, selection: Parameters<Page['controller']['why']>[
 
 const whyEvent = (page: Page, { id, at }: FeedItem) => why(page, { type: 'event', id, at });
 
-const OUTDATED = `play kill etcd-2\n${put(2379)}\nplay run 100ms\nplay kill etcd-1\nplay start etcd-2\nplay run 990ms\n${TIMEOUT}`;
+const BEHIND = `play kill etcd-2\n${put(2379)}\nplay run 100ms\nplay kill etcd-1\nplay start etcd-2\nplay run 990ms`;
+const OUTDATED = `${BEHIND}\n${TIMEOUT}`;
 const WRITE = { script: put(2379), member: 'etcd-2', kind: 'append' } as const;
 const CAMPAIGN = { script: `play kill etcd-1\nplay run 990ms\n${TIMEOUT}` } as const;
 /** etcd-1 is cut off while etcd-2 is elected, and returns as a stale leader. */
 const STALE = `play partition etcd-1 / etcd-2,etcd-3\nplay run 990ms\nplay timeout etcd-2\nplay run 50ms\nplay heal`;
+/** etcd-1's entry reaches etcd-3 late, when that has an uncommitted one of its own term. */
+const LATE = `play link etcd-1 <> etcd-2 --cut
+play link etcd-3 > etcd-1 --cut
+play link etcd-1 > etcd-3 --latency 1200ms
+${put(2379)} &
+play run 990ms
+play timeout etcd-3
+play until 'role = leader on etcd-3'
+play link etcd-2 > etcd-3 --cut`;
 
 describe('a wrong answer', () => {
   it.each<[string, Mistake, FeedEvent['type'], string]>([
@@ -159,6 +174,40 @@ describe('a wrong answer', () => {
       'by your choice',
     ],
     [
+      'truncates its log for a stale leader',
+      {
+        script: LATE,
+        member: 'etcd-3',
+        kind: 'old-leader',
+        does: 'append',
+        when: ({ entries }) => entries.length > 0,
+      },
+      'truncated',
+      'truncated its log from index 9 by your choice',
+    ],
+    [
+      'counts a rejection',
+      {
+        script: `${BEHIND}\nplay timeout etcd-3`,
+        member: 'etcd-3',
+        kind: 'refused',
+        does: 'count',
+      },
+      'committed',
+      'committed up to index 11 by your choice',
+    ],
+    [
+      'acknowledges a snapshot without installing it',
+      {
+        script: `play kill etcd-2\n${put(2379)}\n${put(2379)}\nplay trim etcd-1\nplay kill etcd-3\nplay run 100ms\nplay start etcd-2`,
+        member: 'etcd-2',
+        kind: 'snapshot',
+        does: 'acknowledge',
+      },
+      'acknowledged',
+      'you chose to acknowledge it without storing it',
+    ],
+    [
       'acknowledges entries without storing them',
       { ...WRITE, does: 'acknowledge' },
       'committed',
@@ -215,6 +264,12 @@ describe('a wrong answer', () => {
     expect(await why(page, { type: 'entry', member: 'etcd-1', index, term })).toContain(
       'made etcd-2 ignore',
     );
+  });
+
+  it('explains an uncommitted entry if it holds back the commit', async () => {
+    const script = `play kill etcd-3\n${put(2379)}`;
+    const page = await play({ script, member: 'etcd-1', kind: 'commit', does: 'commit', index: 8 });
+    expect(await why(page, { type: 'entry', member: 'etcd-1', index: 9, term: 2 })).toMatch(CHOICE);
   });
 
   it('does not claim a confirmed read index if it responds immediately', async () => {
