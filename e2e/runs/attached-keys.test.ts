@@ -1,6 +1,6 @@
 /** The key browser on a real etcd that has many keys, or a user who may read only some. */
-import { expect, test, type Page } from '@playwright/test';
-import { addRestrictedUser, putKeys } from '#node/server/testing/fill-etcd.ts';
+import { expect, test, type Page, type Route } from '@playwright/test';
+import { addRestrictedUser, post, putKeys } from '#node/server/testing/fill-etcd.ts';
 import { hasEtcd, startEtcd, type RealEtcd } from '#node/server/testing/real-etcd.ts';
 import { axeViolationsInBothThemes } from '../support/accessibility.ts';
 import { stopServers, servePage } from '../support/commands.ts';
@@ -76,6 +76,32 @@ test('pages, searches and scans a large store, and reads only the visible values
   await button(page, 'Revisions').click();
   await button(page, 'Next').click();
   await expect(page.getByRole('row', { name: /^k\/0050 v/ })).toBeVisible();
+});
+
+test('keeps the last value marked until that of a recreated key has been read', async ({
+  page,
+}) => {
+  await page.goto(await servePage('--write', '--attach', url));
+  await row(page, 'zebra stripes').click();
+  const card = page.getByRole('region', { name: 'zebra' });
+  await expect(card.getByLabel('Value')).toHaveText('stripes');
+  await post(url, 'kv/deleterange', { key: btoa('zebra') });
+  await expect(card).toContainText('This key is no longer');
+
+  const held: Route[] = [];
+  await page.route(/secret=/, async (route) => {
+    const body = route.request().postData() ?? '';
+    if (body.includes('"range"') && !body.includes('keysOnly')) held.push(route);
+    else await route.continue();
+  });
+  await putKeys(url, ['zebra'], { value: 'spots' });
+  // The row and the card each read the value.
+  await expect.poll(() => held.length).toBe(2);
+  await expect(card).toContainText('The value below is the last one that was read.');
+  await expect(card.getByLabel('Value')).toHaveText('stripes');
+  for (const route of held) await route.continue();
+  await expect(card.getByLabel('Value')).toHaveText('spots');
+  await expect(card).not.toContainText('This key is no longer');
 });
 
 test('reads the open key again after a failed read', async ({ page }) => {

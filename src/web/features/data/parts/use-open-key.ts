@@ -77,7 +77,14 @@ export function useOpenKey(
   const found = find(newer?.keys) ?? find(answer?.keys ?? listed);
   const { whole, error: valueError } = useValueRead(found ?? absentKey(key), 0, true, retries);
   const error = answer?.error ?? valueError;
-  const current = found === undefined || whole.isValueOmitted === true ? undefined : whole;
+  // Until the value of a recreated key arrives, `whole` is still the deleted one.
+  const [wasAbsent, setWasAbsent] = useState(false);
+  const isAbsent =
+    found === undefined
+      ? answer !== undefined
+      : wasAbsent && whole.createRevision !== found.createRevision;
+  if (isAbsent !== wasAbsent) setWasAbsent(isAbsent);
+  const current = !found || isAbsent || whole.isValueOmitted === true ? undefined : whole;
 
   const [last, setLast] = useState<LastRead>();
   if (answer && moment && current && (last?.stored !== current || last.moment !== moment))
@@ -90,7 +97,6 @@ export function useOpenKey(
   const known = { error, revision, retry, version: newest ?? last?.stored ?? absentKey(key) };
   if (member === undefined || error !== undefined)
     return { ...known, status: 'unreadable', stored: kept };
-  if (answer !== undefined && found === undefined)
-    return { ...known, status: 'absent', stored: kept, version: absentKey(key) };
+  if (isAbsent) return { ...known, status: 'absent', stored: kept, version: absentKey(key) };
   return { ...known, status: current === undefined ? 'loading' : 'current', stored: current };
 }
