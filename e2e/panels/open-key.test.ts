@@ -83,6 +83,8 @@ test('a killed member leaves its last value marked, and no new edit', async ({
   await expect(card(page)).toContainText('etcd-1 is not running');
   // The last value came from a different member.
   await expect(value(page)).toBeHidden();
+  await button(page, 'Language: 中文').click();
+  await expect(card(page)).toContainText('无法读取这个键：etcd-1 没有运行');
 });
 
 test('an open edit keeps its text when the member is killed', async ({ page, playground }) => {

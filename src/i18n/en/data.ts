@@ -165,6 +165,7 @@ export const englishData = defineNamespace('data', {
     gone: 'This key is no longer in this member’s store.',
     absent: 'This key is not in this member’s store.',
     unreadable: (error: string): string => `This key cannot be read: ${error}`,
+    memberDown: (member: string): string => `This key cannot be read: ${member} is not running`,
     noMember: 'This key cannot be read, because no member is responding.',
     lastRead: 'The value below is the last one that was read. It may be outdated.',
     lagging: (revision: number): string =>

@@ -139,6 +139,7 @@ export const messages: DataMessages = {
     gone: '该成员的存储里已经没有这个键了。',
     absent: '该成员的存储里没有这个键。',
     unreadable: (error) => `无法读取这个键：${error}`,
+    memberDown: (member) => `无法读取这个键：${member} 没有运行`,
     noMember: '没有成员响应，无法读取这个键。',
     lastRead: '下面是最后一次读到的值，可能已经过时。',
     lagging: (revision) => `该成员还没有追上修订版本 ${revision}，它自己的副本可能已经过时。`,

@@ -2,6 +2,7 @@
 
 import { useCallback, useEffect, useId, useRef, useState, type JSX } from 'react';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import { isDown } from '#base/process-status.ts';
 import { englishData, type DataMessages } from '#i18n/en/data.ts';
 import { hexDump, showBytes, decodePrintable } from '#protocol/data/byte-text.ts';
 import { VALUE_BYTES_MAX, type StoredKey } from '#protocol/data/data.ts';
@@ -19,7 +20,12 @@ import {
   useFormRun,
   useIsFormOpen,
 } from '#web/features/data/parts/PutForm.tsx';
-import { useFlags, useIsRealCluster, useViewCommands } from '#web/features/data/parts/use-data.ts';
+import {
+  useDataMember,
+  useFlags,
+  useIsRealCluster,
+  useViewCommands,
+} from '#web/features/data/parts/use-data.ts';
 import { RestoreStatus } from '#web/features/data/parts/PutStatus.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { useNewestVersion, type KeyVersion } from '#web/features/data/parts/use-conflict.ts';
@@ -85,7 +91,11 @@ export function KeyDetail({
   const isLoaded = open.stored !== undefined;
   const isGone = open.status === 'absent';
   const isUnreadable = open.status === 'unreadable';
-  const stale = whyStale(open, messages);
+  const member = useDataMember();
+  const stale =
+    isUnreadable && !isReal && member !== undefined && isDown(member)
+      ? messages.keys.memberDown(member.name)
+      : whyStale(open, messages);
   const json = useJsonText(whole.value);
   const isJson = json !== undefined;
   const object = readEnvelope(whole.value);
