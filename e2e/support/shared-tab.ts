@@ -31,6 +31,8 @@ async function reset(context: BrowserContext): Promise<void> {
     context.clearPermissions(),
     ...others.map((one) => one.close()),
   ]);
+  // A test that does not use `page` has not cleaned up after the previous one.
+  if (used !== undefined && used !== page) await unload(used);
   used = page;
 }
 
