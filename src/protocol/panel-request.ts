@@ -36,6 +36,8 @@ export interface PanelRequest {
   readonly members: readonly string[];
   readonly stdout: string;
   readonly stderr: string;
+  /** The number of keys that a get with a prefix returned. Absent in older checkpoints. */
+  readonly keyCount?: number;
   /** etcdctl's exit code. Omitted while it runs. */
   readonly code?: number;
   /** Set while it waits for an election. */

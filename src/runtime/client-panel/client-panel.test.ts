@@ -28,6 +28,26 @@ async function table(page: Page, key = '', member = 'etcd-1'): Promise<readonly 
   );
 }
 
+describe('the number of keys in a result', () => {
+  it.each([
+    ['short values', 4, 'v'],
+    ['more output than a request keeps', 25, 'v'.repeat(500)],
+    ['values whose lines look like keys', 2, "$'x\\napp/9\\ny'"],
+    ['empty values', 3, "''"],
+  ])('counts %s, also after a rewind', async (_, count, value) => {
+    const page = await after(
+      `for i in $(seq ${count}); do etcdctl put app/$i ${value}; done; etcdctl put b v`,
+      'etcdctl get app/ --prefix; sleep 1',
+    );
+    const then = page.frame.now;
+    expect(page.frame.requests?.typed?.keyCount).toBe(count);
+    await page.run('etcdctl get app/1; sleep 1', 60 * SECOND);
+    expect(page.frame.requests?.typed).not.toHaveProperty('keyCount');
+    await page.controller.seek(then);
+    expect(page.frame.requests?.typed?.keyCount).toBe(count);
+  });
+});
+
 describe('the states of the members', () => {
   const blue = { type: 'value', text: 'blue' };
 

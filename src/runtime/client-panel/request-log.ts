@@ -4,6 +4,8 @@
  */
 
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
+import { RangeResponse } from '#etcd/api/gen/rpc.ts';
+import { KVService } from '#etcd/api/rpc.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { STOPPED_CODE, type PanelRequest } from '#protocol/panel-request.ts';
@@ -21,7 +23,7 @@ import { createExplainContext, type ExplainedRun } from '#runtime/explain/contex
 import { TraceWindow } from '#runtime/explain/trace-window.ts';
 import { isPanelProcess, processNumber } from '#runtime/frame/actor-names.ts';
 import { TERMINAL_CLIENT } from '#runtime/terminal/terminals.ts';
-import type { ClientActor, Process } from '#sim/state/client.ts';
+import type { ClientActor, ClientCall, Process } from '#sim/state/client.ts';
 import type { ClientCallEvent } from '#sim/state/sim-state.ts';
 
 /** Finished requests beyond this many are dropped when the next one starts. */
@@ -133,7 +135,17 @@ export class RequestLog {
   }
 
   call(client: ClientActor, call: number, event: ClientCallEvent): void {
-    if (client.name === TERMINAL_CLIENT) this.records.call(client, call, event);
+    if (client.name !== TERMINAL_CLIENT) return;
+    this.records.call(client, call, event);
+    if (event.type === 'message') this.#countKeys(client.calls.get(call), event.body);
+  }
+
+  /** Reads the response, because the output is cut off and a value can have several lines. */
+  #countKeys(call: ClientCall | undefined, response: Bytes): void {
+    if (call?.method !== KVService.Range.path) return;
+    const request = this.#find(call.process);
+    if (request?.input.method !== 'get' || !request.input.prefix) return;
+    this.#update(call.process, { ...request, keyCount: RangeResponse.decode(response).kvs.length });
   }
 
   addTrace(block: Bytes): void {

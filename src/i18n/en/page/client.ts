@@ -71,6 +71,8 @@ export const englishClient = {
 
   responses: 'Responses',
   earlier: (count: number) => `${count} earlier`,
+  showMore: 'Show more',
+  showLess: 'Show less',
   droppedResponses: 'Older responses are not kept. Rewind to see them.',
   droppedEvents: 'Older events are not kept. Rewind to see them.',
   awaitsLeader: 'Waiting for a leader to be elected.',
@@ -82,6 +84,7 @@ export const englishClient = {
   ok: 'OK',
   noKey: 'No such key',
   emptyValue: '(empty)',
+  keys: (count: number) => `${count} ${count === 1 ? 'key' : 'keys'}`,
   deleted: (count: number) => `Deleted ${count} ${count === 1 ? 'key' : 'keys'}`,
   revision: (revision: number) => `revision ${revision}`,
   from: (member: string) => `from ${member}`,

@@ -67,6 +67,8 @@ export const chineseClient: typeof englishClient = {
 
   responses: '响应',
   earlier: (count) => `之前 ${count} 条`,
+  showMore: '展开',
+  showLess: '收起',
   droppedResponses: '更早的响应未保留，可回退查看。',
   droppedEvents: '更早的事件未保留，可回退查看。',
   awaitsLeader: '等待选出领导者。',
@@ -78,6 +80,7 @@ export const chineseClient: typeof englishClient = {
   ok: 'OK',
   noKey: '键不存在',
   emptyValue: '（空）',
+  keys: (count) => `${count} 个键`,
   deleted: (count) => `已删除 ${count} 个键`,
   revision: (revision) => `修订版本 ${revision}`,
   from: (member) => `来自 ${member}`,

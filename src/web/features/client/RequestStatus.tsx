@@ -7,6 +7,7 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { decidingMember } from '#web/store/actions/takeover-actions.ts';
+import { gistOf } from '#web/features/client/request-gist.ts';
 import { resultOf } from '#web/features/client/request-result.ts';
 
 interface Props {
@@ -67,7 +68,8 @@ export function Reason({ request, children }: Props & { readonly children: strin
 }
 
 export function Result({ request }: Props): JSX.Element {
-  const { client } = useMessages();
+  const messages = useMessages();
+  const { client } = messages;
   const result = useMemo(() => resultOf(request), [request]);
   const { progress, input } = request;
   if (result.type === 'stopped') return <span className="quiet">{client.stopped}</span>;
@@ -87,10 +89,11 @@ export function Result({ request }: Props): JSX.Element {
   return (
     <>
       <strong>
-        {(result.type === 'ok' || result.type === 'keys') && client.ok}
-        {result.type === 'no-key' && client.noKey}
-        {result.type === 'deleted' && client.deleted(result.count)}
-        {result.type === 'value' && (result.text ? <code>{result.text}</code> : client.emptyValue)}
+        {result.type === 'value' && result.text ? (
+          <code>{result.text}</code>
+        ) : (
+          gistOf(result, undefined, messages)
+        )}
       </strong>
       {progress !== undefined && (
         <span className="quiet">

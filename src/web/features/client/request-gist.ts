@@ -15,15 +15,16 @@ export const shortRequestLabel = (input: RequestInput): string =>
 
 const lastClause = (error: string): string => error.replace(/^.*: /, '');
 
-function gistOf(
+export function gistOf(
   result: RequestResult,
   kind: FailureKind | undefined,
   { client }: LocaleMessages,
 ): string {
   switch (result.type) {
     case 'ok':
-    case 'keys':
       return client.ok;
+    case 'keys':
+      return result.count === undefined ? client.ok : client.keys(result.count);
     case 'no-key':
       return client.noKey;
     case 'stopped':

@@ -34,6 +34,11 @@ describe('the result of a request', () => {
     expect(result(GET, 'a\nx\ny\n')).toEqual({ type: 'value', text: 'x\ny' });
   });
 
+  it('does not guess the number of keys in a result that an older release stored', () => {
+    const keys = result({ ...GET, prefix: true }, 'a\n1\nab\n2\n');
+    expect(keys).toEqual({ type: 'keys', text: 'a\n1\nab\n2', count: undefined });
+  });
+
   it('shortens a long value', () => {
     expect(result(GET, `a\n${'x'.repeat(9000)}\n`)).toEqual({
       type: 'value',

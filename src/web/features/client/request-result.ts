@@ -12,7 +12,8 @@ type Advice = keyof LocaleMessages['client']['advice'];
 
 export type RequestResult =
   | { readonly type: 'ok' | 'no-key' | 'stopped' }
-  | { readonly type: 'value' | 'keys'; readonly text: string }
+  | { readonly type: 'value'; readonly text: string }
+  | { readonly type: 'keys'; readonly text: string; readonly count: number | undefined }
   | { readonly type: 'deleted'; readonly count: number }
   | { readonly type: 'error'; readonly text: string; readonly advice: Advice | undefined };
 
@@ -57,6 +58,6 @@ export function resultOf(request: PanelRequest): RequestResult {
   if (input.method !== 'get') return { type: 'ok' };
   if (lines.length === 0) return { type: 'no-key' };
   return input.prefix
-    ? { type: 'keys', text: shortened(lines.join('\n')) }
+    ? { type: 'keys', text: shortened(lines.join('\n')), count: request.keyCount }
     : { type: 'value', text: shortened(lines.slice(1).join('\n')) };
 }
