@@ -1,7 +1,9 @@
 /** The Client panel: a form for put, get, watch and delete, and the results of those requests. */
 
-import type { JSX } from 'react';
+import { useState, type JSX } from 'react';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useClientDock } from '#web/shared/hooks/use-client-dock.ts';
+import { DockOverflow } from '#web/features/client/DockOverflow.tsx';
 import { KeyTable } from '#web/features/client/KeyTable.tsx';
 import { RequestForm } from '#web/features/client/RequestForm.tsx';
 import { DecisionNote } from '#web/features/client/RequestStatus.tsx';
@@ -10,12 +12,15 @@ import { Watches } from '#web/features/client/Watches.tsx';
 import '#web/features/client/client.css';
 
 export function ClientPanel(): JSX.Element {
+  const isDocked = useClientDock() === 'open';
+  const [isEnlarged, setEnlarged] = useState(false);
   return (
     <section className="client-panel" aria-label={useMessages().panels.client}>
       <RequestForm />
       <DecisionNote />
       <Responses />
-      <Watches />
+      <Watches showsAllEvents={isEnlarged} />
+      {isDocked && <DockOverflow isEnlarged={isEnlarged} onEnlarge={setEnlarged} />}
       <KeyTable />
     </section>
   );

@@ -67,7 +67,12 @@ function WatchNotes({ watch }: Props): JSX.Element {
   );
 }
 
-function Watch({ watch }: Props): JSX.Element {
+interface ListProps {
+  /** Lists the earlier events of every watch, without a button for each. */
+  readonly showsAllEvents: boolean;
+}
+
+function Watch({ watch, showsAllEvents }: Props & ListProps): JSX.Element {
   const { client } = useMessages();
   const { request, stopRequest } = useActions();
   const { id, input, members } = watch;
@@ -75,7 +80,8 @@ function Watch({ watch }: Props): JSX.Element {
   const member = (watch.record?.fact.type === 'request-failed' && watch.record.member) || endpoint;
   const isOpen = isRunning(watch);
   const result = isOpen ? undefined : resultOf(watch);
-  const [showsAll, setShowsAll] = useState(false);
+  const [isExpanded, setExpanded] = useState(false);
+  const showsAll = isExpanded || showsAllEvents;
   const [latest, ...earlier] = watch.events;
   // The dock has room for a few lines, so it follows the watch that has news.
   const news = [latest?.revision, isOpen, watch.record?.fact.type].join();
@@ -85,6 +91,20 @@ function Watch({ watch }: Props): JSX.Element {
     stopRequest(id);
     request(input, endpoint);
   };
+  const buttons = (
+    <>
+      {!isOpen && (
+        <Button variant="link" size="inline" onClick={restart}>
+          {client.watchAgain}
+        </Button>
+      )}
+      <Button variant="link" size="inline" onClick={() => stopRequest(id)}>
+        {isOpen ? client.stop : client.dismiss}
+      </Button>
+    </>
+  );
+  // In the dock, two buttons would leave no room for the key and the newest event.
+  const hasButtonRow = isDocked && !isOpen;
   return (
     <li ref={isDocked ? item : undefined}>
       <Row align="baseline" className="client-item">
@@ -104,25 +124,18 @@ function Watch({ watch }: Props): JSX.Element {
             </>
           )}
         </div>
-        {earlier.length > 0 && (
+        {earlier.length > 0 && !showsAllEvents && (
           <Button
             variant="link"
             size="inline"
             hasArrow
             aria-expanded={showsAll}
-            onClick={() => setShowsAll(!showsAll)}
+            onClick={() => setExpanded(!isExpanded)}
           >
             {client.earlier(earlier.length)}
           </Button>
         )}
-        {!isOpen && (
-          <Button variant="link" size="inline" onClick={restart}>
-            {client.watchAgain}
-          </Button>
-        )}
-        <Button variant="link" size="inline" onClick={() => stopRequest(id)}>
-          {isOpen ? client.stop : client.dismiss}
-        </Button>
+        {!hasButtonRow && buttons}
       </Row>
       {isOpen && <WatchNotes watch={watch} />}
       {result?.type === 'error' && (
@@ -131,6 +144,7 @@ function Watch({ watch }: Props): JSX.Element {
           <WhyLink request={watch} />
         </p>
       )}
+      {hasButtonRow && <Row>{buttons}</Row>}
       {showsAll && earlier.length > 0 && (
         <ol aria-label={client.watchEvents}>
           {earlier.map((event, at) => (
@@ -148,7 +162,7 @@ function Watch({ watch }: Props): JSX.Element {
   );
 }
 
-export function Watches(): JSX.Element | false {
+export function Watches({ showsAllEvents }: ListProps): JSX.Element | false {
   const { client } = useMessages();
   const requests = useShownRequests();
   const dismissed = useAppState((state) => state.dismissedWatches);
@@ -169,7 +183,7 @@ export function Watches(): JSX.Element | false {
     watches.length > 0 && (
       <ul ref={isDocked ? undefined : list} className="client-watches" aria-label={client.watches}>
         {watches.map((watch) => (
-          <Watch key={watch.id} watch={watch} />
+          <Watch key={watch.id} watch={watch} showsAllEvents={showsAllEvents} />
         ))}
       </ul>
     )

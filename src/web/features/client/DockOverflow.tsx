@@ -1,0 +1,44 @@
+/** Says that the phone's dock cuts off a result, and enlarges the dock to show the rest. */
+
+import { useLayoutEffect, useRef, useState, type JSX } from 'react';
+import { flushSync } from 'react-dom';
+import { Button } from '#web/shared/components/Button.tsx';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { followOverflow, showRest } from '#web/features/client/dock-geometry.ts';
+
+interface Props {
+  readonly isEnlarged: boolean;
+  readonly onEnlarge: (isEnlarged: boolean) => void;
+}
+
+export function DockOverflow({ isEnlarged, onEnlarge }: Props): JSX.Element {
+  const { client } = useMessages();
+  const ref = useRef<HTMLDivElement>(null);
+  const [isCut, setCut] = useState(false);
+  useLayoutEffect(() => {
+    const panel = ref.current?.parentElement;
+    return panel ? followOverflow(panel, setCut) : undefined;
+  }, []);
+  const showMore = (): void => {
+    const panel = ref.current?.parentElement;
+    if (panel) showRest(panel, () => flushSync(() => onEnlarge(true)));
+  };
+  return (
+    <div ref={ref} className="dock-overflow">
+      {isEnlarged && isCut && (
+        <Button variant="link" onClick={showMore}>
+          {client.showMore}
+        </Button>
+      )}
+      {(isEnlarged || isCut) && (
+        <Button
+          variant="link"
+          aria-expanded={isEnlarged}
+          onClick={isEnlarged ? () => onEnlarge(false) : showMore}
+        >
+          {isEnlarged ? client.showLess : client.showMore}
+        </Button>
+      )}
+    </div>
+  );
+}

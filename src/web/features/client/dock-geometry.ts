@@ -1,0 +1,96 @@
+/** Measures the Client panel in the phone's dock, where its results scroll below the form. */
+
+import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
+
+/** The results and their explanations. Until there are any, the preview takes their place. */
+const RESULTS = [
+  '.client-responses li > div',
+  '.client-watches > li > :not(.client-item)',
+  '.client-watches .client-item > div',
+  '.request-preview .client-warning',
+  ':scope > p:not(.key-table)',
+  ':scope:not(:has(li)) .request-preview > *',
+].join();
+/** A watch without news may be out of view as a whole. */
+const IDLE = '.client-watches > li:not(:has(.watch-latest, .client-warning)) *';
+/** A line's box is this much taller than its glyphs at each end, in px. */
+const LEADING = 2;
+
+interface Span {
+  readonly top: number;
+  readonly bottom: number;
+}
+
+/** Returns the vertical extent of the area below the form, and of each result. */
+function measure(panel: HTMLElement) {
+  const { top, bottom } = boxInWindow(panel);
+  const formHeight = panel.querySelector('form')?.offsetHeight ?? 0;
+  const results = Array.from(panel.querySelectorAll(RESULTS), (element) => {
+    const box = boxInWindow(element);
+    return { top: box.top, bottom: box.bottom, isIdle: element.matches(IDLE) };
+  });
+  const view = { top: top + formHeight, bottom };
+  const all = {
+    top: Math.min(...results.map((each) => each.top)),
+    bottom: Math.max(...results.map((each) => each.bottom)),
+  };
+  return { formHeight, view, results, all };
+}
+
+const heightOf = ({ top, bottom }: Span): number => bottom - top;
+const overlaps = (part: Span, view: Span): boolean =>
+  part.bottom > view.top + LEADING && part.top < view.bottom - LEADING;
+const isInside = (part: Span, view: Span): boolean =>
+  part.top >= view.top - LEADING && part.bottom <= view.bottom + LEADING;
+
+function isCutOff({ view, results, all }: ReturnType<typeof measure>): boolean {
+  // Either they all fit, or the user has scrolled on to the table of keys.
+  if (heightOf(all) <= heightOf(view) || !overlaps(all, view)) return false;
+  return results.some((each) => !isInside(each, view) && (!each.isIdle || overlaps(each, view)));
+}
+
+/**
+ * Keeps `--form-height` current, and reports whether a result is cut off.
+ * @returns a function that stops it
+ */
+export function followOverflow(panel: HTMLElement, report: (isCut: boolean) => void): () => void {
+  const update = (): void => {
+    panel.style.setProperty('--form-height', `${measure(panel).formHeight}px`);
+    report(isCutOff(measure(panel)));
+  };
+  let request = 0;
+  // An update can resize the panel, which is an error inside an observer's callback.
+  const schedule = (): void => {
+    cancelAnimationFrame(request);
+    request = requestAnimationFrame(update);
+  };
+  const sizes = new ResizeObserver(schedule);
+  for (const element of [panel, ...panel.children]) sizes.observe(element);
+  const contents = new MutationObserver(schedule);
+  contents.observe(panel, { childList: true, characterData: true, subtree: true });
+  panel.addEventListener('scroll', schedule);
+  update();
+  return () => {
+    sizes.disconnect();
+    contents.disconnect();
+    panel.removeEventListener('scroll', schedule);
+    cancelAnimationFrame(request);
+  };
+}
+
+/**
+ * Enlarges the dock to fit its results. If it cannot grow, it scrolls on, or back to the top.
+ * @param enlarge renders the enlarged dock at once
+ */
+export function showRest(panel: HTMLElement, enlarge: () => void): void {
+  const before = heightOf(measure(panel).view);
+  enlarge();
+  const { view, all } = measure(panel);
+  const contentTop = view.top - panel.scrollTop;
+  panel.style.setProperty('--results-height', `${all.bottom - contentTop}px`);
+  const after = measure(panel);
+  const hasGrown = heightOf(after.view) > before + LEADING;
+  const isAtEnd = after.all.bottom <= after.view.bottom + LEADING;
+  if (hasGrown || isAtEnd) panel.scrollTo({ top: 0 });
+  else panel.scrollBy({ top: 0.8 * before });
+}
