@@ -4,6 +4,7 @@ import type { TimedCommand } from '#sim/commands/spec.ts';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { etcdctlAt, pausedLink } from '../support/paused-link.ts';
 import { expect, test } from '../support/playground.ts';
+import { tapOnScreen } from '../support/touch.ts';
 
 const SIDEWAYS = { width: 740, height: 340 };
 const SIZES = [{ width: 360, height: 640 }, { width: 390, height: 664 }, SIDEWAYS];
@@ -49,6 +50,33 @@ for (const [locale, indexes] of [
           await expect(page.locator('.member-label')).toHaveText([indexes, indexes, indexes]);
           await expectOnScreen(page.locator('.member-button :is(.disc, text)'));
           await expectOnScreen(killLeader(page));
+        });
+
+    for (const size of [{ width: 667, height: 320 }, SIDEWAYS, { width: 844, height: 390 }])
+      for (const [state, commands, millis] of [
+        ['a healthy cluster', [], 3_000],
+        ['a partition', [...PARTITION, WRITES[1][1]], 6_500],
+      ] as const)
+        test(`the caption of ${state} is beside the toolbar at ${size.width} × ${size.height}`, async ({
+          page,
+        }) => {
+          await page.setViewportSize(size);
+          await open(page, commands, millis);
+          const caption = page.locator('.what-happened');
+          await expect(caption).toHaveText([/etcd-\d/]);
+          // Nothing is suggested until the link's run continues.
+          await tapOnScreen(page.locator('.transport-buttons button').nth(1));
+          await expect(page.locator('.suggested-action')).toBeVisible();
+          await expectOnScreen(page.locator('.what-happened, .suggested-action'));
+          await expect(killLeader(page)).toBeInViewport({ ratio: size.height < 340 ? 0.5 : 0.99 });
+          await expect(page.locator('.request-form [type="submit"]')).toBeInViewport({
+            ratio: 0.5,
+          });
+          await page.locator('.introduction a').first().scrollIntoViewIfNeeded();
+          await expectOnScreen(page.locator('.introduction a').first());
+          await caption.scrollIntoViewIfNeeded();
+          await tapOnScreen(caption.getByRole('button'));
+          await expect(page.locator('.why-explanation')).toBeInViewport();
         });
 
     test('a tap kills the leader from the first screen of a phone on its side', async ({

@@ -42,6 +42,9 @@ export const UPRIGHT_PHONE = `(width < ${width.upright}px)`;
 /** Matches short windows with two columns: a phone in landscape or a laptop at 200% zoom. */
 export const LANDSCAPE = `(width > ${width.phone}px) and (height <= ${height.landscape}px)`;
 
+/** Matches a phone on its side, where the cluster's card has no room for its caption. */
+export const SIDEWAYS_PHONE = `${LANDSCAPE} and (width < 990px) and (pointer: coarse)`;
+
 /** Matches a 4:3 projector and a tablet in either orientation. */
 export const NOT_WIDESCREEN = '(aspect-ratio < 3 / 2)';
 

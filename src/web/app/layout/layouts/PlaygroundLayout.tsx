@@ -4,16 +4,27 @@ import type { JSX } from 'react';
 import { SHORT_PATH_LESSONS } from '#protocol/course/outline.ts';
 import { ShortCourseLink, SuggestedAction } from '#web/app/layout/parts/SuggestedAction.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
+import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useClientDock } from '#web/shared/hooks/use-client-dock.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
-import { LANDSCAPE, NARROW, UPRIGHT_PHONE } from '#web/shared/styles/breakpoints.ts';
+import {
+  LANDSCAPE,
+  NARROW,
+  SIDEWAYS_PHONE,
+  UPRIGHT_PHONE,
+} from '#web/shared/styles/breakpoints.ts';
 import { Staggered } from '#web/shared/components/Staggered.tsx';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
 import { ClientDock, ClientDockButton } from '#web/app/layout/parts/ClientDock.tsx';
-import { ClusterCard, PresetSwitch, StatusBar } from '#web/app/layout/parts/ClusterCard.tsx';
+import {
+  CaptionRow,
+  ClusterCard,
+  PresetSwitch,
+  StatusBar,
+} from '#web/app/layout/parts/ClusterCard.tsx';
 import { LogSection, ShowLogButton } from '#web/app/layout/parts/LogSection.tsx';
 import { PanelCard } from '#web/app/layout/parts/PanelCard.tsx';
 import { SideColumn, UpperPanelSplitter } from '#web/app/layout/parts/SideColumn.tsx';
@@ -64,9 +75,17 @@ export function PlaygroundLayout(): JSX.Element {
   const isPhone = useMedia(UPRIGHT_PHONE);
   // In a short window, the members need the whole height of their column.
   const isShort = useMedia(LANDSCAPE);
+  const isSideways = useMedia(SIDEWAYS_PHONE);
+  // The form must fit below the caption, so the introduction may have to follow the panel.
+  const endsWithIntroduction = useMedia('(height < 375px)') && isSideways;
   const dock = useClientDock();
   const isDocked = dock === 'open';
-  const banner = <Banner isNested={isPhone || isShort}>{!isDocked && <Introduction />}</Banner>;
+  const banner = (
+    <Banner isNested={isPhone || isShort}>
+      {!isDocked && !endsWithIntroduction && <Introduction />}
+    </Banner>
+  );
+  const caption = <CaptionRow action={isDocked ? undefined : <SuggestedAction />} />;
   return (
     <>
       {!isPhone && !isShort && banner}
@@ -83,14 +102,24 @@ export function PlaygroundLayout(): JSX.Element {
         side={
           <SideColumn>
             {isShort && banner}
+            {isSideways && (
+              <div className="side-caption">
+                <ErrorBoundary>{caption}</ErrorBoundary>
+              </div>
+            )}
             <Panels isDocked={isDocked} />
+            {endsWithIntroduction && (
+              <div className="side-end">
+                <Introduction />
+              </div>
+            )}
           </SideColumn>
         }
       >
         <ClusterCard
           hasStatus={!isPhone}
           settings={<PresetSwitch />}
-          action={isDocked ? undefined : <SuggestedAction />}
+          footer={!isSideways && caption}
         />
         <LogSection whenClosed={<ShowLogButton />} />
       </Workspace>

@@ -151,16 +151,36 @@ export function ClusterFrame({ children }: { readonly children: ReactNode }): JS
   );
 }
 
+interface CaptionRowProps {
+  /** Goes beside the caption. */
+  readonly action?: ReactNode;
+}
+
+export function CaptionRow({ action }: CaptionRowProps): JSX.Element {
+  return (
+    <div
+      className={action === undefined ? 'cluster-footer' : 'cluster-footer cluster-footer-shared'}
+    >
+      <EventCaption />
+      {action}
+    </div>
+  );
+}
+
 interface ClusterCardProps {
   /** False if a `StatusBar` precedes the card. */
   readonly hasStatus?: boolean;
   /** Goes beside the button for a new cluster. */
   readonly settings?: ReactNode;
-  /** Goes beside the caption. */
-  readonly action?: ReactNode;
+  /** False if the layout shows the caption elsewhere. */
+  readonly footer?: JSX.Element | false;
 }
 
-export function ClusterCard({ hasStatus = true, settings, action }: ClusterCardProps): JSX.Element {
+export function ClusterCard({
+  hasStatus = true,
+  settings,
+  footer = <CaptionRow />,
+}: ClusterCardProps): JSX.Element {
   // Lessons and examples choose their own objects.
   const hasObjects = useAppState(
     ({ frame, lesson }) => frame?.hasObjects === true && lesson === undefined,
@@ -184,12 +204,7 @@ export function ClusterCard({ hasStatus = true, settings, action }: ClusterCardP
           <ObjectsStrip />
         </LazyPart>
       )}
-      <div
-        className={action === undefined ? 'cluster-footer' : 'cluster-footer cluster-footer-shared'}
-      >
-        <EventCaption />
-        {action}
-      </div>
+      {footer}
     </ClusterFrame>
   );
 }
