@@ -83,6 +83,7 @@ export const englishControls = {
     'kill-majority': 'Kill a majority',
     calm: 'Repair everything',
   },
+  isolatedWrite: 'Write to an isolated leader',
   splitInto: (sizes: readonly number[]): string => `Split into groups of ${sizes.join(' and ')}`,
   leavesNoQuorum: (action: string): string => `${action} (leaves no quorum)`,
   stroke: {

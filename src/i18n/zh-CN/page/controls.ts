@@ -79,6 +79,7 @@ export const chineseControls: ControlMessages = {
     'kill-majority': '杀死多数派',
     calm: '全部修复',
   },
+  isolatedWrite: '向被隔离的领导者写入',
   splitInto: (sizes) => `分成 ${sizes.join(' 个和 ')} 个成员两组`,
   leavesNoQuorum: (action) => `${action}（将没有多数派）`,
   stroke: {

@@ -32,8 +32,9 @@ export function sendAndSuggest(
   { store, actions }: Playground,
   input: RequestInput,
   endpoint: string | undefined,
+  fault?: string,
 ): void {
-  actions.request(input, endpoint);
+  actions.request(input, endpoint, fault);
   const state = store.getState();
   if (input.method === 'put' && state.requestDraft.isValueTyped !== true)
     actions.editRequest({ value: freshValue(state, input.key) });

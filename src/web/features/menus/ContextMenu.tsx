@@ -13,6 +13,7 @@ import {
 } from '#web/shared/hooks/playground-context.ts';
 import { useCopy } from '#web/shared/hooks/use-copy.ts';
 import { MenuList } from '#web/shared/menu/MenuList.tsx';
+import { isolatedWriteEntry } from '#web/features/menus/isolated-write.ts';
 import { menuContent, type MenuContent } from '#web/features/menus/menu-content.ts';
 import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
@@ -38,6 +39,8 @@ function Entries({
           tabIndex={-1}
           variant="menuItem"
           aria-haspopup={'menu' in entry ? 'menu' : undefined}
+          aria-disabled={entry.whyDisabled === undefined ? undefined : true}
+          title={entry.whyDisabled}
           onFocus={() => {
             onFocus(entry);
           }}
@@ -102,7 +105,11 @@ function Menu({ menu }: { readonly menu: MenuState }): JSX.Element | undefined {
   const ref = useRef<HTMLElement>(null);
   const [place, setPlace] = useState({ left: menu.x, top: menu.y });
   const [focused, setFocused] = useState<MenuEntry>();
-  const content = frame === undefined ? undefined : menuContent(menu.target, frame, messages);
+  const isolatedWrite =
+    menu.target.type === 'partitions'
+      ? isolatedWriteEntry(playground.store.getState(), messages)
+      : undefined;
+  const content = frame && menuContent(menu.target, frame, messages, isolatedWrite);
   const gone = content === undefined;
   useRestoreFocus();
   useEffect(() => {
@@ -122,10 +129,11 @@ function Menu({ menu }: { readonly menu: MenuState }): JSX.Element | undefined {
   }, [menu, focused, keepsTop]);
   if (content === undefined) return undefined;
   const choose = (entry: MenuEntry): void => {
+    if (entry.whyDisabled !== undefined) return;
     if ('menu' in entry) return openMenu(entry.menu, menu.x, menu.y);
     closeMenu();
-    if ('line' in entry) say(entry.line);
-    else entry.run(playground);
+    if (entry.run !== undefined) entry.run(playground);
+    else if ('line' in entry) say(entry.line);
   };
   const back = (): void => {
     if (content.parent !== undefined) openMenu(content.parent, menu.x, menu.y);

@@ -5,6 +5,7 @@
 import { useEffect, useMemo, useRef, useState, type JSX, type KeyboardEvent } from 'react';
 import { shownLeaderOf } from '#protocol/member-roles.ts';
 import { MAIN_TERMINAL } from '#web/store/terminal/terminal-tabs.ts';
+import { writeToIsolatedLeader } from '#web/features/menus/isolated-write.ts';
 import { findItems, paletteItems, type PaletteItem } from '#web/features/menus/palette-items.ts';
 import { runCommand } from '#web/shared/commands/page-commands.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
@@ -27,7 +28,8 @@ function useRun(): (item: PaletteItem) => void {
           // The leader may have changed since the palette opened.
           const leader = shownLeaderOf(playground.store.getState().frame?.members ?? []);
           if (leader !== undefined) clickMemberAction('kill', leader.name);
-        } else {
+        } else if (item.button === 'isolatedWrite') writeToIsolatedLeader(playground);
+        else {
           const { x, y } = keyboardMenuPosition();
           openMenu({ type: item.button }, x, y);
         }

@@ -51,10 +51,16 @@ function restartEntries({ members }: Frame, messages: LocaleMessages): readonly 
     );
 }
 
-export const partitionGroups = (frame: Frame, messages: LocaleMessages): MenuGroups =>
+export const partitionGroups = (
+  frame: Frame,
+  messages: LocaleMessages,
+  isolatedWrite?: MenuEntry,
+): MenuGroups =>
   [
     restartEntries(frame, messages),
-    presetEntries(PARTITION_PRESETS, frame, messages),
+    presetEntries(PARTITION_PRESETS, frame, messages).flatMap((entry) =>
+      entry.id === 'isolate-leader' && isolatedWrite ? [entry, isolatedWrite] : entry,
+    ),
     [
       commandMenuItem('sides', messages),
       shellMenuItem('heal', messages.controls.commands.heal, 'play heal', COMMANDS.heal.key),

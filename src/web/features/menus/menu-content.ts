@@ -9,7 +9,7 @@ import type { LocaleMessages } from '#i18n/en/page.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { entryGroups, keyEntries } from '#web/features/menus/data-menu.ts';
 import { memberGroups, partGroups } from '#web/features/menus/member-menu.ts';
-import { whyMenuItem, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
+import { whyMenuItem, type MenuEntry, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
 import { clientGroups, linkGroups, messageGroups } from '#web/features/menus/network-menu.ts';
 import {
   clusterViewGroups,
@@ -24,11 +24,15 @@ export interface MenuContent {
   readonly parent: MenuTarget | undefined;
 }
 
-/** Returns the menu's current content, or undefined if its target no longer exists. */
+/**
+ * Returns the menu's current content, or undefined if its target no longer exists.
+ * @param isolatedWrite an item of the partition menu that depends on more than the frame
+ */
 export function menuContent(
   target: MenuTarget,
   frame: Frame,
   messages: LocaleMessages,
+  isolatedWrite?: MenuEntry,
 ): MenuContent | undefined {
   const { controls } = messages;
   const member = (name: string): MemberView | undefined =>
@@ -98,7 +102,10 @@ export function menuContent(
     case 'faults':
       return {
         title: messages.faults[target.type].text,
-        groups: (target.type === 'faults' ? faultGroups : partitionGroups)(frame, messages),
+        groups:
+          target.type === 'faults'
+            ? faultGroups(frame, messages)
+            : partitionGroups(frame, messages, isolatedWrite),
         parent: undefined,
       };
     case 'stage':

@@ -24,6 +24,19 @@ describe.each([
       expect(first(line.replace(/^play /, prefix))).toMatchObject({ line, typed: false });
   });
 
+  it('offers the write to an isolated leader only where there is a Client panel', () => {
+    const state = { ...testPlayground().store.getState(), frame: frame({ members }) };
+    const offers = (changed) =>
+      paletteItems({ ...state, ...changed }, messages).some(
+        ({ text }) => text === messages.controls.isolatedWrite,
+      );
+    expect(offers({})).toBe(true);
+    expect(offers({ mode: 'embed' })).toBe(true);
+    expect(offers({ lesson: { guided: {}, panels: [] } })).toBe(false);
+    expect(offers({ route: { page: 'course', path: 'puzzles' } })).toBe(false);
+    expect(offers({ frame: frame({ members: members.slice(0, 1) }) })).toBe(false);
+  });
+
   it('ranks each fault button first for its long and short labels', () => {
     const { faults } = messages;
     expect(first(faults.killLeader.toLowerCase())).toMatchObject({ button: 'killLeader' });

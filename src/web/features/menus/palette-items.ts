@@ -5,11 +5,11 @@
 
 import { escapeRegExp } from '#base/text/escape-regexp.ts';
 import { shownLeaderOf } from '#protocol/member-roles.ts';
-import type { Frame } from '#protocol/frame.ts';
 import { linkLine } from '#web/store/command-lines.ts';
 import { STEP_CHOICES, type StepChoice } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
+import { isolatedWriteEntry } from '#web/features/menus/isolated-write.ts';
 import { menuContent } from '#web/features/menus/menu-content.ts';
 import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
 import {
@@ -28,7 +28,10 @@ export type PaletteItem = {
   readonly keys: string | undefined;
 } & (
   | { readonly type: 'command'; readonly command: PageCommand }
-  | { readonly type: 'button'; readonly button: 'killLeader' | 'partitions' | 'faults' }
+  | {
+      readonly type: 'button';
+      readonly button: 'killLeader' | 'isolatedWrite' | 'partitions' | 'faults';
+    }
   | { readonly type: 'step'; readonly step: StepChoice }
   | { readonly type: 'line'; readonly line: string; readonly typed: boolean }
 );
@@ -56,12 +59,16 @@ const lines = (
       : [],
   );
 
-/** Returns the fault toolbar's available buttons, except for Repair, which is a preset. */
-function faultButtons({ members }: Frame, { faults }: LocaleMessages): readonly PaletteItem[] {
+/** Returns the fault toolbar's available actions, except for its presets. */
+function faultButtons(state: PlaygroundState, messages: LocaleMessages): readonly PaletteItem[] {
+  const { faults, controls } = messages;
+  const members = state.frame?.members ?? [];
+  const write = isolatedWriteEntry(state, messages);
   const buttons = [
     ['killLeader', faults.killLeader, shownLeaderOf(members) !== undefined],
     ['partitions', faults.partitions.text, members.length > 1],
     ['faults', faults.faults.text, true],
+    ['isolatedWrite', controls.isolatedWrite, write !== undefined && !write.whyDisabled],
   ] as const;
   return buttons.flatMap(([button, text, isAvailable]) =>
     isAvailable ? [{ type: 'button', id: `button/${button}`, text, keys: undefined, button }] : [],
@@ -123,7 +130,7 @@ export function paletteItems(
     ...steps,
     ...members,
     ...links,
-    ...faultButtons(frame, messages),
+    ...faultButtons(state, messages),
   ];
 }
 

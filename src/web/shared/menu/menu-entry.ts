@@ -16,10 +16,14 @@ interface Named {
   readonly id: string;
   readonly text: string;
   readonly key?: string | undefined;
+  /** Disables the item, and gives the reason. */
+  readonly whyDisabled?: string | undefined;
 }
 
 export interface LineEntry extends Named {
   readonly line: string;
+  /** Runs the line, if a plain shell command would not do. */
+  readonly run?: (playground: Playground) => void;
 }
 
 export type MenuEntry =

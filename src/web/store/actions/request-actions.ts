@@ -4,7 +4,12 @@ import { REQUEST_TERMINAL } from '#base/text/request-terminal.ts';
 import type { RequestInput } from '#protocol/panel-request.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { noteActionInTakeover } from '#web/store/actions/takeover-actions.ts';
-import { executedLine, requestTarget, targetedLine } from '#web/store/requests/request-target.ts';
+import {
+  afterFault,
+  executedLine,
+  requestTarget,
+  targetedLine,
+} from '#web/store/requests/request-target.ts';
 import {
   isRunning,
   shownRequests,
@@ -33,13 +38,16 @@ export function requestActions({ env, store, send }: ActionContext) {
   };
 
   return {
-    /** @param endpoint the member to send to, or undefined to choose one automatically */
-    request: (input: RequestInput, endpoint: string | undefined) => {
-      const { frame, branches, terminals, unsentRequests } = store.getState();
+    /**
+     * @param endpoint the member to send to, or undefined to choose one automatically
+     * @param fault a command that runs first, in the same instant and the same action
+     */
+    request: (input: RequestInput, endpoint: string | undefined, fault?: string) => {
+      const { frame, branches, terminals, unsentRequests, actionCount } = store.getState();
       const terminal = idleTerminal();
       if (frame === undefined || terminal === undefined) return;
       const target = requestTarget(frame, input, endpoint);
-      const line = targetedLine(input, target);
+      const line = afterFault(fault, targetedLine(input, target));
       const request: UnsentRequest = {
         ...NO_RESPONSE,
         id: --lastId,
@@ -58,9 +66,10 @@ export function requestActions({ env, store, send }: ActionContext) {
           ...(target.members.length === 0 && { held: request }),
         },
         terminals: withClick(terminals, line),
+        ...(fault !== undefined && { actionCount: actionCount + 1, isWhyExpanded: false }),
       });
       noteActionInTakeover(store);
-      send(env.controller.execute(terminal, executedLine(input, target)));
+      send(env.controller.execute(terminal, afterFault(fault, executedLine(input, target))));
     },
     /** Interrupts a running request, or dismisses a watch that has ended. */
     stopRequest: (id: number) => {

@@ -100,3 +100,7 @@ export function executedLine(input: RequestInput, target: RequestTarget): string
   const line = targetedLine(input, target);
   return target.awaitsLeader ? `${WAIT_FOR_LEADER}=1 ${line}` : line;
 }
+
+/** Builds a line that sends a request only once a fault is in place. */
+export const afterFault = (fault: string | undefined, line: string): string =>
+  fault === undefined ? line : `${fault} && ${line}`;
