@@ -1,8 +1,8 @@
-import { test } from '@playwright/test';
 import { ENGINES } from './browsers.ts';
 import type { OpenBrowser } from './open-browser.ts';
 import { openJourneyServer, type JourneyServer } from './journey-server.ts';
 import { runJourney } from './run-journey.ts';
+import { test } from '../support/seed.ts';
 
 let server: JourneyServer;
 test.beforeAll(async () => {
@@ -17,7 +17,7 @@ const JOURNEYS = [
 
 for (const [journey, title] of JOURNEYS) {
   for (const { name, find } of ENGINES) {
-    test(`works in ${name}: ${title}`, async () => {
+    test(`works in ${name}: ${title}`, async ({ seed }) => {
       let open: OpenBrowser | undefined;
       let missing = '';
       try {
@@ -28,7 +28,10 @@ for (const [journey, title] of JOURNEYS) {
       test.skip(open === undefined, `no ${name}: ${missing}`);
       if (open === undefined) return;
       await runJourney({
-        server: { ...server, begin: (onReport) => `${server.begin(onReport)}&${journey}` },
+        server: {
+          ...server,
+          begin: (onReport) => `${server.begin(onReport)}&seed=${seed}&${journey}`,
+        },
         open,
         log: (line) => console.log(`${name}: ${line}`),
         onRelaunch: (reason) =>

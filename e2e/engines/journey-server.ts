@@ -3,6 +3,7 @@ import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { build } from 'vite';
+import { SEED_COOKIE } from '#web/shared/fixed-seed.ts';
 import { filesOf } from '../../tools/serve-site.mjs';
 import { ROOT } from '../../tools/setup.mjs';
 
@@ -41,8 +42,15 @@ export async function openJourneyServer(): Promise<JourneyServer> {
   const site = filesOf({ dir: join(ROOT, 'dist'), base: '/etcd-playground/' });
   const journey = filesOf({ dir: built, base: '/journey/' });
   const listeners = new Map<string, (report: JourneyReport) => void>();
+  const seeded = new Set<string | null>();
   const server = createServer((request, response) => {
     const { pathname, searchParams } = new URL(request.url ?? '/', 'http://stand');
+    const seed = Number(searchParams.get('seed') ?? NaN);
+    // The journey returns to its address, and must not get the same clusters again.
+    if (Number.isInteger(seed) && !seeded.has(searchParams.get('journey'))) {
+      seeded.add(searchParams.get('journey'));
+      response.setHeader('set-cookie', `${SEED_COOKIE}=${seed}; path=/`);
+    }
     if (request.method === 'POST' && pathname === '/journey/report') {
       void textOf(request).then((text) => {
         // Posted by our own test page.

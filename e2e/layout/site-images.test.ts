@@ -1,7 +1,8 @@
 /** Tests for the site's favicon, home screen icons, link preview and README animation. */
 import { readFileSync } from 'node:fs';
-import { expect, test, type APIRequestContext, type Page } from '@playwright/test';
+import { expect, type APIRequestContext, type Page } from '@playwright/test';
 import sharp from 'sharp';
+import { test } from '../support/seed.ts';
 
 /** Returns the image's decoded size in px. */
 async function sizeOf(

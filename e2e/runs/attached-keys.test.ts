@@ -1,9 +1,10 @@
 /** The key browser on a real etcd that has many keys, or a user who may read only some. */
-import { expect, test, type Page, type Route } from '@playwright/test';
+import { expect, type Page, type Route } from '@playwright/test';
 import { addRestrictedUser, post, putKeys } from '#node/server/testing/fill-etcd.ts';
 import { hasEtcd, startEtcd, type RealEtcd } from '#node/server/testing/real-etcd.ts';
 import { axeViolationsInBothThemes } from '../support/accessibility.ts';
 import { stopServers, servePage } from '../support/commands.ts';
+import { test } from '../support/seed.ts';
 
 let etcd: RealEtcd;
 let url: string;

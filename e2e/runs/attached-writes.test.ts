@@ -1,12 +1,13 @@
 /** Writes to a real etcd, while etcdctl writes the same keys and checks what is stored. */
 import { execFileSync } from 'node:child_process';
-import { expect, test, type Locator, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { ETCD_RELEASES, ETCDCTL_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { addRestrictedUser, post, putKeys } from '#node/server/testing/fill-etcd.ts';
 import { hasEtcd, startEtcd, type RealEtcd } from '#node/server/testing/real-etcd.ts';
 import { axeViolationsInBothThemes } from '../support/accessibility.ts';
 import { servePage, stopServers } from '../support/commands.ts';
 import { REAL_SCROLLBARS } from '../support/scrollbars.ts';
+import { test } from '../support/seed.ts';
 
 const [SERVER, CLIENT = ''] = [ETCD_RELEASES, ETCDCTL_RELEASES].map(
   (releases) => releases.findLast(({ isMissing }) => !isMissing)?.program,

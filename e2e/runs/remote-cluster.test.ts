@@ -1,9 +1,10 @@
 /** Tests for the remote cluster page, using `etcd-playground --attach` with a local etcd. */
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { startEtcd, type RealEtcd } from '#node/server/testing/real-etcd.ts';
 import { axeViolationsInBothThemes } from '../support/accessibility.ts';
 import { stopServers, servePage } from '../support/commands.ts';
+import { test } from '../support/seed.ts';
 
 let etcd: RealEtcd;
 let address: string;

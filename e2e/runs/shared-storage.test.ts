@@ -1,5 +1,6 @@
 /** Storage that is shared with other tabs and with earlier releases. */
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from '../support/seed.ts';
 
 test('an open course list shows the progress of another tab', async ({ page, context }) => {
   await page.goto('./?lesson=none');

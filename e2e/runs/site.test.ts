@@ -1,6 +1,7 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { HARNESS_URL } from '../support/call-harness.ts';
 import { Playground } from '../support/playground.ts';
+import { test } from '../support/seed.ts';
 
 /**
  * Tests for the built site as a static host serves it: under a subpath, with its own Content

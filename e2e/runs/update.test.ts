@@ -6,11 +6,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { test as base, expect, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { builtFiles } from '#node/server/page/site.ts';
 import { filesOf } from '../../tools/serve-site.mjs';
 import { LESSON_PATIENCE, LessonCard } from '../support/lesson-card.ts';
 import { Playground } from '../support/playground.ts';
+import { test as base } from '../support/seed.ts';
 
 interface Host {
   respond: RequestListener;

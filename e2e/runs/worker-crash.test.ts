@@ -1,5 +1,6 @@
-import { expect, test, type CDPSession, type Page } from '@playwright/test';
+import { expect, type CDPSession, type Page } from '@playwright/test';
 import { Playground } from '../support/playground.ts';
+import { test } from '../support/seed.ts';
 
 /**
  * Controls the member workers through the Chrome DevTools Protocol. The simulation worker spawns

@@ -5,7 +5,8 @@
  * `reuseContext` does not keep worker code.
  */
 import { randomUUID } from 'node:crypto';
-import { test as base, type BrowserContext, type Page } from '@playwright/test';
+import type { BrowserContext, Page } from '@playwright/test';
+import { plantSeed, test as base } from './seed.ts';
 import { resumePainting } from './without-painting.ts';
 
 /** Pass after a test or group title to get a pristine browser context that the test may modify. */
@@ -110,9 +111,10 @@ export const test = base.extend<TabOptions, WorkerFixtures>({
     { scope: 'worker' },
   ],
   // Playwright applies the test's options to new contexts.
-  context: async ({ browser, sharedContexts, locale, hasTouch, isMobile }, use, info) => {
+  context: async ({ browser, sharedContexts, locale, hasTouch, isMobile, seed }, use, info) => {
     if (info.tags.includes(FRESH_BROWSER.tag)) {
       const context = await browser.newContext();
+      await plantSeed(context, seed);
       await use(context);
       await context.close();
       return;
@@ -132,11 +134,12 @@ export const test = base.extend<TabOptions, WorkerFixtures>({
     sharedContexts.set(key, context);
     for (const shared of [context, ...context.pages()])
       Object.assign(shared, { addInitScript: refuse, route: refuse, setOffline: refuse });
+    await plantSeed(context, seed);
     await use(context);
     await reset(context);
   },
   page: async (
-    { context, viewport, colorScheme, contextOptions, loadsPage, reusesLessonPage, baseURL },
+    { context, viewport, colorScheme, contextOptions, loadsPage, reusesLessonPage, baseURL, seed },
     use,
   ) => {
     const page: Page = context.pages()[0] ?? (await context.newPage());
@@ -149,6 +152,8 @@ export const test = base.extend<TabOptions, WorkerFixtures>({
       keepLoaded(page, baseURL);
     else if (used !== undefined) await unload(used);
     used = undefined;
+    // The previous test may have left a page that was still loading, and has taken a seed since.
+    await plantSeed(context, seed);
     if (viewport !== null) await page.setViewportSize(viewport);
     await page.emulateMedia({
       media: null,

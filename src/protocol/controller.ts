@@ -273,6 +273,8 @@ export interface BootOptions {
   readonly expectsLesson?: boolean;
   /** Without a fragment, starts a cluster with this preset and leaves the stored run untouched. */
   readonly preset?: 'paper' | undefined;
+  /** Gives new clusters consecutive seeds from this one, instead of random seeds. */
+  readonly firstSeed?: number | undefined;
 }
 
 /** Playback and time travel controls. */

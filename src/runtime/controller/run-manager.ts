@@ -56,6 +56,8 @@ export class RunManager {
   readonly #travel: TimeTravel;
   readonly #onSharedRun: SharedRunEvents['onSharedRun'];
   #scope = '';
+  /** Undefined if seeds are random. */
+  #nextSeed: number | undefined;
   #storage: OpenStorageResult = { type: 'refused', detail: '' };
   #store: RunStore | undefined;
   /** Whether storage holds a different run, which must not be replaced unless the user asks. */
@@ -115,8 +117,10 @@ export class RunManager {
     forgets = false,
     preset,
     expectsLesson = false,
+    firstSeed,
   }: BootOptions): Promise<LiveRun> {
     this.#scope = scope;
+    this.#nextSeed = firstSeed;
     this.#isDeferred = expectsLesson && !forgets && fragment === '' && preset === undefined;
     if (this.#isDeferred) return this.begin({});
     if (!forgets) await this.#openStorage();
@@ -129,7 +133,7 @@ export class RunManager {
       this.#notify({ type: 'bad-link', detail: `${linked.where} ${linked.message}`.trim() });
     if (preset === undefined) return this.openStored();
     const { seed, options } = optionsFromInput({
-      seed: this.#environment.newSeed(),
+      seed: this.#newSeed(),
       ...PAPER_CLUSTER,
     });
     return this.openShared({ spec: newRunSpec(seed, options), head: undefined, view: {} });
@@ -273,9 +277,13 @@ export class RunManager {
     return this.startSpec(this.newSpec(input));
   }
 
+  #newSeed(): number {
+    return this.#nextSeed === undefined ? this.#environment.newSeed() : this.#nextSeed++;
+  }
+
   /** Returns the spec of a new cluster, with a random seed unless one is given. */
   newSpec(input: RunOptionsInput): RunSpec {
-    const { seed, options } = optionsFromInput({ seed: this.#environment.newSeed(), ...input });
+    const { seed, options } = optionsFromInput({ seed: this.#newSeed(), ...input });
     return newRunSpec(seed, options);
   }
 

@@ -36,6 +36,7 @@ import { onUpdateStatus } from '#web/app/offline-copy.ts';
 import { persistRunInTab, loadTabRun } from '#web/app/tab-run.ts';
 import { deleteSiteData } from '#web/app/site-data.ts';
 import { copyText } from '#web/app/copy-text.ts';
+import { takeFixedSeed } from '#web/shared/fixed-seed.ts';
 import { trackReader } from '#web/shared/hooks/host-page.ts';
 
 /**
@@ -228,7 +229,8 @@ export function showPlayground(place: HTMLElement): void {
   const position = isBare ? parameters.get('position') : null;
   // A position starts from the preset's cluster, which leaves the saved run untouched.
   const preset = parameters.get('preset') === 'paper' || position !== null ? 'paper' : undefined;
-  playground.actions.open({ fragment, scope, forgets: embedded, expectsLesson, preset });
+  const firstSeed = takeFixedSeed();
+  playground.actions.open({ fragment, scope, forgets: embedded, expectsLesson, preset, firstSeed });
   if (position !== null) showPosition(playground, position);
   if (isBare && preset === undefined)
     void isUnusedScope(scope).then((expectsNewCluster) =>

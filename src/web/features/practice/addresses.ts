@@ -10,6 +10,7 @@ import {
   type ProblemId,
 } from '#protocol/practice.ts';
 import { formatRoute, type Route } from '#web/store/navigation/route.ts';
+import { takeFixedSeed } from '#web/shared/fixed-seed.ts';
 
 export const TOPIC_CHOICES = ['mixed', ...PRACTICE_TOPICS] as const;
 export type TopicChoice = PracticeTopic | 'mixed';
@@ -28,7 +29,7 @@ export interface SheetId {
 
 /** Keeps generated seeds short enough to type. */
 const SEEDS = 1_000_000;
-export const randomSeed = (): number => Math.floor(Math.random() * SEEDS);
+export const randomSeed = (): number => takeFixedSeed() ?? Math.floor(Math.random() * SEEDS);
 
 export const parseSeed = (text = ''): number | undefined =>
   /^\d{1,9}$/.test(text) ? Number(text) : undefined;
