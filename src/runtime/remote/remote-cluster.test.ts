@@ -119,3 +119,18 @@ it('recognizes a gateway that a browser cannot read although /version answers', 
     'no-answer',
   ]);
 });
+
+it.each(['memberID:2 alarm:NOSPACE ', 'memberID:2 alarm:NOSPACE', 'memberID:2  alarm:NOSPACE'])(
+  'assigns the alarm %j to its member',
+  async (line) => {
+    const header = { cluster_id: '9', member_id: '1' };
+    const reader = readerWith((url, path) =>
+      url === ONE && path.endsWith('/status')
+        ? ok({ header, version: '3.7.1', errors: [line] })
+        : undefined,
+    );
+    const { members, orphanedAlarms } = await reader.look();
+    expect(members.map(({ alarms }) => alarms)).toEqual([[], ['NOSPACE'], []]);
+    expect(orphanedAlarms).toBeUndefined();
+  },
+);

@@ -38,8 +38,8 @@ const QUOTA = /^etcd_server_quota_backend_bytes (\S+)$/m;
 const VERSION = /"etcdserver":\s*"([^"]+)"/;
 /** Version 3.4, encoded as major * 100 + minor. */
 const FIRST_VERSION = 304;
-/** etcd omits the member ID if it is 0. */
-const ALARM = /(?:memberID:(\d+) )?alarm:(\w+)/;
+/** etcd omits the member ID if it is 0. In 3.7, protobuf-go varies the spacing between builds. */
+const ALARM = /(?:memberID:(\d+) +)?alarm:(\w+)/;
 const NOT_ETCD: GatewayFailure = {
   type: 'trouble',
   kind: 'not-etcd',
