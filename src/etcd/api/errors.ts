@@ -200,7 +200,8 @@ export function errorFromStatus(code: number, message: string): ApiError | undef
 
 /**
  * Returns whether a write may have been applied although etcd responded with this error. etcd
- * applies the write that exceeds the quota, and then reports the same error as for a rejected one.
+ * usually rejects a write that would exceed the quota before proposing it. A write that passes this
+ * check can still exceed the quota at apply time. It then takes effect, but gets the same error.
  */
 export const mayFollowWrite = (message: string): boolean => message === ERRORS.NoSpace.message;
 

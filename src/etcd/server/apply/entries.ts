@@ -189,7 +189,7 @@ function problemOf(what: string, outcome: AppliedRequest['outcome']): ApplyProbl
     return outcome.response.type === 'txn' && !outcome.response.value.succeeded
       ? { type: 'compare-failed' }
       : undefined;
-  // The request that exceeds the quota takes effect despite its error. Later ones are denied.
+  // A committed request over the quota takes effect despite its error, unless the alarm denies it.
   if (outcome.error === ERRORS.NoSpace && what !== 'denied') return undefined;
   return { type: 'error', text: outcome.error.message };
 }
