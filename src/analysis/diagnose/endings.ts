@@ -17,7 +17,7 @@ import type { Detection, Proof, Rule } from '#analysis/diagnose/rules/rule.ts';
 import type { Cause } from '#analysis/findings/cause.ts';
 import { PEER_ACTIVE } from '#analysis/logs/messages/links.ts';
 import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
-import { ALARM_DISARMED } from '#analysis/logs/messages/server.ts';
+import { ALARM_DISARMED, alarmOf } from '#analysis/logs/messages/server.ts';
 
 const signsOf = ({ evidence, errors = [] }: Detection): Moment[] => [
   ...evidence.flatMap((one) => [one, one.last ?? one]),
@@ -103,7 +103,7 @@ const leaderElected: Proof = (facts) =>
   });
 
 const disarmed = (facts: Facts, alarm: string): Occurrence[] =>
-  facts.occurrences(ALARM_DISARMED).filter(({ values }) => values['alarm']?.includes(alarm));
+  facts.occurrences(ALARM_DISARMED).filter((line) => alarmOf(line) === alarm);
 
 /** Disarming the alarm or turning off the check hides the difference without repairing it. */
 const dataReplaced: Proof = (facts, found) => {

@@ -25,6 +25,7 @@ export const CAUSES = [
   'snapshot-failed',
   'data-inconsistent',
   'quota-full',
+  'unknown-alarm',
   'member-stalled',
   'disk-slow',
   'stopped-from-outside',

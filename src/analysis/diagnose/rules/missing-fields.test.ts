@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { diagnoseText, resultOf } from '#analysis/diagnose/testing/diagnose-text.ts';
 import { filesAt, mapFiles } from '#analysis/diagnose/testing/recordings.ts';
 import type { Files } from '#analysis/diagnose/testing/subsets.ts';
+import { lessonFor, reproduceFinding } from '#analysis/findings/reproduce.ts';
+import { elementAt } from '#base/assert.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { englishAdvice } from '#i18n/en/advice.ts';
 
 const ENTRY = /^\{"level":"\w+","ts":"([^"]+)".*?"msg":"((?:[^"\\]|\\.)*)".*$/gm;
 
@@ -37,6 +40,86 @@ it('reports a failed probe that is cut off before its error', () => {
   expect(findingsOf(line.replace('"0s"}', '"0').repeat(2))).toEqual(['peer-fields-missing?']);
   expect(findingsOf(line.repeat(2))).toEqual([]);
 });
+
+it.each([
+  ['corrupt-alarm-after-a-full-quota', ['hash-mismatch', 'quota-exceeded']],
+  ['corrupt-alarm-as-pairs', ['hash-mismatch']],
+  ['corrupt-alarm-cut-by-a-pager', ['hash-mismatch']],
+  ['corrupt-alarm-cut', ['hash-mismatch']],
+  ['drops-long-before-a-disconnection', ['peer-fields-missing?']],
+  ['member-keeps-campaigning', ['member-campaigning?']],
+  ['probes-cut-in-the-error', ['peer-fields-missing?']],
+])('reports the problem in %s.log', (name, findings) => {
+  expect(findingsOf(filesAt(`cut/${name}.log`))).toEqual(findings);
+});
+
+it('does not say that the fields which it quotes are missing', () => {
+  const input = filesAt('cut/probes-as-pairs.log');
+  expect(findingsOf(input)).toEqual(['peer-fields-missing?']);
+  const text = JSON.stringify(englishAdvice.rules['peer-fields-missing']);
+  expect(text).toContain('could not be read');
+  expect(text).not.toMatch(/lack|incomplete/);
+});
+
+describe('the type of an alarm', () => {
+  const HEALTH = 'serving /health false due to an alarm';
+  const QUOTA = zap(0, 'message exceeded backend quota; raising alarm');
+
+  it.each([
+    zap(0, 'alarm raised').replace('}\n', ',"alarm":"'),
+    zap(0, HEALTH).replace('}\n', ',"alarm":"memberID:12 alarm:'),
+    '2026-09-14T07:00:00.000Z\twarn\tetcdserver/apply.go:1\talarm raised\t{"alarm": "',
+    '2026-09-14T07:00:00.000Z alarm raised alarm=',
+    `2026-09-14T07:00:00.000Z ${HEALTH} alarm="memberID:12 alarm:`,
+    '2026-09-14 07:00:00.000000 W | etcdserver/api/etcdhttp: /health error due to memberID:12 alarm:',
+    '2026-09-14 07:00:00.000000 W | etcdserver: alarm ',
+  ])('is read from as much as follows %s', (start) => {
+    for (const marker of ['', '>', '…', '...'])
+      for (const [words, finding] of [
+        [['CORRUPT', 'CORR', 'C'], 'hash-mismatch'],
+        [['NOSPACE', 'NOS'], 'quota-exceeded'],
+        [['NO', 'N'], 'alarm-fields-missing?'],
+      ] as const)
+        for (const word of words)
+          expect(findingsOf(`${start}${word}${marker}\n`), word + marker).toEqual([finding]);
+  });
+
+  it('is read from the line that disarms it', () => {
+    const disarmed = zap(9, 'alarm disarmed').replace('}', ',"alarm":"NOSP');
+    expect(diagnoseText(QUOTA + disarmed).findings).toMatchObject([{ isOver: true }]);
+  });
+
+  it('has neither cause, and no replay, if it is not visible', () => {
+    const diagnosis = diagnoseText(zap(0, HEALTH));
+    const finding = elementAt(diagnosis.findings, 0);
+    expect(finding).toMatchObject({ cause: 'unknown-alarm', isCertain: false });
+    expect(reproduceFinding(finding, diagnosis)).toBeUndefined();
+    expect(lessonFor(finding)).toBeUndefined();
+  });
+
+  it.each([HEALTH, 'alarm raised'])('is not taken from an earlier full quota for "%s"', (text) => {
+    expect(findingsOf(QUOTA + zap(60, text))).toEqual(['quota-exceeded', 'alarm-fields-missing?']);
+  });
+});
+
+it.each([
+  `2026-09-14T07:00:00.000Z\twarn\trafthttp/probing_status.go:68\t${PROBE}\t` +
+    '{"remote-peer-id": "8605887cbbb4bae5", "error": "dial tcp 127.0.0.1:23391: i/o ti>',
+  '2026-09-14 07:00:00.000000 W | rafthttp: health check for peer 8605887cbbb4bae5 could not ' +
+    'connect: dial tcp 127.0.0.1:23391: conn',
+])('reports a failed probe that is cut off in its error: %s', (line) => {
+  expect(findingsOf(`${line}\n`.repeat(2))).toEqual(['peer-fields-missing?']);
+});
+
+it.each(['peer became inactive', 'received signal; shutting down'])(
+  'reports probes that fail long before "%s", unless they have stopped failing',
+  (message) => {
+    const probes = Array.from({ length: 60 }, (_, at) => zap(5 * at, PROBE)).join('');
+    expect(findingsOf(probes + zap(300, message))).toEqual(['peer-fields-missing?']);
+    for (const at of [400, 900])
+      expect(findingsOf(probes + zap(at, message) + zap(at + 5, PROBE))).toEqual([]);
+  },
+);
 
 describe.each(Object.entries(CUTS))('a log that is reduced to %s', (_, cut) => {
   it.each([

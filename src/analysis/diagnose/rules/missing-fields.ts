@@ -1,4 +1,4 @@
-/** Reports failures that no other rule can interpret, because zap's fields were cut off. */
+/** Reports failures that no other rule can interpret, because their fields cannot be read. */
 
 import { noProof, started } from '#analysis/diagnose/endings.ts';
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
@@ -11,21 +11,32 @@ import {
   SHUTDOWN,
   VERSION_REQUEST_FAILED,
 } from '#analysis/diagnose/rules/peers/messages.ts';
+import { SECOND } from '#analysis/diagnose/rules/performance/timing.ts';
+import { QUOTA_EXCEEDED } from '#analysis/diagnose/rules/requests/quota.ts';
 import { quoteKinds, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import { field } from '#analysis/logs/fields.ts';
 import { BUFFER_FULL, PEER_ACTIVE, PROBE_FAILED } from '#analysis/logs/messages/links.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
-import { ALARMS } from '#analysis/logs/messages/server.ts';
+import { findNetworkError } from '#analysis/logs/messages/network-error.ts';
+import { ALARM_RAISED, alarmOf, ALARMS } from '#analysis/logs/messages/server.ts';
 import { groupBy } from '#base/group-by.ts';
 
 /** Failures that recur every few seconds while they last. Their fields name the peer. */
 const POLLS = [PROBE_FAILED, ...VERSION_REQUEST_FAILED];
 
-/** The same failures in a line that ends after the peer, but before the error. */
-const POLL_WITHOUT_ERROR: LogMessage = {
-  pattern:
-    /^(?:prober detected unhealthy status|failed to reach the peer URL|failed to get version)$/,
-  when: ({ fields }) => /"remote-(?:peer|member)-id"/.test(fields) && !/\}\s*$/.test(fields),
-};
+/** The same failures in a line that ends after the peer, but before the end of the error. */
+const CUT_POLLS: readonly LogMessage[] = [
+  {
+    pattern:
+      /^(?:prober detected unhealthy status|failed to reach the peer URL|failed to get version)(?:$|: )/,
+    when: ({ fields }) =>
+      /"remote-(?:peer|member)-id"/.test(fields) &&
+      !/\}\s*$/.test(fields) &&
+      field(fields, 'error') === undefined,
+  },
+  // capnslog does not mark the end of a line.
+  { pattern: /^health check for peer [0-9a-f]+ could not connect(?:.{0,7}$|: dial [^()]*$)/ },
+];
 
 /** etcdserver/server.go and rafthttp/http.go */
 const SENDER_REMOVED: LogMessage = {
@@ -44,11 +55,14 @@ const FAILURE_WITHOUT_ERROR: LogMessage = {
   isGeneric: true,
 };
 
+/** Failures are routine for a while after these, and earlier ones may be over. */
+const CHANGES = [PEER_ADDED, PEER_REMOVED].flat();
+
 /**
- * Failures are routine for a while after these, and earlier ones may be over. Without its error, a
- * lost connection looks like a peer's restart.
+ * Failures are routine shortly before and after these, but earlier ones have a different cause.
+ * Without its error, a lost connection looks like a peer's restart.
  */
-const CHANGES = [PEER_ADDED, PEER_REMOVED, PEER_INACTIVE, SHUTDOWN].flat();
+const DISCONNECTIONS = [PEER_INACTIVE, SHUTDOWN].flat();
 
 /** A poll that has not failed for this many milliseconds has succeeded. */
 const POLL_GAP = 35_000;
@@ -59,26 +73,49 @@ const streamOf = ({ file, source }: Occurrence): string => `${file} ${source}`;
 const isCovered = (line: Occurrence, event: Occurrence | undefined, millis: number): boolean =>
   event !== undefined && !((line.time ?? NaN) - (event.time ?? NaN) > millis);
 
+/** Returns whether a stream's polls stopped failing between a time and the end of the input. */
+function hasCeased(own: readonly Occurrence[], since: number, logEnd: number): boolean {
+  const times = own.map(({ time = NaN }) => time).filter((time) => time >= since);
+  return times
+    .toSorted((a, b) => a - b)
+    .some((time, at, sorted) => (sorted[at + 1] ?? logEnd) - time > POLL_GAP);
+}
+
 /** Returns the failures of connections that no start, stop or reconnection may account for. */
 function linkFailures(facts: Facts): Occurrence[] {
   const nameless = facts
     .occurrences(BUFFER_FULL, POLLS, SENDER_REMOVED)
     .filter(({ values, isFreeForm }) => values['peerId'] === undefined && isFreeForm !== true);
-  const lines = [...nameless, ...facts.occurrences(POLL_WITHOUT_ERROR)];
+  const unreadable = facts
+    .occurrences(CUT_POLLS)
+    .filter(({ text }) => findNetworkError(text) === undefined && !/x509: |tls: |<nil/.test(text));
+  const lines = [...nameless, ...unreadable];
   if (lines.length === 0) return [];
   const change = latest(facts.occurrences(CHANGES));
+  const disconnections = facts.occurrences(DISCONNECTIONS);
   const reconnections = groupBy(facts.occurrences(PEER_ACTIVE), streamOf);
   const logEnd = Math.max(...facts.logs.map(({ lastTime }) => lastTime));
   return [...groupBy(lines, streamOf)].flatMap(([stream, own]) => {
     const reconnected = latest(reconnections.get(stream) ?? []);
-    const hasCeased = logEnd - (latest(own)?.time ?? NaN) > POLL_GAP;
-    return own.filter(
+    const unexplained = own.filter(
       (line) =>
         !isCovered(line, change, GRACE) &&
         !isCovered(line, reconnected, PROBE_AGE) &&
-        (!hasCeased || BUFFER_FULL.pattern.test(line.text)),
+        !disconnections.some((one) => isCovered(line, one, GRACE) && isCovered(one, line, GRACE)),
     );
+    return hasCeased(own, latest(unexplained)?.time ?? NaN, logEnd)
+      ? unexplained.filter(({ text }) => BUFFER_FULL.pattern.test(text))
+      : unexplained;
   });
+}
+
+/** Returns the alarms of unknown type, except one that a full quota has only just requested. */
+function unknownAlarms(facts: Facts): Occurrence[] {
+  const requests = facts.occurrences(QUOTA_EXCEEDED);
+  const isRequested = ({ text, time = NaN }: Occurrence): boolean =>
+    ALARM_RAISED.pattern.test(text) &&
+    requests.some((request) => Math.abs(time - (request.time ?? NaN)) < SECOND);
+  return facts.occurrences(ALARMS).filter((one) => !alarmOf(one) && !isRequested(one));
 }
 
 /** As a symptom, the finding neither replaces another nor changes its certainty. */
@@ -91,18 +128,19 @@ export const MISSING_FIELD_RULES: readonly Rule[] = [
   {
     id: 'peer-fields-missing',
     cause: 'network',
-    messages: [BUFFER_FULL, POLLS, POLL_WITHOUT_ERROR, SENDER_REMOVED, CHANGES, PEER_ACTIVE],
+    messages: [BUFFER_FULL, POLLS, CUT_POLLS, SENDER_REMOVED, CHANGES, DISCONNECTIONS, PEER_ACTIVE],
     proof: noProof,
     detect: (facts) => report(linkFailures(facts)),
   },
   {
     id: 'alarm-fields-missing',
-    cause: 'quota-full',
-    messages: ALARMS,
-    rivals: { why: 'same-period', causes: ['quota-full', 'data-inconsistent'] },
+    cause: 'unknown-alarm',
+    messages: [ALARMS, QUOTA_EXCEEDED],
+    // A full quota must not replace it, because that could hide corruption.
+    rivals: { why: 'same-period', causes: ['data-inconsistent'] },
     // Disarming a CORRUPT alarm repairs nothing.
     proof: noProof,
-    detect: (facts) => report(facts.occurrences(ALARMS).filter(({ values }) => !values['alarm'])),
+    detect: (facts) => report(unknownAlarms(facts)),
   },
   {
     id: 'error-fields-missing',

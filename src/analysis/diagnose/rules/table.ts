@@ -13,6 +13,7 @@ import { MEMBER_LIST_RULES } from '#analysis/diagnose/rules/membership/member-li
 import { MOVED_MEMBERS } from '#analysis/diagnose/rules/membership/moved-members.ts';
 import { UNSTARTED_RULES } from '#analysis/diagnose/rules/membership/unstarted.ts';
 import { MISSING_FIELD_RULES } from '#analysis/diagnose/rules/missing-fields.ts';
+import { CAMPAIGNING } from '#analysis/diagnose/rules/peers/campaigns.ts';
 import { CLUSTER_ID_RULES } from '#analysis/diagnose/rules/peers/cluster-id.ts';
 import { MEMBER_DOWN } from '#analysis/diagnose/rules/peers/down-members.ts';
 import { NETWORK_RULES } from '#analysis/diagnose/rules/peers/network.ts';
@@ -89,6 +90,7 @@ export const RULES: readonly Rule[] = [
   ]
     .flat()
     .map(quotingFreeForm),
+  CAMPAIGNING,
   ...MISSING_FIELD_RULES,
   ...UNEXPLAINED_RULES,
 ];

@@ -154,5 +154,6 @@ export const PEERS_STEPS = {
     procedures: ['replace-member'],
   },
   'peer-overloaded': { check: ['checkRoundTrip', 'checkStatus'], fix: ['addBandwidth'] },
+  'member-campaigning': { check: ['checkStatus', 'checkRoundTrip'], fix: [] },
   'peer-fields-missing': { check: ['checkStatus'], fix: [] },
 } as const satisfies Record<string, RuleSteps>;

@@ -45,6 +45,7 @@ import {
 import {
   ALARM_DISARMED,
   ALARM_RAISED,
+  alarmOf,
   KILLED,
   LATE_HEARTBEAT,
   MEMBER_REMOVED,
@@ -221,7 +222,9 @@ const unreachable: Reader = ({ values, text }) => ({
 
 const alarm =
   (state: 'raised' | 'disarmed'): Reader =>
-  ({ values: { alarm: name, from = '', decimalId } }) => {
+  ({ values }) => {
+    const { from = '', decimalId } = values;
+    const name = alarmOf({ values });
     const peer = decimalId === undefined ? from : hexId(decimalId);
     return name === undefined ? undefined : { type: 'alarm', peer, alarm: name, state };
   };

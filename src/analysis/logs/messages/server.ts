@@ -30,25 +30,40 @@ export const SELF_REMOVED: LogMessage = {
   pattern: /^(?:server error: )?the member has been permanently removed/,
 };
 
+/** An alarm's type, or enough of its start to identify it. `NO` could also be `NONE`. */
+const ALARM_TYPE =
+  /\b(?:CORRUPT|NOSPACE|NONE)\b|(?<=\balarm[\\"]{0,4}[:= ][ \\"]{0,5})(?:C[ORUPT]{0,5}|NOS[PACE]{0,3})\b/;
+
+/** Returns the type of the alarm in a line, if enough of it is visible. */
+export function alarmOf({ values }: Pick<Occurrence, 'values'>): string | undefined {
+  const visible = ALARM_TYPE.exec(`alarm:${values['alarm'] ?? ''}`)?.[0];
+  return visible && ['CORRUPT', 'NOSPACE', 'NONE'].find((type) => type.startsWith(visible));
+}
+
 /** etcdserver/apply.go. `from` is the member that the alarm is about. 3.6 does not log alarms. */
 export const ALARM_RAISED: LogMessage = {
-  pattern: /^alarm raised|alarm (?<alarm>\w+) raised by peer (?<from>[0-9a-f]+)/,
+  pattern:
+    /^alarm raised|alarm \w+ raised by peer (?<from>[0-9a-f]+)|^alarm [CN][A-Z]{0,6}(?: (?:r[aised]{0,5}(?: [byper ]{0,8})?)?)?[>….]{0,3}$/,
   fields: { alarm: 'alarm', from: 'from' },
+  fragments: { alarm: ALARM_TYPE },
 };
 
-/** The signs of an active alarm. Only `alarm` says whether it is NOSPACE or CORRUPT. */
-export const ALARMS: readonly LogMessage[] = [
-  ALARM_RAISED,
-  // etcdserver/api/etcdhttp
-  { pattern: /^serving \/health false due to an alarm/, fields: { alarm: 'alarm' } },
-];
+/** etcdhttp/health.go (metrics.go before 3.5). It also shows alarms that are older than the log. */
+export const ALARM_ACTIVE: LogMessage = {
+  pattern: /\/health (?:false|error) due to /,
+  fields: { alarm: 'alarm' },
+  fragments: { alarm: ALARM_TYPE },
+};
+
+/** The signs of an active alarm. Read its type with `alarmOf`. */
+export const ALARMS: readonly LogMessage[] = [ALARM_RAISED, ALARM_ACTIVE];
 
 /** etcdserver/apply.go. capnslog prints the member's ID in decimal. */
 export const ALARM_DISARMED: LogMessage = {
-  pattern:
-    /alarm disarmed(?: (?:action:\w+ memberID:(?<decimalId>\d{1,20}) |.{0,80})alarm:(?<alarm>\w+))?/,
+  pattern: /alarm disarmed(?: action:\w+ memberID:(?<decimalId>\d{1,20}) )?/,
   fields: { alarm: 'alarm' },
   unquotedFields: { from: 'from' },
+  fragments: { alarm: ALARM_TYPE },
 };
 
 /** wal/wal.go, for every sync over a second. A duration that does not end in `s` is cut off. */

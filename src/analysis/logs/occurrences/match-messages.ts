@@ -85,6 +85,7 @@ function describe(
     readFields(message.fields, fields, values, quoted);
     readFields(message.unquotedFields, fields, values);
   }
+  readFragments(message.fragments, record, values, quoted);
   const evidence = quoted.slice(0, QUOTED_FIELDS_MAX + 1).join(' ');
   return {
     message,
@@ -111,6 +112,22 @@ function readFields(
       if (value !== undefined && value !== '' && key !== 'error')
         quoted?.push(`${key}=${shortened(value, FIELD_MAX)}`);
     }
+  }
+}
+
+/** Fills in the missing `values` from any part of the line, and quotes those from its fields. */
+function readFragments(
+  patterns: LogMessage['fragments'],
+  { message, fields }: LogRecord,
+  values: Record<string, string | undefined>,
+  quoted: string[],
+): void {
+  if (patterns === undefined) return;
+  for (const [name, pattern] of Object.entries(patterns)) {
+    const value = pattern.exec(`${message} ${fields}`)?.[0];
+    if (value === undefined || values[name] !== undefined) continue;
+    values[name] = detach(value);
+    if (!pattern.test(message)) quoted.push(`${name}=${value}`);
   }
 }
 

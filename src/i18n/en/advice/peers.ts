@@ -534,12 +534,22 @@ export const peers: AreaText<'peers'> = {
       replaceIfGone: 'Replace the member only if its machine is gone for good.',
     },
   },
-  'peer-fields-missing': {
-    title: ['Messages between members are dropped or fail, but the log lines are incomplete.'],
-    what: ['The lines lack the fields that name the peer or the error.'],
+  'member-campaigning': {
+    title: titles('{member} keeps requesting votes, and does not seem to hear the leader.'),
+    what: [
+      'It started several elections in a row. Another member ignored its requests, because that ' +
+        'member still had a leader.',
+    ],
     doubt:
-      'A peer may be stopped, removed, overloaded or unreachable. Add the full lines, with all ' +
-      'the fields after the message.',
+      'The leader’s messages to it may be lost or delayed, or it may be overloaded or have just ' +
+      'restarted. Its own log and the leader’s would settle it.',
+  },
+  'peer-fields-missing': {
+    title: ['Messages between members are dropped or fail, but the details could not be read.'],
+    what: ['The peer or the error could not be read from these lines.'],
+    doubt:
+      'A peer may be stopped, removed, overloaded or unreachable. Add the full lines, exactly as ' +
+      'etcd wrote them.',
   },
   'peer-overloaded': {
     title: [

@@ -33,11 +33,11 @@ export const requests: AreaText<'requests'> = {
     },
   },
   'alarm-fields-missing': {
-    title: ['An alarm was raised, but the log lines are incomplete.'],
-    what: ['The lines lack the `alarm` field, which gives its type.'],
+    title: ['An alarm was raised, but its type could not be read.'],
+    what: ['These lines do not show whether it is NOSPACE or CORRUPT.'],
     doubt:
       'The database may have exceeded its quota (NOSPACE), or the members’ data may differ ' +
-      '(CORRUPT). Add the full lines, with all the fields after the message.',
+      '(CORRUPT). Add the full lines, exactly as etcd wrote them.',
     steps: { listAlarms: 'See which alarm is active, if any.' },
   },
   'requests-slow-disk': {

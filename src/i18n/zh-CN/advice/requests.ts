@@ -29,10 +29,10 @@ export const requests: AreaText<'requests'> = {
     },
   },
   'alarm-fields-missing': {
-    title: ['集群触发了告警，但日志行不完整。'],
-    what: ['这些行缺少说明告警类型的 `alarm` 字段。'],
+    title: ['集群触发了告警，但无法读取它的类型。'],
+    what: ['从这些行看不出它是 NOSPACE 还是 CORRUPT。'],
     doubt:
-      '可能是数据库超出了空间配额（NOSPACE），也可能是各成员的数据不一致（CORRUPT）。请添加完整的日志行，包括消息之后的所有字段。',
+      '可能是数据库超出了空间配额（NOSPACE），也可能是各成员的数据不一致（CORRUPT）。请添加 etcd 原样输出的完整日志行。',
     steps: { listAlarms: '查看告警是否仍然存在，以及它的类型。' },
   },
   'requests-slow-disk': {

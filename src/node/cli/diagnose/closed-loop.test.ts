@@ -35,6 +35,7 @@ const WITHOUT_SCENARIO: readonly Cause[] = [
   'member-change-rejected',
   'learner-stuck',
   'snapshot-failed',
+  'unknown-alarm',
   'defrag-failed',
   'stopped-from-outside',
   'crashed',

@@ -10,17 +10,12 @@ import {
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
 import { releaseOrder } from '#analysis/findings/setup.ts';
-import { ALARM_RAISED } from '#analysis/logs/messages/server.ts';
+import { ALARM_ACTIVE, ALARM_RAISED, alarmOf } from '#analysis/logs/messages/server.ts';
 
 // etcdserver/server.go
-const EXCEEDED: LogMessage = {
+export const QUOTA_EXCEEDED: LogMessage = {
   pattern: /message exceeded backend quota/,
   fields: { quota: 'quota-size' },
-};
-// etcdhttp/health.go (metrics.go before 3.5). It also shows alarms that are older than the log.
-const UNHEALTHY: LogMessage = {
-  pattern: /\/health (?:false|error) due to (?:.{0,80}alarm:(?<alarm>\w+))?/,
-  fields: { alarm: 'alarm' },
 };
 // etcdserver/errors.go has the server's wording, and rpctypes/error.go the one that clients get.
 const REJECTED: LogMessage = {
@@ -40,11 +35,11 @@ const QUOTA_SETTING: LogMessage = {
 
 function detect(facts: Facts): Detection[] {
   const aboutSpace = (message: LogMessage) =>
-    facts.occurrences(message).filter(({ values }) => values['alarm']?.includes('NOSPACE'));
+    facts.occurrences(message).filter((line) => alarmOf(line) === 'NOSPACE');
   const raised = aboutSpace(ALARM_RAISED);
-  const exceeded = facts.occurrences(EXCEEDED);
+  const exceeded = facts.occurrences(QUOTA_EXCEEDED);
   const rejected = facts.occurrences(REJECTED);
-  const clues = [exceeded, raised, rejected, aboutSpace(UNHEALTHY), facts.occurrences(REPORTED)];
+  const clues = [exceeded, raised, rejected, aboutSpace(ALARM_ACTIVE), facts.occurrences(REPORTED)];
   if (clues.every((lines) => lines.length === 0)) return [];
   return [
     {
@@ -67,7 +62,7 @@ export const QUOTA_RULES: readonly Rule[] = [
   {
     id: 'quota-exceeded',
     cause: 'quota-full',
-    messages: [EXCEEDED, ALARM_RAISED, UNHEALTHY, REJECTED, REPORTED, QUOTA_SETTING],
+    messages: [QUOTA_EXCEEDED, ALARM_RAISED, ALARM_ACTIVE, REJECTED, REPORTED, QUOTA_SETTING],
     detect,
   },
 ];

@@ -10,7 +10,7 @@ import {
   asFallback,
   failure,
 } from '#analysis/diagnose/rules/startup/failed-start.ts';
-import { ALARMS } from '#analysis/logs/messages/server.ts';
+import { alarmOf, ALARMS } from '#analysis/logs/messages/server.ts';
 
 const AT_START = failure({
   id: 'inconsistent-at-start',
@@ -30,7 +30,7 @@ const MISMATCHES: readonly LogMessage[] = [
   { pattern: /^Detected compaction hash mismatch/, fields: FOLLOWER },
   { pattern: /^(?:hash \d+ at |compact )?revision \d+ from member (?<suspect>\w+), expected/ },
   { pattern: /^found hash mismatch|^mismatched hashes \d+ and/ },
-  { pattern: /^\/health error.*CORRUPT/ },
+  { pattern: /^\/health error(?! due to ).*CORRUPT/ },
   { pattern: /etcdserver: corrupt cluster/, speakers },
 ];
 
@@ -46,8 +46,7 @@ function detectMismatches(facts: Facts): Detection[] {
   const lines = facts
     .occurrences(MISMATCHES, ALARMS)
     .filter(
-      ({ values, text }) =>
-        values['alarm']?.includes('CORRUPT') ?? !ALARMS.some(({ pattern }) => pattern.test(text)),
+      (one) => alarmOf(one) === 'CORRUPT' || !ALARMS.some(({ pattern }) => pattern.test(one.text)),
     );
   if (lines.length === 0) return [];
   const bySuspect = groupBy(lines, suspectOf);
