@@ -147,6 +147,7 @@ test('it needs a leader and room for a request', async ({ playground, page }) =>
   await expect(playground.headline).toContainText('No leader');
   await expect(playground.headline).not.toContainText('partitioned');
   await openMenu(page);
+  await expect(page.getByRole('menuitem', { name: 'Heal the network' })).toBeVisible();
   await expect(page.getByRole('menuitem', { name: /leader/ })).toHaveCount(0);
 });
 
@@ -198,6 +199,8 @@ test.describe('on a new page', () => {
       await expect(items).toHaveCount(6);
       await page.mouse.move(0, 0);
       await page.keyboard.press('Home');
+      if (height >= 340)
+        await expect(page.locator('.menu-line code')).toBeInViewport({ ratio: 0.99 });
       for (const each of await items.all()) {
         await expect(each).toBeFocused();
         await expect(each).toBeInViewport({ ratio: 0.99 });

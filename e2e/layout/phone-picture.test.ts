@@ -69,15 +69,24 @@ for (const [locale, indexes] of [
           await expect(page.locator('.suggested-action')).toBeVisible();
           await expectOnScreen(page.locator('.what-happened, .suggested-action'));
           await expect(killLeader(page)).toBeInViewport({ ratio: size.height < 340 ? 0.5 : 0.99 });
-          await expect(page.locator('.request-form [type="submit"]')).toBeInViewport({
-            ratio: 0.5,
-          });
+          await expectOnScreen(page.locator('.request-form'));
           await page.locator('.introduction a').first().scrollIntoViewIfNeeded();
           await expectOnScreen(page.locator('.introduction a').first());
           await caption.scrollIntoViewIfNeeded();
           await tapOnScreen(caption.getByRole('button'));
           await expect(page.locator('.why-explanation')).toBeInViewport();
         });
+
+    test("a notice takes the caption's place instead of the form's", async ({ page }) => {
+      await page.setViewportSize(SIDEWAYS);
+      await open(page, [], 3_000);
+      const send = page.locator('.request-form [type="submit"]');
+      await tapOnScreen(send);
+      await expectOnScreen(page.locator('.notice'));
+      await expectOnScreen(send);
+      await page.locator('.what-happened').scrollIntoViewIfNeeded();
+      await expectOnScreen(page.locator('.what-happened'));
+    });
 
     test('a tap kills the leader from the first screen of a phone on its side', async ({
       page,

@@ -122,7 +122,9 @@ for (const [locale, words] of Object.entries(LANGUAGES))
           const before = await dockHeight(page);
           await send(page, 'get', 'app/');
           await expectReadable(response(page), 'app/d');
-          expect((await linesOf(response(page)))[0]?.text).toContain(words.keys);
+          const [first, second] = await linesOf(response(page));
+          expect(first?.text).toContain(words.keys);
+          expect(second).toMatchObject({ text: 'app/a', isSeen: true });
           await send(page, 'watch', key);
           await expectReadable(watch(page), key);
           await expect(page.locator('.client-watches p')).toBeAttached();
@@ -173,6 +175,10 @@ for (const [locale, words] of Object.entries(LANGUAGES))
       const events = page.locator('.client-watches ol');
       await expect(events).toContainText(/pear.*fig/);
       await expect.poll(() => hiddenLines(events)).toEqual([]);
+      await expect(page.locator('.client-earlier')).toContainText(/pear.*fig/);
+      await tapOnScreen(button(page, words.less));
+      await expect.poll(() => hiddenLines(watch(page))).toEqual([]);
+      await tapOnScreen(button(page, words.more));
       await tapOnScreen(button(page, words.again));
       await expect(events).toBeHidden();
     });

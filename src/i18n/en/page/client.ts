@@ -85,6 +85,7 @@ export const englishClient = {
   noKey: 'No such key',
   emptyValue: '(empty)',
   keys: (count: number) => `${count} ${count === 1 ? 'key' : 'keys'}`,
+  partialKeys: 'The Data tab has the whole list.',
   deleted: (count: number) => `Deleted ${count} ${count === 1 ? 'key' : 'keys'}`,
   revision: (revision: number) => `revision ${revision}`,
   from: (member: string) => `from ${member}`,

@@ -81,6 +81,7 @@ export const chineseClient: typeof englishClient = {
   noKey: '键不存在',
   emptyValue: '（空）',
   keys: (count) => `${count} 个键`,
+  partialKeys: '完整列表见“数据”标签页。',
   deleted: (count) => `已删除 ${count} 个键`,
   revision: (revision) => `修订版本 ${revision}`,
   from: (member) => `来自 ${member}`,

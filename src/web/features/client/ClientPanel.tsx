@@ -7,7 +7,7 @@ import { DockOverflow } from '#web/features/client/DockOverflow.tsx';
 import { KeyTable } from '#web/features/client/KeyTable.tsx';
 import { RequestForm } from '#web/features/client/RequestForm.tsx';
 import { DecisionNote } from '#web/features/client/RequestStatus.tsx';
-import { Responses } from '#web/features/client/Responses.tsx';
+import { EarlierResponses, Responses } from '#web/features/client/Responses.tsx';
 import { Watches } from '#web/features/client/Watches.tsx';
 import '#web/features/client/client.css';
 
@@ -18,8 +18,9 @@ export function ClientPanel(): JSX.Element {
     <section className="client-panel" aria-label={useMessages().panels.client}>
       <RequestForm />
       <DecisionNote />
-      <Responses />
+      <Responses omitsEarlier={isEnlarged} />
       <Watches showsAllEvents={isEnlarged} />
+      {isEnlarged && <EarlierResponses />}
       {isDocked && <DockOverflow isEnlarged={isEnlarged} onEnlarge={setEnlarged} />}
       <KeyTable />
     </section>

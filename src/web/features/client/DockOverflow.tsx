@@ -5,6 +5,7 @@ import { flushSync } from 'react-dom';
 import { Button } from '#web/shared/components/Button.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { followOverflow, showRest } from '#web/features/client/dock-geometry.ts';
+import { revealLatest } from '#web/features/client/use-reveal.ts';
 
 interface Props {
   readonly isEnlarged: boolean;
@@ -23,6 +24,11 @@ export function DockOverflow({ isEnlarged, onEnlarge }: Props): JSX.Element {
     const panel = ref.current?.parentElement;
     if (panel) showRest(panel, () => flushSync(() => onEnlarge(true)));
   };
+  const showLess = (): void => {
+    const panel = ref.current?.parentElement;
+    flushSync(() => onEnlarge(false));
+    if (panel) revealLatest(panel);
+  };
   return (
     <div ref={ref} className="dock-overflow">
       {isEnlarged && isCut && (
@@ -34,7 +40,7 @@ export function DockOverflow({ isEnlarged, onEnlarge }: Props): JSX.Element {
         <Button
           variant="link"
           aria-expanded={isEnlarged}
-          onClick={isEnlarged ? () => onEnlarge(false) : showMore}
+          onClick={isEnlarged ? showLess : showMore}
         >
           {isEnlarged ? client.showLess : client.showMore}
         </Button>

@@ -6,6 +6,7 @@ import { askWhy } from '#web/shared/commands/reveal-panel.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useClientDock } from '#web/shared/hooks/use-client-dock.ts';
 import { decidingMember } from '#web/store/actions/takeover-actions.ts';
 import { gistOf } from '#web/features/client/request-gist.ts';
 import { resultOf } from '#web/features/client/request-result.ts';
@@ -72,6 +73,7 @@ export function Result({ request }: Props): JSX.Element {
   const { client } = messages;
   const result = useMemo(() => resultOf(request), [request]);
   const { progress, input } = request;
+  const isDocked = useClientDock() === 'open';
   if (result.type === 'stopped') return <span className="quiet">{client.stopped}</span>;
   if (result.type === 'error')
     return (
@@ -86,6 +88,14 @@ export function Result({ request }: Props): JSX.Element {
     );
   const fact = request.record?.fact;
   const outdated = fact?.type === 'read-stale' ? fact : undefined;
+  // The dock may show only two lines, and the second belongs to the first key.
+  const isListFirst = isDocked && result.type === 'keys';
+  const source = progress !== undefined && (
+    <span className="quiet">
+      {input.method === 'get' && `${isListFirst ? '' : ' · '}${client.from(progress.member)}`}
+      <JargonText text={` · ${client.revision(progress.revision)}`} />
+    </span>
+  );
   return (
     <>
       <strong>
@@ -95,13 +105,10 @@ export function Result({ request }: Props): JSX.Element {
           gistOf(result, undefined, messages)
         )}
       </strong>
-      {progress !== undefined && (
-        <span className="quiet">
-          {input.method === 'get' && ` · ${client.from(progress.member)}`}
-          <JargonText text={` · ${client.revision(progress.revision)}`} />
-        </span>
-      )}
+      {!isListFirst && source}
       {result.type === 'keys' && <pre>{result.text}</pre>}
+      {isListFirst && result.isPartial && <p>{client.partialKeys}</p>}
+      {isListFirst && source}
       {outdated !== undefined && (
         <p className="client-warning">
           {(outdated.isCertain ? client.stale : client.maybeStale)(outdated.latest)}

@@ -54,15 +54,42 @@ function Response({ request, isBrief }: ResponseProps): JSX.Element {
   );
 }
 
-export function Responses(): JSX.Element {
-  const { client } = useMessages();
-  const [showsAll, setShowsAll] = useState(false);
+/** Returns the requests other than watches, newest first, and those that are always listed. */
+function useResponses() {
   const requests = useShownRequests()
     .filter(({ input }) => input.method !== 'watch')
     .toReversed();
   const hasDropped = useAppState(({ frame }) => frame?.requests?.hasDropped === true);
   const current = requests.filter((each, at) => at === 0 || isRunning(each));
-  const brief = showsAll ? undefined : counterpartOf(requests);
+  return { requests, current, hasDropped };
+}
+
+/** The earlier responses on their own. The enlarged dock lists them after the watches. */
+export function EarlierResponses(): JSX.Element | false {
+  const { client } = useMessages();
+  const { requests, current, hasDropped } = useResponses();
+  const earlier = requests.filter((each) => !current.includes(each));
+  return (
+    earlier.length > 0 && (
+      <div className="client-earlier">
+        <ul className="client-responses" aria-label={client.earlier(earlier.length)}>
+          {earlier.map((request) => (
+            <Response key={request.id} request={request} isBrief={false} />
+          ))}
+        </ul>
+        {hasDropped && <p className="quiet">{client.droppedResponses}</p>}
+      </div>
+    )
+  );
+}
+
+/** @param omitsEarlier whether {@link EarlierResponses} lists them instead */
+export function Responses({ omitsEarlier }: { readonly omitsEarlier: boolean }): JSX.Element {
+  const { client } = useMessages();
+  const [showsAll, setShowsAll] = useState(false);
+  if (omitsEarlier && showsAll) setShowsAll(false);
+  const { requests, current, hasDropped } = useResponses();
+  const brief = showsAll || omitsEarlier ? undefined : counterpartOf(requests);
   const listed = requests.filter((each) => showsAll || each === brief || current.includes(each));
   const isBusy = current.some(isRunning);
   const finished = requests.find((each) => !isRunning(each));
@@ -78,7 +105,7 @@ export function Responses(): JSX.Element {
             <Response key={request.id} request={request} isBrief={request === brief} />
           ))}
         </ul>
-        {current.length < requests.length && (showsAll || !isBusy) && (
+        {current.length < requests.length && (showsAll || !isBusy) && !omitsEarlier && (
           <Button
             variant="link"
             size="inline"

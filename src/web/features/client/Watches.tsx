@@ -81,6 +81,7 @@ function Watch({ watch, showsAllEvents }: Props & ListProps): JSX.Element {
   const isOpen = isRunning(watch);
   const result = isOpen ? undefined : resultOf(watch);
   const [isExpanded, setExpanded] = useState(false);
+  if (showsAllEvents && isExpanded) setExpanded(false);
   const showsAll = isExpanded || showsAllEvents;
   const [latest, ...earlier] = watch.events;
   // The dock has room for a few lines, so it follows the watch that has news.

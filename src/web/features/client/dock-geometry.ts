@@ -3,14 +3,15 @@
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 
 /** The results and their explanations. Until there are any, the preview takes their place. */
-const RESULTS = [
-  '.client-responses li > div',
+const CURRENT = [
+  ':scope > .client-responses li > div',
   '.client-watches > li > :not(.client-item)',
   '.client-watches .client-item > div',
   '.request-preview .client-warning',
   ':scope > p:not(.key-table)',
   ':scope:not(:has(li)) .request-preview > *',
 ].join();
+const RESULTS = `${CURRENT}, .client-earlier li > div`;
 /** A watch without news may be out of view as a whole. */
 const IDLE = '.client-watches > li:not(:has(.watch-latest, .client-warning)) *';
 /** A line's box is this much taller than its glyphs at each end, in px. */
@@ -22,10 +23,10 @@ interface Span {
 }
 
 /** Returns the vertical extent of the area below the form, and of each result. */
-function measure(panel: HTMLElement) {
+function measure(panel: HTMLElement, selector = RESULTS) {
   const { top, bottom } = boxInWindow(panel);
   const formHeight = panel.querySelector('form')?.offsetHeight ?? 0;
-  const results = Array.from(panel.querySelectorAll(RESULTS), (element) => {
+  const results = Array.from(panel.querySelectorAll(selector), (element) => {
     const box = boxInWindow(element);
     return { top: box.top, bottom: box.bottom, isIdle: element.matches(IDLE) };
   });
@@ -84,8 +85,10 @@ export function followOverflow(panel: HTMLElement, report: (isCut: boolean) => v
  */
 export function showRest(panel: HTMLElement, enlarge: () => void): void {
   const before = heightOf(measure(panel).view);
+  // The first tap must not cover the cluster just for the earlier responses.
+  const wanted = panel.querySelector('.client-earlier') ? RESULTS : CURRENT;
   enlarge();
-  const { view, all } = measure(panel);
+  const { view, all } = measure(panel, wanted);
   const contentTop = view.top - panel.scrollTop;
   panel.style.setProperty('--results-height', `${all.bottom - contentTop}px`);
   const after = measure(panel);

@@ -36,7 +36,12 @@ describe('the result of a request', () => {
 
   it('does not guess the number of keys in a result that an older release stored', () => {
     const keys = result({ ...GET, prefix: true }, 'a\n1\nab\n2\n');
-    expect(keys).toEqual({ type: 'keys', text: 'a\n1\nab\n2', count: undefined });
+    expect(keys).toEqual({ type: 'keys', text: 'a\n1\nab\n2', count: undefined, isPartial: false });
+  });
+
+  it('marks a shortened list of keys', () => {
+    const keys = result({ ...GET, prefix: true }, 'a\n1\n'.repeat(7));
+    expect(keys).toMatchObject({ text: `${'a\n1\n'.repeat(6).trim()}…`, isPartial: true });
   });
 
   it('shortens a long value', () => {

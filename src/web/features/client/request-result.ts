@@ -13,7 +13,12 @@ type Advice = keyof LocaleMessages['client']['advice'];
 export type RequestResult =
   | { readonly type: 'ok' | 'no-key' | 'stopped' }
   | { readonly type: 'value'; readonly text: string }
-  | { readonly type: 'keys'; readonly text: string; readonly count: number | undefined }
+  | {
+      readonly type: 'keys';
+      readonly text: string;
+      readonly count: number | undefined;
+      readonly isPartial: boolean;
+    }
   | { readonly type: 'deleted'; readonly count: number }
   | { readonly type: 'error'; readonly text: string; readonly advice: Advice | undefined };
 
@@ -57,7 +62,8 @@ export function resultOf(request: PanelRequest): RequestResult {
   if (input.method === 'del') return { type: 'deleted', count: Number(lines[0]) };
   if (input.method !== 'get') return { type: 'ok' };
   if (lines.length === 0) return { type: 'no-key' };
-  return input.prefix
-    ? { type: 'keys', text: shortened(lines.join('\n')), count: request.keyCount }
-    : { type: 'value', text: shortened(lines.slice(1).join('\n')) };
+  if (!input.prefix) return { type: 'value', text: shortened(lines.slice(1).join('\n')) };
+  const whole = lines.join('\n');
+  const text = shortened(whole);
+  return { type: 'keys', text, count: request.keyCount, isPartial: text !== whole };
 }

@@ -10,6 +10,24 @@ function isFormBelowFold(part: Element): boolean {
   return boxInWindow(send).top >= boxInWindow(main).bottom;
 }
 
+/** The part that each dock's panel last scrolled to. */
+const latestParts = new WeakMap<Element, Element>();
+
+function reveal(part: Element): void {
+  const panel = part.closest('.client-dock .client-panel');
+  if (panel !== null) latestParts.set(panel, part);
+  // A part can be taller than the dock. Approached from above, it shows its start.
+  panel?.scrollTo({ top: 0 });
+  revealElement(part);
+}
+
+/** Returns to the latest news once the dock is small again. */
+export function revealLatest(panel: Element): void {
+  const part = latestParts.get(panel);
+  if (part?.isConnected === true) reveal(part);
+  else panel.scrollTo({ top: 0 });
+}
+
 /** Scrolls just far enough to show a part of the Client panel whenever `version` changes. */
 export function useReveal<T extends Element>(
   version: unknown,
@@ -19,11 +37,7 @@ export function useReveal<T extends Element>(
   const revealed = useRef(initial);
   useEffect(() => {
     const part = element.current;
-    if (version !== revealed.current && part !== null && !isFormBelowFold(part)) {
-      // A part can be taller than the dock. Approached from above, it shows its start.
-      part.closest('.client-dock .client-panel')?.scrollTo({ top: 0 });
-      revealElement(part);
-    }
+    if (version !== revealed.current && part !== null && !isFormBelowFold(part)) reveal(part);
     revealed.current = version;
   }, [version]);
   return element;

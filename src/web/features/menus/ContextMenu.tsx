@@ -146,6 +146,7 @@ function Menu({ menu }: { readonly menu: MenuState }): JSX.Element | undefined {
     <section
       ref={ref}
       className="context-menu"
+      data-menu={menu.target.type}
       style={place}
       aria-label={`${messages.controls.actions}: ${content.title}`}
     >

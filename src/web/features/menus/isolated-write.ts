@@ -1,10 +1,11 @@
 /** The item that isolates the leader and sends it a put before it can step down. */
 
 import type { LocaleMessages } from '#i18n/en/page.ts';
-import { shownLeaderOf } from '#protocol/member-roles.ts';
+import { remainingMembers, shownLeaderOf } from '#protocol/member-roles.ts';
 import type { RequestInput } from '#protocol/panel-request.ts';
 import { freshValue, sendAndSuggest } from '#web/features/client/suggested-value.ts';
 import { isFull } from '#web/features/client/use-shown-requests.ts';
+import { keepsQuorum, sidesOf } from '#web/features/menus/partition-sides.ts';
 import { isCommandAvailable } from '#web/shared/commands/page-commands.ts';
 import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
 import { requestLine } from '#web/store/command-lines.ts';
@@ -23,11 +24,14 @@ function putOf(state: PlaygroundState): RequestInput {
 
 /** Returns undefined if there is no leader to isolate, or no Client panel. */
 function planOf(state: PlaygroundState) {
-  const members = state.frame?.members ?? [];
-  const leader = shownLeaderOf(members);
-  const [fault] = presetLines('isolate-leader', members);
+  const { frame } = state;
+  if (frame === undefined) return undefined;
+  const leader = shownLeaderOf(frame.members);
+  const [fault] = presetLines('isolate-leader', frame.members);
   const hasClient = state.route.page === 'playground' && isCommandAvailable('request', state);
-  return hasClient && leader && fault ? { leader, fault, input: putOf(state) } : undefined;
+  if (!hasClient || leader === undefined || fault === undefined) return undefined;
+  const hasQuorum = keepsQuorum(sidesOf(fault, remainingMembers(frame)));
+  return { leader, fault, hasQuorum, input: putOf(state) };
 }
 
 /** Plans the write again, because the leader may have changed since the item was listed. */
@@ -46,7 +50,9 @@ export function isolatedWriteEntry(
   return (
     plan && {
       id: 'isolated-write',
-      text: controls.isolatedWrite,
+      text: plan.hasQuorum
+        ? controls.isolatedWrite
+        : controls.leavesNoQuorum(controls.isolatedWrite),
       line: afterFault(plan.fault, requestLine(plan.input, plan.leader.clientUrl)),
       run: writeToIsolatedLeader,
       whyDisabled: isFull(state) ? client.tooMany : undefined,

@@ -22,7 +22,7 @@ interface Named {
 
 export interface LineEntry extends Named {
   readonly line: string;
-  /** Runs the line, if a plain shell command would not do. */
+  /** Runs instead of `line`, which is then only displayed. */
   readonly run?: (playground: Playground) => void;
 }
 

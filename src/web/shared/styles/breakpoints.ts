@@ -43,7 +43,7 @@ export const UPRIGHT_PHONE = `(width < ${width.upright}px)`;
 export const LANDSCAPE = `(width > ${width.phone}px) and (height <= ${height.landscape}px)`;
 
 /** Matches a phone on its side, where the cluster's card has no room for its caption. */
-export const SIDEWAYS_PHONE = `${LANDSCAPE} and (width < 990px) and (pointer: coarse)`;
+export const SIDEWAYS_PHONE = `(width > ${width.phone}px) and (height <= ${height.embed}px) and (pointer: coarse)`;
 
 /** Matches a 4:3 projector and a tablet in either orientation. */
 export const NOT_WIDESCREEN = '(aspect-ratio < 3 / 2)';

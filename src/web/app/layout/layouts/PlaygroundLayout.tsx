@@ -75,15 +75,12 @@ export function PlaygroundLayout(): JSX.Element {
   const isPhone = useMedia(UPRIGHT_PHONE);
   // In a short window, the members need the whole height of their column.
   const isShort = useMedia(LANDSCAPE);
+  // There is room above the form for a notice or the caption. The rest follows the panel.
   const isSideways = useMedia(SIDEWAYS_PHONE);
-  // The form must fit below the caption, so the introduction may have to follow the panel.
-  const endsWithIntroduction = useMedia('(height < 375px)') && isSideways;
   const dock = useClientDock();
   const isDocked = dock === 'open';
   const banner = (
-    <Banner isNested={isPhone || isShort}>
-      {!isDocked && !endsWithIntroduction && <Introduction />}
-    </Banner>
+    <Banner isNested={isPhone || isShort}>{!isDocked && !isSideways && <Introduction />}</Banner>
   );
   const caption = <CaptionRow action={isDocked ? undefined : <SuggestedAction />} />;
   return (
@@ -104,11 +101,13 @@ export function PlaygroundLayout(): JSX.Element {
             {isShort && banner}
             {isSideways && (
               <div className="side-caption">
-                <ErrorBoundary>{caption}</ErrorBoundary>
+                <div>
+                  <ErrorBoundary>{caption}</ErrorBoundary>
+                </div>
               </div>
             )}
             <Panels isDocked={isDocked} />
-            {endsWithIntroduction && (
+            {isSideways && (
               <div className="side-end">
                 <Introduction />
               </div>
