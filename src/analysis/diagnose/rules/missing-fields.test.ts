@@ -100,6 +100,13 @@ describe('the type of an alarm', () => {
   it.each([HEALTH, 'alarm raised'])('is not taken from an earlier full quota for "%s"', (text) => {
     expect(findingsOf(QUOTA + zap(60, text))).toEqual(['quota-exceeded', 'alarm-fields-missing?']);
   });
+
+  it.each([zap(0, '/health error due to timeout'), zap(0, HEALTH, ',"alarm":"memberID:12 "')])(
+    'is not unknown in a whole line that shows no alarm: %s',
+    (line) => {
+      expect(findingsOf(line)).toEqual([]);
+    },
+  );
 });
 
 it.each([

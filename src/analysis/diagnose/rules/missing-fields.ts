@@ -18,7 +18,7 @@ import { field } from '#analysis/logs/fields.ts';
 import { BUFFER_FULL, PEER_ACTIVE, PROBE_FAILED } from '#analysis/logs/messages/links.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { findNetworkError } from '#analysis/logs/messages/network-error.ts';
-import { ALARM_RAISED, alarmOf, ALARMS } from '#analysis/logs/messages/server.ts';
+import { ALARM_RAISED, ALARMS } from '#analysis/logs/messages/server.ts';
 import { groupBy } from '#base/group-by.ts';
 
 /** Failures that recur every few seconds while they last. Their fields name the peer. */
@@ -115,7 +115,10 @@ function unknownAlarms(facts: Facts): Occurrence[] {
   const isRequested = ({ text, time = NaN }: Occurrence): boolean =>
     ALARM_RAISED.pattern.test(text) &&
     requests.some((request) => Math.abs(time - (request.time ?? NaN)) < SECOND);
-  return facts.occurrences(ALARMS).filter((one) => !alarmOf(one) && !isRequested(one));
+  return facts
+    .occurrences(ALARMS)
+    .filter(({ text, values }) => /alarm|memberID/.test(text) && values['alarm'] === undefined)
+    .filter((one) => !isRequested(one));
 }
 
 /** As a symptom, the finding neither replaces another nor changes its certainty. */
