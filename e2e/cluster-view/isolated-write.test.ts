@@ -200,7 +200,7 @@ test.describe('on a new page', () => {
       await page.mouse.move(0, 0);
       await page.keyboard.press('Home');
       if (height >= 340)
-        await expect(page.locator('.menu-line code')).toBeInViewport({ ratio: 0.99 });
+        await expect(page.locator('.menu-line button')).toBeInViewport({ ratio: 0.99 });
       for (const each of await items.all()) {
         await expect(each).toBeFocused();
         await expect(each).toBeInViewport({ ratio: 0.99 });

@@ -88,6 +88,18 @@ for (const [locale, indexes] of [
       await expectOnScreen(page.locator('.what-happened'));
     });
 
+    test('a taller phone keeps its caption beside a notice and the terminal', async ({ page }) => {
+      await page.setViewportSize({ width: 844, height: 390 });
+      await open(page, [], 3_000);
+      const send = page.locator('.request-form [type="submit"]');
+      await tapOnScreen(send);
+      await expectOnScreen(page.locator('.notice'));
+      for (const part of [send, page.locator('.what-happened')]) await expectOnScreen(part);
+      await tapOnScreen(page.locator('[data-tab="terminal"]'));
+      await expectOnScreen(page.locator('.terminal-line'));
+      await expectOnScreen(page.locator('.what-happened'));
+    });
+
     test('a tap kills the leader from the first screen of a phone on its side', async ({
       page,
     }) => {

@@ -26,7 +26,7 @@ describe.each([
 
   it('offers the write to an isolated leader only where there is a Client panel', () => {
     const state = { ...testPlayground().store.getState(), frame: frame({ members }) };
-    const offers = (changed) =>
+    const offers = (changed: object) =>
       paletteItems({ ...state, ...changed }, messages).some(
         ({ text }) => text === messages.controls.isolatedWrite,
       );

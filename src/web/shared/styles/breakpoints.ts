@@ -5,6 +5,7 @@
 export const BREAKPOINTS = {
   width: { upright: 576, phone: 600, narrow: 760, tablet: 940, laptop: 1240, desktop: 1400 },
   height: {
+    sideways: 380,
     embed: 440,
     landscape: 520,
     projector: 600,
@@ -42,8 +43,8 @@ export const UPRIGHT_PHONE = `(width < ${width.upright}px)`;
 /** Matches short windows with two columns: a phone in landscape or a laptop at 200% zoom. */
 export const LANDSCAPE = `(width > ${width.phone}px) and (height <= ${height.landscape}px)`;
 
-/** Matches a phone on its side, where the cluster's card has no room for its caption. */
-export const SIDEWAYS_PHONE = `(width > ${width.phone}px) and (height <= ${height.embed}px) and (pointer: coarse)`;
+/** Matches a phone on its side, where the cluster's card is under 560 px wide and too short for its caption. */
+export const SIDEWAYS_PHONE = `(width > ${width.phone}px) and (width < 990px) and (height <= ${height.embed}px) and (pointer: coarse)`;
 
 /** Matches a 4:3 projector and a tablet in either orientation. */
 export const NOT_WIDESCREEN = '(aspect-ratio < 3 / 2)';

@@ -75,7 +75,7 @@ export function PlaygroundLayout(): JSX.Element {
   const isPhone = useMedia(UPRIGHT_PHONE);
   // In a short window, the members need the whole height of their column.
   const isShort = useMedia(LANDSCAPE);
-  // There is room above the form for a notice or the caption. The rest follows the panel.
+  // The caption takes the introduction's place, and the introduction follows the panel.
   const isSideways = useMedia(SIDEWAYS_PHONE);
   const dock = useClientDock();
   const isDocked = dock === 'open';
