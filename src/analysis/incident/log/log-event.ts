@@ -226,7 +226,9 @@ const alarm =
     const { from = '', decimalId } = values;
     const name = alarmOf({ values });
     const peer = decimalId === undefined ? from : hexId(decimalId);
-    return name === undefined ? undefined : { type: 'alarm', peer, alarm: name, state };
+    // The timeline does not complete a type that is cut off.
+    if (name === undefined || values['alarm']?.includes(name) !== true) return undefined;
+    return { type: 'alarm', peer, alarm: name, state };
   };
 
 const READERS: ReadonlyMap<LogMessage, Reader> = new Map<LogMessage, Reader>([
