@@ -3,7 +3,15 @@
  * stylesheets repeat the numbers, and tools/lint/styles.test.ts rejects any others.
  */
 export const BREAKPOINTS = {
-  width: { upright: 576, phone: 600, narrow: 760, tablet: 940, laptop: 1240, desktop: 1400 },
+  width: {
+    upright: 576,
+    phone: 600,
+    narrow: 760,
+    tablet: 940,
+    sideways: 990,
+    laptop: 1240,
+    desktop: 1400,
+  },
   height: {
     sideways: 380,
     embed: 440,
@@ -44,7 +52,7 @@ export const UPRIGHT_PHONE = `(width < ${width.upright}px)`;
 export const LANDSCAPE = `(width > ${width.phone}px) and (height <= ${height.landscape}px)`;
 
 /** Matches a phone on its side, where the cluster's card is under 560 px wide and too short for its caption. */
-export const SIDEWAYS_PHONE = `(width > ${width.phone}px) and (width < 990px) and (height <= ${height.embed}px) and (pointer: coarse)`;
+export const SIDEWAYS_PHONE = `(width > ${width.phone}px) and (width < ${width.sideways}px) and (height <= ${height.embed}px) and (pointer: coarse)`;
 
 /** Matches a 4:3 projector and a tablet in either orientation. */
 export const NOT_WIDESCREEN = '(aspect-ratio < 3 / 2)';
