@@ -88,7 +88,7 @@ for (const [locale, indexes] of [
       await expectOnScreen(page.locator('.what-happened'));
     });
 
-    test('a taller phone keeps its caption beside a notice and the terminal', async ({ page }) => {
+    test('a taller phone keeps its caption beside a notice or the terminal', async ({ page }) => {
       await page.setViewportSize({ width: 844, height: 390 });
       await open(page, [], 3_000);
       const send = page.locator('.request-form [type="submit"]');
@@ -97,6 +97,9 @@ for (const [locale, indexes] of [
       for (const part of [send, page.locator('.what-happened')]) await expectOnScreen(part);
       await tapOnScreen(page.locator('[data-tab="terminal"]'));
       await expectOnScreen(page.locator('.terminal-line'));
+      await expectOnScreen(page.locator('.side-panel-body button').last());
+      await tapOnScreen(page.locator('.notice button').last());
+      await expectOnScreen(page.locator('.side-panel-body button').last());
       await expectOnScreen(page.locator('.what-happened'));
     });
 

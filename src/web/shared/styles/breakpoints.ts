@@ -51,7 +51,7 @@ export const UPRIGHT_PHONE = `(width < ${width.upright}px)`;
 /** Matches short windows with two columns: a phone in landscape or a laptop at 200% zoom. */
 export const LANDSCAPE = `(width > ${width.phone}px) and (height <= ${height.landscape}px)`;
 
-/** Matches a phone on its side, where the cluster's card is under 560 px wide and too short for its caption. */
+/** Matches a phone on its side, where the cluster's card has no room for its caption. */
 export const SIDEWAYS_PHONE = `(width > ${width.phone}px) and (width < ${width.sideways}px) and (height <= ${height.embed}px) and (pointer: coarse)`;
 
 /** Matches a 4:3 projector and a tablet in either orientation. */
