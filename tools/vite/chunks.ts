@@ -43,6 +43,7 @@ export const PAGE_CHUNKS = [
     'web/app/offline-copy.ts',
     'web/app/sample-database.ts',
     'web/shared/hooks/frame-ticker.ts',
+    'web/shared/fixed-seed.ts',
     'base/text/base64.ts',
   ]),
   // Lessons share the next four chunks with panels and pages that must not load the whole player.
