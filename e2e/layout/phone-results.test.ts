@@ -136,13 +136,31 @@ for (const [locale, words] of Object.entries(LANGUAGES))
           await expectReadable(response(page), words.deleted);
           await expect(button(page, words.more)).toBeHidden();
           expect(await dockHeight(page)).toBe(before);
-          const preset = page.locator('.cluster-settings');
-          if (width >= 390) await expect(preset).toBeVisible();
+          const preset = page.locator('.preset-switch');
+          if (width >= 375) await expect(preset).toBeVisible();
           if (await preset.isVisible()) {
             const tools = await page.locator('.cluster-view-tools').boundingBox();
             expect((await preset.boundingBox())?.y).toBe(tools?.y);
           }
         });
+    });
+
+    test('the preset gives way to a toolbar with wider text', async ({ page }) => {
+      await openDock(page);
+      await page.setViewportSize({ width: 375, height: 553 });
+      await expect(page.locator('.preset-switch')).toBeVisible();
+      const bar = page.locator('.cluster-bar');
+      const before = await bar.boundingBox();
+      const tools = page.locator('.cluster-view-tools');
+      const spare = await tools.evaluate((all) => {
+        const last = [...all.children].findLast((each) => each.checkVisibility());
+        return (
+          all.parentElement!.getBoundingClientRect().right - last!.getBoundingClientRect().right
+        );
+      });
+      await tools.evaluate((all, px) => (all.style.paddingInlineStart = `${px}px`), spare - 30);
+      await expect(page.locator('.preset-switch')).toBeHidden();
+      expect(await bar.boundingBox()).toEqual(before);
     });
 
     test('one tap shows the explanation of a timeout at every width', async ({ page }) => {
