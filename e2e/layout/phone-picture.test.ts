@@ -88,6 +88,19 @@ for (const [locale, indexes] of [
       await expectOnScreen(page.locator('.what-happened'));
     });
 
+    test('the tabs stay in place when the terminal takes the room of the caption', async ({
+      page,
+    }) => {
+      await page.setViewportSize(SIDEWAYS);
+      await open(page, [], 3_000);
+      const tab = page.locator('[data-tab="terminal"]');
+      const top = (await tab.boundingBox())?.y;
+      await tapOnScreen(tab);
+      await expectOnScreen(page.locator('.terminal-line'));
+      await expectOnScreen(page.locator('.side-panel-body button').last());
+      expect((await tab.boundingBox())?.y).toBe(top);
+    });
+
     test('a taller phone keeps its caption beside a notice or the terminal', async ({ page }) => {
       await page.setViewportSize({ width: 844, height: 390 });
       await open(page, [], 3_000);

@@ -75,7 +75,7 @@ export function PlaygroundLayout(): JSX.Element {
   const isPhone = useMedia(UPRIGHT_PHONE);
   // In a short window, the members need the whole height of their column.
   const isShort = useMedia(LANDSCAPE);
-  // The caption takes the introduction's place, and the introduction follows the panel.
+  // The caption follows the panel, where it can come and go without moving the tabs.
   const isSideways = useMedia(SIDEWAYS_PHONE);
   const dock = useClientDock();
   const isDocked = dock === 'open';
@@ -99,17 +99,15 @@ export function PlaygroundLayout(): JSX.Element {
         side={
           <SideColumn>
             {isShort && banner}
+            <Panels isDocked={isDocked} />
             {isSideways && (
               <div className="side-caption">
                 <div>
                   <ErrorBoundary>{caption}</ErrorBoundary>
+                  <div className="side-end">
+                    <Introduction />
+                  </div>
                 </div>
-              </div>
-            )}
-            <Panels isDocked={isDocked} />
-            {isSideways && (
-              <div className="side-end">
-                <Introduction />
               </div>
             )}
           </SideColumn>
