@@ -48,6 +48,24 @@ describe('analyzeIncident', () => {
     }
   });
 
+  it('adds no second alarm for a line that is cut in the type', () => {
+    const raised = `alarm raised\t{"alarm": "NOSPACE", "from": "${A}"}`;
+    const cut = 'alarm raised\t{"alarm": "NOSPACE>';
+    const first = log('first', [1, named('first', A)], [2, raised]);
+    const second = log('second', [1, named('second', B)], [2, cut]);
+    expect(timeline(first, second).filter((line) => line.includes('alarm'))).toEqual([
+      '02.000Z alarm first NOSPACE raised',
+    ]);
+  });
+
+  it.each([
+    ['alarm disarmed action:DEACTIVATE memberID:161 alarm:NOSP', 'NOSP'],
+    [`alarm raised\t{"alarm": "3", "from": "${A}"}`, '3'],
+  ])('shows the type of an alarm as it was logged: %s', (line, type) => {
+    const events = timeline(log('first', [1, named('first', A)], [2, line]));
+    expect(events.find((event) => event.includes('alarm'))).toContain(`first ${type}`);
+  });
+
   it('points to the message lines in logs reformatted by jq', () => {
     const entry = {
       level: 'info',

@@ -84,6 +84,39 @@ describe('the type of an alarm', () => {
           expect(findingsOf(`${start}${word}${marker}\n`), word + marker).toEqual([finding]);
   });
 
+  describe.each(['', '>'])('in a line that is cut with "%s"', (marker) => {
+    const cutAt = (value: string): string =>
+      zap(0, HEALTH).replace('}\n', `,"alarm":"memberID:12${value}${marker}\n`);
+
+    it.each(['Is this NOSPACE or something else?', 'CORRUPT, I guess', 'Can you help?'])(
+      'does not come from the next line: %s',
+      (next) => {
+        expect(findingsOf(`${cutAt('')}${next}\n`)).toEqual(['alarm-fields-missing?']);
+        expect(findingsOf(`${cutAt(' alarm:CORR')}${next}\n`)).toEqual(['hash-mismatch']);
+      },
+    );
+
+    it('leaves the output of alarm list its member', () => {
+      const { findings } = diagnoseText(`${cutAt('')}memberID:4278255360 alarm:CORRUPT\n`);
+      expect(findings).toMatchObject([{ cause: 'data-inconsistent', member: 'ff00ff00' }]);
+    });
+  });
+
+  it('is read from a line that is both wrapped and cut', () => {
+    const line = zap(0, HEALTH).replace('}\n', ',"alarm":"memberID:12 alarm:CORRUPT');
+    for (const width of [60, 80, 100, 120])
+      expect(findingsOf(line.replaceAll(new RegExp(`.{${width}}`, 'g'), '$&\n'))).toEqual([
+        'hash-mismatch',
+      ]);
+  });
+
+  it('is not read from the key of a request', () => {
+    const line =
+      '2026-09-14 07:00:00.000000 W | etcdserver: read-only range request ' +
+      '"key:\\"/health error due to NOSPACE\\" " with result "size:5" took too long (150ms) to execute';
+    expect(findingsOf(line)).not.toContain('quota-exceeded');
+  });
+
   it('is read from the line that disarms it', () => {
     const disarmed = zap(9, 'alarm disarmed').replace('}', ',"alarm":"NOSP');
     expect(diagnoseText(QUOTA + disarmed).findings).toMatchObject([{ isOver: true }]);
@@ -116,6 +149,33 @@ it.each([
     'connect: dial tcp 127.0.0.1:23391: conn',
 ])('reports a failed probe that is cut off in its error: %s', (line) => {
   expect(findingsOf(`${line}\n`.repeat(2))).toEqual(['peer-fields-missing?']);
+});
+
+describe("a failed probe in capnslog's format", () => {
+  const probe = (error: string): string =>
+    '2026-09-14 07:00:00.000000 W | rafthttp: health check for peer 8605887cbbb4bae5 could not ' +
+    `connect: ${error}\n`;
+
+  it.each([
+    'dial tcp 10.0.0.1:2380: connect: connection refused',
+    'dial tcp [::1]:2380: getsockopt: no route to host',
+    'dial tcp 10.0.0.1:2380: connect: network is unreachable',
+    'dial tcp 10.0.0.1:2380: i/o timeout',
+    'dial tcp: lookup etcd-2 on 10.0.0.53:53: no such host',
+  ])('is reported wherever "%s" is cut', (error) => {
+    for (let end = 0; end < error.length; end++)
+      for (const text of [error.slice(0, end), `${error.slice(0, end)}>`])
+        expect(findingsOf(probe(text).repeat(2)), text).toEqual(['peer-fields-missing?']);
+  });
+
+  it.each([
+    'socket: too many open files',
+    'connect: permission denied',
+    'connect: cannot assign requested address',
+  ])('is not taken for a cut one if it ends in "%s"', (error) => {
+    const log = probe(`dial tcp 10.0.0.1:2380: ${error}`).repeat(3);
+    expect(findingsOf(log)).not.toContain('peer-fields-missing?');
+  });
 });
 
 it.each(['peer became inactive', 'received signal; shutting down'])(

@@ -18,7 +18,7 @@ import { field } from '#analysis/logs/fields.ts';
 import { BUFFER_FULL, PEER_ACTIVE, PROBE_FAILED } from '#analysis/logs/messages/links.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { findNetworkError } from '#analysis/logs/messages/network-error.ts';
-import { ALARM_RAISED, ALARMS } from '#analysis/logs/messages/server.ts';
+import { ALARM_RAISED, alarmOf, ALARMS } from '#analysis/logs/messages/server.ts';
 import { groupBy } from '#base/group-by.ts';
 
 /** Failures that recur every few seconds while they last. Their fields name the peer. */
@@ -34,8 +34,12 @@ const CUT_POLLS: readonly LogMessage[] = [
       !/\}\s*$/.test(fields) &&
       field(fields, 'error') === undefined,
   },
-  // capnslog does not mark the end of a line.
-  { pattern: /^health check for peer [0-9a-f]+ could not connect(?:.{0,7}$|: dial [^()]*$)/ },
+  // capnslog does not mark the end of a line, so look for a stub or the start of a common error.
+  { pattern: /^health check for peer [0-9a-f]+ could not connect(?:.{0,7}|: dial.{0,7})$/ },
+  {
+    pattern:
+      /^health check for peer [0-9a-f]+ could not connect: dial tcp(?::| [\d.:a-f[\]]+)(?: connect:| getsockopt:)?(?:.{0,15}| (?:connection|no route|network is|lookup) [^()]*)$/,
+  },
 ];
 
 /** etcdserver/server.go and rafthttp/http.go */
@@ -118,7 +122,7 @@ function unknownAlarms(facts: Facts): Occurrence[] {
   return facts
     .occurrences(ALARMS)
     .filter(({ text, values }) => /alarm|memberID/.test(text) && values['alarm'] === undefined)
-    .filter((one) => !isRequested(one));
+    .filter((one) => alarmOf(one) === undefined && !isRequested(one));
 }
 
 /** As a symptom, the finding neither replaces another nor changes its certainty. */

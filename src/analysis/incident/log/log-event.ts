@@ -45,7 +45,6 @@ import {
 import {
   ALARM_DISARMED,
   ALARM_RAISED,
-  alarmOf,
   KILLED,
   LATE_HEARTBEAT,
   MEMBER_REMOVED,
@@ -222,13 +221,9 @@ const unreachable: Reader = ({ values, text }) => ({
 
 const alarm =
   (state: 'raised' | 'disarmed'): Reader =>
-  ({ values }) => {
-    const { from = '', decimalId } = values;
-    const name = alarmOf({ values });
+  ({ values: { alarm: name, from = '', decimalId } }) => {
     const peer = decimalId === undefined ? from : hexId(decimalId);
-    // The timeline does not complete a type that is cut off.
-    if (name === undefined || values['alarm']?.includes(name) !== true) return undefined;
-    return { type: 'alarm', peer, alarm: name, state };
+    return name === undefined ? undefined : { type: 'alarm', peer, alarm: name, state };
   };
 
 const READERS: ReadonlyMap<LogMessage, Reader> = new Map<LogMessage, Reader>([

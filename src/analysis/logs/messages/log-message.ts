@@ -21,8 +21,11 @@ export interface LogMessage {
   readonly fields?: FieldNames;
   /** Like `fields`, but left out when the line is quoted. */
   readonly unquotedFields?: FieldNames;
-  /** Patterns for values that `fields` cannot read, because a field is cut off or is not JSON. */
-  readonly fragments?: Readonly<Record<string, RegExp>>;
+  /**
+   * Readers for values that `fields` cannot read, because a field is cut off or is not JSON. What
+   * they find may be incomplete, so `alarm`, for example, is stored as `alarmFragment`.
+   */
+  readonly fragments?: Readonly<Record<string, (record: LogRecord) => string | undefined>>;
   /** Whose lines count. The default is etcd's own. */
   readonly speakers?: readonly LogRecord['speaker'][];
   /** Whether any program may log it, so that it does not make a file a log about etcd. */

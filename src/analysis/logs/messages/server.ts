@@ -1,5 +1,7 @@
 /** The messages about a member's exit, its removal, alarms and delays. */
 
+import { partialField } from '#analysis/logs/fields.ts';
+import type { LogRecord } from '#analysis/logs/log-record.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { goMillis } from '#analysis/logs/time.ts';
 
@@ -34,25 +36,36 @@ export const SELF_REMOVED: LogMessage = {
 const ALARM_TYPE =
   /\b(?:CORRUPT|NOSPACE|NONE)\b|(?<=\balarm[\\"]{0,4}[:= ][ \\"]{0,5})(?:C[ORUPT]{0,5}|NOS[PACE]{0,3})\b/;
 
+/** The same at the start of the `alarm` field, whatever follows it. */
+const ALARM_FIELD = /^ ?(?:(?:memberID:\d+ *)?alarm: ?)?(C[ORUPT]{0,6}|NOS[PACE]{0,4})(?![a-z])/;
+
+function alarmFragment({ lines, format, message, fields }: LogRecord): string | undefined {
+  // Cut JSON looks like wrapped JSON, so the record may end in an unrelated line.
+  if (lines > 1 && format.startsWith('zap') && !fields.endsWith('}'))
+    return ALARM_FIELD.exec(partialField(fields, 'alarm') ?? '')?.[1];
+  return ALARM_TYPE.exec(`${message} ${fields}`)?.[0];
+}
+
 /** Returns the type of the alarm in a line, if enough of it is visible. */
 export function alarmOf({ values }: Pick<Occurrence, 'values'>): string | undefined {
-  const visible = ALARM_TYPE.exec(`alarm:${values['alarm'] ?? ''}`)?.[0];
+  const visible = ALARM_TYPE.exec(`alarm:${values['alarm'] ?? values['alarmFragment'] ?? ''}`)?.[0];
   return visible && ['CORRUPT', 'NOSPACE', 'NONE'].find((type) => type.startsWith(visible));
 }
 
 /** etcdserver/apply.go. `from` is the member that the alarm is about. 3.6 does not log alarms. */
 export const ALARM_RAISED: LogMessage = {
   pattern:
-    /^alarm raised|alarm \w+ raised by peer (?<from>[0-9a-f]+)|^alarm [CN][A-Z]{0,6}(?: (?:r[aised]{0,5}(?: [byper ]{0,8})?)?)?[>….]{0,3}$/,
+    /^alarm raised|alarm (?<alarm>\w+) raised by peer (?<from>[0-9a-f]+)|^alarm [CN][A-Z]{0,6}(?: (?:r[aised]{0,5}(?: [byper ]{0,8})?)?)?[>….]{0,3}$/,
   fields: { alarm: 'alarm', from: 'from' },
-  fragments: { alarm: ALARM_TYPE },
+  fragments: { alarm: alarmFragment },
 };
 
 /** etcdhttp/health.go (metrics.go before 3.5). It also shows alarms that are older than the log. */
 export const ALARM_ACTIVE: LogMessage = {
   pattern: /\/health (?:false|error) due to /,
+  when: ({ message }) => !message.includes('key:'),
   fields: { alarm: 'alarm' },
-  fragments: { alarm: ALARM_TYPE },
+  fragments: { alarm: alarmFragment },
 };
 
 /** The signs of an active alarm. Read its type with `alarmOf`. */
@@ -60,10 +73,11 @@ export const ALARMS: readonly LogMessage[] = [ALARM_RAISED, ALARM_ACTIVE];
 
 /** etcdserver/apply.go. capnslog prints the member's ID in decimal. */
 export const ALARM_DISARMED: LogMessage = {
-  pattern: /alarm disarmed(?: action:\w+ memberID:(?<decimalId>\d{1,20}) )?/,
+  pattern:
+    /alarm disarmed(?: (?:action:\w+ memberID:(?<decimalId>\d{1,20}) |.{0,80})alarm:(?<alarm>\w+))?/,
   fields: { alarm: 'alarm' },
   unquotedFields: { from: 'from' },
-  fragments: { alarm: ALARM_TYPE },
+  fragments: { alarm: alarmFragment },
 };
 
 /** wal/wal.go, for every sync over a second. A duration that does not end in `s` is cut off. */

@@ -115,19 +115,19 @@ function readFields(
   }
 }
 
-/** Fills in the missing `values` from any part of the line, and quotes those from its fields. */
+/** Adds fragments of the missing `values`, and quotes those that the message does not show. */
 function readFragments(
-  patterns: LogMessage['fragments'],
-  { message, fields }: LogRecord,
+  readers: LogMessage['fragments'],
+  record: LogRecord,
   values: Record<string, string | undefined>,
   quoted: string[],
 ): void {
-  if (patterns === undefined) return;
-  for (const [name, pattern] of Object.entries(patterns)) {
-    const value = pattern.exec(`${message} ${fields}`)?.[0];
-    if (value === undefined || values[name] !== undefined) continue;
-    values[name] = detach(value);
-    if (!pattern.test(message)) quoted.push(`${name}=${value}`);
+  if (readers === undefined) return;
+  for (const [name, read] of Object.entries(readers)) {
+    const value = values[name] === undefined ? read(record) : undefined;
+    if (value === undefined) continue;
+    values[`${name}Fragment`] = detach(value);
+    if (!record.message.includes(value)) quoted.push(`${name}=${value}`);
   }
 }
 
