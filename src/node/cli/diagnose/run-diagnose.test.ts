@@ -94,6 +94,19 @@ it('prints a scenario, or exits with 1 if there is none', async () => {
   expect((await run(HEALTHY, '--scenario')).status).toBe(1);
 });
 
+it('simulates the finding that follows an alarm of unknown type', async () => {
+  const lines = [
+    '"msg":"alarm raised","alarm":"NOSPACE","from":"ff00ff00"}',
+    '"msg":"serving /health false due to an alarm","alarm":"memberID:12',
+    '"msg":"alarm disarmed","alarm":"NOSPACE","from":"ff00ff00"}',
+  ].map((rest, minute) => `{"level":"warn","ts":"2026-09-14T07:0${minute}:00.000Z",${rest}\n`);
+  const log = file('unknown.log', lines.join(''));
+  expect(findingLines((await run(log)).stdout)[0]).toContain('unknown-alarm');
+  const { status, stdout } = await run(log, '--scenario');
+  expect(status).toBe(0);
+  expect(stdout).toContain('quota');
+});
+
 it('reads a folder, and skips the files in it that are unusable', async () => {
   mkdirSync(join(folder, 'logs'));
   file('logs/alarms.gz', gzipSync(ALARM));

@@ -49,7 +49,8 @@ function diagnoseFiles(files: readonly InputFile[]): Diagnosis {
 }
 
 function scenarioOf(diagnosis: Diagnosis): string | undefined {
-  const [first] = diagnosis.findings;
+  // An alarm of unknown type may belong to the next finding.
+  const first = diagnosis.findings.find(({ cause }) => cause !== 'unknown-alarm');
   const reproduction = first === undefined ? undefined : reproduceFinding(first, diagnosis);
   return (reproduction ?? diagnosis.configuredCluster)?.split('\n').map(printable).join('\n');
 }
