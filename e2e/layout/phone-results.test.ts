@@ -153,10 +153,9 @@ for (const [locale, words] of Object.entries(LANGUAGES))
       const before = await bar.boundingBox();
       const tools = page.locator('.cluster-view-tools');
       const spare = await tools.evaluate((all) => {
+        const right = (element?: Element | null) => element?.getBoundingClientRect().right ?? NaN;
         const last = [...all.children].findLast((each) => each.checkVisibility());
-        return (
-          all.parentElement!.getBoundingClientRect().right - last!.getBoundingClientRect().right
-        );
+        return right(all.parentElement) - right(last);
       });
       await tools.evaluate((all, px) => (all.style.paddingInlineStart = `${px}px`), spare - 30);
       await expect(page.locator('.preset-switch')).toBeHidden();
