@@ -136,8 +136,8 @@ function isSameProblem(a: Candidate, b: Candidate): boolean {
 
 /** Keeps the most certain and specific report of each problem, with the others' evidence. */
 function mergeDuplicates(candidates: readonly Candidate[]): Candidate[] {
-  const doubtOf = ({ isCertain, isMinor }: Candidate): number =>
-    2 * Number(isMinor ?? false) + Number(isCertain === false);
+  const doubtOf = ({ isCertain, isMinor = false, isFragmentary = false }: Candidate): number =>
+    4 * Number(isMinor) + 2 * Number(isFragmentary) + Number(isCertain === false);
   const merged: Candidate[] = [];
   for (const one of candidates.toSorted((a, b) => doubtOf(a) - doubtOf(b))) {
     const index = merged.findIndex((other) => isSameProblem(one, other));

@@ -88,13 +88,15 @@ describe('the type of an alarm', () => {
     const cutAt = (value: string): string =>
       zap(0, HEALTH).replace('}\n', `,"alarm":"memberID:12${value}${marker}\n`);
 
-    it.each(['Is this NOSPACE or something else?', 'CORRUPT, I guess', 'Can you help?'])(
-      'does not come from the next line: %s',
-      (next) => {
-        expect(findingsOf(`${cutAt('')}${next}\n`)).toEqual(['alarm-fields-missing?']);
-        expect(findingsOf(`${cutAt(' alarm:CORR')}${next}\n`)).toEqual(['hash-mismatch']);
-      },
-    );
+    it.each([
+      'Is this NOSPACE or something else?',
+      'CORRUPT, I guess',
+      'Can you help?',
+      '# grep NOSPACE etcd.{log,1}',
+    ])('does not come from the next line: %s', (next) => {
+      expect(findingsOf(`${cutAt('')}${next}\n`)).toEqual(['alarm-fields-missing?']);
+      expect(findingsOf(`${cutAt(' alarm:CORR')}${next}\n`)).toEqual(['hash-mismatch']);
+    });
 
     it('leaves the output of alarm list its member', () => {
       const { findings } = diagnoseText(`${cutAt('')}memberID:4278255360 alarm:CORRUPT\n`);
@@ -108,6 +110,35 @@ describe('the type of an alarm', () => {
       expect(findingsOf(line.replaceAll(new RegExp(`.{${width}}`, 'g'), '$&\n'))).toEqual([
         'hash-mismatch',
       ]);
+  });
+
+  it.each(['CONTAINER ID   IMAGE', 'C:\\Users\\me>', 'CLUSTER is down'])(
+    'is not the start of the next line: %s',
+    (next) => {
+      const line = zap(0, HEALTH).replace('}\n', ',"alarm":"memberID:12 alarm:');
+      expect(findingsOf(`${line}\n${next}\n`)).toEqual(['alarm-fields-missing?']);
+    },
+  );
+
+  it.each(['alarm raised\talarm=CORRUPT from=ff', `${HEALTH}\talarm=memberID:12 alarm:CORRUPT`])(
+    'is read from wrapped pairs: %s',
+    (rest) => {
+      const line = `2026-09-14T07:00:00.000Z\twarn\tetcdserver/server.go:12\t${rest}`;
+      for (const text of [`${line}\nhello`, line.replaceAll(/.{60}/g, '$&\n')])
+        expect(findingsOf(text), text).toEqual(['hash-mismatch']);
+    },
+  );
+
+  it.each([
+    ['CORRUPT', 'status-corrupt-alarm'],
+    ['NOSPACE', 'status-nospace-alarm'],
+  ])('keeps the member that alarm list names beside a cut %s', (type, rule) => {
+    const { findings } = diagnoseText({
+      'etcd.log': zap(0, HEALTH).replace('}\n', `,"alarm":"memberID:12 alarm:${type}>\n`),
+      'alarms.txt': `memberID:4278255360 alarm:${type}\n`,
+    });
+    expect(findings).toMatchObject([{ rule, member: 'ff00ff00' }]);
+    expect(findings[0]?.evidence).toHaveLength(2);
   });
 
   it('is not read from the key of a request', () => {
@@ -172,6 +203,9 @@ describe("a failed probe in capnslog's format", () => {
     'socket: too many open files',
     'connect: permission denied',
     'connect: cannot assign requested address',
+    'connect: protocol error',
+    'lookup etcd-2 on 10.0.0.53:53: no answer from DNS server',
+    'lookup etcd-2 on 10.0.0.53:53: dial udp 10.0.0.53:53: socket: too many open files',
   ])('is not taken for a cut one if it ends in "%s"', (error) => {
     const log = probe(`dial tcp 10.0.0.1:2380: ${error}`).repeat(3);
     expect(findingsOf(log)).not.toContain('peer-fields-missing?');

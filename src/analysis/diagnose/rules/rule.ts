@@ -56,6 +56,8 @@ export interface Detection {
   readonly end?: Occurrence | undefined;
   /** Whether it affects so little that it should follow the other certain findings. */
   readonly isMinor?: boolean;
+  /** Whether it rests on fragments alone, so that any other report of the problem says more. */
+  readonly isFragmentary?: boolean;
   /** Whether it accounts for no other finding, and follows all those that could. */
   readonly isSymptom?: boolean;
   /** The time of its last sign, in Unix milliseconds, if the quoted lines do not show it. */

@@ -37,13 +37,15 @@ const ALARM_TYPE =
   /\b(?:CORRUPT|NOSPACE|NONE)\b|(?<=\balarm[\\"]{0,4}[:= ][ \\"]{0,5})(?:C[ORUPT]{0,5}|NOS[PACE]{0,3})\b/;
 
 /** The same at the start of the `alarm` field, whatever follows it. */
-const ALARM_FIELD = /^ ?(?:(?:memberID:\d+ *)?alarm: ?)?(C[ORUPT]{0,6}|NOS[PACE]{0,4})(?![a-z])/;
+const ALARM_FIELD =
+  /^ ?(?:(?:memberID:\d+ *)?alarm: ?)?(CORR[UPT]{0,3}|C[OR]{0,2}(?=[>….])|NOS[PACE]{0,4})(?![a-z])/;
 
 function alarmFragment({ lines, format, message, fields }: LogRecord): string | undefined {
-  // Cut JSON looks like wrapped JSON, so the record may end in an unrelated line.
-  if (lines > 1 && format.startsWith('zap') && !fields.endsWith('}'))
-    return ALARM_FIELD.exec(partialField(fields, 'alarm') ?? '')?.[1];
-  return ALARM_TYPE.exec(`${message} ${fields}`)?.[0];
+  const text = `${message} ${fields}`;
+  if (lines === 1 || !format.startsWith('zap')) return ALARM_TYPE.exec(text)?.[0];
+  // A cut line looks like a wrapped one, so the record may end in an unrelated line.
+  const value = partialField(fields, 'alarm') ?? text.split(/\balarm="?/)[1];
+  return ALARM_FIELD.exec(value ?? '')?.[1];
 }
 
 /** Returns the type of the alarm in a line, if enough of it is visible. */
@@ -51,6 +53,8 @@ export function alarmOf({ values }: Pick<Occurrence, 'values'>): string | undefi
   const visible = ALARM_TYPE.exec(`alarm:${values['alarm'] ?? values['alarmFragment'] ?? ''}`)?.[0];
   return visible && ['CORRUPT', 'NOSPACE', 'NONE'].find((type) => type.startsWith(visible));
 }
+
+export const isAlarmFragment = ({ values }: Occurrence): boolean => 'alarmFragment' in values;
 
 /** etcdserver/apply.go. `from` is the member that the alarm is about. 3.6 does not log alarms. */
 export const ALARM_RAISED: LogMessage = {

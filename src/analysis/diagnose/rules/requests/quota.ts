@@ -10,7 +10,12 @@ import {
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
 import { releaseOrder } from '#analysis/findings/setup.ts';
-import { ALARM_ACTIVE, ALARM_RAISED, alarmOf } from '#analysis/logs/messages/server.ts';
+import {
+  ALARM_ACTIVE,
+  ALARM_RAISED,
+  alarmOf,
+  isAlarmFragment,
+} from '#analysis/logs/messages/server.ts';
 
 // etcdserver/server.go
 export const QUOTA_EXCEEDED: LogMessage = {
@@ -52,6 +57,7 @@ function detect(facts: Facts): Detection[] {
           ({ version }) => releaseOrder(version) >= releaseOrder('3.6'),
         )?.version,
       },
+      isFragmentary: clues.flat().every(isAlarmFragment),
       evidence: clues.flatMap((lines) => quote(lines)),
     },
   ];

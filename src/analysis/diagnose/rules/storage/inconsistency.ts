@@ -10,7 +10,7 @@ import {
   asFallback,
   failure,
 } from '#analysis/diagnose/rules/startup/failed-start.ts';
-import { alarmOf, ALARMS } from '#analysis/logs/messages/server.ts';
+import { alarmOf, ALARMS, isAlarmFragment } from '#analysis/logs/messages/server.ts';
 
 const AT_START = failure({
   id: 'inconsistent-at-start',
@@ -65,6 +65,7 @@ function detectMismatches(facts: Facts): Detection[] {
       member,
       values: { leader },
       isMemberUncertain: member !== undefined,
+      isFragmentary: lines.every(isAlarmFragment),
       evidence: [...bySuspect.values()].slice(0, 4).flatMap((similar) => quote(similar)),
     },
   ];
