@@ -141,6 +141,32 @@ describe('the type of an alarm', () => {
     expect(findings[0]?.evidence).toHaveLength(2);
   });
 
+  const capnslog = (rest: string): string => `2026-09-14 07:00:00.000000 W | ${rest}\n`;
+
+  it.each([
+    ['CORRUPT', 'hash-mismatch'],
+    ['NOSPACE', 'quota-exceeded'],
+  ])('is no fragment in a whole capnslog line about %s', (type, rule) => {
+    const line = capnslog(`etcdhttp: /health error due to memberID:12 alarm:${type} `);
+    const alarms = `memberID:12 alarm:${type}\n`;
+    expect(findingsOf({ 'etcd.log': line, 'alarms.txt': alarms })).toEqual([rule]);
+  });
+
+  it('does not hide the member that a whole line names', () => {
+    const { findings } = diagnoseText({
+      'a.log': capnslog('etcdserver: alarm NOSPACE raised by>'),
+      'b.log': capnslog('etcdserver: alarm NOSPACE raised by peer ff00ff00'),
+    });
+    expect(findings).toMatchObject([{ rule: 'quota-exceeded', member: 'ff00ff00' }]);
+  });
+
+  it('is read from a console line that wraps after its brace', () => {
+    const line =
+      `2026-09-14T07:00:00.000Z\twarn\tetcdserver/server.go:12\t${HEALTH}\t{\n` +
+      '"alarm": "memberID:9657275197934254821 alarm:NOSPACE "}\n';
+    expect(findingsOf(line)).toEqual(['quota-exceeded']);
+  });
+
   it('is not read from the key of a request', () => {
     const line =
       '2026-09-14 07:00:00.000000 W | etcdserver: read-only range request ' +
@@ -193,6 +219,7 @@ describe("a failed probe in capnslog's format", () => {
     'dial tcp 10.0.0.1:2380: connect: network is unreachable',
     'dial tcp 10.0.0.1:2380: i/o timeout',
     'dial tcp: lookup etcd-2 on 10.0.0.53:53: no such host',
+    'dial tcp: lookup etcd-2 on 10.0.0.53:53: server misbehaving',
   ])('is reported wherever "%s" is cut', (error) => {
     for (let end = 0; end < error.length; end++)
       for (const text of [error.slice(0, end), `${error.slice(0, end)}>`])
@@ -204,6 +231,7 @@ describe("a failed probe in capnslog's format", () => {
     'connect: permission denied',
     'connect: cannot assign requested address',
     'connect: protocol error',
+    'lookup etcd-2 on 10.0.0.53:53: lame referral',
     'lookup etcd-2 on 10.0.0.53:53: no answer from DNS server',
     'lookup etcd-2 on 10.0.0.53:53: dial udp 10.0.0.53:53: socket: too many open files',
   ])('is not taken for a cut one if it ends in "%s"', (error) => {

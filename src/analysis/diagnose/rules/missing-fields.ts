@@ -38,7 +38,7 @@ const CUT_POLLS: readonly LogMessage[] = [
   { pattern: /^health check for peer [0-9a-f]+ could not connect(?:.{0,7}|: dial.{0,7})$/ },
   {
     pattern:
-      /^health check for peer [0-9a-f]+ could not connect: dial tcp(?::| [\d.:a-f[\]]+)(?: connect:| getsockopt:)?(?:.{0,12}| (?:connection|no route|network is) [^()]*| lookup \S*(?: on \S+)?(?: .{0,18})?)$/,
+      /^health check for peer [0-9a-f]+ could not connect: dial tcp(?::| [\d.:a-f[\]]+)(?: connect:| getsockopt:)?(?:.{0,12}| (?:connection|no route|network is) [^()]*| lookup \S*(?: on \S+)?(?: (?:.{0,8}|no such.*|server m.*))?)$/,
   },
 ];
 

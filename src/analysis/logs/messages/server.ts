@@ -66,7 +66,8 @@ export const ALARM_RAISED: LogMessage = {
 
 /** etcdhttp/health.go (metrics.go before 3.5). It also shows alarms that are older than the log. */
 export const ALARM_ACTIVE: LogMessage = {
-  pattern: /\/health (?:false|error) due to /,
+  pattern:
+    /\/health (?:false|error) due to (?:.{0,80}alarm:(?<alarm>NOSPACE|(?<=error .{0,99})CORRUPT))?/,
   when: ({ message }) => !message.includes('key:'),
   fields: { alarm: 'alarm' },
   fragments: { alarm: alarmFragment },

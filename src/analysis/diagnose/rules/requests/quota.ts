@@ -46,13 +46,14 @@ function detect(facts: Facts): Detection[] {
   const rejected = facts.occurrences(REJECTED);
   const clues = [exceeded, raised, rejected, aboutSpace(ALARM_ACTIVE), facts.occurrences(REPORTED)];
   if (clues.every((lines) => lines.length === 0)) return [];
+  const first = raised.find((line) => !isAlarmFragment(line)) ?? raised[0];
   return [
     {
-      member: nameOfId(facts, raised[0]?.values['from']) ?? exceeded[0]?.member,
+      member: nameOfId(facts, first?.values['from']) ?? exceeded[0]?.member,
       values: {
         quota: firstValues([...exceeded, ...facts.occurrences(QUOTA_SETTING)])['quota'],
         count: rejected.length === 0 ? undefined : countOf(rejected),
-        raisedAt: clockTime(raised[0]),
+        raisedAt: clockTime(first),
         silentVersion: facts.members.find(
           ({ version }) => releaseOrder(version) >= releaseOrder('3.6'),
         )?.version,
