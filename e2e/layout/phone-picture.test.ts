@@ -84,8 +84,34 @@ for (const [locale, indexes] of [
       await tapOnScreen(send);
       await expectOnScreen(page.locator('.notice'));
       await expectOnScreen(send);
-      await page.locator('.what-happened').scrollIntoViewIfNeeded();
+      await tapOnScreen(page.locator('.notice button').last());
       await expectOnScreen(page.locator('.what-happened'));
+    });
+
+    test('scrolling the panel leaves its tabs in place', async ({ page }) => {
+      await page.setViewportSize(SIDEWAYS);
+      await open(page, [], 3_000);
+      const tabs = page.locator('.side-panel > .tabs');
+      const before = await tabs.boundingBox();
+      for (const tab of ['client', 'terminal']) {
+        await tapOnScreen(page.locator(`[data-tab="${tab}"]`));
+        // A swipe continues in the column when the panel reaches its end.
+        await page.locator('.side').evaluate((column) => column.scrollBy(0, 100));
+        expect(await tabs.boundingBox()).toEqual(before);
+      }
+    });
+
+    test('a long notice leaves the form whole', async ({ page }) => {
+      await page.setViewportSize({ width: 844, height: 390 });
+      await open(page, [], 3_000);
+      await tapOnScreen(page.locator('.request-form [type="submit"]'));
+      await page.locator('.notice > :first-child').evaluate((text) => (text.style.height = '9em'));
+      await expectOnScreen(page.locator('.request-form'));
+      await page.setViewportSize({ width: 667, height: 320 });
+      await expectOnScreen(page.locator('.request-form'));
+      await page.setViewportSize({ width: 844, height: 390 });
+      await page.locator('.introduction > button').tap();
+      await expectOnScreen(page.locator('.request-form'));
     });
 
     test('the tabs stay in place when the terminal takes the room of the caption', async ({
