@@ -35,9 +35,9 @@ const VIEWS = [
 
 /** Returns a link to a run paused after three writes. */
 function pausedRunLink(nodes: number): string {
-  const commands = [1, 2, 3].map((at) =>
-    etcdctlAt(at * 500_000, 'put', `/registry/pods/default/web-${at}`, 'running'),
-  );
+  // After Undo, the caption may quote the second write. On a phone, a long key would enlarge it.
+  const keys = ['/registry/pods/default/web-1', 'web-2', '/registry/pods/default/web-3'];
+  const commands = keys.map((key, at) => etcdctlAt((at + 1) * 500_000, 'put', key, 'running'));
   return pausedLink(
     { ...newRunSpec(7, { ...defaultRunOptions(), nodes }), commands },
     3_000_000,
