@@ -4,6 +4,7 @@ import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import type { Detection, Rule } from '#analysis/diagnose/rules/rule.ts';
 import { readStatus } from '#analysis/diagnose/status/read-status.ts';
 import type { Cause } from '#analysis/findings/cause.ts';
+import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
 
 const FACTS: Facts = {
   occurrences: () => [],
@@ -103,4 +104,36 @@ it.each<[string, Rule[], string[]]>([
   expect(findings.map(({ role, cause }) => (role === 'cause' ? cause : `> ${cause}`))).toEqual(
     expected,
   );
+});
+
+/** A stub of the line that ends a problem, with only the fields that `applyRules` reads. */
+const endAt = (minute: number) => ({
+  end: { file: 0, line: minute + 1, time: minute * 60_000, text: '', count: 1 } as Occurrence,
+});
+
+it.each<[string, Rule[], object]>([
+  [
+    'ends a problem with its last episode',
+    [found('network', 'a', 1, endAt(2)), found('network', 'a', 5, endAt(6))],
+    { isOver: true, values: { episodes: 2, lastFrom: '00:05:00 UTC', overAt: '00:06:00 UTC' } },
+  ],
+  [
+    'keeps a problem open if it has come back',
+    [found('network', 'a', 1, endAt(2)), found('network', 'a', 5, { isCertain: false })],
+    { isCertain: false, values: { episodes: 2, lastFrom: '00:05:00 UTC' } },
+  ],
+  [
+    'does not count two reports of one episode',
+    [found('network', 'a', 1, endAt(4)), found('network', 'a', 2, endAt(5))],
+    { values: expect.not.objectContaining({ episodes: 2 }) },
+  ],
+  [
+    'does not reopen a problem for a weaker report without a later sign',
+    [found('network', 'a', 1, endAt(4)), found('network', 'a', 2, { isCertain: false })].map(
+      (rule) => ({ ...rule, messages: [{ pattern: /log/ }] }),
+    ),
+    { isOver: true, isCertain: true },
+  ],
+])('%s', (_, rules, expected) => {
+  expect(applyRules(rules, FACTS)).toMatchObject([expected]);
 });

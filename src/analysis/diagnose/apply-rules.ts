@@ -1,6 +1,6 @@
 /** Applies the rules, and orders the findings from root cause to consequences. */
 
-import { endOf } from '#analysis/diagnose/endings.ts';
+import { endOf, follows } from '#analysis/diagnose/endings.ts';
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember } from '#analysis/diagnose/facts/find-member.ts';
 import { isAfter, loggedBy } from '#analysis/diagnose/facts/starts.ts';
@@ -11,8 +11,11 @@ import {
   outweighs,
   mayAccountFor,
   rankFindings,
+  withInheritedEnds,
   type Candidate,
+  type RankedCandidate,
 } from '#analysis/diagnose/rank-findings.ts';
+import { combinedEpisodes, recurrenceValues } from '#analysis/diagnose/recurrence.ts';
 import { clientFiles, detectSetup, logSources } from '#analysis/diagnose/repair/detect-setup.ts';
 import { judgeHistory } from '#analysis/diagnose/repair/judge-history.ts';
 import { proveTargets } from '#analysis/diagnose/repair/prove-targets.ts';
@@ -127,38 +130,84 @@ function replace(all: readonly Candidate[], reasons: Replaced['why'][], facts: F
 function isSameProblem(a: Candidate, b: Candidate): boolean {
   const { cause } = a.rule;
   if (cause !== b.rule.cause || VARIED.has(cause)) return false;
-  if ((a.end === undefined) !== (b.end === undefined)) return false;
   // Each fatal conflict has its own repair.
   if (cause === 'membership-conflict' && a.errors !== undefined && b.errors !== undefined)
     return false;
   return a.member === b.member || CLUSTER_WIDE.has(cause);
 }
 
+const doubtOf = ({ isCertain, isMinor = false, isFragmentary = false }: Candidate): number =>
+  4 * Number(isMinor) + 2 * Number(isFragmentary) + Number(isCertain === false);
+
+/** Returns whether both findings have ended, and one has a sign after the end of the other. */
+const endsLater = (one: Candidate, { end }: Candidate): boolean =>
+  one.end !== undefined && end !== undefined && isAfter(one.end, end) && !follows(one)(end);
+
+/** Adds the evidence and the episodes of a different report of the same problem. */
+function absorb<T extends Candidate>(kept: T, one: Candidate, limit = EVIDENCE_MAX): T {
+  const added = one.evidence.filter(
+    ({ file, line }) => !kept.evidence.some((own) => own.file === file && own.line === line),
+  );
+  const room = Math.max(0, limit - kept.evidence.length);
+  return {
+    ...kept,
+    replaces: [kept, one].flatMap(({ replaces = [] }) => replaces),
+    evidence: [...kept.evidence, ...added.slice(0, room)],
+    episodes: combinedEpisodes(kept, one),
+  };
+}
+
 /** Keeps the most certain and specific report of each problem, with the others' evidence. */
 function mergeDuplicates(candidates: readonly Candidate[]): Candidate[] {
-  const doubtOf = ({ isCertain, isMinor = false, isFragmentary = false }: Candidate): number =>
-    4 * Number(isMinor) + 2 * Number(isFragmentary) + Number(isCertain === false);
   const merged: Candidate[] = [];
   for (const one of candidates.toSorted((a, b) => doubtOf(a) - doubtOf(b))) {
-    const index = merged.findIndex((other) => isSameProblem(one, other));
+    const index = merged.findIndex(
+      (other) => isSameProblem(one, other) && (one.end === undefined) === (other.end === undefined),
+    );
     const kept = merged[index];
     if (kept === undefined) {
       merged.push(one);
       continue;
     }
-    const added = one.evidence.filter(
-      ({ file, line }) => !kept.evidence.some((own) => own.file === file && own.line === line),
-    );
-    const room = Math.max(0, EVIDENCE_MAX - kept.evidence.length);
     merged[index] = {
-      ...kept,
-      replaces: [kept, one].flatMap(({ replaces = [] }) => replaces),
+      ...absorb(kept, one),
+      ...(endsLater(one, kept) && { end: one.end, until: one.until }),
       isClientOnly: kept.isClientOnly === true && one.isClientOnly === true,
       restsOnWarnings: kept.restsOnWarnings && (one.restsOnWarnings || one.isCertain === false),
-      evidence: [...kept.evidence, ...added.slice(0, room)],
     };
   }
   return merged;
+}
+
+/** Ranks the findings. One that has ended becomes part of a later one about the same problem. */
+function rankWithRelapses(found: readonly Candidate[]): RankedCandidate[] {
+  const all = withInheritedEnds(found);
+  const open = all.filter(({ end }) => end === undefined);
+  const ended = all
+    .filter(({ end }) => end !== undefined)
+    .toSorted((a, b) => Number(endsLater(b, a)) - Number(endsLater(a, b)));
+  const hosts = new Map<Candidate, Candidate>();
+  for (const [at, over] of ended.entries()) {
+    const later = [...open, ...ended.slice(0, at).filter((one) => endsLater(one, over))].filter(
+      (one) => !hosts.has(one) && isSameProblem(one, over),
+    );
+    // A weaker report without a later sign is about the episode that has ended.
+    const isEcho = (one: Candidate): boolean =>
+      !one.end &&
+      doubtOf(one) > doubtOf(over) &&
+      !outlasts(one, over) &&
+      ![...hosts.values()].includes(one);
+    const host = later.find((one) => !isEcho(one));
+    if (host !== undefined) hosts.set(over, host);
+    else for (const one of later) hosts.set(one, over);
+  }
+  // Ranking comes first, because old evidence would hide the cause of the latest episode.
+  return rankFindings(all.filter((one) => !hosts.has(one))).map((ranked) =>
+    [...hosts]
+      .filter(([, host]) => host.evidence === ranked.evidence)
+      // Every fatal line stays quoted.
+      .reduce((kept, [one]) => absorb(kept, one, one.errors && Infinity), ranked),
+  );
 }
 
 /** Returns the findings of the first last resort that has any, unless there are better ones. */
@@ -191,7 +240,8 @@ function findProblems(rules: readonly Rule[], facts: Facts): Candidate[] {
 }
 
 /** Returns a finding's own values. The time of its end replaces the notes about later starts. */
-function ownValues({ values, end }: Candidate): Values {
+function ownValues(found: Candidate): Values {
+  const { values, end } = found;
   const ending = end && {
     overAt: clockTime(end),
     overLine: end.time === undefined ? end.line : undefined,
@@ -199,12 +249,14 @@ function ownValues({ values, end }: Candidate): Values {
     emptyLine: undefined,
   };
   return Object.fromEntries(
-    Object.entries({ ...values, ...ending }).filter(([, value]) => value !== undefined),
+    Object.entries({ ...values, ...recurrenceValues(found), ...ending }).filter(
+      ([, value]) => value !== undefined,
+    ),
   );
 }
 
 export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
-  const ranked = rankFindings(findProblems(rules, facts));
+  const ranked = rankWithRelapses(findProblems(rules, facts));
   const current = ranked.filter(({ end }) => end === undefined);
   const setup = detectSetup(facts, current);
   const behind = current.filter(({ rule }) => rule.id === 'db-behind-snapshot');

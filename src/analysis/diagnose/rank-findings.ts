@@ -2,6 +2,7 @@
 
 import { follows } from '#analysis/diagnose/endings.ts';
 import { earliest, latest } from '#analysis/diagnose/facts/starts.ts';
+import { LOGGING_DELAY } from '#analysis/diagnose/recurrence.ts';
 import type { Detection, Rule } from '#analysis/diagnose/rules/rule.ts';
 import { CAUSES, UNUSABLE_DATA, type Cause } from '#analysis/findings/cause.ts';
 import type { Finding } from '#analysis/findings/diagnosis.ts';
@@ -66,9 +67,6 @@ const NUISANCES: readonly Cause[] = [
 
 /** Findings that are more than this many milliseconds apart are unrelated. */
 const SAME_PERIOD = 10 * 60_000;
-
-/** etcd's prober may take this many milliseconds to report a problem. */
-const LOGGING_DELAY = 35_000;
 
 const timesOf = ({ evidence }: Candidate): number[] => evidence.flatMap(({ time }) => time ?? []);
 
@@ -195,7 +193,7 @@ export interface RankedCandidate extends Candidate {
 }
 
 /** Ends each consequence together with the last of its origins, except for damage. */
-function withInheritedEnds(candidates: readonly Candidate[]): readonly Candidate[] {
+export function withInheritedEnds(candidates: readonly Candidate[]): readonly Candidate[] {
   const next = candidates.map((one) => {
     if (one.end !== undefined || UNUSABLE_DATA.includes(one.rule.cause)) return one;
     const origins = candidates.filter((other) => explains(other, one));
@@ -228,8 +226,7 @@ function rankByCause(candidates: readonly Candidate[]): RankedCandidate[] {
 }
 
 /** Ranks the current problems before those that are over. */
-export function rankFindings(candidates: readonly Candidate[]): RankedCandidate[] {
-  const all = withInheritedEnds(candidates);
+export function rankFindings(all: readonly Candidate[]): RankedCandidate[] {
   const [current, over] = [true, false].map((isCurrent) =>
     all.filter(({ end }) => (end === undefined) === isCurrent),
   );

@@ -102,6 +102,12 @@ export interface AdviceCatalog {
     AreaText<'membership'> &
     AreaText<'status'> &
     AreaText<'config'>;
+  readonly recurrence: {
+    /** Says how often a problem occurred, unless the rule has its own sentence with `episodes`. */
+    readonly count: string;
+    /** Says when it last occurred. The first sentence that has its values is used. */
+    readonly last: readonly string[];
+  };
   /** Sentences that say when a problem ended, for every rule. */
   readonly endings: readonly string[];
   readonly sharedSteps: Readonly<Record<SharedStepId, string>>;

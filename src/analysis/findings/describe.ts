@@ -208,6 +208,11 @@ export function describeFinding(finding: Finding, catalog: AdviceCatalog): Descr
   const advice = assertDefined(ownValue<RuleText>(catalog.rules, rule), `advice for rule ${rule}`);
   const values: Values = { member: finding.member, ...finding.values };
   const usable = (template: string): boolean => canFill(template, values);
+  const hasOwnCount = advice.what.some((one) => placeholdersIn(one).includes('episodes'));
+  const recurrence = [
+    ...(hasOwnCount ? [] : [catalog.recurrence.count]),
+    ...catalog.recurrence.last.filter(usable).slice(0, 1),
+  ];
   const plans = planProcedures(procedures, finding);
   const hasOthersChecked =
     finding.setup.isOnlyMember || plans.some(({ id }) => id === 'replace-member');
@@ -225,7 +230,7 @@ export function describeFinding(finding: Finding, catalog: AdviceCatalog): Descr
   return {
     isOver,
     title: fill(assertDefined(advice.title.find(usable), `title of ${rule}`), values),
-    what: [...advice.what, ...(isOver ? ending : [])]
+    what: [...advice.what, ...recurrence, ...(isOver ? ending : [])]
       .filter(usable)
       .map((sentence) => fill(sentence, values)),
     doubt: doubt === undefined ? undefined : fill(doubt, values),

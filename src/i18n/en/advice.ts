@@ -30,6 +30,14 @@ export const englishAdvice = defineNamespace<AdviceCatalog>('advice', {
     ...status,
     ...config,
   },
+  recurrence: {
+    count: 'This happened {episodes} times.',
+    last: [
+      'The last episode began at {lastFrom} and ended at {lastTo}.',
+      'The last episode began at {lastFrom}.',
+      'The last episode ended at {lastTo}.',
+    ],
+  },
   endings,
   sharedSteps,
   procedures,

@@ -29,6 +29,14 @@ export const messages: AdviceCatalog = {
     ...status,
     ...config,
   },
+  recurrence: {
+    count: '这种情况发生了 {episodes} 次。',
+    last: [
+      '最近一次始于 {lastFrom}，止于 {lastTo}。',
+      '最近一次始于 {lastFrom}。',
+      '最近一次止于 {lastTo}。',
+    ],
+  },
   endings,
   sharedSteps,
   procedures,

@@ -32,6 +32,12 @@ export const unreachableBesides =
   ({ member, values, end }: Detection) =>
     values?.['silentMember'] !== undefined && end === undefined && !members.includes(member);
 
+/** One occurrence of a problem. A side is missing if the logs do not show it. */
+export interface Episode {
+  readonly from?: Evidence | undefined;
+  readonly to?: Evidence | undefined;
+}
+
 export interface Detection {
   readonly member: string | undefined;
   readonly evidence: readonly Evidence[];
@@ -54,6 +60,11 @@ export interface Detection {
   readonly errors?: readonly Occurrence[];
   /** The line that shows that the problem is over. If it is missing, the rule's `proof` applies. */
   readonly end?: Occurrence | undefined;
+  /**
+   * Each time that the problem occurred, oldest first. If there are several, the text says how many
+   * and when the last one was, and `end` and `until` must be those of the last one.
+   */
+  readonly episodes?: readonly Episode[] | undefined;
   /** Whether it affects so little that it should follow the other certain findings. */
   readonly isMinor?: boolean;
   /** Whether it rests on fragments alone, so that any other report of the problem says more. */

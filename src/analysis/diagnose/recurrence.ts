@@ -1,0 +1,65 @@
+/** Counts the episodes of a problem that comes back. */
+
+import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
+import type { Detection, Episode, Rule } from '#analysis/diagnose/rules/rule.ts';
+import { earliest, latest } from '#analysis/diagnose/facts/starts.ts';
+import type { Values } from '#analysis/findings/diagnosis.ts';
+
+type Report = Detection & { readonly rule: Rule };
+
+/** etcd's prober may take this many milliseconds to report a problem. */
+export const LOGGING_DELAY = 35_000;
+
+const startOf = ({ from, to }: Episode): number => (from ?? to)?.time ?? NaN;
+
+const isTimed = (one: Episode): boolean => !Number.isNaN(startOf(one));
+
+/** Sorts episodes, and joins those that are at most `slackMillis` apart. Each needs a time. */
+export function joinEpisodes(episodes: readonly Episode[], slackMillis = 0): Episode[] {
+  const joined: Episode[] = [];
+  for (const one of episodes.filter(isTimed).toSorted((a, b) => startOf(a) - startOf(b))) {
+    const last = joined.at(-1);
+    if (last === undefined || startOf(one) > (last.to?.time ?? startOf(last)) + slackMillis)
+      joined.push(one);
+    else
+      joined[joined.length - 1] = {
+        from: last.from ?? one.from,
+        to: last.to && one.to && latest([last.to, one.to]),
+      };
+  }
+  return joined;
+}
+
+/** Returns a report's episodes. Unless it lists them, it is about a single one. */
+function episodesIn({ episodes, evidence, errors = [], end }: Detection): readonly Episode[] {
+  const from = earliest([...evidence, ...errors].filter(({ time }) => time !== undefined));
+  const last: Episode = episodes?.at(-1) ?? { from };
+  return [...(episodes ?? []).slice(0, -1), { ...last, to: last.to ?? end }];
+}
+
+/** Returns the episodes of two reports of one problem. */
+export function combinedEpisodes(kept: Report, other: Report): readonly Episode[] | undefined {
+  const [own, others] = [episodesIn(kept), episodesIn(other)];
+  const isSameRule = kept.rule === other.rule;
+  // A different fatal error is not a repetition.
+  if (![...own, ...others].every(isTimed) || (!isSameRule && (kept.errors ?? other.errors)))
+    return kept.episodes;
+  const [from, to] = [startOf(own[0] ?? {}), own.at(-1)?.to?.time ?? Infinity];
+  if (isSameRule && (to < Infinity || others.at(-1)?.to)) return joinEpisodes([...own, ...others]);
+  // Different rules see the same episode at different times.
+  const before = others.filter((one) => (one.to?.time ?? Infinity) + LOGGING_DELAY < from);
+  const after = others.filter((one) => startOf(one) > to + LOGGING_DELAY);
+  return [...before, ...own, ...after];
+}
+
+/** Returns the values of the sentences about a problem that occurred more than once. */
+export function recurrenceValues({ episodes = [], end }: Detection): Values {
+  const last = episodes.at(-1);
+  if (last === undefined || episodes.length === 1) return {};
+  return {
+    episodes: episodes.length,
+    lastFrom: clockTime(last.from),
+    // The end of a resolved problem has its own sentence.
+    lastTo: end === undefined ? clockTime(last.to) : undefined,
+  };
+}
