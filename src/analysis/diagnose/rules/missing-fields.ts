@@ -13,12 +13,13 @@ import {
 } from '#analysis/diagnose/rules/peers/messages.ts';
 import { SECOND } from '#analysis/diagnose/rules/performance/timing.ts';
 import { QUOTA_EXCEEDED } from '#analysis/diagnose/rules/requests/quota.ts';
+import { oldestFirst } from '#analysis/diagnose/rules/recurring.ts';
 import { quoteKinds, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import { field } from '#analysis/logs/fields.ts';
 import { BUFFER_FULL, PEER_ACTIVE, PROBE_FAILED } from '#analysis/logs/messages/links.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { findNetworkError } from '#analysis/logs/messages/network-error.ts';
-import { ALARM_RAISED, alarmOf, ALARMS } from '#analysis/logs/messages/server.ts';
+import { ALARM_DISARMED, ALARM_RAISED, alarmOf, ALARMS } from '#analysis/logs/messages/server.ts';
 import { groupBy } from '#base/group-by.ts';
 
 /** Failures that recur every few seconds while they last. Their fields name the peer. */
@@ -113,16 +114,46 @@ function linkFailures(facts: Facts): Occurrence[] {
   });
 }
 
-/** Returns the alarms of unknown type, except one that a full quota has only just requested. */
+/** Returns whether each line is between a NOSPACE alarm and its disarming, with no other alarm. */
+function isEnclosed(lines: readonly Occurrence[], changes: readonly Occurrence[]): boolean {
+  const isChange = new Set(changes);
+  let [isActive, isPending] = [false, false];
+  for (const one of oldestFirst([...changes, ...lines])) {
+    if (!isChange.has(one)) {
+      if (!isActive) return false;
+      isPending = true;
+    } else if (alarmOf(one) !== 'NOSPACE') return false;
+    else if (ALARM_RAISED.pattern.test(one.text)) isActive = true;
+    else [isActive, isPending] = [false, false];
+  }
+  return !isPending;
+}
+
+/** Returns whether the lines only repeat NOSPACE alarms that have been disarmed. */
+function isDisarmedQuota(facts: Facts, lines: readonly Occurrence[]): boolean {
+  if (lines.some(({ text }) => ALARM_RAISED.pattern.test(text))) return false;
+  const all = facts.occurrences(ALARMS, ALARM_DISARMED);
+  if (all.some((one) => alarmOf(one) === 'CORRUPT')) return false;
+  const changes = facts.occurrences(ALARM_RAISED, ALARM_DISARMED);
+  const byMember = groupBy(changes, ({ member }) => member);
+  // Each member applies a change at its own time. Only times can order the lines of two members.
+  return [...groupBy(lines, ({ member }) => member)].every(([member, own]) => {
+    const isTimed = [...own, ...changes].every(({ time }) => time !== undefined);
+    return isEnclosed(own, byMember.get(member) ?? (isTimed ? changes : []));
+  });
+}
+
+/** Returns the alarms of unknown type, except those that a full quota accounts for. */
 function unknownAlarms(facts: Facts): Occurrence[] {
   const requests = facts.occurrences(QUOTA_EXCEEDED);
   const isRequested = ({ text, time = NaN }: Occurrence): boolean =>
     ALARM_RAISED.pattern.test(text) &&
     requests.some((request) => Math.abs(time - (request.time ?? NaN)) < SECOND);
-  return facts
+  const lines = facts
     .occurrences(ALARMS)
     .filter(({ text, values }) => /alarm|memberID/.test(text) && values['alarm'] === undefined)
     .filter((one) => alarmOf(one) === undefined && !isRequested(one));
+  return isDisarmedQuota(facts, lines) ? [] : lines;
 }
 
 /** As a symptom, the finding neither replaces another nor changes its certainty. */
@@ -142,7 +173,7 @@ export const MISSING_FIELD_RULES: readonly Rule[] = [
   {
     id: 'alarm-fields-missing',
     cause: 'unknown-alarm',
-    messages: [ALARMS, QUOTA_EXCEEDED],
+    messages: [ALARMS, ALARM_DISARMED, QUOTA_EXCEEDED],
     // A full quota must not replace it, because that could hide corruption.
     rivals: { why: 'same-period', causes: ['data-inconsistent'] },
     // Disarming a CORRUPT alarm repairs nothing.

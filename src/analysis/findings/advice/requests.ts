@@ -11,6 +11,14 @@ export const REQUESTS_STEPS = {
     fix: ['raiseQuota', 'autoCompact'],
     procedures: ['reclaim-space'],
   },
+  'quota-raised': {
+    check: [
+      { id: 'listAlarms', command: 'etcdctl --endpoints={endpoints} alarm list' },
+      { id: 'compareSizes', command: 'etcdctl --endpoints={endpoints} endpoint status -w json' },
+    ],
+    fix: ['disarmAlarm', 'autoCompact'],
+    procedures: ['reclaim-space'],
+  },
   'alarm-fields-missing': {
     check: [{ id: 'listAlarms', command: 'etcdctl --endpoints={endpoints} alarm list' }],
     fix: [],

@@ -14,6 +14,16 @@ const SLOW_DOUBT =
   'A slow disk, a lack of CPU and a slow network all look like this. The logs of all members ' +
   'from the same minutes and the output of `/metrics` would settle it.';
 
+const ALARM_HISTORY = [
+  'The NOSPACE alarm was raised at {raisedAt}.',
+  'The alarm came back after it was disarmed, and was active {episodes} times in all.',
+];
+
+const ALARM_STEPS = {
+  listAlarms: 'See whether the alarm is still active.',
+  compareSizes: 'Read the current `revision`, and compare `dbSize` with `dbSizeInUse`.',
+};
+
 export const requests: AreaText<'requests'> = {
   'quota-exceeded': {
     title: [
@@ -22,14 +32,34 @@ export const requests: AreaText<'requests'> = {
     ],
     what: [
       'The quota is {quota}, regardless of the free disk space.',
-      'The NOSPACE alarm was raised at {raisedAt}.',
+      'The quota was {oldQuota} when the database exceeded it.',
+      'Some members have restarted with a quota of {higherQuota}, but every member needs it.',
+      'The input shows no higher quota for {membersBehind}.',
+      'A member restarted at {hiddenSince}, and the log does not show its quota since then.',
+      ...ALARM_HISTORY,
       'Until the alarm is disarmed, the whole cluster rejects new data, even after a restart.',
       'It was disarmed at {overAt}, but it will return if the database keeps growing.',
       'etcd {silentVersion} does not log when an alarm is disarmed, so it may no longer be active.',
     ],
+    steps: ALARM_STEPS,
+  },
+  'quota-raised': {
+    title: [
+      'The NOSPACE alarm may still need to be disarmed, which etcd {silentVersion} does not log.',
+      'The NOSPACE alarm must still be disarmed, although the quota has been raised.',
+    ],
+    what: [
+      'Until the alarm is disarmed, the whole cluster rejects new data, even after a restart.',
+      'The quota is now {quota}.',
+      'It was {oldQuota} when the database exceeded it.',
+      ...ALARM_HISTORY,
+    ],
     steps: {
-      listAlarms: 'See whether the alarm is still active.',
-      compareSizes: 'Read the current `revision`, and compare `dbSize` with `dbSizeInUse`.',
+      ...ALARM_STEPS,
+      disarmAlarm:
+        'Make sure that every member runs with the new quota, and then disarm the alarm. That ' +
+        'clears every alarm, so if one is CORRUPT, repair the data first. If the databases are ' +
+        'well below the new quota, you do not need to compact or defragment them.',
     },
   },
   'alarm-fields-missing': {

@@ -13,19 +13,48 @@ const SLOW_DOUBT =
   '磁盘慢、CPU 不足和网络慢都会造成这种现象。' +
   '提供所有成员同一时段的日志和 `/metrics` 输出即可确定。';
 
+const ALARM_HISTORY = [
+  'NOSPACE 告警在 {raisedAt} 触发。',
+  '告警解除后又再次触发，一共出现了 {episodes} 次。',
+];
+
+const ALARM_STEPS = {
+  listAlarms: '查看告警是否仍然存在。',
+  compareSizes: '读取当前的 `revision`，并比较 `dbSize` 和 `dbSizeInUse`。',
+};
+
 export const requests: AreaText<'requests'> = {
   'quota-exceeded': {
     title: ['{member} 的数据库超出了空间配额。', '数据库超出了空间配额。'],
     what: [
       '配额为 {quota}，与磁盘的剩余空间无关。',
-      'NOSPACE 告警在 {raisedAt} 触发。',
+      '数据库超出配额时，配额为 {oldQuota}。',
+      '部分成员已使用 {higherQuota} 的配额重启，但每个成员都需要这个配额。',
+      '输入中没有显示 {membersBehind} 的配额已调大。',
+      '有成员在 {hiddenSince} 重启，日志没有显示它此后的配额。',
+      ...ALARM_HISTORY,
       '告警解除之前，整个集群都会拒绝写入新数据，重启也无济于事。',
       '告警已在 {overAt} 解除，但如果数据库继续增长，还会再次触发。',
       'etcd {silentVersion} 解除告警时不会记录日志，因此告警可能已经解除。',
     ],
+    steps: ALARM_STEPS,
+  },
+  'quota-raised': {
+    title: [
+      'NOSPACE 告警可能仍需解除，etcd {silentVersion} 解除告警时不会记录日志。',
+      '配额已经调大，但 NOSPACE 告警仍需解除。',
+    ],
+    what: [
+      '告警解除之前，整个集群都会拒绝写入新数据，重启也无济于事。',
+      '现在的配额为 {quota}。',
+      '数据库超出配额时，配额为 {oldQuota}。',
+      ...ALARM_HISTORY,
+    ],
     steps: {
-      listAlarms: '查看告警是否仍然存在。',
-      compareSizes: '读取当前的 `revision`，并比较 `dbSize` 和 `dbSizeInUse`。',
+      ...ALARM_STEPS,
+      disarmAlarm:
+        '确认每个成员都已使用新的配额，然后解除告警。这会清除所有告警，因此如果有 CORRUPT 告警，请先修复数据。' +
+        '如果各数据库远小于新的配额，则无需压缩或碎片整理。',
     },
   },
   'alarm-fields-missing': {
