@@ -535,10 +535,14 @@ export const peers: AreaText<'peers'> = {
     },
   },
   'member-campaigning': {
-    title: titles('{member} keeps requesting votes, and does not seem to hear the leader.'),
+    title: titles(
+      '{member} kept requesting votes until {stoppedAt}, and did not seem to hear the leader.',
+      '{member} keeps requesting votes, and does not seem to hear the leader.',
+    ),
     what: [
       'It started several elections in a row. Another member ignored its requests, because that ' +
         'member still had a leader.',
+      'The first of these requests was logged at {firstAt}, and the last at {lastAt}.',
     ],
     doubt:
       'The leader’s messages to it may be lost or delayed, or it may be overloaded or have just ' +

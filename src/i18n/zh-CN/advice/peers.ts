@@ -400,8 +400,14 @@ export const peers: AreaText<'peers'> = {
     },
   },
   'member-campaigning': {
-    title: titles('{member} 不断请求投票，似乎收不到领导者的消息。'),
-    what: ['它连续发起了多次选举。另一个成员仍有领导者，因此忽略了它的请求。'],
+    title: titles(
+      '{member} 在 {stoppedAt} 之前不断请求投票，当时似乎收不到领导者的消息。',
+      '{member} 不断请求投票，似乎收不到领导者的消息。',
+    ),
+    what: [
+      '它连续发起了多次选举。另一个成员仍有领导者，因此忽略了它的请求。',
+      '这些请求最早记录于 {firstAt}，最晚记录于 {lastAt}。',
+    ],
     doubt:
       '领导者发给它的消息可能丢失或延迟，它也可能过载或刚刚重启。查看它自己和领导者的日志即可确定。',
   },
