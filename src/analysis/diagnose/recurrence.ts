@@ -59,6 +59,7 @@ export function recurrenceValues({ episodes = [], end }: Detection): Values {
   return {
     episodes: episodes.length,
     lastFrom: clockTime(last.from),
+    lastLine: last.from?.time === undefined ? last.from?.line : undefined,
     // The end of a resolved problem has its own sentence.
     lastTo: end === undefined ? clockTime(last.to) : undefined,
   };

@@ -102,10 +102,11 @@ export interface AdviceCatalog {
     AreaText<'membership'> &
     AreaText<'status'> &
     AreaText<'config'>;
+  /** Of each list, the first sentence that has its values is used. */
   readonly recurrence: {
     /** Says how often a problem occurred, unless the rule has its own sentence with `episodes`. */
-    readonly count: string;
-    /** Says when it last occurred. The first sentence that has its values is used. */
+    readonly count: readonly string[];
+    /** Says when it last occurred. */
     readonly last: readonly string[];
   };
   /** Sentences that say when a problem ended, for every rule. */

@@ -209,10 +209,9 @@ export function describeFinding(finding: Finding, catalog: AdviceCatalog): Descr
   const values: Values = { member: finding.member, ...finding.values };
   const usable = (template: string): boolean => canFill(template, values);
   const hasOwnCount = advice.what.some((one) => placeholdersIn(one).includes('episodes'));
-  const recurrence = [
-    ...(hasOwnCount ? [] : [catalog.recurrence.count]),
-    ...catalog.recurrence.last.filter(usable).slice(0, 1),
-  ];
+  const recurrence = [hasOwnCount ? [] : catalog.recurrence.count, catalog.recurrence.last].flatMap(
+    (sentences) => sentences.find(usable) ?? [],
+  );
   const plans = planProcedures(procedures, finding);
   const hasOthersChecked =
     finding.setup.isOnlyMember || plans.some(({ id }) => id === 'replace-member');

@@ -31,11 +31,12 @@ export const englishAdvice = defineNamespace<AdviceCatalog>('advice', {
     ...config,
   },
   recurrence: {
-    count: 'This happened {episodes} times.',
+    count: ['This happened at least {episodesAtLeast} times.', 'This happened {episodes} times.'],
     last: [
       'The last episode began at {lastFrom} and ended at {lastTo}.',
       'The last episode began at {lastFrom}.',
       'The last episode ended at {lastTo}.',
+      'The last episode began in line {lastLine}.',
     ],
   },
   endings,

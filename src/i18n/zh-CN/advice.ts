@@ -30,11 +30,12 @@ export const messages: AdviceCatalog = {
     ...config,
   },
   recurrence: {
-    count: '这种情况发生了 {episodes} 次。',
+    count: ['这种情况至少发生了 {episodesAtLeast} 次。', '这种情况发生了 {episodes} 次。'],
     last: [
       '最近一次始于 {lastFrom}，止于 {lastTo}。',
       '最近一次始于 {lastFrom}。',
       '最近一次止于 {lastTo}。',
+      '最近一次始于第 {lastLine} 行。',
     ],
   },
   endings,

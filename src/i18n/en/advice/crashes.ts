@@ -51,6 +51,7 @@ export const crashes: AreaText<'crashes'> = {
     title: titles('{member} keeps being stopped from outside.'),
     what: [
       'The log shows {count|stop|stops} by a signal after a successful start.',
+      'The last stop was at {lastStop}.',
       'It ran for at most {longest} before a signal.',
       'In Kubernetes, the kubelet does this when a probe fails or when it recreates the pod’s ' +
         'sandbox.',

@@ -4,6 +4,8 @@ import type { AreaText } from '#analysis/findings/advice.ts';
 
 const LOST_AT = 'It stepped down as the leader at {lostAt}.';
 
+const EPISODES = 'The warnings came in {episodes} separate episodes.';
+
 const CLOCK_EFFECT =
   'Raft does not depend on synchronized clocks, but certificate checks, JWT expiry and log ' +
   'timestamps do.';
@@ -25,6 +27,7 @@ export const performance: AreaText<'performance'> = {
       'The longest write took {worst}; etcd needs about 10 ms.',
       'While the member was the leader, its heartbeats were up to {late} late.',
       LOST_AT,
+      EPISODES,
     ],
   },
   'disk-slow-blocked': {
@@ -46,6 +49,7 @@ export const performance: AreaText<'performance'> = {
       'Its heartbeats were late {count|time|times}, by up to {worst}.',
       'A leader cannot send heartbeats while it waits for a write to the WAL.',
       LOST_AT,
+      EPISODES,
     ],
     doubt:
       'A lack of CPU has the same effect, and etcd logs a slow write only if it takes more than ' +
@@ -63,7 +67,6 @@ export const performance: AreaText<'performance'> = {
       'etcd blames the disk for any late heartbeat, but the log points to a pause of the whole ' +
         'process.',
       'The kernel reports that the machine stalled for {machinePause}.',
-      'This happened {count} times.',
       LOST_AT,
     ],
     doubt:
@@ -120,6 +123,7 @@ export const performance: AreaText<'performance'> = {
       'It measured a difference of up to {drift} against several peers; etcd warns above one ' +
         'second.',
       CLOCK_EFFECT,
+      EPISODES,
     ],
     doubt: CLOCK_DOUBT,
   },
@@ -129,7 +133,11 @@ export const performance: AreaText<'performance'> = {
       'The clock of {member} is {drift} behind.',
       'The clocks of the members differ.',
     ],
-    what: ['etcd reported a difference of more than one second {count|time|times}.', CLOCK_EFFECT],
+    what: [
+      'etcd reported a difference of more than one second {count|time|times}.',
+      CLOCK_EFFECT,
+      EPISODES,
+    ],
     doubt: CLOCK_DOUBT,
   },
 };

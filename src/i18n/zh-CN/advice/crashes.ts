@@ -47,6 +47,7 @@ export const crashes: AreaText<'crashes'> = {
     title: titles('{member} 反复被外部停止。'),
     what: [
       '日志显示它在成功启动后被信号停止了 {count} 次。',
+      '最近一次停止发生在 {lastStop}。',
       '收到信号前，它最长运行了 {longest}。',
       '在 Kubernetes 中，kubelet 会在探针失败或重建 Pod 沙箱时这样做。',
     ],

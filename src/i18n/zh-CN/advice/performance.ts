@@ -4,6 +4,8 @@ import type { AreaText } from '#analysis/findings/advice.ts';
 
 const LOST_AT = '它在 {lostAt} 卸任领导者。';
 
+const EPISODES = '这些警告先后出现在 {episodes} 个不同的时段。';
+
 const CLOCK_EFFECT = 'Raft 不依赖时钟同步，但证书校验、JWT 过期判断和日志时间戳都依赖它。';
 
 const CLOCK_DOUBT =
@@ -23,6 +25,7 @@ export const performance: AreaText<'performance'> = {
       '最长的一次耗时 {worst}，而 etcd 需要在 10 ms 左右完成。',
       '该成员担任领导者期间，心跳最多延迟了 {late}。',
       LOST_AT,
+      EPISODES,
     ],
   },
   'disk-slow-blocked': {
@@ -38,6 +41,7 @@ export const performance: AreaText<'performance'> = {
       '它的心跳延迟了 {count} 次，最多延迟 {worst}。',
       '领导者在等待 WAL 写入时无法发送心跳。',
       LOST_AT,
+      EPISODES,
     ],
     doubt:
       'CPU 不足也会造成同样的现象，而 etcd 只记录超过一秒的慢写入。' +
@@ -54,7 +58,6 @@ export const performance: AreaText<'performance'> = {
       '它直到 {resumedAt} 才再次输出日志，随后发出的心跳延迟了 {worst}。',
       '只要心跳延迟，etcd 就会提示磁盘慢，但日志表明是整个进程停顿了。',
       '内核报告这台机器停顿了 {machinePause}。',
-      '这种情况发生了 {count} 次。',
       LOST_AT,
     ],
     doubt:
@@ -93,7 +96,11 @@ export const performance: AreaText<'performance'> = {
   },
   'clock-ahead': {
     title: ['{member} 的时钟比其他成员快 {drift}。', '输出这份日志的成员的时钟比其他成员快。'],
-    what: ['它测得与多个成员的时钟最多相差 {drift}，超过一秒 etcd 就会警告。', CLOCK_EFFECT],
+    what: [
+      '它测得与多个成员的时钟最多相差 {drift}，超过一秒 etcd 就会警告。',
+      CLOCK_EFFECT,
+      EPISODES,
+    ],
     doubt: CLOCK_DOUBT,
   },
   'clock-behind': {
@@ -102,7 +109,7 @@ export const performance: AreaText<'performance'> = {
       '{member} 的时钟慢了 {drift}。',
       '各成员的时钟不一致。',
     ],
-    what: ['etcd 有 {count} 次报告时钟相差超过一秒。', CLOCK_EFFECT],
+    what: ['etcd 有 {count} 次报告时钟相差超过一秒。', CLOCK_EFFECT, EPISODES],
     doubt: CLOCK_DOUBT,
   },
 };

@@ -20,6 +20,7 @@ import {
   withHost,
 } from '#analysis/diagnose/rules/crashes/supervisors.ts';
 import {
+  clockTime,
   fillsExcerpt,
   MINUTE,
   roundedDuration,
@@ -162,9 +163,10 @@ function detectSignals(facts: Facts): Detection[] {
     const support = [...(stopped.length === 1 ? backOffs : []), ...shortTerms(facts, member)];
     const least =
       support.length > 0 ? 1 : stopped.length > 1 || mayBeMaintenance(facts, stops) ? 3 : 2;
-    const lines = repeatedEpisodes([...early.keys()], STOPS_APART, least).findLast(
+    const series = repeatedEpisodes([...early.keys()], STOPS_APART, least).filter(
       (own) => !mayBeStartTimeout(facts, own),
     );
+    const lines = series.at(-1);
     if (lines === undefined) return [];
     const longest = Math.max(...lines.map((one) => early.get(one) ?? 0));
     return {
@@ -175,7 +177,12 @@ function detectSignals(facts: Facts): Detection[] {
         ...quoteKinds(support),
         ...quoteKinds(facts.occurrences(PROBE_KILL)),
       ],
-      values: { count: countOf(lines), longest: roundedDuration(longest) },
+      values: {
+        count: countOf(lines),
+        longest: roundedDuration(longest),
+        lastStop: lines.length > 1 ? clockTime(lines.at(-1)) : undefined,
+      },
+      episodes: series.map(([from]) => ({ from })),
       until: lines.at(-1)?.time,
     };
   });

@@ -3,7 +3,9 @@
 import { endOf } from '#analysis/diagnose/endings.ts';
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember, nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
+import { earliest, isAfter } from '#analysis/diagnose/facts/starts.ts';
 import { DELAYS, MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
+import { joinEpisodes } from '#analysis/diagnose/recurrence.ts';
 import { lastMembership } from '#analysis/diagnose/repair/detect-setup.ts';
 import {
   activityOf,
@@ -312,24 +314,63 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
   ];
 }
 
-/** Only the longest outages are examined, which keeps long logs fast. */
+/** Only this many of the longest outages and of the latest are examined, to keep long logs fast. */
 const SPELLS_MAX = 20;
+
+type Outage = Detection & { readonly spell: Spell };
+
+/** Adds the other outages to the one that is described, which then ends with the last of them. */
+function withOthers(main: Outage, outages: readonly Outage[], isComplete: boolean): Detection {
+  const { spell, ...found } = main;
+  const open = earliest(outages.flatMap((one) => (one.end === undefined ? one.spell.first : [])));
+  const spans = outages
+    .map((one) => ({ from: one.spell.first, to: one.end }))
+    .filter(({ from }) => open === undefined || !isAfter(from, open));
+  // Without times, the outages of different members cannot be matched.
+  const episodes =
+    spell.first.time === undefined
+      ? spans.filter(({ from }) => from.file === spell.first.file && from.member === spell.member)
+      : joinEpisodes(spans);
+  if (episodes.length < 2) return found;
+  const last = outages.reduce((a, b) => (isAfter(b.spell.first, a.spell.first) ? b : a));
+  const isOutdated = found.end !== undefined && isAfter(last.spell.first, found.end);
+  return {
+    ...found,
+    episodes,
+    values: { ...found.values, episodesAtLeast: isComplete ? undefined : episodes.length },
+    ...(isOutdated && {
+      end: last.end,
+      until: last.until,
+      evidence: [...found.evidence, ...last.evidence.slice(0, 1)],
+    }),
+  };
+}
 
 export function detectLostQuorum(facts: Facts): Detection[] {
   const activity = activityOf(facts);
   const all = [...activity.entries.values()].flatMap(spellsOf);
-  const outages = all
-    .filter((spell) => isOutage(spell, activity))
+  const suspects = all.filter((spell) => isOutage(spell, activity));
+  const recent = new Set(
+    suspects.toSorted((a, b) => (a.first.at ?? 0) - (b.first.at ?? 0)).slice(-SPELLS_MAX),
+  );
+  const examined = suspects
     .toSorted((a, b) => durationOf(b) - durationOf(a))
-    .filter((spell, at) => at < SPELLS_MAX || spell.end === undefined)
-    .flatMap((spell) => describeSpell(spell, all, activity))
+    .filter((spell, at) => at < SPELLS_MAX || spell.end === undefined || recent.has(spell));
+  const outages = examined
+    .flatMap((spell) => describeSpell(spell, all, activity).map((one) => ({ ...one, spell })))
     .filter(({ evidence }) => evidence.length > 0)
     .map((one) => ({ ...one, end: endOf({ cause: 'no-quorum' }, one, facts) }))
     .toSorted((a, b) => Number(b.isCertain) - Number(a.isCertain));
   // An outage that continues matters more than a longer one that is over.
   const main = outages.find(({ end }) => end === undefined) ?? outages[0];
+  if (main === undefined) return [];
+  // An outage of a few seconds looks like a split vote, so it is not counted.
+  const hasOthers = all.some(
+    (spell) => !spell.isAfterStart && countOf(attemptsOf(spell)) >= 2 && !isOutage(spell, activity),
+  );
+  const found = withOthers(main, outages, examined.length === suspects.length && !hasOthers);
   const isProven = outages.some((one) => one.isCertain && !one.end && !one.restsOnWarnings);
-  return main === undefined ? [] : [isProven ? { ...main, restsOnWarnings: false } : main];
+  return [isProven ? { ...found, restsOnWarnings: false } : found];
 }
 
 /** api/v3rpc/rpctypes/error.go, as logged by a client. */

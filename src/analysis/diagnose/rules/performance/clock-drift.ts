@@ -8,6 +8,7 @@ import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { nameOfId } from '#analysis/diagnose/rules/performance/attribution.ts';
 import { findDelays, DELAY_MESSAGES } from '#analysis/diagnose/rules/performance/delays.ts';
+import { periodsOf } from '#analysis/diagnose/rules/performance/episodes.ts';
 import {
   isExcerpt,
   isNear,
@@ -87,6 +88,7 @@ function splitByOddClock(facts: Facts): { ahead: Offset[]; behind: Offset[] } {
 }
 
 function describe(
+  facts: Facts,
   member: string | undefined,
   peer: string | undefined,
   offsets: readonly Offset[],
@@ -94,6 +96,7 @@ function describe(
   const lines = offsets.flatMap((offset) => offset.lines);
   return {
     member,
+    episodes: periodsOf(facts, lines, 2 * MINUTE),
     isCertain: offsets.some(({ isCertain }) => isCertain),
     values: { peer, drift: roundedDuration(longestMillis(lines)), count: countOf(lines) },
     evidence: offsets.flatMap((offset) => quoteLongest(offset.lines)),
@@ -107,7 +110,7 @@ export const CLOCK_DRIFT_RULES: readonly Rule[] = [
     messages: [DRIFT, ...DELAY_MESSAGES],
     detect: (facts) =>
       [...groupBy(splitByOddClock(facts).ahead, ({ ahead }) => ahead)].map(([member, offsets]) =>
-        describe(member, offsets[0]?.behind, offsets),
+        describe(facts, member, offsets[0]?.behind, offsets),
       ),
   },
   {
@@ -116,7 +119,7 @@ export const CLOCK_DRIFT_RULES: readonly Rule[] = [
     messages: [DRIFT, ...DELAY_MESSAGES],
     detect: (facts) =>
       [...groupBy(splitByOddClock(facts).behind, ({ behind }) => behind)].map(([member, offsets]) =>
-        describe(member, offsets[0]?.ahead, offsets),
+        describe(facts, member, offsets[0]?.ahead, offsets),
       ),
   },
 ];

@@ -26,7 +26,9 @@ import {
 } from '#analysis/logs/messages/links.ts';
 import { findNetworkError } from '#analysis/logs/messages/network-error.ts';
 import {
+  BECAME_LEADER,
   LEADER_CHANGED,
+  LEADER_ELECTED,
   LEADER_LOST,
   STEPPED_DOWN,
   TRANSFER_STARTED,
@@ -46,6 +48,7 @@ const BLOCKED_ON_IO: LogMessage = {
 };
 const STREAM_FAILED = [STREAM_LOST, PEER_DEACTIVATED, CONNECTION_FAILED];
 const LEADER_GONE = [LEADER_CHANGED, LEADER_LOST];
+const LEADER_FOUND = [LEADER_ELECTED, LEADER_CHANGED, BECAME_LEADER];
 const GAVE_UP_LEADERSHIP = [STEPPED_DOWN, TRANSFER_STARTED];
 
 export const DELAY_MESSAGES: readonly MessageKind[] = [
@@ -56,6 +59,7 @@ export const DELAY_MESSAGES: readonly MessageKind[] = [
   STREAM_FAILED,
   PEER_ACTIVATED,
   LEADER_GONE,
+  LEADER_FOUND,
   GAVE_UP_LEADERSHIP,
 ];
 
@@ -120,15 +124,24 @@ function findWakeUps(timeouts: readonly Occurrence[], active: readonly Occurrenc
  * running, it would have stepped down within an election timeout, even on a slow disk.
  */
 function findMissedElections(facts: Facts, stepDowns: readonly Occurrence[]): Occurrence[] {
-  const gapMin = 1.5 * (facts.incident?.electionTimeout ?? SECOND);
+  const timeout = facts.incident?.electionTimeout ?? SECOND;
+  const gapMin = 1.5 * timeout;
   const silent = stepDowns.filter(({ silenceBefore }) => (silenceBefore ?? 0) >= gapMin);
   if (silent.length === 0) return [];
   const changes = facts.occurrences(LEADER_GONE);
   const gaveUp = facts.occurrences(GAVE_UP_LEADERSHIP);
+  const wins = facts.occurrences(LEADER_FOUND);
   return silent.flatMap((one) => {
     const { time, silenceBefore = 0, values, member } = one;
     if (time === undefined) return [];
     if (gaveUp.some((other) => other.member === member && isNear(one, other, SECOND))) return [];
+    // A follower that is cut off also gives up on a running leader, but cannot replace it.
+    const isEarlierWin = (win: Occurrence): boolean => {
+      const age = time - (win.time ?? time);
+      const winner = win.values.leaderId ?? win.values.selfId;
+      return winner !== values.selfId && age >= timeout / 2 && age <= silenceBefore;
+    };
+    if (!one.text.includes('changed leader') && !wins.some(isEarlierWin)) return [];
     const gap = changes
       .filter((other) => other.values.formerId === values.selfId)
       .map((other) => time - (other.time ?? time))

@@ -6,6 +6,7 @@ import {
   leadershipCost,
   DELAY_MESSAGES,
 } from '#analysis/diagnose/rules/performance/delays.ts';
+import { atStart, periodsOf } from '#analysis/diagnose/rules/performance/episodes.ts';
 import {
   fillsExcerpt,
   hasBurst,
@@ -30,6 +31,7 @@ const SLOW_WAL: Rule = {
         const cost = leadershipCost(delays, [...syncs, ...heartbeats]);
         return {
           member,
+          episodes: periodsOf(facts, syncs, MINUTE, atStart),
           values: {
             ...cost.values,
             count: countOf(syncs),
@@ -50,6 +52,8 @@ const BLOCKED_IN_KERNEL: Rule = {
       .filter(({ syncs, blockedTasks }) => syncs.length === 0 && blockedTasks.length > 0)
       .map(({ member, blockedTasks }) => ({
         member,
+        // The kernel looks for blocked tasks every two minutes.
+        episodes: periodsOf(facts, blockedTasks, 5 * MINUTE, atStart),
         values: { worst: roundedDuration(longestMillis(blockedTasks)) },
         evidence: quoteLongest(blockedTasks),
       })),
@@ -88,6 +92,7 @@ const LATE_HEARTBEATS: Rule = {
       const worst = roundedDuration(longestMillis(heartbeats));
       return {
         member,
+        episodes: periodsOf(facts, distinct, MINUTE, atStart),
         isCertain: false,
         values: { ...cost.values, count: countOf(distinct), worst },
         evidence: [...quoteLongest(heartbeats), ...cost.evidence],

@@ -1,9 +1,10 @@
+import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import {
-  distinctHeartbeats,
   findDelays,
   leadershipCost,
   DELAY_MESSAGES,
 } from '#analysis/diagnose/rules/performance/delays.ts';
+import { pausesOf } from '#analysis/diagnose/rules/performance/episodes.ts';
 import {
   clockTime,
   longest,
@@ -11,26 +12,29 @@ import {
   quoteLongest,
   roundedDuration,
 } from '#analysis/diagnose/rules/performance/timing.ts';
-import { countOf, quote, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import { quote, type Rule } from '#analysis/diagnose/rules/rule.ts';
+
+const pausedMembers = (facts: Facts) =>
+  findDelays(facts).map((delays) => ({ ...delays, episodes: pausesOf(facts, delays) }));
 
 const PAUSED_LEADER: Rule = {
   id: 'member-stalled-leader',
   cause: 'member-stalled',
   messages: DELAY_MESSAGES,
   detect: (facts) =>
-    findDelays(facts)
+    pausedMembers(facts)
       .filter(({ pauses }) => pauses.length > 0)
       .map((delays) => {
-        const { member, pauses, machinePauses, wakeUps } = delays;
-        const cost = leadershipCost(delays, pauses);
-        const count = countOf(distinctHeartbeats(pauses));
+        const { member, pauses, machinePauses, wakeUps, missedElections, episodes } = delays;
+        const cost = leadershipCost(delays, [...pauses, ...missedElections]);
         const isSilenceShown = pauses.some(({ silenceBefore }) => silenceBefore !== undefined);
         return {
           member,
+          episodes,
           isCertain: isSilenceShown || machinePauses.length > 0,
           values: {
             ...cost.values,
-            count: count > 1 ? count : undefined,
+            count: episodes.length > 1 ? episodes.length : undefined,
             worst: roundedDuration(longestMillis(pauses)),
             resumedAt: isSilenceShown ? clockTime(longest(pauses)) : undefined,
             machinePause: roundedDuration(longestMillis(machinePauses)),
@@ -49,10 +53,11 @@ const PAUSED_MACHINE: Rule = {
   cause: 'member-stalled',
   messages: DELAY_MESSAGES,
   detect: (facts) =>
-    findDelays(facts)
+    pausedMembers(facts)
       .filter(({ pauses, machinePauses }) => pauses.length === 0 && machinePauses.length > 0)
-      .map(({ member, machinePauses, wakeUps }) => ({
+      .map(({ member, machinePauses, wakeUps, episodes }) => ({
         member,
+        episodes,
         values: { worst: roundedDuration(longestMillis(machinePauses)) },
         evidence: [...quoteLongest(machinePauses), ...quote(wakeUps)],
       })),
@@ -63,11 +68,12 @@ const REPLACED_LEADER: Rule = {
   cause: 'member-stalled',
   messages: DELAY_MESSAGES,
   detect: (facts) =>
-    findDelays(facts)
+    pausedMembers(facts)
       .filter(({ pauses, machinePauses }) => pauses.length + machinePauses.length === 0)
       .filter(({ missedElections }) => missedElections.length > 0)
-      .map(({ member, missedElections, wakeUps }) => ({
+      .map(({ member, missedElections, wakeUps, episodes }) => ({
         member,
+        episodes,
         isCertain: wakeUps.length > 0,
         values: {
           worst: roundedDuration(longestMillis(missedElections)),
@@ -83,11 +89,12 @@ const PAUSED_FOLLOWER: Rule = {
   cause: 'member-stalled',
   messages: DELAY_MESSAGES,
   detect: (facts) =>
-    findDelays(facts)
+    pausedMembers(facts)
       .filter(({ pauses, machinePauses }) => pauses.length + machinePauses.length === 0)
       .filter(({ wakeUps, missedElections }) => wakeUps.length > 0 && missedElections.length === 0)
-      .map(({ member, wakeUps }) => ({
+      .map(({ member, wakeUps, episodes }) => ({
         member,
+        episodes,
         isCertain: false,
         values: { resumedAt: clockTime(wakeUps[0]) },
         evidence: quote(wakeUps),

@@ -154,6 +154,24 @@ describe('slow disks and pauses', () => {
     expect(found.map(({ rule }) => rule)).toEqual(expected);
   });
 
+  it.each<[string, string[], string[]]>([
+    ['no other member won an election', [], []],
+    ['a member won only afterward', [zap(35.01, `${ELM} became leader at term 9`)], []],
+    [
+      'a member had won',
+      [zap(30.1, `${ELM} became leader at term 9`)],
+      ['member-stalled-replaced'],
+    ],
+  ])('a quiet leader steps down, and %s', (_, lines, expected) => {
+    const lost = (at: number, id: string) =>
+      zap(at, `raft.node: ${id} lost leader ${OAK} at term 9`);
+    const found = findingsOf({
+      'oak.log': [...routine(), lost(35, OAK)].join('\n'),
+      'elm.log': [lost(30, ELM), ...lines].join('\n'),
+    });
+    expect(found.map(({ rule }) => rule)).toEqual(expected);
+  });
+
   it(
     'does not mistake syncs that were dropped from a very long log for a pause',
     FULL_RUN_ONLY,

@@ -12,14 +12,17 @@ import {
   loggedBy,
   SERVING,
   STARTED_ALONE,
+  startsOf,
   type Moment,
 } from '#analysis/diagnose/facts/starts.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
+import { oldestFirst } from '#analysis/diagnose/rules/recurring.ts';
 import { groupBy } from '#base/group-by.ts';
 import {
   firstValues,
   quoteKinds,
   type Detection,
+  type Episode,
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
 import type { Cause } from '#analysis/findings/cause.ts';
@@ -56,6 +59,25 @@ function laterStart(
   return { values: { restartedAt: clockTime(serving) } };
 }
 
+/** Splits a member's errors wherever it started again and served clients. */
+function failuresAmong(facts: Facts, errors: readonly Occurrence[]): Episode[] {
+  const member = errors[0]?.member;
+  const starts = new Set(startsOf(facts, member).map(({ line }) => line));
+  const serving = new Set(loggedBy(facts, member, SERVING));
+  const firsts: Occurrence[] = [];
+  let state: 'failed' | 'starting' | 'recovered' = 'recovered';
+  for (const line of oldestFirst([...errors, ...starts, ...serving])) {
+    if (starts.has(line)) state = state === 'failed' ? 'starting' : state;
+    else if (serving.has(line)) state = state === 'starting' ? 'recovered' : state;
+    else {
+      if (state === 'recovered') firsts.push(line);
+      state = 'failed';
+    }
+  }
+  // A restart may not have removed the cause, so only a rule's proof ends the last one.
+  return firsts.map((from) => ({ from }));
+}
+
 /** Returns the data directory if an error names a file in it. Excerpts often omit the settings. */
 const dataDirIn = (errors: readonly Occurrence[]): string | undefined =>
   errors
@@ -68,6 +90,7 @@ export function reportErrors(facts: Facts, errors: readonly Occurrence[], cause:
   return {
     member: errors[0]?.member,
     errors,
+    episodes: failuresAmong(facts, errors),
     ...ending,
     values: { dataDir: dataDirIn(errors), ...firstValues(errors), ...values },
     evidence: quoteKinds(errors),
@@ -108,7 +131,13 @@ export const asFallback = (rule: Rule, specific: readonly Rule[]): Rule => ({
         own.every(({ end }) => end !== undefined && isAfter(line, end));
       if (one.evidence.every(isNew)) return one;
       const errors = one.errors?.filter(isNew) ?? [];
-      return errors.length === 0 ? [] : { ...one, errors, evidence: quoteKinds(errors) };
+      if (errors.length === 0) return [];
+      return {
+        ...one,
+        errors,
+        episodes: failuresAmong(facts, errors),
+        evidence: quoteKinds(errors),
+      };
     });
   },
 });

@@ -1,0 +1,56 @@
+/** Groups the signs of a delay into episodes. */
+
+import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import { findMember } from '#analysis/diagnose/facts/find-member.ts';
+import { joinEpisodes } from '#analysis/diagnose/recurrence.ts';
+import { distinctHeartbeats, type Delays } from '#analysis/diagnose/rules/performance/delays.ts';
+import { SECOND } from '#analysis/diagnose/rules/performance/timing.ts';
+import { episodesOf } from '#analysis/diagnose/rules/recurring.ts';
+import { countOf, type Episode } from '#analysis/diagnose/rules/rule.ts';
+import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
+import { tookMillis } from '#analysis/logs/messages/server.ts';
+
+/** Moves a line that reports a duration back to the start of that duration. */
+export const atStart = (one: Occurrence, extraMillis = 0): Occurrence =>
+  one.time === undefined ? one : { ...one, time: one.time - tookMillis(one) - extraMillis };
+
+/** Returns a member's pauses. Each may have left different signs. */
+export function pausesOf(facts: Facts, delays: Delays): Episode[] {
+  const { pauses, missedElections, wakeUps, machinePauses } = delays;
+  // The others wait for at least an election timeout before they give up on a leader.
+  const timeout = facts.incident?.electionTimeout ?? SECOND;
+  const own = [
+    ...pauses.map((to) => ({ from: atStart(to), to })),
+    ...missedElections.map((to) => ({ from: atStart(to, timeout), to })),
+    ...wakeUps.map((to) => ({ to })),
+  ];
+  // The kernel's lines may use a different time zone, so they could count a pause twice.
+  const signs = own.length > 0 ? own : machinePauses.map((to) => ({ from: atStart(to), to }));
+  const timed = joinEpisodes(signs, SECOND);
+  // Lines without a time, and those dropped from a very long log, only add to the count.
+  const distinct = distinctHeartbeats(pauses);
+  const unplaced = countOf(distinct) - distinct.filter(({ time }) => time !== undefined).length;
+  return [...Array.from({ length: unplaced }, () => ({})), ...timed];
+}
+
+/** Splits warnings at gaps. The last episode has ended only if its log continues for that long. */
+export function periodsOf(
+  facts: Facts,
+  lines: readonly Occurrence[],
+  gapMillis: number,
+  startOf = (line: Occurrence) => line,
+): Episode[] {
+  const periods = episodesOf(lines, gapMillis).map((own) => ({
+    from: own[0] && startOf(own[0]),
+    to: own.at(-1),
+  }));
+  const { member, time = NaN } = periods.at(-1)?.to ?? {};
+  const isOwn = (writer: string) => (findMember(facts.members, writer)?.name ?? writer) === member;
+  const hasEnded = facts.logs.some(
+    ({ writers, lastTime }) =>
+      (facts.logs.length === 1 || writers.some(isOwn)) && lastTime > time + gapMillis,
+  );
+  // An operation that takes longer than the gap belongs to the episode in which it began.
+  const joined = joinEpisodes(periods, gapMillis);
+  return hasEnded ? joined : [...joined.slice(0, -1), { from: joined.at(-1)?.from }];
+}
