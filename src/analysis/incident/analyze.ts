@@ -4,9 +4,11 @@ import { findAlarms, findChanges, firstMembers } from '#analysis/incident/change
 import { findLeaderChanges } from '#analysis/incident/causes.ts';
 import { alignClocks, compareClocks } from '#analysis/incident/log/clocks.ts';
 import { findPartitions } from '#analysis/incident/partitions.ts';
+import { History } from '#analysis/incident/history.ts';
 import type { Incident, IncidentEvent } from '#analysis/incident/incident.ts';
 import { findLanes } from '#analysis/incident/lanes.ts';
 import { findElections, findLeaderships } from '#analysis/incident/leaders.ts';
+import { findLinkFailures } from '#analysis/incident/link-failures.ts';
 import { findProcessEvents } from '#analysis/incident/process-events.ts';
 import { attributeLogs } from '#analysis/incident/log/observations.ts';
 import { readLogs, type ReadLogsResult } from '#analysis/incident/log/read-logs.ts';
@@ -55,9 +57,12 @@ export function buildIncident(
   const record = new ObservationIndex(observations, speakers, electionTimeout);
   const leaderships = findLeaderships(record);
   const changes = findChanges(record);
-  const running = [...findProcessEvents(record), ...findStalls(record), ...changes].toSorted(
-    byTime,
-  );
+  const linkFailures = findLinkFailures(record, new History({ leaderships, events: [] }));
+  const running = [
+    ...findProcessEvents(record, linkFailures),
+    ...findStalls(record),
+    ...changes,
+  ].toSorted(byTime);
   const reached = [
     ...running,
     ...findPartitions(record, { leaderships, events: running }),

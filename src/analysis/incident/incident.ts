@@ -50,6 +50,10 @@ export interface IncidentEvent {
   readonly until?: number;
 }
 
+/** Returns the peers that still received the vote requests of a partitioned member. */
+export const heardBy = ({ what, member, toldBy }: IncidentEvent): readonly string[] =>
+  what === 'cut' && toldBy.includes(member) ? toldBy.filter((one) => one !== member) : [];
+
 /** A member's role or state over a period. */
 export interface RoleSpan {
   readonly role: LoggedRole | 'down' | 'cut' | 'frozen';

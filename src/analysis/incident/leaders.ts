@@ -85,10 +85,15 @@ function byTerms(record: ObservationIndex): readonly Leadership[] {
   const seen = new Set(byTerm.keys());
   const first = record.observations[0]?.at ?? 0;
   // If a member lost a leader whose election is not logged, that leadership predates the logs.
-  for (const member of record.speakers.members)
-    for (const [observation, term] of termsOf(record.own(member)))
-      if (observation.logged.type === 'leader-lost' && term > 0 && !seen.has(term))
-        note(term, observation.about, observation);
+  for (const member of record.speakers.members) {
+    let known: string | undefined;
+    for (const [observation, term] of termsOf(record.own(member))) {
+      const { logged, about } = observation;
+      if (logged.type === 'leader') known = about;
+      else if (logged.type === 'leader-lost' && about !== known && term > 0 && !seen.has(term))
+        note(term, about, observation);
+    }
+  }
   return [...byTerm.entries()]
     .toSorted(([a], [b]) => a - b)
     .map(([term, unsorted]) => {

@@ -4,26 +4,27 @@
  * campaigning. Without that log, it is a guess.
  */
 
+import { Contacts, isRaftMessage } from '#analysis/incident/contact.ts';
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import { History, type KnownEvents } from '#analysis/incident/history.ts';
+import type { Leadership } from '#analysis/incident/leaders.ts';
 import type { LogObservation } from '#analysis/incident/log/observations.ts';
-import {
-  eventOf,
-  findFrom,
-  firstFrom,
-  within,
-  type ObservationIndex,
-} from '#analysis/incident/observation-index.ts';
+import { eventOf, within, type ObservationIndex } from '#analysis/incident/observation-index.ts';
 
 /** A period in which a member ran without a leader. */
 interface LeaderlessPeriod {
   readonly member: string;
   /** Its election attempts, and any step-down for lack of a quorum. */
   readonly troubles: readonly LogObservation[];
+  /** The line in which it lost its leader, or its first trouble if that came earlier. */
+  readonly onset: LogObservation;
   readonly from: number;
   /** Infinity if the log ends first. */
   readonly to: number;
 }
+
+/** An election normally takes at most this many election timeouts, including split votes. */
+const ELECTION_MAX = 5;
 
 const isTrouble = ({ logged }: LogObservation): boolean =>
   logged.type === 'campaign' || logged.type === 'no-quorum';
@@ -37,31 +38,22 @@ const isOver = ({ logged }: LogObservation): boolean =>
 function timesAlone(record: ObservationIndex, member: string): readonly LeaderlessPeriod[] {
   const all: LeaderlessPeriod[] = [];
   let troubles: LogObservation[] = [];
+  let lost: LogObservation | undefined;
   const close = (to: number): void => {
     const first = troubles[0];
-    if (first !== undefined) all.push({ member, troubles, from: first.at, to });
-    troubles = [];
+    if (first !== undefined)
+      all.push({ member, troubles, onset: lost ?? first, from: first.at, to });
+    [troubles, lost] = [[], undefined];
   };
   for (const observation of record.own(member)) {
     if (isTrouble(observation)) troubles.push(observation);
     else if (isOver(observation)) close(observation.at);
+    // A member postpones its own campaign whenever it votes for another.
+    else if (observation.logged.type === 'leader-lost' && troubles.length === 0) lost = observation;
   }
   close(Infinity);
   return all;
 }
-
-/** Event types that show a member can reach the peer involved. */
-const TALK: readonly LogObservation['logged']['type'][] = [
-  'vote-heard',
-  'vote-given',
-  'vote-refused',
-  'higher-term',
-  'stream-up',
-  'leader',
-];
-
-const talks = ({ logged }: LogObservation): boolean =>
-  TALK.includes(logged.type) && !(logged.type === 'leader' && logged.peer === '');
 
 /**
  * Groups leaderless members into partition sides. Members on one side lost the leader at about the
@@ -75,10 +67,7 @@ function sidesOf(
   const sides: LeaderlessPeriod[][] = [];
   const isWith = (one: LeaderlessPeriod, other: LeaderlessPeriod): boolean =>
     within(record.own(one.member), one.from, Math.min(one.to, other.to)).some(
-      (observation) =>
-        observation.about === other.member &&
-        talks(observation) &&
-        observation.logged.type !== 'stream-up',
+      (observation) => observation.about === other.member && isRaftMessage(observation),
     );
   const isRecent = (one: LeaderlessPeriod, other: LeaderlessPeriod | undefined): boolean =>
     other !== undefined && one.from - other.from < 3 * record.electionTimeout;
@@ -107,7 +96,7 @@ function whenCut(
 ): { readonly from: number; readonly to: number } {
   const timeout = record.electionTimeout;
   const members = new Set(side.map(({ member }) => member));
-  const first = side.flatMap(({ troubles }) => troubles).toSorted((a, b) => a.at - b.at)[0];
+  const first = side.map(({ onset }) => onset).toSorted((a, b) => a.at - b.at)[0];
   if (first === undefined) return { from: 0, to: 0 };
   let [from, to] = [first.from - 2 * timeout, first.to - timeout + timeout / 10];
   const other = within(record.all('campaign'), from, first.at + 2 * timeout).find(
@@ -118,29 +107,6 @@ function whenCut(
     to = Math.min(to, other.to - timeout + timeout / 10);
   }
   return { from, to };
-}
-
-/**
- * Returns the first evidence that a member can reach the other side again.
- * @param apart each member's periods in a partition, in time order
- */
-function contact(
-  record: ObservationIndex,
-  one: LeaderlessPeriod,
-  apart: ReadonlyMap<string, readonly { readonly at: number; readonly to: number }[]>,
-): LogObservation | undefined {
-  const timeout = record.electionTimeout;
-  return findFrom(record.observations, one.from + timeout / 10, (observation) => {
-    if (
-      !talks(observation) ||
-      (observation.member === one.member) === (observation.about === one.member)
-    )
-      return false;
-    const other = observation.member === one.member ? observation.about : observation.member;
-    const periods = apart.get(other) ?? [];
-    const latest = periods[firstFrom(periods, observation.at + 2 * timeout, true) - 1];
-    return latest === undefined || latest.to < observation.at;
-  });
 }
 
 /**
@@ -157,6 +123,25 @@ function isReplacedUnheard(
   const next = history.leadershipAt(from + timeout);
   const isHeldUp = history.hasEvent(member, from - 2 * timeout, from);
   return !isHeldUp && next !== undefined && next.leader !== member && to - next.at > timeout / 2;
+}
+
+/** Skips a leader that a returning member's higher term deposed at once. */
+function lastingLeadershipAt(
+  record: ObservationIndex,
+  history: History,
+  at: number,
+): Leadership | undefined {
+  const last = history.leadershipAt(at);
+  if (last === undefined) return undefined;
+  const isDeposed = within(
+    record.all('leader-lost'),
+    last.at,
+    last.at + record.electionTimeout / 2,
+  ).some(
+    ({ member, about, logged }) =>
+      member === last.leader && about === member && logged.term > last.term,
+  );
+  return (isDeposed ? history.leadershipAt(last.at - 1) : undefined) ?? last;
 }
 
 /**
@@ -184,7 +169,7 @@ function judge(
     (member) => !members.has(member) && history.runs(member, from) && history.runs(member, to),
   );
   const before = history.leadershipAt(from);
-  const during = history.leadershipAt(isShort ? to : to - timeout / 2);
+  const during = lastingLeadershipAt(record, history, isShort ? to : to - timeout / 2);
   if (before === undefined && during === undefined) return 'no';
   if (during !== undefined) {
     // No member has led since the last leader restarted, so there was no leader to be cut off from.
@@ -200,6 +185,29 @@ function judge(
   return others.length > members.size ? 'suggested' : 'no';
 }
 
+/**
+ * Returns the members that kept campaigning after the others had elected a leader. With a broken
+ * link, a majority can lose its leader together, and recover without one of its members.
+ */
+function leftOut(
+  record: ObservationIndex,
+  side: readonly LeaderlessPeriod[],
+  history: History,
+): readonly LeaderlessPeriod[] {
+  const timeout = record.electionTimeout;
+  return side.flatMap((one) => {
+    const next = history.leadershipAt(one.troubles.at(-1)?.at ?? one.from);
+    if (next === undefined || next.at < one.from || next.leader === one.member) return [];
+    const later = within(one.troubles, next.at, Infinity);
+    const [first, second] = later;
+    if (first === undefined || second === undefined) return [];
+    // A long outage before that election had a different cause.
+    return next.at - one.from < ELECTION_MAX * timeout
+      ? one
+      : { ...one, troubles: later, onset: first, from: first.at };
+  });
+}
+
 /** Finds partitions and heals from the partitioned members' own logs. */
 export function findPartitions(
   record: ObservationIndex,
@@ -210,6 +218,8 @@ export function findPartitions(
     .toSorted((a, b) => a.from - b.from);
   const history = new History(known);
   const cuts = sidesOf(record, alone)
+    .map((side) => (judge(record, side, history) === 'no' ? leftOut(record, side, history) : side))
+    .filter((side) => side.length > 0)
     .map((side) => ({ side, verdict: judge(record, side, history) }))
     .filter(({ verdict }) => verdict !== 'no');
   const periods = cuts
@@ -218,6 +228,7 @@ export function findPartitions(
   const apart = new Map(
     record.speakers.members.map((name) => [name, periods.filter(({ member }) => member === name)]),
   );
+  const contacts = new Contacts(record, history, apart);
   // A partition persists across restarts and across a leader that is also partitioned.
   const healed = new Map<string, number>();
   return cuts.flatMap(({ side, verdict }) => {
@@ -225,13 +236,15 @@ export function findPartitions(
     const { from, to } = whenCut(record, side);
     return side.flatMap((one) => {
       if (one.from < (healed.get(one.member) ?? -Infinity)) return [];
-      const cut = eventOf('cut', one.member, one.troubles, {
+      const back = contacts.endOf(one.member, one.from);
+      const received = contacts.requestsReceived(one.member, one.from, back?.at ?? Infinity);
+      const lines = one.troubles.toSpliced(1, 0, ...received);
+      const cut = eventOf('cut', one.member, lines, {
         at: (from + to) / 2,
         from,
         to,
         isSuggested,
       });
-      const back = contact(record, one, apart);
       healed.set(one.member, back?.at ?? Infinity);
       return back === undefined
         ? [cut]

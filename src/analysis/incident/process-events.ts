@@ -13,11 +13,14 @@ import {
 } from '#analysis/incident/observation-index.ts';
 
 /** Allowed clock difference between two machines, in milliseconds. */
-const NEAR = 500;
+export const NEAR = 500;
 /**
  * A member that reconnects within this many milliseconds did not restart; only a connection broke.
  */
 const RECONNECT = 1000;
+
+/** Closed connections whose peer was still running. */
+type LinkFailures = ReadonlySet<LogObservation>;
 
 /** One process lifetime in a member's own log. */
 interface Run {
@@ -51,6 +54,7 @@ function runsOf(own: readonly LogObservation[]): readonly Run[] {
  */
 function seenEnding(
   record: ObservationIndex,
+  linkFailures: LinkFailures,
   member: string,
   from: number,
   to: number,
@@ -59,16 +63,17 @@ function seenEnding(
     // Healthy members close their connections to one that they remove.
     ({ about, member: by, at }) => about === member && by !== member && !isRemoved(record, by, at),
   );
-  const first = seen.find(({ logged, at }) => {
-    const isEnd = logged.loss === 'broken' || logged.loss === 'goodbye';
+  const first = seen.find((loss) => {
+    const { at } = loss;
     // A starting member rejects connections until it knows its peers.
     const isBack = within(record.all('stream-up'), at, Math.min(at + RECONNECT, to - NEAR)).some(
       (up) => up.about === member && up.at > at,
     );
     return (
-      isEnd &&
+      isClosed(loss) &&
       !isBack &&
-      within(seen, at - NEAR, at + RECONNECT).some((other) => other.logged.isGone)
+      within(seen, at - NEAR, at + RECONNECT).some((other) => other.logged.isGone) &&
+      !linkFailures.has(loss)
     );
   });
   return first === undefined
@@ -78,6 +83,9 @@ function seenEnding(
           logged.loss !== 'silent' && at >= first.at && at <= first.at + RECONNECT,
       );
 }
+
+export const isClosed = ({ logged }: LogObservation): boolean =>
+  logged.type === 'stream-lost' && (logged.loss === 'broken' || logged.loss === 'goodbye');
 
 const isBroken = ({ logged }: LogObservation): boolean =>
   logged.type === 'stream-lost' && logged.loss === 'broken';
@@ -109,6 +117,7 @@ const isRemoved = (record: ObservationIndex, member: string, at: number): boolea
  */
 function inferUnloggedExit(
   record: ObservationIndex,
+  linkFailures: LinkFailures,
   member: string,
   last: LogObservation | undefined,
   next: LogObservation | undefined,
@@ -117,7 +126,7 @@ function inferUnloggedExit(
   const killed = within(record.own(member), from, to).filter(
     ({ logged }) => logged.type === 'killed',
   );
-  const seen = seenEnding(record, member, from, to);
+  const seen = seenEnding(record, linkFailures, member, from, to);
   const first = seen[0];
   if (first !== undefined) {
     const back = next === undefined ? backAfter(record, member, first.at) : undefined;
@@ -140,10 +149,14 @@ function inferUnloggedExit(
  * Infers the stops and starts of a member without a log from when its connections broke and came
  * back.
  */
-function seenByOthers(record: ObservationIndex, member: string): readonly IncidentEvent[] {
+function seenByOthers(
+  record: ObservationIndex,
+  linkFailures: LinkFailures,
+  member: string,
+): readonly IncidentEvent[] {
   const events: IncidentEvent[] = [];
   for (let from = -Infinity; ;) {
-    const seen = seenEnding(record, member, from, Infinity);
+    const seen = seenEnding(record, linkFailures, member, from, Infinity);
     const first = seen[0];
     if (first === undefined) return events;
     const back = backAfter(record, member, first.at);
@@ -159,13 +172,18 @@ function seenByOthers(record: ObservationIndex, member: string): readonly Incide
   }
 }
 
-function livesOf(record: ObservationIndex, member: string): readonly IncidentEvent[] {
+function livesOf(
+  record: ObservationIndex,
+  linkFailures: LinkFailures,
+  member: string,
+): readonly IncidentEvent[] {
   const runs = runsOf(record.own(member));
   const events: IncidentEvent[] = [];
   for (const [index, { begin, observations }] of runs.entries()) {
     const [started, next] = [begin[0], runs[index + 1]?.begin[0]];
     if (started !== undefined) {
-      if (index === 0) events.push(...inferUnloggedExit(record, member, undefined, started));
+      if (index === 0)
+        events.push(...inferUnloggedExit(record, linkFailures, member, undefined, started));
       const isForced = begin.some(
         ({ logged }) => logged.type === 'start' && logged.isForced === true,
       );
@@ -178,6 +196,7 @@ function livesOf(record: ObservationIndex, member: string): readonly IncidentEve
       events.push(
         ...inferUnloggedExit(
           record,
+          linkFailures,
           member,
           observations.findLast(({ logged }) => logged.type !== 'killed') ?? begin.at(-1),
           next,
@@ -187,9 +206,14 @@ function livesOf(record: ObservationIndex, member: string): readonly IncidentEve
   return events;
 }
 
-export function findProcessEvents(record: ObservationIndex): readonly IncidentEvent[] {
+export function findProcessEvents(
+  record: ObservationIndex,
+  linkFailures: LinkFailures,
+): readonly IncidentEvent[] {
   return record.speakers.members.flatMap((member) =>
-    record.hasLog(member) ? livesOf(record, member) : seenByOthers(record, member),
+    record.hasLog(member)
+      ? livesOf(record, linkFailures, member)
+      : seenByOthers(record, linkFailures, member),
   );
 }
 

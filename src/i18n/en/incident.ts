@@ -3,11 +3,12 @@
  * documentation.
  */
 
-import type {
-  ElectionCause,
-  ElectionAttempt,
-  IncidentEvent,
-  RoleSpan,
+import {
+  heardBy,
+  type ElectionCause,
+  type ElectionAttempt,
+  type IncidentEvent,
+  type RoleSpan,
 } from '#analysis/incident/incident.ts';
 import type { NoScenarioReason, ScenarioNotes } from '#analysis/incident/scenario.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
@@ -83,16 +84,9 @@ const advice: Readonly<Record<ElectionCause['type'], string | undefined>> = {
 };
 
 /** Describes an event in one sentence. */
-function event({
-  what,
-  member,
-  term,
-  alarm,
-  state,
-  isLearner,
-  isCrash,
-  isForced,
-}: IncidentEvent): string {
+function event(one: IncidentEvent): string {
+  const { what, member, term, alarm, state, isLearner, isCrash, isForced } = one;
+  const peers = heardBy(one).join(', ');
   switch (what) {
     case 'leader':
       return `${member} is leader in term ${term}.`;
@@ -103,7 +97,9 @@ function event({
     case 'stop':
       return isCrash === true ? `${member} exits with an error.` : `${member} shuts down cleanly.`;
     case 'cut':
-      return `${member} can no longer reach the majority.`;
+      return peers === ''
+        ? `${member} can no longer reach the majority.`
+        : `${member} loses contact with the leader, but its vote requests still reach ${peers}.`;
     case 'heal':
       return `${member} is reachable again.`;
     case 'freeze':

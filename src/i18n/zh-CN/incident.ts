@@ -1,10 +1,11 @@
 /** Simplified Chinese messages for incident reports. */
 
-import type {
-  ElectionAttempt,
-  ElectionCause,
-  IncidentEvent,
-  RoleSpan,
+import {
+  heardBy,
+  type ElectionAttempt,
+  type ElectionCause,
+  type IncidentEvent,
+  type RoleSpan,
 } from '#analysis/incident/incident.ts';
 import type { NoScenarioReason } from '#analysis/incident/scenario.ts';
 import type { englishIncident } from '#i18n/en/incident.ts';
@@ -76,16 +77,9 @@ const advice: Readonly<Record<ElectionCause['type'], string | undefined>> = {
     '查看当时磁盘和网络的指标：`etcd_disk_wal_fsync_duration_seconds` 和 `etcd_network_peer_round_trip_time_seconds`。',
 };
 
-function event({
-  what,
-  member,
-  term,
-  alarm,
-  state,
-  isLearner,
-  isCrash,
-  isForced,
-}: IncidentEvent): string {
+function event(one: IncidentEvent): string {
+  const { what, member, term, alarm, state, isLearner, isCrash, isForced } = one;
+  const peers = heardBy(one).join('、');
   switch (what) {
     case 'leader':
       return `${member} 在任期 ${term} 担任领导者。`;
@@ -98,7 +92,9 @@ function event({
     case 'stop':
       return isCrash === true ? `${member} 因错误而退出。` : `${member} 正常停止。`;
     case 'cut':
-      return `${member} 与多数派断开。`;
+      return peers === ''
+        ? `${member} 与多数派断开。`
+        : `${member} 与领导者失去联系，但 ${peers} 仍能收到它的投票请求。`;
     case 'heal':
       return `${member} 恢复了联系。`;
     case 'freeze':
