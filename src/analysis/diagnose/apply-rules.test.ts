@@ -123,6 +123,14 @@ it.each<[string, Rule[], object]>([
     { isCertain: false, values: { episodes: 2, lastFrom: '00:05:00 UTC' } },
   ],
   [
+    'shows no resolved finding beside a later one of the same cause, even if the details differ',
+    [found('tls', 'a', 1, endAt(2)), found('tls', 'a', 5)].map((rule) => ({
+      ...rule,
+      messages: [{ pattern: /log/ }],
+    })),
+    { evidence: [{ time: 5 * 60_000 }, { time: 60_000 }] },
+  ],
+  [
     'does not count two reports of one episode',
     [found('network', 'a', 1, endAt(4)), found('network', 'a', 2, endAt(5))],
     { values: expect.not.objectContaining({ episodes: 2 }) },

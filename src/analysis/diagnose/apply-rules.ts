@@ -143,6 +143,13 @@ const doubtOf = ({ isCertain, isMinor = false, isFragmentary = false }: Candidat
 const endsLater = (one: Candidate, { end }: Candidate): boolean =>
   one.end !== undefined && end !== undefined && isAfter(one.end, end) && !follows(one)(end);
 
+/** Returns whether a member's log shows the same cause again, even if the details differ. */
+const isRelapse = (one: Candidate, over: Candidate): boolean =>
+  one.rule.cause === over.rule.cause &&
+  one.member === over.member &&
+  one.rule.messages.length > 0 &&
+  outlasts(one, over);
+
 /** Adds the evidence and the episodes of a different report of the same problem. */
 function absorb<T extends Candidate>(kept: T, one: Candidate, limit = EVIDENCE_MAX): T {
   const added = one.evidence.filter(
@@ -189,7 +196,7 @@ function rankWithRelapses(found: readonly Candidate[]): RankedCandidate[] {
   const hosts = new Map<Candidate, Candidate>();
   for (const [at, over] of ended.entries()) {
     const later = [...open, ...ended.slice(0, at).filter((one) => endsLater(one, over))].filter(
-      (one) => !hosts.has(one) && isSameProblem(one, over),
+      (one) => !hosts.has(one) && (isSameProblem(one, over) || isRelapse(one, over)),
     );
     // A weaker report without a later sign is about the episode that has ended.
     const isEcho = (one: Candidate): boolean =>

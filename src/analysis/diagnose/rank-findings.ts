@@ -66,7 +66,7 @@ const NUISANCES: readonly Cause[] = [
 ];
 
 /** Findings that are more than this many milliseconds apart are unrelated. */
-const SAME_PERIOD = 10 * 60_000;
+export const SAME_PERIOD = 10 * 60_000;
 
 const timesOf = ({ evidence }: Candidate): number[] => evidence.flatMap(({ time }) => time ?? []);
 

@@ -30,6 +30,10 @@ const PEERS = 'The log shows errors for {peers}.';
 
 const SINCE = 'The logs show {count|error|errors}, starting at {since}.';
 
+const PARTIAL =
+  'The vote requests of {member} reached {heardBy}, so the partition is partial. Check the link ' +
+  'from {leader} to {member}.';
+
 const MAY_BE_STOPPED =
   'A member that is stopped, or whose machine is off, looks the same from outside. The log of ' +
   'the unreachable member would settle it.';
@@ -396,6 +400,7 @@ export const peers: AreaText<'peers'> = {
       REPORTERS,
       PEERS,
       SINCE,
+      PARTIAL,
     ],
     doubt: MAY_BE_STOPPED,
     steps: { startMachine: 'Start the machine if it is off.' },
@@ -411,6 +416,7 @@ export const peers: AreaText<'peers'> = {
       REPORTERS,
       PEERS,
       SINCE,
+      PARTIAL,
     ],
     doubt: MAY_BE_STOPPED,
     steps: { repairLink: 'Repair the link if it is down. The member catches up automatically.' },
@@ -436,12 +442,16 @@ export const peers: AreaText<'peers'> = {
   },
   partition: {
     title: [
+      '{member} lost contact with the leader, although {heardBy} received its vote requests.',
+      '{leaderlessMember} lost contact with the leader.',
       '{member} was cut off from the majority of the cluster.',
       'A member was cut off from the majority of the cluster.',
     ],
     what: [
       'It kept running without a leader, while the other side had one. It could not serve ' +
         'writes or linearizable reads.',
+      'This points to a single link or direction, such as the one from {leader} to {member}.',
+      'This happened {episodes} times, and the following figures are for the last episode.',
       'From {since}, it started {count|election|elections} without success.',
       'The partition lasted about {duration}.',
     ],

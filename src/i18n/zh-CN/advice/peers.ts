@@ -28,6 +28,9 @@ const PEERS = '日志中的错误涉及 {peers}。';
 
 const SINCE = '从 {since} 起，日志中出现了 {count} 次错误。';
 
+const PARTIAL =
+  '{heardBy} 收到了 {member} 的投票请求，因此只是部分网络分区。请检查从 {leader} 到 {member} 的链路。';
+
 const MAY_BE_STOPPED =
   '从外部看，成员已停止或机器已关机时的表现与此相同。查看无法访问的成员的日志即可确定。';
 
@@ -299,13 +302,25 @@ export const peers: AreaText<'peers'> = {
   },
   'peer-no-route': {
     title: ['{member} 与对等成员之间没有可用的路由。', '没有通往对等成员的路由。'],
-    what: ['可能是机器已关机、地址已改变，或防火墙拒绝了数据包。', REPORTERS, PEERS, SINCE],
+    what: [
+      '可能是机器已关机、地址已改变，或防火墙拒绝了数据包。',
+      REPORTERS,
+      PEERS,
+      SINCE,
+      PARTIAL,
+    ],
     doubt: MAY_BE_STOPPED,
     steps: { startMachine: '如果机器已关机，请启动它。' },
   },
   'peer-timeout': {
     title: ['{member} 与对等成员之间的连接超时。', '与对等成员的连接超时。'],
-    what: ['数据包没有得到响应，可能是被防火墙丢弃，或发生了网络分区。', REPORTERS, PEERS, SINCE],
+    what: [
+      '数据包没有得到响应，可能是被防火墙丢弃，或发生了网络分区。',
+      REPORTERS,
+      PEERS,
+      SINCE,
+      PARTIAL,
+    ],
     doubt: MAY_BE_STOPPED,
     steps: { repairLink: '如果链路中断，请修复它。之后成员会自动追上进度。' },
   },
@@ -325,9 +340,16 @@ export const peers: AreaText<'peers'> = {
     },
   },
   partition: {
-    title: ['{member} 与集群的多数派断开了连接。', '有成员与集群的多数派断开了连接。'],
+    title: [
+      '{member} 与领导者失去了联系，但 {heardBy} 收到了它的投票请求。',
+      '{leaderlessMember} 与领导者失去了联系。',
+      '{member} 与集群的多数派断开了连接。',
+      '有成员与集群的多数派断开了连接。',
+    ],
     what: [
       '它在没有领导者的情况下继续运行，而另一侧有领导者。在此期间它无法处理写入和线性一致读。',
+      '这说明问题出在某条链路或某个方向上，例如从 {leader} 到 {member} 的方向。',
+      '这种情况发生了 {episodes} 次，以下是最后一次的数据。',
       '从 {since} 起，它发起了 {count} 次选举，均未成功。',
       '分区持续了约 {duration}。',
     ],

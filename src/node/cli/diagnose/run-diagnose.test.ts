@@ -97,8 +97,8 @@ it('prints a scenario, or exits with 1 if there is none', async () => {
 it('simulates the finding that follows an alarm of unknown type', async () => {
   const lines = [
     '"msg":"alarm raised","alarm":"NOSPACE","from":"ff00ff00"}',
-    '"msg":"serving /health false due to an alarm","alarm":"memberID:12',
     '"msg":"alarm disarmed","alarm":"NOSPACE","from":"ff00ff00"}',
+    '"msg":"serving /health false due to an alarm","alarm":"memberID:12',
   ].map((rest, minute) => `{"level":"warn","ts":"2026-09-14T07:0${minute}:00.000Z",${rest}\n`);
   const log = file('unknown.log', lines.join(''));
   expect(findingLines((await run(log)).stdout)[0]).toContain('unknown-alarm');

@@ -17,7 +17,12 @@ import {
   VERSION_REQUEST_FAILED,
 } from '#analysis/diagnose/rules/peers/messages.ts';
 import { groupBy } from '#base/group-by.ts';
-import { BUFFER_FULL, PEER_ACTIVE, PROBE_FAILED } from '#analysis/logs/messages/links.ts';
+import {
+  BUFFER_FULL,
+  PEER_ACTIVE,
+  PROBE_FAILED,
+  STREAM_LOST,
+} from '#analysis/logs/messages/links.ts';
 import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { findNetworkError, type NetworkError } from '#analysis/logs/messages/network-error.ts';
 
@@ -59,6 +64,8 @@ export interface BrokenLink {
   readonly failures: readonly Entry[];
   /** Whether the peer's own log shows that it was running. */
   readonly isPeerRunning: boolean;
+  /** Whether the period began with the loss of a connection. */
+  readonly wasWorking?: boolean;
   /** Whether it keeps breaking, so that a new connection does not show that it is repaired. */
   readonly isFlapping?: boolean;
 }
@@ -170,7 +177,8 @@ function linkOf(activity: Activity, outage: Outage): BrokenLink | undefined {
   if (!isPeerRunning && end?.message === PEER_ACTIVE && peerEntries.length > 0) return undefined;
   const isShort = elapsed(lines[0], end ?? lines.at(-1)) < PROBE_AGE / 2;
   if (isRoutine(outage, symptom) && (!isPeerRunning || isShort)) return undefined;
-  return { reporter: first?.member, peer, symptom, failures, isPeerRunning };
+  const wasWorking = !outage.isFirstContact && lines.some(({ message }) => message === STREAM_LOST);
+  return { reporter: first?.member, peer, symptom, failures, isPeerRunning, wasWorking };
 }
 
 /** One reset is a restart, but this many suggest a firewall or proxy that drops connections. */

@@ -19,13 +19,9 @@ import {
 import { MEMBER_START } from '#analysis/logs/messages/identity.ts';
 import type { LogMessage, Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import { MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
+import { LOGGING_DELAY } from '#analysis/diagnose/recurrence.ts';
 import { unstartedMembers } from '#analysis/diagnose/rules/membership/unstarted.ts';
-import {
-  activityOf,
-  elapsed,
-  isStart,
-  roundedDuration,
-} from '#analysis/diagnose/rules/peers/activity.ts';
+import { activityOf, elapsed, roundedDuration } from '#analysis/diagnose/rules/peers/activity.ts';
 import {
   brokenLinks,
   symptomOfError,
@@ -38,7 +34,7 @@ import {
   mayBeBack,
 } from '#analysis/diagnose/rules/peers/down-members.ts';
 import { LEADER_KNOWN, PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
-import { isLastSurvivor } from '#analysis/diagnose/rules/peers/silent-members.ts';
+import { detectPartitions } from '#analysis/diagnose/rules/peers/partitions.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import { groupBy } from '#base/group-by.ts';
 import {
@@ -48,11 +44,11 @@ import {
   isUnidentifiedFailure,
   quote,
   type Detection,
+  type Episode,
   type Rivals,
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
 import { CAUSES, type Cause } from '#analysis/findings/cause.ts';
-import { ELECTION_STARTED, STEPPED_DOWN } from '#analysis/logs/messages/raft.ts';
 import { goMillis } from '#analysis/logs/time.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 
@@ -126,6 +122,9 @@ function endOfLink(facts: Facts, link: BrokenLink): Occurrence | undefined {
   return firstAfter([...connections, ...departures, ...starts], last);
 }
 
+const byPair = (links: readonly BrokenLink[]) =>
+  groupBy(links, ({ reporter, peer }) => `${reporter} ${peer}`);
+
 /** A link that has broken this often is likely to break again. */
 const RELAPSES = 3;
 
@@ -134,7 +133,7 @@ function endOfLinks(
   member: string | undefined,
   links: readonly BrokenLink[],
 ): Occurrence | undefined {
-  const pairs = groupBy(links, ({ reporter, peer }) => `${reporter} ${peer}`);
+  const pairs = byPair(links);
   if ([...pairs.values()].some((own) => own.length >= RELAPSES)) return undefined;
   if (links.some(({ isFlapping }) => isFlapping === true)) return undefined;
   const ends = links.flatMap((link) => endOfLink(facts, link) ?? []);
@@ -154,6 +153,27 @@ function bystandersOf({ members }: Facts, links: readonly BrokenLink[]): Rivals[
     isClientOnly ||
     (findMember(members, member)?.id !== undefined &&
       links.every(({ peer, reporter }) => peer !== member && (errors || reporter !== member)));
+}
+
+/** Returns the outages of the link that broke most often. Failed probes show no new outage. */
+function episodesOfLinks(facts: Facts, links: readonly BrokenLink[]): readonly Episode[] {
+  const lists = [...byPair(links).values()].map((own) =>
+    own.every(({ wasWorking }, at) => at === 0 || wasWorking === true)
+      ? own.map((link) => ({ from: link.failures[0], to: endOfLink(facts, link) }))
+      : [],
+  );
+  return lists.reduce((most, one) => (one.length > most.length ? one : most), []);
+}
+
+/** Returns the member's latest partitions, if its links failed during them. */
+function partitionWith(
+  facts: Facts,
+  member: string | undefined,
+  until: number | undefined,
+): Detection | undefined {
+  const found = detectPartitions(facts).find((one) => one.member === member);
+  const [from, to] = [found?.evidence[0]?.time ?? NaN, found?.until ?? NaN];
+  return until !== undefined && until > from && until < to + LOGGING_DELAY ? found : undefined;
 }
 
 function describeLinks(facts: Facts, member: string | undefined, links: readonly BrokenLink[]) {
@@ -177,9 +197,13 @@ function describeLinks(facts: Facts, member: string | undefined, links: readonly
   const causes = alternativesTo(symptom, duration, activityOf(facts).hasLog(main.peer));
   const except =
     end === undefined && duration >= BRIEF ? bystandersOf(facts, links) : bystanders([]);
+  const until = latest(links.flatMap((link) => link.failures))?.time;
+  const partition = partitionWith(facts, member, until);
+  // Elections also show the partitions that were too short for a timeout.
+  const [outages, partitions] = [episodesOfLinks(facts, links), partition?.episodes ?? []];
   const detection: Detection = {
     member,
-    evidence: [...groupBy(links, ({ reporter, peer }) => `${reporter} ${peer}`).values()]
+    evidence: [...byPair(links).values()]
       .slice(0, 4)
       .flatMap((pair) => quote(pair.flatMap((link) => link.failures))),
     values: {
@@ -191,10 +215,13 @@ function describeLinks(facts: Facts, member: string | undefined, links: readonly
       duration: roundedDuration(duration),
       host: address && hostOf(address),
       port: /:(\d+)$/.exec(address ?? '')?.[1],
+      heardBy: partition?.values?.['heardBy'],
+      leader: partition?.values?.['leader'],
     },
+    episodes: partitions.length >= outages.length ? partitions : outages,
     isCertain: isPeerRunning,
     hasPeerLogs: links.every(({ peer }) => activityOf(facts).mayHaveLog(peer)),
-    until: latest(links.flatMap((link) => link.failures))?.time,
+    until,
     end,
     rivals: { why: 'same-period', causes, except },
   };
@@ -257,37 +284,6 @@ const linkRule = (id: string, ...symptoms: readonly (Symptom | 'disconnected')[]
       symptoms.includes(symptom) ? [detection] : [],
     ),
 });
-
-/** A partition can be over before any connection times out, but the elections show it. */
-function detectPartitions(facts: Facts): Detection[] {
-  const activity = activityOf(facts);
-  const events = facts.incident?.events ?? [];
-  return events.flatMap(({ what, member: lane, from, at, isSuggested }): Detection[] => {
-    if (what !== 'cut' || isSuggested) return [];
-    const member = nameOfMember(facts.members, lane);
-    const healed = events.find(
-      (one) => one.what === 'heal' && one.member === lane && one.at > at,
-    )?.at;
-    if (healed === undefined && isLastSurvivor(activity, member, at)) return [];
-    const own = (activity.entries.get(member) ?? []).filter(
-      (entry) => entry.at !== undefined && entry.at >= from && entry.at <= (healed ?? Infinity),
-    );
-    const [elections = [], stepDowns = []] = [ELECTION_STARTED, STEPPED_DOWN].map((message) =>
-      own.filter((entry) => entry.message === message),
-    );
-    // A member that has just started may campaign until the leader reconnects.
-    if (own.some(isStart) && elections.length < 5) return [];
-    const evidence = [...quote(stepDowns), ...quote(elections)];
-    const values = {
-      since: clockTime(evidence[0]),
-      count: elections.length === 0 ? undefined : countOf(elections),
-      duration: healed === undefined ? undefined : roundedDuration(healed - at),
-    };
-    const until = latest([...stepDowns, ...elections])?.time;
-    const rivals: Rivals = { why: 'same-period', causes: ['tls', 'cluster-id-mismatch'] };
-    return evidence.length === 0 ? [] : [{ member, evidence, values, until, rivals }];
-  });
-}
 
 /** pkg/netutil/netutil.go. A starting member retries for 30 seconds. */
 const LOOKUP_FAILED: LogMessage = {
