@@ -238,9 +238,11 @@ function electionReasons(
       return left === undefined ? [] : [{ slot, left }];
     })
     .sort((a, b) => a.left - b.left)[0];
-  const last = context.index.last(
+  // A step-down before the last win belongs to an earlier outage.
+  const last = context.index.lastOf(
     context.end,
-    (known) => isRaft(known, ['became-follower']) && known.raft.reason === 'quorum-not-active',
+    ['became-follower', 'became-leader'],
+    (known) => !isRaft(known, ['became-follower']) || known.raft.reason === 'quorum-not-active',
   );
   const stepped =
     last !== undefined && isRaft(last, ['became-follower'])
@@ -337,6 +339,20 @@ export async function whyMember(
   };
 }
 
+/** Returns whether a new fault came after a step-down, whose story would be mistaken for it. */
+function hasFaultSince(context: ExplainContext, { actor }: SimMember, fell: IndexedEvent): boolean {
+  const cut = context.index.lastTrace(
+    context.end,
+    ['network-partitioned', 'link-changed'],
+    (event) =>
+      event.type === 'network-partitioned' ||
+      ([event.from, event.to].includes(actor) && event.setting.includes('cut=true')),
+  );
+  return [cut, processStatusAt(context, actor, context.end)].some(
+    (fault) => (fault?.known?.place ?? -1) > fell.place,
+  );
+}
+
 async function memberReasons(
   context: ExplainContext,
   slot: SimMember,
@@ -417,7 +433,7 @@ async function memberReasons(
               (_event, known) => known.place > led.known.place,
             );
       const after =
-        fell === undefined
+        fell === undefined || hasFaultSince(context, slot, fell.known)
           ? []
           : [
               ...feedReasons(context, fell.known),

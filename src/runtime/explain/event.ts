@@ -26,8 +26,8 @@ import {
 } from '#runtime/explain/election.ts';
 import { whyGranted, whyRefused } from '#runtime/explain/ballots.ts';
 import { restartReasons } from '#runtime/explain/disk.ts';
-import { whyLeaderKept } from '#runtime/explain/leader-kept.ts';
 import { whyLost } from '#runtime/explain/message.ts';
+import { whyRepaired } from '#runtime/explain/repair.ts';
 import {
   whyAppendRefused,
   whyCommitted,
@@ -122,7 +122,7 @@ function traceReasons(context: ExplainContext, known: IndexedTraceEvent): readon
     }
     case 'network-healed':
     case 'member-started':
-      return whyLeaderKept(context, known);
+      return whyRepaired(context, known);
     case 'watch-cancelled':
       return whyWatchEnded(context, known);
     case 'member-crashed':

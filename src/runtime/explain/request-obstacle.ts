@@ -50,19 +50,20 @@ export function obstacleNow(context: ExplainContext, trace: RequestTrace): Obsta
   );
 }
 
-/** States an obstacle, with the event that stopped a member. */
+/** States an obstacle, with the event that had stopped a member by a trace position. */
 export function obstacleReasons(
   context: ExplainContext,
   call: number,
   obstacle: Obstacle | undefined,
   hasEnded: boolean,
+  place = context.end,
 ): readonly WhyReason[] {
   if (obstacle === undefined || obstacle.type === 'error') return [];
   const member =
     ['down', 'frozen'].includes(obstacle.type) && 'member' in obstacle
       ? simMemberNamed(context, obstacle.member)
       : undefined;
-  const status = member && processStatusAt(context, member.actor, context.end);
+  const status = member && processStatusAt(context, member.actor, place);
   const known = status?.life === 'up' ? undefined : status?.known;
   const fact = { type: 'obstacle', obstacle, call, hasEnded } as const;
   return [

@@ -160,7 +160,7 @@ async function lastReasons(
   const trace = then && traceRequest(then, id);
   if (then !== undefined && trace !== undefined)
     return stuckReasons(then, trace, record?.fact ?? {});
-  return obstacleReasons(context, id, record?.fact.reason, true);
+  return obstacleReasons(context, id, record?.fact.reason, true, end.place);
 }
 
 /** Returns the repair that a write waited for, if its member was cut off from the leader. */

@@ -44,10 +44,105 @@ const sidesKey = (sides: readonly (readonly string[])[]): string =>
     .join('/');
 
 /**
- * Returns whether an event's fault has ended. Compares it with the simulator's state, because the
- * repair may no longer be in the trace.
+ * Returns whether a matching feed item came after a time. A fault that was repaired and injected
+ * again leaves the same state, so only the events tell the two apart.
  */
-function hasEnded(context: ExplainContext, { fact, member, at }: FeedItem): boolean {
+function isFollowedBy(
+  { index, end, now, run }: ExplainContext,
+  at: number,
+  holds: (item: FeedItem) => boolean,
+): boolean {
+  const isMatch = (item: FeedItem | undefined): boolean =>
+    item !== undefined && at < item.at && item.at <= now && holds(item);
+  return (
+    run.recentFacts.some(isMatch) ||
+    index.lastOf(end, CHANGES, ({ id }) => isMatch(index.itemOf(id))) !== undefined
+  );
+}
+
+const CHANGES = [
+  'network-healed',
+  'network-partitioned',
+  'link-changed',
+  'member-started',
+  'member-thawed',
+  'disk-changed',
+  'clock-changed',
+] as const;
+
+const healedSince = (context: ExplainContext, at: number): boolean =>
+  isFollowedBy(context, at, ({ fact }) => fact.type === 'healed');
+
+const resumedSince = (context: ExplainContext, name: string | undefined, at: number): boolean =>
+  isFollowedBy(
+    context,
+    at,
+    ({ fact, member }) => member === name && (fact.type === 'started' || fact.type === 'thawed'),
+  );
+
+/** Returns whether a later setting gives one of the same names a different value. */
+const overrides = (later: string, setting: string): boolean =>
+  setting.split(' ').some((each) => {
+    const name = each.slice(0, each.indexOf('=') + 1);
+    return later.split(' ').some((other) => other.startsWith(name) && other !== each);
+  });
+
+/** Returns whether a later event ended an item's fault, even if it has been injected again. */
+function wasRepaired(context: ExplainContext, { fact, member, at }: FeedItem): boolean {
+  switch (fact.type) {
+    case 'partitioned':
+      return isFollowedBy(
+        context,
+        at,
+        ({ fact: later }) =>
+          later.type === 'healed' ||
+          (later.type === 'partitioned' && sidesKey(later.sides) !== sidesKey(fact.sides)),
+      );
+    case 'link-changed':
+      return isFollowedBy(
+        context,
+        at,
+        ({ fact: later }) =>
+          later.type === 'healed' ||
+          (later.type === 'link-changed' &&
+            later.from === fact.from &&
+            later.to === fact.to &&
+            overrides(later.setting, fact.setting)),
+      );
+    case 'disk-changed':
+    case 'clock-changed':
+      return isFollowedBy(
+        context,
+        at,
+        (later) =>
+          later.member === member &&
+          later.fact.type === fact.type &&
+          overrides(later.fact.setting, fact.setting),
+      );
+    case 'frozen':
+    case 'killed':
+    case 'crashed':
+    case 'crash-point':
+      return resumedSince(context, member, at);
+    case 'action':
+      if (fact.kind === 'links') return healedSince(context, at);
+      return (
+        fact.kind === 'members' &&
+        ['frozen', 'killed', 'lost-power'].includes(fact.change) &&
+        fact.members.some((name) => resumedSince(context, name, at))
+      );
+    default:
+      return false;
+  }
+}
+
+/**
+ * Returns whether an event's fault has ended. Also compares it with the simulator's state, because
+ * the repair may no longer be in the trace.
+ */
+function hasEnded(context: ExplainContext, item: FeedItem): boolean {
+  if (wasRepaired(context, item)) return true;
+  const { fact, member, at } = item;
   const { links } = context.run.sim.core;
   const is = (name: string | undefined, holds: (slot: SimMember) => boolean): boolean =>
     simMembers(context).some((slot) => slot.name === name && holds(slot));
@@ -104,16 +199,22 @@ function hasEnded(context: ExplainContext, { fact, member, at }: FeedItem): bool
 }
 
 /** Returns whether a fact about an earlier time states a fault that is still active. */
-function continues(context: ExplainContext, fact: WhyFact): boolean {
+function continues(context: ExplainContext, fact: WhyFact, of: number): boolean {
   const { links, clients } = context.run.sim.core;
   const actorOf = (name: string): number | undefined =>
     [...simMembers(context), ...clients.values()].find((each) => each.name === name)?.actor;
   const isCut = (from: string, to: string): boolean => {
     const [source, target] = [actorOf(from), actorOf(to)];
-    return source !== undefined && target !== undefined && links.isCut(source, target);
+    return (
+      source !== undefined &&
+      target !== undefined &&
+      links.isCut(source, target) &&
+      !healedSince(context, of)
+    );
   };
   const areApart = (one: string, other: string): boolean => isCut(one, other) || isCut(other, one);
-  const is = (name: string, life: string): boolean => simMemberNamed(context, name)?.life === life;
+  const is = (name: string, life: string): boolean =>
+    simMemberNamed(context, name)?.life === life && !resumedSince(context, name, of);
   switch (fact.type) {
     case 'silent':
       return fact.reason === 'cut' ? isCut(fact.member, fact.to) : is(fact.member, fact.reason);
@@ -127,10 +228,16 @@ function continues(context: ExplainContext, fact: WhyFact): boolean {
     case 'held-by-network':
       return areApart(fact.client, fact.member);
     case 'link-setting':
-      return !linkDiffers(context, fact.from, fact.to, fact.setting);
+      return !linkDiffers(context, fact.from, fact.to, fact.setting) && !healedSince(context, of);
     case 'alive':
     case 'split':
     case 'minority-side':
+      if (
+        fact.type === 'alive'
+          ? fact.down.some((name) => resumedSince(context, name, of))
+          : healedSince(context, of)
+      )
+        return false;
       return whyNoLeader(
         context,
         fact.type === 'minority-side' ? simMemberNamed(context, fact.member) : undefined,
@@ -145,7 +252,7 @@ function continues(context: ExplainContext, fact: WhyFact): boolean {
 function isPast(context: ExplainContext, { fact, of }: WhyReason): boolean {
   if (fact.type === 'happened') return hasEnded(context, fact.item);
   if (fact.type !== 'disk-unusable')
-    return of !== undefined && of < context.now && !continues(context, fact);
+    return of !== undefined && of < context.now && !continues(context, fact, of);
   // Its advice applies for as long as the problem lasts.
   const slot = simMemberNamed(context, fact.member);
   return slot === undefined || diskProblemOf(slot) !== fact.problem;

@@ -1,0 +1,149 @@
+/** Explains a repair or restart: the fault that it ended, and why no election followed. */
+
+import { processStatusAt } from '#runtime/explain/connectivity.ts';
+import {
+  feedReasons,
+  leaderOf,
+  nameOf,
+  simMemberNamed,
+  simMembers,
+  stateReason,
+  type ExplainContext,
+} from '#runtime/explain/context.ts';
+import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
+import { reachOf, whyCampaignsFailed } from '#runtime/explain/failed-campaigns.ts';
+import { whyReplaced, leadershipsUpTo, type Leadership } from '#runtime/explain/leader-loss.ts';
+import { campaignsIn } from '#runtime/feed/campaigns.ts';
+import type { WhyReason } from '#protocol/explain/why.ts';
+
+/** Returns the leadership that began before a repair, if it continues at the displayed time. */
+function keptLeadership(context: ExplainContext, repair: IndexedEvent): Leadership | undefined {
+  const current = leadershipsUpTo(context, context.now).at(-1);
+  if (
+    current === undefined ||
+    current.from >= repair.at ||
+    leaderOf(context)?.name !== current.leader
+  )
+    return undefined;
+  // A member with a higher term is about to depose the leader.
+  const isOutdated = simMembers(context).some(({ status }) => (status?.term ?? 0) > current.term);
+  return isOutdated ? undefined : current;
+}
+
+/** Returns the partition and the link faults that were active until a heal, oldest first. */
+function healedFaults({ index }: ExplainContext, heal: IndexedEvent): readonly IndexedEvent[] {
+  const healed = index.lastTrace(heal.place, ['network-healed'])?.known.place ?? 0;
+  const active = new Map<string, IndexedEvent>();
+  for (const known of index.between(healed, heal.place)) {
+    if (isTrace(known, ['network-partitioned'])) active.set('sides', known);
+    if (!isTrace(known, ['link-changed'])) continue;
+    const { from, to, setting } = known.trace;
+    for (const [name, value] of setting.split(' ').map((each) => each.split('='))) {
+      const key = `${from}/${to}/${name}`;
+      if (value === 'false' || value === '0') active.delete(key);
+      else active.set(key, known);
+    }
+  }
+  return [...new Set(active.values())].sort((a, b) => a.place - b.place);
+}
+
+/** Returns the position from which a member was cut off from a quorum without a break. */
+function cutOffSince(context: ExplainContext, actor: number, place: number): number {
+  let since = place;
+  for (;;) {
+    const { hasQuorum, cut } = reachOf(context, actor, since);
+    if (hasQuorum || cut.length === 0) return since;
+    const change = context.index.lastTrace(since, ['network-partitioned', 'link-changed']);
+    if (change === undefined) return 0;
+    since = change.known.place;
+  }
+}
+
+/** Returns the exits of the members that the same action as a repair restarted. */
+function restartedExits(context: ExplainContext, repair: IndexedEvent): readonly IndexedEvent[] {
+  const { index } = context;
+  return index
+    .between(repair.place, index.endAt(repair.at))
+    .flatMap((known) =>
+      isTrace(known, ['member-started'])
+        ? (processStatusAt(context, known.trace.member, known.place).known ?? [])
+        : [],
+    );
+}
+
+/** Returns how a member lost its leadership, if its successor was elected after a position. */
+function replacedSince(
+  context: ExplainContext,
+  member: string,
+  since: number,
+  repair: IndexedEvent,
+): readonly WhyReason[] {
+  const won = context.index.lastOf(repair.place, ['became-leader'], () => true);
+  return won !== undefined && won.place > since ? whyReplaced(context, member, repair) : [];
+}
+
+/** Lists the election or the failed pre-votes that the healed faults caused, or else the faults. */
+function outlastedCut(
+  context: ExplainContext,
+  heal: IndexedEvent,
+  { from }: Leadership,
+): readonly WhyReason[] {
+  const { index } = context;
+  const faults = healedFaults(context, heal);
+  const cutAt = new Map(
+    simMembers(context).map(({ name, actor }) => [name, cutOffSince(context, actor, heal.place)]),
+  );
+  const since = Math.min(faults[0]?.place ?? heal.place, ...cutAt.values());
+  const campaigns = campaignsIn(index.itemsBetween(Math.max(since, index.endAt(from)), heal.place));
+  const effects = [
+    ...[...cutAt].flatMap(([name, place]) => replacedSince(context, name, place, heal)),
+    ...whyCampaignsFailed(
+      context,
+      campaigns.filter(({ term }) => term === undefined),
+      heal,
+    ),
+  ];
+  return effects.length > 0 ? effects : faults.flatMap((known) => feedReasons(context, known));
+}
+
+/** Lists a member's exit, the election that it caused, and other exits that left no quorum. */
+function outlastedExit(
+  context: ExplainContext,
+  start: IndexedEvent,
+  actor: number,
+  { leader }: Leadership,
+): readonly WhyReason[] {
+  const exitOf = (member: number): IndexedEvent | undefined =>
+    processStatusAt(context, member, start.place).known;
+  const exit = exitOf(actor);
+  const leading = simMemberNamed(context, leader);
+  const reach = leading && reachOf(context, leading.actor, start.place);
+  const down = reach === undefined || reach.hasQuorum ? [] : reach.down;
+  return [
+    ...(exit ? replacedSince(context, nameOf(context, actor), exit.place, start) : []),
+    ...feedReasons(context, exit),
+    ...simMembers(context)
+      .filter(({ name }) => down.includes(name))
+      .flatMap((slot) => feedReasons(context, exitOf(slot.actor))),
+  ];
+}
+
+/** Lists the faults that a repair ended, and their effects if the leader outlasted them. */
+export function whyRepaired(context: ExplainContext, repair: IndexedEvent): readonly WhyReason[] {
+  const kept = keptLeadership(context, repair);
+  const started = isTrace(repair, ['member-started']) ? repair.trace.member : undefined;
+  const tell = (faults: readonly IndexedEvent[]): readonly WhyReason[] =>
+    faults.flatMap((known) => feedReasons(context, known));
+  if (kept === undefined)
+    return started === undefined
+      ? tell([...healedFaults(context, repair), ...restartedExits(context, repair)])
+      : feedReasons(context, processStatusAt(context, started, repair.place).known);
+  const outlasted =
+    started === undefined
+      ? [...outlastedCut(context, repair, kept), ...tell(restartedExits(context, repair))]
+      : outlastedExit(context, repair, started, kept);
+  const { leader, term } = kept;
+  return outlasted.length === 0
+    ? []
+    : [...outlasted, stateReason(context, { type: 'leader-kept', leader, term })];
+}
