@@ -17,6 +17,8 @@ import { ElectionSteps } from '#runtime/feed/campaigns.ts';
 import { KeyWrites } from '#runtime/feed/key-writes.ts';
 import { PartialCalls } from '#runtime/feed/partial-calls.ts';
 import { isRoutineEvent } from '#runtime/feed/routine-events.ts';
+import { RestoredLabels } from '#runtime/feed/restored-labels.ts';
+import type { RunningProgram } from '#runtime/feed/running-programs.ts';
 import { UserChoices } from '#runtime/feed/user-choices.ts';
 import { TERMINAL_CLIENT } from '#runtime/terminal/terminals.ts';
 import { decodeAs, decodePlain } from '#base/serializable.ts';
@@ -86,6 +88,7 @@ export class FeedBuilder {
   readonly #labelByRequest = new Map<bigint, string>();
   /** Per member, the label of its latest proposal that has not been appended or forwarded yet. */
   readonly #proposedBy = new Map<number, { readonly label: string; readonly at: number }>();
+  readonly #restored = new RestoredLabels();
   readonly #refusals = new Map<string, boolean>();
   readonly #leaders = new Map<string, number>();
   readonly #election = new ElectionSteps();
@@ -274,6 +277,19 @@ export class FeedBuilder {
     for (const [name, term] of leaders) this.#leaders.set(name, term);
   }
 
+  /** Records the commands that were running at the checkpoint, so that their events name them. */
+  restorePrograms(programs: readonly RunningProgram[]): void {
+    const { partialCalls, keyWrites } = this.#memory;
+    for (const program of programs) {
+      this.#restored.add(program);
+      partialCalls.started(program.process, program.argv);
+      for (const open of program.calls) {
+        partialCalls.opened(program.process, open.client, open.call, open.method);
+        keyWrites.restore(open);
+      }
+    }
+  }
+
   #newRaftMemory(actor: number): RaftMemory {
     const fresh = newRaftMemory(
       // After a checkpoint, no event tells which members are learners or were removed.
@@ -300,7 +316,10 @@ export class FeedBuilder {
     const label = this.#labels.note(
       event.id,
       event.cause,
-      this.#noteProcess(event) ?? ownLabel(event, this.#actorNames) ?? this.#labelOfRequest(event),
+      this.#noteProcess(event) ??
+        ownLabel(event, this.#actorNames) ??
+        this.#restored.of(event) ??
+        this.#labelOfRequest(event),
     );
     this.#noteRequest(event, label);
     this.#noteChoice(event);

@@ -3,6 +3,7 @@
 import { KVService } from '#etcd/api/rpc.ts';
 import { INNER_CLIENT } from '#etcd/server/state/outbox.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
+import type { OpenCall } from '#runtime/feed/running-programs.ts';
 
 const METHODS: ReadonlySet<string> = new Set(
   [KVService.Put, KVService.DeleteRange, KVService.Txn].map(({ path }) => path),
@@ -23,6 +24,14 @@ export class KeyWrites {
       if (this.#isProposed.has(key)) this.#isProposed.set(key, true);
     } else if (event.client !== INNER_CLIENT && METHODS.has(event.method))
       this.#isProposed.set(key, false);
+  }
+
+  /** Records a call that a member may have received before the checkpoint. */
+  restore({ client, call, servedBy, write }: OpenCall): void {
+    if (!METHODS.has(servedBy)) return;
+    // A put or a delete cannot succeed without a proposal.
+    const isProposed = write ? write.requests.length > 0 : servedBy !== KVService.Txn.path;
+    this.#isProposed.set(`${client}/${call}`, isProposed);
   }
 
   /** Returns whether a call is a write, and forgets it. */

@@ -31,11 +31,15 @@ export class PartialCalls {
 
   note(event: TraceEvent): void {
     if (event.type === 'process-exited') this.#argvByProcess.delete(event.process);
-    if (event.type !== 'call-opened') return;
-    const argv = this.#argvByProcess.get(event.process);
-    if (argv === undefined || !isPartial(argv, event.method)) return;
+    if (event.type === 'call-opened')
+      this.opened(event.process, eventActor(event.id), event.call, event.method);
+  }
+
+  opened(process: string, client: number, call: number, method: string): void {
+    const argv = this.#argvByProcess.get(process);
+    if (argv === undefined || !isPartial(argv, method)) return;
     if (this.#calls.size > MEMORY_MAX) this.#calls.clear();
-    this.#calls.add(`${eventActor(event.id)}/${event.call}`);
+    this.#calls.add(`${client}/${call}`);
   }
 
   has(client: number, call: number): boolean {

@@ -92,6 +92,11 @@ export class RequestRecords {
     return structuredClone({ running, unsettled: this.#unsettled, endedAt });
   }
 
+  /** The writes whose outcome is still open. */
+  get writes(): readonly FollowedWrite[] {
+    return this.#writes;
+  }
+
   #listWrites(): void {
     const attempts = [...this.#running.values()].flatMap((each) => each.attempts);
     this.#writes = [...attempts, ...this.#unsettled].flatMap(({ write }) => write ?? []);

@@ -14,6 +14,7 @@ import { isLoaded } from '#sim/state/sim-member.ts';
 import { actorNamesOf } from '#runtime/frame/build.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import { FeedBuilder } from '#runtime/feed/feed.ts';
+import { runningPrograms } from '#runtime/feed/running-programs.ts';
 import { HistoryBuilder } from '#runtime/feed/diagram.ts';
 import type { MemberDetail } from '#runtime/frame/member-detail.ts';
 import { halts, kills, MemberDetails } from '#runtime/run/member-details.ts';
@@ -250,6 +251,7 @@ export class LiveRun {
   #resume(resumed: ResumedRunState): void {
     this.#details.resume(resumed.details);
     this.requests.resume(resumed.requests, resumed.feed);
+    this.feed.restorePrograms(runningPrograms(this.sim.core, this.requests.records.writes));
     // Earlier releases saved a checkpoint with the clock ahead of its time.
     this.sim.returnToLastStep();
     if (resumed.now > this.sim.now) this.sim.advanceTo(simTime(resumed.now));
