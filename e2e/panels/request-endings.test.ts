@@ -127,3 +127,17 @@ test('Why? in the caption scrolls to its answer on a phone', async ({ playground
   await caption.getByRole('button', { name: 'Why?' }).click();
   await expect(page.locator('.why-explanation').getByRole('listitem').first()).toBeInViewport();
 });
+
+test('a put fails for lack of a majority if no side has one', async ({ playground, page }) => {
+  await playground.openCluster(1);
+  await playground.pause();
+  await playground.type('play partition etcd-1 / etcd-2 / etcd-3');
+  const put = await playground.request('put', 'fruit', { value: 'pear', through: 'etcd-1' });
+  await expect(page.locator('.request-preview')).toContainText('etcd-1 cannot reach a majority');
+  await playground.setSpeed('2×');
+  await playground.resume();
+  const timeout = /Your put fruit pear timed out: etcd-\d could not reach a majority\./;
+  await expect(page.getByLabel('Latest event')).toContainText(timeout);
+  await expect(page.locator('.event-list')).toContainText(timeout);
+  await expect(put).toContainText('could not reach a majority');
+});

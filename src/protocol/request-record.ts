@@ -40,9 +40,9 @@ export type Obstacle =
         | 'not-serving'
         /** Too few voters are running. */
         | 'majority-down'
-        /** Enough voters are running, but cut links separate the member from them. */
+        /** Another member reaches a majority, but cut links separate this one from it. */
         | 'cut-off'
-        /** The member cannot reach a majority, for several reasons. */
+        /** The member cannot reach a majority, because no side has one or for several reasons. */
         | 'no-quorum'
         /** The member's term changed during the request. */
         | 'leader-changed'

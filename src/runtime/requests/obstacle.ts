@@ -5,7 +5,7 @@ import { isDown } from '#base/process-status.ts';
 import type { DownCause, Obstacle } from '#protocol/request-record.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { clusterOf } from '#sim/state/cluster-members.ts';
-import { reachesQuorum } from '#sim/state/reachable-quorum.ts';
+import { canReachQuorum, reachesQuorum } from '#sim/state/reachable-quorum.ts';
 import { diskProblemOf, isStartingUp, type SimMember } from '#sim/state/sim-member.ts';
 import { actorName, type SimState } from '#sim/state/sim-state.ts';
 import type { LatencyRange } from '#terminal/sim-command.ts';
@@ -67,9 +67,10 @@ function quorumFault(
   const up = cluster.filter(({ life }) => life === 'up');
   if (member.status?.learner === true || reachesQuorum(core, member, up)) return undefined;
   const running = cluster.filter((each) => !isDown(each));
+  // Only a majority that exists somewhere else can be one to be cut off from.
   const type = !reachesQuorum(core, member, running, true)
     ? 'majority-down'
-    : reachesQuorum(core, member, up, true)
+    : reachesQuorum(core, member, up, true) && canReachQuorum(core, up)
       ? 'cut-off'
       : 'no-quorum';
   // A member that has been removed is no voter, however many of the others are running.

@@ -177,6 +177,13 @@ function* reasonProblems(
     yield { rule: 'an evident reason must be given', shown };
   if (isSerializable && reason && (QUORUM_REASONS.test(reason.type) || 'isLeader' in reason))
     yield { rule: 'a serializable read must not need a majority', shown };
+  const hasMajority = [sentAt, exit?.at ?? row.at].some((at) =>
+    witness
+      .stills(at)
+      .some((still) => still.slots.some(({ name }) => reachesMajority(still, name))),
+  );
+  if (reason?.type === 'cut-off' && !hasMajority)
+    yield { rule: 'a member can be cut off only from a majority that exists', shown };
   const repairedAt = elementAt(clicks, clicks.length - 1).at;
   const isUnderFault = Math.min(row.at, exit?.at ?? Infinity) <= repairedAt;
   if (onlyFault !== undefined && isUnderFault && !namesFault(reason, onlyFault))

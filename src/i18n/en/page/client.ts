@@ -60,6 +60,8 @@ export const englishClient = {
     frozen: (member: string) => `${member} is frozen. Thaw it or choose another member.`,
     'cut-off': (member: string) =>
       `${member} is cut off from the majority. Repair the network or choose another member.`,
+    'no-majority': (member: string) =>
+      `${member} cannot reach a majority, nor can any other member. Repair the network.`,
   },
   noQuorum: {
     restart: (members: readonly string[]) =>

@@ -1,7 +1,12 @@
 /** Derives the request, its command and any warning from the form's contents. */
 
 import type { RequestInput } from '#protocol/panel-request.ts';
-import { isCutOff, requestTarget, targetedLine } from '#web/store/requests/request-target.ts';
+import {
+  hasMajority,
+  isCutOff,
+  requestTarget,
+  targetedLine,
+} from '#web/store/requests/request-target.ts';
 import type { PlaygroundState, RequestDraft } from '#web/store/state.ts';
 
 export function inputOf({ method, key, value, prefix, serializable }: RequestDraft): RequestInput {
@@ -14,7 +19,7 @@ export interface DraftPreview {
   /** The first member that the request would be sent to. */
   readonly member: string | undefined;
   /** The reason why that member cannot serve the request. */
-  readonly problem: 'down' | 'frozen' | 'cut-off' | undefined;
+  readonly problem: 'down' | 'frozen' | 'cut-off' | 'no-majority' | undefined;
 }
 
 export function previewOf({
@@ -32,5 +37,6 @@ export function previewOf({
   if (member.life !== 'up')
     return { ...preview, problem: member.life === 'frozen' ? 'frozen' : 'down' };
   const needsQuorum = input.method !== 'get' || input.serializable !== true;
-  return { ...preview, problem: needsQuorum && isCutOff(frame, member) ? 'cut-off' : undefined };
+  if (!needsQuorum || !isCutOff(frame, member)) return { ...preview, problem: undefined };
+  return { ...preview, problem: hasMajority(frame, member) ? 'cut-off' : 'no-majority' };
 }

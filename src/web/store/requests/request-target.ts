@@ -48,6 +48,16 @@ export function isCutOff(frame: Frame, member: MemberView): boolean {
   return separated.length > 0 && separated.length * 2 >= voters.length;
 }
 
+/** Returns whether any running voter of a member's cluster reaches a majority of the voters. */
+export function hasMajority(frame: Frame, member: MemberView): boolean {
+  const voters = clusterOf(frame, member).filter(isVoter);
+  const up = voters.filter(({ life }) => life === 'up');
+  return up.some(
+    (hub) =>
+      up.filter(({ name }) => !isSeparated(frame, hub.name, name)).length * 2 > voters.length,
+  );
+}
+
 /**
  * Returns the target of a request.
  *
