@@ -15,6 +15,9 @@ const LINK_LINES: ReadonlySet<LogObservation['logged']['type']> = new Set([
   'leader-lost',
 ]);
 
+/** One network failure resets a member's connections within this many milliseconds. */
+const SAME_RESET = 50;
+
 /** Returns the closed connections that do not show that their peer has exited. */
 export function findLinkFailures(
   record: ObservationIndex,
@@ -28,13 +31,21 @@ export function findLinkFailures(
   const linesOf = (writer: string, peer: string): readonly LogObservation[] =>
     byPair.get(`${writer}\n${peer}`) ?? [];
   const closed = record.all('stream-lost').filter(isClosed);
-  // A dead process logs nothing, so both ends were running if both logged the loss.
-  const mutual = groupBy(
-    closed.filter(({ member, about, at }) =>
-      within(linesOf(about, member), at - NEAR, at + NEAR).some(isClosed),
-    ),
-    ({ member }) => member,
-  );
+  /** A dead process logs nothing, so both ends were running if both logged the loss. */
+  function isMutual({ member, about, at }: LogObservation): boolean {
+    const other = linesOf(about, member);
+    const last = within(other, at - NEAR, at + NEAR).findLast(
+      (one) => isClosed(one) || one.logged.type === 'stream-up',
+    );
+    return last !== undefined && isClosed(last);
+  }
+  const mutual = groupBy(closed.filter(isMutual), ({ member }) => member);
+  const removals = groupBy(record.all('member-removed'), ({ about }) => about);
+
+  /** Returns whether the writer itself was cut off, or had just been removed. */
+  const isOwnLoss = ({ member, at }: LogObservation): boolean =>
+    within(mutual.get(member) ?? [], at - SAME_RESET, at + SAME_RESET).length > 0 ||
+    within(removals.get(member) ?? [], at - 2 * STREAM_TIMEOUT, at).length > 0;
 
   /** Returns whether a third member stayed in contact with the one that was lost. */
   function isWitness(peer: string, { about, at }: LogObservation): boolean {
@@ -62,7 +73,7 @@ export function findLinkFailures(
   return new Set(
     closed.filter(
       (loss) =>
-        within(mutual.get(loss.member) ?? [], loss.at - NEAR, loss.at + NEAR).length > 0 ||
+        isOwnLoss(loss) ||
         record.speakers.members.some(
           (peer) => peer !== loss.member && peer !== loss.about && isWitness(peer, loss),
         ),

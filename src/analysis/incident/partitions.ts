@@ -49,7 +49,12 @@ function timesAlone(record: ObservationIndex, member: string): readonly Leaderle
     if (isTrouble(observation)) troubles.push(observation);
     else if (isOver(observation)) close(observation.at);
     // A member postpones its own campaign whenever it votes for another.
-    else if (observation.logged.type === 'leader-lost' && troubles.length === 0) lost = observation;
+    else if (
+      observation.logged.type === 'leader-lost' &&
+      observation.about !== member &&
+      troubles.length === 0
+    )
+      lost = observation;
   }
   close(Infinity);
   return all;

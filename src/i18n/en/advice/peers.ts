@@ -553,6 +553,7 @@ export const peers: AreaText<'peers'> = {
       'It started several elections in a row. Another member ignored its requests, because that ' +
         'member still had a leader.',
       'The first of these requests was logged at {firstAt}, and the last at {lastAt}.',
+      PARTIAL,
     ],
     doubt:
       'The leader’s messages to it may be lost or delayed, or it may be overloaded or have just ' +

@@ -83,3 +83,12 @@ it.each<[string, string[], Course]>([
   );
   expect(values['episodes']).toBe(episodes);
 });
+
+it("does not take the end of a peer's log for the end of the requests", () => {
+  const { findings } = diagnoseText({
+    'peer.log': requestsAt(10, 12, 14, 16).join('\n'),
+    'own.log': zap(50, `raft.node: ${PEER} elected leader 7d3e91a04bc2f815 at term 8`),
+  });
+  expect(findings).toMatchObject([{ rule: 'member-campaigning', isOver: true }]);
+  expect(findings[0]?.values).not.toHaveProperty('stoppedAt');
+});

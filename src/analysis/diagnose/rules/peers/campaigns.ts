@@ -10,6 +10,7 @@ import {
   PEER_INACTIVE,
   PEER_REMOVED,
 } from '#analysis/diagnose/rules/peers/messages.ts';
+import { detectPartitions } from '#analysis/diagnose/rules/peers/partitions.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import { episodesOf, oldestFirst } from '#analysis/diagnose/rules/recurring.ts';
 import { quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
@@ -92,7 +93,9 @@ function courseOf(
   const isConnected = firstAfter(connections, loss ?? last) !== undefined;
   const later = about(facts.occurrences(VOTE_REFUSED));
   const isResuming = later.some(({ time = NaN }) => logEnd - time <= pause);
-  const hasLeader = loggedBy(facts, member, LEADER_KNOWN).some((one) => isAfter(one, last));
+  // A much later leader shows only that the peer's log ends too early.
+  const leader = firstAfter(loggedBy(facts, member, LEADER_KNOWN), last);
+  const hasLeader = (leader?.time ?? Infinity) - last.time <= pause;
   const hasStopped = !isResuming && (hasLeader || isConnected || logEnd - last.time > pause);
   // Silence alone may mean that the member is down or cut off. Its own log has a better proof.
   const isOver =
@@ -100,8 +103,12 @@ function courseOf(
     later.length === 0 &&
     logEnd - (connection?.time ?? NaN) > pause &&
     findMember(facts.members, member)?.hasLog !== true;
+  // If its own log ends early, this finding takes the place of the partition that it shows.
+  const partition = detectPartitions(facts).find((one) => one.member === member)?.values;
   return {
     values: {
+      heardBy: partition?.['heardBy'],
+      leader: partition?.['leader'],
       firstAt: clockTime(requests[0]),
       lastAt: clockTime(last),
       stoppedAt: hasStopped ? clockTime(last) : undefined,

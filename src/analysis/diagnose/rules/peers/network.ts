@@ -386,7 +386,7 @@ export const NETWORK_RULES: readonly Rule[] = [
 
   {
     ...rule('partition', PEER_MESSAGES, detectPartitions),
-    rivals: { why: 'same-member', causes: [...NOT_NETWORK, 'disk-slow'] },
+    rivals: { why: 'same-period', causes: ['tls', 'cluster-id-mismatch'] },
     proof: (facts, { member }) => loggedBy(facts, member, LEADER_KNOWN),
   },
   linkRule('peer-refused', 'refused', 'closed', 'dropped'),

@@ -4,7 +4,7 @@ import { perFacts, type Facts } from '#analysis/diagnose/facts/facts.ts';
 import { nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
 import { departureOf } from '#analysis/diagnose/facts/repairs.ts';
 import { latest } from '#analysis/diagnose/facts/starts.ts';
-import { SAME_PERIOD } from '#analysis/diagnose/rank-findings.ts';
+import { DELAYS, MEMBER_FAILURES, SAME_PERIOD } from '#analysis/diagnose/rank-findings.ts';
 import {
   activityOf,
   isStart,
@@ -32,6 +32,9 @@ interface Partition {
   readonly end: Entry | undefined;
 }
 
+/** Neither a start nor a pause explains this many elections in a row. */
+const LASTING_ELECTIONS = 5;
+
 const linesWith = (lines: readonly Entry[], message: Entry['message']): Entry[] =>
   lines.filter((entry) => entry.message === message);
 
@@ -48,7 +51,8 @@ function partitionsOf(facts: Facts, member: string, events: readonly IncidentEve
     if (healedAt === undefined && isLastSurvivor(activity, member, cut.at)) return [];
     const lines = within(own, cut.from, healedAt ?? Infinity);
     // A member that has just started may campaign until the leader reconnects.
-    if (lines.some(isStart) && linesWith(lines, ELECTION_STARTED).length < 5) return [];
+    if (lines.some(isStart) && linesWith(lines, ELECTION_STARTED).length < LASTING_ELECTIONS)
+      return [];
     const [ref] = cut.lines;
     const first = lines.find(({ file, line }) => file === ref?.file && line === ref.line);
     const last = lines.findLast(({ message }) => message === ELECTION_STARTED) ?? first;
@@ -91,6 +95,10 @@ function describe(facts: Facts, member: string, series: readonly Partition[]): D
       one.from <= (healedAt ?? Infinity),
   );
   const count = countOf(linesWith(lines, ELECTION_STARTED)) - Number(hasWon === true);
+  // The network may have been repaired at any time while the member was down.
+  const wasDown =
+    lines.findLastIndex(isStart) >
+    lines.findLastIndex(({ message }) => message === ELECTION_STARTED);
   const earlier = all.slice(0, all.length - lines.length);
   const detection: Detection = {
     member,
@@ -101,11 +109,15 @@ function describe(facts: Facts, member: string, series: readonly Partition[]): D
       ...reachValues(facts, member, last),
       since: clockTime(first),
       count: count <= 0 || first === undefined ? undefined : count,
-      duration: healedAt === undefined ? undefined : roundedDuration(healedAt - cut.at),
+      duration: healedAt === undefined || wasDown ? undefined : roundedDuration(healedAt - cut.at),
     },
     episodes: series.map((one) => ({ from: one.first, to: one.end })),
     until: latest([...stepDowns, ...elections])?.time,
-    rivals: { why: 'same-period', causes: ['tls', 'cluster-id-mismatch'] },
+    rivals: {
+      why: 'same-member',
+      causes: [...MEMBER_FAILURES, ...DELAYS],
+      except: ({ values }) => count >= LASTING_ELECTIONS && values?.['resumedAt'] !== undefined,
+    },
   };
   return [detection];
 }

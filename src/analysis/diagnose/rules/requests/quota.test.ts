@@ -138,3 +138,11 @@ describe('a cut health check', () => {
     expect(rulesOf(log(lines))[0]).toBe('hash-mismatch');
   });
 });
+
+it('counts one alarm if the clocks of two members are minutes apart', () => {
+  const { values } = findingOf({
+    'a.log': log(start(0, '2.1 MB'), raised(10), disarmed(100)),
+    'b.log': log(start(0, '2.1 MB', B), raised(130), disarmed(220)),
+  });
+  expect(values).not.toHaveProperty('episodes');
+});

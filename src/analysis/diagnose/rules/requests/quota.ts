@@ -1,6 +1,7 @@
 import { follows } from '#analysis/diagnose/endings.ts';
 import { perFacts, type Facts } from '#analysis/diagnose/facts/facts.ts';
 import { earliest, isAfter, latest } from '#analysis/diagnose/facts/starts.ts';
+import { SAME_PERIOD } from '#analysis/diagnose/rank-findings.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { nameOfId } from '#analysis/diagnose/rules/performance/attribution.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
@@ -77,7 +78,8 @@ function alarmsOf(
   const isEnd = new Set(ends);
   const isNew = ({ member, time = Infinity }: Occurrence, previous: Alarm): boolean =>
     previous.ends.some((end) => end.member === member) ||
-    (previous.ends.length > 0 &&
+    // The members' clocks may differ.
+    (time > (previous.ends[0]?.time ?? Infinity) + SAME_PERIOD &&
       !facts.logs.some(
         ({ writers, lastTime }) =>
           lastTime > time && previous.ends.some((end) => writers.includes(end.member ?? '')),
