@@ -228,7 +228,7 @@ async function stuckReasons(
   const member = trace.received && simMemberAt(context, trace.received.actor);
   // A request that was forwarded before the leader was missed does not wait for an election.
   const lacksLeader =
-    (obstacle?.type === 'majority-down' || obstacle?.type === 'cut-off') &&
+    ['majority-down', 'cut-off', 'no-quorum'].includes(obstacle?.type ?? '') &&
     member?.status?.lead === NO_NODE;
   return [
     ...obstacleReasons(context, trace.opened.known.id, obstacle, ending !== undefined),

@@ -315,6 +315,16 @@ describe('request explanations', () => {
     expect(factsOf(late, 'deadline').length + factsOf(late, 'error').length).toBeGreaterThan(0);
   });
 
+  it('cite the split for a forwarded request when no side has a majority', async () => {
+    const lab = new LiveRunFixture(7);
+    expect(await lab.untilLeader()).toBe('etcd-3');
+    await lab.pass(SECOND / 2);
+    await lab.type(`play partition etcd-1 / etcd-2 / etcd-3; ${putLine(lab, 'etcd-1', 'x')}`);
+    await lab.pass(4 * SECOND);
+    const put = { type: 'request', id: requestsOf(lab.inquiry)[0]?.id ?? 0 } as const;
+    expect(factsOf(await whyOf(lab.inquiry, put), 'split')).toHaveLength(1);
+  });
+
   it('cite the minority side for a request to an isolated leader, even after the partition heals', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
