@@ -1,73 +1,86 @@
 /**
  * Command palette. Searches all commands and views, and shows each one's shortcut or shell command.
+ * The field is part of the first download, so that it takes every key while the items load.
  */
 
-import { useEffect, useMemo, useRef, useState, type JSX, type KeyboardEvent } from 'react';
-import { shownLeaderOf } from '#protocol/member-roles.ts';
-import { MAIN_TERMINAL } from '#web/store/terminal/terminal-tabs.ts';
-import { writeToIsolatedLeader } from '#web/features/menus/isolated-write.ts';
-import { findItems, paletteItems, type PaletteItem } from '#web/features/menus/palette-items.ts';
-import { runCommand } from '#web/shared/commands/page-commands.ts';
+import {
+  useEffect,
+  useEffectEvent,
+  useMemo,
+  useRef,
+  useState,
+  type JSX,
+  type KeyboardEvent,
+} from 'react';
+import type { PaletteSearch, startSearch } from '#web/features/menus/palette-search.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { useActions, usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { keyboardMenuPosition } from '#web/shared/hooks/pointer-position.ts';
+import { useAppState, usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
-/** Returns a callback that runs a palette item. */
-function useRun(): (item: PaletteItem) => void {
-  const { playground } = usePage();
-  const { show, say, showTab, setStepSize, type, clickMemberAction, openMenu } = useActions();
-  return (item) => {
-    show(undefined);
-    switch (item.type) {
-      case 'command':
-        runCommand(item.command, playground);
-        break;
-      case 'button':
-        if (item.button === 'killLeader') {
-          // The leader may have changed since the palette opened.
-          const leader = shownLeaderOf(playground.store.getState().frame?.members ?? []);
-          if (leader !== undefined) clickMemberAction('kill', leader.name);
-        } else if (item.button === 'isolatedWrite') writeToIsolatedLeader(playground);
-        else {
-          const { x, y } = keyboardMenuPosition();
-          openMenu({ type: item.button }, x, y);
-        }
-        break;
-      case 'step':
-        setStepSize(item.step);
-        break;
-      case 'line':
-        if (!item.typed || item.line.startsWith('play ')) say(item.line);
-        else {
-          // Open the terminal, because the user wants to see this command's output.
-          showTab('terminal');
-          type(MAIN_TERMINAL, item.line);
-        }
-        break;
-    }
-  };
+/** Lets the palette open with its items from the second time on. */
+let loaded: typeof startSearch | undefined;
+
+async function loadSearch(): Promise<typeof startSearch> {
+  loaded = (await import('#web/features/menus/palette-search.ts')).startSearch;
+  return loaded;
 }
+
+/**
+ * Returns the search, or undefined until its code and the cluster have loaded.
+ * @param onArrival called if the palette had to wait, and is still open
+ */
+function useSearch(onArrival: (search: PaletteSearch) => void): PaletteSearch | undefined {
+  const messages = useMessages();
+  const { playground } = usePage();
+  const hasCluster = useAppState(({ frame }) => frame !== undefined);
+  const [search, setSearch] = useState(() =>
+    hasCluster ? loaded?.(playground, messages) : undefined,
+  );
+  const arrive = useEffectEvent((start: typeof startSearch) => {
+    const started = start(playground, messages);
+    setSearch(started);
+    onArrival(started);
+  });
+  useEffect(() => {
+    if (!hasCluster || search !== undefined) return undefined;
+    let isOpen = true;
+    loadSearch().then(
+      (start) => isOpen && arrive(start),
+      () => isOpen && playground.actions.setLoadFailed(true),
+    );
+    return () => {
+      isOpen = false;
+    };
+  }, [hasCluster, search, playground]);
+  return search;
+}
+
+const itemAt = <T,>(items: readonly T[], at: number): T | undefined =>
+  items[Math.min(at, items.length - 1)];
 
 export function Palette(): JSX.Element {
   const messages = useMessages();
-  const { playground } = usePage();
-  const run = useRun();
   const [query, setQuery] = useState('');
   const [at, setAt] = useState(0);
+  // An early Enter waits for the items, unless the user changes the text or the selection.
+  const [isEntered, setEntered] = useState(false);
   const list = useRef<HTMLUListElement>(null);
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
     // Runs after the dialog has opened and taken focus.
     input.current?.focus();
   }, []);
-  // Compute the items once, so the list does not change while the palette is open.
-  const [items] = useState(() => paletteItems(playground.store.getState(), messages));
-  const found = useMemo(() => findItems(items, query, messages), [items, query, messages]);
-  const chosen = found[Math.min(at, found.length - 1)];
+  const runChosen = ({ find, run }: PaletteSearch): void => {
+    const item = itemAt(find(query), at);
+    if (item !== undefined) run(item);
+  };
+  const search = useSearch((arrived) => isEntered && runChosen(arrived));
+  const found = useMemo(() => search?.find(query) ?? [], [search, query]);
+  const chosen = itemAt(found, at);
   const move = (to: number): void => {
-    const next = Math.max(0, Math.min(found.length - 1, to));
+    const next = Math.max(0, search === undefined ? to : Math.min(found.length - 1, to));
     setAt(next);
+    setEntered(false);
     list.current?.children[next]?.scrollIntoView({ block: 'nearest' });
   };
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -78,9 +91,12 @@ export function Palette(): JSX.Element {
       PageUp: at - 8,
     };
     const to = moves[event.key];
+    // The browser would answer a second Ctrl+K by moving the focus to its address bar.
+    const isOwnShortcut = (event.ctrlKey || event.metaKey) && !event.altKey && event.key === 'k';
     if (to !== undefined) move(to);
-    else if (event.key === 'Enter' && chosen !== undefined) run(chosen);
-    else return;
+    else if (event.key === 'Enter' && search === undefined) setEntered(true);
+    else if (event.key === 'Enter' && search !== undefined) runChosen(search);
+    else if (!isOwnShortcut) return;
     event.preventDefault();
   };
   return (
@@ -100,15 +116,19 @@ export function Palette(): JSX.Element {
         onChange={(event) => {
           setQuery(event.target.value);
           setAt(0);
+          setEntered(false);
         }}
         onKeyDown={onKeyDown}
       />
-      {found.length === 0 && <p className="empty">{messages.controls.palette.none}</p>}
+      {search !== undefined && found.length === 0 && (
+        <p className="empty">{messages.controls.palette.none}</p>
+      )}
       <ul
         ref={list}
         id="palette-list"
         className="palette-list"
         role="listbox"
+        aria-busy={search === undefined}
         aria-label={messages.controls.palette.results}
       >
         {found.map((item, index) => (
@@ -122,7 +142,7 @@ export function Palette(): JSX.Element {
               setAt(index);
             }}
             onClick={() => {
-              run(item);
+              search?.run(item);
             }}
           >
             <span>{item.text}</span>

@@ -10,20 +10,16 @@ import { Stack } from '#web/shared/components/Flex.tsx';
 import { GlossaryTooltip } from '#web/shared/glossary/GlossaryTooltip.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ContextMenu } from '#web/features/menus/ContextMenu.tsx';
+import { Palette } from '#web/features/menus/Palette.tsx';
+import { BreakpointsDialog } from '#web/features/timeline/BreakpointsDialog.tsx';
 import { FileDropZone } from '#web/features/share/OpenFile.tsx';
 import { LiveAnnouncer } from '#web/app/layout/parts/LiveAnnouncer.tsx';
 
 const HelpDialog = lazy(async () => ({
   default: (await import('#web/app/layout/dialogs/HelpDialog.tsx')).HelpDialog,
 }));
-const Palette = lazy(async () => ({
-  default: (await import('#web/features/menus/Palette.tsx')).Palette,
-}));
 const BranchesDialog = lazy(async () => ({
   default: (await import('#web/features/timeline/BranchesDialog.tsx')).BranchesDialog,
-}));
-const BreakpointsDialog = lazy(async () => ({
-  default: (await import('#web/features/timeline/BreakpointsDialog.tsx')).BreakpointsDialog,
 }));
 const CompareDialog = lazy(async () => ({
   default: (await import('#web/features/timeline/CompareDialog.tsx')).CompareDialog,
@@ -132,14 +128,15 @@ function Dialogs(): JSX.Element {
   const dialog = useAppState((state) => state.dialog);
   const snapshot = useAppState((state) => state.snapshot);
   const compared = useAppState((state) => state.compared);
+  // A shortcut opens these for typing, so their fields must exist before the next key.
+  if (dialog === 'palette') return <Palette />;
+  if (dialog === 'breakpoints') return <BreakpointsDialog />;
   return (
     <Loadable>
       {dialog === 'help' && <HelpDialog />}
       {dialog === 'new' && <NewClusterDialog />}
       {dialog === 'preset' && <PresetDialog />}
       {dialog === 'members' && <MembersDialog />}
-      {dialog === 'palette' && <Palette />}
-      {dialog === 'breakpoints' && <BreakpointsDialog />}
       {dialog === 'branches' && <BranchesDialog />}
       {dialog === 'compare' && compared !== undefined && (
         <CompareDialog key={compared} branch={compared} />
