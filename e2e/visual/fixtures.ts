@@ -117,9 +117,14 @@ async function expectPixels(
   // Playwright rejects any difference in size, so capture an area as large as the baseline.
   const png = readFileSync(file);
   const [width, height] = [png.readUInt32BE(16), png.readUInt32BE(20)];
-  const sizeError = Math.max(Math.abs(box.width - width), Math.abs(box.height - height));
+  // A baseline holds only the part of the element that was inside the window.
+  const seen = {
+    width: Math.min(box.x + box.width, viewport.width) - Math.max(box.x, 0),
+    height: Math.min(box.y + box.height, viewport.height) - Math.max(box.y, 0),
+  };
+  const sizeError = Math.max(Math.abs(seen.width - width), Math.abs(seen.height - height));
   expect
-    .soft(sizeError, `${path.join('/')} is ${width}×${height}, got ${box.width}×${box.height}`)
+    .soft(sizeError, `${path.join('/')} is ${width}×${height}, got ${seen.width}×${seen.height}`)
     .toBeLessThanOrEqual(SIZE_SLACK);
   const clip = {
     x: Math.min(box.x, viewport.width - width),
