@@ -18,12 +18,15 @@ const PHONES = [
   [430, 740],
 ] as const;
 const METHODS = ['put', 'get', 'watch', 'del'] as const;
+/** From this width on, the preset clearly has room. Below it, browsers' text widths decide. */
+const ROOMY_WIDTH = 390;
 const KEYS = ['app/a', 'app/b', 'app/c', 'app/d'];
 
 const LANGUAGES = {
   'en-US': {
     more: 'Show more',
     less: 'Show less',
+    earlier: '7 earlier',
     keys: '4 keys',
     deleted: 'Deleted 1 key',
     unknown: 'may still be applied later',
@@ -33,6 +36,7 @@ const LANGUAGES = {
   'zh-CN': {
     more: '展开',
     less: '收起',
+    earlier: '之前 7 条',
     keys: '4 个键',
     deleted: '已删除 1 个键',
     unknown: '生效',
@@ -74,7 +78,7 @@ const hiddenLines = async (part: Locator, count?: number) =>
   (await linesOf(part)).slice(0, count).flatMap(({ text, isSeen }) => (isSeen ? [] : text));
 
 /** Opens the dock of a cluster that has four keys, and whose leader is etcd-3. */
-async function openDock(page: Page): Promise<void> {
+async function openPausedDock(page: Page): Promise<void> {
   const commands = KEYS.map((key, at) => etcdctlAt(1_000_000 + at * 100_000, 'put', key, 'v'));
   const spec = { ...newRunSpec(7, defaultRunOptions()), commands };
   await page.setViewportSize({ width: 320, height: 568 });
@@ -82,7 +86,13 @@ async function openDock(page: Page): Promise<void> {
   await expect(page.locator('.timeline-slider')).toHaveAttribute('aria-valuenow', '2000');
   await tapOnScreen(page.locator('.client-dock-button'));
   await page.locator('.transport select').selectOption('2');
-  await tapOnScreen(page.locator('.transport-buttons button').nth(1));
+}
+
+const play = (page: Page) => tapOnScreen(page.locator('.transport-buttons button').nth(1));
+
+async function openDock(page: Page): Promise<void> {
+  await openPausedDock(page);
+  await play(page);
 }
 
 async function send(page: Page, method: (typeof METHODS)[number], key: string): Promise<void> {
@@ -137,7 +147,7 @@ for (const [locale, words] of Object.entries(LANGUAGES))
           await expect(button(page, words.more)).toBeHidden();
           expect(await dockHeight(page)).toBe(before);
           const preset = page.locator('.preset-switch');
-          if (width >= 375) await expect(preset).toBeVisible();
+          if (width >= ROOMY_WIDTH) await expect(preset).toBeVisible();
           if (await preset.isVisible()) {
             const tools = await page.locator('.cluster-view-tools').boundingBox();
             expect((await preset.boundingBox())?.y).toBe(tools?.y);
@@ -147,7 +157,7 @@ for (const [locale, words] of Object.entries(LANGUAGES))
 
     test('the preset gives way to a toolbar with wider text', async ({ page }) => {
       await openDock(page);
-      await page.setViewportSize({ width: 375, height: 553 });
+      await page.setViewportSize({ width: ROOMY_WIDTH, height: 553 });
       await expect(page.locator('.preset-switch')).toBeVisible();
       const bar = page.locator('.cluster-bar');
       const before = await bar.boundingBox();
@@ -163,11 +173,13 @@ for (const [locale, words] of Object.entries(LANGUAGES))
     });
 
     test('one tap shows the explanation of a timeout at every width', async ({ page }) => {
-      await openDock(page);
+      // The put must reach the isolated leader before it steps down.
+      await openPausedDock(page);
       await tapOnScreen(page.locator('.cluster-view-tools > button').nth(1));
       await tapOnScreen(page.getByRole('menuitem').first());
       await page.locator('.request-form select').selectOption('etcd-3');
       await send(page, 'put', 'fruit');
+      await play(page);
       for (const [width, height] of PHONES) {
         await page.setViewportSize({ width, height });
         await expectReadable(response(page), words.unknown);
@@ -198,6 +210,53 @@ for (const [locale, words] of Object.entries(LANGUAGES))
       await tapOnScreen(button(page, words.more));
       await tapOnScreen(button(page, words.again));
       await expect(events).toBeHidden();
+    });
+
+    test('the step after a whole result is labeled with the earlier responses', async ({
+      page,
+    }) => {
+      await openDock(page);
+      for (let at = 0; at < 7; at++) {
+        await send(page, 'put', `app/k${at}`);
+        await expect(response(page)).toContainText(new RegExp(`k${at}.*OK`));
+      }
+      await send(page, 'get', 'app/');
+      await expect(response(page)).toContainText('app/d');
+      await tapOnScreen(button(page, words.more));
+      await expect.poll(() => hiddenLines(response(page))).toEqual([]);
+      const steps = page.locator('.dock-overflow button');
+      await expect(steps).toHaveText([words.earlier, words.less]);
+      const oldest = page.locator('.client-earlier li > div').last();
+      await expect(async () => {
+        await tapOnScreen(button(page, words.earlier));
+        expect(await hiddenLines(oldest)).toEqual([]);
+      }).toPass({ timeout: 30_000 });
+    });
+
+    test('a result that the enlarged dock cuts off still offers more', async ({ page }) => {
+      await openDock(page);
+      await send(page, 'put', 'fruit');
+      await expect(response(page)).toContainText('OK');
+      await send(page, 'get', 'app/');
+      await expect(response(page)).toContainText('app/d');
+      await response(page).evaluate((element) => (element.style.minHeight = '600px'));
+      await tapOnScreen(button(page, words.more));
+      await expect(page.locator('.dock-overflow button')).toHaveText([words.more, words.less]);
+    });
+
+    test('a new cluster returns the dock to its normal height', async ({ page }) => {
+      await openDock(page);
+      const normal = await dockHeight(page);
+      await send(page, 'get', 'app/');
+      await expect(response(page)).toContainText('app/d');
+      await tapOnScreen(button(page, words.more));
+      await expect.poll(() => dockHeight(page)).not.toBe(normal);
+      await page.keyboard.press('Control+k');
+      await page.locator('#palette-newCluster').tap();
+      await page.locator('dialog [type="submit"]').tap();
+      await expect(response(page)).toBeHidden();
+      await expect(button(page, words.less)).toBeHidden();
+      await expect.poll(() => dockHeight(page)).toBe(normal);
     });
 
     test('the dock fits a form that larger text has wrapped', async ({ page }) => {

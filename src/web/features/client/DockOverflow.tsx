@@ -16,9 +16,14 @@ export function DockOverflow({ isEnlarged, onEnlarge }: Props): JSX.Element {
   const { client } = useMessages();
   const ref = useRef<HTMLDivElement>(null);
   const [isCut, setCut] = useState(false);
+  const [earlier, setEarlier] = useState(0);
   useLayoutEffect(() => {
     const panel = ref.current?.parentElement;
-    return panel ? followOverflow(panel, setCut) : undefined;
+    if (!panel) return undefined;
+    return followOverflow(panel, (isCutNow, count) => {
+      setCut(isCutNow);
+      setEarlier(count);
+    });
   }, []);
   const showMore = (): void => {
     const panel = ref.current?.parentElement;
@@ -33,7 +38,7 @@ export function DockOverflow({ isEnlarged, onEnlarge }: Props): JSX.Element {
     <div ref={ref} className="dock-overflow">
       {isEnlarged && isCut && (
         <Button variant="link" onClick={showMore}>
-          {client.showMore}
+          {earlier > 0 ? client.earlier(earlier) : client.showMore}
         </Button>
       )}
       {(isEnlarged || isCut) && (

@@ -50,14 +50,25 @@ function isCutOff({ view, results, all }: ReturnType<typeof measure>): boolean {
   return results.some((each) => !isInside(each, view) && (!each.isIdle || overlaps(each, view)));
 }
 
+/** Returns the number of earlier responses if only they continue below the dock, or else 0. */
+function earlierBelow(panel: HTMLElement): number {
+  const continues = ({ all, view }: ReturnType<typeof measure>): boolean =>
+    all.bottom > view.bottom + LEADING;
+  if (continues(measure(panel, CURRENT)) || !continues(measure(panel))) return 0;
+  return panel.querySelectorAll('.client-earlier > ul > li').length;
+}
+
 /**
- * Keeps `--form-height` current, and reports whether a result is cut off.
+ * Keeps `--form-height` current, and reports whether a result is cut off, and {@link earlierBelow}.
  * @returns a function that stops it
  */
-export function followOverflow(panel: HTMLElement, report: (isCut: boolean) => void): () => void {
+export function followOverflow(
+  panel: HTMLElement,
+  report: (isCut: boolean, earlier: number) => void,
+): () => void {
   const update = (): void => {
     panel.style.setProperty('--form-height', `${measure(panel).formHeight}px`);
-    report(isCutOff(measure(panel)));
+    report(isCutOff(measure(panel)), earlierBelow(panel));
   };
   let request = 0;
   // An update can resize the panel, which is an error inside an observer's callback.
