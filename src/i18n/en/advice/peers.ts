@@ -450,7 +450,7 @@ export const peers: AreaText<'peers'> = {
     what: [
       'It kept running without a leader, while the other side had one. It could not serve ' +
         'writes or linearizable reads.',
-      'This points to a single link or direction, such as the one from {leader} to {member}.',
+      'The fault affected only some links or directions, including the one from {leader} to {member}.',
       'This happened {episodes} times, and the following figures are for the last episode.',
       'From {since}, it started {count|election|elections} without success.',
       'The partition lasted about {duration}.',
