@@ -106,6 +106,8 @@ it.each<[string, Rule[], string[]]>([
   );
 });
 
+const inLog = (rule: Rule): Rule => ({ ...rule, messages: [{ pattern: /log/ }] });
+
 /** A stub of the line that ends a problem, with only the fields that `applyRules` reads. */
 const endAt = (minute: number) => ({
   end: { file: 0, line: minute + 1, time: minute * 60_000, text: '', count: 1 } as Occurrence,
@@ -119,16 +121,8 @@ it.each<[string, Rule[], object]>([
   ],
   [
     'keeps a problem open if it has come back',
-    [found('network', 'a', 1, endAt(2)), found('network', 'a', 5, { isCertain: false })],
+    [found('network', 'a', 1, endAt(2)), found('network', 'a', 5, { isCertain: false })].map(inLog),
     { isCertain: false, values: { episodes: 2, lastFrom: '00:05:00 UTC' } },
-  ],
-  [
-    'shows no resolved finding beside a later one of the same cause, even if the details differ',
-    [found('tls', 'a', 1, endAt(2)), found('tls', 'a', 5)].map((rule) => ({
-      ...rule,
-      messages: [{ pattern: /log/ }],
-    })),
-    { evidence: [{ time: 5 * 60_000 }, { time: 60_000 }] },
   ],
   [
     'does not count two reports of one episode',
@@ -137,11 +131,24 @@ it.each<[string, Rule[], object]>([
   ],
   [
     'does not reopen a problem for a weaker report without a later sign',
-    [found('network', 'a', 1, endAt(4)), found('network', 'a', 2, { isCertain: false })].map(
-      (rule) => ({ ...rule, messages: [{ pattern: /log/ }] }),
-    ),
+    [found('network', 'a', 1, endAt(4)), found('network', 'a', 2, { isCertain: false })].map(inLog),
     { isOver: true, isCertain: true },
   ],
 ])('%s', (_, rules, expected) => {
   expect(applyRules(rules, FACTS)).toMatchObject([expected]);
+});
+
+it.each<[string, Rule[]]>([
+  ['a different error', [found('tls', 'a', 1, endAt(2)), found('tls', 'a', 5)].map(inLog)],
+  [
+    'status output, which has no time',
+    [inLog(found('no-quorum', undefined, 1, endAt(2))), found('no-quorum', undefined, 5)],
+  ],
+])('keeps a resolved finding beside %s, without ruling out a later sign', (_, rules) => {
+  expect(
+    applyRules(rules, FACTS).map(({ isOver, hasOpenRelative }) => [isOver, hasOpenRelative]),
+  ).toEqual([
+    [undefined, undefined],
+    [true, true],
+  ]);
 });

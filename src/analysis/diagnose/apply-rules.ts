@@ -127,13 +127,16 @@ function replace(all: readonly Candidate[], reasons: Replaced['why'][], facts: F
   });
 }
 
+const isSameSubject = ({ rule: { cause }, member }: Candidate, b: Candidate): boolean =>
+  cause === b.rule.cause && (member === b.member || CLUSTER_WIDE.has(cause));
+
 function isSameProblem(a: Candidate, b: Candidate): boolean {
   const { cause } = a.rule;
-  if (cause !== b.rule.cause || VARIED.has(cause)) return false;
+  if (VARIED.has(cause)) return false;
   // Each fatal conflict has its own repair.
   if (cause === 'membership-conflict' && a.errors !== undefined && b.errors !== undefined)
     return false;
-  return a.member === b.member || CLUSTER_WIDE.has(cause);
+  return isSameSubject(a, b);
 }
 
 const doubtOf = ({ isCertain, isMinor = false, isFragmentary = false }: Candidate): number =>
@@ -143,12 +146,9 @@ const doubtOf = ({ isCertain, isMinor = false, isFragmentary = false }: Candidat
 const endsLater = (one: Candidate, { end }: Candidate): boolean =>
   one.end !== undefined && end !== undefined && isAfter(one.end, end) && !follows(one)(end);
 
-/** Returns whether a member's log shows the same cause again, even if the details differ. */
+/** Returns whether a member has the same error again, even if its cause has several kinds. */
 const isRelapse = (one: Candidate, over: Candidate): boolean =>
-  one.rule.cause === over.rule.cause &&
-  one.member === over.member &&
-  one.rule.messages.length > 0 &&
-  outlasts(one, over);
+  one.rule === over.rule && one.member === over.member && outlasts(one, over);
 
 /** Adds the evidence and the episodes of a different report of the same problem. */
 function absorb<T extends Candidate>(kept: T, one: Candidate, limit = EVIDENCE_MAX): T {
@@ -189,7 +189,8 @@ function mergeDuplicates(candidates: readonly Candidate[]): Candidate[] {
 /** Ranks the findings. One that has ended becomes part of a later one about the same problem. */
 function rankWithRelapses(found: readonly Candidate[]): RankedCandidate[] {
   const all = withInheritedEnds(found);
-  const open = all.filter(({ end }) => end === undefined);
+  // Status output has no time, so it may as well be older than a problem that has ended.
+  const open = all.filter(({ end, rule }) => end === undefined && rule.messages.length > 0);
   const ended = all
     .filter(({ end }) => end !== undefined)
     .toSorted((a, b) => Number(endsLater(b, a)) - Number(endsLater(a, b)));
@@ -284,6 +285,8 @@ export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
         ...(isDownRule(rule.id) && faultTolerance(facts, current)),
       },
       ...(end !== undefined && { isOver: true }),
+      ...(end !== undefined &&
+        current.some((one) => isSameSubject(one, found)) && { hasOpenRelative: true }),
       ...(found.hasPeerLogs === true && { hasPeerLogs: true }),
       ...(found.isClientOnly === true && { isClientOnly: true }),
       ...(behind.some((one) => one !== found && one.member === member) && { isAlsoBehind: true }),

@@ -43,6 +43,28 @@ describe('a problem that comes back', () => {
     );
   });
 
+  it('gives the figures of the outage whose end it states', () => {
+    expect(textOf(recording('quorum-healed'), 'no-quorum')).toMatch(/From 14:17:5\d UTC/);
+  });
+
+  it('names the port of the last failed start', () => {
+    const failed = (at: number, port: number) =>
+      zap(at, 'discovery failed', {
+        level: 'fatal',
+        error: `listen tcp 127.0.0.1:${port}: bind: address already in use`,
+      });
+    const lines = [
+      failed(1, 2380),
+      zap(5, 'restarting local member', { 'local-member-id': 'a1a1a1a1a1a1a1a1' }),
+      zap(6, 'ready to serve client requests'),
+      failed(20, 2379),
+    ];
+    expect(diagnoseText(lines.join('\n')).findings[0]?.values).toMatchObject({
+      port: '2379',
+      episodes: 2,
+    });
+  });
+
   it('is not counted once for each member that has no leader', () => {
     const text = textOf(adviceInput('peer-addresses-changed'), 'no-quorum');
     expect(text).toMatch(/reads fail\.$/);

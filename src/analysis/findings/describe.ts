@@ -202,7 +202,7 @@ export function describeFinding(finding: Finding, catalog: AdviceCatalog): Descr
   const { rule } = finding;
   const isOver = finding.isOver === true;
   const own = assertDefined(STEPS_BY_RULE.get(rule), `rule ${rule}`);
-  const ending = [...catalog.endings, catalog.over];
+  const ending = [...catalog.endings, ...(finding.hasOpenRelative === true ? [] : [catalog.over])];
   if (MAY_LOSE_WRITES.includes(finding.cause)) ending.push(catalog.dataUnknown);
   const { check, fix, procedures = [] } = isOver ? preventionIn(own) : own;
   const advice = assertDefined(ownValue<RuleText>(catalog.rules, rule), `advice for rule ${rule}`);

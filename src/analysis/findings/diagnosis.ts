@@ -52,6 +52,8 @@ export interface Finding {
   readonly quorumDoubt?: QuorumDoubt;
   /** Whether later input shows that the problem has ended. */
   readonly isOver?: boolean;
+  /** Whether it is over, but a different finding of the same cause and member is not. */
+  readonly hasOpenRelative?: boolean;
   /** Whether another finding shows that the member's database is behind its snapshot. */
   readonly isAlsoBehind?: boolean;
   readonly replaces?: readonly Replaced[] | undefined;

@@ -59,7 +59,8 @@ export const requests: AreaText<'requests'> = {
       disarmAlarm:
         'Make sure that every member runs with the new quota, and then disarm the alarm. That ' +
         'clears every alarm, so if one is CORRUPT, repair the data first. If the databases are ' +
-        'well below the new quota, you do not need to compact or defragment them.',
+        'well below the new quota, you do not need to compact or defragment them. If one is ' +
+        'still larger, raise `--quota-backend-bytes` further or reclaim space first.',
     },
   },
   'alarm-fields-missing': {

@@ -54,7 +54,8 @@ export const requests: AreaText<'requests'> = {
       ...ALARM_STEPS,
       disarmAlarm:
         '确认每个成员都已使用新的配额，然后解除告警。这会清除所有告警，因此如果有 CORRUPT 告警，请先修复数据。' +
-        '如果各数据库远小于新的配额，则无需压缩或碎片整理。',
+        '如果各数据库远小于新的配额，则无需压缩或碎片整理。' +
+        '如果仍有数据库超过配额，请先继续调高 `--quota-backend-bytes` 或回收空间。',
     },
   },
   'alarm-fields-missing': {

@@ -337,7 +337,10 @@ function withOthers(main: Outage, outages: readonly Outage[], isComplete: boolea
   return {
     ...found,
     episodes,
-    values: { ...found.values, episodesAtLeast: isComplete ? undefined : episodes.length },
+    values: {
+      ...(isOutdated ? last : found).values,
+      episodesAtLeast: isComplete ? undefined : episodes.length,
+    },
     ...(isOutdated && {
       end: last.end,
       until: last.until,

@@ -30,7 +30,7 @@ describe('the quota after a restart', () => {
     expect(finding).toMatchObject({ cause: 'quota-full', values: { quota: '537 MB' } });
     const { title, fix } = describeFinding(finding, englishAdvice);
     expect(JSON.stringify(title)).toContain('must still be disarmed');
-    expect(JSON.stringify(fix)).not.toContain('--quota-backend-bytes');
+    expect(JSON.stringify(fix[0])).toMatch(/disarm the alarm.*If one is still larger, raise/);
   });
 
   it.each<[string, string[], string | undefined, string | undefined]>([

@@ -87,12 +87,15 @@ const dataDirIn = (errors: readonly Occurrence[]): string | undefined =>
 /** Reports a member's errors, and quotes up to three that differ. */
 export function reportErrors(facts: Facts, errors: readonly Occurrence[], cause: Cause): Detection {
   const { values, ...ending } = laterStart(facts, errors, cause);
+  const episodes = failuresAmong(facts, errors);
+  const from = episodes.length > 1 ? episodes.at(-1)?.from : undefined;
+  const current = errors.filter((one) => from === undefined || !isAfter(from, one));
   return {
     member: errors[0]?.member,
     errors,
-    episodes: failuresAmong(facts, errors),
+    episodes,
     ...ending,
-    values: { dataDir: dataDirIn(errors), ...firstValues(errors), ...values },
+    values: { dataDir: dataDirIn(errors), ...firstValues([...current, ...errors]), ...values },
     evidence: quoteKinds(errors),
   };
 }
