@@ -78,6 +78,33 @@ it('does not blame a partition that another one replaced', async () => {
   expect(reasons.map(kindOf)).toEqual(['campaigns-failed', 'leader-kept']);
 });
 
+it('explains the repair of a partition that began before the replayed trace', async () => {
+  const lab = await play(await cluster(), 'play isolate etcd-1');
+  await lab.pass(36 * SECOND);
+  await play(lab, 'play heal');
+  const { reasons } = await whyEvent(withoutTrace(lab), lab.fact('healed'));
+  expect(reasons.map(kindOf)).toEqual(['campaigns-failed', 'leader-kept']);
+});
+
+it.each([
+  [['play kill etcd-3 --term', 'play restart etcd-3'], /^etcd-3.*handed over[^]*became leader/],
+  [
+    [
+      'play kill etcd-3 --term',
+      'play restart etcd-3',
+      'play kill etcd-3 --term',
+      'play restart etcd-3',
+    ],
+    /^(?![^]*handed over)/,
+  ],
+  [['play crash etcd-3', 'play restart etcd-3'], /^etcd-3.*crashed(?![^]*crashed)/],
+  [["play link etcd-3 '<>' all --loss 100%", 'play heal'], /became leader in term 3/],
+])('tells the last election once, if it followed from %j', async (lines, text) => {
+  const lab = await play(await cluster(), ...lines);
+  const repair = lab.items.findLast(({ fact }) => ['healed', 'started'].includes(fact.type));
+  expect(textOf(await whyEvent(lab.inquiry, assertDefined(repair, 'a repair')))).toMatch(text);
+});
+
 it('does not mention a kill that a heal left in place', async () => {
   const lab = await cluster({ nodes: 5 });
   const [one, other] = ['etcd-1', 'etcd-2', 'etcd-3'].filter((name) => name !== lab.leader);

@@ -14,6 +14,7 @@ import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import { reachOf, whyCampaignsFailed } from '#runtime/explain/failed-campaigns.ts';
 import { whyReplaced, leadershipsUpTo, type Leadership } from '#runtime/explain/leader-loss.ts';
 import { campaignsIn } from '#runtime/feed/campaigns.ts';
+import type { LeaderLoss } from '#protocol/explain/election-facts.ts';
 import type { WhyReason } from '#protocol/explain/why.ts';
 
 /** Returns the leadership that began before a repair, if it continues at the displayed time. */
@@ -30,11 +31,19 @@ function keptLeadership(context: ExplainContext, repair: IndexedEvent): Leadersh
   return isOutdated ? undefined : current;
 }
 
+const previousHeal = ({ index }: ExplainContext, heal: IndexedEvent): number =>
+  index.lastTrace(heal.place, ['network-healed'])?.known.place ?? 0;
+
+/** A longer list of faults, as after a change to every link, explains nothing. */
+const FAULTS_MAX = 6;
+
+const faultReasons = (context: ExplainContext, faults: readonly IndexedEvent[]): WhyReason[] =>
+  faults.length > FAULTS_MAX ? [] : faults.flatMap((known) => feedReasons(context, known));
+
 /** Returns the partition and the link faults that were active until a heal, oldest first. */
-function healedFaults({ index }: ExplainContext, heal: IndexedEvent): readonly IndexedEvent[] {
-  const healed = index.lastTrace(heal.place, ['network-healed'])?.known.place ?? 0;
+function healedFaults(context: ExplainContext, heal: IndexedEvent): readonly IndexedEvent[] {
   const active = new Map<string, IndexedEvent>();
-  for (const known of index.between(healed, heal.place)) {
+  for (const known of context.index.between(previousHeal(context, heal), heal.place)) {
     if (isTrace(known, ['network-partitioned'])) active.set('sides', known);
     if (!isTrace(known, ['link-changed'])) continue;
     const { from, to, setting } = known.trace;
@@ -90,10 +99,22 @@ function outlastedCut(
 ): readonly WhyReason[] {
   const { index } = context;
   const faults = healedFaults(context, heal);
+  const lossOf = (actor: number): IndexedEvent | undefined =>
+    faults.find(
+      (known) =>
+        isTrace(known, ['link-changed']) &&
+        [known.trace.from, known.trace.to].includes(actor) &&
+        /\bloss=/.test(known.trace.setting),
+    );
   const cutAt = new Map(
-    simMembers(context).map(({ name, actor }) => [name, cutOffSince(context, actor, heal.place)]),
+    simMembers(context).map(({ name, actor }) => [
+      name,
+      Math.min(cutOffSince(context, actor, heal.place), lossOf(actor)?.place ?? Infinity),
+    ]),
   );
-  const since = Math.min(faults[0]?.place ?? heal.place, ...cutAt.values());
+  // A long fault may have begun before the trace does.
+  const unseen = index.since > 0 ? previousHeal(context, heal) : heal.place;
+  const since = Math.min(faults[0]?.place ?? unseen, ...cutAt.values());
   const campaigns = campaignsIn(index.itemsBetween(Math.max(since, index.endAt(from)), heal.place));
   const effects = [
     ...[...cutAt].flatMap(([name, place]) => replacedSince(context, name, place, heal)),
@@ -103,7 +124,7 @@ function outlastedCut(
       heal,
     ),
   ];
-  return effects.length > 0 ? effects : faults.flatMap((known) => feedReasons(context, known));
+  return effects.length > 0 ? effects : faultReasons(context, faults);
 }
 
 /** Lists a member's exit, the election that it caused, and other exits that left no quorum. */
@@ -119,9 +140,21 @@ function outlastedExit(
   const leading = simMemberNamed(context, leader);
   const reach = leading && reachOf(context, leading.actor, start.place);
   const down = reach === undefined || reach.hasQuorum ? [] : reach.down;
+  const replaced = (since: number | undefined): readonly WhyReason[] =>
+    since === undefined ? [] : replacedSince(context, nameOf(context, actor), since, start);
+  const hasLoss = (reasons: readonly WhyReason[], ...kinds: readonly LeaderLoss[]): boolean =>
+    reasons.some(({ fact }) => fact.type === 'leader-lost' && kinds.includes(fact.how));
+  // A leader that shuts down transfers its leadership before it exits.
+  const began = context.index.lastTrace(
+    start.place,
+    ['member-started'],
+    ({ member }) => member === actor,
+  );
+  const lifetime = replaced(began?.known.place ?? -1);
+  const election = hasLoss(lifetime, 'shut-down') ? lifetime : replaced(exit?.place);
   return [
-    ...(exit ? replacedSince(context, nameOf(context, actor), exit.place, start) : []),
-    ...feedReasons(context, exit),
+    ...election,
+    ...(hasLoss(election, 'shut-down', 'crashed') ? [] : feedReasons(context, exit)),
     ...simMembers(context)
       .filter(({ name }) => down.includes(name))
       .flatMap((slot) => feedReasons(context, exitOf(slot.actor))),
@@ -136,7 +169,10 @@ export function whyRepaired(context: ExplainContext, repair: IndexedEvent): read
     faults.flatMap((known) => feedReasons(context, known));
   if (kept === undefined)
     return started === undefined
-      ? tell([...healedFaults(context, repair), ...restartedExits(context, repair)])
+      ? [
+          ...faultReasons(context, healedFaults(context, repair)),
+          ...tell(restartedExits(context, repair)),
+        ]
       : feedReasons(context, processStatusAt(context, started, repair.place).known);
   const outlasted =
     started === undefined
