@@ -94,6 +94,21 @@ test(
   },
 );
 
+test(
+  'the palette offers a command before the cluster has started',
+  FRESH_BROWSER,
+  async ({ page }) => {
+    await page.route(/simulation-worker[^/]*\.js$/, () => undefined);
+    await page.goto('./');
+    await expect(async () => {
+      await page.keyboard.press('Control+k');
+      await expect(field(page)).toBeFocused({ timeout: 1000 });
+    }).toPass();
+    await page.keyboard.type('etcdctl put a b');
+    await expect(chosen(page)).toContainText('etcdctl put a b');
+  },
+);
+
 test('typing on withdraws an early Enter', FRESH_BROWSER, async ({ playground, page }) => {
   const release = await openSlowly(playground);
   await page.keyboard.press('Control+k');

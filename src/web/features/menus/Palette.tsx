@@ -14,7 +14,7 @@ import {
 } from 'react';
 import type { PaletteSearch, startSearch } from '#web/features/menus/palette-search.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { useAppState, usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
 /** Lets the palette open with its items from the second time on. */
@@ -26,23 +26,20 @@ async function loadSearch(): Promise<typeof startSearch> {
 }
 
 /**
- * Returns the search, or undefined until its code and the cluster have loaded.
+ * Returns the search, or undefined until its code has loaded.
  * @param onArrival called if the palette had to wait, and is still open
  */
 function useSearch(onArrival: (search: PaletteSearch) => void): PaletteSearch | undefined {
   const messages = useMessages();
   const { playground } = usePage();
-  const hasCluster = useAppState(({ frame }) => frame !== undefined);
-  const [search, setSearch] = useState(() =>
-    hasCluster ? loaded?.(playground, messages) : undefined,
-  );
+  const [search, setSearch] = useState(() => loaded?.(playground, messages));
   const arrive = useEffectEvent((start: typeof startSearch) => {
     const started = start(playground, messages);
     setSearch(started);
     onArrival(started);
   });
   useEffect(() => {
-    if (!hasCluster || search !== undefined) return undefined;
+    if (search !== undefined) return undefined;
     let isOpen = true;
     loadSearch().then(
       (start) => isOpen && arrive(start),
@@ -51,7 +48,7 @@ function useSearch(onArrival: (search: PaletteSearch) => void): PaletteSearch | 
     return () => {
       isOpen = false;
     };
-  }, [hasCluster, search, playground]);
+  }, [search, playground]);
   return search;
 }
 
