@@ -99,6 +99,7 @@ it.each([
   ],
   [['play crash etcd-3', 'play restart etcd-3'], /^etcd-3.*crashed(?![^]*crashed)/],
   [["play link etcd-3 '<>' all --loss 100%", 'play heal'], /became leader in term 3/],
+  [["play link etcd-3 '>' etcd-1 --loss 1%", ...FAULTS.kill, 'play heal'], /^(?![^]*killed).*1%/],
 ])('tells the last election once, if it followed from %j', async (lines, text) => {
   const lab = await play(await cluster(), ...lines);
   const repair = lab.items.findLast(({ fact }) => ['healed', 'started'].includes(fact.type));

@@ -99,25 +99,20 @@ function outlastedCut(
 ): readonly WhyReason[] {
   const { index } = context;
   const faults = healedFaults(context, heal);
-  const lossOf = (actor: number): IndexedEvent | undefined =>
-    faults.find(
-      (known) =>
-        isTrace(known, ['link-changed']) &&
-        [known.trace.from, known.trace.to].includes(actor) &&
-        /\bloss=/.test(known.trace.setting),
-    );
   const cutAt = new Map(
-    simMembers(context).map(({ name, actor }) => [
-      name,
-      Math.min(cutOffSince(context, actor, heal.place), lossOf(actor)?.place ?? Infinity),
-    ]),
+    simMembers(context).map(({ name, actor }) => [name, cutOffSince(context, actor, heal.place)]),
   );
   // A long fault may have begun before the trace does.
   const unseen = index.since > 0 ? previousHeal(context, heal) : heal.place;
   const since = Math.min(faults[0]?.place ?? unseen, ...cutAt.values());
   const campaigns = campaignsIn(index.itemsBetween(Math.max(since, index.endAt(from)), heal.place));
+  const isByLoss = ({ fact }: WhyReason): boolean =>
+    fact.type === 'leader-lost' && fact.faults?.some(({ type }) => type === 'lossy-link') === true;
   const effects = [
-    ...[...cutAt].flatMap(([name, place]) => replacedSince(context, name, place, heal)),
+    ...[...cutAt].flatMap(([name, place]) => {
+      const election = replacedSince(context, name, since, heal);
+      return election.some(isByLoss) ? election : replacedSince(context, name, place, heal);
+    }),
     ...whyCampaignsFailed(
       context,
       campaigns.filter(({ term }) => term === undefined),
