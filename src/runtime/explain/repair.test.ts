@@ -99,6 +99,15 @@ it.each([
   ],
   [['play crash etcd-3', 'play restart etcd-3'], /^etcd-3.*crashed(?![^]*crashed)/],
   [["play link etcd-3 '<>' all --loss 100%", 'play heal'], /became leader in term 3/],
+  [
+    [
+      "play link etcd-1 '>' etcd-2 --latency 20ms",
+      "play link etcd-3 '<>' all --loss 100%",
+      "play link etcd-3 '<>' all --loss 0%",
+      'play heal',
+    ],
+    /^(?![^]*became leader)./,
+  ],
   [["play link etcd-3 '>' etcd-1 --loss 1%", ...FAULTS.kill, 'play heal'], /^(?![^]*killed).*1%/],
 ])('tells the last election once, if it followed from %j', async (lines, text) => {
   const lab = await play(await cluster(), ...lines);

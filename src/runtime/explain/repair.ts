@@ -106,11 +106,16 @@ function outlastedCut(
   const unseen = index.since > 0 ? previousHeal(context, heal) : heal.place;
   const since = Math.min(faults[0]?.place ?? unseen, ...cutAt.values());
   const campaigns = campaignsIn(index.itemsBetween(Math.max(since, index.endAt(from)), heal.place));
+  const lossAt =
+    faults.find(
+      (known) =>
+        isTrace(known, ['link-changed']) && /\bloss=(?!0(?: |$))/.test(known.trace.setting),
+    )?.place ?? heal.place;
   const isByLoss = ({ fact }: WhyReason): boolean =>
     fact.type === 'leader-lost' && fact.faults?.some(({ type }) => type === 'lossy-link') === true;
   const effects = [
     ...[...cutAt].flatMap(([name, place]) => {
-      const election = replacedSince(context, name, since, heal);
+      const election = replacedSince(context, name, lossAt, heal);
       return election.some(isByLoss) ? election : replacedSince(context, name, place, heal);
     }),
     ...whyCampaignsFailed(
