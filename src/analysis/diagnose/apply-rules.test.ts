@@ -138,17 +138,16 @@ it.each<[string, Rule[], object]>([
   expect(applyRules(rules, FACTS)).toMatchObject([expected]);
 });
 
-it.each<[string, Rule[]]>([
-  ['a different error', [found('tls', 'a', 1, endAt(2)), found('tls', 'a', 5)].map(inLog)],
+it.each<[string, Rule[], boolean]>([
+  ['a different error', [found('tls', 'a', 1, endAt(2)), found('tls', 'a', 5)].map(inLog), false],
   [
     'status output, which has no time',
     [inLog(found('no-quorum', undefined, 1, endAt(2))), found('no-quorum', undefined, 5)],
+    true,
   ],
-])('keeps a resolved finding beside %s, without ruling out a later sign', (_, rules) => {
-  expect(
-    applyRules(rules, FACTS).map(({ isOver, hasOpenRelative }) => [isOver, hasOpenRelative]),
-  ).toEqual([
-    [undefined, undefined],
-    [true, true],
-  ]);
+])('reports a resolved problem within an open finding about %s', (_, rules, mayBeSame) => {
+  const [open, ...others] = applyRules(rules, FACTS);
+  expect([open?.isOver, others]).toEqual([undefined, []]);
+  expect(open?.past).toMatchObject([{ values: { overAt: '00:02:00 UTC' }, mayBeSame }]);
+  expect(open?.evidence.map(({ line }) => line)).toEqual([6, 2, 3]);
 });

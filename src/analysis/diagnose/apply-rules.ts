@@ -1,21 +1,23 @@
 /** Applies the rules, and orders the findings from root cause to consequences. */
 
-import { endOf, follows } from '#analysis/diagnose/endings.ts';
+import { endOf } from '#analysis/diagnose/endings.ts';
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember } from '#analysis/diagnose/facts/find-member.ts';
 import { isAfter, loggedBy } from '#analysis/diagnose/facts/starts.ts';
+import {
+  isSameProblem,
+  mergeDuplicates,
+  rankWithRelapses,
+} from '#analysis/diagnose/merge-findings.ts';
 import {
   isDownRule,
   isSamePeriod,
   outlasts,
   outweighs,
   mayAccountFor,
-  rankFindings,
-  withInheritedEnds,
   type Candidate,
-  type RankedCandidate,
 } from '#analysis/diagnose/rank-findings.ts';
-import { combinedEpisodes, recurrenceValues } from '#analysis/diagnose/recurrence.ts';
+import { recurrenceValues } from '#analysis/diagnose/recurrence.ts';
 import { clientFiles, detectSetup, logSources } from '#analysis/diagnose/repair/detect-setup.ts';
 import { judgeHistory } from '#analysis/diagnose/repair/judge-history.ts';
 import { proveTargets } from '#analysis/diagnose/repair/prove-targets.ts';
@@ -25,22 +27,15 @@ import { quorumDoubtOf } from '#analysis/diagnose/rules/peers/quorum-doubt.ts';
 import { clockTime, isNear, SECOND } from '#analysis/diagnose/rules/performance/timing.ts';
 import { kindOf, quote, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import { REPAIR_BLOCKED } from '#analysis/diagnose/rules/storage/wal.ts';
-import type { Cause } from '#analysis/findings/cause.ts';
-import type { Evidence, Finding, Replaced, Values } from '#analysis/findings/diagnosis.ts';
+import type {
+  Evidence,
+  Finding,
+  PastProblem,
+  Replaced,
+  Values,
+} from '#analysis/findings/diagnosis.ts';
 import type { Setup } from '#analysis/findings/setup.ts';
 import { SERVER_SETTINGS } from '#analysis/logs/messages/identity.ts';
-
-/** Causes that concern the whole cluster, however many members report them. */
-const CLUSTER_WIDE: ReadonlySet<Cause> = new Set([
-  'no-quorum',
-  'separate-clusters',
-  'quota-full',
-  'data-inconsistent',
-]);
-/** Causes whose rules describe different problems, each with its own fix. */
-const VARIED: ReadonlySet<Cause> = new Set(['bad-config', 'tls', 'auth']);
-/** A merged finding quotes at most this many lines. */
-const EVIDENCE_MAX = 6;
 
 const list = (items: readonly string[]): string | undefined =>
   items.length === 0 ? undefined : items.join(',');
@@ -127,97 +122,6 @@ function replace(all: readonly Candidate[], reasons: Replaced['why'][], facts: F
   });
 }
 
-const isSameSubject = ({ rule: { cause }, member }: Candidate, b: Candidate): boolean =>
-  cause === b.rule.cause && (member === b.member || CLUSTER_WIDE.has(cause));
-
-function isSameProblem(a: Candidate, b: Candidate): boolean {
-  const { cause } = a.rule;
-  if (VARIED.has(cause)) return false;
-  // Each fatal conflict has its own repair.
-  if (cause === 'membership-conflict' && a.errors !== undefined && b.errors !== undefined)
-    return false;
-  return isSameSubject(a, b);
-}
-
-const doubtOf = ({ isCertain, isMinor = false, isFragmentary = false }: Candidate): number =>
-  4 * Number(isMinor) + 2 * Number(isFragmentary) + Number(isCertain === false);
-
-/** Returns whether both findings have ended, and one has a sign after the end of the other. */
-const endsLater = (one: Candidate, { end }: Candidate): boolean =>
-  one.end !== undefined && end !== undefined && isAfter(one.end, end) && !follows(one)(end);
-
-/** Returns whether a member has the same error again, even if its cause has several kinds. */
-const isRelapse = (one: Candidate, over: Candidate): boolean =>
-  one.rule === over.rule && one.member === over.member && outlasts(one, over);
-
-/** Adds the evidence and the episodes of a different report of the same problem. */
-function absorb<T extends Candidate>(kept: T, one: Candidate, limit = EVIDENCE_MAX): T {
-  const added = one.evidence.filter(
-    ({ file, line }) => !kept.evidence.some((own) => own.file === file && own.line === line),
-  );
-  const room = Math.max(0, limit - kept.evidence.length);
-  return {
-    ...kept,
-    replaces: [kept, one].flatMap(({ replaces = [] }) => replaces),
-    evidence: [...kept.evidence, ...added.slice(0, room)],
-    episodes: combinedEpisodes(kept, one),
-  };
-}
-
-/** Keeps the most certain and specific report of each problem, with the others' evidence. */
-function mergeDuplicates(candidates: readonly Candidate[]): Candidate[] {
-  const merged: Candidate[] = [];
-  for (const one of candidates.toSorted((a, b) => doubtOf(a) - doubtOf(b))) {
-    const index = merged.findIndex(
-      (other) => isSameProblem(one, other) && (one.end === undefined) === (other.end === undefined),
-    );
-    const kept = merged[index];
-    if (kept === undefined) {
-      merged.push(one);
-      continue;
-    }
-    merged[index] = {
-      ...absorb(kept, one),
-      ...(endsLater(one, kept) && { end: one.end, until: one.until }),
-      isClientOnly: kept.isClientOnly === true && one.isClientOnly === true,
-      restsOnWarnings: kept.restsOnWarnings && (one.restsOnWarnings || one.isCertain === false),
-    };
-  }
-  return merged;
-}
-
-/** Ranks the findings. One that has ended becomes part of a later one about the same problem. */
-function rankWithRelapses(found: readonly Candidate[]): RankedCandidate[] {
-  const all = withInheritedEnds(found);
-  // Status output has no time, so it may as well be older than a problem that has ended.
-  const open = all.filter(({ end, rule }) => end === undefined && rule.messages.length > 0);
-  const ended = all
-    .filter(({ end }) => end !== undefined)
-    .toSorted((a, b) => Number(endsLater(b, a)) - Number(endsLater(a, b)));
-  const hosts = new Map<Candidate, Candidate>();
-  for (const [at, over] of ended.entries()) {
-    const later = [...open, ...ended.slice(0, at).filter((one) => endsLater(one, over))].filter(
-      (one) => !hosts.has(one) && (isSameProblem(one, over) || isRelapse(one, over)),
-    );
-    // A weaker report without a later sign is about the episode that has ended.
-    const isEcho = (one: Candidate): boolean =>
-      !one.end &&
-      doubtOf(one) > doubtOf(over) &&
-      !outlasts(one, over) &&
-      ![...hosts.values()].includes(one);
-    const host = later.find((one) => !isEcho(one));
-    if (host !== undefined) hosts.set(over, host);
-    else for (const one of later) hosts.set(one, over);
-  }
-  // Ranking comes first, because old evidence would hide the cause of the latest episode.
-  return rankFindings(all.filter((one) => !hosts.has(one))).map((ranked) =>
-    [...hosts]
-      .filter(([, host]) => host.evidence === ranked.evidence)
-      // Every fatal line stays quoted.
-      .reduce((kept, [one]) => absorb(kept, one, one.errors && Infinity), ranked),
-  );
-}
-
 /** Returns the findings of the first last resort that has any, unless there are better ones. */
 function lastResort(found: readonly Candidate[], resorts: readonly Candidate[]): Candidate[] {
   if (found.some((one) => one.isSymptom !== true && !resorts.some((own) => outlasts(own, one))))
@@ -263,13 +167,23 @@ function ownValues(found: Candidate): Values {
   );
 }
 
+const quotedLines = ({ evidence, end }: Candidate): readonly Evidence[] =>
+  end === undefined ? evidence : [...evidence, ...quote([{ ...end, count: 1 }])];
+
+const pastProblem = (over: Candidate, open: Candidate): PastProblem => ({
+  rule: over.rule.id,
+  values: ownValues({ ...over, values: {} }),
+  // The same problem stays apart only if the open report has no time.
+  mayBeSame: isSameProblem(over, open),
+});
+
 export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
   const ranked = rankWithRelapses(findProblems(rules, facts));
   const current = ranked.filter(({ end }) => end === undefined);
   const setup = detectSetup(facts, current);
   const behind = current.filter(({ rule }) => rule.id === 'db-behind-snapshot');
   return ranked.map((found) => {
-    const { rule, member, role, evidence, end, isCertain = true } = found;
+    const { rule, member, role, past, end, isCertain = true } = found;
     const quorumDoubt = quorumDoubtOf(found, facts);
     return {
       rule: rule.id,
@@ -285,14 +199,16 @@ export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
         ...(isDownRule(rule.id) && faultTolerance(facts, current)),
       },
       ...(end !== undefined && { isOver: true }),
-      ...(end !== undefined &&
-        current.some((one) => isSameSubject(one, found)) && { hasOpenRelative: true }),
+      ...(past.length > 0 && { past: past.map((over) => pastProblem(over, found)) }),
       ...(found.hasPeerLogs === true && { hasPeerLogs: true }),
       ...(found.isClientOnly === true && { isClientOnly: true }),
       ...(behind.some((one) => one !== found && one.member === member) && { isAlsoBehind: true }),
       targets: proveTargets(found, current, facts, setup),
       setup: { ...setup, history: judgeHistory(found, current, facts) },
-      evidence: end === undefined ? evidence : [...evidence, ...quote([{ ...end, count: 1 }])],
+      evidence: [
+        ...quotedLines(found),
+        ...past.flatMap(quotedLines).map((one) => ({ ...one, isPast: true })),
+      ],
     };
   });
 }

@@ -109,6 +109,11 @@ export interface AdviceCatalog {
     /** Says when it last occurred. */
     readonly last: readonly string[];
   };
+  readonly past: {
+    /** The problem's title follows the first one that has its values. */
+    readonly leads: readonly string[];
+    readonly mayBeSame: string;
+  };
   /** Sentences that say when a problem ended, for every rule. */
   readonly endings: readonly string[];
   readonly sharedSteps: Readonly<Record<SharedStepId, string>>;

@@ -15,7 +15,7 @@ import {
 } from '#analysis/findings/advice/steps.ts';
 import { UNUSABLE_DATA, type Cause } from '#analysis/findings/cause.ts';
 import { fillCommand, unknown } from '#analysis/findings/commands.ts';
-import type { Finding, RepairContext, Values } from '#analysis/findings/diagnosis.ts';
+import type { Finding, PastProblem, RepairContext, Values } from '#analysis/findings/diagnosis.ts';
 import { planOnRequest, planProcedures, type Plan } from '#analysis/findings/procedures/plan.ts';
 import type { ProcedureId } from '#analysis/findings/procedures/procedure.ts';
 import type { StepId } from '#analysis/findings/procedures/steps.ts';
@@ -198,19 +198,39 @@ function doubtOf(finding: Finding, advice: RuleText, catalog: AdviceCatalog): st
   return advice.unsettled ?? catalog.unsettled;
 }
 
+const adviceFor = (rule: string, { rules }: AdviceCatalog): RuleText =>
+  assertDefined(ownValue<RuleText>(rules, rule), `advice for rule ${rule}`);
+
+const firstUsable = (templates: readonly string[], values: Values): string[] =>
+  templates.filter((one) => canFill(one, values)).slice(0, 1);
+
+function describePast(
+  { rule, values, mayBeSame }: PastProblem,
+  catalog: AdviceCatalog,
+): RichText[] {
+  const { past, recurrence } = catalog;
+  return [
+    [past.leads, adviceFor(rule, catalog).title]
+      .flatMap((all) => firstUsable(all, values))
+      .join(''),
+    ...[recurrence.count, recurrence.last].flatMap((all) => firstUsable(all, values)),
+    ...(mayBeSame ? [past.mayBeSame] : []),
+  ].map((sentence) => fill(sentence, values));
+}
+
 export function describeFinding(finding: Finding, catalog: AdviceCatalog): Description {
-  const { rule } = finding;
+  const { rule, past = [] } = finding;
   const isOver = finding.isOver === true;
   const own = assertDefined(STEPS_BY_RULE.get(rule), `rule ${rule}`);
-  const ending = [...catalog.endings, ...(finding.hasOpenRelative === true ? [] : [catalog.over])];
-  if (MAY_LOSE_WRITES.includes(finding.cause)) ending.push(catalog.dataUnknown);
+  const ending = [...catalog.endings, catalog.over];
+  const mayHaveLostWrites = (isOver || past.length > 0) && MAY_LOSE_WRITES.includes(finding.cause);
   const { check, fix, procedures = [] } = isOver ? preventionIn(own) : own;
-  const advice = assertDefined(ownValue<RuleText>(catalog.rules, rule), `advice for rule ${rule}`);
+  const advice = adviceFor(rule, catalog);
   const values: Values = { member: finding.member, ...finding.values };
   const usable = (template: string): boolean => canFill(template, values);
   const hasOwnCount = advice.what.some((one) => placeholdersIn(one).includes('episodes'));
   const recurrence = [hasOwnCount ? [] : catalog.recurrence.count, catalog.recurrence.last].flatMap(
-    (sentences) => sentences.find(usable) ?? [],
+    (sentences) => firstUsable(sentences, values),
   );
   const plans = planProcedures(procedures, finding);
   const hasOthersChecked =
@@ -229,9 +249,13 @@ export function describeFinding(finding: Finding, catalog: AdviceCatalog): Descr
   return {
     isOver,
     title: fill(assertDefined(advice.title.find(usable), `title of ${rule}`), values),
-    what: [...advice.what, ...recurrence, ...(isOver ? ending : [])]
-      .filter(usable)
-      .map((sentence) => fill(sentence, values)),
+    what: [
+      ...[...advice.what, ...recurrence, ...(isOver ? ending : [])]
+        .filter(usable)
+        .map((sentence) => fill(sentence, values)),
+      ...past.flatMap((one) => describePast(one, catalog)),
+      ...(mayHaveLostWrites ? [fill(catalog.dataUnknown, values)] : []),
+    ],
     doubt: doubt === undefined ? undefined : fill(doubt, values),
     check: [...tools.map((text) => describeStep(text, undefined, {}, finding)), ...checks],
     fix: [

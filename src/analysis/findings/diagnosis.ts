@@ -28,11 +28,21 @@ export interface Evidence {
   readonly last?: Pick<Evidence, 'file' | 'line' | 'time'>;
   /** Whether the text may contain anything, so that a masked report keeps only its prose. */
   readonly isFreeForm?: boolean;
+  /** Whether it is about one of the finding's `past` problems. */
+  readonly isPast?: boolean;
 }
 
 /** A finding that is not reported, because another takes its place. */
 export interface Replaced extends Pick<Finding, 'cause' | 'member'> {
   readonly why: 'misleading' | 'same-member' | 'same-crash' | 'same-period';
+}
+
+/** A problem that is over, and is reported within an open finding of the same cause and member. */
+export interface PastProblem extends Pick<Finding, 'rule'> {
+  /** Only times and counts, because reports do not mask these. */
+  readonly values: Values;
+  /** Whether the open finding has no time, and may describe this problem before it ended. */
+  readonly mayBeSame: boolean;
 }
 
 export interface Finding {
@@ -52,8 +62,7 @@ export interface Finding {
   readonly quorumDoubt?: QuorumDoubt;
   /** Whether later input shows that the problem has ended. */
   readonly isOver?: boolean;
-  /** Whether it is over, but a different finding of the same cause and member is not. */
-  readonly hasOpenRelative?: boolean;
+  readonly past?: readonly PastProblem[];
   /** Whether another finding shows that the member's database is behind its snapshot. */
   readonly isAlsoBehind?: boolean;
   readonly replaces?: readonly Replaced[] | undefined;

@@ -15,9 +15,9 @@ export interface Reproduction {
 
 /** Returns a scenario that injects the finding's fault, if the simulator can produce it. */
 export function reproductionOf(finding: Finding, diagnosis: Diagnosis): Reproduction | undefined {
+  const own = finding.evidence.filter(({ isPast }) => isPast !== true);
   const isAboutConfiguration =
-    finding.evidence.length > 0 &&
-    finding.evidence.every(({ file }) => diagnosis.files[file]?.kinds.join() === 'config');
+    own.length > 0 && own.every(({ file }) => diagnosis.files[file]?.kinds.join() === 'config');
   if (isAboutConfiguration && diagnosis.configuredCluster !== undefined)
     return { scenario: diagnosis.configuredCluster, sign: 'configured', member: '' };
   const fault = FAULTS_BY_RULE[finding.rule] ?? FAULTS_BY_CAUSE[finding.cause];

@@ -39,6 +39,13 @@ export const englishAdvice = defineNamespace<AdviceCatalog>('advice', {
       'The last episode began in line {lastLine}.',
     ],
   },
+  past: {
+    leads: [
+      'The input also shows a problem that lasted only until {overAt}: ',
+      'The input also shows a problem that lasted only until line {overLine}: ',
+    ],
+    mayBeSame: 'The other evidence has no timestamps, so it may date from that period.',
+  },
   endings,
   sharedSteps,
   procedures,

@@ -38,6 +38,13 @@ export const messages: AdviceCatalog = {
       '最近一次始于第 {lastLine} 行。',
     ],
   },
+  past: {
+    leads: [
+      '输入中还有一个只持续到 {overAt} 的问题：',
+      '输入中还有一个只持续到第 {overLine} 行的问题：',
+    ],
+    mayBeSame: '其余证据没有时间戳，因此也可能来自那段时间。',
+  },
   endings,
   sharedSteps,
   procedures,
