@@ -108,6 +108,19 @@ it.each([
     ],
     /^(?![^]*became leader)./,
   ],
+  [
+    [
+      "play link etcd-1 '>' etcd-2 --loss 1%",
+      "play link etcd-3 '<>' all --loss 100%",
+      "play link etcd-3 '<>' all --loss 0%",
+      'play heal',
+    ],
+    /^(?![^]*became leader)./,
+  ],
+  [
+    ["play link etcd-3 '<>' all --loss 100%", "play link etcd-3 '<>' all --loss 20%", 'play heal'],
+    /became leader in term 3[^]*Pre-voting failed/,
+  ],
   [["play link etcd-3 '>' etcd-1 --loss 1%", ...FAULTS.kill, 'play heal'], /^(?![^]*killed).*1%/],
 ])('tells the last election once, if it followed from %j', async (lines, text) => {
   const lab = await play(await cluster(), ...lines);
@@ -121,6 +134,13 @@ it('does not mention a kill that a heal left in place', async () => {
   await play(lab, `play kill ${one}`, `play isolate ${other}`, 'play heal');
   const { reasons } = await whyEvent(lab.inquiry, lab.fact('healed'));
   expect(reasons.map(kindOf)).toEqual(['campaigns-failed', 'leader-kept']);
+});
+
+it('says that the leader stayed if a heal ended too many faults to list', async () => {
+  const lab = await cluster({ nodes: 5 });
+  await play(lab, "play link etcd-1 '<>' all --latency 20ms", 'play heal');
+  const { reasons } = await whyEvent(lab.inquiry, lab.fact('healed'));
+  expect(reasons.map(kindOf)).toEqual(['leader-kept']);
 });
 
 it('names a partition that was too short to have an effect', async () => {

@@ -37,23 +37,36 @@ const previousHeal = ({ index }: ExplainContext, heal: IndexedEvent): number =>
 /** A longer list of faults, as after a change to every link, explains nothing. */
 const FAULTS_MAX = 6;
 
-const faultReasons = (context: ExplainContext, faults: readonly IndexedEvent[]): WhyReason[] =>
-  faults.length > FAULTS_MAX ? [] : faults.flatMap((known) => feedReasons(context, known));
+/** A partition, or one setting of a link. */
+interface NetworkFault {
+  /** Its latest change. */
+  readonly known: IndexedEvent;
+  /** The position from which it was active, with any value. */
+  readonly since: number;
+  readonly lossy?: { readonly from: string; readonly to: string };
+}
 
-/** Returns the partition and the link faults that were active until a heal, oldest first. */
-function healedFaults(context: ExplainContext, heal: IndexedEvent): readonly IndexedEvent[] {
-  const active = new Map<string, IndexedEvent>();
+function faultReasons(context: ExplainContext, faults: readonly NetworkFault[]): WhyReason[] {
+  const changes = [...new Set(faults.map(({ known }) => known))].sort((a, b) => a.place - b.place);
+  return changes.length > FAULTS_MAX ? [] : changes.flatMap((known) => feedReasons(context, known));
+}
+
+/** Returns the partition and the link faults that were active until a heal. */
+function healedFaults(context: ExplainContext, heal: IndexedEvent): readonly NetworkFault[] {
+  const active = new Map<string, NetworkFault>();
   for (const known of context.index.between(previousHeal(context, heal), heal.place)) {
-    if (isTrace(known, ['network-partitioned'])) active.set('sides', known);
+    if (isTrace(known, ['network-partitioned'])) active.set('sides', { known, since: known.place });
     if (!isTrace(known, ['link-changed'])) continue;
     const { from, to, setting } = known.trace;
+    const ends = { from: nameOf(context, from), to: nameOf(context, to) };
     for (const [name, value] of setting.split(' ').map((each) => each.split('='))) {
       const key = `${from}/${to}/${name}`;
+      const since = active.get(key)?.since ?? known.place;
       if (value === 'false' || value === '0') active.delete(key);
-      else active.set(key, known);
+      else active.set(key, { known, since, ...(name === 'loss' && { lossy: ends }) });
     }
   }
-  return [...new Set(active.values())].sort((a, b) => a.place - b.place);
+  return [...active.values()];
 }
 
 /** Returns the position from which a member was cut off from a quorum without a break. */
@@ -91,6 +104,24 @@ function replacedSince(
   return won !== undefined && won.place > since ? whyReplaced(context, member, repair) : [];
 }
 
+/** Returns how a member lost its leadership, if the cause was message loss that a heal ended. */
+function replacedByLoss(
+  context: ExplainContext,
+  member: string,
+  faults: readonly NetworkFault[],
+  heal: IndexedEvent,
+): readonly WhyReason[] {
+  const blamed = whyReplaced(context, member, heal).flatMap(({ fact }) =>
+    fact.type === 'leader-lost' ? (fact.faults ?? []) : [],
+  );
+  const causes = faults.filter(({ lossy }) =>
+    blamed.some(
+      (one) => one.type === 'lossy-link' && one.from === lossy?.from && one.to === lossy.to,
+    ),
+  );
+  return replacedSince(context, member, Math.min(...causes.map(({ since }) => since)), heal);
+}
+
 /** Lists the election or the failed pre-votes that the healed faults caused, or else the faults. */
 function outlastedCut(
   context: ExplainContext,
@@ -104,19 +135,13 @@ function outlastedCut(
   );
   // A long fault may have begun before the trace does.
   const unseen = index.since > 0 ? previousHeal(context, heal) : heal.place;
-  const since = Math.min(faults[0]?.place ?? unseen, ...cutAt.values());
+  const starts = faults.length === 0 ? [unseen] : faults.map((fault) => fault.since);
+  const since = Math.min(...starts, ...cutAt.values());
   const campaigns = campaignsIn(index.itemsBetween(Math.max(since, index.endAt(from)), heal.place));
-  const lossAt =
-    faults.find(
-      (known) =>
-        isTrace(known, ['link-changed']) && /\bloss=(?!0(?: |$))/.test(known.trace.setting),
-    )?.place ?? heal.place;
-  const isByLoss = ({ fact }: WhyReason): boolean =>
-    fact.type === 'leader-lost' && fact.faults?.some(({ type }) => type === 'lossy-link') === true;
   const effects = [
     ...[...cutAt].flatMap(([name, place]) => {
-      const election = replacedSince(context, name, lossAt, heal);
-      return election.some(isByLoss) ? election : replacedSince(context, name, place, heal);
+      const election = replacedByLoss(context, name, faults, heal);
+      return election.length > 0 ? election : replacedSince(context, name, place, heal);
     }),
     ...whyCampaignsFailed(
       context,
@@ -179,7 +204,8 @@ export function whyRepaired(context: ExplainContext, repair: IndexedEvent): read
       ? [...outlastedCut(context, repair, kept), ...tell(restartedExits(context, repair))]
       : outlastedExit(context, repair, started, kept);
   const { leader, term } = kept;
-  return outlasted.length === 0
+  // The faults that a heal ended may be too many to list.
+  return outlasted.length === 0 && started !== undefined
     ? []
     : [...outlasted, stateReason(context, { type: 'leader-kept', leader, term })];
 }
