@@ -67,4 +67,14 @@ export interface Occurrence extends LineRef {
   readonly values: Readonly<Record<string, string | undefined>>;
   /** Milliseconds for which this etcd logged nothing before the burst that includes the line. */
   readonly silenceBefore: number | undefined;
+  /** In a very long log, the period of the lines that this one is a sample of. */
+  readonly sampled?: SampledPeriod;
+}
+
+/** Unix milliseconds. */
+export interface SampledPeriod {
+  readonly from: number;
+  readonly to: number;
+  /** Whether it may include the gap between two bursts. */
+  readonly hasGaps: boolean;
 }
