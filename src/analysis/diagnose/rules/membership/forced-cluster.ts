@@ -5,12 +5,12 @@ import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
 import { renewalsOf } from '#analysis/diagnose/facts/repairs.ts';
 import { runsOf, type Run } from '#analysis/diagnose/facts/runs.ts';
-import { earliest, isAfter, latest, SERVING } from '#analysis/diagnose/facts/starts.ts';
+import { earliest, isAfter, latest, SERVING, startsOf } from '#analysis/diagnose/facts/starts.ts';
 import { groupBy } from '#base/group-by.ts';
 import { listOf, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import { REJECTIONS } from '#analysis/diagnose/rules/startup/removed-member.ts';
 import { TEMPORARY_DIRECTORY } from '#analysis/logs/messages/identity.ts';
-import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
+import type { MessageKind, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { MEMBER_REMOVED, SELF_REMOVED } from '#analysis/logs/messages/server.ts';
 
 /** k3s and RKE2 routinely force a temporary server, on a copy of the data. */
@@ -21,8 +21,15 @@ const hasFlag = ({ line, settings }: Run): boolean =>
 /** Returns, by member, the lines that show that it still ran after a forced start removed it. */
 function expelledBy(facts: Facts, run: Run): (readonly [string, Occurrence[]])[] {
   const ready = earliest(run.logged(SERVING));
+  // A restore forgets the removals, and may give the members the same IDs again.
+  const restore = startsOf(facts, run.member).findLast(
+    ({ isRebuilt, line }) =>
+      isRebuilt && line.values.forced === undefined && isAfter(run.line, line),
+  );
+  const sinceRestore = (message: MessageKind): Occurrence[] =>
+    facts.occurrences(message).filter((one) => !restore || isAfter(one, restore.line));
   // A starting member also logs earlier removals again.
-  const earlier = facts.occurrences(MEMBER_REMOVED).filter((one) => isAfter(run.line, one));
+  const earlier = sinceRestore(MEMBER_REMOVED).filter((one) => isAfter(run.line, one));
   return run.logged(MEMBER_REMOVED).flatMap((removal) => {
     const id = removal.values.peerId;
     if (id === undefined || (ready !== undefined && isAfter(removal, ready))) return [];
@@ -32,9 +39,7 @@ function expelledBy(facts: Facts, run: Run): (readonly [string, Occurrence[]])[]
       .occurrences(SELF_REMOVED)
       .filter((one) => one.member === name && isAfter(one, run.line));
     const signs =
-      exits.length > 0
-        ? exits
-        : facts.occurrences(REJECTIONS).filter(({ values }) => values.id === id);
+      exits.length > 0 ? exits : sinceRestore(REJECTIONS).filter(({ values }) => values.id === id);
     return signs.length === 0 ? [] : [[name, signs] as const];
   });
 }
@@ -55,7 +60,8 @@ function examine(facts: Facts, member: string): { expulsion?: Detection; flag?: 
   const [last, forced] = [runs.at(-1), runs.filter(hasFlag)];
   if (last === undefined) return {};
   const flag = { member, evidence: quote([last.line]) };
-  const run = forced.findLast((one) => expelledBy(facts, one).length > 0);
+  const expulsions = forced.filter((one) => expelledBy(facts, one).length > 0);
+  const run = expulsions.at(-1);
   if (run === undefined) return hasFlag(last) ? { flag: { ...flag, isSymptom: true } } : {};
   const expelled = expelledBy(facts, run);
   const end = repairOf(facts, run, expelled.length);
@@ -70,6 +76,7 @@ function examine(facts: Facts, member: string): { expulsion?: Detection; flag?: 
         expelled: listOf(expelled.map(([name]) => name)),
         flagged: hasFlag(last) ? member : undefined,
       },
+      episodes: expulsions.map(({ line }) => ({ from: line })),
       end,
       rivals: { why: 'misleading', causes: ['member-removed', 'membership-conflict'] },
     },
