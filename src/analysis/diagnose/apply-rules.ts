@@ -152,7 +152,7 @@ function findProblems(rules: readonly Rule[], facts: Facts): Candidate[] {
 }
 
 /** Returns a finding's own values. The time of its end replaces the notes about later starts. */
-function ownValues(found: Candidate): Values {
+function ownValues(found: Candidate, facts: Facts): Values {
   const { values, end } = found;
   const ending = end && {
     overAt: clockTime(end),
@@ -161,7 +161,7 @@ function ownValues(found: Candidate): Values {
     emptyLine: undefined,
   };
   return Object.fromEntries(
-    Object.entries({ ...values, ...recurrenceValues(found), ...ending }).filter(
+    Object.entries({ ...values, ...recurrenceValues(found, facts), ...ending }).filter(
       ([, value]) => value !== undefined,
     ),
   );
@@ -170,9 +170,9 @@ function ownValues(found: Candidate): Values {
 const quotedLines = ({ evidence, end }: Candidate): readonly Evidence[] =>
   end === undefined ? evidence : [...evidence, ...quote([{ ...end, count: 1 }])];
 
-const pastProblem = (over: Candidate, open: Candidate): PastProblem => ({
+const pastProblem = (over: Candidate, open: Candidate, facts: Facts): PastProblem => ({
   rule: over.rule.id,
-  values: ownValues({ ...over, values: {} }),
+  values: ownValues({ ...over, values: {} }, facts),
   // The same problem stays apart only if the open report has no time.
   mayBeSame: isSameProblem(over, open),
 });
@@ -195,11 +195,11 @@ export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
       ...(quorumDoubt && { quorumDoubt }),
       values: {
         ...commonValues(member, facts, setup),
-        ...ownValues(found),
+        ...ownValues(found, facts),
         ...(isDownRule(rule.id) && faultTolerance(facts, current)),
       },
       ...(end !== undefined && { isOver: true }),
-      ...(past.length > 0 && { past: past.map((over) => pastProblem(over, found)) }),
+      ...(past.length > 0 && { past: past.map((over) => pastProblem(over, found, facts)) }),
       ...(found.hasPeerLogs === true && { hasPeerLogs: true }),
       ...(found.isClientOnly === true && { isClientOnly: true }),
       ...(behind.some((one) => one !== found && one.member === member) && { isAlsoBehind: true }),

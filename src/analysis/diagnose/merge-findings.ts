@@ -59,6 +59,7 @@ function absorb<T extends Candidate>(kept: T, one: Candidate, limit = EVIDENCE_M
     replaces: [kept, one].flatMap(({ replaces = [] }) => replaces),
     evidence: [...kept.evidence, ...added.slice(0, room)],
     episodes: combinedEpisodes(kept, one),
+    signs: kept.signs && [...kept.signs, ...(one.signs ?? [])],
   };
 }
 

@@ -3,10 +3,11 @@ import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 
 import { diagnoseText, type TestInput } from '#analysis/diagnose/testing/diagnose-text.ts';
-import { adviceInput, mapFiles } from '#analysis/diagnose/testing/recordings.ts';
-import { routine, zap } from '#analysis/diagnose/testing/timed-lines.ts';
+import { adviceInput, mapFiles, recordedRepair } from '#analysis/diagnose/testing/recordings.ts';
+import { clientv3, routine, zap } from '#analysis/diagnose/testing/timed-lines.ts';
 import { describeFinding } from '#analysis/findings/describe.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
+import { messages as chineseAdvice } from '#i18n/zh-CN/advice.ts';
 import { listFolder } from '#node/files/list-folder.ts';
 
 function recording(name: string): Record<string, string> {
@@ -20,10 +21,10 @@ function recording(name: string): Record<string, string> {
 }
 
 /** Returns the explanations of the findings with a cause. */
-const textOf = (input: TestInput, cause: string): string =>
+const textOf = (input: TestInput, cause: string, advice = englishAdvice): string =>
   diagnoseText(input)
     .findings.filter((one) => one.cause === cause)
-    .flatMap((one) => describeFinding(one, englishAdvice).what)
+    .flatMap((one) => describeFinding(one, advice).what)
     .map((sentence) => sentence.map(({ text }) => text).join(''))
     .join(' ');
 
@@ -41,6 +42,15 @@ describe('a problem that comes back', () => {
     expect(textOf(recording(name), cause)).toContain(
       `This happened 3 times. The last episode ${last}`,
     );
+  });
+
+  it.each([
+    ['wiped', 'data-lost', /3 times. The last episode began at 17:31:46 UTC.$/],
+    ['empty-majority', 'data-lost', /2 times. .* began at 17:32:09 UTC. .* ended at 17:32:2/],
+    ['stale-majority', 'data-lost', /2 times. .* began at 17:32:31 UTC. .* ended at 17:32:/],
+    ['forced', 'member-removed', /2 times. .* began at 17:31:57 UTC. .* ended at 17:32:/],
+  ])('is counted across the repairs in %s', (name, cause, expected) => {
+    expect(textOf(recording(name), cause)).toMatch(expected);
   });
 
   it('gives the figures of the outage whose end it states', () => {
@@ -97,4 +107,105 @@ describe('a problem that comes back', () => {
       expected,
     );
   });
+});
+
+const zapAt = (seconds: number, ...[msg, fields]: [string, object?]): string =>
+  zap(0, msg, { ...fields, ts: new Date(Date.UTC(2025, 4, 6, 10, 0, seconds)).toISOString() });
+
+const logOf = (lines: readonly string[]) => ({ 'oak.log': [...routine(), ...lines].join('\n') });
+
+const times = (count: number, from: number, step = 1): number[] =>
+  Array.from({ length: count }, (_, at) => from + at * step);
+
+const rejected = (error: string) => (at: number) =>
+  zapAt(at, 'rejected connection', { 'remote-addr': '10.0.0.9:4100', error });
+const expired = rejected('tls: failed to verify certificate: x509: certificate has expired');
+
+describe('an error that repeats', () => {
+  const LINES: readonly [string, (at: number) => string][] = [
+    ['tls', expired],
+    ['auth', (at) => zapAt(at, 'invalid password', { 'user-name': 'app' })],
+    ['requests-slow', (at) => zapAt(at, 'apply request took too long', { took: '900ms' })],
+    ['cluster-id-mismatch', (at) => zapAt(at, 'request cluster ID mismatch')],
+    ['data-inconsistent', (at) => zapAt(at, 'found hash mismatch')],
+    ['member-change-rejected', (at) => zapAt(at, 'rejecting member add request')],
+    ['request-too-large', (at) => clientv3(at, 'etcdserver: request is too large')],
+    ['client-cannot-connect', (at) => clientv3(at, 'dial tcp 10.0.0.1:2379: connection refused')],
+  ];
+
+  it.each(LINES)('has its bursts counted for %s', (cause, line) => {
+    const input = logOf([10, 300, 900].flatMap((from) => times(12, from)).map(line));
+    expect(textOf(input, cause)).toContain(
+      '3 bursts, more than a minute apart. The last burst lasted from 10:15:00 UTC to 10:15:11 UTC.',
+    );
+    expect(textOf(input, cause, chineseAdvice)).toMatch(/3 个时段.*10:15:00 UTC 至 10:15:11 UTC/);
+  });
+
+  it.each(LINES)('has no count for one long burst of %s', (cause, line) => {
+    expect(textOf(logOf(times(40, 10, 20).map(line)), cause)).toMatch(/^(?!.*burst)./);
+  });
+
+  it.each([
+    ['in order', (lines: string[]) => lines],
+    ['in reverse', (lines: string[]) => lines.toReversed()],
+  ])('is counted in a log that is too long to keep, %s', (_, order) => {
+    const lines = [10, 10_000, 20_000].flatMap((from) => times(4500, from, 2)).map(expired);
+    expect(textOf(logOf(order(lines)), 'tls')).toContain(
+      '3 bursts, more than a minute apart. The last burst lasted from 15:33:20 UTC to 18:03:18 UTC.',
+    );
+  });
+
+  it('has no count if a long log has too many bursts to keep', () => {
+    expect(textOf(logOf(times(4500, 10, 90).map(expired)), 'tls')).toMatch(/^(?!.*burst)./);
+  });
+
+  it('does not take the lines that were dropped from a long log for gaps', () => {
+    const syncs = times(4500, 10, 5).map((at) =>
+      zapAt(at, 'slow fdatasync', { took: `${1000 + ((at * 7919) % 997)}ms` }),
+    );
+    expect(textOf(logOf(syncs), 'disk-slow')).toMatch(/^(?!.*episode)./);
+  });
+
+  it('is not counted twice because of a log in local time', () => {
+    const local = times(5, 10).map(
+      (at) =>
+        `2025-05-06 18:00:${at}.000000 W | rafthttp: request cluster ID mismatch (got a want b)`,
+    );
+    const utc = times(5, 10).map((at) => zapAt(at, 'request cluster ID mismatch'));
+    const input = { 'elm.log': local.join('\n'), ...logOf(utc) };
+    expect(textOf(input, 'cluster-id-mismatch')).toMatch(/^(?!.*burst)./);
+  });
+});
+
+describe('a member that is down', () => {
+  it('is said to have come back before', () => {
+    expect(textOf(recording('quorum-ongoing'), 'member-down')).toContain(
+      'Before that, it went down and came back 2 times.',
+    );
+  });
+});
+
+it('counts a directory that was copied again after a repair', () => {
+  const { before, after } = recordedRepair('copied-directory-3.5');
+  const later = mapFiles(before, (text) => text.replaceAll(/\d{4}(?=-\d\d-\d\dT)/g, '2031'));
+  const twice = mapFiles(after, (text, file) => text + (later[file] ?? ''));
+  expect(textOf(after, 'data-lost')).toMatch(/^(?!.*This happened)./);
+  expect(textOf(twice, 'data-lost')).toMatch(/^(?!.*no later sign).*This happened 2 times/);
+});
+
+it('names a corrected setting within the finding about the next one', () => {
+  const fatal = (at: number, error: string) =>
+    zap(at, 'discovery failed', { level: 'fatal', error });
+  const input = logOf([
+    fatal(1, 'listen tcp 10.0.0.7:2380: bind: cannot assign requested address'),
+    zap(5, 'restarting local member', { 'local-member-id': 'a1a1a1a1a1a1a1a1' }),
+    zap(6, 'ready to serve client requests'),
+    fatal(20, 'couldn\'t find local name "oak" in the initial cluster configuration'),
+  ]);
+  const { findings } = diagnoseText(input);
+  expect(findings.map(({ rule, isOver }) => [rule, isOver])).toEqual([
+    ['start-name-not-listed', undefined],
+  ]);
+  expect(textOf(input, 'bad-config')).toMatch(/lasted only until 10:00:06 UTC: .*address/);
+  expect(textOf(input, 'bad-config', chineseAdvice)).toContain('只持续到 10:00:06 UTC');
 });

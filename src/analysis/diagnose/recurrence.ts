@@ -1,9 +1,13 @@
 /** Counts the episodes of a problem that comes back. */
 
+import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import type { Detection, Episode, Rule } from '#analysis/diagnose/rules/rule.ts';
-import { earliest, latest } from '#analysis/diagnose/facts/starts.ts';
-import type { Values } from '#analysis/findings/diagnosis.ts';
+import { earliest, isAfter, latest } from '#analysis/diagnose/facts/starts.ts';
+import type { Evidence, Values } from '#analysis/findings/diagnosis.ts';
+import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
+import { BURST_GAP, periodOf } from '#analysis/logs/occurrences/thin-out.ts';
+import { groupBy } from '#base/group-by.ts';
 
 type Report = Detection & { readonly rule: Rule };
 
@@ -30,6 +34,29 @@ export function joinEpisodes(episodes: readonly Episode[], slackMillis = 0): Epi
   return joined;
 }
 
+/**
+ * Splits lines at gaps, or returns nothing if a very long log has too many gaps to keep.
+ * @param leadOf returns for how many milliseconds a line's problem had lasted
+ */
+export function burstsOf(
+  lines: readonly Occurrence[],
+  gapMillis: number,
+  leadOf: (line: Occurrence) => number = () => 0,
+): Episode[] {
+  if (lines.some((one) => periodOf(one).hasGaps)) return [];
+  const periods = lines.map((one) => {
+    const { from, to } = periodOf(one);
+    return { from: { ...one, time: from - leadOf(one) }, to: { ...one, time: to } };
+  });
+  return joinEpisodes(periods, gapMillis);
+}
+
+/** Returns one episode for each series of lines that none of `ends` interrupts. */
+export function episodesBetween(lines: readonly Evidence[], ends: readonly Evidence[]): Episode[] {
+  const series = groupBy(lines, (line) => ends.filter((end) => isAfter(line, end)).length);
+  return joinEpisodes([...series.values()].map((own) => ({ from: earliest(own) })));
+}
+
 /** Returns a report's episodes. Unless it lists them, it is about a single one. */
 function episodesIn({ episodes, evidence, errors = [], end }: Detection): readonly Episode[] {
   const from = earliest([...evidence, ...errors].filter(({ time }) => time !== undefined));
@@ -52,8 +79,28 @@ export function combinedEpisodes(kept: Report, other: Report): readonly Episode[
   return [...before, ...own, ...after];
 }
 
+/** With different clocks or time zones, one burst would look like several. */
+function haveOneClock({ incident }: Facts, lines: readonly Occurrence[]): boolean {
+  const isSkewed = incident?.clocks.some(({ shift }) => Math.abs(shift) > BURST_GAP / 2) === true;
+  const clocks = lines.map(({ member, isZoneUnknown }) =>
+    isSkewed ? member : isZoneUnknown === true,
+  );
+  return new Set(clocks).size === 1;
+}
+
+function burstValues(bursts: readonly Episode[]): Values {
+  const [from, to] = [clockTime(bursts.at(-1)?.from), clockTime(bursts.at(-1)?.to)];
+  return { bursts: bursts.length, burstFrom: from, burstTo: to === from ? undefined : to };
+}
+
 /** Returns the values of the sentences about a problem that occurred more than once. */
-export function recurrenceValues({ episodes = [], end }: Detection): Values {
+export function recurrenceValues(
+  { episodes = [], signs = [], end }: Detection,
+  facts: Facts,
+): Values {
+  const timed = signs.filter(({ time }) => time !== undefined);
+  const bursts = haveOneClock(facts, timed) ? burstsOf(timed, BURST_GAP) : [];
+  if (bursts.length > Math.max(1, episodes.length)) return burstValues(bursts);
   const last = episodes.at(-1);
   if (last === undefined || episodes.length === 1) return {};
   return {

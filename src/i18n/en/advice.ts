@@ -31,12 +31,18 @@ export const englishAdvice = defineNamespace<AdviceCatalog>('advice', {
     ...config,
   },
   recurrence: {
-    count: ['This happened at least {episodesAtLeast} times.', 'This happened {episodes} times.'],
+    count: [
+      'This happened at least {episodesAtLeast} times.',
+      'This happened {episodes} times.',
+      'The messages came in {bursts} bursts, more than a minute apart.',
+    ],
     last: [
       'The last episode began at {lastFrom} and ended at {lastTo}.',
       'The last episode began at {lastFrom}.',
       'The last episode ended at {lastTo}.',
       'The last episode began in line {lastLine}.',
+      'The last burst lasted from {burstFrom} to {burstTo}.',
+      'The last burst was at {burstFrom}.',
     ],
   },
   past: {

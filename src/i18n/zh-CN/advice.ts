@@ -30,12 +30,18 @@ export const messages: AdviceCatalog = {
     ...config,
   },
   recurrence: {
-    count: ['这种情况至少发生了 {episodesAtLeast} 次。', '这种情况发生了 {episodes} 次。'],
+    count: [
+      '这种情况至少发生了 {episodesAtLeast} 次。',
+      '这种情况发生了 {episodes} 次。',
+      '这些消息出现在 {bursts} 个时段，彼此间隔超过一分钟。',
+    ],
     last: [
       '最近一次始于 {lastFrom}，止于 {lastTo}。',
       '最近一次始于 {lastFrom}。',
       '最近一次止于 {lastTo}。',
       '最近一次始于第 {lastLine} 行。',
+      '最近一个时段是 {burstFrom} 至 {burstTo}。',
+      '最近一次出现在 {burstFrom}。',
     ],
   },
   past: {

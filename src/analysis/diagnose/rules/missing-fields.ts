@@ -160,7 +160,7 @@ function unknownAlarms(facts: Facts): Occurrence[] {
 const report = (lines: readonly Occurrence[], member?: string): Detection[] =>
   lines.length === 0
     ? []
-    : [{ member, evidence: quoteKinds(lines), isCertain: false, isSymptom: true }];
+    : [{ member, evidence: quoteKinds(lines), signs: lines, isCertain: false, isSymptom: true }];
 
 export const MISSING_FIELD_RULES: readonly Rule[] = [
   {

@@ -65,6 +65,11 @@ export interface Detection {
    * and when the last one was, and `end` and `until` must be those of the last one.
    */
   readonly episodes?: readonly Episode[] | undefined;
+  /**
+   * All lines of an error that repeats while the problem lasts. A gap between them does not show
+   * that it had ended, so the text counts their bursts, and not episodes.
+   */
+  readonly signs?: readonly Occurrence[] | undefined;
   /** Whether it affects so little that it should follow the other certain findings. */
   readonly isMinor?: boolean;
   /** Whether it rests on fragments alone, so that any other report of the problem says more. */

@@ -353,6 +353,7 @@ export const peers: AreaText<'peers'> = {
       'The log of {killedMember} shows no clean shutdown, so it was killed or it crashed, unless ' +
         'that log was copied earlier.',
       REPORTERS,
+      'Before that, it went down and came back {returns|time|times}.',
       ...FAULT_TOLERANCE,
     ],
     doubt: 'It may be running again. Newer logs from every member would settle it.',
@@ -372,6 +373,7 @@ export const peers: AreaText<'peers'> = {
       'It was running earlier, and now its peer connections are refused.',
       REPORTERS,
       SINCE,
+      'Before that, its peers lost it and reached it again {returns|time|times}.',
       ...FAULT_TOLERANCE,
     ],
     doubt:

@@ -269,6 +269,7 @@ export const peers: AreaText<'peers'> = {
       '{killedMember} 的日志中没有正常关闭的记录，因此它是被杀死或崩溃的，' +
         '除非这份日志是在此之前复制的。',
       REPORTERS,
+      '在此之前，它曾 {returns} 次停机后又恢复运行。',
       ...FAULT_TOLERANCE,
     ],
     doubt: '它可能已经重新运行。查看各成员更新的日志即可确定。',
@@ -284,7 +285,13 @@ export const peers: AreaText<'peers'> = {
       '{member} 似乎至少从 {downSinceAtLeast} 起一直处于停机状态。',
       '有成员似乎处于停机状态。',
     ],
-    what: ['它此前在运行，而现在发往它的对等连接都被拒绝。', REPORTERS, SINCE, ...FAULT_TOLERANCE],
+    what: [
+      '它此前在运行，而现在发往它的对等连接都被拒绝。',
+      REPORTERS,
+      SINCE,
+      '在此之前，其他成员曾 {returns} 次与它失去联系后又恢复连接。',
+      ...FAULT_TOLERANCE,
+    ],
     doubt:
       '防火墙或地址变更也会造成这种现象。它自己当时的日志可以说明它是否已停止，' +
       '以及是否正常关闭。',

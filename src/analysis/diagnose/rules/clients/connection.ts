@@ -196,6 +196,7 @@ function report(facts: Facts, failures: readonly Occurrence[]): Detection[] {
         addresses: named.length > 1 ? named.length : undefined,
       },
       errors: [...failures, ...facts.occurrences(NOT_CONNECTED)],
+      signs: failures,
       until: last.time,
       end: connected,
       rivals: { why: 'same-period', causes: [...MEMBER_FAILURES, 'stopped-from-outside'] },

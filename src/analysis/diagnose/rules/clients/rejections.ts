@@ -14,7 +14,13 @@ const rejection = (rule: Omit<Rule, 'detect'>, isCertain = true): Rule => ({
     const lines = facts.occurrences(...rule.messages);
     if (lines.length === 0) return [];
     return [
-      { member: undefined, isCertain, evidence: quoteKinds(lines), values: firstValues(lines) },
+      {
+        member: undefined,
+        isCertain,
+        evidence: quoteKinds(lines),
+        signs: lines,
+        values: firstValues(lines),
+      },
     ];
   },
 });
@@ -105,7 +111,7 @@ export const REJECTION_RULES: readonly Rule[] = [
         hasBurst(lines, 10, MINUTE) ||
         lines.some(isFinal);
       if (lines.length === 0 || !standsOut) return [];
-      return [{ member: undefined, isSymptom: true, evidence: quoteKinds(lines) }];
+      return [{ member: undefined, isSymptom: true, evidence: quoteKinds(lines), signs: lines }];
     },
   },
 ];

@@ -59,6 +59,7 @@ export const STORAGE_TRACE_RULES: readonly Rule[] = [
           isSymptom: true,
           isClientOnly: true,
           evidence: quoteLongest(all),
+          signs: all,
           values: { count: countOf(all), worst: roundedDuration(longestMillis(all)) },
           rivals: { why: 'same-period', causes: ['requests-slow', 'no-quorum', ...DELAYS] },
         },

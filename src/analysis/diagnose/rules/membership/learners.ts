@@ -50,6 +50,7 @@ function detectWaiting(facts: Facts): Detection[] {
       member: undefined,
       isCertain: isLong,
       evidence: quoteKinds(lines),
+      signs: facts.occurrences(STILL_LEARNER),
       values: { duration: isLong ? roundedDuration(spanOf(lines)) : undefined },
       until: lines.at(-1)?.time,
     },

@@ -51,6 +51,7 @@ const detectUnlisted = (facts: Facts, isMoved: boolean): Detection[] =>
       member: last.member ?? name,
       isCertain: name !== undefined,
       evidence: quote(lines, last),
+      signs: all,
       values: { name, listedUrl, newHost: hostOf(expected) || undefined },
     };
   });
@@ -83,12 +84,13 @@ const streamRule = (id: string, message: LogMessage): Rule => ({
       const isChosen =
         fillsExcerpt(facts, countOf(all)) &&
         !all.every((one) => changes.some((change) => isNear(one, change, 10 * SECOND)));
-      const lines = isChosen
-        ? all
-        : episodesOf(all, MINUTE).findLast((one) => countOf(one) >= 3 && spanOf(one) >= MINUTE);
+      const lasting = isChosen
+        ? [all]
+        : episodesOf(all, MINUTE).filter((one) => countOf(one) >= 3 && spanOf(one) >= MINUTE);
+      const [lines, signs] = [lasting.at(-1), lasting.flat()];
       if (lines?.[0] === undefined) return [];
       const { member, values } = lines[0];
-      return { member, values, isCertain: false, isSymptom: true, evidence: quote(lines) };
+      return { member, values, isCertain: false, isSymptom: true, evidence: quote(lines), signs };
     });
   },
 });
@@ -163,8 +165,9 @@ export const MEMBER_LIST_RULES: readonly Rule[] = [
     messages: [CHANGE_REJECTED, CHANGE_ACCEPTED, CONNECTED],
     detect: (facts) => {
       const successes = facts.occurrences(MEMBER_ADDED, MEMBER_REMOVED, CHANGE_ACCEPTED, CONNECTED);
-      const evidence = quoteKinds(unresolved(facts.occurrences(CHANGE_REJECTED), successes));
-      return evidence.length === 0 ? [] : [{ member: undefined, isSymptom: true, evidence }];
+      const signs = facts.occurrences(CHANGE_REJECTED);
+      const evidence = quoteKinds(unresolved(signs, successes));
+      return evidence.length === 0 ? [] : [{ member: undefined, isSymptom: true, evidence, signs }];
     },
   },
 ];

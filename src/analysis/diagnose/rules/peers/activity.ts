@@ -94,6 +94,16 @@ export class Activity {
     return last?.what === 'start' ? undefined : last;
   }
 
+  /** Counts the times that a member came back. If it has a log, only those that it logged count. */
+  returnsOf(name: string): number {
+    const life = this.lives.get(name) ?? [];
+    const exits = life.map(({ what }) => what !== 'start');
+    return life.filter(
+      ({ member, toldBy }, at) =>
+        exits[at - 1] === true && !exits[at] && (toldBy.includes(member) || !this.hasLog(name)),
+    ).length;
+  }
+
   /** Returns whether a member kept logging after its broken connections suggested a kill. */
   private isDisproved({ what, member, at }: IncidentEvent): boolean {
     if (what !== 'kill') return false;

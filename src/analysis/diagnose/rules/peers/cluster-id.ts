@@ -144,6 +144,7 @@ function detectMismatch(facts: Facts): Detection[] {
         ),
         ...(token === otherToken ? {} : { token, otherToken }),
       },
+      signs: all,
       until: lastFailureTime(all),
     },
   ];

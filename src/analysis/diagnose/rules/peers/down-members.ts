@@ -91,7 +91,11 @@ export function downValues(facts: Facts, name: string): Values {
       (one.message === STREAM_LOST || one.message === PEER_INACTIVE) &&
       elapsed(first, one) < LAST_WORDS,
   );
-  return { [showsStart ? 'downSince' : 'downSinceAtLeast']: clockTime(first), silentMember: name };
+  return {
+    [showsStart ? 'downSince' : 'downSinceAtLeast']: clockTime(first),
+    silentMember: name,
+    returns: activity.returnsOf(name) || undefined,
+  };
 }
 
 /** Returns whether status output shows a member running. It may be newer than the logs. */

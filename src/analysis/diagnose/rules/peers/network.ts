@@ -311,7 +311,7 @@ function detectFailedLookups(facts: Facts): Detection[] {
     );
     const address = last?.values.host ?? last?.values.lastHost;
     const values = { host: address && hostOf(address), count: countOf(all) };
-    return hasStarted ? [] : [{ member, evidence: quote(all), values }];
+    return hasStarted ? [] : [{ member, evidence: quote(all), signs: all, values }];
   });
 }
 
@@ -346,6 +346,7 @@ function detectHighLatency(facts: Facts): Detection[] {
     return {
       member: id && nameOfMember(facts.members, id),
       evidence: quote(all, worst),
+      signs: all,
       values: { worst: goDuration(Math.round(rttOf(worst)) * 1000), peer: worst.member },
       isCertain: false,
       rivals: { why: 'same-period', causes: ['member-stalled', 'disk-slow'] },
@@ -363,6 +364,7 @@ const detectRefusedUpgrades = (facts: Facts): Detection[] =>
   [...groupBy(facts.occurrences(UPGRADE_REFUSED), ({ values }) => values.id)].map(([id, all]) => ({
     member: id && nameOfMember(facts.members, id),
     evidence: asFreeForm(quote(all)),
+    signs: all,
     isCertain: false,
     isClientOnly: true,
     rivals: { why: 'same-period', causes: NOT_NETWORK },

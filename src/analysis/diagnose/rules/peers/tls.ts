@@ -181,6 +181,7 @@ function detectFault(fault: Fault, facts: Facts): Detection[] {
         certFile: known?.flags[isPeer ? 'peer-cert-file' : 'cert-file'],
         caFile: known?.flags[isPeer ? 'peer-trusted-ca-file' : 'trusted-ca-file'],
       },
+      signs: fault === 'tls-files' ? undefined : own,
       until: fault === 'tls-files' ? undefined : lastFailureTime(related),
       isClientOnly: own.every((one) => one.isClient),
       isMinor:

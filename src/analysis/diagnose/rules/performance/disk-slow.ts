@@ -6,7 +6,7 @@ import {
   leadershipCost,
   DELAY_MESSAGES,
 } from '#analysis/diagnose/rules/performance/delays.ts';
-import { atStart, periodsOf } from '#analysis/diagnose/rules/performance/episodes.ts';
+import { periodsOf } from '#analysis/diagnose/rules/performance/episodes.ts';
 import {
   fillsExcerpt,
   hasBurst,
@@ -18,6 +18,7 @@ import {
   SECOND,
 } from '#analysis/diagnose/rules/performance/timing.ts';
 import { countOf, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import { tookMillis } from '#analysis/logs/messages/server.ts';
 
 const SLOW_WAL: Rule = {
   id: 'disk-slow-wal',
@@ -31,7 +32,7 @@ const SLOW_WAL: Rule = {
         const cost = leadershipCost(delays, [...syncs, ...heartbeats]);
         return {
           member,
-          episodes: periodsOf(facts, syncs, MINUTE, atStart),
+          episodes: periodsOf(facts, syncs, MINUTE, tookMillis),
           values: {
             ...cost.values,
             count: countOf(syncs),
@@ -53,7 +54,7 @@ const BLOCKED_IN_KERNEL: Rule = {
       .map(({ member, blockedTasks }) => ({
         member,
         // The kernel looks for blocked tasks every two minutes.
-        episodes: periodsOf(facts, blockedTasks, 5 * MINUTE, atStart),
+        episodes: periodsOf(facts, blockedTasks, 5 * MINUTE, tookMillis),
         values: { worst: roundedDuration(longestMillis(blockedTasks)) },
         evidence: quoteLongest(blockedTasks),
       })),
@@ -92,7 +93,7 @@ const LATE_HEARTBEATS: Rule = {
       const worst = roundedDuration(longestMillis(heartbeats));
       return {
         member,
-        episodes: periodsOf(facts, distinct, MINUTE, atStart),
+        episodes: periodsOf(facts, distinct, MINUTE, tookMillis),
         isCertain: false,
         values: { ...cost.values, count: countOf(distinct), worst },
         evidence: [...quoteLongest(heartbeats), ...cost.evidence],

@@ -2,16 +2,16 @@
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember } from '#analysis/diagnose/facts/find-member.ts';
-import { joinEpisodes } from '#analysis/diagnose/recurrence.ts';
+import { latest } from '#analysis/diagnose/facts/starts.ts';
+import { burstsOf, joinEpisodes } from '#analysis/diagnose/recurrence.ts';
 import { distinctHeartbeats, type Delays } from '#analysis/diagnose/rules/performance/delays.ts';
 import { SECOND } from '#analysis/diagnose/rules/performance/timing.ts';
-import { episodesOf } from '#analysis/diagnose/rules/recurring.ts';
 import { countOf, type Episode } from '#analysis/diagnose/rules/rule.ts';
 import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { tookMillis } from '#analysis/logs/messages/server.ts';
 
 /** Moves a line that reports a duration back to the start of that duration. */
-export const atStart = (one: Occurrence, extraMillis = 0): Occurrence =>
+const atStart = (one: Occurrence, extraMillis = 0): Occurrence =>
   one.time === undefined ? one : { ...one, time: one.time - tookMillis(one) - extraMillis };
 
 /** Returns a member's pauses. Each may have left different signs. */
@@ -38,19 +38,14 @@ export function periodsOf(
   facts: Facts,
   lines: readonly Occurrence[],
   gapMillis: number,
-  startOf = (line: Occurrence) => line,
+  leadOf?: (line: Occurrence) => number,
 ): Episode[] {
-  const periods = episodesOf(lines, gapMillis).map((own) => ({
-    from: own[0] && startOf(own[0]),
-    to: own.at(-1),
-  }));
-  const { member, time = NaN } = periods.at(-1)?.to ?? {};
+  const periods = burstsOf(lines, gapMillis, leadOf);
+  const { member, time = NaN } = latest(lines) ?? {};
   const isOwn = (writer: string) => (findMember(facts.members, writer)?.name ?? writer) === member;
   const hasEnded = facts.logs.some(
     ({ writers, lastTime }) =>
       (facts.logs.length === 1 || writers.some(isOwn)) && lastTime > time + gapMillis,
   );
-  // An operation that takes longer than the gap belongs to the episode in which it began.
-  const joined = joinEpisodes(periods, gapMillis);
-  return hasEnded ? joined : [...joined.slice(0, -1), { from: joined.at(-1)?.from }];
+  return hasEnded ? periods : [...periods.slice(0, -1), { from: periods.at(-1)?.from }];
 }

@@ -91,6 +91,7 @@ function authRule(
         // A client's output has a file name too, which is no member's name.
         member: facts.members.find(({ name }) => name === writer)?.name,
         values: { count: countOf(most), user: all.map(userOf).find((user) => user !== undefined) },
+        signs: all,
         evidence: quoted.filter(
           (one, index) =>
             quoted.findIndex(({ file, line }) => file === one.file && line === one.line) === index,

@@ -143,7 +143,8 @@ function describeRequests(facts: Facts): { id: string; detection: Detection } | 
       worst: roundedDuration(worstMillis),
     };
     const evidence = [...quoted, ...supporting];
-    return { id, detection: { member: soleWriter(requests), isCertain, values, evidence } };
+    const member = soleWriter(requests);
+    return { id, detection: { member, isCertain, values, evidence, signs: kinds.flat() } };
   }
   return undefined;
 }
@@ -169,7 +170,9 @@ const BACKLOG: Rule = {
     const all = facts.occurrences(TOO_MANY);
     if (all.length === 0) return [];
     const values = { count: countOf(all) };
-    return [{ member: soleWriter(all), isCertain: false, values, evidence: quote(all) }];
+    return [
+      { member: soleWriter(all), isCertain: false, values, evidence: quote(all), signs: all },
+    ];
   },
 };
 

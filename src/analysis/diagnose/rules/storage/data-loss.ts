@@ -14,6 +14,7 @@ import {
 import { borrowedAt } from '#analysis/logs/members/borrowed-ids.ts';
 import { MEMBER_START } from '#analysis/logs/messages/identity.ts';
 import type { LogMessage } from '#analysis/logs/messages/log-message.ts';
+import { episodesBetween } from '#analysis/diagnose/recurrence.ts';
 import { groupBy } from '#base/group-by.ts';
 import { quote, quoteKinds, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
@@ -49,6 +50,7 @@ function detectCopies(facts: Facts): Detection[] {
       evidence: [...quote(starts), ...quoteKinds(panics, 1)],
       values: { borrowedId, owner: owner?.name === borrowedId ? undefined : owner?.name },
       isCertain: hasOwnId || owner?.hasLog === true,
+      episodes: episodesBetween(starts, ownRuns),
       end: ownRun && firstAfter(loggedBy(facts, member, SERVING), ownRun),
     };
   });

@@ -19,6 +19,7 @@ import {
   signsOfData,
   startsOf,
 } from '#analysis/diagnose/facts/starts.ts';
+import { episodesBetween } from '#analysis/diagnose/recurrence.ts';
 import { LINK_FAILURES } from '#analysis/diagnose/rules/peers/messages.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import { oldestFirst } from '#analysis/diagnose/rules/recurring.ts';
@@ -236,10 +237,11 @@ export const EMPTY_MAJORITY: Rule = {
     const newestFirst = all.toSorted(
       (a, b) => Number(isAfter(b.start, a.start)) - Number(isAfter(a.start, b.start)),
     );
-    for (const one of newestFirst) {
-      const found = examine(facts, one, all);
-      if (found.length > 0) return found;
-    }
-    return [];
+    const found = newestFirst.flatMap((one) => examine(facts, one, all));
+    const episodes = episodesBetween(
+      found.flatMap(({ evidence }) => evidence.slice(0, 1)),
+      renewalsOf(facts).flatMap(({ isNewCluster, line }) => (isNewCluster ? line : [])),
+    );
+    return found.slice(0, 1).map((last) => ({ ...last, episodes }));
   },
 };

@@ -67,6 +67,7 @@ function detectMismatches(facts: Facts): Detection[] {
       isMemberUncertain: member !== undefined,
       isFragmentary: lines.every(isAlarmFragment),
       evidence: [...bySuspect.values()].slice(0, 4).flatMap((similar) => quote(similar)),
+      signs: lines,
     },
   ];
 }
@@ -86,7 +87,7 @@ function detectFutureCompactions(facts: Facts): Detection[] {
     const revisions = new Set(lines.map(({ text }) => /revision:(\d+)/.exec(text)?.[1]));
     return revisions.size < 3
       ? []
-      : { member, isCertain: false, evidence: asFreeForm(quote(lines)) };
+      : { member, isCertain: false, evidence: asFreeForm(quote(lines)), signs: lines };
   });
 }
 

@@ -7,13 +7,16 @@ import {
   emptyStartOf,
   isAfter,
   latest,
+  loggedBy,
   SERVING,
   signsOfData,
   STARTED_ALONE,
+  startsOf,
   type Start,
 } from '#analysis/diagnose/facts/starts.ts';
+import { episodesBetween } from '#analysis/diagnose/recurrence.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
-import { quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import { quote, type Detection, type Episode, type Rule } from '#analysis/diagnose/rules/rule.ts';
 
 /** etcdserver/server.go and rafthttp/http.go: a member of the same cluster that this one lacks. */
 const UNKNOWN_PEER: LogMessage = {
@@ -52,10 +55,20 @@ function emptyStarts(facts: Facts): Start[] {
     );
 }
 
-const report = ({ line }: Start, clues: readonly Occurrence[]): Detection => ({
+/** Returns the times that a member created a cluster although it had served one before. */
+function lossesOf(facts: Facts, member: string | undefined): Episode[] {
+  const serving = loggedBy(facts, member, SERVING);
+  const empty = startsOf(facts, member).flatMap(({ kind, line }) =>
+    kind === 'bootstrap' && serving.some((one) => isAfter(line, one)) ? line : [],
+  );
+  return episodesBetween(empty, serving);
+}
+
+const report = (facts: Facts, { line }: Start, clues: readonly Occurrence[]): Detection => ({
   member: line.member,
   evidence: [...quote([line]), ...quote(clues)],
   values: { emptyAt: clockTime(line) },
+  episodes: lossesOf(facts, line.member),
   until: Infinity,
 });
 
@@ -86,7 +99,7 @@ export function restartedEmptyRules(damageRules: readonly Rule[]): Rule[] {
       const isCertain = isAlone
         ? !peersOf(facts, line).some((one) => isAfter(one, line))
         : others.length > 0 && kept.length === 0;
-      return [{ ...report(start, []), isCertain }];
+      return [{ ...report(facts, start, []), isCertain }];
     });
   }
   return [
@@ -97,7 +110,7 @@ export function restartedEmptyRules(damageRules: readonly Rule[]): Rule[] {
       detect: (facts) =>
         emptyStarts(facts).flatMap((start) => {
           const clues = signsOfPeers(facts, start);
-          return clues.length === 0 ? [] : [report(start, clues)];
+          return clues.length === 0 ? [] : [report(facts, start, clues)];
         }),
     },
     { id: 'restarted-empty', cause: 'data-lost', messages: [SERVING], detect: detectEmpty },

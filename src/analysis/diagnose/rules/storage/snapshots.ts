@@ -90,6 +90,7 @@ export const snapshotRules = (damageRules: readonly Rule[]): Rule[] => [
             isCertain: false,
             isSymptom: true,
             evidence: quoteKinds(lines),
+            signs: all,
             values: { size: lines[0]?.values['size'] },
           };
         },
@@ -112,7 +113,7 @@ export const snapshotRules = (damageRules: readonly Rule[]): Rule[] => [
         ]);
         if (lines.length === 0) return [];
         const member = lines.every((one) => facts.isInEtcdLog(one)) ? writer : undefined;
-        return { member, isSymptom: true, evidence: quoteKinds(lines) };
+        return { member, isSymptom: true, evidence: quoteKinds(lines), signs: all };
       }),
     rivals: { why: 'same-member', causes: HOST_FAILURES },
   },

@@ -17,6 +17,7 @@ import {
   startsOf,
   type Start,
 } from '#analysis/diagnose/facts/starts.ts';
+import { joinEpisodes } from '#analysis/diagnose/recurrence.ts';
 import {
   listOf,
   quote,
@@ -147,6 +148,7 @@ function examine(facts: Facts, election: Election, runs: readonly Run[][]): Dete
         lastIndex: election.index,
         commit: Math.max(...kept.map(({ values }) => Number(values.commit))),
       },
+      episodes: [{ from: result, to: end }],
       end,
       until: end === undefined ? Infinity : undefined,
       // These would blame the member that has the newer data.
@@ -176,6 +178,10 @@ export const STALE_MAJORITY: Rule = {
     const isEmpty = EMPTY_MAJORITY.detect(facts).some(
       ({ end }) => end === undefined || found.end !== undefined,
     );
-    return isEmpty ? [] : [found];
+    // Every election until a repair belongs to the same episode.
+    const since = found.episodes?.[0]?.from?.time ?? NaN;
+    const earlier = all.filter(({ end }) => (end?.time ?? NaN) < since);
+    const episodes = joinEpisodes([...earlier, found].flatMap((one) => one.episodes ?? []));
+    return isEmpty ? [] : [{ ...found, episodes }];
   },
 };
