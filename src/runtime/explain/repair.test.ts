@@ -78,13 +78,16 @@ it('does not blame a partition that another one replaced', async () => {
   expect(reasons.map(kindOf)).toEqual(['campaigns-failed', 'leader-kept']);
 });
 
-it('explains the repair of a partition that began before the replayed trace', async () => {
-  const lab = await play(await cluster(), 'play isolate etcd-1');
-  await lab.pass(36 * SECOND);
-  await play(lab, 'play heal');
-  const { reasons } = await whyEvent(withoutTrace(lab), lab.fact('healed'));
-  expect(reasons.map(kindOf)).toEqual(['campaigns-failed', 'leader-kept']);
-});
+it.each(['play heal', "play link etcd-3 '>' etcd-2 --latency 20ms; sleep 0.5; play heal"])(
+  'explains the repair of a partition that began before the replayed trace: %s',
+  async (repair) => {
+    const lab = await play(await cluster(), 'play isolate etcd-1');
+    await lab.pass(36 * SECOND);
+    await play(lab, repair);
+    const { reasons } = await whyEvent(withoutTrace(lab), lab.fact('healed'));
+    expect(reasons.map(kindOf)).toEqual(['campaigns-failed', 'leader-kept']);
+  },
+);
 
 it.each([
   [['play kill etcd-3 --term', 'play restart etcd-3'], /^etcd-3.*handed over[^]*became leader/],
@@ -120,6 +123,10 @@ it.each([
   [
     ["play link etcd-3 '<>' all --loss 100%", "play link etcd-3 '<>' all --loss 20%", 'play heal'],
     /became leader in term 3[^]*Pre-voting failed/,
+  ],
+  [
+    ["play link etcd-3 '<>' all --latency 3s", 'sleep 3', 'play isolate etcd-3', 'play heal'],
+    /were slow[^]*became leader in term 3/,
   ],
   [["play link etcd-3 '>' etcd-1 --loss 1%", ...FAULTS.kill, 'play heal'], /^(?![^]*killed).*1%/],
 ])('tells the last election once, if it followed from %j', async (lines, text) => {

@@ -16,6 +16,7 @@ import { whyReplaced, leadershipsUpTo, type Leadership } from '#runtime/explain/
 import { campaignsIn } from '#runtime/feed/campaigns.ts';
 import type { LeaderLoss } from '#protocol/explain/election-facts.ts';
 import type { WhyReason } from '#protocol/explain/why.ts';
+import type { Obstacle } from '#protocol/request-record.ts';
 
 /** Returns the leadership that began before a repair, if it continues at the displayed time. */
 function keptLeadership(context: ExplainContext, repair: IndexedEvent): Leadership | undefined {
@@ -43,8 +44,15 @@ interface NetworkFault {
   readonly known: IndexedEvent;
   /** The position from which it was active, with any value. */
   readonly since: number;
-  readonly lossy?: { readonly from: string; readonly to: string };
+  /** How an explanation of an election would name it. */
+  readonly obstacle?: Extract<Obstacle, { readonly from: string }> | undefined;
 }
+
+const OBSTACLES: Readonly<Record<string, 'lossy-link' | 'slow-link'>> = {
+  loss: 'lossy-link',
+  latency: 'slow-link',
+  bandwidth: 'slow-link',
+};
 
 function faultReasons(context: ExplainContext, faults: readonly NetworkFault[]): WhyReason[] {
   const changes = [...new Set(faults.map(({ known }) => known))].sort((a, b) => a.place - b.place);
@@ -59,11 +67,12 @@ function healedFaults(context: ExplainContext, heal: IndexedEvent): readonly Net
     if (!isTrace(known, ['link-changed'])) continue;
     const { from, to, setting } = known.trace;
     const ends = { from: nameOf(context, from), to: nameOf(context, to) };
-    for (const [name, value] of setting.split(' ').map((each) => each.split('='))) {
+    for (const [name = '', value] of setting.split(' ').map((each) => each.split('='))) {
       const key = `${from}/${to}/${name}`;
       const since = active.get(key)?.since ?? known.place;
+      const type = OBSTACLES[name];
       if (value === 'false' || value === '0') active.delete(key);
-      else active.set(key, { known, since, ...(name === 'loss' && { lossy: ends }) });
+      else active.set(key, { known, since, obstacle: type && { type, ...ends } });
     }
   }
   return [...active.values()];
@@ -104,8 +113,8 @@ function replacedSince(
   return won !== undefined && won.place > since ? whyReplaced(context, member, repair) : [];
 }
 
-/** Returns how a member lost its leadership, if the cause was message loss that a heal ended. */
-function replacedByLoss(
+/** Returns how a member lost its leadership, if the cause was loss or delay that a heal ended. */
+function replacedByLinks(
   context: ExplainContext,
   member: string,
   faults: readonly NetworkFault[],
@@ -114,10 +123,8 @@ function replacedByLoss(
   const blamed = whyReplaced(context, member, heal).flatMap(({ fact }) =>
     fact.type === 'leader-lost' ? (fact.faults ?? []) : [],
   );
-  const causes = faults.filter(({ lossy }) =>
-    blamed.some(
-      (one) => one.type === 'lossy-link' && one.from === lossy?.from && one.to === lossy.to,
-    ),
+  const causes = faults.filter(({ obstacle: own }) =>
+    blamed.some((one) => one.type === own?.type && one.from === own.from && one.to === own.to),
   );
   return replacedSince(context, member, Math.min(...causes.map(({ since }) => since)), heal);
 }
@@ -134,13 +141,12 @@ function outlastedCut(
     simMembers(context).map(({ name, actor }) => [name, cutOffSince(context, actor, heal.place)]),
   );
   // A long fault may have begun before the trace does.
-  const unseen = index.since > 0 ? previousHeal(context, heal) : heal.place;
-  const starts = faults.length === 0 ? [unseen] : faults.map((fault) => fault.since);
-  const since = Math.min(...starts, ...cutAt.values());
+  const unseen = index.since > 0 && previousHeal(context, heal) === 0 ? 0 : heal.place;
+  const since = Math.min(unseen, ...faults.map((fault) => fault.since), ...cutAt.values());
   const campaigns = campaignsIn(index.itemsBetween(Math.max(since, index.endAt(from)), heal.place));
   const effects = [
     ...[...cutAt].flatMap(([name, place]) => {
-      const election = replacedByLoss(context, name, faults, heal);
+      const election = replacedByLinks(context, name, faults, heal);
       return election.length > 0 ? election : replacedSince(context, name, place, heal);
     }),
     ...whyCampaignsFailed(
