@@ -128,6 +128,15 @@ it.each([
     ["play link etcd-3 '<>' all --latency 3s", 'sleep 3', 'play isolate etcd-3', 'play heal'],
     /were slow[^]*became leader in term 3/,
   ],
+  [
+    [
+      "play link etcd-3 '<>' all --latency 3s",
+      "play link etcd-3 '<>' all --latency 0",
+      'play isolate etcd-2',
+      'play heal',
+    ],
+    /^(?![^]*were slow)Pre-voting failed/,
+  ],
   [["play link etcd-3 '>' etcd-1 --loss 1%", ...FAULTS.kill, 'play heal'], /^(?![^]*killed).*1%/],
 ])('tells the last election once, if it followed from %j', async (lines, text) => {
   const lab = await play(await cluster(), ...lines);

@@ -14,6 +14,7 @@ import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import { reachOf, whyCampaignsFailed } from '#runtime/explain/failed-campaigns.ts';
 import { whyReplaced, leadershipsUpTo, type Leadership } from '#runtime/explain/leader-loss.ts';
 import { campaignsIn } from '#runtime/feed/campaigns.ts';
+import { isSlowerThan } from '#runtime/requests/obstacle.ts';
 import type { LeaderLoss } from '#protocol/explain/election-facts.ts';
 import type { WhyReason } from '#protocol/explain/why.ts';
 import type { Obstacle } from '#protocol/request-record.ts';
@@ -59,6 +60,10 @@ function faultReasons(context: ExplainContext, faults: readonly NetworkFault[]):
   return changes.length > FAULTS_MAX ? [] : changes.flatMap((known) => feedReasons(context, known));
 }
 
+/** Setting a latency like that of any link is how a user ends a delay without a heal. */
+const isUsualLatency = ({ run }: ExplainContext, range: string): boolean =>
+  !isSlowerThan(Number(/\.(\d+)us$/.exec(range)?.[1]), run.sim.options.peerLatency);
+
 /** Returns the partition and the link faults that were active until a heal. */
 function healedFaults(context: ExplainContext, heal: IndexedEvent): readonly NetworkFault[] {
   const active = new Map<string, NetworkFault>();
@@ -67,10 +72,11 @@ function healedFaults(context: ExplainContext, heal: IndexedEvent): readonly Net
     if (!isTrace(known, ['link-changed'])) continue;
     const { from, to, setting } = known.trace;
     const ends = { from: nameOf(context, from), to: nameOf(context, to) };
-    for (const [name = '', value] of setting.split(' ').map((each) => each.split('='))) {
+    for (const [name = '', value = ''] of setting.split(' ').map((each) => each.split('='))) {
       const key = `${from}/${to}/${name}`;
-      const since = active.get(key)?.since ?? known.place;
-      const type = OBSTACLES[name];
+      const isUsual = name === 'latency' && isUsualLatency(context, value);
+      const since = isUsual ? known.place : (active.get(key)?.since ?? known.place);
+      const type = isUsual ? undefined : OBSTACLES[name];
       if (value === 'false' || value === '0') active.delete(key);
       else active.set(key, { known, since, obstacle: type && { type, ...ends } });
     }
