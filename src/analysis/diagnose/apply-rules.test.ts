@@ -145,9 +145,9 @@ it.each<[string, Rule[], boolean]>([
     [inLog(found('no-quorum', undefined, 1, endAt(2))), found('no-quorum', undefined, 5)],
     true,
   ],
-])('reports a resolved problem within an open finding about %s', (_, rules, mayBeSame) => {
+])('reports a resolved problem within an open finding about %s', (_, rules, isUndated) => {
   const [open, ...others] = applyRules(rules, FACTS);
   expect([open?.isOver, others]).toEqual([undefined, []]);
-  expect(open?.past).toMatchObject([{ values: { overAt: '00:02:00 UTC' }, mayBeSame }]);
+  expect(open).toMatchObject({ past: [{ values: { overAt: '00:02:00 UTC' } }], isUndated });
   expect(open?.evidence.map(({ line }) => line)).toEqual([6, 2, 3]);
 });

@@ -5,9 +5,9 @@ import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember } from '#analysis/diagnose/facts/find-member.ts';
 import { isAfter, loggedBy } from '#analysis/diagnose/facts/starts.ts';
 import {
-  isSameProblem,
   mergeDuplicates,
   rankWithRelapses,
+  type MergedCandidate,
 } from '#analysis/diagnose/merge-findings.ts';
 import {
   isDownRule,
@@ -25,7 +25,7 @@ import { UNEXPLAINED_RULES, withFatalLines } from '#analysis/diagnose/rules/cras
 import { faultTolerance } from '#analysis/diagnose/rules/peers/fault-tolerance.ts';
 import { quorumDoubtOf } from '#analysis/diagnose/rules/peers/quorum-doubt.ts';
 import { clockTime, isNear, SECOND } from '#analysis/diagnose/rules/performance/timing.ts';
-import { kindOf, quote, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import { kindOf, placeOf, quote, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import { REPAIR_BLOCKED } from '#analysis/diagnose/rules/storage/wal.ts';
 import type {
   Evidence,
@@ -170,18 +170,29 @@ function ownValues(found: Candidate, facts: Facts): Values {
 const quotedLines = ({ evidence, end }: Candidate): readonly Evidence[] =>
   end === undefined ? evidence : [...evidence, ...quote([{ ...end, count: 1 }])];
 
-const pastProblem = (over: Candidate, open: Candidate, facts: Facts): PastProblem => ({
-  rule: over.rule.id,
-  values: ownValues({ ...over, values: {} }, facts),
-  // The same problem stays apart only if the open report has no time.
-  mayBeSame: isSameProblem(over, open),
-});
+/** Quotes the lines of past problems last, unless the open finding rests on them too. */
+function evidenceWithPast({ past, ...own }: MergedCandidate): readonly Evidence[] {
+  const lines = quotedLines(own);
+  const places = new Set(lines.map(placeOf));
+  const added = past.flatMap(quotedLines).filter((one) => !places.has(placeOf(one)));
+  const distinct = new Map(added.map((one) => [placeOf(one), { ...one, isPast: true }]));
+  return [...lines, ...distinct.values()];
+}
 
 export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
   const ranked = rankWithRelapses(findProblems(rules, facts));
   const current = ranked.filter(({ end }) => end === undefined);
   const setup = detectSetup(facts, current);
   const behind = current.filter(({ rule }) => rule.id === 'db-behind-snapshot');
+  const valuesOf = (found: Candidate): Values => ({
+    ...commonValues(found.member, facts, setup),
+    ...ownValues(found, facts),
+  });
+  const pastProblem = (over: Candidate): PastProblem => ({
+    rule: over.rule.id,
+    member: over.member,
+    values: valuesOf(over),
+  });
   return ranked.map((found) => {
     const { rule, member, role, past, end, isCertain = true } = found;
     const quorumDoubt = quorumDoubtOf(found, facts);
@@ -194,21 +205,20 @@ export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
       isCertain: isCertain && found.isMemberUncertain !== true && quorumDoubt === undefined,
       ...(quorumDoubt && { quorumDoubt }),
       values: {
-        ...commonValues(member, facts, setup),
-        ...ownValues(found, facts),
+        ...valuesOf(found),
         ...(isDownRule(rule.id) && faultTolerance(facts, current)),
       },
       ...(end !== undefined && { isOver: true }),
-      ...(past.length > 0 && { past: past.map((over) => pastProblem(over, found, facts)) }),
+      ...(past.length > 0 && {
+        past: past.map(pastProblem),
+        isUndated: rule.messages.length === 0,
+      }),
       ...(found.hasPeerLogs === true && { hasPeerLogs: true }),
       ...(found.isClientOnly === true && { isClientOnly: true }),
       ...(behind.some((one) => one !== found && one.member === member) && { isAlsoBehind: true }),
       targets: proveTargets(found, current, facts, setup),
       setup: { ...setup, history: judgeHistory(found, current, facts) },
-      evidence: [
-        ...quotedLines(found),
-        ...past.flatMap(quotedLines).map((one) => ({ ...one, isPast: true })),
-      ],
+      evidence: evidenceWithPast(found),
     };
   });
 }

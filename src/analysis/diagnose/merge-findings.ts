@@ -28,7 +28,7 @@ const EVIDENCE_MAX = 6;
 const isSameSubject = ({ rule: { cause }, member }: Candidate, b: Candidate): boolean =>
   cause === b.rule.cause && (member === b.member || CLUSTER_WIDE.has(cause));
 
-export function isSameProblem(a: Candidate, b: Candidate): boolean {
+function isSameProblem(a: Candidate, b: Candidate): boolean {
   const { cause } = a.rule;
   if (VARIED.has(cause)) return false;
   // Each fatal conflict has its own repair.

@@ -6,6 +6,7 @@ import { diagnoseText, type TestInput } from '#analysis/diagnose/testing/diagnos
 import { adviceInput, mapFiles, recordedRepair } from '#analysis/diagnose/testing/recordings.ts';
 import { clientv3, routine, zap } from '#analysis/diagnose/testing/timed-lines.ts';
 import { describeFinding } from '#analysis/findings/describe.ts';
+import { masked } from '#analysis/findings/report/sanitize.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
 import { messages as chineseAdvice } from '#i18n/zh-CN/advice.ts';
 import { listFolder } from '#node/files/list-folder.ts';
@@ -45,7 +46,7 @@ describe('a problem that comes back', () => {
   });
 
   it.each([
-    ['wiped', 'data-lost', /3 times. The last episode began at 17:31:46 UTC.$/],
+    ['wiped', 'data-lost', /at least 3 times. The last episode began at 17:31:46 UTC.$/],
     ['empty-majority', 'data-lost', /2 times. .* began at 17:32:09 UTC. .* ended at 17:32:2/],
     ['stale-majority', 'data-lost', /2 times. .* began at 17:32:31 UTC. .* ended at 17:32:/],
     ['forced', 'member-removed', /2 times. .* began at 17:31:57 UTC. .* ended at 17:32:/],
@@ -155,8 +156,10 @@ describe('an error that repeats', () => {
     );
   });
 
-  it('has no count if a long log has too many bursts to keep', () => {
-    expect(textOf(logOf(times(4500, 10, 90).map(expired)), 'tls')).toMatch(/^(?!.*burst)./);
+  it('gives only the last time of a periodic line', () => {
+    expect(textOf(logOf(times(4500, 10, 90).map(expired)), 'tls')).toMatch(
+      /^(?!.*burst).*The last of these messages is from 02:28:40 UTC/,
+    );
   });
 
   it('does not take the lines that were dropped from a long log for gaps', () => {
@@ -180,7 +183,7 @@ describe('an error that repeats', () => {
 describe('a member that is down', () => {
   it('is said to have come back before', () => {
     expect(textOf(recording('quorum-ongoing'), 'member-down')).toContain(
-      'Before that, it went down and came back 2 times.',
+      'Its log shows 2 earlier restarts.',
     );
   });
 });
@@ -193,19 +196,34 @@ it('counts a directory that was copied again after a repair', () => {
   expect(textOf(twice, 'data-lost')).toMatch(/^(?!.*no later sign).*This happened 2 times/);
 });
 
+const fatal = (at: number, error: string) => zap(at, 'discovery failed', { level: 'fatal', error });
+const NOT_LOCAL = 'listen tcp 10.0.0.7:2380: bind: cannot assign requested address';
+const SERVED = [
+  zap(5, 'restarting local member', { 'local-member-id': 'a1a1a1a1a1a1a1a1' }),
+  zap(6, 'ready to serve client requests'),
+];
+
 it('names a corrected setting within the finding about the next one', () => {
-  const fatal = (at: number, error: string) =>
-    zap(at, 'discovery failed', { level: 'fatal', error });
   const input = logOf([
-    fatal(1, 'listen tcp 10.0.0.7:2380: bind: cannot assign requested address'),
-    zap(5, 'restarting local member', { 'local-member-id': 'a1a1a1a1a1a1a1a1' }),
-    zap(6, 'ready to serve client requests'),
+    fatal(1, NOT_LOCAL),
+    ...SERVED,
     fatal(20, 'couldn\'t find local name "oak" in the initial cluster configuration'),
   ]);
   const { findings } = diagnoseText(input);
   expect(findings.map(({ rule, isOver }) => [rule, isOver])).toEqual([
     ['start-name-not-listed', undefined],
   ]);
-  expect(textOf(input, 'bad-config')).toMatch(/lasted only until 10:00:06 UTC: .*address/);
-  expect(textOf(input, 'bad-config', chineseAdvice)).toContain('只持续到 10:00:06 UTC');
+  expect(textOf(input, 'bad-config')).toMatch(/past problem: .*10.0.0.7.*until 10:00:06 UTC/);
+  expect(textOf(input, 'bad-config', chineseAdvice)).toContain('持续到 10:00:06 UTC');
+});
+
+it('masks the names in a past problem', () => {
+  const input = logOf([
+    fatal(1, 'couldn\'t find local name "payroll7" in the initial cluster configuration'),
+    ...SERVED,
+    fatal(20, NOT_LOCAL),
+  ]);
+  const diagnosis = diagnoseText(input);
+  expect(JSON.stringify(diagnosis.findings[0]?.past)).toContain('payroll7');
+  expect(JSON.stringify(masked(diagnosis))).not.toContain('payroll7');
 });

@@ -1,12 +1,12 @@
 /** Counts the episodes of a problem that comes back. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
+import { clockTime, SECOND } from '#analysis/diagnose/rules/performance/timing.ts';
 import type { Detection, Episode, Rule } from '#analysis/diagnose/rules/rule.ts';
 import { earliest, isAfter, latest } from '#analysis/diagnose/facts/starts.ts';
 import type { Evidence, Values } from '#analysis/findings/diagnosis.ts';
 import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
-import { BURST_GAP, periodOf } from '#analysis/logs/occurrences/thin-out.ts';
+import { BURST_GAP, timesOf } from '#analysis/logs/occurrences/bursts.ts';
 import { groupBy } from '#base/group-by.ts';
 
 type Report = Detection & { readonly rule: Rule };
@@ -35,7 +35,7 @@ export function joinEpisodes(episodes: readonly Episode[], slackMillis = 0): Epi
 }
 
 /**
- * Splits lines at gaps, or returns nothing if a very long log has too many gaps to keep.
+ * Splits lines at gaps of at least `BURST_GAP`.
  * @param leadOf returns for how many milliseconds a line's problem had lasted
  */
 export function burstsOf(
@@ -43,11 +43,10 @@ export function burstsOf(
   gapMillis: number,
   leadOf: (line: Occurrence) => number = () => 0,
 ): Episode[] {
-  if (lines.some((one) => periodOf(one).hasGaps)) return [];
-  const periods = lines.map((one) => {
-    const { from, to } = periodOf(one);
-    return { from: { ...one, time: from - leadOf(one) }, to: { ...one, time: to } };
-  });
+  const periods = timesOf(lines).map(({ line, period }) => ({
+    from: { ...line, time: period.from - leadOf(line) },
+    to: { ...line, time: period.to },
+  }));
   return joinEpisodes(periods, gapMillis);
 }
 
@@ -90,12 +89,15 @@ function haveOneClock({ incident }: Facts, lines: readonly Occurrence[]): boolea
 
 function burstValues(bursts: readonly Episode[]): Values {
   const [from, to] = [clockTime(bursts.at(-1)?.from), clockTime(bursts.at(-1)?.to)];
+  // A periodic check logs one line at a time, although its problem is steady.
+  if (bursts.every((one) => (one.to?.time ?? 0) - (one.from?.time ?? 0) < SECOND))
+    return { lastSignAt: to };
   return { bursts: bursts.length, burstFrom: from, burstTo: to === from ? undefined : to };
 }
 
 /** Returns the values of the sentences about a problem that occurred more than once. */
 export function recurrenceValues(
-  { episodes = [], signs = [], end }: Detection,
+  { episodes = [], signs = [], end, mayMissEpisodes }: Detection,
   facts: Facts,
 ): Values {
   const timed = signs.filter(({ time }) => time !== undefined);
@@ -105,6 +107,7 @@ export function recurrenceValues(
   if (last === undefined || episodes.length === 1) return {};
   return {
     episodes: episodes.length,
+    ...(mayMissEpisodes === true && { episodesAtLeast: episodes.length }),
     lastFrom: clockTime(last.from),
     lastLine: last.from?.time === undefined ? last.from?.line : undefined,
     // The end of a resolved problem has its own sentence.

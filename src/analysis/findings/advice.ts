@@ -110,9 +110,11 @@ export interface AdviceCatalog {
     readonly last: readonly string[];
   };
   readonly past: {
-    /** The problem's title follows the first one that has its values. */
-    readonly leads: readonly string[];
-    readonly mayBeSame: string;
+    /** The problem's title follows it. */
+    readonly lead: string;
+    /** At most one of these has its value. */
+    readonly endings: readonly string[];
+    readonly undated: string;
   };
   /** Sentences that say when a problem ended, for every rule. */
   readonly endings: readonly string[];

@@ -204,34 +204,44 @@ const adviceFor = (rule: string, { rules }: AdviceCatalog): RuleText =>
 const firstUsable = (templates: readonly string[], values: Values): string[] =>
   templates.filter((one) => canFill(one, values)).slice(0, 1);
 
-function describePast(
-  { rule, values, mayBeSame }: PastProblem,
+const titleOf = (rule: string, values: Values, catalog: AdviceCatalog): string =>
+  assertDefined(firstUsable(adviceFor(rule, catalog).title, values)[0], `title of ${rule}`);
+
+/** Returns the sentences that say what happened, how often, and how it ended. */
+function accountOf(
+  rule: string,
+  values: Values,
+  ending: readonly string[],
   catalog: AdviceCatalog,
 ): RichText[] {
-  const { past, recurrence } = catalog;
+  const { what } = adviceFor(rule, catalog);
+  const hasOwnCount = what.some((one) => placeholdersIn(one).includes('episodes'));
+  const recurrence = [hasOwnCount ? [] : catalog.recurrence.count, catalog.recurrence.last].flatMap(
+    (sentences) => firstUsable(sentences, values),
+  );
+  return [...what, ...recurrence, ...ending]
+    .filter((sentence) => canFill(sentence, values))
+    .map((sentence) => fill(sentence, values));
+}
+
+function describePast(problem: PastProblem, catalog: AdviceCatalog): RichText[] {
+  const values = { member: problem.member, ...problem.values };
   return [
-    [past.leads, adviceFor(rule, catalog).title]
-      .flatMap((all) => firstUsable(all, values))
-      .join(''),
-    ...[recurrence.count, recurrence.last].flatMap((all) => firstUsable(all, values)),
-    ...(mayBeSame ? [past.mayBeSame] : []),
-  ].map((sentence) => fill(sentence, values));
+    fill(catalog.past.lead + titleOf(problem.rule, values, catalog), values),
+    ...accountOf(problem.rule, values, catalog.past.endings, catalog),
+  ];
 }
 
 export function describeFinding(finding: Finding, catalog: AdviceCatalog): Description {
   const { rule, past = [] } = finding;
   const isOver = finding.isOver === true;
   const own = assertDefined(STEPS_BY_RULE.get(rule), `rule ${rule}`);
-  const ending = [...catalog.endings, catalog.over];
+  const ending = isOver ? [...catalog.endings, catalog.over] : [];
   const mayHaveLostWrites = (isOver || past.length > 0) && MAY_LOSE_WRITES.includes(finding.cause);
   const { check, fix, procedures = [] } = isOver ? preventionIn(own) : own;
   const advice = adviceFor(rule, catalog);
   const values: Values = { member: finding.member, ...finding.values };
   const usable = (template: string): boolean => canFill(template, values);
-  const hasOwnCount = advice.what.some((one) => placeholdersIn(one).includes('episodes'));
-  const recurrence = [hasOwnCount ? [] : catalog.recurrence.count, catalog.recurrence.last].flatMap(
-    (sentences) => firstUsable(sentences, values),
-  );
   const plans = planProcedures(procedures, finding);
   const hasOthersChecked =
     finding.setup.isOnlyMember || plans.some(({ id }) => id === 'replace-member');
@@ -248,12 +258,11 @@ export function describeFinding(finding: Finding, catalog: AdviceCatalog): Descr
   const doubt = finding.isCertain || isOver ? undefined : doubtOf(finding, advice, catalog);
   return {
     isOver,
-    title: fill(assertDefined(advice.title.find(usable), `title of ${rule}`), values),
+    title: fill(titleOf(rule, values, catalog), values),
     what: [
-      ...[...advice.what, ...recurrence, ...(isOver ? ending : [])]
-        .filter(usable)
-        .map((sentence) => fill(sentence, values)),
+      ...accountOf(rule, values, ending, catalog),
       ...past.flatMap((one) => describePast(one, catalog)),
+      ...(finding.isUndated === true ? [fill(catalog.past.undated, values)] : []),
       ...(mayHaveLostWrites ? [fill(catalog.dataUnknown, values)] : []),
     ],
     doubt: doubt === undefined ? undefined : fill(doubt, values),

@@ -38,12 +38,7 @@ export interface Replaced extends Pick<Finding, 'cause' | 'member'> {
 }
 
 /** A problem that is over, and is reported within an open finding of the same cause and member. */
-export interface PastProblem extends Pick<Finding, 'rule'> {
-  /** Only times and counts, because reports do not mask these. */
-  readonly values: Values;
-  /** Whether the open finding has no time, and may describe this problem before it ended. */
-  readonly mayBeSame: boolean;
-}
+export type PastProblem = Pick<Finding, 'rule' | 'member' | 'values'>;
 
 export interface Finding {
   /** The ID of the rule that reported it, which also selects its text. */
@@ -62,7 +57,9 @@ export interface Finding {
   readonly quorumDoubt?: QuorumDoubt;
   /** Whether later input shows that the problem has ended. */
   readonly isOver?: boolean;
-  readonly past?: readonly PastProblem[];
+  readonly past?: readonly PastProblem[] | undefined;
+  /** With `past`: whether its own evidence is no log, and so may be older than their end. */
+  readonly isUndated?: boolean;
   /** Whether another finding shows that the member's database is behind its snapshot. */
   readonly isAlsoBehind?: boolean;
   readonly replaces?: readonly Replaced[] | undefined;

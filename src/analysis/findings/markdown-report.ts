@@ -85,7 +85,7 @@ function findingBlocks(
   labels: ReportLabels,
 ): string[] {
   const { title, what, doubt, check, fix, procedures } = describeFinding(finding, advice);
-  const evidence = finding.evidence.map((one) => evidenceLine(one, files));
+  const evidence = finding.evidence.map((one) => evidenceLine(one, files, labels));
   return [
     `### ${labels[standingOf(finding)]}${labels.colon}${inline(title)}`,
     `${code(finding.cause)} · ${what.map(inline).join(labels.space)}`,

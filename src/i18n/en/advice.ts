@@ -43,14 +43,14 @@ export const englishAdvice = defineNamespace<AdviceCatalog>('advice', {
       'The last episode began in line {lastLine}.',
       'The last burst lasted from {burstFrom} to {burstTo}.',
       'The last burst was at {burstFrom}.',
+      'The last of these messages is from {lastSignAt}.',
     ],
   },
   past: {
-    leads: [
-      'The input also shows a problem that lasted only until {overAt}: ',
-      'The input also shows a problem that lasted only until line {overLine}: ',
-    ],
-    mayBeSame: 'The other evidence has no timestamps, so it may date from that period.',
+    lead: 'The logs also show a past problem: ',
+    endings: ['That problem lasted until {overAt}.', 'That problem lasted until line {overLine}.'],
+    undated:
+      'Status output and configuration files have no timestamps, so yours may be older than that.',
   },
   endings,
   sharedSteps,

@@ -66,6 +66,7 @@ export const englishDiagnosis = defineNamespace('diagnosis', {
     cause: 'Another cause',
     consequence: 'Consequence',
     resolved: 'Resolved',
+    past: '(past problem)',
     uncertain: 'not certain',
     evidence: 'Evidence',
     times: (times: number): string => `× ${times.toLocaleString('en')}`,

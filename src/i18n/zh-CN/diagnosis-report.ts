@@ -5,6 +5,7 @@ export const messages: ReportLabels = {
   cause: '原因',
   consequence: '后果',
   resolved: '已解决',
+  past: '（过去的问题）',
   uncertain: '尚不确定',
   evidence: '证据',
   check: '检查',

@@ -61,6 +61,7 @@ export const messages: typeof englishDiagnosis = {
     cause: '其他原因',
     consequence: '后果',
     resolved: '已解决',
+    past: '（过去的问题）',
     uncertain: '尚不确定',
     evidence: '证据',
     times: (times) => `× ${number(times)}`,

@@ -65,6 +65,8 @@ export interface Detection {
    * and when the last one was, and `end` and `until` must be those of the last one.
    */
   readonly episodes?: readonly Episode[] | undefined;
+  /** Whether there may be more, because only some of very many starts are examined. */
+  readonly mayMissEpisodes?: boolean;
   /**
    * All lines of an error that repeats while the problem lasts. A gap between them does not show
    * that it had ended, so the text counts their bursts, and not episodes.

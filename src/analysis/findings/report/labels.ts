@@ -8,6 +8,8 @@ export interface ReportLabels {
   readonly consequence: string;
   /** Marks a finding whose problem is over. */
   readonly resolved: string;
+  /** Follows a quoted line about a past problem. */
+  readonly past: string;
   readonly uncertain: string;
   readonly evidence: string;
   readonly check: string;
@@ -47,6 +49,7 @@ export const ENGLISH_LABELS: ReportLabels = {
   cause: 'Cause',
   consequence: 'Consequence',
   resolved: 'Resolved',
+  past: '(past problem)',
   uncertain: 'Not certain',
   evidence: 'Evidence',
   check: 'Check',

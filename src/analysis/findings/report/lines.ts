@@ -21,11 +21,16 @@ export const standingOf = ({ role, isOver }: Finding): Finding['role'] | 'resolv
 export const evidenceClock = (time: number, isZoneUnknown = false): string =>
   formatLogTime(time).slice(11, 19) + (isZoneUnknown ? '' : ' UTC');
 
-export function evidenceLine(evidence: Evidence, files: readonly FileSummary[]): string {
-  const { file, line, time, isZoneUnknown, text, count } = evidence;
+export function evidenceLine(
+  evidence: Evidence,
+  files: readonly FileSummary[],
+  labels: ReportLabels,
+): string {
+  const { file, line, time, isZoneUnknown, text, count, isPast } = evidence;
   const clock = time === undefined ? '' : ` ${evidenceClock(time, isZoneUnknown)}`;
   const repeats = count > 1 ? ` (× ${count})` : '';
-  return `${elementAt(files, file).name}:${line}${clock} ${text}${repeats}`;
+  const note = isPast === true ? ` ${labels.past}` : '';
+  return `${elementAt(files, file).name}:${line}${clock} ${text}${repeats}${note}`;
 }
 
 export const fileDetails = (file: FileSummary, labels: ReportLabels): string =>

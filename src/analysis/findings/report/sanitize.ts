@@ -3,7 +3,7 @@
  * commands stay correctly quoted and the advice keeps its own words.
  */
 
-import type { Diagnosis } from '#analysis/findings/diagnosis.ts';
+import type { Diagnosis, PastProblem } from '#analysis/findings/diagnosis.ts';
 import { proseOf } from '#analysis/findings/report/free-form.ts';
 import { Masker } from '#analysis/findings/report/masker.ts';
 import { escapeRegExp } from '#base/text/escape-regexp.ts';
@@ -13,9 +13,22 @@ type Rewrite = (text: string, name?: string) => string;
 
 const FREE_FORM = 'free-form evidence';
 
+const problemsIn = ({ findings }: Diagnosis): PastProblem[] =>
+  findings.flatMap((finding) => [finding, ...(finding.past ?? [])]);
+
 /** Rewrites all text that came from the input, and drops the parts that reports do not show. */
 function rewriteText(diagnosis: Diagnosis, rewrite: Rewrite): Diagnosis {
   const all = (texts: readonly string[]): string[] => texts.map((text) => rewrite(text));
+  const rewriteProblem = <T extends PastProblem>(problem: T): T => ({
+    ...problem,
+    member: problem.member === undefined ? undefined : rewrite(problem.member),
+    values: Object.fromEntries(
+      Object.entries(problem.values).map(([name, value]) => [
+        name,
+        typeof value === 'string' ? rewrite(value, name) : value,
+      ]),
+    ),
+  });
   return {
     members: diagnosis.members.map((member) => ({
       ...member,
@@ -26,15 +39,9 @@ function rewriteText(diagnosis: Diagnosis, rewrite: Rewrite): Diagnosis {
     })),
     files: diagnosis.files.map((file) => ({ ...file, name: rewrite(file.name) })),
     findings: diagnosis.findings.map((finding) => ({
-      ...finding,
+      ...rewriteProblem(finding),
       replaces: undefined,
-      member: finding.member === undefined ? undefined : rewrite(finding.member),
-      values: Object.fromEntries(
-        Object.entries(finding.values).map(([name, value]) => [
-          name,
-          typeof value === 'string' ? rewrite(value, name) : value,
-        ]),
-      ),
+      past: finding.past?.map(rewriteProblem),
       targets: Object.fromEntries(
         Object.entries(finding.targets).map(([name, value]) => [
           name,
@@ -98,7 +105,7 @@ const redactSecrets = (text: string): string =>
 export function withoutSecrets(diagnosis: Diagnosis): Diagnosis {
   const settings = [
     ...diagnosis.members.flatMap(({ flags }) => Object.entries(flags)),
-    ...diagnosis.findings.flatMap(({ values }) => Object.entries(values)),
+    ...problemsIn(diagnosis).flatMap(({ values }) => Object.entries(values)),
   ];
   // A known secret is also removed where nothing marks it as one.
   const known = settings
@@ -106,11 +113,15 @@ export function withoutSecrets(diagnosis: Diagnosis): Diagnosis {
     .filter((secret) => secret !== '' && secret !== 'etcd')
     .map((secret) => new RegExp(`(?<![\\w/.-])${escapeRegExp(secret)}(?![\\w/-]|\\.\\w)`, 'g'));
   // Without the value, a sentence that only states a secret is left out.
-  const findings = diagnosis.findings.map((finding) => ({
-    ...finding,
+  const withoutValues = <T extends PastProblem>(problem: T): T => ({
+    ...problem,
     values: Object.fromEntries(
-      Object.entries(finding.values).filter(([name]) => !isSecretName(name)),
+      Object.entries(problem.values).filter(([name]) => !isSecretName(name)),
     ),
+  });
+  const findings = diagnosis.findings.map((finding) => ({
+    ...withoutValues(finding),
+    past: finding.past?.map(withoutValues),
   }));
   return rewriteText({ ...diagnosis, findings }, (text) =>
     known.reduce((rest, secret) => rest.replaceAll(secret, REDACTED), redactSecrets(text)),
@@ -126,7 +137,7 @@ export function masked(diagnosis: Diagnosis): Diagnosis {
   const texts: string[] = [];
   const names = [
     ...diagnosis.members.map(({ name }) => name),
-    ...diagnosis.findings.flatMap(({ member }) => member ?? []),
+    ...problemsIn(diagnosis).flatMap(({ member }) => member ?? []),
   ];
   rewriteText(diagnosis, (text, name = '') => {
     if (MEMBER_VALUE.test(name)) names.push(text);

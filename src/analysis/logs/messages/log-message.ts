@@ -67,14 +67,12 @@ export interface Occurrence extends LineRef {
   readonly values: Readonly<Record<string, string | undefined>>;
   /** Milliseconds for which this etcd logged nothing before the burst that includes the line. */
   readonly silenceBefore: number | undefined;
-  /** In a very long log, the period of the lines that this one is a sample of. */
-  readonly sampled?: SampledPeriod;
+  /** In a very long log, the bursts of the lines that this one is a sample of. */
+  readonly bursts?: readonly Period[];
 }
 
-/** Unix milliseconds. */
-export interface SampledPeriod {
+/** In Unix milliseconds. */
+export interface Period {
   readonly from: number;
   readonly to: number;
-  /** Whether it may include the gap between two bursts. */
-  readonly hasGaps: boolean;
 }

@@ -1,16 +1,13 @@
 /** Reduces a very frequent message to samples, so that memory does not grow with the log. */
 
-import type { Occurrence, SampledPeriod } from '#analysis/logs/messages/log-message.ts';
+import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
+import { burstsAmong } from '#analysis/logs/occurrences/bursts.ts';
 import { goMillis } from '#analysis/logs/time.ts';
 
 /** A value with at most this many variants, such as a peer's ID, keeps occurrences apart. */
 const VARIANTS_MAX = 16;
 /** The number of consecutive runs that the occurrences are divided into. */
 const RUNS = 100;
-/** Lines that are more than this many milliseconds apart belong to different bursts. */
-export const BURST_GAP = 60_000;
-/** A run ends with its burst, unless that would make more runs than this. */
-const RUNS_MAX = 600;
 
 function distinguishingNames(all: readonly Occurrence[]): string[] {
   const names = new Set([all[0], all.at(-1)].flatMap((one) => Object.keys(one?.values ?? {})));
@@ -33,27 +30,8 @@ function largest(run: readonly Occurrence[], measure: (one: Occurrence) => numbe
   return sizes.indexOf(sizes.reduce((a, b) => Math.max(a, b)));
 }
 
-/** Returns the period that a line stands for. Without a time, its bounds are NaN. */
-export const periodOf = ({ sampled, time = NaN }: Occurrence): SampledPeriod =>
-  sampled ?? { from: time, to: time, hasGaps: false };
-
-const areApart = (a: SampledPeriod, b: SampledPeriod): boolean =>
-  Math.max(a.from - b.to, b.from - a.to) > BURST_GAP;
-
-function joined(a: SampledPeriod, b: SampledPeriod): SampledPeriod {
-  if (Number.isNaN(a.from) || Number.isNaN(b.from)) return Number.isNaN(a.from) ? b : a;
-  const hasGaps = a.hasGaps || b.hasGaps || areApart(a, b);
-  return { from: Math.min(a.from, b.from), to: Math.max(a.to, b.to), hasGaps };
-}
-
-interface Run {
-  readonly lines: Occurrence[];
-  count: number;
-  period: SampledPeriod;
-}
-
 /** Keeps the first, the last and the extremes. The first also counts the dropped ones. */
-function samplesOf({ lines: run, period }: Run): Occurrence[] {
+function samplesOf(run: readonly Occurrence[]): Occurrence[] {
   const kept = new Set([
     0,
     largest(run, longestDuration),
@@ -61,40 +39,28 @@ function samplesOf({ lines: run, period }: Run): Occurrence[] {
     run.length - 1,
   ]);
   const dropped = run.reduce((sum, { count }, at) => (kept.has(at) ? sum : sum + count), 0);
+  const bursts = burstsAmong(run);
   return run
     .filter((_, at) => kept.has(at))
-    .map((one, at) => ({ ...one, count: one.count + (at === 0 ? dropped : 0), sampled: period }));
-}
-
-function runsOf(all: readonly Occurrence[], endsWithBurst: boolean): Run[] {
-  const names = distinguishingNames(all);
-  const runCount = all.reduce((sum, { count }) => sum + count, 0) / RUNS;
-  const open = new Map<string, Run>();
-  const runs: Run[] = [];
-  for (const one of all) {
-    let key = `${one.file} ${one.source} ${one.origin.writerId} ${one.level}`;
-    for (const name of names) key += ` ${one.values[name]}`;
-    const period = periodOf(one);
-    let run = open.get(key);
-    if (
-      run === undefined ||
-      run.count >= runCount ||
-      (endsWithBurst && areApart(run.period, period))
-    ) {
-      open.set(key, (run = { lines: [], count: 0, period }));
-      runs.push(run);
-    }
-    run.lines.push(one);
-    run.count += one.count;
-    run.period = joined(run.period, period);
-  }
-  return runs;
+    .map((one, at) => ({ ...one, count: one.count + (at === 0 ? dropped : 0), bursts }));
 }
 
 /** Returns fewer occurrences with the same total count, in the order of the input. */
 export function thinOut(all: readonly Occurrence[]): Occurrence[] {
-  const bursts = runsOf(all, true);
-  return (bursts.length > RUNS_MAX ? runsOf(all, false) : bursts)
-    .flatMap(samplesOf)
-    .toSorted((a, b) => a.file - b.file || a.line - b.line);
+  const names = distinguishingNames(all);
+  const runCount = all.reduce((sum, { count }) => sum + count, 0) / RUNS;
+  const open = new Map<string, { readonly run: Occurrence[]; count: number }>();
+  const runs: Occurrence[][] = [];
+  for (const one of all) {
+    let key = `${one.file} ${one.source} ${one.origin.writerId} ${one.level}`;
+    for (const name of names) key += ` ${one.values[name]}`;
+    let current = open.get(key);
+    if (current === undefined || current.count >= runCount) {
+      open.set(key, (current = { run: [], count: 0 }));
+      runs.push(current.run);
+    }
+    current.run.push(one);
+    current.count += one.count;
+  }
+  return runs.flatMap(samplesOf).toSorted((a, b) => a.file - b.file || a.line - b.line);
 }

@@ -353,7 +353,7 @@ export const peers: AreaText<'peers'> = {
       'The log of {killedMember} shows no clean shutdown, so it was killed or it crashed, unless ' +
         'that log was copied earlier.',
       REPORTERS,
-      'Before that, it went down and came back {returns|time|times}.',
+      'Its log shows {returns|earlier restart|earlier restarts}.',
       ...FAULT_TOLERANCE,
     ],
     doubt: 'It may be running again. Newer logs from every member would settle it.',
@@ -373,7 +373,7 @@ export const peers: AreaText<'peers'> = {
       'It was running earlier, and now its peer connections are refused.',
       REPORTERS,
       SINCE,
-      'Before that, its peers lost it and reached it again {returns|time|times}.',
+      'The logs show that it came back from {returns|earlier outage|earlier outages}.',
       ...FAULT_TOLERANCE,
     ],
     doubt:

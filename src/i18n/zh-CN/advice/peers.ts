@@ -269,7 +269,7 @@ export const peers: AreaText<'peers'> = {
       '{killedMember} 的日志中没有正常关闭的记录，因此它是被杀死或崩溃的，' +
         '除非这份日志是在此之前复制的。',
       REPORTERS,
-      '在此之前，它曾 {returns} 次停机后又恢复运行。',
+      '它的日志显示此前重启过 {returns} 次。',
       ...FAULT_TOLERANCE,
     ],
     doubt: '它可能已经重新运行。查看各成员更新的日志即可确定。',
@@ -289,7 +289,7 @@ export const peers: AreaText<'peers'> = {
       '它此前在运行，而现在发往它的对等连接都被拒绝。',
       REPORTERS,
       SINCE,
-      '在此之前，其他成员曾 {returns} 次与它失去联系后又恢复连接。',
+      '日志显示它此前曾 {returns} 次失联后恢复。',
       ...FAULT_TOLERANCE,
     ],
     doubt:

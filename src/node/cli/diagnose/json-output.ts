@@ -41,13 +41,14 @@ function findingJson(finding: Finding, { files }: Diagnosis, advice: AdviceCatal
     title: toPlainText(title),
     explanation: what.map(toPlainText),
     doubt: doubt === undefined ? null : toPlainText(doubt),
-    evidence: finding.evidence.map(({ file, line, time, isZoneUnknown, text, count }) => ({
+    evidence: finding.evidence.map(({ file, line, time, isZoneUnknown, text, count, isPast }) => ({
       file: elementAt(files, file).name,
       line,
       time: time === undefined ? null : new Date(time).toISOString(),
       ...(isZoneUnknown === true && { zoneUnknown: true }),
       text,
       count,
+      ...(isPast === true && { past: true }),
     })),
     check: check.map(stepJson),
     fix: [...fix.map(stepJson), ...procedures.flatMap(flattened)],

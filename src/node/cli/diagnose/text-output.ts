@@ -166,7 +166,7 @@ function findingLines(
   const prefix = standing === 'cause' ? '' : labels[standing] + labels.colon;
   const steps = (all: readonly DescribedStep[]): Line[] =>
     all.flatMap((step) => stepLines(step, '- ', labels));
-  const evidence = finding.evidence.map((one) => `> ${evidenceLine(one, files)}`);
+  const evidence = finding.evidence.map((one) => `> ${evidenceLine(one, files, labels)}`);
   const sameAs = firstDownBefore(finding, findings);
   return section(
     `finding ${finding.cause} ${member === '' ? '-' : member} ${prefix}${toPlainText(title)}`,

@@ -77,6 +77,7 @@ function examine(facts: Facts, member: string): { expulsion?: Detection; flag?: 
         flagged: hasFlag(last) ? member : undefined,
       },
       episodes: expulsions.map(({ line }) => ({ from: line })),
+      mayMissEpisodes: true,
       end,
       rivals: { why: 'misleading', causes: ['member-removed', 'membership-conflict'] },
     },

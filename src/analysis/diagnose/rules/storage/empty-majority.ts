@@ -242,6 +242,6 @@ export const EMPTY_MAJORITY: Rule = {
       found.flatMap(({ evidence }) => evidence.slice(0, 1)),
       renewalsOf(facts).flatMap(({ isNewCluster, line }) => (isNewCluster ? line : [])),
     );
-    return found.slice(0, 1).map((last) => ({ ...last, episodes }));
+    return found.slice(0, 1).map((last) => ({ ...last, episodes, mayMissEpisodes: true }));
   },
 };

@@ -69,6 +69,7 @@ const report = (facts: Facts, { line }: Start, clues: readonly Occurrence[]): De
   evidence: [...quote([line]), ...quote(clues)],
   values: { emptyAt: clockTime(line) },
   episodes: lossesOf(facts, line.member),
+  mayMissEpisodes: true,
   until: Infinity,
 });
 

@@ -182,6 +182,6 @@ export const STALE_MAJORITY: Rule = {
     const since = found.episodes?.[0]?.from?.time ?? NaN;
     const earlier = all.filter(({ end }) => (end?.time ?? NaN) < since);
     const episodes = joinEpisodes([...earlier, found].flatMap((one) => one.episodes ?? []));
-    return isEmpty ? [] : [{ ...found, episodes }];
+    return isEmpty ? [] : [{ ...found, episodes, mayMissEpisodes: true }];
   },
 };

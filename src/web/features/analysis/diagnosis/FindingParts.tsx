@@ -53,7 +53,7 @@ export function Account({ finding, description, diagnosis }: AccountProps): JSX.
       {what.length > 0 && <Paragraph sentences={what} className="finding-what" />}
       {finding.evidence.length > 0 && (
         <ul className="finding-evidence" aria-label={messages.evidence}>
-          {finding.evidence.map(({ file, line, time, isZoneUnknown, text, count }, at) => (
+          {finding.evidence.map(({ file, line, time, isZoneUnknown, text, count, isPast }, at) => (
             <li key={at}>
               <code>
                 <b>
@@ -61,6 +61,7 @@ export function Account({ finding, description, diagnosis }: AccountProps): JSX.
                 </b>{' '}
                 {time !== undefined && <time>{evidenceClock(time, isZoneUnknown)} </time>}
                 {text} {count > 1 && <small>{messages.times(count)}</small>}
+                {isPast === true && <small> {messages.past}</small>}
               </code>
             </li>
           ))}
