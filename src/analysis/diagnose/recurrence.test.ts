@@ -169,6 +169,20 @@ describe('an error that repeats', () => {
     expect(textOf(logOf(syncs), 'disk-slow')).toMatch(/^(?!.*episode)./);
   });
 
+  it('does not mix up the pauses and the late heartbeats of a long log', () => {
+    const late = (millis: number) => (at: number) =>
+      zapAt(at, 'leader failed to send out heartbeat on time; took too long', {
+        to: 'b1b1b1b1b1b1b1b1',
+        'exceeded-duration': `${millis + ((at * 7919) % 389)}ms`,
+      });
+    const input = logOf([
+      ...[600, 1200, 1800].map(late(8000)),
+      ...times(6000, 4000, 2).map(late(10)),
+    ]);
+    expect(textOf(input, 'disk-slow')).toMatch(/^(?!.*episode)./);
+    expect(textOf(input, 'member-stalled')).toMatch(/^(?!.*last episode)./);
+  });
+
   it('is not counted twice because of a log in local time', () => {
     const local = times(5, 10).map(
       (at) =>

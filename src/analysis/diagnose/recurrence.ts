@@ -35,7 +35,7 @@ export function joinEpisodes(episodes: readonly Episode[], slackMillis = 0): Epi
 }
 
 /**
- * Splits lines at gaps of at least `BURST_GAP`.
+ * Splits lines at gaps. Samples do not show gaps that are shorter than `BURST_GAP`.
  * @param leadOf returns for how many milliseconds a line's problem had lasted
  */
 export function burstsOf(

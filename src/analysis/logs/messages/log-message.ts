@@ -68,7 +68,13 @@ export interface Occurrence extends LineRef {
   /** Milliseconds for which this etcd logged nothing before the burst that includes the line. */
   readonly silenceBefore: number | undefined;
   /** In a very long log, the bursts of the lines that this one is a sample of. */
-  readonly bursts?: readonly Period[];
+  readonly bursts?: Bursts;
+}
+
+/** Samples are sampled again, and copying their periods each time would take quadratic time. */
+export interface Bursts {
+  readonly periods: readonly Period[];
+  readonly inherited: readonly Bursts[];
 }
 
 /** In Unix milliseconds. */

@@ -91,9 +91,11 @@ const LATE_HEARTBEATS: Rule = {
       );
       if (!isRepeated && cost.evidence.length === 0 && !fillsExcerpt(facts, lines)) return [];
       const worst = roundedDuration(longestMillis(heartbeats));
+      // A sample's bursts would include the pauses.
+      const isMixed = pauses.some(({ bursts }) => bursts !== undefined);
       return {
         member,
-        episodes: periodsOf(facts, distinct, MINUTE, tookMillis),
+        episodes: isMixed ? undefined : periodsOf(facts, distinct, MINUTE, tookMillis),
         isCertain: false,
         values: { ...cost.values, count: countOf(distinct), worst },
         evidence: [...quoteLongest(heartbeats), ...cost.evidence],

@@ -30,7 +30,9 @@ export function pausesOf(facts: Facts, delays: Delays): Episode[] {
   // Lines without a time, and those dropped from a very long log, only add to the count.
   const distinct = distinctHeartbeats(pauses);
   const unplaced = countOf(distinct) - distinct.filter(({ time }) => time !== undefined).length;
-  return [...Array.from({ length: unplaced }, () => ({})), ...timed];
+  const unknown = Array.from({ length: unplaced }, () => ({}));
+  // A dropped line may have been the last pause.
+  return distinct.some(({ count }) => count > 1) ? [...timed, ...unknown] : [...unknown, ...timed];
 }
 
 /** Splits warnings at gaps. The last episode has ended only if its log continues for that long. */
