@@ -130,6 +130,16 @@ it.each([
   ],
   [
     [
+      "play link etcd-3 '<>' all --bandwidth 10MB",
+      "play link etcd-3 '<>' all --latency 3s",
+      "play link etcd-3 '<>' all --latency 0",
+      'play isolate etcd-2',
+      'play heal',
+    ],
+    /^(?![^]*were slow)Pre-voting failed/,
+  ],
+  [
+    [
       "play link etcd-3 '<>' all --latency 3s",
       "play link etcd-3 '<>' all --latency 0",
       'play isolate etcd-2',

@@ -12,12 +12,11 @@ import {
 } from '#runtime/explain/context.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import { reachOf, whyCampaignsFailed } from '#runtime/explain/failed-campaigns.ts';
+import { healedFaults, previousHeal, type NetworkFault } from '#runtime/explain/healed-faults.ts';
 import { whyReplaced, leadershipsUpTo, type Leadership } from '#runtime/explain/leader-loss.ts';
 import { campaignsIn } from '#runtime/feed/campaigns.ts';
-import { isSlowerThan } from '#runtime/requests/obstacle.ts';
 import type { LeaderLoss } from '#protocol/explain/election-facts.ts';
 import type { WhyReason } from '#protocol/explain/why.ts';
-import type { Obstacle } from '#protocol/request-record.ts';
 
 /** Returns the leadership that began before a repair, if it continues at the displayed time. */
 function keptLeadership(context: ExplainContext, repair: IndexedEvent): Leadership | undefined {
@@ -33,55 +32,12 @@ function keptLeadership(context: ExplainContext, repair: IndexedEvent): Leadersh
   return isOutdated ? undefined : current;
 }
 
-const previousHeal = ({ index }: ExplainContext, heal: IndexedEvent): number =>
-  index.lastTrace(heal.place, ['network-healed'])?.known.place ?? 0;
-
 /** A longer list of faults, as after a change to every link, explains nothing. */
 const FAULTS_MAX = 6;
-
-/** A partition, or one setting of a link. */
-interface NetworkFault {
-  /** Its latest change. */
-  readonly known: IndexedEvent;
-  /** The position from which it was active, with any value. */
-  readonly since: number;
-  /** How an explanation of an election would name it. */
-  readonly obstacle?: Extract<Obstacle, { readonly from: string }> | undefined;
-}
-
-const OBSTACLES: Readonly<Record<string, 'lossy-link' | 'slow-link'>> = {
-  loss: 'lossy-link',
-  latency: 'slow-link',
-  bandwidth: 'slow-link',
-};
 
 function faultReasons(context: ExplainContext, faults: readonly NetworkFault[]): WhyReason[] {
   const changes = [...new Set(faults.map(({ known }) => known))].sort((a, b) => a.place - b.place);
   return changes.length > FAULTS_MAX ? [] : changes.flatMap((known) => feedReasons(context, known));
-}
-
-/** Setting a latency like that of any link is how a user ends a delay without a heal. */
-const isUsualLatency = ({ run }: ExplainContext, range: string): boolean =>
-  !isSlowerThan(Number(/\.(\d+)us$/.exec(range)?.[1]), run.sim.options.peerLatency);
-
-/** Returns the partition and the link faults that were active until a heal. */
-function healedFaults(context: ExplainContext, heal: IndexedEvent): readonly NetworkFault[] {
-  const active = new Map<string, NetworkFault>();
-  for (const known of context.index.between(previousHeal(context, heal), heal.place)) {
-    if (isTrace(known, ['network-partitioned'])) active.set('sides', { known, since: known.place });
-    if (!isTrace(known, ['link-changed'])) continue;
-    const { from, to, setting } = known.trace;
-    const ends = { from: nameOf(context, from), to: nameOf(context, to) };
-    for (const [name = '', value = ''] of setting.split(' ').map((each) => each.split('='))) {
-      const key = `${from}/${to}/${name}`;
-      const isUsual = name === 'latency' && isUsualLatency(context, value);
-      const since = isUsual ? known.place : (active.get(key)?.since ?? known.place);
-      const type = isUsual ? undefined : OBSTACLES[name];
-      if (value === 'false' || value === '0') active.delete(key);
-      else active.set(key, { known, since, obstacle: type && { type, ...ends } });
-    }
-  }
-  return [...active.values()];
 }
 
 /** Returns the position from which a member was cut off from a quorum without a break. */
