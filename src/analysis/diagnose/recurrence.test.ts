@@ -169,16 +169,21 @@ describe('an error that repeats', () => {
     expect(textOf(logOf(syncs), 'disk-slow')).toMatch(/^(?!.*episode)./);
   });
 
-  it('does not mix up the pauses and the late heartbeats of a long log', () => {
+  it.each([
+    [[600, 1200, 1800], 4000],
+    [[2031, 6051, 6071, 6091], 10],
+  ])('does not mix up pauses at %j with the late heartbeats of a long log', (pauses, from) => {
     const late = (millis: number) => (at: number) =>
       zapAt(at, 'leader failed to send out heartbeat on time; took too long', {
         to: 'b1b1b1b1b1b1b1b1',
         'exceeded-duration': `${millis + ((at * 7919) % 389)}ms`,
       });
-    const input = logOf([
-      ...[600, 1200, 1800].map(late(8000)),
-      ...times(6000, 4000, 2).map(late(10)),
-    ]);
+    const isAwake = (at: number) => pauses.every((end) => at > end || at < end - 10);
+    const input = logOf(
+      [...pauses, ...times(6000, from, 2).filter(isAwake)]
+        .toSorted((a, b) => a - b)
+        .map((at) => late(pauses.includes(at) ? 8000 : 10)(at)),
+    );
     expect(textOf(input, 'disk-slow')).toMatch(/^(?!.*episode)./);
     expect(textOf(input, 'member-stalled')).toMatch(/^(?!.*last episode)./);
   });

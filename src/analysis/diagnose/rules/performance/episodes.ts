@@ -30,9 +30,9 @@ export function pausesOf(facts: Facts, delays: Delays): Episode[] {
   // Lines without a time, and those dropped from a very long log, only add to the count.
   const distinct = distinctHeartbeats(pauses);
   const unplaced = countOf(distinct) - distinct.filter(({ time }) => time !== undefined).length;
-  const unknown = Array.from({ length: unplaced }, () => ({}));
+  const all = [...Array.from({ length: unplaced }, () => ({})), ...timed];
   // A dropped line may have been the last pause.
-  return distinct.some(({ count }) => count > 1) ? [...timed, ...unknown] : [...unknown, ...timed];
+  return pauses.some(({ bursts }) => bursts !== undefined) ? all.map(() => ({})) : all;
 }
 
 /** Splits warnings at gaps. The last episode has ended only if its log continues for that long. */
