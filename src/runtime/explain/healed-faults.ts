@@ -11,6 +11,8 @@ export interface NetworkFault {
   readonly known: IndexedEvent;
   /** The position from which it was active, with any value. */
   readonly since: number;
+  /** The position before which it cannot be told from a similar fault that has ended. */
+  readonly unclearUntil?: number;
   /** How an explanation of an election would name it. */
   readonly obstacle?: Extract<Obstacle, { readonly from: string }> | undefined;
 }
@@ -42,7 +44,7 @@ function changeLink(
     if (!isOff && !(name === 'latency' && isUsualLatency(context, value))) {
       const type = OBSTACLES[name];
       const since = before?.since ?? known.place;
-      faults.set(name, { known, since, obstacle: type && { type, ...ends } });
+      faults.set(name, { ...before, known, since, obstacle: type && { type, ...ends } });
       continue;
     }
     if (isOff) faults.delete(name);
@@ -50,7 +52,7 @@ function changeLink(
     // Latency and bandwidth look the same, so the ended one may have caused all delays so far.
     for (const [other, fault] of faults)
       if (before?.obstacle !== undefined && fault.obstacle?.type === before.obstacle.type)
-        faults.set(other, { ...fault, since: known.place });
+        faults.set(other, { ...fault, unclearUntil: known.place });
   }
 }
 

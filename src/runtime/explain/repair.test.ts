@@ -130,13 +130,23 @@ it.each([
   ],
   [
     [
+      "play link etcd-3 '<>' all --latency 3s",
+      "play link etcd-3 '<>' all --bandwidth 10MB",
+      "play link etcd-3 '<>' all --bandwidth off",
+      'play isolate etcd-2',
+      'play heal',
+    ],
+    /Pre-voting failed.*were slow/,
+  ],
+  [
+    [
       "play link etcd-3 '<>' all --bandwidth 10MB",
       "play link etcd-3 '<>' all --latency 3s",
       "play link etcd-3 '<>' all --latency 0",
       'play isolate etcd-2',
       'play heal',
     ],
-    /^(?![^]*were slow)Pre-voting failed/,
+    /^(?![^]*became leader)Pre-voting failed/,
   ],
   [
     [

@@ -88,7 +88,8 @@ function replacedByLinks(
   const causes = faults.filter(({ obstacle: own }) =>
     blamed.some((one) => one.type === own?.type && one.from === own.from && one.to === own.to),
   );
-  return replacedSince(context, member, Math.min(...causes.map(({ since }) => since)), heal);
+  const starts = causes.map(({ since, unclearUntil = since }) => unclearUntil);
+  return replacedSince(context, member, Math.min(...starts), heal);
 }
 
 /** Lists the election or the failed pre-votes that the healed faults caused, or else the faults. */
