@@ -95,6 +95,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/sim/shell/unavailable-peers.test.ts',
   'src/sim/simulator/script.test.ts',
   'src/web/app/layout/summaries.test.ts',
+  'src/web/features/analysis/explain/repair-rows.test.ts',
   'src/web/store/requests/rewind.test.ts',
   'src/web/store/requests/same-moment.test.ts',
   'src/web/store/time-laws/time-laws.test.ts',

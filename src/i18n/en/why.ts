@@ -166,6 +166,10 @@ function question(asked: WhyQuestion, code = unmarked): string {
         arrived: `Why did ${asked.from} send ${asked.to} this ${KINDS[asked.kind]}?`,
         lost: `Why was the ${KINDS[asked.kind]} from ${asked.from} to ${asked.to} lost?`,
       }[asked.state];
+    case 'repair':
+      return asked.keptLeader === undefined
+        ? 'What did this repair end?'
+        : `Why was ${asked.keptLeader} still the leader after ${asked.started === undefined ? 'the repair' : `${asked.started} started`}?`;
     case 'event':
       return eventQuestion(asked, code);
     case 'link':
@@ -243,13 +247,11 @@ function entryQuestion({
 }
 
 function eventQuestion(
-  { item, isPast, keptLeader }: Extract<WhyQuestion, { readonly type: 'event' }>,
+  { item, isPast }: Extract<WhyQuestion, { readonly type: 'event' }>,
   code: MarkCode,
 ): string {
   const who = item.member ?? '';
   const { fact } = item;
-  if (keptLeader !== undefined)
-    return `Why was ${keptLeader} still the leader after ${fact.type === 'healed' ? 'the repair' : `${who} started`}?`;
   switch (fact.type) {
     case 'election-timeout':
       return `Why did ${who}’s election timer fire?`;
@@ -573,6 +575,10 @@ function statement(fact: WhyFact, code: MarkCode, isPast: boolean): WhySentence 
       return { text: `The link from ${fact.from} to ${fact.to} is cut.` };
     case 'link-setting':
       return { text: sentence(englishFault({ ...fact, type: 'link-changed' }, '')) };
+    case 'link-faults':
+      return { text: `${fact.links} links had faults, counting each direction separately.` };
+    case 'fault-forgotten':
+      return { text: 'The repair ended a fault that is no longer in the recorded history.' };
     case 'by-chance':
       return { text: `The link from ${fact.from} to ${fact.to} drops messages at random.` };
     case 'chosen-by-user':

@@ -165,6 +165,10 @@ function question(asked: WhyQuestion, code = unmarked): string {
         arrived: `${asked.from} 为什么向 ${asked.to} 发送这个${KINDS[asked.kind]}？`,
         lost: `从 ${asked.from} 到 ${asked.to} 的${KINDS[asked.kind]}为什么丢失？`,
       }[asked.state];
+    case 'repair':
+      return asked.keptLeader === undefined
+        ? '这次修复消除了哪些故障？'
+        : `${asked.started === undefined ? '修复' : `${asked.started} 启动`}后，${asked.keptLeader} 为什么仍是领导者？`;
     case 'event':
       return eventQuestion(asked, code);
     case 'link':
@@ -240,13 +244,11 @@ function entryQuestion({
 }
 
 function eventQuestion(
-  { item, isPast, keptLeader }: Extract<WhyQuestion, { readonly type: 'event' }>,
+  { item, isPast }: Extract<WhyQuestion, { readonly type: 'event' }>,
   code: MarkCode,
 ): string {
   const who = item.member ?? '';
   const { fact } = item;
-  if (keptLeader !== undefined)
-    return `${fact.type === 'healed' ? '网络恢复' : `${who} 启动`}后，${keptLeader} 为什么仍是领导者？`;
   switch (fact.type) {
     case 'election-timeout':
       return `${who} 的选举计时器为什么到期？`;
@@ -519,6 +521,10 @@ function reason(fact: WhyFact, code = unmarked, isPast = false): WhySentence {
       return { text: `${route(fact)}的链路被切断。` };
     case 'link-setting':
       return { text: sentence(chineseFault({ ...fact, type: 'link-changed' }, '')) };
+    case 'link-faults':
+      return { text: `当时有 ${fact.links} 条链路存在故障（两个方向分别计数）。` };
+    case 'fault-forgotten':
+      return { text: '这次修复消除的故障已不在记录的历史中。' };
     case 'by-chance':
       return { text: `从 ${fact.from} 到 ${fact.to} 的链路会随机丢失消息。` };
     case 'chosen-by-user':

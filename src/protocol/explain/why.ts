@@ -96,8 +96,13 @@ export type WhyQuestion =
       readonly item: FeedItem;
       /** Set if the event's fault has ended. */
       readonly isPast?: true;
-      /** The leader, if the event is a repair or restart that no election followed. */
-      readonly keptLeader?: string;
+    }
+  | {
+      readonly type: 'repair';
+      /** The leader, if it outlasted the repair. */
+      readonly keptLeader: string | undefined;
+      /** The member, if the repair did nothing but start it. */
+      readonly started: string | undefined;
     }
   | {
       readonly type: 'link';
@@ -360,6 +365,10 @@ export type WhyFact =
       readonly to: string;
       readonly setting: string;
     }
+  /** A repair ended the faults of this many links, with each direction counted separately. */
+  | { readonly type: 'link-faults'; readonly links: number }
+  /** A repair ended a fault that began before the retained history. */
+  | { readonly type: 'fault-forgotten' }
   | { readonly type: 'by-chance'; readonly from: string; readonly to: string }
   | { readonly type: 'dropped-by-user' }
   /** The user decided how `member` handled a message. */

@@ -120,6 +120,8 @@ export function arrangeReasons(
   question: WhyQuestion,
   all: readonly WhyReason[],
 ): { readonly reasons: readonly WhyReason[]; readonly moments: readonly WhyReason[] } {
+  // A repair lists every fault, in order.
+  if (question.type === 'repair') return { reasons: all, moments: [] };
   // A won election is already told in order.
   const causes = all.some(({ fact }) => fact.type === 'majority') ? [] : causesOf(question);
   const rank = (reason: WhyReason): number => {

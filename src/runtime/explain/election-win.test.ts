@@ -128,7 +128,7 @@ describe('a classroom demo', () => {
       'killed voter-restarted log-behind timer:higher-term majority',
       'log-behind',
     ],
-    ['return', 'etcd', 'unreachable leader-kept', undefined],
+    ['return', 'etcd', 'happened unreachable leader-kept', undefined],
     ['return', 'paper', 'returning-member unreachable timer:campaign majority', 'returning-member'],
     ['isolate', 'etcd', 'cut timer:leader majority', undefined],
     ['isolate', 'paper', 'cut timer:leader majority', undefined],

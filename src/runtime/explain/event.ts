@@ -27,7 +27,6 @@ import {
 import { whyGranted, whyRefused } from '#runtime/explain/ballots.ts';
 import { restartReasons } from '#runtime/explain/disk.ts';
 import { whyLost } from '#runtime/explain/message.ts';
-import { whyRepaired } from '#runtime/explain/repair.ts';
 import {
   whyAppendRefused,
   whyCommitted,
@@ -120,9 +119,6 @@ function traceReasons(context: ExplainContext, known: IndexedTraceEvent): readon
         ? [choiceReason(context, choice)]
         : [];
     }
-    case 'network-healed':
-    case 'member-started':
-      return whyRepaired(context, known);
     case 'watch-cancelled':
       return whyWatchEnded(context, known);
     case 'member-crashed':

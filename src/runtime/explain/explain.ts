@@ -4,6 +4,7 @@
 
 import { eventActor, type EventId } from '#base/brand.ts';
 import { arrangeReasons } from '#runtime/explain/arrange-reasons.ts';
+import { mayEndFault } from '#runtime/explain/ended-faults.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import {
   feedReasons,
@@ -13,6 +14,7 @@ import {
 } from '#runtime/explain/context.ts';
 import { inspectMember, memberLog, memberMetrics } from '#runtime/explain/member-inspection.ts';
 import { relatedTo } from '#runtime/explain/related.ts';
+import { whyRepaired } from '#runtime/explain/repair.ts';
 import { requestLifecycleOf, requestsOf } from '#runtime/explain/request-lifecycle.ts';
 import { whyCluster, whyMember, whyEntryNow } from '#runtime/explain/cluster.ts';
 import { whyKey, whyLease, whyWatch } from '#runtime/explain/data.ts';
@@ -121,9 +123,8 @@ async function explainByReplay(
   )
     return undefined;
   const { id, at } = selection;
-  const kinds = context.run.recentFacts
-    .filter((item) => item.id === id)
-    .map(({ fact }) => fact.type);
+  const items = context.run.recentFacts.filter((item) => item.id === id);
+  const kinds = items.map(({ fact }) => fact.type);
   // Until its response arrives, a request would be explained as hanging.
   const isAnswer = kinds.includes('answered') && at + RESPONSE_MICROS < context.now;
   const until = isAnswer ? at + RESPONSE_MICROS : at;
@@ -134,7 +135,7 @@ async function explainByReplay(
   // A failed request is selected by the event that opened it, and the time at which it ended.
   const isCall = context.run.sim.core.clients.has(actor);
   const endedAt = recordedFailure(context, id)?.at ?? at;
-  const endsFault = kinds.some((kind) => ['stepped-down', 'healed', 'started'].includes(kind));
+  const endsFault = kinds.includes('stepped-down') || items.some(mayEndFault);
   const micros = isCall || isAnswer ? REQUEST_MICROS : endsFault ? FAULT_MICROS : undefined;
   const since = micros === undefined ? undefined : Math.max(0, endedAt - micros);
   const then = await context.earlier(until, since);
@@ -180,9 +181,13 @@ async function whyEvent(context: ExplainContext, id: number): Promise<Explanatio
     item.fact.type === 'became-leader'
       ? await whyLeads(context, known)
       : eventReasons(context, known);
-  const last = reasons.at(-1)?.fact;
-  const kept = last?.type === 'leader-kept' ? { keptLeader: last.leader } : {};
-  return { question: { type: 'event', item, ...kept }, reasons, root: known };
+  return (
+    whyRepaired(context, known, item, reasons) ?? {
+      question: { type: 'event', item },
+      reasons,
+      root: known,
+    }
+  );
 }
 
 /**

@@ -25,6 +25,8 @@ const FAULTS = {
 } as const;
 type Fault = keyof typeof FAULTS;
 
+const OUTLASTED = ['partitioned', 'campaigns-failed', 'leader-kept'];
+
 /** Runs each line for four seconds. */
 async function play(lab: LiveRunFixture, ...lines: readonly string[]): Promise<LiveRunFixture> {
   for (const line of lines) {
@@ -61,7 +63,7 @@ it('does not blame the first partition for the second repair', async () => {
     expect(textOf(earlier)).toContain('etcd-3, the leader of term 2, was cut off');
     expect(textOf(earlier, chineseWhy)).toContain('任期 2');
     const later = await whyEvent(context, assertDefined(second, 'the second repair'));
-    expect(later.reasons.map(kindOf)).toEqual(['campaigns-failed', 'leader-kept']);
+    expect(later.reasons.map(kindOf)).toEqual(OUTLASTED);
     expect(textOf(later, chineseWhy)).not.toContain('任期 2');
   }
 });
@@ -75,7 +77,7 @@ it('does not blame a partition that another one replaced', async () => {
     'play heal',
   );
   const { reasons } = await whyEvent(lab.inquiry, lab.fact('healed'));
-  expect(reasons.map(kindOf)).toEqual(['campaigns-failed', 'leader-kept']);
+  expect(reasons.map(kindOf)).toEqual(OUTLASTED);
 });
 
 it.each(['play heal', "play link etcd-3 '>' etcd-2 --latency 20ms; sleep 0.5; play heal"])(
@@ -85,9 +87,38 @@ it.each(['play heal', "play link etcd-3 '>' etcd-2 --latency 20ms; sleep 0.5; pl
     await lab.pass(36 * SECOND);
     await play(lab, repair);
     const { reasons } = await whyEvent(withoutTrace(lab), lab.fact('healed'));
-    expect(reasons.map(kindOf)).toEqual(['campaigns-failed', 'leader-kept']);
+    expect(reasons.map(kindOf).filter((kind) => kind !== 'link-changed')).toEqual(OUTLASTED);
   },
 );
+
+describe.each([
+  ['play kill etcd-1', 'play restart etcd-1', 'killed', 'started'],
+  ['play freeze etcd-1', 'play thaw etcd-1', 'frozen', 'thawed'],
+  ['play isolate etcd-1', 'play heal', 'partitioned', 'healed'],
+  ['play disk etcd-1 --latency 20ms', 'play heal --all', 'disk-changed', 'disk-changed'],
+] as const)('after a reload, the repair of a long "%s"', (fault, repair, kind, result) => {
+  async function answer(meanwhile: string): Promise<WhyExplanation> {
+    const lab = await play(await cluster(), fault, meanwhile);
+    await lab.pass(60 * SECOND);
+    await play(lab, repair);
+    return whyEvent(withoutTrace(lab), lab.fact(result));
+  }
+
+  it('names the fault while Events has it', async () => {
+    expect((await answer('true')).reasons.map(kindOf)[0]).toBe(kind);
+  });
+
+  it('shows its command once the fault is forgotten', async () => {
+    expect(
+      textOf(await answer('play timers spread; '.repeat(250)))
+        .split('\n')
+        .slice(0, 2),
+    ).toEqual([
+      'The repair ended a fault that is no longer in the recorded history.',
+      `You ran the command ${repair}`,
+    ]);
+  });
+});
 
 it.each([
   [['play kill etcd-3 --term', 'play restart etcd-3'], /^etcd-3.*handed over[^]*became leader/],
@@ -146,7 +177,7 @@ it.each([
       'play isolate etcd-2',
       'play heal',
     ],
-    /^(?![^]*became leader)Pre-voting failed/,
+    /^(?![^]*became leader)[^]*Pre-voting failed/,
   ],
   [
     [
@@ -155,7 +186,7 @@ it.each([
       'play isolate etcd-2',
       'play heal',
     ],
-    /^(?![^]*were slow)Pre-voting failed/,
+    /^(?![^]*(were slow|latency))[^]*Pre-voting failed/,
   ],
   [["play link etcd-3 '>' etcd-1 --loss 1%", ...FAULTS.kill, 'play heal'], /^(?![^]*killed).*1%/],
 ])('tells the last election once, if it followed from %j', async (lines, text) => {
@@ -169,14 +200,17 @@ it('does not mention a kill that a heal left in place', async () => {
   const [one, other] = ['etcd-1', 'etcd-2', 'etcd-3'].filter((name) => name !== lab.leader);
   await play(lab, `play kill ${one}`, `play isolate ${other}`, 'play heal');
   const { reasons } = await whyEvent(lab.inquiry, lab.fact('healed'));
-  expect(reasons.map(kindOf)).toEqual(['campaigns-failed', 'leader-kept']);
+  expect(reasons.map(kindOf)).toEqual(OUTLASTED);
 });
 
-it('says that the leader stayed if a heal ended too many faults to list', async () => {
+it('counts the link faults if a heal ended too many to list', async () => {
   const lab = await cluster({ nodes: 5 });
   await play(lab, "play link etcd-1 '<>' all --latency 20ms", 'play heal');
   const { reasons } = await whyEvent(lab.inquiry, lab.fact('healed'));
-  expect(reasons.map(kindOf)).toEqual(['leader-kept']);
+  expect(reasons).toMatchObject([
+    { fact: { type: 'link-faults', links: 8 } },
+    { fact: { type: 'leader-kept' } },
+  ]);
 });
 
 it('names a partition that was too short to have an effect', async () => {

@@ -1,22 +1,32 @@
-/** Explains a repair or restart: the fault that it ended, and why no election followed. */
+/** Explains a repair: the faults that it ended, and their effects if the leader outlasted it. */
 
-import { processStatusAt } from '#runtime/explain/connectivity.ts';
+import { groupBy } from '#base/group-by.ts';
 import {
-  feedReasons,
   leaderOf,
-  nameOf,
-  simMemberNamed,
   simMembers,
   stateReason,
   type ExplainContext,
+  type Explanation,
 } from '#runtime/explain/context.ts';
-import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
-import { reachOf, whyCampaignsFailed } from '#runtime/explain/failed-campaigns.ts';
-import { healedFaults, previousHeal, type NetworkFault } from '#runtime/explain/healed-faults.ts';
-import { whyReplaced, leadershipsUpTo, type Leadership } from '#runtime/explain/leader-loss.ts';
-import { campaignsIn } from '#runtime/feed/campaigns.ts';
-import type { LeaderLoss } from '#protocol/explain/election-facts.ts';
-import type { WhyReason } from '#protocol/explain/why.ts';
+import { faultChanges, mayEndFault, type Fault } from '#runtime/explain/ended-faults.ts';
+import type { IndexedEvent } from '#runtime/explain/event-index.ts';
+import { leadershipsUpTo, type Leadership } from '#runtime/explain/leader-loss.ts';
+import { repairChanges, type RepairChanges } from '#runtime/explain/repair-changes.ts';
+import { networkEffects, processEffects, quorumExits } from '#runtime/explain/repair-effects.ts';
+import type { WhyFact, WhyReason } from '#protocol/explain/why.ts';
+import type { FeedItem } from '#protocol/feed.ts';
+
+/** A longer list of link faults, as after a change to every link, explains nothing. */
+const LINK_FAULTS_MAX = 6;
+
+const reasonAt = ({ id, at }: FeedItem, fact: WhyFact): WhyReason => ({
+  fact,
+  event: id,
+  at,
+  of: undefined,
+});
+
+const happened = (item: FeedItem): WhyReason => reasonAt(item, { type: 'happened', item });
 
 /** Returns the leadership that began before a repair, if it continues at the displayed time. */
 function keptLeadership(context: ExplainContext, repair: IndexedEvent): Leadership | undefined {
@@ -32,149 +42,107 @@ function keptLeadership(context: ExplainContext, repair: IndexedEvent): Leadersh
   return isOutdated ? undefined : current;
 }
 
-/** A longer list of faults, as after a change to every link, explains nothing. */
-const FAULTS_MAX = 6;
+/** Returns the feed up to a repair's first command. The run's feed outlasts the trace. */
+const historyBefore = ({ index, run }: ExplainContext, start: IndexedEvent): FeedItem[] => [
+  ...run.recentFacts.filter(({ id, at }) => at <= index.since && index.get(id) === undefined),
+  ...index.itemsBetween(0, start.place + 1),
+];
 
-function faultReasons(context: ExplainContext, faults: readonly NetworkFault[]): WhyReason[] {
-  const changes = [...new Set(faults.map(({ known }) => known))].sort((a, b) => a.place - b.place);
-  return changes.length > FAULTS_MAX ? [] : changes.flatMap((known) => feedReasons(context, known));
-}
-
-/** Returns the position from which a member was cut off from a quorum without a break. */
-function cutOffSince(context: ExplainContext, actor: number, place: number): number {
-  let since = place;
-  for (;;) {
-    const { hasQuorum, cut } = reachOf(context, actor, since);
-    if (hasQuorum || cut.length === 0) return since;
-    const change = context.index.lastTrace(since, ['network-partitioned', 'link-changed']);
-    if (change === undefined) return 0;
-    since = change.known.place;
-  }
-}
-
-/** Returns the exits of the members that the same action as a repair restarted. */
-function restartedExits(context: ExplainContext, repair: IndexedEvent): readonly IndexedEvent[] {
-  const { index } = context;
-  return index
-    .between(repair.place, index.endAt(repair.at))
-    .flatMap((known) =>
-      isTrace(known, ['member-started'])
-        ? (processStatusAt(context, known.trace.member, known.place).known ?? [])
-        : [],
-    );
-}
-
-/** Returns how a member lost its leadership, if its successor was elected after a position. */
-function replacedSince(
-  context: ExplainContext,
-  member: string,
-  since: number,
-  repair: IndexedEvent,
-): readonly WhyReason[] {
-  const won = context.index.lastOf(repair.place, ['became-leader'], () => true);
-  return won !== undefined && won.place > since ? whyReplaced(context, member, repair) : [];
-}
-
-/** Returns how a member lost its leadership, if the cause was loss or delay that a heal ended. */
-function replacedByLinks(
-  context: ExplainContext,
-  member: string,
-  faults: readonly NetworkFault[],
-  heal: IndexedEvent,
-): readonly WhyReason[] {
-  const blamed = whyReplaced(context, member, heal).flatMap(({ fact }) =>
-    fact.type === 'leader-lost' ? (fact.faults ?? []) : [],
+/** Gives one reason per event, with only its ended settings, or the number of faulty links. */
+function faultReasons(faults: readonly Fault[]): readonly WhyReason[] {
+  const items = [...groupBy(faults, ({ item }) => item)].map(([item, own]): FeedItem => {
+    const setting = own.map((each) => each.setting).join(' ');
+    return 'setting' in item.fact ? { ...item, fact: { ...item.fact, setting } } : item;
+  });
+  const links = items.flatMap(({ fact }) =>
+    fact.type === 'link-changed' ? `${fact.from} ${fact.to}` : [],
   );
-  const causes = faults.filter(({ obstacle: own }) =>
-    blamed.some((one) => one.type === own?.type && one.from === own.from && one.to === own.to),
-  );
-  const starts = causes.map(({ since, unclearUntil = since }) => unclearUntil);
-  return replacedSince(context, member, Math.min(...starts), heal);
+  const first = items.find(({ fact }) => fact.type === 'link-changed');
+  return items.flatMap((item) => {
+    if (links.length <= LINK_FAULTS_MAX || item.fact.type !== 'link-changed') return happened(item);
+    return item === first
+      ? reasonAt(item, { type: 'link-faults', links: new Set(links).size })
+      : [];
+  });
 }
 
-/** Lists the election or the failed pre-votes that the healed faults caused, or else the faults. */
-function outlastedCut(
+/** Returns whether a reason about a lost leader already names the fault. */
+function restates({ fact, event }: WhyReason, fault: WhyReason): boolean {
+  if (fact.type !== 'leader-lost' || fault.fact.type !== 'happened') return false;
+  const { item } = fault.fact;
+  return fact.how === 'shut-down'
+    ? item.member === fact.leader && ['killed', 'stopped'].includes(item.fact.type)
+    : event === item.id && !('setting' in item.fact);
+}
+
+/** Adds the faults' effects, and ends with the leader that outlasted them. */
+function withEffects(
   context: ExplainContext,
-  heal: IndexedEvent,
-  { from }: Leadership,
+  { start, changes }: RepairChanges,
+  faults: readonly Fault[],
+  reasons: readonly WhyReason[],
+  kept: Leadership,
 ): readonly WhyReason[] {
-  const { index } = context;
-  const faults = healedFaults(context, heal);
-  const cutAt = new Map(
-    simMembers(context).map(({ name, actor }) => [name, cutOffSince(context, actor, heal.place)]),
+  const has = (type: string): boolean => changes.some(({ fact }) => fact.type === type);
+  const inNetwork = faults.filter(({ item }) => item.member === undefined);
+  const exits = faults.filter(
+    ({ item, setting }) => setting === undefined && item.fact.type !== 'crash-armed',
   );
-  // A long fault may have begun before the trace does.
-  const unseen = index.since > 0 && previousHeal(context, heal) === 0 ? 0 : heal.place;
-  const since = Math.min(unseen, ...faults.map((fault) => fault.since), ...cutAt.values());
-  const campaigns = campaignsIn(index.itemsBetween(Math.max(since, index.endAt(from)), heal.place));
   const effects = [
-    ...[...cutAt].flatMap(([name, place]) => {
-      const election = replacedByLinks(context, name, faults, heal);
-      return election.length > 0 ? election : replacedSince(context, name, place, heal);
-    }),
-    ...whyCampaignsFailed(
-      context,
-      campaigns.filter(({ term }) => term === undefined),
-      heal,
-    ),
+    ...exits.flatMap(({ item }) => processEffects(context, item, start)),
+    ...(has('healed') ? networkEffects(context, inNetwork, start, kept) : []),
   ];
-  return effects.length > 0 ? effects : faultReasons(context, faults);
-}
-
-/** Lists a member's exit, the election that it caused, and other exits that left no quorum. */
-function outlastedExit(
-  context: ExplainContext,
-  start: IndexedEvent,
-  actor: number,
-  { leader }: Leadership,
-): readonly WhyReason[] {
-  const exitOf = (member: number): IndexedEvent | undefined =>
-    processStatusAt(context, member, start.place).known;
-  const exit = exitOf(actor);
-  const leading = simMemberNamed(context, leader);
-  const reach = leading && reachOf(context, leading.actor, start.place);
-  const down = reach === undefined || reach.hasQuorum ? [] : reach.down;
-  const replaced = (since: number | undefined): readonly WhyReason[] =>
-    since === undefined ? [] : replacedSince(context, nameOf(context, actor), since, start);
-  const hasLoss = (reasons: readonly WhyReason[], ...kinds: readonly LeaderLoss[]): boolean =>
-    reasons.some(({ fact }) => fact.type === 'leader-lost' && kinds.includes(fact.how));
-  // A leader that shuts down transfers its leadership before it exits.
-  const began = context.index.lastTrace(
-    start.place,
-    ['member-started'],
-    ({ member }) => member === actor,
+  const stillDown = (has('started') ? quorumExits(context, start, kept) : []).filter(
+    ({ event }) => !exits.some(({ item }) => item.id === event),
   );
-  const lifetime = replaced(began?.known.place ?? -1);
-  const election = hasLoss(lifetime, 'shut-down') ? lifetime : replaced(exit?.place);
   return [
-    ...election,
-    ...(hasLoss(election, 'shut-down', 'crashed') ? [] : feedReasons(context, exit)),
-    ...simMembers(context)
-      .filter(({ name }) => down.includes(name))
-      .flatMap((slot) => feedReasons(context, exitOf(slot.actor))),
+    ...reasons.map((fault) => effects.find((each) => restates(each, fault)) ?? fault),
+    ...effects,
+    ...stillDown,
+    stateReason(context, { type: 'leader-kept', leader: kept.leader, term: kept.term }),
   ];
 }
 
-/** Lists the faults that a repair ended, and their effects if the leader outlasted them. */
-export function whyRepaired(context: ExplainContext, repair: IndexedEvent): readonly WhyReason[] {
-  const kept = keptLeadership(context, repair);
-  const started = isTrace(repair, ['member-started']) ? repair.trace.member : undefined;
-  const tell = (faults: readonly IndexedEvent[]): readonly WhyReason[] =>
-    faults.flatMap((known) => feedReasons(context, known));
-  if (kept === undefined)
-    return started === undefined
-      ? [
-          ...faultReasons(context, healedFaults(context, repair)),
-          ...tell(restartedExits(context, repair)),
-        ]
-      : feedReasons(context, processStatusAt(context, started, repair.place).known);
-  const outlasted =
-    started === undefined
-      ? [...outlastedCut(context, repair, kept), ...tell(restartedExits(context, repair))]
-      : outlastedExit(context, repair, started, kept);
-  const { leader, term } = kept;
-  // The faults that a heal ended may be too many to list.
-  return outlasted.length === 0 && started !== undefined
-    ? []
-    : [...outlasted, stateReason(context, { type: 'leader-kept', leader, term })];
+/**
+ * Explains the whole repair that an event belongs to, or returns undefined if it is no repair.
+ * @param own the reasons for the event itself, which explain a member that could not start
+ */
+export function whyRepaired(
+  context: ExplainContext,
+  known: IndexedEvent,
+  item: FeedItem,
+  own: readonly WhyReason[],
+): Explanation | undefined {
+  const { fact } = item;
+  const isFirstStart = fact.type === 'started' && fact.incarnation === 1;
+  if (isFirstStart || !(mayEndFault(item) || fact.type === 'crashed')) return undefined;
+  const repair = repairChanges(context, known, item);
+  const { start, commands, changes, failures } = repair;
+  const history = historyBefore(context, start).filter((each) => !changes.includes(each));
+  const { ended, added, unprecedented } = faultChanges(context.run.sim.options, history, changes);
+  const forgotten = context.index.since > 0 ? unprecedented : [];
+  const isEmpty = ended.length === 0 && forgotten.length === 0;
+  const kept = keptLeadership(context, start);
+  const isAlwaysRepair = fact.type === 'healed' || fact.type === 'started';
+  if (added.length > 0 || (isEmpty && !isAlwaysRepair)) return undefined;
+  if (isEmpty && kept === undefined)
+    return { question: { type: 'event', item }, reasons: commands.map(happened), root: known };
+  const reasons = [
+    ...(forgotten.length > 0 ? [stateReason(context, { type: 'fault-forgotten' })] : []),
+    ...commands
+      .filter(({ id }) => isEmpty || forgotten.some(({ cause }) => cause === id))
+      .map(happened),
+    ...faultReasons(ended),
+    ...failures.flatMap((failure) => (failure.id === item.id ? own : happened(failure))),
+  ];
+  const isLoneStart = fact.type === 'started' && commands.length <= 1 && ended.length <= 1;
+  return {
+    question: {
+      type: 'repair',
+      keptLeader: kept?.leader,
+      started: isLoneStart ? item.member : undefined,
+    },
+    reasons: kept === undefined ? reasons : withEffects(context, repair, ended, reasons, kept),
+    root: known,
+  };
 }

@@ -180,6 +180,8 @@ export const NETWORK_CLAIMS: Claims<
   | 'minority-side'
   | 'blocked'
   | 'link-setting'
+  | 'link-faults'
+  | 'fault-forgotten'
   | 'by-chance'
   | 'chosen-by-user'
   | 'dropped-by-user'
@@ -263,6 +265,10 @@ export const NETWORK_CLAIMS: Claims<
     const latest = new Map(parts.map((part) => [part.split('=')[0], part]));
     return setting.split(' ').every((part) => latest.get(part.split('=')[0]) === part);
   },
+  'link-faults': ({ links }, m) =>
+    m.recorded?.event.type === 'link-changed' &&
+    new Set(m.trace('link-changed').map(({ event }) => `${event.from}>${event.to}`)).size >= links,
+  'fault-forgotten': (_fact, m) => m.trace('command').length > 1,
   'by-chance': ({ from, to }, m) =>
     m.was(({ lossy }) => lossy.has(`${m.actor(from)}>${m.actor(to)}`)),
   'chosen-by-user': (_fact, m) => m.recorded?.event.type === 'message-delivered',

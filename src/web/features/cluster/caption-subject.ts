@@ -16,15 +16,22 @@ export function subjectOf(event: CaptionEvent | undefined): Selection | undefine
   return event?.type === 'fact' ? eventSubject(event.item) : undefined;
 }
 
+function isRepair({ fact }: FeedItem): boolean {
+  if (fact.type === 'started') return fact.incarnation > 1;
+  const kind =
+    fact.type !== 'action' ? fact.type : fact.kind === 'members' ? fact.change : fact.kind;
+  return ['healed', 'thawed', 'restarted', 'repaired', 'unrepaired'].includes(kind);
+}
+
 /**
- * Returns whether to ask why there is no leader instead. Requests keep their own answers, and so do
- * the steps of an election, until it has taken longer than any timer runs.
+ * Returns whether to ask why there is no leader instead. Requests and repairs keep their own
+ * answers, and so do the steps of an election, until it has taken longer than any timer runs.
  */
 export function isAboutOutage(
   item: FeedItem | undefined,
   { frame, timeline }: Pick<PlaygroundState, 'frame' | 'timeline'>,
 ): boolean {
-  if (item === undefined || frame?.headline.type !== 'no-leader') return false;
+  if (item === undefined || isRepair(item) || frame?.headline.type !== 'no-leader') return false;
   if (frame.members.some(({ life, role }) => life === 'up' && role === 'leader')) return false;
   const category = categoryOf(item);
   if (category === 'success' || category === 'failure' || item.fact.type === 'violated')

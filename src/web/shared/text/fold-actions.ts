@@ -2,7 +2,8 @@
 
 import { parseFaultSettings } from '#i18n/fault-setting.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-import { REPAIR_LINE, summarizeAction, type Action } from '#web/shared/text/summarize-action.ts';
+import { continuesRepair } from '#protocol/repair-commands.ts';
+import { summarizeAction, type Action } from '#web/shared/text/summarize-action.ts';
 
 const RESULTS: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type']>([
   'action',
@@ -28,17 +29,8 @@ export const isActionResult = (fact: FeedEvent): boolean =>
   (fact.type === 'started' && fact.incarnation > 1) ||
   (fact.type === 'message-lost' && fact.reason === 'dropped');
 
-/** The commands of one shell line follow each other within this many virtual µs. */
-const LINE_MICROS = 1_000;
-
-const isRestart = (line: string): boolean => /^play restart \S+$/.test(line);
-
-/** A repair restarts each member with a separate command. */
 const continues = ({ line, command }: Action, next: string, at: number): boolean =>
-  (line === REPAIR_LINE || isRestart(line)) &&
-  isRestart(next) &&
-  command !== undefined &&
-  at - command.at <= LINE_MICROS;
+  command !== undefined && continuesRepair(line, next, at - command.at);
 
 /** Returns whether an event follows at once from a command that is not its direct cause. */
 function isReaction({ line, command, results }: Action, { fact, at, member }: FeedItem): boolean {

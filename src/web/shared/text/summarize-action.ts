@@ -3,8 +3,7 @@
 import { MESSAGE_CHANGES, type ActionEvent, type MemberChange } from '#protocol/action-event.ts';
 import { diskDamageOf } from '#protocol/disk-damage.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-
-export const REPAIR_LINE = 'play heal --all';
+import { REPAIR_LINE } from '#protocol/repair-commands.ts';
 
 export interface Action {
   /** The first command, or '' if the feed no longer has it. */
