@@ -3,7 +3,7 @@
  * with stand-ins for the kubelet, systemd and Docker.
  */
 
-import { execFile, spawn, type ChildProcess } from 'node:child_process';
+import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import {
   existsSync,
@@ -15,7 +15,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
+import { text as readText } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 import type { SelfManagedPlatform } from '#analysis/findings/setup.ts';
 import { assertDefined } from '#base/assert.ts';
@@ -65,6 +66,13 @@ export const LINUX = {
 /** A limit for something that must happen. It only keeps a failure from hanging. */
 export const HANG_MILLIS = 120_000;
 
+/**
+ * How long etcd gets to shut down before it is killed, as under the kubelet. etcd 3.5.16 deadlocks
+ * if SIGTERM arrives just as it exits without having become ready, which a removed member does
+ * after every restart. See https://github.com/etcd-io/etcd/pull/19139.
+ */
+const GRACE_MILLIS = 30_000;
+
 /** On a busy machine, one attempt can use up all the time. */
 const ATTEMPTS_MIN = 3;
 
@@ -78,7 +86,7 @@ export async function within<T>(
   for (let attempts = 1; ; attempts++) {
     const result = await attempt();
     if (result !== undefined || (attempts >= ATTEMPTS_MIN && Date.now() >= end)) return result;
-    await setTimeout(pauseMillis);
+    await sleep(pauseMillis);
   }
 }
 
@@ -98,6 +106,14 @@ function locate(program: string): string {
   return assertDefined(paths.find(existsSync), program);
 }
 
+function killGroup({ pid }: ChildProcess): void {
+  try {
+    if (pid !== undefined) process.kill(-pid, 'SIGKILL');
+  } catch {
+    // The last process of the group has just exited.
+  }
+}
+
 export interface Outcome {
   readonly isOk: boolean;
   readonly stdout: string;
@@ -113,6 +129,9 @@ export class Machine {
   readonly dataDir: string;
   readonly manifest: string;
   #child: ChildProcess | undefined;
+  /** The shells that have not finished, with their commands. */
+  readonly #shells = new Map<ChildProcess, string>();
+  #isDestroyed = false;
 
   constructor(
     readonly name: string,
@@ -138,6 +157,10 @@ export class Machine {
 
   get isRunning(): boolean {
     return this.#child !== undefined;
+  }
+
+  get runningCommands(): string[] {
+    return [...this.#shells.values()];
   }
 
   get isEnabled(): boolean {
@@ -208,6 +231,7 @@ export class Machine {
 
   /** Does one round of the supervisor, which restarts etcd at the worst moment: at every chance. */
   async supervise(): Promise<void> {
+    this.#assertExists();
     if (!this.isEnabled) return this.stop('SIGTERM');
     if (this.isRunning) return undefined;
     const from = this.log.length;
@@ -226,7 +250,20 @@ export class Machine {
     const child = this.#child;
     if (child === undefined) return;
     child.kill(signal);
-    await once(child, 'close');
+    const timer = setTimeout(() => child.kill('SIGKILL'), GRACE_MILLIS);
+    await once(child, 'close').finally(() => clearTimeout(timer));
+  }
+
+  /** Kills etcd and every command. Anything that still uses the machine then gets an error. */
+  async destroy(): Promise<void> {
+    this.#isDestroyed = true;
+    const shells = [...this.#shells.keys()];
+    for (const shell of shells) killGroup(shell);
+    await Promise.all([this.stop('SIGKILL'), ...shells.map((shell) => once(shell, 'close'))]);
+  }
+
+  #assertExists(): void {
+    if (this.#isDestroyed) throw new Error(`${this.name} has been destroyed`);
   }
 
   #start(): void {
@@ -255,18 +292,21 @@ export class Machine {
     return this.platform === 'systemd' ? `${time} ${this.name} etcd[7]: ` : '';
   }
 
-  shell(command: string, input = ''): Promise<Outcome> {
+  async shell(command: string, input = ''): Promise<Outcome> {
+    this.#assertExists();
     const env = { ...FRUGAL_GO, PATH: join(this.root, 'bin'), MEMBER: this.name };
-    return new Promise((resolve) => {
-      const child = execFile(
-        'bash',
-        ['--norc', '-c', command],
-        { cwd: this.root, env },
-        (error, stdout, stderr) =>
-          resolve({ isOk: error === null, stdout, output: stdout + stderr }),
-      );
-      // Most commands exit without reading their input.
-      child.stdin?.on('error', () => undefined).end(input);
-    });
+    // A process group lets `destroy` reach the programs that the command starts.
+    const child = spawn('bash', ['--norc', '-c', command], { cwd: this.root, env, detached: true });
+    this.#shells.set(child, command);
+    child.once('close', () => this.#shells.delete(child));
+    // Most commands exit without reading their input.
+    child.stdin.on('error', () => undefined).end(input);
+    const [stdout, stderr] = await Promise.all([
+      readText(child.stdout),
+      readText(child.stderr),
+      once(child, 'close'),
+    ]);
+    this.#assertExists();
+    return { isOk: child.exitCode === 0, stdout, output: stdout + stderr };
   }
 }

@@ -159,14 +159,12 @@ export class Site {
 
   /** Cleans up without waiting, for a process that is exiting. */
   destroy(): void {
-    for (const one of this.#created) void one.stop('SIGKILL');
+    for (const one of this.#created) void one.destroy();
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 3 });
   }
 
   async stop(): Promise<void> {
-    // After an error, a request that is still being retried would restart its member.
-    for (const one of this.#created) one.setEnabled(false);
-    await Promise.all(this.#created.map((one) => one.stop('SIGKILL')));
+    await Promise.all(this.#created.map((one) => one.destroy()));
     await cleanUp(this.folder);
     await Promise.all(this.reserved.map((ports) => ports.release()));
   }
