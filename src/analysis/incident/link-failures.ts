@@ -5,7 +5,7 @@ import type { History } from '#analysis/incident/history.ts';
 import type { LogObservation } from '#analysis/incident/log/observations.ts';
 import { firstFrom, within, type ObservationIndex } from '#analysis/incident/observation-index.ts';
 import { isClosed, NEAR } from '#analysis/incident/process-events.ts';
-import { STREAM_TIMEOUT } from '#analysis/logs/messages/links.ts';
+import { SILENT_DRIFT, STREAM_TIMEOUT } from '#analysis/logs/messages/links.ts';
 import { groupBy } from '#base/group-by.ts';
 
 const LINK_LINES: ReadonlySet<LogObservation['logged']['type']> = new Set([
@@ -34,9 +34,11 @@ export function findLinkFailures(
   /** A dead process logs nothing, so both ends were running if both logged the loss. */
   function isMutual({ member, about, at }: LogObservation): boolean {
     const other = linesOf(about, member);
-    const last = within(other, at - NEAR, at + NEAR).findLast(
-      (one) => isClosed(one) || one.logged.type === 'stream-up',
-    );
+    const lastWithin = (slack: number): LogObservation | undefined =>
+      within(other, at - slack, at + slack).findLast(
+        (one) => isClosed(one) || one.logged.type === 'stream-up',
+      );
+    const last = lastWithin(NEAR) ?? lastWithin(SILENT_DRIFT);
     return last !== undefined && isClosed(last);
   }
   const mutual = groupBy(closed.filter(isMutual), ({ member }) => member);

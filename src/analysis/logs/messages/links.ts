@@ -79,3 +79,6 @@ export const LINK_MESSAGES: readonly LogMessage[] = [
   PEER_STARTED,
   REMOTE_PEER_REMOVED,
 ];
+
+/** etcd's prober warns only if two clocks differ by more than this many milliseconds. */
+export const SILENT_DRIFT = 1000;

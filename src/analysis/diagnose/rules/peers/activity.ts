@@ -60,11 +60,7 @@ export class Activity {
     const nameOf = (key: string): string => nameOfMember(members, key);
     this.shifts = new Map(incident?.clocks.map(({ member, shift }) => [nameOf(member), shift]));
     const all = [...PEER_MESSAGES, MEMBER_START, SERVER_SETTINGS].flatMap((message) =>
-      facts.occurrences(message).map((one): Entry => {
-        const { time, member, values } = one;
-        const at = time === undefined ? undefined : time + (this.shifts.get(member) ?? 0);
-        return { ...one, message, at, peer: values.peerId && nameOf(values.peerId) };
-      }),
+      facts.occurrences(message).map((one) => this.entryOf(one, message)),
     );
     const byWriter = [...groupBy(all, ({ member }) => member)];
     this.entries = new Map(byWriter.map(([member, own]) => [member, inTimeOrder(own)]));
@@ -86,6 +82,13 @@ export class Activity {
         life.push({ ...last, what: 'start', isCrash: false, at: back.at });
     }
     this.lives = lives;
+  }
+
+  entryOf(line: Occurrence, message: MessageKind): Entry {
+    const { time, member, values } = line;
+    const at = time === undefined ? undefined : time + (this.shifts.get(member) ?? 0);
+    const peer = values.peerId && nameOfMember(this.facts.members, values.peerId);
+    return { ...line, message, at, peer };
   }
 
   /** Returns the stop or kill after which no log shows the member starting again. */

@@ -4,6 +4,16 @@ import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember, nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
 import { firstAfter, isAfter, latest, loggedBy } from '#analysis/diagnose/facts/starts.ts';
 import { DELAYS, MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
+import { activityOf } from '#analysis/diagnose/rules/peers/activity.ts';
+import {
+  DURATION_MIN,
+  GAP_MAX,
+  ignoredRequests,
+  isPersistent,
+  isSampled,
+  SAME_ELECTION,
+  seriesOf,
+} from '#analysis/diagnose/rules/peers/leases.ts';
 import {
   LEADER_KNOWN,
   PEER_ADDED,
@@ -11,49 +21,22 @@ import {
   PEER_REMOVED,
 } from '#analysis/diagnose/rules/peers/messages.ts';
 import { detectPartitions } from '#analysis/diagnose/rules/peers/partitions.ts';
+import { detectLostQuorum } from '#analysis/diagnose/rules/peers/quorum.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import { episodesOf, oldestFirst } from '#analysis/diagnose/rules/recurring.ts';
 import { quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import { MEMBER_START } from '#analysis/logs/messages/identity.ts';
-import { PEER_ACTIVE } from '#analysis/logs/messages/links.ts';
+import { PEER_ACTIVE, SILENT_DRIFT } from '#analysis/logs/messages/links.ts';
 import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
-import { VOTE_REFUSED } from '#analysis/logs/messages/raft.ts';
+import { ELECTION_STARTED, VOTE_REFUSED } from '#analysis/logs/messages/raft.ts';
 import { groupBy } from '#base/group-by.ts';
 
 /** A member may campaign for this many milliseconds after it starts, reconnects or is removed. */
 const SETTLING = 30_000;
-/** Requests that are closer than this many milliseconds are one election, or were queued. */
-const SAME_ELECTION = 400;
-/** Requests that are further apart than this many milliseconds are unrelated. */
-const GAP_MAX = 15_000;
-/** A lease outlasts a failed leader by one election timeout, which allows at most two elections. */
-const ELECTIONS_MIN = 3;
-/** In milliseconds. Three elections take at least this long with the default timeout. */
-const DURATION_MIN = 2000;
 /** A timeout is at most twice as long as another, so a pause of this many is an interruption. */
 const PAUSE_TIMEOUTS = 3;
 
 const CHANGES = [MEMBER_START, PEER_ADDED, PEER_REMOVED, PEER_ACTIVE].flat();
-
-/** Returns whether one candidate's requests show several elections in a row. */
-function isPersistent(requests: readonly Occurrence[]): boolean {
-  let [first, previous, elections] = [0, -Infinity, 0];
-  for (const time of requests.flatMap((one) => one.time ?? []).toSorted((a, b) => a - b)) {
-    if (time - previous < SAME_ELECTION) continue;
-    if (time - previous > GAP_MAX) [first, elections] = [time, 0];
-    previous = time;
-    if (++elections >= ELECTIONS_MIN && time - first >= DURATION_MIN) return true;
-  }
-  return false;
-}
-
-/** The samples of a very long log do not show the pauses. */
-const isSampled = (requests: readonly Occurrence[]): boolean =>
-  requests.some(({ count }) => count > 1);
-
-const seriesOf = (requests: readonly Occurrence[]): Occurrence[][] => [
-  ...groupBy(requests, ({ values }) => `${values.selfId} ${values.term}`).values(),
-];
 
 /** Returns the milliseconds without a request after which the candidate has stopped. */
 function pauseOf(requests: readonly Occurrence[]): number {
@@ -72,14 +55,35 @@ function logEndOf({ logs }: Facts, { member = '', values: { selfId = '' } }: Occ
   return Math.max(...own.map(({ lastTime }) => lastTime));
 }
 
+/**
+ * Returns the line in which a candidate found its leader, if a peer logged a request after it. Such
+ * a request was in flight, or the clocks differ, unless the candidate logged another election.
+ */
+function leaderBefore(
+  facts: Facts,
+  member: string,
+  first: Occurrence,
+  { time = NaN }: Occurrence,
+): Occurrence | undefined {
+  const election = latest(loggedBy(facts, member, ELECTION_STARTED));
+  const leader = firstAfter(
+    loggedBy(facts, member, LEADER_KNOWN),
+    latest([first, election ?? first]) ?? first,
+  );
+  if (leader?.time === undefined || leader.time > time) return undefined;
+  // Its log must last long enough to show that election.
+  const logEnd = Math.max(leader.time, activityOf(facts).endOfLog(member));
+  return time <= logEnd + SILENT_DRIFT ? leader : undefined;
+}
+
 /** Returns when the requests began and ended, and how often they came back. */
 function courseOf(
   facts: Facts,
   id: string,
   requests: readonly Occurrence[],
 ): Pick<Detection, 'values' | 'episodes' | 'until' | 'end'> {
-  const last = requests.at(-1);
-  if (last?.time === undefined) return {};
+  const [first, last] = [requests[0], requests.at(-1)];
+  if (first === undefined || last?.time === undefined) return {};
   const member = nameOfMember(facts.members, id);
   const [pause, logEnd] = [pauseOf(requests), logEndOf(facts, last)];
   const periods = episodesOf(requests, isSampled(requests) ? Infinity : pause);
@@ -96,7 +100,10 @@ function courseOf(
   // A much later leader shows only that the peer's log ends too early.
   const leader = firstAfter(loggedBy(facts, member, LEADER_KNOWN), last);
   const hasLeader = (leader?.time ?? Infinity) - last.time <= pause;
-  const hasStopped = !isResuming && (hasLeader || isConnected || logEnd - last.time > pause);
+  const found = leaderBefore(facts, member, first, last);
+  const hasStopped =
+    found !== undefined ||
+    (!isResuming && (hasLeader || isConnected || logEnd - last.time > pause));
   // Silence alone may mean that the member is down or cut off. Its own log has a better proof.
   const isOver =
     isConnected &&
@@ -109,7 +116,7 @@ function courseOf(
     values: {
       heardBy: partition?.['heardBy'],
       leader: partition?.['leader'],
-      firstAt: clockTime(requests[0]),
+      firstAt: clockTime(first),
       lastAt: clockTime(last),
       stoppedAt: hasStopped ? clockTime(last) : undefined,
     },
@@ -117,16 +124,18 @@ function courseOf(
       from: period[0],
       to: hasStopped || period !== periods.at(-1) ? period.at(-1) : undefined,
     })),
-    until: last.time,
-    end: isOver ? connection : undefined,
+    until: (found ?? last).time,
+    end: isOver ? connection : found,
   };
 }
 
-/** Raft ignores a vote request only within an election timeout of a message from the leader. */
+/** Returns whether the member's own log shows elections that no lost quorum accounts for. */
+const isOwnProblem = (facts: Facts, member: string, first: Occurrence): boolean =>
+  loggedBy(facts, member, ELECTION_STARTED).some((one) => isAfter(one, first)) &&
+  detectLostQuorum(facts).length === 0;
+
 function detect(facts: Facts): Detection[] {
-  const ignored = facts
-    .occurrences(VOTE_REFUSED)
-    .filter(({ values }) => values.action === 'ignored');
+  const ignored = ignoredRequests(facts);
   if (ignored.length === 0) return [];
   const changes = facts.occurrences(CHANGES);
   return [...groupBy(ignored, ({ values }) => values.peerId ?? '')].flatMap(([id, all]) => {
@@ -147,13 +156,14 @@ function detect(facts: Facts): Detection[] {
       .filter((episode) => seriesOf(episode).some(isPersistent))
       .flat();
     if (requests.length === 0) return [];
+    const member = nameOfMember(facts.members, id);
     return {
-      member: nameOfMember(facts.members, id),
+      member,
       evidence: seriesOf(requests)
         .slice(0, 4)
         .flatMap((one) => quote(one)),
       isCertain: false,
-      isSymptom: true,
+      isSymptom: !isOwnProblem(facts, member, first),
       ...courseOf(facts, id, requests),
     };
   });
@@ -162,7 +172,7 @@ function detect(facts: Facts): Detection[] {
 export const CAMPAIGNING: Rule = {
   id: 'member-campaigning',
   cause: 'network',
-  messages: [VOTE_REFUSED, CHANGES, LEADER_KNOWN, PEER_INACTIVE],
+  messages: [VOTE_REFUSED, CHANGES, LEADER_KNOWN, PEER_INACTIVE, ELECTION_STARTED],
   rivals: { why: 'same-member', causes: [...MEMBER_FAILURES, ...DELAYS, 'network'] },
   proof: (facts, { member }) => loggedBy(facts, member, LEADER_KNOWN),
   detect,

@@ -1,7 +1,7 @@
 /** The rule for a cluster that cannot elect a leader. */
 
 import { endOf } from '#analysis/diagnose/endings.ts';
-import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import { perFacts, type Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember, nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
 import { earliest, isAfter } from '#analysis/diagnose/facts/starts.ts';
 import { DELAYS, MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
@@ -25,6 +25,17 @@ import {
   SHUTDOWN,
 } from '#analysis/diagnose/rules/peers/messages.ts';
 import { isLastSurvivor } from '#analysis/diagnose/rules/peers/silent-members.ts';
+import {
+  attemptsOf,
+  durationOf,
+  failuresOf,
+  LEADERLESS,
+  linesOf,
+  SHUTDOWN_GRACE,
+  spellsOf,
+  type Spell,
+} from '#analysis/diagnose/rules/peers/spells.ts';
+import { withoutLeases } from '#analysis/diagnose/rules/peers/without-leases.ts';
 import { clockTime, fillsExcerpt } from '#analysis/diagnose/rules/performance/timing.ts';
 import { unresolved } from '#analysis/diagnose/rules/recurring.ts';
 import {
@@ -36,8 +47,7 @@ import {
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
 import { parseInitialCluster } from '#analysis/logs/messages/identity.ts';
-import { PEER_ACTIVE } from '#analysis/logs/messages/links.ts';
-import type { LogMessage, MessageKind } from '#analysis/logs/messages/log-message.ts';
+import type { LogMessage } from '#analysis/logs/messages/log-message.ts';
 import {
   BECAME_CANDIDATE,
   ELECTION_STARTED,
@@ -46,74 +56,6 @@ import {
   VOTE_REQUESTED,
 } from '#analysis/logs/messages/raft.ts';
 import { majorityOf } from '#base/majority.ts';
-
-/** A period in which a member ran without a leader. */
-interface Spell {
-  readonly member: string | undefined;
-  readonly first: Entry;
-  /** The last line that shows it without a leader. */
-  last: Entry;
-  /** Its lines from `first` on, and the connection errors that led up to it. */
-  readonly lines: Entry[];
-  /** The line that shows a leader, or the member stopping. */
-  end?: Entry;
-  /** Whether the process has not had a leader since it started. */
-  readonly isAfterStart: boolean;
-}
-
-const LEADERLESS: ReadonlySet<MessageKind> = new Set([
-  ELECTION_STARTED,
-  BECAME_CANDIDATE,
-  VOTE_REQUESTED,
-  STEPPED_DOWN,
-  NO_LEADER,
-]);
-
-/** The last members of a cluster that shuts down may campaign for this many milliseconds. */
-const SHUTDOWN_GRACE = 30_000;
-
-function spellsOf(own: readonly Entry[]): Spell[] {
-  const spells: Spell[] = [];
-  let open: Spell | undefined;
-  let state: 'unknown' | 'starting' | 'led' | 'stopping' = 'unknown';
-  let errors: Entry[] = [];
-  for (const entry of own) {
-    const { member, message } = entry;
-    if (isStart(entry)) state = 'starting';
-    if (message === PEER_ACTIVE) errors = errors.filter(({ peer }) => peer !== entry.peer);
-    if (message === LEADER_KNOWN || message === SHUTDOWN) {
-      if (open !== undefined) open.end = entry;
-      [open, errors] = [undefined, []];
-      state = message === SHUTDOWN ? 'stopping' : 'led';
-    }
-    // With a leader, a proposal times out for other reasons, such as a slow disk.
-    const isLeaderless = LEADERLESS.has(message) || (message === PUBLISH_FAILED && state !== 'led');
-    if (isLeaderless && state !== 'stopping') {
-      if (open === undefined) {
-        const lines = errors.filter((error) => elapsed(error, entry) < SHUTDOWN_GRACE);
-        open = { member, first: entry, last: entry, lines, isAfterStart: state === 'starting' };
-        spells.push(open);
-      }
-      open.last = entry;
-    }
-    if (open !== undefined) open.lines.push(entry);
-    else if (LINK_FAILURES.includes(message)) errors.push(entry);
-  }
-  return spells;
-}
-
-const linesOf = ({ lines }: Spell, ...messages: readonly MessageKind[]): Entry[] =>
-  lines.filter(({ message }) => messages.includes(message));
-
-const attemptsOf = (spell: Spell): Entry[] => {
-  const started = linesOf(spell, ELECTION_STARTED);
-  return started.length > 0 ? started : linesOf(spell, BECAME_CANDIDATE);
-};
-
-const failuresOf = (spell: Spell): Entry[] =>
-  linesOf(spell, ...LINK_FAILURES).filter(({ text }) => symptomOfError(text) !== undefined);
-
-const durationOf = ({ first, last, end }: Spell): number => elapsed(first, end ?? last);
 
 /** Peers answer within milliseconds, so an excerpt of one unanswered round suggests an outage. */
 const isQuotedRound = (spell: Spell, facts: Facts): boolean =>
@@ -349,10 +291,13 @@ function withOthers(main: Outage, outages: readonly Outage[], isComplete: boolea
   };
 }
 
-export function detectLostQuorum(facts: Facts): Detection[] {
+export const detectLostQuorum = perFacts((facts): Detection[] => {
   const activity = activityOf(facts);
   const all = [...activity.entries.values()].flatMap(spellsOf);
-  const suspects = all.filter((spell) => isOutage(spell, activity));
+  const suspects = all
+    .filter((spell) => isOutage(spell, activity))
+    .flatMap((spell) => withoutLeases(spell, activity))
+    .filter((spell) => isOutage(spell, activity));
   const recent = new Set(
     suspects.toSorted((a, b) => (a.first.at ?? 0) - (b.first.at ?? 0)).slice(-SPELLS_MAX),
   );
@@ -374,7 +319,7 @@ export function detectLostQuorum(facts: Facts): Detection[] {
   const found = withOthers(main, outages, examined.length === suspects.length && !hasOthers);
   const isProven = outages.some((one) => one.isCertain && !one.end && !one.restsOnWarnings);
   return [isProven ? { ...found, restsOnWarnings: false } : found];
-}
+});
 
 /** api/v3rpc/rpctypes/error.go, as logged by a client. */
 const CLIENT_NO_LEADER: LogMessage = { pattern: /etcdserver: no leader/, speakers: ['other'] };

@@ -1,0 +1,49 @@
+/** Reads the vote requests that members ignored because their leader's lease had not expired. */
+
+import { perFacts, type Facts } from '#analysis/diagnose/facts/facts.ts';
+import { episodesOf } from '#analysis/diagnose/rules/recurring.ts';
+import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
+import { VOTE_REFUSED } from '#analysis/logs/messages/raft.ts';
+import { groupBy } from '#base/group-by.ts';
+
+/** Requests that are closer than this many milliseconds are one election, or were queued. */
+export const SAME_ELECTION = 400;
+/** Requests that are further apart than this many milliseconds are unrelated. */
+export const GAP_MAX = 15_000;
+/** A lease outlasts a failed leader by one election timeout, which allows at most two elections. */
+const ELECTIONS_MIN = 3;
+/** In milliseconds. Three elections take at least this long with the default timeout. */
+export const DURATION_MIN = 2000;
+
+/** Raft ignores a vote request only within an election timeout of a message from the leader. */
+export const ignoredRequests = (facts: Facts): Occurrence[] =>
+  facts.occurrences(VOTE_REFUSED).filter(({ values }) => values.action === 'ignored');
+
+/** Returns whether one candidate's requests show several elections in a row. */
+export function isPersistent(requests: readonly Occurrence[]): boolean {
+  let [first, previous, elections] = [0, -Infinity, 0];
+  for (const time of requests.flatMap((one) => one.time ?? []).toSorted((a, b) => a - b)) {
+    if (time - previous < SAME_ELECTION) continue;
+    if (time - previous > GAP_MAX) [first, elections] = [time, 0];
+    previous = time;
+    if (++elections >= ELECTIONS_MIN && time - first >= DURATION_MIN) return true;
+  }
+  return false;
+}
+
+/** The samples of a very long log do not show the pauses. */
+export const isSampled = (requests: readonly Occurrence[]): boolean =>
+  requests.some(({ count }) => count > 1);
+
+/** Groups one candidate's requests by the member that ignored them, and by its term. */
+export const seriesOf = (requests: readonly Occurrence[]): Occurrence[][] => [
+  ...groupBy(requests, ({ values }) => `${values.selfId} ${values.term}`).values(),
+];
+
+/** Returns each run of lines, oldest first, throughout which their writer had the same leader. */
+export const leasesOf = perFacts((facts): Occurrence[][] =>
+  [...groupBy(ignoredRequests(facts), ({ values }) => values.peerId).values()]
+    .flatMap(seriesOf)
+    .flatMap((series) => episodesOf(series, isSampled(series) ? Infinity : GAP_MAX))
+    .filter(isPersistent),
+);

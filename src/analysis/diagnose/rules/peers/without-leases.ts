@@ -1,0 +1,94 @@
+/** Removes the time in which a peer's lease proves a leader from a member's time without one. */
+
+import { perFacts } from '#analysis/diagnose/facts/facts.ts';
+import { LOGGING_DELAY } from '#analysis/diagnose/recurrence.ts';
+import { activityOf, type Activity, type Entry } from '#analysis/diagnose/rules/peers/activity.ts';
+import { symptomOfError } from '#analysis/diagnose/rules/peers/broken-links.ts';
+import { leasesOf } from '#analysis/diagnose/rules/peers/leases.ts';
+import {
+  LEADER_KNOWN,
+  LINK_FAILURES,
+  PEER_INACTIVE,
+} from '#analysis/diagnose/rules/peers/messages.ts';
+import {
+  attemptsOf,
+  durationOf,
+  LEADERLESS,
+  linesOf,
+  type Spell,
+} from '#analysis/diagnose/rules/peers/spells.ts';
+import { SILENT_DRIFT } from '#analysis/logs/messages/links.ts';
+import { VOTE_ANSWERED } from '#analysis/logs/messages/raft.ts';
+import { elementAt } from '#base/assert.ts';
+
+/** A period in which some member had a leader. */
+interface Lease {
+  /** The line in which it found that leader, or else the first request that it ignored. */
+  readonly start: Entry;
+  readonly from: number;
+  readonly to: number;
+  readonly term: string | undefined;
+}
+
+const periodsOf = perFacts((facts): Lease[] => {
+  const activity = activityOf(facts);
+  const periods = leasesOf(facts).map((lines) => {
+    const first = activity.entryOf(elementAt(lines, 0), LEADER_KNOWN);
+    const last = activity.entryOf(elementAt(lines, lines.length - 1), LEADER_KNOWN);
+    const start =
+      activity.entries
+        .get(first.member)
+        ?.findLast(
+          ({ message, at = NaN }) => message === LEADER_KNOWN && at <= (first.at ?? NaN),
+        ) ?? first;
+    return { start, from: start.at ?? NaN, to: last.at ?? NaN, term: first.values.term };
+  });
+  return periods.toSorted((a, b) => a.from - b.from);
+});
+
+/** Returns the part of a spell that consists of the matching lines, if they show no leader. */
+function partOf(spell: Spell, holds: (line: Entry) => boolean): Spell | undefined {
+  const lines = spell.lines.filter(holds);
+  const signs = lines.filter(({ message }) => LEADERLESS.has(message));
+  const [first, last] = [signs[0], signs.at(-1)];
+  return first && last && { ...spell, lines, first, last };
+}
+
+/** Returns how each peer failed or responded. */
+const contactsOf = (spell: Spell): string[] => [
+  ...linesOf(spell, ...LINK_FAILURES).map(({ peer, text }) => `${peer} ${symptomOfError(text)}`),
+  ...linesOf(spell, VOTE_ANSWERED).map(({ values }) => `${values.voterId}`),
+];
+
+/** A short rest in which nothing changes shows only that the peer's log was copied earlier. */
+function isUnchanged(rest: Spell, spell: Spell): boolean {
+  const later = new Set(rest.lines);
+  const lines = spell.lines.filter((line) => !later.has(line));
+  const known = new Set(contactsOf({ ...spell, lines }));
+  return (
+    durationOf(rest) < LOGGING_DELAY &&
+    linesOf(rest, PEER_INACTIVE).length === 0 &&
+    contactsOf(rest).every((one) => known.has(one))
+  );
+}
+
+/** Returns the parts of a spell in which the cluster may have had no leader. */
+export function withoutLeases(spell: Spell, { facts }: Activity): Spell[] {
+  const parts: Spell[] = [];
+  let rest = spell;
+  for (const { start, from, to, term } of periodsOf(facts)) {
+    const [first = NaN, last = NaN] = [rest.first.at, rest.last.at];
+    if (!(first <= to && from <= last)) continue;
+    // A term has one leader, which never returns once it has lost its quorum.
+    const isSameTerm = attemptsOf(rest)[0]?.values.term === term;
+    const before = isSameTerm ? undefined : partOf(rest, ({ at = NaN }) => at < from);
+    if (before !== undefined) parts.push({ ...before, end: start });
+    // The errors that led up to an outage belong to it, but not the last ignored election.
+    const after = partOf(rest, ({ message, at = NaN }) =>
+      LINK_FAILURES.includes(message) ? at > to - SILENT_DRIFT : at > to + SILENT_DRIFT,
+    );
+    if (after === undefined) return parts;
+    rest = { ...after, isAfterStart: false };
+  }
+  return rest !== spell && isUnchanged(rest, spell) ? parts : [...parts, rest];
+}
