@@ -3,6 +3,7 @@
  * them, sometimes much later.
  */
 
+import { replayedAlarms, type AlarmStep } from '#analysis/logs/occurrences/replayed-alarms.ts';
 import { elementAt } from '#base/assert.ts';
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import type { LogObservation } from '#analysis/incident/log/observations.ts';
@@ -109,12 +110,21 @@ export function findChanges(record: ObservationIndex): readonly IncidentEvent[] 
   });
 }
 
+function alarmStepOf({ logged }: LogObservation): AlarmStep | undefined {
+  if (logged.type === 'boot' || logged.type === 'start')
+    return { type: 'start', version: logged.version };
+  return logged.type === 'ready' || logged.type === 'alarm' ? logged : undefined;
+}
+
 /** Finds alarms, matching the nth alarm of a kind in one log with the nth in every other log. */
 export function findAlarms(record: ObservationIndex): readonly IncidentEvent[] {
   const byKey = new Map<string, LogObservation[]>();
   const counts = new Map<string, number>();
   const newest = new Map<string, { readonly state: string; readonly key: string }>();
-  for (const observation of record.all('alarm')) {
+  const replayed = new Set(
+    record.speakers.members.flatMap((member) => replayedAlarms(record.own(member), alarmStepOf)),
+  );
+  for (const observation of record.all('alarm').filter((one) => !replayed.has(one))) {
     const { alarm, state } = observation.logged;
     const own = `${observation.member} ${observation.about} ${alarm} ${state}`;
     const count = (counts.get(own) ?? 0) + 1;

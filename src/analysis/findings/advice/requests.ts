@@ -19,6 +19,17 @@ export const REQUESTS_STEPS = {
     fix: ['disarmAlarm', 'autoCompact'],
     procedures: ['reclaim-space'],
   },
+  'quota-full-or-alarm': {
+    check: [
+      {
+        id: 'compareWithQuota',
+        command: 'etcdctl --endpoints={endpoints} endpoint status -w json',
+      },
+      { id: 'listAlarms', command: 'etcdctl --endpoints={endpoints} alarm list' },
+    ],
+    fix: ['makeRoom', 'disarmIfRoom', 'autoCompact'],
+    procedures: ['reclaim-space'],
+  },
   'alarm-fields-missing': {
     check: [{ id: 'listAlarms', command: 'etcdctl --endpoints={endpoints} alarm list' }],
     fix: [],

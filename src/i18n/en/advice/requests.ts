@@ -63,6 +63,27 @@ export const requests: AreaText<'requests'> = {
         'still larger, raise `--quota-backend-bytes` further or reclaim space first.',
     },
   },
+  'quota-full-or-alarm': {
+    title: ['The database is full again, or the old NOSPACE alarm is still active.'],
+    what: [
+      'The log shows an alarm after the quota was raised.',
+      'The quota is now {quota}.',
+      'It was {oldQuota} when the alarm first appeared.',
+      'etcd {silentVersion} does not log when an alarm is raised or disarmed, so compare the ' +
+        'database sizes with the quota first.',
+      'Until the alarm is disarmed, the whole cluster rejects new data, even after a restart.',
+    ],
+    steps: {
+      compareWithQuota: 'Compare each member’s `dbSize` with the quota, and with `dbSizeInUse`.',
+      listAlarms: ALARM_STEPS.listAlarms,
+      makeRoom:
+        'If a database is close to the quota, it is full again. Reclaim space, or raise ' +
+        '`--quota-backend-bytes` further on every member, before you disarm the alarm.',
+      disarmIfRoom:
+        'If all databases are well below the quota, and every member runs with it, disarm the ' +
+        'alarm. That clears every alarm, so if one is CORRUPT, repair the data first.',
+    },
+  },
   'alarm-fields-missing': {
     title: ['An alarm was raised, but its type could not be read.'],
     what: ['These lines do not show whether it is NOSPACE or CORRUPT.'],

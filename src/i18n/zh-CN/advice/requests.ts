@@ -58,6 +58,26 @@ export const requests: AreaText<'requests'> = {
         '如果仍有数据库超过配额，请先继续调高 `--quota-backend-bytes` 或回收空间。',
     },
   },
+  'quota-full-or-alarm': {
+    title: ['数据库再次写满，或者之前的 NOSPACE 告警仍未解除。'],
+    what: [
+      '配额调大之后，日志中仍出现了告警。',
+      '现在的配额为 {quota}。',
+      '告警首次出现时，配额为 {oldQuota}。',
+      'etcd {silentVersion} 触发或解除告警时都不会记录日志，因此请先比较数据库大小与配额。',
+      '告警解除之前，整个集群都会拒绝写入新数据，重启也无济于事。',
+    ],
+    steps: {
+      compareWithQuota: '将每个成员的 `dbSize` 与配额及 `dbSizeInUse` 进行比较。',
+      listAlarms: ALARM_STEPS.listAlarms,
+      makeRoom:
+        '如果有数据库接近配额，说明它再次写满了。请先回收空间，' +
+        '或在每个成员上继续调高 `--quota-backend-bytes`，然后再解除告警。',
+      disarmIfRoom:
+        '如果所有数据库都远小于配额，且每个成员都已使用该配额，请解除告警。' +
+        '这会清除所有告警，因此如果有 CORRUPT 告警，请先修复数据。',
+    },
+  },
   'alarm-fields-missing': {
     title: ['集群触发了告警，但无法读取它的类型。'],
     what: ['从这些行看不出它是 NOSPACE 还是 CORRUPT。'],

@@ -1,5 +1,6 @@
 import { follows } from '#analysis/diagnose/endings.ts';
 import { perFacts, type Facts } from '#analysis/diagnose/facts/facts.ts';
+import { findMember } from '#analysis/diagnose/facts/find-member.ts';
 import { earliest, isAfter, latest } from '#analysis/diagnose/facts/starts.ts';
 import { SAME_PERIOD } from '#analysis/diagnose/rank-findings.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
@@ -10,13 +11,14 @@ import {
   countOf,
   type Detection,
   listOf,
+  placeOf,
   quote,
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
 import { toBytes } from '#analysis/diagnose/status/values.ts';
 import type { Values } from '#analysis/findings/diagnosis.ts';
 import { releaseOrder } from '#analysis/findings/setup.ts';
-import { MEMBER_START } from '#analysis/logs/messages/identity.ts';
+import { MEMBER_START, PUBLISHED } from '#analysis/logs/messages/identity.ts';
 import {
   ALARM_ACTIVE,
   ALARM_DISARMED,
@@ -24,6 +26,7 @@ import {
   alarmOf,
   isAlarmFragment,
 } from '#analysis/logs/messages/server.ts';
+import { replayedAlarms, type AlarmStep } from '#analysis/logs/occurrences/replayed-alarms.ts';
 import { groupBy } from '#base/group-by.ts';
 import { humanBytes } from '#base/text/human-bytes.ts';
 
@@ -94,6 +97,23 @@ function alarmsOf(
   return alarms;
 }
 
+/** Returns the places of the alarm lines that only repeat earlier ones. */
+function replayedPlaces(facts: Facts): ReadonlySet<string> {
+  const steps = new Map<Occurrence, AlarmStep>();
+  for (const line of facts.occurrences(MEMBER_START))
+    steps.set(line, { type: 'start', version: findMember(facts.members, line.member)?.version });
+  for (const line of facts.occurrences(PUBLISHED)) steps.set(line, { type: 'ready' });
+  for (const [state, message] of Object.entries({ raised: ALARM_RAISED, disarmed: ALARM_DISARMED }))
+    for (const line of facts.occurrences(message))
+      steps.set(line, { type: 'alarm', alarm: alarmOf(line), state });
+  const byMember = groupBy([...steps.keys()], ({ member }) => member);
+  return new Set(
+    [...byMember.values()]
+      .flatMap((own) => replayedAlarms(oldestFirst(own), (line) => steps.get(line)))
+      .map(placeOf),
+  );
+}
+
 interface Quotas {
   readonly values: Values;
   /** The lines that show a higher quota, if every member in the input has one. */
@@ -140,10 +160,24 @@ function quotasOf(facts: Facts, signs: readonly Occurrence[], since: Occurrence)
   };
 }
 
-/** Returns the finding, under `raised` if only the alarm remains. */
-const detect = perFacts((facts): { full?: Detection[]; raised?: Detection[] } => {
+/** Returns whether there are signs of an alarm from after the quota reached its current size. */
+function outlastsRaise(facts: Facts, signs: readonly Occurrence[], { raises }: Quotas): boolean {
+  const current = smallest(raises.map(quotaIn));
+  const settings = facts.occurrences(QUOTA_SETTING);
+  const lower = latest(settings.filter((line) => (quotaIn(line) ?? 0) < (current ?? 0)));
+  const raise = earliest(settings.filter((line) => lower === undefined || isAfter(line, lower)));
+  return raise !== undefined && signs.some((sign) => isAfter(sign, raise));
+}
+
+/** With `raised`, only the alarm remains. With `either`, the database may also be full again. */
+type Outcome = Partial<Record<'full' | 'raised' | 'either', Detection[]>>;
+
+const detect = perFacts((facts): Outcome => {
+  const replayed = replayedPlaces(facts);
   const aboutSpace = (message: LogMessage) =>
-    facts.occurrences(message).filter((line) => alarmOf(line) === 'NOSPACE');
+    facts
+      .occurrences(message)
+      .filter((line) => alarmOf(line) === 'NOSPACE' && !replayed.has(placeOf(line)));
   const raised = aboutSpace(ALARM_RAISED);
   const exceeded = facts.occurrences(QUOTA_EXCEEDED);
   const rejected = facts.occurrences(REJECTED);
@@ -160,16 +194,18 @@ const detect = perFacts((facts): { full?: Detection[]; raised?: Detection[] } =>
   const last = alarms.at(-1);
   const requests = last?.starts.filter((line) => !isRaised.has(line)) ?? [];
   const since = requests.at(-1) ?? last?.starts[0] ?? firstClue;
-  const { values, raises } = quotasOf(facts, [...exceeded, ...raised], since);
+  const quotas = quotasOf(facts, [...exceeded, ...raised], since);
+  const { values, raises } = quotas;
+  const silentVersion = facts.members.find(
+    ({ version }) => releaseOrder(version) >= releaseOrder('3.6'),
+  )?.version;
   const found: Detection = {
     member: nameOfId(facts, raiseOf(last)?.values['from']) ?? requests[0]?.member,
     values: {
       ...values,
       count: rejected.length === 0 ? undefined : countOf(rejected),
       raisedAt: clockTime(raiseOf(alarms[0])),
-      silentVersion: facts.members.find(
-        ({ version }) => releaseOrder(version) >= releaseOrder('3.6'),
-      )?.version,
+      silentVersion,
     },
     episodes: alarms.map((one) => ({ from: raiseOf(one) ?? one.starts[0], to: one.ends[0] })),
     isFragmentary: clues.flat().every(isAlarmFragment),
@@ -177,9 +213,10 @@ const detect = perFacts((facts): { full?: Detection[]; raised?: Detection[] } =>
   };
   if (disarmed.some(follows(found)))
     return { full: [{ ...found, values: { ...found.values, hiddenSince: undefined } }] };
-  return raises.length === 0
-    ? { full: [found] }
-    : { raised: [{ ...found, evidence: [...found.evidence, ...quote(raises)] }] };
+  if (raises.length === 0) return { full: [found] };
+  const isUnclear = silentVersion !== undefined && outlastsRaise(facts, clues.flat(), quotas);
+  const evidence = [...found.evidence, ...quote(raises)];
+  return { [isUnclear ? 'either' : 'raised']: [{ ...found, evidence }] };
 });
 
 const messages = [
@@ -191,6 +228,7 @@ const messages = [
   REPORTED,
   QUOTA_SETTING,
   MEMBER_START,
+  PUBLISHED,
 ];
 
 /** The alarm applies to the whole cluster, so all members' lines form one finding. */
@@ -206,5 +244,11 @@ export const QUOTA_RULES: readonly Rule[] = [
     cause: 'quota-full',
     messages,
     detect: (facts) => detect(facts).raised ?? [],
+  },
+  {
+    id: 'quota-full-or-alarm',
+    cause: 'quota-full',
+    messages,
+    detect: (facts) => detect(facts).either ?? [],
   },
 ];
