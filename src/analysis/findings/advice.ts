@@ -35,6 +35,8 @@ export interface RuleText {
   readonly doubt?: string;
   /** The rule's own version of the catalog's `unsettled`. */
   readonly unsettled?: string;
+  /** Replaces both for a problem that is over. */
+  readonly pastDoubt?: string;
   /** The rule's own steps, by ID. One that needs an unknown value is left out. */
   readonly steps?: Readonly<Record<string, StepText>>;
 }
@@ -126,5 +128,7 @@ export interface AdviceCatalog {
   readonly dataUnknown: string;
   /** Replaces a rule's `doubt` if the input has the logs that it asks for. */
   readonly unsettled: string;
+  /** Replaces `unsettled` for a problem that is over. */
+  readonly pastUnsettled: string;
   readonly quorumDoubts: Readonly<Record<QuorumDoubt, string>>;
 }

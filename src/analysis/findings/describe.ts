@@ -192,10 +192,16 @@ const preventionIn = ({ fix }: RuleSteps): RuleSteps => ({
   fix: fix.filter((step) => PREVENTION.has(typeof step === 'string' ? step : step.id)),
 });
 
+/** The rules whose doubt is only about whether the problem is over. */
+const DOUBTS_ITS_END: ReadonlySet<string> = new Set(['member-down']);
+
 function doubtOf(finding: Finding, advice: RuleText, catalog: AdviceCatalog): string | undefined {
   if (finding.quorumDoubt !== undefined) return catalog.quorumDoubts[finding.quorumDoubt];
-  if (advice.doubt === undefined || finding.hasPeerLogs !== true) return advice.doubt;
-  return advice.unsettled ?? catalog.unsettled;
+  const hasLogs = advice.doubt !== undefined && finding.hasPeerLogs === true;
+  if (finding.isOver !== true)
+    return hasLogs ? (advice.unsettled ?? catalog.unsettled) : advice.doubt;
+  if (DOUBTS_ITS_END.has(finding.rule)) return undefined;
+  return advice.pastDoubt ?? (hasLogs ? catalog.pastUnsettled : advice.doubt);
 }
 
 const adviceFor = (rule: string, { rules }: AdviceCatalog): RuleText =>
@@ -216,9 +222,17 @@ function accountOf(
 ): RichText[] {
   const { what } = adviceFor(rule, catalog);
   const hasOwnCount = what.some((one) => placeholdersIn(one).includes('episodes'));
-  const recurrence = [hasOwnCount ? [] : catalog.recurrence.count, catalog.recurrence.last].flatMap(
-    (sentences) => firstUsable(sentences, values),
-  );
+  const hasOwnStart =
+    hasOwnCount &&
+    values['since'] === values['lastFrom'] &&
+    what.some((one) => placeholdersIn(one).includes('since') && canFill(one, values));
+  const recurrence = [
+    ...firstUsable(hasOwnCount ? [] : catalog.recurrence.count, values),
+    ...firstUsable(
+      catalog.recurrence.last,
+      hasOwnStart ? { ...values, lastFrom: undefined } : values,
+    ),
+  ];
   return [...what, ...recurrence, ...ending]
     .filter((sentence) => canFill(sentence, values))
     .map((sentence) => fill(sentence, values));
@@ -255,7 +269,7 @@ export function describeFinding(finding: Finding, catalog: AdviceCatalog): Descr
     });
   const [checks, fixes] = [steps(check), steps(fix)];
   const tools = toolsFor([...checks, ...fixes], finding, catalog.procedures);
-  const doubt = finding.isCertain || isOver ? undefined : doubtOf(finding, advice, catalog);
+  const doubt = finding.isCertain ? undefined : doubtOf(finding, advice, catalog);
   return {
     isOver,
     title: fill(titleOf(rule, values, catalog), values),

@@ -59,6 +59,7 @@ export const englishAdvice = defineNamespace<AdviceCatalog>('advice', {
   unsettled:
     'These logs do not show whether the member is stopped, unreachable or working again. ' +
     '`etcdctl endpoint health` shows each member’s current state.',
+  pastUnsettled: 'These logs do not show whether the member was stopped or unreachable.',
   quorumDoubts: {
     onlyWarnings:
       'Logs without info lines do not show a new leader, so the cluster may have a quorum. ' +

@@ -56,6 +56,8 @@ export const englishDiagnosis = defineNamespace('diagnosis', {
     summary: (lines: number): string =>
       `Nothing in ${count(lines, 'line')} of input points to a failure that this page knows. That does not prove that the cluster is healthy.`,
     stopped: ENGLISH_LABELS.stopped,
+    seeTimeline:
+      'The logs suggest a killed member or several unplanned leader changes, so see the timeline below for the likely causes.',
     missingLogs: (members: readonly string[]): string =>
       `The input has no log from ${members.join(', ')}.`,
     notUnderstood: (lines: number): string => `${count(lines, 'line')} could not be understood.`,

@@ -57,6 +57,7 @@ export const messages: AdviceCatalog = {
   unsettled:
     '这些日志无法说明成员是已停止、无法访问，还是已经恢复。' +
     '`etcdctl endpoint health` 可以显示各成员当前的状态。',
+  pastUnsettled: '这些日志无法说明成员当时是已停止还是无法访问。',
   quorumDoubts: {
     onlyWarnings:
       '没有 info 级别内容的日志不会显示新的领导者，因此集群可能仍有多数派可用。' +

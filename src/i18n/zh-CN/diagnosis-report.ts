@@ -36,6 +36,9 @@ export const messages: ReportLabels = {
     '有一份日志在 etcd 被信号停止后结束，输入中没有之后的启动记录。如果是计划内的停止，这是正常的。' +
     '如果不是你停止的，请添加 kubelet、systemd 或 Docker 当时的日志。' +
     '在新的 Kubernetes 节点上，请检查 containerd 和 kubelet 是否使用相同的 cgroup 驱动。',
+  seeIncident:
+    '日志显示可能有成员被杀死，或发生了多次计划外的领导者变更，' +
+    '请对这些日志运行 `etcd-playground incident --explain` 查看可能的原因。',
   nothingRecognized: '在这些输入中没有识别出 etcd 日志、配置或状态输出。',
   masked: '地址、主机名、成员名和键名已替换为占位符。',
 };

@@ -52,6 +52,8 @@ export const messages: typeof englishDiagnosis = {
     summary: (lines) =>
       `这 ${number(lines)} 行输入中没有本页能识别的故障迹象，但这不能证明集群是健康的。`,
     stopped: report.stopped,
+    seeTimeline:
+      '日志显示可能有成员被杀死，或发生了多次计划外的领导者变更，请在下方的时间线中查看可能的原因。',
     missingLogs: (members) => `输入中没有 ${members.join('、')} 的日志。`,
     notUnderstood: (lines) => `有 ${number(lines)} 行无法识别。`,
     next: '如果确实有问题，请添加所有成员在出问题时的日志，以及这条命令的输出：',

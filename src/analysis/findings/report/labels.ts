@@ -40,6 +40,8 @@ export interface ReportLabels {
   readonly nothingFound: string;
   /** Follows `nothingFound` if a file has a `finalStop`. */
   readonly stopped: string;
+  /** Follows `nothingFound` if the timeline has unplanned events. */
+  readonly seeIncident: string;
   readonly nothingRecognized: string;
   readonly masked: string;
 }
@@ -80,6 +82,9 @@ export const ENGLISH_LABELS: ReportLabels = {
     'for a planned stop. If you did not stop it, add the log of the kubelet, systemd or Docker ' +
     'from that minute. On a new Kubernetes node, check that containerd and the kubelet use the ' +
     'same cgroup driver.',
+  seeIncident:
+    'The logs suggest a killed member or several unplanned leader changes, so run ' +
+    '`etcd-playground incident --explain` on them to see the likely causes.',
   nothingRecognized:
     'Nothing in this input was recognized as an etcd log, a configuration or status output.',
   masked: 'Addresses, host names, member names and key names are replaced with placeholders.',

@@ -2,6 +2,7 @@
 
 import type { Diagnosis, Evidence, FileSummary, Finding } from '#analysis/findings/diagnosis.ts';
 import type { ReportLabels } from '#analysis/findings/report/labels.ts';
+import { hasUnplannedEvents } from '#analysis/findings/report/unplanned-events.ts';
 import { formatLogTime } from '#analysis/logs/time.ts';
 import { elementAt } from '#base/assert.ts';
 
@@ -43,8 +44,13 @@ export const fileDetails = (file: FileSummary, labels: ReportLabels): string =>
       : [labels.finalStop(file.finalStop.line, file.finalStop.seconds)]),
   ].join(' · ');
 
-export function noFindingsText({ files }: Diagnosis, labels: ReportLabels): string {
+export function noFindingsText(diagnosis: Diagnosis, labels: ReportLabels): string {
+  const { files } = diagnosis;
   if (files.every(({ kinds }) => kinds.length === 0)) return labels.nothingRecognized;
   const isStopped = files.some(({ finalStop }) => finalStop !== undefined);
-  return isStopped ? labels.nothingFound + labels.space + labels.stopped : labels.nothingFound;
+  return [
+    labels.nothingFound,
+    ...(isStopped ? [labels.stopped] : []),
+    ...(hasUnplannedEvents(diagnosis) ? [labels.seeIncident] : []),
+  ].join(labels.space);
 }

@@ -297,6 +297,9 @@ export const peers: AreaText<'peers'> = {
     unsettled:
       'The other members may have a quorum without this one. `etcdctl endpoint health` would ' +
       'settle it.',
+    pastDoubt:
+      'The other members may have had a quorum without this one. Their logs, starting before the ' +
+      'problem did, may settle it.',
     steps: {
       findRunningMembers:
         'Check which members are running. One that restarted without a quorum may not respond.',

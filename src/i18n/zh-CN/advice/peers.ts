@@ -219,6 +219,8 @@ export const peers: AreaText<'peers'> = {
     doubt: '其他成员可能在没有该成员的情况下仍构成多数派。查看它们的日志即可确定。',
     unsettled:
       '其他成员可能在没有该成员的情况下仍构成多数派。运行 `etcdctl endpoint health` 即可确定。',
+    pastDoubt:
+      '其他成员当时可能在没有该成员的情况下仍构成多数派。查看它们从问题出现之前开始的日志或许可以确定。',
     steps: {
       findRunningMembers: '检查哪些成员在运行。在没有多数派时重启的成员可能不会响应。',
       readLogs: '查看每个失联成员的日志末尾。',

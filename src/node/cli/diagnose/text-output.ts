@@ -190,9 +190,11 @@ function findingLines(
 function summaryLines(described: readonly DescribedFinding[], labels: ReportLabels): Line[] {
   const repaired = firstToRepair(described);
   const causes = described.filter((one) => standingOf(one.finding) === 'cause' || one === repaired);
-  return (causes.length > 0 ? causes : described.slice(0, 1)).map(({ finding, title, doubt }) =>
-    prose(title, labels[doubt === undefined ? standingOf(finding) : 'uncertain'] + labels.colon),
-  );
+  return (causes.length > 0 ? causes : described.slice(0, 1)).map(({ finding, title, doubt }) => {
+    const standing = doubt === undefined || finding.isOver === true ? [standingOf(finding)] : [];
+    const keys = [...standing, ...(doubt === undefined ? [] : (['uncertain'] as const))];
+    return prose(title, keys.map((key) => labels[key]).join(' · ') + labels.colon);
+  });
 }
 
 /** Prints a procedure that no finding lists, with a caution unless some advice leads to it. */

@@ -100,6 +100,7 @@ export function CauseCard({ finding, diagnosis }: FindingProps): JSX.Element {
   const messages = useMessages(englishDiagnosis).finding;
   const description = describeFinding(finding, useMessages(englishAdvice));
   const isFirst = finding === diagnosis.findings[0];
+  const isSettled = finding.isOver === true ? description.doubt === undefined : finding.isCertain;
   const label = messages[finding.isOver === true ? 'resolved' : isFirst ? 'first' : 'cause'];
   return (
     <Card
@@ -109,9 +110,7 @@ export function CauseCard({ finding, diagnosis }: FindingProps): JSX.Element {
       className={`tool-card finding${isFirst ? ' finding-first' : ''}${finding.isOver === true ? ' finding-over' : ''}`}
       aria-label={isFirst ? label : undefined}
     >
-      <p className="finding-label">
-        {finding.isCertain || finding.isOver === true ? label : `${label} · ${messages.uncertain}`}
-      </p>
+      <p className="finding-label">{isSettled ? label : `${label} · ${messages.uncertain}`}</p>
       <h2>
         <RichTextView spans={description.title} wraps />
       </h2>
@@ -134,11 +133,15 @@ export function ConsequenceCard({ finding, diagnosis }: FindingProps): JSX.Eleme
   const messages = useMessages(englishDiagnosis).finding;
   const description = describeFinding(finding, useMessages(englishAdvice));
   const [isOpen, setOpen] = useState(false);
+  const resolved =
+    description.doubt === undefined
+      ? messages.resolved
+      : `${messages.resolved} · ${messages.uncertain}`;
   return (
     <Card as="section" padding="normal" gap={8} className="tool-card finding finding-consequence">
       <header>
         <h2>
-          <strong>{finding.isOver === true ? messages.resolved : messages.consequence}</strong>{' '}
+          <strong>{finding.isOver === true ? resolved : messages.consequence}</strong>{' '}
           <RichTextView spans={description.title} wraps />
         </h2>
         <Button variant="link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>

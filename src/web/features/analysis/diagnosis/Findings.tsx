@@ -2,6 +2,7 @@
 
 import type { JSX } from 'react';
 import type { Diagnosis } from '#analysis/findings/diagnosis.ts';
+import { hasUnplannedEvents } from '#analysis/findings/report/unplanned-events.ts';
 import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
@@ -35,6 +36,7 @@ function NoFindings({ diagnosis }: FindingsProps): JSX.Element {
           {healthy.stopped}
         </Card>
       )}
+      {hasUnplannedEvents(diagnosis) && <p>{healthy.seeTimeline}</p>}
       {withoutLog.length > 0 && <p>{healthy.missingLogs(withoutLog)}</p>}
       {notUnderstood > 0 && <p>{healthy.notUnderstood(notUnderstood)}</p>}
       <p>{healthy.next}</p>
