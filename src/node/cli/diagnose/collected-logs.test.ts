@@ -1,0 +1,216 @@
+/** Diagnoses logs as operators collect them: late, incomplete, or with different clocks. */
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+
+import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
+import { filesAt, mapFiles } from '#analysis/diagnose/testing/recordings.ts';
+import { subsetsOf, type Files } from '#analysis/diagnose/testing/subsets.ts';
+import { markdownReport } from '#analysis/findings/markdown-report.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
+import { skipIfMissing } from '#base/testing/skip.ts';
+import { englishAdvice } from '#i18n/en/advice.ts';
+import { englishReport } from '#i18n/en/diagnosis-report.ts';
+import { messages as chineseAdvice } from '#i18n/zh-CN/advice.ts';
+import { messages as chineseReport } from '#i18n/zh-CN/diagnosis-report.ts';
+import { jsonOutput } from '#node/cli/diagnose/json-output.ts';
+import { textOutput } from '#node/cli/diagnose/text-output.ts';
+
+const TIME = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}/g;
+const timeOf = (line: string) => Date.parse(`${line.match(TIME)?.[0]}Z`);
+const shifted = (text: string, millis: number) =>
+  text.replaceAll(TIME, (time) => new Date(timeOf(time) + millis).toISOString().slice(0, -1));
+
+const recorded = (name: string) => filesAt(`collected/${name}`);
+const isOf = (file: string, member: string) => file.endsWith(`${member}.log`);
+const only = (files: Files, ...members: string[]) =>
+  mapFiles(files, (text, file) => (members.some((member) => isOf(file, member)) ? text : ''));
+const linesWhere = (text: string, holds: (time: number) => boolean) =>
+  text
+    .split('\n')
+    .filter((line) => holds(timeOf(line)))
+    .join('\n');
+const endOf = (files: Files) =>
+  Math.max(...Object.values(files).flatMap((text) => (text.match(TIME) ?? []).map(timeOf)));
+const lastSeconds = (files: Files, seconds: number, end = endOf(files)) =>
+  mapFiles(files, (text) => linesWhere(text, (time) => time >= end - seconds * 1000));
+
+const gist = (files: Files) =>
+  diagnoseText(files).findings.map(
+    ({ cause, member = '-', isOver }) => `${cause} ${member}${isOver ? ' resolved' : ''}`,
+  );
+const textOf = (files: Files) => textOutput(diagnoseText(files), englishAdvice, englishReport);
+const chineseOf = (files: Files) => textOutput(diagnoseText(files), chineseAdvice, chineseReport);
+
+describe('a healed partition', () => {
+  const late = recorded('late-request-after-heal');
+
+  it('is resolved although a peer logs one more request', () => {
+    expect(gist(late)).toEqual(['network m2 resolved', 'requests-slow - resolved']);
+  });
+
+  it("resolves the slow requests without the leader's log", () => {
+    expect(gist(only(late, 'm2', 'm3'))).toEqual([
+      'network m2 resolved',
+      'requests-slow - resolved',
+    ]);
+  });
+
+  it.each([
+    ['only a peer logs', ['m3']],
+    ['it logs too', ['m2', 'm3']],
+  ])('is open again after new elections that %s', (_, writers) => {
+    const again = mapFiles(late, (text, file) => {
+      const last = text.split('\n').findLast((line) => /ignored MsgPre|new election/.test(line));
+      if (!writers.some((member) => isOf(file, member)) || last === undefined) return text;
+      return `${text}${[4000, 5500, 7000].map((millis) => shifted(last, millis)).join('\n')}\n`;
+    });
+    expect(gist(again)).toContain('network m2');
+  });
+
+  it('states the start of its last episode once', () => {
+    const text = textOf(filesAt('../incidents/partial-partitions/follower-isolated-flap-healed'));
+    expect(text.split('\n')[1]?.match(/13:02:16/g)).toHaveLength(1);
+  });
+});
+
+describe('with clocks that are off by up to 400 ms', () => {
+  /** Every combination of extremes for up to five members, and then smaller offsets. */
+  const skews = [400, 50].flatMap((size) =>
+    Array.from({ length: 30 }, (_, bits) =>
+      [0, 1, 2, 3, 4].map((at) => (((bits + 1) >> at) % 2 === 1 ? size : -size)),
+    ),
+  );
+
+  it.for([
+    'testdata/diagnose/collected',
+    'testdata/diagnose/during-cuts',
+    'testdata/incidents/partial-partitions',
+    '../shared/collected-logs',
+    '../shared/partial-partitions',
+  ])('the partitions in %s keep their causes, members and endings', (root, context) => {
+    skipIfMissing(context, { isMissing: !existsSync(root), skipReason: `${root} is missing` });
+    const folders = readdirSync(root, { withFileTypes: true }).filter((one) => one.isDirectory());
+    expect(folders).not.toEqual([]);
+    for (const { name } of folders) {
+      const logs = readdirSync(`${root}/${name}`)
+        .filter((file) => file.endsWith('.log'))
+        .map((file) => [file, readFileSync(`${root}/${name}/${file}`, 'utf8')] as const);
+      const expected = gist(Object.fromEntries(logs)).toSorted();
+      const distinct = new Map(skews.map((all) => [`${all.slice(0, logs.length)}`, all]));
+      for (const [label, offsets] of sampleEvery(5, [...distinct])) {
+        const files = logs.map(([file, text], at) => [file, shifted(text, offsets[at] ?? 0)]);
+        expect(gist(Object.fromEntries(files)).toSorted(), `${name} ${label}`).toEqual(expected);
+      }
+    }
+  });
+});
+
+describe('a resolved finding', () => {
+  const guess = only(recorded('five-one-link-healed'), 'm2');
+
+  it('keeps a doubt about what happened in every format', () => {
+    const diagnosis = diagnoseText(guess);
+    const doubt = 'The other members may have had a quorum without this one.';
+    expect(textOf(guess)).toContain(`Not certain: ${doubt}`);
+    expect(textOf(guess)).toMatch(/\nResolved · Not certain: The cluster had no quorum until .*$/);
+    expect(chineseOf(guess)).toContain('其他成员当时可能');
+    expect(markdownReport(diagnosis, englishAdvice, { mask: false })).toContain(doubt);
+    expect(JSON.parse(jsonOutput(diagnosis, englishAdvice)).findings).toMatchObject([
+      { certain: false, resolved: true, doubt: expect.stringContaining(doubt) },
+    ]);
+  });
+
+  it('has no doubt if it is certain', () => {
+    expect(textOf(recorded('five-one-link-healed'))).not.toContain('Not certain');
+  });
+});
+
+describe('a peer whose lease does not expire', () => {
+  const ongoing = recorded('five-one-link-ongoing');
+  const noLeaderLog = only(ongoing, 'm2', 'm3', 'm4', 'm5');
+  const end = endOf(ongoing);
+  const peersOnly = (holds: (time: number) => boolean) =>
+    mapFiles(noLeaderLog, (text, file) => (isOf(file, 'm2') ? text : linesWhere(text, holds)));
+
+  it.each([
+    ["without the leader's log", noLeaderLog],
+    ['in the last 20 seconds', lastSeconds(ongoing, 20)],
+    ["if the peers' logs start late", peersOnly((time) => time > end - 15_000)],
+    ["if the peers' logs were copied earlier", peersOnly((time) => time < end - 6000)],
+  ])('rules out a lost quorum %s', (_, files) => {
+    expect(gist(files)).toEqual(['network m2']);
+  });
+
+  it('proves nothing with a single line', () => {
+    const one = mapFiles(only(ongoing, 'm2', 'm3'), (text, file) =>
+      isOf(file, 'm2') ? text : (text.split('\n').find((line) => line.includes('lease is')) ?? ''),
+    );
+    expect(gist(one)).toContain('no-quorum -');
+  });
+
+  it.each([
+    ['collected/cut-then-majority-killed-ongoing', 'm2', /From 20:06:5[3-6] UTC/],
+    ['../incidents/partial-partitions/leader-and-follower-kill-ongoing', 'm1', /From 14:17:3[4-7]/],
+  ])('leaves the outage that follows in %s', (name, survivor, since) => {
+    const files = filesAt(name);
+    for (const some of subsetsOf(files))
+      if (Object.keys(some).some((file) => isOf(file, survivor)) && Object.keys(some).length > 1)
+        expect(gist(some), Object.keys(some).join()).toContain('no-quorum -');
+    expect(textOf(only(files, survivor, 'm3'))).toMatch(since);
+  });
+});
+
+describe('a NOSPACE alarm', () => {
+  it('may be old or new after a raised quota on etcd 3.6', () => {
+    const files = recorded('quota-full-again-3.6.log');
+    expect(textOf(files)).toMatch(
+      /^finding quota-full - The database is full again, or the old NOSPACE alarm is still active\.[^]*Check\n +- Compare each member’s dbSize with the quota/,
+    );
+    expect(chineseOf(files)).toContain('数据库再次写满，或者');
+    const raised = mapFiles(files, (text) => text.replaceAll(/^.*19:38:(09|22).*\n/gm, ''));
+    expect(diagnoseText(raised).findings[0]?.rule).toBe('quota-raised');
+  });
+
+  it('does not come back when etcd 3.4 replays its WAL', () => {
+    const { findings, timeline } = diagnoseText(recorded('alarm-replayed-3.4.log'));
+    expect(findings).toMatchObject([{ isOver: true, values: { overAt: '19:38:09' } }]);
+    expect(findings[0]?.values).not.toHaveProperty('episodes');
+    expect(timeline?.incident.events.flatMap(({ state }) => state ?? [])).toEqual([
+      'raised',
+      'disarmed',
+    ]);
+  });
+
+  it.each([
+    ['while it starts', '19:38:11.064054'],
+    ['once it serves', '19:38:12.955911'],
+  ])('comes back if etcd 3.4 raises it once more %s', (_, time) => {
+    const again = mapFiles(recorded('alarm-replayed-3.4.log'), (text) =>
+      text.replace(
+        new RegExp(`^(.*${time}).*\n`, 'm'),
+        '$&$1 W | etcdserver: alarm NOSPACE raised by peer b96d7e7f622217da\n',
+      ),
+    );
+    const [finding] = diagnoseText(again).findings;
+    expect([finding?.isOver, finding?.values['episodes']]).toEqual([undefined, 2]);
+  });
+});
+
+describe('without a finding, the text', () => {
+  it.each(['collected/lossy-leader-ongoing', '../real-logs/02-leader-killed'])(
+    'points to the timeline of %s',
+    (name) => {
+      const files = filesAt(name);
+      expect(gist(files)).toEqual([]);
+      for (const text of [textOf(files), chineseOf(files)])
+        expect(text).toContain('etcd-playground incident --explain');
+      expect(jsonOutput(diagnoseText(files), englishAdvice)).not.toContain('--explain');
+    },
+  );
+
+  it('adds nothing after rolling restarts, whichever logs it has', () => {
+    for (const files of subsetsOf(recorded('two-rolling-restarts-healed')))
+      expect(textOf(files)).toMatch(/^No known problem(?![^]*--explain)/);
+  });
+});
