@@ -160,3 +160,22 @@ test('every procedure that a step refers to is on the page', async ({ page }) =>
   expect(named).toContain('--procedure replay-wal');
   expect(await optionsIn('.finding-procedure > p code')).toEqual(expect.arrayContaining(named));
 });
+
+const collected = (name: string, ...members: string[]): string[] =>
+  members.map((member) => `testdata/diagnose/collected/${name}/${member}.log`);
+
+test('a resolved guess keeps its doubt', async ({ page }) => {
+  await page.goto('./?page=analyze');
+  await page.getByLabel('Choose files…').setInputFiles(collected('five-one-link-healed', 'm2'));
+  const card = page.getByRole('region', { name: 'Resolved' });
+  await expect(card.locator('.finding-label')).toHaveText(/^Resolved · /, { timeout: 60_000 });
+  await expect(card).toContainText('may have had a quorum without this one');
+});
+
+test('several elections without a finding point to the timeline', async ({ page }) => {
+  await page.goto('./?page=analyze');
+  const logs = collected('lossy-leader-ongoing', 'm1', 'm2', 'm3');
+  await page.getByLabel('Choose files…').setInputFiles(logs);
+  await expect(page.getByText('see the timeline below')).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole('heading', { name: 'Timeline' })).toBeVisible();
+});
