@@ -75,8 +75,14 @@ function keyOf(reason: WhyReason, next: WhyReason | undefined): unknown {
     : JSON.stringify([withNames(fact, '', ''), of, isPast]);
 }
 
-export function mergeReasons(reasons: readonly WhyReason[]): readonly Bullet[] {
-  const groups = groupBy(reasons, (each) => keyOf(each, reasons[reasons.indexOf(each) + 1]));
+/** @param isOrdered whether the order is part of the answer, so that only neighbors may merge */
+export function mergeReasons(reasons: readonly WhyReason[], isOrdered = false): readonly Bullet[] {
+  const keys = reasons.map((each, at) => keyOf(each, reasons[at + 1]));
+  const runAt = (at: number): number => keys.findLastIndex((key, i) => i < at && key !== keys[at]);
+  const groups = groupBy(reasons, (each) => {
+    const at = reasons.indexOf(each);
+    return isOrdered ? runAt(at) : keys[at];
+  });
   return [...groups.values()].flatMap((group): Bullet | Bullet[] => {
     const [first] = group;
     if (group.length === 1) return first;

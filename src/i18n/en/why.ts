@@ -576,7 +576,9 @@ function statement(fact: WhyFact, code: MarkCode, isPast: boolean): WhySentence 
     case 'link-setting':
       return { text: sentence(englishFault({ ...fact, type: 'link-changed' }, '')) };
     case 'link-faults':
-      return { text: `${fact.links} links had faults, counting each direction separately.` };
+      return {
+        text: `The repair ended ${fact.count} link faults. Each direction of a link counts separately.`,
+      };
     case 'fault-forgotten':
       return { text: 'The repair ended a fault that is no longer in the recorded history.' };
     case 'by-chance':

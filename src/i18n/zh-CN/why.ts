@@ -522,9 +522,9 @@ function reason(fact: WhyFact, code = unmarked, isPast = false): WhySentence {
     case 'link-setting':
       return { text: sentence(chineseFault({ ...fact, type: 'link-changed' }, '')) };
     case 'link-faults':
-      return { text: `当时有 ${fact.links} 条链路存在故障（两个方向分别计数）。` };
+      return { text: `这次修复消除了 ${fact.count} 个链路故障（链路的两个方向分别计数）。` };
     case 'fault-forgotten':
-      return { text: '这次修复消除的故障已不在记录的历史中。' };
+      return { text: '这次修复消除了一个已不在记录历史中的故障。' };
     case 'by-chance':
       return { text: `从 ${fact.from} 到 ${fact.to} 的链路会随机丢失消息。` };
     case 'chosen-by-user':

@@ -365,8 +365,8 @@ export type WhyFact =
       readonly to: string;
       readonly setting: string;
     }
-  /** A repair ended the faults of this many links, with each direction counted separately. */
-  | { readonly type: 'link-faults'; readonly links: number }
+  /** A repair ended this many link faults, with each direction counted separately. */
+  | { readonly type: 'link-faults'; readonly count: number }
   /** A repair ended a fault that began before the retained history. */
   | { readonly type: 'fault-forgotten' }
   | { readonly type: 'by-chance'; readonly from: string; readonly to: string }

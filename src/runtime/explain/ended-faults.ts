@@ -1,8 +1,7 @@
 /** Finds the faults that a repair ended, by following the history of every kind of fault. */
 
 import { isSlowerThan } from '#runtime/requests/obstacle.ts';
-import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-import { isRepairCommand } from '#protocol/repair-commands.ts';
+import type { FeedItem } from '#protocol/feed.ts';
 import type { Obstacle } from '#protocol/request-record.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 
@@ -56,17 +55,17 @@ function subjectOf({ fact, member }: FeedItem): string | undefined {
 
 export const changesFaults = (item: FeedItem): boolean => subjectOf(item) !== undefined;
 
-const ENDINGS: readonly FeedEvent['type'][] = ['healed', 'started', 'thawed'];
-
-export const mayEndFault = ({ fact }: FeedItem): boolean =>
-  ENDINGS.includes(fact.type) || fact.type === 'crash-armed' || 'setting' in fact;
+/** Returns whether an event ends a fault, whichever command caused it. */
+export const isEnding = ({ fact }: FeedItem): boolean =>
+  fact.type === 'healed' || fact.type === 'started' || fact.type === 'thawed';
 
 function endAll(active: ActiveFaults, prefix: string): void {
   for (const key of active.keys()) if (key.startsWith(prefix)) active.delete(key);
 }
 
 /** Setting a latency like the usual one is how a user ends a delay without a heal. */
-function isUsualLatency(options: RunOptions, name: string, value: string): boolean {
+function isUsualLatency(options: RunOptions, setting = ''): boolean {
+  const [name = '', value = ''] = setting.split('=');
   const { peerLatency: latency, walLatency, backendLatency } = options;
   const usual = new Map(Object.entries({ latency, walLatency, backendLatency })).get(name);
   return usual !== undefined && !isSlowerThan(Number(/\.(\d+)us$/.exec(value)?.[1]), usual);
@@ -100,8 +99,9 @@ function changeSetting(
   const key = owner + name;
   if (name === 'jump') return jumpClock(active, key, { item, setting, began: item }, isHeal);
   const before = active.get(key);
-  const isUsual = isUsualLatency(options, name, value);
-  if (!isHeal && !isOff(name, value) && !(isUsual && before !== undefined)) {
+  const isUsual = isUsualLatency(options, setting);
+  const endsDelay = isUsual && before !== undefined && !isUsualLatency(options, before.setting);
+  if (!isHeal && !isOff(name, value) && !endsDelay) {
     const type = isUsual ? undefined : OBSTACLES[name];
     const obstacle = link && type && { type, from: link.from, to: link.to };
     active.set(key, { began: item, ...before, item, setting, obstacle });
@@ -130,7 +130,8 @@ function applyChange(
   // A wipe is not the reason that a member is down if it had already stopped.
   const before = active.get(key)?.item.fact.type;
   if (fact.type === 'wiped' && before !== undefined && before !== 'frozen') return;
-  active.delete(key);
+  // A partition that changes its sides keeps its place in the order.
+  if (fact.type !== 'partitioned') active.delete(key);
   const isDisarmed = fact.type === 'crash-armed' && fact.point === '';
   if (fact.type !== 'started' && fact.type !== 'thawed' && !isDisarmed)
     active.set(key, { item, began: item });
@@ -146,28 +147,27 @@ export interface FaultChanges {
 
 /**
  * Compares the active faults before and after some changes.
- * @param history the feed items before the changes, including their commands
+ * @param isHeal whether `play heal --all` caused an event
  */
 export function faultChanges(
   options: RunOptions,
   history: readonly FeedItem[],
   changes: readonly FeedItem[],
+  isHeal: (item: FeedItem) => boolean,
 ): FaultChanges {
   const active: ActiveFaults = new Map();
-  const heals = new Set(history.filter(isRepairCommand).map(({ id }) => id));
-  const apply = (item: FeedItem): void => applyChange(active, options, item, heals.has(item.cause));
-  const earlier = history.filter(changesFaults);
-  earlier.forEach(apply);
+  const apply = (item: FeedItem): void => applyChange(active, options, item, isHeal(item));
+  history.forEach(apply);
   const before = [...active];
   changes.forEach(apply);
-  const subjects = [...earlier, ...changes].map(subjectOf);
+  const subjects = [...history, ...changes].map(subjectOf);
   return {
     ended: before.flatMap(([key, fault]) => (active.get(key)?.item === fault.item ? [] : fault)),
     added: [...active.values()].filter(({ item }) => changes.includes(item)),
     unprecedented: changes.filter(
       (item, i) =>
-        subjects.indexOf(subjectOf(item)) === earlier.length + i &&
-        (heals.has(item.cause) || ENDINGS.includes(item.fact.type)),
+        subjects.indexOf(subjectOf(item)) === history.length + i &&
+        (isHeal(item) || isEnding(item)),
     ),
   };
 }

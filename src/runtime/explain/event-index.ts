@@ -228,6 +228,15 @@ export class EventIndex implements EventListener {
     return this.between(from, to).flatMap(({ id }) => this.itemOf(id) ?? []);
   }
 
+  /** Like `itemsBetween`, but only reads the events of the given types. */
+  itemsOf(types: readonly TraceKind[], before: number): readonly FeedItem[] {
+    return types
+      .flatMap((type) => this.#byType.get(type) ?? [])
+      .filter(({ place }) => place < before)
+      .sort((a, b) => a.place - b.place)
+      .flatMap(({ id }) => this.itemOf(id) ?? []);
+  }
+
   /** Time of the first event in µs. */
   get since(): number {
     return this.#all[0]?.at ?? 0;

@@ -4,7 +4,7 @@
 
 import { eventActor, type EventId } from '#base/brand.ts';
 import { arrangeReasons } from '#runtime/explain/arrange-reasons.ts';
-import { mayEndFault } from '#runtime/explain/ended-faults.ts';
+import { isEnding } from '#runtime/explain/ended-faults.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import {
   feedReasons,
@@ -14,6 +14,7 @@ import {
 } from '#runtime/explain/context.ts';
 import { inspectMember, memberLog, memberMetrics } from '#runtime/explain/member-inspection.ts';
 import { relatedTo } from '#runtime/explain/related.ts';
+import { isHealed } from '#runtime/explain/repair-changes.ts';
 import { whyRepaired } from '#runtime/explain/repair.ts';
 import { requestLifecycleOf, requestsOf } from '#runtime/explain/request-lifecycle.ts';
 import { whyCluster, whyMember, whyEntryNow } from '#runtime/explain/cluster.ts';
@@ -135,7 +136,9 @@ async function explainByReplay(
   // A failed request is selected by the event that opened it, and the time at which it ended.
   const isCall = context.run.sim.core.clients.has(actor);
   const endedAt = recordedFailure(context, id)?.at ?? at;
-  const endsFault = kinds.includes('stepped-down') || items.some(mayEndFault);
+  const endsFault =
+    kinds.includes('stepped-down') ||
+    items.some((item) => isEnding(item) || isHealed(context, item));
   const micros = isCall || isAnswer ? REQUEST_MICROS : endsFault ? FAULT_MICROS : undefined;
   const since = micros === undefined ? undefined : Math.max(0, endedAt - micros);
   const then = await context.earlier(until, since);
@@ -177,17 +180,13 @@ async function whyEvent(context: ExplainContext, id: number): Promise<Explanatio
     context.index.itemOf(id) ??
     context.run.recentFacts.find((each) => each.id === id && each.fact.type === 'stepped-down');
   if (item === undefined) return whyHiddenEvent(context, known);
+  const repair = whyRepaired(context, known, item);
+  if (repair !== undefined) return repair;
   const reasons =
     item.fact.type === 'became-leader'
       ? await whyLeads(context, known)
       : eventReasons(context, known);
-  return (
-    whyRepaired(context, known, item, reasons) ?? {
-      question: { type: 'event', item },
-      reasons,
-      root: known,
-    }
-  );
+  return { question: { type: 'event', item }, reasons, root: known };
 }
 
 /**

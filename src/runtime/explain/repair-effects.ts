@@ -100,16 +100,20 @@ export function processEffects(
     : replacedSince(context, slot.name, placeOf(context, exit), repair);
 }
 
-/** Lists the exits that left the leader without a quorum, so that no election could succeed. */
+/** Lists the other exits that left no quorum, so that no election could succeed. */
 export function quorumExits(
   context: ExplainContext,
   repair: IndexedEvent,
   { leader }: Leadership,
+  named: readonly (string | undefined)[],
 ): readonly WhyReason[] {
   const leading = simMemberNamed(context, leader);
   const reach = leading && reachOf(context, leading.actor, repair.place);
   return simMembers(context)
-    .filter(({ name }) => reach?.hasQuorum === false && reach.down.includes(name))
+    .filter(
+      ({ name }) =>
+        reach?.hasQuorum === false && reach.down.includes(name) && !named.includes(name),
+    )
     .flatMap(({ actor }) =>
       feedReasons(context, processStatusAt(context, actor, repair.place).known),
     );

@@ -195,6 +195,17 @@ it.each([
   expect(textOf(await whyEvent(lab.inquiry, assertDefined(repair, 'a repair')))).toMatch(text);
 });
 
+it.each([
+  [1, ['leader-lost', 'became-leader', 'leader-kept']],
+  [3.9, ['killed']],
+])('keeps its faults when the run is rewound to %d s before the repair', async (seconds, kinds) => {
+  const lab = await play(await cluster(), ...FAULTS.kill);
+  const repair = lab.fact('started');
+  const earlier = await lab.contextAt(repair.at - seconds * SECOND);
+  const { question, reasons } = await whyEvent(assertDefined(earlier, 'the past'), repair);
+  expect([question.type, reasons.map(kindOf)]).toEqual(['repair', kinds]);
+});
+
 it('does not mention a kill that a heal left in place', async () => {
   const lab = await cluster({ nodes: 5 });
   const [one, other] = ['etcd-1', 'etcd-2', 'etcd-3'].filter((name) => name !== lab.leader);
@@ -208,7 +219,7 @@ it('counts the link faults if a heal ended too many to list', async () => {
   await play(lab, "play link etcd-1 '<>' all --latency 20ms", 'play heal');
   const { reasons } = await whyEvent(lab.inquiry, lab.fact('healed'));
   expect(reasons).toMatchObject([
-    { fact: { type: 'link-faults', links: 8 } },
+    { fact: { type: 'link-faults', count: 8 } },
     { fact: { type: 'leader-kept' } },
   ]);
 });

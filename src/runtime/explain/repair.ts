@@ -1,6 +1,5 @@
 /** Explains a repair: the faults that it ended, and their effects if the leader outlasted it. */
 
-import { groupBy } from '#base/group-by.ts';
 import {
   leaderOf,
   simMembers,
@@ -8,25 +7,14 @@ import {
   type ExplainContext,
   type Explanation,
 } from '#runtime/explain/context.ts';
-import { faultChanges, mayEndFault, type Fault } from '#runtime/explain/ended-faults.ts';
+import { changesFaults, faultChanges, type Fault } from '#runtime/explain/ended-faults.ts';
 import type { IndexedEvent } from '#runtime/explain/event-index.ts';
+import { faultReasons, happened } from '#runtime/explain/fault-reasons.ts';
 import { leadershipsUpTo, type Leadership } from '#runtime/explain/leader-loss.ts';
-import { repairChanges, type RepairChanges } from '#runtime/explain/repair-changes.ts';
+import { isHealed, repairChanges, type RepairChanges } from '#runtime/explain/repair-changes.ts';
 import { networkEffects, processEffects, quorumExits } from '#runtime/explain/repair-effects.ts';
-import type { WhyFact, WhyReason } from '#protocol/explain/why.ts';
+import type { WhyReason } from '#protocol/explain/why.ts';
 import type { FeedItem } from '#protocol/feed.ts';
-
-/** A longer list of link faults, as after a change to every link, explains nothing. */
-const LINK_FAULTS_MAX = 6;
-
-const reasonAt = ({ id, at }: FeedItem, fact: WhyFact): WhyReason => ({
-  fact,
-  event: id,
-  at,
-  of: undefined,
-});
-
-const happened = (item: FeedItem): WhyReason => reasonAt(item, { type: 'happened', item });
 
 /** Returns the leadership that began before a repair, if it continues at the displayed time. */
 function keptLeadership(context: ExplainContext, repair: IndexedEvent): Leadership | undefined {
@@ -37,33 +25,12 @@ function keptLeadership(context: ExplainContext, repair: IndexedEvent): Leadersh
     leaderOf(context)?.name !== current.leader
   )
     return undefined;
+  // After a rewind, an election may lie between the displayed time and the repair.
+  if (context.index.lastOf(repair.place, ['became-leader'], ({ at }) => at > context.now))
+    return undefined;
   // A member with a higher term is about to depose the leader.
   const isOutdated = simMembers(context).some(({ status }) => (status?.term ?? 0) > current.term);
   return isOutdated ? undefined : current;
-}
-
-/** Returns the feed up to a repair's first command. The run's feed outlasts the trace. */
-const historyBefore = ({ index, run }: ExplainContext, start: IndexedEvent): FeedItem[] => [
-  ...run.recentFacts.filter(({ id, at }) => at <= index.since && index.get(id) === undefined),
-  ...index.itemsBetween(0, start.place + 1),
-];
-
-/** Gives one reason per event, with only its ended settings, or the number of faulty links. */
-function faultReasons(faults: readonly Fault[]): readonly WhyReason[] {
-  const items = [...groupBy(faults, ({ item }) => item)].map(([item, own]): FeedItem => {
-    const setting = own.map((each) => each.setting).join(' ');
-    return 'setting' in item.fact ? { ...item, fact: { ...item.fact, setting } } : item;
-  });
-  const links = items.flatMap(({ fact }) =>
-    fact.type === 'link-changed' ? `${fact.from} ${fact.to}` : [],
-  );
-  const first = items.find(({ fact }) => fact.type === 'link-changed');
-  return items.flatMap((item) => {
-    if (links.length <= LINK_FAULTS_MAX || item.fact.type !== 'link-changed') return happened(item);
-    return item === first
-      ? reasonAt(item, { type: 'link-faults', links: new Set(links).size })
-      : [];
-  });
 }
 
 /** Returns whether a reason about a lost leader already names the fault. */
@@ -78,7 +45,7 @@ function restates({ fact, event }: WhyReason, fault: WhyReason): boolean {
 /** Adds the faults' effects, and ends with the leader that outlasted them. */
 function withEffects(
   context: ExplainContext,
-  { start, changes }: RepairChanges,
+  { start, changes, failures }: RepairChanges,
   faults: readonly Fault[],
   reasons: readonly WhyReason[],
   kept: Leadership,
@@ -92,49 +59,75 @@ function withEffects(
     ...exits.flatMap(({ item }) => processEffects(context, item, start)),
     ...(has('healed') ? networkEffects(context, inNetwork, start, kept) : []),
   ];
-  const stillDown = (has('started') ? quorumExits(context, start, kept) : []).filter(
-    ({ event }) => !exits.some(({ item }) => item.id === event),
-  );
+  const named = [...exits.map(({ item }) => item), ...failures].map(({ member }) => member);
   return [
     ...reasons.map((fault) => effects.find((each) => restates(each, fault)) ?? fault),
     ...effects,
-    ...stillDown,
+    ...(has('started') ? quorumExits(context, start, kept, named) : []),
     stateReason(context, { type: 'leader-kept', leader: kept.leader, term: kept.term }),
   ];
 }
 
-/**
- * Explains the whole repair that an event belongs to, or returns undefined if it is no repair.
- * @param own the reasons for the event itself, which explain a member that could not start
- */
+/** Shows the commands that ended faults from before the recorded history. */
+function forgottenReasons(
+  context: ExplainContext,
+  { commands }: RepairChanges,
+  unprecedented: readonly FeedItem[],
+  selected: FeedItem,
+): readonly WhyReason[] {
+  // Only the run's own feed knows whether the network had anything to heal.
+  const rows = [selected, ...context.run.recentFacts];
+  const forgotten = unprecedented.filter(
+    ({ id, fact }) => fact.type !== 'healed' || rows.some((row) => row.id === id),
+  );
+  if (context.index.since === 0 || forgotten.length === 0) return [];
+  return [
+    stateReason(context, { type: 'fault-forgotten' }),
+    ...commands.filter(({ id }) => forgotten.some(({ cause }) => cause === id)).map(happened),
+  ];
+}
+
+/** Names the members that the repair could not bring back, as its row does. */
+function unrepairedReasons({ commands: [command], failures }: RepairChanges): readonly WhyReason[] {
+  const [first] = failures;
+  if (first === undefined || command === undefined) return [];
+  const members = failures.flatMap(({ member }) => member ?? []);
+  const fact = { type: 'action', kind: 'unrepaired', members } as const;
+  return [happened({ ...first, cause: command.id, fact })];
+}
+
+/** Explains the whole repair that an event belongs to, or returns undefined if it is no repair. */
 export function whyRepaired(
   context: ExplainContext,
   known: IndexedEvent,
   item: FeedItem,
-  own: readonly WhyReason[],
 ): Explanation | undefined {
   const { fact } = item;
-  const isFirstStart = fact.type === 'started' && fact.incarnation === 1;
-  if (isFirstStart || !(mayEndFault(item) || fact.type === 'crashed')) return undefined;
+  if (!changesFaults(item) || (fact.type === 'started' && fact.incarnation === 1)) return undefined;
   const repair = repairChanges(context, known, item);
-  const { start, commands, changes, failures } = repair;
-  const history = historyBefore(context, start).filter((each) => !changes.includes(each));
-  const { ended, added, unprecedented } = faultChanges(context.run.sim.options, history, changes);
-  const forgotten = context.index.since > 0 ? unprecedented : [];
-  const isEmpty = ended.length === 0 && forgotten.length === 0;
-  const kept = keptLeadership(context, start);
-  const isAlwaysRepair = fact.type === 'healed' || fact.type === 'started';
-  if (added.length > 0 || (isEmpty && !isAlwaysRepair)) return undefined;
-  if (isEmpty && kept === undefined)
-    return { question: { type: 'event', item }, reasons: commands.map(happened), root: known };
-  const reasons = [
-    ...(forgotten.length > 0 ? [stateReason(context, { type: 'fault-forgotten' })] : []),
-    ...commands
-      .filter(({ id }) => isEmpty || forgotten.some(({ cause }) => cause === id))
-      .map(happened),
+  const { commands, changes, failures, history } = repair;
+  if (fact.type === 'crashed' && !failures.includes(item)) return undefined;
+  const { ended, added, unprecedented } = faultChanges(
+    context.run.sim.options,
+    history,
+    changes,
+    (change) => isHealed(context, change),
+  );
+  const faults = [
+    ...forgottenReasons(context, repair, unprecedented, item),
     ...faultReasons(ended),
-    ...failures.flatMap((failure) => (failure.id === item.id ? own : happened(failure))),
   ];
+  const mayEndNothing = fact.type === 'healed' || fact.type === 'started';
+  if (added.length > 0 || (faults.length === 0 && !mayEndNothing)) return undefined;
+
+  // An upgrade ends no fault. It kills the member that it restarts.
+  const reasons =
+    faults.length > 0
+      ? [...faults, ...unrepairedReasons(repair)]
+      : [...commands, ...changes.filter((each) => each.fact.type === 'killed')].map(happened);
+  const kept = keptLeadership(context, repair.start);
+  if (faults.length === 0 && kept === undefined)
+    return { question: { type: 'event', item }, reasons, root: known };
   const isLoneStart = fact.type === 'started' && commands.length <= 1 && ended.length <= 1;
   return {
     question: {

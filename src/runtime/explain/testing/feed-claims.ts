@@ -50,7 +50,10 @@ const isActionTrue: Check<'action'> = (fact, { event }, m, item) => {
     case 'members':
       return event.type === CHANGE_EVENTS[fact.change];
     case 'links':
-      return event.type === 'link-changed' && event.setting === fact.setting;
+      return (
+        event.type === 'link-changed' &&
+        fact.setting.split(' ').every((each) => event.setting.split(' ').includes(each))
+      );
     case 'timers':
       return event.type === 'timer-set';
     case 'message':

@@ -88,7 +88,7 @@ function Reasons({ answer }: { readonly answer: Answer }): JSX.Element {
     <>
       {answer.reasons.length > 0 && (
         <ul className="reasons">
-          {mergeReasons(answer.reasons).map((reason, place) => (
+          {mergeReasons(answer.reasons, answer.question.type === 'repair').map((reason, place) => (
             <li key={place}>
               <Reason reason={reason} />
             </li>

@@ -48,7 +48,7 @@ const ask = (page: Page, row = lastRow(page)): Promise<WhyExplanation> =>
 
 const linesOf = ({ question, reasons }: WhyExplanation, messages = englishWhy) => [
   messages.question(question),
-  ...mergeReasons(reasons).map(({ fact, merged, isPast }) =>
+  ...mergeReasons(reasons, question.type === 'repair').map(({ fact, merged, isPast }) =>
     merged ? messages.merged(merged, isPast) : messages.reason(fact, undefined, isPast).text,
   ),
 ];
@@ -77,6 +77,10 @@ it.each([
   "play link all '<>' all --loss 1%; play link all '<>' all --latency 20ms",
   "play link etcd-1 '>' etcd-2 --latency 50ms --loss 9%; play link etcd-1 '>' etcd-2 --loss 0%",
   'play disk etcd-2 --latency 200ms; play wipe etcd-1',
+  'play wipe etcd-2; play kill etcd-1; sleep 5',
+  'play kill etcd-1; play clock etcd-3 --rate 1.1; play kill etcd-2',
+  'play isolate etcd-1; play clock etcd-2 --rate 1.1; play isolate etcd-2',
+  "play link leader '<>' all --cut; sleep 5",
 ])('names every fault when everything is repaired after "%s"', async (faults) => {
   const page = await start();
   await run(page, `${faults}; sleep 0.02`);
@@ -92,6 +96,7 @@ it.each([
 it.each([
   "play link etcd-1 '>' etcd-2 --latency 50ms",
   'play disk etcd-1 --corrupt',
+  'play disk etcd-1 --latency 1ms; play disk etcd-1 --latency 2ms',
   'play restart etcd-3 --etcd 3.6',
 ])('does not call "%s" a repair', async (line) => {
   const page = await start();
@@ -112,6 +117,12 @@ it.each([
   expect(page.frame.headline.type).toBe('no-leader');
   expect(isAboutOutage(lastRow(page), state())).toBe(false);
   expect(linesOf(await ask(page))[0]).toBe('What did this repair end?');
+});
+
+it('lets the caption ask about the outage after a restart that leaves no quorum', async () => {
+  const page = await start();
+  await run(page, 'play kill all; sleep 4; play restart etcd-1; sleep 0.02');
+  expect(isAboutOutage(lastRow(page), { frame: page.frame, timeline: [] })).toBe(true);
 });
 
 describe('Repair everything', () => {
