@@ -122,7 +122,7 @@ export function markdownReport(
   const blocks = [
     `## ${labels.heading}`,
     ...(mask ? [labels.masked] : []),
-    ...(findings.length === 0 ? [noFindingsText(diagnosis, labels)] : []),
+    ...(findings.length === 0 ? [noFindingsText(original, labels)] : []),
     ...findings.flatMap((finding) => findingBlocks(finding, diagnosis, advice, labels)),
     ...(members.length === 0 ? [] : [`### ${labels.members}`, members.map(memberItem).join('\n')]),
     `### ${labels.files}`,

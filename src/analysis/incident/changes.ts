@@ -113,7 +113,9 @@ export function findChanges(record: ObservationIndex): readonly IncidentEvent[] 
 function alarmStepOf({ logged }: LogObservation): AlarmStep | undefined {
   if (logged.type === 'boot' || logged.type === 'start')
     return { type: 'start', version: logged.version };
-  return logged.type === 'ready' || logged.type === 'alarm' ? logged : undefined;
+  return logged.type === 'leader' || logged.type === 'ready' || logged.type === 'alarm'
+    ? logged
+    : undefined;
 }
 
 /** Finds alarms, matching the nth alarm of a kind in one log with the nth in every other log. */

@@ -17,10 +17,15 @@ const PLANNED: ReadonlySet<ElectionCause['type']> = new Set([
 const SHUTDOWN_MILLIS = 10_000;
 
 /** Returns whether the timeline has a kill, or two leader changes that were not planned. */
-export function hasUnplannedEvents({ timeline }: Diagnosis): boolean {
-  const { events = [], successions = [] } = timeline?.incident ?? {};
+export function hasUnplannedEvents({ files, timeline }: Diagnosis): boolean {
+  const { events = [], successions = [], lanes = [] } = timeline?.incident ?? {};
   const stops = events.filter(({ what, isCrash }) => what === 'stop' && isCrash !== true);
+  // In capnslog, only a member's own log shows that it shut down.
+  const isCapnslog = files.some(({ formats }) => formats.includes('capnslog'));
+  const mayHaveStopped = (leader: string): boolean =>
+    isCapnslog && !lanes.some(({ member, hasLog }) => member === leader && hasLog);
   const unplanned = successions.filter(({ cause, at }, index) => {
+    if (cause.type === 'silent' && mayHaveStopped(cause.leader)) return false;
     const since = successions[index - 1]?.at ?? -Infinity;
     // A peer's log shows a transfer before the shutdown that caused it. A leader also loses its
     // majority when the others shut down.

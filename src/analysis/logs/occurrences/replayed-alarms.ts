@@ -1,16 +1,26 @@
 /** Recognizes the alarm lines that etcd repeats before 3.5, when it replays its WAL at a start. */
 
-/** A line of one member's log. `ready` means that it has published itself. */
+interface AlarmLine {
+  readonly type: 'alarm';
+  readonly alarm: string | undefined;
+  readonly state: string;
+  /** The member that the alarm is about. */
+  readonly peer: string | undefined;
+}
+
+/** A line of one member's log. It finds a `leader`, and is `ready` once it has published itself. */
 export type AlarmStep =
   | { readonly type: 'start'; readonly version: string | undefined }
-  | { readonly type: 'ready' }
-  | { readonly type: 'alarm'; readonly alarm: string | undefined; readonly state: string };
+  | { readonly type: 'leader' | 'ready' }
+  | AlarmLine;
 
 const replaysAlarms = (version = ''): boolean => /^v?3\.[0-4]\./.test(version);
 
+const keyOf = ({ alarm, state, peer }: AlarmLine): string => `${alarm} ${state} ${peer}`;
+
 /**
- * Returns the replayed lines of one member. A replay leaves each alarm as it was before the start,
- * so any change after that is one that the member had missed.
+ * Returns the replayed lines of one member. A replay leaves each alarm as it was before the start.
+ * Once the member has a leader, it may also be catching up, so only a repeated line is a replay.
  */
 export function replayedAlarms<T>(
   lines: readonly T[],
@@ -18,24 +28,28 @@ export function replayedAlarms<T>(
 ): T[] {
   const replayed: T[] = [];
   const states = new Map<string | undefined, string>();
-  let beforeStart = new Map<string | undefined, string>();
-  let pending: { readonly line: T; readonly alarm: string | undefined }[] = [];
+  const seen = new Set<string>();
+  /** By alarm: its state before the start, and its lines since. */
+  const replays = new Map<string | undefined, { readonly state: string; readonly lines: T[] }>();
   let version: string | undefined;
+  let hasLeader = false;
   for (const line of lines) {
     const step = stepOf(line);
-    if (step === undefined) continue;
-    if (step.type !== 'alarm') {
-      if (step.type === 'start') version = step.version ?? version;
-      beforeStart = new Map(step.type === 'start' && replaysAlarms(version) ? states : []);
-      pending = [];
-      continue;
+    if (step?.type === 'start') {
+      [version, hasLeader] = [step.version ?? version, false];
+      replays.clear();
+      if (replaysAlarms(version))
+        for (const [alarm, state] of states) replays.set(alarm, { state, lines: [] });
+    } else if (step?.type === 'leader') hasLeader = true;
+    else if (step?.type === 'ready') replays.clear();
+    else if (step?.type === 'alarm') {
+      if (hasLeader && !seen.has(keyOf(step))) replays.delete(step.alarm);
+      const replay = replays.get(step.alarm);
+      replay?.lines.push(line);
+      if (replay?.state === step.state) replayed.push(...replay.lines.splice(0));
+      states.set(step.alarm, step.state);
+      seen.add(keyOf(step));
     }
-    states.set(step.alarm, step.state);
-    if (!beforeStart.has(step.alarm)) continue;
-    pending.push({ line, alarm: step.alarm });
-    if (beforeStart.get(step.alarm) !== step.state) continue;
-    replayed.push(...pending.flatMap((one) => (one.alarm === step.alarm ? [one.line] : [])));
-    pending = pending.filter((one) => one.alarm !== step.alarm);
   }
   return replayed;
 }

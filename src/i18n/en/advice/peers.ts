@@ -563,6 +563,9 @@ export const peers: AreaText<'peers'> = {
     doubt:
       'The leader’s messages to it may be lost or delayed, or it may be overloaded or have just ' +
       'restarted. Its own log and the leader’s would settle it.',
+    pastDoubt:
+      'The leader’s messages to it may have been lost or delayed, or it may have been overloaded ' +
+      'or just restarted.',
   },
   'peer-fields-missing': {
     title: ['Messages between members are dropped or fail, but the details could not be read.'],

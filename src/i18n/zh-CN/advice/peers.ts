@@ -220,7 +220,7 @@ export const peers: AreaText<'peers'> = {
     unsettled:
       '其他成员可能在没有该成员的情况下仍构成多数派。运行 `etcdctl endpoint health` 即可确定。',
     pastDoubt:
-      '其他成员当时可能在没有该成员的情况下仍构成多数派。查看它们从问题出现之前开始的日志或许可以确定。',
+      '其他成员当时可能在没有该成员的情况下仍构成多数派。查看它们在问题出现前后的完整日志，或许可以确定。',
     steps: {
       findRunningMembers: '检查哪些成员在运行。在没有多数派时重启的成员可能不会响应。',
       readLogs: '查看每个失联成员的日志末尾。',
@@ -442,6 +442,7 @@ export const peers: AreaText<'peers'> = {
     ],
     doubt:
       '领导者发给它的消息可能丢失或延迟，它也可能过载或刚刚重启。查看它自己和领导者的日志即可确定。',
+    pastDoubt: '领导者发给它的消息当时可能丢失或延迟，它也可能过载或刚刚重启。',
   },
   'peer-fields-missing': {
     title: ['成员之间的消息被丢弃或发送失败，但无法读取详细信息。'],

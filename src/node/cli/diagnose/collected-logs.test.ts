@@ -137,9 +137,21 @@ describe('a peer whose lease does not expire', () => {
     ["without the leader's log", noLeaderLog],
     ['in the last 20 seconds', lastSeconds(ongoing, 20)],
     ["if the peers' logs start late", peersOnly((time) => time > end - 15_000)],
-    ["if the peers' logs were copied earlier", peersOnly((time) => time < end - 6000)],
+    ["if the peers' logs were copied earlier", peersOnly((time) => time < end - 5000)],
   ])('rules out a lost quorum %s', (_, files) => {
     expect(gist(files)).toEqual(['network m2']);
+  });
+
+  it('covers only a few elections after its log ends', () => {
+    expect(gist(peersOnly((time) => time < end - 15_000))).toContain('no-quorum -');
+  });
+
+  it('does not hide an outage if its log ends at its kill', () => {
+    const files = {
+      ...only(recorded('cut-then-majority-killed-healed'), 'm1', 'm2'),
+      ...only(recorded('cut-then-majority-killed-ongoing'), 'm3'),
+    };
+    expect(gist(files)).toContain('no-quorum - resolved');
   });
 
   it('proves nothing with a single line', () => {
@@ -182,6 +194,11 @@ describe('a NOSPACE alarm', () => {
     ]);
   });
 
+  it('comes back if a 3.4 member catches up on a disarming and a new alarm', () => {
+    const [finding] = diagnoseText(recorded('alarm-missed-3.4.log')).findings;
+    expect([finding?.isOver, finding?.values['episodes']]).toEqual([undefined, 2]);
+  });
+
   it.each([
     ['while it starts', '19:38:11.064054'],
     ['once it serves', '19:38:12.955911'],
@@ -205,12 +222,18 @@ describe('without a finding, the text', () => {
       expect(gist(files)).toEqual([]);
       for (const text of [textOf(files), chineseOf(files)])
         expect(text).toContain('etcd-playground incident --explain');
+      expect(markdownReport(diagnoseText(files), englishAdvice, { mask: true })).toContain(
+        '--explain',
+      );
       expect(jsonOutput(diagnoseText(files), englishAdvice)).not.toContain('--explain');
     },
   );
 
-  it('adds nothing after rolling restarts, whichever logs it has', () => {
-    for (const files of subsetsOf(recorded('two-rolling-restarts-healed')))
-      expect(textOf(files)).toMatch(/^No known problem(?![^]*--explain)/);
-  });
+  it.each(['two-rolling-restarts-healed', 'rolling-restarts-3.4.log'])(
+    'adds nothing for any logs of %s',
+    (name) => {
+      for (const files of subsetsOf(recorded(name)))
+        expect(textOf(files)).toMatch(/^No known problem(?![^]*--explain)/);
+    },
+  );
 });

@@ -4,7 +4,6 @@ import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember, nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
 import { firstAfter, isAfter, latest, loggedBy } from '#analysis/diagnose/facts/starts.ts';
 import { DELAYS, MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
-import { activityOf } from '#analysis/diagnose/rules/peers/activity.ts';
 import {
   DURATION_MIN,
   GAP_MAX,
@@ -72,7 +71,7 @@ function leaderBefore(
   );
   if (leader?.time === undefined || leader.time > time) return undefined;
   // Its log must last long enough to show that election.
-  const logEnd = Math.max(leader.time, activityOf(facts).endOfLog(member));
+  const logEnd = Math.max(leader.time, logEndOf(facts, leader));
   return time <= logEnd + SILENT_DRIFT ? leader : undefined;
 }
 

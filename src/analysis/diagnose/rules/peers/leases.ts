@@ -45,5 +45,5 @@ export const leasesOf = perFacts((facts): Occurrence[][] =>
   [...groupBy(ignoredRequests(facts), ({ values }) => values.peerId).values()]
     .flatMap(seriesOf)
     .flatMap((series) => episodesOf(series, isSampled(series) ? Infinity : GAP_MAX))
-    .filter(isPersistent),
+    .filter((lines) => isSampled(lines) || isPersistent(lines)),
 );

@@ -305,6 +305,8 @@ export const detectLostQuorum = perFacts((facts): Detection[] => {
     .toSorted((a, b) => durationOf(b) - durationOf(a))
     .filter((spell, at) => at < SPELLS_MAX || spell.end === undefined || recent.has(spell));
   const outages = examined
+    // If other logs rule out a lost quorum for a whole spell, a missing lease changes nothing.
+    .filter(({ whole }) => whole === undefined || describeSpell(whole, all, activity).length > 0)
     .flatMap((spell) => describeSpell(spell, all, activity).map((one) => ({ ...one, spell })))
     .filter(({ evidence }) => evidence.length > 0)
     .map((one) => ({ ...one, end: endOf({ cause: 'no-quorum' }, one, facts) }))

@@ -1,9 +1,7 @@
 /** Removes the time in which a peer's lease proves a leader from a member's time without one. */
 
 import { perFacts } from '#analysis/diagnose/facts/facts.ts';
-import { LOGGING_DELAY } from '#analysis/diagnose/recurrence.ts';
 import { activityOf, type Activity, type Entry } from '#analysis/diagnose/rules/peers/activity.ts';
-import { symptomOfError } from '#analysis/diagnose/rules/peers/broken-links.ts';
 import { leasesOf } from '#analysis/diagnose/rules/peers/leases.ts';
 import {
   LEADER_KNOWN,
@@ -17,8 +15,7 @@ import {
   linesOf,
   type Spell,
 } from '#analysis/diagnose/rules/peers/spells.ts';
-import { SILENT_DRIFT } from '#analysis/logs/messages/links.ts';
-import { VOTE_ANSWERED } from '#analysis/logs/messages/raft.ts';
+import { SILENT_DRIFT, STREAM_TIMEOUT } from '#analysis/logs/messages/links.ts';
 import { elementAt } from '#base/assert.ts';
 
 /** A period in which some member had a leader. */
@@ -51,26 +48,18 @@ function partOf(spell: Spell, holds: (line: Entry) => boolean): Spell | undefine
   const lines = spell.lines.filter(holds);
   const signs = lines.filter(({ message }) => LEADERLESS.has(message));
   const [first, last] = [signs[0], signs.at(-1)];
-  return first && last && { ...spell, lines, first, last };
+  return first && last && { ...spell, lines, first, last, whole: spell.whole ?? spell };
 }
 
-/** Returns how each peer failed or responded. */
-const contactsOf = (spell: Spell): string[] => [
-  ...linesOf(spell, ...LINK_FAILURES).map(({ peer, text }) => `${peer} ${symptomOfError(text)}`),
-  ...linesOf(spell, VOTE_ANSWERED).map(({ values }) => `${values.voterId}`),
-];
+/** A few more elections, with no new error, show only that the peer's log was copied earlier. */
+const isCopyLag = (rest: Spell): boolean =>
+  durationOf(rest) < STREAM_TIMEOUT && linesOf(rest, PEER_INACTIVE).length === 0;
 
-/** A short rest in which nothing changes shows only that the peer's log was copied earlier. */
-function isUnchanged(rest: Spell, spell: Spell): boolean {
-  const later = new Set(rest.lines);
-  const lines = spell.lines.filter((line) => !later.has(line));
-  const known = new Set(contactsOf({ ...spell, lines }));
-  return (
-    durationOf(rest) < LOGGING_DELAY &&
-    linesOf(rest, PEER_INACTIVE).length === 0 &&
-    contactsOf(rest).every((one) => known.has(one))
-  );
-}
+/** The shift of a log that ends early can be wrong by minutes, so a lease needs the same clock. */
+const hasSameClock = (one: Entry, other: Entry): boolean =>
+  Math.abs(shiftOf(one) - shiftOf(other)) <= SILENT_DRIFT;
+
+const shiftOf = ({ at = NaN, time = NaN }: Entry): number => at - time;
 
 /** Returns the parts of a spell in which the cluster may have had no leader. */
 export function withoutLeases(spell: Spell, { facts }: Activity): Spell[] {
@@ -78,7 +67,7 @@ export function withoutLeases(spell: Spell, { facts }: Activity): Spell[] {
   let rest = spell;
   for (const { start, from, to, term } of periodsOf(facts)) {
     const [first = NaN, last = NaN] = [rest.first.at, rest.last.at];
-    if (!(first <= to && from <= last)) continue;
+    if (!(first <= to && from <= last && hasSameClock(start, rest.first))) continue;
     // A term has one leader, which never returns once it has lost its quorum.
     const isSameTerm = attemptsOf(rest)[0]?.values.term === term;
     const before = isSameTerm ? undefined : partOf(rest, ({ at = NaN }) => at < from);
@@ -90,5 +79,5 @@ export function withoutLeases(spell: Spell, { facts }: Activity): Spell[] {
     if (after === undefined) return parts;
     rest = { ...after, isAfterStart: false };
   }
-  return rest !== spell && isUnchanged(rest, spell) ? parts : [...parts, rest];
+  return rest !== spell && isCopyLag(rest) ? parts : [...parts, rest];
 }

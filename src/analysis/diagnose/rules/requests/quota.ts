@@ -19,6 +19,7 @@ import { toBytes } from '#analysis/diagnose/status/values.ts';
 import type { Values } from '#analysis/findings/diagnosis.ts';
 import { releaseOrder } from '#analysis/findings/setup.ts';
 import { MEMBER_START, PUBLISHED } from '#analysis/logs/messages/identity.ts';
+import { LEADER_ELECTED } from '#analysis/logs/messages/raft.ts';
 import {
   ALARM_ACTIVE,
   ALARM_DISARMED,
@@ -102,10 +103,16 @@ function replayedPlaces(facts: Facts): ReadonlySet<string> {
   const steps = new Map<Occurrence, AlarmStep>();
   for (const line of facts.occurrences(MEMBER_START))
     steps.set(line, { type: 'start', version: findMember(facts.members, line.member)?.version });
+  for (const line of facts.occurrences(LEADER_ELECTED)) steps.set(line, { type: 'leader' });
   for (const line of facts.occurrences(PUBLISHED)) steps.set(line, { type: 'ready' });
   for (const [state, message] of Object.entries({ raised: ALARM_RAISED, disarmed: ALARM_DISARMED }))
     for (const line of facts.occurrences(message))
-      steps.set(line, { type: 'alarm', alarm: alarmOf(line), state });
+      steps.set(line, {
+        type: 'alarm',
+        alarm: alarmOf(line),
+        state,
+        peer: line.values['from'] ?? line.values['decimalId'],
+      });
   const byMember = groupBy([...steps.keys()], ({ member }) => member);
   return new Set(
     [...byMember.values()]
@@ -228,6 +235,7 @@ const messages = [
   REPORTED,
   QUOTA_SETTING,
   MEMBER_START,
+  LEADER_ELECTED,
   PUBLISHED,
 ];
 
