@@ -76,9 +76,12 @@ export function repairChanges(
   );
   const own = nearby.find((each) => isFailureOf(item, each)) ?? item;
   const commands = commandsWith(nearby, own.cause);
-  const results = nearby.filter(
+  const caused = nearby.filter(
     (each) => each === own || commands.some(({ id }) => id === each.cause),
   );
+  // An upgrade kills each running member first, and gives each its own rows.
+  const isUpgrade = caused.some(({ fact }) => fact.type === 'killed');
+  const results = isUpgrade ? caused.filter(({ member }) => member === own.member) : caused;
   const crashes = nearby.filter((each) => results.some((start) => isFailureOf(each, start)));
   const hasFailed = (each: FeedItem): boolean =>
     crashes.some((crash) => crash === each || isFailureOf(crash, each));

@@ -15,6 +15,7 @@ import { isHealed, repairChanges, type RepairChanges } from '#runtime/explain/re
 import { networkEffects, processEffects, quorumExits } from '#runtime/explain/repair-effects.ts';
 import type { WhyReason } from '#protocol/explain/why.ts';
 import type { FeedItem } from '#protocol/feed.ts';
+import { isRepairCommand } from '#protocol/repair-commands.ts';
 
 /** Returns the leadership that began before a repair, if it continues at the displayed time. */
 function keptLeadership(context: ExplainContext, repair: IndexedEvent): Leadership | undefined {
@@ -106,7 +107,9 @@ export function whyRepaired(
   if (!changesFaults(item) || (fact.type === 'started' && fact.incarnation === 1)) return undefined;
   const repair = repairChanges(context, known, item);
   const { commands, changes, failures, history } = repair;
-  if (fact.type === 'crashed' && !failures.includes(item)) return undefined;
+  // A failed start has a row of its own, unless everything was repaired.
+  if (fact.type === 'crashed' && !(failures.includes(item) && commands.some(isRepairCommand)))
+    return undefined;
   const { ended, added, unprecedented } = faultChanges(
     context.run.sim.options,
     history,

@@ -20,7 +20,7 @@ function isRepair({ fact }: FeedItem): boolean {
   if (fact.type === 'started') return fact.incarnation > 1;
   const kind =
     fact.type !== 'action' ? fact.type : fact.kind === 'members' ? fact.change : fact.kind;
-  return ['healed', 'thawed', 'restarted', 'repaired'].includes(kind);
+  return ['healed', 'thawed', 'restarted', 'repaired', 'unrepaired'].includes(kind);
 }
 
 /**
@@ -34,8 +34,7 @@ export function isAboutOutage(
   if (item === undefined || frame?.headline.type !== 'no-leader') return false;
   if (frame.members.some(({ life, role }) => life === 'up' && role === 'leader')) return false;
   // After a partial repair, the missing quorum matters more than the fault that ended.
-  const hasFailed = item.fact.type === 'action' && item.fact.kind === 'unrepaired';
-  if (hasFailed || (isRepair(item) && frame.headline.quorumPossible)) return false;
+  if (isRepair(item) && frame.headline.quorumPossible) return false;
   const category = categoryOf(item);
   if (category === 'success' || category === 'failure' || item.fact.type === 'violated')
     return false;

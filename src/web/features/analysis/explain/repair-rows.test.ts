@@ -119,9 +119,28 @@ it.each([
   expect(linesOf(await ask(page))[0]).toBe('What did this repair end?');
 });
 
-it('lets the caption ask about the outage after a restart that leaves no quorum', async () => {
+it('explains a failed start as a crash if it has its own row', async () => {
   const page = await start();
-  await run(page, 'play kill all; sleep 4; play restart etcd-1; sleep 0.02');
+  await run(page, 'play wipe etcd-1; play kill etcd-2; sleep 0.2; play restart all; sleep 0.02');
+  const crash = rowsOf(page).findLast(({ fact }) => fact.type === 'crashed');
+  expect(linesOf(await ask(page, crash))[0]).toBe('Why did etcd-1 crash?');
+});
+
+it("does not explain one member's upgrade with the fault of another", async () => {
+  const page = await start();
+  await run(page, 'play kill etcd-1; sleep 1; play restart all --etcd 3.6; sleep 4');
+  expect(linesOf(await ask(page)).slice(1)).toEqual([
+    'You ran the command play restart all --etcd 3.6',
+    'etcd-3 was killed.',
+  ]);
+});
+
+it.each([
+  'play kill all; sleep 4; play restart etcd-1',
+  'play wipe etcd-1 etcd-2; sleep 5; play heal --all; play restart etcd-1; play restart etcd-2',
+])('lets the caption ask about the outage if no quorum is back after "%s"', async (line) => {
+  const page = await start();
+  await run(page, `${line}; sleep 0.02`);
   expect(isAboutOutage(lastRow(page), { frame: page.frame, timeline: [] })).toBe(true);
 });
 
