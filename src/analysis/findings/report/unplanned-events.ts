@@ -20,12 +20,14 @@ const SHUTDOWN_MILLIS = 10_000;
 export function hasUnplannedEvents({ files, timeline }: Diagnosis): boolean {
   const { events = [], successions = [], lanes = [] } = timeline?.incident ?? {};
   const stops = events.filter(({ what, isCrash }) => what === 'stop' && isCrash !== true);
-  // In capnslog, only a member's own log shows that it shut down.
   const isCapnslog = files.some(({ formats }) => formats.includes('capnslog'));
-  const mayHaveStopped = (leader: string): boolean =>
-    isCapnslog && !lanes.some(({ member, hasLog }) => member === leader && hasLog);
+  // A leader's log must go on to show that it kept running. Without it, only zap shows a shutdown.
+  const mayHaveStopped = (leader: string, at: number): boolean =>
+    lanes.some(({ member, hasLog }) => member === leader && hasLog)
+      ? !events.some((one) => one.what === 'leader' && one.at >= at && one.toldBy.includes(leader))
+      : isCapnslog;
   const unplanned = successions.filter(({ cause, at }, index) => {
-    if (cause.type === 'silent' && mayHaveStopped(cause.leader)) return false;
+    if (cause.type === 'silent' && mayHaveStopped(cause.leader, at)) return false;
     const since = successions[index - 1]?.at ?? -Infinity;
     // A peer's log shows a transfer before the shutdown that caused it. A leader also loses its
     // majority when the others shut down.

@@ -154,6 +154,11 @@ describe('a peer whose lease does not expire', () => {
     expect(gist(files)).toContain('no-quorum - resolved');
   });
 
+  it('does not cover a pause in its lines', () => {
+    const paused = peersOnly((time) => time < end - 28_000 || time > end - 8000);
+    expect(gist(paused)).toContain('no-quorum - resolved');
+  });
+
   it('proves nothing with a single line', () => {
     const one = mapFiles(only(ongoing, 'm2', 'm3'), (text, file) =>
       isOf(file, 'm2') ? text : (text.split('\n').find((line) => line.includes('lease is')) ?? ''),
@@ -228,6 +233,15 @@ describe('without a finding, the text', () => {
       expect(jsonOutput(diagnoseText(files), englishAdvice)).not.toContain('--explain');
     },
   );
+
+  it('adds nothing for rolling restarts if one log ends early', () => {
+    const files = recorded('two-rolling-restarts-healed');
+    const end = Date.parse('2027-01-04T21:44:24.700Z');
+    const early = mapFiles(only(files, 'm1', 'm2'), (text, file) =>
+      isOf(file, 'm2') ? linesWhere(text, (time) => time < end) : text,
+    );
+    expect(textOf(early)).not.toContain('--explain');
+  });
 
   it.each(['two-rolling-restarts-healed', 'rolling-restarts-3.4.log'])(
     'adds nothing for any logs of %s',

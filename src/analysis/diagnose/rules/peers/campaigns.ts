@@ -20,7 +20,7 @@ import {
   PEER_REMOVED,
 } from '#analysis/diagnose/rules/peers/messages.ts';
 import { detectPartitions } from '#analysis/diagnose/rules/peers/partitions.ts';
-import { detectLostQuorum } from '#analysis/diagnose/rules/peers/quorum.ts';
+import { isCutOffAlone } from '#analysis/diagnose/rules/peers/quorum.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import { episodesOf, oldestFirst } from '#analysis/diagnose/rules/recurring.ts';
 import { quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
@@ -128,11 +128,6 @@ function courseOf(
   };
 }
 
-/** Returns whether the member's own log shows elections that no lost quorum accounts for. */
-const isOwnProblem = (facts: Facts, member: string, first: Occurrence): boolean =>
-  loggedBy(facts, member, ELECTION_STARTED).some((one) => isAfter(one, first)) &&
-  detectLostQuorum(facts).length === 0;
-
 function detect(facts: Facts): Detection[] {
   const ignored = ignoredRequests(facts);
   if (ignored.length === 0) return [];
@@ -162,7 +157,7 @@ function detect(facts: Facts): Detection[] {
         .slice(0, 4)
         .flatMap((one) => quote(one)),
       isCertain: false,
-      isSymptom: !isOwnProblem(facts, member, first),
+      isSymptom: !isCutOffAlone(facts, member),
       ...courseOf(facts, id, requests),
     };
   });

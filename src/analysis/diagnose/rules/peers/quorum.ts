@@ -291,25 +291,57 @@ function withOthers(main: Outage, outages: readonly Outage[], isComplete: boolea
   };
 }
 
+/** Describes a spell. What a lease leaves of one is never more certain than all of it. */
+function outageIn(spell: Spell, all: readonly Spell[], activity: Activity): Outage[] {
+  const [found] = describeSpell(spell, all, activity);
+  const [whole] = spell.whole === undefined ? [found] : describeSpell(spell.whole, all, activity);
+  if (found === undefined || whole === undefined || found.evidence.length === 0) return [];
+  const outage = {
+    ...found,
+    spell,
+    isCertain: found.isCertain === true && whole.isCertain === true,
+  };
+  return [{ ...outage, end: endOf({ cause: 'no-quorum' }, outage, activity.facts) }];
+}
+
+/** A gap in a peer's log can look like an outage, so a lease never splits a spell in two. */
+function suspectsIn(spell: Spell, activity: Activity): Spell[] {
+  if (!isOutage(spell, activity)) return [];
+  const parts = withoutLeases(spell, activity).filter((part) => isOutage(part, activity));
+  return parts.length > 1 ? [spell] : parts;
+}
+
+const spellsIn = perFacts((facts) => [...activityOf(facts).entries.values()].flatMap(spellsOf));
+
+/** Returns whether only a peer's lease keeps a member's elections from suggesting a lost quorum. */
+export function isCutOffAlone(facts: Facts, member: string): boolean {
+  const [all, activity] = [spellsIn(facts), activityOf(facts)];
+  const last = all.findLast((spell) => spell.member === member && isOutage(spell, activity));
+  return (
+    last !== undefined &&
+    detectLostQuorum(facts).length === 0 &&
+    describeSpell(last, all, activity).length > 0
+  );
+}
+
 export const detectLostQuorum = perFacts((facts): Detection[] => {
-  const activity = activityOf(facts);
-  const all = [...activity.entries.values()].flatMap(spellsOf);
-  const suspects = all
-    .filter((spell) => isOutage(spell, activity))
-    .flatMap((spell) => withoutLeases(spell, activity))
-    .filter((spell) => isOutage(spell, activity));
+  const [all, activity] = [spellsIn(facts), activityOf(facts)];
+  const suspects = all.flatMap((spell) => suspectsIn(spell, activity));
   const recent = new Set(
     suspects.toSorted((a, b) => (a.first.at ?? 0) - (b.first.at ?? 0)).slice(-SPELLS_MAX),
   );
   const examined = suspects
     .toSorted((a, b) => durationOf(b) - durationOf(a))
     .filter((spell, at) => at < SPELLS_MAX || spell.end === undefined || recent.has(spell));
-  const outages = examined
-    // If other logs rule out a lost quorum for a whole spell, a missing lease changes nothing.
-    .filter(({ whole }) => whole === undefined || describeSpell(whole, all, activity).length > 0)
-    .flatMap((spell) => describeSpell(spell, all, activity).map((one) => ({ ...one, spell })))
-    .filter(({ evidence }) => evidence.length > 0)
-    .map((one) => ({ ...one, end: endOf({ cause: 'no-quorum' }, one, facts) }))
+  const described = examined.flatMap((spell) => outageIn(spell, all, activity));
+  // A peer's log may end before its lease does, so an uncut spell knows the times better.
+  const isRedundant = ({ spell }: Outage): boolean =>
+    spell.whole !== undefined &&
+    described.some(
+      ({ spell: other }) => other.whole === undefined && covers(other, spell.last.at ?? NaN, 0),
+    );
+  const outages = described
+    .filter((one) => !isRedundant(one))
     .toSorted((a, b) => Number(b.isCertain) - Number(a.isCertain));
   // An outage that continues matters more than a longer one that is over.
   const main = outages.find(({ end }) => end === undefined) ?? outages[0];

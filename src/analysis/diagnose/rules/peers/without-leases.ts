@@ -1,7 +1,12 @@
 /** Removes the time in which a peer's lease proves a leader from a member's time without one. */
 
 import { perFacts } from '#analysis/diagnose/facts/facts.ts';
-import { activityOf, type Activity, type Entry } from '#analysis/diagnose/rules/peers/activity.ts';
+import {
+  activityOf,
+  elapsed,
+  type Activity,
+  type Entry,
+} from '#analysis/diagnose/rules/peers/activity.ts';
 import { leasesOf } from '#analysis/diagnose/rules/peers/leases.ts';
 import {
   LEADER_KNOWN,
@@ -18,13 +23,12 @@ import {
 import { SILENT_DRIFT, STREAM_TIMEOUT } from '#analysis/logs/messages/links.ts';
 import { elementAt } from '#base/assert.ts';
 
-/** A period in which some member had a leader. */
+/** A period in which some member had a leader. Its lines stand for that fact. */
 interface Lease {
-  /** The line in which it found that leader, or else the first request that it ignored. */
-  readonly start: Entry;
-  readonly from: number;
-  readonly to: number;
-  readonly term: string | undefined;
+  /** The line in which it found that leader, if its log goes back that far. */
+  readonly elected: Entry | undefined;
+  readonly first: Entry;
+  readonly last: Entry;
 }
 
 const periodsOf = perFacts((facts): Lease[] => {
@@ -32,15 +36,12 @@ const periodsOf = perFacts((facts): Lease[] => {
   const periods = leasesOf(facts).map((lines) => {
     const first = activity.entryOf(elementAt(lines, 0), LEADER_KNOWN);
     const last = activity.entryOf(elementAt(lines, lines.length - 1), LEADER_KNOWN);
-    const start =
-      activity.entries
-        .get(first.member)
-        ?.findLast(
-          ({ message, at = NaN }) => message === LEADER_KNOWN && at <= (first.at ?? NaN),
-        ) ?? first;
-    return { start, from: start.at ?? NaN, to: last.at ?? NaN, term: first.values.term };
+    const elected = activity.entries
+      .get(first.member)
+      ?.findLast((line) => line.message === LEADER_KNOWN && elapsed(line, first) >= 0);
+    return { elected, first, last };
   });
-  return periods.toSorted((a, b) => a.from - b.from);
+  return periods.toSorted((a, b) => elapsed(b.first, a.first));
 });
 
 /** Returns the part of a spell that consists of the matching lines, if they show no leader. */
@@ -65,11 +66,14 @@ const shiftOf = ({ at = NaN, time = NaN }: Entry): number => at - time;
 export function withoutLeases(spell: Spell, { facts }: Activity): Spell[] {
   const parts: Spell[] = [];
   let rest = spell;
-  for (const { start, from, to, term } of periodsOf(facts)) {
-    const [first = NaN, last = NaN] = [rest.first.at, rest.last.at];
-    if (!(first <= to && from <= last && hasSameClock(start, rest.first))) continue;
-    // A term has one leader, which never returns once it has lost its quorum.
-    const isSameTerm = attemptsOf(rest)[0]?.values.term === term;
+  for (const { elected, first, last } of periodsOf(facts)) {
+    // An earlier election does not rule out a pause of the leader since then.
+    const start = elected !== undefined && elapsed(rest.first, elected) > 0 ? elected : first;
+    const [from = NaN, to = NaN] = [start.at, last.at];
+    const overlaps = (rest.first.at ?? NaN) <= to && from <= (rest.last.at ?? NaN);
+    if (!overlaps || !hasSameClock(first, rest.first)) continue;
+    // A peer's log may start late, but the term shows that it has had this leader all along.
+    const isSameTerm = rest === spell && attemptsOf(rest)[0]?.values.term === first.values.term;
     const before = isSameTerm ? undefined : partOf(rest, ({ at = NaN }) => at < from);
     if (before !== undefined) parts.push({ ...before, end: start });
     // The errors that led up to an outage belong to it, but not the last ignored election.
