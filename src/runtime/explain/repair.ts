@@ -104,7 +104,8 @@ export function whyRepaired(
   item: FeedItem,
 ): Explanation | undefined {
   const { fact } = item;
-  if (!changesFaults(item) || (fact.type === 'started' && fact.incarnation === 1)) return undefined;
+  const isFirstStart = fact.type === 'started' && fact.incarnation === 1;
+  if (!changesFaults(item) || isFirstStart || fact.type === 'killed') return undefined;
   const repair = repairChanges(context, known, item);
   const { commands, changes, failures, history } = repair;
   // A failed start has a row of its own, unless everything was repaired.
@@ -124,10 +125,11 @@ export function whyRepaired(
   if (added.length > 0 || (faults.length === 0 && !mayEndNothing)) return undefined;
 
   // An upgrade ends no fault. It kills the member that it restarts.
-  const reasons =
-    faults.length > 0
-      ? [...faults, ...unrepairedReasons(repair)]
-      : [...commands, ...changes.filter((each) => each.fact.type === 'killed')].map(happened);
+  const actions = [...commands, ...changes.filter((each) => each.fact.type === 'killed')];
+  const reasons = [
+    ...(faults.length > 0 ? faults : actions.map(happened)),
+    ...unrepairedReasons(repair),
+  ];
   const kept = keptLeadership(context, repair.start);
   if (faults.length === 0 && kept === undefined)
     return { question: { type: 'event', item }, reasons, root: known };

@@ -33,12 +33,12 @@ export function isAboutOutage(
 ): boolean {
   if (item === undefined || frame?.headline.type !== 'no-leader') return false;
   if (frame.members.some(({ life, role }) => life === 'up' && role === 'leader')) return false;
-  // After a partial repair, the missing quorum matters more than the fault that ended.
-  if (isRepair(item) && frame.headline.quorumPossible) return false;
   const category = categoryOf(item);
   if (category === 'success' || category === 'failure' || item.fact.type === 'violated')
     return false;
   const losses = timeline.map((band) => (band.type === 'term' ? (band.leaderTo ?? 0) : 0));
   const lostAt = Math.max(0, ...losses.filter((at) => at <= frame.now));
+  // The outage matters more if a repair left no quorum, or if the restart of a leader caused it.
+  if (isRepair(item) && frame.headline.quorumPossible && lostAt < item.at) return false;
   return category !== 'election' || frame.now - lostAt > 2 * frame.run.electionMicros;
 }

@@ -138,10 +138,13 @@ it("does not explain one member's upgrade with the fault of another", async () =
 it.each([
   'play kill all; sleep 4; play restart etcd-1',
   'play wipe etcd-1 etcd-2; sleep 5; play heal --all; play restart etcd-1; play restart etcd-2',
-])('lets the caption ask about the outage if no quorum is back after "%s"', async (line) => {
+  'play restart leader --etcd 3.6',
+])('lets the caption ask about the outage that remains after "%s"', async (line) => {
   const page = await start();
   await run(page, `${line}; sleep 0.02`);
-  expect(isAboutOutage(lastRow(page), { frame: page.frame, timeline: [] })).toBe(true);
+  expect(isAboutOutage(lastRow(page), { frame: page.frame, timeline: page.timeline ?? [] })).toBe(
+    true,
+  );
 });
 
 describe('Repair everything', () => {
