@@ -1,7 +1,13 @@
 /** Decides whether a diagnosis without findings should point to the timeline. */
 
 import type { Diagnosis } from '#analysis/findings/diagnosis.ts';
-import type { ElectionCause } from '#analysis/incident/incident.ts';
+import type {
+  ElectionCause,
+  Incident,
+  IncidentEvent,
+  LeaderChange,
+} from '#analysis/incident/incident.ts';
+import { SILENT_DRIFT } from '#analysis/logs/messages/links.ts';
 
 /** The causes of a leader change that an operator's own action accounts for. */
 const PLANNED: ReadonlySet<ElectionCause['type']> = new Set([
@@ -16,29 +22,48 @@ const PLANNED: ReadonlySet<ElectionCause['type']> = new Set([
 /** A leader that shuts down closes its connections soon after it has transferred its role. */
 const SHUTDOWN_MILLIS = 10_000;
 
-/** Returns whether the timeline has a kill, or two leader changes that were not planned. */
-export function hasUnplannedEvents({ files, timeline }: Diagnosis): boolean {
-  const { events = [], successions = [], lanes = [] } = timeline?.incident ?? {};
-  const stops = events.filter(({ what, isCrash }) => what === 'stop' && isCrash !== true);
-  const isCapnslog = files.some(({ formats }) => formats.includes('capnslog'));
+/** Returns whether the logs leave it open that a leader shut down before its successor won. */
+function mayHaveStopped(
+  { files }: Diagnosis,
+  { clocks, events, lanes }: Incident,
+  leader: string,
+  at: number,
+): boolean {
+  // A wrong shift can move the shutdown away from the election.
+  if (clocks.some(({ shift }) => Math.abs(shift) > SILENT_DRIFT)) return true;
   // A leader's log must go on to show that it kept running. Without it, only zap shows a shutdown.
-  const mayHaveStopped = (leader: string, at: number): boolean =>
-    lanes.some(({ member, hasLog }) => member === leader && hasLog)
-      ? !events.some((one) => one.what === 'leader' && one.at >= at && one.toldBy.includes(leader))
-      : isCapnslog;
-  const unplanned = successions.filter(({ cause, at }, index) => {
-    if (cause.type === 'silent' && mayHaveStopped(cause.leader, at)) return false;
+  return lanes.some(({ member, hasLog }) => member === leader && hasLog)
+    ? !events.some((one) => one.what === 'leader' && one.at >= at && one.toldBy.includes(leader))
+    : files.some(({ formats }) => formats.includes('capnslog'));
+}
+
+/** A peer's log can show a leader change before the exit that caused it. */
+const isExitAt = ({ cause, at }: LeaderChange, exit: IncidentEvent): boolean =>
+  'leader' in cause && exit.member === cause.leader && Math.abs(exit.at - at) < SHUTDOWN_MILLIS;
+
+/** Returns whether the timeline has a kill, or two leader changes that were not planned. */
+export function hasUnplannedEvents(diagnosis: Diagnosis): boolean {
+  const incident = diagnosis.timeline?.incident;
+  if (incident === undefined) return false;
+  const { events, lanes, successions } = incident;
+  const stops = events.filter(({ what, isCrash }) => what === 'stop' && isCrash !== true);
+  const unplanned = successions.filter((change, index) => {
+    const { cause, at } = change;
+    if (PLANNED.has(cause.type)) return false;
+    if (cause.type === 'silent' && mayHaveStopped(diagnosis, incident, cause.leader, at))
+      return false;
+    // A leader loses its majority when the others shut down.
     const since = successions[index - 1]?.at ?? -Infinity;
-    // A peer's log shows a transfer before the shutdown that caused it. A leader also loses its
-    // majority when the others shut down.
-    const isShutdown = stops.some((stop) =>
-      cause.type === 'no-majority'
-        ? stop.at > since && stop.at < at
-        : 'leader' in cause &&
-          stop.member === cause.leader &&
-          Math.abs(stop.at - at) < SHUTDOWN_MILLIS,
+    return !stops.some((stop) =>
+      cause.type === 'no-majority' ? stop.at > since && stop.at < at : isExitAt(change, stop),
     );
-    return !PLANNED.has(cause.type) && !isShutdown;
   });
-  return unplanned.length >= 2 || events.some(({ what }) => what === 'kill');
+  // A log that starts in the middle of a shutdown looks like a kill that no peer noticed.
+  const hasKill = events.some(
+    ({ what, member, at, toldBy }) =>
+      what === 'kill' &&
+      (toldBy.some((one) => one !== member) ||
+        lanes.some(({ member: own, spans }) => own === member && (spans[0]?.from ?? at) < at)),
+  );
+  return hasKill || unplanned.length >= 2;
 }

@@ -136,7 +136,6 @@ describe('a peer whose lease does not expire', () => {
   it.each([
     ["without the leader's log", noLeaderLog],
     ['in the last 20 seconds', lastSeconds(ongoing, 20)],
-    ["if the peers' logs start late", peersOnly((time) => time > end - 15_000)],
     ["if the peers' logs were copied earlier", peersOnly((time) => time < end - 5000)],
   ])('rules out a lost quorum %s', (_, files) => {
     expect(gist(files)).toEqual(['network m2']);
@@ -152,6 +151,11 @@ describe('a peer whose lease does not expire', () => {
       ...only(recorded('cut-then-majority-killed-ongoing'), 'm3'),
     };
     expect(gist(files)).toContain('no-quorum - resolved');
+  });
+
+  it('ends a possible outage from before its log starts', () => {
+    const late = peersOnly((time) => time > end - 15_000);
+    expect(gist(late)).toEqual(['network m2', 'no-quorum - resolved']);
   });
 
   it('does not cover a pause in its lines', () => {
@@ -234,14 +238,25 @@ describe('without a finding, the text', () => {
     },
   );
 
-  it('adds nothing for rolling restarts if one log ends early', () => {
-    const files = recorded('two-rolling-restarts-healed');
-    const end = Date.parse('2027-01-04T21:44:24.700Z');
-    const early = mapFiles(only(files, 'm1', 'm2'), (text, file) =>
-      isOf(file, 'm2') ? linesWhere(text, (time) => time < end) : text,
-    );
-    expect(textOf(early)).not.toContain('--explain');
-  });
+  it.each(['m1', 'm2', 'm3'])(
+    'adds nothing for rolling restarts if the log of %s is cut',
+    (member) => {
+      const files = recorded('two-rolling-restarts-healed');
+      const [own = ''] = Object.values(only(files, member));
+      const shutdowns = own.split('\n').filter((line) => line.includes('received signal'));
+      expect(shutdowns).toHaveLength(2);
+      for (const cut of shutdowns.map(timeOf))
+        for (const holds of [
+          (time: number) => time < cut - 5000,
+          (time: number) => time > cut + 300,
+        ]) {
+          const some = mapFiles(files, (text, file) =>
+            isOf(file, member) ? linesWhere(text, holds) : text,
+          );
+          expect(textOf(some)).not.toContain('--explain');
+        }
+    },
+  );
 
   it.each(['two-rolling-restarts-healed', 'rolling-restarts-3.4.log'])(
     'adds nothing for any logs of %s',

@@ -14,7 +14,6 @@ import {
   PEER_INACTIVE,
 } from '#analysis/diagnose/rules/peers/messages.ts';
 import {
-  attemptsOf,
   durationOf,
   LEADERLESS,
   linesOf,
@@ -72,9 +71,7 @@ export function withoutLeases(spell: Spell, { facts }: Activity): Spell[] {
     const [from = NaN, to = NaN] = [start.at, last.at];
     const overlaps = (rest.first.at ?? NaN) <= to && from <= (rest.last.at ?? NaN);
     if (!overlaps || !hasSameClock(first, rest.first)) continue;
-    // A peer's log may start late, but the term shows that it has had this leader all along.
-    const isSameTerm = rest === spell && attemptsOf(rest)[0]?.values.term === first.values.term;
-    const before = isSameTerm ? undefined : partOf(rest, ({ at = NaN }) => at < from);
+    const before = partOf(rest, ({ at = NaN }) => at < from);
     if (before !== undefined) parts.push({ ...before, end: start });
     // The errors that led up to an outage belong to it, but not the last ignored election.
     const after = partOf(rest, ({ message, at = NaN }) =>
