@@ -158,6 +158,12 @@ describe('a peer whose lease does not expire', () => {
     expect(gist(late)).toEqual(['network m2', 'no-quorum - resolved']);
   });
 
+  it('adds no episode to an outage that another log shows', () => {
+    const text = textOf(recorded('outage-in-uneven-logs'));
+    expect(text).toContain('From 21:58:02 UTC, m3 started 7 elections');
+    expect(text).not.toContain('This happened');
+  });
+
   it('does not cover a pause in its lines', () => {
     const paused = peersOnly((time) => time < end - 28_000 || time > end - 8000);
     expect(gist(paused)).toContain('no-quorum - resolved');

@@ -334,11 +334,14 @@ export const detectLostQuorum = perFacts((facts): Detection[] => {
     .toSorted((a, b) => durationOf(b) - durationOf(a))
     .filter((spell, at) => at < SPELLS_MAX || spell.end === undefined || recent.has(spell));
   const described = examined.flatMap((spell) => outageIn(spell, all, activity));
-  // A peer's log may end before its lease does, so an uncut spell knows the times better.
-  const isRedundant = ({ spell }: Outage): boolean =>
-    spell.whole !== undefined &&
-    described.some(
-      ({ spell: other }) => other.whole === undefined && covers(other, spell.last.at ?? NaN, 0),
+  // A peer's log may cover only part of its lease, so an uncut spell knows the times better.
+  const uncut = described.flatMap(({ spell }) => (spell.whole === undefined ? spell : []));
+  const isRedundant = ({ spell: { whole, last }, end }: Outage): boolean =>
+    whole !== undefined &&
+    uncut.some(
+      (other) =>
+        covers(other, last.at ?? NaN, 0) ||
+        (end !== undefined && covers(whole, other.first.at ?? NaN, 0)),
     );
   const outages = described
     .filter((one) => !isRedundant(one))
