@@ -164,6 +164,20 @@ describe('a peer whose lease does not expire', () => {
     expect(text).not.toContain('This happened');
   });
 
+  it('does not end an outage whose log has a clock that is far behind', () => {
+    const files = only(recorded('cut-then-majority-killed-ongoing'), 'm2', 'm3');
+    const began = Date.parse('2027-01-04T20:06:28Z');
+    const skewed = mapFiles(files, (text, file) =>
+      isOf(file, 'm2')
+        ? shifted(
+            linesWhere(text, (time) => time > began),
+            -70_000,
+          )
+        : text,
+    );
+    expect(gist(skewed)).toContain('no-quorum -');
+  });
+
   it('does not cover a pause in its lines', () => {
     const paused = peersOnly((time) => time < end - 28_000 || time > end - 8000);
     expect(gist(paused)).toContain('no-quorum - resolved');

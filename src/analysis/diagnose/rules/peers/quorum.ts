@@ -335,13 +335,13 @@ export const detectLostQuorum = perFacts((facts): Detection[] => {
     .filter((spell, at) => at < SPELLS_MAX || spell.end === undefined || recent.has(spell));
   const described = examined.flatMap((spell) => outageIn(spell, all, activity));
   // A peer's log may cover only part of its lease, so an uncut spell knows the times better.
-  const uncut = described.flatMap(({ spell }) => (spell.whole === undefined ? spell : []));
+  const uncut = described.filter(({ spell }) => spell.whole === undefined);
   const isRedundant = ({ spell: { whole, last }, end }: Outage): boolean =>
     whole !== undefined &&
-    uncut.some(
-      (other) =>
-        covers(other, last.at ?? NaN, 0) ||
-        (end !== undefined && covers(whole, other.first.at ?? NaN, 0)),
+    uncut.some((other) =>
+      end === undefined
+        ? other.end === undefined && covers(other.spell, last.at ?? NaN, 0)
+        : covers(other.spell, last.at ?? NaN, 0) || covers(whole, other.spell.first.at ?? NaN, 0),
     );
   const outages = described
     .filter((one) => !isRedundant(one))

@@ -14,6 +14,7 @@ import {
   PEER_INACTIVE,
 } from '#analysis/diagnose/rules/peers/messages.ts';
 import {
+  attemptsOf,
   durationOf,
   LEADERLESS,
   linesOf,
@@ -71,6 +72,9 @@ export function withoutLeases(spell: Spell, { facts }: Activity): Spell[] {
     const [from = NaN, to = NaN] = [start.at, last.at];
     const overlaps = (rest.first.at ?? NaN) <= to && from <= (rest.last.at ?? NaN);
     if (!overlaps || !hasSameClock(first, rest.first)) continue;
+    // A leader that was elected later has a later term, unless the clocks differ unnoticed.
+    const isOldTerm = Number(first.values.term) <= Number(attemptsOf(rest)[0]?.values.term);
+    if (start === elected && isOldTerm && elapsed(rest.first, start) > SILENT_DRIFT) continue;
     const before = partOf(rest, ({ at = NaN }) => at < from);
     if (before !== undefined) parts.push({ ...before, end: start });
     // The errors that led up to an outage belong to it, but not the last ignored election.
