@@ -164,18 +164,47 @@ describe('a peer whose lease does not expire', () => {
     expect(text).not.toContain('This happened');
   });
 
-  it('does not end an outage whose log has a clock that is far behind', () => {
-    const files = only(recorded('cut-then-majority-killed-ongoing'), 'm2', 'm3');
-    const began = Date.parse('2027-01-04T20:06:28Z');
-    const skewed = mapFiles(files, (text, file) =>
-      isOf(file, 'm2')
-        ? shifted(
-            linesWhere(text, (time) => time > began),
-            -70_000,
-          )
-        : text,
+  /** Starts one member's log at a time of day, and then shifts its clock. */
+  const lateAndSkewed = (files: Files, member: string, since: string, millis: number) => {
+    const isKept = (time: number) => time > Date.parse(`2027-01-04T${since}Z`);
+    return mapFiles(files, (text, file) =>
+      isOf(file, member) ? shifted(linesWhere(text, isKept), millis) : text,
     );
-    expect(gist(skewed)).toContain('no-quorum -');
+  };
+  const majorityKilled = recorded('cut-then-majority-killed-ongoing');
+  const peerKilled = filesAt('../incidents/partial-partitions/leader-and-follower-kill-ongoing');
+
+  it('does not end an outage whose log has a clock that is far behind', () => {
+    const files = only(majorityKilled, 'm2', 'm3');
+    expect(gist(lateAndSkewed(files, 'm2', '20:06:28', -70_000))).toContain('no-quorum -');
+  });
+
+  it('keeps an outage open if a slow clock moves it before the first election', () => {
+    expect(gist(lateAndSkewed(peerKilled, 'm2', '14:17:45', -120_000))).toContain('no-quorum -');
+  });
+
+  it.each([
+    [
+      "the survivor's clock is behind",
+      lateAndSkewed(majorityKilled, 'm2', '20:06:32.700', -32_300),
+    ],
+    ['its own clock is ahead', lateAndSkewed(peerKilled, 'm3', '14:17:15', 23_400)],
+  ])('does not count after its kill if %s', (_, files) => {
+    expect(gist(files)).toContain('no-quorum -');
+  });
+
+  it('counts after it rejoins the same leader', () => {
+    const rejoined = mapFiles(only(ongoing, 'm2', 'm3'), (text, file) => {
+      if (isOf(file, 'm2')) return text;
+      const back = end - 30_000;
+      const elected = text.split('\n').find((line) => line.includes('elected leader')) ?? '';
+      return [
+        linesWhere(text, (time) => time < back - 15_000),
+        shifted(elected, back - timeOf(elected)),
+        linesWhere(text, (time) => time > back),
+      ].join('\n');
+    });
+    expect(gist(rejoined)).toEqual(['network m2', 'no-quorum - resolved']);
   });
 
   it('does not cover a pause in its lines', () => {

@@ -7,6 +7,7 @@ import {
   type Activity,
   type Entry,
 } from '#analysis/diagnose/rules/peers/activity.ts';
+import { symptomOfError } from '#analysis/diagnose/rules/peers/broken-links.ts';
 import { leasesOf } from '#analysis/diagnose/rules/peers/leases.ts';
 import {
   LEADER_KNOWN,
@@ -20,7 +21,7 @@ import {
   linesOf,
   type Spell,
 } from '#analysis/diagnose/rules/peers/spells.ts';
-import { SILENT_DRIFT, STREAM_TIMEOUT } from '#analysis/logs/messages/links.ts';
+import { PEER_ACTIVE, SILENT_DRIFT, STREAM_TIMEOUT } from '#analysis/logs/messages/links.ts';
 import { elementAt } from '#base/assert.ts';
 
 /** A period in which some member had a leader. Its lines stand for that fact. */
@@ -62,19 +63,39 @@ const hasSameClock = (one: Entry, other: Entry): boolean =>
 
 const shiftOf = ({ at = NaN, time = NaN }: Entry): number => at - time;
 
+/** A peer cannot receive requests after its connection has closed, so the clocks must differ. */
+function outlastsLink(last: Entry, spell: Spell): boolean {
+  const change = linesOf(spell, PEER_INACTIVE, PEER_ACTIVE).findLast(
+    ({ peer }) => peer === last.member,
+  );
+  return (
+    last.peer === spell.member &&
+    change?.message === PEER_INACTIVE &&
+    symptomOfError(change.text) !== 'silent' &&
+    elapsed(change, last) > STREAM_TIMEOUT
+  );
+}
+
+/** Returns the first line from which a lease proves a leader during a spell. */
+function startOf({ elected, first }: Lease, spell: Spell): Entry {
+  const delay = elapsed(spell.first, elected);
+  // Without a later term, the peer only rejoined its leader, or the clocks differ unnoticed.
+  const isOldTerm = Number(first.values.term) <= Number(attemptsOf(spell)[0]?.values.term);
+  if (isOldTerm && delay > SILENT_DRIFT) return first;
+  // An earlier election does not rule out a pause of the leader since then.
+  return elected !== undefined && delay > 0 ? elected : first;
+}
+
 /** Returns the parts of a spell in which the cluster may have had no leader. */
 export function withoutLeases(spell: Spell, { facts }: Activity): Spell[] {
   const parts: Spell[] = [];
   let rest = spell;
-  for (const { elected, first, last } of periodsOf(facts)) {
-    // An earlier election does not rule out a pause of the leader since then.
-    const start = elected !== undefined && elapsed(rest.first, elected) > 0 ? elected : first;
+  for (const lease of periodsOf(facts)) {
+    const { first, last } = lease;
+    const start = startOf(lease, rest);
     const [from = NaN, to = NaN] = [start.at, last.at];
     const overlaps = (rest.first.at ?? NaN) <= to && from <= (rest.last.at ?? NaN);
-    if (!overlaps || !hasSameClock(first, rest.first)) continue;
-    // A leader that was elected later has a later term, unless the clocks differ unnoticed.
-    const isOldTerm = Number(first.values.term) <= Number(attemptsOf(rest)[0]?.values.term);
-    if (start === elected && isOldTerm && elapsed(rest.first, start) > SILENT_DRIFT) continue;
+    if (!overlaps || !hasSameClock(first, rest.first) || outlastsLink(last, spell)) continue;
     const before = partOf(rest, ({ at = NaN }) => at < from);
     if (before !== undefined) parts.push({ ...before, end: start });
     // The errors that led up to an outage belong to it, but not the last ignored election.
