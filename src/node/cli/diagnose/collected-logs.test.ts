@@ -193,6 +193,12 @@ describe('a peer whose lease does not expire', () => {
     expect(gist(files)).toContain('no-quorum -');
   });
 
+  it('counts if only the connections that the candidate dials are reset', () => {
+    const files = only(recorded('dial-out-reset-then-cut-ongoing'), 'm1', 'm2');
+    expect(gist(files)).toContain('network m1');
+    expect(gist(files).join()).not.toContain('no-quorum');
+  });
+
   it('counts after it rejoins the same leader', () => {
     const rejoined = mapFiles(only(ongoing, 'm2', 'm3'), (text, file) => {
       if (isOf(file, 'm2')) return text;

@@ -21,7 +21,13 @@ import {
   linesOf,
   type Spell,
 } from '#analysis/diagnose/rules/peers/spells.ts';
-import { PEER_ACTIVE, SILENT_DRIFT, STREAM_TIMEOUT } from '#analysis/logs/messages/links.ts';
+import {
+  PEER_ACTIVE,
+  SILENT_DRIFT,
+  STREAM_LOST,
+  STREAM_TIMEOUT,
+} from '#analysis/logs/messages/links.ts';
+import { findNetworkError } from '#analysis/logs/messages/network-error.ts';
 import { elementAt } from '#base/assert.ts';
 
 /** A period in which some member had a leader. Its lines stand for that fact. */
@@ -68,7 +74,15 @@ function outlastsLink(last: Entry, spell: Spell): boolean {
   const change = linesOf(spell, PEER_INACTIVE, PEER_ACTIVE).findLast(
     ({ peer }) => peer === last.member,
   );
+  // Requests travel on the outgoing stream, whose loss is logged without an error.
+  const cannotSend = linesOf(spell, STREAM_LOST).some(
+    (line) =>
+      line.peer === last.member &&
+      findNetworkError(line.text) === undefined &&
+      elapsed(change, line) >= 0,
+  );
   return (
+    cannotSend &&
     last.peer === spell.member &&
     change?.message === PEER_INACTIVE &&
     symptomOfError(change.text) !== 'silent' &&
