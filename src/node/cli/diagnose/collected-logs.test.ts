@@ -136,13 +136,24 @@ describe('a peer whose lease does not expire', () => {
   it.each([
     ["without the leader's log", noLeaderLog],
     ['in the last 20 seconds', lastSeconds(ongoing, 20)],
-    ["if the peers' logs were copied earlier", peersOnly((time) => time < end - 5000)],
   ])('rules out a lost quorum %s', (_, files) => {
     expect(gist(files)).toEqual(['network m2']);
   });
 
-  it('covers only a few elections after its log ends', () => {
-    expect(gist(peersOnly((time) => time < end - 15_000))).toContain('no-quorum -');
+  it.each([5000, 15_000])('covers no elections after its log ends %i ms early', (lag) => {
+    expect(gist(peersOnly((time) => time < end - lag))).toContain('no-quorum -');
+  });
+
+  const majorityPaused = only(recorded('cut-and-majority-paused-ongoing'), 'm1', 'm2');
+
+  it('does not hide an outage between two runs of its lines', () => {
+    expect(textOf(majorityPaused)).toMatch(/had no quorum until 06:29:32[^]*From 06:29:20 UTC/);
+  });
+
+  it('does not hide an outage that began five seconds before the logs end', () => {
+    const copiedAt = Date.parse('2027-01-05T06:29:26Z');
+    const early = mapFiles(majorityPaused, (text) => linesWhere(text, (time) => time < copiedAt));
+    expect(gist(early)).toContain('no-quorum -');
   });
 
   it('does not hide an outage if its log ends at its kill', () => {

@@ -40,10 +40,13 @@ export const seriesOf = (requests: readonly Occurrence[]): Occurrence[][] => [
   ...groupBy(requests, ({ values }) => `${values.selfId} ${values.term}`).values(),
 ];
 
-/** Returns each run of lines, oldest first, throughout which their writer had the same leader. */
+/**
+ * Returns each run of lines, oldest first, throughout which their writer had the same leader.
+ * A pause of a few elections ends a run, because it may be an outage.
+ */
 export const leasesOf = perFacts((facts): Occurrence[][] =>
   [...groupBy(ignoredRequests(facts), ({ values }) => values.peerId).values()]
     .flatMap(seriesOf)
-    .flatMap((series) => episodesOf(series, isSampled(series) ? Infinity : GAP_MAX))
+    .flatMap((series) => episodesOf(series, isSampled(series) ? Infinity : 2 * DURATION_MIN))
     .filter((lines) => isSampled(lines) || isPersistent(lines)),
 );

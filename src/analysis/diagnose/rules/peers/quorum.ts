@@ -291,24 +291,23 @@ function withOthers(main: Outage, outages: readonly Outage[], isComplete: boolea
   };
 }
 
-/** Describes a spell. What a lease leaves of one is never more certain than all of it. */
+/** Describes a spell. What a lease leaves of one is as certain as all of it. */
 function outageIn(spell: Spell, all: readonly Spell[], activity: Activity): Outage[] {
   const [found] = describeSpell(spell, all, activity);
   const [whole] = spell.whole === undefined ? [found] : describeSpell(spell.whole, all, activity);
   if (found === undefined || whole === undefined || found.evidence.length === 0) return [];
-  const outage = {
-    ...found,
-    spell,
-    isCertain: found.isCertain === true && whole.isCertain === true,
-  };
+  const outage = { ...found, spell, isCertain: whole.isCertain === true };
   return [{ ...outage, end: endOf({ cause: 'no-quorum' }, outage, activity.facts) }];
 }
 
 /** A gap in a peer's log can look like an outage, so a lease never splits a spell in two. */
 function suspectsIn(spell: Spell, activity: Activity): Spell[] {
   if (!isOutage(spell, activity)) return [];
-  const parts = withoutLeases(spell, activity).filter((part) => isOutage(part, activity));
-  return parts.length > 1 ? [spell] : parts;
+  const parts = withoutLeases(spell, activity);
+  const outages = parts.filter((part) => isOutage(part, activity));
+  // The last elections of an open spell may be the start of an outage, however few they are.
+  const hidesEnd = parts.some((part) => part.end === undefined && !outages.includes(part));
+  return outages.length > 1 || hidesEnd ? [spell] : outages;
 }
 
 const spellsIn = perFacts((facts) => [...activityOf(facts).entries.values()].flatMap(spellsOf));
@@ -336,11 +335,13 @@ export const detectLostQuorum = perFacts((facts): Detection[] => {
   const described = examined.flatMap((spell) => outageIn(spell, all, activity));
   // A peer's log may cover only part of its lease, so an uncut spell knows the times better.
   const uncut = described.filter(({ spell }) => spell.whole === undefined);
-  const isRedundant = ({ spell: { whole, last }, end }: Outage): boolean =>
+  const isRedundant = ({ spell: { whole, last }, end, isCertain }: Outage): boolean =>
     whole !== undefined &&
     uncut.some((other) =>
       end === undefined
-        ? other.end === undefined && covers(other.spell, last.at ?? NaN, 0)
+        ? other.end === undefined &&
+          (other.isCertain === true || isCertain !== true) &&
+          covers(other.spell, last.at ?? NaN, 0)
         : covers(other.spell, last.at ?? NaN, 0) || covers(whole, other.spell.first.at ?? NaN, 0),
     );
   const outages = described

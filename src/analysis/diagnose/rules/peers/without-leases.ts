@@ -9,11 +9,7 @@ import {
 } from '#analysis/diagnose/rules/peers/activity.ts';
 import { symptomOfError } from '#analysis/diagnose/rules/peers/broken-links.ts';
 import { leasesOf } from '#analysis/diagnose/rules/peers/leases.ts';
-import {
-  LEADER_KNOWN,
-  LINK_FAILURES,
-  PEER_INACTIVE,
-} from '#analysis/diagnose/rules/peers/messages.ts';
+import { LEADER_KNOWN, LINK_FAILURES } from '#analysis/diagnose/rules/peers/messages.ts';
 import {
   attemptsOf,
   durationOf,
@@ -21,13 +17,8 @@ import {
   linesOf,
   type Spell,
 } from '#analysis/diagnose/rules/peers/spells.ts';
-import {
-  PEER_ACTIVE,
-  SILENT_DRIFT,
-  STREAM_LOST,
-  STREAM_TIMEOUT,
-} from '#analysis/logs/messages/links.ts';
-import { findNetworkError } from '#analysis/logs/messages/network-error.ts';
+import { PEER_ACTIVE, SILENT_DRIFT, STREAM_TIMEOUT } from '#analysis/logs/messages/links.ts';
+import { VOTE_ANSWERED } from '#analysis/logs/messages/raft.ts';
 import { elementAt } from '#base/assert.ts';
 
 /** A period in which some member had a leader. Its lines stand for that fact. */
@@ -59,35 +50,37 @@ function partOf(spell: Spell, holds: (line: Entry) => boolean): Spell | undefine
   return first && last && { ...spell, lines, first, last, whole: spell.whole ?? spell };
 }
 
-/** A few more elections, with no new error, show only that the peer's log was copied earlier. */
-const isCopyLag = (rest: Spell): boolean =>
-  durationOf(rest) < STREAM_TIMEOUT && linesOf(rest, PEER_INACTIVE).length === 0;
-
 /** The shift of a log that ends early can be wrong by minutes, so a lease needs the same clock. */
 const hasSameClock = (one: Entry, other: Entry): boolean =>
   Math.abs(shiftOf(one) - shiftOf(other)) <= SILENT_DRIFT;
 
 const shiftOf = ({ at = NaN, time = NaN }: Entry): number => at - time;
 
-/** A peer cannot receive requests after its connection has closed, so the clocks must differ. */
-function outlastsLink(last: Entry, spell: Spell): boolean {
-  const change = linesOf(spell, PEER_INACTIVE, PEER_ACTIVE).findLast(
-    ({ peer }) => peer === last.member,
+/** Returns whether a lease has the same start and end as a spell, which no clock skew can fake. */
+function matches({ first, last }: Lease, spell: Spell, { entries }: Activity): boolean {
+  const showsStart = entries
+    .get(spell.member)
+    ?.some((line) => line.message === LEADER_KNOWN && elapsed(line, spell.first) > 0);
+  const gaps = [elapsed(spell.first, first), elapsed(spell.last, last)];
+  return showsStart === true && gaps.every((gap) => Math.abs(gap) <= SILENT_DRIFT);
+}
+
+/**
+ * Returns when a spell's own log contradicts a lease, because the peer answers or is unreachable.
+ * Unlike the peer's lines, that time does not depend on another clock.
+ */
+function contradictedAt({ first }: Lease, spell: Spell): number {
+  // A shorter log may lack the errors about a dead peer.
+  if (durationOf(spell) < STREAM_TIMEOUT) return -Infinity;
+  const lines = linesOf(spell, PEER_ACTIVE, VOTE_ANSWERED, ...LINK_FAILURES).filter(
+    ({ peer, values }) => peer === first.member || values.voterId === first.values.selfId,
   );
-  // Requests travel on the outgoing stream, whose loss is logged without an error.
-  const cannotSend = linesOf(spell, STREAM_LOST).some(
-    (line) =>
-      line.peer === last.member &&
-      findNetworkError(line.text) === undefined &&
-      elapsed(change, line) >= 0,
-  );
-  return (
-    cannotSend &&
-    last.peer === spell.member &&
-    change?.message === PEER_INACTIVE &&
-    symptomOfError(change.text) !== 'silent' &&
-    elapsed(change, last) > STREAM_TIMEOUT
-  );
+  const isLater = (line: Entry): boolean => elapsed(first, line) > SILENT_DRIFT;
+  const state = lines.findLast((line) => !isLater(line) && line.message !== VOTE_ANSWERED);
+  if (state !== undefined && state.message !== PEER_ACTIVE) return -Infinity;
+  const next = lines.find((line) => isLater(line) && line.message !== PEER_ACTIVE);
+  if (next?.at === undefined) return Infinity;
+  return symptomOfError(next.text) === 'silent' ? next.at - STREAM_TIMEOUT : next.at;
 }
 
 /** Returns the first line from which a lease proves a leader during a spell. */
@@ -101,23 +94,26 @@ function startOf({ elected, first }: Lease, spell: Spell): Entry {
 }
 
 /** Returns the parts of a spell in which the cluster may have had no leader. */
-export function withoutLeases(spell: Spell, { facts }: Activity): Spell[] {
+export function withoutLeases(spell: Spell, activity: Activity): Spell[] {
   const parts: Spell[] = [];
   let rest = spell;
-  for (const lease of periodsOf(facts)) {
-    const { first, last } = lease;
+  for (const lease of periodsOf(activity.facts)) {
     const start = startOf(lease, rest);
-    const [from = NaN, to = NaN] = [start.at, last.at];
-    const overlaps = (rest.first.at ?? NaN) <= to && from <= (rest.last.at ?? NaN);
-    if (!overlaps || !hasSameClock(first, rest.first) || outlastsLink(last, spell)) continue;
-    const before = partOf(rest, ({ at = NaN }) => at < from);
-    if (before !== undefined) parts.push({ ...before, end: start });
+    const [from = NaN, first = NaN, last = NaN] = [start.at, lease.first.at, lease.last.at];
+    const overlaps = (rest.first.at ?? NaN) <= last && first <= (rest.last.at ?? NaN);
+    if (!overlaps || !hasSameClock(lease.first, rest.first)) continue;
+    const limit = matches(lease, spell, activity) ? Infinity : contradictedAt(lease, spell);
+    const to = Math.min(last, limit);
     // The errors that led up to an outage belong to it, but not the last ignored election.
     const after = partOf(rest, ({ message, at = NaN }) =>
       LINK_FAILURES.includes(message) ? at > to - SILENT_DRIFT : at > to + SILENT_DRIFT,
     );
+    const mayHaveJustEnded = after === undefined && spell.end === undefined && limit < Infinity;
+    if (to < from || mayHaveJustEnded) continue;
+    const before = partOf(rest, ({ at = NaN }) => at < from);
+    if (before !== undefined) parts.push({ ...before, end: start });
     if (after === undefined) return parts;
     rest = { ...after, isAfterStart: false };
   }
-  return rest !== spell && isCopyLag(rest) ? parts : [...parts, rest];
+  return [...parts, rest];
 }
