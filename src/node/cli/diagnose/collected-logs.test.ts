@@ -56,6 +56,14 @@ describe('a healed partition', () => {
     ]);
   });
 
+  it("resolves the slow requests if the peer's log starts during it", () => {
+    const since = Date.parse('2027-01-04T19:43:40Z');
+    const files = mapFiles(only(late, 'm2', 'm3'), (text, file) =>
+      isOf(file, 'm3') ? linesWhere(text, (time) => time > since) : text,
+    );
+    expect(gist(files)).toContain('requests-slow - resolved');
+  });
+
   it.each([
     ['only a peer logs', ['m3']],
     ['it logs too', ['m2', 'm3']],
@@ -150,10 +158,15 @@ describe('a peer whose lease does not expire', () => {
     expect(textOf(majorityPaused)).toMatch(/had no quorum until 06:29:32[^]*From 06:29:20 UTC/);
   });
 
-  it('does not hide an outage that began five seconds before the logs end', () => {
-    const copiedAt = Date.parse('2027-01-05T06:29:26Z');
+  it.each(['06:29:21.445', '06:29:26'])('leaves a new outage in logs that end at %s', (until) => {
+    const copiedAt = Date.parse(`2027-01-05T${until}Z`);
     const early = mapFiles(majorityPaused, (text) => linesWhere(text, (time) => time < copiedAt));
-    expect(gist(early)).toContain('no-quorum -');
+    expect(textOf(early)).toMatch(/has no quorum[^]*From 06:29:20 UTC/);
+  });
+
+  it('counts with an election timeout of five seconds', () => {
+    const files = only(recorded('slow-elections-3.4-ongoing'), 'm1', 'm3');
+    expect(gist(files)).toEqual(['network m2', 'network m1']);
   });
 
   it('does not hide an outage if its log ends at its kill', () => {

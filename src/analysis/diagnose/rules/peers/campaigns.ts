@@ -8,9 +8,9 @@ import {
   DURATION_MIN,
   GAP_MAX,
   ignoredRequests,
+  intervalsOf,
   isPersistent,
   isSampled,
-  SAME_ELECTION,
   seriesOf,
 } from '#analysis/diagnose/rules/peers/leases.ts';
 import {
@@ -40,8 +40,7 @@ const CHANGES = [MEMBER_START, PEER_ADDED, PEER_REMOVED, PEER_ACTIVE].flat();
 /** Returns the milliseconds without a request after which the candidate has stopped. */
 function pauseOf(requests: readonly Occurrence[]): number {
   const gaps = seriesOf(requests)
-    .flatMap((own) => own.map(({ time = NaN }, at) => time - (own[at - 1]?.time ?? NaN)))
-    .filter((gap) => gap >= SAME_ELECTION)
+    .flatMap(intervalsOf)
     .toSorted((a, b) => a - b);
   return Math.min(GAP_MAX, PAUSE_TIMEOUTS * (gaps[(gaps.length - 1) >> 1] ?? GAP_MAX));
 }

@@ -7,7 +7,7 @@ import { VOTE_REFUSED } from '#analysis/logs/messages/raft.ts';
 import { groupBy } from '#base/group-by.ts';
 
 /** Requests that are closer than this many milliseconds are one election, or were queued. */
-export const SAME_ELECTION = 400;
+const SAME_ELECTION = 400;
 /** Requests that are further apart than this many milliseconds are unrelated. */
 export const GAP_MAX = 15_000;
 /** A lease outlasts a failed leader by one election timeout, which allows at most two elections. */
@@ -40,13 +40,27 @@ export const seriesOf = (requests: readonly Occurrence[]): Occurrence[][] => [
   ...groupBy(requests, ({ values }) => `${values.selfId} ${values.term}`).values(),
 ];
 
+/** Returns the milliseconds between the elections in a series. */
+export const intervalsOf = (series: readonly Occurrence[]): number[] =>
+  series
+    .map(({ time = NaN }, at) => time - (series[at - 1]?.time ?? NaN))
+    .filter((gap) => gap >= SAME_ELECTION);
+
+/** A log that starts late lacks the election timeout, but no interval is twice as long as another. */
+function longestIntervalOf(series: readonly Occurrence[]): number {
+  const shortest = intervalsOf(series).reduce((a, b) => Math.min(a, b), Infinity);
+  return 2 * Math.max(DURATION_MIN, shortest);
+}
+
 /**
  * Returns each run of lines, oldest first, throughout which their writer had the same leader.
- * A pause of a few elections ends a run, because it may be an outage.
+ * A longer pause than between two elections ends a run, because it may be an outage.
  */
 export const leasesOf = perFacts((facts): Occurrence[][] =>
   [...groupBy(ignoredRequests(facts), ({ values }) => values.peerId).values()]
     .flatMap(seriesOf)
-    .flatMap((series) => episodesOf(series, isSampled(series) ? Infinity : 2 * DURATION_MIN))
+    .flatMap((series) =>
+      episodesOf(series, isSampled(series) ? Infinity : longestIntervalOf(series)),
+    )
     .filter((lines) => isSampled(lines) || isPersistent(lines)),
 );

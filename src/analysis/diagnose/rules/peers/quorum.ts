@@ -303,11 +303,11 @@ function outageIn(spell: Spell, all: readonly Spell[], activity: Activity): Outa
 /** A gap in a peer's log can look like an outage, so a lease never splits a spell in two. */
 function suspectsIn(spell: Spell, activity: Activity): Spell[] {
   if (!isOutage(spell, activity)) return [];
-  const parts = withoutLeases(spell, activity);
-  const outages = parts.filter((part) => isOutage(part, activity));
   // The last elections of an open spell may be the start of an outage, however few they are.
-  const hidesEnd = parts.some((part) => part.end === undefined && !outages.includes(part));
-  return outages.length > 1 || hidesEnd ? [spell] : outages;
+  const parts = withoutLeases(spell, activity).filter(
+    (part) => part.end === undefined || isOutage(part, activity),
+  );
+  return parts.length > 1 ? [spell] : parts;
 }
 
 const spellsIn = perFacts((facts) => [...activityOf(facts).entries.values()].flatMap(spellsOf));
@@ -318,7 +318,7 @@ export function isCutOffAlone(facts: Facts, member: string): boolean {
   const last = all.findLast((spell) => spell.member === member && isOutage(spell, activity));
   return (
     last !== undefined &&
-    detectLostQuorum(facts).length === 0 &&
+    detectLostQuorum(facts).every(({ end }) => end !== undefined && isAfter(last.last, end)) &&
     describeSpell(last, all, activity).length > 0
   );
 }

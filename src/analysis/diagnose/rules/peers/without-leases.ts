@@ -56,7 +56,7 @@ const hasSameClock = (one: Entry, other: Entry): boolean =>
 
 const shiftOf = ({ at = NaN, time = NaN }: Entry): number => at - time;
 
-/** Returns whether a lease has the same start and end as a spell, which no clock skew can fake. */
+/** Returns whether a lease has the same start and end as a spell, which a wrong clock rarely causes. */
 function matches({ first, last }: Lease, spell: Spell, { entries }: Activity): boolean {
   const showsStart = entries
     .get(spell.member)
