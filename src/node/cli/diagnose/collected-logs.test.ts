@@ -164,6 +164,11 @@ describe('a peer whose lease does not expire', () => {
     expect(textOf(early)).toMatch(/has no quorum[^]*From 06:29:20 UTC/);
   });
 
+  it('keeps the cause of an outage first in logs that start late', () => {
+    const files = lastSeconds(recorded('cut-and-majority-paused-ongoing'), 43);
+    expect(gist(files)).toEqual(['member-stalled m3', 'network m1']);
+  });
+
   it('counts with an election timeout of five seconds', () => {
     const files = only(recorded('slow-elections-3.4-ongoing'), 'm1', 'm3');
     expect(gist(files)).toEqual(['network m2', 'network m1']);

@@ -46,7 +46,7 @@ export const intervalsOf = (series: readonly Occurrence[]): number[] =>
     .map(({ time = NaN }, at) => time - (series[at - 1]?.time ?? NaN))
     .filter((gap) => gap >= SAME_ELECTION);
 
-/** A log that starts late lacks the election timeout, but no interval is twice as long as another. */
+/** A log may lack the election timeout, but no interval is twice as long as another. */
 function longestIntervalOf(series: readonly Occurrence[]): number {
   const shortest = intervalsOf(series).reduce((a, b) => Math.min(a, b), Infinity);
   return 2 * Math.max(DURATION_MIN, shortest);

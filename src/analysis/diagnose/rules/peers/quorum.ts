@@ -316,10 +316,13 @@ const spellsIn = perFacts((facts) => [...activityOf(facts).entries.values()].fla
 export function isCutOffAlone(facts: Facts, member: string): boolean {
   const [all, activity] = [spellsIn(facts), activityOf(facts)];
   const last = all.findLast((spell) => spell.member === member && isOutage(spell, activity));
+  if (last === undefined) return false;
+  // The elections from before a peer's log starts are left as a possible outage.
+  const leavesOnlyStart = suspectsIn(last, activity).every(({ first }) => first === last.first);
+  const precedesLog = ({ end }: Detection): boolean =>
+    leavesOnlyStart && end !== undefined && isAfter(last.last, end);
   return (
-    last !== undefined &&
-    detectLostQuorum(facts).every(({ end }) => end !== undefined && isAfter(last.last, end)) &&
-    describeSpell(last, all, activity).length > 0
+    detectLostQuorum(facts).every(precedesLog) && describeSpell(last, all, activity).length > 0
   );
 }
 

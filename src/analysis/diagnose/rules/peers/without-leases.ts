@@ -56,7 +56,7 @@ const hasSameClock = (one: Entry, other: Entry): boolean =>
 
 const shiftOf = ({ at = NaN, time = NaN }: Entry): number => at - time;
 
-/** Returns whether a lease has the same start and end as a spell, which a wrong clock rarely causes. */
+/** Returns whether a lease starts and ends with a spell, which is unlikely with a wrong clock. */
 function matches({ first, last }: Lease, spell: Spell, { entries }: Activity): boolean {
   const showsStart = entries
     .get(spell.member)
