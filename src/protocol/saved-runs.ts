@@ -1,0 +1,47 @@
+/** The runs that the browser stores, as the Runs dialog lists them. */
+
+/** Number of unnamed runs that are kept. Named runs are never deleted automatically. */
+export const UNNAMED_RUNS_MAX = 20;
+/** Once all runs together are larger than this, the oldest unnamed ones are deleted. */
+export const SAVED_BYTES_MAX = 2 ** 30;
+/** In UTF-16 code units, as in an input's `maxLength`. */
+export const RUN_NAME_MAX = 100;
+
+/** Where a run came from. */
+export interface RunOrigin {
+  /** `copy` is a copy of a real cluster's or a snapshot's keys. */
+  readonly type: 'new' | 'link' | 'file' | 'example' | 'lesson' | 'copy';
+  /** The name of the file, or the title of the example or lesson. */
+  readonly title?: string | undefined;
+}
+
+export interface SavedRun {
+  readonly id: string;
+  /** Empty unless the user has named the run. */
+  readonly name: string;
+  readonly origin: RunOrigin;
+  /** Undefined if the run could not be read. */
+  readonly members: number | undefined;
+  /** When the user last changed the run, or else when it started. In ms since 1970. */
+  readonly changedAt: number;
+  /** Its size in storage. */
+  readonly bytes: number;
+  /** Whether it has keys from a real cluster or a snapshot. If so, only a name makes it stay. */
+  readonly hasRealData: boolean;
+  /** Where the run is open. A run in another tab can be renamed, but not opened or deleted. */
+  readonly openIn: 'this-tab' | 'other-tab' | undefined;
+  /** False only for this tab's run, such as an unchanged link. Naming it stores it. */
+  readonly isStored: boolean;
+}
+
+/** Controls for the stored runs. */
+export interface SavedRunControls {
+  /** Returns this tab's run, followed by the others from the most recently changed. */
+  listRuns(): Promise<readonly SavedRun[]>;
+  /** Replaces the current run with a stored one. If that fails, a notice says why. */
+  openSavedRun(id: string): Promise<void>;
+  /** An empty name makes the run an unnamed one again. */
+  renameRun(id: string, name: string): Promise<void>;
+  /** Deletes a run. If it is this tab's, a new cluster takes its place. */
+  deleteRun(id: string): Promise<void>;
+}
