@@ -66,3 +66,29 @@ test('a click counts if the button moves while pressed, but not if the mouse is 
   await page.mouse.up();
   await expect(page.getByRole('dialog', { name: 'Branches' })).toBeVisible();
 });
+
+test('keeps a named branch and its bookmark through 40 actions that are undone', async ({
+  playground,
+  page,
+}) => {
+  await branchOff(playground);
+  await page.keyboard.press('b');
+  const list = page.getByRole('button', { name: /^\d+ branches/ });
+  await list.click();
+  const dialog = page.getByRole('dialog', { name: 'Branches' });
+  const name = dialog.getByRole('listitem').filter({ hasText: 'Branch 2' }).getByRole('textbox');
+  await name.fill('demo');
+  await name.press('Enter');
+  await dialog.getByRole('button', { name: 'Switch: Branch 1' }).click();
+  await expect(playground.answers).toContainText('OK');
+  const kill = page.getByRole('button', { name: 'Kill the leader' });
+  for (let count = 0; count < 40; count++) {
+    await kill.press('Enter');
+    await expect(playground.headline).toContainText('down');
+    await page.keyboard.press('Control+z');
+    await expect(playground.headline).not.toContainText('down');
+  }
+  await expect(list).toHaveText(/^40 branches · 1 bookmark/);
+  await list.click();
+  await expect(dialog.getByRole('button', { name: 'Switch: demo' })).toBeVisible();
+});

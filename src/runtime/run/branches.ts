@@ -7,12 +7,12 @@ import * as v from 'valibot';
 import { assertDefined } from '#base/assert.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { historyOf } from '#protocol/branch-history.ts';
-import { actionSpansSchema, spansUpTo, type ActionSpan } from '#runtime/run/actions.ts';
+import { actionSpansSchema, lastAction, spansUpTo, type ActionSpan } from '#runtime/run/actions.ts';
 import { validateRunSpec, type RunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 
 /**
- * Maximum number of branches per run. The oldest leaf branch is evicted first, then the oldest
- * branch. The current branch and the one just left are never evicted.
+ * Number of branches above which a fork evicts some. Named and bookmarked branches, the current one
+ * and the one just left are never evicted, so a run can have more.
  */
 export const BRANCHES_MAX = 40;
 export const BOOKMARK_NAME_MAX = 60;
@@ -80,7 +80,6 @@ const stateSchema = v.object({
       }),
     ),
     v.minLength(1),
-    v.maxLength(BRANCHES_MAX + 1),
   ),
   bookmarks: v.optional(
     v.pipe(
@@ -108,6 +107,17 @@ export function branchesFrom(stored: Serializable, spec: RunSpec): BranchState |
 }
 
 const endOf = (commands: readonly TimedCommand[]): number => commands.at(-1)?.at ?? 0;
+
+/**
+ * Returns whether another branch has all of this one's actions, except for one that was undone.
+ * Undo leaves such a branch behind: its child forks just before its last action.
+ */
+function isEmpty(branch: Branch, all: readonly Branch[]): boolean {
+  const last = lastAction(branch.commands, branch.actions ?? [], Infinity);
+  if (last === undefined) return true;
+  if (branch.parent !== undefined && endOf(branch.commands) <= branch.forkedAt) return true;
+  return all.some(({ parent, forkedAt }) => parent === branch.id && forkedAt >= last.before);
+}
 
 /**
  * Mutable. Owned by the controller. The current branch's commands and head are as of the last
@@ -262,12 +272,17 @@ export class BranchTree {
     return true;
   }
 
-  #makeRoom(spare: number): readonly number[] {
+  /** Evicts empty branches, then leaves, then any others, each time starting with the oldest. */
+  #makeRoom(left: number): readonly number[] {
     const forgotten: number[] = [];
     while (this.#branches.length > BRANCHES_MAX) {
-      const spared = this.#branches.filter(({ id }) => id !== this.#current && id !== spare);
+      const all = this.#branches;
+      const kept = new Set([this.#current, left, ...this.#bookmarks.map(({ branch }) => branch)]);
+      const evictable = all.filter(({ id, name }) => name === '' && !kept.has(id));
       const victim =
-        spared.find(({ id }) => !this.#branches.some((other) => other.parent === id)) ?? spared[0];
+        evictable.find((branch) => isEmpty(branch, all)) ??
+        evictable.find(({ id }) => !all.some(({ parent }) => parent === id)) ??
+        evictable[0];
       if (victim === undefined || !this.delete(victim.id)) break;
       forgotten.push(victim.id);
     }
