@@ -15,7 +15,7 @@ function randomBytes(size: number): Uint8Array {
 }
 
 export async function queueWrites(sizes: readonly number[]): Promise<HarnessWrites> {
-  const records = await openRecords(['harness'], new AbortController().signal);
+  const records = await openRecords(['harness']);
   const outcomes: Promise<string>[] = [];
   const observed: RecordStorage = {
     ...records,

@@ -21,6 +21,7 @@ import type { Frame, LogCell, PlaybackSpeed } from '#protocol/frame.ts';
 import type { SpaceTimeData, HistoryQuery } from '#protocol/space-time.ts';
 import type { AnimationCommand } from '#protocol/lesson-animation.ts';
 import type { LessonSummary, LessonSheet, LessonView, OpenLessonResult } from '#protocol/lesson.ts';
+import type { RunAddress, SavedRunControls } from '#protocol/saved-runs.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import type {
   OpenFileResult,
@@ -90,7 +91,13 @@ export type TerminalEvent =
 export type Notice =
   /** Browser storage is unavailable or no longer accepts writes. */
   | { readonly type: 'no-storage'; readonly detail: string }
+  | { readonly type: 'storage-full' }
+  /** A run could not be opened because another tab has it. */
   | { readonly type: 'second-tab' }
+  /** A run was not deleted because another tab has it. */
+  | { readonly type: 'run-in-use' }
+  /** A run could not be opened because it has been deleted. */
+  | { readonly type: 'run-missing' }
   /** Playback paused because the tab may run out of memory. */
   | { readonly type: 'run-too-large' }
   /** A replay ended at `at` (virtual µs) for the same reason. */
@@ -103,10 +110,7 @@ export type Notice =
    * commands.
    */
   | { readonly type: 'restored'; readonly now: number; readonly older?: 'goes-on' | 'played-again' }
-  /**
-   * The saved run is unusable, for the reason in `detail`. Nothing is deleted until the user
-   * confirms.
-   */
+  /** A stored run is unusable, for the reason in `detail`. It is left untouched. */
   | { readonly type: 'stored-run-broken'; readonly detail: string }
   | { readonly type: 'bad-link'; readonly detail: string }
   /**
@@ -155,9 +159,15 @@ export type Notice =
   | { readonly type: 'undone'; readonly left: number; readonly line: string }
   /**
    * The cluster was replaced, and the previous one can be restored with the ID `left`. `back` is
-   * true if the new cluster is itself a restored one.
+   * true if the new cluster is itself a restored one. Without `isStored`, only this page has the
+   * previous one.
    */
-  | { readonly type: 'replaced'; readonly left: number; readonly back: boolean }
+  | {
+      readonly type: 'replaced';
+      readonly left: string;
+      readonly back: boolean;
+      readonly isStored: boolean;
+    }
   /** External clients are waiting while the simulation is paused or showing the past. */
   | { readonly type: 'clients-wait' }
   /**
@@ -194,8 +204,10 @@ export interface Update {
   readonly breakpoints: readonly BreakpointView[] | undefined;
   /** The breakpoint that just paused the simulation. */
   readonly stopped: BreakpointHit | undefined;
-  /** View options of a shared run that was just opened. Sent once. */
+  /** View options of a run that was just opened. Sent once. */
   readonly opened: ViewOptions | undefined;
+  /** The run that a reload should return to. Omitted if unchanged. */
+  readonly address?: RunAddress;
   /** Lesson progress, `none` if the lesson was closed, or undefined if unchanged. */
   readonly lesson: LessonView | 'none' | undefined;
   /**
@@ -256,7 +268,9 @@ export type StepSize = 'event' | 'message' | 'state' | 'term';
 export interface BootOptions {
   /** URL fragment, which may encode a run, or the contents of a run file. */
   readonly fragment: string;
-  /** Extra storage name that isolates tests running in parallel. */
+  /** The run that the page showed before a reload. It takes precedence over `fragment`. */
+  readonly address?: RunAddress | undefined;
+  /** Selects a separate set of stored runs. */
   readonly scope: string;
   /** Disables persistence, so that an embedded page always starts from its link. */
   readonly forgets?: boolean;
@@ -271,7 +285,7 @@ export interface BootOptions {
    * the lesson ends or `leaveLesson` is called.
    */
   readonly expectsLesson?: boolean;
-  /** Without a fragment, starts a cluster with this preset and leaves the stored run untouched. */
+  /** Without a fragment, starts a cluster with this preset, like a link. */
   readonly preset?: 'paper' | undefined;
   /** Gives new clusters consecutive seeds from this one, instead of random seeds. */
   readonly firstSeed?: number | undefined;
@@ -326,15 +340,9 @@ export interface PasteResult {
   readonly notes: readonly TerminalNote[];
 }
 
-/** Controls for creating, saving, sharing and restoring runs. */
+/** Controls for creating, opening and sharing runs. */
 export interface RunControls {
   newRun(options: NewRunOptions): Promise<void>;
-  /** Restores a run that was replaced (see the `replaced` notice) and pauses. */
-  bringBack(id: number): Promise<void>;
-  /** Replaces the saved run with a new cluster, in response to a `stored-run-broken` notice. */
-  startOver(): Promise<void>;
-  /** Deletes all of this site's browser storage and starts over. */
-  deleteStored(): Promise<void>;
   /**
    * Exports the run as a URL fragment and as file contents.
    * @param view the page's current view options
@@ -348,6 +356,7 @@ export interface RunControls {
    * @param terminal terminal for a scenario's output
    * @param toEnd whether to run a scenario to its end and pause there
    * @param lookFor shown as a notice once the file is open
+   * @param isLinked whether a link can open the scenario again, so that it need not be stored
    */
   openFile(
     name: string,
@@ -355,14 +364,13 @@ export interface RunControls {
     terminal: string,
     toEnd?: boolean,
     lookFor?: string,
+    isLinked?: boolean,
   ): Promise<OpenFileResult>;
   /**
    * Begins a cluster with keys of a real one, and plays it until they are all there.
    * @param text the scenario that puts them
    */
   openCopy(text: string): Promise<OpenFileError | undefined>;
-  /** Returns whether the user has issued a command in this run that has not been undone. */
-  isTouched(): Promise<boolean>;
   /**
    * Opens a run from file contents, a link or a link's fragment. On error, reports it and keeps the
    * current run.
@@ -521,6 +529,7 @@ export interface SimController
     TimeControls,
     TerminalControls,
     RunControls,
+    SavedRunControls,
     BranchControls,
     BreakpointControls,
     LessonControls,

@@ -327,10 +327,6 @@ export interface RunView {
    * open.
    */
   readonly storage: 'browser' | 'memory';
-  /**
-   * Whether another tab owns the saved cluster, so that this tab runs its own without saving it.
-   */
-  readonly secondTab: boolean;
   /** Set if a planted bug lets a minority commit or acknowledge writes. */
   readonly ignoresQuorum?: true;
   /** The rules that `--break` turns off. Omitted if there are none. */

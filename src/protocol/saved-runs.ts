@@ -1,5 +1,10 @@
 /** The runs that the browser stores, as the Runs dialog lists them. */
 
+import type { LessonText } from '#protocol/lesson-text.ts';
+import type { ViewOptions } from '#protocol/shared-run.ts';
+
+/** The ID of a scope's first run. Releases with one run per scope stored theirs in its place. */
+export const FIRST_RUN = 'first';
 /** Number of unnamed runs that are kept. Named runs are never deleted automatically. */
 export const UNNAMED_RUNS_MAX = 20;
 /** Once all runs together are larger than this, the oldest unnamed ones are deleted. */
@@ -12,7 +17,18 @@ export interface RunOrigin {
   /** `copy` is a copy of a real cluster's or a snapshot's keys. */
   readonly type: 'new' | 'link' | 'file' | 'example' | 'lesson' | 'copy';
   /** The name of the file, or the title of the example or lesson. */
-  readonly title?: string | undefined;
+  readonly title?: string | LessonText | undefined;
+}
+
+/** The page keeps this in its history entry, so that a reload returns to the same run. */
+export interface RunAddress {
+  readonly id: string;
+  /** Whether the run came from a link or a run file. */
+  readonly isShared?: boolean;
+  /** Only for a shared run that is not stored: its link's fragment, or its file. */
+  readonly source?: string | undefined;
+  /** With `source`, the moment and the panels that the page last showed. */
+  readonly view?: ViewOptions | undefined;
 }
 
 export interface SavedRun {
@@ -38,10 +54,12 @@ export interface SavedRun {
 export interface SavedRunControls {
   /** Returns this tab's run, followed by the others from the most recently changed. */
   listRuns(): Promise<readonly SavedRun[]>;
-  /** Replaces the current run with a stored one. If that fails, a notice says why. */
+  /** Replaces the current run with a stored or replaced one, and pauses. If that fails, a notice says why. */
   openSavedRun(id: string): Promise<void>;
   /** An empty name makes the run an unnamed one again. */
   renameRun(id: string, name: string): Promise<void>;
   /** Deletes a run. If it is this tab's, a new cluster takes its place. */
   deleteRun(id: string): Promise<void>;
+  /** Deletes every run that no other tab has open, and starts a new cluster. */
+  deleteStored(): Promise<void>;
 }

@@ -8,6 +8,7 @@ import { lessonControls } from '#runtime/course/controls.ts';
 import { lookups } from '#runtime/controller/lookups.ts';
 import { externalControls } from '#runtime/controller/external-controls.ts';
 import { runControls } from '#runtime/controller/run-controls.ts';
+import { savedRunControls } from '#runtime/controller/saved-run-controls.ts';
 import type { Session } from '#runtime/controller/session.ts';
 import { takeoverControls } from '#runtime/takeover/controls.ts';
 import { terminalControls } from '#runtime/controller/terminal-controls.ts';
@@ -21,6 +22,7 @@ export function createControllerMethods(session: Session): ControllerMethods {
     ...timeControls(session),
     ...terminalControls(session),
     ...runControls(session),
+    ...savedRunControls(session),
     ...branchControls(session),
     ...breakpointControls(session),
     ...lessonControls(session),

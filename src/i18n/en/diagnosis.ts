@@ -144,10 +144,6 @@ export const englishDiagnosis = defineNamespace('diagnosis', {
     summary: 'Starts simulated members with these settings. Your machines are not contacted.',
   },
   replace: {
-    title: 'Replace the current cluster?',
-    summary:
-      'A new cluster replaces the one in the playground. To return to this page, use your browser’s Back button.',
-    confirm: 'Replace cluster',
     opening: 'Starting the cluster…',
     failed: (reason: string): string => `The cluster could not be started. ${reason}`,
   },

@@ -73,8 +73,11 @@ const OLDER = {
 const RESULTS = {
   'no-storage':
     'Browser storage is blocked or not responding. This cluster is in memory only, and new changes will be lost when you reload.',
-  'second-tab':
-    'Another tab is using the saved cluster. This tab has a separate cluster that will not be saved.',
+  'storage-full':
+    'Browser storage is full, so new changes will be lost when you reload. Delete a run to make room.',
+  'second-tab': 'Your run is open in another tab, so this tab has a separate one.',
+  'run-in-use': 'A run that is open in another tab was not deleted. Close that tab and try again.',
+  'run-missing': 'That run is no longer stored in this browser.',
 } as const;
 
 export const english = defineNamespace('page', {
@@ -260,7 +263,7 @@ export const english = defineNamespace('page', {
     start: 'Start',
     size: (nodes: number): string => (nodes === 1 ? '1 member' : `${nodes} members`),
     seed: 'Seed',
-    newExplained: 'The new cluster replaces this one and its data.',
+    newExplained: 'The new cluster replaces this one. To go back, use Undo or Runs.',
     membersLabel: 'Members',
   },
   transport: {
@@ -505,7 +508,10 @@ export const english = defineNamespace('page', {
     text: (notice: Notice): string => {
       switch (notice.type) {
         case 'no-storage':
+        case 'storage-full':
         case 'second-tab':
+        case 'run-in-use':
+        case 'run-missing':
           return RESULTS[notice.type];
         case 'restored':
           return `Your run was restored at ${formatTime(notice.now)} s.${notice.older === undefined ? '' : ` ${OLDER[notice.older]}`}`;
@@ -539,16 +545,17 @@ export const english = defineNamespace('page', {
         case 'look-for':
           return notice.text;
         case 'replaced':
-          return notice.back
-            ? 'The previous cluster was restored. Time is paused.'
-            : 'This cluster replaced your previous one, which you can still restore.';
+          if (notice.back) return 'The previous cluster was restored. Time is paused.';
+          return notice.isStored
+            ? 'This cluster replaced your previous one, which is kept in Runs.'
+            : 'This cluster replaced your previous one, which is not stored. You can restore it until you reload or leave this page.';
         case 'clients-wait':
           return 'External clients are waiting for a response. Return to the present and run the simulation.';
         case 'engine-failed':
           return `${notice.member ?? 'The engine'} stopped because an assertion failed: ${notice.detail}`;
       }
     },
-    startOver: 'Start over',
+    showRuns: 'Show runs',
     bringBack: (back: boolean): string =>
       back ? 'Switch to the other cluster' : 'Restore previous cluster',
     goBackTo: (branch: number): string => `Go to branch ${branch}`,
@@ -600,7 +607,7 @@ export const english = defineNamespace('page', {
     notices: 'Third-party licenses',
     deleteStored: 'Delete all stored data',
     deleteExplained:
-      'This includes the cluster, settings, course progress, Build Raft code, live cluster history and offline cache stored in your browser.',
+      'This includes all runs, settings, course progress, Build Raft code, live cluster history and offline cache stored in your browser.',
     deleteConfirm: 'Confirm deletion',
     close: 'Close',
     storage: {

@@ -137,9 +137,6 @@ export const messages: typeof englishDiagnosis = {
     summary: '用这些设置启动模拟的成员，不会连接你的机器。',
   },
   replace: {
-    title: '替换当前集群？',
-    summary: '新集群会替换演练场中的集群。要回到本页，请用浏览器的后退按钮。',
-    confirm: '替换集群',
     opening: '正在启动集群…',
     failed: (reason) => `无法启动集群。${reason}`,
   },

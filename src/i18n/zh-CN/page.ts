@@ -27,7 +27,10 @@ const OLDER = {
 const RESULTS = {
   'no-storage':
     '浏览器的存储拒绝访问或没有响应：这个集群只在内存中，刷新后会丢失从现在起发生的一切。',
-  'second-tab': '另一个标签页正在使用保存的集群。本页另有一个集群，不会保存。',
+  'storage-full': '浏览器的存储空间已满，刷新后会丢失新的更改。请删除一个运行以腾出空间。',
+  'second-tab': '你的运行已在另一个标签页中打开，因此本页使用单独的运行。',
+  'run-in-use': '有一个运行正在另一个标签页中打开，因此没有删除。请关闭那个标签页后重试。',
+  'run-missing': '此浏览器中已不再保存那个运行。',
 } as const;
 
 export const messages: LocaleMessages = {
@@ -220,7 +223,7 @@ export const messages: LocaleMessages = {
     start: '开始',
     size: (nodes) => `${nodes} 个成员`,
     seed: '种子',
-    newExplained: '新集群会取代现在的集群和数据。',
+    newExplained: '新集群会取代现在的集群。可以通过“撤销”或“运行记录”返回。',
     membersLabel: '成员数',
   },
   transport: {
@@ -432,7 +435,10 @@ export const messages: LocaleMessages = {
     text: (notice) => {
       switch (notice.type) {
         case 'no-storage':
+        case 'storage-full':
         case 'second-tab':
+        case 'run-in-use':
+        case 'run-missing':
           return RESULTS[notice.type];
         case 'restored':
           return `已回到原来的时刻，${formatTime(notice.now)} s。${notice.older === undefined ? '' : OLDER[notice.older]}`;
@@ -466,16 +472,17 @@ export const messages: LocaleMessages = {
         case 'look-for':
           return notice.text;
         case 'replaced':
-          return notice.back
-            ? '先前的集群已恢复到你离开时的样子；时间静止。'
-            : '这个集群取代了你原来的集群，先前的集群仍可恢复。';
+          if (notice.back) return '先前的集群已恢复到你离开时的样子；时间静止。';
+          return notice.isStored
+            ? '这个集群取代了你原来的集群，先前的集群保留在“运行记录”中。'
+            : '这个集群取代了你原来的集群。先前的集群没有保存，在刷新或离开本页之前仍可恢复。';
         case 'clients-wait':
           return '本机上的程序正在等待这个集群的响应。请回到现在，让时间继续。';
         case 'engine-failed':
           return `${notice.member === undefined ? '引擎' : `${notice.member} `}因检查失败而停止：${notice.detail}`;
       }
     },
-    startOver: '重新开始',
+    showRuns: '查看运行记录',
     bringBack: (back) => (back ? '前往另一个集群' : '恢复先前的集群'),
     goBackTo: (branch) => `前往分支 ${branch}`,
     copyReport: '复制报告',
@@ -521,7 +528,7 @@ export const messages: LocaleMessages = {
     notices: '第三方许可证',
     deleteStored: '删除所有保存的数据',
     deleteExplained:
-      '本页保存在浏览器中的集群、设置、课程进度、你的 Raft 代码、真实集群的历史记录和离线副本。',
+      '本页保存在浏览器中的所有运行、设置、课程进度、你的 Raft 代码、真实集群的历史记录和离线副本。',
     deleteConfirm: '确定删除？',
     close: '关闭',
     storage: { browser: '他人无法读取。', memory: '当前集群只在内存中。' },

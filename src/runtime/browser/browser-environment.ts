@@ -1,31 +1,16 @@
 /** The controller's {@link Environment} in a browser worker. */
 
 import { assertDefined } from '#base/assert.ts';
-import { describeError } from '#base/error-message.ts';
-import type { WorkerEnvironment, OpenStorageResult } from '#runtime/workers/environment.ts';
+import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
 import type { Shell } from '#runtime/terminal/terminal.ts';
 import type { WorkerPort } from '#runtime/workers/node-client.ts';
 import type { Program } from '#terminal/program.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
-import { takeLock } from '#runtime/browser/storage-lock.ts';
-import { folderOf } from '#runtime/browser/storage-name.ts';
-import { openRecords, removeRecords } from '#runtime/browser/stored-records.ts';
+import { runStorage } from '#runtime/browser/run-storage.ts';
 import { workerPool } from '#runtime/browser/worker-pool.ts';
 
 /** Time for the page to render its first frame on two slow cores. */
 const FIRST_FRAME_MILLIS = 80;
-
-async function openStorage(scope: string, ended: AbortSignal): Promise<OpenStorageResult> {
-  try {
-    if (!(await takeLock(scope))) return { type: 'second-tab' };
-    return { type: 'owned', records: await openRecords(folderOf(scope), ended) };
-  } catch (error) {
-    return {
-      type: 'refused',
-      detail: describeError(error),
-    };
-  }
-}
 
 /**
  * Wraps a worker. Buffers are transferred, and our workers never send anything else. A failure that
@@ -121,8 +106,10 @@ export const browserEnvironment = (ended: AbortSignal): WorkerEnvironment => ({
   shell: () => assertDefined(shell, () => 'the shell has not been loaded'),
   loadCommands,
   memberKind: ETCD_KIND,
-  openStorage: (scope) => openStorage(scope, ended),
-  deleteStored: (scope) => removeRecords(folderOf(scope)),
+  date: () => Date.now(),
+  storageOf: (scope) => runStorage(scope, ended),
+  // `crypto.randomUUID` is missing on a page that is served over HTTP to a local network.
+  newRunId: () => crypto.getRandomValues(new BigUint64Array(1)).toString(),
   newSeed: () => {
     const [word = 1] = crypto.getRandomValues(new Uint32Array(1));
     return word % 1_000_000;

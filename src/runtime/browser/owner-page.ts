@@ -1,20 +1,24 @@
-/** Shows other tabs that the page whose worker owns a run's storage is still open. */
+/** Shows other tabs that the page whose worker has a run's storage is still open. */
 
-import { folderOf } from '#runtime/browser/storage-name.ts';
+const lockOf = (folder: readonly string[]): string => [...folder, 'page'].join('/');
 
-const lockOf = (scope: string): string => [...folderOf(scope), 'page'].join('/');
-
-/** Marks the calling page as the owner until the user leaves it. */
-export async function markOwnerPage(scope: string): Promise<void> {
-  const left = new Promise((resolve) => addEventListener('pagehide', resolve, { once: true }));
+/** Marks the calling page as the owner until `ended` aborts or the user leaves the page. */
+export async function markOwnerPage(folder: readonly string[], ended: AbortSignal): Promise<void> {
+  const left = new Promise((resolve) => {
+    addEventListener('pagehide', resolve, { once: true, signal: ended });
+    ended.addEventListener('abort', resolve);
+  });
   try {
-    await navigator.locks.request(lockOf(scope), { mode: 'shared' }, () => left);
+    await navigator.locks.request(lockOf(folder), { mode: 'shared' }, () => left);
   } catch {
     // The browser denies the worker's lock too, and the worker reports that.
   }
 }
 
-export async function isOwnerPageOpen(scope: string): Promise<boolean> {
+export async function isLockHeld(lock: string): Promise<boolean> {
   const { held = [] } = await navigator.locks.query();
-  return held.some(({ name }) => name === lockOf(scope));
+  return held.some(({ name }) => name === lock);
 }
+
+export const isOwnerPageOpen = (folder: readonly string[]): Promise<boolean> =>
+  isLockHeld(lockOf(folder));

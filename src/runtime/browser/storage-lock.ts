@@ -5,7 +5,6 @@
  */
 
 import { isOwnerPageOpen } from '#runtime/browser/owner-page.ts';
-import { folderOf } from '#runtime/browser/storage-name.ts';
 
 /** How long to wait for an owner whose page is open, but which is too busy or frozen to reply. */
 const REPLY_WAIT_MILLIS = 2500;
@@ -15,17 +14,14 @@ const EXIT_WAIT_MILLIS = 20_000;
 const OWNER_QUERY = 'whose?';
 const OWNER_REPLY = 'mine';
 
-const owned = new Set<string>();
-
-/** Acquires a scope's lock for the worker's lifetime. Resolves to false if another tab holds it. */
-export function takeLock(scope: string): Promise<boolean> {
-  const name = folderOf(scope).join('/');
-  if (owned.has(name)) return Promise.resolve(true);
+/** Acquires a run's lock. Resolves to its release, or to undefined if another tab holds it. */
+export function takeLock(folder: readonly string[]): Promise<(() => void) | undefined> {
+  const name = folder.join('/');
   const others = new BroadcastChannel(name);
   return new Promise((resolve, reject) => {
     const giveUp = new AbortController();
     const yieldToOpenPage = async (): Promise<void> => {
-      if (await isOwnerPageOpen(scope).catch(() => false)) giveUp.abort();
+      if (await isOwnerPageOpen(folder).catch(() => false)) giveUp.abort();
     };
     const timers = [
       setTimeout(() => void yieldToOpenPage(), REPLY_WAIT_MILLIS),
@@ -35,21 +31,24 @@ export function takeLock(scope: string): Promise<boolean> {
     others.onmessage = ({ data }) => {
       if (data === OWNER_REPLY) giveUp.abort();
     };
-    const hold = (): Promise<never> => {
+    const hold = (): Promise<void> => {
       for (const timer of timers) clearTimeout(timer);
-      owned.add(name);
       others.onmessage = ({ data }) => {
         if (data === OWNER_QUERY) others.postMessage(OWNER_REPLY);
       };
       others.postMessage(OWNER_REPLY);
-      resolve(true);
-      return new Promise(() => undefined); // Hold the lock until the worker exits.
+      return new Promise((release) =>
+        resolve(() => {
+          others.close();
+          release();
+        }),
+      );
     };
     navigator.locks.request(name, { signal: giveUp.signal }, hold).catch((error: unknown) => {
       for (const timer of timers) clearTimeout(timer);
       others.close();
       // Only an aborted wait indicates another tab. The browser may also deny the lock outright.
-      if (giveUp.signal.aborted) resolve(false);
+      if (giveUp.signal.aborted) resolve(undefined);
       else reject(error);
     });
     others.postMessage(OWNER_QUERY);

@@ -1,18 +1,28 @@
-/** Names the browser storage of a run. */
+/** Names the browser storage of a scope and its runs. */
+
+import { FIRST_RUN } from '#protocol/saved-runs.ts';
 
 const ROOT = 'etcd-playground';
 
-/** Returns the storage path for a scope. */
-export const folderOf = (scope: string): readonly string[] => [
-  ROOT,
-  scope === '' ? 'main' : `scope-${scope.replaceAll(/[^A-Za-z0-9_-]/g, '_')}`,
+/** Returns the storage path of a scope's run. */
+export function folderOf(scope: string, id: string): readonly string[] {
+  const name = scope === '' ? 'main' : `scope-${scope.replaceAll(/[^A-Za-z0-9_-]/g, '_')}`;
+  return id === FIRST_RUN ? [ROOT, name] : [ROOT, name, `run-${id}`];
+}
+
+/** Returns the storage path of a scope's list of runs. */
+export const listFolderOf = (scope: string): readonly string[] => [
+  ...folderOf(scope, FIRST_RUN),
+  'runs',
 ];
 
-/** Resolves to false if the scope has been used before, or if the browser does not tell. */
+/** Resolves to false if the scope has stored a run, or if the browser does not tell. */
 export async function isUnusedScope(scope: string): Promise<boolean> {
   try {
-    const wanted = folderOf(scope).join('/');
-    return !(await indexedDB.databases()).some(({ name }) => name === wanted);
+    const first = folderOf(scope, FIRST_RUN).join('/');
+    return !(await indexedDB.databases()).some(
+      ({ name = '' }) => name === first || name.startsWith(`${first}/run-`),
+    );
   } catch {
     return false;
   }

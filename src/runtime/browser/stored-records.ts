@@ -1,9 +1,9 @@
 /**
- * Persists a tab's records in IndexedDB, and reads the files that the first release used instead.
+ * Persists records in IndexedDB, and reads the files that the first release used instead.
  */
 
 import { deleteDB, openDB, type IDBPDatabase } from 'idb';
-import type { RecordStorage } from '#runtime/workers/environment.ts';
+import type { LockedRecords } from '#runtime/workers/environment.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 
 const STORE = 'records';
@@ -20,8 +20,6 @@ const HANG_TIMEOUT_MILLIS = 5000;
  */
 const hangsAfterCommit = (agent: string): boolean =>
   agent.includes('AppleWebKit/') && !agent.includes('Chrome/');
-
-const opened = new Map<string, IDBPDatabase>();
 
 async function openDatabase(name: string): Promise<IDBPDatabase> {
   const database = await openDB(name, 1, { upgrade: (made) => void made.createObjectStore(STORE) });
@@ -42,18 +40,12 @@ function withTimeout<T>(answer: Promise<T>, millis: number): Promise<T> {
 /**
  * Opens the record store. Rejects if the browser denies access.
  * @param folder path of the first release's data in the origin private file system
- * @param ended closes the database once pending writes finish
  */
-export async function openRecords(
-  folder: readonly string[],
-  ended: AbortSignal,
-): Promise<RecordStorage> {
+export async function openRecords(folder: readonly string[]): Promise<LockedRecords> {
   const name = folder.join('/');
   const endsWithTab = hangsAfterCommit(navigator.userAgent);
   const timeout = endsWithTab ? HANG_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
   const database = await withTimeout(openDatabase(name), timeout);
-  opened.set(name, database);
-  ended.addEventListener('abort', () => database.close());
   return {
     endsWithTab,
     read: async () => {
@@ -83,23 +75,18 @@ export async function openRecords(
     },
     readLegacyFiles: () => readFiles([...folder, 'run']),
     removeLegacyFiles: () => removeFolder(folder),
+    close: () => database.close(),
+    remove: async () => {
+      database.close();
+      await withTimeout(deleteDB(name), timeout);
+      await removeFolder(folder);
+    },
   };
 }
 
 /** Copies a subarray, because storing a view would store its entire buffer. */
 const whole = (bytes: Bytes): Bytes =>
   bytes.byteLength === bytes.buffer.byteLength ? bytes : bytes.slice();
-
-/** Deletes the records that this tab has open under a name. Leaves other tabs' records alone. */
-export async function removeRecords(folder: readonly string[]): Promise<void> {
-  const name = folder.join('/');
-  const database = opened.get(name);
-  if (database === undefined) return;
-  database.close();
-  opened.delete(name);
-  await deleteDB(name);
-  await removeFolder(folder);
-}
 
 /** Returns the origin private file system's root, or undefined if it is unsupported or denied. */
 async function openRoot(): Promise<FileSystemDirectoryHandle | undefined> {

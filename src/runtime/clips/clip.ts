@@ -142,7 +142,7 @@ export class Clip {
       const rate = ((this.#times[index + 1] ?? now) - now) / FRAME_MICROS;
       const frame = buildFrame(
         run.sim,
-        { generation: 0, engine: spec.engine, storage: 'memory', secondTab: false },
+        { generation: 0, engine: spec.engine, storage: 'memory' },
         { now, rate, until: now, playing, pace, head: to, isRewound: false, since: from },
         run.flights.look(),
         run.overwritten.detailsSince(overwrittenSince ?? run.sim.lastCommandAt),

@@ -20,6 +20,7 @@ export function branchControls(session: Session): BranchControls {
   const change = (act: () => void): Promise<void> =>
     session.turn(async () => {
       act();
+      session.change();
       session.saveBranches();
     });
 
@@ -34,7 +35,9 @@ export function branchControls(session: Session): BranchControls {
     renameBranch: (id, name) => change(() => travel.branches.rename(id, name)),
     deleteBranch: (id) =>
       session.turn(async () => {
-        if (travel.branches.delete(id)) session.saveBranches();
+        if (!travel.branches.delete(id)) return;
+        session.change();
+        session.saveBranches();
       }),
     compareBranches: (a, b) =>
       session.ask(async () => {
@@ -43,9 +46,9 @@ export function branchControls(session: Session): BranchControls {
       }),
     undo: () =>
       session.withRun(async (run) => {
-        const undoTarget = session.runs.earlier.undoTarget(run);
-        if (undoTarget !== undefined && session.guide?.endDetour === undefined)
-          return session.runs.restoreEarlierRun(undoTarget);
+        const isDetour = session.guide?.endDetour !== undefined;
+        const undoTarget = isDetour ? undefined : await session.runs.undoTarget(run);
+        if (undoTarget !== undefined) return session.runs.switchTo(undoTarget);
         const undone = await travel.beforeLastAction(run);
         if (undone === undefined) return;
         session.halt(run);
@@ -53,6 +56,7 @@ export function branchControls(session: Session): BranchControls {
         await session.moveTo(run, undone.replica, (moved) => {
           left = travel.undone(run, moved, undone).id;
         });
+        if (session.guide?.isExperiment !== false) session.change();
         session.updates.tell({
           type: 'undone',
           left,

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { utf8 } from '#base/bytes.ts';
 import { encodeLink } from '#runtime/share/export-run.ts';
+import { FIRST_RUN } from '#protocol/saved-runs.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
@@ -401,16 +402,17 @@ describe('after a reload', () => {
     await again.until(() => again.output().includes('baz'), 5 * SECOND);
   });
 
-  it('reports a corrupted run and leaves it intact until the user starts over', async () => {
+  it('reports a corrupted run and leaves it intact until the user deletes it', async () => {
     const page = await withLeader();
+    await page.run('etcdctl put foo bar');
     page.tab.close();
     page.storage.records.set('spec', utf8('{'));
     const again = await new Page(page.storage).boot();
     expect(again.notices).toEqual([expect.objectContaining({ type: 'stored-run-broken' })]);
-    const third = await again.reload();
+    const third = await again.revisit();
     expect(third.notices).toEqual([expect.objectContaining({ type: 'stored-run-broken' })]);
-    await third.controller.startOver();
-    const fourth = await third.reload();
+    await third.controller.deleteRun(FIRST_RUN);
+    const fourth = await third.revisit();
     expect(fourth.notices.some((n) => n.type === 'stored-run-broken')).toBe(false);
   });
 });
@@ -434,8 +436,6 @@ describe('links and storage', () => {
       `#${encodeLink(newRunSpec(99, { ...defaultRunOptions(), nodes: 5 }))}`,
     );
     expect(recipient.frame.run).toMatchObject({ nodes: 5, seed: 99, storage: 'memory' });
-    await recipient.controller.newRun({ nodes: 1 });
-    expect(recipient.frame.run.storage).toBe('memory');
     recipient.tab.close();
     const again = await new Page(page.storage).boot();
     expect(await again.keys('etcd-1')).toHaveLength(1);
@@ -449,19 +449,16 @@ describe('links and storage', () => {
     expect(page.frame.run.storage).toBe('browser');
   });
 
-  it('falls back to memory with a notice in a second tab or when storage is denied', async () => {
-    const second = await new Page(new FakeStorage(), { owner: false }).boot();
-    expect(second.notices).toEqual([{ type: 'second-tab' }]);
-    expect(second.frame.run).toMatchObject({ secondTab: true, storage: 'memory' });
+  it('falls back to memory with a notice when storage is denied', async () => {
     const refused = await new Page(new FakeStorage(), { refuses: 'SecurityError' }).boot();
-    expect(refused.notices).toEqual([{ type: 'no-storage', detail: 'SecurityError' }]);
+    expect(refused.notices).toEqual([{ type: 'no-storage', detail: 'Error: SecurityError' }]);
     await refused.until(() => refused.leader !== undefined, 8 * SECOND);
     await refused.run('play kill leader');
     await refused.run('play restart all');
     await refused.until(() => refused.frame.members.every((m) => m.life === 'up'), SECOND);
   });
 
-  it('reports unreadable records, keeps them and runs a cluster in memory', async () => {
+  it('reports unreadable records, keeps them and runs another cluster', async () => {
     const storage = (await withLeader()).storage.copy();
     const before = new Map(storage.records);
     storage.read = () => Promise.reject(new Error('no such file'));
@@ -473,7 +470,11 @@ describe('links and storage', () => {
 
   it('reports a boot failure and still allows a new run', async () => {
     const page = new Page(new FakeStorage());
-    Object.assign(page.tab.environment, { openStorage: () => Promise.reject(new Error('no way')) });
+    Object.assign(page.tab.environment, {
+      storageOf: () => {
+        throw new Error('no way');
+      },
+    });
     await expect(page.boot()).rejects.toThrow('no way');
     await page.controller.newRun({});
     await page.until(() => page.leader !== undefined, 8 * SECOND);

@@ -103,12 +103,11 @@ export async function reopenRun(
   store: RunStore | undefined,
 ): Promise<ReopenResult> {
   const { spec, present } = stored;
-  if (present.played < 0)
-    return {
-      type: 'open',
-      run: openNewRun(setup, { ...spec, engine: ENGINE_VERSION }, store),
-      takeOver: undefined,
-    };
+  if (present.played < 0) {
+    const run = openNewRun(setup, { ...spec, engine: ENGINE_VERSION }, store);
+    run.paused = present.paused;
+    return { type: 'open', run, takeOver: undefined };
+  }
   const { environment } = setup;
   try {
     const { replica, takeOver } =

@@ -3,7 +3,6 @@
  * update is sent only after the page has processed the previous one.
  */
 
-import type { OpenStorageResult } from '#runtime/workers/environment.ts';
 import { buildFrame } from '#runtime/frame/build.ts';
 import { firstActionOf } from '#runtime/controller/first-action.ts';
 import type { Breakpoints } from '#runtime/playback/breakpoints.ts';
@@ -14,6 +13,7 @@ import type { LessonView } from '#protocol/lesson.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import type { BranchView, Notice, TerminalEvent, Update } from '#protocol/controller.ts';
 import type { BreakpointHit } from '#protocol/breakpoint.ts';
+import type { RunAddress } from '#protocol/saved-runs.ts';
 import type { ViewOptions } from '#protocol/shared-run.ts';
 import type { Frame } from '#protocol/frame.ts';
 import type { StoredValuesReader } from '#runtime/client-panel/stored-values.ts';
@@ -37,9 +37,12 @@ export class PageUpdates {
   overwrittenSince: number | undefined;
   /** Undefined until the controller's methods have loaded. */
   storedValues: StoredValuesReader | undefined;
+  /** Whether the page keeps a link that did not open, instead of the current run's address. */
+  keepsLink = false;
   readonly #travel: TimeTravel;
   readonly #playback: Playback;
-  readonly #storage: () => OpenStorageResult;
+  readonly #address: () => RunAddress | undefined;
+  #sentAddress: RunAddress | undefined;
   #notices: Notice[] = [];
   /** Final terminal output of a run that has ended. */
   readonly #ended: TerminalEvent[] = [];
@@ -63,12 +66,12 @@ export class PageUpdates {
     travel: TimeTravel,
     playback: Playback,
     breakpoints: Breakpoints,
-    storage: () => OpenStorageResult,
+    address: () => RunAddress | undefined,
   ) {
     this.#travel = travel;
     this.#breakpoints = breakpoints;
     this.#playback = playback;
-    this.#storage = storage;
+    this.#address = address;
   }
 
   /** Sets the lesson panel's contents, or undefined if there is no lesson. */
@@ -85,7 +88,8 @@ export class PageUpdates {
   }
 
   /** Records that a new run has started. */
-  begin(): void {
+  begin(keepsLink = false): void {
+    this.keepsLink = keepsLink;
     this.#generation++;
   }
 
@@ -169,6 +173,13 @@ export class PageUpdates {
     return this.#travel.view(run).map((view) => ({ ...view, firstAction: actionOf(view.id) }));
   }
 
+  #changedAddress(): Pick<Update, 'address'> {
+    const [address, sent] = [this.#address(), this.#sentAddress];
+    if (address === undefined || this.keepsLink) return {};
+    this.#sentAddress = address;
+    return address.id === sent?.id && address.source === sent.source ? {} : { address };
+  }
+
   /** @param shown the current run, or a replica at a past time */
   #update(run: LiveRun, shown: LiveRun, time: PlayState): Update {
     const [news, timeline] = [shown.feed.take(), run.timeline.take()];
@@ -191,6 +202,7 @@ export class PageUpdates {
       breakpoints: this.#breakpoints.take(),
       stopped: this.#stopped,
       opened: this.#opened,
+      ...this.#changedAddress(),
       lesson: this.#lesson,
       takeover: this.#takeover,
     };
@@ -218,12 +230,10 @@ export class PageUpdates {
     const now = shown.playhead;
     const next = shown.sim.nextStepAt() ?? idleFrameAt(now);
     const until = rate === 0 ? now : Math.min(next, this.#playback.until ?? Infinity);
-    const storage = this.#storage();
     const facts = {
       generation: this.#generation,
       engine: run.sim.spec().engine,
       storage: run.isKept ? ('browser' as const) : ('memory' as const),
-      secondTab: storage.type === 'second-tab',
     };
     const head = this.#travel.whole.headOf(run);
     const time = {

@@ -18,6 +18,7 @@ interface PlayedSession extends SessionState {
   readonly isRunning: boolean;
   ask(task: () => Promise<void>): Promise<void>;
   halt(run: LiveRun): void;
+  save(): Promise<void>;
   saveNewBranches(): void;
   fail(error: unknown, options: { readonly fatal: boolean }): void;
 }
@@ -142,7 +143,7 @@ export class PlayLoop {
     try {
       if (!session.isRunning) {
         await this.#checkpoints.stand(run, session.travel.past, session.keeper.storeOf(run));
-        return await session.keeper.save();
+        return await session.save();
       }
       const played = await session.playback.slice(run, this.stops);
       await session.guide?.passed();
@@ -172,7 +173,7 @@ export class PlayLoop {
     if (run === undefined) return;
     this.#hasUnsentSteps = false;
     try {
-      await session.keeper.save();
+      await session.save();
       await session.updates.push(run, { playing: session.isPlaying, running: session.isRunning });
     } catch (error) {
       if (session.hasFailed) throw error;

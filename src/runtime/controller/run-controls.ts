@@ -1,10 +1,9 @@
-/** Controller methods for creating, saving, sharing and restoring runs. */
+/** Controller methods for creating, opening and sharing runs. */
 
 import type { Session } from '#runtime/controller/session.ts';
-import { spansUpTo } from '#runtime/run/actions.ts';
-import { stateToText } from '#runtime/share/shared-state.ts';
+import { toSharedRun } from '#runtime/controller/capture-run.ts';
 import { readImportedFile } from '#runtime/controller/open-file.ts';
-import { shareRun } from '#runtime/share/export-run.ts';
+import { shareRun, type RunExport } from '#runtime/share/export-run.ts';
 import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import { traceJson } from '#runtime/share/trace-json.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
@@ -19,7 +18,7 @@ async function openCopy(session: Session, text: string): Promise<OpenFileError |
   // Queue both tasks back to back. A command before the last put would start a branch with missing
   // keys.
   await Promise.all([
-    session.runs.replace(() => session.keeper.startSpec(loaded.spec)),
+    session.runs.replace(() => session.keeper.start(loaded.spec, { type: 'copy' })),
     session.withRun((run) => session.loop.runTo(run, loaded.end)),
   ]);
   return undefined;
@@ -37,26 +36,17 @@ export function runControls(session: Session): RunControls {
 
   return {
     newRun: (options) => session.runs.startNew(() => keeper.newSpec(options)),
-    startOver: () => session.runs.startOver(() => keeper.startOver()),
-    deleteStored: () => session.runs.startOver(() => keeper.deleteAll()),
-    bringBack: (id) => session.turn(() => session.runs.restoreEarlierRun(id)),
     share: (view = {}, isPresent = false) =>
       session.ask(async () => {
         requireCommandsLead();
         const { run } = session;
-        const spec = run?.sim.spec() ?? newRunSpec(1, optionsFromInput({}).options);
-        const head = run && (await session.travel.sharedHead(run));
-        const bookmarks = session.travel.branches.bookmarks
-          .filter((each) => each.here)
-          .map(({ at, name }) => ({ at, name }));
-        // A run has no state before its first step.
-        const hasState = run !== undefined && head !== undefined && run.played >= 0;
-        const state = hasState
-          ? stateToText({ at: run.played, ...(await run.checkpoint()) })
-          : undefined;
+        const given: RunExport =
+          run === undefined
+            ? { spec: newRunSpec(1, optionsFromInput({}).options), head: undefined, view }
+            : await toSharedRun(run, session.travel);
+        const { spec, head } = given;
         const opening = isPresent && head !== undefined ? { ...view, at: String(head.at) } : view;
-        const actions = spansUpTo(session.travel.branches.actions, spec.commands.at(-1)?.at ?? 0);
-        return shareRun(spec, { head, view: opening, bookmarks, actions, state });
+        return shareRun(spec, { ...given, view: opening });
       }),
     /**
      * Runs outside the queue, because replaying a long run takes seconds and must not block the
@@ -68,15 +58,17 @@ export function runControls(session: Session): RunControls {
       requireCommandsLead();
       return traceJson(environment, run.sim.spec(), run.moment);
     },
-    openFile: async (name, file, terminal, toEnd = false, lookFor) => {
+    openFile: async (name, file, terminal, toEnd = false, lookFor, isLinked = false) => {
       const read = readImportedFile(name, file, environment.programs);
       if (read.type === 'error' || read.type === 'lesson') return read;
       const opened = session.runs.replace(() => {
-        if (read.type === 'run') return keeper.openShared(read.run);
+        if (read.type === 'run') return keeper.openShared(read.run, { type: 'file', title: name });
         session.updates.queueTerminalEvents([
           { type: 'output', terminal, stderr: false, text: read.printed },
         ]);
-        return keeper.startSpec(read.spec);
+        return isLinked
+          ? keeper.startUnsaved(read.spec, { type: 'link' })
+          : keeper.start(read.spec, { type: 'file', title: name });
       });
       // Queue this right away, so that no command comes between the scenario's own.
       const ended =
@@ -92,12 +84,10 @@ export function runControls(session: Session): RunControls {
       return { type: 'ok' };
     },
     openCopy: (text) => openCopy(session, text),
-    isTouched: async () =>
-      keeper.isDeferred ? session.ask(() => keeper.hasStoredWork()) : session.runs.isTouched,
     openRun: async (text) => {
       const read = parseSharedRun(text);
       if (read.type === 'error') return read;
-      await session.runs.replace(() => keeper.openShared(read.run));
+      await session.runs.replace(() => keeper.openShared(read.run, { type: 'link' }));
       return { type: 'ok' };
     },
   };

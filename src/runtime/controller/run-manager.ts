@@ -1,24 +1,27 @@
 /**
- * Selects the tab's run (linked, stored or new) and manages its persistence. Stored data is never
- * replaced unless the user asks. A run opened from a link, or started because the stored one was
- * unreadable, stays in memory, as does any new cluster created after it.
+ * Opens the tab's runs: new, shared or stored. Each has its own ID and storage (run-saver.ts), so
+ * opening one never overwrites another.
  */
 
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
-import type { WorkerEnvironment, OpenStorageResult } from '#runtime/workers/environment.ts';
+import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import { toStoredRun, type ReplacedRun } from '#runtime/controller/earlier-runs.ts';
+import { toSharedRun, toStoredRun } from '#runtime/controller/capture-run.ts';
 import { moveTo, openNewRun, reopenRun, type OpenSetup } from '#runtime/controller/open-run.ts';
+import { RunSaver, storageNotice, type SaverSetup } from '#runtime/controller/run-saver.ts';
 import { sharedToStoredRun } from '#runtime/share/shared-state.ts';
-import { RunStore } from '#runtime/run/store.ts';
-import type { StoredResult, StoredRun } from '#runtime/run/stored-run.ts';
-import type { RunExport } from '#runtime/share/export-run.ts';
+import { hasRealData, RunLibrary, type LoadedRun } from '#runtime/run/library.ts';
+import { lastOwnRun, type ListedRun, type RunSummary } from '#runtime/run/retention.ts';
+import type { RunStore } from '#runtime/run/store.ts';
+import type { RunSettings, StoredRun } from '#runtime/run/stored-run.ts';
+import { runToFile, type RunExport } from '#runtime/share/export-run.ts';
 import type { SharedRunResult } from '#runtime/share/parse-run.ts';
 import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import { newRunSpec, type RunSpec } from '#sim/commands/spec.ts';
 import { PAPER_CLUSTER, type BootOptions, type Notice } from '#protocol/controller.ts';
+import { FIRST_RUN, type RunAddress, type RunOrigin } from '#protocol/saved-runs.ts';
 
 /** Run callbacks, other than those for storage. */
 export type RunEvents = Pick<
@@ -33,9 +36,20 @@ export type RunEvents = Pick<
   | 'head'
 >;
 
-/** Callback invoked just before a shared run starts. */
-export interface SharedRunEvents {
-  readonly onSharedRun: (given: RunExport) => void;
+/** A run that is ready to become the current one. */
+export interface OpenedRun {
+  readonly run: LiveRun;
+  readonly settings?: RunSettings | undefined;
+  /** Set if it was opened from a link or a run file. */
+  readonly given?: RunExport | undefined;
+  /** Whether it stands in for a link that a newer release may open, so the page keeps that link. */
+  readonly isUnlinked?: boolean;
+}
+
+interface StoredOpening extends OpenedRun {
+  readonly isRestored?: true;
+  /** How the run continues if a different engine version produced it. */
+  readonly older?: 'goes-on' | 'played-again' | undefined;
 }
 
 /** Parses a link. The parser is loaded lazily because most users arrive without one. */
@@ -54,33 +68,42 @@ export class RunManager {
   readonly #events: RunEvents;
   readonly #notify: (notice: Notice) => void;
   readonly #travel: TimeTravel;
-  readonly #onSharedRun: SharedRunEvents['onSharedRun'];
-  #scope = '';
+  #library: RunLibrary | undefined;
   /** Undefined if seeds are random. */
   #nextSeed: number | undefined;
-  #storage: OpenStorageResult = { type: 'refused', detail: '' };
-  #store: RunStore | undefined;
-  /** Whether storage holds a different run, which must not be replaced unless the user asks. */
-  #guarded = false;
-  #isDeferred = false;
+  #saver: RunSaver | undefined;
+  /** The link or file that reopens a shared run while it is not stored. */
+  #source: string | undefined;
   /** First checkpoint of a run that cannot be replayed from the start (stored-run.ts). */
   #origin: StoredRun['origin'];
 
   constructor(
     environment: WorkerEnvironment,
     travel: TimeTravel,
-    events: RunEvents & SharedRunEvents,
+    events: RunEvents,
     notify: (notice: Notice) => void,
   ) {
-    this.#onSharedRun = events.onSharedRun;
     this.#travel = travel;
     this.#environment = environment;
     this.#events = events;
     this.#notify = notify;
   }
 
-  get storage(): OpenStorageResult {
-    return this.#storage;
+  /** Undefined if this page stores nothing. */
+  get library(): RunLibrary | undefined {
+    return this.#library;
+  }
+
+  /** The current run's saver. Undefined before the first run opens. */
+  get saver(): RunSaver | undefined {
+    return this.#saver;
+  }
+
+  /** Undefined if this page stores nothing. */
+  get address(): RunAddress | undefined {
+    if (this.#library === undefined || this.#saver === undefined) return undefined;
+    const { id, isShared } = this.#saver.summary;
+    return { id, isShared, source: this.#source };
   }
 
   /**
@@ -91,15 +114,6 @@ export class RunManager {
     return this.#origin !== undefined;
   }
 
-  get isGuarded(): boolean {
-    return this.#guarded;
-  }
-
-  /** Whether the tab started with a lesson, and a placeholder stands in for the stored run. */
-  get isDeferred(): boolean {
-    return this.#isDeferred;
-  }
-
   #resetHistory(): void {
     this.#travel.begin({ branches: undefined, checkpoint: undefined, origin: undefined });
     this.#origin = undefined;
@@ -107,51 +121,153 @@ export class RunManager {
 
   /** Returns the run's store, or undefined if it is not persisted. */
   storeOf(run: LiveRun): RunStore | undefined {
-    return run.isKept ? this.#store : undefined;
+    return run.isKept ? run.store : undefined;
   }
 
-  /** Opens the tab's storage and the initial run. */
-  async open({
-    scope,
-    fragment,
-    forgets = false,
-    preset,
-    expectsLesson = false,
-    firstSeed,
-  }: BootOptions): Promise<LiveRun> {
-    this.#scope = scope;
+  configure({ scope, forgets = false, firstSeed }: BootOptions): void {
+    const { storageOf, date } = this.#environment;
     this.#nextSeed = firstSeed;
-    this.#isDeferred = expectsLesson && !forgets && fragment === '' && preset === undefined;
-    if (this.#isDeferred) return this.begin({});
-    if (!forgets) await this.#openStorage();
-    const linked = fragment === '' ? undefined : await readLink(fragment);
+    if (!forgets) this.#library = new RunLibrary(storageOf(scope), date);
+  }
+
+  /**
+   * Opens the run that the page's address and history entry select.
+   * @param isQuiet whether to leave out the notice that a stored run was restored
+   */
+  async open(options: BootOptions, { isQuiet = false } = {}): Promise<OpenedRun> {
+    const opened: StoredOpening = await this.#openAddressed(options);
+    const { run, older, settings, isRestored } = opened;
+    const now = Number(settings?.view['at'] ?? run.playhead);
+    if (isRestored && (run.played >= 0 || now > 0) && (!isQuiet || older !== undefined))
+      this.#notify({ type: 'restored', now, ...(older && { older }) });
+    return opened;
+  }
+
+  async #openAddressed({ fragment, preset, address }: BootOptions): Promise<OpenedRun> {
+    const isShared = address?.source !== undefined || (address === undefined && fragment !== '');
+    const runs = isShared && address === undefined ? [] : await this.#list();
+    const saved = runs?.find(({ id }) => id === address?.id);
+    if (saved !== undefined) return (await this.openStored(saved)) ?? this.startBeside();
+    const source = address?.source ?? fragment;
+    const linked = isShared ? await readLink(source) : undefined;
     if (linked?.type === 'ok') {
       await this.#environment.loadCommands();
-      return this.openShared(linked.run);
+      const opened = await this.openShared(linked.run, { type: 'link' }, address);
+      this.#source = source;
+      // Earlier releases kept a shared run's changes in the history entry, as a file.
+      if (address === undefined && source.startsWith('{')) this.#saver?.change();
+      return opened;
     }
     if (linked?.type === 'error')
       this.#notify({ type: 'bad-link', detail: `${linked.where} ${linked.message}`.trim() });
-    if (preset === undefined) return this.openStored();
-    const { seed, options } = optionsFromInput({
-      seed: this.#newSeed(),
-      ...PAPER_CLUSTER,
-    });
-    return this.openShared({ spec: newRunSpec(seed, options), head: undefined, view: {} });
+    else if (address !== undefined && runs !== undefined) this.#notify({ type: 'run-missing' });
+    if (preset === undefined) {
+      const own = await this.#openOwn(isShared ? await this.#list() : runs);
+      return { ...own, isUnlinked: linked?.type === 'error' };
+    }
+    const spec = this.newSpec(PAPER_CLUSTER);
+    return this.openShared({ spec, head: undefined, view: {} }, { type: 'link' });
   }
 
-  /** Starts a shared run, in memory only. */
-  async openShared(given: RunExport): Promise<LiveRun> {
-    this.#guarded = true;
-    const whole = given.spec.engine === ENGINE_VERSION ? undefined : await this.#openWhole(given);
-    if (whole !== undefined) return whole;
-    this.#resetHistory();
-    if (given.head !== undefined) this.#travel.whole.reaches(given.head.at);
-    this.#annotate(given);
-    const made = given.spec.engine;
-    if (made !== ENGINE_VERSION)
-      this.#notify({ type: 'other-engine', made, present: ENGINE_VERSION });
-    this.#onSharedRun(given);
-    return openNewRun(this.#setup(), given.spec, undefined);
+  /** Returns the stored runs, or undefined if there is no storage. */
+  async #list(): Promise<readonly ListedRun[] | undefined> {
+    return this.#library?.list().catch((error: unknown) => void this.#notify(storageNotice(error)));
+  }
+
+  /** Opens the user's last own run, or starts a new one. */
+  async #openOwn(runs: readonly ListedRun[] | undefined): Promise<OpenedRun> {
+    if (runs === undefined) return this.startUnsaved(this.newSpec({}), { type: 'new' });
+    const last = lastOwnRun(runs);
+    if (last === undefined && runs.length > 0) return this.start(this.newSpec({}), { type: 'new' });
+    return (await this.openStored(last)) ?? this.startBeside();
+  }
+
+  /** Starts a cluster in place of one that is unavailable, which remains the last own run. */
+  startBeside(): OpenedRun {
+    const opened = this.startUnsaved(this.newSpec({}), { type: 'new' });
+    this.#saver?.keep();
+    return opened;
+  }
+
+  /**
+   * Opens a stored run. If that fails, sends a notice and leaves the current run as it is.
+   * @param listed undefined for the scope's first run, while the list is empty
+   */
+  async openStored(listed: RunSummary | undefined): Promise<StoredOpening | undefined> {
+    const library = this.#library;
+    let saver: RunSaver | undefined;
+    let loaded: LoadedRun | undefined;
+    try {
+      loaded = await library?.load(listed?.id ?? FIRST_RUN, (error) => saver?.refuse(error));
+    } catch (error) {
+      return void this.#notify(storageNotice(error));
+    }
+    if (library === undefined || loaded === undefined)
+      return void this.#notify({ type: 'second-tab' });
+    const { stored, store, records } = loaded;
+    if (stored.type === 'none') {
+      const spec = this.newSpec({});
+      const summary = this.#summarize(spec, { type: 'new' }, false);
+      saver = this.#adopt({ ...summary, id: listed?.id ?? FIRST_RUN }, loaded);
+      saver.use();
+      this.#resetHistory();
+      return { run: openNewRun(this.#setup(), spec, store) };
+    }
+    await this.#environment.loadCommands();
+    const reopened =
+      stored.type === 'run' ? await reopenRun(this.#setup(), stored.run, store) : stored;
+    if (reopened.type === 'broken' || stored.type === 'broken') {
+      records.close();
+      if (reopened.type === 'broken')
+        this.#notify({ type: 'stored-run-broken', detail: reopened.detail });
+      return undefined;
+    }
+    const { run, takeOver } = reopened;
+    // The first run may have been listed while another tab had it, without its details.
+    const isKnown = listed?.members !== undefined;
+    saver = this.#adopt(isKnown ? listed : library.summarizeFirst(loaded), loaded);
+    this.#restoreHistory(withHandover(stored.run, takeOver));
+    const older = takeOver && (takeOver.from === undefined ? 'played-again' : 'goes-on');
+    return { run, settings: stored.run.settings, older, isRestored: true };
+  }
+
+  /** Opens a run that the tab has held in memory. */
+  async openHeld(held: StoredRun, summary: RunSummary, source?: string): Promise<OpenedRun> {
+    const reopened = await reopenRun(this.#setup(), held, undefined);
+    if (reopened.type !== 'open') throw new Error(reopened.detail);
+    const saver = this.#adopt(summary);
+    this.#source = source;
+    if (source === undefined) saver.keep();
+    this.#restoreHistory(withHandover(held, reopened.takeOver));
+    return { run: reopened.run, settings: held.settings };
+  }
+
+  /**
+   * Starts a run from a link or a run file. Only a file is stored right away.
+   * @param address the run's address before a reload
+   */
+  async openShared(given: RunExport, origin: RunOrigin, address?: RunAddress): Promise<OpenedRun> {
+    const summary = this.#summarize(given.spec, origin, true);
+    const saver = this.#adopt({ ...summary, id: address?.id ?? summary.id });
+    if (origin.type === 'file' && !summary.hasRealData) saver.keep();
+    const view = address?.view ?? given.view;
+    const [made, present] = [given.spec.engine, ENGINE_VERSION];
+    const whole = made === present ? undefined : await this.#openWhole(given);
+    if (whole === undefined) this.#resetHistory();
+    // After a reload, the run may be further than its sender got.
+    const head = Math.max(given.head?.at ?? -1, Number(address?.view?.['at'] ?? -1));
+    if (head > (whole?.moment ?? -1)) this.#travel.whole.reaches(head);
+    const { branches } = this.#travel;
+    for (const { at, name } of given.bookmarks ?? []) branches.bookmark(at, name);
+    if (given.actions !== undefined) branches.actions = given.actions;
+    if (made !== present)
+      this.#notify({ type: 'other-engine', made, present, ...(whole && { isWhole: true }) });
+    const run = whole ?? openNewRun(this.#setup(), given.spec, undefined);
+    // Otherwise a paused link would play until the page's seek arrives, and could overshoot on a
+    // slow machine.
+    if (head >= 0 && view['time'] === 'stands') run.paused = true;
+    const verified = whole === undefined ? given : { ...given, head: undefined };
+    return { run, settings: { breakpoints: [], view }, given: verified };
   }
 
   /**
@@ -163,75 +279,12 @@ export class RunManager {
     const opened = stored && (await reopenRun(this.#setup(), stored, undefined));
     if (stored === undefined || opened?.type !== 'open') return undefined;
     const { run, takeOver } = opened;
-    this.#restoreEarlierRun({ ...stored, checkpoint: takeOver?.from, takeOver });
-    this.#annotate(given);
-    this.#notify({
-      type: 'other-engine',
-      made: given.spec.engine,
-      present: ENGINE_VERSION,
-      isWhole: true,
-    });
-    this.#onSharedRun({ ...given, head: undefined });
+    this.#restoreHistory({ ...stored, checkpoint: takeOver?.from, takeOver });
     return run;
   }
 
-  /** Gives the current branch the bookmarks and actions of a shared run. */
-  #annotate({ bookmarks = [], actions }: RunExport): void {
-    const { branches } = this.#travel;
-    for (const { at, name } of bookmarks) branches.bookmark(at, name);
-    if (actions !== undefined) branches.actions = actions;
-  }
-
-  async #openStorage(): Promise<void> {
-    const storage = await this.#environment.openStorage(this.#scope);
-    this.#storage = storage;
-    const onRefused = (detail: string): void => this.#notify({ type: 'no-storage', detail });
-    if (storage.type === 'refused') onRefused(storage.detail);
-    if (storage.type === 'second-tab') this.#notify({ type: 'second-tab' });
-    this.#store = storage.type === 'owned' ? new RunStore(storage.records, onRefused) : undefined;
-  }
-
-  /** Reads the run in the tab's storage, without opening it. */
-  async #readStored(): Promise<StoredResult> {
-    if (this.#isDeferred && this.#store === undefined) await this.#openStorage();
-    const unreadable = (error: unknown) => ({ type: 'broken', detail: String(error) }) as const;
-    return (await this.#store?.load().catch(unreadable)) ?? { type: 'none' };
-  }
-
-  /** Returns whether the stored run has any commands. */
-  async hasStoredWork(): Promise<boolean> {
-    const stored = await this.#readStored();
-    return stored.type === 'run' && stored.run.spec.commands.length > 0;
-  }
-
-  /** Opens the stored run, or a new one if there is none. */
-  async openStored(): Promise<LiveRun> {
-    this.#guarded = false;
-    const stored = await this.#readStored();
-    const wasDeferred = this.#isDeferred;
-    this.#isDeferred = false;
-    if (this.#store === undefined || stored.type === 'none') return this.begin({});
-    if (stored.type === 'run') {
-      await this.#environment.loadCommands();
-      const reopened = await reopenRun(this.#setup(), stored.run, this.#store);
-      if (reopened.type === 'open') {
-        const { run, takeOver } = reopened;
-        this.#restoreEarlierRun(withHandover(stored.run, takeOver));
-        const older = takeOver && {
-          older: takeOver.from === undefined ? ('played-again' as const) : ('goes-on' as const),
-        };
-        if (run.played >= 0 && (!wasDeferred || older !== undefined))
-          this.#notify({ type: 'restored', now: run.playhead, ...older });
-        return run;
-      }
-      this.#notify({ type: 'stored-run-broken', detail: reopened.detail });
-    } else this.#notify({ type: 'stored-run-broken', detail: stored.detail });
-    this.#guarded = true;
-    return this.begin({});
-  }
-
   /** Restores the history of a reopened run. */
-  #restoreEarlierRun({ spec, branches, checkpoint, origin, takeOver }: StoredRun): void {
+  #restoreHistory({ spec, branches, checkpoint, origin, takeOver }: StoredRun): void {
     const from = takeOver?.from;
     const takenOver = from && { spec, from, isPastLost: takeOver?.isPastLost === true };
     this.#travel.begin({ branches, checkpoint, origin, takenOver });
@@ -255,26 +308,26 @@ export class RunManager {
     return true;
   }
 
-  /** Captures the current run for {@link RunManager.bringBack}. */
-  async leave(run: LiveRun): Promise<ReplacedRun> {
-    return { stored: await toStoredRun(run, this.#travel, this.#origin), guarded: this.#guarded };
+  #summarize(spec: RunSpec, origin: RunOrigin, isShared: boolean): RunSummary {
+    return {
+      id: this.#environment.newRunId(),
+      origin,
+      members: spec.options.nodes,
+      changedAt: this.#environment.date(),
+      bytes: 0,
+      hasRealData: hasRealData(spec),
+      isShared,
+      isChanged: false,
+    };
   }
 
-  /** Replaces the current run with an earlier one, at the time it was left. */
-  async bringBack({ stored, guarded }: ReplacedRun): Promise<LiveRun> {
-    this.#guarded = guarded;
-    const store = guarded ? undefined : this.#store;
-    store?.put(stored);
-    const reopened = await reopenRun(this.#setup(), stored, store);
-    if (reopened.type !== 'open') throw new Error(reopened.detail);
-    this.#restoreEarlierRun(withHandover(stored, reopened.takeOver));
-    reopened.run.savePosition();
-    return reopened.run;
-  }
-
-  /** Replaces the current run with a new cluster. */
-  begin(input: RunOptionsInput): LiveRun {
-    return this.startSpec(this.newSpec(input));
+  /** Makes a run's saver the current one, and releases the previous run. */
+  #adopt(summary: RunSummary, loaded?: LoadedRun): RunSaver {
+    const { date, newRunId } = this.#environment;
+    const setup: SaverSetup = { date, newRunId, library: this.#library, notify: this.#notify };
+    this.#saver?.close();
+    this.#source = undefined;
+    return (this.#saver = new RunSaver(setup, summary, loaded));
   }
 
   #newSeed(): number {
@@ -287,22 +340,25 @@ export class RunManager {
     return newRunSpec(seed, options);
   }
 
-  /** Replaces the current run with one that starts at time 0 and runs its commands as scheduled. */
-  startSpec(spec: RunSpec): LiveRun {
+  /** Starts a run at time 0, which is stored once it changes. Its commands run as scheduled. */
+  startUnsaved(spec: RunSpec, origin: RunOrigin): OpenedRun {
+    this.#adopt(this.#summarize(spec, origin, origin.type === 'link'));
     this.#resetHistory();
-    return openNewRun(this.#setup(), spec, this.#guarded ? undefined : this.#store);
+    return { run: openNewRun(this.#setup(), spec, undefined) };
   }
 
-  /** Starts a lesson's cluster, in memory only. This does not affect where later runs are kept. */
-  startLesson(spec: RunSpec): LiveRun {
-    this.#resetHistory();
-    return openNewRun(this.#setup(), spec, undefined);
+  /** Starts a stored run. A file becomes the user's last own run only once it changes. */
+  start(spec: RunSpec, origin: RunOrigin): OpenedRun {
+    const opened = this.startUnsaved(spec, origin);
+    this.#saver?.keep();
+    this.#saver?.use();
+    return opened;
   }
 
-  /** Starts a new cluster that overwrites the stored run, which the user has discarded. */
-  startOver(): LiveRun {
-    this.#guarded = false;
-    return this.begin({});
+  /** Records that the user has changed the current run. */
+  change(): void {
+    this.#saver?.change();
+    this.#source = undefined;
   }
 
   /**
@@ -326,17 +382,21 @@ export class RunManager {
     this.storeOf(run)?.branches(this.#travel.save(run));
   }
 
-  /** Saves pending changes. Call this before updating the page. */
-  async save(): Promise<void> {
-    await this.#store?.save();
+  /** Returns the whole current run. */
+  capture(run: LiveRun): Promise<StoredRun> {
+    return toStoredRun(run, this.#travel, this.#origin);
   }
 
-  /** Deletes all of the site's stored data. The current run must already be closed. */
-  async deleteAll(): Promise<LiveRun> {
-    await this.#environment.deleteStored(this.#scope);
-    await this.#openStorage();
-    this.#guarded = false;
-    return this.begin({});
+  /** Saves pending changes. Call this before updating the page. */
+  async save(run: LiveRun, settings: RunSettings): Promise<void> {
+    const saver = this.#saver;
+    await saver?.save(run, settings, () => this.capture(run));
+    if (this.#library === undefined || saver?.summary.isShared !== true) return;
+    if (saver.isStored) this.#source = undefined;
+    else if (this.#source === undefined) {
+      const shared = await toSharedRun(run, this.#travel);
+      this.#source = runToFile(shared.spec, shared);
+    }
   }
 
   #setup(): OpenSetup {

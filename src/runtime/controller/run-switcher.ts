@@ -1,115 +1,157 @@
-/** Replaces a session's run with a new, earlier or lesson run, and keeps the old one for undo. */
+/** Replaces a session's run with a new, stored or lesson run, and offers the way back. */
 
-import { EarlierRuns } from '#runtime/controller/earlier-runs.ts';
+import { assertDefined } from '#base/assert.ts';
+import { equalBytes } from '#base/bytes.ts';
+import { encodePlain } from '#base/serializable.ts';
+import type { OpenedRun } from '#runtime/controller/run-manager.ts';
 import type { SessionState } from '#runtime/controller/session-state.ts';
+import type { Playback } from '#runtime/playback/playback.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import type { RunSpec } from '#sim/commands/spec.ts';
+import { hasWork, isLasting, type ListedRun, type RunSummary } from '#runtime/run/retention.ts';
+import type { RunSettings, StoredRun } from '#runtime/run/stored-run.ts';
+import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
+import type { BootOptions } from '#protocol/controller.ts';
+import type { PlaybackSpeed } from '#protocol/frame.ts';
+
+/** The number of left runs that the tab remembers. Storage keeps the others. */
+const LEFT_RUNS_MAX = 4;
 
 interface SwitchedSession extends SessionState {
+  readonly playback: Playback;
+  readonly settings: RunSettings;
   turn(act: () => Promise<void>): Promise<void>;
-  install(run: LiveRun): Promise<void>;
+  install(opened: OpenedRun): Promise<void>;
   close(): Promise<void>;
+  save(): Promise<void>;
+  saveBranches(): void;
   resume(run: LiveRun): void;
   moveTo(run: LiveRun, replica: LiveRun, settle: (moved: LiveRun) => void): Promise<LiveRun>;
   leavePast(): LiveRun | undefined;
   endLesson(): void;
 }
 
-/** A run that was saved for undo. */
+/** A run that the tab has left, with everything about it that storage does not keep. */
 interface LeftRun {
-  readonly id: number;
-  /** Whether the user would lose work with it. */
-  readonly touched: boolean;
+  readonly summary: RunSummary;
+  readonly source: string | undefined;
+  /** Whether storage had its last state. */
+  readonly wasStored: boolean;
+  /** The run itself, unless storage will keep it. */
+  readonly held: StoredRun | undefined;
+  readonly given: readonly TimedCommand[];
+  readonly pace: PlaybackSpeed;
+  readonly settings: RunSettings;
 }
+
+const isSame = (a: TimedCommand | undefined, b: TimedCommand | undefined): boolean =>
+  a !== undefined && b !== undefined && equalBytes(encodePlain(a), encodePlain(b));
 
 /** Mutable; owned by the session. */
 export class RunSwitcher {
-  readonly earlier = new EarlierRuns();
   readonly #session: SwitchedSession;
+  #left: readonly LeftRun[] = [];
+  /** Commands that the current run started with, as opposed to those the user entered. */
+  #given: readonly TimedCommand[] = [];
   /**
    * The user's own run, while a lesson's run is shown in its place. `left` is undefined if it had
-   * failed.
+   * failed, or has not been opened yet.
    */
   #setAside: { readonly left: LeftRun | undefined; readonly wasPlaying: boolean } | undefined;
+  /** Set while a placeholder stands in for the user's run, because the tab started with a lesson. */
+  #deferred: BootOptions | undefined;
 
   constructor(session: SwitchedSession) {
     this.#session = session;
   }
 
-  /** Whether replacing the user's own run would replace any work, even if a lesson is open. */
-  get isTouched(): boolean {
-    if (this.#setAside !== undefined) return this.#setAside.left?.touched === true;
-    return this.#session.run !== undefined && this.earlier.isTouched(this.#session.run);
+  /** Whether the current run is a lesson's or a placeholder, which a reload does not return to. */
+  get isAside(): boolean {
+    return this.#setAside !== undefined || this.#deferred !== undefined;
   }
 
-  /**
-   * Replaces the current run and starts playback. The replaced run can be restored.
-   * @param only skips the replacement if this is no longer the current run when the task executes
-   */
-  replace(next: () => Promise<LiveRun> | LiveRun, only?: LiveRun): Promise<void> {
+  /** Opens the tab's first run. Must be called from the queue. */
+  async boot(options: BootOptions): Promise<void> {
+    const { keeper } = this.#session;
+    const { expectsLesson, forgets, fragment, preset } = options;
+    keeper.configure(options);
+    if (expectsLesson !== true || forgets === true || fragment !== '' || preset !== undefined)
+      return this.#install(await keeper.open(options));
+    this.#deferred = options;
+    await this.#install(keeper.startUnsaved(keeper.newSpec({}), { type: 'new' }));
+  }
+
+  /** Opens the user's run if a linked lesson has deferred that. Must be called from the queue. */
+  async openDeferred(): Promise<void> {
+    const options = this.#deferred;
+    if (options === undefined) return;
+    this.#endLesson();
+    this.#deferred = undefined;
+    await this.#install(await this.#session.keeper.open(options, { isQuiet: true }));
+  }
+
+  /** Replaces the current run and starts playback. The replaced run can be restored. */
+  replace(next: () => Promise<OpenedRun> | OpenedRun): Promise<void> {
     return this.#session.turn(async () => {
-      if (only !== undefined && only !== this.#session.run) return;
       const ahead = this.#session.run?.terminals.typedAhead;
       const left = await this.#leaveOwnRun();
       await this.#session.close();
-      const run = await next();
-      this.earlier.began(run.sim.spec().commands, left?.id);
-      await this.#session.install(run);
+      const { run, settings, given } = await next();
+      const breakpoints = left?.settings.breakpoints ?? [];
+      await this.#install({ run, given, settings: { view: {}, ...settings, breakpoints } });
       if (ahead !== undefined) await run.terminals.submit(ahead.terminal, ahead.inputs);
       run.saveCommands();
-      if (left?.touched === true)
-        this.#session.updates.tell({ type: 'replaced', left: left.id, back: false });
+      await this.#replaced(left);
     });
   }
 
   /** Starts a new cluster. During a detour, it replaces only the detour's cluster. */
   startNew(spec: () => RunSpec): Promise<void> {
-    if (this.#session.guide?.endDetour === undefined)
-      return this.replace(() => this.#session.keeper.startSpec(spec()));
+    const { keeper, guide } = this.#session;
+    if (guide?.endDetour === undefined)
+      return this.replace(() => keeper.start(spec(), { type: 'new' }));
     return this.#session.turn(async () => this.#session.resume(await this.openAt(spec(), 0)));
   }
 
-  /** Replaces the current run permanently. */
-  startOver(next: () => Promise<LiveRun> | LiveRun): Promise<void> {
-    return this.#session.turn(async () => {
-      await this.openDeferred();
-      await this.#replaceForGood(next);
-    });
-  }
-
-  /** Opens the stored run if a linked lesson has deferred that. Must be called from the queue. */
-  async openDeferred(): Promise<void> {
-    const { keeper } = this.#session;
-    if (keeper.isDeferred) await this.#replaceForGood(() => keeper.openStored());
-  }
-
-  async #replaceForGood(next: () => Promise<LiveRun> | LiveRun): Promise<void> {
-    this.#session.endLesson();
-    this.#setAside = undefined;
-    this.earlier.clear();
-    await this.#session.close();
-    await this.#session.install(await next());
-  }
-
   /**
-   * Restores a replaced run at the time it was left. Must be called from the queue.
-   * @param keepsCurrent whether to offer a way back to the current run
+   * Replaces the current run with a new cluster, without a way back. Must be called from the queue.
+   * @param between called while no run is open
    */
-  async restoreEarlierRun(id: number, keepsCurrent = true): Promise<void> {
-    const earlier = this.earlier.take(id);
-    if (earlier === undefined) return;
-    this.#session.endLesson();
-    const left = keepsCurrent ? await this.#leave() : undefined;
-    this.#setAside = undefined;
-    await this.#session.close();
+  async discard(between: () => Promise<void>): Promise<void> {
     const { keeper } = this.#session;
-    const run = await (keeper.isDeferred ? keeper.openStored() : keeper.bringBack(earlier.run));
-    this.earlier.markRestored(earlier);
-    await this.#session.install(run);
-    // The page saves a run that it was given in the tab's history entry instead.
-    if (earlier.run.guarded) this.#session.updates.opened({});
-    if (left !== undefined)
-      this.#session.updates.tell({ type: 'replaced', left: left.id, back: true });
+    this.#endLesson();
+    this.#deferred = undefined;
+    await this.#session.close();
+    keeper.saver?.close();
+    await between().finally(() => this.#install(keeper.start(keeper.newSpec({}), { type: 'new' })));
+  }
+
+  /** Forgets a deleted run, or all runs. */
+  forget(id?: string): void {
+    const isForgotten = (left?: LeftRun): boolean => id === undefined || left?.summary.id === id;
+    this.#left = this.#left.filter((left) => !isForgotten(left));
+    if (this.#setAside !== undefined && isForgotten(this.#setAside.left))
+      this.#setAside = { left: undefined, wasPlaying: false };
+  }
+
+  /** Returns the run that Undo restores, unless the user has issued commands in the current one. */
+  async undoTarget(run: LiveRun): Promise<string | undefined> {
+    const { commands } = run.sim.spec();
+    const last = commands.findLastIndex((command) => command.at <= run.playhead);
+    const id = this.#session.keeper.saver?.summary.replaces;
+    if (id === undefined || (last >= 0 && !isSame(commands[last], this.#given[last])))
+      return undefined;
+    return (this.#leftRun(id)?.held ?? (await this.#listed(id))) && id;
+  }
+
+  /** Switches to an earlier run, paused, and offers the way back. Must be called from the queue. */
+  async switchTo(id: string): Promise<void> {
+    const { keeper } = this.#session;
+    if (id === keeper.saver?.summary.id) return;
+    const target = this.#leftRun(id);
+    const left = this.#deferred && !this.#setAside ? undefined : await this.#leave();
+    if (!(await this.#reopen(id, target))) return;
+    keeper.saver?.use();
+    if (left !== undefined) this.#offer(left, true);
   }
 
   /**
@@ -118,53 +160,39 @@ export class RunSwitcher {
    */
   async returnFromLesson(): Promise<void> {
     if (this.#setAside === undefined) return;
+    const { keeper, guide } = this.#session;
     const { left, wasPlaying } = this.#setAside;
-    if (left === undefined) return this.#replaceForGood(() => this.#session.keeper.openStored());
-    const isChanged = this.#session.guide?.hasLearnerCommands === true;
-    // A stored run records whether it was playing.
-    const resumes = wasPlaying && !isChanged && !this.#session.keeper.isDeferred;
-    await this.restoreEarlierRun(left.id, isChanged);
-    if (resumes && this.#session.run !== undefined) this.#session.resume(this.#session.run);
+    const isChanged = guide?.hasLearnerCommands === true;
+    if (isChanged) keeper.change();
+    const lesson = isChanged ? await this.#leave() : undefined;
+    if (this.#deferred !== undefined) await this.openDeferred();
+    else if (left === undefined || !(await this.#reopen(left.summary.id, left))) {
+      this.#endLesson();
+      await this.#install(keeper.startBeside());
+    } else if (wasPlaying && !isChanged && this.#session.run !== undefined)
+      this.#session.resume(this.#session.run);
+    if (lesson !== undefined) this.#offer(lesson, true);
   }
 
   /**
-   * Ends the lesson and replaces the user's own run with the lesson's. Must be called from the
+   * Ends the lesson and continues its run in place of the user's own. Must be called from the
    * queue.
    */
   async keepLessonRun(): Promise<void> {
     const current = this.#session.leavePast();
+    const { keeper, guide } = this.#session;
     if (current === undefined || this.#session.hasFailed) return this.returnFromLesson();
-    const { keeper } = this.#session;
+    if (guide?.hasLearnerCommands === true) keeper.change();
+    const { summary } = assertDefined(keeper.saver, () => 'the lesson has no run');
+    const { breakpoints } = this.#session.settings;
     this.#session.endLesson();
-    const { stored } = await keeper.leave(current);
+    const held = { ...(await keeper.capture(current)), settings: { breakpoints, view: {} } };
     const left = await this.#leaveOwnRun();
-    this.earlier.began(stored.spec.commands, left?.id);
-    await this.#session.close();
-    const run = await keeper.bringBack({ stored, guarded: keeper.isGuarded });
-    await this.#session.install(run);
-    this.#session.resume(run);
-    if (!run.isKept) this.#session.updates.opened({});
-    if (left?.touched === true)
-      this.#session.updates.tell({ type: 'replaced', left: left.id, back: false });
-  }
-
-  /** Saves the current run for undo. Returns undefined if there is none or it has failed. */
-  async #leave(): Promise<LeftRun | undefined> {
-    const run = this.#session.run;
-    if (run === undefined || this.#session.hasFailed) return undefined;
-    const { stored, guarded } = await this.#session.keeper.leave(run);
-    const touched = this.earlier.hasWork(stored);
-    const isLesson = this.#setAside !== undefined;
-    return { id: this.earlier.leave({ stored, guarded: guarded || isLesson }), touched };
-  }
-
-  /** Ends any lesson, and returns the user's own run, saved for undo. */
-  async #leaveOwnRun(): Promise<LeftRun | undefined> {
-    this.#session.endLesson();
-    await this.openDeferred();
-    const aside = this.#setAside;
-    this.#setAside = undefined;
-    return aside === undefined ? this.#leave() : aside.left;
+    const opened = await keeper.openHeld(held, summary);
+    await this.#install(opened, held.spec.commands);
+    keeper.saver?.use();
+    this.#session.resume(opened.run);
+    await this.#replaced(left);
   }
 
   /**
@@ -172,15 +200,18 @@ export class RunSwitcher {
    * the queue.
    */
   async openAt(spec: RunSpec, at: number): Promise<LiveRun> {
-    if (this.#setAside === undefined) {
-      const left = await this.#leave();
-      this.#setAside = { left, wasPlaying: this.#session.isPlaying };
-      this.earlier.began(spec.commands, left?.id);
+    const { keeper, guide, isPlaying: wasPlaying } = this.#session;
+    if (this.#setAside !== undefined) await this.#session.save();
+    else {
+      const left = this.#deferred === undefined ? await this.#leave() : undefined;
+      this.#setAside = { left, wasPlaying };
+      this.#given = spec.commands;
     }
     await this.#session.close();
-    const run = this.#session.keeper.startLesson(spec);
+    const { run } = keeper.startUnsaved(spec, guide?.origin ?? { type: 'lesson' });
+    if (keeper.saver !== undefined) keeper.saver.replaces = this.#setAside.left?.summary.id;
     run.paused = true;
-    await this.#session.install(run);
+    await this.#install({ run }, this.#given);
     const replica = await this.#session.travel.ahead(run, at);
     const moved =
       replica === undefined
@@ -190,5 +221,101 @@ export class RunSwitcher {
           );
     this.#session.travel.whole.arrive(moved);
     return moved;
+  }
+
+  /** @param given by default, all commands of a run that the user has not changed */
+  async #install(opened: OpenedRun, given?: readonly TimedCommand[]): Promise<void> {
+    const isChanged = this.#session.keeper.saver?.summary.isChanged === true;
+    this.#given = given ?? (isChanged ? [] : opened.run.sim.spec().commands);
+    await this.#session.close();
+    await this.#session.install(opened);
+  }
+
+  /** Ends any lesson, whose speed does not outlast it. */
+  #endLesson(): void {
+    const { playback } = this.#session;
+    this.#session.endLesson();
+    if (this.#setAside !== undefined)
+      playback.pace = this.#setAside.left?.pace ?? { type: 'adaptive' };
+    this.#setAside = undefined;
+  }
+
+  #leftRun(id: string): LeftRun | undefined {
+    return [...this.#left, this.#setAside?.left].find((left) => left?.summary.id === id);
+  }
+
+  async #listed(id: string): Promise<ListedRun | undefined> {
+    const runs = await this.#session.keeper.library?.list().catch(() => undefined);
+    return runs?.find((run) => run.id === id);
+  }
+
+  /** Makes an earlier run the current one, paused. If that fails, a notice says why. */
+  async #reopen(id: string, left: LeftRun | undefined): Promise<boolean> {
+    const { keeper, playback, updates } = this.#session;
+    const listed = left?.wasStored === false ? undefined : await this.#listed(id);
+    const opened =
+      listed === undefined
+        ? left?.held && (await keeper.openHeld(left.held, left.summary, left.source))
+        : await keeper.openStored(listed);
+    if (listed === undefined && opened === undefined) updates.tell({ type: 'run-missing' });
+    if (opened === undefined) return false;
+    this.#endLesson();
+    this.#deferred = undefined;
+    this.#left = this.#left.filter((each) => each !== left);
+    if (left !== undefined) playback.pace = left.pace;
+    opened.run.paused = true;
+    await this.#install(opened, left?.given);
+    return true;
+  }
+
+  /** Saves the current run before it is replaced. Returns undefined if it has failed. */
+  async #leave(): Promise<LeftRun | undefined> {
+    const { run, keeper, playback, settings } = this.#session;
+    if (run === undefined || keeper.saver === undefined || this.#session.hasFailed)
+      return undefined;
+    run.savePosition();
+    this.#session.saveBranches();
+    await this.#session.save();
+    const wasStored = await keeper.saver.confirm();
+    const { summary } = keeper.saver;
+    const isKept = wasStored && isLasting({ ...summary, name: '' });
+    const left: LeftRun = {
+      summary,
+      source: keeper.address?.source,
+      wasStored,
+      held: isKept ? undefined : { ...(await keeper.capture(run)), settings },
+      given: this.#given,
+      pace: playback.pace,
+      settings,
+    };
+    const others = this.#left.filter((each) => each.summary.id !== summary.id);
+    this.#left = [...others, left].slice(-LEFT_RUNS_MAX);
+    return left;
+  }
+
+  /** Ends any lesson, and returns the user's own run. */
+  async #leaveOwnRun(): Promise<LeftRun | undefined> {
+    await this.openDeferred();
+    const aside = this.#setAside;
+    this.#endLesson();
+    return aside === undefined ? this.#leave() : aside.left;
+  }
+
+  /** Links the current run to the one that it has replaced. */
+  async #replaced(left: LeftRun | undefined): Promise<void> {
+    const { saver, library } = this.#session.keeper;
+    if (left === undefined || saver === undefined) return;
+    const { id, hasRealData } = left.summary;
+    saver.replaces = id;
+    const name = hasRealData ? ((await this.#listed(id))?.name ?? '') : '';
+    // Real keys do not wait for the next own run, as the last own run otherwise would.
+    if (hasRealData && name === '' && !saver.summary.isShared)
+      await library?.remove(id).catch(() => undefined);
+    if (hasWork({ ...left.summary, name })) this.#offer(left, false, name);
+  }
+
+  #offer({ summary, wasStored }: LeftRun, back: boolean, name = ''): void {
+    const isStored = wasStored && isLasting({ ...summary, name });
+    this.#session.updates.tell({ type: 'replaced', left: summary.id, back, isStored });
   }
 }

@@ -2,11 +2,16 @@
 
 import type { ManualAction } from '#base/manual-action.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
+import type { RunOrigin } from '#protocol/saved-runs.ts';
 
 /** Hooks for driving the run through a lesson (lesson-guide.ts). */
 export interface Guide {
   /** Whether the learner has run commands that are not part of the lesson. */
   readonly hasLearnerCommands: boolean;
+  /** Whether the user's commands are an experiment to store, instead of an attempt at a task. */
+  readonly isExperiment: boolean;
+  /** The origin of the lesson's runs. */
+  readonly origin: RunOrigin;
   /** Called after time has advanced. */
   passed(): Promise<void>;
   /** Called after each step. Returns whether to pause there. */
@@ -21,6 +26,7 @@ export interface Guide {
 
 /** Manual control of a member (`runtime/takeover/takeover.ts`). */
 export interface ManualControl {
+  readonly member: string;
   /** Whether the simulation is waiting for a decision about a message. */
   readonly isAsked: boolean;
   /** Virtual time of the last decision, in µs. */

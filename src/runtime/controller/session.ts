@@ -12,11 +12,8 @@ import type { LiveRun } from '#runtime/run/live-run.ts';
 import { withAction, type ActionSpan } from '#runtime/run/actions.ts';
 import { PageUpdates } from '#runtime/controller/page-updates.ts';
 import { Playback } from '#runtime/playback/playback.ts';
-import {
-  RunManager,
-  type SharedRunEvents,
-  type RunEvents,
-} from '#runtime/controller/run-manager.ts';
+import { RunManager, type OpenedRun, type RunEvents } from '#runtime/controller/run-manager.ts';
+import type { RunSettings } from '#runtime/run/stored-run.ts';
 import { runToFile, type RunExport } from '#runtime/share/export-run.ts';
 import { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import { verifySharedTrace } from '#runtime/share/trace-check.ts';
@@ -25,6 +22,7 @@ import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import type { Guide, ManualControl } from '#runtime/controller/session-hooks.ts';
 import type { TimedCommand } from '#sim/commands/spec.ts';
 import type { BootOptions, Update } from '#protocol/controller.ts';
+import type { ViewOptions } from '#protocol/shared-run.ts';
 
 /** Mutable; one per tab, owned by its controller. */
 export class Session {
@@ -32,7 +30,10 @@ export class Session {
   readonly playback: Playback;
   readonly travel: TimeTravel;
   readonly keeper: RunManager;
-  readonly breakpoints = new Breakpoints(() => this.#run);
+  readonly breakpoints = new Breakpoints(
+    () => this.#run,
+    () => this.change(),
+  );
   readonly updates: PageUpdates;
   readonly runs: RunSwitcher = new RunSwitcher(this);
   readonly loop: PlayLoop;
@@ -42,8 +43,10 @@ export class Session {
   guide: Guide | undefined;
   /** Undefined unless a member is controlled manually. */
   decider: ManualControl | undefined;
-  /** Export data of the run being opened, if it is a shared run. */
-  #given: RunExport | undefined;
+  /** The view that the run was opened with. */
+  #view: ViewOptions = {};
+  /** Whether the page has yet to show the moment of that view. */
+  isOpeningView = false;
   #playing = false;
   #visible = true;
   #failed = false;
@@ -57,8 +60,7 @@ export class Session {
     this.travel = new TimeTravel(environment, (detail) =>
       this.fail(new Error(detail), { fatal: false }),
     );
-    const events: RunEvents & SharedRunEvents = {
-      onSharedRun: (given) => void (this.#given = given),
+    const events: RunEvents = {
       onBranched: (before, at) => this.#branch(before, at),
       onAction: (action) => this.#recordAction(action),
       onMidStep: (run) => this.loop.checkBreakpoints(run),
@@ -74,11 +76,8 @@ export class Session {
     this.keeper = new RunManager(environment, this.travel, events, (notice) =>
       this.updates.tell(notice),
     );
-    this.updates = new PageUpdates(
-      this.travel,
-      this.playback,
-      this.breakpoints,
-      () => this.keeper.storage,
+    this.updates = new PageUpdates(this.travel, this.playback, this.breakpoints, () =>
+      this.runs.isAside ? undefined : this.keeper.address,
     );
   }
 
@@ -116,14 +115,15 @@ export class Session {
     if (options.newcomer === true) this.playback.welcome();
     try {
       await this.turn(async () => {
-        const run = await this.keeper.open(options);
-        await this.install(run);
+        await this.runs.boot(options);
+        const run = this.#run;
         // Run one step so that the first frame shows running members.
-        if (this.isRunning && run.played < 0 && (await run.runNextStep()))
+        if (this.isRunning && run !== undefined && run.played < 0 && (await run.runNextStep()))
           await this.loop.stops(run);
       });
       if (options.expectsLesson === true) this.visible = false;
       else await this.environment.yieldToPage?.();
+      void this.keeper.library?.prune();
     } finally {
       // Schedule even after a failure, since the user may start another run.
       this.loop.schedule();
@@ -131,27 +131,61 @@ export class Session {
   }
 
   /** Makes an opened run the current one. Must be called from the queue. */
-  async install(run: LiveRun): Promise<void> {
+  async install({ run, settings, given, isUnlinked }: OpenedRun): Promise<void> {
     this.handBack();
     this.#run = run;
-    this.updates.begin();
+    this.updates.begin(isUnlinked);
     this.#failed = false;
     this.#playing = !run.paused;
-    const given = this.#given;
-    this.#given = undefined;
-    // Otherwise a paused link would play until the page's seek arrives, and could overshoot on a
-    // slow machine.
-    if (given?.head !== undefined && given.view['time'] === 'stands') {
-      this.halt(run);
-      run.savePosition();
-    }
+    this.#view = settings?.view ?? {};
+    this.isOpeningView = 'at' in this.#view;
     this.loop.reset(run);
     this.travel.whole.arrive(run);
     this.updates.resetView();
+    this.breakpoints.restore(settings?.breakpoints ?? []);
     await this.breakpoints.meet(run);
-    if (given === undefined) return;
-    this.updates.opened(given.view);
-    void this.#verifySharedRun(given, run);
+    run.savePosition();
+    this.saveBranches();
+    if (given !== undefined || Object.keys(this.#view).length > 0) this.updates.opened(this.#view);
+    if (given !== undefined) void this.#verifySharedRun(given, run);
+    else if (run.played < 0) void this.#replayAhead(run);
+  }
+
+  /** Rebuilds the timeline of a stored run that has only been viewed so far. */
+  async #replayAhead(run: LiveRun): Promise<void> {
+    const at = this.travel.whole.recordedHead;
+    if (at <= 0) return;
+    await this.travel.replaySharedRun(run, { at }).catch(() => undefined);
+    await this.turn(() => this.updates.timelineChanged());
+  }
+
+  /** The settings that are stored with the current run. */
+  get settings(): RunSettings {
+    const breakpoints = this.breakpoints.saved;
+    if (this.isOpeningView) return { breakpoints, view: this.#view };
+    const { cells } = this.#view;
+    // A link that hands a member to its recipient keeps doing so.
+    const takes = this.keeper.saver?.summary.isShared ? this.decider?.member : undefined;
+    const shown = takes === undefined ? this.travel.viewedPast : this.shown;
+    const view = {
+      ...(shown && { at: String(shown.moment), time: 'stands' }),
+      ...(cells !== undefined && { cells }),
+      ...(takes !== undefined && { takes }),
+    };
+    return { breakpoints, view };
+  }
+
+  /** Submits the current run's changes to storage. Must be called from the queue. */
+  async save(): Promise<void> {
+    if (this.#run !== undefined) await this.keeper.save(this.#run, this.settings);
+  }
+
+  /** Records that the user has changed the current run, which is therefore stored. */
+  change(): void {
+    this.keeper.change();
+    if (this.runs.isAside) return;
+    this.keeper.saver?.use();
+    this.updates.keepsLink = false;
   }
 
   /** Replays a shared run in the background and reports whether its trace matches the original. */
@@ -217,6 +251,7 @@ export class Session {
   withRun(act: (run: LiveRun) => Promise<void> | void): Promise<void> {
     this.travel.startSeek();
     return this.turn(async () => {
+      this.isOpeningView = false;
       await this.#moveToViewedTime();
       if (this.#run === undefined) return;
       await act(this.#run);
@@ -226,8 +261,8 @@ export class Session {
   }
 
   /**
-   * Moves a rewound run to its head if that is displayed. A viewed time is not saved, so a reload
-   * would otherwise leave the present. Must be called from the queue.
+   * Moves a stored run that was rewound to its head if that is displayed, so that a reload need not
+   * replay it. Must be called from the queue.
    */
   async returnToHead(): Promise<void> {
     const { viewedPast, whole } = this.travel;
@@ -286,6 +321,7 @@ export class Session {
   }
 
   #recordAction(action: ActionSpan): void {
+    if (this.guide?.isExperiment !== false) this.change();
     const { branches } = this.travel;
     const before = branches.actions;
     const after = withAction(before, action);

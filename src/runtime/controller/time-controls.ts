@@ -19,6 +19,7 @@ export function timeControls(session: Session): TimeControls {
         run.savePosition();
       }
       await at(run);
+      session.isOpeningView = false;
       await session.returnToHead();
       if (before !== undefined || travel.viewedPast !== undefined) session.updates.resetView();
     });

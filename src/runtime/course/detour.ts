@@ -40,6 +40,8 @@ export async function startDetour(session: Session, guide: LessonGuide): Promise
   const [{ view }, spec, now] = [guide, run.sim.spec(), Math.floor(shown.playhead)];
   const detour: Guide = {
     hasLearnerCommands: false,
+    isExperiment: true,
+    origin: guide.origin,
     passed: () => Promise.resolve(),
     played: () => Promise.resolve(false),
     moved: () => undefined,

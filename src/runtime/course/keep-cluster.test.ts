@@ -48,7 +48,7 @@ async function playFirstStep(page: Page): Promise<void> {
 async function bringBack(page: Page): Promise<void> {
   const notice = page.notices.at(-1);
   if (notice?.type !== 'replaced') throw new Error(`the last notice is ${notice?.type}`);
-  await page.controller.bringBack(notice.left);
+  await page.controller.openSavedRun(notice.left);
 }
 
 describe('continuing a lesson in the playground', () => {
@@ -96,17 +96,17 @@ describe('continuing a lesson in the playground', () => {
       await page.controller.keepLessonCluster();
       await bringBack(page);
       expect(await keysOf(page)).toEqual(['linked']);
-      expect(await keysOf(await page.reload())).toEqual(['mine']);
+      expect(await keysOf(await page.revisit())).toEqual(['mine']);
     },
   );
 
-  it("stays in memory in a second tab, and leaves the first tab's cluster alone", async () => {
+  it("is stored in a second tab too, and leaves the first tab's cluster alone", async () => {
     const storage = new FakeStorage();
     const first = await withOwnKey(new Page(storage));
-    const second = await withOwnKey(new Page(storage, { owner: false }));
+    const second = await withOwnKey(new Page(storage));
     await playFirstStep(second);
     await second.controller.keepLessonCluster();
-    expect(second.frame).toMatchObject({ playing: true, run: { storage: 'memory' } });
+    expect(second.frame).toMatchObject({ playing: true, run: { storage: 'browser' } });
     expect(await keysOf(second)).toEqual(['taught']);
     await bringBack(second);
     expect(await keysOf(second)).toEqual(['mine']);
@@ -173,20 +173,18 @@ describe('leaving a lesson', () => {
     await playFirstStep(page);
     await leave(page);
     expect(await keysOf(page)).toEqual(['linked']);
-    expect(await keysOf(await page.reload())).toEqual(['mine']);
+    expect(await keysOf(await page.revisit())).toEqual(['mine']);
   });
 
-  it("offers the lesson's cluster if the learner changed it, and has the page save it", async () => {
+  it("offers the lesson's cluster if the learner changed it, and stores it", async () => {
     const page = await withOwnKey(new Page(new FakeStorage()));
     await playFirstStep(page);
     await page.run('play kill etcd-3');
     await leave(page);
     expect(await keysOf(page)).toEqual(['mine']);
-    expect(page.opened).toBeUndefined();
     await bringBack(page);
     expect(page.frame.members[2]?.life).toBe('dead');
-    expect(page.opened).toEqual({});
-    expect(await keysOf(await page.reload())).toEqual(['mine']);
+    expect((await page.reload()).frame.members[2]?.life).toBe('dead');
   });
 
   it.each(
@@ -201,7 +199,6 @@ describe('leaving a lesson', () => {
   )("for %s stores that one, and offers the user's cluster back", async (_, replace) => {
     const page = await withOwnKey(new Page(new FakeStorage()));
     await playFirstStep(page);
-    expect(await page.controller.isTouched()).toBe(true);
     await replace(page);
     expect(page.frame.run).toMatchObject({ seed: 21, storage: 'browser' });
     await bringBack(page);

@@ -24,7 +24,8 @@ import { playedStepOf, type PlayedStep, type LessonPlan } from '#runtime/lessons
 import type { TimedCommand } from '#sim/commands/spec.ts';
 import type { AnimationCommand } from '#protocol/lesson-animation.ts';
 import type { LessonView } from '#protocol/lesson.ts';
-import type { PlaybackSpeed } from '#protocol/frame.ts';
+import { isCourseLesson } from '#protocol/course/outline.ts';
+import type { RunOrigin } from '#protocol/saved-runs.ts';
 
 const isSame = (a: readonly TimedCommand[], b: readonly TimedCommand[]): boolean =>
   JSON.stringify(a) === JSON.stringify(b);
@@ -53,7 +54,6 @@ export abstract class LessonGuide implements Guide {
   #liveTask: LiveTask | undefined;
   #isWatchingGoal = false;
   #isAnew = false;
-  readonly #pace: PlaybackSpeed;
 
   /** @param name the lesson's name in the course, or empty for an imported file */
   constructor(session: Session, name: string, lesson: Lesson, planner: Planner) {
@@ -62,7 +62,6 @@ export abstract class LessonGuide implements Guide {
     this.lesson = lesson;
     this.#planner = planner;
     this.state = enterLessonStep(lesson, 0);
-    this.#pace = session.playback.pace;
   }
 
   get view(): LessonView {
@@ -80,6 +79,15 @@ export abstract class LessonGuide implements Guide {
 
   get hasLearnerCommands(): boolean {
     return this.departedAt !== undefined;
+  }
+
+  get isExperiment(): boolean {
+    return false;
+  }
+
+  get origin(): RunOrigin {
+    const isLesson = this.#name === '' || isCourseLesson(this.#name);
+    return { type: isLesson ? 'lesson' : 'example', title: this.lesson.title };
   }
 
   /** The time from which the run's commands differ from the lesson's, if they do. */
@@ -345,7 +353,7 @@ export abstract class LessonGuide implements Guide {
     this.publish();
   }
 
-  /** Stops guiding the run and restores the previous speed. */
+  /** Stops guiding the run. */
   leave(): void {
     const { playback, updates } = this.session;
     this.session.handBack();
@@ -353,7 +361,6 @@ export abstract class LessonGuide implements Guide {
     playback.tempo = undefined;
     playback.delayMicros = 0;
     playback.inLesson = false;
-    playback.pace = this.#pace;
     updates.lesson = undefined;
     updates.overwrittenSince = undefined;
   }

@@ -25,8 +25,11 @@ export const BARE_TAB: WorkerEnvironment = {
   programs: PROGRAMS,
   shell: () => SHELL,
   loadCommands: () => Promise.resolve(),
-  openStorage: () => Promise.resolve({ type: 'second-tab' }),
-  deleteStored: () => Promise.resolve(),
+  date: () => 0,
+  storageOf: () => {
+    throw new Error('a rehearsal stores nothing');
+  },
+  newRunId: () => 'rehearsal',
   newSeed: () => 1,
 };
 

@@ -39,6 +39,10 @@ export class UnguidedLessonGuide extends LessonGuide {
     return { ...super.view, illustration: { ...illustration, readingMicros: this.#readingMicros } };
   }
 
+  override get isExperiment(): boolean {
+    return this.hasLearnerCommands;
+  }
+
   /** Holds an example's opening frame until its caption has been read, in any of its languages. */
   protected override play(after?: PlayedStep): Promise<void> {
     const { step } = this;

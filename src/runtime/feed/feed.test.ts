@@ -87,7 +87,7 @@ class FeedFixture {
   }
 
   frame(): Frame {
-    const facts = { generation: 1, storage: 'memory', secondTab: false, engine: '1' } as const;
+    const facts = { generation: 1, storage: 'memory', engine: '1' } as const;
     const time = {
       now: this.sim.now,
       rate: 0,

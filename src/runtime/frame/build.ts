@@ -50,7 +50,7 @@ export interface FrameTime {
 }
 
 /** Metadata that is constant for a run. */
-export type RunMetadata = Pick<RunView, 'generation' | 'storage' | 'secondTab' | 'engine'>;
+export type RunMetadata = Pick<RunView, 'generation' | 'storage' | 'engine'>;
 
 /** Creates a name resolver for a simulator's actors. */
 export function actorNamesOf(sim: () => Simulator): ActorNames {

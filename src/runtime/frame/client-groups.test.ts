@@ -6,7 +6,7 @@ import { buildFrame } from '#runtime/frame/build.ts';
 import { LiveRunFixture } from '#runtime/testing/live-run-fixture.ts';
 import { ExternalClients } from '#sim/external-clients/clients.ts';
 
-const FACTS = { generation: 0, engine: '1', storage: 'memory', secondTab: false } as const;
+const FACTS = { generation: 0, engine: '1', storage: 'memory' } as const;
 const TIME = {
   now: 0,
   rate: 1,

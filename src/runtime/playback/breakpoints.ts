@@ -1,10 +1,12 @@
 /**
- * A tab's breakpoints. Conditions are evaluated after each step of the current run, and playback
- * pauses at the first that becomes true. Breakpoints are UI state: they do not affect the run, and
- * they persist when it is replaced.
+ * A run's breakpoints. Conditions are evaluated after each step of the current run, and playback
+ * pauses at the first that becomes true. Breakpoints are UI state: they do not affect the run, but
+ * are stored with it.
  */
 
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
+import type { Predicate } from '#terminal/predicate/predicate.ts';
+import type { RunSettings } from '#runtime/run/stored-run.ts';
 import type { BreakAction } from '#terminal/sim-command.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { Condition } from '#sim/conditions/condition.ts';
@@ -12,7 +14,7 @@ import type { BreakCommandResult } from '#sim/conditions/waits.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import type { AddBreakpointResult, BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
 
-/** Maximum number of breakpoints per tab. */
+/** Maximum number of breakpoints per run. */
 const BREAKPOINTS_MAX = 32;
 /** Maximum length of a condition, in characters. */
 const CONDITION_MAX = 2000;
@@ -31,13 +33,42 @@ interface Breakpoint {
 /** Mutable. Owned by the controller, which serializes calls. */
 export class Breakpoints {
   readonly #present: () => LiveRun | undefined;
+  readonly #onEdit: () => void;
   #all: Breakpoint[] = [];
   #nextId = 1;
   /** Whether the list changed since it was last sent to the UI. */
   #changed = false;
 
-  constructor(present: () => LiveRun | undefined) {
+  constructor(present: () => LiveRun | undefined, onEdit: () => void = () => undefined) {
     this.#present = present;
+    this.#onEdit = onEdit;
+  }
+
+  get saved(): RunSettings['breakpoints'] {
+    return this.#all.map(({ id, text, enabled }) => ({ id, condition: text, enabled }));
+  }
+
+  /** Replaces the list with another run's. Call {@link meet} afterward. */
+  restore(saved: RunSettings['breakpoints']): void {
+    this.#changed ||= this.#all.length > 0;
+    this.#all = saved.flatMap(({ id, condition, enabled }) => {
+      const parsed = parsePredicate(condition, { events: EVENT_KINDS });
+      return parsed.type === 'error'
+        ? []
+        : [this.#create(id, condition, parsed.predicate, enabled)];
+    });
+    this.#nextId = Math.max(0, ...saved.map(({ id }) => id)) + 1;
+  }
+
+  #create(id: number, text: string, predicate: Predicate, enabled: boolean): Breakpoint {
+    const violations = (): readonly string[] => this.#present()?.violations ?? [];
+    const condition = new Condition({ predicate, since: 'last-look', violations });
+    return { id, text, condition, enabled, hits: 0, lastHitAt: undefined, held: undefined };
+  }
+
+  #edited(isEdited: boolean): void {
+    this.#changed ||= isEdited;
+    if (isEdited) this.#onEdit();
   }
 
   /** Returns the list if it changed since the last call. */
@@ -83,22 +114,9 @@ export class Breakpoints {
       ...(members === undefined ? {} : { members }),
     });
     if (parsed.type === 'error') return parsed;
-    const condition = new Condition({
-      predicate: parsed.predicate,
-      since: 'last-look',
-      violations: () => this.#present()?.violations ?? [],
-    });
-    const added: Breakpoint = {
-      id: this.#nextId++,
-      text,
-      condition,
-      enabled: true,
-      hits: 0,
-      lastHitAt: undefined,
-      held: undefined,
-    };
+    const added = this.#create(this.#nextId++, text, parsed.predicate, true);
     this.#all.push(added);
-    this.#changed = true;
+    this.#edited(true);
     if (run !== undefined) added.held = await evaluate(added, run, undefined);
     return { type: 'ok', id: added.id };
   }
@@ -107,7 +125,7 @@ export class Breakpoints {
   remove(id: number): boolean {
     const before = this.#all.length;
     this.#all = this.#all.filter((each) => each.id !== id);
-    this.#changed ||= this.#all.length < before;
+    this.#edited(this.#all.length < before);
     return this.#all.length < before;
   }
 
@@ -115,7 +133,7 @@ export class Breakpoints {
   async enable(id: number, enabled: boolean): Promise<boolean> {
     const found = this.#all.find((each) => each.id === id);
     if (found === undefined) return false;
-    this.#changed ||= found.enabled !== enabled;
+    this.#edited(found.enabled !== enabled);
     found.enabled = enabled;
     const run = this.#present();
     if (enabled && run !== undefined) found.held = await evaluate(found, run, undefined);
@@ -179,7 +197,7 @@ export class Breakpoints {
       case 'delete':
         return this.remove(action.id) ? { text: '', failed: false } : none(action.id);
       case 'delete-all':
-        this.#changed ||= this.#all.length > 0;
+        this.#edited(this.#all.length > 0);
         this.#all = [];
         return { text: '', failed: false };
       case 'enable':

@@ -35,10 +35,11 @@ const oks = (page: Page): number => page.output().match(/^OK$/gm)?.length ?? 0;
 /** Runs a command and captures a snapshot after each storage write. */
 async function momentsOf(page: Page, line: string): Promise<readonly Moment[]> {
   const moments: Moment[] = [];
-  page.storage.onWrite = () =>
+  const { records } = page;
+  records.onWrite = () =>
     moments.push({ storage: page.storage.copy(), now: page.frame.now, oks: oks(page) });
   await page.run(line, 30 * SECOND);
-  page.storage.onWrite = undefined;
+  records.onWrite = undefined;
   return moments;
 }
 

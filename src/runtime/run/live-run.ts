@@ -120,7 +120,8 @@ export class LiveRun {
   readonly overwritten: OverwrittenEntries;
   readonly requests: RequestLog;
   readonly #details: MemberDetails;
-  readonly #store: RunStore | undefined;
+  /** Undefined while the run is not persisted. */
+  store: RunStore | undefined;
   readonly #events: Pick<
     LiveRunSetup,
     'onAssertion' | 'onBranched' | 'onAction' | 'onMidStep' | 'onPlayed' | 'head'
@@ -151,7 +152,7 @@ export class LiveRun {
   constructor(setup: LiveRunSetup) {
     const { spec, resumed } = setup;
     this.host = setup.host;
-    this.#store = setup.store;
+    this.store = setup.store;
     const { onAssertion, onBranched, onAction, onMidStep, onPlayed, head } = setup;
     this.#events = { onAssertion, onBranched, onAction, onMidStep, onPlayed, head };
     this.actorNames = actorNamesOf(() => this.sim);
@@ -261,7 +262,7 @@ export class LiveRun {
 
   /** Whether the run survives a reload. */
   get isKept(): boolean {
-    return this.#store?.works === true;
+    return this.store?.works === true;
   }
 
   /** Member details that are not part of the status. */
@@ -394,7 +395,7 @@ export class LiveRun {
   /** Saves the playback position. Must be called before updating the UI. */
   savePosition(): void {
     this.catchUp();
-    this.#store?.present({
+    this.store?.present({
       now: Math.max(this.sim.now, this.#played),
       played: this.#played,
       paused: this.paused,
@@ -436,7 +437,7 @@ export class LiveRun {
     const left =
       this.#left ??
       (forkAt < this.#events.head() ? commands.slice(0, this.#notedCommands) : undefined);
-    this.#store?.commands(commands, this.#left !== undefined);
+    this.store?.commands(commands, this.#left !== undefined);
     this.#notedCommands = commands.length;
     this.#left = undefined;
     if (left !== undefined) this.#events.onBranched(left, forkAt);

@@ -20,7 +20,7 @@ async function storedCluster(doublings: number): Promise<FakeStorage> {
   return page.storage;
 }
 
-/** Writes a key, rewinds to before it, writes another on a new branch, and replaces the run. */
+/** Writes a key, rewinds to before it, writes another on a new branch, and undoes that. */
 async function playSession(storage: FakeStorage): Promise<void> {
   const page = await new Page(storage).boot();
   const start = page.frame.now;
@@ -36,7 +36,9 @@ async function playSession(storage: FakeStorage): Promise<void> {
   void page.controller.seek(start).then(() => (hasArrived = true));
   await page.until(() => hasArrived, SECOND);
   await put('new-branch');
-  await page.controller.newRun({ seed: 8, nodes: 1 });
+  let isUndone = false;
+  void page.controller.undo().then(() => (isUndone = true));
+  await page.until(() => isUndone, SECOND);
   await page.controller.step('state');
   storage.flush();
   page.tab.close();

@@ -19,8 +19,8 @@ const checkpoint = {
   ],
 };
 
-const refused = (detail: string): never => {
-  throw new Error(detail);
+const refused = (error: unknown): never => {
+  throw error;
 };
 
 async function stored(): Promise<{ readonly storage: FakeStorage; readonly store: RunStore }> {

@@ -10,6 +10,7 @@
  * - `checkpoint`: the latest checkpoint
  * - `standing`: a checkpoint at the paused position
  * - `branches`, `origin`, `engine`: only when needed
+ * - `settings`: the breakpoints and the viewed moment
  * - `packed-NAME`, `pack-N`: in format 3, a large checkpoint (packed-checkpoints.ts)
  * - `turn-N`: the order of writes (write-chain.ts)
  *
@@ -24,11 +25,10 @@
 import { assert } from '#base/assert.ts';
 import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
-import { describeError } from '#base/error-message.ts';
 import { asSerializable, decodeAs, decodePlain, encodePlain } from '#base/serializable.ts';
 import { THRESHOLDS } from '#base/thresholds.ts';
 import { branchesFrom, type BranchState } from '#runtime/run/branches.ts';
-import type { RecordStorage } from '#runtime/workers/environment.ts';
+import type { RecordChanges, RecordStorage } from '#runtime/workers/environment.ts';
 import { sealCheckpoint, unsealCheckpoint } from '#runtime/run/checksummed.ts';
 import type {
   StoredPosition,
@@ -36,6 +36,7 @@ import type {
   StoredResult,
   StoredRun,
   EngineHandover,
+  RunSettings,
 } from '#runtime/run/stored-run.ts';
 import { PackedCheckpoints } from '#runtime/run/packed-checkpoints.ts';
 import { checkpointSize } from '#sim/simulator/checkpoint.ts';
@@ -68,19 +69,36 @@ export class RunStore {
   /** Time of the last step in `checkpoint`, and in `present`. */
   #checkpointAt = -1;
   #played = -1;
+  /** The size of each stored record. */
+  readonly #sizes = new Map<string, number>();
+  #bytes = 0;
 
   /**
    * @param onRefused called when the browser rejects a write. The stored run stays as it was before
    * that write.
    */
-  constructor(records: RecordStorage, onRefused: (detail: string) => void) {
+  constructor(records: RecordStorage, onRefused: (error: unknown) => void) {
     this.#records = records;
-    this.#writes = new WriteChain(records, (error) => onRefused(describeError(error)));
+    this.#writes = new WriteChain(records, onRefused);
   }
 
   /** Whether storage still works, so that the run survives a reload. */
   get works(): boolean {
     return !this.#writes.isBroken;
+  }
+
+  /** The size of the stored run as of the last save. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  #measure(changes: RecordChanges): void {
+    for (const [name, record] of changes) {
+      const size = record?.length ?? 0;
+      this.#bytes += size - (this.#sizes.get(name) ?? 0);
+      if (size === 0) this.#sizes.delete(name);
+      else this.#sizes.set(name, size);
+    }
   }
 
   /**
@@ -89,6 +107,7 @@ export class RunStore {
    */
   async load(): Promise<StoredResult> {
     const records = await this.#records.read();
+    this.#measure(records);
     this.#packed = new PackedCheckpoints(records.keys());
     try {
       if (records.size > 0) {
@@ -106,7 +125,7 @@ export class RunStore {
       if (run === undefined) return { type: 'none' };
       this.put(run);
       await this.save();
-      await this.#writes.settled();
+      await this.settled();
       if (this.works) await this.#records.removeLegacyFiles();
       return { type: 'run', run };
     } catch (error) {
@@ -118,7 +137,7 @@ export class RunStore {
 
   /** Replaces the stored run with a new one. */
   begin(spec: RunSpec): void {
-    for (const name of ['branches', 'origin', 'engine', 'commands-0'])
+    for (const name of ['branches', 'origin', 'engine', 'settings', 'commands-0'])
       this.#changes.set(name, undefined);
     for (const name of ['checkpoint', 'standing']) this.#delete(name);
     this.#checkpointAt = -1;
@@ -154,6 +173,10 @@ export class RunStore {
 
   branches(state: BranchState): void {
     this.#changes.set('branches', encodePlain(state));
+  }
+
+  settings(settings: RunSettings): void {
+    this.#changes.set('settings', encodePlain(asSerializable(settings)));
   }
 
   /** Stores a checkpoint at the paused position. It is dropped when the commands branch. */
@@ -201,7 +224,13 @@ export class RunStore {
     if (this.#changes.size === 0) return;
     const changes = this.#changes;
     this.#changes = new Map();
+    this.#measure(changes);
     await this.#writes.write(changes);
+  }
+
+  /** Resolves when all writes so far have ended. */
+  settled(): Promise<void> {
+    return this.#writes.settled();
   }
 
   #encodeCommands(): void {
@@ -273,6 +302,8 @@ function readRecords(records: ReadonlyMap<string, Bytes>, packed: PackedCheckpoi
       ? branchesFrom(decodePlain(read('branches')), spec)
       : undefined,
     takeOver,
+    // Written by RunStore.settings.
+    ...(records.has('settings') && { settings: decodeAs<RunSettings>(read('settings')) }),
   };
 }
 

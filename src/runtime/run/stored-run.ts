@@ -1,9 +1,11 @@
-/** A run as loaded from a tab's storage, independent of the storage format. */
+/** A run as loaded from storage, independent of the storage format. */
 
 import type { Serializable } from '#base/serializable.ts';
 import type { BranchState } from '#runtime/run/branches.ts';
 import type { Checkpoint } from '#sim/simulator/checkpoint.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
+import type { BreakpointView } from '#protocol/breakpoint.ts';
+import type { ViewOptions } from '#protocol/shared-run.ts';
 
 /** The playback position, in virtual µs. */
 export interface StoredPosition {
@@ -39,6 +41,13 @@ export interface EngineHandover {
   readonly isPastLost: boolean;
 }
 
+/** The user's settings for a run. They do not affect its trace. */
+export interface RunSettings {
+  readonly breakpoints: readonly Pick<BreakpointView, 'id' | 'condition' | 'enabled'>[];
+  /** The view to return to, as in a link. Empty if the run's own position is displayed. */
+  readonly view: ViewOptions;
+}
+
 export interface StoredRun {
   /** Its `engine` is the version that started the run. */
   readonly spec: RunSpec;
@@ -59,6 +68,7 @@ export interface StoredRun {
   readonly branches: BranchState | undefined;
   /** Undefined if only one engine version has played the run. */
   readonly takeOver: EngineHandover | undefined;
+  readonly settings?: RunSettings | undefined;
 }
 
 /**

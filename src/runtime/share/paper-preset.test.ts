@@ -31,7 +31,7 @@ it('opens a link to the preset without replacing the stored run', async () => {
   expect(linked.frame.run).toMatchObject({ preset: 'paper', nodes: 5, storage: 'memory' });
   await linked.run('play script');
   expect(linked.output()).toMatch(/^play new .* --paper --compatibility-level=\d+$/m);
-  expect((await linked.reload()).frame.run.preset).toBeUndefined();
+  expect((await linked.revisit()).frame.run.preset).toBeUndefined();
 });
 
 it.each([

@@ -22,7 +22,7 @@ import type { TakeoverView, VerdictView } from '#protocol/takeover.ts';
 /** Mutable. One per takeover, owned by the session. */
 export class Takeover implements ManualControl {
   readonly #session: Session;
-  readonly #member: string;
+  readonly member: string;
   #run: LiveRun;
   /** Event IDs of the messages already decided. */
   readonly #answered = new Set<number>();
@@ -33,7 +33,7 @@ export class Takeover implements ManualControl {
 
   private constructor(session: Session, run: LiveRun, member: string) {
     this.#session = session;
-    this.#member = member;
+    this.member = member;
     this.#run = run;
   }
 
@@ -49,7 +49,7 @@ export class Takeover implements ManualControl {
 
   get view(): TakeoverView {
     const asked = this.#question && decisionPromptOf(this.#question, this.#run.actorNames);
-    return { member: this.#member, asked, answers: this.#answers, last: this.#last };
+    return { member: this.member, asked, answers: this.#answers, last: this.#last };
   }
 
   get isAsked(): boolean {
@@ -69,7 +69,7 @@ export class Takeover implements ManualControl {
    * @returns whether the step must wait
    */
   readonly #shouldWait = async (run: LiveRun): Promise<boolean> => {
-    const actor = run.sim.core.slots.find(({ name }) => name === this.#member)?.actor ?? 0;
+    const actor = run.sim.core.slots.find(({ name }) => name === this.member)?.actor ?? 0;
     const isAnswered = (event: number): boolean => this.#answered.has(event);
     if (!mayHavePendingDecision(run.sim, actor, isAnswered)) return false;
     const { programs } = run.sim.core;

@@ -1,14 +1,21 @@
 /** An in-memory page for tests: a tab, its controller, and all updates received from it. */
 
+import { assertDefined } from '#base/assert.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { createController } from '#runtime/controller.ts';
 import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import { keysOf, type TextKey } from '#runtime/testing/stored-keys.ts';
-import { TestTab, type FakeStorage, type TabOptions } from '#runtime/testing/test-tab.ts';
+import {
+  TestTab,
+  type FakeRecords,
+  type FakeStorage,
+  type TabOptions,
+} from '#runtime/testing/test-tab.ts';
 import { traceHashAt } from '#runtime/share/trace-check.ts';
 import type { SimController, Notice, TerminalEvent, Update } from '#protocol/controller.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { LessonView } from '#protocol/lesson.ts';
+import type { RunAddress } from '#protocol/saved-runs.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import type { Frame } from '#protocol/frame.ts';
 
@@ -24,6 +31,7 @@ export class Page {
   branches: Update['branches'];
   bookmarks: Update['bookmarks'];
   opened: Update['opened'];
+  address: RunAddress | undefined;
   lesson: LessonView | undefined;
   takeover: TakeoverView | undefined;
   frames = 0;
@@ -35,8 +43,10 @@ export class Page {
     this.controller = createController(this.tab.environment);
   }
 
-  async boot(fragment = '', preset?: 'paper'): Promise<this> {
-    await this.controller.boot({ fragment, scope: '', preset }, (update) => {
+  async boot(fragment = '', preset?: 'paper', address?: RunAddress): Promise<this> {
+    this.address = address;
+    await this.controller.boot({ fragment, scope: '', preset, address }, (update) => {
+      this.address = update.address ?? this.address;
       this.frames++;
       this.#frame = update.frame;
       this.notices.push(...update.notices);
@@ -57,6 +67,11 @@ export class Page {
   get frame(): Frame {
     if (this.#frame === undefined) throw new Error('no frame yet');
     return this.#frame;
+  }
+
+  /** The stored records of the page's run. */
+  get records(): FakeRecords {
+    return assertDefined(this.storage.runs.get(this.address?.id ?? ''), () => 'it is not stored');
   }
 
   get leader(): string | undefined {
@@ -108,6 +123,12 @@ export class Page {
 
   /** Simulates a reload and returns the new page. */
   async reload(): Promise<Page> {
+    this.tab.close();
+    return new Page(this.storage).boot('', undefined, this.address);
+  }
+
+  /** Closes the tab, and returns a new one at the plain address. */
+  async revisit(): Promise<Page> {
     this.tab.close();
     return new Page(this.storage).boot();
   }

@@ -7,7 +7,7 @@ import type {
   WorkerEnvironment,
   RecordChanges,
   RecordStorage,
-  OpenStorageResult,
+  RunStorage,
 } from '#runtime/workers/environment.ts';
 import type { WorkerPort } from '#runtime/workers/node-client.ts';
 import { decodeRequest, encodeReply } from '#runtime/workers/node-message.ts';
@@ -15,10 +15,11 @@ import { NodeRuntime } from '#runtime/workers/node-runtime.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
+import { FIRST_RUN } from '#protocol/saved-runs.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
-/** Fake browser storage. Outlives a test's tabs. */
-export class FakeStorage implements RecordStorage {
+/** One fake database. */
+export class FakeRecords implements RecordStorage {
   records: Map<string, Bytes>;
   /** Files in storage format 1, from the first release. */
   firstForm: Map<string, Bytes>;
@@ -30,6 +31,8 @@ export class FakeStorage implements RecordStorage {
   refusedWrite: number | undefined;
   /** How many later writes queue up behind that write before it is refused. */
   queuedBehindRefusal = 0;
+  /** Set to refuse every write with this error. */
+  refusal: Error | undefined;
   readonly #queue: (() => void)[] = [];
 
   constructor(
@@ -40,11 +43,6 @@ export class FakeStorage implements RecordStorage {
     this.firstForm = new Map(firstForm);
   }
 
-  /** Returns the storage that a new tab would see if this one closed now. */
-  copy(): FakeStorage {
-    return new FakeStorage(this.records, this.firstForm);
-  }
-
   async read(): Promise<ReadonlyMap<string, Bytes>> {
     return new Map(this.records);
   }
@@ -53,6 +51,7 @@ export class FakeStorage implements RecordStorage {
     const isRefused = this.writes++ === this.refusedWrite;
     return new Promise((resolve, reject) => {
       this.#queue.push(() => {
+        if (this.refusal !== undefined) return reject(this.refusal);
         if (isRefused) return reject(new Error('no room'));
         if (newRecord !== undefined && this.records.has(newRecord))
           return reject(new Error(`${newRecord} already exists`));
@@ -81,6 +80,55 @@ export class FakeStorage implements RecordStorage {
   async removeLegacyFiles(): Promise<void> {
     this.firstForm = new Map();
     this.onWrite?.();
+  }
+}
+
+/** Fake browser storage, which outlives a test's tabs. Its own records are the first run's. */
+export class FakeStorage extends FakeRecords {
+  list = new FakeRecords();
+  readonly runs = new Map<string, FakeRecords>([[FIRST_RUN, this]]);
+  /** The tab that has each run. */
+  readonly locks = new Map<string, TestTab>();
+  /** Serves as the date, and for the IDs of runs. */
+  counter = 0;
+
+  /** Returns the storage that a new tab would see if all tabs closed now. */
+  copy(): FakeStorage {
+    const copy = new FakeStorage(this.records, this.firstForm);
+    copy.list = new FakeRecords(this.list.records);
+    copy.counter = this.counter;
+    for (const [id, run] of this.runs)
+      if (id !== FIRST_RUN) copy.runs.set(id, new FakeRecords(run.records));
+    return copy;
+  }
+
+  /** @param refuses the error that the browser reports instead of opening anything */
+  accessFor(tab: TestTab, refuses: string | undefined): RunStorage {
+    const refuse = refuses === undefined ? undefined : () => Promise.reject(new Error(refuses));
+    const openRun: RunStorage['openRun'] = async (id) => {
+      if (this.locks.has(id)) return undefined;
+      const run = this.runs.get(id) ?? new FakeRecords();
+      this.runs.set(id, run);
+      this.locks.set(id, tab);
+      const close = (): void => void this.locks.delete(id);
+      return {
+        read: () => run.read(),
+        write: (changes, newRecord) => run.write(changes, newRecord),
+        readLegacyFiles: () => run.readLegacyFiles(),
+        removeLegacyFiles: () => run.removeLegacyFiles(),
+        close,
+        remove: async () => {
+          run.records.clear();
+          run.firstForm.clear();
+          close();
+        },
+      };
+    };
+    return {
+      openList: refuse ?? (async () => this.list),
+      openRun: refuse ?? openRun,
+      isOpen: async (id) => this.locks.has(id),
+    };
   }
 }
 
@@ -141,8 +189,6 @@ interface Timer {
 const WATCHDOG_MILLIS = 1000;
 
 export interface TabOptions {
-  /** Whether the tab gets the lock. */
-  readonly owner?: boolean;
   /** Error that the browser reports instead of opening storage. */
   readonly refuses?: string;
   /** How far the clock advances on each read. At the fastest speed, nothing else advances it. */
@@ -153,11 +199,13 @@ export interface TabOptions {
 export class TestTab {
   readonly environment: WorkerEnvironment;
   readonly workers: ThreadWorker[] = [];
+  readonly #storage: FakeStorage;
   readonly #timers: Timer[] = [];
   #wall = 0;
   #closed = false;
 
-  constructor(storage: FakeStorage, { owner = true, refuses, readingMicros = 0 }: TabOptions = {}) {
+  constructor(storage: FakeStorage, { refuses, readingMicros = 0 }: TabOptions = {}) {
+    this.#storage = storage;
     this.environment = {
       now: () => (this.#wall += readingMicros),
       after: (millis, run) => {
@@ -175,14 +223,9 @@ export class TestTab {
       shell: () => SHELL,
       loadCommands: () => Promise.resolve(),
       memberKind: ETCD_KIND,
-      openStorage: async (): Promise<OpenStorageResult> => {
-        if (refuses !== undefined) return { type: 'refused', detail: refuses };
-        return owner ? { type: 'owned', records: storage } : { type: 'second-tab' };
-      },
-      deleteStored: async () => {
-        storage.records.clear();
-        storage.firstForm.clear();
-      },
+      date: () => ++storage.counter,
+      storageOf: () => storage.accessFor(this, refuses),
+      newRunId: () => String(++storage.counter),
       newSeed: () => 7,
     };
   }
@@ -225,6 +268,7 @@ export class TestTab {
   /** Closes the tab abruptly. */
   close(): void {
     this.#closed = true;
+    for (const [id, tab] of this.#storage.locks) if (tab === this) this.#storage.locks.delete(id);
     for (const worker of this.workers) worker.terminate();
   }
 }

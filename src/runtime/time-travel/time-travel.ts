@@ -209,7 +209,10 @@ export class TimeTravel {
    * Replays a shared run to its head in the background, so that its full timeline is available.
    * @returns the trace hash at the head, or undefined if the run was replaced or is too large
    */
-  async replaySharedRun(run: LiveRun, head: RunHead): Promise<string | undefined> {
+  async replaySharedRun(
+    run: LiveRun,
+    head: Pick<RunHead, 'at'> & Partial<RunHead>,
+  ): Promise<string | undefined> {
     const { past, branches } = this;
     this.#unseenPast = past;
     const whole = await replayTo(

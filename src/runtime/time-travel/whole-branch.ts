@@ -87,7 +87,7 @@ export class WholeBranch {
   }
 
   /** Records the timeline and trace hash of a shared run that was replayed to its head. */
-  learn(whole: LiveRun, trace: string): void {
+  learn(whole: LiveRun, trace: string | undefined): void {
     if (this.#recorded !== undefined)
       this.#recorded = { ...this.#recorded, timeline: whole.timeline.items, trace };
   }

@@ -11,7 +11,7 @@ import type { Bytes } from '#base/bytes.ts';
 /** Records to write, or to delete if undefined. */
 export type RecordChanges = ReadonlyMap<string, Bytes | undefined>;
 
-/** A tab's persistent storage of named byte records. */
+/** Persistent storage of named byte records. */
 export interface RecordStorage {
   /** Returns all records by name. */
   read(): Promise<ReadonlyMap<string, Bytes>>;
@@ -29,13 +29,23 @@ export interface RecordStorage {
   removeLegacyFiles(): Promise<void>;
 }
 
-/** Result of opening this tab's storage. */
-export type OpenStorageResult =
-  | { readonly type: 'owned'; readonly records: RecordStorage }
-  /** Another tab owns the storage. */
-  | { readonly type: 'second-tab' }
-  /** The browser denied access. `detail` is its error message. */
-  | { readonly type: 'refused'; readonly detail: string };
+/** A run's records, which one tab uses at a time. */
+export interface LockedRecords extends RecordStorage {
+  /** Lets other tabs open the run. Writes that were submitted still complete. */
+  close(): void;
+  /** Deletes the records and closes them. */
+  remove(): Promise<void>;
+}
+
+/** The stored runs of one scope. Each method rejects if the browser denies access. */
+export interface RunStorage {
+  /** Opens the records that describe the runs. All tabs share them. */
+  openList(): Promise<RecordStorage>;
+  /** Resolves to undefined if another tab has the run. */
+  openRun(id: string): Promise<LockedRecords | undefined>;
+  /** Returns whether any tab has the run, including this one. */
+  isOpen(id: string): Promise<boolean>;
+}
 
 export interface WorkerEnvironment extends MembersSetup {
   /**
@@ -48,10 +58,10 @@ export interface WorkerEnvironment extends MembersSetup {
   readonly shell: () => Shell;
   /** Loads the programs and the shell, which are not needed until the user acts. */
   readonly loadCommands: () => Promise<void>;
-  /** Opens the storage for a scope. */
-  readonly openStorage: (scope: string) => Promise<OpenStorageResult>;
-  /** Deletes everything that the site has stored in the browser. */
-  readonly deleteStored: (scope: string) => Promise<void>;
+  /** Returns the time in ms since 1970. */
+  readonly date: () => number;
+  readonly storageOf: (scope: string) => RunStorage;
+  readonly newRunId: () => string;
   /** Returns a seed for a new cluster that does not specify one. */
   readonly newSeed: () => number;
 }

@@ -7,7 +7,6 @@ import { DEFAULT_HOST_PORT } from '#base/text/host-ports.ts';
 import type { ExternalControls } from '#protocol/controller.ts';
 import { ATTACH_PATH, type AttachResponse, type AttachQuery } from '#protocol/remote.ts';
 import { showLanguage } from '#web/store/shown-language.ts';
-import { runFragment } from '#web/store/navigation/route.ts';
 import { createPlayground, type Playground } from '#web/store/playground.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { awaitsLinkedLesson, hasLesson } from '#web/store/actions/lesson-actions.ts';
@@ -25,7 +24,7 @@ import {
 } from '#runtime/browser/jobs/start-jobs.ts';
 import { openController } from '#runtime/browser/open-controller.ts';
 import { markOwnerPage } from '#runtime/browser/owner-page.ts';
-import { isUnusedScope } from '#runtime/browser/storage-name.ts';
+import { folderOf, isUnusedScope } from '#runtime/browser/storage-name.ts';
 import { startFromCopy } from '#web/app/cluster-copy.ts';
 import { engine } from '#web/app/engine.ts';
 import { PREFERS_DARK, syncDocument } from '#web/app/sync-document.ts';
@@ -33,7 +32,7 @@ import { syncAddress } from '#web/app/sync-address.ts';
 import { clientPortOf, findBadParameter } from '#web/app/link-parameters.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
 import { onUpdateStatus } from '#web/app/offline-copy.ts';
-import { persistRunInTab, loadTabRun } from '#web/app/tab-run.ts';
+import { addressedRun } from '#web/app/run-address.ts';
 import { deleteSiteData } from '#web/app/site-data.ts';
 import { copyText } from '#web/app/copy-text.ts';
 import { takeFixedSeed } from '#web/shared/fixed-seed.ts';
@@ -142,6 +141,18 @@ function fallBackToOwnCluster({ store, actions }: Playground): void {
   });
 }
 
+/** Marks the page as the owner of each stored run that it shows. */
+function markOwnerOfRuns({ store }: Playground, scope: string, ended: AbortSignal): void {
+  let shown = new AbortController();
+  ended.addEventListener('abort', () => shown.abort());
+  store.subscribe(({ address }, before) => {
+    if (address === undefined || address.id === before.address?.id) return;
+    shown.abort();
+    shown = new AbortController();
+    void markOwnerPage(folderOf(scope, address.id), shown.signal);
+  });
+}
+
 /** Opens a linked position. Its code loads behind the status of an opening lesson. */
 function showPosition(playground: Playground, value: string): void {
   const { store, actions } = playground;
@@ -212,25 +223,25 @@ export function showPlayground(place: HTMLElement): void {
     );
   });
   onEngineLost = playground.actions.fail;
-  const linked = runFragment(location.hash).slice(1);
-  const fragment = embedded ? linked : (loadTabRun() ?? linked);
+  const { fragment, address } = addressedRun();
   const expectsLesson =
     parameters.has('lesson') || (parameters.has('lecture') && !parameters.has('page'));
-  if (!embedded) {
-    persistRunInTab(playground, signal);
-    const ownsStorage = ({ frame }: PlaygroundState): boolean =>
-      expectsLesson ? frame?.run.storage === 'browser' : frame?.run.secondTab === false;
-    playground.store.subscribe((state, before) => {
-      if (ownsStorage(state) && !ownsStorage(before)) void markOwnerPage(scope);
-    });
-  }
+  markOwnerOfRuns(playground, scope, signal);
   startFromCopy(playground);
-  const isBare = fragment === '' && !expectsLesson && !parameters.has('page');
+  const isBare = fragment === '' && !address && !expectsLesson && !parameters.has('page');
   const position = isBare ? parameters.get('position') : null;
-  // A position starts from the preset's cluster, which leaves the saved run untouched.
+  // A position starts from the preset's cluster, which is not stored.
   const preset = parameters.get('preset') === 'paper' || position !== null ? 'paper' : undefined;
   const firstSeed = takeFixedSeed();
-  playground.actions.open({ fragment, scope, forgets: embedded, expectsLesson, preset, firstSeed });
+  playground.actions.open({
+    fragment,
+    address,
+    scope,
+    forgets: embedded,
+    expectsLesson,
+    preset,
+    firstSeed,
+  });
   if (position !== null) showPosition(playground, position);
   if (isBare && preset === undefined)
     void isUnusedScope(scope).then((expectsNewCluster) =>

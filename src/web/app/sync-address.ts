@@ -17,7 +17,7 @@ import {
 import type { Playground } from '#web/store/playground.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { numberParameter } from '#web/app/link-parameters.ts';
-import { loadTabRun } from '#web/app/tab-run.ts';
+import { keepRunAddress } from '#web/app/run-address.ts';
 
 const currentParameters = (): URLSearchParams => new URLSearchParams(location.search);
 const linkedLesson = (): string => currentParameters().get('lesson') ?? '';
@@ -111,7 +111,7 @@ export function syncAddress(
   const saved = currentEntry();
   /** Marks this playground's history entries, whose fragments may differ. */
   const owner = saved['owner'] ?? `${performance.timeOrigin}+${performance.now()}`;
-  /** The link that the run came from. Only the playground's own address includes it. */
+  /** The link that the run came from, until the run changes. Only the playground's own address includes it. */
   let fragment =
     typeof saved['fragment'] === 'string' ? saved['fragment'] : runFragment(location.hash);
   let isFollowing = false;
@@ -119,6 +119,20 @@ export function syncAddress(
   let isLeaving = false;
   const markEntry = (address?: string): void =>
     history.replaceState({ ...currentEntry(), owner, fragment }, '', address);
+  const writeRunAddress = keepRunAddress(
+    playground,
+    signal,
+    () => currentEntry()['owner'] === owner,
+  );
+  /** Drops a link that no longer opens the run, so that following it again shows the sender's. */
+  const dropOutdatedLink = (): void => {
+    const { address } = playground.store.getState();
+    if (fragment === '' || address === undefined || `#${address.source}` === fragment) return;
+    const hash = location.hash === fragment ? '' : location.hash;
+    fragment = '';
+    if (currentEntry()['owner'] === owner)
+      markEntry(`${location.pathname}${location.search}${hash}`);
+  };
   const write = (state: PlaygroundState, isNewEntry: boolean): void => {
     const [{ route }, lesson] = [state, lessonOf(state)];
     if (lesson !== undefined) fragment = ''; // a lesson has its own run
@@ -133,7 +147,8 @@ export function syncAddress(
     if (!isNewEntry) return markEntry(address);
     // An iframe shares its host's history.
     if (currentParameters().has('embed')) markEntry(address);
-    else history.pushState({ run: loadTabRun(), owner, fragment }, '', address);
+    else history.pushState({ address: currentEntry()['address'], owner, fragment }, '', address);
+    writeRunAddress();
     window.scrollTo(0, 0);
   };
   const writeRoute = (state: PlaygroundState, before: PlaygroundState): void => {
@@ -158,6 +173,7 @@ export function syncAddress(
   followAddress(playground);
   playground.store.subscribe((state, before) => {
     if (isFollowing || signal.aborted) return;
+    if (state.address !== before.address) dropOutdatedLink();
     if (state.route !== before.route) writeRoute(state, before);
     else if (lessonOf(state) !== lessonOf(before)) writeLesson(state, before);
   });
@@ -168,6 +184,8 @@ export function syncAddress(
     if (entryOwner !== undefined && entryOwner !== owner) return onOtherRun();
     if (typeof entryFragment === 'string') fragment = entryFragment;
     markEntry();
+    dropOutdatedLink();
+    writeRunAddress();
     isFollowing = true;
     followAddress(playground, isLeaving);
     isFollowing = false;

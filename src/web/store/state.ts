@@ -16,6 +16,7 @@ import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
 import type { BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
 import type { Frame } from '#protocol/frame.ts';
 import type { LessonView } from '#protocol/lesson.ts';
+import type { RunAddress } from '#protocol/saved-runs.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
@@ -207,11 +208,8 @@ export interface PlaygroundState {
   /** The breakpoint that paused the run. Cleared when playback resumes. */
   readonly stopped: BreakpointHit | undefined;
   readonly notices: readonly NoticeState[];
-  /**
-   * Whether this run or a predecessor came from a link or file, and so is not the run stored in the
-   * browser.
-   */
-  readonly given: boolean;
+  /** The run that a reload returns to. Undefined in an embed, and until the user's run opens. */
+  readonly address: RunAddress | undefined;
   /** Branch being compared with the current one in the comparison dialog. */
   readonly compared: number | undefined;
   /** A file or link that failed to open. */
@@ -296,7 +294,6 @@ export interface PlaygroundState {
     | 'snapshot'
     | 'help'
     | 'new'
-    | 'preset'
     | 'members'
     | 'branches'
     | 'compare'
@@ -348,7 +345,7 @@ export function initialPlaygroundState(
     breakpoints: [],
     stopped: undefined,
     notices: [],
-    given: false,
+    address: undefined,
     compared: undefined,
     unopened: undefined,
     isOpeningMoment: false,

@@ -20,26 +20,14 @@ import {
 import { languageFor } from '#i18n/registry/language.ts';
 
 describe('a shared run', () => {
-  it('is marked as shared until the user returns to the stored cluster', () => {
+  it('keeps its address until the worker sends another', () => {
     const { actions, store } = testPlayground();
-    const noticeCount = (
-      storage: 'memory' | 'browser',
-      opened?: Readonly<Record<string, string>>,
-    ): boolean => {
-      const next = update();
-      actions.receive({
-        ...next,
-        opened,
-        frame: { ...next.frame, run: { ...next.frame.run, storage } },
-      });
-      return store.getState().given;
-    };
-    expect([
-      noticeCount('memory'),
-      noticeCount('memory', {}),
-      noticeCount('memory'),
-      noticeCount('browser'),
-    ]).toEqual([false, true, true, false]);
+    const address = { id: '1', isShared: true, source: 'run=a' };
+    actions.receive({ ...update(), address });
+    actions.receive(update());
+    expect(store.getState().address).toEqual(address);
+    actions.receive({ ...update(), address: { id: '2' } });
+    expect(store.getState().address).toEqual({ id: '2' });
   });
 
   it('starts playing only after the seek to its time completes', async () => {

@@ -142,23 +142,27 @@ const isOfBranches = ({ type }: Notice): boolean =>
 const isOfSize = ({ type }: Notice): boolean =>
   type === 'run-too-large' || type === 'replay-too-large';
 
+const isOfStorage = ({ type }: Notice): boolean => type === 'no-storage' || type === 'storage-full';
+
 /** Returns true for notices that become obsolete when the run changes. */
 const isOfRun = (notice: Notice): boolean =>
   notice.type === 'restored' ||
   notice.type === 'look-for' ||
+  notice.type === 'second-tab' ||
+  notice.type === 'run-missing' ||
   isOfSize(notice) ||
   isOfBranches(notice);
 
 /**
- * Appends notices, keeping only the newest about branches and about the run's size. Older ones are
- * redundant, and the branch list shows every branch.
+ * Appends notices, keeping only the newest about branches, the run's size and storage. Older ones
+ * are redundant, and the branch list shows every branch.
  */
 function withNotices(
   before: readonly NoticeState[],
   noticed: readonly NoticeState[],
 ): readonly NoticeState[] {
   if (noticed.length === 0) return before;
-  const renewed = [isOfBranches, isOfSize].filter((isOf) =>
+  const renewed = [isOfBranches, isOfSize, isOfStorage].filter((isOf) =>
     noticed.some(({ notice }) => isOf(notice)),
   );
   const kept = before.filter(({ notice }) => !renewed.some((isOf) => isOf(notice)));
@@ -272,9 +276,13 @@ function standingNotices(
   update: Update,
   fresh: boolean,
 ): readonly NoticeState[] {
-  if (fresh) return state.notices.filter(({ notice }) => !isOfRun(notice));
+  const isStored = update.frame.run.storage === 'browser';
+  const isSolved = ({ notice }: NoticeState): boolean => isStored && isOfStorage(notice);
+  if (fresh) return state.notices.filter((entry) => !isOfRun(entry.notice) && !isSolved(entry));
   const { branches } = update;
-  const notices = afterRewind(state, update).filter((entry) => !hasRestarted(entry, update));
+  const notices = afterRewind(state, update).filter(
+    (entry) => !hasRestarted(entry, update) && !isSolved(entry),
+  );
   if (branches === undefined) return notices;
   // A notice can arrive before the list that has its new branch.
   const isCurrent = (left: number): boolean =>
@@ -344,7 +352,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     phase: 'ready',
     frame,
     stored: keepUnchanged(state.stored, update.stored ?? state.stored),
-    given: frame.run.storage === 'memory' && (state.given || update.opened !== undefined),
+    address: update.address ?? state.address,
     branches: update.branches ?? state.branches,
     bookmarks: update.bookmarks ?? state.bookmarks,
     breakpoints: update.breakpoints ?? state.breakpoints,

@@ -102,7 +102,7 @@ export function isTrueHeadline(headline: Headline, m: Moment): boolean {
 }
 
 export function headlineIn(run: LiveRun): Headline {
-  const facts = { generation: 1, storage: 'memory', secondTab: false, engine: '' } as const;
+  const facts = { generation: 1, storage: 'memory', engine: '' } as const;
   const time = {
     now: run.playhead,
     rate: 0,

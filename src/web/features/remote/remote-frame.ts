@@ -121,7 +121,6 @@ export function remoteFrame(cluster: RemoteClusterView, now: number, generation 
       heartbeatMicros: 0,
       electionMicros: 0,
       storage: 'memory',
-      secondTab: false,
     },
     now,
     rate: 1,

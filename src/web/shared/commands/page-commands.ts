@@ -185,7 +185,7 @@ export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {
   terminal: panel('terminal', 't'),
   ...TAB_COMMANDS,
   members: dialog('members'),
-  preset: { run: ({ actions }) => actions.switchPreset(false) },
+  preset: { run: ({ actions }) => actions.switchPreset() },
   newCluster: dialog('new'),
   branches: dialog('branches'),
   share: dialog('share'),

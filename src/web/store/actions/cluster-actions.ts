@@ -11,22 +11,6 @@ import { isSameSelection, selectedMember, type Selection } from '#protocol/selec
 import { expectedClickTarget } from '#web/store/actions/lesson-actions.ts';
 import { navigationActions } from '#web/store/actions/navigation-actions.ts';
 import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
-import type { PlaygroundState } from '#web/store/state.ts';
-
-/** Returns whether anything has happened to the cluster other than its first election. */
-const hasWork = ({ frame, branches, bookmarks }: PlaygroundState): boolean =>
-  frame !== undefined &&
-  (frame.now < frame.head ||
-    branches.length > 1 ||
-    bookmarks.length + frame.links.length + frame.partition.length > 0 ||
-    frame.members.some(
-      ({ life, incarnation, inForce, revision, lastIndex, log }) =>
-        life !== 'up' ||
-        incarnation > 1 ||
-        inForce !== undefined ||
-        revision > 1 ||
-        lastIndex > Math.max(1, log.bootstrapTo),
-    ));
 
 export function clusterActions(tools: ActionContext) {
   const { env, send, store, click } = tools;
@@ -112,11 +96,9 @@ export function clusterActions(tools: ActionContext) {
       else store.setState({ selected: undefined });
     },
     newRun,
-    /** Switches between etcd and the Raft paper, and asks first if that would discard any work. */
-    switchPreset: (isConfirmed: boolean) => {
-      const state = store.getState();
-      if (!isConfirmed && hasWork(state)) return store.setState({ dialog: 'preset' });
-      const { preset, seed } = state.frame?.run ?? {};
+    /** Switches between etcd and the Raft paper. */
+    switchPreset: () => {
+      const { preset, seed } = store.getState().frame?.run ?? {};
       newRun(preset === 'paper' ? { nodes: 3, seed } : { nodes: 5, seed, preset: 'paper' });
     },
   };

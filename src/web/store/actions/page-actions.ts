@@ -99,7 +99,11 @@ export function pageActions(tools: ActionContext) {
   const playFirst = async (
     name: string,
     scenarios: Iterable<string>,
-    atEnd?: { readonly bookmarks: readonly Pick<BookmarkView, 'at' | 'name'>[] },
+    atEnd?: {
+      readonly bookmarks: readonly Pick<BookmarkView, 'at' | 'name'>[];
+      /** Whether a link can open the scenario again. */
+      readonly isLinked?: boolean;
+    },
     lookFor?: string,
   ): Promise<string | undefined> => {
     let failure: string | undefined;
@@ -111,6 +115,7 @@ export function pageActions(tools: ActionContext) {
         active,
         atEnd !== undefined,
         lookFor,
+        atEnd?.isLinked,
       );
       if (answer.type === 'ok') {
         store.setState(SHOW_RUN);
@@ -200,8 +205,6 @@ export function pageActions(tools: ActionContext) {
       else send(openFile(file));
     },
     ...diagnosis,
-    /** Resolves to whether the user has issued commands in the current cluster. */
-    isClusterTouched: () => env.controller.isTouched(),
     /**
      * Opens the first scenario that runs successfully. If none does, keeps the current run and
      * returns the last error.
@@ -223,11 +226,6 @@ export function pageActions(tools: ActionContext) {
     },
     compareBranches: (a: number, b: number) => env.controller.compareBranches(a, b),
     traceJson: () => env.controller.traceJson(),
-    /** @param id ID of the notice that offered this action */
-    startOver: (id: number) => {
-      dismissNotice(id);
-      send(env.controller.startOver());
-    },
     copy: env.copy,
     showUncopied: (uncopied: string | undefined) => store.setState({ uncopied, menu: undefined }),
     deleteStored: () => {

@@ -32,7 +32,6 @@ function restoreSharedView(
     // any time passes.
     if (playing || takes !== undefined) send(controller.play());
   };
-  store.setState({ isOpeningMoment: true });
   send(exclusively(arrive).finally(() => store.setState({ isOpeningMoment: false })));
 }
 
@@ -43,8 +42,10 @@ export function runActions(tools: ActionContext) {
   let onUpdate = (): void => undefined;
   const receive = (update: Update): void => {
     clock.anchor(update.frame, env.wall());
-    store.setState((state) => withUpdate(state, update));
-    if (update.opened !== undefined) restoreSharedView(tools, readView(update.opened));
+    const view = update.opened && readView(update.opened);
+    const opening = view?.at !== undefined && { isOpeningMoment: true };
+    store.setState((state) => ({ ...withUpdate(state, update), ...opening }));
+    if (view !== undefined) restoreSharedView(tools, view);
     onUpdate();
   };
   return {
@@ -58,8 +59,8 @@ export function runActions(tools: ActionContext) {
         receive,
       );
       send(booted);
-      if (options.fragment === '') return;
-      // The first update has the link's moment.
+      if (options.fragment === '' && options.address === undefined) return;
+      // The first update has the moment to show.
       const firstUpdate = new Promise<void>((resolve) => {
         onUpdate = resolve;
         booted.catch(resolve);
@@ -95,7 +96,7 @@ export function runActions(tools: ActionContext) {
     /** Rewinds to just before the last action. The original run is kept as a branch. */
     undo: () => send(env.controller.undo()),
     /** Restores a run that was replaced by a different one. */
-    bringBack: (id: number) => send(env.controller.bringBack(id)),
+    bringBack: (id: string) => send(env.controller.openSavedRun(id)),
     /** Bookmarks the displayed time. */
     bookmark: (name: string) => {
       const { frame } = store.getState();

@@ -28,7 +28,7 @@ async function visit(storage: FakeStorage, fragment = '', seed = 1) {
   };
   const moment = async () => {
     // The first call waits for those before it, and the pause delivers an overdue update.
-    await actions.explainer.isTouched();
+    await actions.explainer.breakpoints();
     await actions.explainer.setVisible(true);
     await tab.passExactly(50_000);
     const { now, members, membership, clients, requests, headline, partition, tallies } = frame();

@@ -35,7 +35,6 @@ export const frame = (changed: Partial<Frame> = {}): Frame => ({
     heartbeatMicros: 100_000,
     electionMicros: 1_000_000,
     storage: 'memory',
-    secondTab: false,
   },
   now: 1000,
   rate: 1,

@@ -2,7 +2,6 @@
 
 import { lazy, useEffect, type JSX } from 'react';
 import { Loadable } from '#web/shared/components/Loadable.tsx';
-import { ConfirmDialog } from '#web/shared/components/ConfirmDialog.tsx';
 import { CopyStatus } from '#web/shared/components/CopyStatus.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { ErrorBoundary, LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
@@ -48,21 +47,6 @@ const NewClusterDialog = lazy(async () => ({
 const MembersDialog = lazy(async () => ({
   default: (await import('#web/app/layout/dialogs/MembersDialog.tsx')).MembersDialog,
 }));
-
-function PresetDialog(): JSX.Element {
-  const { navigation, actions } = useMessages();
-  const { switchPreset, show } = useActions();
-  return (
-    <ConfirmDialog
-      title={navigation.preset.confirm}
-      cancelText={navigation.preset.keep}
-      confirmText={navigation.preset.replace}
-      onAnswer={(agreed) => (agreed ? switchPreset(true) : show(undefined))}
-    >
-      <p>{actions.newExplained}</p>
-    </ConfirmDialog>
-  );
-}
 
 /** Not lazy, because it also shows the report of a failed download. */
 function UncopiedDialog(): JSX.Element | undefined {
@@ -135,7 +119,6 @@ function Dialogs(): JSX.Element {
     <Loadable>
       {dialog === 'help' && <HelpDialog />}
       {dialog === 'new' && <NewClusterDialog />}
-      {dialog === 'preset' && <PresetDialog />}
       {dialog === 'members' && <MembersDialog />}
       {dialog === 'branches' && <BranchesDialog />}
       {dialog === 'compare' && compared !== undefined && (

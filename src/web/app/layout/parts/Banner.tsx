@@ -13,7 +13,8 @@ const isStaged = (state: PlaygroundState): boolean =>
   state.route.page === 'playground' &&
   state.mode !== 'embed' &&
   state.lesson === undefined &&
-  (state.detour !== undefined || ((state.hasSquares || state.given) && hasSlowTimers(state)));
+  (state.detour !== undefined ||
+    ((state.hasSquares || state.address?.isShared === true) && hasSlowTimers(state)));
 
 function WithNotice({ children }: { readonly children: ReactNode }): ReactNode {
   return (

@@ -70,7 +70,7 @@ export function PresetSwitch(): JSX.Element | undefined {
           </span>,
         ],
       ]}
-      onChange={(wantsPaper) => wantsPaper !== isPaper && switchPreset(false)}
+      onChange={(wantsPaper) => wantsPaper !== isPaper && switchPreset()}
     />
   );
 }

@@ -4,6 +4,7 @@
  */
 
 import { useEffect, useMemo, useState, type JSX } from 'react';
+import type { Notice } from '#protocol/controller.ts';
 import { FOLLOW_PARAMETER } from '#protocol/follow-parameter.ts';
 import { decidingMember } from '#web/store/actions/takeover-actions.ts';
 import { Button } from '#web/shared/components/Button.tsx';
@@ -36,9 +37,16 @@ const READ_MILLIS = 20_000;
 const isSevere = ({ notice: { type } }: NoticeState): boolean =>
   type === 'stored-run-broken' || type === 'engine-failed' || type === 'bad-link';
 
+/** Notices that offer the Runs dialog. */
+const RUNS_NOTICES: ReadonlySet<Notice['type']> = new Set([
+  'storage-full',
+  'stored-run-broken',
+  'run-missing',
+] as const);
+
 function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
   const messages = useMessages();
-  const { dismissNotice, startOver, goToBranch, bringBack } = useActions();
+  const { dismissNotice, show, goToBranch, bringBack } = useActions();
   const { notice, id } = entry;
   useEffect(() => {
     if (notice.type !== 'restored') return undefined;
@@ -51,14 +59,8 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
   return (
     <div className={grave ? 'notice notice-grave' : 'notice'} role={grave ? 'alert' : 'status'}>
       <p>{messages.notices.text(notice)}</p>
-      {notice.type === 'stored-run-broken' && (
-        <Button
-          onClick={() => {
-            startOver(id);
-          }}
-        >
-          {messages.notices.startOver}
-        </Button>
+      {RUNS_NOTICES.has(notice.type) && (
+        <Button onClick={() => show('runs')}>{messages.notices.showRuns}</Button>
       )}
       {(notice.type === 'branched' || notice.type === 'undone') && (
         <Button
@@ -82,16 +84,9 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
         </Button>
       )}
       {notice.type === 'engine-failed' && <CopyReport report={notice.report} />}
-      {notice.type !== 'stored-run-broken' && (
-        <Button
-          variant="text"
-          onClick={() => {
-            dismissNotice(id);
-          }}
-        >
-          {messages.notices.dismiss}
-        </Button>
-      )}
+      <Button variant="text" onClick={() => dismissNotice(id)}>
+        {messages.notices.dismiss}
+      </Button>
     </div>
   );
 }
@@ -102,8 +97,8 @@ function ReloadButton(): JSX.Element {
 
 /** Returns the effect of a reload. A lesson, an embed or a linked run reopens from its address. */
 function runAfterReload(state: PlaygroundState): 'kept' | 'lost' | 'reopened' {
-  if (state.frame === undefined || state.mode === 'embed' || state.given || hasLesson(state))
-    return 'reopened';
+  if (state.frame === undefined || state.mode === 'embed' || hasLesson(state)) return 'reopened';
+  if (state.address?.source !== undefined) return 'reopened';
   return state.frame.run.storage === 'browser' ? 'kept' : 'lost';
 }
 

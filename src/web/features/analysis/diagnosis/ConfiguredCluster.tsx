@@ -45,7 +45,6 @@ export function ConfiguredCluster({ diagnosis }: { readonly diagnosis: Diagnosis
             label={messages.open}
             busyText={replace.opening}
             isPrimary
-            alwaysAsks
             open={async () => {
               const failure = await playFirst('configuration.play', [configuredCluster]);
               return failure === undefined ? undefined : replace.failed(failure);

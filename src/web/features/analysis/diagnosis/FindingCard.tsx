@@ -50,7 +50,6 @@ function Actions({
           label={messages.watch}
           busyText={replace.opening}
           isPrimary={finding === diagnosis.findings[0]}
-          alwaysAsks={reproduction.sign === 'configured'}
           open={async () => {
             const { scenario, sign, member } = reproduction;
             const lookFor = messages.lookFor[sign](member);

@@ -12,7 +12,8 @@ export async function openPosition(
   notice?: string,
 ): Promise<string | undefined> {
   const scenario = positionScenario(answer);
-  const failure = await actions.playFirst('position.play', [scenario], { bookmarks: [] }, notice);
+  const atEnd = { bookmarks: [], isLinked: true };
+  const failure = await actions.playFirst('position.play', [scenario], atEnd, notice);
   if (failure !== undefined) return failure;
   actions.showSquares();
   const { address } = await actions.sharedRun(false);

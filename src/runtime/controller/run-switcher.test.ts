@@ -84,7 +84,7 @@ describe('replacing the cluster', () => {
     expect(await mine(page)).toEqual(['other']);
     const notice = page.notices.at(-1);
     if (notice?.type !== 'replaced') throw new Error('no way back was told');
-    await page.controller.bringBack(notice.left);
+    await page.controller.openSavedRun(notice.left);
     expect(page.frame.run.seed).toBe(14);
     await page.controller.undo();
     await page.controller.undo(); // Undo the put.

@@ -1,0 +1,50 @@
+/** Captures a live run for storage or for sharing. The simulator must be between steps. */
+
+import { spansUpTo } from '#runtime/run/actions.ts';
+import type { LiveRun } from '#runtime/run/live-run.ts';
+import type { StoredRun } from '#runtime/run/stored-run.ts';
+import type { RunExport } from '#runtime/share/export-run.ts';
+import { stateToText } from '#runtime/share/shared-state.ts';
+import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
+import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
+
+/**
+ * Returns the whole run at its current time.
+ * @param origin first checkpoint of a run that started from non-empty disks
+ */
+export async function toStoredRun(
+  run: LiveRun,
+  travel: TimeTravel,
+  origin: StoredRun['origin'],
+): Promise<StoredRun> {
+  run.catchUp();
+  const { played, paused } = run;
+  const checkpoint = played < 0 ? undefined : { at: played, ...(await run.checkpoint()) };
+  const spec = run.sim.spec();
+  return {
+    spec,
+    present: { now: Math.max(run.sim.now, played), played, paused },
+    checkpoint,
+    newest: checkpoint,
+    origin,
+    branches: travel.save(run),
+    takeOver:
+      spec.engine === ENGINE_VERSION
+        ? undefined
+        : { by: ENGINE_VERSION, from: travel.takenOverFrom, isPastLost: false },
+  };
+}
+
+/** Returns the current branch, without a view. */
+export async function toSharedRun(run: LiveRun, travel: TimeTravel): Promise<RunExport> {
+  const spec = run.sim.spec();
+  const head = await travel.sharedHead(run);
+  const bookmarks = travel.branches.bookmarks
+    .filter((each) => each.here)
+    .map(({ at, name }) => ({ at, name }));
+  // A run has no state before its first step.
+  const hasState = head !== undefined && run.played >= 0;
+  const state = hasState ? stateToText({ at: run.played, ...(await run.checkpoint()) }) : undefined;
+  const actions = spansUpTo(travel.branches.actions, spec.commands.at(-1)?.at ?? 0);
+  return { spec, head, view: {}, bookmarks, actions, state };
+}

@@ -1,0 +1,72 @@
+/** Controller methods for listing, opening, naming and deleting the stored runs. */
+
+import type { Session } from '#runtime/controller/session.ts';
+import { expiredRuns, type ListedRun } from '#runtime/run/retention.ts';
+import {
+  FIRST_RUN,
+  RUN_NAME_MAX,
+  type SavedRun,
+  type SavedRunControls,
+} from '#protocol/saved-runs.ts';
+
+const toView = (
+  { id, name, origin, members, changedAt, bytes, hasRealData }: ListedRun,
+  openIn: SavedRun['openIn'],
+  isStored = true,
+): SavedRun => ({ id, name, origin, members, changedAt, bytes, hasRealData, openIn, isStored });
+
+export function savedRunControls(session: Session): SavedRunControls {
+  const { keeper, runs, updates } = session;
+
+  /** Queues a change to the list. Its errors reach the caller, and do not stop the run. */
+  const edit = (act: () => Promise<void>): Promise<void> =>
+    session.ask(() => act().finally(() => session.loop.push()));
+
+  const remove = async (id: string): Promise<void> => {
+    if ((await keeper.library?.remove(id)) === false) updates.tell({ type: 'run-in-use' });
+    else runs.forget(id);
+  };
+
+  return {
+    listRuns: () =>
+      session.ask(async () => {
+        const { library, saver } = keeper;
+        const listed = (await library?.listAll()) ?? [];
+        const open = (await library?.openAmong(listed)) ?? new Set<string>();
+        const expired = expiredRuns(listed, open);
+        const name = listed.find(({ id }) => id === saver?.summary.id)?.name ?? '';
+        return [
+          ...(saver ? [toView({ ...saver.summary, name }, 'this-tab', saver.isStored)] : []),
+          ...listed
+            .filter((run) => run.id !== saver?.summary.id && !expired.includes(run))
+            .map((run) => toView(run, open.has(run.id) ? 'other-tab' : undefined)),
+        ];
+      }),
+    openSavedRun: (id) => session.turn(() => runs.switchTo(id)),
+    renameRun: (id, name) =>
+      edit(async () => {
+        const saver = id === keeper.saver?.summary.id ? keeper.saver : undefined;
+        if (name.trim() !== '') saver?.keep();
+        // Storing the run may give it a different ID.
+        await session.save();
+        await keeper.library?.rename(saver?.summary.id ?? id, name.trim().slice(0, RUN_NAME_MAX));
+      }),
+    deleteRun: (id) =>
+      edit(async () => {
+        if (id === keeper.saver?.summary.id) return runs.discard(() => remove(id));
+        await remove(id);
+        // The browser may now have room for the current run.
+        keeper.saver?.retry();
+      }),
+    deleteStored: () =>
+      edit(() =>
+        runs.discard(async () => {
+          runs.forget();
+          // A browser that denies access has stored nothing.
+          const listed = await keeper.library?.list().catch(() => undefined);
+          if (listed === undefined) return;
+          for (const id of new Set([FIRST_RUN, ...listed.map((run) => run.id)])) await remove(id);
+        }),
+      ),
+  };
+}

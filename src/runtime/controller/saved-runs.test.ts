@@ -1,0 +1,247 @@
+import { describe, expect, it } from 'vitest';
+import { utf8 } from '#base/bytes.ts';
+import { expiredRuns, type ListedRun } from '#runtime/run/retention.ts';
+import { Page } from '#runtime/testing/test-page.ts';
+import { FakeStorage } from '#runtime/testing/test-tab.ts';
+import { SAVED_BYTES_MAX, UNNAMED_RUNS_MAX } from '#protocol/saved-runs.ts';
+
+const SECOND = 1_000_000;
+const EXAMPLE = `lesson: Keys
+play new --nodes 3 --seed 7
+see: The members elect a leader.
+pace: 1/10
+play until "leader" --within 10s
+etcdctl put taught 1`;
+/** Starts like the scenario that copies a real cluster's keys. */
+const COPY = `play new --nodes 3 --seed 3
+play until "leader"
+curl -s http://127.0.0.1:2379/v3/kv/txn -d '{"success":[{"request_put":{"key":"cmVhbA==","value":"MQ=="}}]}'`;
+
+const keysOf = async (page: Page) => (await page.keys('etcd-1')).map(({ key }) => key);
+const storedRuns = async (page: Page) =>
+  (await page.controller.listRuns()).filter(({ isStored }) => isStored);
+const storedBytes = ({ runs }: FakeStorage) =>
+  Buffer.concat([...runs.values()].flatMap(({ records }) => [...records.values()]));
+
+async function put(page: Page, key: string): Promise<Page> {
+  await page.controller.play();
+  await page.until(() => page.leader !== undefined, 8 * SECOND);
+  await page.run(`etcdctl put ${key} 1`);
+  await page.run('play run 200ms');
+  await page.controller.pause();
+  return page;
+}
+
+const withKey = async (key: string, storage = new FakeStorage()) =>
+  put(await new Page(storage).boot(), key);
+
+async function sharedRun() {
+  const sender = await withKey('sent');
+  const at = String(Math.floor(sender.frame.now));
+  const { fragment = '', file } = await sender.controller.share({ at, time: 'stands' });
+  return { fragment, file, at };
+}
+
+describe('a stored run', () => {
+  it('returns with its breakpoints and viewed moment, which other runs do not get', async () => {
+    const page = await withKey('mine');
+    await page.controller.addBreakpoint('leader changes');
+    await page.controller.seek(1000);
+    await page.controller.openLesson('example', EXAMPLE, 0);
+    expect(page.frame.pace).toEqual({ type: 'fixed', rate: 0.1 });
+    expect(await page.controller.breakpoints()).toEqual([]);
+    const again = await page.reload();
+    expect(again.opened).toEqual({ at: '1000', time: 'stands' });
+    expect(await again.controller.breakpoints()).toMatchObject([{ condition: 'leader changes' }]);
+  });
+
+  it('keeps its speed through one example after another', async () => {
+    const page = await withKey('mine');
+    await page.controller.setSpeed({ type: 'fixed', rate: 4 });
+    await page.controller.openLesson('one', EXAMPLE, 0);
+    await page.controller.openLesson('two', EXAMPLE, 0);
+    await page.controller.leaveLesson();
+    expect(page.frame.pace).toEqual({ type: 'fixed', rate: 4 });
+  });
+
+  it('can be restored with Undo after a reload', async () => {
+    const page = await withKey('mine');
+    await page.controller.openFile('a.play', utf8('play new --seed 21'), 'main');
+    const again = await page.reload();
+    expect(again.frame.run.seed).toBe(21);
+    await again.controller.undo();
+    expect(await keysOf(again)).toEqual(['mine']);
+  });
+
+  it('is listed without being read', async () => {
+    const page = await withKey('mine');
+    await page.controller.newRun({ nodes: 5 });
+    page.storage.read = () => Promise.reject(new Error('the run was read'));
+    expect(await page.controller.listRuns()).toMatchObject([
+      { members: 5, openIn: 'this-tab' },
+      { members: 3, openIn: undefined, origin: { type: 'new' } },
+    ]);
+  });
+
+  it('is neither opened nor deleted while another tab has it', async () => {
+    const first = await withKey('first');
+    const second = await new Page(first.storage).boot();
+    const id = first.address?.id ?? '';
+    await second.controller.openSavedRun(id);
+    await second.controller.deleteRun(id);
+    await second.controller.deleteStored();
+    const types = ['second-tab', 'second-tab', 'run-in-use', 'run-in-use'];
+    expect(second.notices.map(({ type }) => type)).toEqual(types);
+    expect(await keysOf(await first.reload())).toEqual(['first']);
+  });
+
+  it('is written whole once there is room again', async () => {
+    const page = await withKey('old');
+    const old = page.address?.id ?? '';
+    await page.controller.newRun({});
+    const { records } = page;
+    records.refusal = new DOMException('', 'QuotaExceededError');
+    await put(page, 'late');
+    expect(page.notices.at(-1)).toEqual({ type: 'storage-full' });
+    records.refusal = undefined;
+    await page.controller.deleteRun(old);
+    expect(page.frame.run.storage).toBe('browser');
+    const again = await page.reload();
+    expect(await keysOf(again)).toEqual(['late']);
+    expect(await storedRuns(again)).toHaveLength(1);
+  });
+});
+
+describe('the plain address', () => {
+  it('keeps opening the last own run until a second tab changes its own', async () => {
+    const first = await withKey('first');
+    const second = await (await new Page(first.storage).boot()).reload();
+    second.tab.close();
+    const again = await first.revisit();
+    expect(await keysOf(again)).toEqual(['first']);
+    (await withKey('second', first.storage)).tab.close();
+    expect(await keysOf(await again.revisit())).toEqual(['second']);
+  });
+
+  it('opens the run of a release without a list, even after a link was changed', async () => {
+    const { records } = (await withKey('released')).storage;
+    const page = await new Page(new FakeStorage(records)).boot((await sharedRun()).fragment);
+    await page.controller.bookmark(0, 'start');
+    expect(await storedRuns(page)).toHaveLength(2);
+    expect(await keysOf(await page.revisit())).toEqual(['released']);
+  });
+});
+
+describe('a shared run', () => {
+  it('is stored only once it changes or gets a name', async () => {
+    const page = await new Page(new FakeStorage()).boot((await sharedRun()).fragment);
+    await page.controller.play();
+    await page.until(() => page.leader !== undefined, 8 * SECOND);
+    await page.controller.openLesson('example', EXAMPLE, 0);
+    await page.controller.leaveLesson();
+    expect(await storedRuns(page)).toEqual([]);
+    await page.controller.renameRun(page.address?.id ?? '', ' Demo ');
+    expect(page.address?.source).toBeUndefined();
+    expect(await storedRuns(await page.reload())).toMatchObject([{ name: 'Demo' }]);
+  });
+
+  it('returns to the moment of its file if the page reloads at once', async () => {
+    const { file, at } = await sharedRun();
+    const page = await new Page(new FakeStorage()).boot();
+    await page.controller.openFile('run.json', utf8(file), 'main');
+    const again = await page.reload();
+    expect(again.opened).toMatchObject({ at });
+    await again.controller.seek(Number(at));
+    expect(await keysOf(again)).toEqual(['sent']);
+  });
+
+  it('gets two IDs if it changes in a tab and in its duplicate', async () => {
+    const first = await new Page(new FakeStorage()).boot((await sharedRun()).fragment);
+    const second = await new Page(first.storage).boot('', undefined, first.address);
+    await first.controller.bookmark(0, 'first');
+    first.tab.close();
+    await second.controller.bookmark(0, 'second');
+    expect((await first.reload()).bookmarks).toMatchObject([{ name: 'first' }]);
+    expect((await second.reload()).bookmarks).toMatchObject([{ name: 'second' }]);
+  });
+});
+
+describe('keys from a real cluster', () => {
+  async function withCopy(): Promise<Page> {
+    const page = await new Page(new FakeStorage()).boot();
+    expect(await page.controller.openCopy(COPY)).toBeUndefined();
+    const again = await page.revisit();
+    expect(await keysOf(again)).toEqual(['real']);
+    expect(storedBytes(page.storage).includes('cmVhbA==')).toBe(true);
+    return again;
+  }
+
+  it.each([
+    ['a new cluster', (page: Page) => page.controller.newRun({})],
+    ['a scenario', (page: Page) => page.controller.openFile('a.play', utf8('play new'), 'main')],
+  ])('leave the disk when %s replaces them, and Undo still works', async (_, replace) => {
+    const page = await withCopy();
+    await replace(page);
+    expect(page.notices.at(-1)).toMatchObject({ type: 'replaced', isStored: false });
+    expect(storedBytes(page.storage).includes('cmVhbA==')).toBe(false);
+    await page.controller.undo();
+    expect(await keysOf(await page.reload())).toEqual(['real']);
+  });
+
+  it('stay in a named run', async () => {
+    const page = await withCopy();
+    const id = page.address?.id ?? '';
+    await page.controller.renameRun(id, 'Production');
+    await page.controller.newRun({});
+    const again = await page.reload();
+    await again.controller.openSavedRun(id);
+    expect(await keysOf(again)).toEqual(['real']);
+  });
+
+  it('are not stored from a run file, whose changes still survive a reload', async () => {
+    const { file } = await (await withCopy()).controller.share();
+    const page = await new Page(new FakeStorage()).boot();
+    await page.controller.openFile('run.json', utf8(file), 'main');
+    await page.controller.bookmark(0, 'start');
+    expect(storedBytes(page.storage).includes('cmVhbA==')).toBe(false);
+    expect((await page.reload()).bookmarks).toMatchObject([{ name: 'start' }]);
+  });
+});
+
+describe('retention', () => {
+  it('keeps named runs and the newest changed ones, however many clusters were only started', async () => {
+    const page = await new Page(new FakeStorage()).boot();
+    const ids: string[] = [];
+    for (let i = 0; i < UNNAMED_RUNS_MAX + 3; i++) {
+      await page.controller.bookmark(0, `run ${i}`);
+      ids.push(page.address?.id ?? '');
+      if (i === 0) await page.controller.renameRun(ids[0] ?? '', 'Demo');
+      await page.controller.newRun({ nodes: 1 });
+      await page.controller.newRun({ nodes: 1 });
+    }
+    await page.tab.passExactly(1000);
+    const [, ...others] = await page.controller.listRuns();
+    expect(others.map(({ id }) => id).toReversed()).toEqual([ids[0], ...ids.slice(3)]);
+    const onDisk = [...page.storage.runs.values()].filter(({ records }) => records.size > 0);
+    expect(onDisk).toHaveLength(UNNAMED_RUNS_MAX + 2);
+    await page.controller.deleteStored();
+    expect(await page.controller.listRuns()).toHaveLength(1);
+    expect(storedBytes(page.storage).includes('run 5')).toBe(false);
+  });
+
+  it('drops the oldest unnamed runs beyond the total size', () => {
+    const run = (id: string, name = ''): ListedRun => ({
+      id,
+      name,
+      origin: { type: 'new' },
+      members: 3,
+      changedAt: 0,
+      bytes: 0.3 * SAVED_BYTES_MAX,
+      hasRealData: false,
+      isShared: false,
+      isChanged: true,
+    });
+    const runs = [run('a'), run('b'), run('c'), run('open'), run('d', 'named')];
+    expect(expiredRuns(runs, new Set(['open'])).map(({ id }) => id)).toEqual(['b', 'c']);
+  });
+});

@@ -1,0 +1,64 @@
+/** Keeps the address of the tab's run in its history entry, so that a reload returns to it. */
+
+import { fieldsOf } from '#base/serializable.ts';
+import type { BootOptions } from '#protocol/controller.ts';
+import type { RunAddress } from '#protocol/saved-runs.ts';
+import { hasLesson } from '#web/store/actions/lesson-actions.ts';
+import { runFragment } from '#web/store/navigation/route.ts';
+import { viewOf } from '#web/store/navigation/shared-view.ts';
+import type { Playground } from '#web/store/playground.ts';
+
+/** Safari allows a page about three changes of its history per second. */
+const REST_MILLIS = 400;
+
+/** Returns the run that the current history entry selects. */
+export function addressedRun(): Pick<BootOptions, 'fragment' | 'address'> {
+  const { address, run } = fieldsOf(history.state);
+  // Earlier releases kept a shared run in the entry, as a file.
+  if (typeof run === 'string') return { fragment: run };
+  const fragment = runFragment(location.hash).slice(1);
+  // Written by `keepRunAddress`.
+  return { fragment, address: address as RunAddress | undefined };
+}
+
+/**
+ * Updates the entry whenever the run changes, and as the user moves through a run that is not
+ * stored.
+ * @param isOwnEntry whether the current entry belongs to this playground, and not to a new link
+ * @returns a function that updates the entry at once
+ */
+export function keepRunAddress(
+  { store }: Playground,
+  ended: AbortSignal,
+  isOwnEntry: () => boolean,
+): () => void {
+  let view = addressedRun().address?.view;
+  let timer: number | undefined;
+  const write = (): void => {
+    clearTimeout(timer);
+    timer = undefined;
+    const { address } = store.getState();
+    if (ended.aborted || address === undefined || !isOwnEntry()) return;
+    const { id, source } = address;
+    const { run: _released, ...entry } = fieldsOf(history.state);
+    try {
+      history.replaceState({ ...entry, address: source ? { id, source, view } : { id } }, '');
+    } catch {
+      // Too large or too frequent for this browser. A reload opens the entry as it was.
+    }
+  };
+  store.subscribe((state, before) => {
+    const { address, frame, preferences, isOpeningMoment } = state;
+    if (address?.id !== before.address?.id && before.address !== undefined) view = undefined;
+    const isViewed = address?.source !== undefined && !hasLesson(state) && !isOpeningMoment;
+    const hasMoved =
+      frame !== before.frame || preferences !== before.preferences || before.isOpeningMoment;
+    if (isViewed && hasMoved) view = viewOf(state, frame?.playing ?? false);
+    if (address !== before.address) write();
+    else if (!isViewed || !hasMoved) return;
+    else if (frame?.playing !== before.frame?.playing || before.isOpeningMoment) write();
+    else timer ??= window.setTimeout(write, REST_MILLIS);
+  });
+  addEventListener('beforeunload', () => timer !== undefined && write(), { signal: ended });
+  return write;
+}
