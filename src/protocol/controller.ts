@@ -194,6 +194,8 @@ export interface Update {
   readonly notices: readonly Notice[];
   /** Whether `feed` replaces the earlier items because a different time is now shown. */
   readonly feedReset: boolean;
+  /** Set once the history before a restored checkpoint is known. Replaces the whole feed. */
+  readonly rebuiltFeed?: readonly FeedItem[];
   /** Set if the frame shows a real cluster, whose generation changes with the cluster ID. */
   readonly isRealCluster?: true;
   /** The run's branches, or undefined if unchanged. */

@@ -54,7 +54,7 @@ export interface AppliedRecord {
 }
 
 export interface SpaceTimeData {
-  /** Start of the retained history. */
+  /** Start of the retained history. If it is not 0, the first records give the state there. */
   readonly since: number;
   readonly members: readonly string[];
   readonly clients: readonly string[];

@@ -3,6 +3,9 @@
 import { LOAD_CLIENT } from '#base/load-client.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 
+/** Number of items that the page keeps. */
+export const FEED_MAX = 600;
+
 /** The share of a full feed that goes to the newest items, whatever their importance. */
 const NEWEST_SHARE = 1 / 2;
 

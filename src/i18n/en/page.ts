@@ -324,6 +324,7 @@ export const english = defineNamespace('page', {
     time: 'Space-time',
     label: (from: number, to: number): string =>
       `Space-time diagram from ${formatTime(from)} s to ${formatTime(to)} s`,
+    begins: (at: number): string => `History begins at ${formatTime(at)} s`,
     zoomIn: 'Zoom in',
     zoomOut: 'Zoom out',
     quiet: (micros: number): string => formatShortDuration(micros),

@@ -275,6 +275,7 @@ export const messages: LocaleMessages = {
     title: '时空图',
     time: '时空图',
     label: (from, to) => `时空图，从 ${formatTime(from)} s 到 ${formatTime(to)} s`,
+    begins: (at) => `历史记录从 ${formatTime(at)} s 开始`,
     zoomIn: '放大',
     zoomOut: '缩小',
     quiet: (micros) => formatShortDuration(micros),

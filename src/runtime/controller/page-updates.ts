@@ -50,6 +50,7 @@ export class PageUpdates {
   #pushing = false;
   #late = false;
   #feedReset = false;
+  #isHistoryRebuilt = false;
   #timelineStale = false;
   #branchesStale = false;
   /** Whether the current branch had no first action when the branches were last sent. */
@@ -98,6 +99,12 @@ export class PageUpdates {
     this.#feedReset = true;
     this.#timelineStale = true;
     this.#branchesStale = true;
+  }
+
+  /** Resends the feed, and makes the page repeat its queries even during a pause. */
+  historyRebuilt(): void {
+    this.#isHistoryRebuilt = true;
+    this.#late = true;
   }
 
   timelineChanged(): void {
@@ -197,6 +204,9 @@ export class PageUpdates {
       terminal: [...this.#ended.splice(0), ...run.terminals.take()],
       notices: this.#notices,
       feedReset: this.#feedReset,
+      ...(this.#isHistoryRebuilt && {
+        rebuiltFeed: shown === run ? run.wholeFeed : shown.recentFacts,
+      }),
       branches: this.#changedBranches(run),
       bookmarks: this.#branchesStale ? this.#travel.branches.bookmarks : undefined,
       breakpoints: this.#breakpoints.take(),
@@ -212,6 +222,7 @@ export class PageUpdates {
     this.#opened = undefined;
     this.#notices = [];
     this.#feedReset = false;
+    this.#isHistoryRebuilt = false;
     this.#timelineStale = false;
     this.#branchesStale = false;
     return update;

@@ -115,7 +115,8 @@ export class PlayLoop {
     const session = this.#session;
     const run = session.run;
     if (run !== undefined) {
-      session.travel.backfillCheckpoints(run);
+      if (session.travel.adoptRebuiltHistory(run)) session.updates.historyRebuilt();
+      session.travel.backfill(run);
       if (session.keeper.saveReplayCheck(run)) await this.push();
     }
     if (run === undefined || !session.isRunning) {

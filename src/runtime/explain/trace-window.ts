@@ -30,6 +30,7 @@ export class TraceWindow {
   /** Number of indexed blocks, and the bytes of indexed blocks that have since been dropped. */
   #indexed = 0;
   #stale = 0;
+  #hasDropped = false;
 
   constructor(actorNames: ActorNames, limit = BYTES_MAX) {
     this.#actorNames = actorNames;
@@ -45,6 +46,7 @@ export class TraceWindow {
   }
 
   #forget(): void {
+    this.#hasDropped = true;
     let gone = 0;
     while (this.#bytes > this.#limit * 0.9 && gone < this.#blocks.length - 1) {
       const bytes = this.#blocks[gone++]?.bytes.length ?? 0;
@@ -57,21 +59,29 @@ export class TraceWindow {
   }
 
   /**
-   * Copies another window's blocks up to `at` (virtual µs). This window receives everything after
-   * that.
+   * Copies another window's blocks up to `at` (virtual µs) that precede this window's own. This
+   * window receives everything after that time.
    */
   adopt(earlier: TraceWindow, at: number): void {
-    const own = this.#blocks;
+    // The copied blocks would not connect to the remaining ones.
+    if (this.#hasDropped) return;
+    const [own, { since }] = [this.#blocks, this];
     this.#blocks = [];
     this.#bytes = 0;
     this.#index = undefined;
-    for (const { bytes, at: instant } of earlier.#blocks) if (instant <= at) this.add(bytes);
+    for (const { bytes, at: instant } of earlier.#blocks)
+      if (instant <= at && instant < since) this.add(bytes);
     for (const { bytes } of own) this.add(bytes);
   }
 
   /** Earliest retained time in µs, or Infinity if the window is empty. */
   get since(): number {
     return this.#blocks[0]?.at ?? Infinity;
+  }
+
+  /** Latest retained time in µs, or -1 if the window is empty. */
+  get until(): number {
+    return this.#blocks.at(-1)?.at ?? -1;
   }
 
   /** Returns the newest blocks up to a time (µs) that fill `size` bytes. */

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { eventId, term } from '#base/brand.ts';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { LiveRunFixture } from '#runtime/testing/live-run-fixture.ts';
 
@@ -41,4 +42,14 @@ it('keeps finished and unfinished stalls after thousands of newer writes', () =>
     { lane: 'etcd-1', from: 0, to: undefined },
     { lane: 'etcd-2', from: 0, to: STALL_MICROS },
   ]);
+});
+
+it("keeps a leader's role after thousands of newer changes in another lane", () => {
+  const { history } = new LiveRunFixture(7).run;
+  history.addRaft(eventId(1, 1), 1, { type: 'became-leader', term: term(2) });
+  for (let at = 2; at < 4000; at++)
+    history.addRaft(eventId(2, at), at, { type: 'became-pre-candidate', term: term(2) });
+  const { since, roles } = history.history({ from: 0, to: 4000, heartbeats: false });
+  expect(since).toBeGreaterThan(1);
+  expect(roles).toContainEqual({ lane: 'etcd-1', at: since, role: 'leader', term: 2 });
 });

@@ -10,6 +10,7 @@ import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import { sentKind } from '#runtime/frame/message-text.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
 import { FIRST_CLIENT } from '#sim/state/links.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
 import type { MemberRole, MessageView } from '#protocol/frame.ts';
 import type {
@@ -51,29 +52,74 @@ function bound<T>(list: T[], limit: number): readonly T[] {
   return list.length > limit ? list.splice(0, Math.ceil(limit / 10)) : [];
 }
 
+/**
+ * Bounds a list of changes, but keeps the state in which the dropped ones left each lane.
+ * @returns the time up to which changes were dropped, or 0
+ */
+function boundChanges<T extends RoleRecord | LifeRecord>(list: T[]): number {
+  const dropped = bound(list, SPANS_MAX);
+  const at = dropped.at(-1)?.at;
+  if (at === undefined) return 0;
+  list.unshift(...new Map(dropped.map((last) => [last.lane, { ...last, at }])).values());
+  return at;
+}
+
+/** Joins two lists, unless the later one may have dropped records, which would leave a hole. */
+const joined = <T>(earlier: readonly T[], later: T[], limit: number): T[] =>
+  later.length >= limit - Math.ceil(limit / 10) ? later : [...earlier, ...later];
+
+/** Returns when a flight was recorded. A client's message is recorded only once it arrives. */
+const recordedAt = ({ kind, sentAt, endedAt }: FlightRecord): number =>
+  kind === 'call' || kind === 'reply' ? (endedAt ?? sentAt) : sentAt;
+
 /** Mutable; owned by a run. */
 export class HistoryBuilder {
   readonly #actorNames: ActorNames;
   #heartbeats: Mutable<FlightRecord>[] = [];
   #flights: Mutable<FlightRecord>[] = [];
   readonly #open = new Map<EventId, Mutable<FlightRecord>>();
-  readonly #roles: RoleRecord[] = [];
-  readonly #lives: LifeRecord[] = [];
-  readonly #saves: OpenSave[] = [];
+  #roles: RoleRecord[] = [];
+  #lives: LifeRecord[] = [];
+  #saves: OpenSave[] = [];
   /** Long saves that are older than all of the above. */
-  readonly #stalls: OpenSave[] = [];
+  #stalls: OpenSave[] = [];
   readonly #saving = new Map<number, Mutable<OpenSave>>();
-  readonly #applied: AppliedRecord[] = [];
+  #applied: AppliedRecord[] = [];
   /** Send times of messages between clients and members, by event ID. */
   readonly #sent = new Map<EventId, number>();
-  readonly #clients = new Set<string>();
+  #clients = new Set<string>();
   readonly #terms = new Map<number, number>();
   #since: number | undefined;
+  /** The time up to which role or status changes have been dropped. */
+  #droppedUntil = 0;
+  /** The ends of flights and saves that began before {@link since}, for {@link adopt}. */
+  readonly #flightEnds = new Map<number, Pick<FlightRecord, 'endedAt' | 'lost'>>();
+  readonly #saveEnds = new Map<number, number>();
   /** The times of the first and last skipped events. */
   #gaps = { from: Infinity, to: -Infinity };
 
   constructor(actorNames: ActorNames) {
     this.#actorNames = actorNames;
+  }
+
+  /** The time after which events were recorded, in virtual µs. */
+  get since(): number {
+    return this.#since ?? 0;
+  }
+
+  /**
+   * Starts the lanes from the members' state.
+   * @param at time of the run's last step, or -1 before the first
+   */
+  begin(at: number, members: readonly SimMember[]): void {
+    this.#since = Math.max(0, at);
+    if (at < 0) return;
+    for (const { actor, name: lane, life, status } of members) {
+      this.#lives.push({ lane, at, life });
+      if (status === undefined) continue;
+      this.#roles.push({ lane, at, role: status.role, term: status.term });
+      this.#terms.set(actor, status.term);
+    }
   }
 
   /**
@@ -146,7 +192,7 @@ export class HistoryBuilder {
         : (this.#terms.get(actor) ?? 0);
     this.#terms.set(actor, term);
     this.#roles.push({ lane: this.#laneOf(id), at, role, term });
-    bound(this.#roles, SPANS_MAX);
+    this.#droppedUntil = Math.max(this.#droppedUntil, boundChanges(this.#roles));
   }
 
   /**
@@ -160,7 +206,7 @@ export class HistoryBuilder {
       .filter(touches)
       .sort((a, b) => a.sentAt - b.sentAt);
     return {
-      since: this.#since ?? 0,
+      since: Math.max(this.since, this.#droppedUntil),
       members: Array.from({ length: this.#actorNames.members }, (_, i) =>
         this.#actorNames.actorName(i + 1),
       ),
@@ -176,35 +222,77 @@ export class HistoryBuilder {
   }
 
   /**
-   * Copies another builder's records up to `at` (virtual µs), after which this one receives events.
-   * Anything in progress at that time is reopened, since it may now end differently.
+   * Replaces the records up to `at` (virtual µs) with those of a builder that reaches further back.
+   * Anything in progress at that time ends as this builder sees it end, since the other may have
+   * followed a different branch.
    */
   adopt(earlier: HistoryBuilder, at: number): void {
+    if (earlier.since > Math.min(at, this.since)) return;
     this.#since = earlier.#since;
-    if (earlier.#gaps.from <= at) this.#gaps = { ...earlier.#gaps };
-    const flights = (from: readonly FlightRecord[]): Mutable<FlightRecord>[] =>
-      from
-        .filter(({ sentAt }) => sentAt <= at)
-        .map((flight) =>
-          (flight.endedAt ?? Infinity) <= at
-            ? flight
-            : { ...flight, endedAt: undefined, lost: false },
-        );
-    this.#flights.unshift(...flights(earlier.#flights));
-    this.#heartbeats.unshift(...flights(earlier.#heartbeats));
-    for (const flight of [...this.#flights, ...this.#heartbeats])
-      if (flight.endedAt === undefined) this.#open.set(eventIdFromNumber(flight.id), flight);
-    this.#roles.unshift(...earlier.#roles.filter((record) => record.at <= at));
-    this.#lives.unshift(...earlier.#lives.filter((record) => record.at <= at));
-    this.#applied.unshift(...earlier.#applied.filter((record) => record.at <= at));
-    for (const save of [...earlier.#stalls, ...earlier.#saves]) {
-      if (save.from > at) continue;
-      const own = (save.to ?? Infinity) <= at ? save : { ...save, to: undefined };
-      this.#saves.push(own);
-      if (own.to === undefined) this.#saving.set(saveKey(own.actor, own.op), own);
+    this.#droppedUntil = Math.max(this.#droppedUntil, Math.min(at, earlier.#droppedUntil));
+    this.#open.clear();
+    this.#flights = this.#joinFlights(earlier.#flights, this.#flights, at, FLIGHTS_MAX);
+    this.#heartbeats = this.#joinFlights(earlier.#heartbeats, this.#heartbeats, at, HEARTBEATS_MAX);
+    this.#adoptSaves([...earlier.#stalls, ...earlier.#saves], at);
+    const join = <T extends { readonly at: number }>(theirs: readonly T[], own: T[]): T[] =>
+      joined(
+        theirs.filter((record) => record.at <= at),
+        own.filter((record) => record.at > at),
+        SPANS_MAX,
+      );
+    // Otherwise the other builder no longer knows the lanes' state at that time.
+    if (earlier.#droppedUntil <= at) {
+      this.#roles = join(earlier.#roles, this.#roles);
+      this.#lives = join(earlier.#lives, this.#lives);
     }
+    this.#applied = join(earlier.#applied, this.#applied);
+    if (earlier.#gaps.from <= at)
+      this.#gaps = {
+        from: Math.min(earlier.#gaps.from, this.#gaps.from),
+        to: Math.max(earlier.#gaps.to, this.#gaps.to),
+      };
     for (const [event, sent] of earlier.#sent) if (sent <= at) this.#sent.set(event, sent);
-    for (const client of earlier.#clients) this.#clients.add(client);
+    this.#clients = new Set([...earlier.#clients, ...this.#clients]);
+  }
+
+  #joinFlights(
+    theirs: readonly FlightRecord[],
+    own: Mutable<FlightRecord>[],
+    at: number,
+    limit: number,
+  ): Mutable<FlightRecord>[] {
+    const known = new Map(own.map((flight) => [flight.id, flight]));
+    const earlier = theirs.flatMap((flight) => {
+      if (recordedAt(flight) > at) return [];
+      if ((flight.endedAt ?? Infinity) <= at) return [flight];
+      const end = known.get(flight.id) ?? this.#flightEnds.get(flight.id);
+      // Its end may be among the skipped events.
+      if (end === undefined && this.#gaps.to > at) return [];
+      return [{ ...flight, endedAt: end?.endedAt, lost: end?.lost ?? false }];
+    });
+    const later = own.filter((flight) => recordedAt(flight) > at);
+    const flights = joined(earlier, later, limit);
+    for (const flight of flights)
+      if (flight.endedAt === undefined) this.#open.set(eventIdFromNumber(flight.id), flight);
+    return flights;
+  }
+
+  #adoptSaves(theirs: readonly OpenSave[], at: number): void {
+    const own = [...this.#stalls, ...this.#saves];
+    const earlier = theirs.flatMap((save) => {
+      if (save.from > at) return [];
+      if ((save.to ?? Infinity) <= at) return [save];
+      const { lane, actor, op, from } = save;
+      const known = own.find((each) => each.lane === lane && each.op === op && each.from === from);
+      if (known !== undefined) return [known];
+      const down = this.#lives.find((each) => each.lane === lane && each.at > at && isDown(each));
+      const to = Math.min(this.#saveEnds.get(saveKey(actor, op)) ?? Infinity, down?.at ?? Infinity);
+      const copy = { ...save, to: to === Infinity ? undefined : to };
+      if (copy.to === undefined) this.#saving.set(saveKey(actor, op), copy);
+      return [copy];
+    });
+    this.#stalls = [];
+    this.#saves = [...earlier, ...own.filter(({ from }) => from > at)];
   }
 
   #laneOf(id: EventId): string {
@@ -240,7 +328,11 @@ export class HistoryBuilder {
 
   #end(sent: number, at: number, lost: boolean): void {
     const flight = this.#open.get(eventIdFromNumber(sent));
-    if (flight === undefined) return;
+    if (flight === undefined) {
+      if (this.since > 0 && this.#flightEnds.size < SENT_MAX)
+        this.#flightEnds.set(sent, { endedAt: at, lost });
+      return;
+    }
     flight.endedAt = at;
     flight.lost = lost;
     this.#open.delete(eventIdFromNumber(sent));
@@ -288,13 +380,15 @@ export class HistoryBuilder {
     const key = saveKey(actor, op);
     const save = this.#saving.get(key);
     if (save !== undefined) save.to = at;
+    else if (this.since > 0 && this.#saveEnds.size < SENT_MAX && !this.#saveEnds.has(key))
+      this.#saveEnds.set(key, at);
     this.#saving.delete(key);
   }
 
   #live(member: number, at: number, life: ProcessStatus): void {
     const lane = this.#actorNames.actorName(member);
     this.#lives.push({ lane, at, life });
-    bound(this.#lives, SPANS_MAX);
+    this.#droppedUntil = Math.max(this.#droppedUntil, boundChanges(this.#lives));
     if (!isDown({ life })) return;
     for (const [key, save] of this.#saving) {
       if (save.lane !== lane) continue;

@@ -48,7 +48,7 @@ import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import type { FeedItem } from '#protocol/feed.ts';
-import { trimFeed } from '#protocol/trim-feed.ts';
+import { FEED_MAX, trimFeed } from '#protocol/trim-feed.ts';
 import { storedFeed } from '#runtime/run/stored-feed.ts';
 import { VIOLATION_FORMAT } from '#runtime/run/stored-violations.ts';
 
@@ -238,6 +238,7 @@ export class LiveRun {
         ? Simulator.begin(simSetup)
         : Simulator.restore(simSetup, resumed.world);
     this.#played = resumed?.played ?? -1;
+    this.history.begin(this.#played, this.sim.core.slots);
     this.playhead = resumed?.now ?? 0;
     this.paused = resumed?.paused ?? false;
     this.#notedCommands = spec.commands.length;
@@ -311,7 +312,7 @@ export class LiveRun {
       if (item.fact.type === 'link-changed')
         this.feed.isNetworkHealthy = this.sim.core.links.isHealthy();
     }
-    if (this.#recent.length > 2 * RECENT_MAX) this.#recent = [...this.recentFacts];
+    if (this.#recent.length > 2 * FEED_MAX) this.#recent = [...this.wholeFeed];
   }
 
   /**
@@ -448,6 +449,20 @@ export class LiveRun {
   /** Recent and important feed items, oldest first, shown when the user returns to this run. */
   get recentFacts(): readonly FeedItem[] {
     return trimFeed(this.#recent, RECENT_MAX);
+  }
+
+  /** The feed of a page that has followed this run all along. */
+  get wholeFeed(): readonly FeedItem[] {
+    return trimFeed(this.#recent, FEED_MAX);
+  }
+
+  /** Replaces the feed up to a replica's position with the replica's longer one. */
+  adoptFeed(replica: LiveRun): void {
+    const later = this.#recent.filter(({ at }) => at > replica.played);
+    // Under heavy load, the two have sampled a different number of items.
+    const shift = (later[0]?.seq ?? this.feed.seq + 1) - 1 - replica.feed.seq;
+    const earlier = replica.wholeFeed.map((item) => ({ ...item, seq: item.seq + shift }));
+    this.#recent = [...earlier, ...later];
   }
 
   /** Queries a member. Resolves to undefined if it is not running. */

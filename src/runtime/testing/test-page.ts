@@ -14,6 +14,7 @@ import {
 import { traceHashAt } from '#runtime/share/trace-check.ts';
 import type { SimController, Notice, TerminalEvent, Update } from '#protocol/controller.ts';
 import type { FeedItem } from '#protocol/feed.ts';
+import { FEED_MAX, trimFeed } from '#protocol/trim-feed.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { RunAddress } from '#protocol/saved-runs.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
@@ -27,6 +28,8 @@ export class Page {
   readonly notices: Notice[] = [];
   readonly terminal: TerminalEvent[] = [];
   readonly feed: FeedItem[] = [];
+  /** The items that the Events tab lists, unlike `feed`, which has every item ever received. */
+  events: readonly FeedItem[] = [];
   timeline: Update['timeline'];
   branches: Update['branches'];
   bookmarks: Update['bookmarks'];
@@ -52,6 +55,8 @@ export class Page {
       this.notices.push(...update.notices);
       this.terminal.push(...update.terminal);
       this.feed.push(...update.feed);
+      const events = [...(update.feedReset ? [] : this.events), ...update.feed];
+      this.events = update.rebuiltFeed ?? trimFeed(events, FEED_MAX);
       this.timeline = update.timeline ?? this.timeline;
       this.branches = update.branches ?? this.branches;
       this.bookmarks = update.bookmarks ?? this.bookmarks;

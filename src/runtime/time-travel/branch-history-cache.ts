@@ -15,11 +15,19 @@ export interface BranchHistory {
 /** Number of most recently left branches whose history is kept. */
 const MEMORIES_MAX = 4;
 
-/** Copies the saved history into a restored run, up to the run's position. */
-export function adoptBranchHistory(run: LiveRun, { history, window }: BranchHistory): void {
-  run.history.adopt(history, run.played);
-  run.window.adopt(window, run.played);
+/** Extends a history backward with an earlier one of the same branch, up to `at` (virtual µs). */
+export function extendHistory(own: BranchHistory, earlier: BranchHistory, at: number): void {
+  own.history.adopt(earlier.history, at);
+  own.window.adopt(earlier.window, at);
 }
+
+/** Copies the saved history into a restored run, up to the run's position. */
+export const adoptBranchHistory = (run: LiveRun, earlier: BranchHistory): void =>
+  extendHistory(run, earlier, run.played);
+
+/** Returns the time up to which a history is known, in virtual µs. */
+export const endOfHistory = ({ history, window }: BranchHistory): number =>
+  Math.max(history.since, window.until);
 
 /** Mutable. One per run. */
 export class BranchHistoryCache {

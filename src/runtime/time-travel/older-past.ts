@@ -10,6 +10,7 @@ import type { Branch } from '#runtime/run/branches.ts';
 import type { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import {
+  BACKGROUND_SPEED,
   replayTo,
   type ReplayToOptions,
   type ReplayEnvironment,
@@ -19,9 +20,6 @@ import { equalBytes, type Bytes } from '#base/bytes.ts';
 import { encodePlain } from '#base/serializable.ts';
 import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
-
-/** Throttled, because the live run may be playing in this thread too. */
-const SPEED = { turnMicros: 8_000, restMillis: 16 };
 
 /** Result of the replay: the earlier checkpoints if it matched, or `other` if it diverged. */
 export type OlderPastResult =
@@ -85,7 +83,7 @@ export class OlderPast {
         spec: this.#spec,
         past: this.#past,
         known: undefined,
-        pace: SPEED,
+        pace: BACKGROUND_SPEED,
         isStale,
       };
       const reached = await replayTo(this.from.at, replay);

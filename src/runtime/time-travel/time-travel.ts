@@ -34,6 +34,7 @@ import {
 } from '#runtime/time-travel/older-past.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { CheckpointBackfill } from '#runtime/time-travel/replay/checkpoint-backfill.ts';
+import { HistoryRebuild } from '#runtime/time-travel/replay/history-rebuild.ts';
 import { WarmUp } from '#runtime/time-travel/replay/warm-up.ts';
 import { CachedReplay } from '#runtime/time-travel/replay/cached-replay.ts';
 import {
@@ -98,6 +99,7 @@ export class TimeTravel {
 
   readonly #warmUp = new WarmUp();
   readonly #filler = new CheckpointBackfill();
+  readonly #rebuild = new HistoryRebuild();
   /** The part of the run played by another engine version, while it is unreachable. */
   #older: OlderPast | undefined;
   /** Whether a replay mismatch has been reported. Only the first is. */
@@ -136,6 +138,7 @@ export class TimeTravel {
     }
     this.#lastSeekAt = this.#environment.now();
     this.#filler.end();
+    this.#rebuild.forget();
     if (checkpoint !== undefined) {
       this.past.add(checkpoint);
       this.#filler.begin(this.past);
@@ -297,16 +300,24 @@ export class TimeTravel {
     return () => seekId !== this.#seekId;
   }
 
-  /** Backfills checkpoints after a reload while the user is not seeking. Called frequently. */
-  backfillCheckpoints(run: LiveRun): void {
+  /** Rebuilds missing history and checkpoints while the user is not seeking. Called frequently. */
+  backfill(run: LiveRun): void {
     const { past } = this;
     if (this.#environment.now() - this.#lastSeekAt < IDLE_MILLIS * 1000) return;
     const seekId = this.#seekId;
     if (this.#older?.isOpen === true)
       return void this.#older.prove(this.#environment, this.#isOver(seekId));
-    if (!this.#filler.wants(past)) return;
     const isStale = (): boolean => seekId !== this.#seekId || past !== this.past;
-    void this.#filler.fill(this.#replay(run, { isStale, onDiffers: this.#onDiffers }), run.played);
+    const replay = (): ReplayToOptions =>
+      this.#replay(run, { isStale, onDiffers: this.#onDiffers });
+    // The history comes first, because its replay also leaves checkpoints.
+    if (this.#rebuild.advance(run, this.whole.memoryOf(run), past, replay)) return;
+    if (this.#filler.wants(past)) void this.#filler.fill(replay(), run.played);
+  }
+
+  /** Adds the history that {@link backfill} has rebuilt. Returns whether there was any. */
+  adoptRebuiltHistory(run: LiveRun): boolean {
+    return this.#rebuild.finish(run, this.whole.memoryOf(run), this.past);
   }
 
   /**

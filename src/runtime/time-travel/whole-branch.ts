@@ -4,7 +4,7 @@
  * rest was recorded before rewinding.
  */
 
-import type { BranchHistory } from '#runtime/time-travel/branch-history-cache.ts';
+import { endOfHistory, type BranchHistory } from '#runtime/time-travel/branch-history-cache.ts';
 import type { HistoryBuilder } from '#runtime/feed/diagram.ts';
 import { refilledDiagram } from '#runtime/time-travel/refill-diagram.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
@@ -120,15 +120,16 @@ export class WholeBranch {
   }
 
   /**
-   * Returns the history for a time range. Also considers the viewed replica, because the run itself
-   * has little history after a reload.
+   * Returns the history for a time range. Also considers the viewed replica, which may be earlier
+   * than the run's history reaches.
    */
   historyOf(run: LiveRun | undefined, query: HistoryQuery): SpaceTimeData {
     const replica = this.#viewedPast();
     const replayed =
       replica && refilledDiagram(replica.history, replica.window, replica.actorNames, query);
     if (run === undefined) return replayed ?? NO_HISTORY;
-    const whole = refilledDiagram(this.#historyOf(run), this.windowOf(run), run.actorNames, query);
+    const { history } = this.memoryOf(run);
+    const whole = refilledDiagram(history, this.windowOf(run), run.actorNames, query);
     return replayed !== undefined && replayed.since < whole.since ? replayed : whole;
   }
 
@@ -140,21 +141,13 @@ export class WholeBranch {
       : undefined;
   }
 
-  #historyOf(run: LiveRun): HistoryBuilder {
-    return this.#recorded?.history ?? (this.#deeper(run) ?? run).history;
-  }
-
   /**
    * Returns the trace window of the run or of the viewed replica, whichever reaches further back.
    */
   windowOf(run: LiveRun): TraceWindow {
-    const whole = this.#windowOf(run);
+    const whole = this.memoryOf(run).window;
     const replayed = this.#viewedPast()?.window;
     return replayed !== undefined && replayed.since < whole.since ? replayed : whole;
-  }
-
-  #windowOf(run: LiveRun): TraceWindow {
-    return this.#recorded?.window ?? (this.#deeper(run) ?? run).window;
   }
 
   /**
@@ -170,7 +163,14 @@ export class WholeBranch {
 
   /** Returns the history and trace window of the run's branch. */
   memoryOf(run: LiveRun): BranchHistory {
-    return { history: this.#historyOf(run), window: this.#windowOf(run) };
+    const { history, window } = this.#deeper(run) ?? run;
+    const [own, recorded] = [{ history, window }, this.memory];
+    // A run that was restored from a checkpoint has recorded only a part of its branch.
+    return recorded !== undefined &&
+      recorded.history.since <= history.since &&
+      endOfHistory(recorded) >= endOfHistory(own)
+      ? recorded
+      : own;
   }
 
   /** Records the data of `from` up to its head before it is replaced by a rewound run. */

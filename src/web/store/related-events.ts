@@ -64,10 +64,7 @@ export function followRelated({ env, store, send }: ActionContext): void {
   };
   store.subscribe((state, before) => {
     if (state.selected !== before.selected || state.pointed !== before.pointed) look();
-    else if (
-      state.frame?.now !== before.frame?.now ||
-      state.frame?.playing !== before.frame?.playing
-    ) {
+    else if (state.frame !== before.frame) {
       if (asked === undefined) return;
       const stands = state.frame?.playing !== true;
       if (asking) isStale ||= stands;

@@ -35,8 +35,6 @@ import type { Panel, SidePanel } from '#web/store/navigation/panel.ts';
 import { PLAYGROUND_ROUTE, type Route } from '#web/store/navigation/route.ts';
 import type { StoredValues } from '#protocol/data/stored-values.ts';
 
-/** Maximum number of feed items. */
-export const FEED_MAX = 600;
 /** Maximum number of the Client panel's watches and requests in progress. */
 export const ACTIVE_REQUESTS_MAX = 12;
 

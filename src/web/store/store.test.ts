@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { quoteWord } from '#base/text/shell-quote.ts';
 import { partitionLine, requestLine } from '#web/store/command-lines.ts';
 import { readPreferences } from '#web/store/saved/preferences.ts';
-import { FEED_MAX } from '#web/store/state.ts';
+import { FEED_MAX } from '#protocol/trim-feed.ts';
 import { keepUnchanged } from '#web/store/structural-share.ts';
 import { linesOf } from '#web/store/terminal/terminal-history.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';

@@ -6,7 +6,7 @@ import { isCourseLesson } from '#protocol/course/outline.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
-import { trimFeed } from '#protocol/trim-feed.ts';
+import { FEED_MAX, trimFeed } from '#protocol/trim-feed.ts';
 import { withPoll } from '#web/store/polls.ts';
 import { withMilestones } from '#web/store/milestones.ts';
 import {
@@ -17,7 +17,7 @@ import {
 } from '#web/store/saved/course-progress.ts';
 import { statusOf, withChangedRun } from '#web/store/data-state.ts';
 import { NO_DRAFTS, withOnlyRuns } from '#web/store/drafts.ts';
-import { FEED_MAX, isPosition, type NoticeState, type PlaygroundState } from '#web/store/state.ts';
+import { isPosition, type NoticeState, type PlaygroundState } from '#web/store/state.ts';
 import {
   currentBranch,
   recorded,
@@ -333,7 +333,9 @@ function dataForNewRun(
 export function withUpdate(state: PlaygroundState, update: Update): PlaygroundState {
   const fresh =
     state.frame !== undefined && state.frame.run.generation !== update.frame.run.generation;
-  const frame = keepUnchanged(state.frame, update.frame);
+  const kept = keepUnchanged(state.frame, update.frame);
+  // Queries about the history are repeated for each new frame object.
+  const frame = update.rebuiltFeed === undefined ? kept : { ...kept };
   const before = fresh || update.feedReset ? [] : state.feed;
   // Replayed events do not count toward milestones.
   const seen = update.feedReset
@@ -361,7 +363,9 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
       (frame.playing || frame.isRewound || fresh || isOtherBranch(state, update)
         ? undefined
         : state.stopped),
-    feed: update.feed.length === 0 ? before : trimFeed([...before, ...update.feed], FEED_MAX),
+    feed:
+      update.rebuiltFeed ??
+      (update.feed.length === 0 ? before : trimFeed([...before, ...update.feed], FEED_MAX)),
     timeline: update.timeline ?? (fresh ? [] : state.timeline),
     notices: withNotices(
       keepUnchanged(state.notices, standingNotices(state, update, fresh)),

@@ -8,15 +8,12 @@ import {
   CHECKPOINT_GAP_SOFT_MAX,
   type CheckpointCache,
 } from '#runtime/time-travel/checkpoint-cache.ts';
-import { replayTo, type ReplayToOptions } from '#runtime/time-travel/replay/replica.ts';
-
-/** Throttled, because the live run may be playing in this thread too. */
-const SPEED = { turnMicros: 8_000, restMillis: 16 };
-/**
- * Maximum replay turns per run, about a minute of work. The rest of a longer run is replayed on
- * demand.
- */
-const TURNS_MAX = 7_500;
+import {
+  BACKGROUND_SPEED,
+  BACKGROUND_TURNS_MAX,
+  replayTo,
+  type ReplayToOptions,
+} from '#runtime/time-travel/replay/replica.ts';
 
 /** Mutable. One per replaying thread. */
 export class CheckpointBackfill {
@@ -59,7 +56,7 @@ export class CheckpointBackfill {
     if (!this.wants(past)) return;
     this.#until ??= present;
     this.#isUnderWay = true;
-    const isOver = (): boolean => this.#past !== past || this.#turns > TURNS_MAX;
+    const isOver = (): boolean => this.#past !== past || this.#turns > BACKGROUND_TURNS_MAX;
     const isStale = (): boolean => {
       this.#turns++;
       return isOver() || replay.isStale();
@@ -74,7 +71,7 @@ export class CheckpointBackfill {
           ...replay,
           known: undefined,
           isStale,
-          pace: SPEED,
+          pace: BACKGROUND_SPEED,
         });
         if (isOver()) break;
         if (filled === undefined) return;

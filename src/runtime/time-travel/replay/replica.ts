@@ -29,6 +29,11 @@ export interface ReplaySpeed {
 /** Speed of a replay that the user is waiting for. */
 const FOREGROUND_SPEED: ReplaySpeed = { turnMicros: 40_000, restMillis: 0 };
 
+/** Speed of a replay that nobody waits for. The live run may be playing in this thread too. */
+export const BACKGROUND_SPEED: ReplaySpeed = { turnMicros: 8_000, restMillis: 16 };
+/** The turns after which such a replay gives up, about a minute of work. */
+export const BACKGROUND_TURNS_MAX = 7_500;
+
 /** Interval at which a replay drains the feed, in virtual µs. */
 const FEED_MICROS = 3_000_000;
 
@@ -41,7 +46,7 @@ export type ReplayEnvironment = Pick<
  * Creates a replica from a checkpoint, or at the start of the run.
  * @throws DecodeError
  */
-async function replicaAt(
+export async function replicaAt(
   environment: ReplayEnvironment,
   spec: RunSpec,
   base: StoredCheckpoint | undefined,
@@ -78,12 +83,13 @@ async function replicaAt(
   return run;
 }
 
-async function replayStep(run: LiveRun): Promise<void> {
+async function replayStep(run: LiveRun, isDetailed = false): Promise<void> {
   const before = run.played;
   await run.runNextStep();
   run.terminals.take();
   // The feed skips details once its backlog is too large, and no frame drains it during a replay.
-  if (Math.floor(before / FEED_MICROS) !== Math.floor(run.played / FEED_MICROS)) run.feed.take();
+  if (isDetailed || Math.floor(before / FEED_MICROS) !== Math.floor(run.played / FEED_MICROS))
+    run.feed.take();
 }
 
 /**
@@ -120,6 +126,8 @@ export interface ReplayToOptions {
   readonly isStale: () => boolean;
   /** Defaults to the speed for a waiting user. */
   readonly pace?: ReplaySpeed;
+  /** Whether to decode routine events even under heavy load, which takes longer. */
+  readonly isDetailed?: boolean;
   /** Called when the replay diverges from the original run. `detail` says where. */
   readonly onDiffers?: (detail: string) => void;
 }
@@ -174,7 +182,7 @@ export async function replayTo(at: number, replay: ReplayToOptions): Promise<Liv
  * Advances a replica up to and including `at`, verifying trace marks along the way. Returns
  * undefined if the request became stale.
  */
-async function advanceReplica(
+export async function advanceReplica(
   run: LiveRun,
   at: number,
   {
@@ -184,6 +192,7 @@ async function advanceReplica(
     onDiffers,
     guardAfter = Infinity,
     pace = FOREGROUND_SPEED,
+    isDetailed,
   }: ReplayToOptions,
 ): Promise<LiveRun | undefined> {
   const spacing = new CheckpointSpacing(environment.now, run, past);
@@ -195,7 +204,7 @@ async function advanceReplica(
     next = run.sim.nextStepAt()
   ) {
     const before = run.played;
-    await replayStep(run);
+    await replayStep(run, isDetailed);
     const missed = past.marks.missed(before, run.played, () => run.sim.traceHash().hash);
     if (missed !== undefined)
       onDiffers?.(`replay to ${missed.at} µs: the trace differs from the original`);

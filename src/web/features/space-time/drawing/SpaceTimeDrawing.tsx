@@ -129,6 +129,29 @@ function LaneRow({
   );
 }
 
+/** Width of the label at the start of the history, in px. */
+const START_LABEL_WIDTH = 190;
+
+/** Marks where the history begins. Its label takes the empty side if it fits there. */
+function HistoryStart({
+  scene: { start, height },
+  messages,
+}: {
+  readonly scene: SpaceTimeScene;
+  readonly messages: LocaleMessages;
+}): JSX.Element | undefined {
+  if (start === undefined) return undefined;
+  const isBefore = start.x > START_LABEL_WIDTH;
+  return (
+    <g className="space-time-start">
+      <path d={`M${start.x} 18V${height - 24}`} />
+      <text x={isBefore ? start.x - 6 : 4} y={28} textAnchor={isBefore ? 'end' : 'start'}>
+        {messages.spaceTime.begins(start.at)}
+      </text>
+    </g>
+  );
+}
+
 /** Causes and effects of the hovered item. */
 interface RelatedEvents {
   readonly causes: ReadonlySet<number>;
@@ -295,6 +318,7 @@ export function SpaceTimeDrawing({
           <LaneLabels key={lane.name} lane={lane} messages={messages} />
         ))}
       </g>
+      <HistoryStart scene={scene} messages={messages} />
       {scene.now !== undefined && (
         <path className="space-time-now" d={`M${scene.now} 18V${bottom}`} />
       )}

@@ -71,7 +71,7 @@ function spansOf(
     if (goesOn) spans.splice(-1, 1, { ...last, width: round(x(end) - last.x) });
     else spans.push({ x: x(start), width: round(x(end) - x(start)), ...state });
   };
-  let since = 0;
+  let { since } = history;
   for (const change of changes) {
     close(since, change.at);
     since = Math.max(since, change.at);

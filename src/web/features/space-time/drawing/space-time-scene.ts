@@ -49,6 +49,8 @@ export interface SpaceTimeScene {
   readonly ticks: readonly { readonly x: number; readonly at: number }[];
   /** X coordinate of the current time, or undefined if it is out of view. */
   readonly now: number | undefined;
+  /** Where the history begins, if that is in view and later than the start of the run. */
+  readonly start: { readonly x: number; readonly at: number } | undefined;
   readonly domain: AxisTimeRange;
   readonly scale: SpaceTimeScale;
 }
@@ -96,7 +98,7 @@ function activePeriods(history: SpaceTimeData, now: number): readonly AxisTimeRa
 export function axisOf(history: SpaceTimeData, now: number): TimeAxis {
   return timeAxis(
     mergeTimeRanges(activePeriods(history, now)).map(({ from, to }) => ({
-      from,
+      from: history.since <= to ? Math.max(from, history.since) : from,
       to: Math.min(to, Math.max(now, from)),
     })),
   );
@@ -113,6 +115,7 @@ export function spaceTimeScene(
   axis = axisOf(history, view.now),
 ): SpaceTimeScene {
   const { now, width, height } = view;
+  const { since } = history;
   const end = Math.min(view.end ?? axis.length, axis.length);
   const scale = spaceTimeScale(
     axis,
@@ -145,6 +148,10 @@ export function spaceTimeScene(
     ...bundleFlights(lines),
     ticks: ticksOf(axis, scale, width),
     now: now <= domain.to + 1 ? x(now) : undefined,
+    start:
+      since > 0 && since >= domain.from && since <= domain.to
+        ? { x: x(since), at: since }
+        : undefined,
     domain,
     scale,
   };

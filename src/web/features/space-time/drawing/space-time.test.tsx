@@ -242,3 +242,24 @@ describe('space-time diagram', () => {
     expect(svg).toMatchSnapshot();
   });
 });
+
+describe('a history that begins after the start of the run', () => {
+  const since = 2_000_000;
+  const late = history({
+    since,
+    flights: [],
+    roles: [{ lane: 'etcd-1', at: since, role: 'leader', term: 2 }],
+  });
+
+  it('starts each lane from its state there, and marks that time', () => {
+    const { lanes, start, domain } = spaceTimeScene(late, view);
+    expect(domain.from).toBe(since);
+    expect(start?.at).toBe(since);
+    expect(lanes[1]?.spans).toMatchObject([{ x: start?.x, role: 'leader', term: 2 }]);
+    expect(lanes[3]?.spans).toMatchObject([{ x: start?.x, life: 'dead' }]);
+  });
+
+  it('has no mark once it is whole', () => {
+    expect(spaceTimeScene(history(), view).start).toBeUndefined();
+  });
+});
