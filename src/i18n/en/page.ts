@@ -136,6 +136,7 @@ export const english = defineNamespace('page', {
   kinds: KINDS,
   header: {
     newCluster: 'New cluster',
+    runs: 'Runs',
     share: 'Share',
     present: 'Present',
     leaveRoom: 'Exit presentation',

@@ -99,6 +99,7 @@ export const messages: LocaleMessages = {
   },
   header: {
     newCluster: '新集群',
+    runs: '运行记录',
     share: '分享',
     present: '演示',
     leaveRoom: '结束演示',

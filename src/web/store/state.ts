@@ -294,6 +294,7 @@ export interface PlaygroundState {
     | 'new'
     | 'members'
     | 'branches'
+    | 'runs'
     | 'compare'
     | 'share'
     | 'qr'

@@ -129,6 +129,7 @@ export const englishControls = {
     members: 'Add or remove members',
     preset: 'Switch between etcd and the Raft paper',
     newCluster: 'New cluster',
+    runs: 'Runs: open, rename or delete a saved run',
     branches: 'Branches',
     share: 'Share this run',
     export: 'Export for slides',

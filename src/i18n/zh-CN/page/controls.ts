@@ -124,6 +124,7 @@ export const chineseControls: ControlMessages = {
     members: '添加或移除成员',
     preset: '在 etcd 与 Raft 论文之间切换',
     newCluster: '新集群',
+    runs: '运行记录：打开、重命名或删除保存的运行',
     branches: '分支',
     share: '分享本次运行',
     export: '导出到幻灯片',

@@ -5,7 +5,7 @@ import type { BookmarkView } from '#protocol/controller.ts';
 import { formatTime } from '#i18n/measure.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
-import { NameField } from '#web/features/timeline/NameField.tsx';
+import { NameField } from '#web/shared/components/NameField.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 function BookmarkRow({ bookmark }: { readonly bookmark: BookmarkView }): JSX.Element {

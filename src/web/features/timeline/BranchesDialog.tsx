@@ -7,7 +7,7 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { BookmarkList } from '#web/features/timeline/BookmarkList.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { NameField } from '#web/features/timeline/NameField.tsx';
+import { NameField } from '#web/shared/components/NameField.tsx';
 import { useBranchHead } from '#web/features/timeline/use-branch-head.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 

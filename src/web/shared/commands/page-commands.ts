@@ -187,6 +187,7 @@ export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {
   members: dialog('members'),
   preset: { run: ({ actions }) => actions.switchPreset() },
   newCluster: dialog('new'),
+  runs: { ...dialog('runs'), can: (state) => layoutOf(state) !== 'embed' },
   branches: dialog('branches'),
   share: dialog('share'),
   export: dialog('export', 'x'),

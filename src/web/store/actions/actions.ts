@@ -8,6 +8,7 @@ import { pageActions } from '#web/store/actions/page-actions.ts';
 import { reachabilityActions } from '#web/store/actions/reachability-actions.ts';
 import { requestActions } from '#web/store/actions/request-actions.ts';
 import { runActions } from '#web/store/actions/run-actions.ts';
+import { savedRunActions } from '#web/store/actions/saved-run-actions.ts';
 import { takeoverActions } from '#web/store/actions/takeover-actions.ts';
 import { terminalActions } from '#web/store/actions/terminal-actions.ts';
 import { timeActions } from '#web/store/actions/time-actions.ts';
@@ -16,6 +17,7 @@ import { navigationActions } from '#web/store/actions/navigation-actions.ts';
 
 export const createActions = (tools: ActionContext) => ({
   ...runActions(tools),
+  ...savedRunActions(tools),
   ...timeActions(tools),
   ...clusterActions(tools),
   ...requestActions(tools),

@@ -20,6 +20,9 @@ const HelpDialog = lazy(async () => ({
 const BranchesDialog = lazy(async () => ({
   default: (await import('#web/features/timeline/BranchesDialog.tsx')).BranchesDialog,
 }));
+const RunsDialog = lazy(async () => ({
+  default: (await import('#web/features/runs/RunsDialog.tsx')).RunsDialog,
+}));
 const CompareDialog = lazy(async () => ({
   default: (await import('#web/features/timeline/CompareDialog.tsx')).CompareDialog,
 }));
@@ -120,6 +123,7 @@ function Dialogs(): JSX.Element {
       {dialog === 'help' && <HelpDialog />}
       {dialog === 'new' && <NewClusterDialog />}
       {dialog === 'members' && <MembersDialog />}
+      {dialog === 'runs' && <RunsDialog />}
       {dialog === 'branches' && <BranchesDialog />}
       {dialog === 'compare' && compared !== undefined && (
         <CompareDialog key={compared} branch={compared} />

@@ -6,6 +6,7 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { PAGES, type PageId } from '#web/store/navigation/route.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
+import { isCommandAvailable } from '#web/shared/commands/page-commands.ts';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -36,10 +37,12 @@ export function SiteTools(): JSX.Element {
   const language = useLanguageButton();
   const other = useAppState((state) => state.theme) === 'light' ? 'dark' : 'light';
   const showsRun = useAppState((state) => state.route.page === 'playground');
+  const hasRuns = useAppState((state) => isCommandAvailable('runs', state));
   return (
     <div className="page-tools">
       {showsRun && (
         <>
+          {hasRuns && <CommandButton id="runs">{header.runs}</CommandButton>}
           <CommandButton id="share">{header.share}</CommandButton>
           <CommandButton id="room" className="present-button">
             {header.present}

@@ -1,0 +1,43 @@
+/** The text that describes a stored run. */
+
+import type { englishRuns } from '#i18n/en/runs.ts';
+import type { Language } from '#i18n/locales.ts';
+import { localeOf } from '#i18n/registry/language.ts';
+import { localizeLessonText } from '#i18n/registry/lesson-text.ts';
+import type { SavedRun } from '#protocol/saved-runs.ts';
+import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
+
+type Messages = typeof englishRuns;
+
+function originOf(
+  { origin: { type, title } }: SavedRun,
+  messages: Messages,
+  language: Language,
+): string {
+  const text = typeof title === 'object' ? localizeLessonText(title, language)[1] : title;
+  return text ? messages.titled(messages.origins[type], text) : messages.origins[type];
+}
+
+/** Returns the run's name, or its origin if it has none. */
+export const runTitle = (run: SavedRun, messages: Messages, language: Language): string =>
+  run.name === '' ? originOf(run, messages, language) : run.name;
+
+/** Returns the facts that the title leaves out. */
+export function runFacts(run: SavedRun, messages: Messages, language: Language): readonly string[] {
+  const { tag } = localeOf(language);
+  const time = new Intl.DateTimeFormat(tag, { dateStyle: 'medium', timeStyle: 'short' });
+  return [
+    ...(run.name === '' ? [] : [originOf(run, messages, language)]),
+    run.members === undefined ? messages.unreadable : messages.members(run.members),
+    ...(run.isStored
+      ? [formatByteSize(run.bytes), messages.changed(time.format(run.changedAt))]
+      : []),
+  ];
+}
+
+/** Returns the reasons why the run may not be kept, or cannot be opened. */
+export function runNotes(run: SavedRun, messages: Messages): readonly string[] {
+  const notes = run.openIn === 'other-tab' ? [messages.otherTab] : [];
+  if (run.hasRealData && run.name === '') return [messages.realData, ...notes];
+  return run.isStored ? notes : [messages.notStored];
+}

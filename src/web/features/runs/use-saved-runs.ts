@@ -1,0 +1,33 @@
+/** Keeps the list of stored runs up to date. */
+
+import { useCallback, useEffect, useRef, useState } from 'react';
+import type { SavedRun } from '#protocol/saved-runs.ts';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+
+interface Listing {
+  /** The last list that could be read. */
+  readonly runs: readonly SavedRun[] | undefined;
+  readonly hasFailed: boolean;
+}
+
+export function useSavedRuns(): Listing & { readonly refresh: () => Promise<void> } {
+  const { listRuns } = useActions();
+  const generation = useAppState(({ frame }) => frame?.run.generation);
+  const [listing, setListing] = useState<Listing>({ runs: undefined, hasFailed: false });
+  const lastRequest = useRef(0);
+  const refresh = useCallback(async () => {
+    const request = ++lastRequest.current;
+    const runs = await listRuns().catch(() => undefined);
+    if (request !== lastRequest.current) return;
+    setListing((before) => ({ runs: runs ?? before.runs, hasFailed: runs === undefined }));
+  }, [listRuns]);
+  useEffect(() => {
+    if (generation === undefined) return undefined;
+    const onFocus = (): void => void refresh();
+    onFocus();
+    // Another tab may have changed the runs in the meantime.
+    window.addEventListener('focus', onFocus);
+    return () => window.removeEventListener('focus', onFocus);
+  }, [refresh, generation]);
+  return { ...listing, refresh };
+}
