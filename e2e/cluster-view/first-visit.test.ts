@@ -200,11 +200,10 @@ test('the suggestions lead through a write, a crash and a partition in the paper
   await expect(page.locator('.suggested-action')).toHaveAttribute('href', /lesson=what-is-etcd/);
 
   await button('etcd 3.5').click();
-  await button('Keep it').click();
-  await expect(button('Raft paper')).toHaveAttribute('aria-pressed', 'true');
-  await button('etcd 3.5').click();
-  await button('Replace it').click();
   await expect(playground.member('etcd-5')).toBeHidden();
+  await button('Restore previous cluster').click();
+  await expect(button('Raft paper')).toHaveAttribute('aria-pressed', 'true');
+  await expect(copies).toHaveText(['pear', 'pear', 'pear', 'pear', 'pear']);
 });
 
 test.describe('on a phone', () => {

@@ -73,15 +73,8 @@ test('a configuration opens as a running cluster after a confirmation', async ({
     timeout: 60_000,
   });
   const open = page.getByRole('button', { name: 'Open as a cluster' });
-  const dialog = page.getByRole('dialog', { name: 'Replace the current cluster?' });
-  await open.press('Enter');
-  await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeFocused();
-  await page.keyboard.press('Escape');
-  await expect(dialog).toBeHidden();
-  await expect(open).toBeFocused();
   expect(await axeViolations(page)).toEqual([]);
-  await open.click();
-  await dialog.getByRole('button', { name: 'Replace cluster' }).click();
+  await open.press('Enter');
   await expect(playground.member('solo')).toBeVisible({ timeout: 60_000 });
   expect((await playground.waitForLeader()).leader).toBe('solo');
   await expect(playground.member('default')).toHaveCount(0);

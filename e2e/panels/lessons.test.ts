@@ -423,7 +423,7 @@ test.describe('continuing in the playground', () => {
     const lesson = new LessonCard(second);
     await lesson.open('replicating-a-write', 4);
     await lesson.button('Open in the playground').click();
-    await expect.poll(() => second.evaluate('typeof history.state?.run')).toBe('string');
+    await expect(second).not.toHaveURL(/lesson=/);
     await second.reload();
     await expect(second.locator('.log-card')).toContainText('fig', LESSON_PATIENCE);
   });

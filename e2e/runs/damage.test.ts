@@ -56,7 +56,7 @@ async function overstateUsage(page: Page): Promise<void> {
 
 test.describe('error handling', () => {
   test(
-    'a corrupt stored run is reported and kept until the user starts over',
+    'a corrupt stored run is reported and kept, while a new run is stored beside it',
     FRESH_BROWSER,
     async ({ playground, page }) => {
       await playground.open();
@@ -72,9 +72,9 @@ test.describe('error handling', () => {
       const alert = page.getByRole('alert').filter({ hasText: 'The saved run cannot be read' });
       await expect(alert).toBeVisible();
       await playground.waitForLeader();
-      await page.reload();
-      await expect(alert).toBeVisible();
-      await playground.begin(async () => alert.getByRole('button', { name: 'Start over' }).click());
+      await expect(await playground.request('put', 'new', { value: 'run' })).toContainText('OK');
+      await alert.getByRole('button', { name: 'Show runs' }).click();
+      await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(2);
       await page.reload();
       await expect(page.getByText('Your run was restored')).toBeVisible();
       await expect(alert).toBeHidden();
@@ -131,13 +131,14 @@ test.describe('error handling', () => {
       await playground.request('put', 'foo', { value: 'bar' });
       await expect(playground.answers).toContainText('OK');
       await playground.type('etcdctl put big "$(seq 1 590000)"');
-      await expect(page.getByText('Browser storage is blocked')).toBeVisible();
+      await expect(page.getByText('Browser storage is full')).toBeVisible();
+      await expect(page.getByRole('button', { name: 'Show runs' })).toBeVisible();
       await overstateUsage(page);
       await page.reload();
       await expect(page.getByText('Your run was restored')).toBeVisible();
       await playground.request('get', 'foo');
       await expect(playground.answers).toContainText('bar');
-      expect(await page.getByText('Browser storage is blocked').count()).toBe(0);
+      expect(await page.getByText('Browser storage is').count()).toBe(0);
     },
   );
 

@@ -133,8 +133,6 @@ test('imported etcd logs are analyzed without replacing the cluster and can be r
   await expect(playground.runLine).toHaveText(run);
   await page.goForward();
   await report.getByRole('button', { name: 'Reproduce' }).click();
-  // It asks first, because the user has written to the current cluster.
-  await page.getByRole('button', { name: 'Replace cluster' }).click();
   await expect(playground.member('etcd-1')).toBeVisible();
   await expect(playground.runLine).not.toHaveText(run);
   await page.getByRole('button', { name: 'Restore previous cluster' }).click();

@@ -142,26 +142,25 @@ test.describe('without a network', () => {
   });
 });
 
-test('a run from a link keeps its keys and its address after a reload on another page', async ({
+test('a run from a link that was changed keeps its keys after a reload on another page', async ({
   page,
   playground,
 }) => {
   await playground.openCluster(7);
-  const link = page.url();
+  const [plain = ''] = page.url().split('#');
   await putKey(playground);
   await playground.goTo('Docs');
   await expectPage(page, 'Docs');
-  await expect.poll(() => page.evaluate(() => JSON.stringify(history.state))).toContain('teal');
   await page.reload();
   await expectPage(page, 'Docs');
   await playground.goTo('Playground');
-  await expect(page).toHaveURL(link);
+  await expect(page).toHaveURL(plain);
   await expectKey(playground);
   await page.goBack();
   await expectPage(page, 'Docs');
   // This entry is from before the reload.
   await page.goBack();
-  await expect(page).toHaveURL(link);
+  await expect(page).toHaveURL(plain);
   await expectKey(playground);
   await expect(playground.runLine).toContainText('seed 7');
 });

@@ -133,9 +133,7 @@ test('changing the URL opens a link without a reload, and Back restores the stor
   await expect(playground.runLine).toContainText('5 members · seed 7 ');
   await expect.poll(() => playground.seconds()).toBe(2);
   await page.keyboard.press('b');
-  await expect
-    .poll(() => page.evaluate(() => JSON.stringify(history.state)))
-    .toContain('bookmarks');
+  await expect(page.getByRole('button', { name: /1 bookmark/ })).toBeVisible();
 
   await page.goBack();
   await expect(page.getByText('Your run was restored')).toBeVisible();
@@ -156,9 +154,6 @@ test('a reload keeps a linked run with its bookmarks, and an opened scenario', a
   await expect.poll(async () => playground.seconds(), { timeout: 60_000 }).toBeCloseTo(2, 2);
   await page.keyboard.press('b');
   await expect(marks).toBeVisible();
-  await expect
-    .poll(async () => page.evaluate(() => JSON.stringify(history.state)), { timeout: 30_000 })
-    .toContain('bookmarks');
   await page.reload();
   await expect(marks).toBeVisible({ timeout: 60_000 });
   await expect.poll(async () => playground.seconds()).toBeCloseTo(2, 2);

@@ -104,7 +104,11 @@ test.describe('the built site', () => {
       .poll(() => page.evaluate(stored))
       .toEqual({
         caches: ['etcd-playground-0123456789abcdef'],
-        databases: ['etcd-playground/main', 'real-clusters'],
+        databases: [
+          expect.stringMatching(/^etcd-playground\/main\/run-\d+$/),
+          'etcd-playground/main/runs',
+          'real-clusters',
+        ],
         workers: 0,
         other: '1',
       });

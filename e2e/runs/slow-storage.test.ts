@@ -47,7 +47,7 @@ test(
     await test.step('a second tab does not wait for a frozen one', async () => {
       await patchWorker(other, expireShortTimeouts, muteOtherTabs);
       await other.goto('./');
-      await expect(other.getByText('Another tab is using the saved cluster.')).toBeVisible();
+      await expect(other.getByText('Your run is open in another tab')).toBeVisible();
     });
 
     await test.step('a reload waits for the previous worker and the database', async () => {

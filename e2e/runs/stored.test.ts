@@ -91,7 +91,7 @@ test.describe('the stored cluster', () => {
     await lesson.open('what-is-etcd');
     const other = new Playground(await context.newPage());
     await other.open();
-    await expect(other.page.getByText('Another tab')).toBeHidden();
+    await expect(other.page.getByText('another tab')).toBeHidden();
     await expect(await other.request('put', 'mine', { value: 'quince' })).toContainText('OK');
     await other.pause();
     await other.page.close();
@@ -121,7 +121,7 @@ test.describe('the stored cluster', () => {
     await expect(playground.answers).toContainText('OK');
     const second = await context.newPage();
     await second.goto('./');
-    await expect(second.getByText('Another tab is using the saved cluster.')).toBeVisible({
+    await expect(second.getByText('Your run is open in another tab')).toBeVisible({
       timeout: 30_000,
     });
     const other = new Playground(second);

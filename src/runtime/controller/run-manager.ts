@@ -147,7 +147,7 @@ export class RunManager {
     const isShared = address?.source !== undefined || (address === undefined && fragment !== '');
     const runs = isShared && address === undefined ? [] : await this.#list();
     const saved = runs?.find(({ id }) => id === address?.id);
-    if (saved !== undefined) return (await this.openStored(saved)) ?? this.startBeside();
+    if (saved !== undefined) return this.#openOrStart(saved);
     const source = address?.source ?? fragment;
     const linked = isShared ? await readLink(source) : undefined;
     if (linked?.type === 'ok') {
@@ -179,7 +179,15 @@ export class RunManager {
     if (runs === undefined) return this.startUnsaved(this.newSpec({}), { type: 'new' });
     const last = lastOwnRun(runs);
     if (last === undefined && runs.length > 0) return this.start(this.newSpec({}), { type: 'new' });
-    return (await this.openStored(last)) ?? this.startBeside();
+    return this.#openOrStart(last);
+  }
+
+  async #openOrStart(listed: RunSummary | undefined): Promise<OpenedRun> {
+    const opened = await this.openStored(listed);
+    if (opened !== undefined) return opened;
+    const runs = listed && (await this.#list());
+    const isGone = runs?.every(({ id }) => id !== listed?.id) === true;
+    return isGone ? this.#openOwn(runs) : this.startBeside();
   }
 
   /** Starts a cluster in place of one that is unavailable, which remains the last own run. */
@@ -205,10 +213,16 @@ export class RunManager {
     if (library === undefined || loaded === undefined)
       return void this.#notify({ type: 'second-tab' });
     const { stored, store, records } = loaded;
+    if (stored.type === 'none' && listed !== undefined) {
+      // The browser refused its first save.
+      records.close();
+      await library.remove(listed.id).catch(() => undefined);
+      return void this.#notify({ type: 'run-missing' });
+    }
     if (stored.type === 'none') {
       const spec = this.newSpec({});
       const summary = this.#summarize(spec, { type: 'new' }, false);
-      saver = this.#adopt({ ...summary, id: listed?.id ?? FIRST_RUN }, loaded);
+      saver = this.#adopt({ ...summary, id: FIRST_RUN }, loaded);
       saver.use();
       this.#resetHistory();
       return { run: openNewRun(this.#setup(), spec, store) };
