@@ -261,12 +261,13 @@ export class Session {
   }
 
   /**
-   * Moves a stored run that was rewound to its head if that is displayed, so that a reload need not
-   * replay it. Must be called from the queue.
+   * Moves a stored run that was rewound to its head if that is displayed. A shared run's head is
+   * the end of a recording instead of the present. Must be called from the queue.
    */
   async returnToHead(): Promise<void> {
     const { viewedPast, whole } = this.travel;
     if (this.#run?.isKept !== true || whole.recordedHead < 0) return;
+    if (this.keeper.saver?.summary.isShared === true) return;
     if (viewedPast === undefined || viewedPast.moment < Math.floor(whole.recordedHead)) return;
     await this.#moveToViewedTime();
     whole.arrive(this.#run);
