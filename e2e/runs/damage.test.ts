@@ -89,7 +89,8 @@ test.describe('error handling', () => {
       await playground.type('play new --nodes 3 --seed 7');
       await expect(playground.runLine).toHaveText(/3 members · seed 7/);
       await playground.waitForLeader();
-      // Fail the record after `spec`, so that only the replacement of the run is affected.
+      await expect(await playground.request('put', 'foo', { value: 'bar' })).toContainText('OK');
+      // Fail the record after `spec`, so that only the first save of a new run is affected.
       for (const worker of page.workers().filter((each) => each.url().includes('simulation')))
         await worker.evaluate(() => {
           let hasSpec = false;
