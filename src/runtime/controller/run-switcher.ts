@@ -151,7 +151,12 @@ export class RunSwitcher {
     const left = this.#deferred && !this.#setAside ? undefined : await this.#leave();
     if (!(await this.#reopen(id, target))) return;
     keeper.saver?.use();
-    if (left !== undefined) this.#offer(left, true);
+    if (left === undefined) return;
+    this.#offer(left, true);
+    if (!left.summary.hasRealData) return;
+    // Real keys expire as soon as the list has another last own run.
+    await this.#session.save();
+    await keeper.library?.prune();
   }
 
   /**

@@ -188,6 +188,19 @@ describe('keys from a real cluster', () => {
     expect(await keysOf(await page.reload())).toEqual(['real']);
   });
 
+  it('leave the disk when the user opens another stored run', async () => {
+    const page = await withKey('mine');
+    const id = page.address?.id ?? '';
+    await page.controller.openCopy(COPY);
+    await page.controller.openSavedRun(id);
+    await page.tab.passExactly(1000);
+    expect(storedBytes(page.storage).includes('cmVhbA==')).toBe(false);
+    await page.controller.openSavedRun(
+      page.notices.findLast((n) => n.type === 'replaced')?.left ?? '',
+    );
+    expect(await keysOf(page)).toEqual(['real']);
+  });
+
   it('stay in a named run', async () => {
     const page = await withCopy();
     const id = page.address?.id ?? '';
