@@ -1,6 +1,6 @@
 /** The parts of the engine that tests use in Node. Import them through `engine.ts`. */
 import { seal, unseal } from '#runtime/run/checksummed.ts';
-import { encodeLink } from '#runtime/share/export-run.ts';
+import { encodeLink, runToFile } from '#runtime/share/export-run.ts';
 import { simTime } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
@@ -24,6 +24,7 @@ export const ENGINE = {
   defaultRunOptions,
   encodeRunSpec,
   newRunSpec,
+  runToFile,
   runToFragment: encodeLink,
   seal,
   traceUntil,

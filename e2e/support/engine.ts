@@ -25,6 +25,7 @@ export const {
   defaultRunOptions,
   encodeRunSpec,
   newRunSpec,
+  runToFile,
   runToFragment,
   seal,
   traceUntil,
