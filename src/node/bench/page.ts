@@ -1,6 +1,6 @@
 /**
  * Measures the built site (dist, built if missing) in Chromium. The name by which the benchmark is
- * run selects its rows: `page`, `browser`, `first-screen` or `slow-device`.
+ * run selects its rows: `page`, `browser`, `first-screen`, `reload` or `slow-device`.
  */
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -29,6 +29,7 @@ import {
   PAINT_VISITS,
   paintsAndClicks,
 } from '#node/bench/page/loading.ts';
+import { reloadsInTurns } from '#node/bench/page/reload.ts';
 import { slowLine, slowVisits } from '#node/bench/page/slow-device.ts';
 
 const REPETITIONS = 5;
@@ -104,6 +105,14 @@ async function slowDeviceRows(site: Site, { rounds, baseline }: Turns): Promise<
   ]);
 }
 
+async function reloadRows(site: Site, { rounds, baseline }: Turns): Promise<Row[]> {
+  const [ours = [], theirs = []] = await reloadsInTurns(site, baseline, rounds);
+  return summarize('reload', ours).flatMap((row) => [
+    row,
+    ...compare(row, summarize('reload', theirs)),
+  ]);
+}
+
 async function firstScreenRows(site: Site, { rounds, baseline }: Turns): Promise<Row[]> {
   const ours: Sample[] = [];
   const theirs: Sample[] = [];
@@ -140,6 +149,7 @@ export async function rows(name: string): Promise<readonly Row[]> {
     const site = await openSite('dist');
     if (name === 'browser') return await browserRows(site);
     if (name === 'first-screen') return await firstScreenRows(site, await readTurns(openSite));
+    if (name === 'reload') return await reloadRows(site, await readTurns(openSite));
     if (name === 'slow-device') return await slowDeviceRows(site, await readTurns(openSite));
     return await pageRows(site);
   } finally {

@@ -16,6 +16,7 @@ const RUNNER = new URL('measure/bench-process.ts', FOLDER);
 const ALIASES: Readonly<Record<string, string>> = {
   browser: 'page',
   'first-screen': 'page',
+  reload: 'page',
   'slow-device': 'page',
 };
 

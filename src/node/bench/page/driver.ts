@@ -23,18 +23,15 @@ const WATCH_HEADLINE = `new MutationObserver((_, observer) => {
   observer.disconnect();
 }).observe(document, { subtree: true, childList: true, characterData: true })`;
 
+/** The page's CSP would block evaluated strings. */
+export const CONTEXT = { viewport: { width: 1440, height: 900 }, locale: 'en-US', bypassCSP: true };
+
 /** Opens a tab with an empty cache and no stored data. */
 export async function newPage(
   browser: Browser,
   options: BrowserContextOptions = {},
 ): Promise<Page> {
-  // The page's CSP would block evaluated strings.
-  const context = await browser.newContext({
-    viewport: { width: 1440, height: 900 },
-    locale: 'en-US',
-    bypassCSP: true,
-    ...options,
-  });
+  const context = await browser.newContext({ ...CONTEXT, ...options });
   context.setDefaultTimeout(60_000);
   const page = await context.newPage();
   await page.addInitScript(WATCH_HEADLINE);
@@ -47,6 +44,22 @@ export async function waitForLeader(page: Page): Promise<number> {
   return v.parse(v.number(), await found.jsonValue());
 }
 
+/**
+ * Watches for an element in every document that the page loads from now on.
+ * @returns a function that returns the ms from the start of the navigation until it exists
+ */
+export async function watchFor(page: Page, selector: string): Promise<() => Promise<number>> {
+  await page.addInitScript(`new MutationObserver((_, observer) => {
+    if (document.querySelector(${JSON.stringify(selector)}) === null) return;
+    window.shownAt = performance.now();
+    observer.disconnect();
+  }).observe(document, { subtree: true, childList: true, attributeFilter: ['disabled', 'aria-label'] })`);
+  return async () => {
+    const found = await page.waitForFunction('window.shownAt', undefined, { polling: 250 });
+    return v.parse(v.number(), await found.jsonValue());
+  };
+}
+
 /** Opens an address in a new tab, and returns the ms until an element exists. */
 export async function timeToElement(
   browser: Browser,
@@ -54,14 +67,9 @@ export async function timeToElement(
   selector: string,
 ): Promise<number> {
   const page = await newPage(browser);
-  await page.addInitScript(`new MutationObserver((_, observer) => {
-    if (document.querySelector(${JSON.stringify(selector)}) === null) return;
-    window.shownAt = performance.now();
-    observer.disconnect();
-  }).observe(document, { subtree: true, childList: true })`);
+  const shownAt = await watchFor(page, selector);
   await page.goto(address);
-  const found = await page.waitForFunction('window.shownAt', undefined, { polling: 250 });
-  const millis = v.parse(v.number(), await found.jsonValue());
+  const millis = await shownAt();
   await page.context().close();
   return millis;
 }
