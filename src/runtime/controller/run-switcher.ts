@@ -57,7 +57,7 @@ export class RunSwitcher {
    * failed, or has not been opened yet.
    */
   #setAside: { readonly left: LeftRun | undefined; readonly wasPlaying: boolean } | undefined;
-  /** Set while a placeholder stands in for the user's run, because the tab started with a lesson. */
+  /** Set while a placeholder stands in for the user's run in a tab that started with a lesson. */
   #deferred: BootOptions | undefined;
 
   constructor(session: SwitchedSession) {
@@ -122,7 +122,11 @@ export class RunSwitcher {
     this.#deferred = undefined;
     await this.#session.close();
     keeper.saver?.close();
-    await between().finally(() => this.#install(keeper.start(keeper.newSpec({}), { type: 'new' })));
+    try {
+      await between();
+    } finally {
+      await this.#install(keeper.start(keeper.newSpec({}), { type: 'new' }));
+    }
   }
 
   /** Forgets a deleted run, or all runs. */
