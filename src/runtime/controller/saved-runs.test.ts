@@ -256,5 +256,7 @@ describe('retention', () => {
     });
     const runs = [run('a'), run('b'), run('c'), run('open'), run('d', 'named')];
     expect(expiredRuns(runs, new Set(['open'])).map(({ id }) => id)).toEqual(['b', 'c']);
+    const replacing = runs.map((each) => ({ ...each, replaces: 'c' }));
+    expect(expiredRuns(replacing, new Set(['open'])).map(({ id }) => id)).toEqual(['a', 'b']);
   });
 });

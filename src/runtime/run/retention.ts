@@ -42,7 +42,10 @@ export function expiredRuns(
   open: ReadonlySet<string>,
 ): readonly ListedRun[] {
   const last = lastOwnRun(runs);
-  const isSpared = (run: ListedRun): boolean => run.name !== '' || run === last || open.has(run.id);
+  // The page has just told the user that these are kept.
+  const replaced = new Set(runs.filter(({ id }) => open.has(id)).map(({ replaces }) => replaces));
+  const isSpared = (run: ListedRun): boolean =>
+    run.name !== '' || run === last || open.has(run.id) || (replaced.has(run.id) && isLasting(run));
   const newest = runs.filter((run) => run.name === '' && isLasting(run)).slice(0, UNNAMED_RUNS_MAX);
   const kept = new Set(runs.filter(isSpared));
   let bytes = [...kept].reduce((sum, run) => sum + run.bytes, 0);
