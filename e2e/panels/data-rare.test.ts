@@ -65,10 +65,50 @@ test('enabling authentication in the Users view rejects anonymous requests @ci',
   await expect(await playground.request('put', 'a', { value: '1' })).toContainText(
     'etcdserver: user name is empty',
   );
-  await page.getByLabel('Run commands as').fill('root:secret');
+  await playground.requestForm.getByLabel('Run commands as').fill('root:secret');
   await page.getByRole('button', { name: 'Disable' }).click();
   await expect(page.getByText('Authentication is disabled.')).toBeVisible();
   await expect(await playground.request('put', 'a', { value: '1' })).toContainText('OK');
+});
+
+test('one user sends the requests of the Client panel and every data view', async ({
+  playground,
+  page,
+}) => {
+  await newCluster(playground, 'play new --nodes 3 --seed 7');
+  await openView(playground, 'Keys');
+  const fields = page.getByLabel('Run commands as');
+  await expect(page.getByRole('combobox', { name: 'Read' })).toContainText('serializable');
+  await expect(fields).toHaveCount(0);
+  await playground.type(
+    'etcdctl user add root:s3cret && etcdctl role add root && etcdctl user grant-role root root && etcdctl auth enable',
+  );
+  await openView(playground, 'Users');
+  await expect(page.getByText('can read and write every key')).toBeVisible();
+  await expect(fields).toHaveCount(2);
+  await fields.last().fill('root:s3cret');
+  await expect(fields.first()).toHaveValue('root:s3cret');
+  await expect(await playground.request('put', 'a', { value: '1' })).toContainText('OK');
+  await expect(page.getByText('This table looks inside the members')).toBeVisible();
+
+  await openView(playground, 'Keys');
+  await expect(page.getByText('This view looks inside the member')).toBeVisible();
+  await expect(page.getByRole('combobox', { name: 'Read' })).not.toContainText('serializable');
+  await page.getByRole('button', { name: 'New key' }).click();
+  const form = page.getByRole('form', { name: 'New key' });
+  await form.getByLabel('Key', { exact: true }).fill('b');
+  await form.getByRole('button', { name: 'Put' }).click();
+  await expect(page.getByText('2 keys at revision 3')).toBeVisible();
+
+  await openView(playground, 'Transaction');
+  await page.getByRole('form', { name: 'Transaction' }).locator('[type=submit]').click();
+  await expect(page.locator('.txn-taken')).toBeVisible();
+
+  await openView(playground, 'Storage');
+  await page.getByRole('button', { name: 'Save a snapshot' }).click();
+  await expect(lastCommand(page)).toContainText('Snapshot saved');
+  await page.getByRole('button', { name: 'Defragment etcd-2' }).click();
+  await expect(lastCommand(page)).toContainText('Finished defragmenting');
 });
 
 test('the v2 key tree reflects sets and deletes', async ({ playground, page }) => {

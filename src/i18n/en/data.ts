@@ -32,6 +32,7 @@ export const englishData = defineNamespace('data', {
   more: 'More…',
   ask: 'Endpoint',
   askExplained: 'the member that receives reads and commands',
+  unchecked: 'This view looks inside the member, so it ignores the user’s permissions.',
   loading: 'Reading…',
   close: 'Close',
   stop: 'Stop',
@@ -95,6 +96,7 @@ export const englishData = defineNamespace('data', {
   keys: {
     read: 'Read',
     serializable: 'local store (serializable)',
+    inside: 'inside the member',
     linearizable: 'quorum (linearizable)',
     readAgain: 'Read again',
     linearizableExplained:
@@ -431,6 +433,7 @@ export const englishData = defineNamespace('data', {
   load: {
     explained:
       'Clients send requests at a fixed rate, whether or not earlier ones have completed. Times are in the cluster’s virtual time.',
+    anonymous: 'Load clients do not log in, so the cluster rejects their requests.',
     clients: 'Clients',
     rate: 'Requests per second',
     mix: 'Mix',
@@ -490,6 +493,7 @@ export const englishData = defineNamespace('data', {
     kind: 'Permission',
     kinds: { read: 'read', write: 'write', readwrite: 'read and write' },
     may: (kind: string, range: string): string => `can ${kind} ${range}`,
+    mayEverything: 'can read and write every key, and manage the cluster and its users',
     mayNothing: 'no permissions yet',
     key: 'Key',
     prefix: 'match as a prefix',
@@ -497,7 +501,6 @@ export const englishData = defineNamespace('data', {
     removeRole: (name: string): string => `Delete role ${name}`,
     rolesOf: (roles: readonly string[]): string =>
       roles.length === 0 ? 'no role' : roles.join(', '),
-    as: 'Run commands as',
     nobody: 'anonymous',
   },
   v2: {

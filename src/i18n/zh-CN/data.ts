@@ -19,6 +19,7 @@ export const messages: DataMessages = {
   more: '更多…',
   ask: '读取成员',
   askExplained: '读取哪个成员的存储，命令发给哪个成员',
+  unchecked: '此视图直接查看成员内部，不受用户权限的限制。',
   loading: '正在读取…',
   close: '关闭',
   stop: '停止',
@@ -76,6 +77,7 @@ export const messages: DataMessages = {
   keys: {
     read: '读取方式',
     serializable: '本地读（serializable）',
+    inside: '成员内部',
     linearizable: '线性一致读（linearizable）',
     readAgain: '重新读取',
     linearizableExplained:
@@ -144,7 +146,7 @@ export const messages: DataMessages = {
     lastRead: '下面是最后一次读到的值，可能已经过时。',
     lagging: (revision) => `该成员还没有追上修订版本 ${revision}，它自己的副本可能已经过时。`,
     quorumWaits: '正在等待多数派确认…',
-    quorumFailed: '多数派没有响应：',
+    quorumFailed: '线性一致读失败：',
     quorumSaid: (revision) => `这次读取时，多数派确认了修订版本 ${revision}。`,
   },
   history: {
@@ -373,6 +375,7 @@ export const messages: DataMessages = {
     next: '下一步',
   },
   load: {
+    anonymous: '负载客户端不会登录，因此集群会拒绝它们的请求。',
     explained: '按固定速率发送请求，不等前面的响应。时间按集群的虚拟时钟计。',
     clients: '客户端数',
     rate: '每秒请求数',
@@ -429,13 +432,13 @@ export const messages: DataMessages = {
     kind: '权限',
     kinds: { read: '读', write: '写', readwrite: '读写' },
     may: (kind, range) => `可以${kind}${range}`,
+    mayEverything: '可以读写所有键，并管理集群及其用户',
     mayNothing: '还没有权限',
     key: '键',
     prefix: '以及所有以此开头的键',
     removeUser: (name) => `删除用户 ${name}`,
     removeRole: (name) => `删除角色 ${name}`,
     rolesOf: (roles) => (roles.length === 0 ? '没有角色' : roles.join('、')),
-    as: '执行命令的用户',
     nobody: '无',
   },
   v2: {

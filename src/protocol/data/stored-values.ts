@@ -7,4 +7,6 @@ export interface StoredValues {
   readonly table?: KeyCopies | undefined;
   /** The values of the key that a lesson's picture shows. */
   readonly pictured?: MemberStates | undefined;
+  /** Whether any running member has authentication enabled. Undefined if none can be asked. */
+  readonly hasAuth?: boolean | undefined;
 }

@@ -87,10 +87,16 @@ export function needsGateway(txn: Txn): boolean {
 /**
  * Returns the curl command for a transaction.
  * @param url the member's client URL
+ * @param login `NAME:PASSWORD`, which the gateway accepts only in exchange for a token
  */
-export function gatewayLine(url: string, txn: Txn): string {
-  const json = JSON.stringify(txnJson(txn)).replaceAll("'", String.raw`\u0027`);
-  return `curl -s ${url.replace(/\/$/, '')}/v3/kv/txn -d '${json}'`;
+export function gatewayLine(url: string, txn: Txn, login = ''): string {
+  const post = (path: string, body: object): string =>
+    `curl -s ${url.replace(/\/$/, '')}/v3/${path} -d '${JSON.stringify(body).replaceAll("'", String.raw`\u0027`)}'`;
+  const line = post('kv/txn', txnJson(txn));
+  if (login === '') return line;
+  const [name, ...rest] = login.split(':');
+  const token = `${post('auth/authenticate', { name, password: rest.join(':') })} | jq -r .token`;
+  return `${line} -H "Authorization: $(${token})"`;
 }
 
 type Json = Readonly<Record<string, unknown>>;

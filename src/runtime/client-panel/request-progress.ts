@@ -3,6 +3,7 @@
 import { NO_NODE } from '#base/brand.ts';
 import { majorityOf } from '#base/majority.ts';
 import { isDown } from '#base/process-status.ts';
+import { AuthService } from '#etcd/api/rpc.ts';
 import { nameOf, simMemberAt, type ExplainContext } from '#runtime/explain/context.ts';
 import { traceRequest, type RequestTrace } from '#runtime/explain/request-trace.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
@@ -60,6 +61,9 @@ function stepOf(context: ExplainContext, trace: RequestTrace, member: SimMember)
   return { type: trace.readWaiting === undefined ? 'received' : 'confirming' };
 }
 
+/** The steps of a login that also describe its request. A committed login is no committed put. */
+const LOGIN_STEPS: ReadonlySet<RequestStep['type']> = new Set(['sent', 'unreachable', 'no-leader']);
+
 /** Returns undefined if the request has not been sent yet or is no longer retained. */
 export function requestProgressOf(
   context: ExplainContext,
@@ -74,9 +78,11 @@ export function requestProgressOf(
   const trace = traceRequest(context, opened.known.id);
   const member = simMemberAt(context, routeTo(context.run.sim.core, opened.event.endpoint));
   if (trace === undefined || member === undefined) return undefined;
+  const step = stepOf(context, trace, member);
+  const isLogin = opened.event.method === AuthService.Authenticate.path;
   return {
     member: member.name,
-    step: stepOf(context, trace, member),
+    step: isLogin && !LOGIN_STEPS.has(step.type) ? { type: 'received' } : step,
     revision: trace.answered?.event.revision ?? 0,
   };
 }

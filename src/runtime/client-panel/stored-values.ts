@@ -1,5 +1,6 @@
 /** Reads the stored values that accompany a frame. */
 
+import { isRunning } from '#base/process-status.ts';
 import type { KeyCopiesQuery } from '#protocol/data/key-copies.ts';
 import type { StoredValues } from '#protocol/data/stored-values.ts';
 import type { Frame } from '#protocol/frame.ts';
@@ -10,6 +11,13 @@ import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 
 const picturedKey = (lesson: LessonView | undefined): string | undefined =>
   (lesson?.guided ?? lesson?.illustration)?.picture.valueKey;
+
+async function readHasAuth(run: ReadableRun): Promise<boolean | undefined> {
+  const running = run.sim.core.slots.filter(isRunning);
+  const answers = await Promise.all(running.map(({ actor }) => run.ask(actor, { type: 'auth' })));
+  const known = answers.flatMap((answer) => answer?.enabled ?? []);
+  return known.length === 0 ? undefined : known.includes(true);
+}
 
 export async function readStoredValues(
   run: ReadableRun,
@@ -61,6 +69,13 @@ export class StoredValuesReader {
     ]);
     if (version === this.#version && !hasJumped) return undefined;
     this.#version = version;
-    return readStoredValues(run, lesson, query);
+    const [values, hasAuth] = await Promise.all([
+      readStoredValues(run, lesson, query),
+      // Only a command can enable it, so startup waits for no reads.
+      run.sim.commandCount > 0 || frame.members.some(({ revision }) => revision > 1)
+        ? readHasAuth(run)
+        : false,
+    ]);
+    return { ...values, hasAuth };
   }
 }

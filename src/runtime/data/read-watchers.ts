@@ -2,6 +2,7 @@
 
 import { responseBase } from '#runtime/data/query-member.ts';
 import { terminalOf } from '#runtime/frame/actor-names.ts';
+import { maskPasswords } from '#runtime/frame/mask-passwords.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { actorName } from '#sim/state/sim-state.ts';
 import type { WatcherView, WatchersQueryResult } from '#protocol/data/data.ts';
@@ -36,7 +37,9 @@ export async function readWatchers(run: ReadableRun): Promise<WatchersQueryResul
       watchers.push({
         member: slot.name,
         client: actorName(core, watcher.client),
-        line: (process?.argv ?? []).join(' ').slice(0, LINE_CHARS_MAX),
+        line: maskPasswords(process?.argv ?? [])
+          .join(' ')
+          .slice(0, LINE_CHARS_MAX),
         since: askedRevision(process?.argv ?? []) ?? watcher.nextRevision,
         terminal: process === undefined ? '' : terminalOf(process.name),
         call,

@@ -1,12 +1,17 @@
 /** Formats a recorded command for people to read. The result is not meant to be replayed. */
 
 import { WAIT_FOR_LEADER } from '#base/text/wait-for-leader.ts';
+import { maskPasswords } from '#runtime/frame/mask-passwords.ts';
 import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 
-/** Leaves out the variable that waits for a leader, which means nothing to real etcdctl. */
+/** Hides logins, and leaves out the variable that waits for a leader, which means nothing to real etcdctl. */
 export function formatShownCommand(command: SimCommand): string | undefined {
   if (command.type !== 'start') return formatSimCommand(command);
   const env = Object.entries(command.env).filter(([name]) => name !== WAIT_FOR_LEADER);
-  return formatSimCommand({ ...command, env: Object.fromEntries(env) });
+  return formatSimCommand({
+    ...command,
+    argv: maskPasswords(command.argv),
+    env: Object.fromEntries(env),
+  });
 }

@@ -17,9 +17,18 @@ function endpointFlag(...clientUrls: readonly string[]): readonly string[] {
   return ['', '127.0.0.1:2379', 'localhost:2379'].includes(hosts) ? [] : [`--endpoints=${hosts}`];
 }
 
+/** Starts every etcdctl command. `login` is `NAME:PASSWORD`, or empty for no user. */
+const etcdctlHead = (clientUrls: readonly string[], login: string): readonly string[] => [
+  'etcdctl',
+  ...endpointFlag(...clientUrls),
+  ...(login === '' ? [] : [`--user=${quoteWord(login)}`]),
+];
+
+export type LoginRequest = RequestInput & { readonly login?: string };
+
 /** Builds the etcdctl command that sends a request to the first of `clientUrls` that is up. */
-export function requestLine(input: RequestInput, ...clientUrls: readonly string[]): string {
-  const head = ['etcdctl', ...endpointFlag(...clientUrls), input.method];
+export function requestLine(input: LoginRequest, ...clientUrls: readonly string[]): string {
+  const head = [...etcdctlHead(clientUrls, input.login ?? ''), input.method];
   const words = input.method === 'put' ? [input.key, input.value] : [input.key];
   const quoted = words.map((word) => (word === '' ? "''" : quoteWord(word)));
   const flags = [
@@ -93,6 +102,6 @@ export function newClusterLine(input: NewClusterInput): string {
 }
 
 /** Builds an etcdctl command for `clientUrl`. `words` are used verbatim, without quoting. */
-export function etcdctlLine(clientUrl: string, words: readonly string[]): string {
-  return ['etcdctl', ...endpointFlag(clientUrl), ...words].join(' ');
+export function etcdctlLine(clientUrl: string, words: readonly string[], login: string): string {
+  return [...etcdctlHead([clientUrl], login), ...words].join(' ');
 }

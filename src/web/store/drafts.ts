@@ -36,9 +36,11 @@ export interface Drafts {
   /** By terminal name. */
   readonly lines: Readonly<Record<string, LineDraft>>;
   readonly puts: Readonly<Partial<Record<PutFormId, PutDraft | undefined>>>;
+  /** The text of "Run commands as". */
+  readonly runAs: string;
 }
 
-export const NO_DRAFTS: Drafts = { lines: {}, puts: {} };
+export const NO_DRAFTS: Drafts = { lines: {}, puts: {}, runAs: '' };
 export const EMPTY_LINE: LineDraft = { text: '', position: 'new', others: {} };
 
 export const lineOf = ({ lines }: Drafts, terminal: string): LineDraft =>

@@ -24,6 +24,7 @@ import type { RelatedEntry, RelatedTime } from '#protocol/explain/why.ts';
 import type { RequestInput } from '#protocol/panel-request.ts';
 import type { CourseProgress, FirstAnswers } from '#web/store/saved/course-progress.ts';
 import { INITIAL_DATA_STATE, type DataState } from '#web/store/data-state.ts';
+import type { LoginRequest } from '#web/store/command-lines.ts';
 import { NO_DRAFTS, type Drafts } from '#web/store/drafts.ts';
 import type { Preferences, Theme } from '#web/store/saved/preferences.ts';
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
@@ -103,7 +104,9 @@ export interface LastCommand {
   readonly line: string;
   readonly error: string | undefined;
   /** Set if the command is a request that goes to the next leader. */
-  readonly held?: Pick<UnsentRequest, 'terminal' | 'after' | 'input'> | undefined;
+  readonly held?:
+    | (Pick<UnsentRequest, 'terminal' | 'after'> & { readonly input: LoginRequest })
+    | undefined;
 }
 
 export interface SnapshotState {

@@ -49,10 +49,16 @@ export const englishClient = {
   prefix: 'Prefix',
   prefixHelp: 'Match every key that starts with this text',
   consistency: 'Consistency',
+  runAs: {
+    label: 'Run commands as',
+    placeholder: 'name:password',
+    incomplete: 'Enter a name, a colon and a password. Until then, commands have no user.',
+  },
   reads: { linearizable: 'Linearizable', serializable: 'Serializable' },
   readHelp: {
     linearizable: 'A linearizable read is never stale, but needs a quorum.',
     serializable: 'A serializable read needs no quorum, but can be stale.',
+    serializableAsUser: 'A serializable read can be stale. Logging in first needs a quorum.',
   },
   send: 'Send',
   warnings: {
@@ -111,7 +117,7 @@ export const englishClient = {
     'no-response': 'Repair the cluster or choose another member.',
     'no-leader': 'Try again once the member has a leader, or choose another member.',
     'no-space': 'The database is over its quota. Free up space under Storage in the Data tab.',
-    auth: 'Authentication is enabled. Use the terminal, with the --user flag.',
+    auth: 'Authentication is enabled. Under “Run commands as”, enter the name and password of a user with permission.',
     learner: 'A learner only serves serializable reads. Choose another member.',
     'too-large': 'The request exceeds the size limit. Use a shorter value.',
   },
@@ -144,6 +150,7 @@ export const englishClient = {
     unknown: 'unknown',
     absent: 'no key',
     caption: 'Each member keeps its own copy of the keys.',
+    unchecked: 'This table looks inside the members, so it ignores the user’s permissions.',
     putHint: 'Put a new value to see a copy become stale.',
     legend: 'Stale or missing: the latest write is not applied there.',
     readHint: 'Click a red cell to read that member’s outdated copy.',

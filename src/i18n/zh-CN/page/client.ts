@@ -47,10 +47,16 @@ export const chineseClient: typeof englishClient = {
   prefix: '前缀',
   prefixHelp: '匹配所有以此开头的键',
   consistency: '一致性',
+  runAs: {
+    label: '执行命令的用户',
+    placeholder: '用户名:密码',
+    incomplete: '请输入用户名、英文冒号和密码。在此之前，命令不带用户。',
+  },
   reads: { linearizable: '线性一致', serializable: '可串行化' },
   readHelp: {
     linearizable: '线性一致读不会读到旧值，但需要多数派。',
     serializable: '可串行化读不需要多数派，但可能读到旧值。',
+    serializableAsUser: '可串行化读可能读到旧值。读取前的登录需要多数派。',
   },
   send: '发送',
   warnings: {
@@ -101,7 +107,7 @@ export const chineseClient: typeof englishClient = {
     'no-response': '请修复集群，或选择其他成员。',
     'no-leader': '请等该成员有了领导者再试，或选择其他成员。',
     'no-space': '数据库已超出配额。请在“数据”标签页的“存储”中释放空间。',
-    auth: '认证已启用。请在终端中使用 --user 参数。',
+    auth: '认证已启用。请在“执行命令的用户”中输入有权限的用户名和密码。',
     learner: '学习者只提供可串行化读。请选择其他成员。',
     'too-large': '请求超过了大小限制。请使用更短的值。',
   },
@@ -134,6 +140,7 @@ export const chineseClient: typeof englishClient = {
     unknown: '未知',
     absent: '无此键',
     caption: '每个成员各自保存一份键的副本。',
+    unchecked: '此表直接查看成员内部，不受用户权限的限制。',
     putHint: '写入一个新值，看看哪份副本会过时。',
     legend: '过时或缺失：该成员还没有应用最新的写入。',
     readHint: '点击红色单元格，读取该成员过时的副本。',

@@ -11,6 +11,7 @@ import {
   useMessages,
   useQueries,
 } from '#web/shared/hooks/playground-context.ts';
+import { isAuthEnabled } from '#web/store/run-as.ts';
 import { isPutting } from '#web/store/requests/shown-requests.ts';
 
 /** A larger cluster scrolls anyway, so its columns keep their full width. */
@@ -93,6 +94,7 @@ export function KeyTable(): JSX.Element | undefined {
   const { showData } = useActions();
   const table = useKeyCopies();
   const hasData = useAppState(({ frame }) => frame?.members.some(({ revision }) => revision > 1));
+  const hasAuth = useAppState(isAuthEnabled);
   const hasPendingPut = useAppState(isPutting);
   // A put to a leader in the minority would not commit, so no copy would become stale.
   const canLeaveBehind = useAppState(({ frame }) => {
@@ -162,6 +164,7 @@ export function KeyTable(): JSX.Element | undefined {
           </Button>
         )}
       </Row>
+      {hasAuth && <p className="quiet">{client.copies.unchecked}</p>}
     </div>
   );
 }

@@ -5,12 +5,14 @@ import { useShallow } from 'zustand/react/shallow';
 import { quorumAdvice } from '#web/features/client/quorum-advice.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { RunAsField } from '#web/shared/components/RunAsField.tsx';
 import { Select } from '#web/shared/components/Select.tsx';
 import { Segmented } from '#web/shared/components/Segmented.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
 import type { RequestInput } from '#protocol/panel-request.ts';
 import { requestTarget } from '#web/store/requests/request-target.ts';
+import { loginOf } from '#web/store/run-as.ts';
 import { useIsFull } from '#web/features/client/use-shown-requests.ts';
 import type { RequestDraft } from '#web/store/state.ts';
 import {
@@ -122,6 +124,7 @@ function RequestPreview(): JSX.Element {
   const { client } = messages;
   const { method, serializable } = useAppState((state) => state.requestDraft);
   const { line, member, problem } = useAppState(useShallow(previewOf));
+  const localRead = useAppState(loginOf) === '' ? 'serializable' : 'serializableAsUser';
   // A lesson gives its own instructions.
   const advice = useAppState(({ frame, lesson }) =>
     frame === undefined || lesson !== undefined
@@ -136,7 +139,7 @@ function RequestPreview(): JSX.Element {
       </code>
       {method === 'get' && (
         <p className="quiet">
-          <JargonText text={client.readHelp[serializable ? 'serializable' : 'linearizable']} />
+          <JargonText text={client.readHelp[serializable ? localRead : 'linearizable']} />
         </p>
       )}
       {warning !== undefined && (
@@ -169,6 +172,7 @@ export function RequestForm(): JSX.Element {
           <MethodButtons />
           <MemberSelect input={inputOf(draft)} />
         </Row>
+        <RunAsField />
         <Row gap={6} justify="between" wrap className="request-row">
           <DraftField field="key" />
           {draft.method === 'put' ? <DraftField field="value" /> : <RangeOptions draft={draft} />}

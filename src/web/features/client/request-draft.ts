@@ -4,9 +4,11 @@ import type { RequestInput } from '#protocol/panel-request.ts';
 import {
   hasMajority,
   isCutOff,
+  needsQuorum,
   requestTarget,
   targetedLine,
 } from '#web/store/requests/request-target.ts';
+import { loginOf, type RunAsState } from '#web/store/run-as.ts';
 import type { PlaygroundState, RequestDraft } from '#web/store/state.ts';
 
 export function inputOf({ method, key, value, prefix, serializable }: RequestDraft): RequestInput {
@@ -22,12 +24,11 @@ export interface DraftPreview {
   readonly problem: 'down' | 'frozen' | 'cut-off' | 'no-majority' | undefined;
 }
 
-export function previewOf({
-  frame,
-  requestDraft,
-  endpoint,
-}: Pick<PlaygroundState, 'frame' | 'requestDraft' | 'endpoint'>): DraftPreview {
-  const input = inputOf(requestDraft);
+export function previewOf(
+  state: RunAsState & Pick<PlaygroundState, 'frame' | 'requestDraft' | 'endpoint'>,
+): DraftPreview {
+  const { frame, requestDraft, endpoint } = state;
+  const input = { ...inputOf(requestDraft), login: loginOf(state) };
   const target = frame && requestTarget(frame, input, endpoint);
   const line = targetedLine(input, target);
   const member = target?.members[0];
@@ -36,7 +37,6 @@ export function previewOf({
   const preview = { line, member: member.name };
   if (member.life !== 'up')
     return { ...preview, problem: member.life === 'frozen' ? 'frozen' : 'down' };
-  const needsQuorum = input.method !== 'get' || input.serializable !== true;
-  if (!needsQuorum || !isCutOff(frame, member)) return { ...preview, problem: undefined };
+  if (!needsQuorum(input) || !isCutOff(frame, member)) return { ...preview, problem: undefined };
   return { ...preview, problem: hasMajority(frame, member) ? 'cut-off' : 'no-majority' };
 }

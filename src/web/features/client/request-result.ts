@@ -25,7 +25,7 @@ export type RequestResult =
 const REJECTIONS: readonly (readonly [RegExp, Advice])[] = [
   [/no leader/, 'no-leader'],
   [/database space exceeded/, 'no-space'],
-  [/user name is empty|permission denied/, 'auth'],
+  [/user name is empty|permission denied|authentication failed/, 'auth'],
   [/not supported for learner/, 'learner'],
   [/too large|larger than max/, 'too-large'],
 ];

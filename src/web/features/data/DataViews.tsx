@@ -15,6 +15,7 @@ import { UsersView } from '#web/features/data/views/UsersView.tsx';
 import { useData, useDataMember, useFlags } from '#web/features/data/parts/use-data.ts';
 import { V2View } from '#web/features/data/views/V2View.tsx';
 import { WatchersView } from '#web/features/data/views/WatchersView.tsx';
+import { RunAsField } from '#web/shared/components/RunAsField.tsx';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { revealElement } from '#web/shared/hooks/host-page.ts';
@@ -140,6 +141,15 @@ export function DataViews(): JSX.Element {
           </Button>
         )}
       </nav>
+      <RunAsField
+        note={
+          view === 'txn'
+            ? undefined
+            : view === 'load'
+              ? messages.load.anonymous
+              : messages.unchecked
+        }
+      />
       <Body key={view} view={view} />
     </>
   );

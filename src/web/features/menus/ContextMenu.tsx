@@ -16,6 +16,7 @@ import { MenuList } from '#web/shared/menu/MenuList.tsx';
 import { isolatedWriteEntry } from '#web/features/menus/isolated-write.ts';
 import { menuContent, type MenuContent } from '#web/features/menus/menu-content.ts';
 import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
+import { loginOf } from '#web/store/run-as.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 
 /** Minimum distance from the window's edge, in pixels. */
@@ -109,7 +110,8 @@ function Menu({ menu }: { readonly menu: MenuState }): JSX.Element | undefined {
     menu.target.type === 'partitions'
       ? isolatedWriteEntry(playground.store.getState(), messages)
       : undefined;
-  const content = frame && menuContent(menu.target, frame, messages, isolatedWrite);
+  const login = loginOf(playground.store.getState());
+  const content = frame && menuContent(menu.target, frame, messages, isolatedWrite, login);
   const gone = content === undefined;
   useRestoreFocus();
   useEffect(() => {

@@ -1,6 +1,5 @@
 /** Context menus for log entries and keys. */
 
-import { endpointOf } from '#base/text/member-urls.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import type { Selection } from '#protocol/selection.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
@@ -11,6 +10,7 @@ import {
   type MenuEntry,
   type MenuGroups,
 } from '#web/shared/menu/menu-entry.ts';
+import { etcdctlLine } from '#web/store/command-lines.ts';
 
 /**
  * Returns the key in a log entry's label, unless it is shortened, is not UTF-8, or has an ambiguous
@@ -25,13 +25,14 @@ export function entryGroups(
   target: Extract<Selection, { readonly type: 'entry' }>,
   frame: Frame,
   messages: LocaleMessages,
+  login = '',
 ): MenuGroups {
   const view = frame.members.find(({ name }) => name === target.member);
   const label = view?.log.cells.find(({ index }) => index === target.index)?.label ?? '';
   const key = keyOfLabel(label);
   return [
     [whyMenuItem(target, messages)],
-    ...(key === undefined ? [] : [keyEntries(key, view, messages)]),
+    ...(key === undefined ? [] : [keyEntries(key, view, messages, login)]),
   ];
 }
 
@@ -39,12 +40,10 @@ export function keyEntries(
   key: string,
   member: MemberView | undefined,
   messages: LocaleMessages,
+  login = '',
 ): readonly MenuEntry[] {
   const { entries } = messages.controls;
-  const at =
-    member === undefined || member.number === 1
-      ? 'etcdctl'
-      : `etcdctl --endpoints=${endpointOf(member.clientUrl)}`;
+  const at = etcdctlLine(member?.clientUrl ?? '', [], login);
   const word = `${key.startsWith('-') ? '-- ' : ''}${quoteWord(key)}`;
   return [
     shellMenuItem('get', `${entries.getKey}: ${key}`, `${at} get ${word}`),

@@ -27,12 +27,14 @@ export interface MenuContent {
 /**
  * Returns the menu's current content, or undefined if its target no longer exists.
  * @param isolatedWrite an item of the partition menu that depends on more than the frame
+ * @param login the `NAME:PASSWORD` of requests for a key
  */
 export function menuContent(
   target: MenuTarget,
   frame: Frame,
   messages: LocaleMessages,
   isolatedWrite?: MenuEntry,
+  login = '',
 ): MenuContent | undefined {
   const { controls } = messages;
   const member = (name: string): MemberView | undefined =>
@@ -83,7 +85,7 @@ export function menuContent(
     case 'entry':
       return {
         title: controls.menuOf.entry(target.index, target.member),
-        groups: entryGroups(target, frame, messages),
+        groups: entryGroups(target, frame, messages, login),
         parent: undefined,
       };
     case 'client':
@@ -95,7 +97,10 @@ export function menuContent(
     case 'key':
       return {
         title: controls.menuOf.key(target.key),
-        groups: [keyEntries(target.key, undefined, messages), [whyMenuItem(target, messages)]],
+        groups: [
+          keyEntries(target.key, undefined, messages, login),
+          [whyMenuItem(target, messages)],
+        ],
         parent: undefined,
       };
     case 'partitions':

@@ -15,6 +15,7 @@ import {
   shownRequests,
   type UnsentRequest,
 } from '#web/store/requests/shown-requests.ts';
+import { loginOf } from '#web/store/run-as.ts';
 import { ACTIVE_REQUESTS_MAX, type RequestDraft } from '#web/store/state.ts';
 import { currentBranch } from '#web/store/terminal/recorded-output.ts';
 import { withClick } from '#web/store/terminal/terminal-tabs.ts';
@@ -46,8 +47,9 @@ export function requestActions({ env, store, send }: ActionContext) {
       const { frame, branches, terminals, unsentRequests, actionCount } = store.getState();
       const terminal = idleTerminal();
       if (frame === undefined || terminal === undefined) return;
-      const target = requestTarget(frame, input, endpoint);
-      const line = afterFault(fault, targetedLine(input, target));
+      const sent = { ...input, login: loginOf(store.getState()) };
+      const target = requestTarget(frame, sent, endpoint);
+      const line = afterFault(fault, targetedLine(sent, target));
       const request: UnsentRequest = {
         ...NO_RESPONSE,
         id: --lastId,
@@ -63,13 +65,13 @@ export function requestActions({ env, store, send }: ActionContext) {
         lastCommand: {
           line,
           error: undefined,
-          ...(target.members.length === 0 && { held: request }),
+          ...(target.members.length === 0 && { held: { ...request, input: sent } }),
         },
         terminals: withClick(terminals, line),
         ...(fault !== undefined && { actionCount: actionCount + 1, isWhyExpanded: false }),
       });
       noteActionInTakeover(store);
-      send(env.controller.execute(terminal, afterFault(fault, executedLine(input, target))));
+      send(env.controller.execute(terminal, afterFault(fault, executedLine(sent, target))));
     },
     /** Interrupts a running request, or dismisses a watch that has ended. */
     stopRequest: (id: number) => {
@@ -81,6 +83,10 @@ export function requestActions({ env, store, send }: ActionContext) {
     },
     editRequest: (changes: Partial<RequestDraft>) => {
       store.setState(({ requestDraft }) => ({ requestDraft: { ...requestDraft, ...changes } }));
+    },
+    /** Sets the user of the Client panel and the Data tab, as `NAME:PASSWORD`. */
+    setRunAs: (runAs: string) => {
+      store.setState(({ drafts }) => ({ drafts: { ...drafts, runAs } }));
     },
     setEndpoint: (endpoint: string | undefined) => {
       store.setState({ endpoint });

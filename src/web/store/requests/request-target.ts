@@ -3,8 +3,7 @@
 import { WAIT_FOR_LEADER } from '#base/text/wait-for-leader.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import { isVoter, shownLeaderOf } from '#protocol/member-roles.ts';
-import type { RequestInput } from '#protocol/panel-request.ts';
-import { requestLine } from '#web/store/command-lines.ts';
+import { requestLine, type LoginRequest } from '#web/store/command-lines.ts';
 
 /** Number of endpoints that a watch can fail over between. More would only lengthen the command. */
 const WATCH_ENDPOINTS = 3;
@@ -58,6 +57,10 @@ export function hasMajority(frame: Frame, member: MemberView): boolean {
   );
 }
 
+/** Logging in needs a quorum, even before a serializable read. */
+export const needsQuorum = (input: LoginRequest): boolean =>
+  input.method !== 'get' || input.serializable !== true || (input.login ?? '') !== '';
+
 /**
  * Returns the target of a request.
  *
@@ -69,7 +72,7 @@ export function hasMajority(frame: Frame, member: MemberView): boolean {
  */
 export function requestTarget(
   frame: Frame,
-  input: RequestInput,
+  input: LoginRequest,
   chosen: string | undefined,
 ): RequestTarget {
   const selected = frame.members.find(({ name }) => name === chosen);
@@ -91,8 +94,7 @@ export function requestTarget(
     leader === undefined
       ? frame.headline.type !== 'no-leader' || frame.headline.quorumPossible
       : !isHealthy(leader) && cluster.filter(isHealthy).length * 2 > cluster.length;
-  const needsLeader = input.method !== 'get' || input.serializable !== true;
-  const awaitsLeader = isElectionDue && needsLeader;
+  const awaitsLeader = isElectionDue && needsQuorum(input);
   if (awaitsLeader && !isWatch) return { members: [], awaitsLeader, isToLeader: true };
   return {
     members: members.slice(0, isWatch ? WATCH_ENDPOINTS : 1),
@@ -102,11 +104,11 @@ export function requestTarget(
 }
 
 /** Builds the etcdctl command that the page shows for a request. */
-export const targetedLine = (input: RequestInput, target: RequestTarget | undefined): string =>
+export const targetedLine = (input: LoginRequest, target: RequestTarget | undefined): string =>
   requestLine(input, ...(target?.members ?? []).map(({ clientUrl }) => clientUrl));
 
 /** Builds the line that the run records, which also says whether to wait for an election. */
-export function executedLine(input: RequestInput, target: RequestTarget): string {
+export function executedLine(input: LoginRequest, target: RequestTarget): string {
   const line = targetedLine(input, target);
   return target.awaitsLeader ? `${WAIT_FOR_LEADER}=1 ${line}` : line;
 }

@@ -3,6 +3,7 @@ import { PausedBar } from '#web/app/layout/parts/Notices.tsx';
 import { useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { MembersView } from '#web/features/data/views/MembersView.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { RunAsField } from '#web/shared/components/RunAsField.tsx';
 import { useActions, useMessages, useAppState } from '#web/shared/hooks/playground-context.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import '#web/shared/styles/forms.css';
@@ -42,6 +43,7 @@ export function MembersDialog(): JSX.Element {
   return (
     <Dialog title={useMessages().controls.commands.members} isTall>
       {isPaused && <PausedBar />}
+      <RunAsField />
       <MembersView />
     </Dialog>
   );

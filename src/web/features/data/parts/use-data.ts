@@ -17,6 +17,7 @@ import {
   type RunPurpose,
   type RunState,
 } from '#web/store/data-state.ts';
+import { loginOf } from '#web/store/run-as.ts';
 import { historyId } from '#web/store/shown-moment.ts';
 import { useActions, usePage, useAppState } from '#web/shared/hooks/playground-context.ts';
 
@@ -152,6 +153,10 @@ export function useDataMember(): MemberView | undefined {
 export interface ViewCommands {
   /** Builds an etcdctl command for the target member. */
   readonly etcdctl: (...words: readonly string[]) => string;
+  /** Builds an etcdctl command for a different member. */
+  readonly etcdctlAt: (clientUrl: string, ...words: readonly string[]) => string;
+  /** `NAME:PASSWORD` for a command other than etcdctl, or empty for no user. */
+  readonly login: string;
   /** Runs a command and echoes it. */
   readonly run: (line: string, purpose?: RunPurpose) => number;
   /** Puts a key. On a real cluster, that is a compare-and-swap unless the user overwrites. */
@@ -167,7 +172,9 @@ export function useViewCommands(view: DataView): ViewCommands {
   const url = member?.clientUrl ?? '';
   const isReal = useIsRealCluster();
   const { store } = usePage().playground;
-  const etcdctl: ViewCommands['etcdctl'] = (...words) => etcdctlLine(url, words);
+  const login = useAppState(loginOf);
+  const etcdctlAt: ViewCommands['etcdctlAt'] = (at, ...words) => etcdctlLine(at, words, login);
+  const etcdctl: ViewCommands['etcdctl'] = (...words) => etcdctlAt(url, ...words);
   const run: ViewCommands['run'] = (line, purpose) => {
     // A double click must not send a change twice.
     const pending = store.getState().data.runs.find((one) => one.output.busy && one.line === line);
@@ -175,6 +182,8 @@ export function useViewCommands(view: DataView): ViewCommands {
   };
   return {
     etcdctl,
+    etcdctlAt,
+    login,
     run,
     put: (put) =>
       run(

@@ -35,6 +35,7 @@ import {
   useViewCommands,
 } from '#web/features/data/parts/use-data.ts';
 import { useKeySearch } from '#web/features/data/parts/use-key-search.ts';
+import { isAuthEnabled } from '#web/store/run-as.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const NONE: readonly StoredKey[] = [];
@@ -139,6 +140,7 @@ export function KeysView(): JSX.Element {
   const [chosen, setChosen] = useSelectedKey();
   const { setPutDraft } = useActions();
   const isNew = useIsFormOpen('new');
+  const hasAuth = useAppState(isAuthEnabled);
   const isQuorum = reading === 'linearizable';
   const { search, needle, pageSize, unsearched, isPartial, searchesServer, pages, scanner } =
     useKeySearch(typedPrefix, typedSearch, !isQuorum);
@@ -198,7 +200,7 @@ export function KeysView(): JSX.Element {
             label={messages.keys.read}
             value={reading}
             choices={[
-              ['serializable', messages.keys.serializable],
+              ['serializable', messages.keys[hasAuth ? 'inside' : 'serializable']],
               ['linearizable', messages.keys.linearizable],
             ]}
             onChange={(next) => {
@@ -225,7 +227,7 @@ export function KeysView(): JSX.Element {
           </Button>
         </Card>
       )}
-      {(!internals || isPartial || typedPrefix !== '') && (
+      {(!internals || isPartial || (hasAuth && isQuorum) || typedPrefix !== '') && (
         <Row align="end" className="fields">
           <TextField label={messages.keys.prefix} value={typedPrefix} onChange={setPrefix} />
         </Row>

@@ -10,7 +10,6 @@ import type { ClusterQueryResult, ClusterRow } from '#protocol/data/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
-import { etcdctlLine } from '#web/store/command-lines.ts';
 import { AddMember } from '#web/features/data/AddMember.tsx';
 import { nameOf, numberOf, peerUrlOf } from '#web/features/data/member-numbers.ts';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
@@ -66,7 +65,7 @@ interface RowProps {
 function MemberRow({ row, cluster }: RowProps): JSX.Element {
   const messages = useMessages(englishData);
   const { writes, internals } = useFlags();
-  const { etcdctl, run } = useViewCommands('members');
+  const { etcdctl, etcdctlAt, run } = useViewCommands('members');
   const leaderUrl = useAppState(
     ({ frame }) => frame?.members.find((member) => member.name === cluster.leader)?.clientUrl,
   );
@@ -101,7 +100,7 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
               <Button
                 aria-label={messages.members.leadLabel(name)}
                 onClick={() => {
-                  run(etcdctlLine(leaderUrl, ['move-leader', row.id]));
+                  run(etcdctlAt(leaderUrl, 'move-leader', row.id));
                 }}
               >
                 {messages.members.lead}

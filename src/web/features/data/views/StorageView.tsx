@@ -11,7 +11,6 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
-import { etcdctlLine } from '#web/store/command-lines.ts';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
@@ -38,7 +37,7 @@ function Busy({ until }: { readonly until: number }): JSX.Element {
 function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
   const messages = useMessages(englishData);
   const { writes, internals } = useFlags();
-  const { run } = useViewCommands('storage');
+  const { etcdctlAt, run } = useViewCommands('storage');
   const { status } = row;
   const url = row.clientUrls[0];
   if (status === undefined || url === undefined)
@@ -65,7 +64,7 @@ function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
           <Button
             aria-label={messages.storage.defrag(row.name)}
             onClick={() => {
-              run(etcdctlLine(url, ['defrag']));
+              run(etcdctlAt(url, 'defrag'));
             }}
           >
             {messages.storage.defragShort}

@@ -36,7 +36,7 @@ const useTxn = createPageStateHook(PRESETS.create);
 export function TxnView(): JSX.Element {
   const messages = useMessages(englishData);
   const { clearRuns } = useActions();
-  const { etcdctl, run, last } = useViewCommands('txn');
+  const { etcdctl, login, run, last } = useViewCommands('txn');
   const [txn, setTxnState] = useTxn();
   const setTxn = (next: Txn): void => {
     setTxnState(next);
@@ -47,7 +47,7 @@ export function TxnView(): JSX.Element {
   const result = parseTxnResult(output) ?? parseGatewayTxn(output);
   const url = useDataMember()?.clientUrl ?? '';
   const throughGateway = needsGateway(txn);
-  const line = throughGateway ? gatewayLine(url, txn) : txnLine(etcdctl('txn'), txn);
+  const line = throughGateway ? gatewayLine(url, txn, login) : txnLine(etcdctl('txn'), txn);
   return (
     <div className="data-view scroll">
       <p className="quiet">{messages.txn.explained}</p>

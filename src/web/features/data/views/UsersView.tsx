@@ -36,18 +36,17 @@ const newUserWords = (name: string, password: string): readonly string[] =>
     ? [`--new-user-password=${word(password)}`, ...operands(name)]
     : operands(`${name}:${password}`);
 
-/** Runs this view's commands, as the given user if there is one. */
-function useAuthLines(as: string): { readonly run: (...words: readonly string[]) => number } {
+function useAuthLines(): { readonly run: (...words: readonly string[]) => number } {
   const { etcdctl, run } = useViewCommands('users');
   return {
-    run: (...words) => run(etcdctl(...(as === '' ? [] : [`--user=${word(as)}`]), ...words)),
+    run: (...words) => run(etcdctl(...words)),
   };
 }
 
-function Role({ role, as }: { readonly role: RoleView; readonly as: string }): JSX.Element {
+function Role({ role }: { readonly role: RoleView }): JSX.Element {
   const messages = useMessages(englishData);
   const { writes } = useFlags();
-  const { run } = useAuthLines(as);
+  const { run } = useAuthLines();
   const [key, setKey] = useState('');
   const [kind, setKind] = useState<'read' | 'write' | 'readwrite'>('readwrite');
   const [prefix, setPrefix] = useState(true);
@@ -76,7 +75,10 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
           </Button>
         )}
       </Row>
-      {role.permissions.length === 0 ? (
+      {/* etcd ignores the permissions that are granted to this role. */}
+      {role.name === 'root' ? (
+        <p className="quiet">{messages.users.mayEverything}</p>
+      ) : role.permissions.length === 0 ? (
         <p className="quiet">{messages.users.mayNothing}</p>
       ) : (
         <Stack as="ul" className="changes">
@@ -122,16 +124,15 @@ type Typed = typeof NOTHING_TYPED;
 
 interface UsersProps {
   readonly auth: AuthQueryResult;
-  readonly as: string;
   /** The forms' text, which outlives a reload of the users. */
   readonly typed: Typed;
   readonly setTyped: Dispatch<SetStateAction<Typed>>;
 }
 
-function Users({ auth, as, typed, setTyped }: UsersProps): JSX.Element {
+function Users({ auth, typed, setTyped }: UsersProps): JSX.Element {
   const messages = useMessages(englishData);
   const { writes } = useFlags();
-  const { run } = useAuthLines(as);
+  const { run } = useAuthLines();
   const { name, password, role } = typed;
   const setField = (field: keyof Typed) => (text: string) => setTyped({ ...typed, [field]: text });
   const isReal = useIsRealCluster();
@@ -236,7 +237,7 @@ function Users({ auth, as, typed, setTyped }: UsersProps): JSX.Element {
       {auth.roles.length === 0 && <p className="empty">{messages.users.noRoles}</p>}
       <Stack as="ul" aria-label={messages.users.roles}>
         {auth.roles.map((each) => (
-          <Role key={each.name} role={each} as={as} />
+          <Role key={each.name} role={each} />
         ))}
       </Stack>
       {writes && (
@@ -293,12 +294,11 @@ function useQuery(): {
 
 export function UsersView(): JSX.Element {
   const messages = useMessages(englishData);
-  const { writes, shell } = useFlags();
+  const { writes } = useFlags();
   const isReal = useIsRealCluster();
   const query = useQuery();
   const [typed, setTyped] = useState(NOTHING_TYPED);
-  const [as, setAs] = useState('');
-  const { run } = useAuthLines(as);
+  const { run } = useAuthLines();
   const { last } = useViewCommands('users');
   const cursors = useCursors<number>();
   const auth = useData(query.query && { ...query.query, offset: cursors.current ?? 0 }, 'time');
@@ -308,14 +308,6 @@ export function UsersView(): JSX.Element {
       <p className="quiet">{messages.users.explained}</p>
       <Row wrap align="end" className="fields">
         <MemberSelect />
-        {shell && (auth?.enabled === true || as !== '') && (
-          <TextField
-            label={messages.users.as}
-            value={as}
-            onChange={setAs}
-            placeholder="root:password"
-          />
-        )}
       </Row>
       {query.again !== undefined && (
         <Card padding="compact" tone="muted" gap={6} className="data-note">
@@ -346,7 +338,7 @@ export function UsersView(): JSX.Element {
       {isLoaded && (
         <>
           <Pager cursors={cursors} next={auth.next} />
-          <Users auth={auth} as={as} typed={typed} setTyped={setTyped} />
+          <Users auth={auth} typed={typed} setTyped={setTyped} />
         </>
       )}
     </div>

@@ -26,7 +26,7 @@ const INDENT_PX = 16;
 export function V2View(): JSX.Element {
   const messages = useMessages(englishData);
   const member = useDataMember();
-  const { run, last } = useViewCommands('v2');
+  const { login, run, last } = useViewCommands('v2');
   const [path, setPath] = useState('/message');
   const [value, setValue] = useState('hello');
   const { faults } = useFlags();
@@ -39,7 +39,8 @@ export function V2View(): JSX.Element {
     word(
       `${url}/v2/keys${key.startsWith('/') ? '' : '/'}${key.split('/').map(encodeUriBytes).join('/')}`,
     );
-  const line = `curl ${at(path)} -XPUT --data-urlencode ${word(`value=${value}`)}`;
+  const curl = login === '' ? 'curl' : `curl -u ${word(login)}`;
+  const line = `${curl} ${at(path)} -XPUT --data-urlencode ${word(`value=${value}`)}`;
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     run(line);
@@ -108,7 +109,7 @@ export function V2View(): JSX.Element {
                   aria-label={messages.v2.removeLabel(node.key)}
                   onClick={() => {
                     run(
-                      `curl -XDELETE ${word(`${url}/v2/keys${node.key.split('/').map(encodeUriBytes).join('/')}${node.dir ? '?recursive=true' : ''}`)}`,
+                      `${curl} -XDELETE ${word(`${url}/v2/keys${node.key.split('/').map(encodeUriBytes).join('/')}${node.dir ? '?recursive=true' : ''}`)}`,
                     );
                   }}
                 >
