@@ -114,6 +114,19 @@ export interface WatchersQuery {
   readonly type: 'watchers';
 }
 
+/** Maximum events listed for one watcher. */
+export const WATCHER_EVENTS_MAX = 20;
+
+/** An event that a watcher's client received. */
+export interface ReceivedEvent {
+  readonly key: Bytes;
+  readonly revision: number;
+  /** Undefined for a deletion. */
+  readonly value: Bytes | undefined;
+  /** Whether `value` is only the start of the value. */
+  readonly isTruncated: boolean;
+}
+
 export interface WatcherView {
   readonly member: string;
   readonly client: string;
@@ -131,6 +144,8 @@ export interface WatcherView {
   readonly nextRevision: number;
   /** The member's latest revision. */
   readonly revision: number;
+  /** The latest events, newest first, across reconnects. Absent if they were not recorded. */
+  readonly received?: readonly ReceivedEvent[] | undefined;
 }
 
 /** A member's watcher counts, from its metrics. */

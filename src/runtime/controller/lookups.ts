@@ -43,7 +43,7 @@ export function stateLookups(session: Pick<Session, 'ask' | 'shown'>): Pick<RunQ
       session.ask(() => {
         const run = session.shown;
         if (run === undefined) throw new Error('there is no run yet');
-        return runDataQuery(run, query);
+        return runDataQuery(run, query, run.safety.watchLog);
       }),
     persistentStates: () =>
       session.ask(() => (session.shown === undefined ? [] : readPersistentStates(session.shown))),

@@ -139,6 +139,62 @@ describe('key queries', () => {
   });
 });
 
+describe('the events of a watcher', () => {
+  const SECOND_MEMBER = '--endpoints=127.0.0.1:2479';
+  const WATCH = 'etcdctl --endpoints=127.0.0.1:2379,127.0.0.1:2479 watch';
+
+  async function watching(...lines: readonly string[]): Promise<Tab> {
+    const tab = await new Tab().open();
+    for (const [at, line] of lines.entries())
+      await tab.controller.execute(`terminal-${at + 2}`, line);
+    await tab.play(SECOND);
+    return tab;
+  }
+
+  async function received(tab: Tab) {
+    const { watchers } = await tab.ask({ type: 'watchers' });
+    return watchers.map(({ member, since, received: events }) => ({
+      member,
+      since,
+      events: events?.map(
+        ({ revision, value }) => `${revision} ${value ? fromUtf8(value) : 'deleted'}`,
+      ),
+    }));
+  }
+
+  it('include those from before a reconnect, and those that it caught up on', async () => {
+    const tab = await watching(`${WATCH} a`);
+    await tab.run('etcdctl put a 1', 'sleep 1', 'play freeze etcd-1', 'sleep 4');
+    await tab.run(`etcdctl ${SECOND_MEMBER} put a 2`, 'play kill etcd-1', 'sleep 2');
+    expect(await received(tab)).toEqual([{ member: 'etcd-2', since: 2, events: ['3 2', '2 1'] }]);
+  });
+
+  it('survive a compaction, and return to an earlier state with the run', async () => {
+    const tab = await watching(`${WATCH} a`);
+    const start = tab.frame?.now ?? 0;
+    await tab.run('etcdctl put a 1', 'etcdctl del a', 'etcdctl put b 1');
+    await tab.run('etcdctl compact 4 --physical', 'sleep 12');
+    const all = [{ member: 'etcd-1', since: 2, events: ['3 deleted', '2 1'] }];
+    expect(await received(tab)).toEqual(all);
+    await tab.controller.seek((tab.frame?.now ?? 0) - SECOND);
+    await tab.pass(SECOND);
+    expect(await received(tab)).toEqual(all);
+    await tab.controller.seek(start - 1000);
+    await tab.pass(SECOND);
+    expect(await received(tab)).toMatchObject([{ events: [] }]);
+  });
+
+  it('are kept apart from those of another watch on the same key', async () => {
+    const tab = await watching(`${WATCH} a`);
+    await tab.run('etcdctl put a 1', 'etcdctl put b 1');
+    await tab.controller.execute('terminal-3', `${WATCH} a`);
+    await tab.run('sleep 1', 'play kill etcd-1', 'sleep 4');
+    const events = (await received(tab)).map((watcher) => watcher.events);
+    expect(events).toHaveLength(2);
+    expect(events).toEqual(expect.arrayContaining([['2 1'], []]));
+  });
+});
+
 describe('watcher, lease and auth queries', () => {
   it('list watchers with their member, command, terminal and revision', async () => {
     const tab = await new Tab().open();

@@ -1,6 +1,7 @@
 /** Reads the watchers of all members, with the command that opened each. */
 
 import { responseBase } from '#runtime/data/query-member.ts';
+import type { WatchLog } from '#runtime/data/watch-log.ts';
 import { terminalOf } from '#runtime/frame/actor-names.ts';
 import { maskPasswords } from '#runtime/frame/mask-passwords.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
@@ -9,7 +10,7 @@ import type { WatcherView, WatchersQueryResult } from '#protocol/data/data.ts';
 
 /** Maximum watchers per response. */
 const WATCHERS_MAX = 500;
-const LINE_CHARS_MAX = 200;
+const LINE_CHARS_MAX = 400;
 
 const stateOf = (state: string): WatcherView['state'] =>
   state === 'synced' || state === 'unsynced' ? state : 'victim';
@@ -21,7 +22,7 @@ function askedRevision(argv: readonly string[]): number | undefined {
   return at !== -1 && text !== undefined && /^[1-9]\d{0,14}$/.test(text) ? Number(text) : undefined;
 }
 
-export async function readWatchers(run: ReadableRun): Promise<WatchersQueryResult> {
+export async function readWatchers(run: ReadableRun, log?: WatchLog): Promise<WatchersQueryResult> {
   const { core } = run.sim;
   const watchers: WatcherView[] = [];
   for (const slot of core.slots) {
@@ -34,13 +35,15 @@ export async function readWatchers(run: ReadableRun): Promise<WatchersQueryResul
       const revision = slot.status?.revision ?? 0;
       const client = core.clients.get(watcher.client);
       const process = client?.processes.get(client.calls.get(call)?.process ?? '');
+      const name = actorName(core, watcher.client);
+      const logged = log?.find({ client: name, call, id: watch });
       watchers.push({
         member: slot.name,
-        client: actorName(core, watcher.client),
+        client: name,
         line: maskPasswords(process?.argv ?? [])
           .join(' ')
           .slice(0, LINE_CHARS_MAX),
-        since: askedRevision(process?.argv ?? []) ?? watcher.nextRevision,
+        since: logged?.since ?? askedRevision(process?.argv ?? []) ?? watcher.nextRevision,
         terminal: process === undefined ? '' : terminalOf(process.name),
         call,
         watch,
@@ -51,6 +54,7 @@ export async function readWatchers(run: ReadableRun): Promise<WatchersQueryResul
         nextRevision:
           state === 'synced' ? Math.max(revision + 1, watcher.nextRevision) : watcher.nextRevision,
         revision,
+        received: logged?.events,
       });
     }
   }

@@ -6,6 +6,7 @@ import { readCluster } from '#runtime/data/read-cluster.ts';
 import { readChanges, readRange } from '#runtime/data/read-keys.ts';
 import { readTraffic } from '#runtime/data/read-traffic.ts';
 import { readWatchers } from '#runtime/data/read-watchers.ts';
+import type { WatchLog } from '#runtime/data/watch-log.ts';
 import { idToHex } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import {
@@ -83,14 +84,18 @@ async function readV2(run: ReadableRun, { member }: V2Query): Promise<V2QueryRes
   return { type: 'v2', enabled, index, more, nodes, ...responseBase(run, member) };
 }
 
-export async function runDataQuery(run: ReadableRun, query: DataQuery): Promise<DataResponse> {
+export async function runDataQuery(
+  run: ReadableRun,
+  query: DataQuery,
+  watchLog: WatchLog,
+): Promise<DataResponse> {
   switch (query.type) {
     case 'range':
       return readRange(run, query);
     case 'changes':
       return readChanges(run, query);
     case 'watchers':
-      return readWatchers(run);
+      return readWatchers(run, watchLog);
     case 'leases':
       return readLeases(run, query);
     case 'auth':

@@ -19,6 +19,7 @@ import {
 } from '#base/serializable.ts';
 import type { LogInspection } from '#etcd/server/contract/inspection.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
+import { WatchLog, type LoggedWatch } from '#runtime/data/watch-log.ts';
 import { OperationLog } from '#runtime/feed/operations.ts';
 import { CELLS_MAX } from '#runtime/frame/member-detail.ts';
 import type { SavedBlock, SavedMap } from '#analysis/checker/report/block-queue.ts';
@@ -26,6 +27,7 @@ import { LiveChecks, type SavedLiveChecks } from '#analysis/checker/live/all.ts'
 import { LogCells, type LogCellView } from '#analysis/checker/raft/log-cells.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 import { isStartingUp, type SimMember } from '#sim/state/sim-member.ts';
+import { findClient } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import {
   SAFETY_GROUPS,
@@ -76,6 +78,8 @@ interface Memory {
   readonly knowledge?: Bytes;
   /** An encoded {@link SavedGateway}. Absent in older checkpoints. */
   readonly gateway?: Bytes;
+  /** An encoded list of {@link LoggedWatch}. Absent in older checkpoints. */
+  readonly watchLog?: Bytes;
 }
 
 interface LogEnd {
@@ -102,6 +106,7 @@ export interface LogRead {
 export class SafetyMonitor {
   readonly operations: OperationLog;
   readonly clients: ClientKnowledge;
+  readonly watchLog: WatchLog;
   readonly #checks: LiveChecks;
   readonly #gateway: GatewayRecorder;
   readonly #logs: LogCells;
@@ -121,12 +126,25 @@ export class SafetyMonitor {
       memory?.operations ?? { since: Math.max(0, from?.played ?? 0), operations: [] },
     );
     this.clients = new ClientKnowledge(memory?.knowledge && decodeAs<Knowledge>(memory.knowledge));
+    this.watchLog = new WatchLog(
+      (name) => {
+        const core = sim()?.core;
+        return core && findClient(core, name);
+      },
+      memory?.watchLog && decodeAs<readonly LoggedWatch[]>(memory.watchLog),
+    );
     const hooks: HistoryHooks = {
       opened: (operation) => this.clients.opened(operation),
       closed: (operation) =>
         this.clients.closed(operation, sim()?.core.slots[operation.member - 1]),
-      watched: (watch, answer) => this.clients.watched(watch, answer),
-      watchEnded: (watch, reason) => this.clients.watchEnded(watch, reason),
+      watched: (watch, answer) => {
+        this.clients.watched(watch, answer);
+        this.watchLog.watched(watch, answer);
+      },
+      watchEnded: (watch, reason) => {
+        this.clients.watchEnded(watch, reason);
+        this.watchLog.ended(watch);
+      },
     };
     this.#gateway = new GatewayRecorder(
       hooks,
@@ -184,6 +202,7 @@ export class SafetyMonitor {
       operations: this.operations.save(),
       knowledge: encodePlain(this.clients.known),
       gateway: encodePlain(this.#gateway.save()),
+      watchLog: encodePlain(this.watchLog.save()),
     };
     return { safety: this.#checks.tracker.save(), safetyMemory: asSerializable(memory) };
   }
