@@ -252,13 +252,14 @@ const VIEWS: Readonly<Record<string, (walk: DataWalk) => Promise<WalkedView>>> =
       check: async (walk) => {
         const { watchers } = await walk.ask({ type: 'watchers' });
         const events: string[] = [];
-        for (const { member, since, nextRevision } of watchers) {
+        for (const { member, since, nextRevision, received } of watchers) {
           const { changes } = await historyOf(walk, member);
-          events.push(
-            ...changes
-              .filter(({ modRevision }) => modRevision >= since && modRevision < nextRevision)
-              .map(diffOf),
+          const sent = changes.filter(
+            ({ modRevision }) => modRevision >= since && modRevision < nextRevision,
           );
+          // A step back can stop while the newest event is in flight.
+          const isInFlight = sent[0]?.modRevision !== received?.[0]?.revision;
+          events.push(...sent.slice(isInFlight ? 1 : 0).map(diffOf));
         }
         expect(
           await screenOf(walk, { members: '.watcher > p.quiet', events: '.watcher .diff' }),

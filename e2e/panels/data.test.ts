@@ -480,3 +480,76 @@ test('every data view fits a phone and has buttons large enough to tap', async (
     await expect.poll(small, { message: view }).toEqual([]);
   }
 });
+
+test.describe('on a laptop', () => {
+  test.use({ viewport: { width: 1366, height: 768 } });
+
+  const button = (page: Page, name: string | RegExp): Locator =>
+    page.getByRole('button', { name, exact: true });
+
+  test('a registered service outlasts the leader, and goes when its keep-alive stops @ci', async ({
+    playground,
+    page,
+  }) => {
+    await open(playground, 'Leases');
+    await page.getByLabel('TTL (s)').fill('20');
+    await button(page, 'Grant').click();
+    await button(page, /^Keep alive/).click();
+    await expect(playground.lastLine).toHaveText(/--endpoints=[^,]+,[^,]+,[^,]+ lease keep-alive/);
+    await openView(playground, 'Watchers');
+    await button(page, 'Watch in a terminal').click();
+    await expect(page.getByText(/^No events received/)).toBeVisible();
+    await openView(playground, 'Leases');
+    await button(page, /^Attach a key/).click();
+    await expect(button(page, 'Put')).toBeInViewport();
+    await expect(keyForm(page).getByLabel('Key')).toBeInViewport();
+    await putKey(page, '/services/web', '10.0.0.1');
+    const { leader, term } = await playground.waitForLeader();
+    await playground.clickMemberAction(leader, 'Kill');
+    await playground.waitForLeader({ after: term });
+    const elected = await playground.seconds();
+    await playground.setSpeed('as fast as possible');
+    await expect.poll(() => playground.seconds()).toBeGreaterThan(elected + 45);
+    await playground.setSpeed('1×');
+    await openView(playground, 'Watchers');
+    const events = page.getByRole('list', { name: 'Events, newest first' }).getByRole('listitem');
+    await expect(events).toHaveText([/PUT.*\/services\/web.*10\.0\.0\.1/]);
+    await playground.openPanel('Terminal');
+    await page.getByRole('tab', { name: 'terminal 2, running' }).click();
+    await button(page, 'Interrupt').click();
+    await playground.setSpeed('as fast as possible');
+    await expect(events).toHaveText([/DELETE.*\/services\/web/, /PUT/]);
+    await openView(playground, 'Keys');
+    await expect(page.getByText('No keys yet. Put the first one.')).toBeVisible();
+  });
+
+  test('a long-running command uses one member only on request, and needs a free tab @ci', async ({
+    playground,
+    page,
+  }) => {
+    await open(playground, 'Keys');
+    await putKey(page, 'a', '1');
+    await page.getByRole('combobox', { name: 'Endpoint', exact: true }).selectOption('etcd-3');
+    await page.getByRole('treeitem').click();
+    await page
+      .getByRole('region', { name: 'a', exact: true })
+      .getByRole('button', { name: 'Watch' })
+      .click();
+    await expect(playground.lastLine).toHaveText(/--endpoints=[^,]+,[^,]+,[^,]+ watch/);
+    await openView(playground, 'Watchers');
+    await expect(page.getByText('synced')).toBeVisible();
+    await button(page, 'New watch').click();
+    await expect(button(page, 'Watch in a terminal')).toBeInViewport();
+    await page.getByRole('combobox', { name: 'Endpoint', exact: true }).selectOption('etcd-2');
+    await button(page, 'Watch in a terminal').click();
+    await expect(playground.lastLine).toHaveText(/--endpoints=127.0.0.1:2479 watch/);
+    await openView(playground, 'Leases');
+    await page.getByLabel('TTL (s)').fill('600');
+    await button(page, 'Grant').click();
+    await page.getByLabel('Send keep-alives to').selectOption('etcd-2');
+    for (let tab = 4; tab <= 8; tab++) await button(page, /^Keep alive/).click();
+    await expect(playground.lastLine).toHaveText(/--endpoints=127.0.0.1:2479 lease keep-alive/);
+    await button(page, /^Keep alive/).click();
+    await expect(page.getByText('no terminal tab is free')).toBeInViewport();
+  });
+});

@@ -247,7 +247,9 @@ export const englishData = defineNamespace('data', {
     at: (member: string): string => `on ${member}`,
     since: (revision: number): string => `since revision ${revision}`,
     events: 'Events, newest first',
-    noEvents: 'No events yet. None of the watched keys has changed.',
+    noEvents: (revision: number): string => `No events received since revision ${revision}.`,
+    unrecorded:
+      'The events that this watcher received were not recorded. Any changes below come from the member’s store.',
     before: 'before',
     after: 'after',
     ended: 'Canceled by the member',
@@ -296,6 +298,7 @@ export const englishData = defineNamespace('data', {
     keys: (count: number): string => (count === 0 ? 'no keys' : plural(count, 'key', 'keys')),
     once: 'Renew once',
     alive: 'Keep alive',
+    aliveThrough: 'Send keep-alives to',
     ask: 'Check TTL',
     askExplained: 'get the remaining TTL from the leader',
     revoke: 'Revoke',

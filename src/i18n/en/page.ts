@@ -78,6 +78,8 @@ const RESULTS = {
   'second-tab': 'Your run is open in another tab, so this tab has a separate one.',
   'run-in-use': 'A run that is open in another tab was not deleted. Close that tab and try again.',
   'run-missing': 'That run is no longer stored in this browser.',
+  'no-free-terminal':
+    'The command did not start, because no terminal tab is free. Close a tab in the Terminal panel, and try again.',
 } as const;
 
 export const english = defineNamespace('page', {
@@ -514,6 +516,7 @@ export const english = defineNamespace('page', {
         case 'second-tab':
         case 'run-in-use':
         case 'run-missing':
+        case 'no-free-terminal':
           return RESULTS[notice.type];
         case 'restored':
           return `Your run was restored at ${formatTime(notice.now)} s.${notice.older === undefined ? '' : ` ${OLDER[notice.older]}`}`;

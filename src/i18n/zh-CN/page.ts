@@ -31,6 +31,7 @@ const RESULTS = {
   'second-tab': '你的运行已在另一个标签页中打开，因此本页使用单独的运行。',
   'run-in-use': '有一个运行正在另一个标签页中打开，因此没有删除。请关闭那个标签页后重试。',
   'run-missing': '此浏览器中已不再保存那个运行。',
+  'no-free-terminal': '没有空闲的终端标签页，命令未启动。请在终端面板中关闭一个标签页，然后重试。',
 } as const;
 
 export const messages: LocaleMessages = {
@@ -441,6 +442,7 @@ export const messages: LocaleMessages = {
         case 'second-tab':
         case 'run-in-use':
         case 'run-missing':
+        case 'no-free-terminal':
           return RESULTS[notice.type];
         case 'restored':
           return `已回到原来的时刻，${formatTime(notice.now)} s。${notice.older === undefined ? '' : OLDER[notice.older]}`;

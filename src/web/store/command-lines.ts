@@ -101,7 +101,11 @@ export function newClusterLine(input: NewClusterInput): string {
   );
 }
 
-/** Builds an etcdctl command for `clientUrl`. `words` are used verbatim, without quoting. */
-export function etcdctlLine(clientUrl: string, words: readonly string[], login: string): string {
-  return [...etcdctlHead([clientUrl], login), ...words].join(' ');
+/** Builds an etcdctl command for `clientUrls`. `words` are used verbatim, without quoting. */
+export function etcdctlLine(
+  clientUrls: readonly string[],
+  words: readonly string[],
+  login: string,
+): string {
+  return [...etcdctlHead(clientUrls, login), ...words].join(' ');
 }

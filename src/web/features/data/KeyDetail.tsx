@@ -24,6 +24,7 @@ import {
   useDataMember,
   useFlags,
   useIsRealCluster,
+  useStreamEtcdctl,
   useViewCommands,
 } from '#web/features/data/parts/use-data.ts';
 import { RestoreStatus } from '#web/features/data/parts/PutStatus.tsx';
@@ -86,6 +87,7 @@ export function KeyDetail({
   const isReal = useIsRealCluster();
   const { openInTerminal, setPutDraft } = useActions();
   const { etcdctl, run } = useViewCommands('keys');
+  const streamEtcdctl = useStreamEtcdctl();
   const open = useOpenKey(key, listed, confirmed);
   const whole = open.stored ?? { ...open.version, value: EMPTY_BYTES, size: 0 };
   const isLoaded = open.stored !== undefined;
@@ -201,7 +203,7 @@ export function KeyDetail({
         {shell && (
           <Button
             onClick={() => {
-              openInTerminal(watchLine(etcdctl, key, ['--prev-kv']));
+              openInTerminal(watchLine(streamEtcdctl, key, ['--prev-kv']));
             }}
           >
             {messages.keys.watch}

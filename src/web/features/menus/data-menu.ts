@@ -43,7 +43,7 @@ export function keyEntries(
   login = '',
 ): readonly MenuEntry[] {
   const { entries } = messages.controls;
-  const at = etcdctlLine(member?.clientUrl ?? '', [], login);
+  const at = etcdctlLine([member?.clientUrl ?? ''], [], login);
   const word = `${key.startsWith('-') ? '-- ' : ''}${quoteWord(key)}`;
   return [
     shellMenuItem('get', `${entries.getKey}: ${key}`, `${at} get ${word}`),

@@ -3,7 +3,6 @@
 import { shownLeaderOf } from '#protocol/member-roles.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import type { Playground } from '#web/store/playground.ts';
-import { MAIN_TERMINAL } from '#web/store/terminal/terminal-tabs.ts';
 import { writeToIsolatedLeader } from '#web/features/menus/isolated-write.ts';
 import { findItems, paletteItems, type PaletteItem } from '#web/features/menus/palette-items.ts';
 import { runCommand } from '#web/shared/commands/page-commands.ts';
@@ -16,7 +15,7 @@ export interface PaletteSearch {
 }
 
 function runItem(item: PaletteItem, playground: Playground): void {
-  const { show, say, showTab, setStepSize, type, clickMemberAction, openMenu } = playground.actions;
+  const { show, say, setStepSize, runInTerminal, clickMemberAction, openMenu } = playground.actions;
   show(undefined);
   switch (item.type) {
     case 'command':
@@ -38,11 +37,8 @@ function runItem(item: PaletteItem, playground: Playground): void {
       break;
     case 'line':
       if (!item.typed || item.line.startsWith('play ')) say(item.line);
-      else {
-        // Open the terminal, because the user wants to see this command's output.
-        showTab('terminal');
-        type(MAIN_TERMINAL, item.line);
-      }
+      // Open the terminal, because the user wants to see this command's output.
+      else runInTerminal(item.line);
       break;
   }
 }

@@ -13,8 +13,7 @@ import {
 } from '#web/store/data-state.ts';
 import type { PutDraft, PutFormId } from '#web/store/drafts.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
-import { withEntered } from '#web/store/terminal/terminal-history.ts';
-import { withClick, withNewTab, withScreen } from '#web/store/terminal/terminal-tabs.ts';
+import { withClick } from '#web/store/terminal/terminal-tabs.ts';
 import { navigationActions } from '#web/store/actions/navigation-actions.ts';
 
 /**
@@ -86,22 +85,6 @@ export function dataActions(tools: ActionContext) {
         ...data,
         runs: data.runs.filter((run) => run.view !== view || run.output.busy),
       }));
-    },
-    /** Runs a long-lived command, such as a watch, in a new terminal and shows that terminal. */
-    openInTerminal: (line: string) => {
-      store.setState(({ terminals, frame }) => {
-        const more = withNewTab(terminals);
-        const prompt = `${frame?.members[0]?.name ?? ''} $`;
-        return {
-          lastCommand: { line, error: undefined },
-          terminals: withScreen(more, more.active, (screen) => ({
-            ...withEntered({ ...screen, prompt: screen.prompt || prompt }, line, 'input'),
-            busy: true,
-          })),
-        };
-      });
-      showTab('terminal');
-      send(env.controller.execute(store.getState().terminals.active, line));
     },
   };
 }

@@ -9,7 +9,7 @@ import {
   transcriptText,
   withOutput,
 } from '#web/store/terminal/terminal-history.ts';
-import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
+import { screenOf, TABS_MAX } from '#web/store/terminal/terminal-tabs.ts';
 import { frame, testPlayground, update } from '#web/store/testing/test-playground.ts';
 
 describe('terminal actions', () => {
@@ -21,6 +21,38 @@ describe('terminal actions', () => {
     expect(sent).toEqual(['execute main etcdctl watch a', 'input main x\n false']);
     actions.receive(update({ terminal: [{ type: 'exit', terminal: 'main', code: 130 }] }));
     expect(screenOf(store.getState().terminals, 'main').busy).toBe(false);
+  });
+
+  it('says that no tab is free instead of typing into a running command', () => {
+    const { store, actions, sent } = testPlayground();
+    actions.receive(update());
+    for (let tab = 1; tab < TABS_MAX; tab++) actions.openInTerminal('etcdctl watch a');
+    const { terminals, lastCommand } = store.getState();
+    actions.openInTerminal('etcdctl lease keep-alive 1');
+    actions.openInTerminal('etcdctl lease keep-alive 1');
+    expect(sent).toHaveLength(TABS_MAX - 1);
+    expect(store.getState()).toMatchObject({
+      terminals,
+      lastCommand,
+      notices: [{ notice: { type: 'no-free-terminal' } }],
+    });
+    actions.closeTerminal('terminal-2');
+    expect(store.getState().notices).toEqual([]);
+    actions.openInTerminal('etcdctl lease keep-alive 1');
+    expect(sent.at(-1)).toBe('execute terminal-9 etcdctl lease keep-alive 1');
+  });
+
+  it('runs a palette command in a new tab while the main terminal is busy', () => {
+    const { store, actions, sent } = testPlayground();
+    actions.receive(update());
+    actions.openTerminal();
+    actions.runInTerminal('etcdctl watch a');
+    expect(store.getState().terminals.active).toBe('main');
+    actions.runInTerminal('etcdctl member list');
+    expect(sent).toEqual([
+      'execute main etcdctl watch a',
+      'execute terminal-3 etcdctl member list',
+    ]);
   });
 
   it('sends a blank line only if it continues a command', () => {

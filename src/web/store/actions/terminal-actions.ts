@@ -1,4 +1,5 @@
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { navigationActions } from '#web/store/actions/navigation-actions.ts';
 import { noteActionInTakeover } from '#web/store/actions/takeover-actions.ts';
 import { EMPTY_LINE, lineOf, type LineDraft } from '#web/store/drafts.ts';
 import {
@@ -9,6 +10,7 @@ import {
   type TerminalState,
 } from '#web/store/terminal/terminal-history.ts';
 import {
+  MAIN_TERMINAL,
   screenOf,
   withNewTab,
   withScreen,
@@ -17,7 +19,9 @@ import {
 } from '#web/store/terminal/terminal-tabs.ts';
 
 /** Creates the actions for terminal input, interrupts and tabs. */
-export function terminalActions({ env, store, send }: ActionContext) {
+export function terminalActions(tools: ActionContext) {
+  const { env, store, send } = tools;
+  const { showTab } = navigationActions(tools);
   const change = (name: string, screen: (old: TerminalState) => TerminalState): void => {
     store.setState((state) => ({ terminals: withScreen(state.terminals, name, screen) }));
   };
@@ -45,7 +49,38 @@ export function terminalActions({ env, store, send }: ActionContext) {
     noteActionInTakeover(store);
     send(env.controller.execute(name, line));
   };
+  const otherNotices = () =>
+    store.getState().notices.filter(({ notice }) => notice.type !== 'no-free-terminal');
+  const openInTerminal = (line: string): void => {
+    const { terminals, frame, notices } = store.getState();
+    const more = withNewTab(terminals);
+    // An idle tab is not reused, because its shell's variables may conflict with the line's flags.
+    if (more === terminals) {
+      const id = (notices.at(-1)?.id ?? 0) + 1;
+      store.setState({
+        notices: [...otherNotices(), { id, notice: { type: 'no-free-terminal' } }],
+      });
+      return;
+    }
+    const prompt = `${frame?.members[0]?.name ?? ''} $`;
+    store.setState({
+      lastCommand: { line, error: undefined },
+      terminals: withScreen(more, more.active, (screen) => ({ ...screen, prompt })),
+    });
+    showTab('terminal');
+    type(more.active, line);
+  };
   return {
+    /** Runs a long-lived command, such as a watch, in a new terminal and shows that terminal. */
+    openInTerminal,
+    /** Runs a command in the main terminal, or in a new one if it would become input there. */
+    runInTerminal: (line: string) => {
+      const { busy, goesOn } = screenOf(store.getState().terminals, MAIN_TERMINAL);
+      if (busy || goesOn) return openInTerminal(line);
+      tabs((old) => ({ ...old, active: MAIN_TERMINAL }));
+      showTab('terminal');
+      type(MAIN_TERMINAL, line);
+    },
     editLine,
     /** Submits a line as a command, or as input to the running program. */
     type,
@@ -71,6 +106,7 @@ export function terminalActions({ env, store, send }: ActionContext) {
       if (screenOf(store.getState().terminals, name).busy) send(env.controller.interrupt(name));
       editLine(name, () => EMPTY_LINE);
       tabs((old) => withoutTab(old, name));
+      store.setState({ notices: otherNotices() });
     },
     showTerminal: (active: string) => {
       tabs((old) => ({ ...old, active }));

@@ -61,6 +61,20 @@ export function hasMajority(frame: Frame, member: MemberView): boolean {
 export const needsQuorum = (input: LoginRequest): boolean =>
   input.method !== 'get' || input.serializable !== true || (input.login ?? '') !== '';
 
+const isHealthy = (frame: Frame, member: MemberView): boolean =>
+  member.life === 'up' && !member.learner && !isCutOff(frame, member);
+
+/** Returns the cluster's members with healthy followers first, which outlast the leader. */
+export function failoverOrder(frame: Frame): readonly MemberView[] {
+  const leader = leaderOf(frame);
+  const rank = (member: MemberView): number => {
+    if (!isHealthy(frame, member)) return member.life === 'up' ? 2 : 3;
+    return member === leader ? 1 : 0;
+  };
+  const cluster = leader === undefined ? frame.members : clusterOf(frame, leader);
+  return cluster.toSorted((a, b) => rank(a) - rank(b));
+}
+
 /**
  * Returns the target of a request.
  *
@@ -82,18 +96,12 @@ export function requestTarget(
   const isWatch = input.method === 'watch';
   if (leader !== undefined && !isWatch)
     return { members: [leader], awaitsLeader: false, isToLeader: true };
-  const isHealthy = (member: MemberView): boolean =>
-    member.life === 'up' && !member.learner && !isCutOff(frame, member);
-  const rank = (member: MemberView): number => {
-    if (!isHealthy(member)) return member.life === 'up' ? 2 : 3;
-    return member === leader ? 1 : 0;
-  };
-  const cluster = leader === undefined ? frame.members : clusterOf(frame, leader);
-  const members = cluster.toSorted((a, b) => rank(a) - rank(b));
+  const members = failoverOrder(frame);
+  const healthy = members.filter((member) => isHealthy(frame, member));
   const isElectionDue =
     leader === undefined
       ? frame.headline.type !== 'no-leader' || frame.headline.quorumPossible
-      : !isHealthy(leader) && cluster.filter(isHealthy).length * 2 > cluster.length;
+      : !isHealthy(frame, leader) && healthy.length * 2 > members.length;
   const awaitsLeader = isElectionDue && needsQuorum(input);
   if (awaitsLeader && !isWatch) return { members: [], awaitsLeader, isToLeader: true };
   return {

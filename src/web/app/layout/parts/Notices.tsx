@@ -285,7 +285,8 @@ export function useNotice(): JSX.Element | undefined {
   const grave = notices.findLast(isSevere);
   if (grave === undefined && badParameter !== undefined)
     return <BadParameterBar {...badParameter} />;
-  if (grave === undefined && needsTime && showsRun) return <PausedBar />;
   const first = grave ?? newestNotice(notices, isLessonOpening);
+  const isUrgent = grave !== undefined || first?.notice.type === 'no-free-terminal';
+  if (!isUrgent && needsTime && showsRun) return <PausedBar />;
   return first === undefined ? undefined : <NoticeBar key={first.id} entry={first} />;
 }

@@ -1,8 +1,9 @@
 /** A collapsible section, typically open when there is nothing else to show. */
 
-import { useState, type JSX, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type JSX, type ReactNode } from 'react';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Stack } from '#web/shared/components/Flex.tsx';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
 
 interface CollapsibleProps {
   readonly title: string;
@@ -21,8 +22,12 @@ export function Collapsible({
 }: CollapsibleProps): JSX.Element {
   const [chosen, setChosen] = useState<boolean>();
   const isOpen = chosen ?? open;
+  const section = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (chosen === true) revealElement(section.current);
+  }, [chosen]);
   return (
-    <Stack as="section" gap={6}>
+    <Stack ref={section} as="section" gap={6}>
       <Button
         variant="plain"
         className="fold-head"

@@ -3,7 +3,7 @@
  * lease.
  */
 
-import { useEffect, type JSX, type SubmitEvent } from 'react';
+import { useEffect, useRef, type JSX, type SubmitEvent } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import { compareAndSwapLine, putLine, type ConditionalPut } from '#protocol/data/key-commands.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
@@ -31,6 +31,7 @@ import {
   useMessages,
   usePage,
 } from '#web/shared/hooks/playground-context.ts';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
 import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
 interface PutFormProps {
@@ -147,10 +148,16 @@ function OpenForm({
     commands.run(line);
     setPutDraft(form, undefined);
   };
+  const card = useRef<HTMLFormElement>(null);
+  // The leases share one form below their list, which opens again for each of them.
+  useEffect(() => {
+    revealElement(card.current);
+  }, [base.lease]);
   // The chosen lease may have expired since.
   const leaseIds = new Set([base.lease, ...leases.map(({ id }) => id), lease]);
   return (
     <Card
+      ref={card}
       as="form"
       padding="compact"
       gap={8}

@@ -17,6 +17,7 @@ import {
   type RunPurpose,
   type RunState,
 } from '#web/store/data-state.ts';
+import { failoverOrder } from '#web/store/requests/request-target.ts';
 import { loginOf } from '#web/store/run-as.ts';
 import { historyId } from '#web/store/shown-moment.ts';
 import { useActions, usePage, useAppState } from '#web/shared/hooks/playground-context.ts';
@@ -164,6 +165,23 @@ export interface ViewCommands {
   readonly last: RunState | undefined;
 }
 
+/**
+ * Returns a builder for commands that run until they are stopped. They get every endpoint, so that
+ * they outlast the member that the views happen to read.
+ * @param chosen the only member to connect to, if the user asked for one
+ */
+export function useStreamEtcdctl(chosen = ''): ViewCommands['etcdctl'] {
+  // A string keeps the component from rendering with every frame.
+  const urls = useAppState(({ frame }) => {
+    if (frame === undefined) return '';
+    const only = frame.members.find(({ name }) => name === chosen);
+    const members = only === undefined ? failoverOrder(frame) : [only];
+    return members.flatMap(({ clientUrl }) => clientUrl || []).join(' ');
+  });
+  const login = useAppState(loginOf);
+  return (...words) => etcdctlLine(urls.split(' '), words, login);
+}
+
 /** Returns helpers to build and run a view's commands. */
 export function useViewCommands(view: DataView): ViewCommands {
   const member = useDataMember();
@@ -173,7 +191,7 @@ export function useViewCommands(view: DataView): ViewCommands {
   const isReal = useIsRealCluster();
   const { store } = usePage().playground;
   const login = useAppState(loginOf);
-  const etcdctlAt: ViewCommands['etcdctlAt'] = (at, ...words) => etcdctlLine(at, words, login);
+  const etcdctlAt: ViewCommands['etcdctlAt'] = (at, ...words) => etcdctlLine([at], words, login);
   const etcdctl: ViewCommands['etcdctl'] = (...words) => etcdctlAt(url, ...words);
   const run: ViewCommands['run'] = (line, purpose) => {
     // A double click must not send a change twice.

@@ -17,11 +17,13 @@ import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
 import { newPutDraft } from '#web/store/drafts.ts';
 import { PutForm, useFormRun } from '#web/features/data/parts/PutForm.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
+import { StreamEndpoint } from '#web/features/data/parts/StreamEndpoint.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import {
   useData,
   useDataMember,
   useFlags,
+  useStreamEtcdctl,
   useViewCommands,
 } from '#web/features/data/parts/use-data.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
@@ -55,15 +57,18 @@ function Countdown({
 
 function Lease({
   lease,
+  keepAliveMember,
   onPut,
 }: {
   readonly lease: LeaseRow;
+  readonly keepAliveMember: string;
   readonly onPut: () => void;
 }): JSX.Element {
   const messages = useMessages(englishData);
   const { writes, shell } = useFlags();
   const { openInTerminal } = useActions();
   const { etcdctl, run } = useViewCommands('leases');
+  const streamEtcdctl = useStreamEtcdctl(keepAliveMember);
   const button = (
     text: string,
     line: string,
@@ -104,7 +109,11 @@ function Lease({
         <Row gap={6} wrap>
           {button(messages.leases.once, etcdctl('lease', 'keep-alive', '--once', lease.id))}
           {shell &&
-            button(messages.leases.alive, etcdctl('lease', 'keep-alive', lease.id), openInTerminal)}
+            button(
+              messages.leases.alive,
+              streamEtcdctl('lease', 'keep-alive', lease.id),
+              openInTerminal,
+            )}
           {button(messages.leases.ask, etcdctl('lease', 'timetolive', lease.id, '--keys'))}
           {button(messages.leases.revoke, etcdctl('lease', 'revoke', lease.id))}
           <Button
@@ -121,13 +130,14 @@ function Lease({
 
 export function LeasesView(): JSX.Element {
   const messages = useMessages(englishData);
-  const { writes } = useFlags();
+  const { writes, shell } = useFlags();
   const member = useDataMember();
   const { etcdctl, run, last } = useViewCommands('leases');
   const leader = useAppState(({ frame }) =>
     frame?.headline.type === 'leader' ? frame.headline.leader : '',
   );
   const [ttl, setTtl] = useState('30');
+  const [keepAliveMember, setKeepAliveMember] = useState('');
   const { setPutDraft } = useActions();
   const putting = useAppState(({ drafts }) => drafts.puts.lease?.base.lease);
   const formRun = useFormRun('lease');
@@ -152,8 +162,15 @@ export function LeasesView(): JSX.Element {
   return (
     <div className="data-view scroll">
       <p className="quiet">{messages.leases.explained}</p>
-      <Row align="end" className="fields">
+      <Row wrap align="end" className="fields">
         <MemberSelect />
+        {shell && (
+          <StreamEndpoint
+            label={messages.leases.aliveThrough}
+            value={keepAliveMember}
+            onChange={setKeepAliveMember}
+          />
+        )}
       </Row>
       {answer?.error !== undefined && <p className="data-error">{answer.error}</p>}
       {answer !== undefined && answer.error === undefined && (
@@ -188,6 +205,7 @@ export function LeasesView(): JSX.Element {
           <Lease
             key={lease.id}
             lease={lease}
+            keepAliveMember={keepAliveMember}
             onPut={() => {
               const isOpen = showsForm && putting === lease.id;
               setShowsForm(true);

@@ -5,7 +5,6 @@
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { englishData } from '#i18n/en/data.ts';
-import { byteId, showBytes } from '#protocol/data/byte-text.ts';
 import { utf8 } from '#base/bytes.ts';
 import type { WatcherView } from '#protocol/data/data.ts';
 import { watchLine } from '#protocol/data/key-commands.ts';
@@ -13,50 +12,17 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Collapsible } from '#web/features/data/parts/Collapsible.tsx';
-import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
+import { StreamEndpoint } from '#web/features/data/parts/StreamEndpoint.tsx';
 import { formatKeyRange } from '#web/features/data/parts/format-key-range.ts';
 import { CheckField, TextField } from '#web/shared/components/TextField.tsx';
-import { useData, useViewCommands } from '#web/features/data/parts/use-data.ts';
-import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
+import { useData, useStreamEtcdctl } from '#web/features/data/parts/use-data.ts';
+import { WatcherEvents } from '#web/features/data/WatcherEvents.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
-const EVENTS_MAX = 20;
 const ENDED_MAX = 5;
 /** A shape for each state, so that color is not the only cue. */
 const MARKS = { synced: '●', unsynced: '◐', victim: '■' } as const;
-
-function WatcherEvents({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
-  const messages = useMessages(englishData);
-  const { member, key, rangeEnd, nextRevision, since } = watcher;
-  const answer = useData({
-    type: 'changes',
-    member,
-    key,
-    rangeEnd,
-    before: nextRevision,
-    limit: EVENTS_MAX,
-  });
-  const delivered = (answer?.changes ?? []).filter(({ modRevision }) => modRevision >= since);
-  if (delivered.length === 0) return <p className="empty">{messages.watchers.noEvents}</p>;
-  return (
-    <Stack as="ol" className="changes" aria-label={messages.watchers.events}>
-      {delivered.map((change) => (
-        <li key={`${change.modRevision} ${byteId(change.key)}`}>
-          <span className="mono quiet">{change.modRevision}</span>
-          <span
-            className={`change-kind ${change.tombstone ? 'change-delete' : 'change-put'}`}
-            translate="no"
-          >
-            {change.tombstone ? '− DELETE' : '+ PUT'}
-          </span>
-          <strong className="mono">{showBytes(change.key)}</strong>
-          <ValueDiff before={change.before} after={change.tombstone ? undefined : change.value} />
-        </li>
-      ))}
-    </Stack>
-  );
-}
 
 function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
   const messages = useMessages(englishData);
@@ -132,7 +98,8 @@ function Ended(): JSX.Element | null {
 function WatchForm(): JSX.Element {
   const messages = useMessages(englishData);
   const { openInTerminal } = useActions();
-  const { etcdctl } = useViewCommands('watchers');
+  const [member, setMember] = useState('');
+  const etcdctl = useStreamEtcdctl(member);
   const [key, setKey] = useState('');
   const [prefix, setPrefix] = useState(true);
   const [from, setFrom] = useState('');
@@ -155,7 +122,7 @@ function WatchForm(): JSX.Element {
       aria-label={messages.watchers.start}
     >
       <Row wrap align="end" className="fields">
-        <MemberSelect />
+        <StreamEndpoint label={messages.ask} value={member} onChange={setMember} />
         <TextField label={messages.watchers.key} value={key} onChange={setKey} required={!prefix} />
         <TextField
           label={messages.watchers.from}
