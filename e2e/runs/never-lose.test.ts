@@ -193,3 +193,18 @@ test('an embed stores nothing, even if it is changed', async ({ page, playground
   await page.reload();
   await expect(playground.member(leader)).toHaveAccessibleName(/leader.*, up/);
 });
+
+test('a reload of an example that was changed offers the changed cluster', async ({
+  page,
+  playground,
+}) => {
+  await page.goto('./?page=examples');
+  await page.getByRole('link', { name: 'Leader failure' }).click();
+  await playground.clickMemberAction('etcd-2', 'Kill');
+  await expect(playground.member('etcd-2')).toHaveAccessibleName(/down/);
+  await page.reload();
+  await expect(page.getByText('The cluster that you changed is kept in Runs.')).toBeVisible();
+  await page.getByRole('button', { name: 'Switch to the other cluster' }).click();
+  await expect(page.getByRole('region', { name: 'Lesson' })).toBeHidden();
+  await expect(playground.member('etcd-2')).toHaveAccessibleName(/down/);
+});

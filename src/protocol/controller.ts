@@ -170,6 +170,8 @@ export type Notice =
       readonly back: boolean;
       readonly isStored: boolean;
     }
+  /** A reload has restarted a lesson or an example. The user's changes to it are the run `left`. */
+  | { readonly type: 'experiment-kept'; readonly left: string }
   /** External clients are waiting while the simulation is paused or showing the past. */
   | { readonly type: 'clients-wait' }
   /**
@@ -212,6 +214,8 @@ export interface Update {
   readonly opened: ViewOptions | undefined;
   /** The run that a reload should return to. Omitted if unchanged. */
   readonly address?: RunAddress;
+  /** The stored run that has the user's changes to the open lesson. Sent once. */
+  readonly experiment?: string;
   /** Lesson progress, `none` if the lesson was closed, or undefined if unchanged. */
   readonly lesson: LessonView | 'none' | undefined;
   /**

@@ -77,6 +77,7 @@ const RESULTS = {
     'Browser storage is full, so new changes will be lost when you reload. Delete a run to make room.',
   'second-tab': 'Your run is open in another tab, so this tab has a separate one.',
   'run-in-use': 'A run that is open in another tab was not deleted. Close that tab and try again.',
+  'experiment-kept': 'This step has started again. The cluster that you changed is kept in Runs.',
   'run-missing': 'That run is no longer stored in this browser.',
   'no-free-terminal':
     'The command did not start, because no terminal tab is free. Close a tab in the Terminal panel, and try again.',
@@ -517,6 +518,7 @@ export const english = defineNamespace('page', {
         case 'run-in-use':
         case 'run-missing':
         case 'no-free-terminal':
+        case 'experiment-kept':
           return RESULTS[notice.type];
         case 'restored':
           return `Your run was restored at ${formatTime(notice.now)} s.${notice.older === undefined ? '' : ` ${OLDER[notice.older]}`}`;
@@ -550,7 +552,7 @@ export const english = defineNamespace('page', {
         case 'look-for':
           return notice.text;
         case 'replaced':
-          if (notice.back) return 'The previous cluster was restored. Time is paused.';
+          if (notice.back) return 'The cluster was restored as you left it. Time is paused.';
           return notice.isStored
             ? 'This cluster replaced your previous one, which is kept in Runs.'
             : 'This cluster replaced your previous one, which is not stored. You can restore it until you reload or leave this page.';

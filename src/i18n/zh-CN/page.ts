@@ -30,6 +30,7 @@ const RESULTS = {
   'storage-full': '浏览器的存储空间已满，刷新后会丢失新的更改。请删除一个运行以腾出空间。',
   'second-tab': '你的运行已在另一个标签页中打开，因此本页使用单独的运行。',
   'run-in-use': '有一个运行正在另一个标签页中打开，因此没有删除。请关闭那个标签页后重试。',
+  'experiment-kept': '这一步已重新开始。你更改过的集群保留在“运行记录”中。',
   'run-missing': '此浏览器中已不再保存那个运行。',
   'no-free-terminal': '没有空闲的终端标签页，命令未启动。请在终端面板中关闭一个标签页，然后重试。',
 } as const;
@@ -443,6 +444,7 @@ export const messages: LocaleMessages = {
         case 'run-in-use':
         case 'run-missing':
         case 'no-free-terminal':
+        case 'experiment-kept':
           return RESULTS[notice.type];
         case 'restored':
           return `已回到原来的时刻，${formatTime(notice.now)} s。${notice.older === undefined ? '' : OLDER[notice.older]}`;
@@ -476,7 +478,7 @@ export const messages: LocaleMessages = {
         case 'look-for':
           return notice.text;
         case 'replaced':
-          if (notice.back) return '先前的集群已恢复到你离开时的样子；时间静止。';
+          if (notice.back) return '集群已恢复到你离开时的样子；时间静止。';
           return notice.isStored
             ? '这个集群取代了你原来的集群，先前的集群保留在“运行记录”中。'
             : '这个集群取代了你原来的集群。先前的集群没有保存，在刷新或离开本页之前仍可恢复。';

@@ -43,6 +43,9 @@ export class PageUpdates {
   readonly #playback: Playback;
   readonly #address: () => RunAddress | undefined;
   #sentAddress: RunAddress | undefined;
+  /** The stored run that has the user's changes to a lesson, once there is one. */
+  experiment: string | undefined;
+  #sentExperiment: string | undefined;
   #notices: Notice[] = [];
   /** Final terminal output of a run that has ended. */
   readonly #ended: TerminalEvent[] = [];
@@ -190,6 +193,7 @@ export class PageUpdates {
   /** @param shown the current run, or a replica at a past time */
   #update(run: LiveRun, shown: LiveRun, time: PlayState): Update {
     const [news, timeline] = [shown.feed.take(), run.timeline.take()];
+    const { experiment } = this;
     const isWhole = this.#travel.whole.recordedHead < 0;
     for (const notice of [this.#travel.takeEvictionNotice(), this.#travel.takeSizeNotice()])
       if (notice !== undefined) this.tell(notice);
@@ -213,9 +217,11 @@ export class PageUpdates {
       stopped: this.#stopped,
       opened: this.#opened,
       ...this.#changedAddress(),
+      ...(experiment !== undefined && experiment !== this.#sentExperiment && { experiment }),
       lesson: this.#lesson,
       takeover: this.#takeover,
     };
+    this.#sentExperiment = experiment;
     this.#lesson = undefined;
     this.#takeover = undefined;
     this.#stopped = undefined;

@@ -178,6 +178,9 @@ export class Session {
   /** Submits the current run's changes to storage. Must be called from the queue. */
   async save(): Promise<void> {
     if (this.#run !== undefined) await this.keeper.save(this.#run, this.settings);
+    const { saver } = this.keeper;
+    if (this.guide !== undefined && saver?.isStored === true)
+      this.updates.experiment = saver.summary.id;
   }
 
   /** Records that the user has changed the current run, which is therefore stored. */

@@ -62,3 +62,22 @@ export function keepRunAddress(
   addEventListener('beforeunload', () => timer !== undefined && write(), { signal: ended });
   return write;
 }
+
+/** A reload restarts a lesson, so its entry remembers the run that has the user's changes. */
+export function keepExperiment({ store }: Playground, ended: AbortSignal): void {
+  const { experiment: left, ...entry } = fieldsOf(history.state);
+  if (typeof left === 'string' && hasLesson(store.getState())) {
+    history.replaceState(entry, '');
+    // A lesson that is still opening would replace the run again.
+    const unsubscribe = store.subscribe(({ lesson, notices }) => {
+      if (lesson === undefined) return;
+      unsubscribe();
+      const id = (notices.at(-1)?.id ?? 0) + 1;
+      store.setState({ notices: [...notices, { id, notice: { type: 'experiment-kept', left } }] });
+    });
+  }
+  store.subscribe(({ experiment }, before) => {
+    if (experiment !== before.experiment && !ended.aborted)
+      history.replaceState({ ...fieldsOf(history.state), experiment }, '');
+  });
+}

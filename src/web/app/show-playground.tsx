@@ -32,7 +32,7 @@ import { syncAddress } from '#web/app/sync-address.ts';
 import { clientPortOf, findBadParameter } from '#web/app/link-parameters.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
 import { onUpdateStatus } from '#web/app/offline-copy.ts';
-import { addressedRun } from '#web/app/run-address.ts';
+import { addressedRun, keepExperiment } from '#web/app/run-address.ts';
 import { deleteSiteData } from '#web/app/site-data.ts';
 import { copyText } from '#web/app/copy-text.ts';
 import { takeFixedSeed } from '#web/shared/fixed-seed.ts';
@@ -277,6 +277,7 @@ export function showPlayground(place: HTMLElement): void {
     showPlayground(place);
   };
   syncAddress(playground, signal, openLink);
+  keepExperiment(playground, signal);
   // The address may name no lesson after all.
   if (expectsLesson) fallBackToOwnCluster(playground);
   if (expectsLesson && showsRun(playground.store.getState())) updateVisibility();

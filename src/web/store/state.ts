@@ -211,6 +211,8 @@ export interface PlaygroundState {
   readonly notices: readonly NoticeState[];
   /** The run that a reload returns to. Undefined in an embed, and until the user's run opens. */
   readonly address: RunAddress | undefined;
+  /** The stored run with the user's latest changes to a lesson or an example. */
+  readonly experiment: string | undefined;
   /** Branch being compared with the current one in the comparison dialog. */
   readonly compared: number | undefined;
   /** A file or link that failed to open. */
@@ -348,6 +350,7 @@ export function initialPlaygroundState(
     stopped: undefined,
     notices: [],
     address: undefined,
+    experiment: undefined,
     compared: undefined,
     unopened: undefined,
     isOpeningMoment: false,

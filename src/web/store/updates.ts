@@ -302,7 +302,9 @@ const hasRestarted = ({ notice }: NoticeState, { feed, feedReset }: Update): boo
 
 /** Returns false if the last command was undone, or belongs to another branch or cluster. */
 function keepsLastCommand(state: PlaygroundState, update: Update, fresh: boolean): boolean {
-  if (update.notices.some(({ type }) => type === 'undone')) return false;
+  const goesBack = (notice: Notice): boolean =>
+    notice.type === 'undone' || (notice.type === 'replaced' && notice.back);
+  if (update.notices.some(goesBack)) return false;
   if (!fresh)
     return !isOtherBranch(state, update) || update.notices.some(({ type }) => type === 'branched');
   const isOpened = update.opened !== undefined || typeof update.lesson === 'object';
@@ -355,6 +357,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     frame,
     stored: keepUnchanged(state.stored, update.stored ?? state.stored),
     address: update.address ?? state.address,
+    experiment: update.experiment ?? state.experiment,
     branches: update.branches ?? state.branches,
     bookmarks: update.bookmarks ?? state.bookmarks,
     breakpoints: update.breakpoints ?? state.breakpoints,

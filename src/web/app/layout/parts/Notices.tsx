@@ -73,14 +73,14 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
           {messages.notices.goBackTo(notice.left)}
         </Button>
       )}
-      {notice.type === 'replaced' && (
+      {(notice.type === 'replaced' || notice.type === 'experiment-kept') && (
         <Button
           onClick={() => {
             dismissNotice(id);
             bringBack(notice.left);
           }}
         >
-          {messages.notices.bringBack(notice.back)}
+          {messages.notices.bringBack(notice.type !== 'replaced' || notice.back)}
         </Button>
       )}
       {notice.type === 'engine-failed' && <CopyReport report={notice.report} />}
