@@ -112,6 +112,23 @@ describe('Mermaid export', () => {
     expect(text.split('\n').filter((line) => line.includes('no')).length).toBe(1);
   });
 
+  it.each([
+    ['a<br>b', 'a#60;br#62;b'],
+    ['<b>名字</b>', '#60;b#62;名字#60;/b#62;'],
+    ['$$x$$', '#36;#36;x#36;#36;'],
+    ['&lt;', '#38;lt#59;'],
+    ['%%{init: {}}%%', '#37;#37;{init#58; {}}#37;#37;'],
+    ['`a`', '#96;a#96;'],
+    ['style a:<', 'style a#58;#60;'],
+  ])('escapes markup in labels and names: %s', (label, escaped) => {
+    const text = formatMermaid(history({ flights: [flight(1, { label })] }), {
+      ...setting,
+      nameOf: () => label,
+    });
+    expect(text).toContain(`: ${escaped}, `);
+    expect(text).toContain(` as ${escaped}\n`);
+  });
+
   it("uses the page's language", () => {
     expect(formatMermaid(history(), { ...setting, messages: chinese })).toContain(
       chinese.roles.leader,

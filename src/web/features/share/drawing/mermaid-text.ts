@@ -29,11 +29,20 @@ interface Line {
   readonly text: string;
 }
 
-/** Escapes Mermaid syntax: `#` starts an entity, and `;` or a line break ends a statement. */
-const plain = (text: string): string =>
-  text
-    .replace(/[#;\r\n]/g, (mark) => (mark === '#' ? '#35;' : mark === ';' ? '#59;' : ' '))
-    .replace(/\s+/g, ' ');
+/**
+ * Mermaid syntax: `#` and `&` start entities, `;` ends a statement, `<` starts HTML, `$$` a
+ * formula, `%%` a directive and a backtick Markdown.
+ */
+const SYNTAX = /[#&;<>$%`]/g;
+
+function escapeWord(word: string): string {
+  const escaped = word.replace(SYNTAX, (mark) => `#${mark.charCodeAt(0)};`);
+  // Mermaid can mistake a colon before an entity for a style's color.
+  return escaped === word ? word : escaped.replaceAll(':', '#58;');
+}
+
+/** Escapes text as Mermaid entities, on one line. */
+const plain = (text: string): string => text.split(/\s+/).map(escapeWord).join(' ');
 
 /** Returns the arrow for a message. Responses are dashed, and lost messages end in a cross. */
 function arrowOf({ kind, lost }: FlightRecord): string {
