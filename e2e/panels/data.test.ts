@@ -77,6 +77,53 @@ test('a key can be put, selected by keyboard, edited and deleted, and each comma
   await expect(playground.lastLine).toHaveText(/etcdctl .*del \/app\/name$/);
 });
 
+test('a failed put keeps its form and shows the error there', async ({ playground, page }) => {
+  await open(playground, 'Keys');
+  await putKey(page, 'name', 'one');
+  await page.getByRole('treeitem').click();
+  await page.getByRole('button', { name: 'Edit' }).click();
+  await page.getByRole('button', { name: 'New key' }).click();
+  await keyForm(page).getByLabel('Key').fill('other');
+  await playground.type('etcdctl user add root:pw && etcdctl auth enable');
+  await expect(page.getByText('Authentication Enabled').first()).toBeVisible();
+  const forms = [keyForm(page), page.getByRole('form', { name: 'Edit' })];
+  for (const form of forms) {
+    await form.getByRole('textbox', { name: 'Value' }).fill('名字 😀');
+    await form.getByRole('button', { name: 'Put' }).click();
+    await expect(form).toContainText('user name is empty');
+    await expect(form.getByRole('textbox', { name: 'Value' })).toHaveValue('名字 😀');
+  }
+  await expect(page.getByRole('region', { name: 'Last command run' })).toHaveCount(2);
+  await playground.type('etcdctl --user root:pw auth disable');
+  await expect(page.getByText('Authentication Disabled').first()).toBeVisible();
+  for (const form of forms) {
+    await form.getByRole('button', { name: 'Put' }).click();
+    await expect(form).toBeHidden();
+  }
+});
+
+for (const lines of [1000, 9000])
+  test(`a Chinese value of ${lines} lines is text, and History shows its changed line`, async ({
+    playground,
+    page,
+  }) => {
+    await open(playground, 'Keys');
+    const value = `seq ${lines} | sed 's/$/是是是/'`;
+    await playground.type(
+      `${value} | etcdctl put big; ${value} | sed 's/^${lines - 9}是/${lines - 9}否/' | etcdctl put big`,
+    );
+    await expect(page.getByText('1 key at revision 3')).toBeVisible();
+    await expect(page.getByRole('treeitem')).toContainText('1是是是⏎2是是是');
+    await page.getByRole('treeitem').click();
+    const detail = page.getByRole('region', { name: 'big' });
+    await expect(detail.getByLabel('Value')).toContainText('1是是是');
+    await detail.getByRole('button', { name: 'History' }).click();
+    const newest = detail.getByRole('listitem').first();
+    await expect(newest.locator('ins')).toHaveText('added 否');
+    await expect(newest.locator('pre')).toHaveText(`… ${lines - 9}removed 是added 否是是 …`);
+    await expect(newest).toContainText('Only the changed lines are shown.');
+  });
+
 test('a Kubernetes object is shown by kind, name and fields', async ({ playground, page }) => {
   const [pod = ''] = readFileSync('testdata/kubernetes/objects.jsonl', 'utf8').split('\n');
   const { key, value } = JSON.parse(pod);

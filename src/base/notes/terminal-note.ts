@@ -1,6 +1,7 @@
 import type { ClientNoteId } from '#base/notes/client-notes.ts';
 import type { PasteNoteId } from '#base/notes/paste-notes.ts';
 import type { ServerNoteId } from '#base/notes/server-notes.ts';
+import { shorten } from '#base/text/shorten.ts';
 
 export type NoteId = ClientNoteId | PasteNoteId | ServerNoteId;
 
@@ -23,9 +24,7 @@ const COMMANDS = { lines: 30, columns: 3000 };
 /** Returns a note that quotes the first of the user's lines, with their number as `count`. */
 export function excerptNote(id: NoteId, all: readonly string[]): TerminalNote {
   const limit = ['paste-waits', 'paste-dropped', 'repair-not-run'].includes(id) ? COMMANDS : SAMPLE;
-  const lines = all
-    .slice(0, limit.lines)
-    .map((line) => (line.length > limit.columns ? `${line.slice(0, limit.columns)}…` : line));
+  const lines = all.slice(0, limit.lines).map((line) => shorten(line, limit.columns));
   return {
     id,
     values: { count: all.length },

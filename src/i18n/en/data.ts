@@ -188,6 +188,9 @@ export const englishData = defineNamespace('data', {
     created: 'created',
     added: 'added',
     removed: 'removed',
+    folded: 'Only the changed lines are shown.',
+    same: 'The value did not change. Only its start is shown.',
+    cut: 'The value is too large to show in full.',
     back: 'Restore',
     backLabel: (revision: number): string => `Restore the value from revision ${revision}`,
     compacted: (revision: number): string =>

@@ -1,6 +1,7 @@
 /** Renders the examples as a Markdown report. */
 
 import type { Example, TutorialSection } from '#node/tutorials/examples.ts';
+import { shorten } from '#base/text/shorten.ts';
 
 const HEAD = `# Tutorial examples
 
@@ -22,7 +23,7 @@ function row({ id, paste, outcome, says }: Example): string {
 /** Formats text as inline code for a table cell, truncated to `length`. */
 function cell(text: string, length: number): string {
   if (text === '') return '';
-  const short = text.length > length ? `${text.slice(0, length)}…` : text;
+  const short = shorten(text, length);
   const fence = short.includes('`') ? '``' : '`';
   return `${fence}${short.replaceAll('|', '\\|').replaceAll('\t', ' ')}${fence}`;
 }

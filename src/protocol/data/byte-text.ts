@@ -3,6 +3,7 @@
 import { equalBytes, fromLatin1, decodeLossless, prefixEnd, type Bytes } from '#base/bytes.ts';
 import { hexEscapes } from '#base/text/byte-escapes.ts';
 import { inSingleQuotes } from '#base/text/shell-quote.ts';
+import { bytesStart, textStart } from '#base/text/shorten.ts';
 
 function isControl(text: string): boolean {
   for (let i = 0; i < text.length; i++) {
@@ -12,26 +13,59 @@ function isControl(text: string): boolean {
   return false;
 }
 
-/** Decodes bytes as text. Returns undefined if they are not UTF-8 or contain control characters. */
+/** Browsers and Node have it, but this module compiles without the types of either. */
+declare const TextDecoder: new (
+  label: string,
+  options: { fatal: boolean; ignoreBOM: boolean },
+) => { decode: (bytes: Bytes) => string };
+
+const DECODER = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+
+/** Decodes bytes as text. Returns undefined if they are not UTF-8. */
+export function decodeText(bytes: Bytes): string | undefined {
+  try {
+    return DECODER.decode(bytes);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Like {@link decodeText}, but also returns undefined if the text contains control characters. */
 export function decodePrintable(bytes: Bytes): string | undefined {
-  const text = decodeLossless(bytes);
-  return /\p{Cs}/u.test(text) || isControl(text) ? undefined : text;
+  const text = decodeText(bytes);
+  return text === undefined || isControl(text) ? undefined : text;
 }
 
-/** Returns text unchanged, and escapes nonprintable bytes of binary data as `\xNN`. */
+const showText = (text: string): string =>
+  isControl(text) ? text.replace(/\p{Cc}+/gu, hexEscapes) : text;
+
+const showBinary = (bytes: Bytes): string =>
+  Array.from(bytes, (b) =>
+    b >= 0x20 && b < 0x7f ? String.fromCharCode(b) : `\\x${b.toString(16).padStart(2, '0')}`,
+  ).join('');
+
+/** Formats bytes as text. Control characters and unprintable binary data become `\xNN`. */
 export function showBytes(bytes: Bytes): string {
-  return (
-    decodePrintable(bytes) ??
-    Array.from(bytes, (b) =>
-      b >= 0x20 && b < 0x7f ? String.fromCharCode(b) : `\\x${b.toString(16).padStart(2, '0')}`,
-    ).join('')
-  );
+  const text = decodeText(bytes);
+  return text === undefined ? showBinary(bytes) : showText(text);
 }
 
-/** Formats bytes on a single truncated line for a list row. */
+/** The code point after a cut shows whether the character before it is complete. */
+export const LOOKAHEAD_BYTES = 4;
+
+/** Decodes the characters in the first `max` bytes. Returns undefined if they are not UTF-8. */
+export function decodeStart(bytes: Bytes, max: number): string | undefined {
+  if (bytes.length <= max) return decodeText(bytes);
+  const start = decodeText(bytesStart(bytes, max));
+  if (start === undefined) return undefined;
+  return textStart(decodeText(bytesStart(bytes, max + LOOKAHEAD_BYTES)) ?? start, start.length);
+}
+
+/** Formats up to `max` bytes on a single line for a list row. */
 export function showLine(bytes: Bytes, max = 120): string {
-  const text = showBytes(bytes.length > max ? bytes.slice(0, max) : bytes).replaceAll('\n', '⏎');
-  return bytes.length > max ? `${text}…` : text;
+  const start = decodeStart(bytes, max);
+  const text = start === undefined ? showBinary(bytes.subarray(0, max)) : showText(start);
+  return `${text.replaceAll('\n', '⏎')}${bytes.length > max ? '…' : ''}`;
 }
 
 const HEX_COLUMNS = 8;

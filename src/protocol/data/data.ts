@@ -99,6 +99,18 @@ export interface StoredChange extends StoredKey {
   readonly tombstone: boolean;
   /** Previous value, if the store still has it. */
   readonly before: Bytes | undefined;
+  /** Set if `before` or `value` is cut. */
+  readonly excerpt?: ChangeExcerpt;
+}
+
+/** The part of two large values in which they differ, with some unchanged bytes around it. */
+export interface ChangeExcerpt {
+  readonly before: Bytes;
+  readonly after: Bytes;
+  readonly omitsStart: boolean;
+  readonly omitsEnd: boolean;
+  /** Whether the omitted end may contain more changes. */
+  readonly isCut: boolean;
 }
 
 export interface ChangesQueryResult extends DataResponseBase {

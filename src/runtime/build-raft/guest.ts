@@ -2,7 +2,7 @@
 
 import { LIMIT_DETAILS } from '#protocol/build-raft/limits.ts';
 import { misplacedField } from '#runtime/build-raft/answer/check-state.ts';
-import { ProblemError, shorten } from '#runtime/build-raft/answer/problem.ts';
+import { ProblemError } from '#runtime/build-raft/answer/problem.ts';
 import type { Repair } from '#runtime/build-raft/quickjs/data-reader.ts';
 import {
   GuestError,
@@ -11,6 +11,7 @@ import {
   type Value,
 } from '#runtime/build-raft/quickjs/machine.ts';
 import type { StackFrame } from '#protocol/build-raft/trace.ts';
+import { shorten } from '#base/text/shorten.ts';
 
 export const SOLUTION_FILE = 'solution.js';
 

@@ -6,6 +6,7 @@ import type { Process } from '#sim/state/client.ts';
 import { memberAt } from '#sim/state/endpoint.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { commandLineOf, type EtcdctlCommand } from '#terminal/command-line.ts';
+import { textStart } from '#base/text/shorten.ts';
 
 /** More than the page shows of a value. */
 const VALUE_MAX = 200;
@@ -20,7 +21,7 @@ function inputOf(
   env: Process['env'],
 ): RequestInput | undefined {
   const prefix = flags['prefix'] === true;
-  if (method === 'put') return { method, key, value: value.slice(0, VALUE_MAX) };
+  if (method === 'put') return { method, key, value: textStart(value, VALUE_MAX) };
   if (method === 'get') return { method, key, prefix, serializable: flags['consistency'] === 's' };
   // A key that looks like a flag is passed in the environment.
   if (method === 'watch') return { method, key: env['ETCDCTL_WATCH_KEY'] ?? key, prefix };

@@ -4,6 +4,7 @@
  */
 
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
+import { textStart } from '#base/text/shorten.ts';
 import { RangeResponse } from '#etcd/api/gen/rpc.ts';
 import { KVService } from '#etcd/api/rpc.ts';
 import type { FeedItem } from '#protocol/feed.ts';
@@ -37,9 +38,9 @@ const isTypedProcess = (name: string): boolean => processNumber(name) > 0 && !is
 
 function withOutput(request: PanelRequest, isError: boolean, text: string): PanelRequest {
   const { input, stdout, stderr } = request;
-  if (isError) return { ...request, stderr: (stderr + text).slice(0, OUTPUT_MAX) };
+  if (isError) return { ...request, stderr: textStart(stderr + text, OUTPUT_MAX) };
   if (input.method !== 'watch')
-    return { ...request, stdout: (stdout + text).slice(0, input.key.length + OUTPUT_MAX) };
+    return { ...request, stdout: textStart(stdout + text, input.key.length + OUTPUT_MAX) };
   const events = [...latestEvents(text, EVENTS_MAX + 1), ...request.events];
   return {
     ...request,

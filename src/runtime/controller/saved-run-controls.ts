@@ -8,6 +8,7 @@ import {
   type SavedRun,
   type SavedRunControls,
 } from '#protocol/saved-runs.ts';
+import { textStart } from '#base/text/shorten.ts';
 
 const toView = (
   { id, name, origin, members, changedAt, bytes, hasRealData }: ListedRun,
@@ -49,7 +50,7 @@ export function savedRunControls(session: Session): SavedRunControls {
         if (name.trim() !== '') saver?.keep();
         // Storing the run may give it a different ID.
         await session.save();
-        await keeper.library?.rename(saver?.summary.id ?? id, name.trim().slice(0, RUN_NAME_MAX));
+        await keeper.library?.rename(saver?.summary.id ?? id, textStart(name.trim(), RUN_NAME_MAX));
       }),
     deleteRun: (id) =>
       edit(async () => {

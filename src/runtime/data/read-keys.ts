@@ -13,12 +13,13 @@ import {
   type RangeQuery,
   type StoredKey,
 } from '#protocol/data/data.ts';
+import { changedValues, storedValue } from '#protocol/data/stored-value.ts';
 
 /** Maximum keys per response. */
 const KEYS_MAX = 10_000;
 const CHANGES_MAX = 1000;
-/** Value bytes to include when listing many keys, enough to fill a row. */
-const LISTED_BYTES_MAX = 120;
+/** Value bytes to include when listing many keys, more than a row shows. */
+const LISTED_BYTES_MAX = 128;
 const MANY = 50;
 
 interface Stored {
@@ -34,18 +35,13 @@ function storedKey(kv: Stored, max: number): StoredKey {
   const { key, value, createRevision, modRevision, version, lease } = kv;
   return {
     key,
-    value: cut(value, max),
-    size: value.length,
+    ...storedValue(value, max),
     createRevision,
     modRevision,
     version,
     lease: lease === 0n ? '' : idToHex(nodeId(lease)),
   };
 }
-
-/** Truncates by copying, so that a small slice does not carry its large buffer along. */
-const cut = (value: Bytes, max: number): Bytes =>
-  value.length > max ? value.slice(0, max) : value;
 
 export async function readRange(run: ReadableRun, query: RangeQuery): Promise<RangeQueryResult> {
   const { member, key, rangeEnd, revision } = query;
@@ -101,7 +97,7 @@ export async function readChanges(
     changes: found.changes.map((change) => ({
       ...storedKey(change, max),
       tombstone: change.tombstone,
-      before: change.before === undefined ? undefined : cut(change.before, max),
+      ...changedValues(change.before, change.value, max),
     })),
     ...responseBase(run, member),
   };

@@ -7,6 +7,7 @@ import { maskPasswords } from '#runtime/frame/mask-passwords.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { actorName } from '#sim/state/sim-state.ts';
 import type { WatcherView, WatchersQueryResult } from '#protocol/data/data.ts';
+import { textStart } from '#base/text/shorten.ts';
 
 /** Maximum watchers per response. */
 const WATCHERS_MAX = 500;
@@ -40,9 +41,7 @@ export async function readWatchers(run: ReadableRun, log?: WatchLog): Promise<Wa
       watchers.push({
         member: slot.name,
         client: name,
-        line: maskPasswords(process?.argv ?? [])
-          .join(' ')
-          .slice(0, LINE_CHARS_MAX),
+        line: textStart(maskPasswords(process?.argv ?? []).join(' '), LINE_CHARS_MAX),
         since: logged?.since ?? askedRevision(process?.argv ?? []) ?? watcher.nextRevision,
         terminal: process === undefined ? '' : terminalOf(process.name),
         call,

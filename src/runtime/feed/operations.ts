@@ -16,6 +16,7 @@ import {
   type Operations,
   type OperationsQuery,
 } from '#protocol/explain/operations.ts';
+import { shortenToFit } from '#base/text/shorten.ts';
 
 /** Longer descriptions are truncated. */
 const TEXT_MAX = 80;
@@ -92,7 +93,7 @@ function viewOf(
     ...subjectOf(request),
     ...shownBy(operation),
     revision: outcome?.type === 'ok' ? outcome.answer.revision : 0,
-    text: text.length <= TEXT_MAX ? text : `${text.slice(0, TEXT_MAX - 1)}…`,
+    text: shortenToFit(text, TEXT_MAX),
     message: outcome === undefined || outcome.type === 'ok' ? '' : outcome.message,
   };
 }

@@ -1,5 +1,7 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PROFILES } from '#base/etcd-version.ts';
+import { anyCharacters, startsOf } from '#base/testing/any-text.ts';
 import { readRequest } from '#runtime/client-panel/read-request.ts';
 import { subcommandOf } from '#runtime/frame/command-line.ts';
 import { activityOf } from '#runtime/frame/labels.ts';
@@ -211,4 +213,13 @@ it('reads the flags of a request in any spelling', () => {
 it('parses the command line of a running process only once', () => {
   const argv = split('etcdctl put a 1');
   expect(commandLineOf(argv)).toBe(commandLineOf(argv));
+});
+
+it("shortens a command's label to whole characters", () => {
+  fc.assert(
+    fc.property(anyCharacters, (characters) => {
+      const label = activityOf(['etcdctl', 'put', 'k', characters.join('')]);
+      expect(startsOf(characters)).toContain(label.replaceAll(/^put k ['"]?|['"…]$/g, ''));
+    }),
+  );
 });

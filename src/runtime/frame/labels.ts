@@ -5,6 +5,7 @@
  */
 
 import type { EventId } from '#base/brand.ts';
+import { shortenToFit } from '#base/text/shorten.ts';
 import { externalActivity } from '#sim/external-clients/labels.ts';
 import { commandLineOf } from '#terminal/command-line.ts';
 import { briefLabel } from '#protocol/brief-label.ts';
@@ -18,7 +19,10 @@ export class Labels {
 
   /** Records and returns an event's label: `own` if given, otherwise the label of its cause. */
   note(id: EventId, cause: EventId, own?: string): string {
-    const label = own === undefined ? (this.#labelByEvent.get(cause) ?? '') : shorten(own);
+    const label =
+      own === undefined
+        ? (this.#labelByEvent.get(cause) ?? '')
+        : shortenToFit(own, LABEL_CHARS_MAX);
     if (label === '') return '';
     if (this.#labelByEvent.size >= LABELS_MAX) this.#forget();
     this.#labelByEvent.set(id, label);
@@ -38,15 +42,12 @@ export class Labels {
   }
 }
 
-const shorten = (text: string): string =>
-  text.length <= LABEL_CHARS_MAX ? text : `${text.slice(0, LABEL_CHARS_MAX - 1)}…`;
-
 /**
  * Returns a command line's label. For example, `etcdctl --endpoints=… put foo bar` becomes `put foo
  * bar`. The playground's own workloads are labeled by their operands, such as `100/s`.
  */
 export const activityOf = (argv: readonly string[]): string =>
-  shorten(
+  shortenToFit(
     briefLabel(
       externalActivity(argv) ??
         commandLineOf(argv)?.label ??
@@ -55,4 +56,5 @@ export const activityOf = (argv: readonly string[]): string =>
           .filter((word) => !word.startsWith('--'))
           .join(' '),
     ),
+    LABEL_CHARS_MAX,
   );

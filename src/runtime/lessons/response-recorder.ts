@@ -2,6 +2,7 @@
 
 import { splitPrefix } from '#protocol/course/command-prefix.ts';
 import type { LessonClientResponse } from '#protocol/lesson.ts';
+import { textStart } from '#base/text/shorten.ts';
 
 /** Maximum responses per step. Older ones are dropped. */
 const ANSWERS_MAX = 4;
@@ -32,7 +33,7 @@ export class ResponseRecorder {
     if (line === undefined) return;
     const last = this.#answers.at(-1);
     const goesOn = last?.client === client && last.line === line && last.isError === isError;
-    const answer = `${goesOn ? last.answer : ''}${text}`.slice(0, CHARACTERS_MAX);
+    const answer = textStart(`${goesOn ? last.answer : ''}${text}`, CHARACTERS_MAX);
     this.#answers = [
       ...(goesOn ? this.#answers.slice(0, -1) : this.#answers),
       { client, line, answer, isError },

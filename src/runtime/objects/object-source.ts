@@ -2,7 +2,7 @@
 
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { keyToBytes, type ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
-import { showLine } from '#protocol/data/byte-text.ts';
+import { LOOKAHEAD_BYTES, showLine } from '#protocol/data/byte-text.ts';
 import type { KeyItem, KeySet, LeaseObject, ObjectClient } from '#protocol/data/objects.ts';
 import { shownClientName } from '#protocol/lesson-picture.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
@@ -31,9 +31,13 @@ export const requestRange = ({ start, end }: ByteKeyRange): Range => ({
 /** Converts a key or value from the engine's string form. */
 export const shownText = (text: string): string => showLine(keyToBytes(text));
 
+/** Clients remember only {@link VALUE_BYTES} of a value, which can end inside a character. */
+const shownValue = (text: string): string =>
+  showLine(keyToBytes(text), VALUE_BYTES - LOOKAHEAD_BYTES);
+
 export const shownItem = ({ key, value, revision }: KeyItem): KeyItem => ({
   key: shownText(key),
-  value: value === undefined ? undefined : shownText(value),
+  value: value === undefined ? undefined : shownValue(value),
   revision,
 });
 
@@ -44,7 +48,8 @@ export const storedItem = (stored: {
   readonly tombstone?: boolean;
 }): KeyItem => ({
   key: showLine(stored.key),
-  value: stored.tombstone === true ? undefined : showLine(stored.value.subarray(0, VALUE_BYTES)),
+  value:
+    stored.tombstone === true ? undefined : showLine(stored.value, VALUE_BYTES - LOOKAHEAD_BYTES),
   revision: stored.modRevision,
 });
 

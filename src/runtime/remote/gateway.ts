@@ -2,6 +2,7 @@
 
 import type { ApiError } from '#etcd/api/errors.ts';
 import type { RemoteFailure } from '#protocol/remote.ts';
+import { textStart } from '#base/text/shorten.ts';
 
 export type GatewayResult =
   | { readonly type: 'ok'; readonly text: string }
@@ -130,6 +131,6 @@ function classifyResponse(status: number, text: string): GatewayResult {
   return {
     type: 'trouble',
     kind: 'failed',
-    detail: `HTTP ${status} ${text.slice(0, EXCERPT_LENGTH)}`.trim(),
+    detail: `HTTP ${status} ${textStart(text, EXCERPT_LENGTH)}`.trim(),
   };
 }

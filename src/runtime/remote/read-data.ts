@@ -24,6 +24,7 @@ import { readRevisions } from '#runtime/remote/read-revisions.ts';
 import { readLeases } from '#runtime/remote/read-leases.ts';
 import { readUsers } from '#runtime/remote/read-users.ts';
 import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
+import { changedValues, storedValue } from '#protocol/data/stored-value.ts';
 
 /** Queries that the UI can send. */
 export type RemoteDataQuery = RangeQuery | ChangesQuery | LeasesQuery | WatchersQuery | AuthQuery;
@@ -35,8 +36,7 @@ const VALUES_MAX = 50;
 
 const storedKey = (kv: Kv): StoredKey => ({
   key: kv.key,
-  value: kv.value.slice(0, VALUE_BYTES_MAX),
-  size: kv.value.length,
+  ...storedValue(kv.value, VALUE_BYTES_MAX),
   createRevision: kv.create_revision,
   modRevision: kv.mod_revision,
   version: kv.version,
@@ -111,7 +111,7 @@ async function readChanges(
   const changes = versions.slice(0, wanted).map((kv, at): StoredChange => ({
     ...storedKey(kv),
     tombstone: false,
-    before: versions[at + 1]?.value.slice(0, VALUE_BYTES_MAX),
+    ...changedValues(versions[at + 1]?.value, kv.value, VALUE_BYTES_MAX),
   }));
   return {
     type: 'changes',

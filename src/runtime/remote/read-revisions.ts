@@ -20,6 +20,7 @@ import {
 } from '#runtime/remote/call.ts';
 import { readPermitted, type Failed } from '#runtime/remote/readable-ranges.ts';
 import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
+import { changedValues } from '#protocol/data/stored-value.ts';
 
 /** Each revision has at least one change, and a watch returns full values. */
 const REVISIONS_MAX = 100;
@@ -143,14 +144,12 @@ async function watchRevisions(
       return [
         {
           key: kv.key,
-          value: kv.value.slice(0, VALUE_BYTES_MAX),
-          size: kv.value.length,
           createRevision: Number(kv.createRevision),
           modRevision: Number(kv.modRevision),
           version: Number(kv.version),
           lease: kv.lease === 0n ? '' : BigInt.asUintN(64, kv.lease).toString(16),
           tombstone: type === DELETED,
-          before: prevKv?.value.slice(0, VALUE_BYTES_MAX),
+          ...changedValues(prevKv?.value, kv.value, VALUE_BYTES_MAX),
         },
       ];
     });

@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import { assertDefined } from '#base/assert.ts';
 import type { Serializable } from '#base/serializable.ts';
+import { textStart } from '#base/text/shorten.ts';
 import { historyOf } from '#protocol/branch-history.ts';
 import { actionSpansSchema, lastAction, spansUpTo, type ActionSpan } from '#runtime/run/actions.ts';
 import { validateRunSpec, type RunSpec, type TimedCommand } from '#sim/commands/spec.ts';
@@ -191,7 +192,7 @@ export class BranchTree {
       id: ++this.#lastBookmark,
       branch: this.#current,
       at: Math.max(0, Math.floor(at)),
-      name: name.trim().slice(0, NAME_MAX),
+      name: textStart(name.trim(), NAME_MAX),
     };
     this.#bookmarks = [...this.#bookmarks, made].slice(-BOOKMARKS_MAX);
   }
@@ -203,7 +204,7 @@ export class BranchTree {
         ? [each]
         : name === undefined
           ? []
-          : [{ ...each, name: name.trim().slice(0, NAME_MAX) }],
+          : [{ ...each, name: textStart(name.trim(), NAME_MAX) }],
     );
   }
 
@@ -243,7 +244,7 @@ export class BranchTree {
   }
 
   rename(id: number, name: string): void {
-    this.#change(id, (branch) => ({ ...branch, name: name.trim().slice(0, NAME_MAX) }));
+    this.#change(id, (branch) => ({ ...branch, name: textStart(name.trim(), NAME_MAX) }));
   }
 
   /**

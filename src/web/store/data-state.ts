@@ -1,6 +1,6 @@
 /** State of the data views: the open view and the commands they have run. */
 
-import { equalBytes } from '#base/bytes.ts';
+import { equalBytes, type Bytes } from '#base/bytes.ts';
 import type { StoredKey } from '#protocol/data/data.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import type { ConditionalPut } from '#protocol/data/key-commands.ts';
@@ -41,6 +41,8 @@ export interface RemotePut extends ConditionalPut {
 export interface RunPurpose {
   /** Set if the command puts a key on a real cluster. */
   readonly put?: RemotePut;
+  /** Set if a form puts this key in the simulator. */
+  readonly formKey?: Bytes;
   readonly deletesKey?: true;
   /** Set if the command starts a member's process instead of sending a request. */
   readonly startsMember?: true;

@@ -25,7 +25,7 @@ export interface PutDraft extends PutFields {
   readonly base: PutFields & { readonly modRevision: number };
   /** Set once a real cluster has shown a different version at the base's mod revision. */
   readonly isRevisionRepeated?: true;
-  /** The form's latest command on a real cluster. */
+  /** The form's latest command. */
   readonly runId?: number | undefined;
 }
 

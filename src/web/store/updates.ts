@@ -38,6 +38,7 @@ import {
   withScreen,
   type TerminalTabs,
 } from '#web/store/terminal/terminal-tabs.ts';
+import { textStart } from '#base/text/shorten.ts';
 
 /** Terminal that runs the commands of clicks. */
 export const PAGE_TERMINAL = 'page';
@@ -80,7 +81,10 @@ function withClickEvent(state: PlaygroundState, event: TerminalEvent): Playgroun
   if (lastCommand === undefined || event.type !== 'output' || !event.stderr) return state;
   return {
     ...state,
-    lastCommand: { ...lastCommand, error: `${lastCommand.error ?? ''}${event.text}`.slice(0, 500) },
+    lastCommand: {
+      ...lastCommand,
+      error: textStart(`${lastCommand.error ?? ''}${event.text}`, 500),
+    },
   };
 }
 

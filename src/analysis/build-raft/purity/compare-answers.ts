@@ -4,6 +4,7 @@ import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
 import { compacted } from '#protocol/build-raft/compacted.ts';
 import type { Effect, RaftState } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
+import { shorten } from '#base/text/shorten.ts';
 
 const SHOWN_CHARACTERS = 300;
 
@@ -33,7 +34,7 @@ function findDifference(first: unknown, second: unknown, field: string): Differe
 
 function show(value: unknown): string {
   const text = value === undefined ? 'undefined' : JSON.stringify(value);
-  return text.length > SHOWN_CHARACTERS ? `${text.slice(0, SHOWN_CHARACTERS)}…` : text;
+  return shorten(text, SHOWN_CHARACTERS);
 }
 
 function targetOf(effect: Effect): string {

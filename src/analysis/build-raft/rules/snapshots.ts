@@ -6,6 +6,7 @@ import { resultsOf, type Log } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import type { Observation, RunSoFar } from '#analysis/build-raft/rules/run-so-far.ts';
 import { ownValue } from '#base/text/own-value.ts';
+import { textEnd } from '#base/text/shorten.ts';
 import type { Snapshot } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
 import { RULE_STEPS, type Fact, type Violation } from '#protocol/build-raft/verdict.ts';
@@ -14,7 +15,7 @@ const SHOWN_CHARACTERS = 60;
 
 /** Appended values differ at their ends. */
 const show = (value: string): string =>
-  value.length > SHOWN_CHARACTERS ? `…${value.slice(-SHOWN_CHARACTERS)}` : value;
+  value.length > SHOWN_CHARACTERS ? `…${textEnd(value, SHOWN_CHARACTERS)}` : value;
 
 const storedBy = ({ before, after: { persistent } }: HandlerRan): Snapshot | undefined =>
   persistent.snapshot === before.persistent.snapshot ? undefined : persistent.snapshot;

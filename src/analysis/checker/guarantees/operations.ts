@@ -19,6 +19,7 @@ import {
   formatKeyChange,
   formatOperation,
   formatKeyVersion,
+  quotedKey,
 } from '#analysis/checker/history/format.ts';
 import type { ChangeLog, RevisionChanges } from '#analysis/checker/history/change-log.ts';
 import {
@@ -193,6 +194,6 @@ function firstDifference(model: ModelTxn, real: TxnResult, revision: number): st
   const kv = got.kvs[at] ?? wanted.kvs[at];
   return (
     kv &&
-    `read ${JSON.stringify(kv.key)} as ${formatKeyVersion(got.kvs[at])} at revision ${revision}, expected ${formatKeyVersion(wanted.kvs[at])}`
+    `read ${quotedKey(kv.key)} as ${formatKeyVersion(got.kvs[at])} at revision ${revision}, expected ${formatKeyVersion(wanted.kvs[at])}`
   );
 }

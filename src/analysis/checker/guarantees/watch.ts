@@ -20,7 +20,7 @@ import {
   type RecordedWatchResponse,
   type WatchedEvent,
 } from '#analysis/checker/history/operations.ts';
-import { formatKeyVersion, watchName } from '#analysis/checker/history/format.ts';
+import { formatKeyVersion, quotedKey, watchName } from '#analysis/checker/history/format.ts';
 import {
   isSameVersion,
   type KeyChange,
@@ -98,7 +98,7 @@ function matchEvents(
 }
 
 const eventText = ({ type, kv }: WatchedEvent): string =>
-  `${type} ${JSON.stringify(kv.key)} of revision ${kv.mod}`;
+  `${type} ${quotedKey(kv.key)} of revision ${kv.mod}`;
 
 function checkFilter(watch: Watch, delivered: readonly Delivered[], report: Report): void {
   for (const { event, at } of delivered) {
@@ -184,7 +184,7 @@ function checkBookmarks(watch: Watch, replay: ChangeLog, rules: WatchRules, repo
       report(
         'watch-bookmarkable',
         at,
-        `a progress notification for revision ${revision} came before ${JSON.stringify(missing.key)} of revision ${missing.revision}`,
+        `a progress notification for revision ${revision} came before ${quotedKey(missing.key)} of revision ${missing.revision}`,
       );
   }
 }
@@ -215,7 +215,7 @@ function checkComplete(
       continue;
     }
     if (mayBeCompacted(change, last.at, replay, rules)) continue;
-    const what = `${change.after === undefined ? 'delete' : 'put'} ${JSON.stringify(change.key)} of revision ${change.revision} never came`;
+    const what = `${change.after === undefined ? 'delete' : 'put'} ${quotedKey(change.key)} of revision ${change.revision} never came`;
     report(
       isFirst ? 'watch-resumable' : 'watch-reliable',
       last.at,

@@ -10,17 +10,27 @@ import {
   type Watch,
 } from '#analysis/checker/history/operations.ts';
 import type { KeyChange } from '#analysis/checker/history/change-log.ts';
-import type { ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
+import { keyToBytes, type ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
+import { decodeStart, LOOKAHEAD_BYTES, showLine } from '#protocol/data/byte-text.ts';
 
 /** Longer values are truncated. */
 const VALUE_MAX = 24;
 
-const quoted = (text: string): string =>
-  JSON.stringify(text.length <= VALUE_MAX ? text : `${text.slice(0, VALUE_MAX)}…`);
+/** Quotes up to `max` bytes of a key or value that is in the engine's form, one unit per byte. */
+export function quoted(text: string, max = VALUE_MAX): string {
+  const bytes = keyToBytes(text.slice(0, max + LOOKAHEAD_BYTES));
+  const start = decodeStart(bytes, max);
+  if (start === undefined) return `"${showLine(bytes, max)}"`;
+  return JSON.stringify(text.length > max ? `${start}…` : start);
+}
+
+export const quotedKey = (key: string): string => quoted(key, key.length);
 
 /** Returns a short key or value that is formatted like the given one, and does not retain it. */
 export const shownPart = (text: string): string =>
-  text.length <= VALUE_MAX ? text : [text.slice(0, VALUE_MAX), '.'].join('');
+  text.length <= VALUE_MAX + LOOKAHEAD_BYTES
+    ? text
+    : [text.slice(0, VALUE_MAX + LOOKAHEAD_BYTES), '.'].join('');
 
 const millisText = (micros: number): string =>
   micros === Infinity ? 'never' : `${(micros / 1000).toFixed(3)} ms`;

@@ -22,7 +22,12 @@ import {
   type PerformedAction,
 } from '#analysis/checker/history/txn-actions.ts';
 import { CallKeys } from '#analysis/checker/history/call-keys.ts';
-import { formatOperation, formatKeyVersion } from '#analysis/checker/history/format.ts';
+import {
+  formatOperation,
+  formatKeyVersion,
+  quoted,
+  quotedKey,
+} from '#analysis/checker/history/format.ts';
 import { describeOperation, type Description } from '#analysis/checker/live/description.ts';
 import { KnownChanges } from '#analysis/checker/live/known-changes.ts';
 import { streamFault } from '#analysis/checker/live/range-stream.ts';
@@ -292,7 +297,7 @@ export class ClientChecks {
       if (kv.mod > at)
         this.#reportOperation(property, op, {
           kind: 'futureRead',
-          values: { key: JSON.stringify(kv.key), modified: kv.mod, revision: at },
+          values: { key: quotedKey(kv.key), modified: kv.mod, revision: at },
         });
       else if (last !== undefined && last.revision > kv.mod)
         this.#reportOperation(
@@ -301,7 +306,7 @@ export class ClientChecks {
           {
             kind: 'staleRead',
             values: {
-              key: JSON.stringify(kv.key),
+              key: quotedKey(kv.key),
               value: formatKeyVersion(kv),
               revision: at,
               changed: last.revision,
@@ -393,8 +398,6 @@ function mayHaveChanged(performed: PerformedAction, key: string): boolean {
     : hasWritten(performed) && isInRange(key, action.range);
 }
 
-const valueText = (value: string): string => JSON.stringify(value.slice(0, 24));
-
 /** Describes two different values for one change. An undefined value is a deletion. */
 function contradiction(
   key: string,
@@ -403,10 +406,10 @@ function contradiction(
   previous: string | undefined,
 ): ViolationMessage {
   const values = {
-    key: JSON.stringify(key),
+    key: quotedKey(key),
     revision,
-    value: valueText(value ?? ''),
-    previous: valueText(previous ?? ''),
+    value: quoted(value ?? ''),
+    previous: quoted(previous ?? ''),
   };
   if (value === undefined) return { kind: 'valueVanished', values };
   if (previous === undefined) return { kind: 'valueAppeared', values };

@@ -6,6 +6,7 @@ import {
   type ReadAction,
 } from '#analysis/checker/history/operations.ts';
 import type { ViolationMessage } from '#protocol/violation-messages.ts';
+import { quotedKey } from '#analysis/checker/history/format.ts';
 
 /** Describes a repeated, misplaced or missing key, if the result is from a stream and has one. */
 export function streamFault(
@@ -17,7 +18,7 @@ export function streamFault(
   if (misplaced !== undefined)
     return {
       kind: 'streamOutOfOrder',
-      values: { key: JSON.stringify(misplaced.key), previous: JSON.stringify(misplaced.after) },
+      values: { key: quotedKey(misplaced.key), previous: quotedKey(misplaced.after) },
     };
   const expected = action.limit > 0 ? Math.min(action.limit, count) : count;
   return sent === expected ? undefined : { kind: 'streamMiscounted', values: { sent, expected } };

@@ -19,7 +19,7 @@ import {
   type RecordedWatchResponse,
   type WatchedEvent,
 } from '#analysis/checker/history/operations.ts';
-import { formatKeyVersion, watchName } from '#analysis/checker/history/format.ts';
+import { formatKeyVersion, quotedKey, watchName } from '#analysis/checker/history/format.ts';
 import type { Description } from '#analysis/checker/live/description.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
@@ -263,7 +263,7 @@ const NO_EVENTS: ReadonlySet<WatchedEvent> = new Set();
 
 const eventValues = (type: WatchedEvent['type'], kv: WatchedEvent['kv']) => ({
   type,
-  key: JSON.stringify(kv.key),
+  key: quotedKey(kv.key),
   revision: kv.mod,
 });
 

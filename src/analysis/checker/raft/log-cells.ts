@@ -4,6 +4,7 @@
  */
 
 import { simTime } from '#base/brand.ts';
+import { elementAt } from '#base/assert.ts';
 import type { SavedBlock, SavedMap } from '#analysis/checker/report/block-queue.ts';
 import { BoundedMap } from '#analysis/checker/report/bounded-map.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
@@ -28,9 +29,25 @@ interface KnownEntry {
 /** Checkpoints store a line break like any other unprintable byte. */
 const asStored = (label: string): string => label.replaceAll('⏎', '\ufffd');
 
+/**
+ * Older checkpoints have labels that were cut inside a character, so they can have a little more
+ * text on either side of an ellipsis.
+ */
+function isCutDifferently(known: string, text: string): boolean {
+  const [old, now] = [known.split(/…+/), text.split(/…+/)];
+  if (now.length === 1 || old.length !== now.length) return false;
+  return now.every((part, at) => {
+    const whole = elementAt(old, at);
+    if (at === 0) return whole.startsWith(part);
+    return at === now.length - 1 ? whole.endsWith(part) : whole.includes(part);
+  });
+}
+
 /** Older checkpoints describe the cluster entries of etcd 3.6 and 3.7 as auth requests. */
 const isSameEntry = (known: string, text: string): boolean =>
-  asStored(known) === text || (known === 'normal auth' && text === 'cluster');
+  asStored(known) === text ||
+  (known === 'normal auth' && text === 'cluster') ||
+  isCutDifferently(asStored(known), text);
 
 /** The Log Matching check for one run. */
 export class LogCells {

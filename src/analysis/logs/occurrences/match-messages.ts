@@ -15,6 +15,7 @@ import { RAFT_MESSAGES } from '#analysis/logs/messages/raft.ts';
 import { SERVER_MESSAGES } from '#analysis/logs/messages/server.ts';
 import { MessageIndex } from '#analysis/logs/occurrences/message-index.ts';
 import { withoutUserInfo } from '#analysis/logs/user-info.ts';
+import { textEnd, textStart } from '#base/text/shorten.ts';
 
 /** The table: every message that the incident analysis or the attribution needs. */
 export const LOG_MESSAGES: readonly LogMessage[] = [
@@ -51,7 +52,7 @@ const OPTIONAL_PREFIX =
 
 /** Drops the middle of a long text, because etcd puts the error or the duration at the end. */
 const shortened = (text: string, max: number): string =>
-  text.length <= max ? text : `${text.slice(0, max * 0.6)}…${text.slice(-max * 0.4 + 1)}`;
+  text.length <= max ? text : `${textStart(text, max * 0.6)}…${textEnd(text, max * 0.4 - 1)}`;
 
 function search(message: LogMessage, record: LogRecord, text: string): RegExpExecArray | null {
   const { speakers, pattern, stack, when } = message;

@@ -6,6 +6,7 @@
 import { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import { BinaryReader, WireError } from '#etcd/api/wire.ts';
 import { encodeLossless, fromUtf8Between, decodeLossless, type Bytes } from '#base/bytes.ts';
+import { shortenToFit, textEnd, textStart } from '#base/text/shorten.ts';
 import { decodeConfChange, toV2 } from '#etcd/raft/membership/conf-change-entry.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
@@ -24,8 +25,7 @@ const printable = (bytes: Bytes, from: number, to: number): string =>
     .replace(/[^\x20-\x7e\u00a0-\u{10ffff}]/gu, '\ufffd');
 
 function shortText(bytes: Bytes): string {
-  const text = printable(bytes, 0, Math.min(bytes.length, TEXT_MAX * 4));
-  return text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX - 1)}…` : text;
+  return shortenToFit(printable(bytes, 0, Math.min(bytes.length, TEXT_MAX * 4)), TEXT_MAX);
 }
 
 /**
@@ -38,7 +38,9 @@ function shortKey(key: Bytes): string {
   const text = printable(key, 0, Math.min(key.length, TEXT_MAX * 4));
   if (key.length <= TEXT_MAX * 4 && [...text].length <= TEXT_MAX) return text;
   const end = printable(key, Math.max(0, key.length - TEXT_MAX * 4), key.length);
-  return `${[...text].slice(0, KEY_HEAD).join('')}…${[...end].slice(KEY_HEAD + 1 - TEXT_MAX).join('')}`;
+  const head = [...text].slice(0, KEY_HEAD).join('');
+  const tail = [...end].slice(KEY_HEAD + 1 - TEXT_MAX).join('');
+  return `${textStart(text, head.length)}…${textEnd(end, tail.length)}`;
 }
 
 const SIGNS = {

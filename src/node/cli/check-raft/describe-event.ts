@@ -9,6 +9,7 @@ import type {
   Snapshot,
 } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan, RunEvent } from '#protocol/build-raft/run.ts';
+import { shorten } from '#base/text/shorten.ts';
 
 const VALUE_CHARACTERS_MAX = 40;
 const LOG_ENTRIES_MAX = 12;
@@ -25,7 +26,7 @@ export interface DescribedEvent {
 
 function brief(value: unknown): string {
   const text = JSON.stringify(value);
-  return text.length > VALUE_CHARACTERS_MAX ? `${text.slice(0, VALUE_CHARACTERS_MAX)}…` : text;
+  return shorten(text, VALUE_CHARACTERS_MAX);
 }
 
 function requestText({ seq, operation }: ClientRequest): string {

@@ -1,6 +1,7 @@
 /** A solution in any language, as a process that speaks the JSON lines protocol. */
 
 import { fieldsOf } from '#base/serializable.ts';
+import { shorten } from '#base/text/shorten.ts';
 import type { PipeResponse, PipeRequest, PipeSetup } from '#node/cli/check-raft/pipe-worker.ts';
 import { startWorker } from '#node/cli/check-raft/start-worker.ts';
 import { TimeLimitError, type TimeLimit } from '#node/cli/check-raft/time-limit.ts';
@@ -31,8 +32,7 @@ function parseLine(line: string): unknown {
   }
 }
 
-const quote = (line: string): string =>
-  JSON.stringify(line.length > QUOTED_CHARACTERS ? `${line.slice(0, QUOTED_CHARACTERS)}…` : line);
+const quote = (line: string): string => JSON.stringify(shorten(line, QUOTED_CHARACTERS));
 
 /** The worker reports timeouts itself. This margin only guards against its own failure. */
 const WORKER_MARGIN_MILLIS = 60_000;

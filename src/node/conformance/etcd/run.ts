@@ -23,6 +23,7 @@ import {
 import { diffLines } from '#node/conformance/diff.ts';
 import type { ConformanceCount } from '#node/conformance/raft/run.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
+import { shorten } from '#base/text/shorten.ts';
 import { listFolder } from '#node/files/list-folder.ts';
 
 /** Limits on the differences shown. Further failing steps are only counted. */
@@ -174,9 +175,7 @@ export function differences(
   return streams.flatMap(([what, wanted, got]) => {
     const why = mismatch(wanted, got, bindings);
     if (why === undefined) return [];
-    const lines = diffLines(wanted, got).map((line) =>
-      line.length > 600 ? `${line.slice(0, 600)}…` : line,
-    );
+    const lines = diffLines(wanted, got).map((line) => shorten(line, 600));
     return [`  ${what}: ${why}`, ...lines.slice(0, LINES_SHOWN_MAX).map((line) => `    ${line}`)];
   });
 }

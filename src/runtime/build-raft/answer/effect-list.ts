@@ -3,13 +3,8 @@
 import type { ClientReply, Effect, RaftMessage, Snapshot } from '#protocol/build-raft/handler.ts';
 import { LIMIT_DETAILS, OUTPUT_OMITTED } from '#protocol/build-raft/limits.ts';
 import { checkSnapshot } from '#runtime/build-raft/answer/check-state.ts';
-import {
-  isInteger,
-  isRecord,
-  mismatch,
-  ProblemError,
-  shorten,
-} from '#runtime/build-raft/answer/problem.ts';
+import { isInteger, isRecord, mismatch, ProblemError } from '#runtime/build-raft/answer/problem.ts';
+import { shorten } from '#base/text/shorten.ts';
 
 /** The contract's limit for one second, which therefore also holds for one call. */
 const MAX_SENDS = 10_000;

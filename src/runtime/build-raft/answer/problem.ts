@@ -2,6 +2,7 @@
 
 import type { HandlerProblem } from '#protocol/build-raft/handler.ts';
 import type { StackFrame } from '#protocol/build-raft/trace.ts';
+import { shorten } from '#base/text/shorten.ts';
 
 export class ProblemError extends Error {
   line: number | undefined;
@@ -20,9 +21,6 @@ export const isRecord = (value: unknown): value is Readonly<Record<string, unkno
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 export const isInteger = (value: unknown): value is number => Number.isSafeInteger(value);
-
-export const shorten = (text: string, length: number): string =>
-  text.length > length ? `${text.slice(0, length)}…` : text;
 
 /** Returns the sentence for a value that is not of the expected kind. */
 export function mismatch(name: string, expected: string, value: unknown): string {

@@ -5,6 +5,7 @@ import { LIMIT_DETAILS } from '#protocol/build-raft/limits.ts';
 import { misplacedField } from '#runtime/build-raft/answer/check-state.ts';
 import { isRecord, ProblemError } from '#runtime/build-raft/answer/problem.ts';
 import { CLASS, PROPERTY, TAG, type Heap } from '#runtime/build-raft/quickjs/heap.ts';
+import { shorten } from '#base/text/shorten.ts';
 
 /** Bounds the state and the messages of one call, in values. Eight characters count as one. */
 const MAX_SIZE = 500_000;
@@ -71,7 +72,7 @@ export class DataReader {
     } catch (error) {
       this.#ancestors.length = 0;
       if (!(error instanceof NotPlain)) throw error;
-      const path = error.path.length > 200 ? `${error.path.slice(0, 200)}…` : error.path;
+      const path = shorten(error.path, 200);
       const advice = misplacedField(name + path) ?? ADVICE;
       throw new ProblemError(kind, `${name}${path} is ${error.message}. ${advice}`);
     }

@@ -4,10 +4,11 @@
  */
 
 import { assertDefined } from '#base/assert.ts';
+import { shorten } from '#base/text/shorten.ts';
 import type { HandlerResult, RaftState } from '#protocol/build-raft/handler.ts';
 import type { Trace } from '#protocol/build-raft/trace.ts';
 import { checkState } from '#runtime/build-raft/answer/check-state.ts';
-import { ProblemError, shorten } from '#runtime/build-raft/answer/problem.ts';
+import { ProblemError } from '#runtime/build-raft/answer/problem.ts';
 import {
   siteOf,
   skipsIn,

@@ -7,6 +7,7 @@ import {
   type TranscriptEntry,
   type TranscriptOutput,
 } from '#protocol/lesson-picture.ts';
+import { textStart } from '#base/text/shorten.ts';
 
 /** Maximum output kept per command, in characters. */
 const OUTPUT_MAX = 8000;
@@ -83,7 +84,7 @@ export class TranscriptRecorder {
     command.step = step ?? command.step;
     const room = OUTPUT_MAX - command.output.reduce((sum, { text }) => sum + text.length, 0);
     if (room <= 0) return;
-    const text = output.text.length < room ? output.text : `${output.text.slice(0, room)}…\n`;
+    const text = output.text.length < room ? output.text : `${textStart(output.text, room)}…\n`;
     command.output = [...command.output, { ...output, text }];
   }
 

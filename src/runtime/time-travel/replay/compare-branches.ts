@@ -10,7 +10,7 @@ import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
 import { isSameOperation } from '#runtime/time-travel/replay/same-operation.ts';
 import { shortCommandLine } from '#runtime/time-travel/replay/trace-text.ts';
 import type { LogInspection } from '#etcd/server/contract/inspection.ts';
-import { equalBytes, fromUtf8, toHex, type Bytes } from '#base/bytes.ts';
+import { equalBytes, toHex, type Bytes } from '#base/bytes.ts';
 import { encodePlain } from '#base/serializable.ts';
 import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import {
@@ -23,6 +23,7 @@ import {
   type BranchDifference,
   type MemberComparison,
 } from '#protocol/branch-comparison.ts';
+import { decodeText } from '#protocol/data/byte-text.ts';
 
 export interface ComparedBranch {
   readonly id: number;
@@ -158,10 +159,7 @@ function keysOf({ read }: MemberReader): ValuesByName {
 }
 
 /** Formats bytes as text, or as hex if they are not valid UTF-8. */
-function textOf(bytes: Bytes): string {
-  const text = fromUtf8(bytes);
-  return text.includes('\ufffd') ? toHex(bytes) : text;
-}
+const textOf = (bytes: Bytes): string => decodeText(bytes) ?? toHex(bytes);
 
 function differences(a: ValuesByName, b: ValuesByName): readonly BranchDifference<ComparedValue>[] {
   const names = [...new Set([...a.keys(), ...b.keys()])];

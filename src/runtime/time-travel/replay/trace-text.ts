@@ -4,10 +4,12 @@ import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import { formatShownCommand } from '#runtime/feed/shown-command.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { eventActor, NO_EVENT } from '#base/brand.ts';
-import { fromUtf8, toHex, type Bytes } from '#base/bytes.ts';
+import { toHex, type Bytes } from '#base/bytes.ts';
 import { decodeAs } from '#base/serializable.ts';
+import { shorten, textStart } from '#base/text/shorten.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import { decodeTraceEvent } from '#etcd/trace/event.ts';
+import { decodePrintable } from '#protocol/data/byte-text.ts';
 
 interface TraceLine {
   /** Virtual µs. */
@@ -26,7 +28,7 @@ const VALUE_MAX = 200;
 /** Returns the line that identifies a command on a branch, or undefined if it has none. */
 export function shortCommandLine(command: SimCommand): string | undefined {
   const line = formatShownCommand(command);
-  return line !== undefined && line.length > VALUE_MAX ? `${line.slice(0, VALUE_MAX)}…` : line;
+  return line === undefined ? undefined : shorten(line, VALUE_MAX);
 }
 
 /**
@@ -63,7 +65,7 @@ function textsOf(
 ): readonly (readonly [string, string])[] {
   return Object.entries(fields).map(([name, value]: [string, unknown]) => [
     name,
-    textOf(name, value, nameOf).slice(0, VALUE_MAX),
+    textStart(textOf(name, value, nameOf), VALUE_MAX),
   ]);
 }
 
@@ -73,12 +75,10 @@ function textOf(name: string, value: unknown, nameOf: (actor: number) => string)
   if (typeof value === 'bigint') return value.toString(16);
   if (typeof value === 'number')
     return ACTOR_FIELDS.has(name) && value > 0 ? nameOf(value) : `${value}`;
-  if (value instanceof Uint8Array) return isText(value) ? fromUtf8(value) : toHex(value);
+  if (value instanceof Uint8Array) return decodePrintable(value) ?? toHex(value);
   if (typeof value === 'string' || typeof value === 'boolean' || value === undefined)
     return String(value);
   return JSON.stringify(value, (_, part: unknown) =>
     typeof part === 'bigint' ? part.toString(16) : part,
   );
 }
-
-const isText = (bytes: Bytes): boolean => bytes.every((byte) => byte >= 0x20 && byte < 0x7f);

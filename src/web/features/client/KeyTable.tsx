@@ -13,6 +13,7 @@ import {
 } from '#web/shared/hooks/playground-context.ts';
 import { isAuthEnabled } from '#web/store/run-as.ts';
 import { isPutting } from '#web/store/requests/shown-requests.ts';
+import { charactersOf } from '#base/text/shorten.ts';
 
 /** A larger cluster scrolls anyway, so its columns keep their full width. */
 const FITTED_MEMBERS_MAX = 5;
@@ -22,7 +23,10 @@ const SHORT_VALUE_MAX = 10;
 const isOutdated = ({ type }: KeyCopy): boolean => type === 'stale' || type === 'missing';
 
 /** Shortens a key to its end, because long keys usually share a prefix. */
-const keyEnd = (key: string): string => key.replace(/^.{2,}(.{9})$/su, '…$1');
+const keyEnd = (key: string): string => {
+  const characters = charactersOf(key);
+  return characters.length > 10 ? `…${characters.slice(-9).join('')}` : key;
+};
 
 function Value({ text }: { readonly text: string }): JSX.Element {
   return (

@@ -3,6 +3,7 @@
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { STOPPED_CODE, type PanelRequest } from '#protocol/panel-request.ts';
 import { EMPTY_TERMINAL, linesOf, withOutput } from '#web/store/terminal/terminal-history.ts';
+import { textStart } from '#base/text/shorten.ts';
 
 /** Limits on the text that is shown. The terminal and the Data tab show more. */
 const LINES_MAX = 12;
@@ -43,7 +44,7 @@ function adviceFor(error: string, { input, progress, record }: PanelRequest): Ad
 }
 
 export function shortened(text: string, max = CHARACTERS_MAX): string {
-  const start = text.slice(0, max).split('\n', LINES_MAX).join('\n');
+  const start = textStart(text, max).split('\n', LINES_MAX).join('\n');
   return start === text ? text : `${start}…`;
 }
 

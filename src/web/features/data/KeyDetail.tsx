@@ -52,7 +52,7 @@ interface KeyDetailProps {
   readonly confirmed: QuorumRead | undefined;
   /** The revision of the list's quorum read through any member, or 0. */
   readonly quorumRevision: number;
-  /** The view's latest command, if it puts this key on a real cluster. */
+  /** The view's latest command, if it puts this key on a real cluster or from the open form. */
   readonly lastPut: RunState | undefined;
   readonly onClose: () => void;
 }

@@ -100,6 +100,7 @@ export function KeyHistory({ current, isBusy }: KeyHistoryProps): JSX.Element {
               <ValueDiff
                 before={change.before}
                 after={change.tombstone ? undefined : change.value}
+                excerpt={change.excerpt}
               />
             </li>
           );

@@ -8,6 +8,7 @@ import type { TerminalLine, TerminalState } from '#web/store/terminal/terminal-h
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { toPlainText } from '#base/text/text-span.ts';
+import { textStart } from '#base/text/shorten.ts';
 import { englishTerminalNotes } from '#i18n/en/terminal-notes.ts';
 import { noteSentence } from '#i18n/note-sentence.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
@@ -35,7 +36,7 @@ function announcement(lines: readonly TerminalLine[], messages: LocaleMessages):
   const last = printed.at(-1)?.text ?? '';
   const text = printed.map((line) => line.text).join('\n');
   if (printed.length <= LINES_MAX && text.length <= CHARACTERS_MAX) return text;
-  return messages.terminal.manyLines(printed.length, last.slice(0, CHARACTERS_MAX));
+  return messages.terminal.manyLines(printed.length, textStart(last, CHARACTERS_MAX));
 }
 
 export function TerminalAnnouncer({ name }: { readonly name: string }): JSX.Element {

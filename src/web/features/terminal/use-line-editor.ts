@@ -14,6 +14,7 @@ import { searchInputHistory } from '#web/store/terminal/terminal-history.ts';
 import { usePaste } from '#web/features/terminal/use-paste.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { useActions, usePage, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { textStart } from '#base/text/shorten.ts';
 
 /** History search state: the query and the number of newer matches skipped. */
 interface Search {
@@ -42,7 +43,7 @@ function commonPrefix(words: readonly string[]): string {
   const [first = '', ...rest] = words;
   let length = first.length;
   for (const word of rest) while (!word.startsWith(first.slice(0, length))) length--;
-  return first.slice(0, length);
+  return textStart(first, length);
 }
 
 /** Moves the caret by `by` characters. */

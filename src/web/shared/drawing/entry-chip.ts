@@ -1,6 +1,7 @@
 /** The text and measurements of an entry's chip. Lengths are in px. */
 
 import type { LogCell } from '#protocol/frame.ts';
+import { charactersOf } from '#base/text/shorten.ts';
 
 export interface ChipContent {
   /** Without a term, the chip is neutral. */
@@ -57,7 +58,7 @@ export function shortLabel(label: string, most: number): string {
   if (textColumns(text) <= most) return text;
   // Drop the leading ellipsis before truncating the last segment.
   const isWhole = slash <= 0 || key.length - slash + 2 <= most;
-  const kept = [...(isWhole ? text : label.slice(slash + 1))].slice(0, most);
+  const kept = charactersOf(isWhole ? text : label.slice(slash + 1)).slice(0, most);
   while (kept.length > 0 && textColumns(kept.join('')) >= most) kept.pop();
   return `${kept.join('')}…`;
 }

@@ -6,6 +6,7 @@ import type { Labels } from '#node/cli/check-raft/labels.ts';
 import { unmeasuredNote } from '#node/cli/check-raft/scoreboard.ts';
 import type { Verdict } from '#node/cli/check-raft/verdict.ts';
 import { unmeasuredTests } from '#protocol/build-raft/verdict.ts';
+import { shorten } from '#base/text/shorten.ts';
 
 export const testName = ({ step, test }: ScoredTest, labels: Labels): string =>
   labels.step(step) + labels.colon + testTitle(test, labels.explanations);
@@ -47,5 +48,5 @@ export function overallFeedback(verdict: Verdict, labels: Labels): string {
       ? [verdict.error, ...found, ...(verdict.stderr ?? [])]
       : [verdict.explanation];
   const text = [...lines, ...withheldNotes(verdict, labels)].join('\n');
-  return text.length > CHARACTERS_MAX ? `${text.slice(0, CHARACTERS_MAX)}…` : text;
+  return shorten(text, CHARACTERS_MAX);
 }

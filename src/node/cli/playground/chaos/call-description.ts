@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { goQuote } from '#base/text/go-quote.ts';
+import { shorten, textEnd, textStart } from '#base/text/shorten.ts';
 import { gatewayMethod } from '#etcd/api/json/gateway.ts';
 import { KVService } from '#etcd/api/rpc.ts';
 import { isInRange, keyRange, type ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
@@ -73,8 +74,8 @@ export function sharesKey(first: ExternalRequest, second: ExternalRequest): bool
 function shortenKey(key: string): string {
   if (key.length <= KEY_CHARS_MAX) return key;
   const hash = createHash('sha256').update(key).digest('hex').slice(0, HASH_CHARS);
-  const start = `${key.slice(0, KEY_START_CHARS)}…${hash}…`;
-  return start + key.slice(start.length - KEY_CHARS_MAX);
+  const start = `${textStart(key, KEY_START_CHARS)}…${hash}…`;
+  return start + textEnd(key, KEY_CHARS_MAX - start.length);
 }
 
 /** Splits a call's label after its first keys, which it shortens. */
@@ -95,6 +96,6 @@ function splitLabel(request: ExternalRequest): readonly [start: string, rest: st
 export function describeCall(request: ExternalRequest): string {
   const [start, rest] = splitLabel(request);
   const room = Math.max(DESCRIPTION_CHARS_MAX - start.length, REST_CHARS_MIN);
-  const label = start + (rest.length > room ? `${rest.slice(0, room)}…` : rest);
+  const label = start + shorten(rest, room);
   return label.replaceAll(/\p{C}/gu, (character) => goQuote(character).slice(1, -1));
 }

@@ -11,6 +11,7 @@ import {
   type LabelPlace,
   type MemberSlot,
 } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import { charactersOf } from '#base/text/shorten.ts';
 
 /** Returns the approximate width of a character in Inter, relative to the font size. */
 function characterWidth(character: string): number {
@@ -50,7 +51,7 @@ export function truncate(text: string, size: number, width: number, measure = te
   // A rounding error must not shorten a text whose room was made to measure.
   if (measure(text, size) <= width + 1e-6) return text;
   // No character is narrower than a quarter of the font size.
-  const kept = [...text].slice(0, (4 * width) / size);
+  const kept = charactersOf(text).slice(0, (4 * width) / size);
   const start = (count: number): string => `${kept.slice(0, count).join('')}…`;
   let [fits, most] = [0, kept.length];
   while (fits < most) {

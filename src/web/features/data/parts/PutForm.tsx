@@ -8,6 +8,7 @@ import { englishData } from '#i18n/en/data.ts';
 import { compareAndSwapLine, putLine, type ConditionalPut } from '#protocol/data/key-commands.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import { equalBytes, toHex, utf8, type Bytes } from '#base/bytes.ts';
+import { textStart } from '#base/text/shorten.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
@@ -23,7 +24,7 @@ import {
 import { PutStatus } from '#web/features/data/parts/PutStatus.tsx';
 import { COMMAND_CHARACTERS_MAX, ShortCommand } from '#web/features/data/parts/ShortCommand.tsx';
 import { useConflict, type Conflict } from '#web/features/data/parts/use-conflict.ts';
-import type { BaseVersion, RunState } from '#web/store/data-state.ts';
+import { lastShownRun, type BaseVersion, type RunState } from '#web/store/data-state.ts';
 import { afterStored, type PutDraft, type PutFormId } from '#web/store/drafts.ts';
 import {
   useActions,
@@ -50,13 +51,14 @@ export const useIsFormOpen = (id: PutFormId | undefined): boolean =>
 
 /** Returns the command that a form shows itself: its latest, unless that was for another key. */
 export const useFormRun = (id: PutFormId): RunState | undefined =>
-  useAppState(({ data, drafts }) => {
-    const draft = drafts.puts[id];
-    const run = data.runs.find((one) => one.id === draft?.runId);
-    if (draft === undefined || run?.put === undefined) return undefined;
-    return id === editFormOf(run.put.key) || equalBytes(utf8(draft.key), run.put.key)
-      ? run
-      : undefined;
+  useAppState((state) => {
+    const draft = state.drafts.puts[id];
+    const run = state.data.runs.find((one) => one.id === draft?.runId);
+    const key = run?.put?.key ?? run?.formKey;
+    if (draft === undefined || run === undefined || key === undefined) return undefined;
+    if (id !== editFormOf(key) && !equalBytes(utf8(draft.key), key)) return undefined;
+    // Rewinding the simulator undoes the command.
+    return run.put === undefined ? lastShownRun(state, (one) => one === run) : run;
   });
 
 /** Renders the form while it has a draft. */
@@ -126,27 +128,33 @@ function OpenForm({
   const put = { key: known ?? utf8(key), value: utf8(value), lease, modRevision, base: version };
   const attempt = useFormRun(form);
   const read = useConflict(put.key, version, attempt);
-  const { conflict, isBlocked } = useRepeatedRevision(form, draft, read);
+  const isBusy = attempt?.output.busy === true;
+  // In slow motion, a member applies the put long before the client has the response.
+  const isOwnWrite = !isReal && isBusy;
+  const { conflict, isBlocked } = useRepeatedRevision(form, draft, isOwnWrite ? undefined : read);
   // The preview shows only the start, and quoting a long value for a transaction is slow.
   const line = isReal
-    ? compareAndSwapLine(etcdctl, { ...put, value: utf8(value.slice(0, COMMAND_CHARACTERS_MAX)) })
+    ? compareAndSwapLine(etcdctl, { ...put, value: utf8(textStart(value, COMMAND_CHARACTERS_MAX)) })
     : simulatedLine(etcdctl, put, ttl);
   const isInResult = attempt?.line.startsWith(line.slice(0, COMMAND_CHARACTERS_MAX)) === true;
   const send = (isOverwrite: boolean): void => {
-    if (attempt?.output.busy === true) return;
-    const runId = commands.put({ ...put, isOverwrite });
+    if (isBusy && (isReal || attempt.line === line)) return;
+    const runId = isReal
+      ? commands.put({ ...put, isOverwrite })
+      : commands.run(line, { formKey: put.key });
     edit({ runId });
     onRunSuccess(runId, ({ outcome }) => {
       const current = store.getState().drafts.puts[form];
-      if (current?.runId === runId && outcome?.type === 'stored')
+      if (current?.runId !== runId) return;
+      // The simulator's put does not report its revision.
+      if (!isReal) setPutDraft(form, afterStored(current, draft, modRevision));
+      else if (outcome?.type === 'stored')
         setPutDraft(form, afterStored(current, draft, outcome.revision));
     });
   };
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    if (isReal) return send(false);
-    commands.run(line);
-    setPutDraft(form, undefined);
+    send(false);
   };
   const card = useRef<HTMLFormElement>(null);
   // The leases share one form below their list, which opens again for each of them.

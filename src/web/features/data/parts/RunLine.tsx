@@ -11,6 +11,7 @@ import { QUERY_MIB_MAX } from '#protocol/remote.ts';
 import { ShortCommand } from '#web/features/data/parts/ShortCommand.tsx';
 import { useIsRealCluster } from '#web/features/data/parts/use-data.ts';
 import { useRevealResult } from '#web/features/data/parts/use-reveal-result.ts';
+import { shorten } from '#base/text/shorten.ts';
 
 /** Maximum characters of output shown. */
 const SHOWN_MAX = 4000;
@@ -71,7 +72,7 @@ export function RunLine({
       : describeOutcome(run, isRetry, messages);
   // The sentence replaces a transaction's SUCCESS or FAILURE.
   const isQuiet = (quiet || run.put !== undefined) && code === 0;
-  const text = isQuiet && !busy ? '' : outputText(run.output).slice(0, SHOWN_MAX);
+  const text = isQuiet && !busy ? '' : shorten(outputText(run.output), SHOWN_MAX);
   return (
     <Stack
       ref={ref}

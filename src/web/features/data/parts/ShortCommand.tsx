@@ -2,6 +2,7 @@ import type { ComponentProps, JSX } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { textStart } from '#base/text/shorten.ts';
 
 export const COMMAND_CHARACTERS_MAX = 500;
 const LINES_MAX = 16;
@@ -12,11 +13,7 @@ export function ShortCommand({
   ...rest
 }: { readonly line: string } & ComponentProps<'code'>): JSX.Element {
   const messages = useMessages(englishData);
-  const start = line
-    .slice(0, COMMAND_CHARACTERS_MAX)
-    .replace(/[\ud800-\udbff]$/, '')
-    .split('\n', LINES_MAX)
-    .join('\n');
+  const start = textStart(line, COMMAND_CHARACTERS_MAX).split('\n', LINES_MAX).join('\n');
   return (
     <>
       <code {...rest}>

@@ -3,54 +3,60 @@
  * labeled for screen readers.
  */
 
-import { diffWordsWithSpace } from 'diff';
 import { useMemo, type JSX } from 'react';
+import { EMPTY_BYTES } from '#base/bytes.ts';
 import { englishData } from '#i18n/en/data.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';
+import type { ChangeExcerpt } from '#protocol/data/data.ts';
 import { readEnvelope } from '#web/features/data/kubernetes/envelope.ts';
 import { useJsonText } from '#web/features/data/kubernetes/use-json-text.ts';
+import { diffTexts } from '#web/features/data/parts/diff-parts.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
-/** Longer values are shown without a diff. */
-const DIFF_MAX = 20_000;
-const SHOWN_MAX = 2000;
-
-export function ValueDiff({
-  before,
-  after,
-}: {
+interface ValueDiffProps {
   readonly before: Uint8Array | undefined;
   readonly after: Uint8Array | undefined;
-}): JSX.Element {
-  const messages = useMessages(englishData);
+  /** Shown instead of the values, which are cut. */
+  readonly excerpt?: ChangeExcerpt | undefined;
+}
+
+export function ValueDiff({ before, after, excerpt }: ValueDiffProps): JSX.Element {
+  const { history: messages } = useMessages(englishData);
   const [oldJson, newJson] = [useJsonText(before), useJsonText(after)];
-  const parts = useMemo(() => {
+  const { parts, isFolded, isCut } = useMemo(() => {
+    const isObject = [before, after].some((bytes) => bytes && readEnvelope(bytes));
+    if (excerpt !== undefined && !isObject) {
+      const [start, end] = [excerpt.omitsStart ? '…' : '', excerpt.omitsEnd ? '…' : ''];
+      const text = (bytes: Uint8Array): string =>
+        bytes.length === 0 ? '' : start + showBytes(bytes) + end;
+      const diff = diffTexts(text(excerpt.before), text(excerpt.after), true);
+      return { ...diff, isCut: diff.isCut || excerpt.isCut };
+    }
     const isJson = oldJson !== undefined && newJson !== undefined;
     // A Kubernetes object is unreadable as bytes, even if the other value is not JSON.
-    const text = (bytes: Uint8Array = new Uint8Array(0), json = ''): string =>
+    const text = (bytes = EMPTY_BYTES, json = ''): string =>
       isJson || readEnvelope(bytes) !== undefined ? json : showBytes(bytes);
-    const [from, to] = [text(before, oldJson), text(after, newJson)];
-    if (from.length + to.length > DIFF_MAX)
-      return [{ value: to.slice(0, SHOWN_MAX), added: false, removed: false }];
-    return diffWordsWithSpace(from, to);
-  }, [before, after, oldJson, newJson]);
+    const diff = diffTexts(text(before, oldJson), text(after, newJson));
+    return { ...diff, isCut: diff.isCut || excerpt !== undefined };
+  }, [before, after, excerpt, oldJson, newJson]);
+  const isSame = parts.every(({ type }) => type === 'same');
   return (
-    <pre className="diff">
-      {parts.map((part, i) =>
-        part.added ? (
-          <ins key={i}>
-            <span className="visually-hidden">{messages.history.added} </span>
-            {part.value}
-          </ins>
-        ) : part.removed ? (
-          <del key={i}>
-            <span className="visually-hidden">{messages.history.removed} </span>
-            {part.value}
-          </del>
-        ) : (
-          <span key={i}>{part.value}</span>
-        ),
+    <>
+      <pre className="diff">
+        {parts.map(({ type, text }, i) => {
+          if (type === 'same') return <span key={i}>{text}</span>;
+          const Mark = type === 'added' ? 'ins' : 'del';
+          return (
+            <Mark key={i}>
+              <span className="visually-hidden">{messages[type]} </span>
+              {text}
+            </Mark>
+          );
+        })}
+      </pre>
+      {(isCut || isFolded) && (
+        <p className="quiet">{isCut ? messages.cut : isSame ? messages.same : messages.folded}</p>
       )}
-    </pre>
+    </>
   );
 }

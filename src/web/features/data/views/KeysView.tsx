@@ -186,8 +186,8 @@ export function KeysView(): JSX.Element {
   const isEditing = useIsFormOpen(chosen && editFormOf(chosen));
   const newKeyRun = useFormRun('new');
   const shownRun = last?.id === asked.id || last === newKeyRun ? undefined : last;
-  const isPutOfChosen =
-    chosen !== undefined && shownRun?.put !== undefined && equalBytes(shownRun.put.key, chosen);
+  const putKey = shownRun?.put?.key ?? (isEditing ? shownRun?.formKey : undefined);
+  const isPutOfChosen = chosen !== undefined && putKey !== undefined && equalBytes(putKey, chosen);
   const isStoreEmpty = listed?.length === 0 && !isNarrowed && !isPartial;
   const emptyText =
     isNarrowed && !hasPrevious && !hasNext ? messages.keys.noMatch : messages.keys.emptyPage;

@@ -96,7 +96,11 @@ function ChangeList({ changes }: { readonly changes: readonly StoredChange[] }):
               {change.tombstone ? `− ${messages.revisions.deleted}` : `+ ${messages.revisions.put}`}
             </span>
             <strong className="mono">{showBytes(change.key)}</strong>
-            <ValueDiff before={change.before} after={change.tombstone ? undefined : change.value} />
+            <ValueDiff
+              before={change.before}
+              after={change.tombstone ? undefined : change.value}
+              excerpt={change.excerpt}
+            />
           </li>
         ))}
       </Stack>

@@ -135,7 +135,6 @@ function Users({ auth, typed, setTyped }: UsersProps): JSX.Element {
   const { run } = useAuthLines();
   const { name, password, role } = typed;
   const setField = (field: keyof Typed) => (text: string) => setTyped({ ...typed, [field]: text });
-  const isReal = useIsRealCluster();
   const { onRunSuccess } = useActions();
   const clearAfter = (id: number, ...fields: readonly (keyof Typed)[]): void => {
     // The user may have typed something else by then.
@@ -143,8 +142,7 @@ function Users({ auth, typed, setTyped }: UsersProps): JSX.Element {
       for (const field of fields)
         setTyped((now) => (now[field] === typed[field] ? { ...now, [field]: '' } : now));
     };
-    if (isReal) onRunSuccess(id, clear);
-    else clear();
+    onRunSuccess(id, clear);
   };
   return (
     <>

@@ -8,6 +8,7 @@ import {
   type StripFlag,
   type TimelineStrip,
 } from '#web/features/timeline/drawing/timeline-strip.ts';
+import { shortenToFit } from '#base/text/shorten.ts';
 
 interface TimelineStripProps {
   readonly strip: TimelineStrip;
@@ -41,7 +42,7 @@ function Label({ name, named }: { readonly name: string; readonly named: boolean
       <rect className="strip-touch" x={-3} width={width} height={STRIP.height} rx={4} />
       {named && (
         <text x={15} y={13}>
-          {name.length > 12 ? `${name.slice(0, 11)}…` : name}
+          {shortenToFit(name, 12)}
         </text>
       )}
     </>

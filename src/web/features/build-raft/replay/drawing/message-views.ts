@@ -1,13 +1,13 @@
 /** Maps a student's messages, which may be of any type and shape, to the playground's. */
 
 import { elementAt } from '#base/assert.ts';
+import { shortenToFit } from '#base/text/shorten.ts';
 import type { Json, RaftMessage } from '#protocol/build-raft/handler.ts';
 import type { RunEvent } from '#protocol/build-raft/run.ts';
 import type { EntryView, MessageView } from '#protocol/frame.ts';
 import { HEALTHY_DELAY_MS, type Flight } from '#web/features/build-raft/replay/drawing/flights.ts';
 import { operationLabel, toMicros } from '#web/features/build-raft/replay/drawing/member-views.ts';
 import type { RunIndex } from '#web/features/build-raft/replay/drawing/run-index.ts';
-import { clip } from '#web/features/build-raft/replay/drawing/value-text.ts';
 
 type Appearance = Pick<MessageView, 'kind' | 'name' | 'entries' | 'carried' | 'fields'>;
 
@@ -20,7 +20,7 @@ const LOST_EVENTS = 2;
 /** Where a lost message is crossed out, as a fraction of its path. */
 const LOST_AT = 0.4;
 
-export const messageName = ({ type }: RaftMessage): string => clip(type, NAME_MAX);
+export const messageName = ({ type }: RaftMessage): string => shortenToFit(type, NAME_MAX);
 
 const isHeartbeat = ({ type, entries }: RaftMessage): boolean =>
   type === 'AppendEntries' && Array.isArray(entries) && entries.length === 0;

@@ -17,9 +17,6 @@ export interface StateRow {
 /** Objects nested deeper than this are shown as JSON. */
 const DEPTH_MAX = 4;
 
-export const clip = (text: string, most: number): string =>
-  text.length > most ? `${text.slice(0, most - 1)}…` : text;
-
 const isObject = (value: Json): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 

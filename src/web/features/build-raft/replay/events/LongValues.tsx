@@ -3,8 +3,9 @@
 import { Fragment, useState, type JSX, type ReactNode } from 'react';
 import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import { clip, type Field } from '#web/features/build-raft/replay/drawing/value-text.ts';
+import { type Field } from '#web/features/build-raft/replay/drawing/value-text.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { shortenToFit } from '#base/text/shorten.ts';
 
 /** The characters and items shown at first, and the factor by which each request adds to them. */
 const [CHARACTERS, ITEMS, GROWTH] = [160, 30, 5];
@@ -21,7 +22,7 @@ function ShowMore({ onClick }: { readonly onClick: () => void }): JSX.Element {
 export function LongText({ text }: { readonly text: string }): JSX.Element {
   const [most, setMost] = useState(CHARACTERS);
   // JSON has no spaces, so without these breaks a line would end in the middle of a word.
-  const parts = clip(text, most).split(',');
+  const parts = shortenToFit(text, most).split(',');
   return (
     <>
       {parts.map((part, at) => (
@@ -62,7 +63,7 @@ export function FieldTable({ fields }: { readonly fields: readonly Field[] }): J
         <dl className="run-fields mono">
           {shown.map(([path, value]) => (
             <div key={path}>
-              <dt>{clip(path, PATH_MAX)}</dt>
+              <dt>{shortenToFit(path, PATH_MAX)}</dt>
               <dd>
                 <LongText text={value} />
               </dd>

@@ -8,16 +8,17 @@ import type {
 } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan, RunEvent } from '#protocol/build-raft/run.ts';
 import { messageName } from '#web/features/build-raft/replay/drawing/message-views.ts';
-import { clip, entryText } from '#web/features/build-raft/replay/drawing/value-text.ts';
+import { entryText } from '#web/features/build-raft/replay/drawing/value-text.ts';
 import type { RunViewerMessages } from '#i18n/en/run-viewer.ts';
+import { shortenToFit } from '#base/text/shorten.ts';
 
 const TEXT_MAX = 40;
 
-const quoted = (text: string): string => JSON.stringify(clip(text, TEXT_MAX));
+const quoted = (text: string): string => JSON.stringify(shortenToFit(text, TEXT_MAX));
 
 function requestText({ operation }: ClientRequest): string {
   const value = operation.type === 'get' ? '' : ` ${quoted(operation.value)}`;
-  return `${operation.type} ${clip(operation.key, TEXT_MAX)}${value}`;
+  return `${operation.type} ${shortenToFit(operation.key, TEXT_MAX)}${value}`;
 }
 
 const replyText = (reply: ClientReply, { events }: RunViewerMessages): string =>
@@ -35,7 +36,7 @@ export function describeEvent(event: RunEvent, text: RunViewerMessages): string 
     case 'start':
       return events.start(member);
     case 'timer':
-      return events.timer(member, clip(trigger.name, TEXT_MAX));
+      return events.timer(member, shortenToFit(trigger.name, TEXT_MAX));
     case 'message':
       return events.receive(member, messageName(trigger.message), trigger.from);
     case 'request':
@@ -74,7 +75,7 @@ export function describeChanges(
   if (role !== before.volatile.role) phrases.push(changes.role[role](currentTerm));
   else if (isNewTerm) phrases.push(changes.term(currentTerm));
   if (votedFor !== null && votedFor !== member && (isNewTerm || votedFor !== old.votedFor))
-    phrases.push(changes.vote(clip(votedFor, TEXT_MAX)));
+    phrases.push(changes.vote(shortenToFit(votedFor, TEXT_MAX)));
   const differing = old.log.findIndex((entry, index) => {
     const other = log[index];
     return other === undefined || (other !== entry && entryText(other) !== entryText(entry));
@@ -113,11 +114,11 @@ export function describeEffect(effect: Effect, text: RunViewerMessages): string 
     case 'send':
       return effects.send(messageName(effect.message), effect.to);
     case 'reply':
-      return effects.send(replyText(effect.reply, text), clip(effect.clientId, TEXT_MAX));
+      return effects.send(replyText(effect.reply, text), shortenToFit(effect.clientId, TEXT_MAX));
     case 'setTimer':
-      return effects.setTimer(clip(effect.name, TEXT_MAX), Math.round(effect.ms));
+      return effects.setTimer(shortenToFit(effect.name, TEXT_MAX), Math.round(effect.ms));
     case 'cancelTimer':
-      return effects.cancelTimer(clip(effect.name, TEXT_MAX));
+      return effects.cancelTimer(shortenToFit(effect.name, TEXT_MAX));
     case 'apply':
       return effects.apply(effect.index);
     case 'restore':
