@@ -102,6 +102,21 @@ test('a failed put keeps its form and shows the error there', async ({ playgroun
   }
 });
 
+test('a role that could not be added stays in its form', async ({ playground, page }) => {
+  await open(playground, 'Users');
+  const form = page.getByRole('form', { name: 'Add role' });
+  const result = page.getByRole('region', { name: 'Last command run' });
+  for (const [output, left] of [
+    ['created', ''],
+    ['already exists', 'reader'],
+  ] as const) {
+    await form.getByLabel('Role').fill('reader');
+    await form.getByRole('button').click();
+    await expect(result).toContainText(output);
+    await expect(form.getByLabel('Role')).toHaveValue(left);
+  }
+});
+
 for (const lines of [1000, 9000])
   test(`a Chinese value of ${lines} lines is text, and History shows its changed line`, async ({
     playground,
