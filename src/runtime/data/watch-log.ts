@@ -12,6 +12,7 @@ import { keyToBytes, type ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import { WATCHER_EVENTS_MAX, type ReceivedEvent } from '#protocol/data/data.ts';
 import { terminalOf } from '#runtime/frame/actor-names.ts';
 import type { ClientActor } from '#sim/state/client.ts';
+import { bytesStart } from '#base/text/shorten.ts';
 
 /** Every checkpoint includes the log. Watches in a terminal are logged beyond this limit. */
 const WATCHES_MAX = 100;
@@ -32,12 +33,17 @@ export interface LoggedWatch extends WatcherId {
 
 const idOf = ({ client, call, id }: WatcherId): string => `${client} ${call} ${id}`;
 
-const receivedEvent = ({ type, kv }: WatchedEvent): ReceivedEvent => ({
-  key: keyToBytes(kv.key),
-  revision: kv.mod,
-  value: type === 'delete' ? undefined : keyToBytes(kv.value.slice(0, VALUE_BYTES)),
-  isTruncated: kv.value.length > VALUE_BYTES,
-});
+function receivedEvent({ type, kv }: WatchedEvent): ReceivedEvent {
+  const isTruncated = kv.value.length > VALUE_BYTES;
+  const start = keyToBytes(kv.value.slice(0, VALUE_BYTES));
+  const value = isTruncated ? bytesStart(start, VALUE_BYTES) : start;
+  return {
+    key: keyToBytes(kv.key),
+    revision: kv.mod,
+    value: type === 'delete' ? undefined : value,
+    isTruncated,
+  };
+}
 
 /** Mutable. One per run. */
 export class WatchLog {

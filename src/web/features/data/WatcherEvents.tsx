@@ -15,7 +15,7 @@ import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
 import { Stack } from '#web/shared/components/Flex.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
-type ShownEvent = ReceivedEvent & Pick<StoredChange, 'before'>;
+type ShownEvent = ReceivedEvent & Pick<StoredChange, 'before' | 'excerpt'>;
 
 const storedEvent = (change: StoredChange): ShownEvent => ({
   key: change.key,
@@ -23,6 +23,7 @@ const storedEvent = (change: StoredChange): ShownEvent => ({
   value: change.tombstone ? undefined : change.value,
   isTruncated: change.value.length < change.size,
   before: change.before,
+  ...(change.excerpt && { excerpt: change.excerpt }),
 });
 
 /** Completes the received events with the whole and previous values that the store still has. */
@@ -71,8 +72,10 @@ export function WatcherEvents({ watcher }: { readonly watcher: WatcherView }): J
                 {event.value === undefined ? '− DELETE' : '+ PUT'}
               </span>
               <strong className="mono">{showBytes(event.key)}</strong>
-              <ValueDiff before={event.before} after={event.value} />
-              {event.isTruncated && <span className="quiet">{messages.keys.cut}</span>}
+              <ValueDiff before={event.before} after={event.value} excerpt={event.excerpt} />
+              {event.isTruncated && event.excerpt === undefined && (
+                <span className="quiet">{messages.keys.cut}</span>
+              )}
             </li>
           ))}
         </Stack>
