@@ -18,6 +18,8 @@ export interface LoadSettings {
   readonly prefix: string;
   /** The member that all clients connect to. If undefined, members are assigned round-robin. */
   readonly through: string | undefined;
+  /** `NAME:PASSWORD`, if the clients log in. */
+  readonly login?: string;
 }
 
 export type LoadMix = readonly (readonly [kind: LoadKind, weight: number])[];
@@ -59,7 +61,7 @@ export function parseMix(text: string): LoadMix | undefined {
 export const formatLoadMix = (mix: LoadMix): string =>
   mix.map(([kind, weight]) => `${kind}:${weight}`).join(',');
 
-/** Formats the settings as a `play traffic start` command. */
+/** Formats the settings as a `play traffic start` command, without the login. */
 export function formatLoadCommand({
   clients,
   rate,
@@ -101,6 +103,7 @@ export function loadArgv(
     `--prefix=${prefix}`,
     `--mix=${formatLoadMix(mix)}`,
     `--seed=${seed}`,
+    ...(settings.login === undefined ? [] : [`--user=${settings.login}`]),
     `--line=${formatLoadCommand(settings)}`,
     `${rate}/s`,
   ];

@@ -439,7 +439,6 @@ export const englishData = defineNamespace('data', {
   load: {
     explained:
       'Clients send requests at a fixed rate, whether or not earlier ones have completed. Times are in the cluster’s virtual time.',
-    anonymous: 'Load clients do not log in, so the cluster rejects their requests.',
     clients: 'Clients',
     rate: 'Requests per second',
     mix: 'Mix',

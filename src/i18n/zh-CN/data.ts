@@ -380,7 +380,6 @@ export const messages: DataMessages = {
     next: '下一步',
   },
   load: {
-    anonymous: '负载客户端不会登录，因此集群会拒绝它们的请求。',
     explained: '按固定速率发送请求，不等前面的响应。时间按集群的虚拟时钟计。',
     clients: '客户端数',
     rate: '每秒请求数',

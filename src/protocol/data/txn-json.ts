@@ -5,6 +5,7 @@
 
 import { isRecord } from '#base/serializable.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
+import { splitLogin } from '#base/text/login.ts';
 import { utf8, prefixEnd, type Bytes } from '#base/bytes.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';
 import type {
@@ -94,8 +95,7 @@ export function gatewayLine(url: string, txn: Txn, login = ''): string {
     `curl -s ${url.replace(/\/$/, '')}/v3/${path} -d '${JSON.stringify(body).replaceAll("'", String.raw`\u0027`)}'`;
   const line = post('kv/txn', txnJson(txn));
   if (login === '') return line;
-  const [name, ...rest] = login.split(':');
-  const token = `${post('auth/authenticate', { name, password: rest.join(':') })} | jq -r .token`;
+  const token = `${post('auth/authenticate', splitLogin(login))} | jq -r .token`;
   return `${line} -H "Authorization: $(${token})"`;
 }
 

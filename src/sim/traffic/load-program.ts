@@ -6,7 +6,10 @@
  */
 
 import { elementAt } from '#base/assert.ts';
+import { splitLogin } from '#base/text/login.ts';
 import {
+  AuthenticateRequest,
+  AuthenticateResponse,
   Compare_CompareResult,
   Compare_CompareTarget,
   DeleteRangeRequest,
@@ -17,7 +20,7 @@ import {
   WatchCreateRequest,
   WatchRequest,
 } from '#etcd/api/gen/rpc.ts';
-import { KVService, LeaseService, WatchService } from '#etcd/api/rpc.ts';
+import { AuthService, KVService, LeaseService, WatchService } from '#etcd/api/rpc.ts';
 import {
   argvFlag,
   LOAD_DEFAULTS,
@@ -54,12 +57,16 @@ interface Settings {
   readonly size: number;
   readonly prefix: string;
   readonly line: string;
+  /** `NAME:PASSWORD`. */
+  readonly login?: string;
 }
 
 interface InFlightRequest {
   readonly call: number;
   readonly kind: LoadKind;
   readonly since: number;
+  /** Set if the client logs in instead. A failed login counts as a failed request. */
+  readonly isLogin?: true;
 }
 
 /** The program's state, as plain data. */
@@ -69,6 +76,8 @@ export interface LoadState {
   readonly next: number;
   readonly endpoint: number;
   readonly sending: boolean;
+  /** Undefined until the client has logged in, and after a member rejects the token. */
+  readonly token?: string | undefined;
   readonly underWay: readonly InFlightRequest[];
   readonly stats: LoadStats;
 }
@@ -88,6 +97,7 @@ function initialState({ argv, now }: ProgramStart): LoadState {
   const number = (name: string, fallback: number): number =>
     Number(argvFlag(argv, name) ?? fallback);
   const client = number('client', 1);
+  const login = argvFlag(argv, 'user');
   return {
     settings: {
       endpoints: (argvFlag(argv, 'endpoints') ?? '127.0.0.1:2379').split(','),
@@ -101,6 +111,7 @@ function initialState({ argv, now }: ProgramStart): LoadState {
       size: number('size', LOAD_DEFAULTS.size),
       prefix: argvFlag(argv, 'prefix') ?? LOAD_DEFAULTS.prefix,
       line: argvFlag(argv, 'line') ?? '',
+      ...(login !== undefined && { login }),
     },
     random: createPrng(number('seed', 1), `load/${client}`).save(),
     next: 1,
@@ -182,6 +193,11 @@ function request(
   }
 }
 
+const loginRequest = (login: string): { readonly method: string; readonly body: Bytes } => ({
+  method: AuthService.Authenticate.path,
+  body: AuthenticateRequest.encode(AuthenticateRequest.create(splitLogin(login))).finish(),
+});
+
 /**
  * Sends a request and schedules the next one with up to half an interval of jitter, so that clients
  * don't synchronize.
@@ -209,10 +225,17 @@ function send(state: LoadState, now: number): ProgramStep<LoadState> {
     };
   }
   const kind = pick(settings.mix, random);
-  const { method, body } = request(kind, state, random);
+  const login = state.token === undefined ? settings.login : undefined;
+  // A client logs in once, instead of once for each request that is due meanwhile.
+  if (state.underWay.some(({ isLogin }) => isLogin === true))
+    return { state: { ...state, random: random.save() }, effects: [due] };
+  const { method, body } = login === undefined ? request(kind, state, random) : loginRequest(login);
   const call = state.next;
   const endpoint = elementAt(settings.endpoints, state.endpoint % settings.endpoints.length);
-  const calls = [...state.underWay, { call, kind, since: now }];
+  const calls = [
+    ...state.underWay,
+    { call, kind, since: now, ...(login !== undefined && { isLogin: true as const }) },
+  ];
   return {
     state: {
       ...state,
@@ -222,7 +245,7 @@ function send(state: LoadState, now: number): ProgramStep<LoadState> {
       stats: recordInFlight(state.stats, calls.length, now),
     },
     effects: [
-      { type: 'open', call, endpoint, method, body, token: '' },
+      { type: 'open', call, endpoint, method, body, token: state.token ?? '' },
       { type: 'timer', timer: TIMEOUTS_FROM + call, afterMicros: TIMEOUT_MICROS },
       due,
     ],
@@ -254,9 +277,21 @@ function finish(
 }
 
 /** Returns the status of a request whose response was lost. A write may still have taken effect. */
-const statusOfLostResponse = (kind: LoadKind): LoadRequestStatus =>
-  WRITES.has(kind) ? 'unknown' : 'failed';
+const statusOfLostResponse = ({ kind, isLogin }: InFlightRequest): LoadRequestStatus =>
+  WRITES.has(kind) && isLogin !== true ? 'unknown' : 'failed';
 const UNAVAILABLE = 14;
+/** The errors after which etcd's client logs in again. */
+const NEEDS_LOGIN = /invalid auth token|user name is empty|revision of auth store is old/;
+
+/** Ends a successful login, which the statistics leave out. */
+const loggedIn = (
+  state: LoadState,
+  call: InFlightRequest,
+  token: string,
+): ProgramStep<LoadState> => ({
+  state: { ...state, token, underWay: state.underWay.filter((one) => one !== call) },
+  effects: [{ type: 'cancel-timer', timer: TIMEOUTS_FROM + call.call }],
+});
 
 function onCall(
   state: LoadState,
@@ -266,21 +301,27 @@ function onCall(
 ): ProgramStep<LoadState> {
   switch (event.type) {
     case 'message':
+      if (call.isLogin === true)
+        return loggedIn(state, call, AuthenticateResponse.decode(event.body).token);
       return call.kind === 'watch' ? finish(state, call, 'ok', now, false) : { state, effects: [] };
     case 'end':
       if (event.code === 0) return finish(state, call, 'ok', now, false);
+      if (call.isLogin === true && event.message.endsWith('authentication is not enabled'))
+        return loggedIn(state, call, '');
       // After Unavailable, the proposal may still be in the log.
       return finish(
-        state,
+        state.token !== undefined && NEEDS_LOGIN.test(event.message)
+          ? { ...state, token: undefined }
+          : state,
         call,
-        event.code === UNAVAILABLE ? statusOfLostResponse(call.kind) : 'failed',
+        event.code === UNAVAILABLE ? statusOfLostResponse(call) : 'failed',
         now,
         event.code === UNAVAILABLE,
       );
     case 'refused':
       return finish(state, call, 'failed', now, true);
     case 'broken':
-      return finish(state, call, statusOfLostResponse(call.kind), now, true);
+      return finish(state, call, statusOfLostResponse(call), now, true);
     case 'http-head':
     case 'http-body':
       return { state, effects: [] };
@@ -306,7 +347,7 @@ export const loadProgram: Program = defineProgram<LoadState>({
         const { state: after, effects } = finish(
           state,
           call,
-          statusOfLostResponse(call.kind),
+          statusOfLostResponse(call),
           now,
           true,
         );

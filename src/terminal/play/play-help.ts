@@ -18,7 +18,7 @@ export const HELP_HEAD = `play new [--nodes 3] [--seed 7] [--profile ${PROFILES_
 export const HELP_START = `play start NODE [--force-new-cluster] [--snapshot-count N] [--heartbeat 100ms] …     start an added or stopped member
 `;
 
-export const HELP_TAIL = `play traffic start [--clients 4] [--rate 50] [--mix put:50,get:40,txn:10] [--keys 100] [--size 64] [--through NODE]
+export const HELP_TAIL = `play traffic start [--clients 4] [--rate 50] [--mix put:50,get:40,txn:10] [--keys 100] [--size 64] [--through NODE] [--user NAME:PASSWORD]
 play traffic stop                              --rate is per second; --mix takes put, get, list, del, txn, watch, lease
 play run DURATION                              let time pass
 play until "CONDITION" [--within 60s]          run until it holds: leader; term > 3; commit >= 10 on all; key "a" = "1"; faults = 0

@@ -2,6 +2,7 @@
 
 import { assertDefined } from '#base/assert.ts';
 import { goQuote } from '#base/text/go-quote.ts';
+import { isLogin } from '#base/text/login.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
 import { LOAD_DEFAULTS, LOAD_KINDS, LOAD_LIMITS, parseMix } from '#terminal/load-settings.ts';
@@ -16,6 +17,7 @@ export const TRAFFIC_FLAGS: Readonly<Record<string, FlagKind>> = {
   size: 'count',
   prefix: 'text',
   through: 'text',
+  user: 'text',
 };
 
 const problem = (message: string, column: number): LineSyntaxError => ({
@@ -76,5 +78,9 @@ export function readTraffic(
   const through = flagText(flags, 'through');
   if (through !== undefined && members?.includes(through) === false)
     return problem(`no member ${goQuote(through)}: choose from ${members.join(', ')}`, head.column);
-  return { type: 'ok', command: { type: 'traffic', load: { ...load, mix, prefix, through } } };
+  const login = flagText(flags, 'user');
+  if (login !== undefined && !isLogin(login))
+    return problem('--user: the value must be NAME:PASSWORD', head.column);
+  const settings = { ...load, mix, prefix, through, ...(login !== undefined && { login }) };
+  return { type: 'ok', command: { type: 'traffic', load: settings } };
 }

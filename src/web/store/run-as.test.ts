@@ -91,6 +91,19 @@ it('logs in to the gateway for a transaction that etcdctl cannot express', async
   expect(JSON.stringify([frame, feed, timeline])).not.toContain('s3cret');
 });
 
+it('logs the load clients in, and again after a restart has dropped their tokens', async () => {
+  const { store, run, until } = await loggedIn();
+  const revision = () => store.getState().frame?.members[0]?.revision ?? 0;
+  await run(`play traffic start --clients 1 --rate 10 --mix put --user ${quoteWord(ROOT)}`);
+  await until(() => revision() > 3);
+  await run('play kill all; play restart all; sleep 3');
+  const before = revision();
+  await until(() => revision() > before + 3);
+  const { frame, feed, timeline } = store.getState();
+  expect(JSON.stringify([frame, feed, timeline])).not.toContain('s3cret');
+  expect(await run('play traffic start --user root')).toContain('NAME:PASSWORD');
+});
+
 it('finds credentials in the export of a run in which only a panel has logged in', async () => {
   const { actions, controller, run, request } = await visit();
   await run(`etcdctl user add root --no-password && ${ENABLE}`);

@@ -1,5 +1,6 @@
 /** The user that the Client panel and the Data tab send their requests as. */
 
+import { isLogin } from '#base/text/login.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 
 export type RunAsState = Pick<PlaygroundState, 'stored' | 'drafts'>;
@@ -13,4 +14,4 @@ export const isAuthEnabled = ({ stored, drafts }: RunAsState): boolean =>
  * because etcdctl would ask for the password in a terminal that the page does not show.
  */
 export const loginOf = (state: RunAsState): string =>
-  isAuthEnabled(state) && /^[^:]+:./s.test(state.drafts.runAs) ? state.drafts.runAs : '';
+  isAuthEnabled(state) && isLogin(state.drafts.runAs) ? state.drafts.runAs : '';

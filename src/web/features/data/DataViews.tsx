@@ -141,15 +141,7 @@ export function DataViews(): JSX.Element {
           </Button>
         )}
       </nav>
-      <RunAsField
-        note={
-          view === 'txn'
-            ? undefined
-            : view === 'load'
-              ? messages.load.anonymous
-              : messages.unchecked
-        }
-      />
+      <RunAsField note={view === 'txn' || view === 'load' ? undefined : messages.unchecked} />
       <Body key={view} view={view} />
     </>
   );

@@ -1,12 +1,14 @@
 /** The load generator's settings form, with a preview of the resulting command. */
 
 import type { JSX, SubmitEvent } from 'react';
+import { quoteWord } from '#base/text/shell-quote.ts';
 import { englishData } from '#i18n/en/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { loginOf } from '#web/store/run-as.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 const ALL_MEMBERS = 'all';
@@ -49,8 +51,11 @@ export const LOAD_PRESETS: Readonly<Record<'gentle' | 'mixed' | 'heavy', LoadFor
 };
 
 /** Returns the command that starts the load. */
-export const loadLine = ({ clients, rate, mix, keys, size, through }: LoadFormValues): string =>
-  `play traffic start --clients ${clients} --rate ${rate} --mix ${mix} --keys ${keys} --size ${size}${through === ALL_MEMBERS ? '' : ` --through ${through}`}`;
+export const loadLine = (
+  { clients, rate, mix, keys, size, through }: LoadFormValues,
+  login: string,
+): string =>
+  `play traffic start --clients ${clients} --rate ${rate} --mix ${mix} --keys ${keys} --size ${size}${through === ALL_MEMBERS ? '' : ` --through ${through}`}${login === '' ? '' : ` --user ${quoteWord(login)}`}`;
 
 interface LoadFormProps {
   readonly settings: LoadFormValues;
@@ -61,6 +66,7 @@ interface LoadFormProps {
 /** The form has the ID `load-form` because its submit button is outside it. */
 export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.Element {
   const messages = useMessages(englishData);
+  const login = useAppState(loginOf);
   const members = useAppState((state) => state.frame?.members) ?? [];
   return (
     <Card
@@ -151,7 +157,7 @@ export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.E
         />
       </Row>
       <code className="line-preview">
-        <CommandLine line={loadLine(settings)} />
+        <CommandLine line={loadLine(settings, login)} />
       </code>
     </Card>
   );

@@ -21,13 +21,13 @@ const useSettings = createPageStateHook<LoadFormValues>(LOAD_PRESETS.mixed);
 
 export function LoadView(): JSX.Element {
   const messages = useMessages(englishData);
-  const { run, last } = useViewCommands('load');
+  const { login, run, last } = useViewCommands('load');
   const [settings, setSettings] = useSettings();
   const set = (changed: Partial<LoadFormValues>): void => setSettings({ ...settings, ...changed });
   const traffic = useData({ type: 'traffic' }, 'time');
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    run(loadLine(settings));
+    run(loadLine(settings, login));
   };
   return (
     <div className="data-view scroll">
