@@ -85,10 +85,9 @@ test('one user sends the requests of the Client panel and every data view', asyn
   );
   await openView(playground, 'Users');
   await expect(page.getByText('can read and write every key')).toBeVisible();
-  await expect(fields).toHaveCount(2);
-  await fields.last().fill('root:s3cret');
-  await expect(fields.first()).toHaveValue('root:s3cret');
+  await page.locator('.data-tabs + .run-as').getByLabel('Run commands as').fill('root:s3cret');
   await expect(await playground.request('put', 'a', { value: '1' })).toContainText('OK');
+  await expect(playground.requestForm.getByLabel('Run commands as')).toHaveValue('root:s3cret');
   await expect(page.getByText('This table looks inside the members')).toBeVisible();
 
   await openView(playground, 'Keys');

@@ -32,7 +32,7 @@ export const englishData = defineNamespace('data', {
   more: 'More…',
   ask: 'Endpoint',
   askExplained: 'the member that receives reads and commands',
-  unchecked: 'This view looks inside the member, so it ignores the user’s permissions.',
+  unchecked: 'This view looks inside the member and ignores permissions.',
   loading: 'Reading…',
   close: 'Close',
   stop: 'Stop',

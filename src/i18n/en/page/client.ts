@@ -150,7 +150,7 @@ export const englishClient = {
     unknown: 'unknown',
     absent: 'no key',
     caption: 'Each member keeps its own copy of the keys.',
-    unchecked: 'This table looks inside the members, so it ignores the user’s permissions.',
+    unchecked: 'This table looks inside the members and ignores permissions.',
     putHint: 'Put a new value to see a copy become stale.',
     legend: 'Stale or missing: the latest write is not applied there.',
     readHint: 'Click a red cell to read that member’s outdated copy.',
