@@ -5,7 +5,10 @@ import { maskPasswords } from '#runtime/frame/mask-passwords.ts';
 import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 
-/** Hides logins, and leaves out the variable that waits for a leader, which means nothing to real etcdctl. */
+/**
+ * Hides passwords, and leaves out the variable that waits for a leader, which means nothing to real
+ * etcdctl.
+ */
 export function formatShownCommand(command: SimCommand): string | undefined {
   if (command.type !== 'start') return formatSimCommand(command);
   const env = Object.entries(command.env).filter(([name]) => name !== WAIT_FOR_LEADER);
