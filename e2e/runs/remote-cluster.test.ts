@@ -39,24 +39,6 @@ for (const release of ETCD_RELEASES)
       await etcd.stop();
     });
 
-    test('a large Chinese value is text, and History shows a change at its end', async ({
-      page,
-    }) => {
-      const start = '是是是是\n'.repeat(9000);
-      await put('large', `${start}old`);
-      await put('large', `${start}new`);
-      await page.goto(address);
-      await page.getByRole('treeitem', { name: /large/ }).click();
-      const detail = page.getByRole('region', { name: 'large' });
-      await expect(detail.getByLabel('Value')).toContainText('是是是是');
-      await detail.getByRole('button', { name: 'History' }).click();
-      await expect(detail.locator('.diff').first()).toHaveText('… removed oldadded new');
-      await fetch(`${etcd.endpoints[0]}/v3/kv/deleterange`, {
-        method: 'POST',
-        body: JSON.stringify({ key: btoa('large') }),
-      });
-    });
-
     test('with --write, a change is previewed as a command and sent after confirmation', async ({
       page,
     }) => {

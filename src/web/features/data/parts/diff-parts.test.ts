@@ -25,6 +25,13 @@ it('replaces an emoji as a whole', () => {
   expect(marked(diffTexts('ok 👍🏽🇨🇳', 'ok 👍🏿🇨🇭'))).toBe('ok [-👍🏽🇨🇳][+👍🏿🇨🇭]');
 });
 
+it('folds an excerpt, and keeps a replacement among repeated characters in one place', () => {
+  const excerpt = (line: string): string => `…8989是是是\n8990是是是\n${line}\n8992是是是\n`;
+  expect(marked(diffTexts(excerpt('8991是是是'), excerpt('8991否是是'), true))).toBe(
+    '…\n8991[-是][+否]是是\n…',
+  );
+});
+
 it('shows only the changed lines of a long text', () => {
   const changed = LINES.with(500, '名字 500: new\n').toSpliced(900, 1);
   const diff = diffTexts(LINES.join(''), changed.join(''));

@@ -51,16 +51,16 @@ const partOf = (type: DiffPart['type'], pieces: readonly string[]): DiffPart => 
 function diffByWord(from: string, to: string): readonly DiffPart[] {
   if (from === '' || to === '') return [partOf('removed', [from]), partOf('added', [to])];
   const [old, now] = [wordsOf(from), wordsOf(to)];
-  const changes = diffArrays(old, now, LIMIT);
-  if (changes !== undefined) return changes.map((change) => partOf(typeOf(change), change.value));
+  // Without its common ends, a diff of repeated words keeps a replacement in one place.
   const shorter = Math.min(old.length, now.length);
   let [head, tail] = [0, 0];
   while (head < shorter && old[head] === now[head]) head++;
   while (head + tail < shorter && old.at(-1 - tail) === now.at(-1 - tail)) tail++;
+  const [removed, added] = [old.slice(head, old.length - tail), now.slice(head, now.length - tail)];
+  const changes = diffArrays(removed, added, LIMIT)?.map((one) => partOf(typeOf(one), one.value));
   return [
     partOf('same', now.slice(0, head)),
-    partOf('removed', old.slice(head, old.length - tail)),
-    partOf('added', now.slice(head, now.length - tail)),
+    ...(changes ?? [partOf('removed', removed), partOf('added', added)]),
     partOf('same', now.slice(now.length - tail)),
   ];
 }
