@@ -149,7 +149,7 @@ test.describe('the Events tab', () => {
     await expect.poll(() => playground.seconds()).toBeLessThan(2);
   });
 
-  test('explains a vote rejected because of recent contact with the leader', async ({
+  test('explains a vote request ignored because of recent contact with the leader', async ({
     playground,
     page,
   }) => {
@@ -157,11 +157,11 @@ test.describe('the Events tab', () => {
     const other = ['etcd-1', 'etcd-2', 'etcd-3'].find((name) => name !== leader) ?? '';
     await playground.type(`play timeout ${other}`);
     await feed(playground)
-      .getByRole('button', { name: new RegExp(`rejected ${other}’s pre-vote request`) })
+      .getByRole('button', { name: new RegExp(`ignored ${other}’s pre-vote request`) })
       .first()
       .click();
     await expect(why(playground).getByRole('heading')).toHaveText(
-      new RegExp(`^Why did etcd-\\d reject ${other}’s pre-vote request\\?$`),
+      new RegExp(`^Why did etcd-\\d ignore ${other}’s pre-vote request\\?$`),
     );
     await expect(why(playground)).toContainText('less than an election timeout');
     await page.keyboard.press('Escape');

@@ -6,6 +6,7 @@ import type { LocaleMessages } from '#i18n/en/page.ts';
 /** Returns a short status for a member, shown on its card and read by screen readers. */
 export function memberStatus(member: MemberView, messages: LocaleMessages): string {
   if (member.life === 'dead' && member.incarnation === 0) return messages.stage.notStarted;
+  if (isDown(member) && member.ended === 'removed') return messages.stage.removed;
   if (member.life !== 'up') return messages.lives[member.life];
   if (member.isStarting === true) return messages.stage.loading;
   if (member.role === 'leader' && member.leadsWithoutQuorum) return messages.stage.withoutQuorum;

@@ -59,6 +59,7 @@ const FACTS: { readonly [T in FeedEvent['type']]: Extract<FeedEvent, { readonly 
   saved: { type: 'saved', bytes: 120, lastIndex: 5 },
   forwarded: { type: 'forwarded', to: 'etcd-1', label: 'put a b' },
   request: { type: 'request', client: 'you', label: 'put a b' },
+  'lease-expired': { type: 'lease-expired', key: 'a' },
   answered: { type: 'answered', client: 'you', label: 'put a b', ok: true, error: '', revision: 2 },
   'request-failed': {
     type: 'request-failed',

@@ -104,7 +104,6 @@ const FACTS: { readonly [T in WhyFact['type']]: Extract<WhyFact, { readonly type
   'next-timeout': { type: 'next-timeout', member: a, micros: 200_000 },
   blocked: { type: 'blocked', from: a, to: b },
   'link-setting': { type: 'link-setting', from: a, to: b, setting: 'loss=0.5' },
-  'link-faults': { type: 'link-faults', count: 8 },
   'fault-forgotten': { type: 'fault-forgotten' },
   'by-chance': { type: 'by-chance', from: a, to: b },
   'chosen-by-user': { type: 'chosen-by-user', member: 'etcd-1', from: 'etcd-2', isIgnored: false },

@@ -13,6 +13,14 @@ export type ActionEvent = { readonly type: 'action' } & (
       readonly isAll: boolean;
       readonly setting: string;
     }
+  /** Every link from one group to another. */
+  | {
+      readonly kind: 'link-group';
+      readonly from: readonly string[];
+      readonly to: readonly string[];
+      readonly isTwoWay: boolean;
+      readonly setting: string;
+    }
   | { readonly kind: 'timers'; readonly members: readonly string[]; readonly isAligned: boolean }
   /** `delay` is a duration such as `50 ms`, and is empty for the other changes. */
   | { readonly kind: 'message'; readonly change: MessageChange; readonly delay: string }

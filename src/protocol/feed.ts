@@ -72,8 +72,10 @@ export type FeedEvent =
       readonly pre: boolean;
       readonly reason: 'already-voted' | 'log-behind' | 'lease' | 'lower-term';
       readonly votedFor: string | undefined;
-      /** For a `lease` rejection, the leader that the voter is still in contact with. */
+      /** For `lease`, the leader that the voter heard from recently. */
       readonly leader?: string | undefined;
+      /** For `lease`, set if the request was for the leader's own term, and so got a response. */
+      readonly isRejected?: true;
     }
   | {
       readonly type: 'appended';
@@ -121,6 +123,7 @@ export type FeedEvent =
   | { readonly type: 'saved'; readonly bytes: number; readonly lastIndex: number }
   | { readonly type: 'forwarded'; readonly to: string; readonly label: string }
   | { readonly type: 'request'; readonly client: string; readonly label: string }
+  /** A success of the user's has the ID of the member's response, but the time of its arrival. */
   | {
       readonly type: 'answered';
       readonly client: string;
@@ -147,6 +150,8 @@ export type FeedEvent =
       readonly events: number;
     }
   | { readonly type: 'watch-cancelled'; readonly client: string; readonly reason: string }
+  /** `key` is the first of the keys that were deleted with it, or '' if it had none. */
+  | { readonly type: 'lease-expired'; readonly key: string }
   | { readonly type: 'snapshot-sent'; readonly to: string; readonly index: number }
   | { readonly type: 'snapshot-applied'; readonly index: number }
   | { readonly type: 'log-compacted'; readonly index: number }

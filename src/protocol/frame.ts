@@ -71,8 +71,8 @@ export interface MemberView {
   /** Active faults. Omitted if there are none. */
   readonly inForce?: MemberFaults;
   /**
-   * Why the member exited on its own. It counts as dead after `removed` and `crash-point`, and as
-   * crashed otherwise.
+   * Why the member exited on its own. It counts as dead after `crash-point`, and as crashed after
+   * the other failures. `removed` is set for every former member that is down, however it stopped.
    */
   readonly ended?: 'assertion' | 'disk' | 'removed' | 'start' | 'crash-point';
   /** The reason that the member is down or has just started, unless `life` says it all. */

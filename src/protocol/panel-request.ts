@@ -48,6 +48,8 @@ export interface PanelRequest {
   readonly partition?: readonly (readonly string[])[];
   /** Set once another partition has started since it ended, even one with the same sides. */
   readonly predatesPartition?: true;
+  /** Set if it ended after a later request was sent, until another one starts or ends. */
+  readonly isLate?: true;
   /** Absent if it simply succeeded, or has not ended yet. */
   readonly record?: RecordedRequest | undefined;
   /** A watch's latest events, newest first. */

@@ -37,6 +37,8 @@ export interface DecisionPrompt {
   /** The event that sent the message. */
   readonly event: number;
   readonly kind: ManualPromptKind;
+  /** Set if `votes` counts pre-votes. */
+  readonly isPreVote?: true;
   readonly from: string;
   readonly term: number;
   /**

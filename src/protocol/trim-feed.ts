@@ -42,6 +42,7 @@ function importanceOf(fact: FeedEvent): number {
     case 'leader-refused':
     case 'snapshot-sent':
     case 'log-compacted':
+    case 'lease-expired':
     case 'command':
       return MINOR;
     // These outlive futile elections, but a shell loop must not displace the faults with them.

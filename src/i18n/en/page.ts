@@ -409,7 +409,7 @@ export const english = defineNamespace('page', {
   events: {
     empty: 'No events yet. Elections, requests and faults will appear here.',
     sentence: (text: string): string =>
-      `${text.replace(/^(you|the)\b/, (word) => (word === 'you' ? 'You' : 'The'))}.`,
+      `${text.replace(/^(?:your?|the)\b/, (word) => word.charAt(0).toUpperCase() + word.slice(1))}.`,
     why: 'Why?',
     whyLeader: (leader: string | undefined): string =>
       leader === undefined ? 'Why is there no leader?' : `Why is ${leader} the leader?`,

@@ -28,8 +28,8 @@ const QUESTIONS: Readonly<Record<ManualPromptKind, (asked: DecisionPrompt) => st
     `${from} requests your vote in term ${term}. Its log ends with entry ${place.index} of term ${place.term}.`,
   'pre-vote': ({ from, term, place }) =>
     `${from} requests your pre-vote for term ${term}. Its log ends with entry ${place.index} of term ${place.term}.`,
-  votes: ({ from, votes, majority }) =>
-    `You started an election, and ${from} has responded. You need ${majority} votes and have ${votes.length}${votes.length === 0 ? '' : `, from ${listed(votes)}`}.`,
+  votes: ({ from, votes, majority, isPreVote }) =>
+    `You started ${isPreVote ? 'a pre-vote' : 'an election'}, and ${from} has responded. You need ${majority} ${isPreVote ? 'pre-votes' : 'votes'} and have ${votes.length}${votes.length === 0 ? '' : `, from ${listed(votes)}`}.`,
   append: (asked) =>
     asked.entries.length === 0
       ? `${asked.from} is leader in term ${asked.term} and checks whether your log has entry ${asked.place.index} of term ${asked.place.term}.`
@@ -161,6 +161,12 @@ const PROBE_CHOICES: (typeof CHOICES)['append'] = {
   ignore: { text: 'Ignore', because: 'The leader does not need a response.' },
 };
 
+const PRE_VOTE_CHOICES: (typeof CHOICES)['votes'] = {
+  ...CHOICES.votes,
+  lead: { text: 'Proceed', because: 'A quorum would vote for me, so I can start an election.' },
+  wait: { text: 'Wait', because: 'I need more pre-votes and can still get them.' },
+};
+
 /** Hints that replace the usual ones where a special rule applies. */
 const SPECIAL_HINTS: Readonly<Record<SpecialRule, Partial<Record<DecisionName, string>>>> = {
   'leader-lease': {
@@ -196,8 +202,10 @@ const SPECIAL_HINTS: Readonly<Record<SpecialRule, Partial<Record<DecisionName, s
   'same-term-leader': { 'step-down': 'It has already won this term.' },
 };
 
-const choicesOf = ({ kind, entries: sent }: DecisionPrompt): (typeof CHOICES)['append'] =>
-  kind === 'append' && sent.length === 0 ? PROBE_CHOICES : CHOICES[kind];
+function choicesOf({ kind, entries: sent, isPreVote }: DecisionPrompt): (typeof CHOICES)['append'] {
+  if (isPreVote) return PRE_VOTE_CHOICES;
+  return kind === 'append' && sent.length === 0 ? PROBE_CHOICES : CHOICES[kind];
+}
 
 function hintText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): string {
   const { kind, rule, self, others } = asked;
@@ -247,8 +255,10 @@ const REASONS: Readonly<Record<DefaultDecisionReason, (asked: DecisionPrompt) =>
   'higher-term': ({ term }) =>
     `Term ${term} is higher than yours, so you adopt it and become a follower.`,
   elected: ({ from }) => `A quorum has elected ${from} in this term.`,
-  majority: ({ kind }) =>
-    kind === 'votes' ? 'A quorum voted for you.' : 'A quorum has it on disk.',
+  majority: ({ kind, isPreVote }) => {
+    if (isPreVote) return 'A quorum granted you a pre-vote, so you start an election.';
+    return kind === 'votes' ? 'A quorum voted for you.' : 'A quorum has it on disk.';
+  },
   'no-majority': ({ kind }) =>
     kind === 'votes'
       ? 'You do not have a quorum yet.'

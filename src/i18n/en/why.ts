@@ -23,6 +23,7 @@ import { RULE, type FactSentence, type WhySentence } from '#i18n/fact-sentence.t
 import { formatShortDuration } from '#i18n/measure.ts';
 import { unmarked, type MarkCode } from '#i18n/sentence-code.ts';
 import { briefLabel } from '#protocol/brief-label.ts';
+import { isIgnoredVote } from '#protocol/ignored-vote.ts';
 
 type Kind = MessageView['kind'];
 
@@ -200,6 +201,7 @@ function memberQuestion({
   state,
   term,
   lead,
+  isRemoved,
 }: Extract<WhyQuestion, { readonly type: 'member' }>): string {
   switch (state) {
     case 'leader':
@@ -221,7 +223,7 @@ function memberQuestion({
         ? `Why is ${member} a follower?`
         : `Why does ${member} follow ${lead}?`;
     case 'dead':
-      return `Why is ${member} down?`;
+      return isRemoved ? `Why did ${member} leave the cluster?` : `Why is ${member} down?`;
     case 'crashed':
       return `Why did ${member} crash?`;
     case 'frozen':
@@ -272,9 +274,9 @@ function eventQuestion(
         ? `Why did ${who} grant ${fact.to} a pre-vote?`
         : `Why did ${who} vote for ${fact.to}?`;
     case 'vote-refused':
-      return fact.pre
-        ? `Why did ${who} reject ${fact.to}’s pre-vote request?`
-        : `Why did ${who} reject ${fact.to}’s vote request?`;
+      return `Why did ${who} ${isIgnoredVote(fact) ? 'ignore' : 'reject'} ${fact.to}’s ${fact.pre ? 'pre-vote' : 'vote'} request?`;
+    case 'lease-expired':
+      return 'Why did this lease expire?';
     case 'leader-refused':
       return `Why did ${who} reject ${fact.to}’s request?`;
     case 'append-refused':
@@ -393,6 +395,11 @@ function statement(fact: WhyFact, code: MarkCode, isPast: boolean): WhySentence 
         rule: RULE.preVote,
       };
     case 'ballot':
+      if (fact.isIgnored)
+        return {
+          text: `${fact.voter} ignored ${fact.candidate}’s ${fact.pre ? 'pre-vote' : 'vote'} request.`,
+          rule: RULE.checkQuorum,
+        };
       return {
         text: fact.pre
           ? `${fact.voter} ${fact.granted ? 'granted' : 'rejected'} ${fact.candidate}’s pre-vote request.`
@@ -418,7 +425,7 @@ function statement(fact: WhyFact, code: MarkCode, isPast: boolean): WhySentence 
         text:
           fact.voter === fact.leader
             ? `${fact.voter} is the leader and had heard from a quorum less than an election timeout earlier.`
-            : `${fact.voter} had heard from ${fact.leader ?? 'a leader'} ${fact.micros === undefined ? '' : `${formatShortDuration(fact.micros)} earlier, `}less than an election timeout${fact.micros === undefined ? ' earlier by its clock' : ''}. Members reject vote requests while they have an active leader.`,
+            : `${fact.voter} had heard from ${fact.leader ?? 'a leader'} ${fact.micros === undefined ? '' : `${formatShortDuration(fact.micros)} earlier, `}less than an election timeout${fact.micros === undefined ? ' earlier by its clock' : ''}. ${fact.isRejected ? 'Members reject vote requests for a term whose leader they know' : 'Members ignore vote requests for that long after hearing from a leader'}.`,
         rule: RULE.checkQuorum,
       };
     case 'older-term':
@@ -575,10 +582,6 @@ function statement(fact: WhyFact, code: MarkCode, isPast: boolean): WhySentence 
       return { text: `The link from ${fact.from} to ${fact.to} is cut.` };
     case 'link-setting':
       return { text: sentence(englishFault({ ...fact, type: 'link-changed' }, '')) };
-    case 'link-faults':
-      return {
-        text: `The repair ended ${fact.count} link faults. Each direction of a link counts separately.`,
-      };
     case 'fault-forgotten':
       return { text: 'The repair ended a fault that is no longer in the recorded history.' };
     case 'by-chance':

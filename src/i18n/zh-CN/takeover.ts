@@ -22,8 +22,8 @@ const QUESTIONS: Readonly<Record<ManualPromptKind, (asked: DecisionPrompt) => st
     `${from} 请你在任期 ${term} 投它一票。它的日志以任期 ${place.term} 的条目 ${place.index} 结尾。`,
   'pre-vote': ({ from, term, place }) =>
     `${from} 问你：在任期 ${term} 会投它吗？它的日志以任期 ${place.term} 的条目 ${place.index} 结尾。`,
-  votes: ({ from, votes, majority }) =>
-    `你发起了选举，${from} 已响应。多数派至少 ${majority} 票；你有 ${votes.length} 票${votes.length === 0 ? '' : `，来自 ${votes.join('、')}`}。`,
+  votes: ({ from, votes, majority, isPreVote }) =>
+    `你发起了${isPreVote ? '预投票' : '选举'}，${from} 已响应。多数派至少 ${majority} 票；你有 ${votes.length} 票${votes.length === 0 ? '' : `，来自 ${votes.join('、')}`}。`,
   append: (asked) =>
     asked.entries.length === 0
       ? `${asked.from} 是任期 ${asked.term} 的领导者，它问你的日志里有没有任期 ${asked.place.term} 的条目 ${asked.place.index}。`
@@ -146,8 +146,16 @@ const SPECIAL_HINTS: Readonly<Record<SpecialRule, Partial<Record<DecisionName, s
   'same-term-leader': { 'step-down': '它已经赢得了这个任期。' },
 };
 
-const choicesOf = ({ kind, entries: sent }: DecisionPrompt): (typeof CHOICES)['append'] =>
-  kind === 'append' && sent.length === 0 ? PROBE_CHOICES : CHOICES[kind];
+const PRE_VOTE_CHOICES: (typeof CHOICES)['votes'] = {
+  ...CHOICES.votes,
+  lead: { text: '开始', because: '多数派愿意投票给我，我可以发起选举。' },
+  wait: { text: '等待', because: '我的预投票还不够，但仍有可能凑够。' },
+};
+
+function choicesOf({ kind, entries: sent, isPreVote }: DecisionPrompt): (typeof CHOICES)['append'] {
+  if (isPreVote) return PRE_VOTE_CHOICES;
+  return kind === 'append' && sent.length === 0 ? PROBE_CHOICES : CHOICES[kind];
+}
 
 function hintText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): string {
   const { kind, rule, self, others } = asked;
@@ -191,7 +199,10 @@ const REASONS: Readonly<Record<DefaultDecisionReason, (asked: DecisionPrompt) =>
     `任期 ${term} 已经结束，它的一切都不再算数。你的响应会让 ${from} 知道。`,
   'higher-term': ({ term }) => `任期 ${term} 比你的高，所以你改用该任期并转为跟随者。`,
   elected: ({ from }) => `这个任期，多数派选了 ${from}。`,
-  majority: ({ kind }) => (kind === 'votes' ? '多数派支持你。' : '多数派已把它落盘。'),
+  majority: ({ kind, isPreVote }) => {
+    if (isPreVote) return '多数派在预投票中支持你，所以你发起选举。';
+    return kind === 'votes' ? '多数派支持你。' : '多数派已把它落盘。';
+  },
   'no-majority': ({ kind }) =>
     kind === 'votes' ? '还没有得到多数派的选票。' : '后面的条目还没有得到多数派的确认。',
   lost: () => '多数派反对你。',

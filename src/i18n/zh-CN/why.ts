@@ -23,6 +23,7 @@ import { CHINESE_RULE as RULE, chineseSentence } from '#i18n/zh-CN/page/sentence
 import { formatShortDuration } from '#i18n/measure.ts';
 import { unmarked, type MarkCode } from '#i18n/sentence-code.ts';
 import { briefLabel } from '#protocol/brief-label.ts';
+import { isIgnoredVote } from '#protocol/ignored-vote.ts';
 
 type Kind = MessageView['kind'];
 
@@ -199,6 +200,7 @@ function memberQuestion({
   state,
   term,
   lead,
+  isRemoved,
 }: Extract<WhyQuestion, { readonly type: 'member' }>): string {
   switch (state) {
     case 'leader':
@@ -218,7 +220,7 @@ function memberQuestion({
     case 'follower':
       return lead === undefined ? `${member} 为什么是跟随者？` : `${member} 为什么跟随 ${lead}？`;
     case 'dead':
-      return `${member} 为什么没有运行？`;
+      return isRemoved ? `${member} 为什么离开了集群？` : `${member} 为什么没有运行？`;
     case 'crashed':
       return `${member} 为什么崩溃？`;
     case 'frozen':
@@ -266,7 +268,11 @@ function eventQuestion(
       return `${who} 为什么退位？`;
     case 'vote-granted':
       return fact.pre ? `${who} 为什么愿意投票给 ${fact.to}？` : `${who} 为什么投票给 ${fact.to}？`;
+    case 'lease-expired':
+      return '这个租约为什么过期？';
     case 'vote-refused':
+      if (isIgnoredVote(fact))
+        return `${who} 为什么忽略 ${fact.to} 的${fact.pre ? '预' : ''}投票请求？`;
       return fact.pre
         ? `${who} 为什么不愿投票给 ${fact.to}？`
         : `${who} 为什么拒绝投票给 ${fact.to}？`;
@@ -349,6 +355,11 @@ function reason(fact: WhyFact, code = unmarked, isPast = false): WhySentence {
         rule: RULE.preVote,
       };
     case 'ballot':
+      if (fact.isIgnored)
+        return {
+          text: `${fact.voter} 忽略了 ${fact.candidate} 的${fact.pre ? '预' : ''}投票请求。`,
+          rule: RULE.checkQuorum,
+        };
       return {
         text: fact.pre
           ? `${fact.voter} ${fact.granted ? '愿意' : '不愿'}投票给 ${fact.candidate}。`
@@ -372,7 +383,7 @@ function reason(fact: WhyFact, code = unmarked, isPast = false): WhySentence {
         text:
           fact.voter === fact.leader
             ? `${fact.voter} 是领导者，不到一个选举超时之前还收到过多数派的消息。`
-            : `${fact.micros === undefined ? '不久' : `${formatShortDuration(fact.micros)} `}之前 ${fact.voter} 还收到过${fact.leader === undefined ? '领导者' : ` ${fact.leader} `}的消息，不到一个选举超时：领导者仍然活跃时，成员会拒绝投票请求。`,
+            : `${fact.micros === undefined ? '不久' : `${formatShortDuration(fact.micros)} `}之前 ${fact.voter} 还收到过${fact.leader === undefined ? '领导者' : ` ${fact.leader} `}的消息，不到一个选举超时：${fact.isRejected ? '成员已知某个任期的领导者时，会拒绝该任期的投票请求' : '在这段时间内，成员会忽略投票请求'}。`,
         rule: RULE.checkQuorum,
       };
     case 'older-term':
@@ -521,8 +532,6 @@ function reason(fact: WhyFact, code = unmarked, isPast = false): WhySentence {
       return { text: `${route(fact)}的链路被切断。` };
     case 'link-setting':
       return { text: sentence(chineseFault({ ...fact, type: 'link-changed' }, '')) };
-    case 'link-faults':
-      return { text: `这次修复消除了 ${fact.count} 个链路故障（链路的两个方向分别计数）。` };
     case 'fault-forgotten':
       return { text: '这次修复消除了一个已不在记录历史中的故障。' };
     case 'by-chance':

@@ -67,6 +67,8 @@ export type WhyQuestion =
         | 'dead'
         | 'crashed'
         | 'frozen';
+      /** Set if it exited because it was removed from the cluster. */
+      readonly isRemoved?: true;
       readonly term: number;
       /** The leader that it follows. */
       readonly lead: string | undefined;
@@ -169,6 +171,8 @@ export type WhyFact =
       readonly candidate: string;
       readonly granted: boolean;
       readonly pre: boolean;
+      /** Set if the voter sent no response, because of its leader's lease. */
+      readonly isIgnored?: true;
     }
   | {
       readonly type: 'no-ballot';
@@ -192,6 +196,8 @@ export type WhyFact =
     }
   | {
       readonly type: 'in-lease';
+      /** Set if the request was for the leader's own term, and so was not ignored. */
+      readonly isRejected?: true;
       readonly voter: string;
       readonly leader: string | undefined;
       readonly micros: number | undefined;
@@ -365,8 +371,6 @@ export type WhyFact =
       readonly to: string;
       readonly setting: string;
     }
-  /** A repair ended this many link faults, with each direction counted separately. */
-  | { readonly type: 'link-faults'; readonly count: number }
   /** A repair ended a fault that began before the retained history. */
   | { readonly type: 'fault-forgotten' }
   | { readonly type: 'by-chance'; readonly from: string; readonly to: string }

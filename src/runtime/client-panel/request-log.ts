@@ -133,6 +133,16 @@ export class RequestLog {
     this.#requests.set(process.name, request);
     if (request.input.method === 'watch') return;
     this.#followed = [...this.#followed, { process: process.name }];
+    this.#noteLatest(process.name);
+  }
+
+  /** Records that a request has just started or ended, and marks it if it is not the newest. */
+  #noteLatest(process: string): void {
+    const requests = [...this.#requests].filter(([, { input }]) => input.method !== 'watch');
+    for (const [at, [name, { isLate, ...request }]] of requests.entries())
+      if (name === process && at < requests.length - 1)
+        this.#requests.set(name, { ...request, isLate: true });
+      else if (isLate) this.#requests.set(name, request);
   }
 
   call(client: ClientActor, call: number, event: ClientCallEvent): void {
@@ -207,6 +217,7 @@ export class RequestLog {
     );
     if (request.input.method === 'watch' && code === STOPPED_CODE) this.#requests.delete(process);
     else this.#update(process, { ...request, code, partition });
+    if (isPanelProcess(process) && request.input.method !== 'watch') this.#noteLatest(process);
     this.#hasEnded ||= isPanelProcess(process);
   }
 

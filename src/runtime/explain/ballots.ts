@@ -51,8 +51,12 @@ export function ballotsOf(
     if (said !== undefined && isRaft(said, BALLOTS)) {
       const granted = said.raft.type === 'vote-cast';
       const chosen = whyChosen(context, said);
+      const isIgnored = said.raft.type === 'vote-ignored-in-lease';
       return [
-        eventReason({ type: 'ballot', ...names, granted, pre }, said),
+        eventReason(
+          { type: 'ballot', ...names, granted, pre, ...(isIgnored && { isIgnored }) },
+          said,
+        ),
         ...(chosen === undefined ? whyRefused(context, said, said.raft) : [chosen]),
       ];
     }
@@ -133,7 +137,9 @@ export function whyRefused(
       from === leader && passed < (simMemberAt(context, known.actor)?.config.electionMicros ?? 0)
         ? passed
         : undefined;
-    return [stateReason(context, { type: 'in-lease', voter, leader, micros }, heard, known)];
+    const fact = { type: 'in-lease', voter, leader, micros } as const;
+    const isRejected = event.type === 'vote-rejected';
+    return [stateReason(context, { ...fact, ...(isRejected && { isRejected }) }, heard, known)];
   }
   switch (event.reason) {
     case 'voted-for-other': {

@@ -73,7 +73,6 @@ const RARE_REASONS: ReadonlySet<string> = new Set<WhyFact['type']>([
   'held-by-network',
   'inbox-full',
   'fault-forgotten',
-  'link-faults',
   'link-setting',
   'loading',
   'needs-snapshot',

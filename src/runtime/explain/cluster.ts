@@ -326,6 +326,7 @@ export async function whyMember(
     state: what,
     term: slot.status?.term ?? 0,
     lead,
+    ...(slot.ended === 'removed' && { isRemoved: true }),
   };
   const answer = await memberReasons(context, slot, what, behind);
   return {

@@ -29,6 +29,7 @@ import { callOfEvent, whyClient, whyRequest } from '#runtime/explain/request.ts'
 import { questionWithTense, reasonWithTense } from '#runtime/explain/tense.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { WhyExplanation, WhyReason } from '#protocol/explain/why.ts';
+import { happened } from '#runtime/explain/fault-reasons.ts';
 
 /** Explains the selection, or the cluster if nothing is selected. */
 async function whyOf(
@@ -180,6 +181,8 @@ async function whyEvent(context: ExplainContext, id: number): Promise<Explanatio
     context.index.itemOf(id) ??
     context.run.recentFacts.find((each) => each.id === id && each.fact.type === 'stepped-down');
   if (item === undefined) return whyHiddenEvent(context, known);
+  if (item.fact.type === 'lease-expired')
+    return { question: { type: 'event', item }, reasons: [happened(item)], root: known };
   const repair = whyRepaired(context, known, item);
   if (repair !== undefined) return repair;
   const reasons =

@@ -2,20 +2,16 @@
 
 import { groupBy } from '#base/group-by.ts';
 import type { Fault } from '#runtime/explain/ended-faults.ts';
-import type { WhyFact, WhyReason } from '#protocol/explain/why.ts';
+import type { WhyReason } from '#protocol/explain/why.ts';
 import type { FeedItem } from '#protocol/feed.ts';
+import { summarizeLinks, summarizeMembers } from '#protocol/summarize-action.ts';
 
-/** A longer list of link faults, as after a change to every link, explains nothing. */
-const LINK_FAULTS_MAX = 6;
-
-const reasonAt = ({ id, at }: FeedItem, fact: WhyFact): WhyReason => ({
-  fact,
-  event: id,
-  at,
+export const happened = (item: FeedItem): WhyReason => ({
+  fact: { type: 'happened', item },
+  event: item.id,
+  at: item.at,
   of: undefined,
 });
-
-export const happened = (item: FeedItem): WhyReason => reasonAt(item, { type: 'happened', item });
 
 /** Leaves out the settings of an event that had already ended. */
 function withOwnSettings([item, faults]: readonly [FeedItem, readonly Fault[]]): FeedItem {
@@ -23,29 +19,37 @@ function withOwnSettings([item, faults]: readonly [FeedItem, readonly Fault[]]):
   return 'setting' in item.fact ? { ...item, fact: { ...item.fact, setting } } : item;
 }
 
-/** Returns the same key for both directions of a link, if one command changed them alike. */
-function linkKey(item: FeedItem): unknown {
-  const { fact, cause } = item;
-  if (fact.type !== 'link-changed') return item;
-  return JSON.stringify([cause, [fact.from, fact.to].toSorted(), fact.setting]);
+/** Folds the faults of one command as Events does. Exits are merged when they are worded. */
+function folded(
+  items: readonly [FeedItem, ...FeedItem[]],
+  history: readonly FeedItem[],
+  lineOf: (command: number) => string,
+): readonly FeedItem[] {
+  const [first] = items;
+  const { cause } = first;
+  const settings = items.flatMap(({ fact }) => ('setting' in fact ? fact.setting.split(' ') : []));
+  const fact =
+    first.fact.type === 'frozen'
+      ? summarizeMembers({ results: [...items] })
+      : summarizeLinks(
+          { line: lineOf(cause), results: history.filter((each) => each.cause === cause) },
+          [...new Set(settings)].join(' '),
+        );
+  return fact === undefined ? items : [{ ...first, fact }];
 }
 
-function bothDirections([item, reverse]: readonly [FeedItem, ...FeedItem[]]): FeedItem {
-  if (item.fact.type !== 'link-changed' || reverse === undefined) return item;
-  const { from, to, setting } = item.fact;
-  return {
-    ...item,
-    fact: { type: 'action', kind: 'links', ends: [from, to], isAll: false, setting },
-  };
-}
-
-export function faultReasons(faults: readonly Fault[]): readonly WhyReason[] {
+/**
+ * Returns one reason for each command that caused some of the faults.
+ * @param history the changes to faults so far
+ */
+export function faultReasons(
+  faults: readonly Fault[],
+  history: readonly FeedItem[],
+  lineOf: (command: number) => string,
+): readonly WhyReason[] {
   const items = [...groupBy(faults, ({ item }) => item)].map(withOwnSettings);
-  const links = items.filter(({ fact }) => fact.type === 'link-changed');
-  if (links.length <= LINK_FAULTS_MAX)
-    return [...groupBy(items, linkKey).values()].map(bothDirections).map(happened);
-  return items.flatMap((item) => {
-    if (item === links[0]) return reasonAt(item, { type: 'link-faults', count: links.length });
-    return links.includes(item) ? [] : happened(item);
-  });
+  const byCommand = groupBy(items, (item) =>
+    item.fact.type === 'link-changed' || item.fact.type === 'frozen' ? item.cause : item,
+  );
+  return [...byCommand.values()].flatMap((each) => folded(each, history, lineOf)).map(happened);
 }

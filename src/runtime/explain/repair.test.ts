@@ -214,12 +214,12 @@ it('does not mention a kill that a heal left in place', async () => {
   expect(reasons.map(kindOf)).toEqual(OUTLASTED);
 });
 
-it('counts the link faults if a heal ended too many to list', async () => {
+it('gives one reason for all the links that a command changed', async () => {
   const lab = await cluster({ nodes: 5 });
   await play(lab, "play link etcd-1 '<>' all --latency 20ms", 'play heal');
   const { reasons } = await whyEvent(lab.inquiry, lab.fact('healed'));
   expect(reasons).toMatchObject([
-    { fact: { type: 'link-faults', count: 8 } },
+    { fact: { item: { fact: { kind: 'link-group', from: ['etcd-1'], isTwoWay: true } } } },
     { fact: { type: 'leader-kept' } },
   ]);
 });

@@ -40,7 +40,7 @@ function restates({ fact, event }: WhyReason, fault: WhyReason): boolean {
   const { item } = fault.fact;
   return fact.how === 'shut-down'
     ? item.member === fact.leader && ['killed', 'stopped'].includes(item.fact.type)
-    : event === item.id && !('setting' in item.fact);
+    : event === item.id && item.fact.type !== 'action' && !('setting' in item.fact);
 }
 
 /** Adds the faults' effects, and ends with the leader that outlasted them. */
@@ -97,6 +97,12 @@ function unrepairedReasons({ commands: [command], failures }: RepairChanges): re
   return [happened({ ...first, cause: command.id, fact })];
 }
 
+/** Returns the line of a command, or '' if it is no longer known. */
+function lineOf({ index, run }: ExplainContext, command: number): string {
+  const item = index.itemOf(command) ?? run.recentFacts.find(({ id }) => id === command);
+  return item?.fact.type === 'command' ? item.fact.line : '';
+}
+
 /** Explains the whole repair that an event belongs to, or returns undefined if it is no repair. */
 export function whyRepaired(
   context: ExplainContext,
@@ -119,7 +125,7 @@ export function whyRepaired(
   );
   const faults = [
     ...forgottenReasons(context, repair, unprecedented, item),
-    ...faultReasons(ended),
+    ...faultReasons(ended, history, (command) => lineOf(context, command)),
   ];
   const mayEndNothing = fact.type === 'healed' || fact.type === 'started';
   if (added.length > 0 || (faults.length === 0 && !mayEndNothing)) return undefined;

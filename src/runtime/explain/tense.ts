@@ -125,7 +125,7 @@ function wasRepaired(context: ExplainContext, { fact, member, at }: FeedItem): b
     case 'crash-point':
       return resumedSince(context, member, at);
     case 'action':
-      if (fact.kind === 'links') return healedSince(context, at);
+      if (fact.kind === 'links' || fact.kind === 'link-group') return healedSince(context, at);
       return (
         fact.kind === 'members' &&
         ['frozen', 'killed', 'lost-power'].includes(fact.change) &&
@@ -169,6 +169,10 @@ function hasEnded(context: ExplainContext, item: FeedItem): boolean {
     case 'clock-changed':
       return is(member, ({ clock }) => differs(fact.setting, { rate: clock.rate }));
     case 'action':
+      if (fact.kind === 'link-group')
+        return fact.from.some((from) =>
+          fact.to.some((to) => from !== to && linkDiffers(context, from, to, fact.setting)),
+        );
       if (fact.kind === 'links')
         return fact.ends.some((from) =>
           fact.ends.some((to) => from !== to && linkDiffers(context, from, to, fact.setting)),

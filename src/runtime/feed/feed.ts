@@ -4,7 +4,7 @@
  */
 
 import { eventActor, eventIdFromNumber, simTime, type EventId } from '#base/brand.ts';
-import type { Bytes } from '#base/bytes.ts';
+import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { Reader } from '#base/codec.ts';
 import { activityOf, Labels } from '#runtime/frame/labels.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
@@ -15,6 +15,8 @@ import { traceFeedEvent, type EventMemory } from '#runtime/feed/sim-feed-events.
 import { newRaftMemory, raftFeedEvent, type RaftMemory } from '#runtime/feed/raft-feed-events.ts';
 import { ElectionSteps } from '#runtime/feed/campaigns.ts';
 import { KeyWrites } from '#runtime/feed/key-writes.ts';
+import { LeaseExpiries, type SavedRevocations } from '#runtime/feed/lease-expiries.ts';
+import { ResponsesInFlight, type HeldResponse } from '#runtime/feed/responses-in-flight.ts';
 import { PartialCalls } from '#runtime/feed/partial-calls.ts';
 import { isRoutineEvent } from '#runtime/feed/routine-events.ts';
 import { RestoredLabels } from '#runtime/feed/restored-labels.ts';
@@ -48,9 +50,14 @@ const MEMORY_MAX = 20_000;
 /** Actor number of the simulator's own events. */
 const SIMULATOR = 0;
 
-/** Routine events that carry a label to a response. All but the first start with their client. */
+/** Routine events that lead to a response, and whose actor is the client. */
+const CLIENT_KINDS = new Set<number>([
+  TRACE_SCHEMA['call-opened'].kind,
+  TRACE_SCHEMA['call-ended'].kind,
+]);
+/** Routine events that lead to a response, and whose first field is the client. */
 const CALL_KINDS = new Set<number>(
-  (['call-opened', 'call-delivered', 'request-received', 'request-answered'] as const).map(
+  (['call-delivered', 'request-received', 'request-answered'] as const).map(
     (type) => TRACE_SCHEMA[type].kind,
   ),
 );
@@ -71,6 +78,12 @@ export interface EventListener {
   saveEnded?(actor: number, op: number, at: number): void;
 }
 
+/** The events that have begun, but have no item yet. Checkpoints store these fields. */
+export interface UnfinishedFeed {
+  readonly responses: readonly HeldResponse[];
+  readonly revocations: SavedRevocations;
+}
+
 /** Mutable. Owned by the simulation worker. */
 export class FeedBuilder {
   readonly #actorNames: ActorNames;
@@ -89,6 +102,8 @@ export class FeedBuilder {
   /** Per member, the label of its latest proposal that has not been appended or forwarded yet. */
   readonly #proposedBy = new Map<number, { readonly label: string; readonly at: number }>();
   readonly #restored = new RestoredLabels();
+  readonly #responses = new ResponsesInFlight();
+  readonly #expiries = new LeaseExpiries();
   readonly #refusals = new Map<string, boolean>();
   readonly #leaders = new Map<string, number>();
   readonly #election = new ElectionSteps();
@@ -132,6 +147,15 @@ export class FeedBuilder {
     return this.#seq;
   }
 
+  get unfinished(): UnfinishedFeed {
+    return { responses: this.#responses.held, revocations: this.#expiries.save() };
+  }
+
+  restoreUnfinished({ responses, revocations }: UnfinishedFeed): void {
+    this.#responses.held = responses;
+    this.#expiries.restore(revocations);
+  }
+
   /** Decodes a trace block and returns its feed items. They are also buffered for {@link take}. */
   add(block: Bytes): readonly FeedItem[] {
     const eager =
@@ -170,6 +194,7 @@ export class FeedBuilder {
       if (
         endsStall ||
         mayBeDecided ||
+        this.#expiries.needs(kind, block, r.offset) ||
         this.#isUsersCall(kind, actor, r) ||
         !isRoutineEvent(kind, r)
       )
@@ -186,9 +211,12 @@ export class FeedBuilder {
 
   /** Returns whether a record is needed to report the response to one of the user's requests. */
   #isUsersCall(kind: number, actor: number, fields: Reader): boolean {
-    if (!CALL_KINDS.has(kind)) return false;
-    const client = kind === TRACE_SCHEMA['call-opened'].kind ? actor : fields.varint();
-    return this.#actorNames.actorName(client) === TERMINAL_CLIENT;
+    if (CLIENT_KINDS.has(kind)) return this.#isUser(actor);
+    return CALL_KINDS.has(kind) && this.#isUser(fields.varint());
+  }
+
+  #isUser(actor: number): boolean {
+    return this.#actorNames.actorName(actor) === TERMINAL_CLIENT;
   }
 
   /**
@@ -328,14 +356,30 @@ export class FeedBuilder {
     this.#listener?.add(event, label);
     if (event.type === 'request-answered' && this.isAbandoned?.(event.client, event.call) === true)
       return;
+    this.#report(event, label);
+  }
+
+  #report(event: TraceEvent, label: string): void {
+    const isExpiry = this.#expiries.note(event);
+    if (event.type === 'call-ended' || event.type === 'call-cancelled') this.#endCall(event);
     const found = traceFeedEvent(event, this.#memory, this.#actorNames, label);
-    if (found !== undefined)
-      this.#push(
-        event,
-        found.fact,
-        found.member ?? memberOfEvent(this.#actorNames, event.id),
-        this.#raft.get(eventActor(event.id))?.term,
-      );
+    if (found === undefined) return;
+    const { fact, member = memberOfEvent(this.#actorNames, event.id) } = found;
+    const term = this.#raft.get(eventActor(event.id))?.term;
+    const isSuccess = fact.type === 'answered' && fact.ok && !fact.mayStillFail;
+    if (isSuccess && event.type === 'request-answered' && this.#isUser(event.client)) {
+      const { id, cause, call } = event;
+      this.#responses.hold({ call, item: { id, cause, member, term, fact } });
+    } else this.#push(event, fact, member, term);
+    // In an older checkpoint, only the label shows that the user had asked for the revocation.
+    if (isExpiry && event.type === 'applied' && label === '')
+      this.#push(event, { type: 'lease-expired', key: fromUtf8(event.key) }, member, term);
+  }
+
+  #endCall(event: Extract<TraceEvent, { readonly type: 'call-ended' | 'call-cancelled' }>): void {
+    const held = this.#isUser(eventActor(event.id)) ? this.#responses.take(event.call) : undefined;
+    if (held !== undefined && event.type === 'call-ended' && event.code === 0)
+      this.#push({ ...held, at: this.#now ?? event.at }, held.fact, held.member, held.term);
   }
 
   #noteChoice(event: TraceEvent): void {
@@ -399,7 +443,7 @@ export class FeedBuilder {
   }
 
   #push(
-    event: TraceEvent,
+    event: Pick<FeedItem, 'id' | 'cause' | 'at'>,
     fact: FeedEvent,
     member: string | undefined,
     term: number | undefined,

@@ -115,6 +115,7 @@ export function raftFeedEvent(
         pre: event.message === 'MsgPreVote',
         reason: REFUSALS[event.reason],
         votedFor: name(event.vote),
+        ...(event.reason === 'follows-a-leader' && { isRejected: true }),
       };
     case 'vote-ignored-in-lease':
       return {

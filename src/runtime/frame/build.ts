@@ -34,6 +34,7 @@ import type {
   PlaybackSpeed,
   RunView,
 } from '#protocol/frame.ts';
+import { isDown } from '#base/process-status.ts';
 
 /** Playback state, supplied by the controller. */
 export interface FrameTime {
@@ -83,12 +84,15 @@ export function buildFrame(
 ): Frame {
   const { core } = sim;
   const actorNames = actorNamesOf(() => sim);
+  const membership = membershipOf(core.slots);
   const members = core.slots.map((slot) => {
-    const view = memberView(slot, core.slots, actorNames, core.options, details.get(slot.actor));
+    const own = memberView(slot, core.slots, actorNames, core.options, details.get(slot.actor));
+    // A member that was down at the time never learns of its removal.
+    const isGone = isDown(slot) && membership.removed.includes(slot.name);
+    const view = isGone ? ({ ...own, ended: 'removed', isLost: true } as const) : own;
     const badge = badgeOf(slot, time.now);
     return badge === undefined ? view : { ...view, badge };
   });
-  const membership = membershipOf(core.slots);
   const tallies = talliesOf(core, members, details);
   return {
     run: runView(sim, facts),

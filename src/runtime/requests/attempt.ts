@@ -6,7 +6,7 @@ import { LeaseKeepAliveResponse, WatchResponse } from '#etcd/api/gen/rpc.ts';
 import { LeaseService, WatchService } from '#etcd/api/rpc.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
-import type { FailureKind, Obstacle } from '#protocol/request-record.ts';
+import type { FailureKind, Obstacle, RequestRecord } from '#protocol/request-record.ts';
 import type { CallKind } from '#runtime/requests/call-kind.ts';
 import type { FollowedWrite } from '#runtime/requests/follow-write.ts';
 import { obstacleOf } from '#runtime/requests/obstacle.ts';
@@ -31,6 +31,8 @@ export interface Attempt extends CallId, Omit<CallKind, 'isWrite'> {
   error?: string | undefined;
   /** The best reason so far, should it fail. */
   obstacle?: Obstacle | undefined;
+  /** The record of an outdated response, which counts only if it arrives. */
+  stale?: RequestRecord | undefined;
 }
 
 function rejected(attempt: Attempt, code: number, message: string): void {

@@ -128,6 +128,7 @@ export class RequestRecords {
     if (event.type === 'cancel') return this.gaveUp(process);
     this.#woken = undefined;
     if (!noteReply(attempt, event)) return;
+    if (attempt.stale) this.#updates.push(this.#updateOf(process, attempt, attempt.stale));
     request.attempts = request.attempts.filter((each) => each !== attempt);
     request.hasConnected = true;
     if (attempt.write !== undefined) this.#listWrites();
@@ -204,14 +205,13 @@ export class RequestRecords {
     this.#readChecks.push(async () => {
       const outdated = await outdatedRead(this.#run, member, read, revisions);
       if (outdated === undefined) return;
-      const fact = {
+      attempt.stale = {
         type: 'read-stale',
         label,
         member: member.name,
         reason: undefined,
         ...outdated,
-      } as const;
-      this.#updates.push(this.#updateOf(process, attempt, fact));
+      };
     });
   }
 

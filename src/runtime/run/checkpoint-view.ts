@@ -2,6 +2,7 @@
 
 import type { ResumedRunState } from '#runtime/run/live-run.ts';
 import type { SavedSafety } from '#runtime/run/safety-monitor.ts';
+import type { UnfinishedFeed } from '#runtime/feed/feed.ts';
 import type { TimelineState } from '#runtime/feed/timeline.ts';
 import { fromSerializable, type Serializable } from '#base/serializable.ts';
 import { restoredFeed } from '#runtime/run/stored-feed.ts';
@@ -14,7 +15,14 @@ export function parseCheckpointView(
   view: Serializable,
 ): Pick<
   ResumedRunState,
-  'feedSeq' | 'tape' | 'feed' | 'details' | 'overwritten' | 'requests' | keyof SavedSafety
+  | 'feedSeq'
+  | 'tape'
+  | 'feed'
+  | 'details'
+  | 'overwritten'
+  | 'requests'
+  | 'unfinishedFeed'
+  | keyof SavedSafety
 > {
   const empty = {
     feedSeq: 0,
@@ -39,6 +47,7 @@ export function parseCheckpointView(
     readonly details?: Serializable;
     readonly overwritten?: Serializable;
     readonly requests?: Serializable;
+    readonly unfinishedFeed?: Serializable;
     readonly safety?: Serializable;
     readonly safetyMemory?: Serializable;
     readonly violationFormat?: Serializable;
@@ -64,6 +73,9 @@ export function parseCheckpointView(
     ...(Array.isArray(parts.overwritten) && { overwritten: parts.overwritten }),
     ...(parts.requests !== undefined && {
       requests: fromSerializable<NonNullable<ResumedRunState['requests']>>(parts.requests),
+    }),
+    ...(parts.unfinishedFeed !== undefined && {
+      unfinishedFeed: fromSerializable<UnfinishedFeed>(parts.unfinishedFeed),
     }),
     safety: hasMessages ? parts.safety : upgradeVerdicts(parts.safety),
     safetyMemory: parts.safetyMemory,

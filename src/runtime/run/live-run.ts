@@ -13,7 +13,7 @@ import type { ClientCallEvent } from '#sim/state/sim-state.ts';
 import { isLoaded } from '#sim/state/sim-member.ts';
 import { actorNamesOf } from '#runtime/frame/build.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
-import { FeedBuilder } from '#runtime/feed/feed.ts';
+import { FeedBuilder, type UnfinishedFeed } from '#runtime/feed/feed.ts';
 import { runningPrograms } from '#runtime/feed/running-programs.ts';
 import { HistoryBuilder } from '#runtime/feed/diagram.ts';
 import type { MemberDetail } from '#runtime/frame/member-detail.ts';
@@ -66,6 +66,7 @@ export interface ResumedRunState extends SavedSafety {
   readonly details: readonly (readonly [actor: number, detail: MemberDetail])[];
   readonly overwritten?: readonly OverwrittenEntry[];
   readonly requests?: SavedRequests | SavedRequests1;
+  readonly unfinishedFeed?: UnfinishedFeed;
 }
 
 /** Number of feed items saved in a checkpoint. */
@@ -253,6 +254,7 @@ export class LiveRun {
   #resume(resumed: ResumedRunState): void {
     this.#details.resume(resumed.details);
     this.requests.resume(resumed.requests, resumed.feed);
+    if (resumed.unfinishedFeed !== undefined) this.feed.restoreUnfinished(resumed.unfinishedFeed);
     this.feed.restorePrograms(runningPrograms(this.sim.core, this.requests.records.writes));
     // Earlier releases saved a checkpoint with the clock ahead of its time.
     this.sim.returnToLastStep();
@@ -490,6 +492,7 @@ export class LiveRun {
         feedSeq: this.feed.seq,
         tape: timeline,
         ...storedFeed(this.recentFacts),
+        unfinishedFeed: asSerializable(this.feed.unfinished),
         details,
         ...(overwritten.length > 0 && { overwritten: asSerializable(overwritten) }),
         requests: asSerializable(this.requests.save()),

@@ -5,11 +5,17 @@ import type { FeedItem } from '#protocol/feed.ts';
 import { isRequestRecord } from '#protocol/request-record.ts';
 import { migrateFeedItem, type FeedItem1 } from '#runtime/client-panel/saved-requests-1.ts';
 
-type StoredFeed = Readonly<Record<'feed' | 'recordFeed', Serializable>>;
+type StoredFeed = Readonly<Record<'feed' | 'recordFeed' | 'leaseFeed', Serializable>>;
+
+function fieldOf({ fact }: FeedItem): keyof StoredFeed {
+  if (fact.type === 'lease-expired') return 'leaseFeed';
+  return isRequestRecord(fact) ? 'recordFeed' : 'feed';
+}
 
 export const storedFeed = (items: readonly FeedItem[]): StoredFeed => ({
-  feed: asSerializable(items.filter(({ fact }) => !isRequestRecord(fact))),
-  recordFeed: asSerializable(items.filter(({ fact }) => isRequestRecord(fact))),
+  feed: asSerializable(items.filter((item) => fieldOf(item) === 'feed')),
+  recordFeed: asSerializable(items.filter((item) => fieldOf(item) === 'recordFeed')),
+  leaseFeed: asSerializable(items.filter((item) => fieldOf(item) === 'leaseFeed')),
 });
 
 const itemsIn = <Item>(part: Serializable): readonly Item[] =>
@@ -21,6 +27,14 @@ function migrateResponse(item: FeedItem): FeedItem {
   return fact.type === 'answered' &&
     /^(?:lock|elect|lease keep-alive) |^(?:endpoint|defrag).* --cluster(?: |$)/.test(fact.label)
     ? { ...item, fact: { ...fact, mayStillFail: true } }
+    : item;
+}
+
+/** Older checkpoints lack `isRejected`, but name the leader only if the request was ignored. */
+function migrateVote(item: FeedItem): FeedItem {
+  const { fact } = item;
+  return fact.type === 'vote-refused' && fact.reason === 'lease' && fact.leader === undefined
+    ? { ...item, fact: { ...fact, isRejected: true } }
     : item;
 }
 
@@ -39,10 +53,12 @@ function migrateWrite(item: FeedItem): FeedItem {
 export const restoredFeed = ({
   feed,
   recordFeed,
+  leaseFeed,
   requestFeed,
 }: Partial<StoredFeed & { readonly requestFeed: Serializable }>): readonly FeedItem[] =>
   [
-    ...itemsIn<FeedItem>(feed).map(migrateResponse),
+    ...itemsIn<FeedItem>(feed).map(migrateResponse).map(migrateVote),
+    ...itemsIn<FeedItem>(leaseFeed),
     ...itemsIn<FeedItem>(recordFeed),
     ...itemsIn<FeedItem1>(requestFeed).map(migrateFeedItem),
   ]

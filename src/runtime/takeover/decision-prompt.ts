@@ -67,6 +67,7 @@ export function decisionPromptOf(pending: PendingDecision, actorNames: ActorName
   return {
     event,
     kind,
+    ...(message.type === 'MsgPreVoteResp' && { isPreVote: true }),
     from: nameOf(message.from),
     term: message.term,
     place: placeOf(message),

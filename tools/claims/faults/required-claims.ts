@@ -211,7 +211,7 @@ function restsOnRequest(request: SentRequest, played: PlayedCase): boolean {
     return text.includes(`watch on ${input.key}`) || showsNews(after, sentAt, played);
   }
   const outcome = outcomeBy(request, after.at - LAG_MICROS);
-  // A success is reported when the member responds, so news can precede the client's exit.
+  // A command can go on after a success, so news can precede its exit.
   const success = after.rows.findLast(
     ({ at, fact }) =>
       fact.type === 'answered' && fact.ok && exit.code === 0 && sentAt < at && at <= exit.at,

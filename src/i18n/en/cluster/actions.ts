@@ -1,7 +1,12 @@
 /** English sentences for a whole fault or repair. */
 
 import type { ActionEvent, MemberChange, MessageChange } from '#protocol/action-event.ts';
-import { englishLinkSetting, HOW_TO_REPLACE, WITHOUT_QUORUM } from '#i18n/en/cluster/faults.ts';
+import {
+  englishLinkSetting,
+  englishSubject,
+  HOW_TO_REPLACE,
+  WITHOUT_QUORUM,
+} from '#i18n/en/cluster/faults.ts';
 import { RULE, type FactSentence } from '#i18n/fact-sentence.ts';
 
 /** Only `timed-out` can describe a single member. */
@@ -27,7 +32,7 @@ export function englishAction(
 ): FactSentence {
   switch (action.kind) {
     case 'members':
-      return { actor: list(action.members), text: MEMBERS[action.change] };
+      return { actor: list(action.members.map(englishSubject)), text: MEMBERS[action.change] };
     case 'links': {
       const text = englishLinkSetting(action.setting);
       const ends = list(action.ends);
@@ -35,6 +40,11 @@ export function englishAction(
         ? { actor: `the link between ${ends}`, text: `${text} in both directions` }
         : { actor: `Every link between ${action.isAll ? 'members' : ends}`, text };
     }
+    case 'link-group':
+      return {
+        actor: `Every link from ${list(action.from)} to ${list(action.to)}`,
+        text: englishLinkSetting(action.setting) + (action.isTwoWay ? ' in both directions' : ''),
+      };
     case 'timers':
       return {
         actor: `the election timers of ${list(action.members)}`,

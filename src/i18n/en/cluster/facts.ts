@@ -5,13 +5,14 @@ import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { RULE, type FactSentence } from '#i18n/fact-sentence.ts';
 import { englishAction } from '#i18n/en/cluster/actions.ts';
 import { englishChoice } from '#i18n/en/cluster/choices.ts';
-import { englishFault } from '#i18n/en/cluster/faults.ts';
+import { englishFault, englishSubject } from '#i18n/en/cluster/faults.ts';
 import { englishPropertyName } from '#i18n/en/cluster/properties.ts';
 import { englishRequestRecord, englishRequestName } from '#i18n/en/cluster/requests.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
 import { isUser } from '#i18n/user.ts';
 import { unmarked, type MarkCode } from '#i18n/sentence-code.ts';
 import { briefLabel } from '#protocol/brief-label.ts';
+import { isIgnoredVote } from '#protocol/ignored-vote.ts';
 
 type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
 
@@ -103,9 +104,7 @@ function steppedDown(actor: string, fact: FactOf<'stepped-down'>): Omit<FactSent
 }
 
 function voteRefused(actor: string, fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> {
-  const refused = fact.pre
-    ? `rejected ${fact.to}’s pre-vote request`
-    : `rejected ${fact.to}’s vote request`;
+  const refused = `${isIgnoredVote(fact) ? 'ignored' : 'rejected'} ${fact.to}’s ${fact.pre ? 'pre-vote' : 'vote'} request`;
   switch (fact.reason) {
     case 'already-voted':
       return {
@@ -115,11 +114,13 @@ function voteRefused(actor: string, fact: FactOf<'vote-refused'>): Omit<FactSent
     case 'log-behind':
       return { text: `${refused}: its own log is more up to date`, rule: RULE.upToDate };
     case 'lease':
+      if (fact.isRejected)
+        return { text: `${refused}: this term already has a leader`, rule: RULE.election };
       if (fact.leader === actor)
         return { text: `${refused}: it is the leader`, rule: RULE.checkQuorum };
       return {
         text: `${refused}: it heard from ${fact.leader ?? 'a leader'} less than an election timeout ago`,
-        short: `${actor} ${refused}: it is still in contact with ${fact.leader ?? 'a leader'}`,
+        short: `${actor} ${refused}: it heard from ${fact.leader ?? 'a leader'} recently`,
         rule: RULE.checkQuorum,
       };
     case 'lower-term':
@@ -129,7 +130,9 @@ function voteRefused(actor: string, fact: FactOf<'vote-refused'>): Omit<FactSent
 
 /** Names the smaller sides first, because they are the ones that are cut off. */
 function partitioned(sides: FactOf<'partitioned'>['sides']): string {
-  const sorted = sides.toSorted((a, b) => a.length - b.length);
+  const sorted = sides
+    .map((side) => side.map(englishSubject))
+    .toSorted((a, b) => a.length - b.length);
   const [few, many, third] = sorted;
   if (few === undefined || many === undefined) return 'has all members on the same side';
   if (third !== undefined)
@@ -140,7 +143,7 @@ function partitioned(sides: FactOf<'partitioned'>['sides']): string {
 /** Returns the long and short forms of an event. */
 export function englishFact(item: FeedItem, code = unmarked): FactSentence {
   const { fact } = item;
-  const actor = item.member ?? 'the network';
+  const actor = englishSubject(item.member ?? 'the network');
   const choice = englishChoice(item);
   if (choice !== undefined) return { actor, text: choice };
   switch (fact.type) {
@@ -315,6 +318,14 @@ export function englishFact(item: FeedItem, code = unmarked): FactSentence {
       return {
         actor,
         text: `canceled ${whose(fact.client)} watch${fact.reason === '' ? '' : `: ${fact.reason}`}`,
+      };
+    case 'lease-expired':
+      return {
+        actor: 'A lease',
+        text: `expired: the leader got no renewal within its TTL${fact.key && `, so etcd deleted ${code(briefLabel(fact.key))} and any other keys attached to it`}`,
+        short: fact.key
+          ? `The lease of ${code(briefLabel(fact.key))} expired, so its keys were deleted`
+          : 'A lease expired',
       };
     case 'snapshot-sent':
       return {

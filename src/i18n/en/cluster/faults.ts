@@ -5,6 +5,7 @@ import { diskDamageOf } from '#protocol/disk-damage.ts';
 import type { FactSentence } from '#i18n/fact-sentence.ts';
 import { RULE } from '#i18n/fact-sentence.ts';
 import { parseFaultSettings, type FaultSetting } from '#i18n/fault-setting.ts';
+import { isUser } from '#i18n/user.ts';
 
 export type FaultFact = Extract<
   FeedEvent,
@@ -114,6 +115,9 @@ const phrases = (setting: string, say: (each: FaultSetting) => string): string =
 
 export const englishLinkSetting = (setting: string): string =>
   parseFaultSettings(setting).map(linkPhrase).join(' and ');
+
+/** Names a member or a client as the subject of a verb in the third person. */
+export const englishSubject = (name: string): string => (isUser(name) ? 'your client' : name);
 
 export const HOW_TO_REPLACE = '(“Add or remove members” in its menu)';
 export const REPLACE = `replace it ${HOW_TO_REPLACE}`;

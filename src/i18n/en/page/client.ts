@@ -63,6 +63,7 @@ export const englishClient = {
   send: 'Send',
   warnings: {
     down: (member: string) => `${member} is down. Restart it or choose another member.`,
+    removed: (member: string) => `${member} was removed from the cluster. Choose another member.`,
     frozen: (member: string) => `${member} is frozen. Thaw it or choose another member.`,
     'cut-off': (member: string) =>
       `${member} is cut off from the majority. Repair the network or choose another member.`,

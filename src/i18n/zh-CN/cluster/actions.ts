@@ -2,8 +2,13 @@
 
 import type { ActionEvent, MemberChange, MessageChange } from '#protocol/action-event.ts';
 import type { FactSentence } from '#i18n/fact-sentence.ts';
-import { chineseLinkSetting, REPLACE, WITHOUT_QUORUM } from '#i18n/zh-CN/cluster/faults.ts';
-import { CHINESE_RULE as RULE } from '#i18n/zh-CN/page/sentence.ts';
+import {
+  chineseLinkSetting,
+  chineseSubject,
+  REPLACE,
+  WITHOUT_QUORUM,
+} from '#i18n/zh-CN/cluster/faults.ts';
+import { CHINESE_RULE as RULE, chineseJoin } from '#i18n/zh-CN/page/sentence.ts';
 
 const MEMBERS: Readonly<Record<MemberChange, string>> = {
   killed: '被杀死了：磁盘上的内容还在',
@@ -25,12 +30,27 @@ export function chineseAction(
   action: ActionEvent,
   list: (names: readonly string[]) => string,
 ): FactSentence {
+  const named = (names: readonly string[]): string => list(names.map(chineseSubject));
   switch (action.kind) {
     case 'members':
-      return { actor: list(action.members), text: MEMBERS[action.change] };
+      return { actor: named(action.members), text: MEMBERS[action.change] };
     case 'links':
       return {
-        actor: `${action.isAll ? '成员' : `${list(action.ends)} `}之间的${action.ends.length === 2 ? '双向' : '每条'}链路`,
+        actor: chineseJoin(
+          action.isAll ? '成员' : named(action.ends),
+          `之间的${action.ends.length === 2 ? '双向' : '每条'}链路`,
+        ),
+        text: chineseLinkSetting(action.setting),
+      };
+    case 'link-group':
+      return {
+        actor: chineseJoin(
+          '从',
+          named(action.from),
+          '到',
+          named(action.to),
+          `的每条${action.isTwoWay ? '双向' : ''}链路`,
+        ),
         text: chineseLinkSetting(action.setting),
       };
     case 'timers':

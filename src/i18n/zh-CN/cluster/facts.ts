@@ -3,10 +3,10 @@
 import { chineseList } from '#i18n/zh-CN/cluster/list.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { FactSentence } from '#i18n/fact-sentence.ts';
-import { CHINESE_RULE as RULE } from '#i18n/zh-CN/page/sentence.ts';
+import { CHINESE_RULE as RULE, chineseJoin } from '#i18n/zh-CN/page/sentence.ts';
 import { chineseAction } from '#i18n/zh-CN/cluster/actions.ts';
 import { chineseChoice } from '#i18n/zh-CN/cluster/choices.ts';
-import { chineseFault } from '#i18n/zh-CN/cluster/faults.ts';
+import { chineseFault, chineseSubject } from '#i18n/zh-CN/cluster/faults.ts';
 import { chinesePropertyName } from '#i18n/zh-CN/cluster/properties.ts';
 import { chineseRequestRecord } from '#i18n/zh-CN/cluster/requests.ts';
 import { chineseViolations } from '#i18n/zh-CN/cluster/violations.ts';
@@ -15,6 +15,7 @@ import { isUser } from '#i18n/user.ts';
 import { translateViolation } from '#protocol/violation-messages.ts';
 import { unmarked, type MarkCode } from '#i18n/sentence-code.ts';
 import { briefLabel } from '#protocol/brief-label.ts';
+import { isIgnoredVote } from '#protocol/ignored-vote.ts';
 
 type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
 
@@ -101,7 +102,10 @@ function steppedDown(actor: string, fact: FactOf<'stepped-down'>): Omit<FactSent
 }
 
 function voteRefused(actor: string, fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> {
-  const refused = fact.pre ? `拒绝了 ${fact.to} 的预投票请求` : `拒绝投票给 ${fact.to}`;
+  const rejected = fact.pre ? `拒绝了 ${fact.to} 的预投票请求` : `拒绝投票给 ${fact.to}`;
+  const refused = isIgnoredVote(fact)
+    ? `忽略了 ${fact.to} 的${fact.pre ? '预' : ''}投票请求`
+    : rejected;
   switch (fact.reason) {
     case 'already-voted':
       return {
@@ -111,11 +115,12 @@ function voteRefused(actor: string, fact: FactOf<'vote-refused'>): Omit<FactSent
     case 'log-behind':
       return { text: `${refused}：自己的日志比对方的新`, rule: RULE.upToDate };
     case 'lease':
+      if (fact.isRejected) return { text: `${refused}：本任期已有领导者`, rule: RULE.election };
       if (fact.leader === actor)
         return { text: `${refused}：它自己就是领导者`, rule: RULE.checkQuorum };
       return {
         text: `${refused}：不到一个选举超时之前，它还收到过${fact.leader === undefined ? '领导者' : ` ${fact.leader} `}的消息`,
-        short: `${actor} ${refused}：它仍能收到${fact.leader === undefined ? '领导者' : ` ${fact.leader} `}的消息`,
+        short: `${actor} ${refused}：它不久前收到过${fact.leader === undefined ? '领导者' : ` ${fact.leader} `}的消息`,
         rule: RULE.checkQuorum,
       };
     case 'lower-term':
@@ -124,18 +129,20 @@ function voteRefused(actor: string, fact: FactOf<'vote-refused'>): Omit<FactSent
 }
 
 function partitioned(sides: FactOf<'partitioned'>['sides']): string {
-  const sorted = sides.toSorted((a, b) => a.length - b.length);
+  const sorted = sides
+    .map((side) => side.map(chineseSubject))
+    .toSorted((a, b) => a.length - b.length);
   const [few, many, third] = sorted;
   if (few === undefined || many === undefined) return '中的所有成员都在同一侧';
   if (third !== undefined)
     return `被分成 ${sides.length} 组：${sorted.map(chineseList).join('；')}`;
-  return `出现分区：${chineseList(few)} 无法与${many.length > 2 ? '其余成员' : ` ${chineseList(many)} `}通信`;
+  return `出现分区：${chineseJoin(chineseList(few), '无法与', many.length > 2 ? '其余成员' : chineseList(many), '通信')}`;
 }
 
 /** Returns the long and short forms of an event. */
 export function chineseFact(item: FeedItem, code = unmarked): FactSentence {
   const { fact } = item;
-  const actor = item.member ?? '网络';
+  const actor = chineseSubject(item.member ?? '网络');
   const choice = chineseChoice(item);
   if (choice !== undefined) return { actor, text: choice };
   switch (fact.type) {
@@ -305,6 +312,14 @@ export function chineseFact(item: FeedItem, code = unmarked): FactSentence {
       return {
         actor,
         text: `结束${who(fact.client)}的监听${fact.reason === '' ? '' : `：${fact.reason}`}`,
+      };
+    case 'lease-expired':
+      return {
+        actor: '一个租约',
+        text: `已过期：领导者在 TTL 内没有收到续约${fact.key && `，因此 etcd 删除了它的所有键，包括 ${code(briefLabel(fact.key))}`}`,
+        short: fact.key
+          ? `${code(briefLabel(fact.key))} 的租约已过期，它的键已被删除`
+          : '一个租约已过期',
       };
     case 'snapshot-sent':
       return {

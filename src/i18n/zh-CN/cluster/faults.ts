@@ -3,8 +3,9 @@
 import type { FaultFact } from '#i18n/en/cluster/faults.ts';
 import { diskDamageOf } from '#protocol/disk-damage.ts';
 import type { FactSentence } from '#i18n/fact-sentence.ts';
-import { CHINESE_RULE as RULE } from '#i18n/zh-CN/page/sentence.ts';
+import { CHINESE_RULE as RULE, chineseJoin } from '#i18n/zh-CN/page/sentence.ts';
 import { parseFaultSettings, type FaultSetting } from '#i18n/fault-setting.ts';
+import { isUser } from '#i18n/user.ts';
 
 /** Descriptions of the crash points that learners encounter first. */
 const POINTS: Readonly<Record<string, string>> = {
@@ -99,6 +100,9 @@ const phrases = (setting: string, say: (each: FaultSetting) => string): string =
 export const chineseLinkSetting = (setting: string): string =>
   parseFaultSettings(setting).map(linkPhrase).join('，');
 
+/** Names a member or a client that a fault affects. */
+export const chineseSubject = (name: string): string => (isUser(name) ? '你的客户端' : name);
+
 export const REPLACE = '请用其菜单中的“添加或移除成员”替换该成员';
 export const WITHOUT_QUORUM = '替换需要多数派；没有多数派时，请从备份恢复';
 
@@ -135,7 +139,7 @@ export function chineseFault(fact: FaultFact, actor: string): FactSentence {
     case 'disk-changed':
       return { actor: `${actor} 的磁盘`, text: phrases(fact.setting, diskPhrase) };
     case 'clock-changed':
-      return { actor: `${actor} 的时钟`, text: phrases(fact.setting, clockPhrase) };
+      return { actor: chineseJoin(actor, '的时钟'), text: phrases(fact.setting, clockPhrase) };
     case 'timer-set':
       return { actor, text: `重新开始选举计时：${fact.ticks} 个 tick 后到期`, rule: RULE.election };
     case 'client-changed':
@@ -152,7 +156,13 @@ export function chineseFault(fact: FaultFact, actor: string): FactSentence {
       };
     case 'link-changed':
       return {
-        actor: `从 ${fact.from} 到 ${fact.to} 的链路`,
+        actor: chineseJoin(
+          '从',
+          chineseSubject(fact.from),
+          '到',
+          chineseSubject(fact.to),
+          '的链路',
+        ),
         text: chineseLinkSetting(fact.setting),
       };
   }

@@ -61,6 +61,7 @@ export const chineseClient: typeof englishClient = {
   send: '发送',
   warnings: {
     down: (member) => `${member} 已停止。请重启它，或选择其他成员。`,
+    removed: (member) => `${member} 已从集群中移除。请选择其他成员。`,
     frozen: (member) => `${member} 已冻结。请解冻它，或选择其他成员。`,
     'cut-off': (member) => `${member} 与多数派断开。请修复网络，或选择其他成员。`,
     'no-majority': (member) => `${member} 和其他成员都联系不上多数派。请修复网络。`,

@@ -22,3 +22,7 @@ export const chineseSpace = (actor: string, text: string): string =>
 
 export const chineseSentence = (actor: string, text: string): string =>
   `${actor}${chineseSpace(actor, text)}${text}`;
+
+/** Joins words and names, with spaces only next to Latin names. */
+export const chineseJoin = (...parts: readonly string[]): string =>
+  parts.reduce((start, part) => chineseSentence(start, part));

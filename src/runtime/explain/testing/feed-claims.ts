@@ -9,6 +9,7 @@ import type { RecordedEvent } from '#runtime/explain/testing/witness.ts';
 import { isTruePrelude, wasForced } from '#runtime/explain/testing/win-claims.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { isRequestRecord, type RequestRecord } from '#protocol/request-record.ts';
+import { isIgnoredVote } from '#protocol/ignored-vote.ts';
 
 type Kind = Exclude<FeedEvent, RequestRecord>['type'];
 type Check<K extends Kind> = (
@@ -50,6 +51,7 @@ const isActionTrue: Check<'action'> = (fact, { event }, m, item) => {
     case 'members':
       return event.type === CHANGE_EVENTS[fact.change];
     case 'links':
+    case 'link-group':
       return (
         event.type === 'link-changed' &&
         fact.setting.split(' ').every((each) => event.setting.split(' ').includes(each))
@@ -120,10 +122,12 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
     event.type === 'vote-cast' &&
     m.idName(event.peer) === to &&
     pre === (event.message === 'MsgPreVote'),
-  'vote-refused': ({ to, reason, votedFor, leader }, recorded, m) => {
+  'vote-refused': (fact, recorded, m) => {
+    const { to, reason, votedFor, leader } = fact;
     const { event } = recorded;
     if (
       (event.type !== 'vote-rejected' && event.type !== 'vote-ignored-in-lease') ||
+      isIgnoredVote(fact) !== (event.type === 'vote-ignored-in-lease') ||
       m.idName(event.peer) !== to
     )
       return false;
@@ -196,6 +200,11 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
   'watch-fired': hasEventType('watch-delivered'),
   'watch-cancelled': ({ reason }, { event }) =>
     event.type === 'watch-cancelled' && event.reason === reason,
+  'lease-expired': (_fact, { event }, m) =>
+    event.type === 'applied' &&
+    'what' in event &&
+    event.what === 'lease-revoke' &&
+    m.witness.trace('request-proposed').every((each) => each.event.request !== event.request),
   'snapshot-sent': ({ to, index }, { event }, m) =>
     event.type === 'snapshot-sent' && m.idName(event.peer) === to && event.index === index,
   'snapshot-applied': hasEventType('snapshot-applied'),
@@ -233,6 +242,16 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
   violated: () => true,
 };
 
+/** Returns the time of an item's event. The user's request succeeds when its response arrives. */
+function timeOf({ fact }: FeedItem, { event, at }: RecordedEvent, m: Moment): number | undefined {
+  const isSuccess = fact.type === 'answered' && fact.ok && !fact.mayStillFail;
+  if (!isSuccess || fact.client !== 'you' || event.type !== 'request-answered') return at;
+  return m.witness
+    .trace('call-ended')
+    .find((end) => end.actor === event.client && end.event.call === event.call && !end.event.code)
+    ?.at;
+}
+
 /** Returns whether a feed item matches an event that occurred by the moment's time. */
 export function isFeedItemTrue(item: FeedItem, moment: Moment): boolean {
   if (isRequestRecord(item.fact))
@@ -241,6 +260,8 @@ export function isFeedItemTrue(item: FeedItem, moment: Moment): boolean {
   if (recorded === undefined) return item.fact.type === 'violated';
   const check = FEED[item.fact.type] as Check<Kind>; // The check matches the fact's type.
   return (
-    recorded.at === item.at && recorded.at <= moment.at && check(item.fact, recorded, moment, item)
+    timeOf(item, recorded, moment) === item.at &&
+    recorded.at <= moment.at &&
+    check(item.fact, recorded, moment, item)
   );
 }

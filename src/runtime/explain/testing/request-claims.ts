@@ -180,7 +180,6 @@ export const NETWORK_CLAIMS: Claims<
   | 'minority-side'
   | 'blocked'
   | 'link-setting'
-  | 'link-faults'
   | 'fault-forgotten'
   | 'by-chance'
   | 'chosen-by-user'
@@ -265,8 +264,6 @@ export const NETWORK_CLAIMS: Claims<
     const latest = new Map(parts.map((part) => [part.split('=')[0], part]));
     return setting.split(' ').every((part) => latest.get(part.split('=')[0]) === part);
   },
-  'link-faults': ({ count }, m) =>
-    m.recorded?.event.type === 'link-changed' && m.trace('link-changed').length >= count,
   'fault-forgotten': (_fact, m) => m.trace('command').length > 1,
   'by-chance': ({ from, to }, m) =>
     m.was(({ lossy }) => lossy.has(`${m.actor(from)}>${m.actor(to)}`)),

@@ -94,11 +94,12 @@ function useKeyCopies(): KeyCopies | undefined {
 }
 
 export function KeyTable(): JSX.Element | undefined {
-  const { client } = useMessages();
+  const { client, stage } = useMessages();
   const { showData } = useActions();
   const table = useKeyCopies();
   const hasData = useAppState(({ frame }) => frame?.members.some(({ revision }) => revision > 1));
   const hasAuth = useAppState(isAuthEnabled);
+  const removed = useAppState(({ frame }) => frame?.membership?.removed);
   const hasPendingPut = useAppState(isPutting);
   // A put to a leader in the minority would not commit, so no copy would become stale.
   const canLeaveBehind = useAppState(({ frame }) => {
@@ -139,7 +140,12 @@ export function KeyTable(): JSX.Element | undefined {
               {members.map(({ name, isDown }) => (
                 <th key={name} scope="col">
                   {name}
-                  {isDown && <span className="client-warning"> {client.copies.down}</span>}
+                  {isDown && (
+                    <span className="client-warning">
+                      {' '}
+                      {removed?.includes(name) ? stage.removed : client.copies.down}
+                    </span>
+                  )}
                 </th>
               ))}
             </tr>

@@ -1,10 +1,15 @@
-/** The latest request and any still in progress. Earlier ones are shown on demand. */
+/** The latest request and result, and any in progress. Earlier ones are shown on demand. */
 
 import { useState, type JSX } from 'react';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import type { PanelRequest } from '#protocol/panel-request.ts';
-import { counterpartOf, isFailedWrite, isRunning } from '#web/store/requests/shown-requests.ts';
+import {
+  counterpartOf,
+  isFailedWrite,
+  isRunning,
+  listResponses,
+} from '#web/store/requests/shown-requests.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useClientDock } from '#web/shared/hooks/use-client-dock.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
@@ -54,14 +59,9 @@ function Response({ request, isBrief }: ResponseProps): JSX.Element {
   );
 }
 
-/** Returns the requests other than watches, newest first, and those that are always listed. */
 function useResponses() {
-  const requests = useShownRequests()
-    .filter(({ input }) => input.method !== 'watch')
-    .toReversed();
   const hasDropped = useAppState(({ frame }) => frame?.requests?.hasDropped === true);
-  const current = requests.filter((each, at) => at === 0 || isRunning(each));
-  return { requests, current, hasDropped };
+  return { ...listResponses(useShownRequests()), hasDropped };
 }
 
 /** The earlier responses on their own. The enlarged dock lists them after the watches. */

@@ -21,7 +21,7 @@ export interface DraftPreview {
   /** The first member that the request would be sent to. */
   readonly member: string | undefined;
   /** The reason why that member cannot serve the request. */
-  readonly problem: 'down' | 'frozen' | 'cut-off' | 'no-majority' | undefined;
+  readonly problem: 'down' | 'removed' | 'frozen' | 'cut-off' | 'no-majority' | undefined;
 }
 
 export function previewOf(
@@ -35,6 +35,7 @@ export function previewOf(
   if (frame === undefined || member === undefined)
     return { line, member: undefined, problem: undefined };
   const preview = { line, member: member.name };
+  if (member.ended === 'removed') return { ...preview, problem: 'removed' };
   if (member.life !== 'up')
     return { ...preview, problem: member.life === 'frozen' ? 'frozen' : 'down' };
   if (!needsQuorum(input) || !isCutOff(frame, member)) return { ...preview, problem: undefined };

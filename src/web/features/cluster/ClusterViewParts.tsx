@@ -79,7 +79,7 @@ function Member({
   const isChosen = choosing.includes(name);
   const label = messages.clauses([
     memberLabel(member, messages),
-    ...(text.status === messages.stage.removed ? [text.status] : []),
+    ...(text.status === messages.stage.removed && member.ended !== 'removed' ? [text.status] : []),
     ...(text.value ? [`${text.value.key}: ${text.value.text}`] : []),
   ]);
   if (!hasProcess)

@@ -24,10 +24,13 @@ const CONDITIONS: Readonly<Record<MemberCondition, MemberVerbDefinition['can']>>
 
 /** Returns whether a fault's menu entry is available for a member. */
 export const isOffered = (
-  { when = [] }: FaultMenuEntry,
+  { fault, when = [] }: FaultMenuEntry,
   member: MemberView,
   alone: boolean,
-): boolean => when.every((condition) => CONDITIONS[condition](member, alone));
+): boolean =>
+  // A removed member cannot rejoin.
+  !(fault === 'restart' && member.ended === 'removed') &&
+  when.every((condition) => CONDITIONS[condition](member, alone));
 
 /** Defines an action that is available whenever the menu entry with the same ID is. */
 function verb(id: MemberVerb, key?: string): MemberVerbDefinition {

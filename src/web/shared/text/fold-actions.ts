@@ -3,7 +3,7 @@
 import { parseFaultSettings } from '#i18n/fault-setting.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { continuesRepair } from '#protocol/repair-commands.ts';
-import { summarizeAction, type Action } from '#web/shared/text/summarize-action.ts';
+import { summarizeAction, type Action } from '#protocol/summarize-action.ts';
 
 const RESULTS: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type']>([
   'action',

@@ -32,6 +32,22 @@ export const shownRequests = (state: RequestsState): readonly PanelRequest[] => 
   ...state.unsentRequests.filter((request) => wasMade(request, state)),
 ];
 
+/**
+ * Returns the requests other than watches, newest first, and those that are always listed. A result
+ * that arrived after the newest request was sent comes first.
+ */
+export function listResponses(shown: readonly PanelRequest[]): {
+  readonly requests: readonly PanelRequest[];
+  readonly current: readonly PanelRequest[];
+} {
+  const newestFirst = shown.filter(({ input }) => input.method !== 'watch').toReversed();
+  const requests = newestFirst.toSorted((a, b) => Number(!a.isLate) - Number(!b.isLate));
+  const current = requests.filter(
+    (each) => each === newestFirst[0] || each.isLate === true || isRunning(each),
+  );
+  return { requests, current };
+}
+
 const isWrite = ({ input }: PanelRequest): boolean =>
   input.method === 'put' || input.method === 'del';
 
@@ -66,8 +82,10 @@ export function currentResponse(state: RequestsState): PanelRequest | undefined 
   const { typed, latestId = 0 } = requests ?? {};
   const clicked = shownRequests(state).findLast(({ input }) => input.method !== 'watch');
   if (clicked !== undefined && clicked.id < 0 && isRunning(clicked)) return undefined;
-  const latest = [clicked, typed].find((each) => each !== undefined && each.id >= latestId);
-  if (latest === undefined || isRunning(latest)) return undefined;
+  const newest = [clicked, typed].find((each) => each !== undefined && each.id >= latestId);
+  if (newest === undefined || isRunning(newest)) return undefined;
+  const late = newest === clicked ? requests?.list.find(({ isLate }) => isLate) : undefined;
+  const latest = late ?? newest;
   if (isFailedWrite(latest)) return latest;
   if (latest.predatesPartition && partition?.length) return undefined;
   return JSON.stringify(latest.partition) === JSON.stringify(partition) ? latest : undefined;

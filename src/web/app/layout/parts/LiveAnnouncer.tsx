@@ -37,6 +37,7 @@ const ANNOUNCED_EVENTS: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type
   'read-stale',
   'request-failed',
   'write-settled',
+  'lease-expired',
 ]);
 
 /** Builds an announcement of a few sentences at most, including only the latest commit. */

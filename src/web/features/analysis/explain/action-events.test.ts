@@ -90,8 +90,8 @@ it.each([
 });
 
 const REJECTIONS = [
-  'etcd-2 rejected etcd-1’s pre-vote request: it is still in contact with etcd-3.',
-  'etcd-3 rejected etcd-1’s pre-vote request: it is the leader.',
+  'etcd-2 ignored etcd-1’s pre-vote request: it heard from etcd-3 recently.',
+  'etcd-3 ignored etcd-1’s pre-vote request: it is the leader.',
 ];
 
 it('reports each triggered timeout', async () => {

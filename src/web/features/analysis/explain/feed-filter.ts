@@ -42,6 +42,7 @@ const GROUP: Readonly<Partial<Record<FeedEvent['type'], FeedGroup>>> = {
   'watch-created': 'request',
   'watch-fired': 'request',
   'watch-cancelled': 'request',
+  'lease-expired': 'request',
 };
 
 /** Events of the fault group that are not failures. */

@@ -24,6 +24,7 @@ interface MemberRowProps {
 /** A table row that starts with a member's name. */
 function MemberRow({ member, highlights, children }: MemberRowProps): JSX.Element {
   const messages = useMessages(englishLessonPanels);
+  const { stage } = useMessages();
   // During a takeover a phone hides the cluster, so the row stands in for the member.
   const isTakeover = useAppState((state) => state.takeover !== undefined);
   const isShown = (highlight: LessonHighlight): boolean =>
@@ -33,7 +34,12 @@ function MemberRow({ member, highlights, children }: MemberRowProps): JSX.Elemen
     <tr data-down={isDown(member) || undefined} {...highlightProps(highlights, isShown)}>
       <th scope="row">
         {member.name}
-        {isDown(member) && <span className="visually-hidden"> {messages.down}</span>}
+        {isDown(member) && (
+          <span className="visually-hidden">
+            {' '}
+            {member.ended === 'removed' ? stage.removed : messages.down}
+          </span>
+        )}
       </th>
       {children}
     </tr>

@@ -36,21 +36,43 @@ function changeOf({ fact }: FeedItem): MemberChange | undefined {
   }
 }
 
-function summarizeMembers({ results }: Action): ActionEvent | undefined {
+/** Covers the same change to several members. */
+export function summarizeMembers({ results }: Pick<Action, 'results'>): ActionEvent | undefined {
   const [change, ...others] = results.map(changeOf);
   if (change === undefined || others.some((other) => other !== change)) return undefined;
   if (others.length === 0 && change !== 'timed-out') return undefined;
   return { type: 'action', kind: 'members', change, members: membersOf(results) };
 }
 
-function summarizeLinks({ line, results }: Action, setting: string): ActionEvent | undefined {
-  const pairs = results.flatMap(({ fact }) =>
-    fact.type === 'link-changed' ? [[fact.from, fact.to]] : [],
+/** Covers the links that one command changed. Returns undefined for a single link. */
+export function summarizeLinks(
+  { line, results }: Pick<Action, 'line' | 'results'>,
+  setting: string,
+): ActionEvent | undefined {
+  const links = results.flatMap(({ fact }) => (fact.type === 'link-changed' ? fact : []));
+  const has = (from: string, to: string): boolean =>
+    from === to || links.some((link) => link.from === from && link.to === to);
+  const hasAll = (from: readonly string[], to: readonly string[]): boolean =>
+    from.every((one) => to.every((other) => has(one, other)));
+  const [first, second] = links;
+  if (first === undefined || second === undefined) return undefined;
+  const ends = [...new Set(links.flatMap(({ from, to }) => [from, to]))];
+  if (hasAll(ends, ends)) {
+    const isAll = /^play link all <?> all /.test(line);
+    return { type: 'action', kind: 'links', ends, isAll, setting };
+  }
+  const isTwoWay = links.every(({ from, to }) => has(to, from));
+  const hubs = ends.filter((end) => hasAll([end], ends));
+  // In both directions, a side is either linked to everyone, or not linked within itself.
+  const side =
+    hubs.length > 0 ? hubs : ends.filter((end) => end === first.from || !has(first.from, end));
+  const from = isTwoWay ? side : ends.filter((end) => links.some((link) => link.from === end));
+  const to = ends.filter((end) =>
+    links.some((link) => link.to === end && from.includes(link.from)),
   );
-  const ends = [...new Set(pairs.flat())];
-  if (new Set(pairs.map(String)).size < ends.length * (ends.length - 1)) return undefined;
-  const isAll = /^play link all <?> all /.test(line);
-  return { type: 'action', kind: 'links', ends, isAll, setting };
+  return hasAll(from, to)
+    ? { type: 'action', kind: 'link-group', from, to, isTwoWay, setting }
+    : undefined;
 }
 
 function summarizeMessage({ line }: Action): ActionEvent | undefined {
