@@ -92,6 +92,7 @@ test.describe('a new user', () => {
     await expect(minority).toContainText('Waiting for a quorum: 1 of 2 copies written.');
     await playground.setSpeed('1×');
     const second = await playground.waitForLeader({ after: term });
+    await expect(minorityAnswer).toContainText('context deadline exceeded', { timeout: 30_000 });
     await playground.request('put', 'foo', { value: 'kept', through: second.leader });
     await expect(
       playground.answers.getByRole('listitem').filter({ hasText: 'put foo kept' }),

@@ -77,6 +77,16 @@ export const HINT_MEANINGS: readonly (readonly [english: string, chinese: string
     '我的票还不够，但仍有可能凑够。',
     (f) => !f.hasWon && !f.hasLost,
   ],
+  [
+    'A quorum would vote for me, so I can start an election.',
+    '多数派愿意投票给我，我可以发起选举。',
+    (f) => f.hasWon,
+  ],
+  [
+    'I need more pre-votes and can still get them.',
+    '我的预投票还不够，但仍有可能凑够。',
+    (f) => !f.hasWon && !f.hasLost,
+  ],
   ['Too many members rejected me.', '拒绝我的成员太多了。', (f) => f.hasLost],
   ['I can try again when my timer runs out.', '选举超时后我可以再试一次。', (f) => !f.hasWon],
   ['Its term is higher than mine.', '它的任期比我的高。', (f) => f.isHigher],
