@@ -24,12 +24,12 @@ const CONDITIONS: Readonly<Record<MemberCondition, MemberVerbDefinition['can']>>
 
 /** Returns whether a fault's menu entry is available for a member. */
 export const isOffered = (
-  { fault, when = [] }: FaultMenuEntry,
+  { id, when = [] }: FaultMenuEntry,
   member: MemberView,
   alone: boolean,
 ): boolean =>
   // A removed member cannot rejoin.
-  !(fault === 'restart' && member.ended === 'removed') &&
+  !(id === 'restart' && member.ended === 'removed') &&
   when.every((condition) => CONDITIONS[condition](member, alone));
 
 /** Defines an action that is available whenever the menu entry with the same ID is. */
