@@ -54,7 +54,7 @@ export interface SavedRun {
 export interface SavedRunControls {
   /** Returns this tab's run, followed by the others from the most recently changed. */
   listRuns(): Promise<readonly SavedRun[]>;
-  /** Replaces the current run with a stored or replaced one, and pauses. If that fails, a notice says why. */
+  /** Switches to a stored or replaced run, and pauses. If that fails, a notice says why. */
   openSavedRun(id: string): Promise<void>;
   /** An empty name makes the run an unnamed one again. */
   renameRun(id: string, name: string): Promise<void>;

@@ -171,7 +171,12 @@ export class RunManager {
 
   /** Returns the stored runs, or undefined if there is no storage. */
   async #list(): Promise<readonly ListedRun[] | undefined> {
-    return this.#library?.list().catch((error: unknown) => void this.#notify(storageNotice(error)));
+    return this.#library?.list().catch((error: unknown) => this.#fail(storageNotice(error)));
+  }
+
+  /** Reports why a run or the list is unavailable. */
+  #fail(notice: Notice): undefined {
+    this.#notify(notice);
   }
 
   /** Opens the user's last own run, or starts a new one. */
@@ -208,16 +213,15 @@ export class RunManager {
     try {
       loaded = await library?.load(listed?.id ?? FIRST_RUN, (error) => saver?.refuse(error));
     } catch (error) {
-      return void this.#notify(storageNotice(error));
+      return this.#fail(storageNotice(error));
     }
-    if (library === undefined || loaded === undefined)
-      return void this.#notify({ type: 'second-tab' });
+    if (library === undefined || loaded === undefined) return this.#fail({ type: 'second-tab' });
     const { stored, store, records } = loaded;
     if (stored.type === 'none' && listed !== undefined) {
       // The browser refused its first save.
       records.close();
       await library.remove(listed.id).catch(() => undefined);
-      return void this.#notify({ type: 'run-missing' });
+      return this.#fail({ type: 'run-missing' });
     }
     if (stored.type === 'none') {
       const spec = this.newSpec({});

@@ -21,7 +21,13 @@ export function savedRunControls(session: Session): SavedRunControls {
 
   /** Queues a change to the list. Its errors reach the caller, and do not stop the run. */
   const edit = (act: () => Promise<void>): Promise<void> =>
-    session.ask(() => act().finally(() => session.loop.push()));
+    session.ask(async () => {
+      try {
+        await act();
+      } finally {
+        await session.loop.push();
+      }
+    });
 
   const remove = async (id: string): Promise<void> => {
     if ((await keeper.library?.remove(id)) === false) updates.tell({ type: 'run-in-use' });

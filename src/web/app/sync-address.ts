@@ -111,7 +111,7 @@ export function syncAddress(
   const saved = currentEntry();
   /** Marks this playground's history entries, whose fragments may differ. */
   const owner = saved['owner'] ?? `${performance.timeOrigin}+${performance.now()}`;
-  /** The link that the run came from, until the run changes. Only the playground's own address includes it. */
+  /** The link of a run that is still unchanged. Only the playground's own address includes it. */
   let fragment =
     typeof saved['fragment'] === 'string' ? saved['fragment'] : runFragment(location.hash);
   let isFollowing = false;
