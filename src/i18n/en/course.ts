@@ -72,7 +72,9 @@ export const englishCourse = defineNamespace('course', {
     },
     write: {
       title: 'Write your own lesson',
-      about: 'A lesson is a text file of commands and questions. Drop it on this page to run it.',
+      about:
+        'A lesson is a text file of commands and questions. To run it, open it or drop it on this page.',
+      openFile: 'Open a lesson file…',
       guide: 'Guide: Write a lesson',
     },
     progress: {

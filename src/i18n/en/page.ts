@@ -585,6 +585,7 @@ export const english = defineNamespace('page', {
         `The link refers to a page that does not exist: “${value}”.`,
       lesson: (_name: string, value: string): string =>
         `The link refers to a lesson that does not exist: “${value}”.`,
+      file: (): string => 'Your lesson file is not stored in this tab. Open the file again.',
       step: (name: string, value: string): string =>
         `The link refers to a lesson step that does not exist: “${name}=${value}”.`,
       port: (name: string, value: string): string =>

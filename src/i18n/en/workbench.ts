@@ -107,6 +107,7 @@ export const englishWorkbench = defineNamespace('workbench', {
       'This failure and its code came from a file. Changes here are not saved, and your own code is untouched.',
     withoutSource:
       'This file contains a failure without its source code. Your own code is untouched.',
+    fileClosed: 'Reloading the page closed the failure file, so your own code is shown.',
     reproduce: 'Reproduce the shared failure',
     back: 'Back to my code',
     keep: 'Use as my code…',

@@ -69,7 +69,8 @@ export const messages: typeof englishCourse = {
     },
     write: {
       title: '编写自己的课程',
-      about: '一课就是一个由命令和问题组成的文本文件。把它拖到这个页面上即可运行。',
+      about: '一课就是一个由命令和问题组成的文本文件。打开它，或把它拖到这个页面上，即可运行。',
+      openFile: '打开课程文件…',
       guide: '指南：编写课程',
     },
     progress: {

@@ -508,6 +508,7 @@ export const messages: LocaleMessages = {
     badParameter: {
       page: (_name, value) => `链接指向的页面不存在：“${value}”。`,
       lesson: (_name, value) => `链接指定的课程不存在：“${value}”。`,
+      file: () => '此标签页没有保存你的课程文件。请重新打开该文件。',
       step: (name, value) => `链接指定的课程步骤不存在：“${name}=${value}”。`,
       port: (name, value) => `链接中的端口无效，已忽略：“${name}=${value}”。`,
       unknown: (name, value) => `链接中有未知参数，已忽略：“${name}=${value}”。`,

@@ -32,6 +32,7 @@ import { syncAddress } from '#web/app/sync-address.ts';
 import { clientPortOf, findBadParameter } from '#web/app/link-parameters.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
 import { onUpdateStatus } from '#web/app/offline-copy.ts';
+import { deleteLessonFiles, loadAddressedFile } from '#web/app/own-lessons.ts';
 import { addressedRun, keepExperiment } from '#web/app/run-address.ts';
 import { deleteSiteData } from '#web/app/site-data.ts';
 import { copyText } from '#web/app/copy-text.ts';
@@ -179,7 +180,7 @@ export function showPlayground(place: HTMLElement): void {
     clientPort,
     controller,
     storage: localPreferences(),
-    deleteSiteData: scope === '' ? deleteSiteData : undefined,
+    deleteSiteData: scope === '' ? deleteSiteData : deleteLessonFiles,
     languages: navigator.languages,
     prefersDark: PREFERS_DARK.matches,
     checkSketch: until(signal, startSketchCheck),
@@ -225,7 +226,9 @@ export function showPlayground(place: HTMLElement): void {
   onEngineLost = playground.actions.fail;
   const { fragment, address } = addressedRun();
   const expectsLesson =
-    parameters.has('lesson') || (parameters.has('lecture') && !parameters.has('page'));
+    loadAddressedFile() !== undefined ||
+    parameters.has('lesson') ||
+    (parameters.has('lecture') && !parameters.has('page'));
   markOwnerOfRuns(playground, scope, signal);
   startFromCopy(playground);
   const isBare = fragment === '' && !address && !expectsLesson && !parameters.has('page');

@@ -4,6 +4,7 @@
  */
 
 import { ownCaches, siteUrl } from '#web/app/offline-caches.ts';
+import { deleteLessonFiles } from '#web/app/own-lessons.ts';
 import { deleteSamples } from '#web/app/sample-database.ts';
 
 async function deleteCaches(): Promise<void> {
@@ -33,5 +34,6 @@ export async function deleteSiteData(): Promise<void> {
     unregisterWorker(),
     deleteSamples(),
     deleteLearnerWork(),
+    deleteLessonFiles(),
   ]);
 }

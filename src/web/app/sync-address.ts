@@ -1,12 +1,13 @@
 /**
  * Keeps the page and the lesson step in the address (`?page=course`,
  * `?lesson=quorum&beat=2`), so that they survive a reload, can be shared, and work with
- * the Back button.
+ * the Back button. A lesson from a file has its step in the history entry instead.
  */
 
 import { fieldsOf } from '#base/serializable.ts';
 import { stepIndexOf } from '#protocol/course/beats.ts';
 import { RENAMED_LESSONS } from '#protocol/course/outline.ts';
+import { hasLesson } from '#web/store/actions/lesson-actions.ts';
 import {
   formatRoute,
   parseRoute,
@@ -17,6 +18,13 @@ import {
 import type { Playground } from '#web/store/playground.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { numberParameter } from '#web/app/link-parameters.ts';
+import {
+  addressedFile,
+  lessonFileId,
+  loadAddressedFile,
+  storeLessonFile,
+  type FilePosition,
+} from '#web/app/own-lessons.ts';
 import { keepRunAddress } from '#web/app/run-address.ts';
 
 const currentParameters = (): URLSearchParams => new URLSearchParams(location.search);
@@ -25,6 +33,27 @@ const currentEntry = (): Readonly<Record<string, unknown>> => fieldsOf(history.s
 
 /** A detour keeps its lesson's address, so that a reload returns to the step. */
 const lessonOf = ({ lesson, detour }: PlaygroundState) => lesson ?? detour?.lesson;
+
+/** Returns the step of the lesson file that is open. While a lesson opens, it is not known. */
+function filePositionOf(state: PlaygroundState): FilePosition | undefined {
+  const [lesson, { lessonFile, lessonOpening }] = [lessonOf(state), state];
+  return lesson?.name === '' && lessonFile !== undefined && lessonOpening === undefined
+    ? { id: lessonFileId(lessonFile), stepIndex: lesson.stepIndex }
+    : undefined;
+}
+
+const selectsLesson = (): boolean => linkedLesson() !== '' || addressedFile() !== undefined;
+
+const isAddressed = (file: FilePosition | undefined): boolean => file?.id === addressedFile()?.id;
+
+/** Opens the lesson file of the history entry, or reports that it is gone. */
+function openAddressedFile({ store, actions }: Playground, { stepIndex }: FilePosition): void {
+  const file = loadAddressedFile();
+  if (file !== undefined) return actions.openLessonText(file.name, file.text, stepIndex, true);
+  history.replaceState({ ...currentEntry(), lessonFile: undefined }, '');
+  if (hasLesson(store.getState())) actions.leaveLesson();
+  actions.setBadParameter({ name: 'lesson', value: '', problem: 'file' });
+}
 
 /** Opens the lesson in the address, and reports a step that it does not have. */
 function openLinkedLesson({ store, actions }: Playground, name: string): void {
@@ -80,17 +109,19 @@ function followAddress(playground: Playground, isLeaving = false): void {
   const state = store.getState();
   const open = state.lessonOpening ?? lessonOf(state)?.name ?? '';
   actions.navigate(route);
-  if (route.page === 'playground' && route.lecture !== undefined)
-    return openLinkedLecture(playground);
-  if (route.page !== 'playground' || (linked === open && !isLeaving)) return;
-  if (linked === '') actions.leaveLesson();
+  if (route.page !== 'playground') return;
+  if (route.lecture !== undefined) return openLinkedLecture(playground);
+  if (linked === open && isAddressed(filePositionOf(state)) && !isLeaving) return;
+  const file = addressedFile();
+  if (file !== undefined) openAddressedFile(playground, file);
+  else if (linked === '') actions.leaveLesson();
   else openLinkedLesson(playground, linked);
 }
 
-/** Editing a lecture's plan or a worksheet, or redirecting a bad lecture link, adds no entry. */
+/** Replacing a route, editing a lecture's plan or redirecting a bad lecture link adds no entry. */
 const isEdit = (from: Route, to: Route): boolean =>
-  (to.lecture !== undefined && (from.path === to.path || from.lecture !== undefined)) ||
-  [from, to].every(({ path }) => path?.startsWith('worksheet'));
+  to.replaces === from ||
+  (to.lecture !== undefined && (from.path === to.path || from.lecture !== undefined));
 
 /** Returns whether the user chose the lesson that has arrived, not an address or lecture. */
 const isChosen = ({ lesson, lessonOpening, isLessonLinked, lecture }: PlaygroundState): boolean =>
@@ -117,8 +148,8 @@ export function syncAddress(
   let isFollowing = false;
   /** Whether this entry is for the user's own cluster, while the store still has a lesson. */
   let isLeaving = false;
-  const markEntry = (address?: string): void =>
-    history.replaceState({ ...currentEntry(), owner, fragment }, '', address);
+  const markEntry = (address?: string, marks?: object): void =>
+    history.replaceState({ ...currentEntry(), owner, fragment, ...marks }, '', address);
   const writeRunAddress = keepRunAddress(
     playground,
     signal,
@@ -136,18 +167,20 @@ export function syncAddress(
   const write = (state: PlaygroundState, isNewEntry: boolean): void => {
     const [{ route }, lesson] = [state, lessonOf(state)];
     if (lesson !== undefined) fragment = ''; // a lesson has its own run
-    const lecture = route.page === 'playground' ? lesson && state.lecture?.id : route.lecture;
-    const query = formatRoute(
-      location.search,
-      { ...route, lecture },
-      lesson?.name === '' ? undefined : lesson,
-    );
+    const named = lesson?.name === '' ? undefined : lesson;
+    const lecture = route.page === 'playground' ? named && state.lecture?.id : route.lecture;
+    const query = formatRoute(location.search, { ...route, lecture }, named);
+    const lessonFile = route.page === 'playground' ? filePositionOf(state) : undefined;
     const address = `${location.pathname}${query}${route.page === 'playground' ? fragment : ''}`;
-    if (address === `${location.pathname}${location.search}${location.hash}`) return;
-    if (!isNewEntry) return markEntry(address);
+    const isHere =
+      address === `${location.pathname}${location.search}${location.hash}` &&
+      isAddressed(lessonFile);
+    if (isHere && lessonFile?.stepIndex === addressedFile()?.stepIndex) return;
+    if (isHere || !isNewEntry) return markEntry(address, { lessonFile });
+    const entry = { address: currentEntry()['address'], owner, fragment, lessonFile };
     // An iframe shares its host's history.
-    if (currentParameters().has('embed')) markEntry(address);
-    else history.pushState({ address: currentEntry()['address'], owner, fragment }, '', address);
+    if (currentParameters().has('embed')) markEntry(address, { lessonFile });
+    else history.pushState(entry, '', address);
     writeRunAddress();
     window.scrollTo(0, 0);
   };
@@ -160,21 +193,27 @@ export function syncAddress(
     const name = lessonOf(state)?.name;
     if (name === lessonOf(before)?.name) {
       // After Back, the lesson that was left can still send updates.
-      if (name === linkedLesson()) write(state, false);
+      const isShown = name === '' ? addressedFile() !== undefined : name === linkedLesson();
+      if (isShown && isAddressed(filePositionOf(state))) write(state, false);
       return;
     }
-    const isNewEntry = name === undefined ? !isLeaving && linkedLesson() !== '' : isChosen(state);
+    const isNewEntry = name === undefined ? !isLeaving && selectsLesson() : isChosen(state);
     // A lesson can arrive after Back has canceled it.
     isLeaving = name !== undefined && state.lessonOpening === undefined;
-    if (name !== undefined || state.lessonOpening === undefined)
-      write(state, isNewEntry && state.route.page === 'playground');
+    // Another page's address has no lesson, and its fragment may hold shared code or moves.
+    if (state.route.page !== 'playground') return;
+    // A file gets its entry when it has opened.
+    if ((name ?? '') !== '' || state.lessonOpening === undefined) write(state, isNewEntry);
   };
   markEntry();
   followAddress(playground);
   playground.store.subscribe((state, before) => {
     if (isFollowing || signal.aborted) return;
     if (state.address !== before.address) dropOutdatedLink();
+    const file = state.lessonFile === before.lessonFile ? undefined : state.lessonFile;
+    if (file !== undefined && state.mode !== 'embed') storeLessonFile(file);
     if (state.route !== before.route) writeRoute(state, before);
+    else if (file !== undefined && state.route.page === 'playground') write(state, true);
     else if (lessonOf(state) !== lessonOf(before)) writeLesson(state, before);
   });
   const onPopState = (): void => {
@@ -191,7 +230,7 @@ export function syncAddress(
     isFollowing = false;
     const state = playground.store.getState();
     if (state.route.page === 'playground')
-      isLeaving = linkedLesson() === '' && (lessonOf(state)?.name ?? '') !== '';
+      isLeaving = !selectsLesson() && lessonOf(state) !== undefined;
   };
   const onHashChange = (): void => {
     if (currentEntry()['owner'] !== owner) onOtherRun();

@@ -177,10 +177,15 @@ interface SuspendedLesson extends Pick<PlaygroundState, 'openPanels' | 'lastOpen
   readonly lesson: LessonView;
 }
 
+export interface LessonFile {
+  readonly name: string;
+  readonly text: string;
+}
+
 export interface BadParameter {
   readonly name: string;
   readonly value: string;
-  readonly problem: 'page' | 'lesson' | 'step' | 'port' | 'unknown';
+  readonly problem: 'page' | 'lesson' | 'file' | 'step' | 'port' | 'unknown';
 }
 
 /**
@@ -261,6 +266,8 @@ export interface PlaygroundState {
   readonly choosing: readonly string[] | undefined;
   /** The current lesson, if any. */
   readonly lesson: LessonView | undefined;
+  /** The last lesson file that was opened. A lesson without a name comes from it. */
+  readonly lessonFile: LessonFile | undefined;
   /** Set during a detour, when `lesson` is undefined. */
   readonly detour: SuspendedLesson | undefined;
   readonly hasSpotlight: boolean;
@@ -382,6 +389,7 @@ export function initialPlaygroundState(
     related: UNRELATED,
     choosing: undefined,
     lesson: undefined,
+    lessonFile: undefined,
     detour: undefined,
     hasSpotlight: false,
     spotlit: undefined,

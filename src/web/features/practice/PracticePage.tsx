@@ -27,6 +27,7 @@ import {
   type Progress,
 } from '#web/features/practice/progress.ts';
 import { useProgress } from '#web/features/practice/use-progress.ts';
+import { useSeededAddress } from '#web/features/practice/use-seeded-address.ts';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
@@ -52,6 +53,7 @@ export function PracticePage({ name }: { readonly name: string }): JSX.Element {
   const [levelChange, setLevelChange] = useState(0);
   const linked = parseProblemName(name);
   const id = linked ?? first;
+  const badName = useSeededAddress(name, linked !== undefined, problemRoute(id));
   const { level, right, answered } = skillIn(progress, id.topic);
   const open = (next: Progress, problem = nextProblem(next, id)): void => {
     save(next);
@@ -65,7 +67,7 @@ export function PracticePage({ name }: { readonly name: string }): JSX.Element {
   return (
     <Stack gap={12} className="practice">
       <PageHeading title={words.title} summary={words.about} />
-      {name !== '' && !linked && <p role="alert">{words.badLink(name)}</p>}
+      {badName !== undefined && <p role="alert">{words.badLink(badName)}</p>}
       <Row wrap gap={12} lineGap={4} data-keeps-focus>
         <Select
           isCompact

@@ -16,6 +16,7 @@ import {
   type SheetId,
 } from '#web/features/practice/addresses.ts';
 import { Generated } from '#web/features/practice/Generated.tsx';
+import { useSeededAddress } from '#web/features/practice/use-seeded-address.ts';
 import { Worksheet } from '#web/features/practice/Worksheet.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
 import { CopyButton } from '#web/shared/components/CopyButton.tsx';
@@ -29,12 +30,12 @@ import '#web/features/practice/worksheet.css';
 
 function Settings({ id }: { readonly id: SheetId }): JSX.Element {
   const { worksheet, topics, levels, ...words } = useMessages(englishPractice);
-  const { openPage } = useActions();
+  const { replaceRoute } = useActions();
   const [badSeed, setBadSeed] = useState<string>();
   const topicNames = { ...topics, all: topics.mixed, mixed: worksheet.firstTopics };
   const change = (part: Partial<SheetId>): void => {
     setBadSeed(undefined);
-    openPage(sheetRoute({ ...id, ...part }));
+    replaceRoute(sheetRoute({ ...id, ...part }));
   };
   return (
     <Row wrap align="end" className="worksheet-settings" data-keeps-focus>
@@ -84,10 +85,11 @@ export function WorksheetPage({ name }: { readonly name: string }): JSX.Element 
   const [seed] = useState(randomSeed);
   const linked = parseSheetName(name);
   const id: SheetId = linked ?? { topic: 'all', level: 'rising', count: 8, seed };
+  const badName = useSeededAddress(name, linked !== undefined, sheetRoute(id));
   return (
     <Stack gap={12} className="practice">
       <PageHeading title={worksheet.title} summary={worksheet.about} />
-      {name !== '' && !linked && <p role="alert">{badLink(name)}</p>}
+      {badName !== undefined && <p role="alert">{badLink(badName)}</p>}
       <Settings id={id} />
       <Generated key={sheetName(id)} start={(jobs) => jobs.worksheet(sheetProblems(id))}>
         {(problems) => (

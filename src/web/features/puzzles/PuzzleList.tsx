@@ -1,11 +1,11 @@
-import { useRef, type JSX } from 'react';
+import type { JSX } from 'react';
 import { englishCourse } from '#i18n/en/course.ts';
 import { englishPuzzles } from '#i18n/en/puzzles.ts';
 import { englishRules } from '#i18n/en/rules.ts';
 import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
-import { Button, buttonClass } from '#web/shared/components/Button.tsx';
+import { buttonClass } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
-import { FileInput } from '#web/shared/components/FileInput.tsx';
+import { FileButton } from '#web/shared/components/FileButton.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
@@ -24,7 +24,6 @@ export function PuzzleList({ notice, fileError, onFile }: PuzzleListProps): JSX.
   const { rules } = useMessages(englishRules);
   const localize = useLocalizeLessonText();
   const progress = useAppState((state) => state.course.puzzles);
-  const input = useRef<HTMLInputElement>(null);
   const next = PUZZLES.find(({ id }) => progress?.[id]?.best === undefined);
   return (
     <Stack gap={12} className="puzzle-index">
@@ -69,8 +68,7 @@ export function PuzzleList({ notice, fileError, onFile }: PuzzleListProps): JSX.
         </Card>
       )}
       <Row gap={16} wrap>
-        <Button onClick={() => input.current?.click()}>{words.openFile}</Button>
-        <FileInput input={input} label={words.openFile} onFile={onFile} />
+        <FileButton label={words.openFile} onFile={onFile} />
         <PageLink to={{ page: 'docs', path: 'reference/puzzle-format' }}>{words.writeOne}</PageLink>
       </Row>
     </Stack>

@@ -1,19 +1,11 @@
 /** Opens a file from the file picker or from a drop anywhere on the page. */
 
-import { useLayoutEffect, useRef, useState, type JSX } from 'react';
-import { Button } from '#web/shared/components/Button.tsx';
+import { useLayoutEffect, useState, type JSX } from 'react';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { FileInput } from '#web/shared/components/FileInput.tsx';
+import { FileButton } from '#web/shared/components/FileButton.tsx';
 
 export function OpenFileButton(): JSX.Element {
-  const messages = useMessages();
-  const input = useRef<HTMLInputElement>(null);
-  return (
-    <>
-      <Button onClick={() => input.current?.click()}>{messages.share.openFile}</Button>
-      <FileInput input={input} label={messages.share.openFile} />
-    </>
-  );
+  return <FileButton label={useMessages().share.openFile} />;
 }
 
 const holdsFile = (event: DragEvent): boolean =>

@@ -116,6 +116,7 @@ export function lessonActions(tools: ActionContext) {
     store.setState({
       unopened: undefined,
       lessonOpening: undefined,
+      ...(name === '' ? { lessonFile: { name: title, text }, badParameter: undefined } : {}),
       // The user may have moved to another page while the lesson was being prepared.
       ...(store.getState().route === route ? { ...SHOW_RUN, selected: undefined } : {}),
     });
@@ -190,9 +191,9 @@ export function lessonActions(tools: ActionContext) {
       else if (name !== undefined) openLesson(name, linked?.name === name ? linked.stepIndex : 0);
     },
     /** Opens an imported lesson file. */
-    openLessonText: (file: string, text: string) => {
-      const request = { title: file, name: '', text, stepIndex: 0, route: store.getState().route };
-      startOpening(file, false, (isLatest) => open(request, isLatest));
+    openLessonText: (file: string, text: string, stepIndex = 0, isLinked = false) => {
+      const request = { title: file, name: '', text, stepIndex, route: store.getState().route };
+      startOpening(file, isLinked, (isLatest) => open(request, isLatest));
     },
     answerLesson: (choice: string) => send(controller.answerLesson(choice)),
     /** Records the number of hands raised for an answer index. */

@@ -23,6 +23,10 @@ export function navigationActions({ store, prefer }: ActionContext) {
     navigate: (route: Route) => {
       store.setState({ route, dialog: undefined, menu: undefined, pointed: undefined });
     },
+    /** Changes the address of the page that is shown, without adding a history entry. */
+    replaceRoute: (route: Route) => {
+      store.setState((state) => ({ route: { ...route, replaces: state.route } }));
+    },
     setMode: (mode: PageMode) => {
       store.setState({ mode, dialog: undefined, openPanels: {} });
     },

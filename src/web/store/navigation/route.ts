@@ -18,6 +18,8 @@ export interface Route {
   readonly section?: string;
   /** The ID of the lecture to plan or, on the playground page, to present. */
   readonly lecture?: string | undefined;
+  /** The route whose history entry this one takes over. */
+  readonly replaces?: Route;
 }
 
 export const PLAYGROUND_ROUTE: Route = { page: 'playground' };

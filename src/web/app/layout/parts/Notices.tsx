@@ -7,6 +7,7 @@ import { useEffect, useMemo, useState, type JSX } from 'react';
 import type { Notice } from '#protocol/controller.ts';
 import { FOLLOW_PARAMETER } from '#protocol/follow-parameter.ts';
 import { decidingMember } from '#web/store/actions/takeover-actions.ts';
+import { OpenFileButton } from '#web/features/share/OpenFile.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
 import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
@@ -160,7 +161,7 @@ function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
   const { setBadParameter, navigate } = useActions();
   const list = name.endsWith('scenario') ? 'examples' : 'course';
   const isChecking = useAppState((state) => state.update === 'checking');
-  if (isChecking && problem !== 'port' && problem !== 'unknown')
+  if (isChecking && problem !== 'port' && problem !== 'file' && problem !== 'unknown')
     return (
       <div className="notice" role="status">
         <p>{messages.notices.awaitingUpdate}</p>
@@ -177,7 +178,8 @@ function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
           value.slice(0, QUOTED_MAX),
         )}
       </p>
-      {problem !== 'port' && problem !== 'page' && (
+      {problem === 'file' && <OpenFileButton />}
+      {problem !== 'port' && problem !== 'page' && problem !== 'file' && (
         <Button
           onClick={() => {
             setBadParameter(undefined);

@@ -1,6 +1,6 @@
 /** The Build Raft page. Shows the student's own code, or a separate copy from a link or a file. */
 
-import { useCallback, useEffect, useState, type JSX } from 'react';
+import { useCallback, useEffect, useReducer, useState, type JSX } from 'react';
 import { useStore } from 'zustand';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
 import { WORK_KEY } from '#web/features/build-raft/saved/saved-work.ts';
@@ -9,6 +9,7 @@ import { CODE_FRAGMENT } from '#web/store/navigation/route.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useFragment } from '#web/shared/hooks/use-fragment.ts';
 import { usePageTitle } from '#web/shared/hooks/use-page-title.ts';
+import { createEntryMemory } from '#web/features/build-raft/page/entry-memory.ts';
 import { OpenFailure, type OpenedFailure } from '#web/features/build-raft/page/opened-failure.ts';
 import { ReplayOnly } from '#web/features/build-raft/page/ReplayOnly.tsx';
 import { stageOfFailure } from '#web/features/build-raft/saved/saved-failure.ts';
@@ -43,6 +44,22 @@ const ownSession = createSession(work, skeletonFor, STARTERS);
 
 const copySession = ({ code, step, lastFailure, saved }: SharedCode): Session =>
   createSession(createCopyStore({ code, step, lastFailure }, saved), skeletonFor, STARTERS);
+
+interface FileCopy {
+  readonly saved: OpenedFailure;
+  readonly session: Session;
+}
+
+function copyOfFile(saved: OpenedFailure): FileCopy {
+  const { failure, source: code = '' } = saved;
+  const lastFailure = { test: failure.test, seed: failure.seed };
+  const step = stageOfFailure(failure);
+  return { saved, session: copySession({ code, step, lastFailure, saved }) };
+}
+
+/** Copies keep their edits and results while the user follows a link and comes back. */
+const linkCopies = createEntryMemory<Session>('linkCopy');
+const fileCopies = createEntryMemory<FileCopy>('fileCopy');
 
 interface CopyProps {
   readonly session: Session;
@@ -92,15 +109,11 @@ function SharedCopy({ session, fileName, leave }: CopyProps): JSX.Element {
 }
 
 function FailureFromFile({
-  saved,
+  saved: { source, fileName },
+  session,
   leave,
-}: Pick<CopyProps, 'leave'> & { readonly saved: OpenedFailure }): JSX.Element {
+}: FileCopy & Pick<CopyProps, 'leave'>): JSX.Element {
   const { shared } = useMessages(englishWorkbench);
-  const { failure, source, fileName } = saved;
-  const lastFailure = { test: failure.test, seed: failure.seed };
-  const [session] = useState(() =>
-    copySession({ code: source ?? '', step: stageOfFailure(failure), lastFailure, saved }),
-  );
   if (source !== undefined)
     return <SharedCopy session={session} fileName={fileName} leave={leave} />;
   return (
@@ -115,16 +128,34 @@ function FailureFromFile({
   );
 }
 
+function ClosedFileNotice({ leave }: Pick<CopyProps, 'leave'>): JSX.Element {
+  const { shared, notices } = useMessages(englishWorkbench);
+  return (
+    <div className="raft-notice raft-notice-grave">
+      <p role="alert">{shared.fileClosed}</p>
+      <Button variant="icon" aria-label={notices.dismiss} onClick={leave}>
+        ×
+      </Button>
+    </div>
+  );
+}
+
 function LinkedWorkbench({
   fragment,
   leave,
 }: Pick<CopyProps, 'leave'> & { readonly fragment: string }): JSX.Element | undefined {
   const { shared } = useMessages(englishWorkbench);
-  const [opened, setOpened] = useState<Session | Extract<LinkedCode, { type: 'error' }>>();
+  const [opened, setOpened] = useState<
+    Session | Extract<LinkedCode, { type: 'error' }> | undefined
+  >(linkCopies.get);
   useEffect(() => {
-    void decodeCodeLink(fragment).then((link) =>
-      setOpened(link.type === 'ok' ? copySession(link) : link),
-    );
+    if (linkCopies.get() !== undefined) return;
+    void decodeCodeLink(fragment).then((link) => {
+      if (link.type !== 'ok') return setOpened(link);
+      const session = copySession(link);
+      if (location.hash === fragment) linkCopies.set(session);
+      setOpened(session);
+    });
   }, [fragment]);
   if (opened === undefined) return undefined;
   if (!('problem' in opened)) return <SharedCopy session={opened} leave={leave} />;
@@ -142,32 +173,31 @@ export function BuildRaftPage(): JSX.Element {
   usePageTitle(title);
   const fragment = useFragment();
   const { navigate } = useActions();
-  const [file, setFile] = useState<{ saved: OpenedFailure; fragment: string; count: number }>();
-  if (file !== undefined && file.fragment !== fragment) setFile(undefined);
-  const open = useCallback(
-    (saved: OpenedFailure) =>
-      setFile((last) => ({ saved, fragment, count: (last?.count ?? 0) + 1 })),
-    [fragment],
-  );
+  const [, renderAgain] = useReducer((count: number) => count + 1, 0);
+  const open = useCallback((saved: OpenedFailure) => {
+    fileCopies.set(copyOfFile(saved));
+    renderAgain();
+  }, []);
+  // `useFragment` renders again whenever the history entry changes.
+  const [file, fileId] = [fileCopies.get(), fileCopies.id()];
   const isLink = fragment.startsWith(CODE_FRAGMENT);
   const leave = (): void => {
-    setFile(undefined);
+    fileCopies.set(undefined);
+    renderAgain();
     // The page's own address has no fragment.
     if (isLink) navigate({ page: 'build-raft' });
   };
   const workbench = isLink ? (
     <LinkedWorkbench key={fragment} fragment={fragment} leave={leave} />
   ) : (
-    <Workbench session={ownSession} />
+    <Workbench session={ownSession}>
+      {fileId !== undefined && <ClosedFileNotice leave={leave} />}
+    </Workbench>
   );
   return (
     <OpenFailure value={open}>
       <h1 className="visually-hidden">{title}</h1>
-      {file === undefined ? (
-        workbench
-      ) : (
-        <FailureFromFile key={file.count} saved={file.saved} leave={leave} />
-      )}
+      {file === undefined ? workbench : <FailureFromFile key={fileId} {...file} leave={leave} />}
     </OpenFailure>
   );
 }

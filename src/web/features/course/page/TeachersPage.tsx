@@ -7,6 +7,8 @@ import { toolRoute } from '#web/store/navigation/analyze-route.ts';
 import { Planner, ReadyLecture } from '#web/features/course/lecture/LectureCards.tsx';
 import { READY_LECTURES } from '#web/features/course/lecture/lectures.ts';
 import { ProgressFile } from '#web/features/course/page/ProgressFile.tsx';
+import { FileButton } from '#web/shared/components/FileButton.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -43,7 +45,10 @@ export function TeachersPage(): JSX.Element {
         <Card as="section" padding="normal">
           <h2>{write.title}</h2>
           <p>{write.about}</p>
-          <PageLink to={{ page: 'docs', path: 'guide/write-a-lesson' }}>{write.guide}</PageLink>
+          <Row gap={16} wrap>
+            <FileButton label={write.openFile} />
+            <PageLink to={{ page: 'docs', path: 'guide/write-a-lesson' }}>{write.guide}</PageLink>
+          </Row>
         </Card>
         <Card as="section" padding="normal">
           <h2>{progress.title}</h2>
