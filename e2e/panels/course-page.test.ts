@@ -1,6 +1,7 @@
 /** Browser tests for the Course page, its paths, saved progress and links to numbered lessons. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
+import { beatOf } from '#protocol/course/beats.ts';
 import { SHORT_PATH_LESSONS } from '#protocol/course/outline.ts';
 import { axeViolations } from '../support/accessibility.ts';
 import { LESSON_PATIENCE, LessonCard } from '../support/lesson-card.ts';
@@ -83,6 +84,14 @@ test('the invitation starts the short path, and Next follows it', async ({ page,
 test('the invitation is gone once the short path is done', async ({ page, playground }) => {
   test.slow();
   const lesson = new LessonCard(page);
+  const atLastStep = SHORT_PATH_LESSONS.map(
+    (name) => [name, { beat: beatOf(name, stepsOf(name) - 1) - 1, done: false }] as const,
+  );
+  await page.goto('?page=course');
+  await page.evaluate(
+    (stored) => localStorage.setItem('etcd-playground.course.2', stored),
+    JSON.stringify({ version: 2, lessons: Object.fromEntries(atLastStep) }),
+  );
   for (const name of SHORT_PATH_LESSONS) {
     await lesson.open(name, stepsOf(name));
     await lesson.isSeen();
@@ -179,4 +188,26 @@ test('a teacher repairs a linked plan, reorders it and prints it', async ({ page
     /What are etcd and Raft\?/,
     /Quorum and cluster size/,
   ]);
+});
+
+test('lessons, puzzles and practice warn while the storage is full', async ({ page }) => {
+  await page.goto('?page=course');
+  await page.evaluate(() => {
+    for (let size = 2 ** 23, count = 0; size >= 1; count++)
+      try {
+        localStorage.setItem(`${count}`, 'x'.repeat(size));
+      } catch {
+        size /= 2;
+      }
+  });
+  const warning = page.getByRole('alert').filter({ hasText: 'storage is full or blocked' });
+  for (const query of ['lesson=quorum', 'page=course/practice', 'page=course/puzzles']) {
+    await page.goto(`?${query}`);
+    await expect(warning).toBeVisible(LESSON_PATIENCE);
+  }
+  await page.getByRole('link', { name: /^Start: / }).click();
+  await expect(page.locator('.puzzle').locator(warning)).toBeVisible(LESSON_PATIENCE);
+  await page.goto('?page=course');
+  await expect(warning).toBeVisible();
+  await expect(page.getByText('Your progress is stored')).toBeHidden();
 });

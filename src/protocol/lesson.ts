@@ -74,6 +74,8 @@ export interface LessonView {
   readonly memberChoices?: readonly string[];
   /** 1-based answer number, or the name of the clicked item. */
   readonly chosen: string | undefined;
+  /** Set while the answer plays, so that it counts even if the learner leaves. Never shown. */
+  readonly isChosenRight?: boolean;
   /** Correct answer in the same form as {@link chosen}. Undefined until revealed. */
   readonly right: string | undefined;
   /** The misconception behind the chosen answer. Undefined if it was correct. */

@@ -40,6 +40,8 @@ export const englishCourse = defineNamespace('course', {
   },
   progress:
     'Your progress is stored in this browser. Save it to a file to use it elsewhere. Loading a file merges it with your current progress.',
+  unsaved:
+    'This browser’s storage is full or blocked, so your new progress exists only in this tab. Save it to a file before you close the tab.',
   saveProgress: 'Save progress',
   loadProgress: 'Load saved progress…',
   glossary: {

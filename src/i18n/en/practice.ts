@@ -46,6 +46,8 @@ export const englishPractice = defineNamespace('practice', {
   loading: 'Running Raft…',
   failed: (reason: string): string => `The problems could not be generated: ${reason}`,
   retry: 'Try again',
+  unsaved:
+    'This browser’s storage is full or blocked, so your levels and scores are not saved. They last until you leave this page.',
   badLink: (text: string): string =>
     `This link ends in “${text}”, which is not valid, so you get new problems instead. Check that the link is complete.`,
   check: 'Check',

@@ -39,6 +39,7 @@ export const messages: typeof englishCourse = {
     about: '重放真实的 etcd 缺陷，看看 Raft 的每条规则防止了什么。',
   },
   progress: '学习进度保存在这个浏览器里。存成文件就可以带走；读取文件会加到已有的进度上。',
+  unsaved: '浏览器的存储空间已满或被禁用，新的进度只存在于这个标签页中。关闭前请先存成文件。',
   saveProgress: '保存我的进度',
   loadProgress: '读取已保存的进度…',
   glossary: {

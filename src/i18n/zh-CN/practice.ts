@@ -36,6 +36,7 @@ export const messages: typeof englishPractice = {
   loading: '正在运行 Raft…',
   failed: (reason) => `无法生成题目：${reason}`,
   retry: '重试',
+  unsaved: '浏览器的存储空间已满或被禁用，你的难度和得分不会保存，离开本页后就会丢失。',
   badLink: (text) => `无法识别“${text}”，已重新出题。请检查链接是否完整。`,
   check: '检查答案',
   skip: '跳过',

@@ -105,6 +105,7 @@ export function lessonViewOf(
       memberChoices: run.choices.map((each) => each.name),
     }),
     chosen: state.chosen,
+    ...(!isSeen && state.chosen !== undefined && { isChosenRight: state.chosen === right }),
     right: isSeen ? right : undefined,
     idea: isSeen && state.chosen !== undefined && state.chosen !== right ? chosen?.idea : undefined,
     because: isSeen ? step.because : undefined,

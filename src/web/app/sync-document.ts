@@ -1,4 +1,5 @@
 import type { Playground } from '#web/store/playground.ts';
+import { PROBE_NAME } from '#web/store/saved/can-store.ts';
 import { localeOf } from '#i18n/registry/language.ts';
 import { presentationZoom } from '#web/shared/styles/breakpoints.ts';
 import { catalogDownloads, showLanguage, shownTranslation } from '#web/store/shown-language.ts';
@@ -38,6 +39,7 @@ export function syncDocument(
     listening,
   );
   const onStorage = ({ key }: StorageEvent): void => {
+    if (key === PROBE_NAME) return;
     // Other sites may share the origin. The key is null when the storage was cleared.
     if (key === null || key.startsWith('etcd-playground')) readStorage();
   };

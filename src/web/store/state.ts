@@ -22,7 +22,8 @@ import type { TakeoverView } from '#protocol/takeover.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { RelatedEntry, RelatedTime } from '#protocol/explain/why.ts';
 import type { RequestInput } from '#protocol/panel-request.ts';
-import type { CourseProgress, FirstAnswers } from '#web/store/saved/course-progress.ts';
+import type { CourseProgress } from '#web/store/saved/course-progress.ts';
+import type { FirstAnswers } from '#web/store/saved/lesson-progress.ts';
 import { INITIAL_DATA_STATE, type DataState } from '#web/store/data-state.ts';
 import type { LoginRequest } from '#web/store/command-lines.ts';
 import { NO_DRAFTS, type Drafts } from '#web/store/drafts.ts';
@@ -291,6 +292,8 @@ export interface PlaygroundState {
    * Whether the first answer to each of this lesson's questions was correct, keyed by step index.
    */
   readonly firstAnswers: FirstAnswers;
+  /** Whether the storage is full or blocked, so that new progress exists only in this tab. */
+  readonly isProgressUnsaved: boolean;
   readonly polls: Polls;
   /** The lecture, or the name of the lesson, in the print view. */
   readonly printed: Lecture | string;
@@ -402,6 +405,7 @@ export function initialPlaygroundState(
     openPanels: {},
     lastOpenedPanel: preferences.rail ? 'details' : undefined,
     firstAnswers: {},
+    isProgressUnsaved: false,
     polls: {},
     printed: '',
     course,

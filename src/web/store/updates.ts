@@ -2,19 +2,13 @@
 
 import type { Notice, TerminalEvent, Update } from '#protocol/controller.ts';
 import type { Frame } from '#protocol/frame.ts';
-import { isCourseLesson } from '#protocol/course/outline.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import { FEED_MAX, trimFeed } from '#protocol/trim-feed.ts';
 import { withPoll } from '#web/store/polls.ts';
 import { withMilestones } from '#web/store/milestones.ts';
-import {
-  withAnswers,
-  withStep,
-  type CourseProgress,
-  type FirstAnswers,
-} from '#web/store/saved/course-progress.ts';
+import { recordLesson } from '#web/store/record-lesson.ts';
 import { statusOf, withChangedRun } from '#web/store/data-state.ts';
 import { NO_DRAFTS, withOnlyRuns } from '#web/store/drafts.ts';
 import { isPosition, type NoticeState, type PlaygroundState } from '#web/store/state.ts';
@@ -173,47 +167,6 @@ function withNotices(
   return [...kept, ...noticed];
 }
 
-/** Updates a lesson's first answers. Going back or replaying a step does not change them. */
-function firstAnswers(
-  { lesson, firstAnswers: known, course }: PlaygroundState,
-  incoming: LessonView,
-): FirstAnswers {
-  const isOpened = lesson?.name !== incoming.name;
-  const before = !isOpened
-    ? known
-    : incoming.stepIndex === 0
-      ? {}
-      : (course.lessons[incoming.name]?.answers ?? {});
-  const isNew =
-    incoming.phase === 'standing' &&
-    incoming.chosen !== undefined &&
-    before[incoming.stepIndex] === undefined;
-  return isNew ? { ...before, [incoming.stepIndex]: incoming.chosen === incoming.right } : before;
-}
-
-/**
- * Updates the course progress. Saves the furthest step that was reached, and completion once the
- * last step has finished.
- */
-function withLessonProgress(
-  { lesson, course }: PlaygroundState,
-  incoming: LessonView,
-  answers: FirstAnswers,
-): CourseProgress {
-  if (!isCourseLesson(incoming.name)) return course;
-  const isEnd = incoming.stepIndex + 1 === incoming.stepCount && incoming.phase === 'standing';
-  const furthest = Math.max(lesson?.stepIndex ?? 0, course.lessons[incoming.name]?.stepIndex ?? 0);
-  const isKnown =
-    lesson?.name === incoming.name &&
-    (isEnd
-      ? lesson.stepIndex === incoming.stepIndex && lesson.phase === 'standing'
-      : incoming.stepIndex <= furthest);
-  const placed = isKnown ? course : withStep(course, incoming.name, incoming.stepIndex, isEnd);
-  return Object.keys(answers).length === 0 && course.lessons[incoming.name]?.answers === undefined
-    ? placed
-    : withAnswers(placed, incoming.name, answers);
-}
-
 /**
  * Applies a lesson update. Resets the user's panel overrides when the lesson changes its panels.
  */
@@ -230,13 +183,11 @@ function withLesson(state: PlaygroundState, incoming: LessonView | 'none'): Play
   if (incoming === 'none')
     return { ...state, lesson: undefined, openPanels: {}, firstAnswers: {}, polls, drafts };
   const isSame = lesson?.name === incoming.name && lesson.panels.join() === incoming.panels.join();
-  const answers = firstAnswers(state, incoming);
   const next = {
     ...state,
     lesson: incoming,
     drafts,
     openPanels: isSame ? state.openPanels : {},
-    firstAnswers: answers,
     polls:
       incoming.right === undefined
         ? polls
@@ -245,7 +196,7 @@ function withLesson(state: PlaygroundState, incoming: LessonView | 'none'): Play
       lesson?.name === incoming.name && lesson.stepIndex === incoming.stepIndex
         ? state.decided
         : undefined,
-    course: withLessonProgress(state, incoming, answers),
+    ...recordLesson(state, incoming),
   };
   if (incoming.isSuspended !== true) return next;
   const { openPanels, lastOpenedPanel } = next;

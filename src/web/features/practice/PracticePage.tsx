@@ -32,6 +32,7 @@ import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { Select } from '#web/shared/components/Select.tsx';
+import { UnsavedWarning } from '#web/shared/components/UnsavedWarning.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/practice/practice.css';
 
@@ -48,7 +49,7 @@ function nextProblem(progress: Progress, previous?: ProblemId): ProblemId {
 export function PracticePage({ name }: { readonly name: string }): JSX.Element {
   const words = useMessages(englishPractice);
   const { openPage } = useActions();
-  const [progress, save] = useProgress();
+  const [progress, save, isUnsaved] = useProgress();
   const [first] = useState(() => nextProblem(progress));
   const [levelChange, setLevelChange] = useState(0);
   const linked = parseProblemName(name);
@@ -67,6 +68,7 @@ export function PracticePage({ name }: { readonly name: string }): JSX.Element {
   return (
     <Stack gap={12} className="practice">
       <PageHeading title={words.title} summary={words.about} />
+      {isUnsaved && <UnsavedWarning text={words.unsaved} />}
       {badName !== undefined && <p role="alert">{words.badLink(badName)}</p>}
       <Row wrap gap={12} lineGap={4} data-keeps-focus>
         <Select

@@ -2,6 +2,7 @@
 
 import { Fragment, useEffect, useRef, useState, type JSX, type ReactNode } from 'react';
 import { englishPuzzles } from '#i18n/en/puzzles.ts';
+import { UnsavedProgress } from '#web/features/course/page/ProgressFile.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { ManualBoard } from '#web/features/manual/ManualBoard.tsx';
 import { ReplayControls } from '#web/features/manual/ReplayPlayer.tsx';
@@ -153,6 +154,7 @@ export function PuzzlePlayer({ open }: { readonly open: OpenPuzzle }): JSX.Eleme
         <div className="puzzle-card">
           <Stack className="puzzle-brief">
             <Heading {...open} />
+            {open.id !== undefined && <UnsavedProgress />}
             {attempt === open.first && <OpeningNotice {...open} />}
             <p className="puzzle-intro" hidden={isDefending}>
               <Sentence text={puzzle.intro} />

@@ -137,8 +137,7 @@ describe('lesson actions', () => {
     for (const chosen of ['etcd-2', 'etcd-1'])
       actions.receive(update({ lesson: { ...answered, chosen } }));
     expect(store.getState().firstAnswers).toEqual({ 0: false });
-    actions.openLesson(lesson.name, 0);
-    await vi.waitFor(() => expect(store.getState().lessonOpening).toBeUndefined(), PATIENCE);
+    actions.startLessonOver();
     actions.receive(update({ lesson }));
     actions.receive(update({ lesson: { ...answered, chosen: 'etcd-1' } }));
     expect(store.getState().firstAnswers).toEqual({ 0: true });
@@ -152,7 +151,8 @@ describe('lesson actions', () => {
     answer('etcd-2');
     show({});
     answer('etcd-1');
-    for (const stepIndex of [1, 2, 1, 0]) show({ stepIndex });
+    for (const stepIndex of [1, 2, 1]) show({ stepIndex, phase: 'standing' });
+    show({});
     answer('etcd-1');
     show({ stepIndex: 1 });
     expect(store.getState().firstAnswers).toEqual({ 0: false });

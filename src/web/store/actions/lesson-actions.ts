@@ -7,7 +7,7 @@ import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { navigationActions } from '#web/store/actions/navigation-actions.ts';
 import type { Route } from '#web/store/navigation/route.ts';
 import { pollAt, withPoll } from '#web/store/polls.ts';
-import { withAnswers } from '#web/store/saved/course-progress.ts';
+import { recordStartOver } from '#web/store/record-lesson.ts';
 import { joinPuzzles, type PuzzleProgress } from '#web/store/saved/puzzle-progress.ts';
 import { SHOW_RUN, type PlaygroundState } from '#web/store/state.ts';
 import { beatOf } from '#protocol/course/beats.ts';
@@ -37,12 +37,6 @@ export const awaitsLesson = ({ lesson, lessonOpening }: PlaygroundState): boolea
 
 export const awaitsLinkedLesson = (state: PlaygroundState): boolean =>
   state.isLessonLinked && awaitsLesson(state);
-
-/** Clears a lesson's first answers. Unlike going back to the first step, opening it starts over. */
-const restarted = ({ course }: PlaygroundState, name: string): Partial<PlaygroundState> => ({
-  firstAnswers: {},
-  course: course.lessons[name]?.answers === undefined ? course : withAnswers(course, name, {}),
-});
 
 const hasFailed = ({ phase, notices }: PlaygroundState): boolean =>
   phase === 'failed' || notices.some(({ notice }) => notice.type === 'engine-failed');
@@ -109,7 +103,8 @@ export function lessonActions(tools: ActionContext) {
       const unopened = { name: title, reason: { type: 'script', message } } as const;
       return store.setState({ unopened, lessonOpening: undefined });
     }
-    if (stepIndex === 0) store.setState((state) => restarted(state, name));
+    // All files share the empty name, but not their answers.
+    if (name === '') store.setState({ firstAnswers: {} });
     restoreAnswer({ name, stepIndex });
     await arrivalOf(name, isLatest);
     if (!isLatest()) return;
@@ -162,6 +157,15 @@ export function lessonActions(tools: ActionContext) {
     else send(controller.goToStep(to.stepIndex));
     restoreAnswer(to);
   };
+  const startLessonOver = (): void => {
+    const { lesson, detour } = store.getState();
+    const name = (lesson ?? detour?.lesson)?.name;
+    if (name === undefined) return;
+    store.setState((state) => recordStartOver(state, name));
+    // A lesson from a file has no name to open it by.
+    if (name === '') send(controller.goToStep(0));
+    else openLesson(name, 0);
+  };
   const leaveLesson = (): void => {
     requests++;
     store.setState({ lessonOpening: undefined });
@@ -186,10 +190,12 @@ export function lessonActions(tools: ActionContext) {
     restartLesson: () => {
       const { lesson: shown, detour } = store.getState();
       const name = (shown ?? detour?.lesson)?.name;
-      // A lesson from a file has no name to open it by.
-      if (name === '') send(controller.goToStep(0));
-      else if (name !== undefined) openLesson(name, linked?.name === name ? linked.stepIndex : 0);
+      if (linked !== undefined && linked.name === name && linked.stepIndex > 0)
+        openLesson(name, linked.stepIndex);
+      else startLessonOver();
     },
+    /** Clears the open lesson's place and first answers, and goes to its first step. */
+    startLessonOver,
     /** Opens an imported lesson file. */
     openLessonText: (file: string, text: string, stepIndex = 0, isLinked = false) => {
       const request = { title: file, name: '', text, stepIndex, route: store.getState().route };

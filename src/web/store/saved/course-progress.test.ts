@@ -8,8 +8,8 @@ import {
   joinProgress,
   NO_PROGRESS,
   progressFrom,
-  withStep,
 } from '#web/store/saved/course-progress.ts';
+import { withStep } from '#web/store/testing/with-step.ts';
 import { progressToFile, readProgressFile } from '#web/store/saved/progress-file.ts';
 import { testPlayground } from '#web/store/testing/test-playground.ts';
 

@@ -12,21 +12,16 @@ import {
   type PathId,
   RENAMED_LESSONS,
 } from '#protocol/course/outline.ts';
+import {
+  compactLesson,
+  joinLesson,
+  mergeLesson,
+  STEPS_MAX,
+  type LessonProgress,
+} from '#web/store/saved/lesson-progress.ts';
 import { mergeChanges } from '#web/store/saved/merge-changes.ts';
 import type { PreferenceStorage } from '#web/store/saved/preferences.ts';
 import { joinPuzzles, puzzlesFrom, type PuzzleRecords } from '#web/store/saved/puzzle-progress.ts';
-
-/** Progress in one lesson. */
-export interface LessonProgress {
-  /** Index of the last step viewed. */
-  readonly stepIndex: number;
-  /** Whether the lesson was completed. */
-  readonly done: boolean;
-  /** Whether the first answer to each question was correct, keyed by step index. */
-  readonly answers?: FirstAnswers;
-}
-
-export type FirstAnswers = Readonly<Record<string, boolean>>;
 
 export interface LessonRecords {
   /** Keyed by lesson name. */
@@ -70,27 +65,30 @@ type Fields = Readonly<Record<string, unknown>>;
 const storedBeat = (name: string, stepIndex: number): number => beatOf(name, stepIndex) - 1;
 const storedStepIndex = (name: string, beat: number): number => stepIndexOf(name, beat + 1);
 
+const isCount = (value: unknown): value is number =>
+  typeof value === 'number' && Number.isInteger(value) && value >= 0;
+
 /** Parses one lesson's progress. Invalid fields are treated as not started. */
 function lessonFrom(name: string, value: unknown): LessonProgress {
-  const { beat, done, answers } = fieldsOf(value);
+  const { beat, done, answers, taken, restarts } = fieldsOf(value);
+  // A step that was cut must not count for the next one.
+  const remaining = (stored: number): readonly number[] =>
+    [storedStepIndex(name, stored)].filter((index) => storedBeat(name, index) === stored);
   const first = Object.entries(fieldsOf(answers))
     .filter(
       (each): each is [string, boolean] =>
         /^\d{1,3}$/.test(each[0]) && typeof each[1] === 'boolean',
     )
-    .flatMap(([key, isRight]) => {
-      const index = storedStepIndex(name, Number(key));
-      // The answer to a question that was cut must not count for the next one.
-      return storedBeat(name, index) === Number(key) ? [[index, isRight] as const] : [];
-    });
-  return {
-    stepIndex:
-      typeof beat === 'number' && Number.isInteger(beat) && beat >= 0
-        ? storedStepIndex(name, beat)
-        : 0,
+    .flatMap(([key, isRight]) => remaining(Number(key)).map((index) => [index, isRight] as const));
+  return compactLesson({
+    stepIndex: isCount(beat) ? storedStepIndex(name, beat) : 0,
     done: done === true,
-    ...(first.length === 0 ? {} : { answers: Object.fromEntries(first.slice(0, ANSWERS_MAX)) }),
-  };
+    answers: Object.fromEntries(first.slice(0, ANSWERS_MAX)),
+    ...(Array.isArray(taken) && {
+      taken: taken.slice(0, STEPS_MAX).filter(isCount).flatMap(remaining),
+    }),
+    restarts: isCount(restarts) ? restarts : 0,
+  });
 }
 
 function recordsFrom({ lessons, last }: Fields): LessonRecords {
@@ -106,7 +104,7 @@ function recordsFrom({ lessons, last }: Fields): LessonRecords {
 
 const storedLessons = (lessons: LessonRecords['lessons']): Fields =>
   Object.fromEntries(
-    Object.entries(lessons).map(([name, { stepIndex, done, answers }]) => [
+    Object.entries(lessons).map(([name, { stepIndex, done, answers, taken, restarts }]) => [
       name,
       {
         beat: storedBeat(name, stepIndex),
@@ -119,6 +117,8 @@ const storedLessons = (lessons: LessonRecords['lessons']): Fields =>
               isRight,
             ]),
           ),
+        taken: taken?.map((index) => storedBeat(name, index)),
+        restarts,
       },
     ]),
   );
@@ -130,16 +130,6 @@ export const storedProgress = ({ path, last, lessons, version1 }: CourseProgress
   lessons: storedLessons(lessons),
   version1: version1 && { ...version1, lessons: storedLessons(version1.lessons) },
 });
-
-function joinLesson(own: LessonProgress | undefined, other: LessonProgress): LessonProgress {
-  if (own === undefined) return other;
-  const answers = { ...other.answers, ...own.answers };
-  return {
-    stepIndex: Math.max(own.stepIndex, other.stepIndex),
-    done: own.done || other.done,
-    ...(Object.keys(answers).length === 0 ? {} : { answers }),
-  };
-}
 
 function joinRecords(own: LessonRecords | undefined, other: LessonRecords): LessonRecords {
   if (own === undefined) return other;
@@ -225,12 +215,13 @@ export function writeProgress(
   storage: PreferenceStorage | undefined,
   progress: CourseProgress,
 ): boolean {
+  if (storage === undefined) return false;
   try {
-    if (progress.puzzles) storage?.setItem(PUZZLES_NAME, JSON.stringify(progress.puzzles));
+    if (progress.puzzles) storage.setItem(PUZZLES_NAME, JSON.stringify(progress.puzzles));
     if (progress === NO_PROGRESS)
-      for (const name of [...Object.values(NAMES), PUZZLES_NAME]) storage?.removeItem(name);
+      for (const name of [...Object.values(NAMES), PUZZLES_NAME]) storage.removeItem(name);
     else
-      storage?.setItem(
+      storage.setItem(
         NAMES[VERSION],
         JSON.stringify({
           version: VERSION,
@@ -245,10 +236,7 @@ export function writeProgress(
   }
 }
 
-/**
- * Applies one tab's change to the stored progress. A lesson that any tab has finished stays
- * finished.
- */
+/** Applies one tab's change to the stored progress, without losing that of other tabs. */
 export function mergeProgress(
   stored: CourseProgress,
   before: CourseProgress,
@@ -257,14 +245,7 @@ export function mergeProgress(
   if (after === NO_PROGRESS) return NO_PROGRESS;
   const lessons = Object.entries(mergeChanges(stored.lessons, before.lessons, after.lessons)).map(
     ([name, lesson]) =>
-      [
-        name,
-        {
-          ...stored.lessons[name],
-          ...lesson,
-          done: lesson.done || stored.lessons[name]?.done === true,
-        },
-      ] as const,
+      [name, mergeLesson(stored.lessons[name], before.lessons[name], lesson)] as const,
   );
   const puzzles = mergeChanges(stored.puzzles ?? {}, before.puzzles ?? {}, after.puzzles ?? {});
   return {
@@ -274,28 +255,16 @@ export function mergeProgress(
   };
 }
 
-/** Records a lesson's first answers, which count until the lesson is restarted. */
-export function withAnswers(
+/** Replaces a lesson's record, and makes it the lesson to continue with unless it is over. */
+export function withLessonRecord(
   progress: CourseProgress,
   name: string,
-  answers: FirstAnswers,
+  lesson: LessonProgress,
 ): CourseProgress {
-  const known = progress.lessons[name] ?? { stepIndex: 0, done: false };
-  return { ...progress, lessons: { ...progress.lessons, [name]: { ...known, answers } } };
-}
-
-/** Records that a step was reached or the lesson was completed. */
-export function withStep(
-  progress: CourseProgress,
-  name: string,
-  stepIndex: number,
-  done = false,
-): CourseProgress {
-  const known = progress.lessons[name];
-  const now = { ...known, stepIndex: done ? 0 : stepIndex, done: done || known?.done === true };
+  const other = progress.last === name ? undefined : progress.last;
   return {
     ...progress,
-    last: done && progress.last === name ? undefined : done ? progress.last : name,
-    lessons: { ...progress.lessons, [name]: now },
+    last: lesson.done && lesson.stepIndex === 0 ? other : name,
+    lessons: { ...progress.lessons, [name]: lesson },
   };
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { NO_PROGRESS, readProgress, withStep } from '#web/store/saved/course-progress.ts';
+import { NO_PROGRESS, readProgress } from '#web/store/saved/course-progress.ts';
+import { withStep } from '#web/store/testing/with-step.ts';
 import { readPreferences } from '#web/store/saved/preferences.ts';
 import { testPlayground } from '#web/store/testing/test-playground.ts';
 

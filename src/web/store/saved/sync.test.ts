@@ -1,6 +1,7 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
-import { readProgress, withStep } from '#web/store/saved/course-progress.ts';
+import { readProgress } from '#web/store/saved/course-progress.ts';
+import { withStep } from '#web/store/testing/with-step.ts';
 import { readPreferences } from '#web/store/saved/preferences.ts';
 import { syncWithStorage } from '#web/store/saved/sync.ts';
 import { testPlayground } from '#web/store/testing/test-playground.ts';
@@ -29,4 +30,26 @@ it('saves the changes of a refused write with the next one', () => {
   }));
   expect(Object.keys(readProgress(storage).lessons)).toEqual(['first', 'second']);
   expect(readPreferences(storage)).toMatchObject({ theme: 'dark', step: 'term' });
+});
+
+it('reports a blocked storage from the start', () => {
+  expect(testPlayground().store.getState().isProgressUnsaved).toBe(false);
+  expect(testPlayground({ storage: undefined }).store.getState().isProgressUnsaved).toBe(true);
+});
+
+it('reports refused progress, and keeps it when another tab writes', () => {
+  const { store, stored, actions, readStorage } = testPlayground();
+  const full = vi.spyOn(stored, 'set').mockImplementation(() => {
+    throw new Error('no room');
+  });
+  actions.savePuzzle('one', { moves: ['crash S1'] });
+  readStorage();
+  expect(store.getState()).toMatchObject({
+    isProgressUnsaved: true,
+    course: { puzzles: { one: {} } },
+  });
+  full.mockRestore();
+  actions.choosePath('full');
+  expect(store.getState().isProgressUnsaved).toBe(false);
+  expect(testPlayground({ stored }).store.getState().course.puzzles).toHaveProperty('one');
 });

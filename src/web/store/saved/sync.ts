@@ -1,6 +1,7 @@
 /** Keeps the preferences and the course progress in step with the storage that all tabs share. */
 
 import type { StoreApi } from 'zustand/vanilla';
+import { canStore } from '#web/store/saved/can-store.ts';
 import { mergeProgress, readProgress, writeProgress } from '#web/store/saved/course-progress.ts';
 import { mergeChanges } from '#web/store/saved/merge-changes.ts';
 import {
@@ -34,6 +35,7 @@ export function syncWithStorage(
   let isReading = false;
   // Changes count from the last accepted write, so the next write makes up for a refused one.
   let { preferences: savedPreferences, course: savedCourse } = store.getState();
+  store.setState({ isProgressUnsaved: !canStore(storage) });
   store.subscribe(({ preferences, course }, before) => {
     if (isReading) return;
     if (preferences !== before.preferences) {
@@ -42,18 +44,24 @@ export function syncWithStorage(
     }
     if (course !== before.course) {
       const merged = mergeProgress(readProgress(storage), savedCourse, course);
-      if (writeProgress(storage, merged)) savedCourse = course;
+      const isSaved = writeProgress(storage, merged);
+      if (isSaved) savedCourse = course;
+      if (isSaved === store.getState().isProgressUnsaved)
+        store.setState({ isProgressUnsaved: !isSaved });
     }
   });
   return () => {
     // Each tab keeps its own layout: panels must not open or move because of another window.
     const { language, theme, seen } = readPreferences(storage);
     savedPreferences = { ...savedPreferences, language, theme, seen };
-    savedCourse = readProgress(storage);
+    const [stored, own] = [readProgress(storage), store.getState().course];
+    // Progress that the storage has refused exists only here.
+    const course = own === savedCourse ? stored : mergeProgress(stored, savedCourse, own);
+    savedCourse = stored;
     isReading = true;
     try {
       store.setState((state) => ({
-        course: savedCourse,
+        course,
         preferences: { ...state.preferences, language, theme, seen },
         language: language ?? state.language,
         theme: theme ?? state.theme,

@@ -6,6 +6,7 @@ import { englishWorkbench } from '#i18n/en/workbench.ts';
 import type { Stage } from '#web/features/build-raft/saved/saved-work.ts';
 import type { FailureFileProblem } from '#protocol/build-raft/failure-file.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { UnsavedWarning } from '#web/shared/components/UnsavedWarning.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { saveFile } from '#web/shared/save-file.ts';
 import type { Session } from '#web/features/build-raft/saved/session.ts';
@@ -36,10 +37,9 @@ export function UnsavedNotice({ session }: { readonly session: Session }): JSX.E
   const { notices, file } = useMessages(englishWorkbench);
   if (!useStore(session.work.store, (work) => work.isUnsaved)) return undefined;
   return (
-    <div className="raft-notice raft-notice-grave">
-      <p role="alert">{notices.unsaved}</p>
+    <UnsavedWarning className="raft-notice raft-notice-grave" text={notices.unsaved}>
       <Button onClick={() => downloadCode(session)}>{file.download}</Button>
-    </div>
+    </UnsavedWarning>
   );
 }
 

@@ -3,6 +3,7 @@
 import { lazy, useRef, useState, type JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import { isGenericClient } from '#i18n/user.ts';
+import { isCourseLesson } from '#protocol/course/outline.ts';
 import { showsRules, type LessonView } from '#protocol/lesson.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
@@ -31,6 +32,7 @@ import { MoreBelow } from '#web/shared/course/MoreBelow.tsx';
 import { Poll } from '#web/features/course/card/Poll.tsx';
 import { Prose } from '#web/features/course/card/Prose.tsx';
 import { QuizResult } from '#web/features/course/card/QuizResult.tsx';
+import { OpenSteps, StartOver } from '#web/features/course/card/SavedPlace.tsx';
 import { Notes, SampleAnswer, Snippet } from '#web/features/course/card/StepExtras.tsx';
 import { Cue, OtherAnswers, StepResult } from '#web/features/course/card/StepResult.tsx';
 import { TaskActions, TaskHelp } from '#web/features/course/card/Task.tsx';
@@ -40,6 +42,7 @@ import { useStepFocus } from '#web/features/course/card/use-step-focus.ts';
 import { LessonHeader } from '#web/features/course/LessonHeader.tsx';
 import { OpenInPlayground } from '#web/features/course/OpenInPlayground.tsx';
 import { PathEnd } from '#web/features/course/page/PathEnd.tsx';
+import { UnsavedProgress } from '#web/features/course/page/ProgressFile.tsx';
 import { Transcript } from '#web/features/course/panels/Transcript.tsx';
 import '#web/shared/styles/prompt-panel.css';
 import '#web/features/course/card/lesson.css';
@@ -145,6 +148,14 @@ function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
       {guided && <Notes notes={guided.notes} />}
       {lesson.asked.length > 0 && <QuizResult asked={lesson.asked} />}
       {lesson.isAnew && <p className="quiet">{messages.isAnew}</p>}
+      {/* A class has no use for the teacher's own progress. */}
+      {!hasAudience && (
+        <>
+          {isFinished && <OpenSteps {...lesson} />}
+          <StartOver {...lesson} />
+          {isCourseLesson(lesson.name) && <UnsavedProgress />}
+        </>
+      )}
     </>
   );
 }

@@ -18,7 +18,7 @@ import {
 } from '#web/shared/course/course-catalog.ts';
 import { nextLessonOf, savedStepOf } from '#web/features/course/page/next-lesson.ts';
 import { PathEnd } from '#web/features/course/page/PathEnd.tsx';
-import { ProgressFile } from '#web/features/course/page/ProgressFile.tsx';
+import { ProgressFile, UnsavedProgress } from '#web/features/course/page/ProgressFile.tsx';
 import { useLocalizeLessonText, Sentence } from '#web/features/course/Sentence.tsx';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
@@ -98,6 +98,7 @@ export function CourseOverview(): JSX.Element {
           </OpenLessonLink>
         )}
       </div>
+      <UnsavedProgress />
       <PathPicker />
       {next?.action === 'review' && lastOnPath !== undefined && <PathEnd name={lastOnPath} />}
       <div className="course-chapters" data-shows-all={showsAll}>

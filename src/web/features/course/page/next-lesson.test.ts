@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { nextLessonOf, savedStepOf } from '#web/features/course/page/next-lesson.ts';
-import { NO_PROGRESS, withStep } from '#web/store/saved/course-progress.ts';
+import { NO_PROGRESS } from '#web/store/saved/course-progress.ts';
+import { withStep } from '#web/store/testing/with-step.ts';
 
 const lesson = (name: string) => ({
   name,

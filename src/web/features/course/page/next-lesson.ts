@@ -1,14 +1,19 @@
 import type { CourseLesson } from '#protocol/course/catalog.ts';
 import type { CourseProgress } from '#web/store/saved/course-progress.ts';
+import { firstOpenStep, hasTaken, NOT_STARTED } from '#web/store/saved/lesson-progress.ts';
 
 export interface NextLesson {
   readonly lesson: CourseLesson;
   readonly action: 'start' | 'resume' | 'review';
 }
 
-/** Returns the saved step of a lesson. The lesson may have become shorter since. */
-export const savedStepOf = ({ name, stepCount }: CourseLesson, progress: CourseProgress): number =>
-  Math.min(progress.lessons[name]?.stepIndex ?? 0, stepCount - 1);
+/** Returns the step to continue with: the furthest, or after the last, the first one left out. */
+export function savedStepOf({ name, stepCount }: CourseLesson, progress: CourseProgress): number {
+  const saved = progress.lessons[name] ?? NOT_STARTED;
+  const open = hasTaken(saved, stepCount - 1) ? firstOpenStep(saved, stepCount) : undefined;
+  // The lesson may have become shorter since.
+  return open ?? Math.min(saved.stepIndex, stepCount - 1);
+}
 
 /**
  * Suggests the lesson in progress, or else the first unfinished one. After a shorter path, that is

@@ -4,6 +4,7 @@ import { COURSE_LESSONS, type PathId } from '#protocol/course/outline.ts';
 import { RAFT_RULES, type RaftRule } from '#protocol/raft-rules.ts';
 import { lessonsNamed, pathOf } from '#web/shared/course/course-catalog.ts';
 import type { LessonRecords } from '#web/store/saved/course-progress.ts';
+import { hasTaken } from '#web/store/saved/lesson-progress.ts';
 
 /** Returns the steps that teach a rule, in course order. */
 export const stepsTeaching = (rule: RaftRule) =>
@@ -17,7 +18,10 @@ export const learnedRules = (lessons: LessonRecords['lessons']): readonly RaftRu
   RAFT_RULES.filter((rule) =>
     stepsTeaching(rule).some(({ name, stepIndex }) => {
       const progress = lessons[name];
-      return progress !== undefined && (progress.done || progress.stepIndex > stepIndex);
+      return (
+        progress !== undefined &&
+        (progress.done || (progress.stepIndex > stepIndex && hasTaken(progress, stepIndex)))
+      );
     }),
   );
 

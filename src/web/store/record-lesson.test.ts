@@ -1,0 +1,118 @@
+/** Takes a real quiz, and checks that its progress only grows. */
+
+import { readFileSync } from 'node:fs';
+import { expect, it, vi } from 'vitest';
+import { assertDefined } from '#base/assert.ts';
+import { createController } from '#runtime/controller.ts';
+import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
+import { progressToFile, readProgressFile } from '#web/store/saved/progress-file.ts';
+import { PATIENCE, testPlayground } from '#web/store/testing/test-playground.ts';
+
+const NAME = 'quiz-elections';
+const lessons = { text: async () => readFileSync(`content/lessons/${NAME}.play`, 'utf8') };
+
+const savedIn = (stored: Map<string, string>) =>
+  testPlayground({ stored }).store.getState().course.lessons[NAME];
+
+/** Follows a link to a step in a new tab. */
+async function visit(stored: Map<string, string>, stepIndex: number) {
+  const tab = new TestTab(new FakeStorage());
+  const controller = createController(tab.environment);
+  const page = testPlayground({ controller, stored, lessons });
+  const { store, actions } = page;
+  await controller.boot({ fragment: '', scope: '' }, actions.receive);
+  const settle = () => tab.passExactly(50_000);
+  const view = () => assertDefined(store.getState().lesson, 'a lesson');
+  const act = async (call: Promise<unknown>): Promise<void> => {
+    await Promise.all([call, settle()]);
+    await settle();
+  };
+  actions.openLesson(NAME, stepIndex, true);
+  await vi.waitFor(async () => {
+    await settle();
+    expect(store.getState().lessonOpening).toBeUndefined();
+  }, PATIENCE);
+  /** Answers with the first choice, and stops at the end of a step. */
+  const takeThrough = async (last: number): Promise<void> => {
+    for (;;) {
+      await act(controller.answerLesson('1'));
+      await act(controller.skipStep());
+      if (view().stepIndex === last) return;
+      await act(controller.nextStep(view().stepIndex));
+    }
+  };
+  return { ...page, controller, view, act, takeThrough };
+}
+
+it('keeps the answers and the place after a reload or a link to an earlier step', async () => {
+  const stored = new Map<string, string>();
+  await (await visit(stored, 0)).takeThrough(2);
+  const saved = savedIn(stored);
+  expect(saved).toMatchObject({ stepIndex: 2, answers: { 1: expect.any(Boolean) as boolean } });
+  for (const stepIndex of [0, 1]) {
+    const { store } = await visit(stored, stepIndex);
+    expect(savedIn(stored)).toEqual(saved);
+    expect(store.getState().firstAnswers).toEqual(saved?.answers);
+  }
+});
+
+it('completes a lesson once every step is taken, in any order', async () => {
+  const stored = new Map<string, string>();
+  const page = await visit(stored, 99);
+  const last = page.view().stepIndex;
+  await page.takeThrough(last);
+  expect(savedIn(stored)?.done).toBe(false);
+  const { course } = page.store.getState();
+  expect(readProgressFile(progressToFile(course))).toEqual({ type: 'ok', progress: course });
+  await page.act(page.controller.goToStep(2));
+  await page.takeThrough(last);
+  expect(savedIn(stored)?.done).toBe(false);
+  await (await visit(stored, 0)).takeThrough(1);
+  const saved = savedIn(stored);
+  expect(saved).toMatchObject({ stepIndex: 0, done: true });
+  await visit(stored, 3);
+  expect(savedIn(stored)).toEqual(saved);
+});
+
+it('completes a lesson that was begun before the steps taken were stored', async () => {
+  const old = { version: 2, lessons: { [NAME]: { beat: 4, done: false } } };
+  const stored = new Map([['etcd-playground.course.2', JSON.stringify(old)]]);
+  const page = await visit(stored, 4);
+  await page.takeThrough(page.view().stepCount - 1);
+  expect(savedIn(stored)?.done).toBe(true);
+});
+
+it('counts a wrong answer whose animation is cut short by Replay', async () => {
+  const teacher = await visit(new Map(), 1);
+  await teacher.takeThrough(1);
+  const right = assertDefined(teacher.view().right, 'the answer');
+  const { controller, act, view, stored } = await visit(new Map(), 1);
+  await act(controller.answerLesson(right === '1' ? '2' : '1'));
+  expect(view().phase).toBe('playing');
+  await act(controller.goToStep(1));
+  await act(controller.answerLesson(right));
+  await act(controller.skipStep());
+  expect(savedIn(stored)?.answers).toEqual({ 1: false });
+});
+
+it.each([true, false])('starts over for another tab too (notified: %s)', async (isNotified) => {
+  const stored = new Map<string, string>();
+  const other = await visit(stored, 0);
+  await other.takeThrough(2);
+  const page = await visit(stored, 0);
+  page.actions.startLessonOver();
+  if (isNotified) other.readStorage();
+  await other.act(other.controller.controlAnimation({ type: 'speed', isSlow: true }));
+  expect(savedIn(stored)).toEqual({ stepIndex: 0, done: false, restarts: 1 });
+  await other.act(other.controller.nextStep(2));
+  expect(savedIn(stored)?.answers).toBeUndefined();
+});
+
+it('keeps the first answers of a tab that another tab has not heard from', async () => {
+  const stored = new Map<string, string>();
+  const other = await visit(stored, 1);
+  await (await visit(stored, 1)).takeThrough(2);
+  const saved = savedIn(stored);
+  await other.act(other.controller.answerLesson('2'));
+  expect(savedIn(stored)).toEqual(saved);
+});
