@@ -6,7 +6,7 @@
 import { LessonGuide } from '#runtime/course/lesson-guide.ts';
 import { planMove } from '#runtime/course/plan-move.ts';
 import type { Move } from '#runtime/lessons/guided/attempt.ts';
-import { guidedViewOf, NO_MOVES } from '#runtime/lessons/guided/guided-view.ts';
+import { guidedViewOf, NO_MOVES, otherwiseOf } from '#runtime/lessons/guided/guided-view.ts';
 import { readingMicrosOf, tempoOf } from '#runtime/lessons/guided/tempo.ts';
 import type { LessonState } from '#runtime/lessons/lesson-state.ts';
 import { playedStepOf, type PlayedStep } from '#runtime/lessons/played-lesson.ts';
@@ -48,7 +48,15 @@ export class GuidedLessonGuide extends LessonGuide {
       isSlow: this.#isSlow,
       readingMicros: this.#readingMicros,
     };
-    return { ...super.view, ...(guided && { guided }), ...(animation && { animation }) };
+    const { stepIndex, phase } = this.state;
+    const because =
+      phase === 'standing' && otherwiseOf(this.lesson, stepIndex, this.#progress.moves);
+    return {
+      ...super.view,
+      ...(because && { because }),
+      ...(guided && { guided }),
+      ...(animation && { animation }),
+    };
   }
 
   protected override get playedStep(): PlayedStep {

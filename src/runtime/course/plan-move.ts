@@ -12,8 +12,11 @@ import {
 import type { TaskProgress } from '#runtime/lessons/guided/guided-view.ts';
 import type { Lesson, TaskStep } from '#runtime/lessons/lesson.ts';
 import { ENDLESS } from '#runtime/lessons/guided/attempt-settler.ts';
+import { LESSON_CLIENT } from '#runtime/lessons/play-lesson.ts';
 import type { PlayedStep } from '#runtime/lessons/played-lesson.ts';
 import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
+
+const LONG_RUNNING = /\b(?:watch|keep-alive)\b/;
 
 export interface OpenTask {
   readonly lesson: Lesson;
@@ -25,6 +28,20 @@ export interface OpenTask {
 
 /** Returns the progress after the move. If it cannot run, only the feedback changes. */
 export async function planMove(
+  open: OpenTask,
+  move: Move,
+  environment: ReplayEnvironment,
+): Promise<TaskProgress> {
+  const planned = await simulateMove(open, move, environment);
+  const [line = '', ...rest] = move;
+  if (planned.feedback?.type !== 'endless' || !LONG_RUNNING.test(line)) return planned;
+  // Such a command is not meant to finish, so it counts if it reaches the goal while it runs.
+  const client = `&${LESSON_CLIENT}_${open.progress.moves.length + 1}`;
+  const running = await simulateMove(open, [`${client} ${line}`, ...rest], environment);
+  return running.feedback === undefined ? running : planned;
+}
+
+async function simulateMove(
   { lesson, task, model, progress }: OpenTask,
   move: Move,
   environment: ReplayEnvironment,

@@ -62,6 +62,8 @@ const KEYWORDS = [
   'action',
   'run',
   'goal-output',
+  'goal-command',
+  'otherwise',
 ] as const;
 export type LessonKeyword = (typeof KEYWORDS)[number];
 

@@ -20,6 +20,7 @@ import {
 import type { DriverGenerator } from '#sim/hosts/driver-requests.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 import { absentHighlights, BusyRecorder } from '#runtime/lessons/guided/step-observer.ts';
+import { meetsTextGoal } from '#runtime/lessons/guided/text-goal.ts';
 import { TranscriptRecorder } from '#runtime/lessons/guided/transcript-recorder.ts';
 import type { LessonHighlight } from '#protocol/lesson-picture.ts';
 import { LabelRecorder } from '#runtime/lessons/label-recorder.ts';
@@ -32,6 +33,7 @@ interface ActiveLessonStep {
   readonly before: number;
   readonly grader: Grader | undefined;
   readonly goal: ConditionTracker | undefined;
+  readonly never: ConditionTracker | undefined;
   readonly guided: { readonly start: StepFrame; readonly busy: BusyRecorder } | undefined;
 }
 
@@ -143,19 +145,12 @@ export class LessonRecorder {
 
   /** Returns whether the current step is a task that has reached its goal. */
   isGoalMet(): boolean {
-    const { step, goal } = this.#watched ?? {};
-    if (step?.type !== 'do' || goal?.hasHeld === false) return false;
-    const { goalOutput } = step;
+    if (this.#watched === undefined) return false;
+    const { step, goal, never, from } = this.#watched;
+    if (step.type !== 'do' || goal?.hasHeld === false || never?.hasHeld === true) return false;
     return (
-      goalOutput === undefined ||
-      (this.#transcript?.entries(this.#steps.length) ?? []).some(
-        ({ isCurrent, output }) =>
-          isCurrent &&
-          output
-            .flatMap(({ at, text }) => (at < (this.#watched?.from ?? 0) ? [] : [text]))
-            .join('')
-            .includes(goalOutput),
-      )
+      step.textGoal === undefined ||
+      meetsTextGoal(step.textGoal, this.#transcript?.ranIn(this.#steps.length, from) ?? [])
     );
   }
 
@@ -179,6 +174,12 @@ export class LessonRecorder {
         return this.fail(lessonError(step.goal.line, 'this goal is already met'));
       goal = watch;
     }
+    let never: ConditionTracker | undefined;
+    if (step.type === 'do' && step.never !== undefined) {
+      const watch = createConditionTracker(step.never.text, sim, this.#violations.names);
+      if (typeof watch === 'string') return this.fail(lessonError(step.never.line, watch));
+      never = watch;
+    }
     this.#setting.heard.take();
     const { guide } = step;
     const guided = guide && {
@@ -186,7 +187,7 @@ export class LessonRecorder {
       busy: new BusyRecorder(),
     };
     guided?.busy.observe(sim);
-    this.#watched = { step, from: sim.now, before: sim.commandCount, grader, goal, guided };
+    this.#watched = { step, from: sim.now, before: sim.commandCount, grader, goal, never, guided };
   }
 
   /** Called after each simulation step. */
@@ -204,10 +205,11 @@ export class LessonRecorder {
       yield* known.played(sim, actors);
     }
     if (this.#labels !== undefined) yield* this.#labels.played(sim, actors);
-    const { grader, goal, guided } = this.#watched ?? {};
+    const { grader, goal, never, guided } = this.#watched ?? {};
     guided?.busy.observe(sim);
     if (grader !== undefined) yield* grader.played(sim, actors);
     if (goal !== undefined) yield* goal.played(sim, actors);
+    if (never !== undefined) yield* never.played(sim, actors);
   }
 
   *#close(sim: Simulator): DriverGenerator<void> {

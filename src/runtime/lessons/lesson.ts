@@ -5,6 +5,7 @@
  */
 
 import type { Predicate } from '#terminal/predicate/predicate.ts';
+import type { TextGoal } from '#runtime/lessons/guided/text-goal.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import type { DecisionPointQuestion, LessonPanel } from '#protocol/lesson.ts';
 import type { ExampleLabel } from '#protocol/example-labels.ts';
@@ -123,10 +124,13 @@ export interface QuestionStep extends StepBase {
 
 export interface TaskStep extends StepBase {
   readonly type: 'do';
-  /** Undefined only if there is a `goalOutput`. */
+  /** Undefined only if there is a `textGoal`. */
   readonly goal: LessonCondition | undefined;
-  /** Text that the learner's commands must print. */
-  readonly goalOutput: string | undefined;
+  readonly textGoal: TextGoal | undefined;
+  /** Must not hold at any time during the task. */
+  readonly never: LessonCondition | undefined;
+  /** Replaces `because` if the learner did not follow the solution. */
+  readonly otherwise: LessonText | undefined;
   readonly actions: readonly TaskAction[];
   readonly hint: LessonText | undefined;
   /**

@@ -105,6 +105,7 @@ function textsOf(
     return [
       ...own,
       ...at(step.hint),
+      ...at(step.otherwise),
       ...step.actions.flatMap(({ line, label, idea }) => [...at(label, line), ...at(idea, line)]),
     ];
   if (step.type !== 'predict') return own;

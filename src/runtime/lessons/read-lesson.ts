@@ -30,6 +30,7 @@ import {
 } from '#protocol/lesson.ts';
 import { LessonSyntaxError, listOf, readCondition } from '#runtime/lessons/directives.ts';
 import { GUIDE_KEYWORDS, readGuide, readPicture } from '#runtime/lessons/guided/read-guide.ts';
+import { readCommandTest, readTextTest } from '#runtime/lessons/guided/text-goal.ts';
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
 import { LABEL_KEYWORDS, readLabels } from '#runtime/lessons/read-labels.ts';
 
@@ -57,12 +58,14 @@ const OF_EACH_STEP: readonly LessonKeyword[] = [
   ...LABEL_KEYWORDS,
   ...GUIDE_KEYWORDS,
 ];
+/** Keywords that judge or explain the learner's moves, which only a task with actions has. */
+const OF_MOVES: readonly LessonKeyword[] = ['goal-command', 'never', 'otherwise'];
 /** Additional keywords allowed in each step type. */
 const OF_STEP: Readonly<Record<(typeof STEPS)[number], readonly LessonKeyword[]>> = {
   see: [],
   understand: [],
   predict: ['answer', 'click', 'if', 'ever', 'never', 'idea', 'rule', 'again'],
-  do: ['goal', 'hint', 'keep', 'take', 'goal-output', 'action', 'run', 'idea', 'if'],
+  do: ['goal', 'hint', 'keep', 'take', 'goal-output', 'action', 'run', 'idea', 'if', ...OF_MOVES],
 };
 /** Keywords that may be repeated. */
 const REPEATED: readonly LessonKeyword[] = [
@@ -77,6 +80,7 @@ const REPEATED: readonly LessonKeyword[] = [
   'snippet',
   'action',
   'run',
+  'goal-command',
 ];
 const STEPS_MAX = 50;
 /** Answers are selected with the keys 1 to 9. */
@@ -271,7 +275,15 @@ function readTask(base: Omit<TextStep, 'type'>, rest: readonly LessonDirective[]
     rest.find((each) => each.word === word);
   const [goal, output, keep] = [find('goal'), find('goal-output'), find('keep')];
   const [actions, takes] = [readActions(rest), readMember(find('take'))];
-  if (goal === undefined && (output === undefined || takes !== undefined))
+  const commands = rest.filter(({ word }) => word === 'goal-command');
+  const hasTextGoal = output !== undefined || commands.length > 0;
+  const stray = rest.find(({ word }) => OF_MOVES.includes(word));
+  if (stray !== undefined && actions.length === 0)
+    throw new LessonSyntaxError(stray.line, `${stray.word}: needs a task with an action:`);
+  const [never, second] = rest.filter(({ word }) => word === 'never');
+  if (second !== undefined)
+    throw new LessonSyntaxError(second.line, 'never: appears twice: join the conditions with or');
+  if (goal === undefined && (!hasTextGoal || takes !== undefined))
     throw new LessonSyntaxError(base.line, 'do: needs a goal:');
   if (keep !== undefined && keep.value !== 'data')
     throw new LessonSyntaxError(keep.line, 'keep: must be data');
@@ -283,7 +295,14 @@ function readTask(base: Omit<TextStep, 'type'>, rest: readonly LessonDirective[]
     type: 'do',
     ...base,
     goal: goal && readCondition(goal),
-    goalOutput: output?.value,
+    textGoal: hasTextGoal
+      ? {
+          commands: commands.map(({ value }) => readCommandTest(value)),
+          output: output && readTextTest(output.value),
+        }
+      : undefined,
+    never: never && readCondition(never),
+    otherwise: find('otherwise')?.text,
     actions,
     hint: find('hint')?.text,
     keepsData: keep !== undefined,

@@ -95,6 +95,7 @@ function membersOf(sim: Simulator): readonly (PredicateMember & { readonly actor
         name,
         alive: life === 'up' || life === 'frozen',
         frozen: life === 'frozen',
+        lostPower: slot.disruption === 'power-loss',
         starting,
         status,
         clusterSize,
@@ -219,6 +220,12 @@ class SimView implements PredicateSim {
       count++;
     }
     return count;
+  }
+
+  areLinked(member: number, other: number): boolean {
+    const { links } = this.#sim.core;
+    const [a, b] = [this.#actor(member), this.#actor(other)];
+    return links.carries(a, b) && links.carries(b, a);
   }
 
   countActiveFaults(node: string | undefined): number {

@@ -16,9 +16,7 @@ const CLOSED: PeerConnection = { type: 'closed' };
 const ALWAYS_OPEN: PeerConnection = { type: 'open', since: 0 };
 
 const isSilent = (core: SimState, from: SimMember, to: SimMember): boolean =>
-  from.life === 'frozen' ||
-  core.links.isCut(from.actor, to.actor) ||
-  core.links.find(from.actor, to.actor)?.loss === 1;
+  from.life === 'frozen' || !core.links.carries(from.actor, to.actor);
 
 /** Returns a connection as of now, provided that every change so far was recorded. */
 function connectionOf(core: SimState, a: SimMember, b: SimMember): PeerConnection {

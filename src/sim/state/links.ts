@@ -161,6 +161,11 @@ export class Links {
     return this.isBlocked(this.find(from, to) ?? { from, to, cut: false });
   }
 
+  /** Returns whether any message can get through, which a cut or a total loss prevents. */
+  carries(from: number, to: number): boolean {
+    return !this.isCut(from, to) && this.find(from, to)?.loss !== 1;
+  }
+
   /** Returns the link if it has been used. */
   find(from: number, to: number): Readonly<Link> | undefined {
     return this.#links.get(from * STRIDE + to);

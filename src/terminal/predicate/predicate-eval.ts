@@ -1,10 +1,11 @@
 /** Evaluates conditions against any implementation of {@link PredicateSim}. */
 
-import { unreachable } from '#base/assert.ts';
+import { elementAt, unreachable } from '#base/assert.ts';
 import { NO_NODE, type NodeId } from '#base/brand.ts';
 import type {
   ChangeSubject,
   ComparisonOperator,
+  Liveness,
   NumberQuantity,
   JobStatus,
   Predicate,
@@ -36,6 +37,8 @@ export interface PredicateMember {
   /** Whether its process is running, including while frozen. */
   readonly alive: boolean;
   readonly frozen: boolean;
+  /** Whether it last stopped because of a power loss. */
+  readonly lostPower?: boolean;
   /** Whether it is still reading its data directory. */
   readonly starting?: boolean;
   /** Cluster size as this member knows it, including unstarted members. */
@@ -64,6 +67,8 @@ export interface PredicateSim {
     from: readonly number[] | undefined,
     to: readonly number[] | undefined,
   ): number;
+  /** Returns whether messages can pass both ways between two members. */
+  areLinked(member: number, other: number): boolean;
   /** Counts the active faults of a member or client, or of the whole simulation. */
   countActiveFaults(node: string | undefined): number;
   /** Returns the active alarms known to a member. */
@@ -233,6 +238,13 @@ function quantity(
       return s.voters.length;
     case 'timeout':
       return s.electionTimeout;
+    case 'reachable':
+      return sim.members().filter((m, i) => live(m) && (i === index || sim.areLinked(index, i)))
+        .length;
+    case 'candidates':
+      return sim
+        .members()
+        .filter((m) => live(m) && m.status.role === 'candidate' && m.status.term === s.term).length;
     case 'leases':
       return sim.leases(index).length;
     case 'dbsize':
@@ -252,19 +264,17 @@ function isVoteFor(
   return resolveNodes(members, node).some((i) => members[i]?.status.id === status.vote);
 }
 
-function liveness(sim: PredicateSim, what: 'alive' | 'frozen' | 'dead', node: string): boolean {
+const LIVENESS: Readonly<Record<Liveness, (member: PredicateMember) => boolean>> = {
+  alive: ({ alive }) => alive,
+  dead: ({ alive }) => !alive,
+  frozen: ({ frozen }) => frozen,
+  'powered-off': ({ alive, lostPower }) => !alive && lostPower === true,
+};
+
+function liveness(sim: PredicateSim, what: Liveness, node: string): boolean {
   const members = sim.members();
   const chosen = resolveNodes(members, node);
-  return (
-    chosen.length > 0 &&
-    chosen.every((i) =>
-      what === 'alive'
-        ? members[i]?.alive === true
-        : what === 'dead'
-          ? members[i]?.alive === false
-          : members[i]?.frozen === true,
-    )
-  );
+  return chosen.length > 0 && chosen.every((i) => LIVENESS[what](elementAt(members, i)));
 }
 
 /** Returns whether a predicate tracks changes and so must be evaluated every time. */

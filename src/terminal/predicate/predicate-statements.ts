@@ -7,6 +7,7 @@ import {
   ROLES,
   type ChangeSubject,
   type ComparisonOperator,
+  type Liveness,
   type NumberQuantity,
   type Predicate,
   type MemberScope,
@@ -35,6 +36,7 @@ const READERS: Readonly<Record<string, Reader>> = {
   alive: (c) => readLiveness(c, 'alive'),
   dead: (c) => readLiveness(c, 'dead'),
   frozen: (c) => readLiveness(c, 'frozen'),
+  'powered-off': (c) => readLiveness(c, 'powered-off'),
   role: readRole,
   vote: readVote,
   key: readKey,
@@ -111,7 +113,7 @@ function readLeader(cursor: PredicateCursor): StatementResult {
   return node.type === 'error' ? node : ok({ type: 'leader-is', node: node.value, equal });
 }
 
-function readLiveness(cursor: PredicateCursor, what: 'alive' | 'frozen' | 'dead'): StatementResult {
+function readLiveness(cursor: PredicateCursor, what: Liveness): StatementResult {
   const node = cursor.node();
   return node.type === 'error' ? node : ok({ type: 'liveness', what, node: node.value });
 }

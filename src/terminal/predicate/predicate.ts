@@ -41,10 +41,13 @@ export const NUMBER_QUANTITIES = [
   'members',
   'voters',
   'timeout',
+  'reachable',
+  'candidates',
 ] as const;
 export type NumberQuantity = (typeof NUMBER_QUANTITIES)[number];
 export const ROLES = ['follower', 'pre-candidate', 'candidate', 'leader', 'learner'] as const;
 export type RoleName = (typeof ROLES)[number];
+export type Liveness = 'alive' | 'frozen' | 'dead' | 'powered-off';
 export const OUTCOMES = ['running', 'ok', 'failed', 'unknown'] as const;
 export type JobStatus = (typeof OUTCOMES)[number];
 
@@ -60,7 +63,7 @@ export type Predicate =
   /** A live member is the leader, and a majority of voters follow it in its term. */
   | { readonly type: 'has-leader' }
   | { readonly type: 'leader-is'; readonly node: string; readonly equal: boolean }
-  | { readonly type: 'liveness'; readonly what: 'alive' | 'frozen' | 'dead'; readonly node: string }
+  | { readonly type: 'liveness'; readonly what: Liveness; readonly node: string }
   | {
       readonly type: 'number';
       readonly quantity: NumberQuantity;

@@ -64,6 +64,7 @@ export interface Attempt {
   readonly lesson: Lesson;
   /** Whether every move so far was the solution's. */
   readonly isExact: boolean;
+  readonly isFirstMove: boolean;
   /** Whether the last move was the solution's next one. */
   readonly isOnTrack: boolean;
   /** The part of the solution that the learner has not made yet. */
@@ -83,11 +84,12 @@ export function attemptOf(
   for (const move of moves) {
     const next = follow(solution, at, move);
     isOnTrack = next !== undefined;
+    const wasExact = isExact;
     isExact &&= isOnTrack;
     const own = next === undefined ? move : solution.slice(at, next);
     if (isExact) lines.push(...own);
     else if (isOnTrack) lines.push(...own.filter((line) => !ASSERTION.test(line)), SETTLE_LINE);
-    else lines.push(...own, ...(WAIT.test(own.at(-1) ?? '') ? [] : [SETTLE_LINE]));
+    else lines.push(...own, ...(wasExact && WAIT.test(own.at(-1) ?? '') ? [] : [SETTLE_LINE]));
     at = next ?? at;
   }
   const first = lesson.steps[step]?.line ?? 0;
@@ -101,6 +103,7 @@ export function attemptOf(
       script: [...lesson.script.split('\n').slice(0, first), ...lines].join('\n'),
     },
     isExact,
+    isFirstMove: moves.length === 1,
     isOnTrack,
     remaining: solution.slice(at),
   };
@@ -122,11 +125,13 @@ export function limitsOf({ from, to }: PlayedStep, now: number): AttemptLimits {
 
 /** Returns the response to the last move of an attempt, or undefined if it completes the task. */
 export function feedbackOf(
-  { isExact, isOnTrack, remaining }: Attempt,
+  { isExact, isFirstMove, isOnTrack, remaining }: Attempt,
   action: TaskAction | undefined,
   { isGoalMet }: PlayedStep,
 ): TaskFeedback | undefined {
   if (isExact) return remaining.length === 0 ? undefined : { type: 'progress' };
+  // After other moves, an action that is a mistake at first can be the right one.
+  if (isGoalMet && !isFirstMove) return undefined;
   if (!isOnTrack && action?.idea !== undefined) return { type: 'mistake', text: action.idea };
   if (isGoalMet) return undefined;
   return { type: isOnTrack && remaining.length > 0 ? 'progress' : 'unmet' };

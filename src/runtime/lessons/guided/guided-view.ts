@@ -4,6 +4,7 @@ import { attemptOf, isPartOf, solutionOf, type Move } from '#runtime/lessons/gui
 import { commandsOf, type Lesson, type TaskAction } from '#runtime/lessons/lesson.ts';
 import type { LessonState } from '#runtime/lessons/lesson-state.ts';
 import type { PlayedStep } from '#runtime/lessons/played-lesson.ts';
+import type { LessonText } from '#protocol/lesson-text.ts';
 import {
   highlightId,
   type GuidedView,
@@ -21,6 +22,18 @@ export interface TaskProgress {
 }
 
 export const NO_MOVES: TaskProgress = { moves: [], played: undefined, feedback: undefined };
+
+/** Returns the explanation that replaces `because:` for the learner's own route, if any. */
+export function otherwiseOf(
+  lesson: Lesson,
+  stepIndex: number,
+  moves: readonly Move[],
+): LessonText | undefined {
+  const step = lesson.steps[stepIndex];
+  return step?.type === 'do' && !attemptOf(lesson, stepIndex, moves).isExact
+    ? step.otherwise
+    : undefined;
+}
 
 export function guidedViewOf(
   lesson: Lesson,
@@ -49,6 +62,8 @@ export function guidedViewOf(
     if (isPartOf(remaining, action)) return undefined;
     return isPartOf(commandsOf(lesson, stepIndex), action) ? 'right' : 'wrong';
   };
+  // The solution's highlights would dim the members of the learner's own route.
+  const after = otherwiseOf(lesson, stepIndex, moves) === undefined ? highlightsAfter : [];
   const taught = lesson.steps.map((each) => each.guide?.teaches ?? []);
   const rules = { added: teaches, earlier: taught.slice(0, stepIndex).flat() };
   return {
@@ -59,7 +74,7 @@ export function guidedViewOf(
     ...(isAtStart && pictureBefore && { picture: pictureBefore }),
     marksOnlyBold: lesson.marksOnlyBold,
     transcript,
-    highlights: (phase === 'standing' ? highlightsAfter : highlights).filter(
+    highlights: (phase === 'standing' ? after : highlights).filter(
       (each) => !hidden.has(highlightId(each)),
     ),
     actions: actions.map((action) => ({

@@ -7,6 +7,7 @@ import {
   type TranscriptEntry,
   type TranscriptOutput,
 } from '#protocol/lesson-picture.ts';
+import type { RanCommand } from '#runtime/lessons/guided/text-goal.ts';
 import { textStart } from '#base/text/shorten.ts';
 
 /** Maximum output kept per command, in characters. */
@@ -31,6 +32,8 @@ export class TranscriptRecorder {
   readonly #client: string;
   readonly #script: readonly string[];
   readonly #commands: Command[] = [];
+  /** Also has the unlisted commands, each with its whole line. */
+  readonly #everyCommand: (readonly [line: string, Command])[] = [];
   /** The latest command of each client. */
   readonly #latest = new Map<string, Command>();
 
@@ -48,8 +51,6 @@ export class TranscriptRecorder {
       this.#kill(parsed.body.name, at, step);
     if (parsed.body.type !== 'command') return;
     const { name = this.#client, line: whole } = parsed.body;
-    this.#latest.delete(name);
-    if (UNLISTED.test(whole)) return;
     const { member, command: line } = splitPrefix(whole);
     const command = {
       at,
@@ -61,7 +62,8 @@ export class TranscriptRecorder {
       step,
     };
     this.#latest.set(name, command);
-    this.#commands.push(command);
+    this.#everyCommand.push([whole, command]);
+    if (!UNLISTED.test(whole)) this.#commands.push(command);
   }
 
   #kill(name: string, at: number, step: number | undefined): void {
@@ -86,6 +88,16 @@ export class TranscriptRecorder {
     if (room <= 0) return;
     const text = output.text.length < room ? output.text : `${textStart(output.text, room)}…\n`;
     command.output = [...command.output, { ...output, text }];
+  }
+
+  /** Returns the commands that were active in a step, with their output since it started. */
+  ranIn(current: number, from: number): readonly RanCommand[] {
+    return this.#everyCommand
+      .filter(([, { step }]) => step === current)
+      .map(([line, { input, output }]) => ({
+        text: `${line}\n${input}`,
+        output: output.flatMap(({ at, text }) => (at < from ? [] : [text])).join(''),
+      }));
   }
 
   /** Returns the transcript so far with its hidden setup, which alone is not current. */
