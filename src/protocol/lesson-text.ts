@@ -34,6 +34,16 @@ export function readTranslation(file: string): readonly TranslatedText[] {
   return pairs;
 }
 
+/** Returns the 1-based lines of a translation file that continue a text, and so would be lost. */
+export const wrappedLinesIn = (file: string): readonly number[] =>
+  linesOf(file).flatMap((line, i, lines) =>
+    /^\s*(?:#|$|[\w-]+:\s*$)/.test(line) ||
+    DIRECTIVE.test(line) ||
+    !DIRECTIVE.test(lines[i - 1] ?? '')
+      ? []
+      : [i + 1],
+  );
+
 /** Returns a function that finds a text's translations by language. The first for each counts. */
 export function translationsIn(
   files: readonly string[],

@@ -4,6 +4,7 @@
  */
 
 import type { AnimationView } from '#protocol/lesson-animation.ts';
+import type { LessonMistake } from '#protocol/lesson-mistake.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
 import type { IllustrationView } from '#protocol/example-labels.ts';
@@ -167,7 +168,12 @@ export interface LessonSheet {
 /** Result of opening a lesson. `line` is 1-based. */
 export type OpenLessonResult =
   | { readonly type: 'ok' }
-  | { readonly type: 'error'; readonly line: number; readonly message: string };
+  | {
+      readonly type: 'error';
+      readonly line: number;
+      readonly message: string;
+      readonly mistake?: LessonMistake;
+    };
 
 /** Returns the member to whose knowledge the picture is limited. The outcome reveals the rest. */
 export const viewerOf = ({ phase, guided }: LessonView): string | undefined =>

@@ -1,5 +1,6 @@
 /** A run shared as a link or file, along with the sender's view options. */
 
+import type { LessonMistake } from '#protocol/lesson-mistake.ts';
 import type { UnsupportedFileType } from '#base/files/file-type.ts';
 import type { FileReadError } from '#base/files/read-error.ts';
 
@@ -47,6 +48,7 @@ export type OpenRunResult =
  * - `other`: it was recognized as a different kind of file.
  * - `run`: a saved run is invalid (see {@link OpenRunResult}).
  * - `script`: a scenario line is invalid or failed, as described in `message`.
+ * - `lesson`: a lesson has a mistake at `where`, which is its file name and line.
  */
 export type OpenFileError =
   | { readonly type: 'unreadable' }
@@ -55,6 +57,7 @@ export type OpenFileError =
   /** The file contains nothing that a diagnosis can use. */
   | { readonly type: 'no-log' }
   | { readonly type: 'run'; readonly where: string; readonly message: string }
+  | { readonly type: 'lesson'; readonly where: string; readonly mistake: LessonMistake }
   | { readonly type: 'script'; readonly message: string };
 
 export type OpenFileResult =

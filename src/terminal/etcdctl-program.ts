@@ -21,6 +21,7 @@ import {
   collectPhases,
   commandAt,
   resolve,
+  unknownIn,
   type Command,
   type Invocation,
   type Phase,
@@ -43,7 +44,7 @@ import { exit, Exit, fail, type Script, type ScriptContext } from '#terminal/etc
 import { snapshotCommand } from '#terminal/etcdctl/commands/snapshot.ts';
 import { txnCommand } from '#terminal/etcdctl/commands/txn.ts';
 import { watchCommand } from '#terminal/etcdctl/commands/watch.ts';
-import { startV2, V2_PHASES } from '#terminal/etcdctl-v2/program.ts';
+import { resolveEtcdctlV2, startV2, V2_PHASES } from '#terminal/etcdctl-v2/program.ts';
 import { helpAndExit } from '#terminal/help/help-effects.ts';
 
 function* options(ctx: ScriptContext): Script {
@@ -206,6 +207,13 @@ export const etcdctl: Program = {
   step: (state, event, now, connections) =>
     resume(forProfile(PHASES, profileOfState(state)), state, event, now, connections),
   reads: readsInput,
+  unknownSubcommand: ({ argv, env, profile }) => {
+    const args = argv.slice(1);
+    if (env['ETCDCTL_API'] !== '2' || !releaseOf(profile).hasV2)
+      return unknownIn(resolveEtcdctl(profileOf(profile) ?? DEFAULT_PROFILE, args));
+    const found = resolveEtcdctlV2(args);
+    return found.type === 'say' ? found.unknown : undefined;
+  },
 };
 
 /** Returns completions for `etcdctl WORDS`: the subcommands and flags of the named command. */

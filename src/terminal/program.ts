@@ -200,6 +200,10 @@ export interface Program<State = Serializable> {
    * this input instead, since a program cannot tell what its stdin is.
    */
   readonly pipedInputOption?: (argv: readonly string[]) => string | undefined;
+  /** Returns the arguments that should name a subcommand but do not, such as `member lisst`. */
+  readonly unknownSubcommand?: (
+    start: Pick<ProgramStart, 'argv' | 'env' | 'profile'>,
+  ) => string | undefined;
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import { simTime } from '#base/brand.ts';
 import { createPrng } from '#base/prng.ts';
-import { guideOf } from '#runtime/course/open-lesson.ts';
+import { guideOf } from '#runtime/course/guide-of.ts';
 import { LessonPlanner } from '#runtime/course/plan-lesson.ts';
 import { Witness } from '#runtime/explain/testing/witness.ts';
 import { playedStepOf, type LessonPlan } from '#runtime/lessons/played-lesson.ts';

@@ -91,7 +91,7 @@ export async function captureExample(
   moment: number | undefined,
 ): Promise<Pick<ExampleSummary, 'picture' | 'violated' | 'output'>> {
   const page = await new Page(new FakeStorage()).boot();
-  await page.controller.openLesson('', text, 0);
+  await page.controller.openLesson('example', text, 0);
   await page.controller.skipStep();
   const view = assertDefined(page.lesson?.illustration, 'a picture: in the header');
   const violated = firstViolation(page.frame.safety)?.property;

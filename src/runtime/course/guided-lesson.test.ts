@@ -28,7 +28,7 @@ play run 1s`;
 
 async function open(text: string, step = 0): Promise<Page> {
   const page = await new Page(new FakeStorage()).boot();
-  expect(await page.controller.openLesson('', text, step)).toEqual({ type: 'ok' });
+  expect(await page.controller.openLesson('test', text, step)).toEqual({ type: 'ok' });
   return page;
 }
 

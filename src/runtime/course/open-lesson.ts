@@ -1,12 +1,11 @@
 /** Parses and validates a lesson and creates its guide, without affecting the current run. */
 
 import type { Session } from '#runtime/controller/session.ts';
-import { GuidedLessonGuide } from '#runtime/course/guided-lesson-guide.ts';
+import { guideOf } from '#runtime/course/guide-of.ts';
 import type { LessonGuide } from '#runtime/course/lesson-guide.ts';
 import { LessonPlanner, planLesson } from '#runtime/course/plan-lesson.ts';
 import { SkippingPlanner } from '#runtime/course/skipping-planner.ts';
-import { UnguidedLessonGuide } from '#runtime/course/unguided-lesson-guide.ts';
-import { isGuided, isQuiz, type Lesson, type LessonError } from '#runtime/lessons/lesson.ts';
+import { isGuided, isQuiz, type LessonError } from '#runtime/lessons/lesson.ts';
 import { sheetOf } from '#runtime/lessons/lesson-sheet.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import type { LessonSummary, LessonSheet } from '#protocol/lesson.ts';
@@ -25,13 +24,15 @@ export async function openLesson(
   const isLazy = name !== '' && isGuided(lesson);
   const planner = new (isLazy ? SkippingPlanner : LessonPlanner)(lesson, session.environment);
   const played = await planner.through(isLazy ? Math.max(0, step) : Infinity);
-  return (
-    played.problem ?? { type: 'ok', guide: new (guideOf(lesson))(session, name, lesson, planner) }
-  );
+  if (played.problem !== undefined) return played.problem;
+  if (name === '') {
+    const { checkPlayedLesson } = await import('#runtime/course/check-played-lesson.ts');
+    const steps = played.steps.filter((each) => each !== undefined);
+    const [problem] = await checkPlayedLesson(lesson, { steps, problem: undefined });
+    if (problem !== undefined) return problem;
+  }
+  return { type: 'ok', guide: new (guideOf(lesson))(session, name, lesson, planner) };
 }
-
-export const guideOf = (lesson: Lesson): typeof GuidedLessonGuide | typeof UnguidedLessonGuide =>
-  isGuided(lesson) ? GuidedLessonGuide : UnguidedLessonGuide;
 
 /** See `lessonSheet` in protocol/controller.ts. */
 export async function sheetFor(

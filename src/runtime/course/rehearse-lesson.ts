@@ -5,7 +5,7 @@ import { explainer } from '#runtime/controller/explainer.ts';
 import { Session } from '#runtime/controller/session.ts';
 import { endingProblems } from '#runtime/course/check-ending.ts';
 import type { LessonGuide } from '#runtime/course/lesson-guide.ts';
-import { guideOf } from '#runtime/course/open-lesson.ts';
+import { guideOf } from '#runtime/course/guide-of.ts';
 import { LessonPlanner } from '#runtime/course/plan-lesson.ts';
 import { lessonError, type Lesson, type LessonError } from '#runtime/lessons/lesson.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';

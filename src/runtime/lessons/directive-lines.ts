@@ -1,6 +1,7 @@
 /** Reads the `keyword: text` lines of a lesson or a puzzle, and the translations below them. */
 
 import { isLanguageTag, linesOf, translationsIn, type LessonText } from '#protocol/lesson-text.ts';
+import { WRAP_HINT } from '#protocol/lesson-mistake.ts';
 import { lessonError, type LessonError } from '#runtime/lessons/lesson.ts';
 
 /** A `keyword: text` line. */
@@ -21,6 +22,8 @@ export interface DirectiveLines<Word> {
   readonly languages: readonly string[];
   /** Line numbers of `---` separators. */
   readonly separators: readonly number[];
+  /** See {@link Lesson.textLines}. */
+  readonly textLines: readonly number[];
 }
 
 /** Maximum file length. */
@@ -31,14 +34,23 @@ interface Syntax<Word> {
   /** What error messages call the file. */
   readonly noun: string;
   readonly keywords: readonly Word[];
-  /** Takes a line that is not a directive, and returns the index of the last one to skip. */
-  readonly skipOther: (lines: readonly string[], at: number) => number | LessonError;
+  /** The keywords whose value is prose. */
+  readonly textKeywords?: readonly Word[];
+  /**
+   * Takes a line that is not a directive, and returns the index of the last one to skip.
+   * @param isAfterText whether only blank lines separate it from a text
+   */
+  readonly skipOther: (
+    lines: readonly string[],
+    at: number,
+    isAfterText: boolean,
+  ) => number | LessonError;
 }
 
 /** @param translations the contents of the file's translation files */
 export function parseDirectives<Word extends string>(
   text: string,
-  { noun, keywords, skipOther }: Syntax<Word>,
+  { noun, keywords, textKeywords = [], skipOther }: Syntax<Word>,
   translations: readonly string[] = [],
 ): DirectiveLines<Word> | LessonError {
   if (text.length > CHARACTERS_MAX)
@@ -52,7 +64,12 @@ export function parseDirectives<Word extends string>(
   }[] = [];
   const script = [...lines];
   const separators: number[] = [];
+  const textLines: number[] = [];
+  let wasText = false;
   for (let at = 0; at < lines.length; at++) {
+    if (lines[at]?.trim() === '') continue;
+    const isAfterText = wasText;
+    wasText = false;
     if (/^\s*-{3,}\s*$/.test(lines[at] ?? '')) {
       separators.push(at + 1);
       script[at] = '';
@@ -60,7 +77,7 @@ export function parseDirectives<Word extends string>(
     }
     const found = /^\s*([A-Za-z][A-Za-z0-9-]*):(?:\s+(?!\s)(.*))?$/.exec(lines[at] ?? '');
     if (found === null) {
-      const end = skipOther(lines, at);
+      const end = skipOther(lines, at, isAfterText);
       if (typeof end !== 'number') return end;
       at = end;
       continue;
@@ -70,6 +87,9 @@ export function parseDirectives<Word extends string>(
     if (value.trim() === '') return lessonError(at + 1, `${name}: needs a value`);
     const word = keywords.find((each) => each === name);
     const last = said.at(-1);
+    const hint = textLines.at(-1) === at ? WRAP_HINT : '';
+    wasText = word === undefined || textKeywords.includes(word);
+    if (wasText) textLines.push(at + 1);
     if (word !== undefined)
       said.push({ word, line: at + 1, value: value.trim(), others: new Map() });
     else if (
@@ -81,7 +101,7 @@ export function parseDirectives<Word extends string>(
     else
       return lessonError(
         at + 1,
-        `${name}: is not a keyword or a language of the title: use ${keywords.join(', ')}`,
+        `${name}: is not a keyword or a language of the title: use ${keywords.join(', ')}${hint}`,
       );
   }
   const translationsOf = translationsIn(translations);
@@ -99,6 +119,7 @@ export function parseDirectives<Word extends string>(
     })),
     script: script.join('\n'),
     separators,
+    textLines,
     languages: [own, ...(said[0]?.others.keys() ?? [])],
   };
 }

@@ -5,7 +5,10 @@
 
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
 import { lastLineOfCommand } from '#terminal/shell/parse.ts';
-import { lessonError, type LessonError } from '#runtime/lessons/lesson.ts';
+import { isExpected } from '#sim/scenario/lookahead.ts';
+import { lessonError, mistakeAt, type LessonError } from '#runtime/lessons/lesson.ts';
+import { isProse } from '#runtime/lessons/wrapped-text.ts';
+import { WRAP_HINT } from '#protocol/lesson-mistake.ts';
 import {
   CHARACTERS_MAX,
   parseDirectives,
@@ -67,6 +70,28 @@ const KEYWORDS = [
 ] as const;
 export type LessonKeyword = (typeof KEYWORDS)[number];
 
+const TEXT_KEYWORDS: readonly LessonKeyword[] = [
+  'lesson',
+  'chapter',
+  'belief',
+  'source',
+  'see',
+  'predict',
+  'do',
+  'understand',
+  'because',
+  'label',
+  'answer',
+  'idea',
+  'hint',
+  'caption',
+  'note',
+  'snippet',
+  'snippet-title',
+  'sample-answer',
+  'action',
+];
+
 export type LessonDirective = Directive<LessonKeyword>;
 export type LessonLines = DirectiveLines<LessonKeyword>;
 
@@ -88,7 +113,7 @@ export function parseLessonLines(
 ): LessonLines | LessonError {
   return parseDirectives(
     text,
-    { noun: 'lesson', keywords: KEYWORDS, skipOther: endOfCommand },
+    { noun: 'lesson', keywords: KEYWORDS, textKeywords: TEXT_KEYWORDS, skipOther: endOfCommand },
     translations,
   );
 }
@@ -97,10 +122,18 @@ export function parseLessonLines(
  * Returns the index of the last line of the command that starts at `first`. All lines inside an
  * open loop belong to the command, even if they look like directives.
  */
-function endOfCommand(lines: readonly string[], first: number): number | LessonError {
-  const parsed = parseScenarioLine(lines[first] ?? '');
-  if (parsed.type === 'error') return lessonError(first + 1, parsed.message);
+function endOfCommand(
+  lines: readonly string[],
+  first: number,
+  isAfterText: boolean,
+): number | LessonError {
+  const line = lines[first] ?? '';
+  if (isAfterText && isProse(line, lines) && !isExpected(lines, first))
+    return mistakeAt(first + 1, { type: 'wrapped-text' });
+  const hint = isAfterText ? WRAP_HINT : '';
+  const parsed = parseScenarioLine(line);
+  if (parsed.type === 'error') return lessonError(first + 1, parsed.message + hint);
   if (parsed.body.type !== 'command' || !parsed.body.open) return first;
   const last = lastLineOfCommand(parsed.body.line, lines, first);
-  return typeof last === 'string' ? lessonError(first + 1, last) : last;
+  return typeof last === 'string' ? lessonError(first + 1, last + hint) : last;
 }

@@ -95,6 +95,7 @@ describe('lessons', () => {
           'see: $n',
           'etcdctl put k$n v',
           'done',
+          'expect see:: command not found',
           'play run 1s',
           'moment: key "k3" exists on all',
         ),

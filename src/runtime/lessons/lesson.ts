@@ -11,6 +11,7 @@ import type { DecisionPointQuestion, LessonPanel } from '#protocol/lesson.ts';
 import type { ExampleLabel } from '#protocol/example-labels.ts';
 import type { RaftRule } from '#protocol/raft-rules.ts';
 import type { StepEnding } from '#protocol/step-ending.ts';
+import { formatLessonMistake, type LessonMistake } from '#protocol/lesson-mistake.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import type { GuidedView, LessonHighlight, LessonPicture } from '#protocol/lesson-picture.ts';
 
@@ -76,6 +77,8 @@ export interface TaskAction {
   readonly line: number;
   readonly label: LessonText;
   readonly lines: readonly string[];
+  /** Where each of `lines` is in the file. */
+  readonly lineNumbers: readonly number[];
   /** What goes wrong if this is not the solution's next move. */
   readonly idea: LessonText | undefined;
   /** Must hold after the action has played as the first move. */
@@ -158,6 +161,8 @@ export interface Lesson {
   readonly steps: readonly LessonStep[];
   /** Line numbers of separators. Commands between a separator and the next step run hidden. */
   readonly separators: readonly number[];
+  /** Line numbers of the texts for the learner, and of their translations. */
+  readonly textLines: readonly number[];
   /**
    * The scenario to run: the file with its directives blanked out, which preserves line numbers.
    */
@@ -187,10 +192,17 @@ export interface LessonError {
   readonly type: 'error';
   readonly line: number;
   readonly message: string;
+  /** The facts behind the message, if the page can translate it. */
+  readonly mistake?: LessonMistake;
 }
 
 export const lessonError = (line: number, message: string): LessonError => ({
   type: 'error',
   line,
   message,
+});
+
+export const mistakeAt = (line: number, mistake: LessonMistake): LessonError => ({
+  ...lessonError(line, formatLessonMistake(mistake)),
+  mistake,
 });

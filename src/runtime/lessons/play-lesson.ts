@@ -11,10 +11,10 @@ import type { BrokenRule } from '#base/broken-rule.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { LessonRecorder } from '#runtime/lessons/lesson-recorder.ts';
 import { ResponseRecorder } from '#runtime/lessons/response-recorder.ts';
-import { lessonError, type Lesson, type LessonError } from '#runtime/lessons/lesson.ts';
+import { lessonError, mistakeAt, type Lesson, type LessonError } from '#runtime/lessons/lesson.ts';
 import type { LearnerSolution, PlayedLesson, PlayedStep } from '#runtime/lessons/played-lesson.ts';
 import { playScenario } from '#sim/scenario/scenario.ts';
-import type { ScenarioSetup } from '#sim/scenario/setup.ts';
+import type { ScenarioFailure, ScenarioSetup } from '#sim/scenario/setup.ts';
 import {
   playBefore,
   playNext,
@@ -36,6 +36,8 @@ export interface LessonSetup extends Pick<ScenarioSetup, 'firstProcess'> {
   readonly done?: readonly LearnerSolution[];
   /** Set if the commands of the last step are a learner's attempt at a guided task. */
   readonly attempt?: AttemptLimits;
+  /** Whether an unknown command is an error. By default it is, unless a learner took part. */
+  readonly rejectsUnknown?: boolean;
   /** Receives each step as soon as it has ended. */
   readonly onStep?: (step: PlayedStep) => void;
   /** Receives the number of each script line before it runs. */
@@ -50,6 +52,7 @@ export interface LessonSetup extends Pick<ScenarioSetup, 'firstProcess'> {
 export function* playLesson(lesson: Lesson, setup: LessonSetup): DriverGenerator<PlayedLesson> {
   const violations = new ViolationMonitor();
   const { programs, broken = [], done = [], attempt, print = () => undefined } = setup;
+  const { rejectsUnknown = attempt === undefined && done.length === 0 } = setup;
   const course = new LessonRecorder(lesson, violations, {
     isStrict: broken.length === 0,
     heard: new ResponseRecorder(LESSON_CLIENT),
@@ -72,20 +75,31 @@ export function* playLesson(lesson: Lesson, setup: LessonSetup): DriverGenerator
     },
     listener: violations.listener,
     violations: violations.names,
+    unknownCommands: rejectsUnknown
+      ? { expectedAt: (line) => goalOutputAt(lesson, line) }
+      : undefined,
   });
   const settler = attempt && new AttemptSettler(lesson, attempt, course);
   const end = yield* runWithRecorder(scenario, { lesson, setup, course, settler });
   if (end !== undefined) {
     const { failure, sim } = end;
-    if (failure !== undefined)
-      course.fail({
-        type: 'error',
-        line: failure.line,
-        message: `${failure.text}\n${failure.message}`,
-      });
+    if (failure !== undefined) course.fail(errorOf(lesson, failure));
     yield* course.end(sim);
   }
   return course.played;
+}
+
+function goalOutputAt({ steps }: Lesson, line: number): string | undefined {
+  const step = steps.findLast((each) => each.line < line);
+  return step?.type === 'do' ? step.goalOutput : undefined;
+}
+
+function errorOf({ textLines }: Lesson, failure: ScenarioFailure): LessonError {
+  const { line, text, message, unknownCommand: command } = failure;
+  if (command === undefined) return lessonError(line, `${text}\n${message}`);
+  const isAfterText = textLines.includes(line - 1);
+  const error = mistakeAt(line, { type: 'unknown-command', command, isAfterText });
+  return { ...error, message: error.message + message };
 }
 
 interface LessonRun {

@@ -96,7 +96,7 @@ const isStep = (word: LessonKeyword): word is (typeof STEPS)[number] =>
 export function readLesson(text: string, translations: readonly string[] = []): LessonResult {
   const lines = parseLessonLines(text, translations);
   if (lines.type === 'error') return lines;
-  const { said, script, languages, separators } = lines;
+  const { said, script, languages, separators, textLines } = lines;
   try {
     const firstStep = said.findIndex(({ word }) => isStep(word));
     const [title, ...head] = said.slice(0, firstStep === -1 ? undefined : firstStep);
@@ -132,6 +132,7 @@ export function readLesson(text: string, translations: readonly string[] = []): 
       languages,
       steps,
       separators,
+      textLines,
       script,
     };
     return { type: 'ok', lesson };
@@ -252,12 +253,14 @@ function readActions(directives: readonly LessonDirective[]): readonly TaskActio
   if (extra !== undefined)
     throw new LessonSyntaxError(extra.action.line, `a task has at most ${ACTIONS_MAX} actions`);
   return groups.map(({ action, own }) => {
-    const lines = own.filter(({ word }) => word === 'run').map(readRun);
+    const runs = own.filter(({ word }) => word === 'run');
+    const lines = runs.map(readRun);
     if (lines.length === 0) throw new LessonSyntaxError(action.line, 'action: needs a run:');
     return {
       line: action.line,
       label: action.text,
       lines,
+      lineNumbers: runs.map(({ line }) => line),
       idea: own.find(({ word }) => word === 'idea')?.text,
       claims: own.filter(({ word }) => word === 'if').map(readCondition),
     };

@@ -10,7 +10,7 @@ const SECOND = 1_000_000;
 /** Opens a lesson at the start of a 1-based step. */
 async function before(lesson: string, step: number): Promise<Page> {
   const page = await new Page(new FakeStorage()).boot();
-  await page.controller.openLesson('', courseText(lesson), step - 1);
+  await page.controller.openLesson(lesson, courseText(lesson), step - 1);
   return page;
 }
 

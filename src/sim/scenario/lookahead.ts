@@ -2,7 +2,7 @@
 
 import { elementAt } from '#base/assert.ts';
 import { processStartedBy } from '#sim/scenario/play-lines.ts';
-import { parseScenarioLine } from '#terminal/scenario-line.ts';
+import { parseScenarioLine, type ScenarioBody } from '#terminal/scenario-line.ts';
 
 type ValidLine = Exclude<ReturnType<typeof parseScenarioLine>, { readonly type: 'error' }>;
 
@@ -23,11 +23,21 @@ function lineAfter(lines: readonly string[], at: number): ValidLine | undefined 
 export const timeAfter = (lines: readonly string[], at: number): number | undefined =>
   lineAfter(lines, at)?.atMicros;
 
-/** Returns whether the next non-blank line is an expectation. */
-export function isExpected(lines: readonly string[], at: number): boolean {
-  const type = lineAfter(lines, at)?.body.type;
-  return type === 'expect' || type === 'expect-exit';
+export type Expectation = Extract<ScenarioBody, { readonly type: 'expect' | 'expect-exit' }>;
+
+/** Returns the expectations that follow, with only blank lines between them. */
+export function expectationsAfter(lines: readonly string[], at: number): readonly Expectation[] {
+  const found: Expectation[] = [];
+  for (let next = at + 1; ; next++) {
+    const body = validLine(lines, next)?.body;
+    if (body?.type === 'expect' || body?.type === 'expect-exit') found.push(body);
+    else if (body?.type !== 'blank') return found;
+  }
 }
+
+/** Returns whether the next non-blank line is an expectation. */
+export const isExpected = (lines: readonly string[], at: number): boolean =>
+  expectationsAfter(lines, at).length > 0;
 
 /** Returns whether a later line waits for a background command and checks its result. */
 export const isExpectedAfterWait = (lines: readonly string[], at: number, name: string): boolean =>

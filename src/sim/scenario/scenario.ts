@@ -17,6 +17,7 @@ import { optionsFromInput } from '#sim/run/options.ts';
 import { LINES_MAX } from '#sim/run/scenario-limits.ts';
 import { hasOutput, OutputBuffer, type Finished } from '#sim/scenario/command-output.ts';
 import {
+  expectationsAfter,
   inputAfter,
   isExpected,
   isExpectedAfterWait,
@@ -27,6 +28,7 @@ import { isPlayNew, playCommandOf } from '#sim/scenario/play-lines.ts';
 import { isWaitingForCondition, type ScenarioProgress } from '#sim/scenario/progress.ts';
 import type { ScenarioEnd, ScenarioFailure, ScenarioSetup } from '#sim/scenario/setup.ts';
 import { hasJoinedWords, spaceHint } from '#sim/scenario/special-spaces.ts';
+import { expectsFailure, UnknownCommands } from '#sim/scenario/unknown-commands.ts';
 import type { Refusal } from '#sim/shell/client-processes.ts';
 import { driveSession, type NewRun } from '#sim/shell/drive.ts';
 import { ShellSession, type RunningLine } from '#sim/shell/session.ts';
@@ -72,17 +74,21 @@ class Scenario {
   #isScenario = false;
   /** Commands started with `&NAME`. */
   readonly #background = new Map<string, Background>();
+  readonly #unknown: UnknownCommands | undefined;
 
   constructor(setup: ScenarioSetup) {
     this.#setup = setup;
     this.#lines = setup.text.split(/\r?\n/);
     const { client = 'client', violations, possible } = setup;
+    const unknown = setup.unknownCommands && new UnknownCommands();
+    this.#unknown = unknown;
     this.#session = new ShellSession({
       sim: () => this.#present(),
       now: () => this.#sim?.now ?? 0,
       client,
       nextProcess: processNames(this.#lines, `${client}#`, setup.firstProcess ?? 1),
       onRefused: (refusal) => this.#refusals.push(refusal),
+      onUnknown: unknown && ((command, at) => unknown.add(command, at)),
       columns: COLUMNS,
       env: {},
       interactive: false,
@@ -195,11 +201,34 @@ class Scenario {
         parsed.type === 'error'
           ? `${parsed.message} (at ${parsed.column})`
           : ((yield* this.#line(text, parsed.atMicros, parsed.body)) ?? this.#unexpectedRefusal());
+      const unknown = parsed.type === 'error' ? undefined : this.#unexpectedUnknown(parsed.body);
+      if (unknown !== undefined) return unknown;
       if (message === undefined) continue;
       const hint = spaceHint(this.#lines.slice(number, this.#at + 1), number + 1);
       return { line: number + 1, text: text.trim(), message: message + hint };
     }
     return undefined;
+  }
+
+  /** Reports an unknown command that ran during the line, unless the file checks for that. */
+  #unexpectedUnknown(body: ScenarioBody): ScenarioFailure | undefined {
+    const unknown = this.#unknown?.take();
+    if (unknown === undefined) return undefined;
+    const { command, line } = unknown;
+    const name = body.type === 'command' ? body.name : undefined;
+    const goal = this.#setup.unknownCommands?.expectedAt(line);
+    const expectations = [
+      ...expectationsAfter(this.#lines, this.#at),
+      ...(goal === undefined ? [] : [{ type: 'expect', text: goal } as const]),
+    ];
+    const last = this.#last;
+    const isChecked =
+      name === undefined
+        ? last !== undefined && expectations.some((each) => expectsFailure(last, each))
+        : isExpectedAfterWait(this.#lines, this.#at, name);
+    if (isChecked) return undefined;
+    const text = this.#lines[line - 1] ?? '';
+    return { line, text: text.trim(), message: spaceHint([text], line), unknownCommand: command };
   }
 
   /** Returns the message of a program that did not start, unless the file checks for that. */
@@ -293,6 +322,7 @@ class Scenario {
     const line = [body.line, ...continued].join('\n');
     const shown = [text.trim(), ...continued].join('\n');
     this.#setup.print(`$ ${shown}\n`);
+    this.#unknown?.begin(line, this.#start + 1);
     const inputLines = inputAfter(this.#lines, this.#at);
     this.#at += inputLines.length;
     const input = inputLines.length === 0 ? undefined : inputLines.join('');

@@ -15,6 +15,8 @@ export interface ScenarioFailure {
   readonly line: number;
   readonly text: string;
   readonly message: string;
+  /** The command that does not exist, if that is the cause. The message is then only a hint. */
+  readonly unknownCommand?: string;
 }
 
 export interface ScenarioEnd {
@@ -55,6 +57,13 @@ export interface ScenarioSetup {
   readonly violations?: () => readonly string[];
   /** Handles `play possible`. */
   readonly possible?: (file: Bytes) => ReachabilityOutput;
+  /** If set, an unknown command fails the file, unless its output is expected. */
+  readonly unknownCommands?:
+    | {
+        /** Returns a text that a line is meant to print, besides its `expect` lines. */
+        readonly expectedAt: (line: number) => string | undefined;
+      }
+    | undefined;
   /** The client that runs the programs. Defaults to `client`. */
   readonly client?: string;
   /** The number in the name of that client's first process. Defaults to 1. */

@@ -10,7 +10,7 @@ import { isRunning } from '#base/process-status.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 import { resolvePath, type FileResponse, type PlainFileRequest } from '#terminal/file-request.ts';
 import { launchArgv } from '#terminal/launch-line.ts';
-import type { MemberProcess } from '#terminal/shell/host.ts';
+import type { ExternalCommand, MemberProcess, SourcePosition } from '#terminal/shell/host.ts';
 import { announceJobs, runText } from '#terminal/shell/interpret.ts';
 import { Jobs } from '#terminal/shell/jobs.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
@@ -35,6 +35,7 @@ import { ClientProcesses, type ProcessOptions } from '#sim/shell/client-processe
 import { ClientAdvisor, FILES_FULL } from '#sim/shell/notes/client-advisor.ts';
 import { NoteFilter } from '#sim/shell/notes/note-filter.ts';
 import type { CommandError } from '#sim/commands/command-schema.ts';
+import { PLAY_COMMANDS } from '#sim/commands/play-command.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { withAbsolutePaths } from '#sim/files/process-files.ts';
 import { withLegacyWording } from '#terminal/play/legacy-wording.ts';
@@ -65,6 +66,8 @@ export interface ShellSessionOptions extends ProcessOptions {
   /** Handles `play possible`. */
   readonly possible?: (file: Bytes) => ReachabilityOutput;
   readonly onNote?: (note: TerminalNote) => void;
+  /** Called with the words of a command or subcommand that does not exist, such as `play kil`. */
+  readonly onUnknown?: ((command: string, at: SourcePosition) => void) | undefined;
 }
 
 /** A running command line. */
@@ -156,6 +159,7 @@ export class ShellSession {
         columns,
         programs: setting.programs,
         run: (command, group) => this.#processes.run(command, group),
+        onExternal: setting.onUnknown && ((command, at) => this.#reportUnknown(command, at)),
         file: (request) => dates.over(request, this.#file(request)),
         sleep: (micros) => this.#sleep(micros),
         play: (words, streams) => this.#play(words, streams),
@@ -367,6 +371,19 @@ export class ShellSession {
     this.#servers.simulatorTrace(trace);
   }
 
+  #reportUnknown({ argv, env }: Pick<ExternalCommand, 'argv' | 'env'>, at: SourcePosition): void {
+    const { sim, programs, onUnknown } = this.#setting;
+    const [name = ''] = argv;
+    if (!programs.includes(name)) return onUnknown?.(name, at);
+    const { core } = sim();
+    const words = core.programs[name]?.unknownSubcommand?.({
+      argv,
+      env,
+      profile: newestRelease(core),
+    });
+    if (words !== undefined) onUnknown?.(`${name} ${words}`, at);
+  }
+
   *#file(request: PlainFileRequest): Task<FileResponse, JobWait> {
     const response = yield* sessionFile(this.#setting.sim(), request);
     if (response.type === 'error' && response.code === 'ENOSPC') this.#advisor?.show(FILES_FULL);
@@ -401,6 +418,9 @@ export class ShellSession {
     const { sim, violations, isFromDisks, possible, interactive } = this.#setting;
     const onRefused = (error: CommandError): void =>
       this.#setting.onRefused?.({ ...error, of: 'play' });
+    const [head] = words;
+    if (head !== undefined && !PLAY_COMMANDS.includes(head.text))
+      this.#setting.onUnknown?.(`play ${head.text}`, this.#state.at);
     return playLine(words, {
       sim,
       say,

@@ -40,6 +40,8 @@ export type V2Invocation =
       readonly stdout: string;
       readonly stderr: string;
       readonly code: number;
+      /** The word that names no command. */
+      readonly unknown?: string;
     };
 
 const say = (stdout: string, stderr = '', code = 0): V2Invocation => ({
@@ -48,7 +50,13 @@ const say = (stdout: string, stderr = '', code = 0): V2Invocation => ({
   stderr,
   code,
 });
-const noTopic = (name: string): V2Invocation => say('', `No help topic for '${name}'\n`, 3);
+const noTopic = (name: string): V2Invocation => ({
+  type: 'say',
+  stdout: '',
+  stderr: `No help topic for '${name}'\n`,
+  code: 3,
+  unknown: name,
+});
 
 const flagNames = (flag: V2Flag): string =>
   flag.names

@@ -56,8 +56,19 @@ export type Invocation =
       readonly path: readonly string[];
       readonly stderr: string;
       readonly code: number;
+      /** The typed path, if its last word is not a command of the group. */
+      readonly unknown?: string;
     }
-  | { readonly type: 'error'; readonly stderr: string; readonly code: number };
+  | {
+      readonly type: 'error';
+      readonly stderr: string;
+      readonly code: number;
+      readonly unknown: string;
+    };
+
+/** Returns the words that name no command, such as `member lisst`. */
+export const unknownIn = (found: Invocation): string | undefined =>
+  found.type === 'run' ? undefined : found.unknown;
 
 const isBoolean = (name: string, flags: readonly FlagSpec[]): boolean =>
   flags.some((f) => (f.name === name || f.shorthand === name) && f.type === 'bool') ||
@@ -97,6 +108,7 @@ export function resolve(
   let rest = words;
   const typedPath: string[] = [];
   const path: string[] = [];
+  let stray: { readonly unknown: string } | undefined;
   while (command.children !== undefined) {
     const at = firstArgument(rest, globals);
     const name = at < 0 ? undefined : rest[at];
@@ -114,6 +126,8 @@ export function resolve(
     const child = name === undefined ? undefined : findChild(command, name);
     if (child === undefined) {
       if (name !== undefined && path.length === 0) return unknownCommand(root, name);
+      if (name !== undefined && !isHelp && command.run === undefined)
+        stray = { unknown: [...typedPath, name].join(' ') };
       break;
     }
     typedPath.push(elementAt(rest, at));
@@ -122,8 +136,9 @@ export function resolve(
     command = child;
   }
   const parsed = parseFlags(rest, [...command.flags, ...globals], command.flagsFirst !== true);
-  if (parsed.type === 'error') return flagError(path, parsed.message);
-  if (parsed.help || command.run === undefined) return { type: 'help', path, stderr: '', code: 0 };
+  if (parsed.type === 'error') return { ...flagError(path, parsed.message), ...stray };
+  if (parsed.help || command.run === undefined)
+    return { type: 'help', path, stderr: '', code: 0, ...stray };
   const problem = argumentError(command, parsed.args, [root.name, ...path].join(' '));
   if (problem !== undefined) return flagError(path, problem);
   const missing = command.flags.filter(
@@ -209,6 +224,7 @@ function unknownCommand(root: Command, name: string): Invocation {
     type: 'error',
     stderr: `Error: ${message}\nRun '${root.name} --help' for usage.\nError: ${message}\n`,
     code: 1,
+    unknown: name,
   };
 }
 

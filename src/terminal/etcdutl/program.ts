@@ -17,6 +17,7 @@ import type { Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import {
   collectPhases,
   resolve,
+  unknownIn,
   type Command,
   type Invocation,
   type Phase,
@@ -226,6 +227,8 @@ export const etcdutl: Program = {
     });
   },
   step: (state, event, now) => resume(forProfile(PHASES, profileOfState(state)), state, event, now),
+  unknownSubcommand: ({ argv, profile }) =>
+    unknownIn(resolveEtcdutl(profileOf(profile) ?? DEFAULT_PROFILE, argv.slice(1))),
 };
 
 /** Parses etcdutl's arguments without running the command. */

@@ -56,6 +56,12 @@ export interface MemberProcess {
   readonly command: string;
 }
 
+/** The position of a command in the text that it was read from. */
+export interface SourcePosition {
+  readonly source: string;
+  readonly pos: number;
+}
+
 export interface ShellHost<W> {
   /** Virtual time in microseconds, and Unix time in milliseconds at virtual time 0. */
   readonly now: () => number;
@@ -68,6 +74,10 @@ export interface ShellHost<W> {
   readonly programs: readonly string[];
   /** Runs a program to completion and returns its exit code. */
   readonly run: (command: ExternalCommand, group: TaskGroup) => Task<number, W>;
+  /** Called for a command that the shell lacks, before it is started or reported as not found. */
+  readonly onExternal?:
+    | ((command: Pick<ExternalCommand, 'argv' | 'env'>, at: SourcePosition) => void)
+    | undefined;
   /** Paths are absolute. */
   readonly file: (request: PlainFileRequest) => Task<FileResponse, W>;
   /** Sleeps for a duration of virtual time. */

@@ -324,6 +324,7 @@ function* runProgram<W>(
     }
     const explained = host.advisor && DEPLOYMENT_TOOLS.get(name);
     if (explained !== undefined) return yield* explained(frame, args, name);
+    host.onExternal?.({ argv: [name, ...args], env }, state.at);
     yield* printError(frame, `${name}: command not found (\`help\` lists what there is)\n`);
     return NOT_FOUND;
   }
@@ -333,6 +334,7 @@ function* runProgram<W>(
     streams: frame.streams,
     node: state.node,
   };
+  host.onExternal?.(command, state.at);
   const placed =
     state.container === undefined ? undefined : host.advisor?.inContainer(state.container, command);
   const code = yield* host.run(placed ?? command, state.group);

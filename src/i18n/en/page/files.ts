@@ -2,6 +2,7 @@
 
 import { describeFileType, type UnsupportedFileType } from '#base/files/file-type.ts';
 import { formatFileReadError } from '#base/files/read-error.ts';
+import { formatLessonMistake } from '#protocol/lesson-mistake.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 
 /** Suggested next step for each unsupported file type, or an empty string if there is none. */
@@ -31,6 +32,8 @@ function reasonText(reason: OpenFileError): string {
       return 'it contains no etcd log, configuration or status output.';
     case 'run':
       return `${reason.where === '' ? '' : `${reason.where}: `}${reason.message}.`;
+    case 'lesson':
+      return `the lesson has a mistake. ${reason.where}: ${formatLessonMistake(reason.mistake)}.`;
     case 'script':
       return `it was read as a scenario or a lesson, and one of its lines is invalid. ${reason.message}`;
   }

@@ -2,6 +2,7 @@
 
 import type { UnsupportedFileType } from '#base/files/file-type.ts';
 import type { CodePage, FileReadError } from '#base/files/read-error.ts';
+import type { LessonMistake } from '#protocol/lesson-mistake.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { englishFiles } from '#i18n/en/page/files.ts';
 
@@ -44,6 +45,19 @@ function problemText(problem: FileReadError): string {
   }
 }
 
+function mistakeText(mistake: LessonMistake): string {
+  switch (mistake.type) {
+    case 'unknown-command':
+      return mistake.isAfterText
+        ? `未知命令“${mistake.command}”。如果这一行是上一行文字的延续，请把它们合并：一段文字必须写在同一行。`
+        : `未知命令“${mistake.command}”。请改正；如果是有意演示这个错误，请加一行 expect。`;
+    case 'wrapped-text':
+      return '这一行是上面文字的延续，请把它们合并：一段文字必须写在同一行。';
+    case 'failed-action':
+      return `这个操作执行失败：${mistake.output}`;
+  }
+}
+
 function reasonText(reason: OpenFileError): string {
   switch (reason.type) {
     case 'unreadable':
@@ -56,6 +70,8 @@ function reasonText(reason: OpenFileError): string {
       return '其中没有 etcd 的日志、配置或状态输出。';
     case 'run':
       return `${reason.where === '' ? '' : `${reason.where}：`}${reason.message}。`;
+    case 'lesson':
+      return `课程文件有错误。${reason.where}: ${mistakeText(reason.mistake)}`;
     case 'script':
       return `它被当作场景或课程文件，但其中一行无法执行。${reason.message}`;
   }

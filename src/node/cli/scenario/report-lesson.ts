@@ -7,26 +7,26 @@
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { readScript } from '#base/files/script.ts';
-import { isLanguageTag } from '#protocol/lesson-text.ts';
+import { isLanguageTag, wrappedLinesIn } from '#protocol/lesson-text.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
-import { checkRules, playLessonSync, correctAnswersOf } from '#runtime/lessons/check-lesson.ts';
-import type { LessonError } from '#runtime/lessons/lesson.ts';
+import { playLessonSync, correctAnswersOf } from '#runtime/lessons/check-lesson.ts';
+import { mistakeAt, type LessonError } from '#runtime/lessons/lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
-import { checkGuided } from '#runtime/lessons/guided/check-guided.ts';
-import { rehearseLesson } from '#runtime/course/rehearse-lesson.ts';
+import { checkPlayedLesson } from '#runtime/course/check-played-lesson.ts';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 
 /** Finds the translation files of a lesson, such as `zh-CN/NAME.txt` beside `NAME.play`. */
-function readTranslations(lessonFile: string): readonly string[] {
+function readTranslations(lessonFile: string): readonly { path: string; text: string }[] {
   const folder = dirname(lessonFile);
   const name = `${basename(lessonFile, extname(lessonFile))}.txt`;
   return readdirSync(folder)
     .filter((language) => isLanguageTag(language) && existsSync(join(folder, language, name)))
     .flatMap((language) => {
-      const read = readScript(readFileSync(join(folder, language, name)), { lessons: true });
-      if (read.type === 'ok') return [read.text];
-      console.error(`${join(folder, language, name)}: ${read.message}`);
+      const path = join(folder, language, name);
+      const read = readScript(readFileSync(path), { lessons: true });
+      if (read.type === 'ok') return [{ path, text: read.text }];
+      console.error(`${path}: ${read.message}`);
       return [];
     });
 }
@@ -37,7 +37,15 @@ export async function reportLesson(
   text: string,
   broken: readonly BrokenRule[],
 ): Promise<number> {
-  const read = readLesson(text, readTranslations(file));
+  const translations = readTranslations(file);
+  for (const { path, text: pairs } of translations) {
+    const wrapped = wrappedLinesIn(pairs).map((line) => mistakeAt(line, { type: 'wrapped-text' }));
+    if (wrapped.length > 0) return reportErrors(path, wrapped);
+  }
+  const read = readLesson(
+    text,
+    translations.map((each) => each.text),
+  );
   if (read.type === 'error') return reportErrors(file, [read]);
   const { lesson } = read;
   const played = playLessonSync(lesson, {
@@ -58,11 +66,7 @@ export async function reportLesson(
   if (broken.length > 0) return 0;
   for (const { line, message } of lintLesson(lesson, played))
     console.log(`${file}:${line}: suggestion: ${message}`);
-  return reportErrors(file, [
-    ...checkRules(lesson, played),
-    ...checkGuided(lesson, played),
-    ...(await rehearseLesson(lesson)),
-  ]);
+  return reportErrors(file, await checkPlayedLesson(lesson, played));
 }
 
 function reportErrors(file: string, problems: readonly LessonError[]): number {

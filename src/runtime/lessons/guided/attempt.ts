@@ -100,6 +100,7 @@ export function attemptOf(
         .slice(0, step + 1)
         .map((each, i) => (i === step ? { ...each, checks } : each)),
       separators: lesson.separators.filter((line) => line < first),
+      textLines: lesson.textLines.filter((line) => line < first),
       script: [...lesson.script.split('\n').slice(0, first), ...lines].join('\n'),
     },
     isExact,

@@ -12,9 +12,11 @@ import { mentionsOf, missingPart } from '#runtime/lessons/guided/read-highlights
 import {
   commandsOf,
   lessonError,
+  mistakeAt,
   type Lesson,
   type LessonError,
   type LessonStep,
+  type TaskAction,
   type TaskStep,
 } from '#runtime/lessons/lesson.ts';
 import type { PlayedLesson, PlayedStep } from '#runtime/lessons/played-lesson.ts';
@@ -64,8 +66,15 @@ function checkTask(
   model: PlayedStep,
 ): readonly LessonError[] {
   const solution = solutionOf(lesson, index);
-  if (solution === undefined || solution.length === 0)
-    return [lessonError(task.line, 'the actions of this task cannot make up its solution')];
+  if (solution === undefined || solution.length === 0) {
+    // A misspelled action is the likely cause.
+    const unknown = task.actions
+      .flatMap((action) => tryAction(lesson, index, model, [], action).problem ?? [])
+      .filter(({ mistake }) => mistake?.type === 'unknown-command');
+    return unknown.length > 0
+      ? unknown
+      : [lessonError(task.line, 'the actions of this task cannot make up its solution')];
+  }
   const attempt = limitsOf(model, model.from);
   const idle = playLessonSync(attemptOf(lesson, index, [[SETTLE_LINE]]).lesson, { attempt });
   if (idle.steps[index]?.isGoalMet === true)
@@ -77,14 +86,37 @@ function checkTask(
     if (isNeeded && action.idea === undefined) return [];
     // An alternative must work in place of the solution's last move.
     const before = action.idea === undefined ? solution.slice(0, -1) : [];
-    const moves = [...before, action].map(({ lines }) => lines);
-    const tried = playLessonSync(attemptOf(lesson, index, moves, action.claims).lesson, {
-      attempt: limitsOf(model, model.to),
-    });
-    if (tried.problem !== undefined)
-      return [lessonError(action.line, `this action fails: ${tried.problem.message}`)];
+    const tried = tryAction(lesson, index, model, before, action);
+    if (tried.problem !== undefined) return [tried.problem];
     return action.idea !== undefined || tried.steps[index]?.isGoalMet === true
       ? []
       : [lessonError(action.line, 'this action does not reach the goal, so it needs an idea:')];
   });
+}
+
+/** Plays an action after others. A problem is reported at the `run:` line that caused it. */
+function tryAction(
+  lesson: Lesson,
+  index: number,
+  model: PlayedStep,
+  before: readonly TaskAction[],
+  action: TaskAction,
+): PlayedLesson {
+  const moves = [...before, action].map(({ lines }) => lines);
+  const attempt = attemptOf(lesson, index, moves, action.claims).lesson;
+  const tried = playLessonSync(attempt, {
+    attempt: limitsOf(model, model.to),
+    rejectsUnknown: true,
+  });
+  if (tried.problem === undefined) return tried;
+  const { line, message, mistake } = tried.problem;
+  // The attempt has its own line numbers, except in the conditions that it took over.
+  const text = attempt.script.split('\n')[line - 1] ?? '';
+  const isCommand = mistake !== undefined || message.startsWith(`${text}\n`);
+  const own = isCommand ? action.lineNumbers[action.lines.indexOf(text)] : undefined;
+  const problem = mistakeAt(
+    own ?? action.line,
+    mistake ?? { type: 'failed-action', output: message },
+  );
+  return { ...tried, problem };
 }

@@ -99,8 +99,12 @@ export function lessonActions(tools: ActionContext) {
     const answer = await controller.openLesson(name, text, stepIndex);
     if (!isLatest()) return;
     if (answer.type !== 'ok') {
-      const message = `${title}:${answer.line}: ${answer.message}`;
-      const unopened = { name: title, reason: { type: 'script', message } } as const;
+      const [where, { mistake }] = [`${title}:${answer.line}`, answer];
+      const reason =
+        mistake === undefined
+          ? ({ type: 'script', message: `${where}: ${answer.message}` } as const)
+          : ({ type: 'lesson', where, mistake } as const);
+      const unopened = { name: title, reason };
       return store.setState({ unopened, lessonOpening: undefined });
     }
     // All files share the empty name, but not their answers.

@@ -1,0 +1,131 @@
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
+
+import { chineseFiles } from '#i18n/zh-CN/page/files.ts';
+import { reportLesson } from '#node/cli/scenario/report-lesson.ts';
+import { cleanUp } from '#node/files/busy-files.mjs';
+import { Session } from '#runtime/controller/session.ts';
+import { openLesson } from '#runtime/course/open-lesson.ts';
+import { BARE_TAB } from '#runtime/course/rehearse-lesson.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'lesson-mistakes-'));
+afterAll(() => cleanUp(folder));
+afterEach(() => vi.restoreAllMocks());
+
+const sample = (name: string): string =>
+  readFileSync(
+    new URL(`../../../../testdata/lesson-mistakes/${name}.play`, import.meta.url),
+    'utf8',
+  );
+const VALID = sample('misspelled-command').replace('etcdctl gett x\n', '');
+/** A lesson whose step is on line 3. */
+const short = (lines: string): string => `lesson: Test\nplay new --nodes 1\nsee: Look\n${lines}\n`;
+const ONE_LINE = 'a text must stay on one line';
+
+async function report(text: string, name = 'mine.play') {
+  const errors: string[] = [];
+  vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  vi.spyOn(console, 'log').mockReturnValue();
+  vi.spyOn(console, 'error').mockImplementation((said: string) => void errors.push(said));
+  return { code: await reportLesson(join(folder, name), text, []), errors };
+}
+const open = (text: string) => openLesson(new Session(BARE_TAB), '', text, 0);
+
+async function expectRejected(text: string, line: number, message: string): Promise<void> {
+  const { code, errors } = await report(text);
+  expect(errors[0]).toContain(`mine.play:${line}: `);
+  expect(errors[0]).toContain(message);
+  expect(code).toBe(1);
+  const opened = await open(text);
+  expect(opened).toMatchObject({ type: 'error', line });
+  expect(opened.type === 'error' && opened.message).toContain(message);
+}
+
+describe('the command and the page', () => {
+  it.each([
+    ['action-on-unknown-member', 21, 'this action fails: play kill etcd-9'],
+    ['misspelled-command-before-a-check', 11, 'unknown command "etcdctl putt"'],
+    ['misspelled-command', 12, 'unknown command "etcdctl gett"'],
+    ['wrapped-and-indented', 9, ONE_LINE],
+    ['wrapped-text', 9, ONE_LINE],
+  ])('reject %s', (name, line, message) => expectRejected(sample(name), line, message));
+
+  it.each([
+    ['run: play kill etcd-1', 'run: play kil etcd-1', 19, '"play kil"'],
+    ['run: play kill etcd-2', 'run: play kill etcd-2\nrun: etcdctl gett x', 22, '"etcdctl gett"'],
+    ['\nplay kill etcd-1', '\nplya kill etcd-1', 23, '"plya"'],
+    ['when the leader fails.', 'when the leader\nfails', 3, ONE_LINE],
+  ])('reject %j changed to %j', (from, to, line, message) =>
+    expectRejected(VALID.replace(from, to), line, message),
+  );
+
+  it.each([
+    ['etcdctl member lisst', 4, '"etcdctl member lisst"'],
+    ['etcdutl snapshot stats a.db', 4, '"etcdutl snapshot stats"'],
+    ['ETCDCTL_API=3 etcdctl -w json gett x 2>/dev/null | cat', 4, '"etcdctl gett"'],
+    ['&anna etcdctl wach x', 4, '"etcdctl wach"'],
+    ['true; play kil 1; true', 4, '"play kil"'],
+    ['X=$(ecdctl get x)', 4, '"ecdctl"'],
+    ['for i in 1; do\n  ehco $i\ndone', 5, '"ehco"'],
+    ['sleep 1 && ehco a &\nplay run 2s', 4, '"ehco"'],
+    ['etcdctl gett x\nexpect fig', 4, '"etcdctl gett"'],
+    ['ehco a; echo b\nexpect b', 4, '"ehco"'],
+  ])('reject the unknown command in %j', (lines, line, message) =>
+    expectRejected(short(lines), line, `unknown command ${message}`),
+  );
+
+  it.each([
+    "at the leader's log\nsee: It's done",
+    'set to fig.',
+    'which is a follower',
+    'for a while',
+    'etcd stores it.',
+    '(a majority) agrees',
+    '`x` changes',
+    'reason: it has no quorum',
+    '\nA second paragraph.',
+  ])('reject a text that continues with %j', (rest) =>
+    expectRejected(short(rest), rest.startsWith('\n') ? 5 : 4, ONE_LINE),
+  );
+
+  it.each(['复制这次写入。', '  复制这次写入', 'etcd 复制这次写入。'])(
+    'reject a translation that continues with %j, in a file saved on Windows',
+    (rest) => {
+      const text = short(`  zh-CN: 领导者\n${rest}`).replace('\n', '\n  zh-CN: 测试\n');
+      return expectRejected(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 6, ONE_LINE);
+    },
+  );
+
+  it.each([
+    VALID,
+    VALID.replace('run: play kill etcd-2', 'run: etcdctl gett x\nrun: expect unknown command'),
+    short('etcdctl gett x\n\nexpect unknown command'),
+    short('nothing\nexpect-exit 127'),
+    short('&anna etcdctl wach x\nwait anna\nexpect unknown command'),
+    short('picture: roles\ndo: Try\ngoal-output: not found\naction: A\nrun: nope\nnope'),
+    short('echo This is the end.\netcdctl member\netcdctl memb list\netcdctl get'),
+    short('say() { echo "$@"; }\nsee: More\nsay the end.'),
+    short("cat > a.txt <<EOF\nThe leader's log.\nEOF"),
+  ])('accept valid lesson %#', async (text) => {
+    expect(await report(text)).toEqual({ code: 0, errors: [] });
+    expect(await open(text)).toMatchObject({ type: 'ok' });
+  });
+});
+
+it('reports a wrapped line in a translation file', async () => {
+  mkdirSync(join(folder, 'zh-CN'));
+  writeFileSync(join(folder, 'zh-CN/other.txt'), 'en: Test\r\nzh-CN: 测\r\n试\r\n');
+  const { code, errors } = await report(short(''), 'other.play');
+  expect(code).toBe(1);
+  expect(errors).toEqual([expect.stringMatching(`other.txt:3: .*${ONE_LINE}`)]);
+});
+
+it('explains a wrapped text in Chinese', async () => {
+  const opened = await open(sample('wrapped-text'));
+  const mistake = opened.type === 'error' ? opened.mistake : undefined;
+  expect(mistake && chineseFiles.reason({ type: 'lesson', where: 'a.play:9', mistake })).toMatch(
+    /a\.play:9: .*一段文字必须写在同一行/,
+  );
+});
