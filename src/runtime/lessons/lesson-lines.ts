@@ -80,6 +80,7 @@ const TEXT_KEYWORDS: readonly LessonKeyword[] = [
   'do',
   'understand',
   'because',
+  'otherwise',
   'label',
   'answer',
   'idea',

@@ -89,9 +89,10 @@ export function* playLesson(lesson: Lesson, setup: LessonSetup): DriverGenerator
   return course.played;
 }
 
-function goalOutputAt({ steps }: Lesson, line: number): string | undefined {
+function goalOutputAt({ steps }: Lesson, line: number): readonly string[] {
   const step = steps.findLast((each) => each.line < line);
-  return step?.type === 'do' ? step.goalOutput : undefined;
+  const output = step?.type === 'do' ? step.textGoal?.output : undefined;
+  return (output ?? []).flat().flatMap(({ text, isWanted }) => (isWanted ? [text] : []));
 }
 
 function errorOf({ textLines }: Lesson, failure: ScenarioFailure): LessonError {

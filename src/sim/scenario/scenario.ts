@@ -216,10 +216,10 @@ class Scenario {
     if (unknown === undefined) return undefined;
     const { command, line } = unknown;
     const name = body.type === 'command' ? body.name : undefined;
-    const goal = this.#setup.unknownCommands?.expectedAt(line);
+    const goals = this.#setup.unknownCommands?.expectedAt(line) ?? [];
     const expectations = [
       ...expectationsAfter(this.#lines, this.#at),
-      ...(goal === undefined ? [] : [{ type: 'expect', text: goal } as const]),
+      ...goals.map((text) => ({ type: 'expect', text }) as const),
     ];
     const last = this.#last;
     const isChecked =

@@ -60,8 +60,8 @@ export interface ScenarioSetup {
   /** If set, an unknown command fails the file, unless its output is expected. */
   readonly unknownCommands?:
     | {
-        /** Returns a text that a line is meant to print, besides its `expect` lines. */
-        readonly expectedAt: (line: number) => string | undefined;
+        /** Returns the texts that a line is meant to print, besides its `expect` lines. */
+        readonly expectedAt: (line: number) => readonly string[];
       }
     | undefined;
   /** The client that runs the programs. Defaults to `client`. */
