@@ -205,9 +205,9 @@ test('an edited lesson reaches a returning visitor', async ({ page, context, hos
     expect(added.length).toBeLessThan(10);
   });
 
-  await test.step('only the tab that saves its cluster promises to keep it', async () => {
+  await test.step('both tabs save their clusters, and promise to keep them', async () => {
     await expect(page.getByText(NOTICE)).toContainText('will be preserved');
-    await expect(otherTab.getByText(NOTICE)).toContainText('Reloading discards');
+    await expect(otherTab.getByText(NOTICE)).toContainText('will be preserved');
   });
 
   await test.step('Reload opens the new version and the same run without the host', async () => {

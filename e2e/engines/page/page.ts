@@ -119,7 +119,7 @@ async function expectRunning(): Promise<void> {
   await user.arrive();
   const { seconds } = user;
   await user.until('time to pass', () => user.seconds > seconds);
-  if (/Another tab/.test(user.notices)) throw new Error(user.notices);
+  if (/another tab/.test(user.notices)) throw new Error(user.notices);
 }
 
 async function go(): Promise<void> {
