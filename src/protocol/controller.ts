@@ -98,6 +98,8 @@ export type Notice =
   | { readonly type: 'run-in-use' }
   /** A run could not be opened because it has been deleted. */
   | { readonly type: 'run-missing' }
+  /** A bookmark was not added because the run has the maximum number. */
+  | { readonly type: 'bookmarks-full' }
   /** A button's command did not start, because no more terminal tabs can be opened. */
   | { readonly type: 'no-free-terminal' }
   /** Playback paused because the tab may run out of memory. */

@@ -79,6 +79,7 @@ const RESULTS = {
   'run-in-use': 'A run that is open in another tab was not deleted. Close that tab and try again.',
   'experiment-kept': 'This step has started again. The cluster that you changed is kept in Runs.',
   'run-missing': 'That run is no longer stored in this browser.',
+  'bookmarks-full': 'This run has no room for another bookmark. Delete one, and try again.',
   'no-free-terminal':
     'The command did not start, because no terminal tab is free. Close a tab in the Terminal panel, and try again.',
 } as const;
@@ -517,6 +518,7 @@ export const english = defineNamespace('page', {
         case 'second-tab':
         case 'run-in-use':
         case 'run-missing':
+        case 'bookmarks-full':
         case 'no-free-terminal':
         case 'experiment-kept':
           return RESULTS[notice.type];

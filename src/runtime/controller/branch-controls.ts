@@ -63,7 +63,10 @@ export function branchControls(session: Session): BranchControls {
           line: formatAction(undone.action),
         });
       }),
-    bookmark: (at, name) => change(() => travel.branches.bookmark(at, name)),
+    bookmark: (at, name) =>
+      change(() => {
+        if (!travel.branches.bookmark(at, name)) session.updates.tell({ type: 'bookmarks-full' });
+      }),
     renameBookmark: (id, name) => change(() => travel.branches.changeBookmark(id, name)),
     deleteBookmark: (id) => change(() => travel.branches.changeBookmark(id, undefined)),
   };

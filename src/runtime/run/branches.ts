@@ -48,7 +48,7 @@ export interface Bookmark {
   readonly name: string;
 }
 
-/** Maximum number of bookmarks per run. The oldest is evicted first. */
+/** Maximum number of bookmarks per run. */
 export const BOOKMARKS_MAX = 100;
 
 interface LastIds {
@@ -186,15 +186,17 @@ export class BranchTree {
       .sort((a, b) => a.at - b.at || a.id - b.id);
   }
 
-  /** Adds a bookmark to the current branch. */
-  bookmark(at: number, name: string): void {
+  /** Adds a bookmark to the current branch. Returns false if the run has no room for another. */
+  bookmark(at: number, name: string): boolean {
+    if (this.#bookmarks.length >= BOOKMARKS_MAX) return false;
     const made = {
       id: ++this.#lastBookmark,
       branch: this.#current,
       at: Math.max(0, Math.floor(at)),
       name: textStart(name.trim(), NAME_MAX),
     };
-    this.#bookmarks = [...this.#bookmarks, made].slice(-BOOKMARKS_MAX);
+    this.#bookmarks = [...this.#bookmarks, made];
+    return true;
   }
 
   /** @param name the new name, or undefined to delete the bookmark */

@@ -148,6 +148,7 @@ const isOfRun = (notice: Notice): boolean =>
   notice.type === 'look-for' ||
   notice.type === 'second-tab' ||
   notice.type === 'run-missing' ||
+  notice.type === 'bookmarks-full' ||
   isOfSize(notice) ||
   isOfBranches(notice);
 
