@@ -147,12 +147,16 @@ export class RunManager {
     const isShared = address?.source !== undefined || (address === undefined && fragment !== '');
     const runs = isShared && address === undefined ? [] : await this.#list();
     const saved = runs?.find(({ id }) => id === address?.id);
-    if (saved !== undefined) return this.#openOrStart(saved);
+    if (saved !== undefined && !isShared) return this.#openOrStart(saved);
+    const stored = saved && (await this.openStored(saved));
+    if (stored !== undefined) return stored;
     const source = address?.source ?? fragment;
     const linked = isShared ? await readLink(source) : undefined;
     if (linked?.type === 'ok') {
       await this.#environment.loadCommands();
-      const opened = await this.openShared(linked.run, { type: 'link' }, address);
+      // The stored run may be the version of a duplicate tab, which must not be overwritten.
+      const renewed = saved && { ...address, id: this.#environment.newRunId() };
+      const opened = await this.openShared(linked.run, { type: 'link' }, renewed ?? address);
       this.#source = source;
       // Earlier releases kept a shared run's changes in the history entry, as a file.
       if (address === undefined && source.startsWith('{')) this.#saver?.change();
@@ -188,7 +192,9 @@ export class RunManager {
   }
 
   async #openOrStart(listed: RunSummary | undefined): Promise<OpenedRun> {
-    const opened = await this.openStored(listed);
+    const opened = await this.#load(listed);
+    // A stored substitute would dismiss the notice, and a reload would not try again.
+    if (opened === 'refused') return this.startUnsaved(this.newSpec({}), { type: 'new' });
     if (opened !== undefined) return opened;
     const runs = listed && (await this.#list());
     const isGone = runs?.every(({ id }) => id !== listed?.id) === true;
@@ -202,18 +208,25 @@ export class RunManager {
     return opened;
   }
 
+  /** Opens a stored run. If that fails, sends a notice and leaves the current run as it is. */
+  async openStored(listed: RunSummary): Promise<StoredOpening | undefined> {
+    const opened = await this.#load(listed);
+    return opened === 'refused' ? undefined : opened;
+  }
+
   /**
-   * Opens a stored run. If that fails, sends a notice and leaves the current run as it is.
    * @param listed undefined for the scope's first run, while the list is empty
+   * @returns `refused` if the browser's storage fails
    */
-  async openStored(listed: RunSummary | undefined): Promise<StoredOpening | undefined> {
+  async #load(listed: RunSummary | undefined): Promise<StoredOpening | 'refused' | undefined> {
     const library = this.#library;
     let saver: RunSaver | undefined;
     let loaded: LoadedRun | undefined;
     try {
       loaded = await library?.load(listed?.id ?? FIRST_RUN, (error) => saver?.refuse(error));
     } catch (error) {
-      return this.#fail(storageNotice(error));
+      this.#notify(storageNotice(error));
+      return 'refused';
     }
     if (library === undefined || loaded === undefined) return this.#fail({ type: 'second-tab' });
     const { stored, store, records } = loaded;

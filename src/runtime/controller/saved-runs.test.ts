@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
+import { BOOKMARKS_MAX } from '#runtime/run/branches.ts';
 import { expiredRuns, type ListedRun } from '#runtime/run/retention.ts';
 import { Page } from '#runtime/testing/test-page.ts';
-import { FakeStorage } from '#runtime/testing/test-tab.ts';
-import { SAVED_BYTES_MAX, UNNAMED_RUNS_MAX } from '#protocol/saved-runs.ts';
+import { FakeRecords, FakeStorage } from '#runtime/testing/test-tab.ts';
+import { FIRST_RUN, SAVED_BYTES_MAX, UNNAMED_RUNS_MAX } from '#protocol/saved-runs.ts';
 
 const SECOND = 1_000_000;
 const EXAMPLE = `lesson: Keys
@@ -95,6 +96,32 @@ describe('a stored run', () => {
     expect(await keysOf(await first.reload())).toEqual(['first']);
   });
 
+  it('stays the last own run, and nothing hides the notice, if its database hangs', async () => {
+    const page = await withKey('mine');
+    const { storage } = page;
+    const accessFor = storage.accessFor.bind(storage);
+    storage.accessFor = (tab, refuses) => {
+      const access = accessFor(tab, refuses);
+      const hang = () => Promise.reject(new Error('the database is not responding'));
+      return { ...access, openRun: (id) => (id === FIRST_RUN ? hang() : access.openRun(id)) };
+    };
+    const without = await page.reload();
+    expect(without.notices).toMatchObject([{ type: 'no-storage' }]);
+    // The page drops that notice as soon as its run is stored.
+    expect(without.frame.run.storage).toBe('memory');
+    storage.accessFor = accessFor;
+    expect(await keysOf(await without.reload())).toEqual(['mine']);
+  });
+
+  it('refuses a bookmark beyond the limit, and keeps the oldest', async () => {
+    const page = await new Page(new FakeStorage()).boot();
+    for (let n = 0; n <= BOOKMARKS_MAX; n++) await page.controller.bookmark(0, `mark ${n}`);
+    expect(page.notices).toEqual([{ type: 'bookmarks-full' }]);
+    const { bookmarks } = await page.reload();
+    expect(bookmarks).toHaveLength(BOOKMARKS_MAX);
+    expect(bookmarks[0]).toMatchObject({ name: 'mark 0' });
+  });
+
   it('is written whole once there is room again', async () => {
     const page = await withKey('old');
     const old = page.address?.id ?? '';
@@ -153,6 +180,28 @@ describe('a shared run', () => {
     expect(again.opened).toMatchObject({ at });
     await again.controller.seek(Number(at));
     expect(await keysOf(again)).toEqual(['sent']);
+  });
+
+  it('survives a reload with its changes if the browser refuses its first save', async () => {
+    const page = await new Page(new FakeStorage()).boot((await sharedRun()).fragment);
+    const records = new FakeRecords();
+    records.refusal = new DOMException('', 'QuotaExceededError');
+    page.storage.runs.set(page.address?.id ?? '', records);
+    await page.controller.bookmark(0, 'start');
+    await page.controller.pause();
+    expect(page.notices).toContainEqual({ type: 'storage-full' });
+    expect((await page.reload()).bookmarks).toMatchObject([{ name: 'start' }]);
+  });
+
+  it('reloads from its link while a duplicate of its tab has a changed version', async () => {
+    const first = await new Page(new FakeStorage()).boot((await sharedRun()).fragment);
+    const second = await new Page(first.storage).boot('', undefined, first.address);
+    await first.controller.bookmark(0, 'first');
+    const again = await second.reload();
+    expect(again.address?.source).toBe(second.address?.source);
+    first.tab.close();
+    await again.controller.bookmark(0, 'second');
+    expect((await first.reload()).bookmarks).toMatchObject([{ name: 'first' }]);
   });
 
   it('gets two IDs if it changes in a tab and in its duplicate', async () => {
