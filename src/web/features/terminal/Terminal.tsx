@@ -1,11 +1,12 @@
 /** Terminals, shown as tabs or side by side. Each has its own shell. */
 
-import type { JSX, KeyboardEvent } from 'react';
+import { useEffect, useRef, type JSX, type KeyboardEvent } from 'react';
 import { EMPTY_LINE } from '#web/store/drafts.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Select } from '#web/shared/components/Select.tsx';
 import { endpointsLine } from '#web/store/command-lines.ts';
 import { screenOf, TABS_MAX } from '#web/store/terminal/terminal-tabs.ts';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { TerminalMenu } from '#web/features/terminal/TerminalMenu.tsx';
 import { TerminalPane } from '#web/features/terminal/TerminalPane.tsx';
@@ -18,6 +19,14 @@ function Tabs(): JSX.Element {
   const { showTerminal } = useActions();
   const tabs = useAppState((state) => state.terminals.tabs);
   const active = useAppState((state) => state.terminals.active);
+  const strip = useRef<HTMLDivElement>(null);
+  // The Interrupt button of a busy terminal narrows the strip.
+  const isBusy = useAppState((state) => screenOf(state.terminals, active).busy);
+  useEffect(() => {
+    const { current } = strip;
+    if (current !== null && current.scrollWidth > current.clientWidth)
+      revealElement(current.querySelector('[aria-selected="true"]'));
+  }, [active, isBusy]);
   if (tabs.length === 1) return <h2 className="visually-hidden">{messages.terminal.title}</h2>;
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
     const step = STEPS[event.key];
@@ -32,6 +41,7 @@ function Tabs(): JSX.Element {
     <>
       <h2 className="visually-hidden">{messages.terminal.title}</h2>
       <div
+        ref={strip}
         className="terminal-tabs"
         role="tablist"
         aria-label={messages.terminal.tabs}
