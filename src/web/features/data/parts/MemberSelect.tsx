@@ -8,7 +8,7 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 
 export function MemberSelect(): JSX.Element {
   const messages = useMessages(englishData);
-  const { lives, roles } = useMessages();
+  const { lives, roles, stage } = useMessages();
   const { askMember } = useActions();
   const chosen = useDataMember();
   const members = useAppState((state) => state.frame?.members) ?? [];
@@ -17,7 +17,8 @@ export function MemberSelect(): JSX.Element {
       <span>{messages.ask}</span>
       <Select
         value={chosen?.name ?? ''}
-        options={members.map(({ name, life, learner, role }) => {
+        options={members.map(({ name, life, learner, role, ended }) => {
+          if (ended === 'removed') return [name, `${name} · ${stage.removed}`];
           const status = learner ? messages.members.learner : roles[role];
           return [name, `${name} · ${life === 'up' ? status : lives[life]}`];
         })}
