@@ -7,6 +7,7 @@ import {
   attemptOf,
   feedbackOf,
   limitsOf,
+  SETTLE_LINE,
   type Move,
 } from '#runtime/lessons/guided/attempt.ts';
 import type { TaskProgress } from '#runtime/lessons/guided/guided-view.ts';
@@ -33,6 +34,13 @@ export async function planMove(
   environment: ReplayEnvironment,
 ): Promise<TaskProgress> {
   const planned = await simulateMove(open, move, environment);
+  const { withinMicros } = open.task;
+  const isMissed = planned.feedback?.type === 'mistake' || planned.feedback?.type === 'unmet';
+  if (isMissed && withinMicros !== undefined) {
+    // The longer wait is only shown if it helps.
+    const longer = await simulateMove(open, move, environment, withinMicros);
+    return longer.feedback === undefined ? longer : planned;
+  }
   const [line = '', ...rest] = move;
   if (planned.feedback?.type !== 'endless' || !LONG_RUNNING.test(line)) return planned;
   // Such a command is not meant to finish, so it counts if it reaches the goal while it runs.
@@ -45,6 +53,7 @@ async function simulateMove(
   { lesson, task, model, progress }: OpenTask,
   move: Move,
   environment: ReplayEnvironment,
+  waitMicros = 0,
 ): Promise<TaskProgress> {
   const refuse = (message: string): TaskProgress => ({
     ...progress,
@@ -56,10 +65,12 @@ async function simulateMove(
     return refuse('a task cannot start a new cluster');
   const index = lesson.steps.indexOf(task);
   const moves = [...progress.moves, lines];
-  const attempt = attemptOf(lesson, index, moves);
+  const limits = limitsOf(model, progress.played?.to ?? model.from);
+  // Raising the limit instead would change the time of the earlier moves.
+  const wait = Array.from({ length: Math.floor(waitMicros / limits.settle) }, () => SETTLE_LINE);
+  const attempt = attemptOf(lesson, index, waitMicros > 0 ? [...moves, wait] : moves);
   if (attempt.isExact && attempt.remaining.length === 0)
     return { moves, played: model, feedback: undefined };
-  const limits = limitsOf(model, progress.played?.to ?? model.from);
   const before = attemptOf(lesson, index, progress.moves).lesson.script.split('\n').length;
   const budget = new MoveBudget(before + 1);
   const { steps, problem } = await planLesson(attempt.lesson, environment, {

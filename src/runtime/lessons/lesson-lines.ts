@@ -67,6 +67,7 @@ const KEYWORDS = [
   'goal-output',
   'goal-command',
   'otherwise',
+  'within',
 ] as const;
 export type LessonKeyword = (typeof KEYWORDS)[number];
 

@@ -218,6 +218,11 @@ describe('lessons', () => {
       /^6: goal: is not allowed in the step see/,
     ],
     [
+      'with too long a wait for a goal',
+      lessonOf('do: Try', 'goal: leader', 'within: 1h', 'picture: roles', 'action: Go', 'run: ls'),
+      /^7: within: must be a duration of at most 20s/,
+    ],
+    [
       'with a repeated keyword',
       lessonOf('see: Look', 'because: One', 'because: Two'),
       /^7: because: appears twice/,

@@ -132,6 +132,8 @@ export interface TaskStep extends StepBase {
   readonly textGoal: TextGoal | undefined;
   /** Must not hold at any time during the task. */
   readonly never: LessonCondition | undefined;
+  /** How long the learner's own route may take to reach the goal, if longer than the solution. */
+  readonly withinMicros: number | undefined;
   /** Replaces `because` if the learner did not follow the solution. */
   readonly otherwise: LessonText | undefined;
   readonly actions: readonly TaskAction[];

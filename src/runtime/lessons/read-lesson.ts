@@ -31,6 +31,7 @@ import {
 import { LessonSyntaxError, listOf, readCondition } from '#runtime/lessons/directives.ts';
 import { GUIDE_KEYWORDS, readGuide, readPicture } from '#runtime/lessons/guided/read-guide.ts';
 import { readCommandTest, readTextTest } from '#runtime/lessons/guided/text-goal.ts';
+import { parseDuration } from '#terminal/text/duration.ts';
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
 import { LABEL_KEYWORDS, readLabels } from '#runtime/lessons/read-labels.ts';
 
@@ -59,7 +60,7 @@ const OF_EACH_STEP: readonly LessonKeyword[] = [
   ...GUIDE_KEYWORDS,
 ];
 /** Keywords that judge or explain the learner's moves, which only a task with actions has. */
-const OF_MOVES: readonly LessonKeyword[] = ['goal-command', 'never', 'otherwise'];
+const OF_MOVES: readonly LessonKeyword[] = ['goal-command', 'never', 'otherwise', 'within'];
 /** Additional keywords allowed in each step type. */
 const OF_STEP: Readonly<Record<(typeof STEPS)[number], readonly LessonKeyword[]>> = {
   see: [],
@@ -83,6 +84,8 @@ const REPEATED: readonly LessonKeyword[] = [
   'goal-command',
 ];
 const STEPS_MAX = 50;
+/** An attempt is abandoned after about 30 s. */
+const WITHIN_SECONDS_MAX = 20;
 /** Answers are selected with the keys 1 to 9. */
 const ANSWERS_MAX = 9;
 
@@ -305,6 +308,7 @@ function readTask(base: Omit<TextStep, 'type'>, rest: readonly LessonDirective[]
         }
       : undefined,
     never: never && readCondition(never),
+    withinMicros: readWithin(find('within')),
     otherwise: find('otherwise')?.text,
     actions,
     hint: find('hint')?.text,
@@ -323,6 +327,17 @@ function readMember(take: LessonDirective | undefined): string | undefined {
   if (take !== undefined && !/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(take.value))
     throw new LessonSyntaxError(take.line, 'take: must be a member, such as etcd-3');
   return take?.value;
+}
+
+function readWithin(within: LessonDirective | undefined): number | undefined {
+  if (within === undefined) return undefined;
+  const read = parseDuration(within.value);
+  const micros = read.type === 'ok' ? read.nanos / 1000 : 0;
+  if (micros > 0 && micros <= WITHIN_SECONDS_MAX * 1e6) return micros;
+  throw new LessonSyntaxError(
+    within.line,
+    `within: must be a duration of at most ${WITHIN_SECONDS_MAX}s`,
+  );
 }
 
 function readSpeed({ value, line }: LessonDirective): number {
