@@ -93,6 +93,13 @@ describe('a task of the course', () => {
   it.each(sampleEvery(5, OWN_ROUTES))('%s accepts %s', async (id, ...lines) => {
     expect(await outcomeOf(await openTask(id), typed(lines))).toBe('done');
   });
+
+  it("explains a wrong action only if no move of the learner's own came before it", async () => {
+    const open = await openTask('replicating-a-write 6');
+    const put = 'etcdctl put x kiwi';
+    expect(await outcomeOf(open, typed([put]))).toBe('mistake');
+    expect(await outcomeOf(open, typed(['play kill etcd-2', put]))).toBe('unmet');
+  });
 });
 
 it.each([

@@ -64,6 +64,8 @@ export interface Attempt {
   readonly lesson: Lesson;
   /** Whether every move so far was the solution's. */
   readonly isExact: boolean;
+  /** Whether every move before the last one was the solution's. */
+  readonly wasExact: boolean;
   readonly isFirstMove: boolean;
   /** Whether the last move was the solution's next one. */
   readonly isOnTrack: boolean;
@@ -80,11 +82,11 @@ export function attemptOf(
 ): Attempt {
   const solution = commandsOf(lesson, step);
   const lines: string[] = [];
-  let [at, isExact, isOnTrack] = [0, true, true];
+  let [at, isExact, wasExact, isOnTrack] = [0, true, true, true];
   for (const move of moves) {
     const next = follow(solution, at, move);
     isOnTrack = next !== undefined;
-    const wasExact = isExact;
+    wasExact = isExact;
     isExact &&= isOnTrack;
     const own = next === undefined ? move : solution.slice(at, next);
     if (isExact) lines.push(...own);
@@ -104,6 +106,7 @@ export function attemptOf(
       script: [...lesson.script.split('\n').slice(0, first), ...lines].join('\n'),
     },
     isExact,
+    wasExact,
     isFirstMove: moves.length === 1,
     isOnTrack,
     remaining: solution.slice(at),
@@ -126,14 +129,16 @@ export function limitsOf({ from, to }: PlayedStep, now: number): AttemptLimits {
 
 /** Returns the response to the last move of an attempt, or undefined if it completes the task. */
 export function feedbackOf(
-  { isExact, isFirstMove, isOnTrack, remaining }: Attempt,
+  { isExact, wasExact, isFirstMove, isOnTrack, remaining }: Attempt,
   action: TaskAction | undefined,
   { isGoalMet }: PlayedStep,
 ): TaskFeedback | undefined {
   if (isExact) return remaining.length === 0 ? undefined : { type: 'progress' };
   // After other moves, an action that is a mistake at first can be the right one.
   if (isGoalMet && !isFirstMove) return undefined;
-  if (!isOnTrack && action?.idea !== undefined) return { type: 'mistake', text: action.idea };
+  // An idea describes the cluster as the solution's moves leave it, and may be false of another.
+  if (wasExact && !isOnTrack && action?.idea !== undefined)
+    return { type: 'mistake', text: action.idea };
   if (isGoalMet) return undefined;
   return { type: isOnTrack && remaining.length > 0 ? 'progress' : 'unmet' };
 }

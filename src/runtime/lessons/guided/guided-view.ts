@@ -57,6 +57,7 @@ export function guidedViewOf(
   const verdictOf = (action: TaskAction): TaskActionView['verdict'] => {
     if (moves.length === 0) return used.includes(action) ? 'right' : undefined;
     if (!moves.includes(action.lines)) return undefined;
+    if (moves.at(-1) === action.lines && feedback?.type === 'unmet') return undefined;
     if (moves.at(-1) === action.lines && phase !== 'doing')
       return phase === 'playing' ? undefined : phase === 'mistake' ? 'wrong' : 'right';
     if (isPartOf(remaining, action)) return undefined;
