@@ -2,7 +2,7 @@ import type { JSX } from 'react';
 import { englishCourse } from '#i18n/en/course.ts';
 import { englishPuzzles } from '#i18n/en/puzzles.ts';
 import { englishRules } from '#i18n/en/rules.ts';
-import { UnsavedProgress } from '#web/features/course/page/ProgressFile.tsx';
+import { UnsavedProgress } from '#web/features/course/page/SaveProgress.tsx';
 import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { buttonClass } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';

@@ -2,7 +2,7 @@
 
 import { Fragment, useEffect, useRef, useState, type JSX, type ReactNode } from 'react';
 import { englishPuzzles } from '#i18n/en/puzzles.ts';
-import { UnsavedProgress } from '#web/features/course/page/ProgressFile.tsx';
+import { UnsavedProgress } from '#web/features/course/page/SaveProgress.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { ManualBoard } from '#web/features/manual/ManualBoard.tsx';
 import { ReplayControls } from '#web/features/manual/ReplayPlayer.tsx';

@@ -42,7 +42,7 @@ import { useStepFocus } from '#web/features/course/card/use-step-focus.ts';
 import { LessonHeader } from '#web/features/course/LessonHeader.tsx';
 import { OpenInPlayground } from '#web/features/course/OpenInPlayground.tsx';
 import { PathEnd } from '#web/features/course/page/PathEnd.tsx';
-import { UnsavedProgress } from '#web/features/course/page/ProgressFile.tsx';
+import { UnsavedProgress } from '#web/features/course/page/SaveProgress.tsx';
 import { Transcript } from '#web/features/course/panels/Transcript.tsx';
 import '#web/shared/styles/prompt-panel.css';
 import '#web/features/course/card/lesson.css';

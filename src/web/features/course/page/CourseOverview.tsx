@@ -18,7 +18,8 @@ import {
 } from '#web/shared/course/course-catalog.ts';
 import { nextLessonOf, savedStepOf } from '#web/features/course/page/next-lesson.ts';
 import { PathEnd } from '#web/features/course/page/PathEnd.tsx';
-import { ProgressFile, UnsavedProgress } from '#web/features/course/page/ProgressFile.tsx';
+import { ProgressFile } from '#web/features/course/page/ProgressFile.tsx';
+import { UnsavedProgress } from '#web/features/course/page/SaveProgress.tsx';
 import { useLocalizeLessonText, Sentence } from '#web/features/course/Sentence.tsx';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
