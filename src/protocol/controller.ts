@@ -359,6 +359,8 @@ export interface RunControls {
    * @param isPresent whether to open at the run's end, which may be later than the page's frame
    */
   share(view?: ViewOptions, isPresent?: boolean): Promise<SharedRun>;
+  /** Removes the sender's note from the current run. This does not count as a change. */
+  dismissNote(): Promise<void>;
   /**
    * Opens a saved run, trace, link or scenario. For any other file, reports its type and keeps the
    * current run.

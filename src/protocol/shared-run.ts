@@ -12,6 +12,7 @@ import type { FileReadError } from '#base/files/read-error.ts';
  */
 export type ViewOptions = Readonly<Record<string, string>>;
 export const VIEW_ENTRIES_MAX = 16;
+/** Also limits the sender's note. Earlier releases refuse a link with a longer value. */
 export const VIEW_VALUE_MAX = 100;
 
 /**

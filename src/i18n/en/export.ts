@@ -12,6 +12,7 @@ export const englishExport = defineNamespace('export', {
   light: 'Light',
   dark: 'Dark',
   caption: 'Caption',
+  captionText: 'Text above the picture',
   part: 'Part to export',
   whole: 'Start to finish',
   range: 'Time range',

@@ -5,6 +5,9 @@ import { defineNamespace } from '#i18n/registry/namespaces.ts';
 export const englishShareDialog = defineNamespace('share-dialog', {
   title: 'Share this run',
   exportExplained: 'Save a picture, an animated GIF or a video.',
+  note: (max: number): string => `Note for the recipient (optional, up to ${max} characters)`,
+  noteExample: 'PreVote is off. Press Run and watch the term.',
+  noteNotInLesson: 'The lesson’s link and embed show the lesson’s text instead of this note.',
   link: 'Link',
   linkExplained:
     'The link contains the seed, the options and every command so far. It opens at the current time, and nothing is sent to a server.',
@@ -16,7 +19,7 @@ export const englishShareDialog = defineNamespace('share-dialog', {
   linkTooLong: (length: number): string =>
     `The link to this run would be ${length} characters long, more than browsers and chat programs accept. Save it as a file instead.`,
   qrTooLong: (length: number): string =>
-    `The link is ${length} characters long, too long for a QR code that a camera can read. Save the run as a file instead.`,
+    `The link is ${length} characters long, too long for a QR code that a camera can read. Shorten the note if there is one, or save the run as a file.`,
   files: 'Files',
   saveRun: 'Save run',
   saveTrace: 'Save trace (JSON)',

@@ -10,6 +10,7 @@ export const messages: typeof englishExport = {
   light: '浅色',
   dark: '深色',
   caption: '标题',
+  captionText: '图片上方的文字',
   part: '导出的部分',
   whole: '从头到尾',
   range: '时间范围',

@@ -3,6 +3,9 @@ import type { englishShareDialog } from '#i18n/en/share-dialog.ts';
 export const messages: typeof englishShareDialog = {
   title: '分享本次运行',
   exportExplained: '保存图片、GIF 动画或视频。',
+  note: (max) => `给接收者的留言（可选，最多 ${max} 个字符）`,
+  noteExample: 'PreVote 已关闭。请点击“运行”，观察任期。',
+  noteNotInLesson: '课程的链接和嵌入代码显示课程内容，不包含这条留言。',
   link: '链接',
   linkExplained:
     '种子、选项和到此为止的每条命令都在链接里。打开后停在同一时刻，不会向任何服务器发送内容。',
@@ -13,7 +16,8 @@ export const messages: typeof englishShareDialog = {
   qrLabel: '本次运行链接的二维码',
   linkTooLong: (length) =>
     `此运行的链接将有 ${length} 个字符，超出浏览器和聊天软件所能承载的长度。请保存为文件。`,
-  qrTooLong: (length) => `链接有 ${length} 个字符，做成二维码后摄像头难以识别。请改存为文件。`,
+  qrTooLong: (length) =>
+    `链接有 ${length} 个字符，做成二维码后摄像头难以识别。如有留言，请将其缩短，或改存为文件。`,
   files: '文件',
   saveRun: '保存本次运行',
   saveTrace: '保存轨迹 trace（JSON）',

@@ -95,6 +95,8 @@ export class PageUpdates {
   begin(keepsLink = false): void {
     this.keepsLink = keepsLink;
     this.#generation++;
+    // The previous run may have been replaced before the page received its view.
+    this.#opened = undefined;
   }
 
   /** Resends the feed, timeline and branches because a different time is now displayed. */

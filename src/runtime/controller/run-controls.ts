@@ -48,6 +48,7 @@ export function runControls(session: Session): RunControls {
         const opening = isPresent && head !== undefined ? { ...view, at: String(head.at) } : view;
         return shareRun(spec, { ...given, view: opening });
       }),
+    dismissNote: () => session.turn(() => session.dismissNote()),
     /**
      * Runs outside the queue, because replaying a long run takes seconds and must not block the
      * live one.

@@ -163,16 +163,22 @@ export class Session {
   get settings(): RunSettings {
     const breakpoints = this.breakpoints.saved;
     if (this.isOpeningView) return { breakpoints, view: this.#view };
-    const { cells } = this.#view;
+    const { cells, note } = this.#view;
     // A link that hands a member to its recipient keeps doing so.
     const takes = this.keeper.saver?.summary.isShared ? this.decider?.member : undefined;
     const shown = takes === undefined ? this.travel.viewedPast : this.shown;
     const view = {
       ...(shown && { at: String(shown.moment), time: 'stands' }),
       ...(cells !== undefined && { cells }),
+      ...(note !== undefined && { note }),
       ...(takes !== undefined && { takes }),
     };
     return { breakpoints, view };
+  }
+
+  dismissNote(): void {
+    const { note: _dismissed, ...view } = this.#view;
+    this.#view = view;
   }
 
   /** Submits the current run's changes to storage. Must be called from the queue. */

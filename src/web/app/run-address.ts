@@ -48,15 +48,15 @@ export function keepRunAddress(
     }
   };
   store.subscribe((state, before) => {
-    const { address, frame, preferences, isOpeningMoment } = state;
+    const { address, frame, preferences, isOpeningMoment, senderNote } = state;
     if (address?.id !== before.address?.id && before.address !== undefined) view = undefined;
     const isViewed = address?.source !== undefined && !hasLesson(state) && !isOpeningMoment;
-    const hasMoved =
-      frame !== before.frame || preferences !== before.preferences || before.isOpeningMoment;
-    if (isViewed && hasMoved) view = viewOf(state, frame?.playing ?? false);
+    const isUrgent = before.isOpeningMoment || senderNote !== before.senderNote;
+    const hasMoved = frame !== before.frame || preferences !== before.preferences || isUrgent;
+    if (isViewed && hasMoved) view = viewOf(state, frame?.playing ?? false, senderNote);
     if (address !== before.address) write();
     else if (!isViewed || !hasMoved) return;
-    else if (frame?.playing !== before.frame?.playing || before.isOpeningMoment) write();
+    else if (frame?.playing !== before.frame?.playing || isUrgent) write();
     else timer ??= window.setTimeout(write, REST_MILLIS);
   });
   addEventListener('beforeunload', () => timer !== undefined && write(), { signal: ended });

@@ -4,7 +4,8 @@ import { fieldsOf } from '#base/serializable.ts';
 
 function momentOf(address: string, time: 'head' | 'view.at'): string {
   const parts = new URLSearchParams(new URL(address).hash.slice(1));
-  return [parts.get('run'), parts.get(time)?.split('.')[0], parts.get('view.takes')].join();
+  const moment = [parts.get('run'), parts.get(time)?.split('.')[0], parts.get('view.takes')].join();
+  return moment + (parts.get('view.note') ?? '');
 }
 
 /** The query stands for the end of the run, which the page may not be showing yet. */
@@ -13,7 +14,7 @@ export function rememberShortAddress(address: string, query: string): void {
   history.replaceState({ ...fieldsOf(history.state), short }, '');
 }
 
-/** Returns the short form of a shared run's address, unless its commands or time have changed. */
+/** Returns the short form of a shared run's address, unless it has a note or has changed. */
 export function shortAddressOf(address: string | undefined): string | undefined {
   const { moment, query } = fieldsOf(fieldsOf(history.state)['short']);
   if (address === undefined || typeof query !== 'string') return undefined;

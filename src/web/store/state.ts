@@ -276,6 +276,10 @@ export interface PlaygroundState {
   readonly spotlit: string | undefined;
   /** Whether this run's log shows only terms, as in the figures of the Raft paper. */
   readonly hasSquares: boolean;
+  /** The note that came with this run, until the user dismisses it. */
+  readonly senderNote: string | undefined;
+  /** The note that the user has typed for this run in the Share dialog. */
+  readonly noteDraft: string | undefined;
   /** The member that the user has taken over, if any. */
   readonly takeover: TakeoverView | undefined;
   readonly game: TakeoverGame;
@@ -397,6 +401,8 @@ export function initialPlaygroundState(
     hasSpotlight: false,
     spotlit: undefined,
     hasSquares: false,
+    senderNote: undefined,
+    noteDraft: undefined,
     takeover: undefined,
     game: INITIAL_GAME,
     lessonOpening: undefined,

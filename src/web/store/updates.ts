@@ -1,5 +1,6 @@
 /** Applies updates from the simulation worker to the state. */
 
+import { plainNote } from '#web/store/run-note.ts';
 import type { Notice, TerminalEvent, Update } from '#protocol/controller.ts';
 import type { Frame } from '#protocol/frame.ts';
 import type { LessonView } from '#protocol/lesson.ts';
@@ -336,6 +337,8 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     lastCommand: keepsLastCommand(state, update, fresh) ? state.lastCommand : undefined,
     selected: fresh || !isThere(state.selected, frame) ? undefined : state.selected,
     hasSquares: showsSquares(state, update, fresh),
+    senderNote: fresh || update.opened ? plainNote(update.opened?.['note']) : state.senderNote,
+    noteDraft: fresh ? undefined : state.noteDraft,
     choosing: fresh ? undefined : state.choosing,
     decided: fresh || isOtherBranch(state, update) ? undefined : state.decided,
     menu: fresh ? undefined : state.menu,

@@ -7,6 +7,8 @@ export const englishShare = {
   },
   notEncrypted:
     'Links, QR codes, embeds and files are not encrypted. Anyone who receives one can read this data.',
+  senderNote: 'Sender’s note:',
+  dismissNote: 'Dismiss the note',
   copyLink: 'Copy link',
   copied: 'Copied.',
   copyManually: 'Copy manually',

@@ -8,6 +8,8 @@ export const chineseShare: typeof englishShare = {
     'real-data': '本次运行包含来自真实集群的键和值。',
   },
   notEncrypted: '链接、二维码、嵌入代码和文件都未加密，任何收到的人都能读取这些数据。',
+  senderNote: '分享者留言：',
+  dismissNote: '关闭留言',
   copyLink: '复制链接',
   copied: '已复制。',
   copyManually: '手动复制',

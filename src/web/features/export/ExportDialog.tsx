@@ -20,7 +20,7 @@ import {
   FORMATS,
   type ExportFormat,
 } from '#web/features/export/encode-clip.ts';
-import { SLIDE_CONTENTS } from '#web/features/export/Slide.tsx';
+import { SLIDE_CONTENTS, useAutomaticCaption } from '#web/features/export/Slide.tsx';
 import { svgAddress } from '#web/features/export/standalone-svg.ts';
 import { useTask, type TaskState } from '#web/features/export/use-task.ts';
 import { Button } from '#web/shared/components/Button.tsx';
@@ -30,11 +30,15 @@ import { Segmented } from '#web/shared/components/Segmented.tsx';
 import { CheckField, TextField } from '#web/shared/components/TextField.tsx';
 import { useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import { saveFile } from '#web/shared/save-file.ts';
+import { outgoingNote, plainNote } from '#web/store/run-note.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 
 const MOMENT: ClipSource = { type: 'moment' };
 /** The length of the suggested range, in virtual µs. */
 const SUGGESTED_MICROS = 10_000_000;
+const CAPTION_CHARACTERS_MAX = 200;
+/** A preview waits this long for the next key in the caption, because drawings are queued. */
+const TYPING_MILLIS = 200;
 
 const toSeconds = (micros: number): number => Math.ceil(micros / 1000) / 1000;
 
@@ -104,7 +108,12 @@ function usePreview(
 ): TaskState<string | undefined> {
   return useTask(
     useCallback(
-      async () => clip && svgAddress(await clip.draw(clip.frameCount - 1, picture)),
+      async (signal: AbortSignal) => {
+        if (picture.caption !== undefined)
+          await new Promise((resolve) => setTimeout(resolve, TYPING_MILLIS));
+        signal.throwIfAborted();
+        return clip && svgAddress(await clip.draw(clip.frameCount - 1, picture));
+      },
       [clip, picture],
     ),
   );
@@ -141,13 +150,17 @@ function useSaving(job: Job | undefined): {
 }
 
 function PictureFields({
+  opened,
   picture,
   onChange,
 }: {
+  readonly opened: PlaygroundState;
   readonly picture: PictureOptions;
   readonly onChange: (picture: PictureOptions) => void;
 }): JSX.Element {
   const words = useMessages(englishExport);
+  const automatic = useAutomaticCaption(opened);
+  const [text, setText] = useState(picture.caption ?? automatic);
   return (
     <>
       <Segmented
@@ -170,6 +183,18 @@ function PictureFields({
         checked={picture.hasCaption}
         onChange={(hasCaption) => onChange({ ...picture, hasCaption })}
       />
+      <div className="export-caption">
+        <TextField
+          label={words.captionText}
+          value={text}
+          maxLength={CAPTION_CHARACTERS_MAX}
+          placeholder={automatic}
+          onChange={(typed) => {
+            setText(typed);
+            onChange({ ...picture, hasCaption: true, caption: plainNote(typed) });
+          }}
+        />
+      </div>
     </>
   );
 }
@@ -191,6 +216,7 @@ export function ExportDialog(): JSX.Element {
     theme: opened.theme,
     content: 'all',
     hasCaption: true,
+    caption: outgoingNote(opened),
   });
   const [job, setJob] = useState<Job>();
   const isMoving = format === 'gif' || format === 'video';
@@ -235,7 +261,7 @@ export function ExportDialog(): JSX.Element {
               ])}
               onChange={setFormat}
             />
-            <PictureFields picture={picture} onChange={setPicture} />
+            <PictureFields opened={opened} picture={picture} onChange={setPicture} />
           </Row>
           {isMoving && fields}
         </Stack>

@@ -1,6 +1,6 @@
 /** Arranges the picture of the playground, an example or a lesson step on a 16:9 slide. */
 
-import type { JSX } from 'react';
+import type { JSX, ReactNode } from 'react';
 import { toPlainText } from '#base/text/text-span.ts';
 import { summarizeCluster } from '#i18n/cluster-summary.ts';
 import type { ClipFrame } from '#protocol/clip.ts';
@@ -15,7 +15,7 @@ import { LiveFlights } from '#web/features/cluster/LiveFlights.tsx';
 import { Transcript } from '#web/features/course/panels/Transcript.tsx';
 import { ClusterPicture } from '#web/features/course/picture/ClusterPicture.tsx';
 import { PicturePanel } from '#web/features/course/picture/LessonPicture.tsx';
-import { Sentence } from '#web/features/course/Sentence.tsx';
+import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { useIllustration } from '#web/features/examples/picture/IllustratedCluster.tsx';
 import { Failure, RequestHistory } from '#web/features/examples/picture/RequestHistory.tsx';
 import { DelayBars, TimeoutBars } from '#web/features/examples/picture/TimeBars.tsx';
@@ -23,6 +23,8 @@ import { ObjectsStrip } from '#web/features/objects/ObjectsStrip.tsx';
 import { PictureObjects } from '#web/features/objects/PictureObjects.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
+import { parseMarkup } from '#web/shared/text/markup.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
 import '#web/features/export/export.css';
 
 /** In CSS pixels. Files are larger, which keeps the page's type readable on a projector. */
@@ -32,6 +34,8 @@ export const SLIDE_CONTENTS = ['all', 'cluster', 'log'] as const;
 export interface SlideOptions {
   readonly content: (typeof SLIDE_CONTENTS)[number];
   readonly hasCaption: boolean;
+  /** Replaces the automatic caption, which follows the frames of a clip. */
+  readonly caption?: string | undefined;
 }
 
 interface SlideProps extends ClipFrame, SlideOptions {
@@ -89,7 +93,34 @@ function Cluster({
   );
 }
 
-function RunSlide({ frame, lesson, content, hasCaption, earlierBytes }: SlideProps): JSX.Element {
+/** Returns the automatic caption as plain text. */
+export function useAutomaticCaption({ frame, lesson }: PlaygroundState): string {
+  const messages = useMessages();
+  const localize = useLocalizeLessonText();
+  if (lesson?.guided !== undefined)
+    return toPlainText(parseMarkup(localize(lesson.guided.caption ?? lesson.title)[1]));
+  return frame === undefined ? '' : toPlainText(messages.headline(summarizeCluster(frame)));
+}
+
+function Caption({
+  text,
+  children,
+}: {
+  readonly text: string | undefined;
+  readonly children: ReactNode;
+}): JSX.Element {
+  if (text === undefined) return <p className="slide-caption">{children}</p>;
+  return <p className="slide-caption slide-caption-typed">{text}</p>;
+}
+
+function RunSlide({
+  frame,
+  lesson,
+  content,
+  hasCaption,
+  caption,
+  earlierBytes,
+}: SlideProps): JSX.Element {
   const messages = useMessages();
   const view = lesson?.illustration ?? PLAYGROUND;
   const { requests, extra } = useIllustration(view, frame);
@@ -100,7 +131,7 @@ function RunSlide({ frame, lesson, content, hasCaption, earlierBytes }: SlidePro
   return (
     <div className="slide">
       {hasCaption && (
-        <p className="slide-caption">{toPlainText(messages.headline(summarizeCluster(frame)))}</p>
+        <Caption text={caption}>{toPlainText(messages.headline(summarizeCluster(frame)))}</Caption>
       )}
       <div className="slide-columns">
         {picture.hasCluster && (
@@ -140,6 +171,7 @@ function StepSlide({
   view,
   content,
   hasCaption,
+  caption,
   earlierBytes,
 }: StepSlideProps): JSX.Element {
   const picture = narrowed(view.picture, content);
@@ -147,9 +179,9 @@ function StepSlide({
   return (
     <div className="slide">
       {hasCaption && (
-        <p className="slide-caption">
+        <Caption text={caption}>
           <Sentence text={guided.caption ?? lesson.title} />
-        </p>
+        </Caption>
       )}
       <div className="slide-columns">
         {picture.hasCluster && (

@@ -19,7 +19,9 @@ import {
   useQueries,
 } from '#web/shared/hooks/playground-context.ts';
 import { QrCode } from '#web/shared/components/QrCode.tsx';
-import { QR_TEXT_MAX } from '#protocol/shared-run.ts';
+import { TextField } from '#web/shared/components/TextField.tsx';
+import { outgoingNote } from '#web/store/run-note.ts';
+import { QR_TEXT_MAX, VIEW_VALUE_MAX } from '#protocol/shared-run.ts';
 import { OpenFileButton } from '#web/features/share/OpenFile.tsx';
 import { saveFile } from '#web/shared/save-file.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
@@ -45,6 +47,7 @@ type ShareStatus =
 
 interface LinkPartProps {
   readonly address: string;
+  readonly isStale: boolean;
   readonly playing: boolean;
   readonly onPlaying: (playing: boolean) => void;
   readonly copy: (text: string) => void;
@@ -84,7 +87,28 @@ function QrButton({ name, shown, onShown }: QrButtonProps): JSX.Element {
   );
 }
 
-function LinkPart({ address, playing, onPlaying, copy }: LinkPartProps): JSX.Element {
+function NotePart(): JSX.Element {
+  const labels = useMessages(englishShareDialog);
+  const { setNoteDraft } = useActions();
+  const text = useAppState(({ noteDraft, senderNote }) => noteDraft ?? senderNote ?? '');
+  const isLesson = useAppState(({ lesson }) => Boolean(lesson?.name));
+  return (
+    <section>
+      <Row>
+        <TextField
+          label={labels.note(VIEW_VALUE_MAX)}
+          value={text}
+          maxLength={VIEW_VALUE_MAX}
+          placeholder={labels.noteExample}
+          onChange={setNoteDraft}
+        />
+      </Row>
+      {isLesson && <p>{labels.noteNotInLesson}</p>}
+    </section>
+  );
+}
+
+function LinkPart({ address, isStale, playing, onPlaying, copy }: LinkPartProps): JSX.Element {
   const messages = useMessages();
   const labels = useMessages(englishShareDialog);
   const [qr, setQr] = useState(false);
@@ -108,7 +132,7 @@ function LinkPart({ address, playing, onPlaying, copy }: LinkPartProps): JSX.Ele
       </Row>
       <Row wrap>
         <AddressField value={address} label={labels.link} />
-        <Button variant="primary" onClick={() => copy(address)}>
+        <Button variant="primary" disabled={isStale} onClick={() => copy(address)}>
           {messages.share.copyLink}
         </Button>
         <QrButton name={messages.share.showQr} shown={qr} onShown={setQr} />
@@ -125,8 +149,10 @@ function LinkPart({ address, playing, onPlaying, copy }: LinkPartProps): JSX.Ele
 
 function FilesPart({
   shared,
+  isStale,
   onSaveTrace,
 }: {
+  readonly isStale: boolean;
   readonly shared: ExportedRun;
   readonly onSaveTrace: () => void;
 }): JSX.Element {
@@ -135,7 +161,10 @@ function FilesPart({
     <section>
       <h3>{labels.files}</h3>
       <Row wrap>
-        <Button onClick={() => saveFile('run.json', shared.file, 'application/json')}>
+        <Button
+          disabled={isStale}
+          onClick={() => saveFile('run.json', shared.file, 'application/json')}
+        >
           {labels.saveRun}
         </Button>
         <Button onClick={onSaveTrace}>{labels.saveTrace}</Button>
@@ -215,8 +244,10 @@ function ToolsPart({
 
 function EmbedPart({
   address,
+  isStale,
   copy,
 }: {
+  readonly isStale: boolean;
   readonly address: string;
   readonly copy: (text: string) => void;
 }): JSX.Element {
@@ -235,7 +266,9 @@ function EmbedPart({
       <p>{labels.embedExplained}</p>
       <Row wrap>
         <AddressField value={html} label={labels.embed} />
-        <Button onClick={() => copy(html)}>{labels.copyEmbed}</Button>
+        <Button disabled={isStale} onClick={() => copy(html)}>
+          {labels.copyEmbed}
+        </Button>
       </Row>
       {!step && (
         <label className="check">
@@ -294,6 +327,11 @@ export function ShareDialog(): JSX.Element {
   const generation = useAppState((state) => state.frame?.run.generation);
   const hasBranches = useAppState((state) => state.branches.length > 1);
   const [shared, setShared] = useState<ExportedRun>();
+  const note = useAppState(outgoingNote);
+  // Exporting a long run is slow, so typing starts the next export only after the previous one.
+  const [request, setRequest] = useState({ note, isDone: false });
+  if (request.isDone && request.note !== note) setRequest({ note, isDone: false });
+  const isStale = !request.isDone;
   const [said, setSaid] = useState<ShareStatus>({ type: 'none' });
   const [playing, setPlaying] = useState(false);
   const act = (work: () => Promise<void>): void => {
@@ -322,7 +360,9 @@ export function ShareDialog(): JSX.Element {
     let wanted = true;
     sharedRun(playing).then(
       (found) => {
-        if (wanted) setShared(found);
+        if (!wanted) return;
+        setShared(found);
+        setRequest({ note: request.note, isDone: true });
       },
       (error: unknown) => {
         if (wanted)
@@ -335,15 +375,22 @@ export function ShareDialog(): JSX.Element {
     return () => {
       wanted = false;
     };
-  }, [sharedRun, generation, playing]);
+  }, [sharedRun, generation, playing, request.note]);
   return (
     <Dialog title={labels.title}>
       <Stack gap={16} className="share">
         {shared !== undefined && <SensitiveWarning file={shared.file} />}
         <LessonLink copy={copy} />
+        {shared !== undefined && <NotePart />}
         {hasBranches && <p className="share-note">{labels.onlyThisBranch}</p>}
         {shared?.address !== undefined && (
-          <LinkPart address={shared.address} playing={playing} onPlaying={setPlaying} copy={copy} />
+          <LinkPart
+            isStale={isStale}
+            address={shared.address}
+            playing={playing}
+            onPlaying={setPlaying}
+            copy={copy}
+          />
         )}
         {shared !== undefined && shared.address === undefined && (
           <p className="share-note">{labels.linkTooLong(shared.length)}</p>
@@ -355,7 +402,11 @@ export function ShareDialog(): JSX.Element {
           <p>{labels.exportExplained}</p>
         </Row>
         {shared !== undefined && (
-          <FilesPart shared={shared} onSaveTrace={() => act(() => saveTrace(shared))} />
+          <FilesPart
+            isStale={isStale}
+            shared={shared}
+            onSaveTrace={() => act(() => saveTrace(shared))}
+          />
         )}
         <p>
           <PageLink to={{ page: 'examples' }} className={buttonClass()}>
@@ -363,7 +414,9 @@ export function ShareDialog(): JSX.Element {
           </PageLink>
         </p>
         <ToolsPart copy={copy} act={act} />
-        {shared?.address !== undefined && <EmbedPart address={shared.address} copy={copy} />}
+        {shared?.address !== undefined && (
+          <EmbedPart isStale={isStale} address={shared.address} copy={copy} />
+        )}
         <p
           className={said.type === 'failed' ? 'share-said share-failed' : 'share-said'}
           data-status={said.type}

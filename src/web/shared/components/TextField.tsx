@@ -14,6 +14,7 @@ interface TextFieldProps {
   readonly small?: boolean;
   readonly multiline?: boolean;
   readonly placeholder?: string;
+  readonly maxLength?: number;
 }
 
 export function TextField({
@@ -25,6 +26,7 @@ export function TextField({
   small,
   multiline,
   placeholder,
+  maxLength,
 }: TextFieldProps): JSX.Element {
   const Input = multiline === true ? ValueInput : 'input';
   return (
@@ -38,6 +40,7 @@ export function TextField({
         inputMode={numeric === true ? 'numeric' : 'text'}
         pattern={numeric === true ? '[0-9]*' : undefined}
         placeholder={placeholder}
+        maxLength={maxLength}
         {...VERBATIM}
         onChange={(event) => {
           onChange(event.target.value);

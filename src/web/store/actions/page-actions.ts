@@ -14,6 +14,7 @@ import { lessonActions } from '#web/store/actions/lesson-actions.ts';
 import { deletePreferences, readPreferences, type Theme } from '#web/store/saved/preferences.ts';
 import { isSnapshot, snapshotActions } from '#web/store/actions/snapshot-actions.ts';
 import { toolOf } from '#web/store/navigation/analyze-route.ts';
+import { outgoingNote } from '#web/store/run-note.ts';
 import { viewOf } from '#web/store/navigation/shared-view.ts';
 import { INITIAL_TABS } from '#web/store/terminal/terminal-tabs.ts';
 import { NO_DRAFTS } from '#web/store/drafts.ts';
@@ -135,7 +136,8 @@ export function pageActions(tools: ActionContext) {
   };
   const share = (playing: boolean) => {
     const state = store.getState();
-    return env.controller.share(viewOf(state, playing), state.frame?.now === state.frame?.head);
+    const view = viewOf(state, playing, outgoingNote(state));
+    return env.controller.share(view, state.frame?.now === state.frame?.head);
   };
   return {
     /**
@@ -148,6 +150,11 @@ export function pageActions(tools: ActionContext) {
     readSnapshot,
     prefer,
     dismissNotice,
+    setNoteDraft: (noteDraft: string) => store.setState({ noteDraft }),
+    dismissNote: () => {
+      store.setState({ senderNote: undefined });
+      send(env.controller.dismissNote());
+    },
     /** Opens a menu at a window position, in px. */
     openMenu: (target: MenuTarget, x: number, y: number) => {
       store.setState({ menu: { target, x, y } });

@@ -20,7 +20,7 @@ export interface SharedViewState {
 }
 
 /** @param playing whether playback starts after seeking to the shared time */
-export function viewOf(state: PlaygroundState, playing: boolean): ViewOptions {
+export function viewOf(state: PlaygroundState, playing: boolean, note?: string): ViewOptions {
   const { preferences, frame, takeover } = state;
   // Leave out what the playground shows by default, which keeps the link short.
   const { fixedPanels } = layoutOptionsOf(state);
@@ -40,6 +40,7 @@ export function viewOf(state: PlaygroundState, playing: boolean): ViewOptions {
     ...(panels.length === 0 ? {} : { panels: panels.join('.') }),
     ...(state.hasSquares && { cells: 'squares' }),
     ...(takeover === undefined ? {} : { takes: takeover.member }),
+    ...(note !== undefined && { note }),
   };
 }
 

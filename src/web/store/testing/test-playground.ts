@@ -105,6 +105,7 @@ export function testPlayground({
     };
   const answers: Partial<Mutable<SimController>> = {
     complete: async () => ({ from: 0, words: [] }),
+    dismissNote: async () => undefined,
     openCopy: async () => undefined,
     openRun: async () => ({ type: 'ok' }),
   };

@@ -3,6 +3,7 @@ import { ErrorBoundary, LazyPart } from '#web/shared/components/ErrorBoundary.ts
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { hasSlowTimers, type PlaygroundState } from '#web/store/state.ts';
 import { useNotice } from '#web/app/layout/parts/Notices.tsx';
+import { SenderNote } from '#web/app/layout/parts/SenderNote.tsx';
 
 const DetourBar = lazy(async () => ({
   default: (await import('#web/features/classroom/DetourBar.tsx')).DetourBar,
@@ -26,7 +27,7 @@ function WithNotice({ children }: { readonly children: ReactNode }): ReactNode {
       ) : (
         children
       )}
-      {useNotice()}
+      {useNotice() ?? <SenderNote />}
     </>
   );
 }
@@ -37,7 +38,7 @@ interface BannerProps {
   readonly children?: ReactNode;
 }
 
-/** The line below the header. The most important notice covers its children. */
+/** The line below the header. The most important notice, or else a note, covers its children. */
 export function Banner({ isNested = false, children }: BannerProps): JSX.Element {
   return (
     <aside
