@@ -203,6 +203,7 @@ const HEADLINES: readonly Headline[] = [
   { type: 'no-leader', electing: [], quorumPossible: true, rescue: [] },
   { type: 'no-leader', electing: ['etcd-1'], quorumPossible: true, rescue: [] },
   { type: 'no-leader', electing: [], quorumPossible: false, rescue: [] },
+  { type: 'no-leader', electing: [], quorumPossible: true, rescue: [], splitTerm: 3 },
   { type: 'leader', leader: 'etcd-1', term: 2, commit: 9, stale: ['etcd-3'] },
 ];
 

@@ -286,6 +286,8 @@ export type Headline =
   | {
       readonly type: 'no-leader';
       readonly electing: readonly string[];
+      /** The current term, if its vote is split so that no member can win it. */
+      readonly splitTerm?: number;
       readonly quorumPossible: boolean;
       /**
        * Smallest set of members whose restart would restore quorum. Empty if restarts are not
@@ -309,11 +311,21 @@ export type Headline =
       readonly separate?: readonly string[];
     };
 
+/** The settings in which a run differs from its preset. */
+export interface PresetChanges {
+  /** The release that the run started with, whose defaults the preset uses. */
+  readonly profile: string;
+  /** Each setting's flag without dashes, and its value as `play new` takes it. */
+  readonly settings: readonly { readonly flag: string; readonly value: string }[];
+}
+
 export interface RunView {
   readonly engine: string;
   readonly profile: string;
   /** Set if the run started as in the Raft paper, at term 0 with empty logs. */
   readonly preset?: 'paper';
+  /** Omitted if the run has the preset's settings. */
+  readonly changes?: PresetChanges;
   readonly seed: number;
   /** The initial number of members. For a run that began empty, the number started so far. */
   readonly nodes: number;

@@ -65,6 +65,8 @@ export interface LessonView {
   /** Index of the current step, and the number of steps. */
   readonly stepIndex: number;
   readonly stepCount: number;
+  /** Every step's kind and text, for the list of steps. */
+  readonly outline: readonly Pick<LessonView, 'type' | 'text'>[];
   readonly type: 'see' | 'predict' | 'do' | 'understand';
   readonly phase: LessonPhase;
   readonly text: LessonText;

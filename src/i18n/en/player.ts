@@ -26,6 +26,8 @@ export const englishPlayer = defineNamespace('player', {
   startOverEffect: 'Clears your place and your first answers in this lesson.',
   hasOpenSteps: 'This lesson counts as done once you have taken every step.',
   goToStep: (step: number): string => `Go to step ${step}`,
+  steps: 'Steps of this lesson',
+  taken: 'Done',
   nextLesson: 'Next lesson',
   finish: 'Finish',
   puzzle: 'Puzzle:',

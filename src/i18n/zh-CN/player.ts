@@ -26,6 +26,8 @@ export const messages: typeof englishPlayer = {
   startOverEffect: '清除你在本课的位置和首次作答记录。',
   hasOpenSteps: '学完每一步后，本课才算完成。',
   goToStep: (step) => `前往第 ${step} 步`,
+  steps: '本课的步骤',
+  taken: '已完成',
   nextLesson: '下一课',
   finish: '完成',
   puzzle: '谜题：',

@@ -18,6 +18,8 @@ import {
   membersToRestart,
 } from '#runtime/frame/possible-quorum.ts';
 import { membershipOf } from '#runtime/frame/membership.ts';
+import { presetChangesOf } from '#runtime/frame/preset-changes.ts';
+import { splitTermOf } from '#runtime/frame/split-vote.ts';
 import { talliesOf } from '#runtime/frame/tallies.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { standsForGroup } from '#sim/state/client-groups.ts';
@@ -123,12 +125,14 @@ const QUORUM_RULES = new Set<BrokenRule>([
 ]);
 
 function runView({ options, seed, core }: Simulator, facts: RunMetadata): RunView {
+  const changes = presetChangesOf(options);
   return {
     ...facts,
     ...(options.broken.some((rule) => QUORUM_RULES.has(rule)) && { ignoresQuorum: true }),
     ...(options.broken.length > 0 && { broken: options.broken }),
     profile: releasesOf(core).join(' + '),
     ...(options.preset && { preset: options.preset }),
+    ...(changes.settings.length > 0 && { changes }),
     seed,
     nodes: options.nodes === 0 ? core.slots.length : options.nodes,
     heartbeatMicros: options.heartbeatMicros,
@@ -214,5 +218,13 @@ function headlineOf(sim: Simulator, members: readonly MemberView[]): Headline {
   const rescue = quorumPossible ? [] : membersToRestart(sim);
   const remedy = quorumPossible || rescue.length > 0 ? undefined : suggestRemedy(sim);
   if (isFresh && remedy === undefined) return { type: 'booting' };
-  return { type: 'no-leader', electing, quorumPossible, rescue, ...(remedy && { remedy }) };
+  const splitTerm = splitTermOf(sim.core, members);
+  return {
+    type: 'no-leader',
+    electing,
+    quorumPossible,
+    rescue,
+    ...(remedy && { remedy }),
+    ...(splitTerm !== undefined && { splitTerm }),
+  };
 }

@@ -96,6 +96,7 @@ export function lessonViewOf(
     chapter: lesson.chapter,
     stepIndex: state.stepIndex,
     stepCount: lesson.steps.length,
+    outline: lesson.steps.map(({ type, text }) => ({ type, text })),
     type: step.type,
     phase: state.phase,
     text: step.text,

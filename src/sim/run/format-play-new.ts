@@ -52,6 +52,18 @@ function formatValue(kind: FlagKind, value: OptionValue): string {
     : `${formatCommandTime(value.minMicros)}..${formatCommandTime(value.maxMicros)}`;
 }
 
+/** Returns the flag and the formatted value of each option that differs from its default. */
+export const changedFlags = (
+  values: OptionValues,
+  defaults: Readonly<Record<string, unknown>>,
+): readonly { readonly flag: string; readonly value: string }[] =>
+  NEW_FLAGS.filter(
+    ({ field }) => JSON.stringify(values[field]) !== JSON.stringify(defaults[field]),
+  ).map(({ field, playFlag, kind }) => ({
+    flag: playFlag,
+    value: formatValue(kind, values[field]),
+  }));
+
 /**
  * Formats the `play new` command for a run, with flags for options that differ from the defaults
  * of its profile and preset. It always has the compatibility level, whose default can rise.
@@ -71,9 +83,7 @@ export function formatPlayNew(seed: number, { settings, ...options }: RunOptions
     compatibilityLevel: 0,
     ...options,
   };
-  const flags = NEW_FLAGS.filter(
-    ({ field }) => JSON.stringify(values[field]) !== JSON.stringify(defaults[field]),
-  ).map(({ field, playFlag, kind }) => `--${playFlag}=${formatValue(kind, values[field])}`);
+  const flags = changedFlags(values, defaults).map(({ flag, value }) => `--${flag}=${value}`);
   return [
     'play new',
     options.nodes === 0 ? '--empty' : `--nodes ${options.nodes}`,

@@ -49,6 +49,20 @@ const SENTENCES: Wordings<Evidence> = [
         run,
       ),
   ],
+  [
+    /^The vote is split in term (\d+)$/,
+    ([term], run) =>
+      isTrueHeadline(
+        {
+          type: 'no-leader',
+          electing: [],
+          rescue: [],
+          quorumPossible: true,
+          splitTerm: Number(term),
+        },
+        run,
+      ),
+  ],
   [/^Guarantee violated at /, (_, { run }) => run.violations.length > 0],
   [
     /^(.+) (?:is|are) requesting votes$/,

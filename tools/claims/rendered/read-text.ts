@@ -20,6 +20,7 @@ const MEANINGS: readonly (readonly [RegExp | string, string])[] = [
   ['选不出领导者：能互通的成员不足多数派', 'No leader: too few members can reach each other'],
   ['，都在等待选举超时', '。Waiting for an election timeout'],
   ['没有领导者。', 'No leader. '],
+  [/任期 (\d+) 出现选票瓜分/g, 'The vote is split in term $1'],
   ['正在请求投票', 'is requesting votes'],
   ['也是领导者', 'is also leader'],
   ['是其他集群的领导者', 'is leader of a separate cluster'],

@@ -95,6 +95,14 @@ function clusterStatus(situation: ClusterSummary): RichText {
           [richText`No leader: too few members can reach each other.`, ...troubles(situation)],
           ' ',
         );
+      if (headline.splitTerm !== undefined)
+        return joinRichText(
+          [
+            richText`No leader. The vote is split in term ${headline.splitTerm}.`,
+            ...troubles(situation),
+          ],
+          ' ',
+        );
       if (headline.electing.length === 0)
         return joinRichText(
           [richText`No leader. Waiting for an election timeout.`, ...troubles(situation)],

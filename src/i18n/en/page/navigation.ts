@@ -32,6 +32,9 @@ export const englishNavigation = {
   preset: {
     title: 'Preset',
     paper: 'Raft paper',
+    on: (setting: string): string => `${setting} on`,
+    off: (setting: string): string => `${setting} off`,
+    restore: (changes: string): string => `Restore the preset (now ${changes})`,
     explained: 'Raft as in the paper: empty logs, and none of etcd’s extensions to elections',
   },
   views: { title: 'View', ring: 'Cluster', time: 'Space-time', table: 'Table' },

@@ -62,6 +62,11 @@ function clusterStatus(situation: ClusterSummary): RichText {
           [richText`选不出领导者：能互通的成员不足多数派。`, ...troubles(situation)],
           '',
         );
+      if (headline.splitTerm !== undefined)
+        return joinRichText(
+          [richText`没有领导者。任期 ${headline.splitTerm} 出现选票瓜分。`, ...troubles(situation)],
+          '',
+        );
       if (headline.electing.length === 0)
         return joinRichText([richText`没有领导者，都在等待选举超时。`, ...troubles(situation)], '');
       return joinRichText(

@@ -33,6 +33,9 @@ export const chineseNavigation: typeof englishNavigation = {
   preset: {
     title: '预设',
     paper: 'Raft 论文',
+    on: (setting) => `${setting} 开启`,
+    off: (setting) => `${setting} 关闭`,
+    restore: (changes) => `恢复预设（当前：${changes}）`,
     explained: '论文中的 Raft：日志从空开始，不使用 etcd 对选举的扩展',
   },
   views: { title: '视图', ring: '集群', time: '时空图', table: '表格' },

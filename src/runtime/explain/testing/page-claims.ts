@@ -59,6 +59,21 @@ function helps(remedy: QuorumRemedy, still: WitnessSnapshot): boolean {
   });
 }
 
+/** Returns whether several members voted for themselves in a term, and none has a majority. */
+function isSplit(slots: readonly SimMemberSnapshot[], term: number): boolean {
+  const inTerm = slots.flatMap(({ status }) => (status?.term === term ? [status] : []));
+  const candidates = inTerm.filter(({ id, vote }) => vote === id);
+  return (
+    candidates.length > 1 &&
+    candidates.every(
+      ({ id, role, voters }) =>
+        role !== 'leader' &&
+        inTerm.filter((each) => each.vote === id && voters.includes(each.id)).length * 2 <=
+          voters.length,
+    )
+  );
+}
+
 export function isTrueHeadline(headline: Headline, m: Moment): boolean {
   return m.was((still) => {
     const up = still.slots.filter(({ life }) => life === 'up');
@@ -80,7 +95,7 @@ export function isTrueHeadline(headline: Headline, m: Moment): boolean {
         );
       }
       case 'no-leader': {
-        const { electing, quorumPossible, rescue, remedy } = headline;
+        const { electing, quorumPossible, rescue, remedy, splitTerm } = headline;
         const saved = still.slots.filter((slot) => up.includes(slot) || rescue.includes(slot.name));
         const asks = electing.every((name) =>
           up.some((slot) => slot.name === name && /candidate/.test(slot.status?.role ?? '')),
@@ -93,6 +108,7 @@ export function isTrueHeadline(headline: Headline, m: Moment): boolean {
         return (
           asks &&
           isReported &&
+          (splitTerm === undefined || isSplit(still.slots, splitTerm)) &&
           (rescue.length === 0 || canFormQuorum(still, saved)) &&
           (remedy === undefined || helps(remedy, still))
         );

@@ -8,6 +8,7 @@ import { useLecturePlace } from '#web/features/course/lecture/use-lecture-place.
 import { listRouteOf, plannerRoute } from '#web/features/course/lesson-list.ts';
 import { OpenInPlayground } from '#web/features/course/OpenInPlayground.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
+import { StepListButton } from '#web/features/course/StepListButton.tsx';
 import '#web/features/course/lesson-header.css';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
@@ -34,6 +35,14 @@ export function LessonHeader({ lesson, isCompact = false }: LessonHeaderProps): 
       <Sentence text={place?.scene.title ?? title} />
     </h2>
   );
+  // A lecture's progress counts scenes of several lessons.
+  const hasList = !place && lesson.isSuspended !== true;
+  const shortPosition = messages.shortPosition(number, count);
+  const bar = (
+    <span className="lesson-progress-bar" aria-hidden>
+      <i style={{ width: `${percent}%` }} />
+    </span>
+  );
   if (isCompact)
     return (
       <header className="lesson-header-compact">
@@ -41,7 +50,13 @@ export function LessonHeader({ lesson, isCompact = false }: LessonHeaderProps): 
           ←
         </PageLink>
         {heading}
-        <span className="lesson-position">{messages.shortPosition(number, count)}</span>
+        {hasList ? (
+          <StepListButton lesson={lesson} className="lesson-position">
+            {shortPosition}
+          </StepListButton>
+        ) : (
+          <span className="lesson-position">{shortPosition}</span>
+        )}
       </header>
     );
   return (
@@ -54,9 +69,13 @@ export function LessonHeader({ lesson, isCompact = false }: LessonHeaderProps): 
         {place || chapter === undefined ? listName : <Sentence text={chapter} />}
       </PageLink>
       <span className="lesson-position">{position(number, count)}</span>
-      <div className="lesson-progress" aria-hidden>
-        <i style={{ width: `${percent}%` }} />
-      </div>
+      {hasList ? (
+        <StepListButton lesson={lesson} className="lesson-progress" label={messages.steps}>
+          {bar}
+        </StepListButton>
+      ) : (
+        <div className="lesson-progress">{bar}</div>
+      )}
       {!place && <OpenInPlayground />}
       {heading}
     </div>

@@ -2,6 +2,7 @@
 
 import type { Frame } from '#protocol/frame.ts';
 import { isVoter, remainingMembers } from '#protocol/member-roles.ts';
+import { presetChangesText } from '#web/shared/text/preset-changes.ts';
 import { FAULT_PRESETS, PARTITION_PRESETS, presetLines, type Preset } from '#web/store/presets.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { COMMANDS } from '#web/shared/commands/page-commands.ts';
@@ -82,6 +83,12 @@ export function faultGroups(frame: Frame, messages: LocaleMessages): MenuGroups 
   ].filter((group) => group.length > 0);
 }
 
+function restoreEntries({ run }: Frame, messages: LocaleMessages): readonly MenuEntry[] {
+  if (run.changes === undefined) return [];
+  const text = messages.navigation.preset.restore(presetChangesText(run.changes, messages));
+  return [{ id: 'restore-preset', text, run: ({ actions }) => actions.restorePreset() }];
+}
+
 export function clusterViewGroups(frame: Frame, messages: LocaleMessages): MenuGroups {
   const menus =
     frame.members.length > 1 ? (['partitions', 'faults'] as const) : ['faults' as const];
@@ -91,7 +98,10 @@ export function clusterViewGroups(frame: Frame, messages: LocaleMessages): MenuG
       ...menus.map((type) => submenuItem(type, messages.faults[type].text, { type })),
       ...presetEntries(['calm'], frame, messages),
     ],
-    (['members', 'preset', 'newCluster'] as const).map((id) => commandMenuItem(id, messages)),
+    [
+      ...(['members', 'preset', 'newCluster'] as const).map((id) => commandMenuItem(id, messages)),
+      ...restoreEntries(frame, messages),
+    ],
     (['undo', 'bookmark', 'breakpoints', 'view', 'table', 'share'] as const).map((id) =>
       commandMenuItem(id, messages),
     ),

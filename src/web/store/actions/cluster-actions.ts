@@ -96,6 +96,19 @@ export function clusterActions(tools: ActionContext) {
       else store.setState({ selected: undefined });
     },
     newRun,
+    /** Starts the same cluster again with its preset's settings. */
+    restorePreset: () => {
+      const run = store.getState().frame?.run;
+      if (run?.changes === undefined) return;
+      const { nodes, seed, preset, changes } = run;
+      // A run that began empty can have any number of members.
+      newRun({
+        nodes: nodes >= 1 && nodes <= 9 ? nodes : 3,
+        seed,
+        preset,
+        profile: changes.profile,
+      });
+    },
     /** Switches between etcd and the Raft paper. */
     switchPreset: () => {
       const { preset, seed } = store.getState().frame?.run ?? {};

@@ -13,6 +13,7 @@ describe('lesson actions', () => {
     chapter: undefined,
     stepIndex: 0,
     stepCount: 2,
+    outline: [],
     type: 'predict',
     phase: 'asking',
     text: { en: 'Who?' },

@@ -16,7 +16,7 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
-const SIZES = [1, 3, 5, 7] as const;
+const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
 
 /** Advanced settings, initialized to etcd's defaults. */
 interface AdvancedOptions {
@@ -177,12 +177,13 @@ export function NewClusterDialog(): JSX.Element {
               <input
                 type="radio"
                 name="nodes"
+                aria-label={messages.actions.size(size)}
                 checked={nodes === size}
                 onChange={() => {
                   setNodes(size);
                 }}
               />
-              <span>{messages.actions.size(size)}</span>
+              <span>{size}</span>
             </label>
           ))}
         </fieldset>

@@ -11,6 +11,8 @@ import { ClusterViewArea } from '#web/features/cluster-area/ClusterViewArea.tsx'
 import { EventCaption } from '#web/features/cluster/EventCaption.tsx';
 import { FaultToolbar } from '#web/features/faults/FaultToolbar.tsx';
 import { Headline } from '#web/app/layout/parts/Headline.tsx';
+import { classNames } from '#web/shared/components/class-names.ts';
+import { presetChangesText } from '#web/shared/text/preset-changes.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 
 const ObjectsStrip = lazy(async () => ({
@@ -51,26 +53,42 @@ export function ViewSwitch(): JSX.Element {
 }
 
 export function PresetSwitch(): JSX.Element | undefined {
-  const { navigation, runSummary } = useMessages();
-  const { switchPreset } = useActions();
+  const messages = useMessages();
+  const { preset } = messages.navigation;
+  const { switchPreset, restorePreset } = useActions();
   const run = useAppState((state) => state.frame?.run);
   if (run === undefined) return undefined;
-  const isPaper = run.preset === 'paper';
-  return (
-    <Segmented
-      aria-label={navigation.preset.title}
-      className="preset-switch"
-      value={isPaper}
-      options={[
-        [false, runSummary.release(run.profile)],
-        [
-          true,
-          <span key="paper" title={navigation.preset.explained}>
-            {navigation.preset.paper}
+  const own = run.preset ?? 'etcd';
+  const changes = run.changes && presetChangesText(run.changes, messages);
+  const option = (id: typeof own, name: string, title?: string) =>
+    id === own && changes !== undefined
+      ? ([
+          id,
+          <span key={id} className="preset-changed" title={preset.restore(changes)}>
+            <span>{name}</span> <small translate="no">{changes}</small>
           </span>,
-        ],
+          `${name}: ${preset.restore(changes)}`,
+        ] as const)
+      : ([
+          id,
+          title === undefined ? (
+            name
+          ) : (
+            <span key={id} title={title}>
+              {name}
+            </span>
+          ),
+        ] as const);
+  return (
+    <Segmented<typeof own | 'changed'>
+      aria-label={preset.title}
+      className={classNames('preset-switch', changes !== undefined && 'preset-switch-changed')}
+      value={changes === undefined ? own : 'changed'}
+      options={[
+        option('etcd', messages.runSummary.release(run.profile)),
+        option('paper', preset.paper, preset.explained),
       ]}
-      onChange={(wantsPaper) => wantsPaper !== isPaper && switchPreset()}
+      onChange={(chosen) => (chosen === own ? restorePreset() : switchPreset())}
     />
   );
 }
