@@ -14,6 +14,7 @@ import { linkPreview } from './tools/vite/social.ts';
 import { thirdPartyNotices } from './tools/vite/notices.mjs';
 import { offline } from './tools/vite/offline.ts';
 import { REAL_PAGE, realPage } from './tools/vite/real-page.ts';
+import { searchIndex } from './tools/vite/search.ts';
 import { prebuiltTypeScript } from './tools/vite/typescript.ts';
 import { reloadOnChange } from './tools/start/reload.ts';
 import { unitTestConfig } from './tools/testing/vitest-config.ts';
@@ -36,6 +37,7 @@ export default defineConfig({
     translatedNotices(),
     realPage(),
     docsPages(),
+    searchIndex(),
     asciiScripts(),
     earlyEngine(),
     reloadOnChange(),

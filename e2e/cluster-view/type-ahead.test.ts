@@ -29,7 +29,7 @@ test(
     await page.keyboard.press('Backspace');
     await page.keyboard.press('Control+k');
     await page.keyboard.type('ll');
-    await expect(page.getByText('No matching command')).toBeHidden();
+    await expect(page.getByText('No results')).toBeHidden();
     release();
     await expect(chosen(page)).toContainText('Isolate a follower');
     await page.keyboard.type('ower');

@@ -287,19 +287,7 @@ test.describe('a guided lesson', () => {
     const lesson = new LessonCard(page);
     await lesson.open('terms-and-elections', 3);
     await lesson.isSeen();
-    for (const key of [
-      '1',
-      'k',
-      'Space',
-      '.',
-      'Home',
-      't',
-      'p',
-      'm',
-      'B',
-      'Control+k',
-      'Control+z',
-    ])
+    for (const key of ['1', 'k', 'Space', '.', 'Home', 't', 'p', 'm', 'B', 'Control+z'])
       await page.keyboard.press(key);
     await expect(page.getByRole('dialog').or(page.getByRole('menu'))).toBeHidden();
     await page.keyboard.press('Enter');

@@ -21,7 +21,7 @@ const CALM: ClusterSummary = {
 
 describe('English catalog', () => {
   it('reports when no command matches a search', () => {
-    expect(english.controls.palette.none).toBe('No matching command.');
+    expect(english.controls.palette.none).toBe('No results.');
   });
 
   it('formats check counts as once, twice or N times', () => {

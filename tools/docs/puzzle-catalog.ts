@@ -1,6 +1,6 @@
 /** Derives the list of puzzles from content/puzzles, so that it shows without running any. */
 
-import type { PuzzleSummary } from '#protocol/puzzle.ts';
+import type { PuzzleSummary, PuzzleView } from '#protocol/puzzle.ts';
 import { readPuzzle } from '#runtime/puzzles/read-puzzle.ts';
 
 import { readContentFile } from './content-file.ts';
@@ -10,10 +10,14 @@ export const PUZZLE_CATALOG = 'src/web/shared/course/puzzles.json';
 const readFile = (name: string): string =>
   readContentFile(new URL(`../../content/puzzles/${name}`, import.meta.url));
 
-function summarize(id: string): PuzzleSummary {
+export function readPuzzleView(id: string): PuzzleView {
   const read = readPuzzle(readFile(`${id}.puzzle`));
   if (read.type === 'error') throw new Error(`${id}.puzzle:${read.line}: ${read.message}`);
-  const { title, lessons, missingRule, solution } = read.puzzle.view;
+  return read.puzzle.view;
+}
+
+function summarize(id: string): PuzzleSummary {
+  const { title, lessons, missingRule, solution } = readPuzzleView(id);
   return {
     id,
     title,
@@ -23,6 +27,8 @@ function summarize(id: string): PuzzleSummary {
   };
 }
 
-export const puzzleCatalog = (): readonly PuzzleSummary[] =>
+export const puzzleIds = (): readonly string[] =>
   // A test compares this list with the folder.
-  (JSON.parse(readFile('order.json')) as readonly string[]).map(summarize);
+  JSON.parse(readFile('order.json')) as readonly string[];
+
+export const puzzleCatalog = (): readonly PuzzleSummary[] => puzzleIds().map(summarize);

@@ -1,6 +1,6 @@
 /**
  * Measures the built site (dist, built if missing) in Chromium. The name by which the benchmark is
- * run selects its rows: `page`, `browser`, `first-screen`, `reload` or `slow-device`.
+ * run selects its rows: `page`, `browser`, `first-screen`, `reload`, `search` or `slow-device`.
  */
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -30,6 +30,7 @@ import {
   paintsAndClicks,
 } from '#node/bench/page/loading.ts';
 import { reloadsInTurns } from '#node/bench/page/reload.ts';
+import { firstDownload, keysToResults } from '#node/bench/page/search.ts';
 import { slowLine, slowVisits } from '#node/bench/page/slow-device.ts';
 
 const REPETITIONS = 5;
@@ -113,6 +114,13 @@ async function reloadRows(site: Site, { rounds, baseline }: Turns): Promise<Row[
   ]);
 }
 
+async function searchRows(site: Site, { baseline }: Turns): Promise<Row[]> {
+  const theirs = baseline === undefined ? [] : summarize('search', [firstDownload(baseline)]);
+  return summarize('search', [firstDownload(site), ...(await keysToResults(site))]).flatMap(
+    (row) => [row, ...compare(row, theirs)],
+  );
+}
+
 async function firstScreenRows(site: Site, { rounds, baseline }: Turns): Promise<Row[]> {
   const ours: Sample[] = [];
   const theirs: Sample[] = [];
@@ -150,6 +158,7 @@ export async function rows(name: string): Promise<readonly Row[]> {
     if (name === 'browser') return await browserRows(site);
     if (name === 'first-screen') return await firstScreenRows(site, await readTurns(openSite));
     if (name === 'reload') return await reloadRows(site, await readTurns(openSite));
+    if (name === 'search') return await searchRows(site, await readTurns(openSite));
     if (name === 'slow-device') return await slowDeviceRows(site, await readTurns(openSite));
     return await pageRows(site);
   } finally {

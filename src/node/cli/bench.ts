@@ -18,6 +18,7 @@ const ALIASES: Readonly<Record<string, string>> = {
   'first-screen': 'page',
   reload: 'page',
   'slow-device': 'page',
+  search: 'page',
 };
 
 /** Returns the sorted names of all benchmarks. */

@@ -1,5 +1,5 @@
 /**
- * Command palette. Searches all commands and views, and shows each one's shortcut or shell command.
+ * Command palette. Searches the commands and the site's topics, and shows each result's kind.
  * The field is part of the first download, so that it takes every key while the items load.
  */
 
@@ -13,53 +13,81 @@ import {
   type KeyboardEvent,
 } from 'react';
 import type { PaletteSearch, startSearch } from '#web/features/menus/palette-search.ts';
+import type { PaletteItem } from '#web/features/menus/palette-items.ts';
+import type { FindTopics } from '#web/features/search/find-topics.ts';
+import { hasTopicSearch, takesClusterCommands } from '#web/shared/commands/page-commands.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
-/** Lets the palette open with its items from the second time on. */
-let loaded: typeof startSearch | undefined;
+/** Lets the palette open with its items and topics from the second time on. */
+const loaded: { start?: typeof startSearch; findTopics?: FindTopics } = {};
 
-async function loadSearch(): Promise<typeof startSearch> {
-  loaded = (await import('#web/features/menus/palette-search.ts')).startSearch;
-  return loaded;
+interface Sources {
+  /** Undefined until its code has loaded. */
+  readonly search: PaletteSearch | undefined;
+  /** Undefined until the index has loaded. The commands do not wait for it. */
+  readonly findTopics: FindTopics | undefined;
 }
 
-/**
- * Returns the search, or undefined until its code has loaded.
- * @param onArrival called if the palette had to wait, and is still open
- */
-function useSearch(onArrival: (search: PaletteSearch) => void): PaletteSearch | undefined {
+const noTopics: FindTopics = () => [];
+
+/** @param onArrival called if the palette had to wait for a source, and is still open */
+function useSources(onArrival: (sources: Sources) => void): Sources {
   const messages = useMessages();
   const { playground } = usePage();
-  const [search, setSearch] = useState(() => loaded?.(playground, messages));
-  const arrive = useEffectEvent((start: typeof startSearch) => {
-    const started = start(playground, messages);
-    setSearch(started);
-    onArrival(started);
+  const hasTopics = useAppState(hasTopicSearch);
+  const [sources, setSources] = useState<Sources>(() => ({
+    search: loaded.start?.(playground, messages),
+    findTopics: hasTopics ? loaded.findTopics : noTopics,
+  }));
+  const arrive = useEffectEvent((hasFailed: boolean) => {
+    if (hasFailed) playground.actions.setLoadFailed(true);
+    const next = {
+      search: sources.search ?? loaded.start?.(playground, messages),
+      findTopics: sources.findTopics ?? (hasFailed ? noTopics : loaded.findTopics),
+    };
+    setSources(next);
+    onArrival(next);
   });
+  const needs = sources.search ? (sources.findTopics ? undefined : 'topics') : 'commands';
   useEffect(() => {
-    if (search !== undefined) return undefined;
+    if (needs === undefined) return undefined;
     let isOpen = true;
-    loadSearch().then(
-      (start) => isOpen && arrive(start),
-      () => isOpen && playground.actions.setLoadFailed(true),
+    const load = async (): Promise<void> => {
+      if (needs === 'commands')
+        loaded.start = (await import('#web/features/menus/palette-search.ts')).startSearch;
+      else loaded.findTopics = await (await import('#web/features/search/site-index.ts')).siteIndex;
+    };
+    load().then(
+      () => isOpen && arrive(false),
+      () => isOpen && arrive(true),
     );
     return () => {
       isOpen = false;
     };
-  }, [search, playground]);
-  return search;
+  }, [needs]);
+  return sources;
 }
 
-const itemAt = <T,>(items: readonly T[], at: number): T | undefined =>
-  items[Math.min(at, items.length - 1)];
+/** The highlighted row. Its ID keeps it highlighted when late results shift it. */
+interface Highlight {
+  readonly at: number;
+  readonly id?: string | undefined;
+}
+
+const highlighted = (
+  items: readonly PaletteItem[],
+  { at, id }: Highlight,
+): PaletteItem | undefined =>
+  items.find((item) => item.id === id) ?? items[Math.min(at, items.length - 1)];
 
 export function Palette(): JSX.Element {
-  const messages = useMessages();
+  const { palette } = useMessages().controls;
+  const takesLines = useAppState(takesClusterCommands);
   const [query, setQuery] = useState('');
-  const [at, setAt] = useState(0);
-  // An early Enter waits for the items, unless the user changes the text or the selection.
+  const [highlight, setHighlight] = useState<Highlight>({ at: 0 });
+  // An early Enter waits for the first row, unless the user changes the text or the selection.
   const [isEntered, setEntered] = useState(false);
   const list = useRef<HTMLUListElement>(null);
   const input = useRef<HTMLInputElement>(null);
@@ -67,16 +95,19 @@ export function Palette(): JSX.Element {
     // Runs after the dialog has opened and taken focus.
     input.current?.focus();
   }, []);
-  const runChosen = ({ find, run }: PaletteSearch): void => {
-    const item = itemAt(find(query), at);
-    if (item !== undefined) run(item);
-  };
-  const search = useSearch((arrived) => isEntered && runChosen(arrived));
-  const found = useMemo(() => search?.find(query) ?? [], [search, query]);
-  const chosen = itemAt(found, at);
+  const { search, findTopics } = useSources((arrived) => {
+    if (!isEntered) return;
+    const item = highlighted(arrived.search?.find(query, arrived.findTopics) ?? [], highlight);
+    if (item !== undefined) arrived.search?.run(item);
+  });
+  const isLoading = search === undefined || findTopics === undefined;
+  const found = useMemo(() => search?.find(query, findTopics) ?? [], [search, findTopics, query]);
+  const isMixed = found.some(({ type }) => type === 'topic');
+  const chosen = highlighted(found, highlight);
+  const at = chosen === undefined ? highlight.at : found.indexOf(chosen);
   const move = (to: number): void => {
-    const next = Math.max(0, search === undefined ? to : Math.min(found.length - 1, to));
-    setAt(next);
+    const next = Math.max(0, chosen === undefined ? to : Math.min(found.length - 1, to));
+    setHighlight({ at: next, id: found[next]?.id });
     setEntered(false);
     list.current?.children[next]?.scrollIntoView({ block: 'nearest' });
   };
@@ -91,42 +122,43 @@ export function Palette(): JSX.Element {
     // The browser would answer a second Ctrl+K by moving the focus to its address bar.
     const isOwnShortcut = (event.ctrlKey || event.metaKey) && !event.altKey && event.key === 'k';
     if (to !== undefined) move(to);
-    else if (event.key === 'Enter' && search === undefined) setEntered(true);
-    else if (event.key === 'Enter' && search !== undefined) runChosen(search);
+    else if (event.key === 'Enter' && chosen === undefined) setEntered(true);
+    else if (event.key === 'Enter' && chosen !== undefined) search?.run(chosen);
     else if (!isOwnShortcut) return;
     event.preventDefault();
   };
   return (
-    <Dialog title={messages.controls.palette.title}>
+    <Dialog title={palette.title}>
       <input
         ref={input}
         className="palette-input"
         role="combobox"
-        aria-label={messages.controls.palette.title}
+        aria-label={palette.field}
         aria-expanded
         aria-controls="palette-list"
         aria-autocomplete="list"
         aria-activedescendant={chosen === undefined ? undefined : `palette-${chosen.id}`}
-        placeholder={messages.controls.palette.placeholder}
+        placeholder={takesLines ? palette.placeholder : palette.topicPlaceholder}
         value={query}
         {...VERBATIM}
         onChange={(event) => {
           setQuery(event.target.value);
-          setAt(0);
+          setHighlight({ at: 0 });
+          list.current?.scrollTo(0, 0);
           setEntered(false);
         }}
         onKeyDown={onKeyDown}
       />
-      {search !== undefined && found.length === 0 && (
-        <p className="empty">{messages.controls.palette.none}</p>
+      {search !== undefined && query !== '' && found.length === 0 && (
+        <p className="empty">{isLoading ? palette.loading : palette.none}</p>
       )}
       <ul
         ref={list}
         id="palette-list"
         className="palette-list"
         role="listbox"
-        aria-busy={search === undefined}
-        aria-label={messages.controls.palette.results}
+        aria-busy={isLoading}
+        aria-label={palette.results}
       >
         {found.map((item, index) => (
           <li
@@ -136,7 +168,7 @@ export function Palette(): JSX.Element {
             aria-selected={item === chosen}
             className="palette-item"
             onPointerMove={() => {
-              setAt(index);
+              if (item !== chosen) setHighlight({ at: index, id: item.id });
             }}
             onClick={() => {
               search?.run(item);
@@ -145,6 +177,9 @@ export function Palette(): JSX.Element {
             <span>{item.text}</span>
             {item.type === 'line' && !item.typed && <code>{item.line}</code>}
             {item.keys !== undefined && <kbd>{item.keys}</kbd>}
+            {isMixed && (
+              <small>{palette.kinds[item.type === 'topic' ? item.topic.kind : 'command']}</small>
+            )}
           </li>
         ))}
       </ul>

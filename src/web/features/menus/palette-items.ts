@@ -17,9 +17,11 @@ import {
   COMMANDS,
   isCommandAvailable,
   PAGE_COMMANDS,
+  takesClusterCommands,
   type PageCommand,
 } from '#web/shared/commands/page-commands.ts';
 import { presetEntries } from '#web/features/menus/cluster-view-menu.ts';
+import type { FoundTopic } from '#web/features/search/find-topics.ts';
 import { PRESETS } from '#web/store/presets.ts';
 
 export type PaletteItem = {
@@ -32,12 +34,29 @@ export type PaletteItem = {
       readonly type: 'button';
       readonly button: 'killLeader' | 'isolatedWrite' | 'partitions' | 'faults';
     }
+  | { readonly type: 'topic'; readonly topic: FoundTopic }
   | { readonly type: 'step'; readonly step: StepChoice }
   | { readonly type: 'line'; readonly line: string; readonly typed: boolean }
 );
 
 /** Maximum number of items shown. */
 export const PALETTE_MAX = 60;
+
+/** The commands that need no cluster on the screen. */
+const SITE_COMMANDS: ReadonlySet<string> = new Set<PageCommand>([
+  'course',
+  'scenarios',
+  'defects',
+  'possible',
+  'attach',
+  'docs',
+  'theme',
+  'language',
+  'help',
+]);
+
+/** How many topics may come between the best command and the others. */
+const PROMOTED_MAX = 2;
 
 const lines = (
   prefix: string,
@@ -81,7 +100,6 @@ export function paletteItems(
   messages: LocaleMessages,
 ): readonly PaletteItem[] {
   const { frame } = state;
-  if (frame === undefined) return [];
   const { palette } = messages.controls;
   const own = PAGE_COMMANDS.filter((id) => id !== 'palette' && isCommandAvailable(id, state)).map(
     (command): PaletteItem => ({
@@ -92,6 +110,9 @@ export function paletteItems(
       command,
     }),
   );
+  if (state.route.page !== 'playground') return own.filter(({ id }) => SITE_COMMANDS.has(id));
+  if (frame === undefined) return [];
+  if (!takesClusterCommands(state)) return own;
   const steps = STEP_CHOICES.map((step): PaletteItem => ({
     type: 'step',
     id: `step/${step}`,
@@ -133,6 +154,8 @@ export function paletteItems(
     ...faultButtons(state, messages),
   ];
 }
+
+export const isTypedLine = (item: PaletteItem): boolean => item.type === 'line' && item.typed;
 
 /** Returns true if the query is a shell command rather than search terms. */
 const isLine = (query: string): boolean =>
@@ -187,4 +210,24 @@ export function findItems(
       ]
     : [];
   return [...exact, ...typed, ...found].slice(0, PALETTE_MAX);
+}
+
+/**
+ * Merges commands and topics. The best command stays first, but a topic that the query names must
+ * not disappear below one command per member.
+ */
+export function withTopics(
+  commands: readonly PaletteItem[],
+  topics: readonly PaletteItem[],
+): readonly PaletteItem[] {
+  const leading = Math.max(1, commands.findIndex(isTypedLine) + 1);
+  const named = topics
+    .slice(0, PROMOTED_MAX)
+    .filter((item) => commands.length > 0 && item.type === 'topic' && item.topic.isNamed);
+  return [
+    ...commands.slice(0, leading),
+    ...named,
+    ...commands.slice(leading),
+    ...topics.filter((item) => !named.includes(item)),
+  ];
 }

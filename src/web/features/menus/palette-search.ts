@@ -2,14 +2,22 @@
 
 import { shownLeaderOf } from '#protocol/member-roles.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
+import { localeOf } from '#i18n/registry/language.ts';
 import type { Playground } from '#web/store/playground.ts';
 import { writeToIsolatedLeader } from '#web/features/menus/isolated-write.ts';
-import { findItems, paletteItems, type PaletteItem } from '#web/features/menus/palette-items.ts';
-import { runCommand } from '#web/shared/commands/page-commands.ts';
+import {
+  findItems,
+  isTypedLine,
+  paletteItems,
+  withTopics,
+  type PaletteItem,
+} from '#web/features/menus/palette-items.ts';
+import type { FindTopics, FoundTopic } from '#web/features/search/find-topics.ts';
+import { runCommand, takesClusterCommands } from '#web/shared/commands/page-commands.ts';
 import { keyboardMenuPosition } from '#web/shared/hooks/pointer-position.ts';
 
 export interface PaletteSearch {
-  readonly find: (query: string) => readonly PaletteItem[];
+  readonly find: (query: string, findTopics: FindTopics | undefined) => readonly PaletteItem[];
   /** Closes the palette and runs an item. */
   readonly run: (item: PaletteItem) => void;
 }
@@ -32,6 +40,13 @@ function runItem(item: PaletteItem, playground: Playground): void {
         openMenu({ type: item.button }, x, y);
       }
       break;
+    case 'topic': {
+      const { place, stepIndex } = item.topic;
+      if (place.type === 'lesson') playground.actions.openLesson(place.name, stepIndex);
+      // A new object makes the page scroll again, even if it already shows this route.
+      else playground.actions.openPage({ ...place.route });
+      break;
+    }
     case 'step':
       setStepSize(item.step);
       break;
@@ -43,11 +58,25 @@ function runItem(item: PaletteItem, playground: Playground): void {
   }
 }
 
+function topicItem(topic: FoundTopic, tag: string): PaletteItem {
+  const title = (topic.title[tag] ?? Object.values(topic.title)[0] ?? '').replaceAll('`', '');
+  const text = topic.parent === undefined ? title : `${topic.parent} › ${title}`;
+  return { type: 'topic', id: `topic/${topic.id}`, text, keys: undefined, topic };
+}
+
 /** Computes the items once, so the list does not change while the palette is open. */
 export function startSearch(playground: Playground, messages: LocaleMessages): PaletteSearch {
-  const items = paletteItems(playground.store.getState(), messages);
+  const state = playground.store.getState();
+  const items = paletteItems(state, messages);
+  const { tag } = localeOf(state.language);
   return {
-    find: (query) => findItems(items, query, messages),
+    find: (query, findTopics) =>
+      withTopics(
+        findItems(items, query, messages).filter(
+          (item) => takesClusterCommands(state) || !isTypedLine(item),
+        ),
+        findTopics?.(query).map((topic) => topicItem(topic, tag)) ?? [],
+      ),
     run: (item) => runItem(item, playground),
   };
 }

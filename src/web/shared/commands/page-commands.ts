@@ -130,6 +130,13 @@ const TAB_COMMANDS = Object.fromEntries(SIDE_PANEL_TABS.map((id) => [id, tab(id)
   CommandDefinition
 >;
 
+/** An embed stays on its own subject. */
+export const hasTopicSearch = ({ mode }: PlaygroundState): boolean => mode !== 'embed';
+
+/** Returns whether the cluster is shown, and no guided lesson controls it. */
+export const takesClusterCommands = ({ route, lesson }: PlaygroundState): boolean =>
+  route.page === 'playground' && lesson?.guided === undefined;
+
 /** All commands, in display order. */
 export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {
   play: { key: 'Space', run: ({ actions }) => actions.playOrPause() },
@@ -152,7 +159,10 @@ export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {
   },
   breakpoints: dialog('breakpoints', 'B'),
   undo: { key: 'Ctrl+Z', run: ({ actions }) => actions.undo() },
-  palette: dialog('palette', 'Ctrl+K'),
+  palette: {
+    ...dialog('palette', 'Ctrl+K'),
+    can: (state) => hasTopicSearch(state) || takesClusterCommands(state),
+  },
   choose: { key: '1 – 9', run: undefined },
   menu: {
     key: 'm',
@@ -238,6 +248,7 @@ export function commandOfKey(key: string): PageCommand | undefined {
 
 /** The commands that leave a guided lesson's cluster, time and picture alone. */
 const IN_GUIDED_LESSON: ReadonlySet<PageCommand> = new Set<PageCommand>([
+  'palette',
   'share',
   'export',
   'course',

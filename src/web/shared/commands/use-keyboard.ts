@@ -106,19 +106,37 @@ function act(
   return command !== undefined && runCommand(command, playground);
 }
 
+function commandWithModifier(event: KeyboardEvent): PageCommand | undefined {
+  if (event.altKey || event.shiftKey || !(event.ctrlKey || event.metaKey)) return undefined;
+  return commandOfKey(`Ctrl+${event.key.toUpperCase()}`);
+}
+
 /**
  * Handles Ctrl or Cmd shortcuts.
  * @returns whether the event was handled
  */
 function withModifier(event: KeyboardEvent, playground: Playground): boolean {
-  if (event.altKey || event.shiftKey || !(event.ctrlKey || event.metaKey)) return false;
-  const command = commandOfKey(`Ctrl+${event.key.toUpperCase()}`);
+  const command = commandWithModifier(event);
   // Leave undo to text fields while the user is typing.
   return (
     command !== undefined &&
     !(command === 'undo' && isTyping(event.target)) &&
     runCommand(command, playground)
   );
+}
+
+/** Listens for the search shortcut on a page that shows no cluster. */
+export function useSearchShortcut(): void {
+  const { playground } = usePage();
+  useLayoutEffect(() => {
+    const onKeyDown = (event: KeyboardEvent): void => {
+      const isFree = !event.defaultPrevented && playground.store.getState().dialog === undefined;
+      if (isFree && commandWithModifier(event) === 'palette' && runCommand('palette', playground))
+        event.preventDefault();
+    };
+    window.addEventListener('keydown', onKeyDown);
+    return () => window.removeEventListener('keydown', onKeyDown);
+  }, [playground]);
 }
 
 /** The keys that a control could take before they bubble up to the shortcuts. */

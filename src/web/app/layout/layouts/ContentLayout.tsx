@@ -2,6 +2,7 @@
 
 import { lazy, useLayoutEffect, useRef, type ComponentType, type JSX } from 'react';
 import type { PageId } from '#web/store/navigation/route.ts';
+import { useSearchShortcut } from '#web/shared/commands/use-keyboard.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
@@ -28,6 +29,7 @@ const PAGES: Readonly<Record<ContentPage, ComponentType>> = {
 };
 
 export function ContentLayout({ page }: { readonly page: ContentPage }): JSX.Element {
+  useSearchShortcut();
   const Page = PAGES[page];
   const path = useAppState((state) => state.route.path);
   const { loadingPage } = useMessages().navigation;

@@ -6,7 +6,7 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { PAGES, type PageId } from '#web/store/navigation/route.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
-import { isCommandAvailable } from '#web/shared/commands/page-commands.ts';
+import { hasTopicSearch, isCommandAvailable } from '#web/shared/commands/page-commands.ts';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -32,6 +32,19 @@ function Navigation(): JSX.Element {
   );
 }
 
+function SearchButton(): JSX.Element | undefined {
+  const { title } = useMessages().controls.palette;
+  if (!useAppState(hasTopicSearch)) return undefined;
+  return (
+    <CommandButton id="palette" className="search-button" aria-label={title}>
+      <svg viewBox="0 0 16 16" aria-hidden>
+        <path d="M10.5 10.5a5 5 0 1 0-7-7a5 5 0 0 0 7 7l4 4" />
+      </svg>
+      <span>{title}</span>
+    </CommandButton>
+  );
+}
+
 export function SiteTools(): JSX.Element {
   const { header } = useMessages();
   const language = useLanguageButton();
@@ -40,6 +53,7 @@ export function SiteTools(): JSX.Element {
   const hasRuns = useAppState((state) => isCommandAvailable('runs', state));
   return (
     <div className="page-tools">
+      <SearchButton />
       {showsRun && (
         <>
           {hasRuns && <CommandButton id="runs">{header.runs}</CommandButton>}
@@ -74,6 +88,7 @@ export function SiteHeader(): JSX.Element {
   return (
     <header className="site-header">
       <span className="brand">{messages.name}</span>
+      <SearchButton />
       <Button
         variant="text"
         hasArrow

@@ -1,7 +1,8 @@
 /** The course's terms in alphabetical order, each with a link to the lesson that teaches it. */
 
-import { useState, type JSX } from 'react';
+import { useEffect, useRef, useState, type JSX } from 'react';
 import { englishCourse } from '#i18n/en/course.ts';
+import type { Route } from '#web/store/navigation/route.ts';
 import { Row } from '#web/shared/components/Flex.tsx';
 import type { TaughtTerm } from '#web/features/course/glossary/course-terms.ts';
 import { useCourseTerms } from '#web/features/course/glossary/use-course-terms.ts';
@@ -11,12 +12,28 @@ import { Sentence } from '#web/features/course/Sentence.tsx';
 import { localeOf } from '#i18n/registry/language.ts';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { openSection } from '#web/shared/hooks/host-page.ts';
 import { VERBATIM } from '#web/shared/components/verbatim.ts';
 
-function Definition({ term }: { readonly term: TaughtTerm }): JSX.Element {
+interface DefinitionProps {
+  readonly term: TaughtTerm;
+  /** The route, if it leads to this term. */
+  readonly link: Route | undefined;
+}
+
+function Definition({ term, link }: DefinitionProps): JSX.Element {
   const messages = useMessages(englishCourse).glossary;
+  const entry = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (link === undefined) return undefined;
+    // Wait for the navigation, which scrolls to the top.
+    const frame = requestAnimationFrame(() => {
+      if (entry.current !== null) openSection(entry.current, 'center');
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [link]);
   return (
-    <div>
+    <div ref={entry} {...(link && { tabIndex: -1, 'aria-current': true })}>
       <dt>{term.label}</dt>
       <dd>{term.means}</dd>
       {lessonsNamed([term.lesson]).map(({ name, title }) => (
@@ -34,7 +51,10 @@ function Definition({ term }: { readonly term: TaughtTerm }): JSX.Element {
 export function GlossaryPage(): JSX.Element {
   const messages = useMessages(englishCourse).glossary;
   const { tag } = localeOf(useAppState((state) => state.language));
-  const [query, setQuery] = useState('');
+  const route = useAppState((state) => state.route);
+  // A filter from before the last navigation could hide the linked term.
+  const [filter, setFilter] = useState<{ readonly route: Route; readonly text: string }>();
+  const query = filter?.route === route ? filter.text : '';
   const wanted = query.trim().toLowerCase();
   const collator = new Intl.Collator(tag, { ignorePunctuation: true });
   const terms = useCourseTerms()
@@ -50,13 +70,17 @@ export function GlossaryPage(): JSX.Element {
           aria-label={messages.search}
           placeholder={messages.search}
           value={query}
-          onChange={(event) => setQuery(event.target.value)}
+          onChange={(event) => setFilter({ route, text: event.target.value })}
         />
         <small role="status">{messages.count(terms.length)}</small>
       </Row>
       <dl className="course-terms">
         {terms.map((term) => (
-          <Definition key={term.id} term={term} />
+          <Definition
+            key={term.id}
+            term={term}
+            link={filter?.route !== route && route.section === term.id ? route : undefined}
+          />
         ))}
       </dl>
     </>
