@@ -116,9 +116,11 @@ async function reloadRows(site: Site, { rounds, baseline }: Turns): Promise<Row[
 
 async function searchRows(site: Site, { baseline }: Turns): Promise<Row[]> {
   const theirs = baseline === undefined ? [] : summarize('search', [firstDownload(baseline)]);
-  return summarize('search', [firstDownload(site), ...(await keysToResults(site))]).flatMap(
-    (row) => [row, ...compare(row, theirs)],
-  );
+  return summarize('search', [
+    firstDownload(site),
+    ...(await keysToResults(site, true)),
+    ...(await keysToResults(site, false)),
+  ]).flatMap((row) => [row, ...compare(row, theirs)]);
 }
 
 async function firstScreenRows(site: Site, { rounds, baseline }: Turns): Promise<Row[]> {

@@ -35,13 +35,45 @@ export function firstDownload({ folder }: Site): Sample {
   return { name: 'first download, gzipped', unit: 'bytes', value: sizes.reduce((a, b) => a + b) };
 }
 
-/** Types each query into the playground's palette, with the main thread throttled. */
-export async function keysToResults({ browser, address }: Site): Promise<readonly Sample[]> {
+const Trace = v.object({
+  traceEvents: v.array(
+    v.object({ name: v.string(), tdur: v.optional(v.number()), args: v.optional(v.unknown()) }),
+  ),
+});
+const InputEvent = v.object({ data: v.object({ type: v.literal('input') }) });
+
+/** Returns the main thread's CPU time in ms for each edit of a trace. */
+const cpuTimes = (trace: string): readonly number[] =>
+  v
+    .parse(Trace, JSON.parse(trace))
+    .traceEvents.flatMap(({ name, tdur, args }) =>
+      name === 'EventDispatch' && tdur !== undefined && v.is(InputEvent, args) ? tdur / 1000 : [],
+    );
+
+function quantiles(name: string, millis: readonly number[]): readonly Sample[] {
+  const sorted = millis.toSorted((a, b) => a - b);
+  return Object.entries({ median: 0.5, p95: 0.95, slowest: 1 }).map(([label, share]) => ({
+    name: `${name}, ${label}`,
+    unit: 'ms',
+    value: elementAt(sorted, Math.ceil(share * sorted.length) - 1),
+    note: `${sorted.length} keys`,
+  }));
+}
+
+/**
+ * Types each query into the playground's palette, and returns the time from a key to its results.
+ * @param isThrottled whether to measure wall time with throttling, or CPU time without it
+ */
+export async function keysToResults(
+  { browser, address }: Site,
+  isThrottled: boolean,
+): Promise<readonly Sample[]> {
   const page = await newPage(browser, { serviceWorkers: 'block' });
   await page.goto(address);
   await waitForLeader(page);
   const session = await page.context().newCDPSession(page);
-  await session.send('Emulation.setCPUThrottlingRate', { rate: THROTTLING });
+  if (isThrottled) await session.send('Emulation.setCPUThrottlingRate', { rate: THROTTLING });
+  else await browser.startTracing(page, { categories: ['devtools.timeline'] });
   await page.evaluate(WATCH_KEYS);
   for (const query of QUERIES) {
     await page.keyboard.press('Control+k');
@@ -52,13 +84,12 @@ export async function keysToResults({ browser, address }: Site): Promise<readonl
     }
     await page.keyboard.press('Escape');
   }
-  const delays = v.parse(v.array(v.number()), await page.evaluate('window.delays'));
+  const samples = isThrottled
+    ? quantiles(
+        `key to results, throttled ${THROTTLING}×`,
+        v.parse(v.array(v.number()), await page.evaluate('window.delays')),
+      )
+    : quantiles('CPU per key', cpuTimes((await browser.stopTracing()).toString('utf8')));
   await page.context().close();
-  delays.sort((a, b) => a - b);
-  return Object.entries({ median: 0.5, p95: 0.95, slowest: 1 }).map(([name, share]) => ({
-    name: `key to results, ${name}`,
-    unit: 'ms',
-    value: elementAt(delays, Math.ceil(share * delays.length) - 1),
-    note: `${delays.length} keys, throttled ${THROTTLING}×`,
-  }));
+  return samples;
 }
