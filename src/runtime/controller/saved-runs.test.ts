@@ -119,7 +119,7 @@ describe('a stored run', () => {
     expect(page.notices).toEqual([{ type: 'bookmarks-full' }]);
     const { bookmarks } = await page.reload();
     expect(bookmarks).toHaveLength(BOOKMARKS_MAX);
-    expect(bookmarks[0]).toMatchObject({ name: 'mark 0' });
+    expect(bookmarks?.[0]).toMatchObject({ name: 'mark 0' });
   });
 
   it('is written whole once there is room again', async () => {

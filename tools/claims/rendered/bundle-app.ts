@@ -23,7 +23,7 @@ export async function bundleApp(): Promise<string> {
         load: { filter: { id: /\.css$/ }, handler: () => '' },
         // The other pages and the dialogs never open, and have most of the code.
         resolveDynamicImport: (_, importer) =>
-          /\/(?:ContentLayout|Overlays)\.tsx$/.test(importer ?? '') ? false : null,
+          /\/(?:ContentLayout|Overlays|Palette)\.tsx$/.test(importer ?? '') ? false : null,
       },
     ],
     build: {
