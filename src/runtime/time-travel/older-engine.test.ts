@@ -88,7 +88,8 @@ describe('a stored run from another engine version', () => {
       await page.controller.seek(0);
       expect(page.frame.now).toBe(since);
       const again = await page.reload();
-      expect(again.notices).toEqual([{ type: 'restored', now: again.frame.now }]);
+      expect(again.notices).toEqual([{ type: 'restored', now: since }]);
+      expect(again.opened).toEqual({ at: String(since), time: 'stands' });
       expect(earliest(again)).toBe(since);
       expect(await again.keys('etcd-1')).toHaveLength(keys.length + 1);
     },

@@ -98,7 +98,7 @@ describe.each(sampleEvery(3, RUNS))('a run with $name', ({ lines, requests, brok
 
 it('a checkpoint without checker state keeps its verdicts and reports when recording started', async () => {
   const page = await after('etcdctl put a 1; sleep 12');
-  const { records } = page.storage;
+  const { records } = page.records;
   const stored = unsealCheckpoint(
     assertDefined(records.get('checkpoint'), 'a checkpoint'),
     'checkpoint',
