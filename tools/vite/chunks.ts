@@ -45,6 +45,7 @@ export const PAGE_CHUNKS = [
     'web/shared/hooks/frame-ticker.ts',
     'web/shared/fixed-seed.ts',
     'base/text/base64.ts',
+    'protocol/saved-runs.ts',
   ]),
   // Lessons share the next four chunks with panels and pages that must not load the whole player.
   chunk('panel-parts', [
