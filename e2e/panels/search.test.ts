@@ -59,8 +59,11 @@ test(
     await expect(chosen(page)).toBeVisible();
     await page.keyboard.press('ArrowDown');
     const id = await rows(page).nth(1).getAttribute('id');
+    const loading = page.getByText('Loading more results…');
+    await expect(loading).toBeInViewport();
     release();
     await expect(rows(page).nth(1)).toContainText('Network partitions');
+    await expect(loading).toBeHidden();
     await expect(chosen(page)).toHaveId(String(id));
     await expect(page.getByRole('combobox', { name: 'Search' })).toHaveValue('partition');
   },

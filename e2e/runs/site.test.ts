@@ -71,6 +71,15 @@ test.describe('the built site', () => {
     await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
   });
 
+  test('searches without a network during the first visit', async ({ page }) => {
+    await page.goto('./?page=docs');
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    await new Playground(page).goOffline();
+    await page.getByRole('button', { name: 'Search', exact: true }).click();
+    await page.keyboard.type('split vote\n');
+    await expect(page).toHaveURL(/lesson=split-votes/);
+  });
+
   test('deletes its own stored data, and none of another site or deployment on the origin', async ({
     page,
   }) => {

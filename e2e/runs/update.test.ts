@@ -202,6 +202,7 @@ test('an edited lesson reaches a returning visitor', async ({ page, context, hos
     host.dropConnections();
     await untilOffered(page);
     expect(new Set(host.requested)).toEqual(new Set(['sw.js', '', 'real.html', ...added]));
+    expect(added).toContainEqual(expect.stringContaining('site-index'));
     expect(added.length).toBeLessThan(10);
   });
 

@@ -11,4 +11,16 @@ const editLesson: Plugin = {
   },
 };
 
-export default mergeConfig(site, { plugins: [editLesson], build: { reportCompressedSize: false } });
+/** Another process reads the lessons for the search index, so it does not see that edit. */
+const editIndex: Plugin = {
+  name: 'edit-index',
+  transform: {
+    filter: { id: /virtual:search$/ },
+    handler: (code) => code.replace('"title":{"en":"', '$&Revised: '),
+  },
+};
+
+export default mergeConfig(site, {
+  plugins: [editLesson, editIndex],
+  build: { reportCompressedSize: false },
+});

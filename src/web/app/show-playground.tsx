@@ -11,6 +11,7 @@ import { createPlayground, type Playground } from '#web/store/playground.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { awaitsLinkedLesson, hasLesson } from '#web/store/actions/lesson-actions.ts';
 import { App } from '#web/app/layout/App.tsx';
+import { LoadTopics } from '#web/features/search/topics-context.ts';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { createFrameTicker, reducedMotion } from '#web/shared/hooks/frame-ticker.ts';
 import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
@@ -45,6 +46,8 @@ import { trackReader } from '#web/shared/hooks/host-page.ts';
  */
 let onEngineLost = (_reason: string): void => undefined;
 void engine.lost.then((reason) => onEngineLost(reason));
+
+const loadTopics = async () => (await import('#web/features/search/site-index.ts')).siteIndex;
 
 /** Opens the tab during the click, since a popup blocker would reject it later. */
 function openTab(address: Promise<string>): void {
@@ -216,9 +219,11 @@ export function showPlayground(place: HTMLElement): void {
     root.render(
       <StrictMode>
         <PlaygroundContext value={context}>
-          <ErrorBoundary>
-            <App />
-          </ErrorBoundary>
+          <LoadTopics value={loadTopics}>
+            <ErrorBoundary>
+              <App />
+            </ErrorBoundary>
+          </LoadTopics>
         </PlaygroundContext>
       </StrictMode>,
     );

@@ -99,7 +99,7 @@ export const englishControls = {
     title: 'Search',
     field: 'Search topics and commands',
     topicPlaceholder: 'Search lessons, examples and the manual',
-    loading: 'Loading…',
+    loading: 'Loading more results…',
     kinds: {
       command: 'Command',
       lesson: 'Lesson',

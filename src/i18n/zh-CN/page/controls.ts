@@ -94,7 +94,7 @@ export const chineseControls: ControlMessages = {
     title: '搜索',
     field: '搜索主题和命令',
     topicPlaceholder: '搜索课程、示例和手册',
-    loading: '正在加载…',
+    loading: '正在加载更多结果…',
     kinds: {
       command: '命令',
       lesson: '课程',

@@ -4,6 +4,7 @@
  */
 
 import {
+  use,
   useEffect,
   useEffectEvent,
   useMemo,
@@ -15,6 +16,7 @@ import {
 import type { PaletteSearch, startSearch } from '#web/features/menus/palette-search.ts';
 import type { PaletteItem } from '#web/features/menus/palette-items.ts';
 import type { FindTopics } from '#web/features/search/find-topics.ts';
+import { LoadTopics } from '#web/features/search/topics-context.ts';
 import { hasTopicSearch, takesClusterCommands } from '#web/shared/commands/page-commands.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useAppState, usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -36,6 +38,7 @@ const noTopics: FindTopics = () => [];
 function useSources(onArrival: (sources: Sources) => void): Sources {
   const messages = useMessages();
   const { playground } = usePage();
+  const loadTopics = use(LoadTopics);
   const hasTopics = useAppState(hasTopicSearch);
   const [sources, setSources] = useState<Sources>(() => ({
     search: loaded.start?.(playground, messages),
@@ -57,7 +60,7 @@ function useSources(onArrival: (sources: Sources) => void): Sources {
     const load = async (): Promise<void> => {
       if (needs === 'commands')
         loaded.start = (await import('#web/features/menus/palette-search.ts')).startSearch;
-      else loaded.findTopics = await (await import('#web/features/search/site-index.ts')).siteIndex;
+      else loaded.findTopics = (await loadTopics?.()) ?? noTopics;
     };
     load().then(
       () => isOpen && arrive(false),
@@ -66,7 +69,7 @@ function useSources(onArrival: (sources: Sources) => void): Sources {
     return () => {
       isOpen = false;
     };
-  }, [needs]);
+  }, [needs, loadTopics]);
   return sources;
 }
 
@@ -149,9 +152,7 @@ export function Palette(): JSX.Element {
         }}
         onKeyDown={onKeyDown}
       />
-      {search !== undefined && query !== '' && found.length === 0 && (
-        <p className="empty">{isLoading ? palette.loading : palette.none}</p>
-      )}
+      {!isLoading && query !== '' && found.length === 0 && <p className="empty">{palette.none}</p>}
       <ul
         ref={list}
         id="palette-list"
@@ -183,6 +184,7 @@ export function Palette(): JSX.Element {
           </li>
         ))}
       </ul>
+      {isLoading && query !== '' && <p className="empty">{palette.loading}</p>}
     </Dialog>
   );
 }
