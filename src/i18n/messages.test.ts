@@ -185,6 +185,8 @@ const item = (fact: FeedEvent): FeedItem => ({
 const NOTICES: readonly Notice[] = [
   { type: 'no-storage', detail: 'd' },
   { type: 'second-tab' },
+  { type: 'run-missing' },
+  { type: 'run-unavailable' },
   { type: 'run-too-large' },
   { type: 'replay-too-large', at: 1000 },
   { type: 'restored', now: 1000 },

@@ -96,8 +96,10 @@ export type Notice =
   | { readonly type: 'second-tab' }
   /** A run was not deleted because another tab has it. */
   | { readonly type: 'run-in-use' }
-  /** A run could not be opened because it has been deleted. */
+  /** A run could not be opened because it has been deleted, or the browser refused to store it. */
   | { readonly type: 'run-missing' }
+  /** A run could not be opened because storage failed. The current run may still be stored. */
+  | { readonly type: 'run-unavailable' }
   /** A bookmark was not added because the run has the maximum number. */
   | { readonly type: 'bookmarks-full' }
   /** A button's command did not start, because no more terminal tabs can be opened. */

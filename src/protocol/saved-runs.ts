@@ -25,6 +25,8 @@ export interface RunAddress {
   readonly id: string;
   /** Whether the run came from a link or a run file. */
   readonly isShared?: boolean;
+  /** Whether the user would miss the run. An untouched cluster expires without a notice. */
+  readonly hasWork?: boolean | undefined;
   /** Only for a shared run that is not stored: its link's fragment, or its file. */
   readonly source?: string | undefined;
   /** With `source`, the moment and the panels that the page last showed. */

@@ -78,7 +78,9 @@ const RESULTS = {
   'second-tab': 'Your run is open in another tab, so this tab has a separate one.',
   'run-in-use': 'A run that is open in another tab was not deleted. Close that tab and try again.',
   'experiment-kept': 'This step has started again. The cluster that you changed is kept in Runs.',
-  'run-missing': 'That run is no longer stored in this browser.',
+  'run-missing': 'That run is not stored in this browser.',
+  'run-unavailable':
+    'That run could not be opened, because browser storage is blocked or not responding. Try again.',
   'bookmarks-full': 'This run has no room for another bookmark. Delete one, and try again.',
   'no-free-terminal':
     'The command did not start, because no terminal tab is free. Close a tab in the Terminal panel, and try again.',
@@ -518,6 +520,7 @@ export const english = defineNamespace('page', {
         case 'second-tab':
         case 'run-in-use':
         case 'run-missing':
+        case 'run-unavailable':
         case 'bookmarks-full':
         case 'no-free-terminal':
         case 'experiment-kept':

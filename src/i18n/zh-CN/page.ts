@@ -31,7 +31,8 @@ const RESULTS = {
   'second-tab': '你的运行已在另一个标签页中打开，因此本页使用单独的运行。',
   'run-in-use': '有一个运行正在另一个标签页中打开，因此没有删除。请关闭那个标签页后重试。',
   'experiment-kept': '这一步已重新开始。你更改过的集群保留在“运行记录”中。',
-  'run-missing': '此浏览器中已不再保存那个运行。',
+  'run-missing': '此浏览器中没有保存那个运行。',
+  'run-unavailable': '浏览器的存储拒绝访问或没有响应，因此无法打开那个运行。请重试。',
   'bookmarks-full': '这个运行的书签已达上限。请删除一个后重试。',
   'no-free-terminal': '没有空闲的终端标签页，命令未启动。请在终端面板中关闭一个标签页，然后重试。',
 } as const;
@@ -444,6 +445,7 @@ export const messages: LocaleMessages = {
         case 'second-tab':
         case 'run-in-use':
         case 'run-missing':
+        case 'run-unavailable':
         case 'bookmarks-full':
         case 'no-free-terminal':
         case 'experiment-kept':

@@ -189,7 +189,8 @@ export class PageUpdates {
     const [address, sent] = [this.#address(), this.#sentAddress];
     if (address === undefined || this.keepsLink) return {};
     this.#sentAddress = address;
-    return address.id === sent?.id && address.source === sent.source ? {} : { address };
+    const fields = ['id', 'source', 'hasWork'] as const;
+    return fields.every((field) => address[field] === sent?.[field]) ? {} : { address };
   }
 
   /** @param shown the current run, or a replica at a past time */

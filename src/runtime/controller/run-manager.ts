@@ -11,7 +11,7 @@ import { moveTo, openNewRun, reopenRun, type OpenSetup } from '#runtime/controll
 import { RunSaver, storageNotice, type SaverSetup } from '#runtime/controller/run-saver.ts';
 import { sharedToStoredRun } from '#runtime/share/shared-state.ts';
 import { hasRealData, RunLibrary, type LoadedRun } from '#runtime/run/library.ts';
-import { lastOwnRun, type ListedRun, type RunSummary } from '#runtime/run/retention.ts';
+import { hasWork, lastOwnRun, type ListedRun, type RunSummary } from '#runtime/run/retention.ts';
 import type { RunStore } from '#runtime/run/store.ts';
 import type { RunSettings, StoredRun } from '#runtime/run/stored-run.ts';
 import { runToFile, type RunExport } from '#runtime/share/export-run.ts';
@@ -51,6 +51,8 @@ interface StoredOpening extends OpenedRun {
   /** How the run continues if a different engine version produced it. */
   readonly older?: 'goes-on' | 'played-again' | undefined;
 }
+
+const isRefusal = ({ type }: Notice): boolean => type === 'no-storage' || type === 'storage-full';
 
 /** Parses a link. The parser is loaded lazily because most users arrive without one. */
 async function readLink(fragment: string): Promise<SharedRunResult | undefined> {
@@ -102,8 +104,9 @@ export class RunManager {
   /** Undefined if this page stores nothing. */
   get address(): RunAddress | undefined {
     if (this.#library === undefined || this.#saver === undefined) return undefined;
-    const { id, isShared } = this.#saver.summary;
-    return { id, isShared, source: this.#source };
+    const { summary } = this.#saver;
+    const { id, isShared } = summary;
+    return { id, isShared, source: this.#source, hasWork: hasWork({ ...summary, name: '' }) };
   }
 
   /**
@@ -148,8 +151,10 @@ export class RunManager {
     const runs = isShared && address === undefined ? [] : await this.#list();
     const saved = runs?.find(({ id }) => id === address?.id);
     if (saved !== undefined && !isShared) return this.#openOrStart(saved);
-    const stored = saved && (await this.openStored(saved));
-    if (stored !== undefined) return stored;
+    const stored = saved && (await this.#load(saved));
+    if (stored !== undefined && 'run' in stored) return stored;
+    // The entry still has a run that the browser refused to store.
+    if (stored !== undefined && stored.type !== 'run-missing') this.#notify(stored);
     const source = address?.source ?? fragment;
     const linked = isShared ? await readLink(source) : undefined;
     if (linked?.type === 'ok') {
@@ -164,7 +169,7 @@ export class RunManager {
     }
     if (linked?.type === 'error')
       this.#notify({ type: 'bad-link', detail: `${linked.where} ${linked.message}`.trim() });
-    else if (address !== undefined && runs !== undefined) this.#notify({ type: 'run-missing' });
+    else if (address?.hasWork === true && runs !== undefined) this.#notify({ type: 'run-missing' });
     if (preset === undefined) {
       const own = await this.#openOwn(isShared ? await this.#list() : runs);
       return { ...own, isUnlinked: linked?.type === 'error' };
@@ -175,12 +180,7 @@ export class RunManager {
 
   /** Returns the stored runs, or undefined if there is no storage. */
   async #list(): Promise<readonly ListedRun[] | undefined> {
-    return this.#library?.list().catch((error: unknown) => this.#fail(storageNotice(error)));
-  }
-
-  /** Reports why a run or the list is unavailable. */
-  #fail(notice: Notice): undefined {
-    this.#notify(notice);
+    return this.#library?.list().catch((error: unknown) => void this.#notify(storageNotice(error)));
   }
 
   /** Opens the user's last own run, or starts a new one. */
@@ -191,11 +191,12 @@ export class RunManager {
     return this.#openOrStart(last);
   }
 
-  async #openOrStart(listed: RunSummary | undefined): Promise<OpenedRun> {
+  async #openOrStart(listed: ListedRun | undefined): Promise<OpenedRun> {
     const opened = await this.#load(listed);
+    if ('run' in opened) return opened;
+    if (opened.type !== 'run-missing' || (listed && hasWork(listed))) this.#notify(opened);
     // A stored substitute would dismiss the notice, and a reload would not try again.
-    if (opened === 'refused') return this.startUnsaved(this.newSpec({}), { type: 'new' });
-    if (opened !== undefined) return opened;
+    if (isRefusal(opened)) return this.startUnsaved(this.newSpec({}), { type: 'new' });
     const runs = listed && (await this.#list());
     const isGone = runs?.every(({ id }) => id !== listed?.id) === true;
     return isGone ? this.#openOwn(runs) : this.startBeside();
@@ -211,30 +212,32 @@ export class RunManager {
   /** Opens a stored run. If that fails, sends a notice and leaves the current run as it is. */
   async openStored(listed: RunSummary): Promise<StoredOpening | undefined> {
     const opened = await this.#load(listed);
-    return opened === 'refused' ? undefined : opened;
+    if ('run' in opened) return opened;
+    // A notice about storage would describe the current run, which may be stored.
+    this.#notify(isRefusal(opened) ? { type: 'run-unavailable' } : opened);
+    return undefined;
   }
 
   /**
    * @param listed undefined for the scope's first run, while the list is empty
-   * @returns `refused` if the browser's storage fails
+   * @returns the run, or a notice that says why it cannot be opened
    */
-  async #load(listed: RunSummary | undefined): Promise<StoredOpening | 'refused' | undefined> {
+  async #load(listed: RunSummary | undefined): Promise<StoredOpening | Notice> {
     const library = this.#library;
     let saver: RunSaver | undefined;
     let loaded: LoadedRun | undefined;
     try {
       loaded = await library?.load(listed?.id ?? FIRST_RUN, (error) => saver?.refuse(error));
     } catch (error) {
-      this.#notify(storageNotice(error));
-      return 'refused';
+      return storageNotice(error);
     }
-    if (library === undefined || loaded === undefined) return this.#fail({ type: 'second-tab' });
+    if (library === undefined || loaded === undefined) return { type: 'second-tab' };
     const { stored, store, records } = loaded;
     if (stored.type === 'none' && listed !== undefined) {
       // The browser refused its first save.
       records.close();
       await library.remove(listed.id).catch(() => undefined);
-      return this.#fail({ type: 'run-missing' });
+      return { type: 'run-missing' };
     }
     if (stored.type === 'none') {
       const spec = this.newSpec({});
@@ -245,14 +248,13 @@ export class RunManager {
       return { run: openNewRun(this.#setup(), spec, store) };
     }
     await this.#environment.loadCommands();
-    const reopened =
-      stored.type === 'run' ? await reopenRun(this.#setup(), stored.run, store) : stored;
-    if (reopened.type === 'broken' || stored.type === 'broken') {
+    const broken = (detail: string): Notice => {
       records.close();
-      if (reopened.type === 'broken')
-        this.#notify({ type: 'stored-run-broken', detail: reopened.detail });
-      return undefined;
-    }
+      return { type: 'stored-run-broken', detail };
+    };
+    if (stored.type === 'broken') return broken(stored.detail);
+    const reopened = await reopenRun(this.#setup(), stored.run, store);
+    if (reopened.type === 'broken') return broken(reopened.detail);
     const { run, takeOver } = reopened;
     // The first run may have been listed while another tab had it, without its details.
     const isKnown = listed?.members !== undefined;

@@ -103,6 +103,8 @@ export class RunSaver {
     capture: () => Promise<StoredRun>,
   ): Promise<void> {
     const { library } = this.#setup;
+    // The list can refuse a write while the run's own records still work.
+    if (this.#isRefused) run.store = undefined;
     if (library === undefined || !this.#isWanted || this.#isRefused) return;
     const isNew = this.#loaded === undefined;
     const loaded = this.#loaded ?? (await this.#claim(library).catch(this.refuse));
@@ -150,6 +152,13 @@ export class RunSaver {
   async confirm(): Promise<boolean> {
     await this.#loaded?.store.settled();
     return this.isStored;
+  }
+
+  /** Stops saving, but keeps other tabs from opening the run. */
+  reserve(): void {
+    if (this.#loaded !== undefined)
+      this.#setup.library?.reserve(this.#summary.id, this.#loaded.records);
+    this.#loaded = undefined;
   }
 
   /** Lets other tabs open the run. */

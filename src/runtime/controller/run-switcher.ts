@@ -215,6 +215,8 @@ export class RunSwitcher {
       const left = this.#deferred === undefined ? await this.#leave() : undefined;
       this.#setAside = { left, wasPlaying };
       this.#given = spec.commands;
+      // A tab that opens during the lesson must not take the run that the user returns to.
+      keeper.saver?.reserve();
     }
     await this.#session.close();
     const { run } = keeper.startUnsaved(spec, guide?.origin ?? { type: 'lesson' });
@@ -242,8 +244,9 @@ export class RunSwitcher {
 
   /** Ends any lesson, whose speed does not outlast it. */
   #endLesson(): void {
-    const { playback } = this.#session;
+    const { playback, keeper } = this.#session;
     this.#session.endLesson();
+    keeper.library?.release();
     if (this.#setAside !== undefined)
       playback.pace = this.#setAside.left?.pace ?? { type: 'adaptive' };
     this.#setAside = undefined;
@@ -254,19 +257,26 @@ export class RunSwitcher {
   }
 
   async #listed(id: string): Promise<ListedRun | undefined> {
-    const runs = await this.#session.keeper.library?.list().catch(() => undefined);
-    return runs?.find((run) => run.id === id);
+    return (await this.#list())?.find((run) => run.id === id);
+  }
+
+  /** Returns undefined if the list cannot be read. */
+  async #list(): Promise<readonly ListedRun[] | undefined> {
+    const { library } = this.#session.keeper;
+    return library === undefined ? [] : library.list().catch(() => undefined);
   }
 
   /** Makes an earlier run the current one, paused. If that fails, a notice says why. */
   async #reopen(id: string, left: LeftRun | undefined): Promise<boolean> {
     const { keeper, playback, updates } = this.#session;
-    const listed = left?.wasStored === false ? undefined : await this.#listed(id);
+    const runs = left?.wasStored === false ? [] : await this.#list();
+    const listed = runs?.find((run) => run.id === id);
     const opened =
       listed === undefined
         ? left?.held && (await keeper.openHeld(left.held, left.summary, left.source))
         : await keeper.openStored(listed);
-    if (listed === undefined && opened === undefined) updates.tell({ type: 'run-missing' });
+    if (listed === undefined && opened === undefined)
+      updates.tell({ type: runs === undefined ? 'run-unavailable' : 'run-missing' });
     if (opened === undefined) return false;
     this.#endLesson();
     this.#deferred = undefined;

@@ -41,12 +41,13 @@ export function savedRunControls(session: Session): SavedRunControls {
         const listed = (await library?.listAll()) ?? [];
         const open = (await library?.openAmong(listed)) ?? new Set<string>();
         const expired = expiredRuns(listed, open);
+        const isElsewhere = (id: string): boolean => open.has(id) && id !== library?.reservedId;
         const name = listed.find(({ id }) => id === saver?.summary.id)?.name ?? '';
         return [
           ...(saver ? [toView({ ...saver.summary, name }, 'this-tab', saver.isStored)] : []),
           ...listed
             .filter((run) => run.id !== saver?.summary.id && !expired.includes(run))
-            .map((run) => toView(run, open.has(run.id) ? 'other-tab' : undefined)),
+            .map((run) => toView(run, isElsewhere(run.id) ? 'other-tab' : undefined)),
         ];
       }),
     openSavedRun: (id) => session.turn(() => runs.switchTo(id)),

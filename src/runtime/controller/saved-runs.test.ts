@@ -113,6 +113,64 @@ describe('a stored run', () => {
     expect(await keysOf(await without.reload())).toEqual(['mine']);
   });
 
+  it('returns after an example, although another tab has opened the site meanwhile', async () => {
+    const page = await withKey('mine');
+    await page.controller.openLesson('example', EXAMPLE, 0);
+    const other = await new Page(page.storage).boot();
+    const listed = await page.controller.listRuns();
+    expect(listed.find(({ id }) => id === page.address?.id)?.openIn).toBeUndefined();
+    await page.controller.leaveLesson();
+    expect(page.notices).toEqual([]);
+    expect(await keysOf(page)).toEqual(['mine']);
+    expect(other.notices).toEqual([{ type: 'second-tab' }]);
+  });
+
+  it('is free for other tabs once an example has replaced it', async () => {
+    const page = await withKey('mine');
+    await page.controller.openLesson('example', EXAMPLE, 0);
+    await page.controller.openFile('a.play', utf8('play new'), 'main');
+    expect(await keysOf(await new Page(page.storage).boot())).toEqual(['mine']);
+  });
+
+  it('can be deleted during an example', async () => {
+    const page = await withKey('mine');
+    await page.controller.openLesson('example', EXAMPLE, 0);
+    await page.controller.deleteRun(page.address?.id ?? '');
+    expect(await storedRuns(page)).toEqual([]);
+  });
+
+  it.each(['run', 'list'])('says why it does not open if its %s cannot be read', async (part) => {
+    const storage = new FakeStorage();
+    let isHanging = false;
+    const hang = () => Promise.reject(new Error('the database is not responding'));
+    const accessFor = storage.accessFor.bind(storage);
+    storage.accessFor = (tab, refuses) => {
+      const access = accessFor(tab, refuses);
+      return { ...access, openRun: (id) => (isHanging ? hang() : access.openRun(id)) };
+    };
+    const page = await withKey('mine', storage);
+    await page.controller.newRun({});
+    if (part === 'run') isHanging = true;
+    else storage.list.read = hang;
+    await page.controller.openSavedRun(FIRST_RUN);
+    expect(page.notices.at(-1)).toEqual({ type: 'run-unavailable' });
+    expect(page.frame.run.storage).toBe('browser');
+  });
+
+  it('stops counting as stored when the browser refuses a write to the list', async () => {
+    const page = await withKey('mine');
+    page.storage.list.refusal = new DOMException('', 'QuotaExceededError');
+    const { list } = page.storage;
+    // The refusal arrives after the save that caused it.
+    list.refusedWrite = list.writes;
+    list.queuedBehindRefusal = Infinity;
+    await page.controller.bookmark(0, 'start');
+    list.flush();
+    await put(page, 'late');
+    expect(page.notices).toEqual([{ type: 'storage-full' }]);
+    expect(page.frame.run.storage).toBe('memory');
+  });
+
   it('refuses a bookmark beyond the limit, and keeps the oldest', async () => {
     const page = await new Page(new FakeStorage()).boot();
     for (let n = 0; n <= BOOKMARKS_MAX; n++) await page.controller.bookmark(0, `mark ${n}`);
@@ -136,6 +194,36 @@ describe('a stored run', () => {
     const again = await page.reload();
     expect(await keysOf(again)).toEqual(['late']);
     expect(await storedRuns(again)).toHaveLength(1);
+  });
+});
+
+describe('a history entry whose run is not stored', () => {
+  const goBack = (page: Page, address: Page['address']) => {
+    page.tab.close();
+    return new Page(page.storage).boot('', undefined, address);
+  };
+
+  it('opens the last own run without a notice if the run was untouched', async () => {
+    const page = await new Page(new FakeStorage()).boot();
+    const { address } = page;
+    await page.controller.newRun({});
+    const again = await goBack(await put(page, 'mine'), address);
+    expect(again.notices.map(({ type }) => type)).toEqual(['restored']);
+    expect(await keysOf(again)).toEqual(['mine']);
+  });
+
+  it('reports a changed run', async () => {
+    const page = await withKey('mine');
+    const { address } = page;
+    await page.controller.deleteRun(FIRST_RUN);
+    expect((await goBack(page, address)).notices).toContainEqual({ type: 'run-missing' });
+  });
+
+  it('does not report an untouched run whose first save was refused', async () => {
+    const storage = new FakeStorage();
+    storage.refusal = new DOMException('', 'QuotaExceededError');
+    const again = await (await new Page(storage).boot()).reload();
+    expect(again.notices).not.toContainEqual({ type: 'run-missing' });
   });
 });
 
@@ -190,7 +278,9 @@ describe('a shared run', () => {
     await page.controller.bookmark(0, 'start');
     await page.controller.pause();
     expect(page.notices).toContainEqual({ type: 'storage-full' });
-    expect((await page.reload()).bookmarks).toMatchObject([{ name: 'start' }]);
+    const again = await page.reload();
+    expect(again.bookmarks).toMatchObject([{ name: 'start' }]);
+    expect(again.notices).not.toContainEqual({ type: 'run-missing' });
   });
 
   it('reloads from its link while a duplicate of its tab has a changed version', async () => {

@@ -35,6 +35,7 @@ export class RunLibrary {
   #list: Promise<RecordStorage> | undefined;
   /** Deletions in progress. Their locks would look like those of another tab. */
   #pruning: Promise<void> = Promise.resolve();
+  #reserved: { readonly id: string; readonly records: LockedRecords } | undefined;
 
   constructor(storage: RunStorage, date: () => number) {
     this.#storage = storage;
@@ -88,9 +89,26 @@ export class RunLibrary {
     };
   }
 
+  /** The run that this tab has locked without showing it. */
+  get reservedId(): string | undefined {
+    return this.#reserved?.id;
+  }
+
+  /** Keeps a run locked until this tab loads, removes or releases it. */
+  reserve(id: string, records: LockedRecords): void {
+    this.release();
+    this.#reserved = { id, records };
+  }
+
+  release(): void {
+    this.#reserved?.records.close();
+    this.#reserved = undefined;
+  }
+
   /** Locks and reads a run. Resolves to undefined if another tab has it. */
   async load(id: string, onRefused: (error: unknown) => void): Promise<LoadedRun | undefined> {
     await this.#pruning;
+    if (id === this.reservedId) this.release();
     const records = await this.#storage.openRun(id);
     if (records === undefined) return undefined;
     const store = new RunStore(records, onRefused);
@@ -111,6 +129,7 @@ export class RunLibrary {
   /** Deletes a run. Resolves to false if a tab has it. */
   async remove(id: string): Promise<boolean> {
     await this.#pruning;
+    if (id === this.reservedId) this.release();
     return this.#remove(id);
   }
 

@@ -39,10 +39,11 @@ export function keepRunAddress(
     timer = undefined;
     const { address } = store.getState();
     if (ended.aborted || address === undefined || !isOwnEntry()) return;
-    const { id, source } = address;
+    const { id, source, hasWork } = address;
     const { run: _released, ...entry } = fieldsOf(history.state);
     try {
-      history.replaceState({ ...entry, address: source ? { id, source, view } : { id } }, '');
+      const kept: RunAddress = source ? { id, source, view } : { id, hasWork };
+      history.replaceState({ ...entry, address: kept }, '');
     } catch {
       // Too large or too frequent for this browser. A reload opens the entry as it was.
     }

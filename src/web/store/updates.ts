@@ -149,6 +149,7 @@ const isOfRun = (notice: Notice): boolean =>
   notice.type === 'look-for' ||
   notice.type === 'second-tab' ||
   notice.type === 'run-missing' ||
+  notice.type === 'run-unavailable' ||
   notice.type === 'bookmarks-full' ||
   isOfSize(notice) ||
   isOfBranches(notice);

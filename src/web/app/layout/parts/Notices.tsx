@@ -43,6 +43,7 @@ const RUNS_NOTICES: ReadonlySet<Notice['type']> = new Set([
   'storage-full',
   'stored-run-broken',
   'run-missing',
+  'run-unavailable',
 ] as const);
 
 function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
