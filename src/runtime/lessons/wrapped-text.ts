@@ -20,7 +20,7 @@ export function isProse(line: string, lines: readonly string[]): boolean {
       each.trimStart().startsWith(start),
     ),
   );
-  // Code spans and quoted words can contain anything.
-  const bare = text.replaceAll(/`[^`]*`|"[^"]*"|(?<=\s)'[^']*'/g, '""');
+  // Code spans, quoted words and a command's comment can contain anything.
+  const bare = text.replaceAll(/`[^`]*`|"[^"]*"|(?<=\s)'[^']*'/g, '""').replace(/\s#(?!\d).*/, '');
   return !isDefined && !SHELL_SIGN.test(bare) && PROSE_SIGN.test(bare);
 }

@@ -79,6 +79,7 @@ describe('the command and the page', () => {
   it.each([
     "at the leader's log\nsee: It's done",
     'set to fig.',
+    'set #2 is gone',
     'which is a follower',
     'for a while',
     'etcd stores it.',
@@ -108,6 +109,8 @@ describe('the command and the page', () => {
     short('echo This is the end.\netcdctl member\netcdctl memb list\netcdctl get'),
     short('say() { echo "$@"; }\nsee: More\nsay the end.'),
     short("cat > a.txt <<EOF\nThe leader's log.\nEOF"),
+    short("sleep 1 # Wait for the leader's heartbeat."),
+    short('sleep 1 #等待，然后继续'),
   ])('accept valid lesson %#', async (text) => {
     expect(await report(text)).toEqual({ code: 0, errors: [] });
     expect(await open(text)).toMatchObject({ type: 'ok' });
