@@ -30,12 +30,13 @@ import '#web/features/practice/worksheet.css';
 
 function Settings({ id }: { readonly id: SheetId }): JSX.Element {
   const { worksheet, topics, levels, ...words } = useMessages(englishPractice);
-  const { replaceRoute } = useActions();
+  const { openPage, replaceRoute } = useActions();
   const [badSeed, setBadSeed] = useState<string>();
   const topicNames = { ...topics, all: topics.mixed, mixed: worksheet.firstTopics };
-  const change = (part: Partial<SheetId>): void => {
+  // Back returns to the previous sheet, which may have been printed.
+  const change = (part: Partial<SheetId>, show = openPage): void => {
     setBadSeed(undefined);
-    replaceRoute(sheetRoute({ ...id, ...part }));
+    show(sheetRoute({ ...id, ...part }));
   };
   return (
     <Row wrap align="end" className="worksheet-settings" data-keeps-focus>
@@ -71,7 +72,7 @@ function Settings({ id }: { readonly id: SheetId }): JSX.Element {
         onChange={(text) => {
           const seed = parseSeed(text.trim());
           if (seed === undefined) setBadSeed(text);
-          else change({ seed });
+          else change({ seed }, replaceRoute);
         }}
       />
       <Button onClick={() => change({ seed: randomSeed() })}>{worksheet.newSeed}</Button>
