@@ -127,6 +127,8 @@ export type TaskFeedback =
   | { readonly type: 'mistake'; readonly text: LessonText | undefined }
   /** The phase is `mistake`, because a takeover has no decisions left that reach the goal. */
   | { readonly type: 'stalled' }
+  /** The phase is `mistake`, because the task's `never:` condition has held. */
+  | { readonly type: 'ruled-out' }
   /** The command was not run. */
   | { readonly type: 'refused'; readonly message: string }
   | { readonly type: 'endless' }

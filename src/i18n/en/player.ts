@@ -62,7 +62,8 @@ export const englishPlayer = defineNamespace('player', {
   tryAgain: 'Try again',
   feedback: {
     progress: 'Good. The task needs another action.',
-    unmet: 'That did not complete the task. Try something else, or press Replay to start over.',
+    unmet: 'The task is not complete yet. Take another action, or press Replay to start over.',
+    'ruled-out': 'The task can no longer be completed from here.',
     mistake: 'Raft would have decided differently.',
     stalled: 'Your decisions were safe, but the cluster has stopped making progress.',
     refused: 'The command was not run:',

@@ -61,7 +61,8 @@ export const messages: typeof englishPlayer = {
   tryAgain: '再试一次',
   feedback: {
     progress: '很好。这个任务还需要下一个操作。',
-    unmet: '任务还没有完成。换个办法，或点“重播”从头开始。',
+    unmet: '任务还没有完成。请继续操作，或点“重播”从头开始。',
+    'ruled-out': '从现在的状态已无法完成任务。',
     mistake: 'Raft 会做出不同的决定。',
     stalled: '你的决定是安全的，但集群已经无法继续推进。',
     refused: '命令没有运行：',

@@ -155,7 +155,8 @@ export class GuidedLessonGuide extends LessonGuide {
   protected override stateAtEnd(): LessonState {
     const { feedback } = this.#progress;
     if (feedback === undefined) return super.stateAtEnd();
-    return { ...this.state, phase: feedback.type === 'mistake' ? 'mistake' : 'doing' };
+    const hasFailed = feedback.type === 'mistake' || feedback.type === 'ruled-out';
+    return { ...this.state, phase: hasFailed ? 'mistake' : 'doing' };
   }
 
   /** Fails the task if the learner's decisions broke a guarantee, a member, or its progress. */

@@ -56,6 +56,19 @@ describe('a guided task', () => {
     expect(await page.keys('etcd-1')).toMatchObject([{ key: 'a' }]);
   });
 
+  it('fails an attempt that no further move can complete', async () => {
+    const page = await open(TASK.replace('action: Kill', 'never: dead etcd-1\naction: Kill'));
+    expect(await attempt(page, 'play kill etcd-1')).toEqual(['mistake', 'ruled-out']);
+  });
+
+  it("does not mark the solution's last action as right if it leaves the task open", async () => {
+    const page = await open(TASK);
+    await attempt(page, 'play kill etcd-3');
+    await attempt(page, 'play restart etcd-3');
+    expect(await attempt(page, 'etcdctl put a 1')).toEqual(['doing', 'unmet']);
+    expect(page.lesson?.guided?.actions[1]?.verdict).toBeUndefined();
+  });
+
   it('numbers the actions of a solution in the order that they ran', async () => {
     const reversed = TASK.replace(/(action: Kill\n.*\n)((?:.*\n){3})/, '$2$1');
     const page = await open(reversed);

@@ -62,7 +62,7 @@ async function outcomeOf(open: OpenTask, moves: readonly Move[]): Promise<string
   for (const move of moves) {
     progress = await planMove({ ...open, progress }, move, environment);
     if (progress.feedback === undefined) return 'done';
-    if (progress.feedback.type === 'mistake') break;
+    if (['mistake', 'ruled-out'].includes(progress.feedback.type)) break;
   }
   return assertDefined(progress.feedback, 'feedback').type;
 }
@@ -77,7 +77,7 @@ describe('a task of the course', () => {
   );
   it.each(sampleEvery(5, wrongActions))('$id is not done by typing $label', async (wrong) => {
     const open = withoutActions(await openTask(wrong.id));
-    expect(await outcomeOf(open, [wrong.lines])).toMatch(/unmet|progress/);
+    expect(await outcomeOf(open, [wrong.lines])).toMatch(/unmet|progress|ruled-out/);
   });
 
   // The stride shares no factor with the pool's size, so a sample has every command.
@@ -87,7 +87,9 @@ describe('a task of the course', () => {
   });
 
   it.each(sampleEvery(3, WRONG_ROUTES))('%s rejects %s', async (id, ...lines) => {
-    expect(await outcomeOf(await openTask(id), typed(lines))).toMatch(/unmet|mistake|endless/);
+    expect(await outcomeOf(await openTask(id), typed(lines))).toMatch(
+      /unmet|mistake|endless|ruled-out/,
+    );
   });
 
   it.each(sampleEvery(5, OWN_ROUTES))('%s accepts %s', async (id, ...lines) => {

@@ -214,7 +214,7 @@ export class LessonRecorder {
 
   *#close(sim: Simulator): DriverGenerator<void> {
     if (this.#watched === undefined) return;
-    const { step, from, before, grader, guided } = this.#watched;
+    const { step, from, before, grader, never, guided } = this.#watched;
     const [isGoalMet, { guide }] = [this.isGoalMet(), step];
     this.#watched = undefined;
     const moment = step.moment && this.#moments.get(step.moment.line)?.timeFrom(from);
@@ -235,6 +235,7 @@ export class LessonRecorder {
           ? this.#transcript?.allEntries()
           : undefined,
       isGoalMet,
+      isRuledOut: never?.hasHeld === true,
       guided: guide &&
         guided && {
           start: guided.start,

@@ -48,6 +48,8 @@ export interface PlayedStep {
   readonly moment: number | undefined;
   /** Whether the step is a task and reached its goal. */
   readonly isGoalMet: boolean;
+  /** Whether the task's `never:` condition has held, so that no move can complete it. */
+  readonly isRuledOut: boolean;
   /** Set in a guided lesson. */
   readonly guided:
     | { readonly start: StepFrame; readonly end: StepFrame; readonly busy: readonly BusySpan[] }

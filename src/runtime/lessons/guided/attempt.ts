@@ -131,7 +131,7 @@ export function limitsOf({ from, to }: PlayedStep, now: number): AttemptLimits {
 export function feedbackOf(
   { isExact, wasExact, isFirstMove, isOnTrack, remaining }: Attempt,
   action: TaskAction | undefined,
-  { isGoalMet }: PlayedStep,
+  { isGoalMet, isRuledOut }: PlayedStep,
 ): TaskFeedback | undefined {
   if (isExact) return remaining.length === 0 ? undefined : { type: 'progress' };
   // After other moves, an action that is a mistake at first can be the right one.
@@ -140,6 +140,7 @@ export function feedbackOf(
   if (wasExact && !isOnTrack && action?.idea !== undefined)
     return { type: 'mistake', text: action.idea };
   if (isGoalMet) return undefined;
+  if (isRuledOut) return { type: 'ruled-out' };
   return { type: isOnTrack && remaining.length > 0 ? 'progress' : 'unmet' };
 }
 
