@@ -63,6 +63,15 @@ const RUNS = [
     },
     keys: ['orders/1', 'orders/2'],
   },
+  {
+    name: 'signals',
+    behavior: 'an interrupted lock keeps its key',
+    head: {
+      at: 5_874_103,
+      trace: '18d370dcb00d923a394f153549f0ff922c9cfd1d52d23ecd325de28b733bb75f',
+    },
+    keys: ['color', 'door/58548cc251f4000b'],
+  },
 ];
 
 const FORMS = [
