@@ -25,6 +25,18 @@ const CORRECTIONS = {
   callerHash: 2,
   /** `make-mirror` needs no permission outside its prefix, and treats `--rev` like etcdctl. */
   mirrorStart: 2,
+  /** A signal reaches a process or its whole group, and `lock` then waits and unlocks. */
+  signalDelivery: 3,
+  /** `lock` uses the default TTL of a session if `--ttl` is not positive. */
+  defaultSessionTtl: 3,
+  /** A value of the wrong YAML type in a configuration file stops etcd. */
+  configTypes: 3,
+  /** `watch` rejects `ETCDCTL_WATCH_RANGE_END` without `ETCDCTL_WATCH_KEY`. */
+  watchVariables: 3,
+  /** Saving a snapshot onto a directory fails with `file exists`. */
+  saveOntoDirectory: 3,
+  /** The error for an advertised peer URL that `--initial-cluster` lacks has etcd's wording. */
+  unlistedPeerUrl: 3,
 } as const;
 
 /** The level of a new run. */

@@ -37,7 +37,7 @@ export function formatRecordedCommand(command: Recorded): string {
       return `play input ${quoteWords([command.process, ...(command.end ? ['--end'] : []), ...text])}`;
     }
     case 'signal':
-      return `play signal ${quoteWords([command.process, command.signal])}`;
+      return `play signal ${quoteWords([command.process, command.signal])}${command.alone === true ? ' --alone' : ''}`;
     case 'file': {
       const { action, path, text, base64 } = command;
       const flags = base64 ? ['--base64'] : [];
@@ -121,7 +121,7 @@ function readInput({ words, flags }: PlayArgs, head: Word): Result {
   return sim({ type: 'stdin', process: process.text, data: text?.text ?? '', end });
 }
 
-function readSignal({ words }: PlayArgs, head: Word): Result {
+function readSignal({ words, flags }: PlayArgs, head: Word): Result {
   const [process, signal, extra] = words;
   const known = (['INT', 'TERM', 'KILL'] as const).find((name) => name === signal?.text);
   if (process === undefined || known === undefined || extra !== undefined)
@@ -129,7 +129,8 @@ function readSignal({ words }: PlayArgs, head: Word): Result {
       'play signal needs a process and INT, TERM or KILL',
       extra?.column ?? signal?.column ?? head.column,
     );
-  return sim({ type: 'signal', process: process.text, signal: known });
+  const alone = flagBoolean(flags, 'alone') === true;
+  return sim({ type: 'signal', process: process.text, signal: known, ...(alone && { alone }) });
 }
 
 function readFile({ words, flags }: PlayArgs, head: Word): Result {
@@ -173,7 +174,7 @@ export const RECORDED_COMMANDS: Readonly<
 > = {
   exec: { flags: { client: 'text', columns: 'count', stdin: 'text' }, read: readExec },
   input: { flags: { end: 'switch' }, read: readInput },
-  signal: { flags: {}, read: readSignal },
+  signal: { flags: { alone: 'switch' }, read: readSignal },
   file: { flags: { base64: 'switch' }, read: readFile },
   launch: { flags: {}, read: readLaunch },
 };

@@ -73,7 +73,13 @@ export type SystemCommand =
       readonly end: boolean;
     }
   /** `KILL` ends a process without letting it handle the signal. */
-  | { readonly type: 'signal'; readonly process: string; readonly signal: 'INT' | 'TERM' | 'KILL' }
+  | {
+      readonly type: 'signal';
+      readonly process: string;
+      readonly signal: 'INT' | 'TERM' | 'KILL';
+      /** Leaves out the commands that the process has started, as `kill PID` does. */
+      readonly alone?: true;
+    }
   /**
    * Modifies the simulated file system. Paths are absolute, and non-UTF-8 content is
    * base64-encoded. `remove` is recursive, and `mkdir` creates missing parents. A command that

@@ -1,10 +1,11 @@
 /** Starts child processes and forwards terminal signals to them. */
 
 import type { EventId } from '#base/brand.ts';
+import { hasCorrection } from '#base/compatibility-level.ts';
 import type { SimEvent } from '#sim/state/event-queue.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { launchProcess, settleProcesses, stepProcess } from '#sim/clients/process.ts';
-import type { SimState } from '#sim/state/sim-state.ts';
+import { clientOfProcess, type SimState } from '#sim/state/sim-state.ts';
 
 /** Handles a scheduled `spawn` event. */
 export function startChild(
@@ -30,10 +31,25 @@ export function startChild(
   for (const event of events) stepProcess(core, client, child.name, event, item.cause);
 }
 
-/**
- * Sends a terminal signal to a process. SIGINT first goes to the descendants that inherit its
- * output.
- */
+/** Returns a process's group: the descendants that inherit its output, and then the process. */
+function processGroup(client: ClientActor, name: string): readonly string[] {
+  const children = [...(client.processes.get(name)?.children.values() ?? [])].filter(
+    (child) => client.processes.get(child.name)?.parent?.output === 'inherit',
+  );
+  return [...children.flatMap((child) => processGroup(client, child.name)), name];
+}
+
+/** Returns whether a signal to a process would also reach others, unless it is sent `alone`. */
+export function sharesSignals(core: SimState, name: string): boolean {
+  const client = clientOfProcess(core, name);
+  return (
+    client !== undefined &&
+    hasCorrection(core.options, 'signalDelivery') &&
+    processGroup(client, name).length > 1
+  );
+}
+
+/** Sends a signal to a process and its group. */
 export function signalGroup(
   core: SimState,
   client: ClientActor,
@@ -43,6 +59,12 @@ export function signalGroup(
 ): void {
   const process = client.processes.get(name);
   if (process === undefined) return;
+  if (hasCorrection(core.options, 'signalDelivery')) {
+    // Every process gets the signal before a parent learns that its child has exited.
+    for (const each of processGroup(client, name))
+      client.between.push({ process: each, event: { type: 'signal', signal }, cause });
+    return settleProcesses(core, client);
+  }
   if (signal === 'INT')
     for (const child of Array.from(process.children.values())) {
       const inherits = client.processes.get(child.name)?.parent?.output === 'inherit';

@@ -54,6 +54,7 @@ const commands: v.GenericSchema<unknown, SimCommand> = v.variant('type', [
     type: v.literal('signal'),
     process: processName,
     signal: v.picklist(['INT', 'TERM', 'KILL']),
+    alone: v.exactOptional(v.literal(true)),
   }),
   v.object({
     type: v.literal('file'),

@@ -4,6 +4,7 @@ import type { ExternalCommand } from '#terminal/shell/host.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { pipeStage } from '#terminal/shell/pipeline.ts';
 import { BROKEN_PIPE, readAll, type Sink, type Streams } from '#terminal/shell/streams.ts';
+import { sharesSignals } from '#sim/clients/child-process.ts';
 import {
   Interrupted,
   type Scheduler,
@@ -200,10 +201,11 @@ export class ClientProcesses {
     this.#attached.set(process, attached);
     const isRedirected = !streams.typed || !isDirect || columns === 0;
     this.#shell.advisor?.started(process, { argv, env }, group, isRedirected);
-    group.processes.set(
-      process,
-      (signal) => void sim().submit({ type: 'signal', process, signal }),
-    );
+    group.processes.set(process, (signal, isAlone) => {
+      // The field is part of the trace, so it is set only where it makes a difference.
+      const alone = isAlone === true && signal !== 'KILL' && sharesSignals(sim().core, process);
+      sim().submit({ type: 'signal', process, signal, ...(alone && { alone }) });
+    });
     if (!whole) streams.stdin.unread(input);
     const feeder = whole
       ? undefined

@@ -22,6 +22,7 @@ import {
 } from '#terminal/shell/state.ts';
 import { writeTo, type Sink, type Streams } from '#terminal/shell/streams.ts';
 import {
+  Interrupted,
   Scheduler,
   type HostWait,
   type Task,
@@ -29,6 +30,7 @@ import {
   type TaskHandle,
 } from '#terminal/shell/task.ts';
 import { encodeLossless, type Bytes } from '#base/bytes.ts';
+import { hasCorrection } from '#base/compatibility-level.ts';
 import { simTime } from '#base/brand.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { ClientProcesses, type ProcessOptions } from '#sim/shell/client-processes.ts';
@@ -49,6 +51,8 @@ import { FileDates } from '#terminal/shell/file-dates.ts';
 
 /** Maximum number of lines in `history`. */
 const HISTORY_MAX = 1000;
+/** The exit codes of a program that INT, KILL or TERM has ended. */
+const SIGNAL_EXITS: ReadonlySet<number> = new Set([130, 137, 143]);
 
 export interface ShellSessionOptions extends ProcessOptions {
   /** Returns virtual time in µs, or 0 before the first simulator exists. */
@@ -156,6 +160,7 @@ export class ShellSession {
         now: setting.now,
         epochMillis: () => setting.sim().options.epochMillis,
         profile: () => newestRelease(setting.sim().core),
+        compatibility: () => setting.sim().options,
         columns,
         programs: setting.programs,
         run: (command, group) => this.#processes.run(command, group),
@@ -222,7 +227,16 @@ export class ShellSession {
     state: ShellState<JobWait>,
     streams: Streams,
   ): Task<number, JobWait> {
-    const code = yield* runText(text, state, streams, 'sh', onExit);
+    let code: number;
+    try {
+      code = yield* runText(text, state, streams, 'sh', onExit);
+    } catch (error) {
+      const own = error instanceof Interrupted ? error.own : undefined;
+      // A program that handles the signal and then fails chooses its own exit code.
+      const isHandled = own !== undefined && own !== 0 && !SIGNAL_EXITS.has(own);
+      if (!isHandled || !hasCorrection(this.#setting.sim().options, 'signalDelivery')) throw error;
+      code = own;
+    }
     state.status = code;
     this.#processes.releaseName(state.group);
     if (this.#setting.interactive) yield* announceJobs({ state, streams });

@@ -97,6 +97,14 @@ function planProcess(
         signal: command.signal,
       });
       if (command.signal === 'KILL') killProcess(core, owner, command.process, event);
+      else if (command.alone === true)
+        stepProcess(
+          core,
+          owner,
+          command.process,
+          { type: 'signal', signal: command.signal },
+          event,
+        );
       else signalGroup(core, owner, command.process, command.signal, event);
     });
   }

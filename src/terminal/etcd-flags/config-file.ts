@@ -9,6 +9,18 @@ import { formatFileReadError } from '#base/files/read-error.ts';
 import { decodeText } from '#base/files/text.ts';
 import { isYamlTooDeep } from '#base/files/yaml-depth.ts';
 import type { Bytes } from '#base/bytes.ts';
+import { hasCorrection, NEWEST_LEVEL, type Compatibility } from '#base/compatibility-level.ts';
+import {
+  findTypeError,
+  goField,
+  goTypeOf,
+  isSkippedKey,
+  jsonTypeOf,
+  LISTS,
+  mismatch,
+  type Field,
+} from '#terminal/etcd-flags/config-types.ts';
+import { ETCD_SCALARS } from '#terminal/etcd-flags/yaml-scalars.ts';
 import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
 import { flagKindOf, type EtcdFlagKind } from '#terminal/etcd-flags/flag-table.ts';
 import { flagValueError, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
@@ -24,7 +36,7 @@ export interface ConfigFile {
   readonly values: FlagValues;
   /** Unknown keys, which etcd silently ignores. */
   readonly unknown: readonly string[];
-  /** Errors that would stop real etcd but not a simulated member. */
+  /** Errors that would stop real etcd but not a member below compatibility level 3. */
   readonly tolerated: readonly string[];
   /** TLS keys outside their section. etcd ignores them, but the playground applies them. */
   readonly misplaced: readonly string[];
@@ -36,21 +48,28 @@ export interface ConfigFile {
  * @throws ServerStartError with etcd's message if the YAML is invalid or a value has the wrong
  *   type.
  */
-export function readConfigFile(file: Bytes, profile: string): ConfigFile {
+export function readConfigFile(
+  file: Bytes,
+  profile: string,
+  level: Compatibility = { compatibilityLevel: NEWEST_LEVEL },
+): ConfigFile {
+  const checksTypes = hasCorrection(level, 'configTypes');
   const text = textOfFile(file);
   if (text.length > FILE_MAX)
     throw new ServerStartError(
       'verify',
       `the configuration file is longer than ${FILE_MAX} characters`,
     );
-  const content = parsed(text);
+  const content = parsed(text, checksTypes);
   if (content === null || content === undefined)
     return { values: new Map(), unknown: [], tolerated: [], misplaced: [] };
   if (typeof content !== 'object' || Array.isArray(content))
     throw new ServerStartError(
       'verify',
-      mismatch(typeOf(content), 'value of type embed.configYAML'),
+      mismatch(jsonTypeOf(content), 'value of type embed.configYAML'),
     );
+  const typeError = checksTypes ? findTypeError(content, profile) : undefined;
+  if (typeError !== undefined) throw new ServerStartError('verify', typeError);
   const values = new Map<string, string>();
   const unknown: string[] = [];
   const tolerated: string[] = [];
@@ -60,15 +79,31 @@ export function readConfigFile(file: Bytes, profile: string): ConfigFile {
     if (TLS_SECTIONS.has(key)) readSection(key, value, profile, values);
     else if (kind === undefined || kind === 'ignored' || key === 'config-file' || key === 'version')
       unknown.push(key);
+    else if (
+      checksTypes &&
+      value !== null &&
+      isSkippedKey(key, profile) &&
+      !isUsable(key, kind, value, profile)
+    )
+      unknown.push(key);
     else if (value !== null && value !== '') {
       const field = { key, kind, profile };
-      values.set(key, LISTS.has(key) ? [value].flat().map(String).join(',') : textOf(field, value));
+      values.set(
+        key,
+        LISTS.has(key)
+          ? [value]
+              .flat()
+              .filter((item) => item !== null || !checksTypes)
+              .map(String)
+              .join(',')
+          : textOf(field, value),
+      );
       const isSpelled =
         kind === 'duration' &&
         typeof value === 'string' &&
         !processRules(profile).readsDurationStrings;
       if (isSpelled || (LISTS.has(key) && !Array.isArray(value)))
-        tolerated.push(mismatch(typeOf(value), goField(field)));
+        tolerated.push(mismatch(jsonTypeOf(value), goField(field, goTypeOf(key, kind))));
     }
   }
   // Only the command line requires both flags.
@@ -113,7 +148,7 @@ function textOfFile(file: Bytes): string {
   );
 }
 
-function parsed(text: string): unknown {
+function parsed(text: string, hasEtcdScalars: boolean): unknown {
   if (isYamlTooDeep(text))
     throw new ServerStartError('verify', 'error converting YAML to JSON: yaml: nested too deeply');
   try {
@@ -121,6 +156,7 @@ function parsed(text: string): unknown {
       maxAliasCount: ALIASES_MAX,
       logLevel: 'error',
       uniqueKeys: false,
+      ...(hasEtcdScalars && { schema: 'failsafe', customTags: [...ETCD_SCALARS], merge: true }),
     }) as unknown; // The library returns `any`.
   } catch (error) {
     if (error instanceof YAMLParseError) {
@@ -142,54 +178,14 @@ function parsed(text: string): unknown {
   }
 }
 
-const GO_TYPES: Readonly<Record<EtcdFlagKind, string>> = {
-  string: 'string',
-  urls: 'string',
-  ignored: 'string',
-  'cluster-state': 'string',
-  bool: 'bool',
-  uint: 'uint',
-  int: 'int64',
-  duration: 'time.Duration',
-};
-
-/** Keys whose Go type differs from the default for their kind. */
-const OWN_TYPES: Readonly<Record<string, string>> = {
-  'snapshot-count': 'uint64',
-  'backend-batch-limit': 'int',
-};
-const LISTS: ReadonlySet<string> = new Set(['log-outputs', 'cipher-suites']);
-
-interface Field {
-  readonly key: string;
-  readonly kind: EtcdFlagKind;
-  readonly profile: string;
-  readonly section?: string;
-}
-
-/**
- * Formats a field and its type as Go does. Since Go 1.24, the path includes the embedded struct.
- */
-function goField({ key, kind, profile, section }: Field): string {
-  const isApart =
-    section !== undefined || /(?:peer|client|http)-urls$|^cors$|^host-whitelist$/.test(key);
-  const embedded = !processRules(profile).namesEmbeddedStructs
-    ? ''
-    : isApart
-      ? 'configJSON.'
-      : 'Config.';
-  const path =
-    section === undefined
-      ? `configYAML.${embedded}${key}`
-      : `securityConfig.${embedded}${section}.${key}`;
-  return `struct field ${path} of type ${LISTS.has(key) ? '[]string' : (OWN_TYPES[key] ?? GO_TYPES[kind])}`;
-}
-
-function textOf(field: Field, value: unknown): string {
+function textOf(field: Field & { readonly kind: EtcdFlagKind }, value: unknown): string {
   const { key, kind, profile } = field;
   const text = plainText(kind, value);
   if (text === undefined)
-    throw new ServerStartError('verify', mismatch(typeOf(value), goField(field)));
+    throw new ServerStartError(
+      'verify',
+      mismatch(jsonTypeOf(value), goField(field, goTypeOf(key, kind))),
+    );
   const problem = flagValueError(key, text, profile);
   if (problem === undefined) return text;
   if (kind === 'urls' || kind === 'string')
@@ -198,8 +194,13 @@ function textOf(field: Field, value: unknown): string {
     'verify',
     kind === 'cluster-state'
       ? `unexpected clusterState ${goQuote(text)}`
-      : mismatch(`number ${text}`, goField(field)),
+      : mismatch(`number ${text}`, goField(field, goTypeOf(key, kind))),
   );
+}
+
+function isUsable(key: string, kind: EtcdFlagKind, value: unknown, profile: string): boolean {
+  const text = plainText(kind, value);
+  return text !== undefined && flagValueError(key, text, profile) === undefined;
 }
 
 /**
@@ -225,12 +226,4 @@ function plainText(kind: EtcdFlagKind, value: unknown): string | undefined {
     case 'cluster-state':
       return typeof value === 'string' ? value : undefined;
   }
-}
-
-const mismatch = (type: string, target: string): string =>
-  `error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${type} into Go ${target}`;
-
-function typeOf(value: unknown): string {
-  if (Array.isArray(value)) return 'array';
-  return typeof value === 'boolean' ? 'bool' : typeof value;
 }

@@ -19,6 +19,7 @@ import {
 import { normalizeStableFlags } from '#terminal/etcd-flags/stable-flags.ts';
 import { launchFlags } from '#terminal/etcd-flags/launch-flags.ts';
 import type { Bytes } from '#base/bytes.ts';
+import type { Compatibility } from '#base/compatibility-level.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { discoveryOf, type Discovery } from '#terminal/etcd-flags/discovery-flags.ts';
 import { checkFlags } from '#terminal/etcd-flags/flag-checks.ts';
@@ -190,8 +191,9 @@ export function startFromFile(
   path: string,
   file: Bytes,
   { cwd, profile }: CommandContext,
+  level: Compatibility,
 ): ServerStart {
-  const { values, unknown, tolerated, misplaced } = readConfigFile(file, profile);
+  const { values, unknown, tolerated, misplaced } = readConfigFile(file, profile, level);
   const notes = tolerated.map(toleratedNote);
   if (misplaced.length > 0)
     notes.push(

@@ -133,7 +133,8 @@ class Runner {
         s.inputEnded = true;
         break;
       case 'signal':
-        if (s.ask?.type !== 'next') return this.#exit(event.signal === 'INT' ? 130 : 143);
+        if (s.ask?.type !== 'next' && s.catchesSignals !== true)
+          return this.#exit(event.signal === 'INT' ? 130 : 143);
         this.#enqueue({ type: 'signal', signal: event.signal });
         break;
       case 'timer':
@@ -249,6 +250,7 @@ class Runner {
       request: (request, of) => record({ type: 'request', request, of }),
       spawn: (child, argv, env) =>
         effect({ type: 'spawn', child, argv, env, output: 'inherit', input: EMPTY_BYTES }),
+      catchSignals: () => record({ type: 'catch-signals' }),
       timer: (timer, afterMicros) => effect({ type: 'timer', timer, afterMicros }),
       cancelTimer: (timer) => effect({ type: 'cancel-timer', timer }),
       setToken: (token) => record({ type: 'token', token }),
@@ -263,6 +265,7 @@ class Runner {
     const s = this.#state;
     for (const o of operations) {
       if (o.type === 'effect') this.#emit(o.effect);
+      else if (o.type === 'catch-signals') s.catchesSignals = true;
       else if (o.type === 'token') s.token = o.token;
       else if (o.type === 'credentials') s.credentials = o.credentials;
       else if (o.type === 'offer') s.offer = o.offer;

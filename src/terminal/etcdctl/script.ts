@@ -139,6 +139,8 @@ export interface ScriptContext extends CommandLine {
   request(request: number, of: HttpRequest): void;
   /** Runs a child program with inherited output and no input. Its exit arrives through `next`. */
   spawn(child: number, argv: readonly string[], env: Readonly<Record<string, string>>): void;
+  /** From now on, a signal during a call waits for `next` instead of ending the program. */
+  catchSignals(): void;
   /** @param timer Starts at 1. */
   timer(timer: number, afterMicros: number): void;
   cancelTimer(timer: number): void;

@@ -2,6 +2,7 @@
  * The interface between a shell and its host, which is either the terminal or a simulated program.
  */
 
+import type { Compatibility } from '#base/compatibility-level.ts';
 import type { TerminalNote } from '#base/notes/terminal-note.ts';
 import type { FileResponse, PlainFileRequest } from '#terminal/file-request.ts';
 import type { ServerStart } from '#terminal/etcd-flags/start.ts';
@@ -68,6 +69,7 @@ export interface ShellHost<W> {
   readonly epochMillis: () => number;
   /** The etcd release that the programs model. */
   readonly profile: () => string;
+  readonly compatibility: () => Compatibility;
   /** Terminal width, or 0 if there is no terminal. */
   readonly columns: number;
   /** Programs that {@link ShellHost.run} can start. */

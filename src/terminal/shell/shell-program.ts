@@ -77,6 +77,7 @@ class ShellRun {
       now: () => this.#now,
       epochMillis: () => start.epochMillis,
       profile: () => start.profile,
+      compatibility: () => start,
       columns: start.columns,
       programs: Object.keys(programs),
       run: (command, group) => this.#runChild(command, group),

@@ -50,7 +50,7 @@ export interface TaskGroup {
   /** Exit code of the signal that terminated the group. */
   interrupted: number | undefined;
   /** A signal-sending function for each running host process. */
-  readonly processes: Map<string, (signal: 'INT' | 'TERM' | 'KILL') => void>;
+  readonly processes: Map<string, (signal: 'INT' | 'TERM' | 'KILL', isAlone?: boolean) => void>;
 }
 
 export interface TaskHandle {
@@ -191,10 +191,11 @@ export class Scheduler<W> {
    * Signals a group. Its processes receive the signal, and its other tasks end immediately. A task
    * that is waiting for a process ends when the process exits.
    * @param code Exit code for the shell's own tasks.
+   * @param isAlone Whether to leave out the commands that the processes have started.
    */
-  signal(group: TaskGroup, signal: 'INT' | 'TERM' | 'KILL', code: number): void {
+  signal(group: TaskGroup, signal: 'INT' | 'TERM' | 'KILL', code: number, isAlone = false): void {
     group.interrupted ??= code;
-    for (const send of Array.from(group.processes.values())) send(signal);
+    for (const send of Array.from(group.processes.values())) send(signal, isAlone);
     if (group.processes.size > 0) return;
     for (const r of this.#running.slice()) if (r.group === group) this.cancel(r, code);
   }

@@ -4,6 +4,7 @@
  * the running cluster, if one responds. Failures throw {@link StartError} with etcd's message.
  */
 
+import { hasCorrection } from '#base/compatibility-level.ts';
 import { nodeId, type NodeId } from '#base/brand.ts';
 import { processRules } from '#etcd/api/releases/rules.ts';
 import type {
@@ -107,14 +108,17 @@ export function identityOfNew(
   return { self, clusterId: clusterIdOf(ids) };
 }
 
-function formatUrlMismatch({ name, peerUrls }: MemberConfig, own: InitialMember): string {
+function formatUrlMismatch(config: MemberConfig, own: InitialMember): string {
+  const { name, peerUrls } = config;
   const advertised = peerUrls.toSorted();
   const missing = own.peerUrls
     .filter((url) => !advertised.includes(url))
     .map((url) => `${name}=${url}`);
-  const extra = advertised
-    .filter((url) => !own.peerUrls.includes(url))
-    .map((url) => `${name}=${url}`);
+  const unlisted = advertised.filter((url) => !own.peerUrls.includes(url));
+  // etcd prints the advertised URLs in place of `--initial-cluster`.
+  if (missing.length === 0 && hasCorrection(config, 'unlistedPeerUrl'))
+    return `--initial-advertise-peer-urls has ${unlisted.join(',')} but missing from --initial-cluster=${formatInitialCluster([{ ...own, peerUrls }])}`;
+  const extra = unlisted.map((url) => `${name}=${url}`);
   const resolved = `(resolved urls: "${advertised.join(',')}" != "${own.peerUrls.join(',')}")`;
   return missing.length > 0
     ? `--initial-cluster has ${missing.join(',')} but missing from --initial-advertise-peer-urls=${advertised.join(',')} ${resolved}`

@@ -61,8 +61,7 @@ function readValues(commandLine: FlagValues, profile: string, warn: Warn): FlagV
   } catch (error) {
     refuse(`cannot read --config-file: ${errorMessage(error)}`);
   }
-  const { values, unknown, tolerated, misplaced } = readConfigFile(file, profile);
-  if (tolerated.length > 0) refuse(`${path}: ${tolerated.join('; ')}`);
+  const { values, unknown, misplaced } = readConfigFile(file, profile);
   if (misplaced.length > 0)
     refuse(
       `${path}: move ${misplaced.join(', ')} to client-transport-security or peer-transport-security`,

@@ -29,8 +29,8 @@ it.each([
     'securityConfig.configJSON.peer-transport-security.auto-tls of type bool',
   ],
   ['name: a\n\tb: c', 'line 2: found a tab character that violates indentation'],
-  ['log-outputs: stderr', 'log-outputs of type []string); this member does'],
-  ['backend-batch-interval: 1s', 'of type time.Duration); this member does'],
+  ['log-outputs: stderr', 'log-outputs of type []string"'],
+  ['backend-batch-interval: 1s', 'of type time.Duration"'],
   ['auto-tls: true', '# etcd itself reads auto-tls only in client-transport-security'],
 ])('handles a configuration file containing %j', (text, said) => {
   expect(withFile(text)).toContain(said);
@@ -61,6 +61,14 @@ it.each([
   const log = withFlags(flags);
   expect(log).toContain(`# etcd itself would not start (${error}`);
   expect(log).toContain(STARTED);
+});
+
+it('starts with a note about a wrong type at compatibility level 2', () => {
+  const earlier = new ShellFixture({ compatibilityLevel: 2 });
+  const line = 'play kill all; play wipe all; cat > c.yml; timeout 0.1 etcd --config-file c.yml';
+  const { stderr } = earlier.line(line, 'log-outputs: stderr\n');
+  expect(stderr).toContain('log-outputs of type []string); this member does');
+  expect(stderr).toContain(STARTED);
 });
 
 it('logs to every output and appends to an existing file', () => {

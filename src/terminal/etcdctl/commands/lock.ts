@@ -11,7 +11,7 @@ import {
 } from '#etcd/api/gen/rpc.ts';
 import { clientRules } from '#etcd/api/releases/rules.ts';
 import { KVService, WatchService } from '#etcd/api/rpc.ts';
-import { childError } from '#terminal/etcdctl/connection/child-error.ts';
+import { childError, fatalSignal } from '#terminal/etcdctl/connection/child-error.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
 import { printRange } from '#terminal/etcdctl/output/kv-print.ts';
@@ -43,9 +43,11 @@ import {
   type Claim,
 } from '#terminal/etcdctl/connection/session.ts';
 
-/** TTL of an election's session, in seconds. */
-const ELECT_TTL = 60n;
+/** The client library's default TTL of a session, in seconds. */
+const DEFAULT_TTL = 60n;
 const CHILD = 1;
+/** Go reports -1 as the exit code of a command that a signal ended, and etcdctl passes it on. */
+const CHILD_SIGNALED = 255;
 
 const isElect = ({ flags }: ScriptContext): boolean => 'listen' in flags;
 
@@ -53,8 +55,10 @@ function* lock(ctx: ScriptContext): Script {
   const [name] = ctx.args;
   if (name === undefined)
     return fail(Exit.BadArgs, 'lock takes a lock name argument and an optional command to execute');
+  const ttl = flagInt(ctx, 'ttl');
+  const isDefault = ttl <= 0n && hasCorrection(ctx.start, 'defaultSessionTtl');
   // With a short command, the lock is released before its session has authenticated.
-  const lease = yield* openSession(ctx, flagInt(ctx, 'ttl'), ctx.args.length > 1);
+  const lease = yield* openSession(ctx, isDefault ? DEFAULT_TTL : ttl, ctx.args.length > 1);
   return enterPhase('lock wait', yield* makeClaim(name, lease, new Uint8Array(0)));
 }
 
@@ -68,7 +72,7 @@ function* elect(ctx: ScriptContext): Script {
   const listen = flagBool(ctx, 'listen');
   if (proposal === undefined && !listen) fail(Exit.BadArgs, 'no proposal argument but -l not set');
   if (proposal !== undefined && listen) fail(Exit.BadArgs, 'proposal given but -l is set');
-  const lease = yield* openSession(ctx, ELECT_TTL);
+  const lease = yield* openSession(ctx, DEFAULT_TTL);
   if (listen) {
     yield* reauthenticate(ctx); // Authenticates the watch stream.
     return enterPhase('elect observe', {
@@ -126,6 +130,7 @@ function* acquired(ctx: ScriptContext, data: Serializable): Script {
   if (r.kvs.length === 0 && !isElect(ctx)) reportLostKey(ctx);
   const [, ...command] = ctx.args;
   if (command.length > 0 && !isElect(ctx)) {
+    if (hasCorrection(ctx.start, 'signalDelivery')) ctx.catchSignals();
     ctx.spawn(CHILD, command, {
       ...ctx.start.env,
       ETCD_LOCK_KEY: decodeLossless(claim.key),
@@ -153,9 +158,12 @@ function* runUnderLock(ctx: ScriptContext, data: Serializable): Script {
   yield* dropClaim(claim);
   const error = childError(ctx.args[1] ?? '', event.event, signalled);
   if (error === undefined) return exit();
-  const passedOn =
-    clientRules(ctx.start.profile).lockPassesExitCode && event.event.type === 'exit' && !signalled;
-  return fail(passedOn && event.event.type === 'exit' ? event.event.code : Exit.Error, error);
+  if (!clientRules(ctx.start.profile).lockPassesExitCode || event.event.type !== 'exit')
+    return fail(Exit.Error, error);
+  const { code } = event.event;
+  if (!hasCorrection(ctx.start, 'signalDelivery'))
+    return fail(signalled ? Exit.Error : code, error);
+  return fail(fatalSignal(code, signalled) === undefined ? code : CHILD_SIGNALED, error);
 }
 
 /** Holds the lock until a signal arrives. */

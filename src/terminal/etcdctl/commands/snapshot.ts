@@ -1,5 +1,6 @@
 /** The `etcdctl snapshot` commands, which work with a member's backend as a local file. */
 
+import { hasCorrection } from '#base/compatibility-level.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { EtcdVersion } from '#base/etcd-version.ts';
 import { SnapshotRequest, SnapshotResponse } from '#etcd/api/gen/rpc.ts';
@@ -144,11 +145,15 @@ function* savePieces(ctx: ScriptContext, reportedVersion: Serializable): Script 
     return yield* abandon(path, (isRaw ? formatGrpcError : formatCallError)(event.error));
   }
   const renamed = yield* requestFile({ type: 'rename', path: part, to: path });
-  if (renamed.type === 'error')
+  if (renamed.type === 'error') {
+    // Go's os.Rename refuses a directory before it asks the system.
+    const exists = renamed.code === 'EISDIR' && hasCorrection(ctx.start, 'saveOntoDirectory');
+    const reason = exists ? 'file exists' : renamed.message;
     return yield* abandon(
       path,
-      `could not rename ${part} to ${path} (rename ${part} ${path}: ${renamed.message})`,
+      `could not rename ${part} to ${path} (rename ${part} ${path}: ${reason})`,
     );
+  }
   if (logsSteps(ctx.start)) {
     const saved = yield* requestFile({ type: 'list', path });
     logSaved(

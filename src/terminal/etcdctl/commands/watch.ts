@@ -17,6 +17,7 @@ import { needsLogin } from '#terminal/etcdctl/connection/login.ts';
 import { eventName } from '#terminal/etcdctl/output/display.ts';
 import { parseFlags, type FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { lineWords } from '#terminal/etcdctl/go-scan.ts';
+import { hasCorrection } from '#base/compatibility-level.ts';
 import { goQuoteBytes } from '#base/text/go-quote.ts';
 import { keyRange, type Flags } from '#terminal/etcdctl/kv-ops.ts';
 import {
@@ -148,6 +149,12 @@ function createRequest(w: Watcher): Bytes {
 }
 
 function* watch(ctx: ScriptContext): Script {
+  const { ETCDCTL_WATCH_KEY: key = '', ETCDCTL_WATCH_RANGE_END: end = '' } = ctx.start.env;
+  if (key === '' && end !== '' && hasCorrection(ctx.start, 'watchVariables'))
+    fail(
+      Exit.BadArgs,
+      `ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END=${goQuote(end)}`,
+    );
   if (flagBool(ctx, 'interactive')) {
     yield* connect(ctx);
     return enterPhase('watch events', {

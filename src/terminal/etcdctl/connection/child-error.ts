@@ -9,6 +9,10 @@ const SIGNALS: ReadonlyMap<number, string> = new Map([
   [143, 'terminated'],
 ]);
 
+/** Returns the name of the signal that ended a child, if its exit code is attributed to one. */
+export const fatalSignal = (code: number, signalled: boolean): string | undefined =>
+  signalled || code === 137 ? SIGNALS.get(code) : undefined;
+
 /**
  * Returns the error for a finished child, or undefined on success.
  * @param program The program's name.
@@ -21,8 +25,6 @@ export function childError(
 ): string | undefined {
   if (event.type === 'failed') return `exec: ${goQuote(program)}: ${event.message}`;
   if (event.type !== 'exit' || event.code === 0) return undefined;
-  const signal = SIGNALS.get(event.code);
-  return signal !== undefined && (signalled || event.code === 137)
-    ? `signal: ${signal}`
-    : `exit status ${event.code}`;
+  const signal = fatalSignal(event.code, signalled);
+  return signal === undefined ? `exit status ${event.code}` : `signal: ${signal}`;
 }

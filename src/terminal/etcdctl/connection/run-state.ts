@@ -50,6 +50,8 @@ export interface RunnerState extends CommandLine {
   input: Bytes;
   inputEnded: boolean;
   token: string;
+  /** Set by `catchSignals`. */
+  catchesSignals?: true;
   /** The encoded request for logging in again. Only kept in a run with `clientRetries`. */
   credentials?: Bytes;
   /** TLS settings from the certificate flags. Undefined if no flag enables TLS. */
@@ -92,6 +94,7 @@ export type ScriptOperation =
       readonly manner: UnaryCallOptions | undefined;
     }
   | { readonly type: 'destination'; readonly destination: Destination }
+  | { readonly type: 'catch-signals' }
   | { readonly type: 'token'; readonly token: string }
   | { readonly type: 'credentials'; readonly credentials: Bytes }
   | { readonly type: 'found'; readonly endpoints: readonly string[] }

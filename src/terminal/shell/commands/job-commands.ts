@@ -144,7 +144,7 @@ const kill: ShellCommand = function* (frame, args) {
       yield* printError(frame, `sh: kill: (${name}) - No such process\n`);
       code = 1;
     } else if (isSent && job !== undefined)
-      shared.scheduler.signal(job.group, deliveredAs(signal), signalCode(signal));
+      shared.scheduler.signal(job.group, deliveredAs(signal), signalCode(signal), name === job.pid);
   }
   return code;
 };

@@ -87,10 +87,15 @@ function* fromFile<W>(frame: ExecContext<W>, path: string): Task<ServerStart, W>
     }
     return {
       type: 'ready',
-      start: startFromFile(path, answer.data, {
-        cwd: state.cwd,
-        profile: state.shared.host.profile(),
-      }),
+      start: startFromFile(
+        path,
+        answer.data,
+        {
+          cwd: state.cwd,
+          profile: state.shared.host.profile(),
+        },
+        state.shared.host.compatibility(),
+      ),
     };
   });
   if (done.type !== 'ready') throw new TypeError(`a file leads to a start, not to ${done.type}`);
