@@ -1,5 +1,6 @@
 /** Sorts the input into log records, configuration and status output, in one pass. */
 
+import { CONFIG_LENGTH_MAX, isOversizedConfig } from '#analysis/diagnose/config/read-config.ts';
 import { LogTally } from '#analysis/diagnose/input/log-tally.ts';
 import { findPlatformSigns, type PlatformSigns } from '#analysis/diagnose/input/platform-signs.ts';
 import { splitSections, type KnownSection } from '#analysis/diagnose/input/split-sections.ts';
@@ -136,7 +137,11 @@ function* readFile(
     logEntries,
     sections,
     text,
-    problem: error ?? { type: 'no-log', kind },
+    problem:
+      error ??
+      (!isLog && isOversizedConfig(whole)
+        ? { type: 'configuration-too-large', max: CONFIG_LENGTH_MAX }
+        : { type: 'no-log', kind }),
   };
 }
 

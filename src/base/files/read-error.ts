@@ -9,6 +9,8 @@ export type FileReadError =
   | { readonly type: 'empty' }
   /** `max` is in bytes. `unpacked` is true if the decompressed content exceeds the limit. */
   | { readonly type: 'too-large'; readonly max: number; readonly unpacked: boolean }
+  /** A configuration exceeds its own limit of `max` bytes, which is lower than that of a log. */
+  | { readonly type: 'configuration-too-large'; readonly max: number }
   /** A truncated or corrupt gzip file. */
   | { readonly type: 'damaged-gzip' }
   /** The file is compressed, but must not be. */
@@ -46,6 +48,8 @@ export function formatFileReadError(problem: FileReadError): string {
       return 'the file is empty';
     case 'too-large':
       return `${problem.unpacked ? 'unpacked, the file is' : 'the file is'} larger than ${problem.max / MIB} MiB`;
+    case 'configuration-too-large':
+      return `the file is larger than ${problem.max / MIB} MiB, which is the limit for a configuration`;
     case 'damaged-gzip':
       return 'the file is compressed (gzip), but truncated or damaged';
     case 'compressed':

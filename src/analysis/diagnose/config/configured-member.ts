@@ -30,5 +30,7 @@ export interface ConfiguredMember {
   /** The simulated release that fits the version or, without one, the flags. */
   readonly profile: EtcdVersion;
   readonly startError: StartError | undefined;
+  /** An error that only releases before 3.6 report, if the version is unknown. */
+  readonly errorBefore36: StartError | undefined;
   readonly process: EtcdProcess;
 }

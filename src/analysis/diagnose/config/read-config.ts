@@ -19,7 +19,9 @@ import { runScript } from '#analysis/diagnose/config/script/run-script.ts';
 import { placeAt, sourceOf, type Source } from '#analysis/diagnose/config/source.ts';
 import type { Section } from '#analysis/diagnose/section.ts';
 
-const LENGTH_MAX = 1024 * 1024;
+export const CONFIG_LENGTH_MAX = 1024 * 1024;
+/** How much of a longer file is read to recognize it, in characters. */
+const SAMPLE_LENGTH = 64 * 1024;
 const MEMBERS_MAX = 100;
 
 const MENTIONS_ETCD =
@@ -100,13 +102,47 @@ function classifySection(section: Section): File | undefined {
   const { text, fileName } = section;
   // A file of variables for a unit or a Compose file need not mention etcd.
   const isCandidate =
-    text.length <= LENGTH_MAX && (MENTIONS_ETCD.test(text) || fileName.endsWith('env'));
+    text.length <= CONFIG_LENGTH_MAX && (MENTIONS_ETCD.test(text) || fileName.endsWith('env'));
   return isCandidate ? classify(sourceOf(section)) : undefined;
 }
 
 /** Returns the name of the section's format, or undefined if it is not an etcd configuration. */
 export const detectConfigFormat = (section: Section): string | undefined =>
   classifySection(section)?.format;
+
+/** Returns whether a section is too long to be read, but starts like a configuration. */
+export function isOversizedConfig(section: Section): boolean {
+  if (section.text.length <= CONFIG_LENGTH_MAX) return false;
+  const text = section.text.replaceAll(/^[ \t]*(?:#(?!!).*)?\r?\n/gm, '').slice(0, SAMPLE_LENGTH);
+  return classifySection({ ...section, text }) !== undefined;
+}
+
+/** Returns whether a section is one well-formed file, so that its `#` lines are comments. */
+export function isWholeConfigFile(section: Section): boolean {
+  const file = classifySection(section);
+  if (file === undefined) return false;
+  const isUnique = (names: readonly string[]): boolean => new Set(names).size === names.length;
+  switch (file.format) {
+    case 'etcd.conf.yml':
+    case 'Compose':
+    case 'Kubernetes':
+      return !parseYaml(file.source, true).hasErrors;
+    case 'environment file':
+      return isUnique(section.text.match(/^\w+=/gm) ?? []);
+    case 'systemd unit':
+      return (
+        isUnique(section.text.match(/^\[\w+\]/gm) ?? []) &&
+        section.text
+          .replaceAll(/\\\r?\n/g, '')
+          .split('\n')
+          .every((line) => /^\s*(?:$|[#;[]|\w+=)/.test(line))
+      );
+    case 'Procfile':
+    case 'ps':
+    case 'shell script':
+      return false;
+  }
+}
 
 /** Returns the process for an environment file that nothing in the input reads. */
 function processOfEnvFile(source: Source, env: Environment): EtcdProcess[] {

@@ -12,8 +12,13 @@ import {
   type Source,
   type Value,
 } from '#analysis/diagnose/config/source.ts';
-import { findStartError, type Settings } from '#analysis/diagnose/config/start-error.ts';
+import {
+  findDurationError,
+  findStartError,
+  type Settings,
+} from '#analysis/diagnose/config/start-error.ts';
 import { TLS_SECTIONS } from '#terminal/etcd-flags/tls-flags.ts';
+import { parseYamlNumber } from '#terminal/etcd-flags/yaml-scalars.ts';
 
 /** Parses like Go's flag package, but continues after an error. */
 function readArguments({
@@ -76,11 +81,13 @@ function readFileSettings(file: Source): Map<string, Value> {
       const kind = anyKindOf(name);
       const joined = items?.map((item) => item.text).join(',') ?? text;
       if (kind === undefined || joined === '') continue;
+      const isNumeric = kind === 'uint' || kind === 'int' || kind === 'duration';
+      const number = isNumeric ? parseYamlNumber(text) : undefined;
       if (kind === 'bool' && isResolved(text))
         settings.set(name, { text: `${/^(?:true|y|yes|on)$/i.test(text)}`, place });
       else
         settings.set(name, {
-          text: kind === 'duration' && /^\d+$/.test(text) ? `${text}ns` : joined,
+          text: number === undefined ? joined : `${number}${kind === 'duration' ? 'ns' : ''}`,
           place,
         });
     }
@@ -158,6 +165,10 @@ export function resolveMember(process: EtcdProcess): ConfiguredMember {
     version,
     profile,
     startError: isChecked ? findStartError(process, settings, version, profile) : undefined,
+    errorBefore36:
+      isChecked && version === undefined
+        ? findDurationError(process, settings, profile)
+        : undefined,
     process,
   };
 }

@@ -3,6 +3,7 @@
 import type { StartError } from '#analysis/diagnose/config/configured-member.ts';
 import type { EtcdProcess } from '#analysis/diagnose/config/etcd-process.ts';
 import { isBefore34, isUndefinedFlag } from '#analysis/diagnose/config/flag-versions.ts';
+import { child, parseYaml } from '#analysis/diagnose/config/readers/yaml-tree.ts';
 import {
   evidenceAt,
   isResolved,
@@ -18,6 +19,7 @@ import { formatEnvConflict, ServerStartError } from '#terminal/etcd-flags/failur
 import { flagKindOf } from '#terminal/etcd-flags/flag-table.ts';
 import { variableOf } from '#terminal/etcd-flags/flag-values.ts';
 import { prepareServerStart } from '#terminal/etcd-flags/start.ts';
+import { TLS_SECTIONS } from '#terminal/etcd-flags/tls-flags.ts';
 import { toleratedErrors } from '#terminal/etcd-flags/tolerated.ts';
 import { HOME } from '#terminal/file-request.ts';
 
@@ -145,9 +147,27 @@ function fileError(
     `printf %s ${quoteWord(text)} > etcd.conf.yml; etcd --config-file etcd.conf.yml`,
   );
   const line = /yaml: line (\d+)/.exec(message)?.[1];
-  return line === undefined
-    ? error
-    : { ...error, evidence: [evidenceAt(placeAt(file, Number(line) - 1))] };
+  if (line !== undefined)
+    return { ...error, evidence: [evidenceAt(placeAt(file, Number(line) - 1))] };
+  const [, section, key = message.includes('proxyFlag') ? 'proxy' : undefined] =
+    /struct field \S*?(?:\.([a-z]+-transport-security))?\.([\w-]+) of type/.exec(message) ?? [];
+  if (key === undefined) return error;
+  const path = section === undefined ? [key] : [section, key];
+  const node = child(parseYaml(file).documents[0], ...path);
+  const flag = `${TLS_SECTIONS.get(section ?? '') ?? ''}${key}`;
+  const evidence = node === undefined ? error.evidence : [evidenceAt(node.place)];
+  return { ...error, flags: [flag], evidence };
+}
+
+/** Returns the error for a duration such as `5s`, which a file may contain only from 3.6 on. */
+export function findDurationError(
+  process: EtcdProcess,
+  settings: Settings,
+  profile: EtcdVersion,
+): StartError | undefined {
+  const { configFile } = process;
+  const error = configFile && fileError(process, settings, configFile, profile);
+  return /unmarshal string .* time\.Duration$/.test(error?.message ?? '') ? error : undefined;
 }
 
 /** pkg/flags/flag.go. Until 3.3, the flag wins and etcd only logs a notice. */
@@ -175,12 +195,14 @@ export function findStartError(
 ): StartError | undefined {
   const { configFile } = process;
   const { commandLine, variables, stray } = settings;
+  const needs36 =
+    version === undefined && findDurationError(process, settings, profile) !== undefined;
   const early =
     configFile === undefined
       ? isBefore34(version)
         ? undefined
         : conflict(settings)
-      : fileError(process, settings, configFile, profile);
+      : fileError(process, settings, configFile, needs36 ? '3.6' : profile);
   const undefinedFlags = [...commandLine].filter(([name]) => isUndefinedFlag(name, version));
   if (early !== undefined && undefinedFlags.length === 0) return early;
   const values = withStandIns(settings, profile, configFile !== undefined);

@@ -1,6 +1,6 @@
 /** Divides a pasted report into its Markdown code blocks and the commands of a terminal session. */
 
-import { detectConfigFormat } from '#analysis/diagnose/config/read-config.ts';
+import { detectConfigFormat, isWholeConfigFile } from '#analysis/diagnose/config/read-config.ts';
 import type { Section } from '#analysis/diagnose/section.ts';
 import { detectStatusFormats } from '#analysis/diagnose/status/read-status.ts';
 import { PROMPT } from '#analysis/logs/reader/line-kinds.ts';
@@ -18,16 +18,21 @@ export interface KnownSection {
 interface Part {
   readonly firstLine: number;
   readonly lines: string[];
+  /** Whether a `#` on its first line starts a comment, and so is not a prompt. */
+  readonly startsWithComment?: boolean;
 }
 
 const FENCE = /^(?<margin>[ >]{0,12})(?:```|~~~)[^`]{0,40}$/;
-/** Root's prompt. In a script, the same line would be a comment. */
+/** Root's prompt. In a file, the same line would be a comment. etcd takes flags, but no words. */
 const ROOT_PROMPT =
-  /^# (?=(?:cat|etcd|etcdctl|ETCDCTL_API=3|journalctl|systemctl|kubectl|talosctl|crictl|oc|docker|curl) )/;
+  /^# (?=(?:cat|etcd(?! [\p{L}\d(])|etcdctl|ETCDCTL_API=3|journalctl|systemctl|kubectl|talosctl|crictl|oc|docker|curl) )/u;
 
 const promptOf = (line: string): string | undefined =>
   (PROMPT.exec(line) ?? ROOT_PROMPT.exec(line))?.[0];
 
+const PRINTS_FILE = /^# cat /;
+
+/** Divides the lines at fences and at the prompts that cannot be comments. */
 function partsOf(lines: readonly string[]): Part[] {
   let part: Part = { firstLine: 1, lines: [] };
   const parts = [part];
@@ -38,17 +43,36 @@ function partsOf(lines: readonly string[]): Part[] {
     if (fence !== undefined) {
       margin = margin === undefined ? fence : undefined;
       parts.push((part = { firstLine: at + 2, lines: [] }));
-    } else if (PROMPT.test(line) || (ROOT_PROMPT.test(line) && promptOf(part.lines[0] ?? '')))
+    } else if (PROMPT.test(line) || (PRINTS_FILE.test(line) && promptOf(part.lines[0] ?? '')))
       parts.push((part = { firstLine: at + 1, lines: [line] }));
     else part.lines.push(line);
   }
   return parts.filter((one) => one.lines.some((line) => line.trim() !== ''));
 }
 
+/** Divides a terminal session at root's prompts, unless they are the comments of one file. */
+function splitAtRootPrompts(file: Section, part: Part): Part[] {
+  const { firstLine, lines } = part;
+  const [first = ''] = lines;
+  if (promptOf(first) === undefined) return [part];
+  const isCommand = PROMPT.test(first) || PRINTS_FILE.test(first);
+  const starts = lines.flatMap((line, at) => (at === 0 || ROOT_PROMPT.test(line) ? at : []));
+  if (isCommand && starts.length === 1) return [part];
+  if (isWholeConfigFile({ ...file, text: lines.slice(isCommand ? 1 : 0).join('\n') }))
+    return [{ ...part, startsWithComment: !isCommand }];
+  return starts.map((start, index) => ({
+    firstLine: firstLine + start,
+    lines: lines.slice(start, starts[index + 1]),
+  }));
+}
+
 /** Finds the configuration in a part: the file that a command prints, or the command itself. */
-function configOf(file: Section, { firstLine, lines }: Part): Omit<KnownSection, 'lastLine'>[] {
+function configOf(
+  file: Section,
+  { firstLine, lines, startsWithComment }: Part,
+): Omit<KnownSection, 'lastLine'>[] {
   const [first = '', ...rest] = lines;
-  const prompt = promptOf(first);
+  const prompt = startsWithComment === true ? undefined : promptOf(first);
   const command = prompt === undefined ? '' : first.slice(prompt.length);
   const path = /^(?:sudo )?(?:cat|less|more|vim?|nano) (\S+)$/.exec(command.trim())?.[1];
   const output = [prompt === undefined ? first : '', ...rest];
@@ -58,6 +82,8 @@ function configOf(file: Section, { firstLine, lines }: Part): Omit<KnownSection,
     const text = candidate.join('\n');
     const section = { file: file.file, fileName: path ?? file.fileName, firstLine, text };
     const format = detectConfigFormat(section);
+    // A command is not the first line of the YAML that it prints.
+    if (format === 'etcd.conf.yml' && candidate !== output) continue;
     // `kubectl describe` mixes a pod's settings with its state and events.
     const hasOutput = candidate !== output || /^ {0,20}(?:Last State|Restart Count): /m.test(text);
     if (format !== undefined) return [{ kind: 'config', section, formats: [format], hasOutput }];
@@ -80,14 +106,16 @@ const withoutStatus = (section: Section): string[] =>
  * @param logLines the 1-based lines of log entries, which may quote settings without being any
  */
 export function splitSections(file: Section, logLines: ReadonlySet<number>): KnownSection[] {
-  return partsOf(file.text.split('\n')).flatMap(({ firstLine, lines }) => {
+  const parts = partsOf(file.text.split('\n')).flatMap((part) => splitAtRootPrompts(file, part));
+  return parts.flatMap((part) => {
+    const { firstLine, lines } = part;
     const lastLine = firstLine + lines.length - 1;
     const section = { ...file, firstLine, text: lines.join('\n') };
     const formats = detectStatusFormats(section);
     const rest = formats.length === 0 ? lines : withoutStatus(section);
     const withoutLogs = rest.map((line, at) => (logLines.has(firstLine + at) ? '' : line));
     return [
-      ...configOf(file, { firstLine, lines: withoutLogs }).map((one) => ({ ...one, lastLine })),
+      ...configOf(file, { ...part, lines: withoutLogs }).map((one) => ({ ...one, lastLine })),
       ...(formats.length === 0
         ? []
         : [{ kind: 'status', section, formats, lastLine, hasOutput: true } as const]),

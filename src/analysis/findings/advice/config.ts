@@ -22,7 +22,15 @@ export const CONFIG_STEPS = {
   'config-timing': { check: ['compareTimeouts'], fix: ['raiseTimeout'] },
   'config-rejected': {
     check: [{ id: 'lookUpValues', command: 'etcd --help' }],
-    fix: ['correctLine'],
+    fix: [
+      'quoteValue',
+      'joinItems',
+      'writeList',
+      'writeNumber',
+      'writeBoolean',
+      'writeNanoseconds',
+      'correctLine',
+    ],
   },
   'config-no-certificate': { check: ['readStartupLog'], fix: ['setCertificate', 'usePlainHttp'] },
   'config-key-pair': { check: ['readStartupLog'], fix: ['setFlag'] },

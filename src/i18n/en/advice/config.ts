@@ -112,8 +112,19 @@ export const config: AreaText<'config'> = {
   'config-rejected': {
     title: ['etcd rejects a setting of {member}', 'etcd rejects a setting'],
     what: [EXITS],
+    doubt: 'The file does not show the version. From 3.6 on, etcd accepts a duration such as `5s`.',
     steps: {
       lookUpValues: 'Look up the values that the flag accepts.',
+      quoteValue:
+        'Put the value of `{unquotedKey}` in quotes. etcd expects a string, but YAML reads a ' +
+        'bare number as a number, and a word such as `off` as a Boolean.',
+      joinItems: 'Write `{joinedKey}` as one string. Separate several items with commas.',
+      writeList: 'Write `{listKey}` as a list in square brackets, even if it has only one item.',
+      writeNumber: 'Write `{numberKey}` as a whole number, without quotes or a unit.',
+      writeBoolean: 'Set `{booleanKey}` to `true` or `false`, without quotes.',
+      writeNanoseconds:
+        'Write `{durationKey}` as a whole number of nanoseconds, such as `5000000000` for five ' +
+        'seconds.',
       correctLine:
         'Correct the quoted line, then start the member again. Write Boolean flags as ' +
         '`--flag=true`, and URLs as `scheme://host:port`.',

@@ -91,8 +91,17 @@ export const config: AreaText<'config'> = {
   'config-rejected': {
     title: ['etcd 拒绝了 {member} 的一项设置', 'etcd 拒绝了一项设置'],
     what: [EXITS],
+    doubt: '从文件中看不出版本。从 3.6 起，etcd 接受 `5s` 这样的时长。',
     steps: {
       lookUpValues: '查看该参数接受哪些值。',
+      quoteValue:
+        '给 `{unquotedKey}` 的值加上引号。etcd 需要字符串，而 YAML 会把不带引号的数字读作数值，' +
+        '把 `off` 这样的词读作布尔值。',
+      joinItems: '把 `{joinedKey}` 写成一个字符串，多个项之间用逗号分隔。',
+      writeList: '把 `{listKey}` 写成带方括号的列表，即使只有一项也是如此。',
+      writeNumber: '把 `{numberKey}` 写成整数，不加引号，也不带单位。',
+      writeBoolean: '把 `{booleanKey}` 设为 `true` 或 `false`，不加引号。',
+      writeNanoseconds: '把 `{durationKey}` 写成以纳秒为单位的整数，例如 5 秒写作 `5000000000`。',
       correctLine:
         '更正引用的那一行，然后重新启动该成员。布尔参数应写成 `--flag=true`，' +
         'URL 应写成 `scheme://host:port`。',

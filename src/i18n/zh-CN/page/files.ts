@@ -34,6 +34,8 @@ function problemText(problem: FileReadError): string {
       return '文件是空的。';
     case 'too-large':
       return `文件${problem.unpacked ? '解压后' : ''}超过 ${problem.max / 1024 / 1024} MiB。`;
+    case 'configuration-too-large':
+      return `文件超过了配置文件的大小上限 ${problem.max / 1024 / 1024} MiB。`;
     case 'damaged-gzip':
       return '文件经 gzip 压缩，但不完整或已损坏。';
     case 'compressed':

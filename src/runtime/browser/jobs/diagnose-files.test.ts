@@ -39,6 +39,11 @@ it('diagnoses the usable files and says why each other one is not', async () => 
   ]);
 });
 
+it('names the size limit of a configuration', async () => {
+  const { refusals } = await run(['etcd.yml', `data-dir: /d\n${'# note\n'.repeat(160_000)}`]);
+  expect(refusals).toEqual([{ type: 'configuration-too-large', max: 1024 * 1024 }]);
+});
+
 it.each([
   ['pasted.txt', HISTORY],
   ['history.edn.gz', gzipSync(utf8(HISTORY))],

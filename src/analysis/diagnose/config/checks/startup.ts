@@ -41,13 +41,30 @@ const START_ERRORS = {
 const undefinedFlagValues = (member: ConfiguredMember, flag = ''): Values =>
   REMOVED_FLAGS.has(flag) ? replacementValues(removedSettingsOf(member)) : {};
 
+/** The mistakes behind Go's type errors. Each name is a placeholder that selects one fix. */
+const WRONG_TYPES = {
+  unquotedKey: /unmarshal (?:number|bool) .* of type (?:string|config\.\w+)$|up proxyFlag/,
+  joinedKey: /unmarshal array .* of type string$/,
+  listKey: / of type \[\]string$/,
+  numberKey: /unmarshal string .* of type u?int\d*$/,
+  booleanKey: / of type bool$/,
+  durationKey: / of type time\.Duration$/,
+};
+
+function wrongTypeValues(message: string): Values {
+  const [name] = Object.entries(WRONG_TYPES).find(([, pattern]) => pattern.test(message)) ?? [];
+  const key = /\.([\w-]+) of type /.exec(message)?.[1] ?? 'proxy';
+  return name === undefined ? {} : { [name]: key };
+}
+
 /** Reports one kind of error from etcd's validation, or all others. */
 export const rejectedBy =
   (kind: keyof typeof START_ERRORS | 'other'): Check =>
   (members) =>
     members.flatMap((member) => {
-      if (member.startError === undefined) return [];
-      const { message, flags, evidence, variable } = member.startError;
+      const error = member.startError ?? member.errorBefore36;
+      if (error === undefined) return [];
+      const { message, flags, evidence, variable } = error;
       const found = Object.entries(START_ERRORS).find(([, pattern]) => pattern.test(message));
       if ((found?.[0] ?? 'other') !== kind) return [];
       const [, election, heartbeat] = /\[(\d+)ms\] should be [^[]*\[(\d+)ms/.exec(message) ?? [];
@@ -63,10 +80,12 @@ export const rejectedBy =
         certFlag: isPeer ? 'peer-cert-file' : 'cert-file',
         keyFlag: isPeer ? 'peer-key-file' : 'key-file',
         imageVersion: member.version,
+        ...wrongTypeValues(message),
         ...(kind === 'undefined-flag' && undefinedFlagValues(member, flags[0])),
       };
       const isMissing = kind === 'no-certificate' || kind === 'no-advertised-url';
-      const isCertain = !isMissing || member.process.hiddenSettings === 'none';
+      const isCertain =
+        error === member.startError && (!isMissing || member.process.hiddenSettings === 'none');
       return [{ member, evidence, values, isCertain }];
     });
 
@@ -141,9 +160,13 @@ export const peerUrlNotListed = eachMember((member) => {
   if (listed.length === 0 || !listed.every((url) => url !== undefined)) return undefined;
   const missing = listed.filter((url) => !advertised.some((own) => mayBeSame(member, own, url)));
   if (missing.length === 0 && listed.length === advertised.length) return undefined;
+  const unlisted = advertised.filter((own) => !listed.some(({ text }) => text === own.text));
   const error =
     missing.length === 0
-      ? `--initial-advertise-peer-urls has ${values.advertised} but missing from --initial-cluster=${member.flags['initial-cluster'] ?? ''}`
+      ? `--initial-advertise-peer-urls has ${joinUrls(unlisted)} but missing from --initial-cluster=${advertised
+          .map(({ text }) => `${name}=${text}`)
+          .toSorted()
+          .join(',')}`
       : `--initial-cluster has ${missing.map(({ text }) => `${name}=${text}`).join(',')} but missing from --initial-advertise-peer-urls=${values.advertised}`;
   return { evidence, isCertain, values: { ...values, error, listed: joinUrls(listed) } };
 });

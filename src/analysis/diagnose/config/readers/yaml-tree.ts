@@ -12,7 +12,10 @@ export interface Yaml extends Value {
 }
 
 /** Returns the documents that are mappings. The library recovers from most syntax errors. */
-export function parseYaml(source: Source): { documents: Yaml[]; hasErrors: boolean } {
+export function parseYaml(
+  source: Source,
+  uniqueKeys = false,
+): { documents: Yaml[]; hasErrors: boolean } {
   if (isYamlTooDeep(source.text)) return { documents: [], hasErrors: true };
   const lineOf = lineFinder(source.text);
   // An alias shares its anchor's node, so that aliases cannot multiply the tree's size.
@@ -49,7 +52,7 @@ export function parseYaml(source: Source): { documents: Yaml[]; hasErrors: boole
   };
   const options = {
     schema: 'failsafe',
-    uniqueKeys: false,
+    uniqueKeys,
     logLevel: 'silent',
     prettyErrors: false,
   } as const;
