@@ -21,10 +21,13 @@ export function formatUncertainties(
   describe: (event: IncidentEvent) => string,
 ): readonly string[] {
   const off = clocks.flatMap(({ member, shift, doubt }) => {
-    if (doubt === undefined) return clocks.length > 1 ? [words.clockUnknown(member)] : [];
-    return Math.abs(shift) > CLOCKS_AGREE
-      ? [words.clock(member, shift.toFixed(0), Math.ceil(doubt).toFixed(0))]
-      : [];
+    if (Math.abs(shift) > CLOCKS_AGREE)
+      return words.clock(
+        member,
+        shift.toFixed(0),
+        doubt === undefined ? undefined : Math.ceil(doubt).toFixed(0),
+      );
+    return doubt === undefined && clocks.length > 1 ? words.clockUnknown(member) : [];
   });
   const isOneLog = lanes.filter(({ hasLog }) => hasLog).length < 2;
   // Starts and stops usually appear only in the member's own log.

@@ -7,7 +7,6 @@ import type {
   IncidentEvent,
   LeaderChange,
 } from '#analysis/incident/incident.ts';
-import { SILENT_DRIFT } from '#analysis/logs/messages/links.ts';
 
 /** The causes of a leader change that an operator's own action accounts for. */
 const PLANNED: ReadonlySet<ElectionCause['type']> = new Set([
@@ -25,12 +24,10 @@ const SHUTDOWN_MILLIS = 10_000;
 /** Returns whether the logs leave it open that a leader shut down before its successor won. */
 function mayHaveStopped(
   { files }: Diagnosis,
-  { clocks, events, lanes }: Incident,
+  { events, lanes }: Incident,
   leader: string,
   at: number,
 ): boolean {
-  // A wrong shift can move the shutdown away from the election.
-  if (clocks.some(({ shift }) => Math.abs(shift) > SILENT_DRIFT)) return true;
   // A leader's log must go on to show that it kept running. Without it, only zap shows a shutdown.
   return lanes.some(({ member, hasLog }) => member === leader && hasLog)
     ? !events.some((one) => one.what === 'leader' && one.at >= at && one.toldBy.includes(leader))

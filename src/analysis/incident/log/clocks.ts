@@ -1,7 +1,8 @@
 /**
  * Aligns the clocks of different machines. A message is always received after it is sent, so a vote
  * request and its response bound the clock offset from both sides, usually to a few milliseconds.
- * Clocks are shifted as little as the messages require.
+ * So does etcd's warning about clock drift. Clocks are shifted as little as this evidence requires.
+ * Lines about new connections prove nothing, because they do not say which connection they mean.
  */
 
 import type { LogObservation } from '#analysis/incident/log/observations.ts';
@@ -10,53 +11,33 @@ export interface ClockShift {
   readonly member: string;
   /** Milliseconds added to the member's timestamps. */
   readonly shift: number;
-  /** Uncertainty of the shift, or undefined if no message links this clock to another. */
+  /** Uncertainty of the shift, or undefined unless the evidence bounds it from both sides. */
   readonly doubt: number | undefined;
 }
 
-/** Lower and upper bounds on the offset between two clocks. */
+/** Lower and upper bounds on how far one clock is ahead of another. */
 interface Bounds {
-  least: number;
-  most: number;
+  readonly least: number;
+  readonly most: number;
 }
 
-/** Both ends log a new connection within this many milliseconds. */
-const TOGETHER = 1000;
+/** Lines about sending one message are at most this many milliseconds apart. */
+const SAME_MESSAGE = 1000;
 
 class Comparison {
-  private readonly bounds = new Map<string, Bounds>();
+  private readonly leads = new Map<string, number>();
 
-  get(a: string, b: string): Bounds | undefined {
-    const found = this.bounds.get(`${a}\n${b}`);
-    if (found !== undefined) return found;
-    const other = this.bounds.get(`${b}\n${a}`);
-    return other === undefined ? undefined : { least: -other.most, most: -other.least };
+  get(a: string, b: string): Bounds {
+    return { least: this.leadOf(a, b), most: -this.leadOf(b, a) };
   }
 
-  /** Records that `a` happened before `b`, regardless of their timestamps. */
-  order(a: LogObservation, b: LogObservation): void {
-    const [least, key] = [a.from - b.to, `${a.member}\n${b.member}`];
-    const back = this.bounds.get(`${b.member}\n${a.member}`);
-    if (back !== undefined) back.most = Math.min(back.most, -least);
-    else {
-      const known = this.bounds.get(key);
-      if (known === undefined) this.bounds.set(key, { least, most: Infinity });
-      else known.least = Math.max(known.least, least);
-    }
+  /** Records that the clock of `a` is at least this many milliseconds ahead of that of `b`. */
+  ahead(a: string, b: string, least: number): void {
+    this.leads.set(`${a}\n${b}`, Math.max(least, this.leadOf(a, b)));
   }
 
-  /**
-   * Records that both happened at about the same time. Used only where messages leave the offset
-   * unbounded.
-   */
-  together(a: LogObservation, b: LogObservation): void {
-    const [least, most] = [a.from - b.to - TOGETHER, a.to - b.from + TOGETHER];
-    const known = this.get(a.member, b.member);
-    this.bounds.delete(`${b.member}\n${a.member}`);
-    this.bounds.set(`${a.member}\n${b.member}`, {
-      least: known === undefined || known.least === -Infinity ? least : known.least,
-      most: known === undefined || known.most === Infinity ? most : known.most,
-    });
+  private leadOf(a: string, b: string): number {
+    return this.leads.get(`${a}\n${b}`) ?? -Infinity;
   }
 }
 
@@ -98,7 +79,7 @@ function sentOnce(
   const sent = new Map<string, LogObservation | undefined>();
   const note = (key: string, observation: LogObservation): void => {
     if (!sent.has(key)) sent.set(key, observation);
-    else if (Math.abs(observation.at - (sent.get(key)?.at ?? observation.at)) > TOGETHER)
+    else if (Math.abs(observation.at - (sent.get(key)?.at ?? observation.at)) > SAME_MESSAGE)
       sent.set(key, undefined);
   };
   for (const observation of observations) {
@@ -118,19 +99,14 @@ function compare(observations: readonly LogObservation[]): Comparison {
   const comparison = new Comparison();
   const sent = sentOnce(observations);
   for (const observation of observations) {
+    const { logged, member, about, to } = observation;
     const message = messageOf(observation);
     const first = message === undefined || message.isSent ? undefined : sent.get(message.key);
-    if (first !== undefined && first.member !== observation.member)
-      comparison.order(first, observation);
-  }
-  const joined = new Map<string, LogObservation>();
-  // A wrong guess would pair the ends of different connections.
-  for (const observation of observations)
-    if (observation.logged.type === 'stream-up' && !observation.isGuess)
-      joined.set(`${observation.member}\n${observation.about}`, observation);
-  for (const observation of joined.values()) {
-    const other = joined.get(`${observation.about}\n${observation.member}`);
-    if (other !== undefined) comparison.together(observation, other);
+    if (first !== undefined) comparison.ahead(first.member, member, first.from - to);
+    if (logged.type === 'clock-drift') {
+      comparison.ahead(member, about, logged.least);
+      comparison.ahead(about, member, -logged.most);
+    }
   }
   return comparison;
 }
@@ -161,20 +137,19 @@ export function compareClocks(observations: readonly LogObservation[]): readonly
     if (next === undefined) break;
     const { member, from, bounds } = next;
     waiting.delete(member);
-    known.set(
-      member,
-      bounds === undefined ? { member, shift: 0, doubt: undefined } : moved(member, from, bounds),
-    );
+    known.set(member, moved(member, from, bounds));
   }
   const middle = median([...known.values()].map(({ shift }) => shift));
+  // A clock that no evidence moves is assumed to agree with most of the others.
   return [...known.values()].map((one) => ({
     ...one,
-    shift: one.doubt === undefined ? one.shift : one.shift - middle,
+    shift: one.doubt === undefined && one.shift === 0 ? 0 : one.shift - middle,
   }));
 }
 
-const width = (bounds: Bounds | undefined): number =>
-  bounds === undefined ? Number.MAX_VALUE : bounds.most - bounds.least;
+/** Finite, so that one bound ranks above none. */
+const width = ({ least, most }: Bounds): number =>
+  Math.min(most, Number.MAX_SAFE_INTEGER) - Math.max(least, Number.MIN_SAFE_INTEGER);
 
 function moved(member: string, from: ClockShift, { least, most }: Bounds): ClockShift {
   // The bounds contradict each other if a clock was adjusted partway through.

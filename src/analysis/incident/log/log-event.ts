@@ -14,7 +14,9 @@ import {
   VERSION,
 } from '#analysis/logs/messages/identity.ts';
 import {
+  CLOCK_DRIFT,
   CONNECTION_FAILED,
+  driftBounds,
   PEER_ACTIVATED,
   PEER_DEACTIVATED,
   PEER_MARKED_INACTIVE,
@@ -141,6 +143,13 @@ export type LogEvent =
       readonly isUnanswered: boolean;
     }
   | { readonly type: 'heartbeat-late'; readonly peer: string; readonly over: number }
+  /** The writer's clock is between `least` and `most` milliseconds ahead of the peer's. */
+  | {
+      readonly type: 'clock-drift';
+      readonly peer: string;
+      readonly least: number;
+      readonly most: number;
+    }
   | { readonly type: 'slow-sync'; readonly took: number }
   | {
       readonly type: 'alarm';
@@ -218,6 +227,11 @@ const unreachable: Reader = ({ values, text }) => ({
   peer: peerOf(values),
   isUnanswered: findNetworkError(text)?.isUnanswered === true,
 });
+
+const clockDrift: Reader = (match) => {
+  const bounds = driftBounds(match);
+  return bounds && { type: 'clock-drift', peer: peerOf(match.values), ...bounds };
+};
 
 const alarm =
   (state: 'raised' | 'disarmed'): Reader =>
@@ -317,6 +331,7 @@ const READERS: ReadonlyMap<LogMessage, Reader> = new Map<LogMessage, Reader>([
   [PEER_ACTIVATED, ({ values }) => ({ type: 'stream-up', peer: peerOf(values) })],
   [PEER_URL_FAILED, unreachable],
   [PROBE_FAILED, unreachable],
+  [CLOCK_DRIFT, clockDrift],
 
   [
     LATE_HEARTBEAT,

@@ -1,4 +1,4 @@
-/** Removes the time in which a peer's lease proves a leader from a member's time without one. */
+/** Removes the time in which a peer's lease suggests a leader from a member's time without one. */
 
 import { perFacts } from '#analysis/diagnose/facts/facts.ts';
 import {
@@ -21,7 +21,7 @@ import { PEER_ACTIVE, SILENT_DRIFT, STREAM_TIMEOUT } from '#analysis/logs/messag
 import { VOTE_ANSWERED } from '#analysis/logs/messages/raft.ts';
 import { elementAt } from '#base/assert.ts';
 
-/** A period in which some member had a leader. Its lines stand for that fact. */
+/** A period in which some member logged that its lease had not expired. */
 interface Lease {
   /** The line in which it found that leader, if its log goes back that far. */
   readonly elected: Entry | undefined;
@@ -50,12 +50,6 @@ function partOf(spell: Spell, holds: (line: Entry) => boolean): Spell | undefine
   return first && last && { ...spell, lines, first, last, whole: spell.whole ?? spell };
 }
 
-/** The shift of a log that ends early can be wrong by minutes, so a lease needs the same clock. */
-const hasSameClock = (one: Entry, other: Entry): boolean =>
-  Math.abs(shiftOf(one) - shiftOf(other)) <= SILENT_DRIFT;
-
-const shiftOf = ({ at = NaN, time = NaN }: Entry): number => at - time;
-
 /** Returns whether a lease starts and ends with a spell, which is unlikely with a wrong clock. */
 function matches({ first, last }: Lease, spell: Spell, { entries }: Activity): boolean {
   const showsStart = entries
@@ -83,7 +77,7 @@ function contradictedAt({ first }: Lease, spell: Spell): number {
   return symptomOfError(next.text) === 'silent' ? next.at - STREAM_TIMEOUT : next.at;
 }
 
-/** Returns the first line from which a lease proves a leader during a spell. */
+/** Returns the first line from which a lease suggests a leader during a spell. */
 function startOf({ elected, first }: Lease, spell: Spell): Entry {
   const delay = elapsed(spell.first, elected);
   // Without a later term, the peer only rejoined its leader, or the clocks differ unnoticed.
@@ -101,7 +95,7 @@ export function withoutLeases(spell: Spell, activity: Activity): Spell[] {
     const start = startOf(lease, rest);
     const [from = NaN, first = NaN, last = NaN] = [start.at, lease.first.at, lease.last.at];
     const overlaps = (rest.first.at ?? NaN) <= last && first <= (rest.last.at ?? NaN);
-    if (!overlaps || !hasSameClock(lease.first, rest.first)) continue;
+    if (!overlaps) continue;
     const limit = matches(lease, spell, activity) ? Infinity : contradictedAt(lease, spell);
     const to = Math.min(last, limit);
     // The errors that led up to an outage belong to it, but not the last ignored election.
