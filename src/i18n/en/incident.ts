@@ -16,7 +16,7 @@ import { defineNamespace } from '#i18n/registry/namespaces.ts';
 const outcomes: Readonly<Record<ElectionAttempt['outcome'], string>> = {
   won: 'and was elected',
   behind: 'and was rejected: its log lacks entries that the others have',
-  leader: 'and was rejected: the others still had an active leader',
+  leader: 'and was ignored: a peer logged that its lease had not expired',
   taken: 'and was rejected: the others had voted for another member',
   alone: 'and received no responses',
   unknown: 'and did not reach a quorum',
@@ -41,11 +41,11 @@ function cause(why: ElectionCause): string {
     case 'removed':
       return `${why.leader} was removed from the cluster while it was the leader → the remaining members elected a new leader after an election timeout.`;
     case 'cut':
-      return `A network partition separated ${why.leader} from the majority → no heartbeat arrived → the majority elected a new leader, and ${why.leader} stepped down or found out later.`;
+      return `A network partition separated ${why.leader} from the majority → its heartbeats did not arrive → a new election.`;
     case 'frozen':
-      return `${why.leader}’s process stalled → it sent no heartbeats → the others elected a new leader while it still considered itself the leader.`;
+      return `${why.leader}’s process stalled → it sent no heartbeats → a new election.`;
     case 'slow-disk':
-      return `${why.leader}’s disk was slow → its Raft loop blocked on the disk and sent heartbeats late → the others elected a new leader.`;
+      return `${why.leader}’s disk was slow → its Raft loop blocked on the disk and sent heartbeats late → a new election.`;
     case 'no-majority':
       return `${why.leader} lost contact with a quorum → it stepped down → there was no leader until quorum was restored.`;
     case 'handed-over':
@@ -213,7 +213,7 @@ export const englishIncident = defineNamespace('incident', {
   clock: (member: string, shift: string, doubt: string | undefined): string =>
     `${member}’s clock was ${shift.replace('-', '')} ms ${shift.startsWith('-') ? 'ahead of' : 'behind'} the others and is corrected${doubt === undefined ? '' : `, to within ${doubt} ms`}.`,
   clockUnknown: (member: string): string =>
-    `${member}’s clock could not be aligned with the others, so its timestamps may be inaccurate.`,
+    `The logs do not show whether ${member}’s clock agrees with the others.`,
   oneSided: (event: string, member: string): string => `Only in ${member}’s log: ${event}`,
   skipped: (count: number, lines: number, file: string): string =>
     `${file}: ${count} of ${lines} lines are not from etcd and were skipped.`,

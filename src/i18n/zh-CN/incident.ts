@@ -13,7 +13,7 @@ import type { englishIncident } from '#i18n/en/incident.ts';
 const outcomes: Readonly<Record<ElectionAttempt['outcome'], string>> = {
   won: '并当选',
   behind: '但被拒绝：它的日志缺少其他成员已有的条目',
-  leader: '但被拒绝：其他成员仍能收到领导者的消息',
+  leader: '但被忽略：有成员记录了其租约尚未过期',
   taken: '但被拒绝：其他成员已把票投给别的成员',
   alone: '但没有成员响应',
   unknown: '但没有得到多数派的选票',
@@ -38,11 +38,11 @@ function cause(why: ElectionCause): string {
     case 'removed':
       return `${why.leader} 在担任领导者时被移出集群 → 其余成员在一个选举超时后选出新的领导者。`;
     case 'cut':
-      return `网络使 ${why.leader} 与多数派断开 → 心跳无法到达 → 多数派选出新的领导者，${why.leader} 退位或稍后才得知。`;
+      return `网络使 ${why.leader} 与多数派断开 → 心跳无法到达 → 重新选举。`;
     case 'frozen':
-      return `${why.leader} 的进程停顿 → 没有发送心跳 → 其他成员选出新的领导者，而它仍以为自己是领导者。`;
+      return `${why.leader} 的进程停顿 → 没有发送心跳 → 重新选举。`;
     case 'slow-disk':
-      return `${why.leader} 的磁盘过慢 → 主循环等待磁盘，心跳延迟 → 其他成员选出新的领导者。`;
+      return `${why.leader} 的磁盘过慢 → 主循环等待磁盘，心跳延迟 → 重新选举。`;
     case 'no-majority':
       return `${why.leader} 得不到多数派的响应 → 它退位 → 在足够多的成员恢复之前没有领导者。`;
     case 'handed-over':
@@ -201,7 +201,7 @@ export const messages: typeof englishIncident = {
     `${member} ${tries === 1 ? '请求投票' : `在 ${seconds} s 内 ${tries} 次请求投票`}（直到任期 ${term}），${outcomes[outcome]}。`,
   clock: (member, shift, doubt) =>
     `${member} 的时钟比其他成员${shift.startsWith('-') ? '快' : '慢'} ${shift.replace('-', '')} ms，已校正${doubt === undefined ? '' : `，误差不超过 ${doubt} ms`}。`,
-  clockUnknown: (member) => `没有消息能把 ${member} 的时钟与其他成员对照：它的时间可能有偏差。`,
+  clockUnknown: (member) => `日志无法表明 ${member} 的时钟是否与其他成员一致。`,
   oneSided: (event, member) => `仅见于 ${member} 的日志：${event}`,
   skipped: (count, lines, file) => `${file}：${lines} 行中有 ${count} 行不是 etcd 日志，已跳过。`,
 };

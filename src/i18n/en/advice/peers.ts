@@ -7,13 +7,8 @@ const OLDER_DATA =
   '{newerMembers} started without data when {olderMembers} already had some, so the older data ' +
   'is probably on {olderMembers}.';
 
-const FAULT_TOLERANCE = [
-  'With {left} of its {size} voting members left, the cluster can survive at most ' +
-    '{spare|more failure|more failures}.',
-  'With {bareQuorum} of its {size} voting members left, the cluster cannot survive ' +
-    'another failure.',
-  'The cluster has {left} of its {size} voting members left, and needs {lostQuorum} for a quorum.',
-];
+const FAULT_TOLERANCE =
+  'The cluster has {left} of its {size} voting members left, and needs {quorum} for a quorum.';
 
 const RESTART = {
   findWhyStopped:
@@ -357,7 +352,7 @@ export const peers: AreaText<'peers'> = {
         'that log was copied earlier.',
       REPORTERS,
       'Its log shows {returns|earlier restart|earlier restarts}.',
-      ...FAULT_TOLERANCE,
+      FAULT_TOLERANCE,
     ],
     doubt: 'It may be running again. Newer logs from every member would settle it.',
     steps: {
@@ -377,7 +372,7 @@ export const peers: AreaText<'peers'> = {
       REPORTERS,
       SINCE,
       'The logs show that it came back from {returns|earlier outage|earlier outages}.',
-      ...FAULT_TOLERANCE,
+      FAULT_TOLERANCE,
     ],
     doubt:
       'A firewall or a changed address can also cause this. Its own log from that time would show ' +
@@ -448,13 +443,11 @@ export const peers: AreaText<'peers'> = {
   partition: {
     title: [
       '{member} lost contact with the leader, although {heardBy} received its vote requests.',
-      '{leaderlessMember} lost contact with the leader.',
-      '{member} was cut off from the majority of the cluster.',
-      'A member was cut off from the majority of the cluster.',
+      '{member} was cut off from some or all of the other members.',
+      'A member was cut off from some or all of the other members.',
     ],
     what: [
-      'It kept running without a leader, while the other side had one. It could not serve ' +
-        'writes or linearizable reads.',
+      'It kept running without a leader, and could not serve writes or linearizable reads.',
       'The fault affected only some links or directions, including the one from {leader} to {member}.',
       'This happened {episodes} times, and the following figures are for the last episode.',
       'From {since}, it started {count|election|elections} without success.',
@@ -551,21 +544,23 @@ export const peers: AreaText<'peers'> = {
   },
   'member-campaigning': {
     title: titles(
-      '{member} kept requesting votes until {stoppedAt}, and did not seem to hear the leader.',
-      '{member} keeps requesting votes, and does not seem to hear the leader.',
+      '{member} kept requesting votes until {stoppedAt}, and did not seem to have a leader.',
+      '{member} keeps requesting votes, and does not seem to have a leader.',
     ),
     what: [
-      'It started several elections in a row. Another member ignored its requests, because that ' +
-        'member still had a leader.',
+      'It started several elections in a row. Another member ignored its requests, and logged ' +
+        '`lease is not expired`.',
       'The first of these requests was logged at {firstAt}, and the last at {lastAt}.',
       PARTIAL,
     ],
     doubt:
       'The leader’s messages to it may be lost or delayed, or it may be overloaded or have just ' +
-      'restarted. Its own log and the leader’s would settle it.',
+      'restarted. There may also be no leader, because a member whose disk is stalled logs the ' +
+      'same line. `etcdctl endpoint health` shows which members work.',
     pastDoubt:
       'The leader’s messages to it may have been lost or delayed, or it may have been overloaded ' +
-      'or just restarted.',
+      'or just restarted. There may also have been no leader, because a member whose disk is ' +
+      'stalled logs the same line.',
   },
   'peer-fields-missing': {
     title: ['Messages between members are dropped or fail, but the details could not be read.'],

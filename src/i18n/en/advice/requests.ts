@@ -69,8 +69,8 @@ export const requests: AreaText<'requests'> = {
       'The log shows an alarm after the quota was raised.',
       'The quota is now {quota}.',
       'It was {oldQuota} when the alarm first appeared.',
-      'etcd {silentVersion} does not log when an alarm is raised or disarmed, so compare the ' +
-        'database sizes with the quota first.',
+      'etcd {silentVersion} can raise an alarm without logging it, and does not log when one is ' +
+        'disarmed, so compare the database sizes with the quota first.',
       'Until the alarm is disarmed, the whole cluster rejects new data, even after a restart.',
     ],
     steps: {

@@ -7,11 +7,7 @@ const OLDER_DATA =
   '{newerMembers} 启动时没有数据，而当时 {olderMembers} 已经有数据，' +
   '因此较早的数据很可能在 {olderMembers} 上。';
 
-const FAULT_TOLERANCE = [
-  '{size} 个投票成员还剩 {left} 个，集群最多还能承受 {spare} 个成员故障。',
-  '{size} 个投票成员还剩 {bareQuorum} 个，集群无法再承受任何成员故障。',
-  '{size} 个投票成员只剩 {left} 个，而多数派需要 {lostQuorum} 个。',
-];
+const FAULT_TOLERANCE = '{size} 个投票成员还剩 {left} 个，而多数派需要 {quorum} 个。';
 
 const RESTART = {
   findWhyStopped:
@@ -272,7 +268,7 @@ export const peers: AreaText<'peers'> = {
         '除非这份日志是在此之前复制的。',
       REPORTERS,
       '它的日志显示此前重启过 {returns} 次。',
-      ...FAULT_TOLERANCE,
+      FAULT_TOLERANCE,
     ],
     doubt: '它可能已经重新运行。查看各成员更新的日志即可确定。',
     steps: {
@@ -292,7 +288,7 @@ export const peers: AreaText<'peers'> = {
       REPORTERS,
       SINCE,
       '日志显示它此前曾 {returns} 次失联后恢复。',
-      ...FAULT_TOLERANCE,
+      FAULT_TOLERANCE,
     ],
     doubt:
       '防火墙或地址变更也会造成这种现象。它自己当时的日志可以说明它是否已停止，' +
@@ -351,12 +347,11 @@ export const peers: AreaText<'peers'> = {
   partition: {
     title: [
       '{member} 与领导者失去了联系，但 {heardBy} 收到了它的投票请求。',
-      '{leaderlessMember} 与领导者失去了联系。',
-      '{member} 与集群的多数派断开了连接。',
-      '有成员与集群的多数派断开了连接。',
+      '{member} 与部分或全部其他成员断开了连接。',
+      '有成员与部分或全部其他成员断开了连接。',
     ],
     what: [
-      '它在没有领导者的情况下继续运行，而另一侧有领导者。在此期间它无法处理写入和线性一致读。',
+      '它在没有领导者的情况下继续运行，在此期间无法处理写入和线性一致读。',
       '故障只影响了部分链路或方向，其中包括从 {leader} 到 {member} 的方向。',
       '这种情况发生了 {episodes} 次，以下是最后一次的数据。',
       '从 {since} 起，它发起了 {count} 次选举，均未成功。',
@@ -432,17 +427,20 @@ export const peers: AreaText<'peers'> = {
   },
   'member-campaigning': {
     title: titles(
-      '{member} 在 {stoppedAt} 之前不断请求投票，当时似乎收不到领导者的消息。',
-      '{member} 不断请求投票，似乎收不到领导者的消息。',
+      '{member} 在 {stoppedAt} 之前不断请求投票，当时似乎没有领导者。',
+      '{member} 不断请求投票，似乎没有领导者。',
     ),
     what: [
-      '它连续发起了多次选举。另一个成员仍有领导者，因此忽略了它的请求。',
+      '它连续发起了多次选举。另一个成员忽略了它的请求，并记录了 `lease is not expired`。',
       '这些请求最早记录于 {firstAt}，最晚记录于 {lastAt}。',
       PARTIAL,
     ],
     doubt:
-      '领导者发给它的消息可能丢失或延迟，它也可能过载或刚刚重启。查看它自己和领导者的日志即可确定。',
-    pastDoubt: '领导者发给它的消息当时可能丢失或延迟，它也可能过载或刚刚重启。',
+      '领导者发给它的消息可能丢失或延迟，它也可能过载或刚刚重启。集群也可能根本没有领导者，' +
+      '因为磁盘卡住的成员会记录同样的日志。用 `etcdctl endpoint health` 可以查看哪些成员正常。',
+    pastDoubt:
+      '领导者发给它的消息当时可能丢失或延迟，它也可能过载或刚刚重启。集群当时也可能根本没有领导者，' +
+      '因为磁盘卡住的成员会记录同样的日志。',
   },
   'peer-fields-missing': {
     title: ['成员之间的消息被丢弃或发送失败，但无法读取详细信息。'],

@@ -64,7 +64,7 @@ export const requests: AreaText<'requests'> = {
       '配额调大之后，日志中仍出现了告警。',
       '现在的配额为 {quota}。',
       '告警首次出现时，配额为 {oldQuota}。',
-      'etcd {silentVersion} 触发或解除告警时都不会记录日志，因此请先比较数据库大小与配额。',
+      'etcd {silentVersion} 触发告警时不一定记录日志，解除告警时则不会记录，因此请先比较数据库大小与配额。',
       '告警解除之前，整个集群都会拒绝写入新数据，重启也无济于事。',
     ],
     steps: {

@@ -7,10 +7,13 @@ import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
 import { filesAt, mapFiles } from '#analysis/diagnose/testing/recordings.ts';
 import { subsetsOf, type Files } from '#analysis/diagnose/testing/subsets.ts';
 import { markdownReport } from '#analysis/findings/markdown-report.ts';
+import { assertDefined } from '#base/assert.ts';
 import { sampleEvery } from '#base/testing/sampling.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
 import { englishReport } from '#i18n/en/diagnosis-report.ts';
+import { englishIncident } from '#i18n/en/incident.ts';
+import { formatUncertainties } from '#i18n/incident-uncertainties.ts';
 import { messages as chineseAdvice } from '#i18n/zh-CN/advice.ts';
 import { messages as chineseReport } from '#i18n/zh-CN/diagnosis-report.ts';
 import { jsonOutput } from '#node/cli/diagnose/json-output.ts';
@@ -114,6 +117,114 @@ describe('with clocks that are off by up to 400 ms', () => {
   });
 });
 
+describe('clocks', () => {
+  const shiftsOf = (files: Files) =>
+    Object.fromEntries(
+      diagnoseText(files).timeline?.incident.clocks.map(({ member, shift }) => [
+        member,
+        Math.round(shift / 1000) + 0,
+      ]) ?? [],
+    );
+
+  it.each([
+    ['leader-log-lacks-12-lines', 'network m1 resolved'],
+    ['leader-log-ends-early', 'network m2 resolved'],
+  ])('are not shifted in %s', (name, finding) => {
+    expect(shiftsOf(recorded(name))).toEqual({ m1: 0, m2: 0, m3: 0 });
+    expect(gist(recorded(name))).toEqual([finding]);
+  });
+
+  it.each(['all-apart-twice-healed', 'cut-then-majority-killed-healed', 'late-request-after-heal'])(
+    'are not shifted wherever one log of %s ends',
+    (name) => {
+      const files = recorded(name);
+      for (const member of ['m1', 'm2', 'm3'])
+        for (const seconds of sampleEvery(2, [40, 55, 70, 85])) {
+          const until = endOf(files) - seconds * 1000;
+          const early = mapFiles(files, (text, file) =>
+            isOf(file, member) ? linesWhere(text, (time) => time < until) : text,
+          );
+          expect(shiftsOf(early), `${member} ${seconds}`).toEqual({ m1: 0, m2: 0, m3: 0 });
+        }
+    },
+  );
+
+  // No member logs a message from m3 in this recording, so messages bound its clock on one side.
+  const withM3 = (change: (text: string) => string) =>
+    mapFiles(recorded('cut-then-majority-killed-ongoing'), (text, file) =>
+      isOf(file, 'm3') ? change(text) : text,
+    );
+  const warned = (text: string, rtt: string) =>
+    text.replace(
+      /^.*?"ts":("[^"]+").*ready to serve client requests.*\n/m,
+      '$&{"level":"warn","ts":$1,"msg":"prober found high clock drift",' +
+        `"remote-peer-id":"bdc54de886900cec","clock-drift":"40.0002s","rtt":"${rtt}"}\n`,
+    );
+
+  it('are shifted if a message was received before it was sent, and the report says so', () => {
+    const files = withM3((text) => shifted(text, -8000));
+    expect(shiftsOf(files)).toEqual({ m1: 0, m2: 0, m3: 8 });
+    const { incident } = assertDefined(diagnoseText(files).timeline, 'the timeline');
+    expect(formatUncertainties(incident, englishIncident, englishIncident.event)).toContainEqual(
+      expect.stringMatching(/^m3’s clock was \d+ ms behind the others and is corrected\.$/),
+    );
+  });
+
+  it('are shifted if etcd warns of the drift', () => {
+    const files = withM3((text) => shifted(warned(text, '1.1ms'), 40_000));
+    expect(shiftsOf(files)).toEqual({ m1: 0, m2: 0, m3: -40 });
+  });
+
+  it('are not shifted if a slow probe explains the warning', () => {
+    expect(shiftsOf(withM3((text) => warned(text, '5.1s')))).toEqual({ m1: 0, m2: 0, m3: 0 });
+  });
+});
+
+describe('claims about other members', () => {
+  const proseOf = (files: Files) => textOf(files).replaceAll(/\s+/g, ' ');
+
+  it('do not make an outage a detail of a partition', () => {
+    const files = recorded('cut-then-majority-killed-healed');
+    expect(diagnoseText(files).findings).toMatchObject([
+      { cause: 'network', role: 'cause' },
+      { cause: 'no-quorum', role: 'cause' },
+    ]);
+    expect(proseOf(files)).not.toContain('other side');
+    expect(textOf(files)).toMatch(/\nResolved: The cluster had no quorum until 20:07:28 UTC\.$/);
+  });
+
+  it('do not include an election by a majority if all members were apart', () => {
+    const { timeline } = diagnoseText(recorded('all-apart-twice-healed'));
+    expect(
+      englishIncident.cause(assertDefined(timeline?.incident.successions[1], 'term 3').cause),
+    ).toBe(
+      'A network partition separated m1 from the majority → its heartbeats did not arrive → a new election.',
+    );
+  });
+
+  it('do not include a lost majority for one cut link and a clock that is ahead', () => {
+    const files = mapFiles(recorded('late-request-after-heal'), (text, file) =>
+      isOf(file, 'm3') ? shifted(text, 500) : text,
+    );
+    expect(proseOf(files)).toContain('m2 was cut off from some or all of the other members.');
+    expect(proseOf(files)).not.toContain('majority');
+  });
+
+  it('do not include a leader or a working cluster while a follower’s disk stalls', () => {
+    const text = proseOf(recorded('stalled-follower-ongoing'));
+    expect(text).toContain('ignored its requests, and logged lease is not expired.');
+    expect(text).toContain('There may also be no leader');
+    expect(text).toContain('has 2 of its 3 voting members left, and needs 2 for a quorum.');
+    expect(text).not.toMatch(/had a leader|survive/);
+  });
+
+  it('do not ask for logs that are loaded', () => {
+    const text = proseOf(recorded('cut-then-majority-killed-ongoing'));
+    expect(text).toContain('Not certain: m2 keeps requesting votes');
+    expect(text).not.toContain('would settle it');
+  });
+});
+
 describe('a resolved finding', () => {
   const guess = only(recorded('five-one-link-healed'), 'm2');
 
@@ -202,6 +313,16 @@ describe('a peer whose lease does not expire', () => {
   };
   const majorityKilled = recorded('cut-then-majority-killed-ongoing');
   const peerKilled = filesAt('../incidents/partial-partitions/leader-and-follower-kill-ongoing');
+
+  it('does not hide an outage that starts as the logs end', () => {
+    const [from = 0, to = 0] = ['20:06:32', '20:06:53.5'].map((time) =>
+      Date.parse(`2027-01-04T${time}Z`),
+    );
+    const files = mapFiles(majorityKilled, (text) =>
+      linesWhere(text, (time) => time >= from && time <= to),
+    );
+    expect(gist(files)).toContain('no-quorum -');
+  });
 
   it('does not end an outage whose log has a clock that is far behind', () => {
     const files = only(majorityKilled, 'm2', 'm3');

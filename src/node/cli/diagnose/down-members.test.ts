@@ -27,7 +27,7 @@ describe.each([
   ['follower-killed', ['m1'], 'no clean shutdown'],
   ['leader-stopped', ['m1'], 'm1 shut down cleanly'],
   ['follower-stopped', ['m1'], 'm1 shut down cleanly'],
-  ['two-of-five-killed', ['m3', 'm1'], 'With 3 of its 5'],
+  ['two-of-five-killed', ['m3', 'm1'], 'has 3 of its 5'],
 ])('%s', (name, down, detail) => {
   const { before, after } = recordedRepair(name, 'down');
 
@@ -41,7 +41,9 @@ describe.each([
     const since = /\S+(?= (?:has|seems to have) been down)|down since \S+/g;
     expect(survivors.match(since)).toEqual(all.match(since));
     for (const text of [all, survivors]) {
-      expect(text).toMatch(/cannot survive another failure[^]*why it stopped[^]*start it again/);
+      expect(text.replaceAll(/\s+/g, ' ')).toMatch(
+        /has (\d) of its \d voting members left, and needs \1 .*why it stopped.*start it again/,
+      );
       expect(text).not.toContain('member update');
     }
   });
@@ -67,7 +69,7 @@ it('lists a member that is down before one that never started', () => {
   const files = filesAt('down/unstarted-and-dead');
   for (const input of [files, without(files, ['m3'])])
     expect(diagnoseText(input).findings).toMatchObject([
-      { member: 'm3', values: { left: 2, size: 4, lostQuorum: 3 } },
+      { member: 'm3', values: { left: 2, size: 4, quorum: 3 } },
       { rule: 'member-unstarted-no-quorum' },
     ]);
 });

@@ -51,7 +51,7 @@ it('names the peer that received the vote requests', () => {
 
 it('does not claim that a member is cut off from a peer whose log is missing', () => {
   expect(diagnoseWithout('leader-and-follower-ongoing', 'm3').titles).toEqual([
-    'm1 lost contact with the leader.',
+    'm1 was cut off from some or all of the other members.',
   ]);
 });
 

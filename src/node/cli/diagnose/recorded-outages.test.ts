@@ -78,7 +78,7 @@ it('counts the peers whose logs are missing as running after a clean stop', () =
   const files = mapFiles(recorded('one-of-five').logs, (text, name) =>
     /[12]/.test(name) ? text : '',
   );
-  expect(print(files)).toContain('With 4 of its 5 voting members left');
+  expect(print(files)).toContain('has 4 of its 5 voting members left, and needs 3');
 });
 
 it('says "since at least" for an excerpt, and asks only for a log that is missing', () => {

@@ -190,7 +190,8 @@ function findingLines(
 function summaryLines(described: readonly DescribedFinding[], labels: ReportLabels): Line[] {
   const repaired = firstToRepair(described);
   const causes = described.filter((one) => standingOf(one.finding) === 'cause' || one === repaired);
-  return (causes.length > 0 ? causes : described.slice(0, 1)).map(({ finding, title, doubt }) => {
+  const past = described.filter(({ finding }, at) => at === 0 || finding.role === 'cause');
+  return (causes.length > 0 ? causes : past).map(({ finding, title, doubt }) => {
     const standing = doubt === undefined || finding.isOver === true ? [standingOf(finding)] : [];
     const keys = [...standing, ...(doubt === undefined ? [] : (['uncertain'] as const))];
     return prose(title, keys.map((key) => labels[key]).join(' · ') + labels.colon);

@@ -1,4 +1,4 @@
-/** Finds a member that keeps starting elections while another member has a leader. */
+/** Finds a member that keeps starting elections while another member ignores its requests. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember, nameOfMember } from '#analysis/diagnose/facts/find-member.ts';

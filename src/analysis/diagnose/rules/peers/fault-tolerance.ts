@@ -16,7 +16,7 @@ const namesAsDown = ({ rule, member, errors, replaces = [] }: Candidate): boolea
   (errors !== undefined && MEMBER_FAILURES.includes(rule.cause)) ||
   replaces.some((one) => one.cause === 'member-down' && one.member === member);
 
-/** Returns how many more members the cluster can lose, or nothing if that would be a guess. */
+/** Returns how many voters are left and needed, or nothing if that would be a guess. */
 export function faultTolerance(facts: Facts, current: readonly Candidate[]): Values {
   const voters = lastMembership(facts)?.voters.map((id) => nameOfMember(facts.members, id));
   if (voters === undefined) return {};
@@ -33,12 +33,5 @@ export function faultTolerance(facts: Facts, current: readonly Candidate[]): Val
   const hasCommitted = facts.status.probes.some(
     ({ request, error }) => request === 'health' && error === undefined,
   );
-  if (left < quorum && hasCommitted) return {};
-  return {
-    size,
-    left,
-    spare: left > quorum ? left - quorum : undefined,
-    bareQuorum: left === quorum ? quorum : undefined,
-    lostQuorum: left < quorum ? quorum : undefined,
-  };
+  return left < quorum && hasCommitted ? {} : { size, left, quorum };
 }

@@ -15,7 +15,10 @@ const ELECTIONS_MIN = 3;
 /** In milliseconds. Three elections take at least this long with the default timeout. */
 export const DURATION_MIN = 2000;
 
-/** Raft ignores a vote request only within an election timeout of a message from the leader. */
+/**
+ * Raft ignores a vote request within an election timeout of a message from the leader. That does
+ * not prove that there is a leader, because etcd does not tick while it waits for an fsync.
+ */
 export const ignoredRequests = (facts: Facts): Occurrence[] =>
   facts.occurrences(VOTE_REFUSED).filter(({ values }) => values.action === 'ignored');
 
@@ -53,7 +56,7 @@ function longestIntervalOf(series: readonly Occurrence[]): number {
 }
 
 /**
- * Returns each run of lines, oldest first, throughout which their writer had the same leader.
+ * Returns each run of lines, oldest first, throughout which their writer kept one lease.
  * A longer pause than between two elections ends a run, because it may be an outage.
  */
 export const leasesOf = perFacts((facts): Occurrence[][] =>

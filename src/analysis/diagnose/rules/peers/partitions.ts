@@ -2,7 +2,6 @@
 
 import { perFacts, type Facts } from '#analysis/diagnose/facts/facts.ts';
 import { nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
-import { departureOf } from '#analysis/diagnose/facts/repairs.ts';
 import { latest } from '#analysis/diagnose/facts/starts.ts';
 import { DELAYS, MEMBER_FAILURES, SAME_PERIOD } from '#analysis/diagnose/rank-findings.ts';
 import {
@@ -11,7 +10,7 @@ import {
   roundedDuration,
   type Entry,
 } from '#analysis/diagnose/rules/peers/activity.ts';
-import { LEADER_KNOWN, LINK_FAILURES } from '#analysis/diagnose/rules/peers/messages.ts';
+import { LEADER_KNOWN } from '#analysis/diagnose/rules/peers/messages.ts';
 import { isLastSurvivor } from '#analysis/diagnose/rules/peers/silent-members.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import { countOf, listOf, quote, type Detection } from '#analysis/diagnose/rules/rule.ts';
@@ -60,23 +59,14 @@ function partitionsOf(facts: Facts, member: string, events: readonly IncidentEve
   });
 }
 
-/** Says who received the member's vote requests, or that a missing log leaves that open. */
-function reachValues(facts: Facts, member: string, { cut, healedAt, lines }: Partition): Values {
-  const { members, incident } = facts;
+/** Says who received the member's vote requests, and who the leader was. */
+function reachValues({ members, incident }: Facts, { cut, healedAt }: Partition): Values {
   const peers = heardBy(cut).map((lane) => nameOfMember(members, lane));
-  if (peers.length > 0) {
-    const leader = incident?.events.findLast(
-      ({ what, at }) => what === 'leader' && at < (healedAt ?? Infinity),
-    );
-    return { heardBy: listOf(peers), leader: leader && nameOfMember(members, leader.member) };
-  }
-  const mayHaveHeard = members.some(
-    ({ name, id, hasLog }) =>
-      !hasLog &&
-      departureOf(facts, id) === undefined &&
-      !lines.some(({ message, peer }) => peer === name && LINK_FAILURES.includes(message)),
+  if (peers.length === 0) return {};
+  const leader = incident?.events.findLast(
+    ({ what, at }) => what === 'leader' && at < (healedAt ?? Infinity),
   );
-  return { leaderlessMember: mayHaveHeard ? member : undefined };
+  return { heardBy: listOf(peers), leader: leader && nameOfMember(members, leader.member) };
 }
 
 /** Describes the last of a member's partitions, and counts the others. */
@@ -106,7 +96,7 @@ function describe(facts: Facts, member: string, series: readonly Partition[]): D
       [STEPPED_DOWN, ELECTION_STARTED].flatMap((message) => quote(linesWith(some, message))),
     ),
     values: {
-      ...reachValues(facts, member, last),
+      ...reachValues(facts, last),
       since: clockTime(first),
       count: count <= 0 || first === undefined ? undefined : count,
       duration: healedAt === undefined || wasDown ? undefined : roundedDuration(healedAt - cut.at),

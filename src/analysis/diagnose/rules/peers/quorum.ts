@@ -39,7 +39,6 @@ import { withoutLeases } from '#analysis/diagnose/rules/peers/without-leases.ts'
 import { clockTime, fillsExcerpt } from '#analysis/diagnose/rules/performance/timing.ts';
 import { unresolved } from '#analysis/diagnose/rules/recurring.ts';
 import {
-  bystanders,
   countOf,
   isUnidentifiedFailure,
   quote,
@@ -208,13 +207,14 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
   );
   const cannotConnect = failures.some(({ text }) => symptomOfError(text) !== 'silent');
   const hasOwnProof = peers.some((peer) => activity.hasLog(peer));
-  const isSurvivor = isCertain && !hasOwnProof && size - down.length < quorum;
+  const isSurvivor = isCertain && size - down.length < quorum;
   const attempts = attemptsOf(spell);
   const missing = size > 1 ? peers.filter((peer) => !responders.has(peer)) : [];
   // One log cannot tell a lost quorum from a member that its own problem keeps out.
   const causes = [...MEMBER_FAILURES, ...(isCertain || cannotConnect ? [] : DELAYS)];
-  // The survivor's own failure does not explain why most of its peers refuse connections.
-  const except = bystanders(isSurvivor && spell.end?.message !== LEADER_KNOWN ? [member] : []);
+  // The survivor's own problem does not explain why most of its peers are down.
+  const except = (other: Detection): boolean =>
+    other.isClientOnly === true || (isSurvivor && other.member === member);
   // A different member's failure does not keep this one out.
   const isGuess = (other: Detection): boolean =>
     spell.end === undefined &&

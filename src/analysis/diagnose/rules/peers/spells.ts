@@ -30,7 +30,7 @@ export interface Spell {
   end?: Entry;
   /** Whether the process has not had a leader since it started. */
   readonly isAfterStart: boolean;
-  /** The longer spell that it is a part of, if a peer had a leader for the rest of that time. */
+  /** The longer spell that it is a part of, if a peer had a lease for the rest of that time. */
   readonly whole?: Spell;
 }
 

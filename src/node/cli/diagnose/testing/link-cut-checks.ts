@@ -5,7 +5,6 @@
 
 import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
 import type { Cause } from '#analysis/findings/cause.ts';
-import { describeFinding } from '#analysis/findings/describe.ts';
 import type { Finding } from '#analysis/findings/diagnosis.ts';
 import type { Incident, IncidentEvent } from '#analysis/incident/incident.ts';
 import { analyzeAll } from '#analysis/incident/testing/analyze-all.ts';
@@ -13,8 +12,6 @@ import { goMillis } from '#analysis/logs/time.ts';
 import { assertDefined, elementAt } from '#base/assert.ts';
 import { utf8 } from '#base/bytes.ts';
 import { majorityOf } from '#base/majority.ts';
-import { toPlainText } from '#base/text/text-span.ts';
-import { englishAdvice } from '#i18n/en/advice.ts';
 import { timeOfLine, type LinkCuts, type Period } from '#node/cli/diagnose/testing/link-cuts.ts';
 import {
   memberFacts,
@@ -148,11 +145,6 @@ function statedTime({ start }: Run, value: string | number | undefined): number 
   return time + Math.round((start - time) / DAY) * DAY;
 }
 
-function textOf(finding: Finding): string {
-  const { title, what } = describeFinding(finding, englishAdvice);
-  return [title, ...what].map(toPlainText).join(' ');
-}
-
 function* checkPeers(run: Run, finding: Finding, period: Leaderless): Generator<string> {
   const requests = factsOf(run, finding.member)?.requests ?? [];
   const heardUntil = (to: number): string[] => [
@@ -166,9 +158,7 @@ function* checkPeers(run: Run, finding: Finding, period: Leaderless): Generator<
     yield `heard-by: names ${stated.join()}, but [${heard.join()}] logged requests during the cut`;
   // The members of a minority still receive each other's requests.
   if (heard.length + 1 < majorityOf(run.members.length)) return;
-  if (textOf(finding).includes('cut off from the majority'))
-    yield `cut-off: ${heard.join()} logged its vote requests`;
-  else if (heard.some((peer) => !stated.includes(peer)))
+  if (heard.some((peer) => !stated.includes(peer)))
     yield `heard-by: names [${stated.join()}], but ${heard.join()} logged its vote requests`;
 }
 
