@@ -44,16 +44,6 @@ for (const [part, shown] of [
   });
 }
 
-test('Back returns to the worksheet that a new seed replaced', async ({ page }) => {
-  await page.goto('./?page=course/worksheet');
-  await expect(page).toHaveURL(/worksheet\/all-/);
-  const first = page.url();
-  await button(page, 'New seed').click();
-  await expect(page).not.toHaveURL(first);
-  await page.goBack();
-  await expect(page).toHaveURL(first);
-});
-
 /** Follows a link to a lesson, and goes back. */
 async function visitLesson(page: Page, within = page.locator('body')): Promise<void> {
   await within.locator('a[href*="lesson="]').first().click();

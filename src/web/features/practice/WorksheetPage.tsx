@@ -30,13 +30,12 @@ import '#web/features/practice/worksheet.css';
 
 function Settings({ id }: { readonly id: SheetId }): JSX.Element {
   const { worksheet, topics, levels, ...words } = useMessages(englishPractice);
-  const { openPage, replaceRoute } = useActions();
+  const { replaceRoute } = useActions();
   const [badSeed, setBadSeed] = useState<string>();
   const topicNames = { ...topics, all: topics.mixed, mixed: worksheet.firstTopics };
-  // Back returns to the previous sheet, which may have been printed.
-  const change = (part: Partial<SheetId>, show = openPage): void => {
+  const change = (part: Partial<SheetId>): void => {
     setBadSeed(undefined);
-    show(sheetRoute({ ...id, ...part }));
+    replaceRoute(sheetRoute({ ...id, ...part }));
   };
   return (
     <Row wrap align="end" className="worksheet-settings" data-keeps-focus>
@@ -72,7 +71,7 @@ function Settings({ id }: { readonly id: SheetId }): JSX.Element {
         onChange={(text) => {
           const seed = parseSeed(text.trim());
           if (seed === undefined) setBadSeed(text);
-          else change({ seed }, replaceRoute);
+          else change({ seed });
         }}
       />
       <Button onClick={() => change({ seed: randomSeed() })}>{worksheet.newSeed}</Button>
