@@ -74,6 +74,8 @@ export class RunManager {
   /** Undefined if seeds are random. */
   #nextSeed: number | undefined;
   #saver: RunSaver | undefined;
+  /** Whether the user has been told that storage is blocked, and no run has been stored since. */
+  #isKnownBlocked = false;
   /** The link or file that reopens a shared run while it is not stored. */
   #source: string | undefined;
   /** First checkpoint of a run that cannot be replayed from the start (stored-run.ts). */
@@ -88,7 +90,10 @@ export class RunManager {
     this.#travel = travel;
     this.#environment = environment;
     this.#events = events;
-    this.#notify = notify;
+    this.#notify = (notice) => {
+      if (notice.type !== 'no-storage' || !this.#isKnownBlocked) notify(notice);
+      this.#isKnownBlocked ||= notice.type === 'no-storage';
+    };
   }
 
   /** Undefined if this page stores nothing. */
@@ -424,6 +429,7 @@ export class RunManager {
   async save(run: LiveRun, settings: RunSettings): Promise<void> {
     const saver = this.#saver;
     await saver?.save(run, settings, () => this.capture(run));
+    if (saver?.isStored === true) this.#isKnownBlocked = false;
     if (this.#library === undefined || saver?.summary.isShared !== true) return;
     if (saver.isStored) this.#source = undefined;
     else if (this.#source === undefined) {

@@ -171,6 +171,13 @@ describe('a stored run', () => {
     expect(page.frame.run.storage).toBe('memory');
   });
 
+  it('reports blocked storage once, and not for each new cluster', async () => {
+    const page = await new Page(new FakeStorage(), { refuses: 'denied' }).boot();
+    await page.controller.bookmark(0, 'start');
+    await page.controller.newRun({});
+    expect(page.notices.map(({ type }) => type)).toEqual(['no-storage', 'replaced']);
+  });
+
   it('refuses a bookmark beyond the limit, and keeps the oldest', async () => {
     const page = await new Page(new FakeStorage()).boot();
     for (let n = 0; n <= BOOKMARKS_MAX; n++) await page.controller.bookmark(0, `mark ${n}`);
