@@ -7,9 +7,14 @@ import { hasLesson } from '#web/store/actions/lesson-actions.ts';
 import { runFragment } from '#web/store/navigation/route.ts';
 import { viewOf } from '#web/store/navigation/shared-view.ts';
 import type { Playground } from '#web/store/playground.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
 
 /** Safari allows a page about three changes of its history per second. */
 const REST_MILLIS = 400;
+
+/** A linked position takes several steps to open. Until the last, a reload must repeat them all. */
+const isPreparing = ({ lessonOpening, address }: PlaygroundState): boolean =>
+  lessonOpening === '' && address?.source !== undefined;
 
 /** Returns the run that the current history entry selects. */
 export function addressedRun(): Pick<BootOptions, 'fragment' | 'address'> {
@@ -37,8 +42,9 @@ export function keepRunAddress(
   const write = (): void => {
     clearTimeout(timer);
     timer = undefined;
-    const { address } = store.getState();
-    if (ended.aborted || address === undefined || !isOwnEntry()) return;
+    const state = store.getState();
+    const { address } = state;
+    if (ended.aborted || address === undefined || isPreparing(state) || !isOwnEntry()) return;
     const { id, source, hasWork } = address;
     const { run: _released, ...entry } = fieldsOf(history.state);
     try {
@@ -52,10 +58,11 @@ export function keepRunAddress(
     const { address, frame, preferences, isOpeningMoment, senderNote } = state;
     if (address?.id !== before.address?.id && before.address !== undefined) view = undefined;
     const isViewed = address?.source !== undefined && !hasLesson(state) && !isOpeningMoment;
-    const isUrgent = before.isOpeningMoment || senderNote !== before.senderNote;
+    const isReady = isPreparing(before) && !isPreparing(state);
+    const isUrgent = isReady || before.isOpeningMoment || senderNote !== before.senderNote;
     const hasMoved = frame !== before.frame || preferences !== before.preferences || isUrgent;
     if (isViewed && hasMoved) view = viewOf(state, frame?.playing ?? false, senderNote);
-    if (address !== before.address) write();
+    if (address !== before.address || isReady) write();
     else if (!isViewed || !hasMoved) return;
     else if (frame?.playing !== before.frame?.playing || isUrgent) write();
     else timer ??= window.setTimeout(write, REST_MILLIS);
