@@ -260,7 +260,7 @@ function perform(
         stderr: effect.type === 'stderr',
         data: recordedOutput(effect),
       });
-      core.listener.output?.(process.name, effect.type === 'stderr', effect.data, effect.isHelp);
+      core.listener.output?.(process.name, effect.type === 'stderr', effect.data);
       return;
     }
     case 'open':

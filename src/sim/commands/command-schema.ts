@@ -98,8 +98,6 @@ export const simCommandSchema = v.pipe(
 export interface CommandError {
   readonly type: 'error';
   readonly message: string;
-  /** The schema's own message, which earlier releases printed and their scenarios may expect. */
-  readonly legacy?: string;
 }
 
 /** Returns a command's canonical form, or an error that names the invalid field. */
@@ -111,6 +109,5 @@ export function canonicalCommand(
   const parsed = v.safeParse(command.type === 'stdin' ? stdin : simCommandSchema, command);
   if (parsed.success) return { type: 'ok', command: parsed.output };
   const [issue] = parsed.issues;
-  const legacy = `${v.getDotPath(issue) ?? 'command'}: ${issue.message}`;
-  return { type: 'error', message: explainIssue(command.type, issue), legacy };
+  return { type: 'error', message: explainIssue(command.type, issue) };
 }

@@ -26,7 +26,7 @@ import type { BreakAction, PlayCommand, RunOptionsInput } from '#terminal/sim-co
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { syntaxError } from '#sim/faults/definition.ts';
 import { faultFlags, FAULTS, parseFault } from '#sim/faults/registry.ts';
-import { inPrintedOrder, NEW_SETTINGS, readPlaySettings } from '#terminal/play/play-settings.ts';
+import { NEW_SETTINGS, readPlaySettings } from '#terminal/play/play-settings.ts';
 import { NEW_FLAGS } from '#sim/run/format-play-new.ts';
 import { CORE_DEFAULTS, flattenSettings } from '#etcd/api/settings/values.ts';
 import { explainSettings } from '#sim/commands/explain-issue.ts';
@@ -75,21 +75,14 @@ const FAULT_COMMANDS = Object.fromEntries(
   ]),
 );
 
-const NEW_FLAG_KINDS = inPrintedOrder<readonly [string, FlagKind]>(
-  [
+const NEW_FLAG_KINDS: readonly (readonly [string, FlagKind])[] = [
     ['nodes', 'count'],
     ['seed', 'count'],
     ['profile', 'text'],
     ['empty', 'switch'],
     ...NEW_FLAGS.map(({ playFlag, kind }) => [playFlag, kind] as const),
     ['paper', 'switch'],
-  ],
-  ([name]) => name,
-  'nodes seed profile prevote check-quorum election-timeout heartbeat latency disk-latency ' +
-    'client-latency backend-latency snapshot-latency epoch max-request-bytes max-txn-ops ' +
-    'quota-backend-bytes wal-segment-bytes snapshot-count catch-up-entries enable-v2 time-grid ' +
-    'client-port storage break',
-);
+];
 
 const COMMANDS: Readonly<Record<string, CommandEntry>> = {
   new: { flags: Object.fromEntries(NEW_FLAG_KINDS), read: readNew },

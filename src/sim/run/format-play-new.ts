@@ -2,7 +2,7 @@ import { recordedFlagWords } from '#terminal/recorded-launch.ts';
 import { formatCommandTime } from '#terminal/text/format-time.ts';
 import { formatLatencyRange, type FlagKind } from '#terminal/play/play-flags.ts';
 import { presetRunOptions, type RunOptions } from '#sim/run/options.ts';
-import { inPrintedOrder, NEW_SETTINGS } from '#terminal/play/play-settings.ts';
+import { NEW_SETTINGS } from '#terminal/play/play-settings.ts';
 import type { SettingField } from '#etcd/api/settings/values.ts';
 
 interface NewFlag {
@@ -12,8 +12,7 @@ interface NewFlag {
 }
 
 /** The flag of `play new` for each option that has a default. */
-export const NEW_FLAGS = inPrintedOrder<NewFlag>(
-  [
+export const NEW_FLAGS: readonly NewFlag[] = [
     { field: 'clientPort', playFlag: 'client-port', kind: 'count' },
     { field: 'peerLatency', playFlag: 'latency', kind: 'latency' },
     { field: 'clientLatency', playFlag: 'client-latency', kind: 'latency' },
@@ -34,11 +33,7 @@ export const NEW_FLAGS = inPrintedOrder<NewFlag>(
     { field: 'rejectStaleTerms', playFlag: 'reject-stale-terms', kind: 'switch' },
     { field: 'maxAppendEntries', playFlag: 'max-append-entries', kind: 'count' },
     { field: 'paperElections', playFlag: 'paper-elections', kind: 'switch' },
-  ],
-  ({ playFlag }) => playFlag,
-  'preset prevote check-quorum heartbeat election-timeout storage snapshot-count catch-up-entries ' +
-    'max-request-bytes max-txn-ops quota-backend-bytes wal-segment-bytes enable-v2',
-);
+];
 
 type OptionValue = RunOptions[Exclude<keyof RunOptions, 'settings'>];
 type OptionValues = Readonly<Record<string, OptionValue>>;

@@ -10,7 +10,6 @@ import { memberConfigs, optionsFromInput } from '#sim/run/options.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { anySettings } from '#sim/testing/any-sim-command.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import { withLegacyWording } from '#terminal/play/legacy-wording.ts';
 import { NEW_SETTINGS } from '#terminal/play/play-settings.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 
@@ -73,11 +72,4 @@ it.each([
   ['--extensive-metrics=true', { extensiveMetrics: true }],
 ])('accepts the suggested play new -- %s', (flag, settings) => {
   expect(parseNew(flag)).toMatchObject({ command: { options: { settings } } });
-});
-
-it('leaves the suggestion out of an error that a scenario pipes or stores', () => {
-  const read = parseNew('--metrics=extensive');
-  expect(read.type === 'error' && withLegacyWording(read.message)).toBe(
-    `play new takes --FLAG=VALUE with etcd's cluster-wide flags, not "--metrics=extensive"`,
-  );
 });

@@ -1,33 +1,15 @@
 /** Collects a scenario command's output, and matches it against expectations. */
 
 import { concatBytes, fromUtf8, type Bytes } from '#base/bytes.ts';
-import type { Refusal } from '#sim/shell/client-processes.ts';
-import { withLegacyHelp } from '#terminal/help/legacy-help.ts';
 import { SPECIAL_SPACE } from '#terminal/paste/repair.ts';
-import { withLegacyWording } from '#terminal/play/legacy-wording.ts';
 
 export interface Finished {
   readonly output: string;
   readonly code: number;
-  readonly refusals: readonly Omit<Refusal, 'of'>[];
 }
 
-/** Returns a command's output as earlier releases worded it. */
-const legacyOutput = ({ output, refusals }: Finished): string =>
-  withLegacyWording(
-    refusals.reduce(
-      (text, { message, legacy }) => text.replace(message, () => legacy ?? message),
-      output,
-    ),
-  );
-
-export function hasOutput(finished: Finished, text: string): boolean {
-  const wanted = [text, text.split(SPECIAL_SPACE).join(' ')];
-  const isIn = (output: string): boolean => wanted.some((one) => output.includes(one));
-  return (
-    isIn(finished.output) || isIn(legacyOutput(finished)) || isIn(withLegacyHelp(finished.output))
-  );
-}
+export const hasOutput = ({ output }: Finished, text: string): boolean =>
+  [text, text.split(SPECIAL_SPACE).join(' ')].some((one) => output.includes(one));
 
 /** Maximum command output visible to expectations, in bytes. */
 const OUTPUT_BYTES_MAX = 4 * 1024 * 1024;

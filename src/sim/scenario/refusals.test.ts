@@ -95,11 +95,9 @@ describe('a command that the simulator refuses', () => {
     expect(play(`${START}${lines}`).failure).toBeUndefined();
   });
 
-  it.each(['', '@9s '])('matches an expectation in the wording of earlier releases: %s', (at) => {
+  it.each(['', '@9s '])('matches an expectation of an invalid value: %s', (at) => {
     const line = `${at}play link all <> all --latency 1ms..62s`;
-    const legacy = 'play: settings.latency.maxMicros: Invalid value: Expected <=60000000';
-    const text = `${START}${line}\nexpect ${legacy}\nexpect at most 60s`;
-    expect(play(text).failure).toBeUndefined();
+    expect(play(`${START}${line}\nexpect at most 60s`).failure).toBeUndefined();
   });
 
   it('is replayed and reported if a run has recorded it', () => {

@@ -155,8 +155,8 @@ class Scenario {
   *#startSpec(spec: RunSpec): DriverGenerator<Simulator> {
     const listener: RunListener = {
       ...this.#setup.listener,
-      output: (process, stderr, data, isHelp) => {
-        if (!this.#session.output(process, stderr, data, isHelp))
+      output: (process, stderr, data) => {
+        if (!this.#session.output(process, stderr, data))
           this.#setup.output(process, stderr, data);
       },
       simulator: (trace) => this.#session.simulatorTrace(trace),
@@ -306,10 +306,7 @@ class Scenario {
       this.#setup.output(client, true, utf8(`play: ${where} had no effect: ${message}\n`)),
     );
     const output = result.type === 'error' ? `play: ${result.message}` : '';
-    this.#last =
-      result.type === 'error'
-        ? { output, code: 1, refusals: [result] }
-        : { output, code: 0, refusals: [] };
+    this.#last = { output, code: result.type === 'error' ? 1 : 0 };
     if (timeAfter(this.#lines, this.#at) !== atMicros) yield* playNext(sim);
     return result.type === 'error' && !isExpected(this.#lines, this.#at) ? output : undefined;
   }
@@ -342,7 +339,7 @@ class Scenario {
     this.#awaited = line;
     const message = yield* this.#finish(run);
     if (message !== undefined) return message;
-    this.#last = { output: said.text, code: run.task.code, refusals: this.#refusals };
+    this.#last = { output: said.text, code: run.task.code };
     const isCommand = run.task.code !== NOT_FOUND && parseShell(line).type !== 'error';
     this.#isScenario ||= isCommand;
     // A failed etcdctl is a valid result, but a failed `play` command fails the scenario unless it
@@ -429,7 +426,7 @@ class Scenario {
     this.#awaited = known.text;
     const message = yield* this.#finish(known.run);
     if (message !== undefined) return message;
-    this.#last = { output: known.said.text, code: known.run.task.code, refusals: this.#refusals };
+    this.#last = { output: known.said.text, code: known.run.task.code };
     return undefined;
   }
 }

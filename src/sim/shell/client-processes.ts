@@ -21,7 +21,6 @@ import type { JobWait } from '#sim/conditions/waits.ts';
 import { readsStdinFirst, readsInput } from '#sim/shell/standard-input.ts';
 import { processExists } from '#sim/simulator/apply-command.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
-import { legacyHelpBytes } from '#terminal/help/legacy-help.ts';
 
 const NOT_STARTED = 126;
 
@@ -58,7 +57,6 @@ interface AttachedProcess {
 interface OwningShell {
   readonly scheduler: Scheduler<JobWait>;
   readonly advisor: ClientAdvisor | undefined;
-  readonly needsLegacyWording: (sink: Sink) => boolean;
   readonly isKeyboard: (pipe: Pipe) => boolean;
   readonly write: (sink: Sink, data: Bytes) => Task<void, JobWait>;
   /** Writes one of the playground's own messages. */
@@ -95,12 +93,9 @@ export class ClientProcesses {
   }
 
   /** Receives output, and returns whether the process is attached. */
-  output(process: string, stderr: boolean, printed: Bytes, isHelp: boolean): boolean {
+  output(process: string, stderr: boolean, data: Bytes): boolean {
     const attached = this.#attached.get(process);
     if (attached === undefined) return false;
-    const sink = attached.streams[stderr ? 'stderr' : 'stdout'];
-    const data =
-      isHelp && this.#shell.needsLegacyWording(sink) ? legacyHelpBytes(printed) : printed;
     this.#shell.advisor?.output(process, data);
     if (attached.direct === undefined) attached.chunks.push({ stderr, data });
     else attached.direct(stderr, data);

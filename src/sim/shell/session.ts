@@ -40,7 +40,6 @@ import type { CommandError } from '#sim/commands/command-schema.ts';
 import { PLAY_COMMANDS } from '#sim/commands/play-command.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { withAbsolutePaths } from '#sim/files/process-files.ts';
-import { withLegacyWording } from '#terminal/play/legacy-wording.ts';
 import { playLine, type ReachabilityOutput } from '#sim/shell/play-line.ts';
 import { DEPLOYMENT_TOOLS } from '#terminal/shell/commands/containers.ts';
 import { Advisor } from '#sim/shell/server/advice/advisor.ts';
@@ -109,8 +108,6 @@ const memberProcesses = (core: SimState): readonly MemberProcess[] =>
 
 /** Mutable; owned by the simulator's driver. */
 export class ShellSession {
-  /** The sinks that the user reads, as opposed to pipes, files and `$(…)`. */
-  readonly #transcripts = new WeakSet<Sink>();
   /** The inputs that stay open for the user, as opposed to pipes and files. */
   readonly #keyboards = new WeakSet<Pipe>();
   readonly #setting: ShellSessionOptions;
@@ -143,7 +140,6 @@ export class ShellSession {
     this.#processes = new ClientProcesses(setting, {
       scheduler: this.#scheduler,
       advisor: this.#advisor,
-      needsLegacyWording: (sink) => this.#needsLegacyWording(sink),
       isKeyboard: (pipe) => this.#keyboards.has(pipe),
       write: (sink, data) => this.#write(sink, data),
       say: (sink, text) => this.#say(sink, text),
@@ -171,7 +167,6 @@ export class ShellSession {
         note: onNote && ((note) => this.#advisor?.relay(note)),
         advisor: this.#serverAdvisor,
         members: () => memberProcesses(setting.sim().core),
-        needsLegacyWording: (sink) => this.#needsLegacyWording(sink),
         serve: (command, group) => this.#servers.run(command, group),
       },
       scheduler: this.#scheduler,
@@ -202,7 +197,6 @@ export class ShellSession {
       stdout: sink(false),
       stderr: sink(true),
     };
-    this.#transcripts.add(streams.stdout).add(streams.stderr);
     const state = input.beside === undefined ? this.#state : fork(this.#state, group);
     if (input.beside === undefined) {
       this.#state.group = group;
@@ -372,8 +366,8 @@ export class ShellSession {
    * Receives process output from the simulator's listener.
    * @returns Whether the process belongs to this shell.
    */
-  output(process: string, stderr: boolean, data: Bytes, isHelp = false): boolean {
-    return this.#processes.output(process, stderr, data, isHelp);
+  output(process: string, stderr: boolean, data: Bytes): boolean {
+    return this.#processes.output(process, stderr, data);
   }
 
   /** Receives trace output from the simulator's listener, to log members that run in this shell. */
@@ -408,16 +402,8 @@ export class ShellSession {
     yield { type: 'host', wait: { type: 'time', at: simTime(this.#setting.sim().now + micros) } };
   }
 
-  /** A scenario may filter or store text, and its result must not depend on a rewording. */
-  #needsLegacyWording(sink: Sink): boolean {
-    return !this.#setting.interactive && !this.#transcripts.has(sink);
-  }
-
-  #say(sink: Streams['stdout'], text: string): Task<void, JobWait> {
-    return this.#write(
-      sink,
-      encodeLossless(this.#needsLegacyWording(sink) ? withLegacyWording(text) : text),
-    );
+  #say(sink: Sink, text: string): Task<void, JobWait> {
+    return this.#write(sink, encodeLossless(text));
   }
 
   #play(

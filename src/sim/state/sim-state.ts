@@ -36,7 +36,7 @@ export type ClientCallEvent =
 /** Observes process output and rejected commands. Must not modify the simulator. */
 export interface SimListener {
   started?(process: Process): void;
-  output?(process: string, stderr: boolean, data: Bytes, isHelp?: boolean): void;
+  output?(process: string, stderr: boolean, data: Bytes): void;
   /** Called with a member's trace output as a step completes. The bytes are never overwritten. */
   member?(actor: number, trace: Bytes): void;
   /** Called with the simulator's own trace output. The bytes are never overwritten. */

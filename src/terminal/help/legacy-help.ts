@@ -1,6 +1,7 @@
 /**
- * Restores the original wording of the help of etcdctl, etcdutl and etcd. Program output is part
- * of the trace, so the trace records that wording, and released runs replay with the same hash.
+ * Restores the original wording of the help of etcdctl, etcdutl and etcd, only so that stored runs
+ * and links replay with the same hash. Program output is part of the trace, so the trace and other
+ * simulated programs get that wording.
  *
  * legacy-help.json maps each current description to its original. Never change an original.
  */

@@ -30,26 +30,8 @@ const playSettings = (command: 'new' | 'start'): readonly PlaySetting[] =>
       : [],
   );
 
-/**
- * Sorts flags in the order that earlier releases printed, which scenarios may expect. Flags that
- * `order` lacks come last.
- * @param order Space-separated flag names.
- */
-export function inPrintedOrder<T>(
-  flags: readonly T[],
-  name: (flag: T) => string,
-  order: string,
-): readonly T[] {
-  const names = [...order.split(' '), ...flags.map(name)];
-  return flags.toSorted((a, b) => names.indexOf(name(a)) - names.indexOf(name(b)));
-}
-
 export const NEW_SETTINGS = playSettings('new');
-export const START_SETTINGS = inPrintedOrder(
-  playSettings('start'),
-  ({ playFlag }) => playFlag,
-  'snapshot-count catch-up-entries heartbeat election-timeout prevote quota-backend-bytes max-txn-ops',
-);
+export const START_SETTINGS = playSettings('start');
 
 export const readPlaySettings = (
   settings: readonly PlaySetting[],

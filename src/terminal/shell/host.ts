@@ -6,7 +6,7 @@ import type { Compatibility } from '#base/compatibility-level.ts';
 import type { TerminalNote } from '#base/notes/terminal-note.ts';
 import type { FileResponse, PlainFileRequest } from '#terminal/file-request.ts';
 import type { ServerStart } from '#terminal/etcd-flags/start.ts';
-import type { Sink, Streams } from '#terminal/shell/streams.ts';
+import type { Streams } from '#terminal/shell/streams.ts';
 import type { Task, TaskGroup } from '#terminal/shell/task.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 
@@ -92,8 +92,8 @@ export interface ShellHost<W> {
   readonly advisor?: ServerAdvisor | undefined;
   /** Undefined inside a simulated program. */
   readonly members?: () => readonly MemberProcess[];
-  /** Returns whether text written to this sink can affect a replay or a scenario's result. */
-  readonly needsLegacyWording: (sink: Sink) => boolean;
+  /** Set inside a simulated program, whose output is part of the trace. */
+  readonly isTraced?: true;
   /**
    * Runs a member until it exits and returns its exit code. Undefined inside a simulated program.
    */

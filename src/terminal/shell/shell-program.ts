@@ -84,7 +84,7 @@ class ShellRun {
       file: (request) => dates.over(request, this.#file(request)),
       sleep: (micros) => this.#sleep(micros),
       play: undefined,
-      needsLegacyWording: () => true,
+      isTraced: true,
       serve: undefined,
     };
     const shared = {

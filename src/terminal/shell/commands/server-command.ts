@@ -20,13 +20,9 @@ import { withLegacyHelp } from '#terminal/help/legacy-help.ts';
 /** etcd subcommands that do not start a member. */
 const PROXIES = new Set(['gateway', 'grpc-proxy']);
 
-function helpFor<W>(
-  { state, streams }: ExecContext<W>,
-  stream: 'stdout' | 'stderr',
-  text: string,
-): string {
-  return state.shared.host.needsLegacyWording(streams[stream]) ? withLegacyHelp(text) : text;
-}
+/** A stored run replays its simulated programs, which must print the same text again. */
+const helpFor = <W>({ state }: ExecContext<W>, text: string): string =>
+  state.shared.host.isTraced === true ? withLegacyHelp(text) : text;
 
 export const etcdCommand: ShellCommand = function* (frame, args) {
   const [first = ''] = args;
@@ -44,8 +40,8 @@ export const etcdCommand: ShellCommand = function* (frame, args) {
   );
   switch (prepared.type) {
     case 'help':
-      yield* printError(frame, helpFor(frame, 'stderr', USAGE));
-      yield* print(frame, `\n${helpFor(frame, 'stdout', flagList(profile))}`);
+      yield* printError(frame, helpFor(frame, USAGE));
+      yield* print(frame, `\n${helpFor(frame, flagList(profile))}`);
       return 0;
     case 'version':
       return yield* state.shared.host.run(
@@ -112,7 +108,7 @@ function* serve<W>(
   const { state, streams } = frame;
   const command = { start, args, streams, env: environment(state, {}), container: state.container };
   if (outcome.type === 'problem' && outcome.problem.kind === 'usage') {
-    yield* printError(frame, `${outcome.problem.message}\n${helpFor(frame, 'stderr', USAGE)}`);
+    yield* printError(frame, `${outcome.problem.message}\n${helpFor(frame, USAGE)}`);
     host.advisor?.failed(command, outcome.problem.message);
     return 2;
   }
