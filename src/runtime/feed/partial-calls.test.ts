@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { restoredFeed, storedFeed } from '#runtime/run/stored-feed.ts';
+import { asSerializable } from '#base/serializable.ts';
+import { restoredFeed } from '#runtime/run/stored-feed.ts';
 import { LiveRunFixture } from '#runtime/testing/live-run-fixture.ts';
 
 const AUTH = 'etcdctl user add root:p; etcdctl auth enable';
@@ -27,7 +28,7 @@ it.each([
   );
   expect(responses).not.toEqual([]);
   expect(responses.filter(({ mayStillFail }) => mayStillFail !== true)).toHaveLength(count);
-  expect(restoredFeed(storedFeed(lab.items))).toEqual(lab.items);
+  expect(restoredFeed({ feed: asSerializable(lab.items) })).toEqual(lab.items);
 });
 
 it.each(['lock m', 'defrag --cluster'])('recognizes "%s" in an older checkpoint', (label) => {
@@ -40,5 +41,5 @@ it.each(['lock m', 'defrag --cluster'])('recognizes "%s" in an older checkpoint'
     revision: 1,
   } as const;
   const item = { seq: 1, id: 1, cause: 0, at: 0, member: 'etcd-1', term: 2, fact };
-  expect(restoredFeed(storedFeed([item]))).toMatchObject([{ fact: { mayStillFail: true } }]);
+  expect(restoredFeed({ feed: asSerializable([item]) })).toMatchObject([{ fact: { mayStillFail: true } }]);
 });

@@ -3,7 +3,6 @@
  * tab closes at any point.
  */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { utf8 } from '#base/bytes.ts';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { overrideThresholds, TINY_LAYOUT } from '#base/testing/tiny-thresholds.ts';
 import { Page } from '#runtime/testing/test-page.ts';
@@ -174,7 +173,7 @@ play kill etcd-4; play wipe etcd-4; play run 200ms`,
   );
 });
 
-describe('a run at the fastest speed in storage format 3', () => {
+describe('a run at the fastest speed with packed checkpoints', () => {
   beforeEach(() => overrideThresholds({ ...TINY_LAYOUT, wholeCheckpointBytesMax: 0 }));
 
   /** Writes keys around a compaction and a restart, so that checkpoints gain and lose blocks. */
@@ -199,7 +198,7 @@ play kill all --power-loss; play restart all; play run 3s`,
   it('recovers from every storage write, and from its refusal', FULL_RUN_ONLY, async () => {
     const healthy = new FakeStorage();
     const moments = await playSession(healthy);
-    expect(healthy.records.get('form')).toEqual(utf8('3'));
+    expect([...healthy.records.keys()]).toContainEqual(expect.stringMatching(/^pack-/));
     const names = new Set(moments.flatMap(({ storage }) => [...storage.records.keys()]));
     expect([...names].filter((name) => name.startsWith('pack-')).length).toBeGreaterThan(1);
 

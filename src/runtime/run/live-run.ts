@@ -49,7 +49,6 @@ import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import { FEED_MAX, trimFeed } from '#protocol/trim-feed.ts';
-import { storedFeed } from '#runtime/run/stored-feed.ts';
 import { VIOLATION_FORMAT } from '#runtime/run/stored-violations.ts';
 
 /** State restored after a reload, apart from the members. */
@@ -491,7 +490,7 @@ export class LiveRun {
       view: {
         feedSeq: this.feed.seq,
         tape: timeline,
-        ...storedFeed(this.recentFacts),
+        feed: asSerializable(this.recentFacts),
         unfinishedFeed: asSerializable(this.feed.unfinished),
         details,
         ...(overwritten.length > 0 && { overwritten: asSerializable(overwritten) }),

@@ -59,16 +59,15 @@ async function reloaded(storage: FakeStorage) {
 }
 
 describe.each([
-  { format: '2', doublings: 1 },
-  { format: '3', doublings: 14 },
-])('a run in storage format $format', ({ format, doublings }) => {
+  { kind: 'whole', doublings: 1 },
+  { kind: 'packed', doublings: 14 },
+])('a run with $kind checkpoints', ({ kind, doublings }) => {
   beforeEach(() => overrideThresholds({ wholeCheckpointBytesMax: 128 * 1024 }));
 
   it('reloads as it was before a refused write, whichever write that is', async () => {
     const initial = await storedCluster(doublings);
-    expect(initial.records.get('form')).toEqual(utf8(format));
     const hasPacks = [...initial.records.keys()].some((name) => name.startsWith('pack-'));
-    expect(hasPacks).toBe(format === '3');
+    expect(hasPacks).toBe(kind === 'packed');
     const before = [initial];
     const healthy = initial.copy();
     healthy.onWrite = () => before.push(healthy.copy());

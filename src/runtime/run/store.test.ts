@@ -195,7 +195,7 @@ describe('RunStore with large checkpoints', () => {
     store.standing(large(3, 1, 5));
     await store.save();
     expect(blocksIn([...storage.records.values()].filter((each) => !before.has(each)))).toBe(2);
-    expect(storage.records.get('form')).toEqual(utf8('3'));
+    expect(storage.records.has('packed-checkpoint')).toBe(true);
     const run = await reload(storage);
     expect([run.checkpoint, run.newest].map(crcOf)).toEqual(
       [large(2, 0, 4), large(3, 1, 5)].map(crcOf),
@@ -251,6 +251,20 @@ describe('RunStore with large checkpoints', () => {
     await store.save();
     expect(crcOf((await reload(storage)).newest)).toBe(crcOf(large(1, 0, 3)));
     expect(store.works).toBe(false);
+  });
+
+  it.each(['2', '3'])('moves a run from format %s to 4 with its next checkpoint', async (form) => {
+    const { storage, store } = await stored();
+    await store.save();
+    storage.records.set('form', utf8(form));
+    const next = new RunStore(storage, refused);
+    await next.load();
+    await next.save();
+    expect(storage.records.get('form')).toEqual(utf8(form));
+    next.checkpoint(large(1, 0, 0));
+    await next.save();
+    expect(storage.records.get('form')).toEqual(utf8('4'));
+    expect((await reload(storage)).newest?.at).toBe(1);
   });
 
   it('discards the checkpoints of a run that an earlier release replaced', async () => {

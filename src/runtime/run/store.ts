@@ -11,7 +11,7 @@
  * - `standing`: a checkpoint at the paused position
  * - `branches`, `origin`, `engine`: only when needed
  * - `settings`: the breakpoints and the viewed moment
- * - `packed-NAME`, `pack-N`: in format 3, a large checkpoint (packed-checkpoints.ts)
+ * - `packed-NAME`, `pack-N`: a checkpoint that is too large for one record (packed-checkpoints.ts)
  * - `turn-N`: the order of writes (write-chain.ts)
  *
  * Invariants:
@@ -50,9 +50,10 @@ import {
   type TimedCommand,
 } from '#sim/commands/spec.ts';
 
-const FORMAT_VERSION = '2';
-/** The format of a run once it has had a checkpoint that is too large for one record. */
-const PACKED_FORMAT_VERSION = '3';
+const FORMAT_VERSION = '4';
+/** It has no packed checkpoints. Like format 3, it splits the feed (stored-feed.ts). */
+const UNPACKED_FORMAT_VERSION = '2';
+const READABLE_FORMATS = [UNPACKED_FORMAT_VERSION, '3', FORMAT_VERSION];
 /** Number of commands per record. */
 const COMMANDS_PER_RECORD = 100;
 
@@ -112,7 +113,7 @@ export class RunStore {
     try {
       if (records.size > 0) {
         // An earlier release leaves the packed checkpoints behind when it replaces a run.
-        if (formatOf(records) === FORMAT_VERSION) this.#packed.clear(this.#changes);
+        if (formatOf(records) === UNPACKED_FORMAT_VERSION) this.#packed.clear(this.#changes);
         const run = readRecords(records, this.#packed);
         this.#commands = run.spec.commands;
         this.#stored = this.#commands.length;
@@ -190,12 +191,14 @@ export class RunStore {
   }
 
   #putCheckpoint(name: string, kept: StoredCheckpoint): void {
+    // An older page must refuse the run rather than misread this checkpoint and overwrite it.
+    this.#changes.set('form', utf8(FORMAT_VERSION));
     if (checkpointSize(kept.checkpoint) <= THRESHOLDS.wholeCheckpointBytesMax) {
       this.#packed.delete(name, this.#changes);
       this.#changes.set(name, sealCheckpoint(kept));
       return;
     }
-    this.#changes.set('form', utf8(PACKED_FORMAT_VERSION)).set(name, undefined);
+    this.#changes.set(name, undefined);
     this.#packed.write(name, kept, this.#changes);
   }
 
@@ -265,7 +268,7 @@ const formatOf = (records: ReadonlyMap<string, Bytes>): string =>
 function readRecords(records: ReadonlyMap<string, Bytes>, packed: PackedCheckpoints): StoredRun {
   const read = (name: string): Bytes => records.get(name) ?? EMPTY_BYTES;
   const form = formatOf(records);
-  if (form !== FORMAT_VERSION && form !== PACKED_FORMAT_VERSION)
+  if (!READABLE_FORMATS.includes(form))
     throw new DecodeError(`it was saved by a newer version, in format ${form}`);
   const decoded = decodeRunSpec(read('spec'));
   if (decoded.type === 'error')

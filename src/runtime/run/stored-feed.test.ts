@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { asSerializable } from '#base/serializable.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-import { restoredFeed, storedFeed } from '#runtime/run/stored-feed.ts';
+import { restoredFeed } from '#runtime/run/stored-feed.ts';
 
 const failed = (label: string): FeedEvent => ({
   type: 'request-failed',
@@ -10,7 +11,7 @@ const failed = (label: string): FeedEvent => ({
   isWrite: label.startsWith('put'),
 });
 
-it('restores failed requests in their place among the other events', () => {
+it('restores the events that formats 2 and 3 kept apart to their places', () => {
   const facts: readonly FeedEvent[] = [
     failed('put a 1'),
     { type: 'healed' },
@@ -27,5 +28,12 @@ it('restores failed requests in their place among the other events', () => {
     term: 2,
     fact,
   }));
-  expect(restoredFeed(storedFeed(feed))).toEqual(feed);
+  const [first, second, third, fourth] = feed;
+  expect(
+    restoredFeed({
+      feed: asSerializable([second]),
+      recordFeed: asSerializable([first, third]),
+      leaseFeed: asSerializable([fourth]),
+    }),
+  ).toEqual(feed);
 });

@@ -1,22 +1,11 @@
-/** Stores the feed in a checkpoint so that earlier releases see only the events that they know. */
+/** Reads the feed of a checkpoint, and migrates the events that earlier releases stored. */
 
-import { asSerializable, fromSerializable, type Serializable } from '#base/serializable.ts';
+import { fromSerializable, type Serializable } from '#base/serializable.ts';
 import type { FeedItem } from '#protocol/feed.ts';
-import { isRequestRecord } from '#protocol/request-record.ts';
 import { migrateFeedItem, type FeedItem1 } from '#runtime/client-panel/saved-requests-1.ts';
 
-type StoredFeed = Readonly<Record<'feed' | 'recordFeed' | 'leaseFeed', Serializable>>;
-
-function fieldOf({ fact }: FeedItem): keyof StoredFeed {
-  if (fact.type === 'lease-expired') return 'leaseFeed';
-  return isRequestRecord(fact) ? 'recordFeed' : 'feed';
-}
-
-export const storedFeed = (items: readonly FeedItem[]): StoredFeed => ({
-  feed: asSerializable(items.filter((item) => fieldOf(item) === 'feed')),
-  recordFeed: asSerializable(items.filter((item) => fieldOf(item) === 'recordFeed')),
-  leaseFeed: asSerializable(items.filter((item) => fieldOf(item) === 'leaseFeed')),
-});
+/** Storage formats 2 and 3 kept some types of event outside `feed`. */
+type FeedField = 'feed' | 'recordFeed' | 'leaseFeed' | 'requestFeed';
 
 const itemsIn = <Item>(part: Serializable): readonly Item[] =>
   Array.isArray(part) ? fromSerializable<readonly Item[]>(part) : [];
@@ -55,7 +44,7 @@ export const restoredFeed = ({
   recordFeed,
   leaseFeed,
   requestFeed,
-}: Partial<StoredFeed & { readonly requestFeed: Serializable }>): readonly FeedItem[] =>
+}: Partial<Readonly<Record<FeedField, Serializable>>>): readonly FeedItem[] =>
   [
     ...itemsIn<FeedItem>(feed).map(migrateResponse).map(migrateVote),
     ...itemsIn<FeedItem>(leaseFeed),

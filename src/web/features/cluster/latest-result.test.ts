@@ -3,7 +3,8 @@
 import { expect, it, onTestFinished } from 'vitest';
 import type { FeedItem } from '#protocol/feed.ts';
 import { createController } from '#runtime/controller.ts';
-import { restoredFeed, storedFeed } from '#runtime/run/stored-feed.ts';
+import { asSerializable } from '#base/serializable.ts';
+import { restoredFeed } from '#runtime/run/stored-feed.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { assertDefined } from '#base/assert.ts';
 import { earlierFailure } from '#web/features/cluster/earlier-failure.ts';
@@ -78,7 +79,7 @@ it.each([
   const { store, frame, run } = await opened();
   const captions = () => {
     const { feed } = store.getState();
-    return [feed, restoredFeed(storedFeed(feed.map(unclassified)))].map((each) => {
+    return [feed, restoredFeed({ feed: asSerializable(feed.map(unclassified)) })].map((each) => {
       const narrated = { ...frame(), feed: each };
       const result = latestResult(narrated);
       const resting = restingEvent(narrated, result);

@@ -9,7 +9,6 @@ import { memberLabel, memberStatus } from '#i18n/member-status.ts';
 import { messages as chinese } from '#i18n/zh-CN/page.ts';
 import { messages as chineseTakeover } from '#i18n/zh-CN/takeover.ts';
 import type { FeedItem } from '#protocol/feed.ts';
-import { storedFeed, restoredFeed } from '#runtime/run/stored-feed.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { keyEvents } from '#web/features/analysis/explain/notable-events.ts';
@@ -139,12 +138,10 @@ describe('a lease', () => {
     expect(rowsOf(page, chinese)).toContain('svc 的租约已过期，它的键已被删除。');
   });
 
-  it('has that event under heavy traffic, and keeps it out of older fields', async () => {
+  it('has that event under heavy traffic', async () => {
     const page = await after(GRANT, 'play run 2s; play traffic --rate 500 --for 2s; play run 2s');
     const expiries = page.feed.filter(({ fact }) => fact.type === 'lease-expired');
     expect(expiries).toHaveLength(1);
-    expect(storedFeed(expiries)).toMatchObject({ feed: [], recordFeed: [] });
-    expect(restoredFeed(storedFeed(expiries))).toEqual(expiries);
   });
 
   it('explains its expiry', async () => {
