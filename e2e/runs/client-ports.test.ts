@@ -12,6 +12,7 @@ import { freeClientPort } from '#node/server/ports/free-ports.ts';
 import { ETCDCTL_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { GrpcClient } from '#node/server/testing/grpc-client.ts';
 import { textFromTab } from '#sim/external-clients/wire.ts';
+import { membersMessage } from '#sim/testing/members-message.ts';
 import { LessonCard } from '../support/lesson-card.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 import { stopServers, servePage } from '../support/commands.ts';
@@ -108,11 +109,7 @@ test('npm run dev serves the sources with hot reload, and opens client ports for
     origin,
   });
   await once(tab, 'open');
-  tab.send(
-    textFromTab([
-      { tell: 'members', places: [{ port, isFrozen: false }], silent: [], requestBytesMax: 1000 },
-    ]),
-  );
+  tab.send(membersMessage(port));
   tab.once('message', () =>
     tab.send(textFromTab([{ tell: 'ended', connection: 1, refusal: 'from the tab' }])),
   );

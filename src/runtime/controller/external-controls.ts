@@ -192,7 +192,6 @@ class RelayedClients {
       addresses: addressesOf(sim, this.#clientPort),
       terminated: terminatedProcessesOf(sim),
       silent,
-      requestBytesMax: sim.options.maxRequestBytes,
     };
     const text = JSON.stringify(members);
     if (text !== this.#lastSent) this.#say(members);

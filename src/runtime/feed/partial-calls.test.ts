@@ -41,5 +41,7 @@ it.each(['lock m', 'defrag --cluster'])('recognizes "%s" in an older checkpoint'
     revision: 1,
   } as const;
   const item = { seq: 1, id: 1, cause: 0, at: 0, member: 'etcd-1', term: 2, fact };
-  expect(restoredFeed({ feed: asSerializable([item]) })).toMatchObject([{ fact: { mayStillFail: true } }]);
+  expect(restoredFeed({ feed: asSerializable([item]) })).toMatchObject([
+    { fact: { mayStillFail: true } },
+  ]);
 });

@@ -76,12 +76,12 @@ const FAULT_COMMANDS = Object.fromEntries(
 );
 
 const NEW_FLAG_KINDS: readonly (readonly [string, FlagKind])[] = [
-    ['nodes', 'count'],
-    ['seed', 'count'],
-    ['profile', 'text'],
-    ['empty', 'switch'],
-    ...NEW_FLAGS.map(({ playFlag, kind }) => [playFlag, kind] as const),
-    ['paper', 'switch'],
+  ['nodes', 'count'],
+  ['seed', 'count'],
+  ['profile', 'text'],
+  ['empty', 'switch'],
+  ...NEW_FLAGS.map(({ playFlag, kind }) => [playFlag, kind] as const),
+  ['paper', 'switch'],
 ];
 
 const COMMANDS: Readonly<Record<string, CommandEntry>> = {

@@ -12,10 +12,8 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 export interface MemberPlace {
   readonly port: number;
   readonly isFrozen: boolean;
-  /** Missing if it comes from the cached page of an earlier release. */
-  readonly process?: PortProcess;
-  /** Also missing from such a page. */
-  readonly limits?: PortLimits;
+  readonly process: PortProcess;
+  readonly limits: PortLimits;
 }
 
 /** The process that listens on a port. */

@@ -36,16 +36,10 @@ export type FromTab =
   | {
       readonly tell: 'members';
       readonly places: readonly MemberPlace[];
-      /**
-       * Missing if the page is a cached one from an earlier release, whose members use the host's
-       * ports.
-       */
-      readonly addresses?: readonly MemberAddress[];
-      /** See `terminatedProcessesOf`. Also missing from a page of an earlier release. */
-      readonly terminated?: readonly number[];
+      readonly addresses: readonly MemberAddress[];
+      /** See `terminatedProcessesOf`. */
+      readonly terminated: readonly number[];
       readonly silent: readonly number[];
-      /** Applies to places without `limits`. */
-      readonly requestBytesMax: number;
     };
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -104,14 +98,13 @@ const fromTab = v.array(
         v.object({
           port,
           isFrozen: v.boolean(),
-          process: v.exactOptional(portProcess),
-          limits: v.exactOptional(portLimits),
+          process: portProcess,
+          limits: portLimits,
         }),
       ),
-      terminated: v.exactOptional(v.array(count)),
-      addresses: v.exactOptional(v.array(v.object({ url: v.string(), port }))),
+      terminated: v.array(count),
+      addresses: v.array(v.object({ url: v.string(), port })),
       silent: v.array(count),
-      requestBytesMax: count,
     }),
   ]),
 ) satisfies v.GenericSchema<unknown, readonly FromTab[]>;

@@ -156,8 +156,7 @@ class Scenario {
     const listener: RunListener = {
       ...this.#setup.listener,
       output: (process, stderr, data) => {
-        if (!this.#session.output(process, stderr, data))
-          this.#setup.output(process, stderr, data);
+        if (!this.#session.output(process, stderr, data)) this.#setup.output(process, stderr, data);
       },
       simulator: (trace) => this.#session.simulatorTrace(trace),
       member: (actor, trace) => {

@@ -14,6 +14,7 @@ import { checkPageAccess } from '#node/server/page/access.ts';
 import { PageConnection } from '#node/server/page/page-connection.ts';
 import { GrpcClient } from '#node/server/testing/grpc-client.ts';
 import { textFromTab } from '#sim/external-clients/wire.ts';
+import { membersMessage } from '#sim/testing/members-message.ts';
 
 const SECRET = 'a'.repeat(32);
 const ends: (() => unknown)[] = [];
@@ -126,10 +127,7 @@ describe('cluster in a tab', () => {
     await once(taken, 'listening');
     const { site, openedPorts, failed, secret } = await serve(free);
     const socket = dial(site.port, secret);
-    const places = [free + 100, free].map((port) => ({ port, isFrozen: false }));
-    socket.on('open', () =>
-      socket.send(textFromTab([{ tell: 'members', places, silent: [], requestBytesMax: 1000 }])),
-    );
+    socket.on('open', () => socket.send(membersMessage(free + 100, free)));
     await until(() => openedPorts.length === 1);
     expect([openedPorts, failed]).toEqual([[[free]], [free + 100]]);
     socket.once('message', () =>
@@ -145,10 +143,7 @@ describe('cluster in a tab', () => {
     const [port, other] = [await freeClientPort(9), await freeClientPort(1)];
     const { site, openedPorts, refused, secret } = await serve(port);
     const socket = dial(site.port, secret);
-    const places = [port, other].map((each) => ({ port: each, isFrozen: false }));
-    socket.on('open', () =>
-      socket.send(textFromTab([{ tell: 'members', places, silent: [], requestBytesMax: 1000 }])),
-    );
+    socket.on('open', () => socket.send(membersMessage(port, other)));
     await until(() => openedPorts.length === 1);
     expect([openedPorts, refused]).toEqual([[[port]], [other]]);
   });

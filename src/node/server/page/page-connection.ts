@@ -11,7 +11,6 @@ import { WebSocketServer, type WebSocket } from 'ws';
 
 import { hostPortsFrom } from '#base/text/host-ports.ts';
 import type { MemberAddress, MemberPlace } from '#sim/external-clients/member-ports.ts';
-import { portLimitsOf } from '#sim/external-clients/port-limits.ts';
 import { readFromTab, textToTab, type FromTab, type ToTab } from '#sim/external-clients/wire.ts';
 import type { ExternalListener } from '#sim/external-clients/clients.ts';
 import { encodeExternalInput } from '#sim/external-clients/input.ts';
@@ -119,10 +118,8 @@ export class PageConnection {
       }
       case 'members': {
         this.#silent = new Set(message.silent);
-        this.#addresses = message.addresses ?? [];
-        const limits = portLimitsOf({ maxRequestBytes: message.requestBytesMax });
-        const places = message.places.map((place) => ({ limits, ...place }));
-        this.#update(places, message.terminated);
+        this.#addresses = message.addresses;
+        this.#update(message.places, message.terminated);
       }
     }
   }

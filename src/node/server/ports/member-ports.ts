@@ -34,7 +34,7 @@ export class MemberPorts {
    */
   update(places: readonly MemberPlace[], terminated: readonly number[] = []): void {
     for (const { port, process } of this.#places)
-      if (process !== undefined && terminated.includes(process.id)) this.#shutDown(port, process);
+      if (terminated.includes(process.id)) this.#shutDown(port, process);
     this.#places = places;
     for (const port of Array.from(this.#ports.keys()))
       if (!places.some((place) => place.port === port)) void this.#closePort(port);
@@ -62,7 +62,7 @@ export class MemberPorts {
   async shutDown(): Promise<void> {
     this.update(
       [],
-      this.#places.flatMap(({ process }) => process?.id ?? []),
+      this.#places.map(({ process }) => process.id),
     );
     await Promise.all(this.#draining.values());
   }
