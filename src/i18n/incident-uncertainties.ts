@@ -20,14 +20,14 @@ export function formatUncertainties(
   words: IncidentMessages,
   describe: (event: IncidentEvent) => string,
 ): readonly string[] {
-  const off = clocks.flatMap(({ member, shift, doubt }) => {
+  const off = clocks.flatMap(({ member, shift, doubt, isUnknown = false }) => {
     if (Math.abs(shift) > CLOCKS_AGREE)
       return words.clock(
         member,
         shift.toFixed(0),
         doubt === undefined ? undefined : Math.ceil(doubt).toFixed(0),
       );
-    return doubt === undefined && clocks.length > 1 ? words.clockUnknown(member) : [];
+    return isUnknown ? words.clockUnknown(member) : [];
   });
   const isOneLog = lanes.filter(({ hasLog }) => hasLog).length < 2;
   // Starts and stops usually appear only in the member's own log.

@@ -48,7 +48,7 @@ export interface Finding {
   readonly member: string | undefined;
   /** A `consequence` follows from an earlier finding. */
   readonly role: 'cause' | 'consequence';
-  /** If false, the evidence allows other explanations, and the text says what would settle it. */
+  /** If false, the evidence allows other explanations, and the text names them. */
   readonly isCertain: boolean;
   /** Whether all its evidence is about clients, which never justifies a procedure. */
   readonly isClientOnly?: boolean;

@@ -13,7 +13,7 @@ import type { englishIncident } from '#i18n/en/incident.ts';
 const outcomes: Readonly<Record<ElectionAttempt['outcome'], string>> = {
   won: '并当选',
   behind: '但被拒绝：它的日志缺少其他成员已有的条目',
-  leader: '但被忽略：有成员记录了其租约尚未过期',
+  leader: '但被忽略：有成员的日志显示自己的租约尚未过期',
   taken: '但被拒绝：其他成员已把票投给别的成员',
   alone: '但没有成员响应',
   unknown: '但没有得到多数派的选票',

@@ -1,8 +1,10 @@
 /**
  * Aligns the clocks of different machines. A message is always received after it is sent, so a vote
  * request and its response bound the clock offset from both sides, usually to a few milliseconds.
- * So does etcd's warning about clock drift. Clocks are shifted as little as this evidence requires.
+ * Clocks are shifted as little as the messages require.
+ *
  * Lines about new connections prove nothing, because they do not say which connection they mean.
+ * Nor does etcd's warning about drift, because the clock is often corrected soon after it.
  */
 
 import type { LogObservation } from '#analysis/incident/log/observations.ts';
@@ -11,8 +13,10 @@ export interface ClockShift {
   readonly member: string;
   /** Milliseconds added to the member's timestamps. */
   readonly shift: number;
-  /** Uncertainty of the shift, or undefined unless the evidence bounds it from both sides. */
+  /** Uncertainty of the shift, or undefined unless messages bound it from both sides. */
   readonly doubt: number | undefined;
+  /** Whether no message links this clock to another. */
+  readonly isUnknown?: boolean;
 }
 
 /** Lower and upper bounds on how far one clock is ahead of another. */
@@ -99,14 +103,10 @@ function compare(observations: readonly LogObservation[]): Comparison {
   const comparison = new Comparison();
   const sent = sentOnce(observations);
   for (const observation of observations) {
-    const { logged, member, about, to } = observation;
     const message = messageOf(observation);
     const first = message === undefined || message.isSent ? undefined : sent.get(message.key);
-    if (first !== undefined) comparison.ahead(first.member, member, first.from - to);
-    if (logged.type === 'clock-drift') {
-      comparison.ahead(member, about, logged.least);
-      comparison.ahead(about, member, -logged.most);
-    }
+    if (first !== undefined)
+      comparison.ahead(first.member, observation.member, first.from - observation.to);
   }
   return comparison;
 }
@@ -140,7 +140,7 @@ export function compareClocks(observations: readonly LogObservation[]): readonly
     known.set(member, moved(member, from, bounds));
   }
   const middle = median([...known.values()].map(({ shift }) => shift));
-  // A clock that no evidence moves is assumed to agree with most of the others.
+  // A clock that no message moves is assumed to agree with most of the others.
   return [...known.values()].map((one) => ({
     ...one,
     shift: one.doubt === undefined && one.shift === 0 ? 0 : one.shift - middle,
@@ -159,6 +159,7 @@ function moved(member: string, from: ClockShift, { least, most }: Bounds): Clock
     member,
     shift: from.shift + shift,
     doubt: Number.isFinite(doubt) ? (from.doubt ?? 0) + doubt : undefined,
+    isUnknown: least === -Infinity && most === Infinity,
   };
 }
 

@@ -14,9 +14,7 @@ import {
   VERSION,
 } from '#analysis/logs/messages/identity.ts';
 import {
-  CLOCK_DRIFT,
   CONNECTION_FAILED,
-  driftBounds,
   PEER_ACTIVATED,
   PEER_DEACTIVATED,
   PEER_MARKED_INACTIVE,
@@ -143,13 +141,6 @@ export type LogEvent =
       readonly isUnanswered: boolean;
     }
   | { readonly type: 'heartbeat-late'; readonly peer: string; readonly over: number }
-  /** The writer's clock is between `least` and `most` milliseconds ahead of the peer's. */
-  | {
-      readonly type: 'clock-drift';
-      readonly peer: string;
-      readonly least: number;
-      readonly most: number;
-    }
   | { readonly type: 'slow-sync'; readonly took: number }
   | {
       readonly type: 'alarm';
@@ -227,11 +218,6 @@ const unreachable: Reader = ({ values, text }) => ({
   peer: peerOf(values),
   isUnanswered: findNetworkError(text)?.isUnanswered === true,
 });
-
-const clockDrift: Reader = (match) => {
-  const bounds = driftBounds(match);
-  return bounds && { type: 'clock-drift', peer: peerOf(match.values), ...bounds };
-};
 
 const alarm =
   (state: 'raised' | 'disarmed'): Reader =>
@@ -331,7 +317,6 @@ const READERS: ReadonlyMap<LogMessage, Reader> = new Map<LogMessage, Reader>([
   [PEER_ACTIVATED, ({ values }) => ({ type: 'stream-up', peer: peerOf(values) })],
   [PEER_URL_FAILED, unreachable],
   [PROBE_FAILED, unreachable],
-  [CLOCK_DRIFT, clockDrift],
 
   [
     LATE_HEARTBEAT,

@@ -1,7 +1,6 @@
 /** The messages about connections between members. `network-error.ts` interprets their errors. */
 
-import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
-import { goMillis } from '#analysis/logs/time.ts';
+import type { LogMessage } from '#analysis/logs/messages/log-message.ts';
 
 /** A stream times out after this many milliseconds without a message. */
 export const STREAM_TIMEOUT = 5000;
@@ -66,25 +65,6 @@ export const REMOTE_PEER_REMOVED: LogMessage = {
   fields: { peerId: 'removed-remote-peer-id' },
 };
 
-/** rafthttp/probing_status.go, every 30 s. capnslog's wording has no round-trip time. */
-export const CLOCK_DRIFT: LogMessage = {
-  pattern:
-    /prober found high clock drift|clock difference against peer (?<peerId>[\da-f]+) is too high(?: \[(?<took>[\d.hms]+))?/,
-  fields: { peerId: 'remote-peer-id', took: 'clock-drift', rtt: 'rtt' },
-};
-
-/** One slow probe raises the smoothed round-trip time by an eighth of its duration. */
-const RTT_SMOOTHING = 8;
-
-/** Returns how far the writer's clock is ahead, unless a slow probe could explain the warning. */
-export function driftBounds({
-  values,
-}: Pick<Occurrence, 'values'>): { least: number; most: number } | undefined {
-  const [drift, rtt] = [goMillis(values.took ?? ''), goMillis(values.rtt ?? '')];
-  const least = drift - RTT_SMOOTHING * rtt;
-  return rtt > 0 && least > 0 ? { least, most: drift + rtt } : undefined;
-}
-
 export const LINK_MESSAGES: readonly LogMessage[] = [
   PROBE_FAILED,
   PEER_DEACTIVATED,
@@ -98,7 +78,6 @@ export const LINK_MESSAGES: readonly LogMessage[] = [
   BUFFER_FULL,
   PEER_STARTED,
   REMOTE_PEER_REMOVED,
-  CLOCK_DRIFT,
 ];
 
 /** etcd's prober warns only if two clocks differ by more than this many milliseconds. */

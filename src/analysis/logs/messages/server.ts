@@ -56,7 +56,7 @@ export function alarmOf({ values }: Pick<Occurrence, 'values'>): string | undefi
 
 export const isAlarmFragment = ({ values }: Occurrence): boolean => 'alarmFragment' in values;
 
-/** etcdserver/apply.go. `from` is the member that the alarm is about. 3.6 no longer logs this line. */
+/** etcdserver/apply.go. `from` is the member that the alarm is about. 3.6 lacks this line. */
 export const ALARM_RAISED: LogMessage = {
   pattern:
     /^alarm raised|alarm (?<alarm>\w+) raised by peer (?<from>[0-9a-f]+)|^alarm [CN][A-Z]{0,6}(?: (?:r[aised]{0,5}(?: [byper ]{0,8})?)?)?[>….]{0,3}$/,

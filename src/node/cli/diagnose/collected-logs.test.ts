@@ -149,34 +149,45 @@ describe('clocks', () => {
     },
   );
 
+  const uncertaintiesOf = (files: Files) =>
+    formatUncertainties(
+      assertDefined(diagnoseText(files).timeline, 'the timeline').incident,
+      englishIncident,
+      englishIncident.event,
+    );
+
   // No member logs a message from m3 in this recording, so messages bound its clock on one side.
   const withM3 = (change: (text: string) => string) =>
     mapFiles(recorded('cut-then-majority-killed-ongoing'), (text, file) =>
       isOf(file, 'm3') ? change(text) : text,
     );
-  const warned = (text: string, rtt: string) =>
+  const warned = (text: string) =>
     text.replace(
       /^.*?"ts":("[^"]+").*ready to serve client requests.*\n/m,
       '$&{"level":"warn","ts":$1,"msg":"prober found high clock drift",' +
-        `"remote-peer-id":"bdc54de886900cec","clock-drift":"40.0002s","rtt":"${rtt}"}\n`,
+        '"remote-peer-id":"bdc54de886900cec","clock-drift":"40.0002s","rtt":"1.1ms"}\n',
     );
 
   it('are shifted if a message was received before it was sent, and the report says so', () => {
     const files = withM3((text) => shifted(text, -8000));
     expect(shiftsOf(files)).toEqual({ m1: 0, m2: 0, m3: 8 });
-    const { incident } = assertDefined(diagnoseText(files).timeline, 'the timeline');
-    expect(formatUncertainties(incident, englishIncident, englishIncident.event)).toContainEqual(
+    expect(uncertaintiesOf(files)).toContainEqual(
       expect.stringMatching(/^m3’s clock was \d+ ms behind the others and is corrected\.$/),
     );
   });
 
-  it('are shifted if etcd warns of the drift', () => {
-    const files = withM3((text) => shifted(warned(text, '1.1ms'), 40_000));
-    expect(shiftsOf(files)).toEqual({ m1: 0, m2: 0, m3: -40 });
+  it('are not shifted by a warning about a drift that was corrected later', () => {
+    const files = withM3(warned);
+    expect(gist(files)).toContain('clock-drift m1');
+    expect(shiftsOf(files)).toEqual({ m1: 0, m2: 0, m3: 0 });
   });
 
-  it('are not shifted if a slow probe explains the warning', () => {
-    expect(shiftsOf(withM3((text) => warned(text, '5.1s')))).toEqual({ m1: 0, m2: 0, m3: 0 });
+  it('are called unknown only if no message links them', () => {
+    const files = recorded('cut-then-majority-killed-ongoing');
+    expect(uncertaintiesOf(files).join()).not.toContain('clock');
+    expect(uncertaintiesOf(lastSeconds(files, 55))).toContain(
+      'The logs do not show whether m3’s clock agrees with the others.',
+    );
   });
 });
 

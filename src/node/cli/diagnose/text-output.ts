@@ -190,7 +190,9 @@ function findingLines(
 function summaryLines(described: readonly DescribedFinding[], labels: ReportLabels): Line[] {
   const repaired = firstToRepair(described);
   const causes = described.filter((one) => standingOf(one.finding) === 'cause' || one === repaired);
-  const past = described.filter(({ finding }, at) => at === 0 || finding.role === 'cause');
+  const past = described.filter(
+    ({ finding }, at) => at === 0 || (finding.role === 'cause' && finding.isCertain),
+  );
   return (causes.length > 0 ? causes : past).map(({ finding, title, doubt }) => {
     const standing = doubt === undefined || finding.isOver === true ? [standingOf(finding)] : [];
     const keys = [...standing, ...(doubt === undefined ? [] : (['uncertain'] as const))];

@@ -5,8 +5,7 @@
  */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import { CLOCK_DRIFT, driftBounds } from '#analysis/logs/messages/links.ts';
-import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
+import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { nameOfId } from '#analysis/diagnose/rules/performance/attribution.ts';
 import { findDelays, DELAY_MESSAGES } from '#analysis/diagnose/rules/performance/delays.ts';
 import { periodsOf } from '#analysis/diagnose/rules/performance/episodes.ts';
@@ -24,6 +23,16 @@ import { groupBy } from '#base/group-by.ts';
 import { countOf, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import { tookMillis } from '#analysis/logs/messages/server.ts';
 import { goMillis } from '#analysis/logs/time.ts';
+
+// rafthttp/probing_status.go, every 30 s. capnslog's wording has no round-trip time.
+const DRIFT: LogMessage = {
+  pattern:
+    /prober found high clock drift|clock difference against peer (?<peerId>[\da-f]+) is too high(?: \[(?<took>[\d.hms]+))?/,
+  fields: { peerId: 'remote-peer-id', took: 'clock-drift', rtt: 'rtt' },
+};
+
+/** One slow probe raises the smoothed round-trip time by an eighth of its duration. */
+const RTT_SMOOTHING = 8;
 
 const rttMillis = ({ values }: Occurrence): number => goMillis(values['rtt'] ?? '');
 
@@ -46,9 +55,7 @@ const isSteady = (lines: readonly Occurrence[]): boolean =>
   );
 
 function findOffsets(facts: Facts): Offset[] {
-  const plausible = facts
-    .occurrences(CLOCK_DRIFT)
-    .filter((one) => tookMillis(one) >= rttMillis(one));
+  const plausible = facts.occurrences(DRIFT).filter((one) => tookMillis(one) >= rttMillis(one));
   const delays = findDelays(facts).flatMap(
     ({ syncs, heartbeats, pauses, machinePauses, wakeUps }) =>
       [syncs, heartbeats, pauses, machinePauses, wakeUps].flat(),
@@ -60,7 +67,10 @@ function findOffsets(facts: Facts): Offset[] {
     const lines = steady ? all : all.filter((one) => !isNearDelay(one));
     const [first] = lines;
     if (first === undefined) return [];
-    const isCertain = steady || lines.some((one) => driftBounds(one) !== undefined);
+    const isMeasured = lines.some(
+      (one) => rttMillis(one) > 0 && tookMillis(one) > RTT_SMOOTHING * rttMillis(one),
+    );
+    const isCertain = steady || isMeasured;
     // In a full log, a real offset would be reported again in the next round.
     if (!isCertain && !isExcerpt(facts) && countOf(lines) < 5) return [];
     const behind = nameOfId(facts, first.values['peerId']);
@@ -97,7 +107,7 @@ export const CLOCK_DRIFT_RULES: readonly Rule[] = [
   {
     id: 'clock-ahead',
     cause: 'clock-drift',
-    messages: [CLOCK_DRIFT, ...DELAY_MESSAGES],
+    messages: [DRIFT, ...DELAY_MESSAGES],
     detect: (facts) =>
       [...groupBy(splitByOddClock(facts).ahead, ({ ahead }) => ahead)].map(([member, offsets]) =>
         describe(facts, member, offsets[0]?.behind, offsets),
@@ -106,7 +116,7 @@ export const CLOCK_DRIFT_RULES: readonly Rule[] = [
   {
     id: 'clock-behind',
     cause: 'clock-drift',
-    messages: [CLOCK_DRIFT, ...DELAY_MESSAGES],
+    messages: [DRIFT, ...DELAY_MESSAGES],
     detect: (facts) =>
       [...groupBy(splitByOddClock(facts).behind, ({ behind }) => behind)].map(([member, offsets]) =>
         describe(facts, member, offsets[0]?.ahead, offsets),
