@@ -148,14 +148,10 @@ function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
       {guided && <Notes notes={guided.notes} />}
       {lesson.asked.length > 0 && <QuizResult asked={lesson.asked} />}
       {lesson.isAnew && <p className="quiet">{messages.isAnew}</p>}
-      {/* A class has no use for the teacher's own progress. */}
-      {!hasAudience && (
-        <>
-          {isFinished && <OpenSteps {...lesson} />}
-          <StartOver {...lesson} />
-          {isCourseLesson(lesson.name) && <UnsavedProgress />}
-        </>
-      )}
+      {/* A class has no use for the teacher's own progress, but may take a quiz again. */}
+      {!hasAudience && isFinished && <OpenSteps {...lesson} />}
+      {(!hasAudience || lesson.asked.length > 0) && <StartOver {...lesson} />}
+      {!hasAudience && isCourseLesson(lesson.name) && <UnsavedProgress />}
     </>
   );
 }
