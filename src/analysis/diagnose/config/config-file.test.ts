@@ -42,6 +42,19 @@ describe('a comment that looks like a root prompt', () => {
       }
   });
 
+  it('is a prompt if a unit follows an environment file', () => {
+    const text =
+      '# cat /etc/default/etcd\nETCD_NAME=a\nETCD_HEARTBEAT_INTERVAL=500\n# systemctl cat etcd\n' +
+      '[Service]\nEnvironmentFile=/etc/default/etcd\nExecStart=/usr/bin/etcd\n';
+    expect(rulesIn(text)).toEqual(['config-timing']);
+  });
+
+  it('is a prompt if the output of a command follows a file and is valid YAML too', () => {
+    const text =
+      '# cat a.yml\ndata-dir: /d\n# etcd --version\netcd Version: 3.5.16\nGit SHA: abc\n';
+    expect(diagnosisOf(text).files[0]?.formats).toEqual(['plain text', 'etcd.conf.yml']);
+  });
+
   it.each(['cat', 'kubectl exec pod -- cat'])(
     'is a prompt before each file that %s prints',
     (cat) => {

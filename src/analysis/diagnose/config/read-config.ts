@@ -117,26 +117,27 @@ export function isOversizedConfig(section: Section): boolean {
   return classifySection({ ...section, text }) !== undefined;
 }
 
+/** A line of a command's output that is also valid YAML, such as `Git SHA: f20bbad`. */
+const LABELED_OUTPUT = /^(?:[A-Z]|\w+ \w)[^:\n]*: /m;
+
 /** Returns whether a section is one well-formed file, so that its `#` lines are comments. */
 export function isWholeConfigFile(section: Section): boolean {
   const file = classifySection(section);
   if (file === undefined) return false;
   const isUnique = (names: readonly string[]): boolean => new Set(names).size === names.length;
+  const lines = section.text.replaceAll(/\\\r?\n/g, '').split('\n');
+  const hasOnly = (pattern: RegExp): boolean => lines.every((line) => pattern.test(line));
   switch (file.format) {
     case 'etcd.conf.yml':
     case 'Compose':
     case 'Kubernetes':
-      return !parseYaml(file.source, true).hasErrors;
+      return !LABELED_OUTPUT.test(section.text) && !parseYaml(file.source, true).hasErrors;
     case 'environment file':
-      return isUnique(section.text.match(/^\w+=/gm) ?? []);
-    case 'systemd unit':
       return (
-        isUnique(section.text.match(/^\[\w+\]/gm) ?? []) &&
-        section.text
-          .replaceAll(/\\\r?\n/g, '')
-          .split('\n')
-          .every((line) => /^\s*(?:$|[#;[]|\w+=)/.test(line))
+        isUnique(section.text.match(/^\w+=/gm) ?? []) && hasOnly(/^\s*(?:$|[#;]|(?:export )?\w+=)/)
       );
+    case 'systemd unit':
+      return isUnique(section.text.match(/^\[\w+\]/gm) ?? []) && hasOnly(/^\s*(?:$|[#;[]|\w+=)/);
     case 'Procfile':
     case 'ps':
     case 'shell script':
