@@ -185,7 +185,12 @@ export class RunManager {
 
   /** Returns the stored runs, or undefined if there is no storage. */
   async #list(): Promise<readonly ListedRun[] | undefined> {
-    return this.#library?.list().catch((error: unknown) => void this.#notify(storageNotice(error)));
+    try {
+      return await this.#library?.list();
+    } catch (error) {
+      this.#notify(storageNotice(error));
+      return undefined;
+    }
   }
 
   /** Opens the user's last own run, or starts a new one. */

@@ -85,7 +85,7 @@ function decodedType({ key, profile, section }: Field): string | undefined {
   const kind = flagKindOf(key, profile);
   if (section !== undefined) {
     if (kind !== undefined && TLS_KEYS.includes(key)) return GO_TYPES[kind];
-    return processRules(profile).flagSet === '3.4' ? undefined : NEWER_SECTION_TYPES.get(key);
+    return processRules(profile).hasNewerTlsKeys ? NEWER_SECTION_TYPES.get(key) : undefined;
   }
   if (TLS_SECTIONS.has(key)) return SECTION;
   // `log-output` is a string in 3.3 and a list in 3.4, and a file does not show its version.

@@ -26,6 +26,8 @@ export interface ProcessRules {
   readonly readsDurationStrings: boolean;
   /** Configuration file: whether the path in a type error includes the embedded Go struct. */
   readonly namesEmbeddedStructs: boolean;
+  /** Configuration file: whether a TLS section has keys such as `client-cert-file`. */
+  readonly hasNewerTlsKeys: boolean;
   /**
    * Whether the log is written by zap. Otherwise it is written by capnslog, and lacks the lines
    * about starting and stopping the process.

@@ -136,6 +136,7 @@ const ETCD_3_4: Rules = {
     hasV2Proxy: true,
     readsDurationStrings: false,
     namesEmbeddedStructs: false,
+    hasNewerTlsKeys: false,
     logsWithZap: false,
     warnsOfDefaultName: false,
     initializedText: 'server has been already initialized',
@@ -276,6 +277,7 @@ const ETCD_3_5 = withChanges(ETCD_3_4, {
     flagSet: '3.5',
     checksFlagCombinations: true,
     namesEmbeddedStructs: true,
+    hasNewerTlsKeys: true,
     logsWithZap: true,
   },
   client: {

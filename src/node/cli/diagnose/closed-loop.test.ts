@@ -68,7 +68,7 @@ describe.each(sampleEvery(3, CLUSTERS))('$size members of $profile', ({ profile,
       CAUSES.filter((cause) => !WITHOUT_SCENARIO.includes(cause)),
     ),
   )('finds %s', (cause) => {
-    // 3.6 does not log an alarm from the gRPC quota check, so a user needs the output of `etcdctl alarm list`.
+    // 3.6 does not log an alarm from its gRPC quota check, so a user needs `etcdctl alarm list`.
     const withTerminal = cause === 'quota-full' && profile === '3.6';
     const from = bareDiagnosis(size, { version: profile });
     const [first] = runAndDiagnose(bareFinding(cause), from, withTerminal).findings;
