@@ -21,6 +21,18 @@ const stepsOf = (name: string): number =>
 const row = (page: Page, title: string): Locator =>
   page.getByRole('listitem').getByRole('link', { name: title });
 
+/** A link to a lesson's last step does not complete it without the earlier steps. */
+async function storeProgressBeforeLastStep(page: Page, names: readonly string[]): Promise<void> {
+  const atLastStep = names.map(
+    (name) => [name, { beat: beatOf(name, stepsOf(name) - 1) - 1, done: false }] as const,
+  );
+  await page.goto('?page=course');
+  await page.evaluate(
+    (stored) => localStorage.setItem('etcd-playground.course.2', stored),
+    JSON.stringify({ version: 2, lessons: Object.fromEntries(atLastStep) }),
+  );
+}
+
 test('the Course page opens a lesson, and saves and loads the progress', async ({ page }) => {
   const lesson = new LessonCard(page);
   await page.goto('?page=course');
@@ -84,14 +96,7 @@ test('the invitation starts the short path, and Next follows it', async ({ page,
 test('the invitation is gone once the short path is done', async ({ page, playground }) => {
   test.slow();
   const lesson = new LessonCard(page);
-  const atLastStep = SHORT_PATH_LESSONS.map(
-    (name) => [name, { beat: beatOf(name, stepsOf(name) - 1) - 1, done: false }] as const,
-  );
-  await page.goto('?page=course');
-  await page.evaluate(
-    (stored) => localStorage.setItem('etcd-playground.course.2', stored),
-    JSON.stringify({ version: 2, lessons: Object.fromEntries(atLastStep) }),
-  );
+  await storeProgressBeforeLastStep(page, SHORT_PATH_LESSONS);
   for (const name of SHORT_PATH_LESSONS) {
     await lesson.open(name, stepsOf(name));
     await lesson.isSeen();
@@ -103,6 +108,7 @@ test('the invitation is gone once the short path is done', async ({ page, playgr
 
 test('the end of the short path offers the full course', async ({ page, playground }) => {
   const lesson = new LessonCard(page);
+  await storeProgressBeforeLastStep(page, ['election-restriction']);
   await lesson.open('election-restriction', stepsOf('election-restriction'));
   await lesson.isSeen();
   const end = page.getByRole('region', { name: 'What to do next' });
