@@ -4,6 +4,7 @@
  */
 
 import { describeError } from '#base/error-message.ts';
+import { membershipOf } from '#runtime/frame/membership.ts';
 import type { LoadedRun, RunLibrary } from '#runtime/run/library.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { RunSummary } from '#runtime/run/retention.ts';
@@ -138,9 +139,11 @@ export class RunSaver {
     const bytes = this.#loaded?.store.bytes ?? 0;
     const listed = this.#listed;
     if (this.#isRefused) return;
-    if (listed === this.#summary && Math.abs(bytes - listed.bytes) <= SIZE_TOLERANCE * bytes)
-      return;
-    const members = run.sim.core.slots.length || this.#summary.members;
+    const { slots } = run.sim.core;
+    const { removed, unstarted } = membershipOf(slots);
+    const members = slots.length - removed.length + unstarted.length || this.#summary.members;
+    const isSame = listed === this.#summary && members === listed.members;
+    if (isSame && Math.abs(bytes - listed.bytes) <= SIZE_TOLERANCE * bytes) return;
     this.#listed = this.#summary = { ...this.#summary, bytes, members };
     this.#knownChange = this.#summary.changedAt;
     const written = library.describe(this.#summary).catch(this.refuse);

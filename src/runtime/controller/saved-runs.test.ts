@@ -406,3 +406,20 @@ describe('retention', () => {
     expect(expiredRuns(replacing, new Set(['open'])).map(({ id }) => id)).toEqual(['a', 'b']);
   });
 });
+
+it('lists a run with its current number of members', async () => {
+  const page = await withKey('a');
+  const sizeAfter = async (line: string) => {
+    await page.controller.play();
+    await page.run(line);
+    await page.run('play run 1s');
+    return (await storedRuns(page))[0]?.members;
+  };
+  const id = '$(etcdctl member list | grep etcd-3 | cut -d, -f1)';
+  expect(await sizeAfter(`sleep 6; etcdctl member remove ${id}`)).toBe(2);
+  expect(
+    await sizeAfter(
+      'sleep 6; etcdctl member add etcd-4 --learner --peer-urls http://127.0.0.1:2680',
+    ),
+  ).toBe(3);
+});
