@@ -143,7 +143,8 @@ function* attemptsOf(record: ObservationIndex, member: string): Generator<Electi
       from: first.at,
       to: until,
       tries: 1,
-      outcome: outcomeOf(record, open, until),
+      // A peer may log the last request after the member's own last line.
+      outcome: outcomeOf(record, open, to?.at ?? until + record.electionTimeout),
       lines: [first, ...observations].slice(0, 6).map(({ ref }) => ref),
     };
     open = undefined;

@@ -229,6 +229,11 @@ describe('claims about other members', () => {
     expect(text).not.toMatch(/had a leader|survive/);
   });
 
+  it('do not call the last of many ignored requests unanswered', () => {
+    const { timeline } = diagnoseText(recorded('stalled-follower-ongoing'));
+    expect(timeline?.incident.elections.at(-1)).toMatchObject({ tries: 27, outcome: 'leader' });
+  });
+
   it('do not ask for logs that are loaded', () => {
     const text = proseOf(recorded('cut-then-majority-killed-ongoing'));
     expect(text).toContain('Not certain: m2 keeps requesting votes');
