@@ -157,6 +157,14 @@ test('a scan is marked after a write, and dropped with its branch', async ({
   await playground.type(
     `for i in $(seq 10 50); do printf '\\n%s\\n\\n\\n' "$(${puts})" | etcdctl txn >/dev/null; done`,
   );
+  // Each transaction takes about a second on a busy machine, so wait for them in batches.
+  for (const count of [
+    /^[1-5]\d{3} keys/,
+    /^[2-5]\d{3} keys/,
+    /^[3-5]\d{3} keys/,
+    /^[45]\d{3} keys/,
+  ])
+    await expect(page.getByText(count)).toBeVisible();
   await expect(page.getByText('5249 keys at revision 43')).toBeVisible();
   await page.getByRole('textbox', { name: 'Search' }).fill('fg');
   await playground.request('put', 'cfg', { value: 'alpha' });
