@@ -42,6 +42,10 @@ function useMarks(): (id: number) => EventMark {
 export function EventFeed({ children }: { readonly children: ReactNode }): JSX.Element {
   const messages = useMessages();
   const feed = useDeferredWhilePaused(useThrottledState(feedOf));
+  // The list lags behind the store, so a restored run would seem to have no events at first.
+  const isLoading = useAppState(
+    (state) => state.frame === undefined || (feed.length === 0 && state.feed.length > 0),
+  );
   const all = useAppState((state) => state.preferences.everyEvent);
   const [filter, setFilter] = useState(NO_FILTER);
   const [isFilterOpen, setFilterOpen] = useState(false);
@@ -82,7 +86,7 @@ export function EventFeed({ children }: { readonly children: ReactNode }): JSX.E
           ↑ {messages.events.newer(newer)}
         </Button>
       )}
-      {shown.length === 0 && (
+      {shown.length === 0 && !isLoading && (
         <p className="empty">
           {isFiltering(filter) ? messages.events.noMatch : messages.events.empty}
         </p>

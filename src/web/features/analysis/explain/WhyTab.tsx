@@ -19,6 +19,7 @@ export function WhyTab(): JSX.Element {
   const { select, leaveDecided, collapseWhy, takeLeaderQuestion } = actions;
   const isExpanded = useAppState((state) => state.isWhyExpanded);
   const selected = useAppState((state) => state.selected);
+  const hasFrame = useAppState((state) => state.frame !== undefined);
   const leader = useAppState(({ frame }) =>
     frame?.headline.type === 'leader' ? frame.headline.leader : undefined,
   );
@@ -78,9 +79,11 @@ export function WhyTab(): JSX.Element {
         </div>
       )}
       <EventFeed>
-        <Button variant="link" onClick={() => askWhy(actions, undefined)}>
-          {events.whyLeader(leader)}
-        </Button>
+        {hasFrame && (
+          <Button variant="link" onClick={() => askWhy(actions, undefined)}>
+            {events.whyLeader(leader)}
+          </Button>
+        )}
       </EventFeed>
     </div>
   );
