@@ -69,7 +69,7 @@ test('a configuration opens as a running cluster after a confirmation', async ({
       'ETCD_INITIAL_CLUSTER=solo=http://10.4.0.7:2380',
     ].join('\n'),
   );
-  await expect(page.getByRole('heading', { name: '1 configured member' })).toBeVisible({
+  await expect(page.getByRole('heading', { name: '1 member in these files' })).toBeVisible({
     timeout: 60_000,
   });
   const open = page.getByRole('button', { name: 'Open as a cluster' });

@@ -27,7 +27,7 @@ test('an unrecognized file is rejected, a scenario replaces the cluster, and und
     'saved.html was not opened: it looks like a web page',
   );
   await open('etcd.yml', '\ufeffname: a\r\ninitial-cluster: a=http://a:2380\r\n');
-  await expect(page.getByRole('heading', { name: '1 configured member' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '1 member in these files' })).toBeVisible();
   await page.goBack();
   await expect(playground.member('etcd-3')).toBeVisible();
   await open('one.play', '\ufeffplay new --nodes 1 --seed 11\r\nplay run 2s\r\n');

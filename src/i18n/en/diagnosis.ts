@@ -136,7 +136,7 @@ export const englishDiagnosis = defineNamespace('diagnosis', {
     text: 'Report',
   },
   cluster: {
-    title: (members: number): string => count(members, 'configured member'),
+    title: (members: number): string => `${count(members, 'member')} in these files`,
     peerUrls: 'Peer URLs',
     clientUrls: 'Client URLs',
     dataDir: 'Data directory',

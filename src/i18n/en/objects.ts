@@ -56,7 +56,7 @@ export const englishObjects = defineNamespace('objects', {
   watch: {
     title: (client: string, key: string): string => `${client}: watch ${key}`,
     open: (member: string, revision: number): string =>
-      `open on ${member}, waiting for revision ${revision}`,
+      `open on ${member}, watching from revision ${revision}`,
     from: (revision: number): string => ` from revision ${revision}`,
     faults: {
       late: (member: string, revision: number): string =>

@@ -129,7 +129,7 @@ export const messages: typeof englishDiagnosis = {
     text: '报告',
   },
   cluster: {
-    title: (members) => `配置了 ${members} 个成员`,
+    title: (members) => `这些文件中的 ${members} 个成员`,
     peerUrls: '对等 URL',
     clientUrls: '客户端 URL',
     dataDir: '数据目录',

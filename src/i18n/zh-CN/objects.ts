@@ -50,7 +50,7 @@ export const messages: typeof englishObjects = {
   },
   watch: {
     title: (client, key) => `${client} 监听 ${key}`,
-    open: (member, revision) => `已连接 ${member}，等待修订版本 ${revision}`,
+    open: (member, revision) => `已连接 ${member}，从修订版本 ${revision} 起监听`,
     from: (revision) => `，从修订版本 ${revision} 开始`,
     faults: {
       late: (member, revision) => `${member} 从 ${revision + 1} 开始，跳过了 ${revision}`,

@@ -28,8 +28,8 @@ export const clientNotes: Readonly<Record<ClientNoteId, string>> = {
     'The cluster has no leader. Electing one needs a quorum (a majority of voting members). ' +
     'Press Ctrl-C to stop waiting, then check the members:',
   'still-waiting':
-    'This command has not finished. It may be waiting for another client or an unreachable ' +
-    'member. Ctrl-C stops it. To check the members, run:',
+    'This command has not finished. It may still be working, or waiting for another client or an ' +
+    'unreachable member. Ctrl-C stops it. To check the members, run:',
   'keeps-running':
     'This command keeps running. Press Ctrl-C to stop it, or open a new terminal for other ' +
     'commands.',

@@ -18,7 +18,7 @@ export const clientNotes: Readonly<Record<ClientNoteId, string>> = {
   'waits-for-leader':
     '集群没有领导者。选举需要投票成员的多数派。按 Ctrl-C 结束等待，然后检查成员：',
   'still-waiting':
-    '命令尚未结束，可能在等待其他客户端或无法访问的成员。按 Ctrl-C 可停止。要检查成员，请运行：',
+    '命令尚未结束，可能仍在执行，也可能在等待其他客户端或无法访问的成员。按 Ctrl-C 可停止。要检查成员，请运行：',
   'keeps-running': '此命令会持续运行。按 Ctrl-C 可停止，也可以新开一个终端运行其他命令。',
   'still-running': '以下命令仍在运行，按 Ctrl-C 可停止：',
   'script-ended': '切换时间点后，循环或脚本已终止，只会重放已记录的命令。',
