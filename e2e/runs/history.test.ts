@@ -1,7 +1,7 @@
 /** Tests that the diagram, Events and "Why?" keep their history when a run is opened again. */
 import type { Page } from '@playwright/test';
 import { expect, test, type Playground } from '../support/playground.ts';
-import { LOADS_PAGE } from '../support/shared-tab.ts';
+import { FRESH_BROWSER, LOADS_PAGE } from '../support/shared-tab.ts';
 
 test.use(LOADS_PAGE);
 
@@ -61,3 +61,23 @@ for (const [route, reopen] of Object.entries({
     await openHistory(playground);
     await expect.poll(() => shownHistory(page)).toEqual(before);
   });
+
+test(
+  'Events claims nothing while a run is restored',
+  FRESH_BROWSER,
+  async ({ page, playground }) => {
+    await failOver(playground);
+    await playground.openPanel('Details');
+    await page.addInitScript(() => {
+      new MutationObserver(() => {
+        const claim = /No events yet|no leader\?/.exec(
+          document.querySelector('.events')?.textContent ?? '',
+        );
+        if (claim !== null) document.documentElement.dataset['claim'] = claim[0];
+      }).observe(document, { subtree: true, childList: true, characterData: true });
+    });
+    await page.reload();
+    await expect(page.locator('.event-list')).toContainText('won the election');
+    expect(await page.locator('html').getAttribute('data-claim')).toBeNull();
+  },
+);
