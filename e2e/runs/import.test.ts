@@ -164,7 +164,7 @@ test('Enter submits the New cluster dialog', async ({ playground, page }) => {
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog')).toBeHidden();
-  await expect(playground.member('etcd-5')).toBeVisible();
+  await expect(playground.member('etcd-4')).toBeVisible();
 });
 
 test('an etcd snapshot file starts a cluster, and a corrupt one changes nothing @ci', async ({
