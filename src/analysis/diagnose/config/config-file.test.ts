@@ -42,6 +42,10 @@ describe('a comment that looks like a root prompt', () => {
       }
   });
 
+  it('is a prompt if the command starts with a redirection', () => {
+    expect(rulesIn('# etcd 2>&1 --heartbeat-interval 500\n')).toEqual(['config-timing']);
+  });
+
   it('is a prompt if a unit follows an environment file', () => {
     const text =
       '# cat /etc/default/etcd\nETCD_NAME=a\nETCD_HEARTBEAT_INTERVAL=500\n# systemctl cat etcd\n' +

@@ -25,7 +25,7 @@ interface Part {
 const FENCE = /^(?<margin>[ >]{0,12})(?:```|~~~)[^`]{0,40}$/;
 /** Root's prompt. In a file, the same line would be a comment. etcd takes flags, but no words. */
 const ROOT_PROMPT =
-  /^# (?=(?:cat|etcd(?! [\p{L}\d(])|etcdctl|ETCDCTL_API=3|journalctl|systemctl|kubectl|talosctl|crictl|oc|docker|curl) )/u;
+  /^# (?=(?:cat|etcd(?! (?:[\p{L}(]|\d(?!>)))|etcdctl|ETCDCTL_API=3|journalctl|systemctl|kubectl|talosctl|crictl|oc|docker|curl) )/u;
 
 const promptOf = (line: string): string | undefined =>
   (PROMPT.exec(line) ?? ROOT_PROMPT.exec(line))?.[0];
