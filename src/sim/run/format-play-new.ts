@@ -11,8 +11,13 @@ interface NewFlag {
   readonly kind: FlagKind;
 }
 
-/** The flag of `play new` for each option that has a default. */
+/** The flag of `play new` for each option that has a default, with Raft's settings first. */
 export const NEW_FLAGS: readonly NewFlag[] = [
+  { field: 'preset', playFlag: 'preset', kind: 'text' },
+  ...NEW_SETTINGS,
+  { field: 'checkQuorum', playFlag: 'check-quorum', kind: 'switch' },
+  { field: 'storage', playFlag: 'storage', kind: 'text' },
+  { field: 'walSegmentBytes', playFlag: 'wal-segment-bytes', kind: 'count' },
   { field: 'clientPort', playFlag: 'client-port', kind: 'count' },
   { field: 'peerLatency', playFlag: 'latency', kind: 'latency' },
   { field: 'clientLatency', playFlag: 'client-latency', kind: 'latency' },
@@ -25,11 +30,6 @@ export const NEW_FLAGS: readonly NewFlag[] = [
   { field: 'compatibilityLevel', playFlag: 'compatibility-level', kind: 'count' },
   { field: 'epochMillis', playFlag: 'epoch', kind: 'count' },
   { field: 'broken', playFlag: 'break', kind: 'text' },
-  { field: 'checkQuorum', playFlag: 'check-quorum', kind: 'switch' },
-  { field: 'storage', playFlag: 'storage', kind: 'text' },
-  { field: 'walSegmentBytes', playFlag: 'wal-segment-bytes', kind: 'count' },
-  ...NEW_SETTINGS,
-  { field: 'preset', playFlag: 'preset', kind: 'text' },
   { field: 'rejectStaleTerms', playFlag: 'reject-stale-terms', kind: 'switch' },
   { field: 'maxAppendEntries', playFlag: 'max-append-entries', kind: 'count' },
   { field: 'paperElections', playFlag: 'paper-elections', kind: 'switch' },
