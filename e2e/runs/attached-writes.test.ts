@@ -423,20 +423,28 @@ test(
     url = etcd.endpoints[index] ?? '';
     const followers = etcd.processes.toSpliced(index, 1);
     await post(url, 'lease/grant', { ID: 1, TTL: 600 });
-    const expectPending = (count: number) =>
-      expect
-        .poll(async () => (await fetch(`${url}/metrics`)).text(), { intervals: [20] })
-        .toContain(`etcd_server_proposals_pending ${count}`);
+    // The number of pending proposals would also count etcd's own, such as the cluster version.
+    const metric = async (name: string) => {
+      const lines = (await (await fetch(`${url}/metrics`)).text()).split('\n');
+      const line = lines.find((each) => each.startsWith(name));
+      return Number(line?.split(' ').at(-1));
+    };
+    const expectAbove = (name: string, value: number) =>
+      expect.poll(() => metric(name), { intervals: [20] }).toBeGreaterThan(value);
+    const started = (method: string) => `grpc_server_started_total{grpc_method="${method}"`;
+    let transactions = 0;
     await openEdit();
     // These pass the quota check before any is applied. The revocation updates the database's size.
     await send('Put', async () => {
       for (const follower of followers) follower.signal('SIGSTOP');
       for (const key of ['a', 'b', 'c']) void putKeys(url, [key], LARGE).catch(() => undefined);
-      await expectPending(3);
+      await expectAbove('etcd_disk_wal_write_bytes_total', 3 * LARGE.value.length);
       void post(url, 'lease/revoke', { ID: 1 }).catch(() => undefined);
-      await expectPending(4);
+      await expectAbove(started('LeaseRevoke'), 0);
+      transactions = await metric(started('Txn'));
     });
-    await expectPending(5);
+    await expectAbove(started('Txn'), transactions);
+    await expectAbove('etcd_server_proposals_pending', 4);
     for (const follower of followers) follower.signal('SIGCONT');
     await expect(result()).toContainText('database space exceeded');
     expect(stored()).toBe('replicas=3 debug=1');
