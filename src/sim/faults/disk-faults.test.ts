@@ -212,7 +212,10 @@ describe('a flipped bit in a chosen file', () => {
 
   it.each([
     ['play disk 2 --full --file snap', '--file requires --corrupt'],
-    ['play disk 2 --corrupt --file ../etc', '--file: wal, snap or a file such as'],
+    [
+      'play disk 2 --corrupt --file ../etc',
+      '--file: the value must be wal, snap or a file such as',
+    ],
   ])('rejects %s', (line, why) => {
     expect(
       runScenarioLines(...BOOT, line, `expect ${why}`, 'expect-exit 2').failure,
