@@ -13,7 +13,7 @@ it.each<[RunOptionsInput, string[]]>([
   [{ profile: '3.4', preVote: true }, ['prevote=true']],
   [{ ...PAPER_CLUSTER, checkQuorum: true }, ['check-quorum=true']],
   [{ preset: 'paper' }, ['reject-stale-terms=false', 'paper-elections=false']],
-  [{ storage: 'async', snapshotCount: 5 }, ['storage=async', 'snapshot-count=5']],
+  [{ storage: 'async', snapshotCount: 5 }, ['snapshot-count=5', 'storage=async']],
   [{ latency: { minMicros: 20_000, maxMicros: 80_000 } }, ['latency=20ms..80ms']],
   [{ settings: { strictReconfigCheck: false } }, ['strict-reconfig-check=false']],
 ])('compares %j with its preset', (input, expected) => {
