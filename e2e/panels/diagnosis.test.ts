@@ -55,10 +55,7 @@ test('a pasted log gets a cause that can be watched, and Back returns to it', as
   await expect(page.getByRole('button', { name: 'Try the sample logs' })).toBeVisible();
 });
 
-test('a configuration opens as a running cluster after a confirmation', async ({
-  playground,
-  page,
-}) => {
+test('a configuration opens as a running cluster', async ({ playground, page }) => {
   await page.goto('./?page=analyze');
   await paste(
     page,

@@ -158,7 +158,7 @@ test(
     await expect(tab.rows).toHaveText([/demo\.play/, /4 members/]);
     await tab.rows.getByRole('button', { name: 'Open', exact: true }).click();
     await expect(branches).toBeVisible({ timeout: 60_000 });
-    expect(await playground.seconds()).toBe(460.105);
+    await expect.poll(() => playground.seconds()).toBe(460.105);
     await page.goto('./');
     await expect(tab.log).toContainText('w10');
   },

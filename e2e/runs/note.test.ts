@@ -1,5 +1,6 @@
 /** Tests the note that travels with a shared run. */
-import { expect, test } from '../support/playground.ts';
+import { expect, Playground, test } from '../support/playground.ts';
+import { caughtUp } from '../support/random-journey.ts';
 
 const NOTE = 'PreVote is off. <b>Watch</b> the **term** at https://example.org';
 
@@ -27,6 +28,9 @@ test('shows the sender’s note as plain text until the recipient dismisses it',
   await expect(note).toContainText(`Sender’s note: ${NOTE}`);
   await expect(note.getByRole('link')).toHaveCount(0);
   await recipient.reload();
+  await expect(note).toBeVisible();
+  // The history entry records a dismissal only once the link has reached its moment.
+  await caughtUp(new Playground(recipient));
   await note.getByRole('button', { name: 'Dismiss the note' }).click();
   await expect(note).toBeHidden();
   await recipient.reload();
