@@ -91,6 +91,27 @@ test('a link leaves your run to a second tab, and leads to it as well @ci', asyn
   await expect(first.log).toContainText('w10');
 });
 
+test('a duplicate of a tab gets a copy of its changed link', async ({ page, context }) => {
+  const first = await visit(page);
+  await first.open('link');
+  await first.put('w10');
+  await expect(page).not.toHaveURL(/#./);
+  const duplicate = await context.newPage();
+  await leavePlayground(duplicate);
+  const entry = await page.evaluate(() => history.state);
+  await duplicate.evaluate((state) => history.replaceState(state, '', './'), entry);
+  const second = new RunsTab(duplicate);
+  await second.reload();
+  await expect(second.log).toContainText('w10');
+  await expect(second.log).toContainText('sent');
+  await second.put('w11');
+  await second.reload();
+  await expect(second.log).toContainText('w11');
+  await first.reload();
+  await expect(first.log).toContainText('w10');
+  await expect(first.log).not.toContainText('w11');
+});
+
 test('a run file returns to its moment, however soon the page reloads @ci', async ({
   page,
   playground,

@@ -34,5 +34,6 @@ export const runStorage = (scope: string, ended: AbortSignal): RunStorage => ({
     const release = await takeLock(folder);
     return release && openUntil(ended, folder, release);
   },
+  peekRun: (id) => openUntil(ended, folderOf(scope, id)),
   isOpen: (id) => isLockHeld(folderOf(scope, id).join('/')),
 });

@@ -207,9 +207,21 @@ export class RunManager {
     if (opened.type !== 'run-missing' || (listed && hasWork(listed))) this.#notify(opened);
     // A stored substitute would dismiss the notice, and a reload would not try again.
     if (isRefusal(opened)) return this.startUnsaved(this.newSpec({}), { type: 'new' });
+    if (listed?.isShared === true && !listed.hasRealData && opened.type === 'second-tab') {
+      const copy = await this.#openCopy(listed).catch(() => undefined);
+      if (copy !== undefined) return copy;
+    }
     const runs = listed && (await this.#list());
     const isGone = runs?.every(({ id }) => id !== listed?.id) === true;
     return isGone ? this.#openOwn(runs) : this.startBeside();
+  }
+
+  /** Copies a shared run that another tab has, because a new cluster is no substitute for it. */
+  async #openCopy({ id, origin }: RunSummary): Promise<OpenedRun | undefined> {
+    const stored = await this.#library?.peek(id);
+    if (stored?.type !== 'run') return undefined;
+    await this.#environment.loadCommands();
+    return this.openHeld(stored.run, this.#summarize(stored.run.spec, origin, true));
   }
 
   /** Starts a cluster in place of one that is unavailable, which remains the last own run. */

@@ -301,6 +301,19 @@ describe('a shared run', () => {
     expect((await first.reload()).bookmarks).toMatchObject([{ name: 'first' }]);
   });
 
+  it('is copied with its changes into a duplicate of its tab', async () => {
+    const { fragment, at } = await sharedRun();
+    const first = await new Page(new FakeStorage()).boot(fragment);
+    await first.controller.seek(Number(at));
+    await put(first, 'added');
+    const second = await new Page(first.storage).boot('', undefined, first.address);
+    expect(second.notices).toEqual([{ type: 'second-tab' }]);
+    expect(await keysOf(second)).toEqual(['added', 'sent']);
+    await put(second, 'copy');
+    expect(await keysOf(await first.reload())).toEqual(['added', 'sent']);
+    expect(await keysOf(await second.reload())).toEqual(['added', 'copy', 'sent']);
+  });
+
   it('gets two IDs if it changes in a tab and in its duplicate', async () => {
     const first = await new Page(new FakeStorage()).boot((await sharedRun()).fragment);
     const second = await new Page(first.storage).boot('', undefined, first.address);

@@ -116,6 +116,12 @@ export class RunLibrary {
     return { records, store, stored: await store.load().catch(unreadable) };
   }
 
+  /** Reads a run as another tab has last saved it. */
+  async peek(id: string): Promise<StoredResult> {
+    const records = await this.#storage.peekRun(id);
+    return new RunStore(records, () => undefined).load().finally(() => records.close());
+  }
+
   async describe(summary: RunSummary): Promise<void> {
     const record = encodePlain(asSerializable(summary));
     await (await this.#openList()).write(new Map([[`run-${summary.id}`, record]]));

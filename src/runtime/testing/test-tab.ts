@@ -5,6 +5,7 @@
 
 import type {
   WorkerEnvironment,
+  LockedRecords,
   RecordChanges,
   RecordStorage,
   RunStorage,
@@ -105,12 +106,9 @@ export class FakeStorage extends FakeRecords {
   /** @param refuses the error that the browser reports instead of opening anything */
   accessFor(tab: TestTab, refuses: string | undefined): RunStorage {
     const refuse = refuses === undefined ? undefined : () => Promise.reject(new Error(refuses));
-    const openRun: RunStorage['openRun'] = async (id) => {
-      if (this.locks.has(id)) return undefined;
+    const recordsOf = (id: string, close: () => void): LockedRecords => {
       const run = this.runs.get(id) ?? new FakeRecords();
       this.runs.set(id, run);
-      this.locks.set(id, tab);
-      const close = (): void => void this.locks.delete(id);
       return {
         read: () => run.read(),
         write: (changes, newRecord) => run.write(changes, newRecord),
@@ -124,9 +122,15 @@ export class FakeStorage extends FakeRecords {
         },
       };
     };
+    const openRun: RunStorage['openRun'] = async (id) => {
+      if (this.locks.has(id)) return undefined;
+      this.locks.set(id, tab);
+      return recordsOf(id, () => void this.locks.delete(id));
+    };
     return {
       openList: refuse ?? (async () => this.list),
       openRun: refuse ?? openRun,
+      peekRun: refuse ?? (async (id) => recordsOf(id, () => undefined)),
       isOpen: async (id) => this.locks.has(id),
     };
   }

@@ -43,6 +43,8 @@ export interface RunStorage {
   openList(): Promise<RecordStorage>;
   /** Resolves to undefined if another tab has the run. */
   openRun(id: string): Promise<LockedRecords | undefined>;
+  /** Opens a run without its lock, only to read it. */
+  peekRun(id: string): Promise<LockedRecords>;
   /** Returns whether any tab has the run, including this one. */
   isOpen(id: string): Promise<boolean>;
 }
