@@ -46,6 +46,15 @@ describe('a comment that looks like a root prompt', () => {
     expect(rulesIn('# etcd 2>&1 --heartbeat-interval 500\n')).toEqual(['config-timing']);
   });
 
+  it.each(['ETCD_NAME=a\nETCD_DATA_DIR=/d\n', 'name: a\ndata-dir: /d\n'])(
+    'is a prompt after the end of a file that root printed: %j',
+    (file) => {
+      const command = '# etcd --name b --heartbeat-interval 500\n';
+      expect(rulesIn(`# cat file\n${file}${command}`)).toEqual(['config-timing']);
+      expect(rulesIn(`$ cat file\n${file}${command}`)).toEqual([]);
+    },
+  );
+
   it('is a prompt if a unit follows an environment file', () => {
     const text =
       '# cat /etc/default/etcd\nETCD_NAME=a\nETCD_HEARTBEAT_INTERVAL=500\n# systemctl cat etcd\n' +

@@ -58,11 +58,14 @@ function splitAtRootPrompts(file: Section, part: Part): Part[] {
   const isCommand = PROMPT.test(first) || PRINTS_FILE.test(first);
   const starts = lines.flatMap((line, at) => (at === 0 || ROOT_PROMPT.test(line) ? at : []));
   if (isCommand && starts.length === 1) return [part];
-  if (isWholeConfigFile({ ...file, text: lines.slice(isCommand ? 1 : 0).join('\n') }))
-    return [{ ...part, startsWithComment: !isCommand }];
-  return starts.map((start, index) => ({
+  const isWhole = isWholeConfigFile({ ...file, text: lines.slice(isCommand ? 1 : 0).join('\n') });
+  if (isWhole && !PRINTS_FILE.test(first)) return [{ ...part, startsWithComment: !isCommand }];
+  // Root's session goes on after the last setting of the file that it printed.
+  const end = isWhole ? lines.findLastIndex((line) => /^\s*[^#\s]/.test(line)) : 0;
+  const prompts = starts.filter((at) => at === 0 || at > end);
+  return prompts.map((start, index) => ({
     firstLine: firstLine + start,
-    lines: lines.slice(start, starts[index + 1]),
+    lines: lines.slice(start, prompts[index + 1]),
   }));
 }
 
