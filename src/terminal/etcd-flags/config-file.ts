@@ -1,7 +1,7 @@
 /** Reads etcd's configuration file: YAML (or JSON) keyed by flag name. */
 
 import { assertDefined } from '#base/assert.ts';
-import { parse, YAMLParseError } from 'yaml';
+import { parseDocument, YAMLParseError } from 'yaml';
 
 import { processRules } from '#etcd/api/releases/rules.ts';
 import { parseDuration } from '#terminal/text/duration.ts';
@@ -20,7 +20,7 @@ import {
   mismatch,
   type Field,
 } from '#terminal/etcd-flags/config-types.ts';
-import { ETCD_SCALARS } from '#terminal/etcd-flags/yaml-scalars.ts';
+import { ETCD_SCALARS, rejectCollectionKeys } from '#terminal/etcd-flags/yaml-scalars.ts';
 import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
 import { flagKindOf, type EtcdFlagKind } from '#terminal/etcd-flags/flag-table.ts';
 import { flagValueError, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
@@ -152,12 +152,14 @@ function parsed(text: string, hasEtcdScalars: boolean): unknown {
   if (isYamlTooDeep(text))
     throw new ServerStartError('verify', 'error converting YAML to JSON: yaml: nested too deeply');
   try {
-    return parse(text, {
-      maxAliasCount: ALIASES_MAX,
+    const document = parseDocument(text, {
       logLevel: 'error',
       uniqueKeys: false,
       ...(hasEtcdScalars && { schema: 'failsafe', customTags: [...ETCD_SCALARS], merge: true }),
-    }) as unknown; // The library returns `any`.
+    });
+    if (document.errors[0] !== undefined) throw document.errors[0];
+    if (hasEtcdScalars) rejectCollectionKeys(document);
+    return document.toJS({ maxAliasCount: ALIASES_MAX }) as unknown; // The library returns `any`.
   } catch (error) {
     if (error instanceof YAMLParseError) {
       const [first = ''] = error.message.split('\n');

@@ -260,6 +260,16 @@ describe('the etcd command line', () => {
       'error converting YAML to JSON: yaml: line ',
     ],
     [
+      'echo "name: {{ n }}" > b.yml; etcd --config-file b.yml',
+      1,
+      'yaml: invalid map key: map[interface {}]interface {}{false:interface {}(nil)}"',
+    ],
+    [
+      'echo "name: {[a]: 1}" > b.yml; etcd --config-file b.yml',
+      1,
+      'yaml: invalid map key: []interface {}{\\"a\\"}"',
+    ],
+    [
       'echo "name: 5" > d.yml; etcd --config-file d.yml',
       1,
       'cannot unmarshal number into Go struct field configYAML.Config.name of type string',
