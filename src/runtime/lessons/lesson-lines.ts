@@ -66,6 +66,7 @@ const KEYWORDS = [
   'run',
   'goal-output',
   'goal-command',
+  'goal-earlier',
   'otherwise',
   'within',
 ] as const;

@@ -60,7 +60,13 @@ const OF_EACH_STEP: readonly LessonKeyword[] = [
   ...GUIDE_KEYWORDS,
 ];
 /** Keywords that judge or explain the learner's moves, which only a task with actions has. */
-const OF_MOVES: readonly LessonKeyword[] = ['goal-command', 'never', 'otherwise', 'within'];
+const OF_MOVES: readonly LessonKeyword[] = [
+  'goal-command',
+  'goal-earlier',
+  'never',
+  'otherwise',
+  'within',
+];
 /** Additional keywords allowed in each step type. */
 const OF_STEP: Readonly<Record<(typeof STEPS)[number], readonly LessonKeyword[]>> = {
   see: [],
@@ -282,6 +288,9 @@ function readTask(base: Omit<TextStep, 'type'>, rest: readonly LessonDirective[]
   const [goal, output, keep] = [find('goal'), find('goal-output'), find('keep')];
   const [actions, takes] = [readActions(rest), readMember(find('take'))];
   const commands = rest.filter(({ word }) => word === 'goal-command');
+  const earlier = find('goal-earlier');
+  if (earlier !== undefined && commands.length < 2)
+    throw new LessonSyntaxError(earlier.line, 'goal-earlier: needs two goal-command: lines');
   const hasTextGoal = output !== undefined || commands.length > 0;
   const stray = rest.find(({ word }) => OF_MOVES.includes(word));
   if (stray !== undefined && actions.length === 0)
@@ -305,6 +314,7 @@ function readTask(base: Omit<TextStep, 'type'>, rest: readonly LessonDirective[]
       ? {
           commands: commands.map(({ value }) => readCommandTest(value)),
           output: output && readTextTest(output.value),
+          earlier: earlier && readCommandTest(earlier.value),
         }
       : undefined,
     never: never && readCondition(never),

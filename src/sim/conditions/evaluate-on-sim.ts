@@ -228,6 +228,15 @@ class SimView implements PredicateSim {
     return links.carries(a, b) && links.carries(b, a);
   }
 
+  isTooSlow(member: number, other: number): boolean {
+    const { links, options, slots } = this.#sim.core;
+    const [a, b] = [this.#actor(member), this.#actor(other)];
+    const least = (from: number, to: number): number =>
+      (links.find(from, to)?.latency ?? options.peerLatency).minMicros;
+    const roundTrip = least(a, b) + least(b, a);
+    return slots.some(({ actor, config }) => actor === a && roundTrip >= config.electionMicros);
+  }
+
   countActiveFaults(node: string | undefined): number {
     const { core } = this.#sim;
     const member =

@@ -69,6 +69,8 @@ export interface PredicateSim {
   ): number;
   /** Returns whether messages can pass both ways between two members. */
   areLinked(member: number, other: number): boolean;
+  /** Returns whether every round trip to another member takes at least an election timeout. */
+  isTooSlow(member: number, other: number): boolean;
   /** Counts the active faults of a member or client, or of the whole simulation. */
   countActiveFaults(node: string | undefined): number;
   /** Returns the active alarms known to a member. */
@@ -241,6 +243,13 @@ function quantity(
     case 'reachable':
       return sim.members().filter((m, i) => live(m) && (i === index || sim.areLinked(index, i)))
         .length;
+    case 'responsive':
+      return sim
+        .members()
+        .filter(
+          (m, i) =>
+            live(m) && (i === index || (sim.areLinked(index, i) && !sim.isTooSlow(index, i))),
+        ).length;
     case 'candidates':
       return sim
         .members()

@@ -47,6 +47,7 @@ const sim = (members: readonly PredicateMember[]): PredicateSim => ({
   keyValue: (m, key) => (key === 'foo' && m !== 2 ? 'bar' : undefined),
   entryTerm: (_, index) => (index <= 12 ? 2 : 0),
   areLinked: () => true,
+  isTooSlow: () => false,
   countActiveFaults: (node) => (node === 'etcd-1' ? 1 : 2),
   messagesInFlight: (kind, from, to) =>
     kind !== 'MsgApp' ? 0 : from?.includes(1) === true || to?.includes(0) === true ? 0 : 2,

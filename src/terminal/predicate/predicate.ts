@@ -42,6 +42,7 @@ export const NUMBER_QUANTITIES = [
   'voters',
   'timeout',
   'reachable',
+  'responsive',
   'candidates',
 ] as const;
 export type NumberQuantity = (typeof NUMBER_QUANTITIES)[number];

@@ -23,3 +23,18 @@ it.each([
   const ran = lines.map((text) => ({ text, output: '' }));
   expect(meetsTextGoal(goal, ran)).toBe(isMet);
 });
+
+it.each([
+  [['watch a', 'get a'], true],
+  [['watch a & get a'], true],
+  [['get a', 'watch a'], false],
+  [['watch a', 'get b'], false],
+])('accepts an earlier command in place of the later one in %j: %s', (lines, isMet) => {
+  const goal = {
+    commands: ['get', '--rev'].map(readCommandTest),
+    output: readTextTest('a'),
+    earlier: readCommandTest('watch'),
+  };
+  const ran = lines.map((text) => ({ text, output: text.slice(-1) }));
+  expect(meetsTextGoal(goal, ran)).toBe(isMet);
+});

@@ -11,6 +11,8 @@ export interface TextGoal {
   readonly commands: readonly TextTest[];
   /** The output of the first of them, or of any command if there are none. */
   readonly output: TextTest | undefined;
+  /** A command that replaces the later ones if it runs before the first. */
+  readonly earlier?: TextTest | undefined;
 }
 
 export interface RanCommand {
@@ -50,16 +52,26 @@ const normalize = (command: string): string =>
     .replaceAll(/[;|&]+/g, ' $& ')
     .replaceAll(/[=\s]+/g, ' ');
 
-export function meetsTextGoal({ commands, output }: TextGoal, ran: readonly RanCommand[]): boolean {
-  const [first = [[]], ...later] = commands;
-  const waiting = [first, ...later];
+export function meetsTextGoal(goal: TextGoal, ran: readonly RanCommand[]): boolean {
+  const [text = [[]], ...later] = goal.commands;
+  const first = { text, output: goal.output };
+  return (
+    ranInOrder([first, ...later.map((each) => ({ text: each }))], ran) ||
+    (goal.earlier !== undefined && ranInOrder([{ text: goal.earlier }, first], ran))
+  );
+}
+
+function ranInOrder(
+  wanted: readonly { readonly text: TextTest; readonly output?: TextTest | undefined }[],
+  ran: readonly RanCommand[],
+): boolean {
+  const waiting = [...wanted];
   for (const command of ran) {
-    const hasOutput = output === undefined || find(output, command.output) !== undefined;
-    if (waiting[0] === first && !hasOutput) continue;
     // One line can hold several commands.
     let rest = normalize(command.text);
     for (let next = waiting[0]; next !== undefined; next = waiting[0]) {
-      const at = find(next, rest);
+      if (next.output !== undefined && find(next.output, command.output) === undefined) break;
+      const at = find(next.text, rest);
       if (at === undefined) break;
       rest = rest.slice(at);
       waiting.shift();
