@@ -22,3 +22,7 @@ export const withPoll = (polls: Polls, step: LessonPosition, change: Partial<Pol
   ...polls,
   [keyOf(step)]: { ...pollAt(polls, step), ...change },
 });
+
+/** Removes the polls of one lesson. */
+export const withoutPolls = (polls: Polls, name: string): Polls =>
+  Object.fromEntries(Object.entries(polls).filter(([key]) => !key.startsWith(`${name} `)));

@@ -5,6 +5,7 @@ import { expect, it, vi } from 'vitest';
 import { assertDefined } from '#base/assert.ts';
 import { createController } from '#runtime/controller.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
+import { pollAt, withPoll } from '#web/store/polls.ts';
 import { progressToFile, readProgressFile } from '#web/store/saved/progress-file.ts';
 import { PATIENCE, testPlayground } from '#web/store/testing/test-playground.ts';
 
@@ -115,4 +116,29 @@ it('keeps the first answers of a tab that another tab has not heard from', async
   const saved = savedIn(stored);
   await other.act(other.controller.answerLesson('2'));
   expect(savedIn(stored)).toEqual(saved);
+});
+
+it('scores a second class by its own answers, and keeps the saved ones', async () => {
+  const stored = new Map<string, string>();
+  await (await visit(stored, 0)).takeThrough(1);
+  expect((await visit(stored, 1)).store.getState().classAnswers).toEqual({ 0: false });
+  const { controller, act, store } = await visit(stored, 0);
+  expect(store.getState().classAnswers).toEqual({});
+  await act(controller.answerLesson('2'));
+  await act(controller.skipStep());
+  expect(store.getState().classAnswers).toEqual({ 0: true });
+  expect(savedIn(stored)?.answers).toEqual({ 0: false, 1: false });
+});
+
+it('clears the shows of hands of only the lesson that starts over', async () => {
+  const { actions, store, takeThrough } = await visit(new Map(), 0);
+  actions.countHands(0, 5);
+  await takeThrough(1);
+  const other = { name: `${NAME}-2`, stepIndex: 0 };
+  store.setState(({ polls }) => ({ polls: withPoll(polls, other, { hands: [3] }) }));
+  actions.startLessonOver();
+  const { polls, classAnswers } = store.getState();
+  expect(pollAt(polls, { name: NAME, stepIndex: 0 })).toEqual({ hands: [] });
+  expect(pollAt(polls, other).hands).toEqual([3]);
+  expect(classAnswers).toEqual({});
 });

@@ -2,16 +2,18 @@
 
 import { isCourseLesson } from '#protocol/course/outline.ts';
 import type { LessonView } from '#protocol/lesson.ts';
+import { withoutPolls } from '#web/store/polls.ts';
 import { withLessonRecord } from '#web/store/saved/course-progress.ts';
 import {
   NOT_STARTED,
   startedOver,
   withVisit,
+  type FirstAnswers,
   type StepVisit,
 } from '#web/store/saved/lesson-progress.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 
-type Records = Pick<PlaygroundState, 'course' | 'firstAnswers'>;
+type Records = Pick<PlaygroundState, 'course' | 'firstAnswers' | 'classAnswers'>;
 
 function visitOf(view: LessonView, previous: LessonView | undefined): StepVisit {
   const { stepIndex, stepCount, phase, chosen, right } = view;
@@ -28,9 +30,12 @@ function visitOf(view: LessonView, previous: LessonView | undefined): StepVisit 
   };
 }
 
+const answersBefore = (stepIndex: number, answers: FirstAnswers = {}): FirstAnswers =>
+  Object.fromEntries(Object.entries(answers).filter(([index]) => Number(index) < stepIndex));
+
 /** Adds a lesson update to the records. Only the course's lessons are saved. */
 export function recordLesson(
-  { lesson, course, firstAnswers }: PlaygroundState,
+  { lesson, course, firstAnswers, classAnswers: known }: PlaygroundState,
   view: LessonView,
 ): Records {
   const previous = lesson?.name === view.name ? lesson : undefined;
@@ -39,22 +44,37 @@ export function recordLesson(
     previous?.stepIndex === view.stepIndex &&
     previous.phase === view.phase &&
     previous.chosen === view.chosen;
-  if (isRepeated) return { course, firstAnswers };
+  if (isRepeated) return { course, firstAnswers, classAnswers: known };
   const visit = visitOf(view, previous);
+  // A lesson that opens at a later step, as after a reload, continues with the saved answers.
+  const classAnswers = {
+    ...visit.answers,
+    ...(previous ? known : answersBefore(view.stepIndex, course.lessons[view.name]?.answers)),
+  };
   if (!isCourseLesson(view.name))
-    return { course, firstAnswers: { ...visit.answers, ...(previous && firstAnswers) } };
+    return {
+      course,
+      firstAnswers: { ...visit.answers, ...(previous && firstAnswers) },
+      classAnswers,
+    };
   const record = withVisit(course.lessons[view.name] ?? NOT_STARTED, visit);
   return {
     course: withLessonRecord(course, view.name, record),
     firstAnswers: record.answers ?? {},
+    classAnswers,
   };
 }
 
-/** Clears a lesson's place and first answers. */
-export function recordStartOver({ course }: PlaygroundState, name: string): Records {
+/** Clears a lesson's place, first answers and shows of hands. */
+export function recordStartOver(
+  { course, polls }: PlaygroundState,
+  name: string,
+): Records & Pick<PlaygroundState, 'polls'> {
   const known = course.lessons[name];
   return {
     course: known ? withLessonRecord(course, name, startedOver(known)) : course,
     firstAnswers: {},
+    classAnswers: {},
+    polls: withoutPolls(polls, name),
   };
 }

@@ -296,6 +296,8 @@ export interface PlaygroundState {
    * Whether the first answer to each of this lesson's questions was correct, keyed by step index.
    */
   readonly firstAnswers: FirstAnswers;
+  /** The same since the lesson was opened, so that a class does not get an earlier one's score. */
+  readonly classAnswers: FirstAnswers;
   /** Whether the storage is full or blocked, so that new progress exists only in this tab. */
   readonly isProgressUnsaved: boolean;
   readonly polls: Polls;
@@ -411,6 +413,7 @@ export function initialPlaygroundState(
     openPanels: {},
     lastOpenedPanel: preferences.rail ? 'details' : undefined,
     firstAnswers: {},
+    classAnswers: {},
     isProgressUnsaved: false,
     polls: {},
     printed: '',

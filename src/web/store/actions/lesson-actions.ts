@@ -108,7 +108,7 @@ export function lessonActions(tools: ActionContext) {
       return store.setState({ unopened, lessonOpening: undefined });
     }
     // All files share the empty name, but not their answers.
-    if (name === '') store.setState({ firstAnswers: {} });
+    if (name === '') store.setState({ firstAnswers: {}, classAnswers: {} });
     restoreAnswer({ name, stepIndex });
     await arrivalOf(name, isLatest);
     if (!isLatest()) return;

@@ -146,7 +146,7 @@ function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
       <PhoneTranscript lesson={lesson} isPinned={false} />
       {guided?.sampleAnswer && <SampleAnswer text={guided.sampleAnswer} />}
       {guided && <Notes notes={guided.notes} />}
-      {lesson.asked.length > 0 && <QuizResult asked={lesson.asked} />}
+      {lesson.asked.length > 0 && <QuizResult asked={lesson.asked} hasAudience={hasAudience} />}
       {lesson.isAnew && <p className="quiet">{messages.isAnew}</p>}
       {/* A class has no use for the teacher's own progress, but may take a quiz again. */}
       {!hasAudience && isFinished && <OpenSteps {...lesson} />}

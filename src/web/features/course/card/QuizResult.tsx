@@ -13,9 +13,13 @@ import { Sentence } from '#web/features/course/Sentence.tsx';
 import { useLessonSummaries } from '#web/features/course/use-lesson-summaries.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
-export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
+interface QuizResultProps extends Pick<LessonView, 'asked'> {
+  readonly hasAudience: boolean;
+}
+
+export function QuizResult({ asked, hasAudience }: QuizResultProps): JSX.Element {
   const messages = useMessages(englishPlayer);
-  const answers = useAppState((state) => state.firstAnswers);
+  const answers = useAppState((state) => (hasAudience ? state.classAnswers : state.firstAnswers));
   const named = asked.flatMap(({ again }) => again.map(currentLessonName));
   const heads = useLessonSummaries([...new Set(named)]);
   const of = (right: boolean | undefined): readonly QuizQuestion[] =>
