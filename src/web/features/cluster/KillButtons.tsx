@@ -13,6 +13,8 @@ import { expectedClickTarget } from '#web/store/actions/lesson-actions.ts';
 
 interface KillButtonProps {
   readonly name: string;
+  /** The name in the member's label. */
+  readonly shownName: string;
   readonly action: 'kill' | 'restart' | 'start';
   readonly box: Box;
   readonly isHidden: boolean | undefined;
@@ -32,6 +34,7 @@ async function startAdded({ store, source, actions }: Playground, id: string): P
 
 const KillButton = memo(function KillButton({
   name,
+  shownName,
   action,
   box,
   isHidden,
@@ -47,7 +50,7 @@ const KillButton = memo(function KillButton({
       className="kill-button"
       style={{ left, top, width: right - left, height: bottom - top }}
       data-hidden={isHidden || undefined}
-      aria-label={`${text} ${name}`}
+      aria-label={`${text} ${shownName}`}
       onClick={({ detail }) => {
         if (!isUnstarted) clickMemberAction(action === 'kill' ? 'kill' : 'restart', name);
         // This command follows a query, which can be too late for `useSingleAction`.
@@ -79,6 +82,7 @@ export function KillButtons({ scene }: { readonly scene: ClusterViewScene }): JS
           <KillButton
             key={member.name}
             name={member.name}
+            shownName={text.name}
             action={action}
             box={label.button}
             isHidden={hidesButton}
