@@ -1,5 +1,7 @@
 import { isDown } from '#base/process-status.ts';
+import type { TimelineItem } from '#protocol/feed.ts';
 import type { LatencyView, MemberView } from '#protocol/frame.ts';
+import type { LifeRecord } from '#protocol/space-time.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 
@@ -16,6 +18,16 @@ export function memberStatus(member: MemberView, messages: LocaleMessages): stri
 /** Returns the word beside a member's name. {@link memberWarnings} reports a missing quorum. */
 export const memberRole = (member: MemberView, messages: LocaleMessages): string =>
   memberStatus({ ...member, leadsWithoutQuorum: false }, messages);
+
+/** Returns the word for a mark on the timeline. */
+export const markName = (
+  { kind, isRemoved }: Extract<TimelineItem, { readonly type: 'mark' }>,
+  { stage, transport }: LocaleMessages,
+): string => (isRemoved ? stage.removed : transport.marks[kind]);
+
+/** Returns the word for a change of a member's process status. */
+export const lifeName = ({ life, isRemoved }: LifeRecord, messages: LocaleMessages): string =>
+  isRemoved ? messages.stage.removed : messages.lives[life];
 
 const latencyText = ({ minMicros, maxMicros }: LatencyView): string =>
   minMicros === maxMicros

@@ -136,6 +136,7 @@ const FACTS: { readonly [T in WhyFact['type']]: Extract<WhyFact, { readonly type
   'server-refused': { type: 'server-refused', text: 'etcdserver: no leader' },
   crash: { type: 'crash', member: a, reason: 'assertion' },
   loading: { type: 'loading', member: a },
+  removed: { type: 'removed', member: a },
   'restart-helps': { type: 'restart-helps', member: a },
   'key-state': { type: 'key-state', key: 'k', value: 'v', revision: 3, version: 1, member: a },
   'lease-state': {

@@ -232,4 +232,6 @@ export type TimelineItem =
         | 'violation'
         | 'command';
       readonly label: string;
+      /** Set on a `crash` if the member exited because it was removed. */
+      readonly isRemoved?: true;
     };

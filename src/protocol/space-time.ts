@@ -36,6 +36,8 @@ export interface LifeRecord {
   readonly lane: string;
   readonly at: number;
   readonly life: ProcessStatus;
+  /** Set if the member exited because it was removed. */
+  readonly isRemoved?: true;
 }
 
 /** A WAL write and its fsync. */

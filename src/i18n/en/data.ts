@@ -433,7 +433,6 @@ export const englishData = defineNamespace('data', {
     defragging: (seconds: string): string => `defragmenting: blocked for another ${seconds} s`,
     disarm: 'Disarm',
     snapshot: 'Save a snapshot',
-    down: 'down',
     next: 'Next step',
   },
   load: {

@@ -96,7 +96,7 @@ export const englishLessonPanels = defineNamespace('lesson-panels', {
     vote: 'vote',
     lastIndex: 'last index',
     noVote: 'none',
-    emptyMemory: 'empty (down)',
+    emptyMemory: (status: string): string => `empty (${status})`,
     emptyDisk: 'no readable log',
   },
   safety: {

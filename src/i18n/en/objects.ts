@@ -82,6 +82,7 @@ export const englishObjects = defineNamespace('objects', {
     cacheOf: (client: string): string => `Cache of ${client}`,
     acknowledged: 'client got OK',
     wiped: 'no data on disk',
+    removed: 'removed',
     unlisted: 'nothing listed',
     missing: 'missing',
     stale: 'stale',

@@ -58,6 +58,8 @@ function silent(member: string, to: string, reason: SilenceReason): string {
     case 'crashed':
     case 'frozen':
       return `${member} ${DOWN[reason]}`;
+    case 'removed':
+      return `${member} was removed from the cluster`;
     case 'cut':
       return `The link from ${member} to ${to} is cut`;
     case 'lost':
@@ -707,6 +709,10 @@ function statement(fact: WhyFact, code: MarkCode, isPast: boolean): WhySentence 
       return {
         text: `${fact.member} ${fact.isDone ? 'waited' : 'has waited'} ${formatShortDuration(fact.micros)} for its slow disk to finish an fsync.`,
         rule: RULE.persistence,
+      };
+    case 'removed':
+      return {
+        text: `${fact.member} was removed from the cluster, so a restart does not bring it back.`,
       };
     case 'restart-helps':
       return {

@@ -376,7 +376,6 @@ export const messages: DataMessages = {
     defragging: (seconds) => `正在整理碎片：还有 ${seconds} s 不响应`,
     disarm: '解除告警',
     snapshot: '保存快照',
-    down: '已停止',
     next: '下一步',
   },
   load: {

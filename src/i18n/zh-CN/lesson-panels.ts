@@ -89,7 +89,7 @@ export const messages: typeof englishLessonPanels = {
     vote: '投票',
     lastIndex: '最后索引',
     noVote: '无',
-    emptyMemory: '空（已停止）',
+    emptyMemory: (status) => `空（${status}）`,
     emptyDisk: '没有可读的日志',
   },
   safety: {

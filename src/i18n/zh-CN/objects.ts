@@ -68,6 +68,7 @@ export const messages: typeof englishObjects = {
     cacheOf: (client) => `${client} 的缓存`,
     acknowledged: '已确认的写入',
     wiped: '磁盘上没有数据',
+    removed: '已移除',
     unlisted: '尚未列出',
     missing: '缺失',
     stale: '已过时',

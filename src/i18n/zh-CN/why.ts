@@ -58,6 +58,8 @@ function silent(member: string, to: string, reason: SilenceReason): string {
     case 'crashed':
     case 'frozen':
       return `${member} ${DOWN[reason]}`;
+    case 'removed':
+      return `${member} 已从集群中移除`;
     case 'cut':
       return `从 ${member} 到 ${to} 的链路被切断`;
     case 'lost':
@@ -649,6 +651,8 @@ function reason(fact: WhyFact, code = unmarked, isPast = false): WhySentence {
         text: `${fact.member} 的磁盘很慢，它为一次 fsync ${fact.isDone ? '' : '已经'}等待了 ${formatShortDuration(fact.micros)}。`,
         rule: RULE.persistence,
       };
+    case 'removed':
+      return { text: `${fact.member} 已从集群中移除，重启也无法让它回到集群。` };
     case 'restart-helps':
       return {
         text: `它的磁盘还在：再次启动后，${fact.member} 会读回内容并赶上。`,

@@ -97,7 +97,7 @@ export interface KeySet {
 export interface DataCopy {
   readonly kind: 'member' | 'file';
   readonly name: string;
-  readonly content: KeySet | 'down' | 'wiped';
+  readonly content: KeySet | 'down' | 'removed' | 'wiped';
 }
 
 export interface DatabaseSize {

@@ -16,6 +16,7 @@ import type { Obstacle } from '#protocol/request-record.ts';
  */
 export type SilenceReason =
   | 'dead'
+  | 'removed'
   | 'crashed'
   | 'frozen'
   | 'cut'
@@ -25,7 +26,10 @@ export type SilenceReason =
   | 'unknown';
 
 /** Why a candidate has no response from a voter. `unknown` means only that the request was sent. */
-export type BallotReason = Exclude<SilenceReason, 'not-leading'> | 'on-the-way' | 'not-asked';
+export type BallotReason =
+  | Exclude<SilenceReason, 'not-leading' | 'removed'>
+  | 'on-the-way'
+  | 'not-asked';
 
 /** Why a voter has not acknowledged an entry. */
 export type MissingReason =
@@ -450,6 +454,7 @@ export type WhyFact =
       readonly isDone: boolean;
     }
   | { readonly type: 'restart-helps'; readonly member: string }
+  | { readonly type: 'removed'; readonly member: string }
   | {
       readonly type: 'key-state';
       readonly key: string;

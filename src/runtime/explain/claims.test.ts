@@ -90,6 +90,8 @@ const RARE_REASONS: ReadonlySet<string> = new Set<WhyFact['type']>([
   'no-timeout',
   // election-win.test.ts covers this.
   'timers-aligned',
+  // removed-member.test.tsx covers this.
+  'removed',
 ]);
 
 async function expectTrueClaims(

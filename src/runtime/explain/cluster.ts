@@ -24,6 +24,7 @@ import { ballotsOf } from '#runtime/explain/ballots.ts';
 import { whyCampaign, whySilent, whySteppedDown, winOf } from '#runtime/explain/election.ts';
 import { hasLostQuorum, whyBehind, whyEntry, whyStale } from '#runtime/explain/replication.ts';
 import { processStatusAt, notServing } from '#runtime/explain/connectivity.ts';
+import { isGone } from '#runtime/frame/membership.ts';
 import { isStartingUp, type SimMember } from '#sim/state/sim-member.ts';
 import { memberTimeToSimTime } from '#sim/state/sim-member.ts';
 import { restartReasons, slowDiskReasons } from '#runtime/explain/disk.ts';
@@ -326,7 +327,7 @@ export async function whyMember(
     state: what,
     term: slot.status?.term ?? 0,
     lead,
-    ...(slot.ended === 'removed' && { isRemoved: true }),
+    ...(isGone(slot, context.run.sim.core.slots) && { isRemoved: true }),
   };
   const answer = await memberReasons(context, slot, what, behind);
   return {

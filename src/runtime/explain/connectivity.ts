@@ -121,6 +121,7 @@ export function silenceOf(
   place: number,
 ): { readonly reason: SilenceReason; readonly known: IndexedEvent | undefined } {
   const { life, known } = processStatusAt(context, speaker, place);
+  if (known?.trace?.type === 'member-stopped') return { reason: 'removed', known };
   if (life !== 'up') return { reason: life, known };
   const cut = cutBefore(context, speaker, listener, place);
   if (cut.cut) return { reason: 'cut', known: cut.known };

@@ -12,6 +12,7 @@ import {
 } from '#runtime/explain/context.ts';
 import type { IndexedEvent } from '#runtime/explain/event-index.ts';
 import { completionOf } from '#runtime/explain/save-trace.ts';
+import { isGone } from '#runtime/frame/membership.ts';
 import { isSlower } from '#sim/state/links.ts';
 import {
   canRecoverFromDisk,
@@ -23,6 +24,8 @@ import {
 /** Explains whether a stopped member can restart from its disk, and what to do if it cannot. */
 export function restartReasons(context: ExplainContext, slot: SimMember): readonly WhyReason[] {
   const member = slot.name;
+  if (isGone(slot, context.run.sim.core.slots))
+    return [stateReason(context, { type: 'removed', member })];
   const problem = diskProblemOf(slot);
   if (problem === undefined)
     return canRecoverFromDisk(slot)

@@ -40,6 +40,7 @@ const SHARE_MIN = 0.2;
 
 function downCauseOf({ index }: ExplainContext, exit: IndexedEvent, actor: number): DownCause {
   if (isTrace(exit, ['member-crashed'])) return diskProblemIn(exit.trace.reason) ?? 'crashed';
+  if (isTrace(exit, ['member-stopped'])) return 'removed';
   if (isTrace(exit, ['crash-point-reached'])) return 'crashed';
   const isWiped = index
     .effectsOf(exit.cause)
@@ -60,7 +61,9 @@ export function processFaultAt(
   if (known !== undefined)
     return { type: 'down', member, cause: downCauseOf(context, known, actor) };
   const slot = simMemberAt(context, actor);
-  return slot?.life === life ? processFault(slot) : { type: 'down', member, cause: 'stopped' };
+  return slot?.life === life
+    ? processFault(context.run.sim.core, slot)
+    : { type: 'down', member, cause: 'stopped' };
 }
 
 export function clockRateAt(context: ExplainContext, actor: number, place: number): number {

@@ -221,6 +221,7 @@ function continues(context: ExplainContext, fact: WhyFact, of: number): boolean 
     simMemberNamed(context, name)?.life === life && !resumedSince(context, name, of);
   switch (fact.type) {
     case 'silent':
+      if (fact.reason === 'removed') return is(fact.member, 'dead');
       return fact.reason === 'cut' ? isCut(fact.member, fact.to) : is(fact.member, fact.reason);
     case 'no-ballot':
     case 'missing-ack':

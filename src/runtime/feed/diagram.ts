@@ -10,6 +10,7 @@ import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import { sentKind } from '#runtime/frame/message-text.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
 import { FIRST_CLIENT } from '#sim/state/links.ts';
+import { isGone } from '#runtime/frame/membership.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
 import type { MemberRole, MessageView } from '#protocol/frame.ts';
@@ -114,8 +115,9 @@ export class HistoryBuilder {
   begin(at: number, members: readonly SimMember[]): void {
     this.#since = Math.max(0, at);
     if (at < 0) return;
-    for (const { actor, name: lane, life, status } of members) {
-      this.#lives.push({ lane, at, life });
+    for (const member of members) {
+      const { actor, name: lane, life, status } = member;
+      this.#lives.push({ lane, at, life, ...(isGone(member, members) && { isRemoved: true }) });
       if (status === undefined) continue;
       this.#roles.push({ lane, at, role: status.role, term: status.term });
       this.#terms.set(actor, status.term);
@@ -156,8 +158,9 @@ export class HistoryBuilder {
       case 'crash-point-reached':
         return this.#live(event.member, event.at, 'dead');
       case 'member-crashed':
-      case 'member-stopped':
         return this.#live(event.member, event.at, 'crashed');
+      case 'member-stopped':
+        return this.#live(event.member, event.at, 'dead', true);
       case 'member-frozen':
         return this.#live(event.member, event.at, 'frozen');
       case 'member-thawed':
@@ -385,9 +388,9 @@ export class HistoryBuilder {
     this.#saving.delete(key);
   }
 
-  #live(member: number, at: number, life: ProcessStatus): void {
+  #live(member: number, at: number, life: ProcessStatus, isRemoved?: true): void {
     const lane = this.#actorNames.actorName(member);
-    this.#lives.push({ lane, at, life });
+    this.#lives.push({ lane, at, life, ...(isRemoved && { isRemoved }) });
     this.#droppedUntil = Math.max(this.#droppedUntil, boundChanges(this.#lives));
     if (!isDown({ life })) return;
     for (const [key, save] of this.#saving) {

@@ -31,7 +31,7 @@ const LEADERSHIP_END_EVENTS: ReadonlySet<FeedEvent['type']> = new Set([
 const currentLeadersOf = ({ leader, others = [], leaderTo }: Band): readonly string[] =>
   leader === undefined || leaderTo !== undefined ? [] : [leader, ...others];
 
-function markOf(fact: FeedEvent, member: string): Pick<Mark, 'kind' | 'label'> | undefined {
+function markOf(fact: FeedEvent, member: string): Omit<Mark, 'type' | 'at'> | undefined {
   switch (fact.type) {
     case 'election-timeout':
       return { kind: 'election', label: member };
@@ -41,8 +41,9 @@ function markOf(fact: FeedEvent, member: string): Pick<Mark, 'kind' | 'label'> |
     case 'crash-point':
     case 'wiped':
     case 'crashed':
-    case 'stopped':
       return { kind: 'crash', label: member };
+    case 'stopped':
+      return { kind: 'crash', label: member, isRemoved: true };
     case 'started':
       return fact.incarnation > 1 ? { kind: 'restart', label: member } : undefined;
     case 'frozen':

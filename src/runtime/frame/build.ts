@@ -17,7 +17,7 @@ import {
   suggestRemedy,
   membersToRestart,
 } from '#runtime/frame/possible-quorum.ts';
-import { membershipOf } from '#runtime/frame/membership.ts';
+import { isGone, membershipOf } from '#runtime/frame/membership.ts';
 import { presetChangesOf } from '#runtime/frame/preset-changes.ts';
 import { splitTermOf } from '#runtime/frame/split-vote.ts';
 import { talliesOf } from '#runtime/frame/tallies.ts';
@@ -36,7 +36,6 @@ import type {
   PlaybackSpeed,
   RunView,
 } from '#protocol/frame.ts';
-import { isDown } from '#base/process-status.ts';
 
 /** Playback state, supplied by the controller. */
 export interface FrameTime {
@@ -89,9 +88,9 @@ export function buildFrame(
   const membership = membershipOf(core.slots);
   const members = core.slots.map((slot) => {
     const own = memberView(slot, core.slots, actorNames, core.options, details.get(slot.actor));
-    // A member that was down at the time never learns of its removal.
-    const isGone = isDown(slot) && membership.removed.includes(slot.name);
-    const view = isGone ? ({ ...own, ended: 'removed', isLost: true } as const) : own;
+    const view = isGone(slot, core.slots)
+      ? ({ ...own, ended: 'removed', isLost: true } as const)
+      : own;
     const badge = badgeOf(slot, time.now);
     return badge === undefined ? view : { ...view, badge };
   });

@@ -1,7 +1,7 @@
 /** Reads the cluster's voters and learners, and the members that have been added or removed. */
 
 import { majorityOf } from '#base/majority.ts';
-import { isRunning } from '#base/process-status.ts';
+import { isDown, isRunning } from '#base/process-status.ts';
 import type { MembershipView } from '#protocol/frame.ts';
 import { idToHex } from '#runtime/frame/actor-names.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
@@ -66,3 +66,10 @@ export function membershipOf(slots: readonly SimMember[]): MembershipView {
     ...(new Set(Object.values(clusterIds)).size > 1 && { clusterIds }),
   };
 }
+
+/**
+ * Returns whether a member was removed and is not running, which the page calls "removed". A member
+ * that was down at the time never learns of its removal, so its exit does not show it.
+ */
+export const isGone = (slot: SimMember, slots: readonly SimMember[]): boolean =>
+  isDown(slot) && (slot.ended === 'removed' || membershipOf(slots).removed.includes(slot.name));

@@ -6,6 +6,7 @@ import { prefixRange } from '#protocol/data/key-range.ts';
 import type { DataCopy, ObjectChoice, ObjectView } from '#protocol/data/objects.ts';
 import { shownClientName } from '#protocol/lesson-picture.ts';
 import { readCluster } from '#runtime/data/read-cluster.ts';
+import { isGone } from '#runtime/frame/membership.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { ITEMS_MAX, type Knowledge } from '#runtime/objects/client-knowledge.ts';
 import {
@@ -72,7 +73,8 @@ async function readBackups(run: ReadableRun, { writes }: Knowledge): Promise<Obj
     const restored = run.sim.core.files.do({ type: 'list', path: directoryOf(member) });
     const hasData =
       isDataDirInitialized(member) || (restored.type === 'names' && restored.entries.length > 0);
-    const content = keys ?? (hasData ? 'down' : 'wiped');
+    const stopped = isGone(member, run.sim.core.slots) ? 'removed' : 'down';
+    const content = keys ?? (hasData ? stopped : 'wiped');
     return { kind: 'member', name: member.name, content };
   });
   return {
@@ -96,7 +98,8 @@ async function readCache(run: ReadableRun, known: Knowledge, client: string): Pr
 async function readQuota({ run, member }: ObjectSource): Promise<ObjectView> {
   const { rows } = await readCluster(run, { type: 'cluster', member: member.name });
   const databases = rows
-    .filter(({ name }) => name !== '')
+    // A stopped process outside the cluster has no database that counts toward the quota.
+    .filter(({ name, isMember, status }) => name !== '' && (isMember || status !== undefined))
     .map(({ name, alarms, status }) => ({
       member: name,
       alarms,

@@ -3,6 +3,7 @@
 import { millis, NO_NODE } from '#base/brand.ts';
 import { isDown } from '#base/process-status.ts';
 import type { DownCause, Obstacle } from '#protocol/request-record.ts';
+import { isGone } from '#runtime/frame/membership.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { clusterOf } from '#sim/state/cluster-members.ts';
 import { canReachQuorum, reachesQuorum } from '#sim/state/reachable-quorum.ts';
@@ -28,25 +29,27 @@ export interface BlockedCall {
   readonly forwardedTo: number | undefined;
 }
 
-function downCause(member: SimMember): DownCause {
+function downCause(core: SimState, member: SimMember): DownCause {
   const { ended, life } = member;
-  if (ended === 'removed') return ended;
+  if (isGone(member, core.slots)) return 'removed';
   const problem = diskProblemOf(member);
   if (problem === 'wiped' || (problem !== undefined && life === 'crashed')) return problem;
   return life === 'crashed' || ended === 'crash-point' ? 'crashed' : 'stopped';
 }
 
 export function processFault(
+  core: SimState,
   slot: SimMember,
   role?: { readonly isLeader: true },
 ): Obstacle | undefined {
-  if (isDown(slot)) return { type: 'down', member: slot.name, cause: downCause(slot), ...role };
+  if (isDown(slot))
+    return { type: 'down', member: slot.name, cause: downCause(core, slot), ...role };
   return slot.life === 'frozen' ? { type: 'frozen', member: slot.name, ...role } : undefined;
 }
 
 /** Returns the fault that separates a member from a leader. */
 function leaderFault(core: SimState, member: SimMember, leader: SimMember): Obstacle | undefined {
-  const stopped = processFault(leader, { isLeader: true });
+  const stopped = processFault(core, leader, { isLeader: true });
   if (stopped !== undefined) return stopped;
   const { links } = core;
   const cut = [links.find(leader.actor, member.actor), links.find(member.actor, leader.actor)].find(
@@ -139,7 +142,7 @@ export function obstacleOf(run: ReadableRun, call: BlockedCall): Obstacle | unde
   const { core } = run.sim;
   const { client, member } = call;
   const { name, actor, status } = member;
-  const stopped = processFault(member);
+  const stopped = processFault(core, member);
   if (stopped !== undefined) return stopped;
   if (core.links.isCut(client, actor) || core.links.isCut(actor, client))
     return { type: 'unreachable', member: name };

@@ -111,6 +111,7 @@ export const englishClient = {
     unlogged:
       'The write never entered a log and will never be applied, but the client cannot know that.',
     unreachable: 'Restart it or choose another member.',
+    removed: 'Choose another member.',
     'write-unknown':
       'The write was not confirmed, but it may still be applied later, even if a Get does not show it yet.',
     'read-timeout':

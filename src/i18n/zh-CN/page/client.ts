@@ -103,6 +103,7 @@ export const chineseClient: typeof englishClient = {
     'no-effect': '这次写入已提交但没有生效，客户端并不知道。',
     unlogged: '这次写入从未写入日志，永远不会生效，但客户端无从得知。',
     unreachable: '请重启它，或选择其他成员。',
+    removed: '请选择其他成员。',
     'write-unknown': '写入未得到确认，但之后仍可能生效，即使现在还读不到它。',
     'read-timeout': '多数派未能及时确认这次读取。请修复集群，或改用可串行化读。',
     'no-response': '请修复集群，或选择其他成员。',

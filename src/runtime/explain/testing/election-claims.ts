@@ -24,6 +24,8 @@ export function isSilent(m: Moment, member: string, to: string, reason: SilenceR
     case 'crashed':
     case 'frozen':
       return m.memberWas(member, ({ life }) => life === reason);
+    case 'removed':
+      return m.memberWas(member, ({ ended }) => ended === 'removed');
     case 'cut':
       return m.isCut(member, to);
     case 'lost':

@@ -73,10 +73,17 @@ const proposalOf = (call: Call, run: Witness) =>
 const answerOf = (call: Call, run: Witness) =>
   run.trace('request-answered').findLast(({ event }) => isOf(call, event));
 
-function isTrueCause(cause: DownCause, { life, ended, disk, begun }: SimMemberSnapshot): boolean {
+/** A member that was down during its removal knows nothing of it, so the others are asked. */
+export const wasRemoved = ({ ended, status }: SimMemberSnapshot, still: WitnessSnapshot): boolean =>
+  ended === 'removed' ||
+  (status !== undefined &&
+    still.slots.some((each) => each.status?.voters.includes(status.id) === false));
+
+function isTrueCause(cause: DownCause, member: SimMemberSnapshot, still: WitnessSnapshot): boolean {
+  const { life, ended, disk, begun } = member;
   if (cause === 'stopped') return life === 'dead' && ended !== 'removed';
   if (cause === 'crashed') return life === 'crashed' || ended === 'crash-point';
-  if (cause === 'removed') return ended === 'removed';
+  if (cause === 'removed') return wasRemoved(member, still);
   if (cause === 'wiped') return begun.length === 0;
   return (
     life === 'crashed' && { corrupt: disk.isCorrupt, full: disk.full, fsync: disk.failFsync }[cause]
@@ -140,7 +147,7 @@ export function isActiveFault(fault: Obstacle, still: WitnessSnapshot, run: Witn
   if (member === undefined) return false;
   switch (fault.type) {
     case 'down':
-      return isDown(member) && isTrueCause(fault.cause, member);
+      return isDown(member) && isTrueCause(fault.cause, member, still);
     case 'frozen':
       return member.life === 'frozen';
     case 'slow-disk':

@@ -3,7 +3,7 @@
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { wereActive } from '#runtime/explain/testing/win-claims.ts';
 import type { Claims } from '#runtime/explain/testing/claim.ts';
-import { isTrueObstacle } from '#runtime/explain/testing/failure-claims.ts';
+import { isTrueObstacle, wasRemoved } from '#runtime/explain/testing/failure-claims.ts';
 import type { Moment } from '#runtime/explain/testing/moment.ts';
 import { simMemberOf, type RecordedEvent } from '#runtime/explain/testing/witness.ts';
 
@@ -189,6 +189,7 @@ export const NETWORK_CLAIMS: Claims<
   | 'loading'
   | 'disk-unusable'
   | 'slow-disk'
+  | 'removed'
   | 'restart-helps'
 > = {
   message: ({ from, to, state, micros, loss }, m) => {
@@ -296,6 +297,7 @@ export const NETWORK_CLAIMS: Claims<
       );
     return isDone === (done !== undefined) && micros === (done ?? m).at - recorded.at;
   },
+  removed: ({ member }, m) => m.memberWas(member, wasRemoved),
   // It has an intact disk and is still a member.
   'restart-helps': ({ member }, m) =>
     m.memberWas(

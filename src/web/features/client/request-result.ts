@@ -38,7 +38,8 @@ function adviceFor(error: string, { input, progress, record }: PanelRequest): Ad
   if (rejection !== undefined) return rejection[1];
   if (fact?.type !== 'request-failed' || fact.reason?.type === 'error') return undefined;
   if (input.method === 'put' || input.method === 'del') return 'write-unknown';
-  if (fact.reason?.type === 'down' && fact.reason.isLeader !== true) return 'unreachable';
+  if (fact.reason?.type === 'down' && fact.reason.isLeader !== true)
+    return fact.reason.cause === 'removed' ? 'removed' : 'unreachable';
   const step = progress?.step.type;
   return step === 'confirming' || step === 'no-leader' ? 'read-timeout' : 'no-response';
 }

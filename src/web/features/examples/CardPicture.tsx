@@ -4,6 +4,7 @@ import { memo, type JSX } from 'react';
 import { englishExamples } from '#i18n/en/examples.ts';
 import { englishObjects } from '#i18n/en/objects.ts';
 import { englishPicture } from '#i18n/en/picture.ts';
+import { markName } from '#i18n/member-status.ts';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { ExampleSummary, FaultRow, RequestRow } from '#protocol/examples.ts';
 import { clusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
@@ -22,7 +23,7 @@ function HistoryRow({ row }: { readonly row: RequestRow | FaultRow }): JSX.Eleme
   if (row.type === 'mark')
     return (
       <p data-error={row.kind === 'crash'}>
-        <b>{page.transport.marks[row.kind]}</b>
+        <b>{markName(row, page)}</b>
       </p>
     );
   // The catalog is in English. All other results are etcd's own words.

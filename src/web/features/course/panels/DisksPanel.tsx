@@ -21,10 +21,16 @@ interface MemberRowProps {
   readonly children: ReactNode;
 }
 
+/** Returns a function that gives the word for a member that is not running. */
+function useDownWord(): (member: MemberView) => string {
+  const { down } = useMessages(englishLessonPanels);
+  const { stage } = useMessages();
+  return ({ ended }) => (ended === 'removed' ? stage.removed : down);
+}
+
 /** A table row that starts with a member's name. */
 function MemberRow({ member, highlights, children }: MemberRowProps): JSX.Element {
-  const messages = useMessages(englishLessonPanels);
-  const { stage } = useMessages();
+  const downWord = useDownWord();
   // During a takeover a phone hides the cluster, so the row stands in for the member.
   const isTakeover = useAppState((state) => state.takeover !== undefined);
   const isShown = (highlight: LessonHighlight): boolean =>
@@ -34,12 +40,7 @@ function MemberRow({ member, highlights, children }: MemberRowProps): JSX.Elemen
     <tr data-down={isDown(member) || undefined} {...highlightProps(highlights, isShown)}>
       <th scope="row">
         {member.name}
-        {isDown(member) && (
-          <span className="visually-hidden">
-            {' '}
-            {member.ended === 'removed' ? stage.removed : messages.down}
-          </span>
-        )}
+        {isDown(member) && <span className="visually-hidden"> {downWord(member)}</span>}
       </th>
       {children}
     </tr>
@@ -72,6 +73,7 @@ export function DisksPanel({ guided }: { readonly guided: PictureView }): JSX.El
   const { disks: messages, member: memberHeading } = useMessages(englishLessonPanels);
   const { persistentStates } = useQueries();
   const members = useMembers();
+  const downWord = useDownWord();
   const states = usePanelData('disks', persistentStates);
   return (
     <PanelCard guided={guided} title={messages.title} note={messages.note}>
@@ -104,7 +106,7 @@ export function DisksPanel({ guided }: { readonly guided: PictureView }): JSX.El
                       <StateCell
                         state={state.memory}
                         saved={state.disk}
-                        emptyText={messages.emptyMemory}
+                        emptyText={messages.emptyMemory(downWord(member))}
                       />
                       <StateCell
                         state={state.disk}

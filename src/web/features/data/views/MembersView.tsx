@@ -22,6 +22,7 @@ import {
   useFlags,
 } from '#web/features/data/parts/use-data.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useSilentWord } from '#web/features/data/parts/use-silent-word.ts';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
 import { revealElement } from '#web/shared/hooks/host-page.ts';
 
@@ -33,9 +34,8 @@ function Badge({
   readonly leader: string;
 }): JSX.Element {
   const messages = useMessages(englishData);
-  const { internals } = useFlags();
   const { members } = messages;
-  const silent = internals ? members.down : members.silent;
+  const silent = useSilentWord(row.name);
   const isLeader = row.name !== '' && row.name === leader;
   const text = !row.isMember
     ? members.outside

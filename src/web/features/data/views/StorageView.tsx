@@ -21,6 +21,7 @@ import {
   useFlags,
   useViewCommands,
 } from '#web/features/data/parts/use-data.ts';
+import { useSilentWord } from '#web/features/data/parts/use-silent-word.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
@@ -36,15 +37,15 @@ function Busy({ until }: { readonly until: number }): JSX.Element {
 
 function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
   const messages = useMessages(englishData);
-  const { writes, internals } = useFlags();
+  const { writes } = useFlags();
+  const silent = useSilentWord(row.name);
   const { etcdctlAt, run } = useViewCommands('storage');
   const { status } = row;
   const url = row.clientUrls[0];
   if (status === undefined || url === undefined)
     return (
       <Card as="li" padding="compact" gap={6} className="member-row">
-        <strong>{row.name}</strong>{' '}
-        <span className="quiet">{internals ? messages.storage.down : messages.members.silent}</span>
+        <strong>{row.name}</strong> <span className="quiet">{silent}</span>
       </Card>
     );
   const { quota = 0 } = status;

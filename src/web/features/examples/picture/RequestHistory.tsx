@@ -4,6 +4,7 @@ import { useLayoutEffect, useRef, type JSX } from 'react';
 import { englishExamples } from '#i18n/en/examples.ts';
 import { englishInspect } from '#i18n/en/inspect.ts';
 import { isGenericClient } from '#i18n/user.ts';
+import { markName } from '#i18n/member-status.ts';
 import { labelsAt } from '#protocol/example-labels.ts';
 import type { RequestRow } from '#protocol/examples.ts';
 import type { Frame } from '#protocol/frame.ts';
@@ -36,7 +37,7 @@ interface RequestHistoryProps {
 
 export function RequestHistory({ requests, now }: RequestHistoryProps): JSX.Element {
   const { history } = useMessages(englishExamples);
-  const { marks } = useMessages().transport;
+  const page = useMessages();
   const timeline = useAppState((state) => state.timeline);
   const view = useAppState(({ lesson }) => lesson?.illustration);
   const labels = labelsAt(view, now).flatMap(({ place, at, text }) =>
@@ -69,7 +70,7 @@ export function RequestHistory({ requests, now }: RequestHistoryProps): JSX.Elem
             </strong>
           ) : (
             <p data-fault={row.kind}>
-              {marks[row.kind]} {row.kind !== 'cut' && row.label}
+              {markName(row, page)} {row.kind !== 'cut' && row.label}
             </p>
           )}
         </li>

@@ -152,7 +152,7 @@ export function faultRows(timeline: readonly TimelineItem[], now: number): reado
   for (const item of timeline) {
     if (item.type !== 'mark' || item.at > now || !FAULTS.has(item.kind)) continue;
     if (item.kind === 'heal' && ![...rows.values()].some(({ kind }) => kind === 'cut')) continue;
-    const key = `${Math.round(item.at / 1000)} ${item.kind}`;
+    const key = `${Math.round(item.at / 1000)} ${item.kind} ${item.isRemoved}`;
     const labels = new Set([...(rows.get(key)?.label.split(', ') ?? []), item.label]);
     rows.set(key, { ...item, label: [...labels].join(', ') });
   }

@@ -232,7 +232,7 @@ export function backupsCard(
             <Label
               x={left + 8}
               y={12}
-              text={content === 'wiped' ? words.copies.wiped : words.down}
+              text={content === 'down' ? words.down : words.copies[content]}
             />
           ) : (
             chips(content)

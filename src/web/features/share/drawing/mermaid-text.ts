@@ -5,6 +5,7 @@
 
 import type { FlightRecord, SpaceTimeData } from '#protocol/space-time.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
+import { lifeName } from '#i18n/member-status.ts';
 
 /**
  * Maximum messages per diagram. Longer diagrams are unreadable, and Mermaid rejects very long ones.
@@ -97,7 +98,7 @@ export function formatMermaid(
   };
   for (const { lane, at, role, term } of history.roles)
     note(lane, at, `${messages.roles[role]}, ${messages.transport.term(term)}`);
-  for (const { lane, at, life } of history.lives) note(lane, at, messages.lives[life]);
+  for (const change of history.lives) note(change.lane, change.at, lifeName(change, messages));
   const body = lines
     .map((line, order) => ({ ...line, order }))
     .sort((a, b) => a.at - b.at || a.order - b.order);

@@ -6,6 +6,7 @@
 
 import type { SpaceTimeData } from '#protocol/space-time.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
+import { lifeName } from '#i18n/member-status.ts';
 
 /** An event in one lane. A receive event also merges the clock carried by its message. */
 interface LaneEvent {
@@ -56,8 +57,8 @@ function eventsOf(history: SpaceTimeData, messages: LocaleMessages): readonly La
       text: `${messages.roles[role]}, ${messages.transport.term(term)}`,
       ...plain,
     });
-  for (const { at, lane, life } of history.lives)
-    events.push({ at, lane, text: messages.lives[life], ...plain });
+  for (const change of history.lives)
+    events.push({ at: change.at, lane: change.lane, text: lifeName(change, messages), ...plain });
   for (const { at, lane, index } of history.applied)
     events.push({ at, lane, text: messages.spaceTime.applied(index), ...plain });
   const order = new Map(events.map((event, index) => [event, index]));

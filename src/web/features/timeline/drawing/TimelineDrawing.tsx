@@ -3,6 +3,7 @@
 import { memo, useId, type JSX } from 'react';
 import { round } from '#web/shared/drawing/point.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
+import { markName } from '#i18n/member-status.ts';
 import { placeBandLabels } from '#web/features/timeline/drawing/band-label.ts';
 import type { DecisionPointScene } from '#web/features/timeline/drawing/decision-point-scene.ts';
 import type {
@@ -113,7 +114,7 @@ export function Commands({ commands }: Pick<TimelineScene, 'commands'>): JSX.Ele
 
 /** Draws the axis, the markers and everything else that lies over the bands. */
 const Markers = memo(function Markers({ scene, messages, decided }: LayerProps): JSX.Element {
-  const { marks, forgotten, forgottenExplained } = messages.transport;
+  const { forgotten, forgottenExplained } = messages.transport;
   const { since } = scene;
   return (
     <>
@@ -134,11 +135,11 @@ const Markers = memo(function Markers({ scene, messages, decided }: LayerProps):
           className={`timeline-mark mark-${mark.kind}`}
           transform={`translate(${x} 0)`}
         >
-          <title>{`${marks[mark.kind]} ${mark.label}`}</title>
+          <title>{`${markName(mark, messages)} ${mark.label}`}</title>
           <path d={`M0 0V${minor ? 4 : labeled ? AXIS_TEXT : BAND}`} />
           {labeled && (
             <text x={4} y={AXIS_TEXT}>
-              {marks[mark.kind]}
+              {markName(mark, messages)}
             </text>
           )}
         </g>
