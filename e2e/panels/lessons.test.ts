@@ -160,6 +160,26 @@ test.describe('a question', () => {
     await lesson.isAt(2);
     await expect(lesson.button('Reveal result')).toBeVisible();
   });
+
+  test("keeps a second class's score in a quiz through a reload", async ({ page }) => {
+    const lesson = new LessonCard(page);
+    await lesson.open('quiz-elections');
+    await lesson.button(/^Elect a leader with all four/).click();
+    await lesson.advanceTo(2);
+    await lesson.open('quiz-elections');
+    await page.keyboard.press('w');
+    await lesson.card.getByRole('spinbutton', { name: 'Votes for answer 1' }).fill('9');
+    await lesson.button('Reveal result').click();
+    await lesson.advanceTo(2);
+    await page.reload();
+    await lesson.isAt(2);
+    await page.getByRole('button', { name: 'Steps of this lesson' }).click();
+    await page.getByRole('dialog').getByRole('listitem').last().getByRole('button').click();
+    await lesson.isAt(7);
+    await expect(lesson.card).toContainText('All 1 correct on the first try.');
+    await page.keyboard.press('w');
+    await expect(lesson.card).toContainText('0 of 1 correct on the first try.');
+  });
 });
 
 test.describe('a task', () => {

@@ -35,6 +35,7 @@ import { localPreferences } from '#web/app/local-preferences.ts';
 import { onUpdateStatus } from '#web/app/offline-copy.ts';
 import { deleteLessonFiles, loadAddressedFile } from '#web/app/own-lessons.ts';
 import { addressedRun, keepExperiment } from '#web/app/run-address.ts';
+import { keepClassAnswers } from '#web/app/class-answers.ts';
 import { deleteSiteData } from '#web/app/site-data.ts';
 import { copyText } from '#web/app/copy-text.ts';
 import { takeFixedSeed } from '#web/shared/fixed-seed.ts';
@@ -286,6 +287,7 @@ export function showPlayground(place: HTMLElement): void {
   };
   syncAddress(playground, signal, openLink);
   keepExperiment(playground, signal);
+  keepClassAnswers(playground, signal);
   // The address may name no lesson after all.
   if (expectsLesson) fallBackToOwnCluster(playground);
   if (expectsLesson && showsRun(playground.store.getState())) updateVisibility();

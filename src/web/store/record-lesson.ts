@@ -46,7 +46,7 @@ export function recordLesson(
     previous.chosen === view.chosen;
   if (isRepeated) return { course, firstAnswers, classAnswers: known };
   const visit = visitOf(view, previous);
-  // A lesson that opens at a later step, as after a reload, continues with the saved answers.
+  // A lesson that opens at a later step continues with the saved answers.
   const classAnswers = {
     ...visit.answers,
     ...(previous ? known : answersBefore(view.stepIndex, course.lessons[view.name]?.answers)),

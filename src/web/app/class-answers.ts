@@ -1,0 +1,22 @@
+/** Keeps a class's quiz answers in the history entry, because the saved ones may be another's. */
+
+import { fieldsOf } from '#base/serializable.ts';
+import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
+import type { Playground } from '#web/store/playground.ts';
+import type { FirstAnswers } from '#web/store/saved/lesson-progress.ts';
+
+export function keepClassAnswers({ store }: Playground, ended: AbortSignal): void {
+  let kept = fieldsOf(fieldsOf(history.state)['classAnswers']);
+  store.subscribe((state, before) => {
+    const { lesson, classAnswers } = state;
+    if (ended.aborted || lesson === undefined || classAnswers === before.classAnswers) return;
+    const restored = kept[lesson.name] as FirstAnswers | undefined; // Written below.
+    kept = {};
+    if (restored !== undefined) return store.setState({ classAnswers: restored });
+    const isOwnEntry = new URLSearchParams(location.search).get('lesson') === lesson.name;
+    const isChanged = JSON.stringify(classAnswers) !== JSON.stringify(before.classAnswers);
+    if (!isOwnEntry || !isChanged || !layoutOptionsOf(state).hasAudience) return;
+    const entry = { ...fieldsOf(history.state), classAnswers: { [lesson.name]: classAnswers } };
+    history.replaceState(entry, '');
+  });
+}
