@@ -98,7 +98,7 @@ test('a duplicate of a tab gets a copy of its changed link', async ({ page, cont
   await expect(page).not.toHaveURL(/#./);
   const duplicate = await context.newPage();
   await leavePlayground(duplicate);
-  const entry = await page.evaluate(() => history.state);
+  const entry = await page.evaluate(() => history.state as unknown);
   await duplicate.evaluate((state) => history.replaceState(state, '', './'), entry);
   const second = new RunsTab(duplicate);
   await second.reload();

@@ -86,6 +86,7 @@ const ADVICE: Readonly<Record<Advice, (scope: ResponseScope) => boolean>> = {
   'no-effect': never,
   'no-leader': (scope) => !hasEvent('request-proposed', scope),
   unreachable: (scope) => !hasEvent('call-delivered', scope),
+  removed: never,
   'write-unknown': (scope) => !isRead(scope),
   'read-timeout': (scope) => isRead(scope) && successOf(scope) === undefined,
   'no-response': isRead,

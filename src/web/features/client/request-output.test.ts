@@ -71,6 +71,7 @@ describe('the result of a request', () => {
       { ...settled, result: { type: 'committed', problem } },
     ],
     [GET, 'unreachable', { type: 'unreachable' }, { ...failed, reason: down }],
+    [GET, 'removed', { type: 'unreachable' }, { ...failed, reason: { ...down, cause: 'removed' } }],
     [
       GET,
       'read-timeout',
