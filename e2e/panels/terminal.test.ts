@@ -17,7 +17,7 @@ test.describe('the terminal', () => {
       page.getByRole('button', { name: 'Step back' }).click(),
     );
     await playground.resume();
-    await expect(playground.output).toContainText('still running');
+    await expect(playground.output).toContainText('Reconnected to this command');
     await page.getByRole('textbox', { name: 'Command line' }).press('Control+c');
     await playground.type('etcdctl put fruit after');
     await expect(playground.output).toContainText(/fruit after\s*OK/);

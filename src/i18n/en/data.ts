@@ -473,7 +473,7 @@ export const englishData = defineNamespace('data', {
   },
   users: {
     explained:
-      'Without authentication, every client has full access. To enable it, first add a user named “root”.',
+      'Authentication requires a user named “root”. Without authentication, every client has full access.',
     logged:
       'etcd sends user and role queries through Raft. Loading them adds log entries but changes no data.',
     askNow: 'Load users and roles',

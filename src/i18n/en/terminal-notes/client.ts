@@ -33,7 +33,7 @@ export const clientNotes: Readonly<Record<ClientNoteId, string>> = {
   'keeps-running':
     'This command keeps running. Press Ctrl-C to stop it, or open a new terminal for other ' +
     'commands.',
-  'still-running': 'This command is still running. Press Ctrl-C to stop it:',
+  'still-running': 'Reconnected to this command (Ctrl-C stops it):',
   'script-ended': 'Time travel ended the loop or script. Only its recorded commands replay.',
   'reads-keyboard':
     'This command is waiting for input. Type it and finish with Ctrl-D, or press Ctrl-C to ' +

@@ -20,7 +20,7 @@ export const clientNotes: Readonly<Record<ClientNoteId, string>> = {
   'still-waiting':
     '命令尚未结束，可能仍在执行，也可能在等待其他客户端或无法访问的成员。按 Ctrl-C 可停止。要检查成员，请运行：',
   'keeps-running': '此命令会持续运行。按 Ctrl-C 可停止，也可以新开一个终端运行其他命令。',
-  'still-running': '以下命令仍在运行，按 Ctrl-C 可停止：',
+  'still-running': '已重新连接到以下命令（按 Ctrl-C 可停止）：',
   'script-ended': '切换时间点后，循环或脚本已终止，只会重放已记录的命令。',
   'reads-keyboard': '此命令正在等待输入。输入后按 Ctrl-D 结束，或按 Ctrl-C 取消。',
   'v2-command': '这是 etcdctl 的 v2 语法。最接近的 v3 命令是：',
