@@ -208,6 +208,7 @@ export interface MessageView {
     | 'forward'
     | 'read-index'
     | 'read-index-answer'
+    | 'non-raft'
     | 'call'
     | 'reply'
     | 'watch-event';

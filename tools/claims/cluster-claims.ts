@@ -170,6 +170,7 @@ const MESSAGES: Readonly<Record<MessageView['kind'], readonly [RegExp, boolean?]
   forward: [/^MsgProp$/],
   'read-index': [/^MsgReadIndex$/],
   'read-index-answer': [/^MsgReadIndexResp$/],
+  'non-raft': [/^(?!Msg)/],
   call: undefined,
   reply: undefined,
   'watch-event': undefined,
@@ -179,16 +180,13 @@ const MESSAGES: Readonly<Record<MessageView['kind'], readonly [RegExp, boolean?]
 export function isTrueMessage(message: MessageView, run: Evidence): boolean {
   const { id, from, kind, sentAt, term } = message;
   const [type, isRejection = false] = MESSAGES[kind] ?? [];
-  // A forwarded request, such as a lease's renewal, is not a Raft message either.
-  const isRaft = message.fields.every(([name, text]) => name !== 'type' || text.startsWith('Msg'));
-  if (type === undefined || !isRaft) return sentAt <= run.at;
+  if (type === undefined) return sentAt <= run.at;
   const sent = run.witness.get(id);
   return (
     sent?.event.type === 'message-sent' &&
     sent.at === sentAt &&
     run.name(sent.actor) === from &&
     type.test(sent.event.message) &&
-    sent.event.reject === isRejection &&
-    sent.event.term === term
+    (kind === 'non-raft' || (sent.event.reject === isRejection && sent.event.term === term))
   );
 }

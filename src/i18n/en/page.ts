@@ -57,6 +57,7 @@ const KINDS: Readonly<Record<MessageView['kind'], string>> = {
   forward: 'forwarded proposal',
   'read-index': 'ReadIndex request',
   'read-index-answer': 'ReadIndex response',
+  'non-raft': 'non-Raft message',
   call: 'request',
   reply: 'response',
   'watch-event': 'watch event',

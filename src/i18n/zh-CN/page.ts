@@ -97,6 +97,7 @@ export const messages: LocaleMessages = {
     forward: '转发的提案',
     'read-index': 'read-index 请求',
     'read-index-answer': 'read-index 响应',
+    'non-raft': '非 Raft 消息',
     call: '请求',
     reply: '响应',
     'watch-event': '监听事件 watch',

@@ -44,6 +44,7 @@ const KINDS: Readonly<Record<Kind, string>> = {
   forward: '转发提案',
   'read-index': '读索引请求',
   'read-index-answer': '读索引响应',
+  'non-raft': '非 Raft 消息',
   call: '请求',
   reply: '响应',
   'watch-event': '监听事件',

@@ -126,11 +126,10 @@ export class FlightView {
     flight: InFlightMessage,
     base: Omit<MessageView, 'kind'>,
   ): CachedMessage {
-    // Peer messages that are not Raft messages, such as lease requests, are drawn as forwarded
-    // requests.
+    // Members also exchange lease requests, hashes, versions and refusals.
     if (!RAFT_TYPES.has(flight.kind))
       return {
-        view: { ...base, kind: 'forward', fields: [['type', flight.kind]] },
+        view: { ...base, kind: 'non-raft', fields: [['type', flight.kind]] },
         followed: true,
       };
     const message = decodeMessage(openEnvelope(bytes).message);

@@ -54,10 +54,7 @@ const chosen = (kind: (typeof KINDS)[Message['type']], reject: boolean): Kind | 
 export const messageKind = (m: Message): Kind | undefined =>
   chosen(KINDS[m.type], 'reject' in m && m.reject);
 
-/**
- * Like `messageKind`, but for a message recorded in the trace. Non-Raft messages, such as lease
- * requests, count as forwarded.
- */
+/** Like `messageKind`, but for any peer message recorded in the trace. */
 export const sentKind = ({
   message,
   reject,
@@ -65,7 +62,7 @@ export const sentKind = ({
   readonly message: string;
   readonly reject: boolean;
 }): Kind | undefined =>
-  KIND_BY_NAME.has(message) ? chosen(KIND_BY_NAME.get(message), reject) : 'forward';
+  KIND_BY_NAME.has(message) ? chosen(KIND_BY_NAME.get(message), reject) : 'non-raft';
 
 /** Returns the number of entries in a message. */
 export const messageEntries = (m: Message): number =>

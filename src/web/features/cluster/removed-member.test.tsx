@@ -111,6 +111,21 @@ describe.each([
   });
 });
 
+it('does not call the refusal of a removed member a forwarded proposal', async () => {
+  const page = await after('true');
+  const from = page.frame.now;
+  const { id } = page.frame.members[0] ?? {};
+  await page.run(`play isolate etcd-1; ${AT_LEADER} member remove ${id}; play heal; play run 5s`);
+  const { flights } = await page.controller.history({
+    from,
+    to: page.frame.now,
+    heartbeats: false,
+  });
+  const names = flights.filter(({ to }) => to === 'etcd-1').map(({ kind }) => english.kinds[kind]);
+  expect(names).toContain('non-Raft message');
+  expect(names).not.toContain('forwarded proposal');
+});
+
 it('names the Start button of an added member like its label', async () => {
   const page = await after(`${AT_LEADER} member add etcd-4 --peer-urls=http://127.0.0.1:2680`);
   const size = { width: 900, height: 600 };

@@ -121,6 +121,7 @@ const FORMS: Readonly<Record<MessageView['kind'], MessageForm>> = {
   forward: 'client',
   'read-index': 'other',
   'read-index-answer': 'other',
+  'non-raft': 'client',
   call: 'client',
   reply: 'client-answer',
   'watch-event': 'client-answer',

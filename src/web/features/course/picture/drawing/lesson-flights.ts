@@ -78,6 +78,8 @@ export function messageParts(
       return [words.snapshot];
     case 'forward':
       return [words.forwarded];
+    case 'non-raft':
+      return [fields[0]?.[1] === 'LeaseQuestion' ? words.forwarded : page.kinds[kind]];
     default:
       return CLIENT_KINDS.has(kind) ? [] : [page.kinds[kind]];
   }
