@@ -83,9 +83,12 @@ for (const viewport of [
     test('writes on both sides of a partition and heals it', async ({ playground, page }) => {
       await openForm(playground);
       const old = await playground.waitForLeader();
+      // The put must reach the leader before it steps down, or it never enters the log.
+      await playground.pause();
       await tapOnScreen(button(page, 'Partition the network'));
       await tapOnScreen(page.getByRole('menuitem', { name: 'Isolate the leader' }));
       await send(playground, 'Put', old.leader);
+      await playground.resume();
       await expectResult(playground, /Error/);
       await expectOneScreen(playground, { hasLog: false });
       const { leader } = await playground.waitForLeader({ after: old.term });
