@@ -15,7 +15,11 @@ async function open(options: Partial<BootOptions> = {}, storage = new FakeStorag
   const tab = new TestTab(storage, {});
   const controller = createController(tab.environment);
   const { store, actions } = testPlayground({ controller });
-  const settle = () => tab.passUntil(() => false, 200_000);
+  const settle = async () => {
+    // Modules load in real time, whatever the tab's clock says. A call waits for all earlier ones.
+    await actions.listRuns();
+    await tab.passUntil(() => false, 200_000);
+  };
   actions.open({ fragment: '', scope: '', ...options });
   await tab.passUntil(() => store.getState().frame !== undefined, 5_000_000);
   await settle();
