@@ -37,8 +37,8 @@ test('lists, renames and opens runs with the keyboard', async ({ playground, pag
   await runsButton(page).press('Enter');
   await expect(dialogOf(page)).toContainText(/all named runs and the 20 newest others.* 1 GiB/);
   await expect(rowsOf(page)).toHaveText([
-    /^New cluster open in this tab5 members.* KiBchanged .*\d:\d\d/,
-    /^New cluster 3 members.* KiBchanged .*\d:\d\d/,
+    /^New cluster open in this tab5 members.*\d (Ki)?Bchanged .*\d:\d\d/,
+    /^New cluster 3 members.*\d (Ki)?Bchanged .*\d:\d\d/,
   ]);
   expect(await axeViolationsInBothThemes(page, 'dialog')).toEqual([]);
 
