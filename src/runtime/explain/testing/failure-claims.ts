@@ -77,7 +77,9 @@ const answerOf = (call: Call, run: Witness) =>
 export const wasRemoved = ({ ended, status }: SimMemberSnapshot, still: WitnessSnapshot): boolean =>
   ended === 'removed' ||
   (status !== undefined &&
-    still.slots.some((each) => each.status?.voters.includes(status.id) === false));
+    still.slots.some(({ cluster }) =>
+      cluster?.members.every(({ id }) => BigInt(`0x${id}`) !== status.id),
+    ));
 
 function isTrueCause(cause: DownCause, member: SimMemberSnapshot, still: WitnessSnapshot): boolean {
   const { life, ended, disk, begun } = member;

@@ -51,6 +51,7 @@ export type SimMemberSnapshot = Readonly<
     | 'begun'
     | 'clock'
     | 'config'
+    | 'cluster'
     | 'busy'
     | 'busyUntil'
     | 'latency'
@@ -95,6 +96,7 @@ export function snapshotOf(at: number, core: SimState): WitnessSnapshot {
         begun,
         clock,
         config,
+        cluster,
         busy,
         busyUntil,
         latency,
@@ -109,6 +111,7 @@ export function snapshotOf(at: number, core: SimState): WitnessSnapshot {
         begun: begun.length === 0 ? [] : [...begun],
         clock,
         config,
+        cluster,
         busy,
         busyUntil: { ...busyUntil },
         latency: { ...latency },
