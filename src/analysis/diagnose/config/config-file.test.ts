@@ -46,14 +46,20 @@ describe('a comment that looks like a root prompt', () => {
     expect(rulesIn('# etcd 2>&1 --heartbeat-interval 500\n')).toEqual(['config-timing']);
   });
 
-  it.each(['ETCD_NAME=a\nETCD_DATA_DIR=/d\n', 'name: a\ndata-dir: /d\n'])(
-    'is a prompt after the end of a file that root printed: %j',
-    (file) => {
-      const command = '# etcd --name b --heartbeat-interval 500\n';
-      expect(rulesIn(`# cat file\n${file}${command}`)).toEqual(['config-timing']);
-      expect(rulesIn(`$ cat file\n${file}${command}`)).toEqual([]);
-    },
-  );
+  it.each([
+    'ETCD_NAME=a\nETCD_DATA_DIR=/d\n',
+    'name: a\ndata-dir: /d\n',
+    '# /etc/systemd/system/etcd.service\n[Service]\nExecStart=/usr/bin/etcd \\\n  --name a\n',
+  ])('is a prompt after the end of a file that root printed: %j', (file) => {
+    const command = '# etcd --name b --heartbeat-interval 500\n';
+    for (const before of ['', '# systemctl stop etcd\n'])
+      for (const cat of ['cat', 'systemctl cat', 'docker exec e cat', 'kubectl exec p -- cat'])
+        for (const typed of [command, command.replace('b ', 'b \\\n  ')]) {
+          const text = `${before}# ${cat} file\n${file}${typed}`;
+          expect(rulesIn(text), text).toEqual(['config-timing']);
+        }
+    expect(rulesIn(`$ cat file\n${file}${command}`)).toEqual([]);
+  });
 
   it('is a prompt if a unit follows an environment file', () => {
     const text =

@@ -30,7 +30,7 @@ const ROOT_PROMPT =
 const promptOf = (line: string): string | undefined =>
   (PROMPT.exec(line) ?? ROOT_PROMPT.exec(line))?.[0];
 
-const PRINTS_FILE = /^# cat /;
+const PRINTS_FILE = /^# (?:(?:systemctl|kubectl|talosctl|crictl|oc|docker) (?:.* )?)?cat /;
 
 /** Divides the lines at fences and at the prompts that cannot be comments. */
 function partsOf(lines: readonly string[]): Part[] {
@@ -61,7 +61,9 @@ function splitAtRootPrompts(file: Section, part: Part): Part[] {
   const isWhole = isWholeConfigFile({ ...file, text: lines.slice(isCommand ? 1 : 0).join('\n') });
   if (isWhole && !PRINTS_FILE.test(first)) return [{ ...part, startsWithComment: !isCommand }];
   // Root's session goes on after the last setting of the file that it printed.
-  const end = isWhole ? lines.findLastIndex((line) => /^\s*[^#\s]/.test(line)) : 0;
+  const startsSetting = (line: string, at: number): boolean =>
+    /^\s*[^#\s]/.test(line) && !/\\\r?$/.test(lines[at - 1] ?? '');
+  const end = isWhole ? lines.findLastIndex(startsSetting) : 0;
   const prompts = starts.filter((at) => at === 0 || at > end);
   return prompts.map((start, index) => ({
     firstLine: firstLine + start,
