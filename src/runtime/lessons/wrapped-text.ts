@@ -5,8 +5,8 @@
 
 /** Lines whose arguments can be any words. If they are prose, their subcommand is unknown. */
 const TAKES_PROSE = /^(?:[@&<#]|(?:play|etcd[cu]tl|echo|printf|expect|input)\s|at\s+\S+:\s|\w+=)/;
-/** Flags, variables, pipes, redirections and commands in a list. */
-const SHELL_SIGN = /\s--?[a-z]|[$|<>=\\]|&&|\b(?:etcd[cu]tl|echo|printf|play)\s/;
+/** Flags, variables, pipes, redirections, commands in a list and the start of a block. */
+const SHELL_SIGN = /\s--?[a-z]|[$|<>=\\]|&&|\b(?:etcd[cu]tl|echo|printf|play)\s|;\s*(?:do|then)$/;
 /** Tools that take patterns or file names, and whose names are rare in a lesson's prose. */
 const TOOL =
   /(?:^|[\s;(])(?:[ef]?grep|sed|awk|jq|tr|wc|uniq|cmp|diff|tee|xargs|cat|ls|cd|cp|mv|rm|mkdir|rmdir|touch|tar)\s/;
