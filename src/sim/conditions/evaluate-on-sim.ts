@@ -231,10 +231,16 @@ class SimView implements PredicateSim {
   isTooSlow(member: number, other: number): boolean {
     const { links, options, slots } = this.#sim.core;
     const [a, b] = [this.#actor(member), this.#actor(other)];
-    const least = (from: number, to: number): number =>
-      (links.find(from, to)?.latency ?? options.peerLatency).minMicros;
-    const roundTrip = least(a, b) + least(b, a);
-    return slots.some(({ actor, config }) => actor === a && roundTrip >= config.electionMicros);
+    const [out, back] = [links.find(a, b), links.find(b, a)];
+    const roundTrip =
+      (out?.latency ?? options.peerLatency).minMicros +
+      (back?.latency ?? options.peerLatency).minMicros;
+    const replyRate = (1 - (out?.loss ?? 0)) * (1 - (back?.loss ?? 0));
+    return slots.some(
+      ({ actor, config }) =>
+        actor === a &&
+        Math.max(roundTrip, config.heartbeatMicros / replyRate) >= config.electionMicros,
+    );
   }
 
   countActiveFaults(node: string | undefined): number {

@@ -69,7 +69,7 @@ export interface PredicateSim {
   ): number;
   /** Returns whether messages can pass both ways between two members. */
   areLinked(member: number, other: number): boolean;
-  /** Returns whether every round trip to another member takes at least an election timeout. */
+  /** Returns whether latency or loss makes a heartbeat's reply take an election timeout or more. */
   isTooSlow(member: number, other: number): boolean;
   /** Counts the active faults of a member or client, or of the whole simulation. */
   countActiveFaults(node: string | undefined): number;

@@ -15,6 +15,7 @@ export const WRONG_ROUTES: readonly Route[] = [
   ['partitions 2', 'play isolate etcd-5'],
   ['partitions 2', 'play link etcd-1 <> all --latency 20ms'],
   ['partitions 2', 'play link etcd-5 <> all --latency 10s'],
+  ['partitions 2', 'play link all > etcd-1 --loss 50%'],
   ['partitions 2', 'play timeout etcd-2'],
   ['partitions 2', 'play kill etcd-3 etcd-4 etcd-5'],
   ['partitions 2', 'play freeze etcd-3 etcd-4 etcd-5'],
@@ -127,6 +128,15 @@ export const OWN_ROUTES: readonly Route[] = [
     'etcdctl watch /registry/pods/ --prefix &',
     'etcdctl get /registry/pods/ --prefix',
   ],
+  ...['/registry/pods/ --prefix', '/registry/pods/ /registry/pods0'].flatMap((keys) =>
+    [7, 8].flatMap((revision): Route[] => {
+      const [get, watch] = [`etcdctl get ${keys}`, `etcdctl watch ${keys} --rev ${revision} &`];
+      return [
+        ['kubernetes-informers 6', get, watch],
+        ['kubernetes-informers 6', watch, get],
+      ];
+    }),
+  ),
   ['kubernetes-objects 4', 'etcdctl get /registry/pods/default/ /registry/pods/default0'],
   ['kubernetes-objects 4', 'etcdctl get --prefix --keys-only /registry/pods/default'],
   ['late-messages 9', 'play link all <> all --latency 3s'],
@@ -157,6 +167,7 @@ export const OWN_ROUTES: readonly Route[] = [
   ['partitions 2', 'play isolate etcd-5', 'play isolate etcd-4', 'play isolate etcd-3'],
   ['partitions 2', 'play link etcd-1 <> all --loss 100%'],
   ['partitions 2', 'play link etcd-1 <> all --loss 99%'],
+  ['partitions 2', 'play link all > etcd-1 --loss 99%'],
   ['partitions 2', 'play link etcd-1 <> all --latency 10s'],
   ['partitions 2', 'play link etcd-1 > all --latency 10s'],
   ['partitions 2', 'play link all > etcd-1 --latency 10s'],
