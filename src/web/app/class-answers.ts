@@ -15,8 +15,10 @@ export function keepClassAnswers({ store }: Playground, ended: AbortSignal): voi
     if (restored !== undefined) return store.setState({ classAnswers: restored });
     const isOwnEntry = new URLSearchParams(location.search).get('lesson') === lesson.name;
     const isChanged = JSON.stringify(classAnswers) !== JSON.stringify(before.classAnswers);
-    if (!isOwnEntry || !isChanged || !layoutOptionsOf(state).hasAudience) return;
-    const entry = { ...fieldsOf(history.state), classAnswers: { [lesson.name]: classAnswers } };
-    history.replaceState(entry, '');
+    const entry = fieldsOf(history.state);
+    // Starting over must also clear a score after Present mode has ended.
+    const hasClass = layoutOptionsOf(state).hasAudience || 'classAnswers' in entry;
+    if (!isOwnEntry || !isChanged || !hasClass) return;
+    history.replaceState({ ...entry, classAnswers: { [lesson.name]: classAnswers } }, '');
   });
 }

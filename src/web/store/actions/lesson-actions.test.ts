@@ -4,35 +4,15 @@ import { lineOf } from '#web/store/drafts.ts';
 import { pollAt } from '#web/store/polls.ts';
 import { progressToFile } from '#web/store/saved/progress-file.ts';
 import type { LessonView } from '#protocol/lesson.ts';
-import { testPlayground, update, PATIENCE } from '#web/store/testing/test-playground.ts';
+import {
+  lessonView,
+  testPlayground,
+  update,
+  PATIENCE,
+} from '#web/store/testing/test-playground.ts';
 
 describe('lesson actions', () => {
-  const lesson: LessonView = {
-    name: 'final-quiz',
-    title: { en: 'Two' },
-    chapter: undefined,
-    stepIndex: 0,
-    stepCount: 2,
-    outline: [],
-    type: 'predict',
-    phase: 'asking',
-    text: { en: 'Who?' },
-    answers: [],
-    click: 'member',
-    chosen: undefined,
-    right: undefined,
-    idea: undefined,
-    because: undefined,
-    source: undefined,
-    moment: undefined,
-    hint: undefined,
-    panels: ['log'],
-    isAnew: false,
-    asked: [],
-    heard: [],
-    lost: [],
-    ways: undefined,
-  };
+  const lesson = lessonView();
 
   it('starts a lesson with an empty terminal line, and keeps the line between steps', () => {
     const { actions, store } = testPlayground();

@@ -4,6 +4,7 @@ import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { SimController, Update } from '#protocol/controller.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
+import type { LessonView } from '#protocol/lesson.ts';
 import { createPlayground, type Playground } from '#web/store/playground.ts';
 
 /**
@@ -53,6 +54,34 @@ export const frame = (changed: Partial<Frame> = {}): Frame => ({
   head: 1000,
   isRewound: false,
   since: 0,
+  ...changed,
+});
+
+export const lessonView = (changed: Partial<LessonView> = {}): LessonView => ({
+  name: 'final-quiz',
+  title: { en: 'Two' },
+  chapter: undefined,
+  stepIndex: 0,
+  stepCount: 2,
+  outline: [],
+  type: 'predict',
+  phase: 'asking',
+  text: { en: 'Who?' },
+  answers: [],
+  click: 'member',
+  chosen: undefined,
+  right: undefined,
+  idea: undefined,
+  because: undefined,
+  source: undefined,
+  moment: undefined,
+  hint: undefined,
+  panels: ['log'],
+  isAnew: false,
+  asked: [],
+  heard: [],
+  lost: [],
+  ways: undefined,
   ...changed,
 });
 
