@@ -129,6 +129,8 @@ function traceReasons(context: ExplainContext, known: IndexedTraceEvent): readon
         ),
         ...diskProblems(context, event.member),
       ];
+    case 'member-stopped':
+      return [eventReason({ type: 'removed', member: nameOf(context, event.member) }, known)];
     case 'member-wiped':
       return diskProblems(context, event.member);
     default:

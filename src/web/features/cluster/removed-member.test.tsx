@@ -111,6 +111,13 @@ describe.each([
   });
 });
 
+it('explains the exit of a removed member by its removal', async () => {
+  const page = await afterRemoval('true');
+  const { id = 0, at = 0 } = page.feed.find(({ fact }) => fact.type === 'stopped') ?? {};
+  const { reasons } = await page.controller.why({ type: 'event', id, at });
+  expect(reasons.map(({ fact }) => fact)).toEqual([{ type: 'removed', member: 'etcd-1' }]);
+});
+
 it('does not call the refusal of a removed member a forwarded proposal', async () => {
   const page = await after('true');
   const from = page.frame.now;
