@@ -37,5 +37,7 @@ test(
     await expect(page.getByText(STARTING)).toHaveCount(2);
     await page.evaluate(() => indexedDB.databases());
     await expect(waiting).toHaveCount(0);
+    // It may also have keys.
+    await expect(page.locator('.key-table')).toHaveText(/^The keys appear here once/);
   },
 );

@@ -108,7 +108,7 @@ export function KeyTable(): JSX.Element | undefined {
     return cutOff.length > 0 && !cutOff.includes(frame.headline.leader);
   });
   const isLoading = useAppState(
-    ({ frame }) => frame?.members.some(({ isStarting }) => isStarting === true) === true,
+    ({ frame }) => frame?.members.some(({ isStarting }) => isStarting === true) ?? true,
   );
   if (table === undefined && hasData === true) return undefined;
   const { members = [], rows = [] } = table ?? {};
