@@ -745,7 +745,7 @@ export const englishWhy = defineNamespace('why', {
   /** Heading of the causal chain. */
   chain: 'Causal chain',
   forgotten: 'This event is too old to be kept in memory. Rewind the timeline to see it again.',
-  noReasons: 'No further explanation is available.',
+  noReasons: 'There is no further explanation in the loaded history.',
   /** Prefix for a reason that describes an earlier state. */
   asOf: (instant: string): string => `At ${instant}:`,
   goThere: (text: string): string => `Go to: ${text}`,

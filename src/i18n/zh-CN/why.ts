@@ -699,7 +699,7 @@ export const messages: ExplainMessages = {
   title: '为什么',
   chain: '来龙去脉',
   forgotten: '这件事早于目前保留的历史。在时间线上回到那一刻，即可重新查看。',
-  noReasons: '没有更多已知的情况。',
+  noReasons: '已加载的历史中没有更多解释。',
   asOf: (instant) => `${instant} 时：`,
   goThere: (text) => `转到：${text}`,
   followed: '这个请求的完整过程',
