@@ -153,16 +153,22 @@ describe('client ports of a headless cluster', () => {
 
   it('withhold responses while the member is frozen', async () => {
     const { endpoints } = await begin(
-      `play until 'key "cue" = "freeze"'\nplay freeze 1\nplay run 500ms\nplay thaw 1\nplay run 1h`,
+      `play until 'key "cue" = "freeze"'\nplay freeze 1\nplay until 'key "cue" = "thaw"'\nplay thaw 1\nplay run 1h`,
     );
     const [first = '', second = ''] = endpoints;
     const asked = dial(first);
     await asked.ask(KVService.Range, get('a'));
-    await dial(second).ask(KVService.Put, put('cue', 'freeze'));
-    const began = performance.now();
+    const other = dial(second);
+    const cue = (value: string) =>
+      until(async () => (await other.ask(KVService.Put, put('cue', value))).status === 0);
+    await cue('freeze');
     const silent = asked.ask(KVService.Range, { ...get('cue'), serializable: true });
+    // A running member would answer this local read before the others commit two writes.
+    await cue('wait');
+    await cue('wait');
+    expect(await Promise.race([silent, Promise.resolve('withheld')])).toBe('withheld');
+    await cue('thaw');
     expect((await silent).status).toBe(0);
-    expect(performance.now() - began).toBeGreaterThan(200);
   });
 
   it('record a run that replays without its clients', async () => {
