@@ -15,7 +15,7 @@ import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import spawn from 'cross-spawn';
+import { spawnSync } from 'cross-spawn';
 import { tsImport } from 'tsx/esm/api';
 import { cleanUp } from '#node/files/busy-files.mjs';
 
@@ -45,7 +45,7 @@ const options = [
 
 /** Runs buf and returns its standard output. */
 function buf(args, cwd) {
-  const { status, stdout, error } = spawn.sync(BUF, args, {
+  const { status, stdout, error } = spawnSync(BUF, args, {
     cwd,
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -115,25 +115,23 @@ function rewrite(source) {
 
 /** Rewrites the repetitive parts of the codecs into shorter code with the same behavior. */
 function shorten(source) {
-  return (
-    source
-      // A tag is a field number and a wire type, so one comparison checks both.
-      .replaceAll('switch (tag >>> 3) {', 'switch (tag) {')
-      .replace(
-        /case \d+: \{\n +if \(tag !== (\d+)\) \{\n +break;\n +\}\n\n/g,
-        (_, tag) => `case ${tag}: {\n`,
-      )
-      // A repeated number has two tags: unpacked and packed.
-      .replace(
-        /case \d+: \{(\n +if \(tag === (\d+)\) \{[^}]*\}\n\n +if \(tag === (\d+)\))/g,
-        'case $2:\n          case $3: {$1',
-      )
-      .replace(
-        / +if \(BigInt\.as(?:Int|Uint)N\(64, (\S+)\) !== \1\) \{\n +throw new WireError\(\s*"value provided for field (.+?) of type u?int64 too large",?\s*\);\n +\}\n(.*?)\.(u?int64)\(\1\);/g,
-        (_, value, field, writer, type) =>
-          `${writer}.${type === 'int64' ? 'checkedInt64' : 'checkedUint64'}(${value}, "${field}");`,
-      )
-  );
+  return source
+    // A tag is a field number and a wire type, so one comparison checks both.
+    .replaceAll('switch (tag >>> 3) {', 'switch (tag) {')
+    .replace(
+      /case \d+: \{\n +if \(tag !== (\d+)\) \{\n +break;\n +\}\n\n/g,
+      (_, tag) => `case ${tag}: {\n`,
+    )
+    // A repeated number has two tags: unpacked and packed.
+    .replace(
+      /case \d+: \{(\n +if \(tag === (\d+)\) \{[^}]*\}\n\n +if \(tag === (\d+)\))/g,
+      'case $2:\n          case $3: {$1',
+    )
+    .replace(
+      / +if \(BigInt\.as(?:Int|Uint)N\(64, (\S+)\) !== \1\) \{\n +throw new WireError\(\s*"value provided for field (.+?) of type u?int64 too large",?\s*\);\n +\}\n(.*?)\.(u?int64)\(\1\);/g,
+      (_, value, field, writer, type) =>
+        `${writer}.${type === 'int64' ? 'checkedInt64' : 'checkedUint64'}(${value}, "${field}");`,
+    );
 }
 
 const camel = (name) => name.replace(/_([a-zA-Z])/g, (_, c) => c.toUpperCase());

@@ -15,14 +15,7 @@ function readJson(...path) {
   return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined;
 }
 
-/** The build tools need these. The installed package has none, so its `engines` allows more. */
-export const NODE_VERSIONS = '22.12 or later, or 20.x from 20.19';
-
-/** @param {string} version */
-export function isSupportedNode(version) {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  return major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19);
-}
+export const OLDEST_NODE = 26;
 
 /** @typedef {{ os: string, cpu: string, libc?: string }} Platform */
 
@@ -80,9 +73,9 @@ function npm(command) {
  */
 export function ensureDependencies() {
   const { node } = process.versions;
-  if (!isSupportedNode(node))
+  if (Number.parseInt(node, 10) < OLDEST_NODE)
     throw new Error(
-      `Node.js ${node} is not supported. Install ${NODE_VERSIONS}: https://nodejs.org/en/download`,
+      `Node.js ${node} is not supported. Install ${OLDEST_NODE} or later: https://nodejs.org/en/download`,
     );
   // npm writes this record when an installation is complete.
   const installed = readJson('node_modules', '.package-lock.json')?.packages;

@@ -16,29 +16,24 @@ permissions:
 
 jobs:
   test:
-    name: npm test (${{ matrix.os }}, Node ${{ matrix.node }})
+    name: npm test (${{ matrix.os }})
     strategy:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        node: ['24']
-        # The oldest and newest supported versions.
-        include:
-          - { os: ubuntu-latest, node: '20.19' }
-          - { os: ubuntu-latest, node: '26' }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm test
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: results-${{ matrix.os }}-${{ matrix.node }}
+          name: results-${{ matrix.os }}
           path: |
             reports
             test-results
@@ -47,7 +42,7 @@ jobs:
     runs-on: ubuntu-latest
     # Debian has the etcd releases that the tests compare with, and the browser that made the screenshots.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --ipc=host
     timeout-minutes: 180
     steps:

@@ -14,7 +14,9 @@ interface Input {
 const pointer = (action: 'click' | 'tap'): Input => ({
   press: (control) => control[action](),
   fill: (field, text) => field.fill(text),
-  select: async (list, label) => void (await list.selectOption({ label })),
+  select: async (list, label) => {
+    await list.selectOption({ label });
+  },
   chooseInMenu: (item) => item[action](),
 });
 

@@ -159,13 +159,9 @@ test.describe('the stored cluster', () => {
     FRESH_BROWSER,
     async ({ playground, page }) => {
       await playground.open();
-      await page.evaluate(
-        async () =>
-          void (await Promise.all([
-            caches.open('another-project'),
-            caches.open('etcd-playground-old'),
-          ])),
-      );
+      await page.evaluate(async () => {
+        await Promise.all([caches.open('another-project'), caches.open('etcd-playground-old')]);
+      });
       await page.getByRole('button', { name: 'Help, legend and shortcuts' }).click();
       await page
         .getByRole('dialog')

@@ -321,7 +321,9 @@ test('a released service worker hands over to this version @ci', async ({ page, 
       ? void response.writeHead(200, { 'content-type': 'text/javascript' }).end(worker)
       : html('released-page')(request, response);
   await page.goto(host.origin + BASE);
-  await page.evaluate(async () => void (await navigator.serviceWorker.register('./sw.js')));
+  await page.evaluate(async () => {
+    await navigator.serviceWorker.register('./sw.js');
+  });
   await untilCached(page);
   host.respond = deployed('dist');
   // The released page offers a reload after this exchange.

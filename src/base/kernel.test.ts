@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import { compareBytes, fromUtf8, utf8 } from '#base/bytes.ts';
@@ -9,8 +9,8 @@ import { decodePlain, encodePlain, type Serializable } from '#base/serializable.
 import { createPrng, restorePrng } from '#base/prng.ts';
 
 describe('base64', () => {
-  test("matches the platform's encoder and decoder, including line breaks", () => {
-    fc.assert(
+  test("matches the platform's encoder and decoder, including line breaks", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ size: 'large' }), (bytes) => {
         const text = Buffer.from(bytes).toString('base64');
         expect(base64(bytes)).toBe(text);
@@ -34,8 +34,8 @@ describe('base64', () => {
 });
 
 describe('bytes', () => {
-  test("matches the platform's UTF-8 encoder and decoder", () => {
-    fc.assert(
+  test("matches the platform's UTF-8 encoder and decoder", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (s) => {
         expect([...utf8(s)]).toEqual([...new TextEncoder().encode(s)]);
         expect(fromUtf8(utf8(s))).toBe(
@@ -51,8 +51,8 @@ describe('bytes', () => {
 });
 
 describe('codec', () => {
-  test('round-trips varints and 64-bit values', () => {
-    fc.assert(
+  test('round-trips varints and 64-bit values', async () => {
+    await fc.assert(
       fc.property(
         fc.maxSafeNat(),
         fc.bigInt(0n, 2n ** 64n - 1n),
@@ -80,9 +80,9 @@ describe('codec', () => {
   });
 });
 
-test('crc32c of any part of a long view equals the bytewise checksum', () => {
+test('crc32c of any part of a long view equals the bytewise checksum', async () => {
   const source = Uint8Array.from({ length: 4000 }, (_, i) => (i * i) % 257);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(9), fc.nat(9), fc.nat(3000), fc.nat(), (offset, from, size, previous) => {
       const view = source.subarray(offset);
       let expected = previous;
@@ -101,8 +101,8 @@ test('crc32c matches the published check value', () => {
   expect(crc32c(long.subarray(13), crc32c(long.subarray(0, 13)))).toBe(byByte);
 });
 
-test('the heap pops items in sorted order', () => {
-  fc.assert(
+test('the heap pops items in sorted order', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer()), (xs) => {
       const h = new Heap<number>((a, b) => a < b);
       for (const x of xs) h.push(x);

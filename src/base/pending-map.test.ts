@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 import { PendingMap } from '#base/pending-map.ts';
 
-test('has the same entries as a Map, in the same order', () => {
+test('has the same entries as a Map, in the same order', async () => {
   const change = fc.tuple(fc.nat(3), fc.option(fc.nat(2), { freq: 2 }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { size: 'medium', maxLength: 30 }), (changes) => {
       const [pending, map] = [new PendingMap<number, number>(), new Map<number, number>()];
       const contents = (one: typeof pending | typeof map) => [

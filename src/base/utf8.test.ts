@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encodeLossless, concatBytes, fromUtf8, decodeLossless, utf8 } from '#base/bytes.ts';
 
-it('encodes and decodes like the platform, including lone surrogates', () => {
-  fc.assert(
+it('encodes and decodes like the platform, including lone surrogates', async () => {
+  await fc.assert(
     fc.property(
       fc.oneof(
         fc.string({ unit: 'binary' }),
@@ -28,8 +28,8 @@ it('round-trips long text when a character spans a chunk boundary', () => {
   }
 });
 
-it('round-trips arbitrary bytes through a string, even when split, and leaves valid text unchanged', () => {
-  fc.assert(
+it('round-trips arbitrary bytes through a string, even when split, and leaves valid text unchanged', async () => {
+  await fc.assert(
     fc.property(
       fc.uint8Array({ maxLength: 40 }),
       fc.string({ unit: 'grapheme' }),

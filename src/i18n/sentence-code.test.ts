@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { toPlainText } from '#base/text/text-span.ts';
 import { english } from '#i18n/en/page.ts';
@@ -43,8 +43,8 @@ describe.each([
     }
   }
 
-  it('keep any key unchanged in one span of code', () => {
-    fc.assert(fc.property(keys, (key) => expectCode(`put ${key} v`, `put ${key} v`)));
+  it('keep any key unchanged in one span of code', async () => {
+    await fc.assert(fc.property(keys, (key) => expectCode(`put ${key} v`, `put ${key} v`)));
   });
 
   it.each([

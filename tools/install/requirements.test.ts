@@ -1,10 +1,11 @@
 /** Checks the stated requirements, and the check that `npm start` and `npm test` begin with. */
 
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect, it } from 'vitest';
 
-import { isSupportedNode, NODE_VERSIONS, requiredPackages } from '../setup.mjs';
+import { OLDEST_NODE, requiredPackages } from '../setup.mjs';
 import { OLDEST_BROWSERS } from '../vite/browsers.ts';
 
 const require = createRequire(import.meta.url);
@@ -16,19 +17,23 @@ const { packages } = require('../../package-lock.json') as {
 };
 
 const LINUX = { os: 'linux', cpu: 'x64', libc: 'glibc' };
-const VERSIONS = Array.from({ length: 15 }, (_, i) => 16 + i).flatMap((major) =>
-  Array.from({ length: 25 }, (_, minor) => `${major}.${minor}.0`),
-);
-/** npm installs these with a warning on Node 22.12 or 23. The page does not use them. */
-const TEST_TOOLS = /^node_modules\/(?:@inquirer\/|@?size-limit|vitest$)/;
 
-it('accepts exactly the Node versions that the locked packages accept', () => {
-  const paths = requiredPackages(LINUX).filter((path) => !TEST_TOOLS.test(path));
-  const ranges = [...new Set(paths.flatMap((path) => packages[path]?.engines?.node ?? []))];
-  expect(VERSIONS.filter(isSupportedNode)).toEqual(
-    VERSIONS.filter((version) => ranges.every((range) => satisfies(version, range))),
-  );
+it('requires a Node version that every locked package accepts', () => {
+  const refuses = (path: string) =>
+    !satisfies(`${OLDEST_NODE}.0.0`, packages[path]?.engines?.node ?? '*');
+  expect(requiredPackages(LINUX).filter(refuses)).toEqual([]);
+  expect(packages['']?.engines?.node).toBe(`>=${OLDEST_NODE}`);
 });
+
+it.each(['tools/start.mjs', 'tools/package/etcd-playground.mjs'])(
+  '%s names the version to install if Node is too old',
+  (script) => {
+    const older = `Object.defineProperty(process.versions,'node',{value:'${OLDEST_NODE - 1}.9.0'})`;
+    const args = ['--import', `data:text/javascript,${older}`, script];
+    const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+    expect([status, stderr]).toEqual([1, expect.stringContaining(`${OLDEST_NODE} or later`)]);
+  },
+);
 
 it.each([
   ['linux-x64-gnu', LINUX],
@@ -45,7 +50,7 @@ const textOf = (path: string): string => readFileSync(path, 'utf8').replaceAll(/
 
 it.each(['README.md', 'docs/guide/getting-started.md'])(
   '%s states the supported Node versions',
-  (path) => expect(textOf(path)).toContain(NODE_VERSIONS),
+  (path) => expect(textOf(path)).toContain(`Node.js ${OLDEST_NODE} or later`),
 );
 
 it.each(['README.md', 'docs/README.zh-CN.md'])('%s states the supported browsers', (path) => {

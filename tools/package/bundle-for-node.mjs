@@ -34,6 +34,6 @@ export async function bundleForNode(options, plugins) {
     logLevel: 'error',
     plugins: [quickJsBinary, ...plugins],
     ssr: { noExternal: true },
-    build: { ssr: true, ssrEmitAssets: true, target: 'node20', ...options },
+    build: { ssr: true, ssrEmitAssets: true, target: 'node26', ...options },
   });
 }

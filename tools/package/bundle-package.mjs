@@ -1,7 +1,7 @@
 /**
  * `node tools/package/bundle-package.mjs FOLDER` writes the package's command and API to a folder.
  *
- * Both are CommonJS, because Node 20 has no code cache for ES modules, and Jest needs `require`.
+ * Both are CommonJS, because `code-cache.ts` can only load a script, and Jest needs `require`.
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -9,13 +9,10 @@ import { createRequire } from 'node:module';
 const require = createRequire(import.meta.url);
 const { existsSync } = require('node:fs');
 
-const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 const built = '../../dist-node/etcd-playground.cjs';
 
-if (major < 20 || (major === 20 && minor < 19)) {
-  console.error(
-    `etcd-playground: Node ${process.versions.node} is too old: 20.19 or later is needed`,
-  );
+if (Number.parseInt(process.versions.node, 10) < 26) {
+  console.error(`etcd-playground: Node ${process.versions.node} is too old: 26 or later is needed`);
   process.exitCode = 1;
 } else if (!existsSync(new URL(built, import.meta.url))) {
   console.error(

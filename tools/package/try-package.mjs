@@ -18,7 +18,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { text as readAll } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
-import spawn from 'cross-spawn';
+import { spawn } from 'cross-spawn';
 import { cleanUp } from '../../src/node/files/busy-files.mjs';
 import { ROOT } from '../setup.mjs';
 import { NOTICES_FILE } from '../vite/notices.mjs';

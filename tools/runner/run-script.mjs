@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { getPriority, setPriority } from 'node:os';
-import spawn from 'cross-spawn';
+import { spawn } from 'cross-spawn';
 import { ROOT } from '../setup.mjs';
 
 const IS_WINDOWS = process.platform === 'win32';

@@ -90,7 +90,7 @@ export const STAGES = [
     name: 'dead code',
     tiers: DEFAULT_AND_ALL,
     steps: [['dead-code']],
-    // From Node 22, knip would reserve 6 GiB, which can fail on Windows.
+    // Otherwise, knip would reserve 6 GiB, which can fail on Windows.
     env: { KNIP_DISABLE_RAW_TRANSFER: '1' },
     priority: LOW,
   },

@@ -3,7 +3,7 @@
  * hang.
  */
 import { runInNewContext } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sampleSize } from '#base/testing/sampling.ts';
 import { FILE_READERS } from './file-readers.ts';
@@ -106,7 +106,7 @@ it('the watchdog interrupts catastrophic backtracking', () => {
 });
 
 describe.each(FILE_READERS)('$name', ({ samples, accepts }) => {
-  const survives = (edits: fc.Arbitrary<Edit[]>, numRuns: number): void =>
+  const survives = (edits: fc.Arbitrary<Edit[]>, numRuns: number): Promise<void> =>
     fc.assert(
       fc.property(fc.nat(samples.length - 1), edits, (sample, list) => {
         const file = list.reduce(mutate, samples[sample] ?? Buffer.alloc(0));

@@ -11,15 +11,12 @@ const STAND_IN = 'runtime/testing/other-engine.ts';
 export const standInFor = (specifier, importer = '') =>
   REPLACED.includes(specifier) && !importer.endsWith(STAND_IN) ? `#${STAND_IN}` : undefined;
 
-export const resolveSync = (specifier, context, next) =>
-  next(standInFor(specifier, context.parentURL) ?? specifier, context);
-
 /** A `#` import names the same file wherever it is in the source, so it is resolved only once. */
 const resolved = new Map();
 
-export async function resolve(specifier, context, next) {
+export function resolve(specifier, context, next) {
   const name = standInFor(specifier, context.parentURL) ?? specifier;
   if (!/^#.*\.ts$/.test(name)) return next(name, context);
-  if (!resolved.has(name)) resolved.set(name, await next(name, context));
+  if (!resolved.has(name)) resolved.set(name, next(name, context));
   return { ...resolved.get(name), shortCircuit: true };
 }

@@ -193,7 +193,7 @@ async function delegate(other: number): Promise<void> {
 
 if (job > 0) {
   await checkShare();
-  process.send?.([...totals], () => process.disconnect());
+  process.send?.([...totals], () => process.disconnect?.());
 } else {
   if (jobs === 1) await checkShare();
   else await Promise.all(Array.from({ length: jobs }, (_, at) => delegate(at + 1)));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareBytes, toHex, utf8, type Bytes } from '#base/bytes.ts';
 import { BoltFile } from '#base/files/bolt.ts';
@@ -41,8 +41,8 @@ const buckets = fc.uniqueArray(fc.record({ name: fc.string({ minLength: 1 }), pa
 });
 
 describe('writeBolt', () => {
-  it('round-trips any buckets, with binary keys and values larger than a page', () => {
-    fc.assert(
+  it('round-trips any buckets, with binary keys and values larger than a page', async () => {
+    await fc.assert(
       fc.property(buckets, fc.nat(50 * PAGE), (written, bytesMin) => {
         const file = finish(writeBolt(written, bytesMin));
         expect(file.length % PAGE).toBe(0);

@@ -1,5 +1,5 @@
 import { gzipSync } from 'fflate';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatFileReadError } from '#base/files/read-error.ts';
 import { decodeText, readText } from '#base/files/text.ts';
@@ -71,8 +71,8 @@ describe('reading a text file', () => {
     expect(message(utf8('a \ufffd b'))).toBe('text: a \ufffd b');
   });
 
-  it('round-trips arbitrary text', () => {
-    fc.assert(
+  it('round-trips arbitrary text', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), fc.boolean(), (part, isLittle) => {
         const text = `# ${part.replace(/\p{Cc}/gu, '')}.\n`;
         expect(readText(utf8(text))).toEqual({ type: 'ok', text });

@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { detectFileType } from '#base/files/file-type.ts';
@@ -56,22 +56,26 @@ describe('gzip files', () => {
     }
   });
 
-  it('are accepted with any number of members and any compression level', FULL_RUN_ONLY, () => {
-    const member = fc.tuple(
-      fc.string({ minLength: 1 }),
-      fc.integer({ min: 1, max: 5000 }),
-      fc.integer({ min: 0, max: 9 }),
-    );
-    fc.assert(
-      fc.property(fc.array(member, { minLength: 1 }), (members) => {
-        const unpacked = unpack(
-          concatBytes(members.map(([text, times, level]) => gzip(text.repeat(times), level))),
-        );
-        const content = members.map(([text, times]) => text.repeat(times)).join('');
-        expect(unpacked.type === 'ok' && Buffer.from(unpacked.bytes).toString()).toBe(content);
-      }),
-    );
-  });
+  it(
+    'are accepted with any number of members and any compression level',
+    FULL_RUN_ONLY,
+    async () => {
+      const member = fc.tuple(
+        fc.string({ minLength: 1 }),
+        fc.integer({ min: 1, max: 5000 }),
+        fc.integer({ min: 0, max: 9 }),
+      );
+      await fc.assert(
+        fc.property(fc.array(member, { minLength: 1 }), (members) => {
+          const unpacked = unpack(
+            concatBytes(members.map(([text, times, level]) => gzip(text.repeat(times), level))),
+          );
+          const content = members.map(([text, times]) => text.repeat(times)).join('');
+          expect(unpacked.type === 'ok' && Buffer.from(unpacked.bytes).toString()).toBe(content);
+        }),
+      );
+    },
+  );
 
   it('are reported as damaged by every reader, even after pieces were delivered', () => {
     const file = flipped(gzip('etcdctl put a 1\n'.repeat(100_000)), 20);

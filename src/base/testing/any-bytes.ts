@@ -3,7 +3,7 @@
  * wrong.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { encodeLossless, concatBytes, type Bytes } from '#base/bytes.ts';
 
 const SHELL_SYNTAX = [

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Characters of one to 18 bytes, some of which consist of several code points. */
 const CHARACTERS = ['a', 'é', 'e\u0301', '是', '𠮷', '😀', '👍🏽', '🇨🇳', '🇩🇪', '1️⃣', '❤️', '👨‍👩‍👧'];

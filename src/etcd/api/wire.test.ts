@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   BinaryReader as ReferenceReader,
@@ -17,13 +17,13 @@ import { BinaryReader, BinaryWriter, WireError } from '#etcd/api/wire.ts';
 import { compareBytes, toHex, utf8 } from '#base/bytes.ts';
 
 describe('wire format', () => {
-  test('matches the protobuf library for long fields at any depth', () => {
+  test('matches the protobuf library for long fields at any depth', async () => {
     const source = Uint8Array.from({ length: 71_000 }, (_, i) => i % 251);
     const step = fc.oneof(
       fc.constantFrom('fork' as const, 'join' as const),
       fc.constantFrom(0, 1, 127, 1023, 1024, 16_380, 64_000, 70_000),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 30, size: 'max' }), fc.boolean(), (steps, lends) => {
         const [ours, theirs] = [new BinaryWriter(), new ReferenceWriter()];
         for (const w of [ours, theirs]) {
@@ -42,8 +42,8 @@ describe('wire format', () => {
     );
   });
 
-  test("matches the protobuf library's output and round-trips it", () => {
-    fc.assert(
+  test("matches the protobuf library's output and round-trips it", async () => {
+    await fc.assert(
       fc.property(
         fc.nat({ max: 2 ** 31 - 1 }),
         fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n),

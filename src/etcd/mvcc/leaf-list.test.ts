@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LeafList } from '#etcd/mvcc/leaf-list.ts';
 import { newLeaf, NO_PAGES, splitLeaf, type Leaf } from '#etcd/mvcc/leaf.ts';
@@ -31,10 +31,10 @@ test('compacting, committing and capturing visit only the leaves near a change',
   expect(visited.size).toBeLessThan(300);
 });
 
-test('repacking group by group gives the leaves of one split, whatever was packed ahead', () => {
+test('repacking group by group gives the leaves of one split, whatever was packed ahead', async () => {
   const size = fc.oneof(fc.integer({ min: 40, max: 400 }), fc.integer({ min: 40, max: 6000 }));
   const lists = fc.array(size, { minLength: 200, maxLength: 600, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(lists, fc.nat(700), fc.boolean(), (sizes, ahead, removes) => {
       const list = new LeafList(
         sizes.map((_, i) => newLeaf(sizes, i, i + 1)),

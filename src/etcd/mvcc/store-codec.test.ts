@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { leaseId } from '#base/brand.ts';
 import { equalBytes, utf8, type Bytes } from '#base/bytes.ts';
@@ -45,8 +45,8 @@ test.each([
   expect(captures.reduce((crc, each) => crc32c(encodeDeferred(each), crc), 0)).toBe(expected);
 });
 
-test('a capture that is read later equals the immediate encoding of a restored store', () => {
-  fc.assert(
+test('a capture that is read later equals the immediate encoding of a restored store', async () => {
+  await fc.assert(
     fc.property(fc.nat(), (seed) => {
       const live = new MvccStore(OPTIONS);
       let restored = new MvccStore(OPTIONS);

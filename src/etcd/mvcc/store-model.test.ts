@@ -1,6 +1,6 @@
 /** Compares the store with a naive model under random transactions, compactions and restores. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
 import { leaseId, type LeaseId } from '#base/brand.ts';
@@ -114,8 +114,8 @@ function checkRanges(store: MvccStore, model: Model): void {
   }
 }
 
-test('every readable revision matches the model across compactions and restores', () => {
-  fc.assert(
+test('every readable revision matches the model across compactions and restores', async () => {
+  await fc.assert(
     fc.property(
       profile,
       fc.array(action, { minLength: 1, maxLength: 60, size: 'max' }),
@@ -152,12 +152,12 @@ test('every readable revision matches the model across compactions and restores'
   );
 });
 
-test('a store compacted twice retains only readable revisions', () => {
+test('a store compacted twice retains only readable revisions', async () => {
   const txns = fc.array(fc.array(op, { minLength: 1, maxLength: 3 }), {
     minLength: 1,
     maxLength: 30,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(profile, txns, fc.nat(30), fc.nat(30), (p, all, earlier, back) => {
       const model = new Model();
       const store = new MvccStore({ profile: p });
@@ -189,9 +189,9 @@ test('a store compacted twice retains only readable revisions', () => {
   );
 });
 
-test('the batched 3.5 compaction hash equals the prior HashKV at that revision, regardless of earlier compactions', () => {
+test('the batched 3.5 compaction hash equals the prior HashKV at that revision, regardless of earlier compactions', async () => {
   expect.hasAssertions();
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(action, { minLength: 5, maxLength: 60, size: 'max' }),
       fc.integer({ min: 1, max: 7 }),
@@ -281,8 +281,8 @@ describe('range requests', () => {
     maxCreateRevision: fc.nat(8),
   });
 
-  test('apply the limit, filters and sort order to the keys but not to the count', () => {
-    fc.assert(
+  test('apply the limit, filters and sort order to the keys but not to the count', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.array(op, { minLength: 1, maxLength: 3 }), { maxLength: 12 }),
         request,

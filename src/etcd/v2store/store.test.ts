@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { Reader, Writer } from '#base/codec.ts';
@@ -110,8 +110,8 @@ describe('V2Store', () => {
   it(
     'matches the reference model, increments its index once per change and survives encoding',
     FULL_RUN_ONLY,
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.array(action, { maxLength: 60 }), (actions) => {
           let real = store();
           const model = new Model();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { elementAt } from '#base/assert.ts';
 import { concatBytes, equalBytes, type Bytes } from '#base/bytes.ts';
@@ -13,8 +13,8 @@ const action = fc.tuple(
   size,
 );
 
-test('a file matches a plain array, and never changes its earlier copies', () => {
-  fc.assert(
+test('a file matches a plain array, and never changes its earlier copies', async () => {
+  await fc.assert(
     fc.property(fc.array(action), (actions) => {
       let file = new MemoryFile();
       let model: Bytes = new Uint8Array(0);

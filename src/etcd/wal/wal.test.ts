@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { logIndex, nodeId, term } from '#base/brand.ts';
 import { Reader, Writer } from '#base/codec.ts';
@@ -70,8 +70,8 @@ describe('the write-ahead log', () => {
     expect(ids(opened(disk, file?.mark ?? ZERO)).at(-1)).toBe('1/31');
   });
 
-  test('keeps flushed records and truncates a torn tail after power loss', () => {
-    fc.assert(
+  test('keeps flushed records and truncates a torn tail after power loss', async () => {
+    await fc.assert(
       fc.property(fc.nat(400), fc.integer({ min: 120, max: 2000 }), (keep, segment) => {
         const disk = new MemoryDisk();
         const wal = Wal.create(disk, META, segment);
@@ -191,7 +191,7 @@ describe('MemoryDisk', () => {
     ]);
   });
 
-  test('reverts unflushed replaces, removals and truncations on power loss, even after a restore', () => {
+  test('reverts unflushed replaces, removals and truncations on power loss, even after a restore', async () => {
     const name = fc.constantFrom('a', 'b');
     const op = fc.oneof(
       fc.record({
@@ -202,7 +202,7 @@ describe('MemoryDisk', () => {
       fc.record({ type: fc.constant('truncate'), name, size: fc.nat(6) }),
       fc.record({ type: fc.constantFrom('remove', 'flush'), name }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(op, { maxLength: 25 }), fc.nat(25), (ops, half) => {
         let disk = new MemoryDisk();
         let durable: [string, number[]][] = [];

@@ -15,10 +15,6 @@ import { endpointOf } from '#node/api/endpoint.ts';
 import { checkOptions } from '#node/api/options.ts';
 import type { StartCluster } from '#node/api/public-types.ts';
 
-/** Jest's sandbox has no such symbol on Node 20. Compilers fall back to the registered one. */
-const ASYNC_DISPOSE: typeof Symbol.asyncDispose =
-  Symbol.asyncDispose ?? Symbol.for('Symbol.asyncDispose');
-
 function text(method: string, value: unknown): string {
   if (typeof value === 'string') return value;
   throw new TypeError(`${method} needs a string, got ${inspect(value)}`);
@@ -90,13 +86,17 @@ export const startCluster: StartCluster = async (options = {}) => {
       await answer(actions.partition(sides.map(formatNames).join(' / '))),
     heal: async () => await answer(actions.heal()),
     play: async (line) => await answer(actions.play(text('play', line))),
-    advance: async (duration) => void (await answer(actions.advance(formatDuration(duration)))),
-    reset: async () => void (await answer(actions.reset())),
+    advance: async (duration) => {
+      await answer(actions.advance(formatDuration(duration)));
+    },
+    reset: async () => {
+      await answer(actions.reset());
+    },
     save: async (path) => {
       const { warning } = await answer(actions.save(text('save', path)));
       if (warning !== undefined) process.stderr.write(`${warning}\n`);
     },
     stop,
-    [ASYNC_DISPOSE]: stop,
+    [Symbol.asyncDispose]: stop,
   };
 };

@@ -27,8 +27,7 @@ export async function move(from, to, retryMillis = RETRY_MILLIS) {
 }
 
 /**
- * Deletes a file or folder if it exists. A failure is only a warning. It avoids `rmSync`, which in
- * Node 23 to 24.13.0 can crash on a non-ASCII Windows path (nodejs/node#56049).
+ * Deletes a file or folder if it exists. A failure is only a warning.
  * @param {string} path
  */
 export async function cleanUp(path) {

@@ -103,7 +103,9 @@ it('Kubernetes loses no write and no watch event when the leader is killed', asy
   const { ca, cert, key } = certificates;
   const tls = loadTls({ certFile: cert, keyFile: key, trustedCaFile: ca, clientCertAuth: true });
   const cluster = await testCluster('', {}, { tls });
-  onTestFinished(async () => void (await cluster.stop()));
+  onTestFinished(async () => {
+    await cluster.stop();
+  });
   const server = await start(cluster.endpoints, certificates);
 
   // Each attempt has a new name, because a failed one may still take effect.

@@ -42,7 +42,9 @@ async function bodyOf(url: string, line: string): Promise<unknown> {
 
 async function simulated(profile: '3.4.23' | '3.5'): Promise<string> {
   const cluster = await testCluster('', { nodes: 1, profile });
-  onTestFinished(async () => void (await cluster.stop()));
+  onTestFinished(async () => {
+    await cluster.stop();
+  });
   return cluster.endpoints[0] ?? '';
 }
 

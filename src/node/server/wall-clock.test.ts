@@ -24,7 +24,9 @@ async function start(text = 'play ready', nodes = 3) {
       warn: (message) => warnings.push(message),
     },
   );
-  onTestFinished(async () => void (await cluster.stop()));
+  onTestFinished(async () => {
+    await cluster.stop();
+  });
   const post = async (path: string, body: object, headers = {}) => {
     const request = { method: 'POST', body: JSON.stringify(body), headers };
     const response = await fetch(`${cluster.endpoints[0]}/v3/${path}`, request);

@@ -1,5 +1,5 @@
 /** Tests the formatting of bytes, keys and transactions in the data views. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { utf8, prefixEnd } from '#base/bytes.ts';
 import {
@@ -211,8 +211,8 @@ describe('formatted JSON', () => {
     ).toBe('{\n  "id": 7587869165435862017,\n  "price": 1.10,\n  "a": "\\u00e9, {",\n  "a": []\n}');
   });
 
-  it('matches the layout of JSON.stringify', () => {
-    fc.assert(
+  it('matches the layout of JSON.stringify', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.jsonValue({ stringUnit: 'grapheme-ascii' })),
         fc.constantFrom('', '\t'),

@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
 import { anyCharacters } from '#base/testing/any-text.ts';
 import { decodePrintable } from '#protocol/data/byte-text.ts';
 import { changedValues } from '#protocol/data/stored-value.ts';
 
-it('keeps a change anywhere in a value that is cut, and keeps text decodable', () => {
-  fc.assert(
+it('keeps a change anywhere in a value that is cut, and keeps text decodable', async () => {
+  await fc.assert(
     fc.property(anyCharacters, anyCharacters, (start, end) => {
       const version = (word: string) => utf8([...start, ...start, word, ...end].join(''));
       const { value, before, excerpt } = changedValues(version('old'), version('newer'), 48);

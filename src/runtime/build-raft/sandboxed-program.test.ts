@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { newMember } from '#analysis/build-raft/simulator/member.ts';
 import { sampleSize, sampleEvery, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
@@ -255,7 +255,7 @@ describe('state', () => {
     let state = INITIAL;
     const key = fc.constantFrom('a', 'b', '0', '1', '__proto__', 'constructor');
     const similar = fc.anything({ key, values: [fc.constantFrom(1, 'x', null)], maxKeys: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.jsonValue({ stringUnit: 'binary' }), similar), (value) => {
         const message = { type: 'A', value: value as Json };
         ({ state } = succeed(0, { state, event: { type: 'message', from: 's2', message } }));

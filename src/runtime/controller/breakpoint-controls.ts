@@ -17,6 +17,8 @@ export function breakpointControls(session: Session): BreakpointControls {
     },
     removeBreakpoint: (id) => session.turn(() => void breakpoints.remove(id)),
     enableBreakpoint: (id, enabled) =>
-      session.turn(async () => void (await breakpoints.enable(id, enabled))),
+      session.turn(async () => {
+        await breakpoints.enable(id, enabled);
+      }),
   };
 }

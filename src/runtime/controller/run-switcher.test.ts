@@ -34,8 +34,9 @@ describe('replacing the cluster', () => {
     ],
     [
       'a scenario',
-      async (page: Page) =>
-        void (await page.controller.openRun(SCENARIO_LINKS['two-leaders'] ?? '')),
+      async (page: Page) => {
+        await page.controller.openRun(SCENARIO_LINKS['two-leaders'] ?? '');
+      },
     ],
   ])('can be undone like a command: %s', async (way, replace) => {
     const page = await withKey();

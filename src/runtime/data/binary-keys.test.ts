@@ -3,7 +3,7 @@
  * runs.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sampleSize } from '#base/testing/sampling.ts';
 import { runToFile, encodeLink } from '#runtime/share/export-run.ts';
@@ -62,9 +62,9 @@ function cluster() {
 }
 
 describe('commands of the data views', () => {
-  it('put and delete exactly the given bytes', () => {
+  it('put and delete exactly the given bytes', async () => {
     const { run, drain } = cluster();
-    fc.assert(
+    await fc.assert(
       fc.property(anyKey, anyBytes, (key, value) => {
         const longer = concatBytes([key, Uint8Array.of(0)]);
         run(putLine(etcdctl, key, value));
@@ -79,9 +79,9 @@ describe('commands of the data views', () => {
     );
   });
 
-  it('compare and swap exactly the given bytes', () => {
+  it('compare and swap exactly the given bytes', async () => {
     const { run, drain } = cluster();
-    fc.assert(
+    await fc.assert(
       fc.property(anyKey, anyBytes, anyBytes, (key, first, second) => {
         const swap = (value: Bytes, modRevision: number): string =>
           run(compareAndSwapLine(etcdctl, { key, value, lease: '', modRevision }));
@@ -96,9 +96,9 @@ describe('commands of the data views', () => {
     );
   });
 
-  it('attach any key to a newly granted lease', () => {
+  it('attach any key to a newly granted lease', async () => {
     const { run, drain } = cluster();
-    fc.assert(
+    await fc.assert(
       fc.property(anyKey, anyBytes, (key, value) => {
         run(
           `ID=$(etcdctl lease grant 60 | cut -d' ' -f2) && ${putLine(etcdctl, key, value, '$ID')}`,
@@ -129,9 +129,9 @@ describe('commands of the data views', () => {
     expect(printed().all).toBe(`PUT\n${fromUtf8(key)}\nv\n`);
   });
 
-  it('keep line breaks and leading dashes in a transaction', () => {
+  it('keep line breaks and leading dashes in a transaction', async () => {
     const { run, drain } = cluster();
-    fc.assert(
+    await fc.assert(
       fc.property(anyKey.map(fromUtf8), anyBytes.map(fromUtf8), (key, value) => {
         const put = { type: 'put', key, value, prefix: false } as const;
         run(txnLine('etcdctl txn', { compares: [], success: [put], failure: [] }));
@@ -147,9 +147,9 @@ describe('commands of the data views', () => {
 });
 
 describe('the shell', () => {
-  it('passes any value through printf, echo, pipes and files', () => {
+  it('passes any value through printf, echo, pipes and files', async () => {
     const { run, drain } = cluster();
-    fc.assert(
+    await fc.assert(
       fc.property(anyKey, (value) => {
         const hex = hexEscapes(decodeLossless(value));
         const octal = Array.from(value, (byte) => `\\${byte.toString(8).padStart(3, '0')}`).join(
@@ -164,9 +164,9 @@ describe('the shell', () => {
     );
   });
 
-  it('passes any argument through variables, substitutions and child shells', () => {
+  it('passes any argument through variables, substitutions and child shells', async () => {
     const { run, drain } = cluster();
-    fc.assert(
+    await fc.assert(
       fc.property(anyArgument, (key) => {
         const word = shellWord(key);
         run(
@@ -178,10 +178,10 @@ describe('the shell', () => {
     );
   });
 
-  it('computes range ends from bytes', () => {
+  it('computes range ends from bytes', async () => {
     const { run } = cluster();
     run('etcdctl role add r');
-    fc.assert(
+    await fc.assert(
       fc.property(anyArgument, (key) => {
         run(`etcdctl role grant-permission --prefix -- r read ${shellWord(key)}`);
         const perm = [{ key: base64(key), range_end: base64(prefixEnd(key)) }];
@@ -216,8 +216,8 @@ describe('a run with arbitrary bytes', () => {
     selector: ({ key }) => base64(key),
   });
 
-  it('survives links, run files and scenario files', () => {
-    fc.assert(
+  it('survives links, run files and scenario files', async () => {
+    await fc.assert(
       fc.property(anyPairs, (pairs) => {
         const { lab, run } = cluster();
         for (const { key, value } of pairs) {
@@ -236,8 +236,8 @@ describe('a run with arbitrary bytes', () => {
     );
   });
 
-  it('can start from a copy or snapshot of a real cluster', () => {
-    fc.assert(
+  it('can start from a copy or snapshot of a real cluster', async () => {
+    await fc.assert(
       fc.property(anyPairs, (keys) => {
         const { text } = keysToScenario({ keys, bytesMax: Infinity, voters: 1, version: '' });
         const loaded = loadScenario('copy.play', `${text}${LIST}\n`, PROGRAMS);

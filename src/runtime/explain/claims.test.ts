@@ -3,7 +3,7 @@
  * each claim independently against the run (testing/claims.ts). Also checks the timeline and the
  * headline.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { FAULT_MIXES, type FaultMix } from '#analysis/chaos/fault-plans/mix.ts';
 import { createPrng } from '#base/prng.ts';
@@ -131,7 +131,7 @@ it(
 // `npm run fuzz` uses this test to cover other seeds.
 it('gives only true explanations for any seed and fault mix', FULL_RUN_ONLY, () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.integer({ min: 1, max: 1_000_000_000 }),
       fc.constantFrom(...Object.keys(FAULT_MIXES)),
       (seed, mix) => expectTrueClaims(seed, mix, MICROS / 2, new Tally()),

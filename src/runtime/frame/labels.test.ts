@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PROFILES } from '#base/etcd-version.ts';
 import { anyCharacters, startsOf } from '#base/testing/any-text.ts';
@@ -215,8 +215,8 @@ it('parses the command line of a running process only once', () => {
   expect(commandLineOf(argv)).toBe(commandLineOf(argv));
 });
 
-it("shortens a command's label to whole characters", () => {
-  fc.assert(
+it("shortens a command's label to whole characters", async () => {
+  await fc.assert(
     fc.property(anyCharacters, (characters) => {
       const label = activityOf(['etcdctl', 'put', 'k', characters.join('')]);
       expect(startsOf(characters)).toContain(label.replaceAll(/^put k ['"]?|['"…]$/g, ''));

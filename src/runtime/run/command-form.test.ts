@@ -3,7 +3,7 @@
  * or field order.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { sampleSize } from '#base/testing/sampling.ts';
@@ -65,7 +65,7 @@ function shuffled(value: unknown, draw: () => number): unknown {
 }
 
 const some = fc.array(anySimCommand, { minLength: 1, maxLength: 12 });
-const places = fc.infiniteStream(fc.nat(1_000_000));
+const places = fc.iterator(fc.nat(1_000_000), { minLength: Infinity });
 
 const SYSTEM_TYPES: Readonly<Record<SystemCommand['type'], true>> = {
   launch: true,
@@ -78,15 +78,15 @@ const SYSTEM_TYPES: Readonly<Record<SystemCommand['type'], true>> = {
 const TYPES = [...Object.keys(SYSTEM_TYPES), ...FAULTS.map(({ type }) => type)];
 
 describe('simulator commands', () => {
-  it('are all covered by the generator', () => {
+  it('are all covered by the generator', async () => {
     const drawn = new Set(
-      fc.sample(anySimCommand, { numRuns: 3000, seed: 1 }).map(({ type }) => type),
+      (await fc.sample(anySimCommand, { numRuns: 3000, seed: 1 })).map(({ type }) => type),
     );
     expect(TYPES.filter((type) => ![...drawn].some((each) => each === type))).toEqual([]);
   });
 
-  it('produce the same trace regardless of field order and of undefined or unknown fields', () => {
-    fc.assert(
+  it('produce the same trace regardless of field order and of undefined or unknown fields', async () => {
+    await fc.assert(
       fc.property(some, places, (commands, stream) => {
         const draw = (): number => Number(stream.next().value);
         const others = commands.map((command) => {
@@ -111,8 +111,8 @@ describe('simulator commands', () => {
     );
   });
 
-  it('produce the same trace from JSON, a link and a scenario file', () => {
-    fc.assert(
+  it('produce the same trace from JSON, a link and a scenario file', async () => {
+    await fc.assert(
       fc.property(some, (commands) => {
         const sim = submitted(commands);
         const { hash } = sim.traceHash();

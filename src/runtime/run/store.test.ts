@@ -87,7 +87,9 @@ describe('RunStore', () => {
   it('writes atomically, and only when something changed', async () => {
     const { storage, store } = await stored();
     let writings = 0;
-    storage.onWrite = () => void writings++;
+    storage.onWrite = () => {
+      writings++;
+    };
     await store.save();
     await store.save();
     expect(writings).toBe(1);

@@ -139,14 +139,14 @@ describe('a shared run', () => {
     });
   });
 
-  it('never throws on a file with corrupted text', () => {
+  it('never throws on a file with corrupted text', async () => {
     const file = runToFile(spec, given);
     const change = fc.record({
       at: fc.nat(file.length - 1),
       cut: fc.nat(40),
       put: fc.oneof(fc.string({ maxLength: 20 }), fc.json({ maxDepth: 2 })),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { minLength: 1, maxLength: 4 }), (changes) => {
         let text = file;
         for (const { at, cut, put } of changes)
@@ -160,9 +160,9 @@ describe('a shared run', () => {
     );
   });
 
-  it('never throws on a file with a corrupted JSON structure', () => {
+  it('never throws on a file with a corrupted JSON structure', async () => {
     const tree: unknown = JSON.parse(runToFile(spec, given));
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.nat(8), { minLength: 1, maxLength: 5 }),
         fc.jsonValue(),
@@ -175,14 +175,14 @@ describe('a shared run', () => {
     );
   });
 
-  it('never throws on a corrupted link', () => {
+  it('never throws on a corrupted link', async () => {
     const link = encodeLink(spec, given);
     const change = fc.record({
       at: fc.nat(link.length - 1),
       cut: fc.nat(3),
       put: fc.string({ maxLength: 3 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { minLength: 1, maxLength: 3 }), (changes) => {
         let text = link;
         for (const { at, cut, put } of changes)

@@ -1,5 +1,5 @@
 /** Tests checkpoint retention and its memory use. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodePlain, encodePlain } from '#base/serializable.ts';
 import { sampleSize, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
@@ -23,8 +23,8 @@ const random = (seed: number, size: number): Bytes => {
 };
 
 describe('ChunkPool', () => {
-  it('returns the stored bytes and is empty after they are released', () => {
-    fc.assert(
+  it('returns the stored bytes and is empty after they are released', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 20_000 }), { maxLength: 6 }), (strings) => {
         const pool = new ChunkPool();
         const kept = strings.map((bytes) => pool.keep(bytes));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { eventIdFromNumber, nodeId, simTime } from '#base/brand.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
@@ -188,8 +188,8 @@ const output: fc.Arbitrary<StepOutput> = fc
   .map(({ halt, ...rest }) => (halt === undefined ? rest : { ...rest, halt }));
 
 describe('step codec', () => {
-  it('round-trips any input', () => {
-    fc.assert(
+  it('round-trips any input', async () => {
+    await fc.assert(
       fc.property(
         fc.record({ now: time, items: fc.array(item, { maxLength: 12 }) }),
         (input: StepInput) => {
@@ -203,8 +203,8 @@ describe('step codec', () => {
     );
   });
 
-  it('round-trips any output', () => {
-    fc.assert(
+  it('round-trips any output', async () => {
+    await fc.assert(
       fc.property(output, (out) => {
         const w = new Writer();
         writeStepOutput(w, out);
@@ -215,8 +215,8 @@ describe('step codec', () => {
     );
   });
 
-  it('throws DecodeError for a truncated output', () => {
-    fc.assert(
+  it('throws DecodeError for a truncated output', async () => {
+    await fc.assert(
       fc.property(output, fc.nat(), (out, seed) => {
         const w = new Writer();
         writeStepOutput(w, out);

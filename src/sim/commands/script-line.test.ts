@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 
 import { parsePlay } from '#sim/commands/play-command.ts';
@@ -7,8 +7,8 @@ import { playWords } from '#terminal/shell/play-words.ts';
 import { anySimCommand } from '#sim/testing/any-sim-command.ts';
 import { formatScriptLine } from '#sim/commands/sim-command-line.ts';
 
-it('round-trips every command through its script line', () => {
-  fc.assert(
+it('round-trips every command through its script line', async () => {
+  await fc.assert(
     fc.property(anySimCommand, (given) => {
       const line = parseScenarioLine(`@1500001us ${formatScriptLine(given)}`);
       if (line.type !== 'line' || line.body.type !== 'command')

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { parsePlay } from '#sim/commands/play-command.ts';
@@ -147,9 +147,9 @@ describe('RunSpec', () => {
     expect(result).toMatchObject({ type: 'error', where });
   });
 
-  it('never throws when decoding arbitrary bytes', () => {
+  it('never throws when decoding arbitrary bytes', async () => {
     const good = encodeRunSpec(spec);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.uint8Array({ maxLength: 80 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { simTime } from '#base/brand.ts';
@@ -61,9 +61,9 @@ describe('external client input', () => {
     expect(readExternalInput(line)).toBeUndefined();
   });
 
-  it('is split into pieces whose steps equal those of the program', () => {
+  it('is split into pieces whose steps equal those of the program', async () => {
     const anyInputs = fc.array(fc.constantFrom(...INPUTS));
-    fc.assert(
+    await fc.assert(
       fc.property(anyInputs, fc.integer({ min: 1, max: 300 }), (inputs, size) => {
         const text = inputs.map(encodeExternalInput).join('');
         const pieces = splitInputs(text, inputs, size);

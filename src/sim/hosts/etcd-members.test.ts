@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { simTime } from '#base/brand.ts';
@@ -74,7 +74,7 @@ function begin(seed: number, storage: 'sync' | 'async') {
 }
 
 describe('a run of etcd members', () => {
-  it('produces the same trace when resumed from a checkpoint at any time', () => {
+  it('produces the same trace when resumed from a checkpoint at any time', async () => {
     const expected = new Map<string, string>();
     const wholeHash = (seed: number, storage: 'sync' | 'async'): string => {
       const key = `${seed} ${storage}`;
@@ -85,7 +85,7 @@ describe('a run of etcd members', () => {
       expected.set(key, sim.traceHash().hash);
       return sim.traceHash().hash;
     };
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 5_900_000 }),
         fc.constantFrom(1, 2),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 
 import { SHARED_SETTINGS } from '#etcd/api/settings/values.ts';
@@ -13,8 +13,8 @@ import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { NEW_SETTINGS } from '#terminal/play/play-settings.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 
-it('carries the settings of play new to members, links and scripts', () => {
-  fc.assert(
+it('carries the settings of play new to members, links and scripts', async () => {
+  await fc.assert(
     fc.property(anySettings(NEW_SETTINGS, 0), anySettings(SHARED_SETTINGS), (given, settings) => {
       const { seed, options } = optionsFromInput({ ...given, settings, clientPort: 12_379 });
       fc.pre(options.electionMicros >= 5 * options.heartbeatMicros);

@@ -44,8 +44,8 @@ const change = fc.record({
 });
 
 describe('a mistyped scenario', () => {
-  it('either runs or fails with a line number and a cause', () => {
-    fc.assert(
+  it('either runs or fails with a line number and a cause', async () => {
+    await fc.assert(
       fc.property(
         fc.array(change, { minLength: 1, maxLength: 3 }),
         fc.boolean(),
@@ -73,7 +73,7 @@ describe('a mistyped scenario', () => {
     expect(play('play new* --nodes 3 --seed 7\n"play status')?.message ?? '').not.toBe('');
   });
 
-  it('has conditions that either parse or fail with a valid column', () => {
+  it('has conditions that either parse or fail with a valid column', async () => {
     const words = [
       'leader',
       'term',
@@ -95,7 +95,7 @@ describe('a mistyped scenario', () => {
       '1',
       '=',
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.oneof(fc.constantFrom(...words), fc.string({ maxLength: 3 })), {
           maxLength: 12,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 
 import { sampleSize } from '#base/testing/sampling.ts';
@@ -14,9 +14,9 @@ const piece = fc.constantFrom(
 );
 const line = fc.array(piece, { minLength: 1, maxLength: 8 }).map((pieces) => pieces.join(' '));
 
-it('any line returns to the prompt, at the latest after Ctrl-C, and the shell keeps working', () => {
+it('any line returns to the prompt, at the latest after Ctrl-C, and the shell keeps working', async () => {
   const lab = new ShellFixture({ nodes: 1 }, {}, 80);
-  fc.assert(
+  await fc.assert(
     fc.property(line, fc.constantFrom('', 'x\n', '{"a":1}\n'), (text, input) => {
       lab.typed(text, input, false, 40);
       lab.session.endAll();

@@ -1,5 +1,5 @@
 /** Compares the keys that damaged text removes when it is pasted and when it runs as a script. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sampleEvery, sampleSize } from '#base/testing/sampling.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
@@ -88,11 +88,11 @@ describe('a damaged paste', () => {
     },
   );
 
-  it('removes no more than a script when commands and damage are combined', () => {
+  it('removes no more than a script when commands and damage are combined', async () => {
     const command = fc
       .tuple(fc.constantFrom(...COMMANDS), fc.subarray([...DAMAGE], { maxLength: 3 }))
       .map(([text, damage]) => damage.reduce(damaged, text));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(command, { minLength: 1, maxLength: 3 }), (parts) =>
         check(parts.join('\n')),
       ),

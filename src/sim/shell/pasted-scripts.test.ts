@@ -1,5 +1,5 @@
 /** Compares generated scripts, run as they are, with the commands that pasting them produces. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sampleSize } from '#base/testing/sampling.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
@@ -103,9 +103,9 @@ describe('a generated script', () => {
   };
   const options = { numRuns: sampleSize(300) };
 
-  it('does the same when pasted as when run', () => {
+  it('does the same when pasted as when run', async () => {
     const script = fc.array(fc.oneof(command, comment), { minLength: 1, maxLength: 5 });
-    fc.assert(
+    await fc.assert(
       fc.property(script, fc.constantFrom('\n', '\r\n'), (parts, newline) => {
         const text = parts.join('\n');
         expect(paste(text.replaceAll('\n', newline))).toBe(run([text]));
@@ -114,9 +114,9 @@ describe('a generated script', () => {
     );
   });
 
-  it('does the same after prompts and sample output are added', () => {
+  it('does the same after prompts and sample output are added', async () => {
     const session = fc.array(fc.tuple(command, output), { minLength: 1, maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(session, prompt, fc.constantFrom('', '> '), (parts, first, later) => {
         const transcript = parts.flatMap(([text, lines]) =>
           [first + text.replaceAll('\n', `\n${later}`)].concat(lines),

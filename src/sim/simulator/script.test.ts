@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { sampleSize } from '#base/testing/sampling.ts';
@@ -74,8 +74,8 @@ const action = fc.oneof(
 );
 
 describe('play script', () => {
-  it('prints a scenario that reproduces the trace for any sequence of actions', () => {
-    fc.assert(
+  it('prints a scenario that reproduces the trace for any sequence of actions', async () => {
+    await fc.assert(
       fc.property(
         fc.array(action, { minLength: 1, maxLength: 7 }),
         fc.constantFrom(1, 3),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { sampleSize } from '#base/testing/sampling.ts';
@@ -101,8 +101,8 @@ describe('determinism', () => {
     expect(replay.refused).toEqual([]);
   });
 
-  it('produces the same trace when resumed from any checkpoint', () => {
-    fc.assert(
+  it('produces the same trace when resumed from any checkpoint', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 1200 }),
         fc.integer({ min: 1, max: 50 }),

@@ -10,7 +10,6 @@ import type { SimTime } from '#base/brand.ts';
 import { toHex, type Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 
-const WORDS = 8;
 /**
  * Blocks are hashed in batches of this size, because the per-call overhead exceeds the cost of a
  * short block.
@@ -21,15 +20,13 @@ const BATCH_BYTES = 16 * 1024;
 class ResumableSha256 extends NobleSha256 {
   save(): Bytes {
     const w = new Writer();
-    for (const word of this.get()) w.u32(word >>> 0);
+    for (const word of this.S) w.u32(word >>> 0);
     return w.varint(this.length).bytes(this.buffer.subarray(0, this.pos)).finish();
   }
 
   load(bytes: Bytes): this {
     const r = new Reader(bytes);
-    const words = Array.from({ length: WORDS }, () => r.u32() | 0);
-    const [a = 0, b = 0, c = 0, d = 0, e = 0, f = 0, g = 0, h = 0] = words;
-    this.set(a, b, c, d, e, f, g, h);
+    this.S.set(Array.from(this.S, () => r.u32()));
     const length = r.varint();
     const rest = r.bytes();
     if (rest.length !== length % this.blockLen)

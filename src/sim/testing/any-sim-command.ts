@@ -1,6 +1,6 @@
 /** fast-check arbitraries for every type of simulator command. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 
 import type { SimCommand } from '#sim/commands/sim-command.ts';

@@ -236,7 +236,9 @@ interface Draft {
 function set(draft: Draft, name: string, value: string, read: ReadInput): void {
   const source: ArgumentSource = {
     read,
-    warn: (text) => void (draft.switches.has('silent') || draft.warnings.push(text)),
+    warn: (text) => {
+      if (!draft.switches.has('silent')) draft.warnings.push(text);
+    },
   };
   if (DATA_OPTIONS.includes(name)) {
     const before = draft.data === undefined ? '' : `${draft.data}${name === 'json' ? '' : '&'}`;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatDuration } from '#base/text/go-duration.ts';
 import { goQuote } from '#base/text/go-quote.ts';
@@ -16,8 +16,8 @@ test('formats durations like Go', () => {
     '2h30m0.000000001s',
   ]);
 });
-test('parses formatted durations back to the same value', () => {
-  fc.assert(
+test('parses formatted durations back to the same value', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: -(2 ** 50), max: 2 ** 50 }), (n) => {
       expect(parseDuration(formatDuration(n))).toEqual({ type: 'ok', nanos: n });
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decodeLossless } from '#base/bytes.ts';
 import { anyBytes } from '#base/testing/any-bytes.ts';
@@ -12,8 +12,8 @@ const texts = (line: string, env?: Record<string, string>): unknown => {
 };
 
 describe('lexer', () => {
-  test('round-trips quoted words', () => {
-    fc.assert(
+  test('round-trips quoted words', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.string({ unit: 'binary' })), (words) => {
         expect(texts(quoteWords(words))).toEqual(words);
         expect(texts(quoteWords(words), { x: 'expanded' })).toEqual(words);
@@ -22,10 +22,10 @@ describe('lexer', () => {
     expect(quoteWord('plain/key-1')).toBe('plain/key-1');
     expect(quoteWord("it's")).toBe("'it'\\''s'");
   });
-  test('raw bytes are quoted as in bash and read back unchanged', () => {
+  test('raw bytes are quoted as in bash and read back unchanged', async () => {
     expect(quoteWord('a\udcff')).toBe(String.raw`$'a\xff'`);
     expect(texts(String.raw`$'a\xff' $'\377' $'\xc3\xbf'`)).toEqual(['a\udcff', '\udcff', 'ÿ']);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anyBytes.map(decodeLossless)), (pieces) => {
         const words = [...pieces, pieces.join(''), '\udcc3\udcbf'];
         expect(texts(quoteWords(words))).toEqual(words);

@@ -1,5 +1,5 @@
 /** Tests how updates change the state and which commands clicks send. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { quoteWord } from '#base/text/shell-quote.ts';
 import { partitionLine, requestLine } from '#web/store/command-lines.ts';
@@ -263,8 +263,8 @@ describe('updates', () => {
 });
 
 describe('structural sharing', () => {
-  it('equals the new value and reuses the old one when they are equal', () => {
-    fc.assert(
+  it('equals the new value and reuses the old one when they are equal', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), (before, after) => {
         expect(keepUnchanged(before, after)).toEqual(after);
         expect(keepUnchanged(before, structuredClone(before))).toBe(before);

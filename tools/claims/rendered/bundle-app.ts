@@ -22,8 +22,11 @@ export async function bundleApp(): Promise<string> {
         enforce: 'pre',
         load: { filter: { id: /\.css$/ }, handler: () => '' },
         // The other pages and the dialogs never open, and have most of the code.
-        resolveDynamicImport: (_, importer) =>
-          /\/(?:ContentLayout|Overlays|Palette)\.tsx$/.test(importer ?? '') ? false : null,
+        resolveId: (_, importer, { kind }) =>
+          kind === 'dynamic-import' &&
+          /\/(?:ContentLayout|Overlays|Palette)\.tsx$/.test(importer ?? '')
+            ? false
+            : null,
       },
     ],
     build: {

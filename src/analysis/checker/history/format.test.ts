@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatKeyRange, shownPart } from '#analysis/checker/history/format.ts';
 import { shortened } from '#analysis/checker/history/short-value.ts';
@@ -13,8 +13,8 @@ it('decodes text, and escapes binary data', () => {
   expect(format('a\xff\xe5')).toBe('"a\\xff\\xe5"');
 });
 
-it('shows the same whole characters of a long key and of its short forms', () => {
-  fc.assert(
+it('shows the same whole characters of a long key and of its short forms', async () => {
+  await fc.assert(
     fc.property(anyCharacters, (characters) => {
       const key = bytesToKey(utf8(characters.join('')));
       const start = startsOf(characters).findLast((each) => utf8(each).length <= 24);

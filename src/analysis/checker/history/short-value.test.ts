@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 import { shortened, shortenedBytes } from '#analysis/checker/history/short-value.ts';
@@ -14,9 +14,9 @@ test('values that differ only at the end have different short forms', () => {
   expect(shortenedBytes(value.with(-1, 1))).not.toBe(shortenedBytes(value));
 });
 
-test('a view of any length and alignment has the short form of its text', () => {
+test('a view of any length and alignment has the short form of its text', async () => {
   const source = Uint8Array.from({ length: 4000 }, (_, i) => (i * i) % 257);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(99), fc.nat(3000), (from, size) => {
       const value = source.subarray(from, from + size);
       expect(shortenedBytes(value)).toBe(shortened(bytesToKey(value)));

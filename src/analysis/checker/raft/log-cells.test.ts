@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LogCells } from '#analysis/checker/raft/log-cells.ts';
 import { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
@@ -23,8 +23,8 @@ function isViolation(stored: string, label: string): boolean {
   return tracker.take().length > 0;
 }
 
-it('accepts a stored label that was cut inside a character', () => {
-  fc.assert(
+it('accepts a stored label that was cut inside a character', async () => {
+  await fc.assert(
     fc.property(anyCharacters, anyCharacters, (keyCharacters, valueCharacters) => {
       const [key, value] = [keyCharacters.join(''), valueCharacters.join('')];
       const label = labelOf(key, value);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
@@ -158,11 +158,11 @@ it('finds a difference deep in a long log that was rewritten', () => {
   expect(show(2, rewritten.join(' '), { term: 2 })).toContain('log-matching 41 etcd-1,etcd-2');
 });
 
-it('judges commits by the real entries after Log Matching is violated', () => {
+it('judges commits by the real entries after Log Matching is violated', async () => {
   const log = fc
     .array(fc.constantFrom('1', '1!', '2', '2!'), { minLength: 4, maxLength: 5 })
     .map((entries) => entries.toSorted((a, b) => a.charAt(0).localeCompare(b.charAt(0))));
-  fc.assert(
+  await fc.assert(
     fc.property(log, log, log, fc.integer({ min: 1, max: 4 }), (own, old, next, commit) => {
       const { show } = rig(4);
       show(3, '3');

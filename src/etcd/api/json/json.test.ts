@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ERRORS } from '#etcd/api/errors.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
@@ -16,8 +16,8 @@ import { KVService, METHODS } from '#etcd/api/rpc.ts';
 import { utf8 } from '#base/bytes.ts';
 
 describe('base64', () => {
-  test("matches the platform's encoder", () => {
-    fc.assert(
+  test("matches the platform's encoder", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         expect(base64(bytes)).toBe(Buffer.from(bytes).toString('base64'));
         expect(fromBase64(base64(bytes))).toEqual({ type: 'ok', bytes });
@@ -55,8 +55,8 @@ describe('scanner', () => {
             : n.type === 'bool'
               ? n.value
               : null;
-  test('parses the output of JSON.stringify', () => {
-    fc.assert(
+  test('parses the output of JSON.stringify', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 4 }), (value) => {
         const text = JSON.stringify(value);
         fc.pre(!text.includes('__proto__'));

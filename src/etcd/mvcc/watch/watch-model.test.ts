@@ -3,7 +3,7 @@
  * compactions and restores, no event may be lost, duplicated or reordered.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
 import { sampleSize } from '#base/testing/sampling.ts';
@@ -136,8 +136,8 @@ class Bench {
   }
 }
 
-test('every watcher receives exactly the events in its range from its start revision', () => {
-  fc.assert(
+test('every watcher receives exactly the events in its range from its start revision', async () => {
+  await fc.assert(
     fc.property(fc.array(action, { minLength: 1, maxLength: 60, size: 'max' }), (actions) => {
       const bench = new Bench();
       for (const a of actions) {

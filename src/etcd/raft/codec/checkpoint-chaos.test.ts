@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sampleSize } from '#base/testing/sampling.ts';
 import { saveState } from '#etcd/raft/codec/checkpoint.ts';
@@ -24,8 +24,8 @@ describe('a node restored from its checkpoint', () => {
       { asyncStorageWrites: true, maxInflightMessages: 2, maxSizePerMessage: 30 },
     ],
     ['with leases', { checkQuorum: true, readOnly: 'lease-based' }],
-  ])('behaves like the original: %s', (_name, options) => {
-    fc.assert(
+  ])('behaves like the original: %s', async (_name, options) => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 100_000 }),
         fc.integer({ min: 1, max: 9 }),

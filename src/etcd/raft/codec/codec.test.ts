@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { logIndex, nodeId, term } from '#base/brand.ts';
 import { toHex } from '#base/bytes.ts';
@@ -111,8 +111,8 @@ const BEAT: Message = {
 };
 
 describe('the Raft codecs', () => {
-  it('round-trip messages', () => {
-    fc.assert(
+  it('round-trip messages', async () => {
+    await fc.assert(
       fc.property(message, (of) => {
         expect(decodeMessage(encodeMessage(of))).toEqual(of);
       }),
@@ -120,8 +120,8 @@ describe('the Raft codecs', () => {
     );
   });
 
-  it('round-trip states, entries and snapshots', () => {
-    fc.assert(
+  it('round-trip states, entries and snapshots', async () => {
+    await fc.assert(
       fc.property(entry, hardState, snapshot, (a, b, c) => {
         expect(codec.decodeWith(codec.readEntry, encodeWith(codec.writeEntry, a))).toEqual(a);
         expect(codec.decodeWith(codec.readHardState, encodeWith(codec.writeHardState, b))).toEqual(
@@ -135,7 +135,7 @@ describe('the Raft codecs', () => {
     );
   });
 
-  it('throw only DecodeError on truncated or corrupted input', () => {
+  it('throw only DecodeError on truncated or corrupted input', async () => {
     const quietly = (of: Uint8Array): void => {
       try {
         decodeMessage(of);
@@ -143,7 +143,7 @@ describe('the Raft codecs', () => {
         expect(error).toBeInstanceOf(DecodeError);
       }
     };
-    fc.assert(
+    await fc.assert(
       fc.property(message, fc.nat(), fc.nat(255), (of, at, value) => {
         const good = encodeMessage(of);
         quietly(good.subarray(0, at % good.length));
@@ -153,7 +153,7 @@ describe('the Raft codecs', () => {
       }),
       { numRuns: 1000 },
     );
-    fc.assert(fc.property(fc.uint8Array({ maxLength: 60 }), quietly), { numRuns: 1000 });
+    await fc.assert(fc.property(fc.uint8Array({ maxLength: 60 }), quietly), { numRuns: 1000 });
   });
 
   it('reject trailing bytes and unknown enum values', () => {
@@ -234,8 +234,8 @@ describe('the Raft codecs', () => {
     expect(decoded.data).toEqual(seven);
   });
 
-  it('encode two hard states identically exactly when they are equal', () => {
-    fc.assert(
+  it('encode two hard states identically exactly when they are equal', async () => {
+    await fc.assert(
       fc.property(hardState, hardState, (a, b) => {
         expect(isSameHardState(a, { ...a })).toBe(true);
         for (const part of [{ term: b.term }, { vote: b.vote }, { commit: b.commit }]) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AssertionError } from '#base/assert.ts';
 import { logIndex, term } from '#base/brand.ts';
@@ -19,8 +19,8 @@ const terms = fc.array(fc.integer({ min: 0, max: 2 }), { maxLength: 12 }).map((s
 });
 
 describe('RaftLog compared with a plain array', () => {
-  it('returns the term of every stable and unstable entry', () => {
-    fc.assert(
+  it('returns the term of every stable and unstable entry', async () => {
+    await fc.assert(
       fc.property(terms, fc.nat(12), (all, cut) => {
         const { log } = logOf(all.slice(0, cut), all.slice(cut));
         expect(termsOf(log)).toEqual(all);
@@ -30,8 +30,8 @@ describe('RaftLog compared with a plain array', () => {
     );
   });
 
-  it('slices within the size limit, returning at least one entry', () => {
-    fc.assert(
+  it('slices within the size limit, returning at least one entry', async () => {
+    await fc.assert(
       fc.property(
         terms,
         fc.nat(12),
@@ -62,8 +62,8 @@ describe('RaftLog compared with a plain array', () => {
     );
   });
 
-  it('replaces conflicting entries and keeps matching ones (§5.3)', () => {
-    fc.assert(
+  it('replaces conflicting entries and keeps matching ones (§5.3)', async () => {
+    await fc.assert(
       fc.property(terms, fc.nat(12), terms, fc.nat(12), (all, cut, other, from) => {
         const { log } = logOf(all.slice(0, cut), all.slice(cut));
         const previous = Math.min(from, other.length);
@@ -88,8 +88,8 @@ describe('RaftLog compared with a plain array', () => {
     );
   });
 
-  it('finds a possible match point by skipping whole terms', () => {
-    fc.assert(
+  it('finds a possible match point by skipping whole terms', async () => {
+    await fc.assert(
       fc.property(terms, fc.nat(14), fc.integer({ min: 0, max: 30 }), (all, from, at) => {
         const { log } = logOf(all);
         const index = Math.min(from, all.length);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nodeId, type NodeId } from '#base/brand.ts';
 import { EMPTY_BYTES, toHex } from '#base/bytes.ts';
@@ -83,8 +83,8 @@ const applied = (outcome: ReturnType<typeof simpleChange>): Configuration | unde
   outcome.ok ? outcome.config : undefined;
 
 describe('configuration changes', () => {
-  it('give the same result one at a time as through a joint configuration', () => {
-    fc.assert(
+  it('give the same result one at a time as through a joint configuration', async () => {
+    await fc.assert(
       fc.property(configuration, changes, (start, list) => {
         let oneByOne: Configuration | undefined = start;
         for (const change of list)
@@ -99,8 +99,8 @@ describe('configuration changes', () => {
     );
   });
 
-  it('keep old and new majorities overlapping when simple (dissertation §4.1)', () => {
-    fc.assert(
+  it('keep old and new majorities overlapping when simple (dissertation §4.1)', async () => {
+    await fc.assert(
       fc.property(configuration, single, (start, change) => {
         const next = applied(simpleChange(start, [change]));
         fc.pre(next !== undefined);
@@ -121,8 +121,8 @@ describe('configuration changes', () => {
     );
   });
 
-  it('keep old voters in the outgoing half while joint, and learners in neither half', () => {
-    fc.assert(
+  it('keep old voters in the outgoing half while joint, and learners in neither half', async () => {
+    await fc.assert(
       fc.property(configuration, changes, fc.boolean(), (start, list, autoLeave) => {
         const joint = applied(enterJoint(start, autoLeave, list));
         fc.pre(joint !== undefined);
@@ -135,8 +135,8 @@ describe('configuration changes', () => {
     );
   });
 
-  it("round-trip through a snapshot's ConfState", () => {
-    fc.assert(
+  it("round-trip through a snapshot's ConfState", async () => {
+    await fc.assert(
       fc.property(configuration, changes, (start, list) => {
         const joint = applied(enterJoint(start, true, list));
         for (const config of [start, ...(joint === undefined ? [] : [joint])]) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nodeId, type NodeId } from '#base/brand.ts';
 import { majorityOf } from '#base/majority.ts';
@@ -30,8 +30,8 @@ function naiveCommitted(of: readonly NodeId[], lookup: (id: NodeId) => number | 
 }
 
 describe('commit index', () => {
-  it('matches a naive count', () => {
-    fc.assert(
+  it('matches a naive count', async () => {
+    await fc.assert(
       fc.property(voters, acks, (of, known) => {
         expect(majorityCommitted(of, lookupOf(known))).toBe(naiveCommitted(of, lookupOf(known)));
       }),
@@ -41,8 +41,8 @@ describe('commit index', () => {
     );
   });
 
-  it('is the minimum of both halves of a joint configuration', () => {
-    fc.assert(
+  it('is the minimum of both halves of a joint configuration', async () => {
+    await fc.assert(
       fc.property(voters, voters, acks, (a, b, known) => {
         const lookup = lookupOf(known);
         const joint = jointCommitted(a, b, lookup);
@@ -53,8 +53,8 @@ describe('commit index', () => {
     );
   });
 
-  it('never decreases when an acknowledgment arrives', () => {
-    fc.assert(
+  it('never decreases when an acknowledgment arrives', async () => {
+    await fc.assert(
       fc.property(
         voters,
         acks,
@@ -94,8 +94,8 @@ function naiveVote(
 }
 
 describe('vote result', () => {
-  it('matches a naive count', () => {
-    fc.assert(
+  it('matches a naive count', async () => {
+    await fc.assert(
       fc.property(voters, VOTES, (of, given) => {
         expect(majorityVote(of, votesOf(given))).toBe(naiveVote([of], votesOf(given)));
       }),
@@ -103,8 +103,8 @@ describe('vote result', () => {
     );
   });
 
-  it('depends on both halves of a joint configuration', () => {
-    fc.assert(
+  it('depends on both halves of a joint configuration', async () => {
+    await fc.assert(
       fc.property(voters, voters, VOTES, (a, b, given) => {
         const votes = votesOf(given);
         expect(jointVote(a, b, votes)).toBe(naiveVote([a, b], votes));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { logIndex } from '#base/brand.ts';
 import { NO_LIMIT } from '#etcd/raft/log/entry.ts';
@@ -41,8 +41,8 @@ describe('Inflights', () => {
     expect(window.items()).toEqual([{ index: 2, bytes: 1 }]);
   });
 
-  it('matches a naive bounded queue', () => {
-    fc.assert(
+  it('matches a naive bounded queue', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.boolean(), fc.nat(20)), { maxLength: 60 }), (ops) => {
         const window = new Inflights(LIMITS);
         let naive: { index: number; bytes: number }[] = [];

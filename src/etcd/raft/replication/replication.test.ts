@@ -3,7 +3,7 @@
  * responses.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { logIndex, NO_NODE } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
@@ -314,12 +314,12 @@ describe('rejections', () => {
     expect(probe?.index).toBe(next);
   });
 
-  it('find the match point in about one round per term, for any two logs', () => {
+  it('find the match point in about one round per term, for any two logs', async () => {
     const terms = fc.array(fc.integer({ min: 0, max: 2 }), { maxLength: 14 }).map((steps) => {
       let at = 1;
       return steps.map((step) => (at += step));
     });
-    fc.assert(
+    await fc.assert(
       fc.property(terms, terms, (ours, theirs) => {
         // Log Matching requires that logs sharing an entry are identical up to it, so use distinct
         // terms after they diverge.

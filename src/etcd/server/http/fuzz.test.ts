@@ -3,7 +3,7 @@
  * seed. Set `HTTP_FUZZ_SEED` and `HTTP_FUZZ_RUNS` to override the defaults.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sampleSize } from '#base/testing/sampling.ts';
 import { GATEWAY_ROUTES } from '#etcd/api/json/gateway.ts';
@@ -199,8 +199,8 @@ function expectResponses(requests: readonly Request[], profile: '3.4.23' | '3.5'
 describe('arbitrary HTTP requests', () => {
   it.each(['3.4.23', '3.5'] as const)(
     'get a response and leave the member running (%s)',
-    (profile) => {
-      fc.assert(
+    async (profile) => {
+      await fc.assert(
         fc.property(fc.array(request, { minLength: 1, maxLength: 6 }), (requests) =>
           expectResponses(requests, profile),
         ),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sampleSize } from '#base/testing/sampling.ts';
 import { KVService, LeaseService, WatchService } from '#etcd/api/rpc.ts';
@@ -125,8 +125,8 @@ function request(c: TestCluster, a: Extract<Action, { key: number }>): void {
 describe('a member restored from its checkpoint', () => {
   it.each(['sync', 'async'] as const)(
     'behaves like the original at any point with %s storage',
-    (storage) => {
-      fc.assert(
+    async (storage) => {
+      await fc.assert(
         fc.property(
           fc.array(action, { maxLength: 40 }),
           fc.array(fc.nat(40), { maxLength: 6 }),

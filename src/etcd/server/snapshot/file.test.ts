@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { leaseId, simTime } from '#base/brand.ts';
@@ -140,16 +140,22 @@ describe('a snapshot file', () => {
     });
   });
 
-  it('is restored or rejected, whichever byte of its buckets is damaged', FULL_RUN_ONLY, () => {
-    const options = { skipHashCheck: true, bumpRevision: 0, markCompacted: false };
-    fc.assert(
-      fc.property(fc.integer({ min: 8192, max: 9700 }), fc.nat(255), (at, byte) => {
-        const restored = restoreSnapshot(file.with(at, byte), config, options);
-        expect(restored.type === 'restored' || restored.message === 'invalid database').toBe(true);
-      }),
-      { numRuns: 300 },
-    );
-  });
+  it(
+    'is restored or rejected, whichever byte of its buckets is damaged',
+    FULL_RUN_ONLY,
+    async () => {
+      const options = { skipHashCheck: true, bumpRevision: 0, markCompacted: false };
+      await fc.assert(
+        fc.property(fc.integer({ min: 8192, max: 9700 }), fc.nat(255), (at, byte) => {
+          const restored = restoreSnapshot(file.with(at, byte), config, options);
+          expect(restored.type === 'restored' || restored.message === 'invalid database').toBe(
+            true,
+          );
+        }),
+        { numRuns: 300 },
+      );
+    },
+  );
 });
 
 describe('a file in the image format of engine version 15', () => {

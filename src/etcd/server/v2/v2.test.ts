@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { concatBytes, equalBytes, fromUtf8 } from '#base/bytes.ts';
@@ -270,8 +270,8 @@ describe('arbitrary v2 requests', () => {
   it(
     'always get a response, never halt the member, and behave the same after a restore',
     FULL_RUN_ONLY,
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(
           fc.array(
             fc.oneof(

@@ -1,7 +1,6 @@
 /**
  * Distributes seeds over one process per core and reports the results in seed order. Uses processes
- * because Node 20 worker threads cannot load TypeScript, whereas a forked process inherits this
- * one's loader.
+ * because they inherit this one's TypeScript loader.
  */
 
 import { fork, type ChildProcess } from 'node:child_process';

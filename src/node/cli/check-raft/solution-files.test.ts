@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 
 import { sampleSize } from '#base/testing/sampling.ts';
@@ -116,7 +116,7 @@ const classes = fc.dictionary(
 );
 const isWithin = (file: string, path: string): boolean => (file + sep).startsWith(path + sep);
 
-it('accounts for every file in a class folder, with a row or as skipped', () => {
+it('accounts for every file in a class folder, with a row or as skipped', async () => {
   const property = fc.property(classes, (files) => {
     const folder = folderOf(files);
     const skipped: string[] = [];
@@ -133,10 +133,10 @@ it('accounts for every file in a class folder, with a row or as skipped', () => 
       expect(!isGraded || rows.includes(file), name).toBe(true);
     }
   });
-  fc.assert(property, { numRuns: sampleSize(100) });
+  await fc.assert(property, { numRuns: sampleSize(100) });
 });
 
-it('accounts for every entry of a class folder when it runs a command in each', () => {
+it('accounts for every entry of a class folder when it runs a command in each', async () => {
   const property = fc.property(classes, (files) => {
     const folder = folderOf(files);
     const paths: string[] = [];
@@ -145,5 +145,5 @@ it('accounts for every entry of a class folder when it runs a command in each', 
     const entries = new Set(Object.keys(files).map((name) => name.replace(/\/.*/, '')));
     expect(paths.toSorted()).toEqual([...entries].map((name) => join(folder, name)).toSorted());
   });
-  fc.assert(property, { numRuns: sampleSize(30) });
+  await fc.assert(property, { numRuns: sampleSize(30) });
 });

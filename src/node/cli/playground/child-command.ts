@@ -4,7 +4,7 @@ import { constants } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 // Node's own spawn cannot start the .cmd shims, such as npm, that Windows uses.
-import spawn from 'cross-spawn';
+import { spawn, spawnSync } from 'cross-spawn';
 
 import { endTree, newTreeMarker } from '#node/cli/playground/process-tree.ts';
 
@@ -55,7 +55,7 @@ export function runCommand(
     const pid = child.exitCode === null && child.signalCode === null ? child.pid : undefined;
     if (process.platform !== 'win32') yield* endTree(marker, pid, graceMillis);
     else if (pid !== undefined)
-      spawn.sync('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore' });
+      spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore' });
     // In case the system could not list its processes.
     if (pid !== undefined) child.kill('SIGKILL');
   }

@@ -1,6 +1,6 @@
 /**
- * Loads the package's largest script with V8's code cache. `module.enableCompileCache` is missing
- * from Node 20, and its cache lacks the functions that are compiled on their first call.
+ * Loads the package's largest script with V8's code cache. The cache of
+ * `module.enableCompileCache` lacks the functions that are compiled on their first call.
  *
  * A cache is executable code, so it is stored only next to its script, never in a shared folder.
  * This file loads before that script and must import nothing from the project.

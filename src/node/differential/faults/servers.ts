@@ -67,8 +67,9 @@ export const realServers =
     return {
       clientUrl: (member) => loopbackUrl(addressOf(member).clientPort, scheme),
       peerUrl: (member) => loopbackUrl(addressOf(member).peerPort),
-      act: async (action, members) =>
-        void (await Promise.all(members.map((member) => actOn(action, member)))),
+      act: async (action, members) => {
+        await Promise.all(members.map((member) => actOn(action, member)));
+      },
       join: (member, others) => Promise.resolve(start(member, [...others, member], 'existing')),
       stop: async () => {
         await Promise.all(Array.from(processes.values(), (etcd) => etcd.stop()));
@@ -84,7 +85,9 @@ export const playgroundServers: StartServers = async ({ tls, seed }) => {
   const setup = { fast: true, tls: tls && loadTls({ certFile: tls.cert, keyFile: tls.key }) };
   const cluster = await testCluster('play ready', { seed }, setup);
   const firstPort = Number(new URL(elementAt(cluster.endpoints, 0)).port);
-  const play = async (line: string): Promise<void> => void (await cluster.control.play(line));
+  const play = async (line: string): Promise<void> => {
+    await cluster.control.play(line);
+  };
   return {
     clientUrl: (member) => loopbackUrl(hostPortOf(member, firstPort), tls ? 'https' : 'http'),
     peerUrl: (member) => loopbackUrl(hostPortOf(member, SIMULATED_PEER_PORT)),

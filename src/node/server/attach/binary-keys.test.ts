@@ -1,7 +1,7 @@
 /** The data views' commands on a real etcd, sent by the page and pasted into bash. */
 
 import { execFileSync, spawnSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { concatBytes, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
@@ -48,7 +48,7 @@ async function checkCommands(
     [utf8('-a\0b'), utf8('')],
   ];
   await fc.assert(
-    fc.asyncProperty(anyKey, anyBytes, async (key, value) => {
+    fc.property(anyKey, anyBytes, async (key, value) => {
       await run(putLine(etcdctl, key, value));
       for (const suffix of [0x00, 0xff]) {
         const longer = concatBytes([key, Uint8Array.of(suffix)]);

@@ -33,7 +33,9 @@ function replay(sim: Simulator): Simulator {
 /** Starts a cluster with a client that, like jetcd, has one connection for each endpoint. */
 async function start(endpoints = [0, 1, 2], scenario = 'play ready') {
   const cluster = await testCluster(scenario, {}, { fast: true });
-  onTestFinished(async () => void (await cluster.stop()));
+  onTestFinished(async () => {
+    await cluster.stop();
+  });
   const { control } = cluster;
   const dial = (index: number): GrpcClient => {
     const client = new GrpcClient(elementAt(cluster.endpoints, index));

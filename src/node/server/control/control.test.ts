@@ -20,7 +20,9 @@ const NAMES = ['etcd-1', 'etcd-2', 'etcd-3'];
 
 async function start(text = 'play ready'): Promise<TestCluster> {
   const cluster = await testCluster(text);
-  onTestFinished(async () => void (await cluster.stop()));
+  onTestFinished(async () => {
+    await cluster.stop();
+  });
   return cluster;
 }
 

@@ -165,7 +165,9 @@ play start etcd-4
 play ready`;
   const flags = `${JWT} --max-txn-ops=7 --quota-backend-bytes=-1 --strict-reconfig-check=false --max-concurrent-streams=5`;
   const cluster = await testCluster(scenario, apply(flags).cluster, { fast: true });
-  onTestFinished(async () => void (await cluster.stop()));
+  onTestFinished(async () => {
+    await cluster.stop();
+  });
   await cluster.control.reset();
   await cluster.control.play('kill all');
   await cluster.control.play('restart all');
@@ -202,7 +204,9 @@ it.each([
     onNote: (note: string) => void notes.push(note),
   };
   const cluster = await testCluster(scenario, { nodes: 1 }, setup);
-  onTestFinished(async () => void (await cluster.stop()));
+  onTestFinished(async () => {
+    await cluster.stop();
+  });
   await cluster.control.advance(2000);
   expect((await cluster.control.status()).leader).toBe('default');
   expect(notes).toEqual([expect.stringContaining('--cors')]);

@@ -36,7 +36,7 @@ async function listen(onAbort = (): void => undefined): Promise<number> {
   const server = createServer((socket) => {
     socket.on('error', () => undefined);
     onTestFinished(() => void socket.destroy());
-    void new Http2Session(socket, OPEN_GATE, (stream, headers) => {
+    return new Http2Session(socket, OPEN_GATE, (stream, headers) => {
       stream.respond(encodeHeaders({ ':status': 200 }));
       return {
         data: (data) => stream.write(data, () => undefined),
@@ -74,7 +74,7 @@ async function exchange(parts: readonly Buffer[]): Promise<readonly Frame[]> {
     frames.push(frame);
     if (frame.type === FrameType.Headers && (frame.flags & Flag.EndStream) !== 0) socket.destroy();
   });
-  socket.on('data', (data) => splitter.add(data));
+  socket.on('data', (data: Buffer) => splitter.add(data));
   socket.write(Buffer.concat(parts));
   await once(socket, 'close');
   return frames;

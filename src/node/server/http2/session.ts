@@ -117,7 +117,7 @@ export class Http2Session implements StreamOwner {
     }
     this.#output.add(frameOf(FrameType.Settings, 0, 0, encodeSettings(this.#streamsMax)));
     this.#growWindow(0, WINDOW_BYTES - DEFAULT_WINDOW_BYTES);
-    socket.on('data', (data) => this.read(data));
+    socket.on('data', (data: Buffer) => this.read(data));
     socket.on('end', () => socket.destroy());
     socket.on('close', () => {
       this.#probe?.stop();

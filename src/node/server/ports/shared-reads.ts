@@ -3,7 +3,7 @@
  * `onread` option avoids that, but a server cannot set it for the sockets that it accepts.
  */
 
-import { Socket } from 'node:net';
+import { Socket, type BoundSocket } from 'node:net';
 
 const READ_BUFFER = Buffer.allocUnsafeSlow(64 * 1024);
 /** The undocumented property with a socket's native connection. */
@@ -16,7 +16,7 @@ const HANDLE = '_handle';
  */
 export function withSharedReads(accepted: Socket, receive: (data: Buffer) => void): Socket {
   const handle: unknown = Reflect.get(accepted, HANDLE);
-  const canMove = handle instanceof Object && 'useUserBuffer' in handle;
+  const canMove: boolean = handle instanceof Object && 'useUserBuffer' in handle;
   if (!canMove || accepted.readableLength > 0) return accepted;
   const callback = (length: number): boolean => {
     const data = Buffer.allocUnsafe(length);
@@ -24,8 +24,12 @@ export function withSharedReads(accepted: Socket, receive: (data: Buffer) => voi
     receive(data);
     return true;
   };
-  const options = { handle, allowHalfOpen: true, onread: { buffer: READ_BUFFER, callback } };
-  const socket = new Socket(options);
+  const socket = new Socket({
+    // Node also takes a native connection here, which its types leave out.
+    handle: handle as BoundSocket,
+    allowHalfOpen: true,
+    onread: { buffer: READ_BUFFER, callback },
+  });
   Reflect.set(accepted, HANDLE, null);
   // The server counts the connection for as long as the accepted socket is open.
   socket.on('close', () => accepted.destroy()).on('error', () => socket.destroy());

@@ -39,7 +39,9 @@ const endingOf = (response: Promise<IncomingMessage>): Promise<string> =>
 async function observe(isSecure: boolean, stop: string, profile: EtcdVersion = '3.5') {
   const tls = isSecure ? loadTls({ autoTls: true }) : undefined;
   const cluster = await testCluster('play ready', { profile }, { tls, fast: true });
-  onTestFinished(async () => void (await cluster.stop()));
+  onTestFinished(async () => {
+    await cluster.stop();
+  });
   const leader = await cluster.control.leader();
   const { members } = await cluster.control.status();
   const url = members.find(({ name }) => name === leader)?.endpoint ?? '';

@@ -15,7 +15,9 @@ import { loadTls, type ServerTls } from '#node/server/tls/load.ts';
 
 async function start(scenario: string, tls?: ServerTls) {
   const cluster = await testCluster(`${scenario}\nplay ready`, { nodes: 1 }, { tls, fast: true });
-  onTestFinished(async () => void (await cluster.stop()));
+  onTestFinished(async () => {
+    await cluster.stop();
+  });
   const url = elementAt(cluster.endpoints, 0);
   return { control: cluster.control, url, client: new GrpcClient(url) };
 }

@@ -195,7 +195,9 @@ describe('a client port with TLS', () => {
     ];
     const tls = loadTls({ ...mutual, clientCertAuth: true });
     const cluster = await testCluster('', { nodes: 1 }, { tls });
-    onTestFinished(async () => void (await cluster.stop()));
+    onTestFinished(async () => {
+      await cluster.stop();
+    });
     const [url = ''] = cluster.endpoints;
     const files = ['--cacert', own.ca, '--cert', own.cert, '--key', own.key];
     const patience = ['--dial-timeout=5m', '--command-timeout=5m'];

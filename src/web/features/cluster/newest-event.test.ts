@@ -1,5 +1,5 @@
 /** Tests the caption under the headline, which must stay readable and describe each step. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LOAD_CLIENT } from '#base/load-client.ts';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
@@ -299,7 +299,7 @@ describe('after a write that an isolated member missed', () => {
       expect(reads).toBe(0);
     });
 
-    it('shows the same captions as a page that rereads the feed on every frame', () => {
+    it('shows the same captions as a page that rereads the feed on every frame', async () => {
       type Change = (input: CaptionInput) => Partial<CaptionInput>;
       const property = 'election-safety';
       const broken: SafetyView = {
@@ -372,7 +372,7 @@ describe('after a write that an isolated member missed', () => {
           }
         }
       });
-      fc.assert(compare, { seed: 1, numRuns: 60, endOnFailure: true });
+      await fc.assert(compare, { seed: 1, numRuns: 60, endOnFailure: true });
       expect(rests).toBeGreaterThan(500);
     });
   });

@@ -1,5 +1,5 @@
 /** Tests for the view state in shared links. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_PREFERENCES } from '#web/store/saved/preferences.ts';
 import { readView, viewOf } from '#web/store/navigation/shared-view.ts';
@@ -31,8 +31,8 @@ describe('shared view', () => {
     expect(readView(viewOf({ ...state, takeover }, true)).takes).toBe('etcd-3');
   });
 
-  it('yields only valid values for arbitrary input', () => {
-    fc.assert(
+  it('yields only valid values for arbitrary input', async () => {
+    await fc.assert(
       fc.property(
         fc.dictionary(
           fc.constantFrom('at', 'time', 'stage', 'panels', 'other'),

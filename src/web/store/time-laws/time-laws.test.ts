@@ -3,7 +3,7 @@
  * `WALK_SEEDS=1-1000` for a longer search.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { assertDefined, elementAt } from '#base/assert.ts';
 import { isDown } from '#base/process-status.ts';
@@ -165,7 +165,7 @@ const SEEDS = [...sampleEvery(3, seedRange('WALK_SEEDS', '1-12')), ...REGRESSION
 it.each(SEEDS)('walk %i keeps the laws of time travel', async (seed) => {
   const visitor = await visit(seed);
   await visitor.play(2_500_000);
-  const choices = fc.sample(fc.noBias(fc.tuple(fc.nat(), fc.nat())), { seed, numRuns: 16 });
+  const choices = await fc.sample(fc.noBias(fc.tuple(fc.nat(), fc.nat())), { seed, numRuns: 16 });
   const failure = await walk(visitor, choices);
   if (failure !== undefined) expect.fail(failure);
 });

@@ -287,7 +287,11 @@ export function* callBuiltin(
       return;
     }
     case 'first':
-      if (a !== undefined) for (const value of run(a)) return void (yield value);
+      if (a !== undefined)
+        for (const value of run(a)) {
+          yield value;
+          break;
+        }
       return;
     case 'last':
       if (a !== undefined) yield* [...run(a)].slice(-1);

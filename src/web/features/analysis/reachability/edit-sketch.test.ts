@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { memberLine } from '#analysis/reachability/format.ts';
@@ -46,9 +46,9 @@ describe('editing a state sketch', () => {
     expect(withoutMember(withoutMember(START, 0), 0)).toHaveLength(1);
   });
 
-  it('stays valid after any sequence of edits', () => {
+  it('stays valid after any sequence of edits', async () => {
     const change = fc.tuple(fc.nat(8), fc.nat(8), fc.nat(19), fc.nat(25));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 60 }), (changes) => {
         let state: StateSketch = START;
         for (const [what, place, entry, term] of changes) {

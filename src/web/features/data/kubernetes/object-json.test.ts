@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { nonEmpty } from '#base/testing/non-empty.ts';
@@ -34,9 +34,9 @@ describe.each(RECORDED)('$key', ({ value, json }) => {
     expect(titleOf(envelopeOf(value.subarray(0, 120)))).toBe(`${json.kind} default/web`);
   });
 
-  it('stays readable if it is cut short or damaged', () => {
+  it('stays readable if it is cut short or damaged', async () => {
     const at = fc.integer({ min: 60, max: value.length - 1 });
-    fc.assert(
+    await fc.assert(
       fc.property(at, at, fc.nat(255), (end, damaged, byte) => {
         expect(decode(value.with(damaged, byte).subarray(0, end))['kind']).toBe(json.kind);
       }),

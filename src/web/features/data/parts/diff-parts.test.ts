@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { anyCharacters } from '#base/testing/any-text.ts';
 import { diffTexts, type TextDiff } from '#web/features/data/parts/diff-parts.ts';
@@ -11,8 +11,8 @@ const without = ({ parts }: TextDiff, omitted: string): string =>
 
 const LINES = Array.from({ length: 1000 }, (_, n) => `名字 ${n}: old\n`);
 
-it('shows both short texts whole', () => {
-  fc.assert(
+it('shows both short texts whole', async () => {
+  await fc.assert(
     fc.property(anyCharacters, anyCharacters, (from, to) => {
       const diff = diffTexts(from.join(''), to.join(''));
       expect(without(diff, 'added')).toBe(from.join(''));

@@ -53,7 +53,9 @@ export const FAULTS = {
   'never-started': {
     group: 'membership',
     victims: () => 0,
-    inject: async ({ site, options }) => void (await addNewcomer(site, options)),
+    inject: async ({ site, options }) => {
+      await addNewcomer(site, options);
+    },
   },
   removed: {
     group: 'membership',
@@ -81,7 +83,9 @@ export const FAULTS = {
   'majority-lost': {
     minSize: 2,
     victims: (size) => size - majorityOf(size) + 1,
-    inject: async ({ victims }) => void (await Promise.all(victims.map(lose))),
+    inject: async ({ victims }) => {
+      await Promise.all(victims.map(lose));
+    },
   },
 } as const satisfies Record<string, Fault>;
 
