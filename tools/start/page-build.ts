@@ -32,8 +32,11 @@ const INPUTS = [
   'node_modules/.package-lock.json',
 ];
 const VITE = join(createRequire(import.meta.url).resolve('vite/package.json'), '../bin/vite.js');
-/** Minifying would take a quarter of the build's time, to save a local download. */
-const FLAGS = ['--mode', START_MODE, '--minify', 'false', '--logLevel', 'error'];
+/**
+ * Minifying would take a quarter of the build's time, to save a local download. Vite's lock would
+ * refuse a second server's build, although each build has its own folder.
+ */
+const FLAGS = ['--mode', START_MODE, '--minify', 'false', '--logLevel', 'error', '--bypass-lock'];
 
 export type BuildState =
   | { readonly type: 'building'; readonly id: string }
@@ -46,7 +49,7 @@ const BUILDING: BuildState = { type: 'building', id: 'building' };
 const outputOf = (error: unknown): string =>
   stripVTControlCharacters(errorMessage(error))
     .replace(/^Command failed: .*/, '')
-    .replace(/\n {4}at [^]*/, '')
+    .replace(/\n {4,}at [^]*/, '')
     .trim();
 
 /** Mutable; one per server. Several servers can share a checkout. */

@@ -99,6 +99,17 @@ it('shows progress, and then reuses the build in the next server', async () => {
   expect(builds()).toBe(1);
 });
 
+it('builds in two servers of one checkout at once', async () => {
+  write('hold', '');
+  const first = await start();
+  await vi.waitFor(() => expect(builds()).toBe(1), SLOW);
+  const second = await start();
+  await vi.waitUntil(() => builds() === 2 || logged().includes('error'), SLOW);
+  unlinkSync(join(root, 'hold'));
+  expect(logged()).not.toContain('error');
+  for (const server of [first, second]) expect(await server.script()).toContain('first');
+});
+
 it('follows an edit with an old date, a deleted lesson and an edited source file', async () => {
   const backdate = (): void => utimesSync(join(root, 'content/a.play'), 1e9, 1e9);
   backdate();
