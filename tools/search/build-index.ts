@@ -1,7 +1,8 @@
 /** Collects the texts that the site's search covers, in every language, and indexes them. */
 
 import { existsSync } from 'node:fs';
-import MiniSearch from 'minisearch';
+import { mean } from 'd3';
+import MiniSearch, { type AsPlainObject } from 'minisearch';
 
 import { elementAt } from '#base/assert.ts';
 import { englishEtcdTerms } from '#i18n/en/etcd-terms.ts';
@@ -153,6 +154,17 @@ const manualEntries = (): readonly Entry[] =>
     exists: (file) => existsSync(new URL(file, ROOT)),
   }).flatMap(({ documents }) => documents.flatMap(sectionEntries));
 
+/**
+ * Averages each field's length over the topics that have it. MiniSearch counts the others too, so
+ * a lesson's step would seem very long, and its words would hardly score.
+ */
+function withOwnAverages(index: AsPlainObject): AsPlainObject {
+  const topics = Object.values(index.fieldLength);
+  const averageOf = (field: number): number =>
+    mean(topics.map((lengths) => lengths[field] ?? 0).filter((length) => length > 0)) ?? 0;
+  return { ...index, averageFieldLength: index.averageFieldLength.map((_, at) => averageOf(at)) };
+}
+
 export async function buildIndex(): Promise<SearchIndex> {
   const catalogs = await Promise.all(LOCALES.map(readCatalogs));
   const entries = [
@@ -175,6 +187,6 @@ export async function buildIndex(): Promise<SearchIndex> {
       lesson: elementAt(versions, 0).lesson,
     })),
     stepCount,
-    words: JSON.stringify(engine),
+    words: JSON.stringify(withOwnAverages(engine.toJSON())),
   };
 }
