@@ -343,7 +343,7 @@ test('leadership can be transferred, and a dead member is replaced by removing i
   await open(playground, 'Members');
   const { leader, term } = await playground.waitForLeader();
   const other = ['etcd-1', 'etcd-2', 'etcd-3'].find((name) => name !== leader) ?? '';
-  await changeMembers(playground, `Transfer leadership to ${other}`);
+  await changeMembers(playground, `Make leader: ${other}`);
   expect((await playground.waitForLeader({ after: term })).leader).toBe(other);
   // etcd considers a member healthy only after five seconds of virtual time.
   const handed = await playground.seconds();

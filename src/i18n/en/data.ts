@@ -399,7 +399,7 @@ export const englishData = defineNamespace('data', {
     removeSure: (name: string): string => `Remove ${name}?`,
     removeExplained: (quorum: number): string => `After removal, quorum will be ${quorum}.`,
     lead: 'Make leader',
-    leadLabel: (name: string): string => `Transfer leadership to ${name}`,
+    leadLabel: (name: string): string => `Make leader: ${name}`,
     replace: 'Replace',
     replaceLabel: (name: string): string => `Replace ${name}`,
     replaceExplained:

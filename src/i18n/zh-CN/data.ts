@@ -347,7 +347,7 @@ export const messages: DataMessages = {
     removeSure: (name) => `真的移除 ${name} 吗？`,
     removeExplained: (quorum) => `没有它，多数派是 ${quorum}。`,
     lead: '设为领导者',
-    leadLabel: (name) => `把领导权交给 ${name}`,
+    leadLabel: (name) => `设为领导者：${name}`,
     replace: '替换',
     replaceLabel: (name) => `替换 ${name}`,
     replaceExplained: '停掉的成员仍计入多数派。先移除它，再添加新的；绝不要反过来。',

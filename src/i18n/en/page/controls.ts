@@ -198,7 +198,7 @@ export const englishControls = {
     count: (count: number): string => (count === 1 ? '1 bookmark' : `${count} bookmarks`),
     go: (name: string): string => `Go to ${name}`,
     rename: 'Name',
-    remove: (name: string): string => `Remove ${name}`,
+    remove: (name: string): string => `Delete ${name}`,
     elsewhere: 'on another branch',
     empty: 'No bookmarks yet. Press b to add one.',
   },
