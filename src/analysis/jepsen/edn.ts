@@ -107,7 +107,7 @@ function eventOfEdn(text: string, line: number): HistoryEvent | string {
     const map = parse(text);
     return isRecord(map) ? eventOf(map, line) : 'no map';
   } catch {
-    return 'no EDN';
+    return 'the operation that starts here is not valid EDN';
   }
 }
 
@@ -124,6 +124,20 @@ const LOGGED = /(?:^|\s)(?!\S*:type\s)(\S+)\s+:(invoke|ok|fail|info)\s+:(\S+)(?:
 export const isJepsenLog = (text: string): boolean =>
   text.split('\n').some((line) => !line.trimStart().startsWith('{') && LOGGED.test(line));
 
+const WORD_OR_BRACKET = new RegExp(`${STRING_OR_WORD.source}|([[{(])|([\\]})])`, 'gs');
+
+/** Cuts off whatever follows the first value, because the parser would check that too. */
+function firstValue(text: string): string {
+  let depth = 0;
+  for (const { 0: token, 1: opens, 2: closes, index } of text.matchAll(WORD_OR_BRACKET)) {
+    if (opens !== undefined) depth++;
+    if (closes !== undefined) depth--;
+    // A tag belongs to the value after it.
+    if (depth <= 0 && !token.startsWith('#')) return text.slice(0, index + token.length);
+  }
+  return text;
+}
+
 /** Parses the last columns: a value, then an optional error that need not be EDN. */
 function valueAndError(text: string): { readonly value: Plain; readonly error: Plain } | undefined {
   try {
@@ -133,7 +147,7 @@ function valueAndError(text: string): { readonly value: Plain; readonly error: P
     // The error is plain text, such as `Connection refused`.
   }
   try {
-    return { value: parse(text), error: text };
+    return { value: parse(firstValue(text)), error: text };
   } catch {
     return undefined;
   }

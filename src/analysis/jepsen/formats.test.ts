@@ -5,6 +5,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { checkHistoryFile, type HistoryCheckOptions } from '#analysis/jepsen/check-history-file.ts';
+import { readJepsenLog } from '#analysis/jepsen/edn.ts';
 import { formatClientOperation } from '#analysis/jepsen/format-operation.ts';
 
 /** Returns the parse error, the minimal non-linearizable part, or the verdict. */
@@ -164,6 +165,29 @@ describe('a Jepsen log', () => {
         ),
       ),
     ).toBe('linearizable');
+  });
+});
+
+describe.each([
+  ['1', 1],
+  ['[0 [1 2]]', [0, [1, 2]]],
+  ['"a ] b"', 'a ] b'],
+  ['#tuple [1 2]', [1, 2]],
+  ['#{1}', [1]],
+])('the logged value %s', (text, value) => {
+  it.each([
+    'Status{code=UNAVAILABLE, description=null, cause=x}',
+    'UNAVAILABLE: io exception (foo',
+    'error: "unterminated',
+    '{:type :timeout, :description}',
+    '#',
+  ])('is read before the error %s', (error) => {
+    for (const gap of ['\t', ' '])
+      expect(
+        readJepsenLog(`INFO jepsen.util - 3\t:info\t:write\t${text}${gap}${error}`),
+      ).toMatchObject({
+        events: [{ value, hasError: true }],
+      });
   });
 });
 
@@ -377,6 +401,8 @@ describe('extreme input gives an error', () => {
   });
 
   it('for a very long symbol', () => {
-    expect(judge(edn('', `invoke 0 write ${'a'.repeat(5000)}`))).toBe('line 1: no EDN');
+    expect(judge(edn('', `invoke 0 write ${'a'.repeat(5000)}`))).toBe(
+      'line 1: the operation that starts here is not valid EDN',
+    );
   });
 });
