@@ -1,11 +1,13 @@
 /** Runs the command that follows `--` in `etcd-playground --headless`. */
 
+import type { ChildProcess } from 'node:child_process';
 import { constants } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 // Node's own spawn cannot start the .cmd shims, such as npm, that Windows uses.
 import { spawn, spawnSync } from 'cross-spawn';
 
+import { errorMessage } from '#base/error-message.ts';
 import { endTree, newTreeMarker } from '#node/cli/playground/process-tree.ts';
 
 const NOT_FOUND = 127;
@@ -41,14 +43,25 @@ export function runCommand(
     ...variables,
     [marker]: '1',
   };
-  const child = spawn(program, args, { stdio: 'inherit', env });
   let hasStarted = true;
+  const fail = (error: unknown): number => {
+    console.error(`cannot run ${program}: ${errorMessage(error)}`);
+    hasStarted = false;
+    return NOT_FOUND;
+  };
+  let child: ChildProcess;
+  try {
+    child = spawn(program, args, { stdio: 'inherit', env });
+  } catch (error) {
+    // An invalid name is thrown, whereas a missing program is an event.
+    return {
+      done: Promise.resolve(fail(error)),
+      hasStarted: () => false,
+      end: () => Promise.resolve(),
+    };
+  }
   const done = new Promise<number>((resolve) => {
-    child.on('error', (error) => {
-      console.error(`cannot run ${program}: ${error.message}`);
-      hasStarted = false;
-      resolve(NOT_FOUND);
-    });
+    child.on('error', (error) => resolve(fail(error)));
     child.on('exit', (code, signal) => resolve(code ?? signalExitCode(signal ?? 'SIGKILL')));
   });
   function* terminate(): Generator<number, void> {

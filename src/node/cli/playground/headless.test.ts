@@ -241,6 +241,9 @@ describe('headless exit code', () => {
     expect(await run('--', 'no-such-command')).toBe(127);
     // The search reports EACCES if PATH includes a directory that this user cannot read.
     expect(said).toMatch(/cannot run no-such-command: spawn no-such-command (?:ENOENT|EACCES)/);
+    // As from an unset variable.
+    expect(await run('--', '')).toBe(127);
+    expect(said).toMatch(/cannot run : .*cannot be empty/);
   });
 });
 
