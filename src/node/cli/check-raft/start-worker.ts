@@ -9,7 +9,7 @@ export function startWorker(name: 'pipe-worker' | 'sandbox-worker', setup?: Work
   const file = `./${name}.${isBundled ? 'mjs' : 'ts'}`;
   const entry = new URL(file, import.meta.url);
   if (isBundled) return new Worker(entry, options);
-  // Without `execArgv`, the thread does not inherit the TypeScript loader.
+  // `execArgv` is empty, so the thread does not inherit the TypeScript loader.
   const loader = JSON.stringify(createRequire(import.meta.url).resolve('tsx/cjs'));
   const script = `require(${loader}); require(${JSON.stringify(fileURLToPath(entry))});`;
   return new Worker(script, { ...options, eval: true });
