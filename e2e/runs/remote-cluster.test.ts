@@ -85,7 +85,7 @@ for (const release of ETCD_RELEASES)
         .click();
       const before = await page.getByRole('status').first().innerText();
       await page
-        .getByRole('button', { name: /Transfer leadership/ })
+        .getByRole('button', { name: /Make leader/ })
         .first()
         .click();
       await question.getByRole('button', { name: 'Send command' }).click();
