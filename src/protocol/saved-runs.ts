@@ -31,6 +31,19 @@ export interface RunAddress {
   readonly source?: string | undefined;
   /** With `source`, the moment and the panels that the page last showed. */
   readonly view?: ViewOptions | undefined;
+  /** The run's name, for the tab's title. The history entry leaves it out. */
+  readonly name?: string | undefined;
+}
+
+/** The facts that tell one unnamed run from another. */
+export interface RunDetails {
+  readonly seed: number;
+  readonly preset: 'etcd' | 'paper';
+  /** How far the current branch has run, in virtual µs. */
+  readonly length: number;
+  readonly branches: number;
+  /** The current branch's last command line, without passwords. Left out if it has real keys. */
+  readonly lastAction: string | undefined;
 }
 
 export interface SavedRun {
@@ -48,8 +61,12 @@ export interface SavedRun {
   readonly hasRealData: boolean;
   /** Where the run is open. A run in another tab can be renamed, but not opened or deleted. */
   readonly openIn: 'this-tab' | 'other-tab' | undefined;
+  /** Absent if the run could not be read, or an earlier release has just listed it. */
+  readonly details?: RunDetails | undefined;
   /** False only for this tab's run, such as an unchanged link. Naming it stores it. */
   readonly isStored: boolean;
+  /** Why the latest changes to this tab's run are not stored. An earlier state may still be. */
+  readonly refusal?: 'storage-full' | 'no-storage' | undefined;
 }
 
 /** Controls for the stored runs. */
@@ -58,10 +75,15 @@ export interface SavedRunControls {
   listRuns(): Promise<readonly SavedRun[]>;
   /** Switches to a stored or replaced run, and pauses. If that fails, a notice says why. */
   openSavedRun(id: string): Promise<void>;
-  /** An empty name makes the run an unnamed one again. */
-  renameRun(id: string, name: string): Promise<void>;
+  /**
+   * An empty name makes the run an unnamed one again.
+   * @returns false if the run has been deleted
+   */
+  renameRun(id: string, name: string): Promise<boolean>;
   /** Deletes a run. If it is this tab's, a new cluster takes its place. */
   deleteRun(id: string): Promise<void>;
+  /** Deletes the unnamed runs that no tab has open, and returns their number. */
+  deleteUnnamedRuns(): Promise<number>;
   /** Deletes every run that no other tab has open, and starts a new cluster. */
   deleteStored(): Promise<void>;
 }

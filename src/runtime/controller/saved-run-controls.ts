@@ -20,10 +20,10 @@ export function savedRunControls(session: Session): SavedRunControls {
   const { keeper, runs, updates } = session;
 
   /** Queues a change to the list. Its errors reach the caller, and do not stop the run. */
-  const edit = (act: () => Promise<void>): Promise<void> =>
+  const edit = <T>(act: () => Promise<T>): Promise<T> =>
     session.ask(async () => {
       try {
-        await act();
+        return await act();
       } finally {
         await session.loop.push();
       }
@@ -57,7 +57,17 @@ export function savedRunControls(session: Session): SavedRunControls {
         if (name.trim() !== '') saver?.keep();
         // Storing the run may give it a different ID.
         await session.save();
-        await keeper.library?.rename(saver?.summary.id ?? id, textStart(name.trim(), RUN_NAME_MAX));
+        const named = saver?.summary.id ?? id;
+        if (!(await keeper.library?.list())?.some((run) => run.id === named)) return false;
+        await keeper.library?.rename(named, textStart(name.trim(), RUN_NAME_MAX));
+        return true;
+      }),
+    deleteUnnamedRuns: () =>
+      edit(async () => {
+        let count = 0;
+        for (const { id, name } of (await keeper.library?.list()) ?? [])
+          if (name === '' && (await keeper.library?.remove(id))) count++;
+        return count;
       }),
     deleteRun: (id) =>
       edit(async () => {

@@ -30,7 +30,7 @@ export function RunsDialog(): JSX.Element {
   const { renameRun, deleteRun } = useActions();
   const { runs, hasFailed, refresh } = useSavedRuns();
   const [outcome, setOutcome] = useState<Outcome>();
-  const report = (run: SavedRun, change: Promise<void>, done: string, failed: string): void => {
+  const report = (run: SavedRun, change: Promise<unknown>, done: string, failed: string): void => {
     const key = keyOf(run);
     setOutcome(undefined);
     void change
