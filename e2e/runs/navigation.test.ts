@@ -247,3 +247,53 @@ test.describe('the Docs page', () => {
     await expect(page.getByRole('article')).toHaveAttribute('lang', 'en');
   });
 });
+
+/** Emulates Safari, which refuses more than 100 writes of the history in 10 seconds. */
+function limitHistory(): void {
+  let [since, count] = [0, 0];
+  for (const method of ['pushState', 'replaceState'] as const) {
+    const original = history[method].bind(history);
+    history[method] = (...args) => {
+      if (performance.now() - since > 10_000) [since, count] = [performance.now(), 0];
+      if (++count > 100) throw new DOMException('too many writes', 'SecurityError');
+      original(...args);
+    };
+  }
+}
+
+test('navigates after Space was held on a link', FRESH_BROWSER, async ({ playground, page }) => {
+  await page.addInitScript(limitHistory);
+  await playground.openCluster(7);
+  await page.evaluate(async () => {
+    const toggle = (): Element | null =>
+      document.querySelector('button[aria-label=Run], button[aria-label=Pause]');
+    for (let count = 0; count < 130; count++) {
+      const before = toggle()?.ariaLabel;
+      const key = { key: ' ', code: 'Space', bubbles: true };
+      document.body.dispatchEvent(new KeyboardEvent('keydown', key));
+      while (toggle()?.ariaLabel === before) await new Promise((done) => setTimeout(done));
+    }
+  });
+  await playground.goTo('Course');
+  await expectPage(page, 'Course');
+  await page.goBack();
+  await expect(page).toHaveURL(/\/#.*run=/);
+});
+
+test('repeats a refused change of address', FRESH_BROWSER, async ({ playground, page }) => {
+  await playground.open();
+  await page.evaluate(() => {
+    history.pushState = history.replaceState = () => {
+      throw new DOMException('too many writes', 'SecurityError');
+    };
+  });
+  await playground.goTo('Course');
+  await playground.goTo('Examples');
+  await expect(page).toHaveURL('./');
+  await page.evaluate(() => {
+    for (const method of ['pushState', 'replaceState']) Reflect.deleteProperty(history, method);
+  });
+  await expectPage(page, 'Examples');
+  await page.goBack();
+  await expectPage(page, 'Course');
+});

@@ -6,6 +6,7 @@
 import { crc32c } from '#base/crc32c.ts';
 import { fieldsOf } from '#base/serializable.ts';
 import type { LessonFile } from '#web/store/state.ts';
+import { currentEntry } from '#web/shared/history-entry.ts';
 
 const STORAGE_KEY = 'etcd-playground.lesson-files';
 const FILES_MAX = 10;
@@ -21,7 +22,7 @@ export const lessonFileId = ({ text }: LessonFile): number =>
 
 /** Returns the position that the current history entry selects. */
 export function addressedFile(): FilePosition | undefined {
-  const { id, stepIndex } = fieldsOf(fieldsOf(history.state)['lessonFile']);
+  const { id, stepIndex } = fieldsOf(currentEntry()['lessonFile']);
   return typeof id === 'number' && typeof stepIndex === 'number' ? { id, stepIndex } : undefined;
 }
 

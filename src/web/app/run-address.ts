@@ -1,6 +1,5 @@
 /** Keeps the address of the tab's run in its history entry, so that a reload returns to it. */
 
-import { fieldsOf } from '#base/serializable.ts';
 import type { BootOptions } from '#protocol/controller.ts';
 import type { RunAddress } from '#protocol/saved-runs.ts';
 import { hasLesson } from '#web/store/actions/lesson-actions.ts';
@@ -8,8 +7,15 @@ import { runFragment } from '#web/store/navigation/route.ts';
 import { viewOf } from '#web/store/navigation/shared-view.ts';
 import type { Playground } from '#web/store/playground.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
+import {
+  currentAddress,
+  currentEntry,
+  flushHistory,
+  replaceEntry,
+  updateEntry,
+} from '#web/shared/history-entry.ts';
 
-/** Safari allows a page about three changes of its history per second. */
+/** A write copies the run's whole source, which is too slow for every frame. */
 const REST_MILLIS = 400;
 
 /** A linked position takes several steps to open. Until the last, a reload must repeat them all. */
@@ -18,10 +24,10 @@ const isPreparing = ({ lessonOpening, address }: PlaygroundState): boolean =>
 
 /** Returns the run that the current history entry selects. */
 export function addressedRun(): Pick<BootOptions, 'fragment' | 'address'> {
-  const { address, run } = fieldsOf(history.state);
+  const { address, run } = currentEntry();
   // Earlier releases kept a shared run in the entry, as a file.
   if (typeof run === 'string') return { fragment: run };
-  const fragment = runFragment(location.hash).slice(1);
+  const fragment = runFragment(currentAddress().hash).slice(1);
   // Written by `keepRunAddress`.
   return { fragment, address: address as RunAddress | undefined };
 }
@@ -46,13 +52,9 @@ export function keepRunAddress(
     const { address } = state;
     if (ended.aborted || address === undefined || isPreparing(state) || !isOwnEntry()) return;
     const { id, source, hasWork } = address;
-    const { run: _released, ...entry } = fieldsOf(history.state);
-    try {
-      const kept: RunAddress = source ? { id, source, view } : { id, hasWork };
-      history.replaceState({ ...entry, address: kept }, '');
-    } catch {
-      // Too large or too frequent for this browser. A reload opens the entry as it was.
-    }
+    const { run: _released, ...entry } = currentEntry();
+    const kept: RunAddress = source ? { id, source, view } : { id, hasWork };
+    replaceEntry({ ...entry, address: kept });
   };
   store.subscribe((state, before) => {
     const { address, frame, preferences, isOpeningMoment, senderNote } = state;
@@ -67,15 +69,19 @@ export function keepRunAddress(
     else if (frame?.playing !== before.frame?.playing || isUrgent) write();
     else timer ??= window.setTimeout(write, REST_MILLIS);
   });
-  addEventListener('beforeunload', () => timer !== undefined && write(), { signal: ended });
+  const onUnload = (): void => {
+    if (timer !== undefined) write();
+    flushHistory();
+  };
+  addEventListener('beforeunload', onUnload, { signal: ended });
   return write;
 }
 
 /** A reload restarts a lesson, so its entry remembers the run that has the user's changes. */
 export function keepExperiment({ store }: Playground, ended: AbortSignal): void {
-  const { experiment: left, ...entry } = fieldsOf(history.state);
+  const { experiment: left, ...entry } = currentEntry();
   if (typeof left === 'string' && hasLesson(store.getState())) {
-    history.replaceState(entry, '');
+    replaceEntry(entry);
     // A lesson that is still opening would replace the run again.
     const unsubscribe = store.subscribe(({ lesson, notices }) => {
       if (lesson === undefined) return;
@@ -85,7 +91,6 @@ export function keepExperiment({ store }: Playground, ended: AbortSignal): void 
     });
   }
   store.subscribe(({ experiment }, before) => {
-    if (experiment !== before.experiment && !ended.aborted)
-      history.replaceState({ ...fieldsOf(history.state), experiment }, '');
+    if (experiment !== before.experiment && !ended.aborted) updateEntry({ experiment });
   });
 }

@@ -4,7 +4,6 @@
  * the Back button. A lesson from a file has its step in the history entry instead.
  */
 
-import { fieldsOf } from '#base/serializable.ts';
 import { stepIndexOf } from '#protocol/course/beats.ts';
 import { RENAMED_LESSONS } from '#protocol/course/outline.ts';
 import { hasLesson } from '#web/store/actions/lesson-actions.ts';
@@ -26,10 +25,10 @@ import {
   type FilePosition,
 } from '#web/app/own-lessons.ts';
 import { keepRunAddress } from '#web/app/run-address.ts';
+import { currentAddress, currentEntry, pushEntry, updateEntry } from '#web/shared/history-entry.ts';
 
-const currentParameters = (): URLSearchParams => new URLSearchParams(location.search);
+const currentParameters = (): URLSearchParams => currentAddress().searchParams;
 const linkedLesson = (): string => currentParameters().get('lesson') ?? '';
-const currentEntry = (): Readonly<Record<string, unknown>> => fieldsOf(history.state);
 
 /** A detour keeps its lesson's address, so that a reload returns to the step. */
 const lessonOf = ({ lesson, detour }: PlaygroundState) => lesson ?? detour?.lesson;
@@ -50,7 +49,7 @@ const isAddressed = (file: FilePosition | undefined): boolean => file?.id === ad
 function openAddressedFile({ store, actions }: Playground, { stepIndex }: FilePosition): void {
   const file = loadAddressedFile();
   if (file !== undefined) return actions.openLessonText(file.name, file.text, stepIndex, true);
-  history.replaceState({ ...currentEntry(), lessonFile: undefined }, '');
+  updateEntry({ lessonFile: undefined });
   if (hasLesson(store.getState())) actions.leaveLesson();
   actions.setBadParameter({ name: 'lesson', value: '', problem: 'file' });
 }
@@ -78,8 +77,8 @@ function openLinkedLesson({ store, actions }: Playground, name: string): void {
 function correctRenamedLesson(): void {
   const name = RENAMED_LESSONS.get(linkedLesson());
   if (name === undefined) return;
-  const query = formatRoute(location.search, PLAYGROUND_ROUTE, { name, stepIndex: 0 });
-  history.replaceState(history.state, '', `${query}${location.hash}`);
+  const { search, hash } = currentAddress();
+  updateEntry({}, `${formatRoute(search, PLAYGROUND_ROUTE, { name, stepIndex: 0 })}${hash}`);
 }
 
 /** Presents the lecture in the address. Its code loads behind the status of an opening lesson. */
@@ -144,12 +143,12 @@ export function syncAddress(
   const owner = saved['owner'] ?? `${performance.timeOrigin}+${performance.now()}`;
   /** The link of a run that is still unchanged. Only the playground's own address includes it. */
   let fragment =
-    typeof saved['fragment'] === 'string' ? saved['fragment'] : runFragment(location.hash);
+    typeof saved['fragment'] === 'string' ? saved['fragment'] : runFragment(currentAddress().hash);
   let isFollowing = false;
   /** Whether this entry is for the user's own cluster, while the store still has a lesson. */
   let isLeaving = false;
   const markEntry = (address?: string, marks?: object): void =>
-    history.replaceState({ ...currentEntry(), owner, fragment, ...marks }, '', address);
+    updateEntry({ owner, fragment, ...marks }, address);
   const writeRunAddress = keepRunAddress(
     playground,
     signal,
@@ -159,28 +158,27 @@ export function syncAddress(
   const dropOutdatedLink = (): void => {
     const { address } = playground.store.getState();
     if (fragment === '' || address === undefined || `#${address.source}` === fragment) return;
-    const hash = location.hash === fragment ? '' : location.hash;
+    const { pathname, search, hash } = currentAddress();
+    const kept = hash === fragment ? '' : hash;
     fragment = '';
-    if (currentEntry()['owner'] === owner)
-      markEntry(`${location.pathname}${location.search}${hash}`);
+    if (currentEntry()['owner'] === owner) markEntry(`${pathname}${search}${kept}`);
   };
   const write = (state: PlaygroundState, isNewEntry: boolean): void => {
     const [{ route }, lesson] = [state, lessonOf(state)];
     if (lesson !== undefined) fragment = ''; // a lesson has its own run
     const named = lesson?.name === '' ? undefined : lesson;
     const lecture = route.page === 'playground' ? named && state.lecture?.id : route.lecture;
-    const query = formatRoute(location.search, { ...route, lecture }, named);
+    const { pathname, search, hash } = currentAddress();
+    const query = formatRoute(search, { ...route, lecture }, named);
     const lessonFile = route.page === 'playground' ? filePositionOf(state) : undefined;
-    const address = `${location.pathname}${query}${route.page === 'playground' ? fragment : ''}`;
-    const isHere =
-      address === `${location.pathname}${location.search}${location.hash}` &&
-      isAddressed(lessonFile);
+    const address = `${pathname}${query}${route.page === 'playground' ? fragment : ''}`;
+    const isHere = address === `${pathname}${search}${hash}` && isAddressed(lessonFile);
     if (isHere && lessonFile?.stepIndex === addressedFile()?.stepIndex) return;
     if (isHere || !isNewEntry) return markEntry(address, { lessonFile });
     const entry = { address: currentEntry()['address'], owner, fragment, lessonFile };
     // An iframe shares its host's history.
     if (currentParameters().has('embed')) markEntry(address, { lessonFile });
-    else history.pushState(entry, '', address);
+    else pushEntry(entry, address);
     writeRunAddress();
     window.scrollTo(0, 0);
   };
@@ -219,7 +217,7 @@ export function syncAddress(
   const onPopState = (): void => {
     const { owner: entryOwner, fragment: entryFragment } = currentEntry();
     // A new link has no owner yet, and is handled by `hashchange`.
-    if (entryOwner === undefined && location.hash !== fragment) return;
+    if (entryOwner === undefined && currentAddress().hash !== fragment) return;
     if (entryOwner !== undefined && entryOwner !== owner) return onOtherRun();
     if (typeof entryFragment === 'string') fragment = entryFragment;
     markEntry();

@@ -4,17 +4,15 @@
  */
 
 import { useEffect, useRef, type RefObject } from 'react';
-import { fieldsOf } from '#base/serializable.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { openSection } from '#web/shared/hooks/host-page.ts';
+import { currentAddress, currentEntry, updateEntry } from '#web/shared/history-entry.ts';
 
 /** Browsers limit how often a page may update its history entry. */
 const SAVE_DELAY_MILLIS = 400;
 
 function savePosition(): void {
-  const entry = fieldsOf(history.state);
-  if (entry['scrollY'] !== window.scrollY)
-    history.replaceState({ ...entry, scrollY: window.scrollY }, '');
+  if (currentEntry()['scrollY'] !== window.scrollY) updateEntry({ scrollY: window.scrollY });
 }
 
 /**
@@ -24,13 +22,13 @@ function savePosition(): void {
 export function useReadingPosition<T extends HTMLElement>(): RefObject<T | null> {
   const content = useRef<T>(null);
   const route = useAppState((state) => state.route);
-  const previous = useRef({ route, search: location.search });
+  const previous = useRef({ route, search: currentAddress().search });
   useEffect(() => {
-    const saved = fieldsOf(history.state)['scrollY'];
+    const saved = currentEntry()['scrollY'];
     // A link to the current address adds no entry, but should still scroll to its section.
     const isRepeated =
-      previous.current.route !== route && previous.current.search === location.search;
-    previous.current = { route, search: location.search };
+      previous.current.route !== route && previous.current.search === currentAddress().search;
+    previous.current = { route, search: currentAddress().search };
     const heading = content.current?.querySelector<HTMLElement>(
       `[data-section="${CSS.escape(route.section ?? '')}"]`,
     );

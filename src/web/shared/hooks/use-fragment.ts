@@ -1,5 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { currentAddress } from '#web/shared/history-entry.ts';
 
 function subscribeToAddress(onChange: () => void): () => void {
   window.addEventListener('popstate', onChange);
@@ -10,5 +11,5 @@ function subscribeToAddress(onChange: () => void): () => void {
 export function useFragment(): string {
   // Navigating changes the fragment without an event, so render again when the route is set.
   useAppState((state) => state.route);
-  return useSyncExternalStore(subscribeToAddress, () => location.hash);
+  return useSyncExternalStore(subscribeToAddress, () => currentAddress().hash);
 }

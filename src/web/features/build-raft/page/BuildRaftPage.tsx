@@ -24,6 +24,7 @@ import {
 } from '#web/features/build-raft/saved/code-link.ts';
 import { createCopyStore, createWorkStore } from '#web/features/build-raft/saved/work-store.ts';
 import { skeletonFor, STARTERS } from '#web/features/build-raft/steps/step-code.ts';
+import { currentAddress } from '#web/shared/history-entry.ts';
 import '#web/features/build-raft/page/workbench.css';
 
 const work = createWorkStore(() => window.localStorage);
@@ -153,7 +154,7 @@ function LinkedWorkbench({
     void decodeCodeLink(fragment).then((link) => {
       if (link.type !== 'ok') return setOpened(link);
       const session = copySession(link);
-      if (location.hash === fragment) linkCopies.set(session);
+      if (currentAddress().hash === fragment) linkCopies.set(session);
       setOpened(session);
     });
   }, [fragment]);

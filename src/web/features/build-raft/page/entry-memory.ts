@@ -1,6 +1,6 @@
 /** Ties a value to a history entry, so that Back returns to it. A reload loses the value. */
 
-import { fieldsOf } from '#base/serializable.ts';
+import { currentEntry, updateEntry } from '#web/shared/history-entry.ts';
 
 interface EntryMemory<T> {
   /** Returns the value of the current entry. */
@@ -15,7 +15,7 @@ export function createEntryMemory<T>(field: string): EntryMemory<T> {
   const values = new Map<string | undefined, T>();
   let count = 0;
   const id = (): string | undefined => {
-    const saved = fieldsOf(history.state)[field];
+    const saved = currentEntry()[field];
     return typeof saved === 'string' ? saved : undefined;
   };
   return {
@@ -25,7 +25,7 @@ export function createEntryMemory<T>(field: string): EntryMemory<T> {
       values.delete(id());
       const next = value === undefined ? undefined : `${performance.timeOrigin}+${++count}`;
       if (value !== undefined) values.set(next, value);
-      history.replaceState({ ...fieldsOf(history.state), [field]: next }, '');
+      updateEntry({ [field]: next });
     },
   };
 }
