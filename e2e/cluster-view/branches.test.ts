@@ -36,11 +36,16 @@ test('renames, switches and deletes branches in an accessible dialog', async ({
   await expect(dialog.getByRole('listitem').filter({ hasText: 'with the put' })).toContainText(
     'current',
   );
-  await dialog
-    .getByRole('button', { name: /^Delete.*/ })
-    .first()
-    .click();
-  await expect(dialog.getByRole('list').first().getByRole('listitem')).toHaveCount(1);
+  const remove = branches.getByRole('button', { name: /^Delete: / });
+  await remove.click();
+  await expect(dialog).toContainText(/Delete “Branch \d” with its bookmarks\?/);
+  await page.keyboard.press('Escape');
+  await expect(remove).toBeFocused();
+  await expect(branches).toHaveCount(2);
+  await remove.click();
+  await dialog.getByRole('button', { name: 'Delete branch' }).click();
+  await expect(branches).toHaveCount(1);
+  await expect(branches).toBeFocused();
 });
 
 test('a click counts if the button moves while pressed, but not if the mouse is dragged off it', async ({

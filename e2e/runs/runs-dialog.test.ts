@@ -35,7 +35,7 @@ async function makeTwoRuns(playground: Playground): Promise<void> {
 test('lists, renames and opens runs with the keyboard', async ({ playground, page }) => {
   await makeTwoRuns(playground);
   await runsButton(page).press('Enter');
-  await expect(dialogOf(page)).toContainText(/all named runs and the 20 newest others.* 1 GiB/);
+  await expect(dialogOf(page)).toContainText('keeps it until you delete it');
   await expect(rowsOf(page)).toHaveText([
     /^New cluster open in this tab5 members.*\d (Ki)?Bchanged .*\d:\d\d/,
     /^New cluster 3 members.*\d (Ki)?Bchanged .*\d:\d\d/,
@@ -43,8 +43,12 @@ test('lists, renames and opens runs with the keyboard', async ({ playground, pag
   expect(await axeViolationsInBothThemes(page, 'dialog')).toEqual([]);
 
   const earlier = rowWith(page, '3 members');
-  // The focus starts on Close, and passes the first row's name and Delete.
-  for (let presses = 0; presses < 3; presses++) await page.keyboard.press('Tab');
+  await expect(earlier).toContainText(
+    /etcdseed \d+\.\d{3} s1 branch.*Last action: .*owner earlier/,
+  );
+  await page.getByRole('searchbox', { name: 'Filter' }).focus();
+  // The focus passes Delete unnamed runs, and the first row's name and Delete.
+  for (let presses = 0; presses < 4; presses++) await page.keyboard.press('Tab');
   await page.keyboard.type('Tuesday demo');
   await page.keyboard.press('Enter');
   await expect(earlier).toHaveText(/^Tuesday demo New cluster3 members/);
@@ -56,7 +60,13 @@ test('lists, renames and opens runs with the keyboard', async ({ playground, pag
   await expect(playground.runLine).toContainText('3 members');
   await expect(playground.answers).toContainText('earlier');
 
+  await expect(page).toHaveTitle('Tuesday demo · etcd playground');
+  await expect(page.getByText('Time is paused.')).toBeVisible();
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(page.getByText('Time is paused.')).toBeHidden();
+
   await page.reload();
+  await expect(page).toHaveTitle('Tuesday demo · etcd playground');
   await runsButton(page).click();
   await expect(rowsOf(page)).toHaveText([/^Tuesday demo open in this tab/, /5 members/]);
 });
@@ -84,6 +94,57 @@ test('deletes a run only after a confirmation', async ({ playground, page }) => 
   await page.reload();
   await runsButton(page).click();
   await expect(rowsOf(page)).toHaveText([/open in this tab3 members/]);
+});
+
+test('lists named runs first, filters, and deletes the unnamed', async ({ playground, page }) => {
+  await makeTwoRuns(playground);
+  for (const seed of [8, 9]) {
+    await playground.begin(() => playground.type(`play new --nodes 1 --seed ${seed}`));
+    await playground.setSpeed('1×');
+    await put(playground, `value-${seed}`);
+  }
+  const offer = page.getByRole('button', { name: 'Restore previous cluster' });
+  await expect(offer).toBeVisible();
+  await runsButton(page).click();
+  await rename(rowWith(page, 'earlier'), 'Demo');
+  // A row stays in its place until the dialog is opened again.
+  await expect(rowsOf(page)).toHaveText([/value-9/, /value-8/, /later/, /^Demo/]);
+  await page.keyboard.press('Escape');
+  await runsButton(page).click();
+  await expect(rowsOf(page)).toHaveText([/value-9/, /^Demo/, /value-8/, /later/]);
+
+  const filter = page.getByRole('searchbox', { name: 'Filter' });
+  await filter.fill('DEMO');
+  await expect(rowsOf(page)).toHaveCount(1);
+  await rename(rowsOf(page), 'Lecture');
+  await expect(rowsOf(page).getByRole('textbox')).toBeFocused();
+  await filter.fill('later members');
+  await expect(rowsOf(page)).toHaveText([/5 members/]);
+  await buttonIn(dialogOf(page), 'Delete unnamed runs').click();
+  await expect(dialogOf(page)).toContainText('2 unnamed runs, including 1 that the filter hides?');
+  await buttonIn(dialogOf(page), 'Delete 2 unnamed runs').click();
+  await expect(dialogOf(page)).toContainText('No runs match the filter.');
+  await filter.clear();
+  await expect(rowsOf(page)).toHaveText([/value-9/, /^Lecture/]);
+  await page.keyboard.press('Escape');
+  await expect(dialogOf(page)).toBeHidden();
+  await expect(offer).toBeHidden();
+});
+
+test('asks the browser to keep a named run', FRESH_BROWSER, async ({ playground, page }) => {
+  await page.addInitScript(() => {
+    // The user never answers the browser's question.
+    navigator.storage.persist = () => new Promise(() => sessionStorage.setItem('asked', 'yes'));
+  });
+  const asked = () => page.evaluate(() => sessionStorage.getItem('asked'));
+  await playground.open();
+  await runsButton(page).click();
+  expect(await asked()).toBeNull();
+  await rename(rowsOf(page), 'Demo');
+  expect(await asked()).toBe('yes');
+  await page.keyboard.press('Escape');
+  await playground.goTo('Examples');
+  await expect(page).not.toHaveTitle(/Demo/);
 });
 
 test('saves an unchanged link once it has a name', async ({ playground, page }) => {

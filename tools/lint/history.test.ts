@@ -1,4 +1,4 @@
-/** Checks that the page has one way to its history entry, because a write may be refused or wait. */
+/** Checks that the page has one way to its history entry, because a write may have to wait. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { listTree } from '#node/files/list-folder.ts';

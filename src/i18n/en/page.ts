@@ -363,6 +363,10 @@ export const english = defineNamespace('page', {
     go: 'Switch',
     rename: 'Name',
     delete: 'Delete',
+    confirm: (title: string): string =>
+      `Delete “${title}” with its bookmarks? You cannot undo this.`,
+    cancel: 'Cancel',
+    deleteBranch: 'Delete branch',
   },
   log: {
     title: 'Raft log',
@@ -558,7 +562,10 @@ export const english = defineNamespace('page', {
         case 'look-for':
           return notice.text;
         case 'replaced':
-          if (notice.back) return 'The cluster was restored as you left it. Time is paused.';
+          if (notice.back)
+            return notice.isStored
+              ? 'The cluster was restored as you left it. Time is paused.'
+              : 'The cluster was restored as you left it. The other one is not stored.';
           return notice.isStored
             ? 'This cluster replaced your previous one, which is kept in Runs.'
             : 'This cluster replaced your previous one, which is not stored. You can restore it until you reload or leave this page.';

@@ -1,10 +1,17 @@
 /** English messages for the Runs dialog. */
 
+import { formatTime } from '#i18n/measure.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
+const unnamedRuns = (count: number): string =>
+  count === 1 ? '1 unnamed run' : `${count} unnamed runs`;
+
 export const englishRuns = defineNamespace('runs', {
-  retention: (count: number, size: string): string =>
-    `This browser saves every run that you change. It keeps all named runs and the ${count} newest others. If the total exceeds ${size}, it deletes the oldest unnamed runs.`,
+  retention: 'This browser saves every run that you change, and keeps it until you delete it.',
+  filter: 'Filter',
+  matches: (count: number): string =>
+    count === 1 ? '1 run matches the filter.' : `${count || 'No'} runs match the filter.`,
+  showMore: (count: number): string => `Show more (${count} left)`,
   loading: 'Loading your runs…',
   origins: {
     new: 'New cluster',
@@ -16,23 +23,46 @@ export const englishRuns = defineNamespace('runs', {
   },
   titled: (origin: string, title: string): string => `${origin}: ${title}`,
   members: (count: number): string => (count === 1 ? '1 member' : `${count} members`),
+  presets: { etcd: 'etcd', paper: 'Raft paper' },
+  seed: (seed: number): string => `seed ${seed}`,
+  length: (micros: number): string => `${formatTime(micros)} s`,
+  branches: (count: number): string => (count === 1 ? '1 branch' : `${count} branches`),
+  lastAction: 'Last action:',
   unreadable: 'could not be read',
   changed: (time: string): string => `changed ${time}`,
   openIn: { 'this-tab': 'open in this tab', 'other-tab': 'open in another tab' },
   otherTab: 'To open or delete it here, close the other tab.',
   notStored: 'This run is not saved. Name it to save it.',
+  refused: {
+    'storage-full':
+      'Browser storage is full, so new changes to this run are not saved. Delete another run to make room.',
+    'no-storage':
+      'Browser storage is blocked or not responding, so new changes to this run are not saved.',
+  },
   realData:
     'This run has keys from a real cluster or a snapshot. It is not kept unless you name it.',
   name: 'Name',
   open: 'Open',
   delete: 'Delete',
   confirm: 'Delete this run with its branches and bookmarks? You cannot undo this.',
+  confirmClearName:
+    'This run has keys from a real cluster or a snapshot, so it is not kept without a name. Delete it with its branches and bookmarks? You cannot undo this.',
   replaced: 'A new cluster will take its place.',
   cancel: 'Cancel',
   deleteRun: 'Delete run',
   renamed: (name: string): string => (name === '' ? 'Removed the name.' : `Renamed to ${name}.`),
   deleted: (title: string): string => `Deleted ${title}.`,
+  unnamed: {
+    delete: 'Delete unnamed runs',
+    confirm: (count: number, hidden: number): string =>
+      `Delete ${unnamedRuns(count)}${hidden === 0 ? '' : `, including ${hidden} that the filter hides`}? Branches and bookmarks are deleted too, and you cannot undo this. Named runs and runs that are open in a tab stay.`,
+    deleteCount: (count: number): string => `Delete ${unnamedRuns(count)}`,
+    deleted: (count: number): string => `Deleted ${unnamedRuns(count)}.`,
+  },
   failed: {
+    gone: (title: string): string =>
+      `“${title}” was not renamed, because it has been deleted, perhaps in another tab.`,
+    deleteUnnamed: 'Some runs could not be deleted. The browser’s storage may be blocked.',
     list: 'Your runs could not be listed. Check that the browser allows this site to store data.',
     rename: 'The name could not be saved. The browser’s storage may be full or blocked.',
     delete: 'The run could not be deleted. It may be open in another tab.',

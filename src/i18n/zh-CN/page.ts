@@ -303,6 +303,9 @@ export const messages: LocaleMessages = {
     go: '前往',
     rename: '名称',
     delete: '删除',
+    confirm: (title) => `要删除“${title}”及其书签吗？此操作无法撤销。`,
+    cancel: '取消',
+    deleteBranch: '删除分支',
   },
   log: {
     title: 'Raft 日志',
@@ -483,7 +486,10 @@ export const messages: LocaleMessages = {
         case 'look-for':
           return notice.text;
         case 'replaced':
-          if (notice.back) return '集群已恢复到你离开时的样子；时间静止。';
+          if (notice.back)
+            return notice.isStored
+              ? '集群已恢复到你离开时的样子；时间静止。'
+              : '集群已恢复到你离开时的样子。另一个集群没有保存。';
           return notice.isStored
             ? '这个集群取代了你原来的集群，先前的集群保留在“运行记录”中。'
             : '这个集群取代了你原来的集群。先前的集群没有保存，在刷新或离开本页之前仍可恢复。';

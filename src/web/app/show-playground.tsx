@@ -59,6 +59,11 @@ function openTab(address: Promise<string>): void {
   );
 }
 
+/** Plain HTTP has no `navigator.storage`. Firefox asks the user, who may never answer. */
+function persistStorage(): void {
+  if ('storage' in navigator) navigator.storage.persist().catch(() => undefined);
+}
+
 /** Ties a query worker's lifetime to the playground that started it. */
 function until<A extends readonly unknown[], T extends { readonly end: () => void }>(
   ended: AbortSignal,
@@ -185,6 +190,7 @@ export function showPlayground(place: HTMLElement): void {
     controller,
     storage: localPreferences(),
     deleteSiteData: scope === '' ? deleteSiteData : deleteLessonFiles,
+    persistStorage,
     languages: navigator.languages,
     prefersDark: PREFERS_DARK.matches,
     checkSketch: until(signal, startSketchCheck),

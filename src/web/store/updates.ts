@@ -34,6 +34,7 @@ import {
   type TerminalTabs,
 } from '#web/store/terminal/terminal-tabs.ts';
 import { textStart } from '#base/text/shorten.ts';
+import { isOvertaken } from '#web/store/standing-notices.ts';
 
 /** Terminal that runs the commands of clicks. */
 export const PAGE_TERMINAL = 'page';
@@ -151,6 +152,10 @@ const isOfRun = (notice: Notice): boolean =>
   notice.type === 'run-missing' ||
   notice.type === 'run-unavailable' ||
   notice.type === 'bookmarks-full' ||
+  notice.type === 'other-engine' ||
+  notice.type === 'trace-compared' ||
+  notice.type === 'past-forgotten' ||
+  notice.type === 'older-past' ||
   isOfSize(notice) ||
   isOfBranches(notice);
 
@@ -239,7 +244,8 @@ function standingNotices(
   if (fresh) return state.notices.filter((entry) => !isOfRun(entry.notice) && !isSolved(entry));
   const { branches } = update;
   const notices = afterRewind(state, update).filter(
-    (entry) => !hasRestarted(entry, update) && !isSolved(entry),
+    (entry) =>
+      !hasRestarted(entry, update) && !isSolved(entry) && !isOvertaken(entry.notice, state, update),
   );
   if (branches === undefined) return notices;
   // A notice can arrive before the list that has its new branch.

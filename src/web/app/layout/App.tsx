@@ -1,7 +1,7 @@
 /** Shows the page that the route selects. The playground page has one of five layouts. */
 
 import { lazy, type JSX } from 'react';
-import { awaitsLesson, awaitsLinkedLesson } from '#web/store/actions/lesson-actions.ts';
+import { awaitsLesson, awaitsLinkedLesson, hasLesson } from '#web/store/actions/lesson-actions.ts';
 import { layoutOf, type LayoutName } from '#web/store/navigation/layout.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { usePointerFocus } from '#web/shared/commands/pointer-focus.ts';
@@ -85,7 +85,8 @@ function LessonPreload(): JSX.Element | undefined {
 
 function ClusterPage(): JSX.Element {
   useKeyboard();
-  usePageTitle(useLessonTitle());
+  const runName = useAppState((state) => (hasLesson(state) ? '' : state.address?.name));
+  usePageTitle(useLessonTitle() ?? (runName || undefined));
   const Layout = LAYOUTS[useAppState(layoutOf)];
   if (!useAppState(isGuided)) return <Layout />;
   return (

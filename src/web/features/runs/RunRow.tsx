@@ -1,44 +1,16 @@
 /** One run in the Runs dialog. */
 
-import { useId, useLayoutEffect, useRef, useState, type JSX } from 'react';
+import { useId, useRef, useState, type JSX } from 'react';
+import { flushSync } from 'react-dom';
 import { englishRuns } from '#i18n/en/runs.ts';
 import { RUN_NAME_MAX, type SavedRun } from '#protocol/saved-runs.ts';
 import { runFacts, runNotes, runTitle } from '#web/features/runs/run-text.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
+import { DeleteQuestion } from '#web/shared/components/DeleteQuestion.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { NameField } from '#web/shared/components/NameField.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { useEscape } from '#web/shared/hooks/use-escape.ts';
-
-interface DeleteQuestionProps {
-  readonly isCurrent: boolean;
-  readonly onAnswer: (agreed: boolean) => void;
-}
-
-function DeleteQuestion({ isCurrent, onAnswer }: DeleteQuestionProps): JSX.Element {
-  const messages = useMessages(englishRuns);
-  const id = useId();
-  const cancel = useRef<HTMLButtonElement>(null);
-  // Cancel gets the focus, so a key that is still held down cannot confirm.
-  useLayoutEffect(() => cancel.current?.focus(), []);
-  useEscape(() => onAnswer(false));
-  return (
-    <Card padding="compact" tone="danger" gap={8} role="group" aria-labelledby={id}>
-      <p id={id}>
-        {messages.confirm} {isCurrent && messages.replaced}
-      </p>
-      <Row justify="end" wrap>
-        <Button ref={cancel} onClick={() => onAnswer(false)}>
-          {messages.cancel}
-        </Button>
-        <Button variant="danger" onClick={() => onAnswer(true)}>
-          {messages.deleteRun}
-        </Button>
-      </Row>
-    </Card>
-  );
-}
 
 function Description({ run }: { readonly run: SavedRun }): JSX.Element {
   const messages = useMessages(englishRuns);
@@ -58,6 +30,11 @@ function Description({ run }: { readonly run: SavedRun }): JSX.Element {
           </span>
         ))}
       </p>
+      {run.details?.lastAction !== undefined && (
+        <p className="quiet saved-run-action">
+          {messages.lastAction} <code>{run.details.lastAction}</code>
+        </p>
+      )}
       {runNotes(run, messages).map((note) => (
         <p key={note} className="saved-run-note">
           {note}
@@ -81,7 +58,9 @@ export function RunRow({ run, problem, onRename, onDelete }: RunRowProps): JSX.E
   const id = useId();
   const row = useRef<HTMLLIElement>(null);
   const deleteButton = useRef<HTMLButtonElement>(null);
-  const [isAsking, setAsking] = useState(false);
+  const [asking, setAsking] = useState<'delete' | 'clear-name'>();
+  /** Changes to put the run's name back into the field. */
+  const [fieldKey, setFieldKey] = useState(0);
   const isCurrent = run.openIn === 'this-tab';
   const canDelete = run.isStored && run.openIn !== 'other-tab';
   const open = (): void => {
@@ -89,11 +68,21 @@ export function RunRow({ run, problem, onRename, onDelete }: RunRowProps): JSX.E
     row.current?.closest('dialog')?.close();
     openSavedRun(run.id);
   };
-  const answer = (agreed: boolean): void => {
-    setAsking(false);
-    if (agreed) onDelete(row.current);
-    else deleteButton.current?.focus();
+  const rename = (name: string): void => {
+    // Real keys stay only while their run has a name or is open.
+    const wouldDelete = name === '' && run.hasRealData && run.openIn === undefined;
+    if (wouldDelete) return setAsking('clear-name');
+    if (asking === 'clear-name') setAsking(undefined);
+    onRename(name);
   };
+  const answer = (agreed: boolean): void => {
+    setAsking(undefined);
+    if (agreed) return onDelete(row.current);
+    if (asking === 'delete') return deleteButton.current?.focus();
+    flushSync(() => setFieldKey(fieldKey + 1));
+    row.current?.querySelector('input')?.focus();
+  };
+  const question = isCurrent ? `${messages.confirm} ${messages.replaced}` : messages.confirm;
   return (
     <li ref={row} className="saved-run" tabIndex={-1} aria-current={isCurrent}>
       <Stack gap={2} id={id} className="saved-run-text">
@@ -101,25 +90,33 @@ export function RunRow({ run, problem, onRename, onDelete }: RunRowProps): JSX.E
       </Stack>
       <Row align="end" role="group" aria-labelledby={id}>
         <NameField
+          key={fieldKey}
           label={messages.name}
           name={run.name}
           maxLength={RUN_NAME_MAX}
           grows
-          onName={onRename}
+          onName={rename}
         />
         {run.openIn === undefined && <Button onClick={open}>{messages.open}</Button>}
         {canDelete && (
           <Button
             ref={deleteButton}
             variant="text"
-            aria-expanded={isAsking}
-            onClick={() => setAsking(true)}
+            aria-expanded={asking === 'delete'}
+            onClick={() => setAsking('delete')}
           >
             {messages.delete}
           </Button>
         )}
       </Row>
-      {isAsking && canDelete && <DeleteQuestion isCurrent={isCurrent} onAnswer={answer} />}
+      {asking !== undefined && canDelete && (
+        <DeleteQuestion
+          question={asking === 'delete' ? question : messages.confirmClearName}
+          cancelText={messages.cancel}
+          confirmText={messages.deleteRun}
+          onAnswer={answer}
+        />
+      )}
       {problem !== undefined && (
         <Card padding="compact" tone="danger" role="alert">
           {problem}

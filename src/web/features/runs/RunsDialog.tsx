@@ -1,58 +1,86 @@
 /** Lists the runs that the browser stores, and lets the user open, rename and delete them. */
 
-import { useState, type JSX } from 'react';
+import { useRef, useState, type JSX } from 'react';
+import { flushSync } from 'react-dom';
 import { englishRuns } from '#i18n/en/runs.ts';
-import { SAVED_BYTES_MAX, UNNAMED_RUNS_MAX, type SavedRun } from '#protocol/saved-runs.ts';
+import type { SavedRun } from '#protocol/saved-runs.ts';
 import { RunRow } from '#web/features/runs/RunRow.tsx';
+import { RunsToolbar } from '#web/features/runs/RunsToolbar.tsx';
+import { keyOf } from '#web/features/runs/run-order.ts';
 import { runTitle } from '#web/features/runs/run-text.ts';
+import { useRunFilter } from '#web/features/runs/use-run-filter.ts';
 import { useSavedRuns } from '#web/features/runs/use-saved-runs.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
+import { focusNeighbor } from '#web/shared/components/DeleteQuestion.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 import '#web/features/runs/runs.css';
 
-/** The result of the latest change. A failure is shown in its run's row. */
+/** Rows that are rendered at a time, because hundreds would slow down opening and filtering. */
+const PORTION = 30;
+/** With more runs, the dialog has a fixed height, so that filtering does not move the field. */
+const SHORT_LIST_MAX = 4;
+
+/** The result of the latest change. A failure is shown in the row `key`, or else above the list. */
 interface Outcome {
-  readonly key: string;
+  readonly key?: string;
   readonly text: string;
-  readonly hasFailed: boolean;
+  readonly hasFailed?: boolean;
 }
 
-/** This tab's row stays, and keeps the focus, when its run gets a new ID or is replaced. */
-const keyOf = ({ id, openIn }: SavedRun): string => (openIn === 'this-tab' ? openIn : id);
+/** The control that caused the problem is gone, and the list may be scrolled far down. */
+const takeFocus = (element: HTMLElement | null): void => element?.focus();
 
 export function RunsDialog(): JSX.Element {
   const { header } = useMessages();
   const messages = useMessages(englishRuns);
   const language = useAppState((state) => state.language);
-  const { renameRun, deleteRun } = useActions();
+  const { renameRun, deleteRun, deleteUnnamedRuns } = useActions();
   const { runs, hasFailed, refresh } = useSavedRuns();
+  const filter = useRunFilter(runs);
+  const list = useRef<HTMLUListElement>(null);
+  const [shownMax, setShownMax] = useState(PORTION);
   const [outcome, setOutcome] = useState<Outcome>();
-  const report = (run: SavedRun, change: Promise<unknown>, done: string, failed: string): void => {
-    const key = keyOf(run);
+  const problem = outcome?.hasFailed === true ? outcome : undefined;
+  const report = (change: Promise<Outcome>, failure: Outcome): void => {
     setOutcome(undefined);
-    void change
-      .then(
-        () => setOutcome({ key, text: done, hasFailed: false }),
-        () => setOutcome({ key, text: failed, hasFailed: true }),
-      )
-      .then(refresh);
+    void change.then(setOutcome, () => setOutcome({ ...failure, hasFailed: true })).then(refresh);
   };
-  const rename = (run: SavedRun, name: string): void =>
-    report(run, renameRun(run.id, name), messages.renamed(name), messages.failed.rename);
+  const rename = (run: SavedRun, name: string): void => {
+    filter.keep(run);
+    const gone = messages.failed.gone(runTitle(run, messages, language));
+    report(
+      renameRun(run.id, name).then((isRenamed) =>
+        isRenamed ? { text: messages.renamed(name) } : { text: gone, hasFailed: true },
+      ),
+      { key: keyOf(run), text: messages.failed.rename },
+    );
+  };
   const remove = (run: SavedRun, row: HTMLElement | null): void => {
     // The focused button is about to disappear, and so is its row unless it is this tab's.
-    const next =
-      run.openIn === 'this-tab' ? row : (row?.nextElementSibling ?? row?.previousElementSibling);
-    if (next instanceof HTMLElement) next.focus();
-    const done = messages.deleted(runTitle(run, messages, language));
-    report(run, deleteRun(run.id), done, messages.failed.delete);
+    if (run.openIn === 'this-tab') row?.focus();
+    else if (filter.matches.length === 1) list.current?.focus();
+    else focusNeighbor(row);
+    report(
+      deleteRun(run.id).then(() => ({ text: messages.deleted(runTitle(run, messages, language)) })),
+      { key: keyOf(run), text: messages.failed.delete },
+    );
+  };
+  const removeUnnamed = (): void => {
+    list.current?.focus({ preventScroll: true });
+    report(
+      deleteUnnamedRuns().then((count) => ({ text: messages.unnamed.deleted(count) })),
+      { text: messages.failed.deleteUnnamed },
+    );
+  };
+  const showMore = (): void => {
+    flushSync(() => setShownMax(shownMax + PORTION));
+    list.current?.querySelectorAll('li')[shownMax]?.focus();
   };
   return (
-    <Dialog title={header.runs}>
-      <p>{messages.retention(UNNAMED_RUNS_MAX, formatByteSize(SAVED_BYTES_MAX))}</p>
+    <Dialog title={header.runs} isTall={runs !== undefined && runs.length > SHORT_LIST_MAX}>
+      <p>{messages.retention}</p>
       {hasFailed && (
         <Card padding="compact" tone="danger" role="alert">
           {messages.failed.list}{' '}
@@ -62,19 +90,46 @@ export function RunsDialog(): JSX.Element {
         </Card>
       )}
       {runs === undefined && !hasFailed && <p className="quiet">{messages.loading}</p>}
-      <ul aria-label={header.runs}>
-        {runs?.map((run) => (
+      {runs !== undefined && (
+        <RunsToolbar
+          runs={runs}
+          matches={filter.matches}
+          filter={filter.text}
+          onFilter={(text) => {
+            filter.setText(text);
+            setShownMax(PORTION);
+          }}
+          onDeleteUnnamed={removeUnnamed}
+        />
+      )}
+      {problem !== undefined && problem.key === undefined && (
+        <div ref={takeFocus} tabIndex={-1}>
+          <Card padding="compact" tone="danger" role="alert">
+            {problem.text}
+          </Card>
+        </div>
+      )}
+      <ul ref={list} tabIndex={-1} aria-label={header.runs}>
+        {filter.matches.slice(0, shownMax).map((run) => (
           <RunRow
             key={keyOf(run)}
             run={run}
-            problem={outcome?.hasFailed && outcome.key === keyOf(run) ? outcome.text : undefined}
+            problem={problem?.key === keyOf(run) ? problem.text : undefined}
             onRename={(name) => rename(run, name)}
             onDelete={(row) => remove(run, row)}
           />
         ))}
       </ul>
+      {filter.matches.length > shownMax && (
+        <Button onClick={showMore}>{messages.showMore(filter.matches.length - shownMax)}</Button>
+      )}
+      {filter.text !== '' && (
+        <p className="quiet" aria-live="polite">
+          {messages.matches(filter.matches.length)}
+        </p>
+      )}
       <p className="visually-hidden" role="status">
-        {outcome?.hasFailed === false && outcome.text}
+        {problem === undefined && outcome?.text}
       </p>
     </Dialog>
   );

@@ -28,9 +28,31 @@ it('says that a run could not be read', () => {
   expect(runFacts({ ...RUN, members: undefined }, englishRuns, 'en')[0]).toBe('could not be read');
 });
 
+it('tells unnamed runs apart by their details', () => {
+  const details = {
+    seed: 7,
+    preset: 'paper',
+    length: 2_500_000,
+    branches: 2,
+    lastAction: 'x',
+  } as const;
+  expect(runFacts({ ...RUN, details, isStored: false }, englishRuns, 'en')).toEqual([
+    '3 members',
+    'Raft paper',
+    'seed 7',
+    '2.500 s',
+    '2 branches',
+  ]);
+});
+
 it.each<[Partial<SavedRun>, readonly string[]]>([
   [{}, []],
   [{ isStored: false }, [englishRuns.notStored]],
+  [
+    { isStored: false, name: 'Demo', refusal: 'storage-full' },
+    [englishRuns.refused['storage-full']],
+  ],
+  [{ refusal: 'no-storage' }, [englishRuns.refused['no-storage']]],
   [{ hasRealData: true }, [englishRuns.realData]],
   [{ hasRealData: true, isStored: false }, [englishRuns.realData]],
   [{ hasRealData: true, name: 'Staging' }, []],

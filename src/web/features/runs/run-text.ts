@@ -22,15 +22,35 @@ function originOf(
 export const runTitle = (run: SavedRun, messages: Messages, language: Language): string =>
   run.name === '' ? originOf(run, messages, language) : run.name;
 
+/** Creating a format takes longer than rendering a row. */
+const timeFormats = new Map<Language, Intl.DateTimeFormat>();
+
+function formatDate(millis: number, language: Language): string {
+  const format =
+    timeFormats.get(language) ??
+    new Intl.DateTimeFormat(localeOf(language).tag, { dateStyle: 'medium', timeStyle: 'short' });
+  timeFormats.set(language, format);
+  return format.format(millis);
+}
+
+const detailsOf = ({ details }: SavedRun, messages: Messages): readonly string[] =>
+  details === undefined
+    ? []
+    : [
+        messages.presets[details.preset],
+        messages.seed(details.seed),
+        messages.length(details.length),
+        messages.branches(details.branches),
+      ];
+
 /** Returns the facts that the title leaves out. */
 export function runFacts(run: SavedRun, messages: Messages, language: Language): readonly string[] {
-  const { tag } = localeOf(language);
-  const time = new Intl.DateTimeFormat(tag, { dateStyle: 'medium', timeStyle: 'short' });
   return [
     ...(run.name === '' ? [] : [originOf(run, messages, language)]),
     run.members === undefined ? messages.unreadable : messages.members(run.members),
+    ...detailsOf(run, messages),
     ...(run.isStored
-      ? [formatByteSize(run.bytes), messages.changed(time.format(run.changedAt))]
+      ? [formatByteSize(run.bytes), messages.changed(formatDate(run.changedAt, language))]
       : []),
   ];
 }
@@ -38,6 +58,8 @@ export function runFacts(run: SavedRun, messages: Messages, language: Language):
 /** Returns the reasons why the run may not be kept, or cannot be opened. */
 export function runNotes(run: SavedRun, messages: Messages): readonly string[] {
   const notes = run.openIn === 'other-tab' ? [messages.otherTab] : [];
+  // A name would not help.
+  if (run.refusal !== undefined) notes.push(messages.refused[run.refusal]);
   if (run.hasRealData && run.name === '') return [messages.realData, ...notes];
-  return run.isStored ? notes : [messages.notStored];
+  return run.isStored || run.refusal !== undefined ? notes : [messages.notStored];
 }

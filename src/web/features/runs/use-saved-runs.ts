@@ -2,6 +2,7 @@
 
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { SavedRun } from '#protocol/saved-runs.ts';
+import { inListOrder } from '#web/features/runs/run-order.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 
 interface Listing {
@@ -19,7 +20,10 @@ export function useSavedRuns(): Listing & { readonly refresh: () => Promise<void
     const request = ++lastRequest.current;
     const runs = await listRuns().catch(() => undefined);
     if (request !== lastRequest.current) return;
-    setListing((before) => ({ runs: runs ?? before.runs, hasFailed: runs === undefined }));
+    setListing((before) => ({
+      runs: runs === undefined ? before.runs : inListOrder(runs, before.runs),
+      hasFailed: runs === undefined,
+    }));
   }, [listRuns]);
   useEffect(() => {
     if (generation === undefined) return undefined;

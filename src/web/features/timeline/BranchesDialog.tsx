@@ -1,11 +1,12 @@
 /** Lists the run's branches with their time ranges, and lets the user switch between them. */
 
-import type { JSX } from 'react';
+import { useRef, useState, type JSX } from 'react';
 import { englishCompare } from '#i18n/en/compare.ts';
 import type { BranchView } from '#protocol/controller.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { BookmarkList } from '#web/features/timeline/BookmarkList.tsx';
+import { DeleteQuestion, focusNeighbor } from '#web/shared/components/DeleteQuestion.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { NameField } from '#web/shared/components/NameField.tsx';
 import { useBranchHead } from '#web/features/timeline/use-branch-head.ts';
@@ -35,8 +36,19 @@ export function BranchRow({
   const { goToBranch, renameBranch, deleteBranch, showComparison } = useActions();
   const head = useBranchHead(branch);
   const title = messages.branches.name(branch.id, branch.name);
+  const row = useRef<HTMLLIElement>(null);
+  const deleteButton = useRef<HTMLButtonElement>(null);
+  const [isAsking, setAsking] = useState(false);
+  const answer = (agreed: boolean): void => {
+    setAsking(false);
+    if (!agreed) return deleteButton.current?.focus();
+    focusNeighbor(row.current);
+    deleteBranch(branch.id);
+  };
   return (
     <li
+      ref={row}
+      tabIndex={-1}
       className="branch"
       style={{ marginInlineStart: `${Math.min(depth, 6) * 18}px` }}
       aria-current={branch.current}
@@ -71,15 +83,25 @@ export function BranchRow({
               {comparing.compare}
             </Button>
             <Button
+              ref={deleteButton}
               variant="text"
               aria-label={`${messages.branches.delete}: ${title}`}
-              onClick={() => deleteBranch(branch.id)}
+              aria-expanded={isAsking}
+              onClick={() => setAsking(true)}
             >
               {messages.branches.delete}
             </Button>
           </>
         )}
       </Row>
+      {isAsking && !branch.current && (
+        <DeleteQuestion
+          question={messages.branches.confirm(title)}
+          cancelText={messages.branches.cancel}
+          confirmText={messages.branches.deleteBranch}
+          onAnswer={answer}
+        />
+      )}
     </li>
   );
 }

@@ -58,6 +58,8 @@ export interface PageEnvironment {
   readonly storage: PreferenceStorage | undefined;
   /** Deletes the offline copy of the site and the samples of real clusters. */
   readonly deleteSiteData?: (() => Promise<void>) | undefined;
+  /** Asks the browser not to clear the site's data when it needs room. */
+  readonly persistStorage?: (() => void) | undefined;
   readonly languages: readonly string[];
   readonly prefersDark: boolean;
   readonly lessons: LessonFiles;

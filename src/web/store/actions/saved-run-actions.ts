@@ -1,21 +1,43 @@
 /** Actions for the stored runs. The Runs dialog shows the failures of those that it awaits. */
 
+import type { SavedRun } from '#protocol/saved-runs.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { offeredStoredRun } from '#web/store/standing-notices.ts';
 
 export function savedRunActions({ env, store, send }: ActionContext) {
+  /** Also withdraws the offers to switch to a run that has been deleted. */
+  const listRuns = async (): Promise<readonly SavedRun[]> => {
+    // A notice that arrives in the meantime may be newer than the list.
+    const earlier = store.getState().notices;
+    const runs = await env.controller.listRuns();
+    const outdated = earlier.filter(({ notice }) => {
+      const offered = offeredStoredRun(notice);
+      return offered !== undefined && !runs.some(({ id }) => id === offered);
+    });
+    if (outdated.length > 0)
+      store.setState(({ notices }) => ({
+        notices: notices.filter((entry) => !outdated.includes(entry)),
+      }));
+    return runs;
+  };
   return {
-    listRuns: () => env.controller.listRuns(),
+    listRuns,
     openSavedRun: (id: string) => {
       store.setState({ dialog: undefined, selected: undefined, choosing: undefined });
       send(env.controller.openSavedRun(id));
     },
-    renameRun: (id: string, name: string) => env.controller.renameRun(id, name),
+    /** Resolves to false if the run has been deleted. */
+    renameRun: (id: string, name: string) => {
+      if (name !== '') env.persistStorage?.();
+      return env.controller.renameRun(id, name);
+    },
     /** Rejects if another tab has opened the run since it was listed. */
     deleteRun: async (id: string) => {
       await env.controller.deleteRun(id);
-      const runs = await env.controller.listRuns();
+      const runs = await listRuns();
       if (runs.some((run) => run.id === id && run.openIn === 'other-tab'))
         throw new Error(`run ${id} is open in another tab`);
     },
+    deleteUnnamedRuns: () => env.controller.deleteUnnamedRuns(),
   };
 }

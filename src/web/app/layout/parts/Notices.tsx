@@ -11,6 +11,7 @@ import { OpenFileButton } from '#web/features/share/OpenFile.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
 import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
+import { offeredStoredRun } from '#web/store/standing-notices.ts';
 import type { BadParameter, NoticeState, PlaygroundState } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useCopy } from '#web/shared/hooks/use-copy.ts';
@@ -48,7 +49,7 @@ const RUNS_NOTICES: ReadonlySet<Notice['type']> = new Set([
 
 function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
   const messages = useMessages();
-  const { dismissNotice, show, goToBranch, bringBack } = useActions();
+  const { dismissNotice, show, goToBranch, bringBack, listRuns } = useActions();
   const { notice, id } = entry;
   useEffect(() => {
     if (notice.type !== 'restored') return undefined;
@@ -57,6 +58,13 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
       window.clearTimeout(timer);
     };
   }, [notice, id, dismissNotice]);
+  useEffect(() => {
+    if (offeredStoredRun(notice) === undefined) return undefined;
+    // Listing withdraws the offer if another tab has deleted the run in the meantime.
+    const check = (): void => void listRuns().catch(() => undefined);
+    window.addEventListener('focus', check);
+    return () => window.removeEventListener('focus', check);
+  }, [notice, listRuns]);
   const grave = isSevere(entry);
   return (
     <div className={grave ? 'notice notice-grave' : 'notice'} role={grave ? 'alert' : 'status'}>

@@ -1,0 +1,95 @@
+// @vitest-environment happy-dom
+import { act } from 'react';
+import { createRoot } from 'react-dom/client';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { assertDefined } from '#base/assert.ts';
+import type { SavedRun } from '#protocol/saved-runs.ts';
+import { RunsDialog } from '#web/features/runs/RunsDialog.tsx';
+import { createFrameTicker } from '#web/shared/hooks/frame-ticker.ts';
+import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
+import { testPlayground, update } from '#web/store/testing/test-playground.ts';
+
+vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
+
+const RUN: SavedRun = {
+  id: 'a',
+  name: 'Staging',
+  origin: { type: 'new' },
+  members: 3,
+  changedAt: 0,
+  bytes: 2048,
+  hasRealData: false,
+  openIn: undefined,
+  isStored: true,
+};
+
+async function showRuns(runs: readonly SavedRun[]) {
+  const playground = testPlayground();
+  playground.controller.listRuns = async () => runs;
+  playground.actions.receive(update());
+  const root = createRoot(document.body.appendChild(document.createElement('div')));
+  onTestFinished(() => act(() => root.unmount()));
+  const ticker = createFrameTicker(playground.clock, AbortSignal.abort());
+  await act(async () =>
+    root.render(
+      <PlaygroundContext value={{ playground, ticker }}>
+        <RunsDialog />
+      </PlaygroundContext>,
+    ),
+  );
+  return playground;
+}
+
+const field = (selector: string): HTMLInputElement =>
+  assertDefined(document.querySelector<HTMLInputElement>(selector) ?? undefined, selector);
+const rows = (): readonly Element[] => [...document.querySelectorAll('li')];
+
+async function enter(input: HTMLInputElement, text: string): Promise<void> {
+  await act(async () => {
+    // React ignores a value that is set through the element's own setter.
+    Reflect.set(HTMLInputElement.prototype, 'value', text, input);
+    input.dispatchEvent(new Event('input', { bubbles: true }));
+  });
+  await act(async () =>
+    input.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true })),
+  );
+}
+
+async function click(text: string): Promise<void> {
+  const button = [...document.querySelectorAll('button')].find((each) => each.textContent === text);
+  await act(async () => assertDefined(button, text).click());
+}
+
+it('says that a run was not renamed because it has been deleted', async () => {
+  const { controller } = await showRuns([RUN]);
+  controller.listRuns = async () => [];
+  controller.renameRun = async () => false;
+  await enter(field('li input'), 'Demo');
+  expect(rows()).toEqual([]);
+  expect(document.body.textContent).not.toContain('Renamed');
+  expect(document.activeElement?.querySelector('[role=alert]')?.textContent).toContain(
+    '“Staging” was not renamed, because it has been deleted',
+  );
+});
+
+it('asks before it clears the name that keeps real keys', async () => {
+  const { sent } = await showRuns([{ ...RUN, hasRealData: true }]);
+  await enter(field('li input'), '');
+  await click('Cancel');
+  expect(field('li input').value).toBe('Staging');
+  expect(document.activeElement).toBe(field('li input'));
+  expect(sent.filter((call) => /^(rename|delete)Run/.test(call))).toEqual([]);
+  await enter(field('li input'), '');
+  await click('Delete run');
+  expect(sent).toContain('deleteRun a');
+});
+
+it('renders a long list in portions, and filters all of it', async () => {
+  await showRuns(Array.from({ length: 500 }, (_, id) => ({ ...RUN, id: `${id}`, name: `#${id}` })));
+  expect(rows()).toHaveLength(30);
+  await click('Show more (470 left)');
+  expect(rows()).toHaveLength(60);
+  expect(document.activeElement).toBe(rows()[30]);
+  await enter(field('[type=search]'), '#499');
+  expect(rows().map((row) => row.querySelector('strong')?.textContent)).toEqual(['#499']);
+});
