@@ -19,9 +19,9 @@ export async function queueWrites(sizes: readonly number[]): Promise<HarnessWrit
   const outcomes: Promise<string>[] = [];
   const observed: RecordStorage = {
     ...records,
-    write: (changes, newRecord) => {
+    write: (changes, absent) => {
       // Chromium refuses all writes that wait for the same quota check, which would prove nothing.
-      const written = Promise.all(outcomes).then(() => records.write(changes, newRecord));
+      const written = Promise.all(outcomes).then(() => records.write(changes, absent));
       outcomes.push(
         written.then(
           () => 'committed',

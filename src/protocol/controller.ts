@@ -94,6 +94,10 @@ export type Notice =
   | { readonly type: 'storage-full' }
   /** A run could not be opened because another tab has it. */
   | { readonly type: 'second-tab' }
+  /** Another tab has opened or deleted this tab's run, which continues as a copy. */
+  | { readonly type: 'run-taken' }
+  /** Storage failed while all runs were being deleted. */
+  | { readonly type: 'runs-not-deleted' }
   /** A run was not deleted because another tab has it. */
   | { readonly type: 'run-in-use' }
   /** A run could not be opened because it has been deleted, or the browser refused to store it. */

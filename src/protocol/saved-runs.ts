@@ -29,6 +29,8 @@ export interface RunAddress {
   readonly hasWork?: boolean | undefined;
   /** Only for a shared run that is not stored: its link's fragment, or its file. */
   readonly source?: string | undefined;
+  /** With `source`, whether it has changes that storage lacks. */
+  readonly isChanged?: boolean | undefined;
   /** With `source`, the moment and the panels that the page last showed. */
   readonly view?: ViewOptions | undefined;
   /** The run's name, for the tab's title. The history entry leaves it out. */

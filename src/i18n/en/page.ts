@@ -77,6 +77,9 @@ const RESULTS = {
   'storage-full':
     'Browser storage is full, so new changes will be lost when you reload. Delete a run to make room.',
   'second-tab': 'Your run is open in another tab, so this tab has a separate one.',
+  'run-taken': 'Another tab has opened or deleted this run, so this tab continues with a copy.',
+  'runs-not-deleted':
+    'Some runs were not deleted, because browser storage is blocked or not responding. Try again.',
   'run-in-use': 'A run that is open in another tab was not deleted. Close that tab and try again.',
   'experiment-kept': 'This step has started again. The cluster that you changed is kept in Runs.',
   'run-missing': 'That run is not stored in this browser.',
@@ -523,6 +526,8 @@ export const english = defineNamespace('page', {
         case 'no-storage':
         case 'storage-full':
         case 'second-tab':
+        case 'run-taken':
+        case 'runs-not-deleted':
         case 'run-in-use':
         case 'run-missing':
         case 'run-unavailable':

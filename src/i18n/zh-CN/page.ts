@@ -29,6 +29,8 @@ const RESULTS = {
     '浏览器的存储拒绝访问或没有响应：这个集群只在内存中，刷新后会丢失从现在起发生的一切。',
   'storage-full': '浏览器的存储空间已满，刷新后会丢失新的更改。请删除一个运行以腾出空间。',
   'second-tab': '你的运行已在另一个标签页中打开，因此本页使用单独的运行。',
+  'run-taken': '另一个标签页打开或删除了这个运行，因此本页改用它的副本继续。',
+  'runs-not-deleted': '浏览器的存储拒绝访问或没有响应，因此有些运行没有删除。请重试。',
   'run-in-use': '有一个运行正在另一个标签页中打开，因此没有删除。请关闭那个标签页后重试。',
   'experiment-kept': '这一步已重新开始。你更改过的集群保留在“运行记录”中。',
   'run-missing': '此浏览器中没有保存那个运行。',
@@ -447,6 +449,8 @@ export const messages: LocaleMessages = {
         case 'no-storage':
         case 'storage-full':
         case 'second-tab':
+        case 'run-taken':
+        case 'runs-not-deleted':
         case 'run-in-use':
         case 'run-missing':
         case 'run-unavailable':

@@ -11,14 +11,14 @@ export async function markOwnerPage(folder: readonly string[], ended: AbortSigna
   try {
     await navigator.locks.request(lockOf(folder), { mode: 'shared' }, () => left);
   } catch {
-    // The browser denies the worker's lock too, and the worker reports that.
+    // The origin has no locks, or the browser denies the worker's too, which the worker reports.
   }
 }
 
-export async function isLockHeld(lock: string): Promise<boolean> {
+export async function heldLocks(): Promise<readonly string[]> {
   const { held = [] } = await navigator.locks.query();
-  return held.some(({ name }) => name === lock);
+  return held.map(({ name = '' }) => name);
 }
 
-export const isOwnerPageOpen = (folder: readonly string[]): Promise<boolean> =>
-  isLockHeld(lockOf(folder));
+export const isOwnerPageOpen = async (folder: readonly string[]): Promise<boolean> =>
+  (await heldLocks()).includes(lockOf(folder));

@@ -1,7 +1,7 @@
 /** Gives each run of a scope its own database and lock. */
 
-import { isLockHeld } from '#runtime/browser/owner-page.ts';
-import { takeLock } from '#runtime/browser/storage-lock.ts';
+import { rollCall } from '#runtime/browser/roll-call.ts';
+import { webLocks } from '#runtime/browser/storage-lock.ts';
 import { folderOf, listFolderOf } from '#runtime/browser/storage-name.ts';
 import { openRecords } from '#runtime/browser/stored-records.ts';
 import type { LockedRecords, RunStorage } from '#runtime/workers/environment.ts';
@@ -16,7 +16,10 @@ async function openUntil(
     release();
     throw error;
   });
+  let isClosed = false;
   const close = (): void => {
+    if (isClosed) return;
+    isClosed = true;
     ended.removeEventListener('abort', close);
     records.close();
     release();
@@ -27,13 +30,16 @@ async function openUntil(
 }
 
 /** @param ended closes all databases once their pending writes finish, and releases the locks */
-export const runStorage = (scope: string, ended: AbortSignal): RunStorage => ({
-  openList: () => openUntil(ended, listFolderOf(scope)),
-  openRun: async (id) => {
-    const folder = folderOf(scope, id);
-    const release = await takeLock(folder);
-    return release && openUntil(ended, folder, release);
-  },
-  peekRun: (id) => openUntil(ended, folderOf(scope, id)),
-  isOpen: (id) => isLockHeld(folderOf(scope, id).join('/')),
-});
+export function runStorage(scope: string, ended: AbortSignal): RunStorage {
+  const list = listFolderOf(scope);
+  const locks = 'locks' in navigator ? webLocks(scope) : rollCall(list.join('/'), ended);
+  return {
+    openList: () => openUntil(ended, list),
+    openRun: async (id) => {
+      const release = await locks.take(id);
+      return release && openUntil(ended, folderOf(scope, id), release);
+    },
+    peekRun: (id) => openUntil(ended, folderOf(scope, id)),
+    openRuns: () => locks.taken(),
+  };
+}

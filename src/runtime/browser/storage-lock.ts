@@ -4,7 +4,9 @@
  * tells an open tab from one that was closed or reloaded.
  */
 
-import { isOwnerPageOpen } from '#runtime/browser/owner-page.ts';
+import { heldLocks, isOwnerPageOpen } from '#runtime/browser/owner-page.ts';
+import type { RunLocks } from '#runtime/browser/roll-call.ts';
+import { folderOf, runIdOf } from '#runtime/browser/storage-name.ts';
 
 /** How long to wait for an owner whose page is open, but which is too busy or frozen to reply. */
 const REPLY_WAIT_MILLIS = 2500;
@@ -15,7 +17,7 @@ const OWNER_QUERY = 'whose?';
 const OWNER_REPLY = 'mine';
 
 /** Acquires a run's lock. Resolves to its release, or to undefined if another tab holds it. */
-export function takeLock(folder: readonly string[]): Promise<(() => void) | undefined> {
+function takeLock(folder: readonly string[]): Promise<(() => Promise<unknown>) | undefined> {
   const name = folder.join('/');
   const others = new BroadcastChannel(name);
   return new Promise((resolve, reject) => {
@@ -41,16 +43,35 @@ export function takeLock(folder: readonly string[]): Promise<(() => void) | unde
         resolve(() => {
           others.close();
           release();
+          return requested;
         }),
       );
     };
-    navigator.locks.request(name, { signal: giveUp.signal }, hold).catch((error: unknown) => {
-      for (const timer of timers) clearTimeout(timer);
-      others.close();
-      // Only an aborted wait indicates another tab. The browser may also deny the lock outright.
-      if (giveUp.signal.aborted) resolve(undefined);
-      else reject(error);
-    });
+    const requested = navigator.locks
+      .request(name, { signal: giveUp.signal }, hold)
+      .catch((error: unknown) => {
+        for (const timer of timers) clearTimeout(timer);
+        others.close();
+        // Only an aborted wait indicates another tab. The browser may also deny the lock outright.
+        if (giveUp.signal.aborted) resolve(undefined);
+        else reject(error);
+      });
     others.postMessage(OWNER_QUERY);
   });
+}
+
+/** Returns the Web Locks of a scope's runs. Tabs of earlier releases take the same ones. */
+export function webLocks(scope: string): RunLocks {
+  /** A released lock counts as held for a moment longer. */
+  let released: Promise<unknown> = Promise.resolve();
+  return {
+    take: async (id) => {
+      const release = await takeLock(folderOf(scope, id));
+      return release && (() => void (released = release()));
+    },
+    taken: async () => {
+      await released;
+      return new Set((await heldLocks()).flatMap((name) => runIdOf(scope, name) ?? []));
+    },
+  };
 }

@@ -10,6 +10,12 @@ export function folderOf(scope: string, id: string): readonly string[] {
   return id === FIRST_RUN ? [ROOT, name] : [ROOT, name, `run-${id}`];
 }
 
+/** Returns the ID of the scope's run that has this path, if there is one. */
+export function runIdOf(scope: string, path: string): string | undefined {
+  const id = /\/run-([^/]+)$/.exec(path)?.[1] ?? FIRST_RUN;
+  return folderOf(scope, id).join('/') === path ? id : undefined;
+}
+
 /** Returns the storage path of a scope's list of runs. */
 export const listFolderOf = (scope: string): readonly string[] => [
   ...folderOf(scope, FIRST_RUN),

@@ -22,7 +22,11 @@ const hangsAfterCommit = (agent: string): boolean =>
   agent.includes('AppleWebKit/') && !agent.includes('Chrome/');
 
 async function openDatabase(name: string): Promise<IDBPDatabase> {
-  const database = await openDB(name, 1, { upgrade: (made) => void made.createObjectStore(STORE) });
+  const database = await openDB(name, 1, {
+    upgrade: (made) => void made.createObjectStore(STORE),
+    // Another tab is deleting the run, and would otherwise wait for this one to close.
+    blocking: () => database.close(),
+  });
   await database.count(STORE); // A database can open and still be unreadable.
   // Chromium may count a rejected write against the quota until the next commit, and so reject all
   // later writes, even after a reload. An empty transaction commits without a quota check.
@@ -48,21 +52,30 @@ export async function openRecords(folder: readonly string[]): Promise<LockedReco
   const database = await withTimeout(openDatabase(name), timeout);
   return {
     endsWithTab,
-    read: async () => {
+    read: async (prefix = '') => {
       const { store } = database.transaction(STORE);
-      const [names, values] = await Promise.all([store.getAllKeys(), store.getAll()]);
+      const range = IDBKeyRange.bound(prefix, `${prefix}\uFFFF`);
+      const [names, values] = await Promise.all([store.getAllKeys(range), store.getAll(range)]);
       // `write` only stores string keys and byte values.
       return new Map(names.map((key, i) => [key as string, values[i] as Bytes]));
     },
-    write: async (changes, newRecord) => {
+    write: async (changes, absent = []) => {
       const transaction = database.transaction(STORE, 'readwrite', RELAXED);
       const { store, done } = transaction;
+      let denial: unknown;
+      const noteDenial = (error: unknown): void => {
+        if (error instanceof Error && error.name === 'ConstraintError') denial = error;
+      };
       try {
+        // Adding a record is the only check that needs no reply before the commit.
+        for (const key of absent) {
+          store.add(EMPTY_BYTES, key).catch(noteDenial);
+          if (!changes.has(key)) store.delete(key).catch(() => undefined);
+        }
         for (const [key, bytes] of changes)
           void (bytes === undefined ? store.delete(key) : store.put(whole(bytes), key)).catch(
             () => undefined,
           ); // `done` reports the same error.
-        if (newRecord !== undefined) void store.add(EMPTY_BYTES, newRecord).catch(() => undefined);
       } catch (error) {
         // A large value may fail to copy. The browser would still commit the changes before it.
         void done.catch(() => undefined);
@@ -71,7 +84,7 @@ export async function openRecords(folder: readonly string[]): Promise<LockedReco
       }
       // From here on, the browser completes the transaction even if the tab closes.
       if (!endsWithTab) transaction.commit();
-      await done;
+      await done.catch((error: unknown) => Promise.reject(denial ?? error));
     },
     readLegacyFiles: () => readFiles([...folder, 'run']),
     removeLegacyFiles: () => removeFolder(folder),

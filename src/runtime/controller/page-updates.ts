@@ -189,7 +189,7 @@ export class PageUpdates {
     const [address, sent] = [this.#address(), this.#sentAddress];
     if (address === undefined || this.keepsLink) return {};
     this.#sentAddress = address;
-    const fields = ['id', 'source', 'hasWork'] as const;
+    const fields = ['id', 'source', 'hasWork', 'name'] as const;
     return fields.every((field) => address[field] === sent?.[field]) ? {} : { address };
   }
 

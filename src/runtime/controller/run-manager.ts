@@ -3,14 +3,15 @@
  * opening one never overwrites another.
  */
 
+import { assertDefined } from '#base/assert.ts';
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
 import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { toSharedRun, toStoredRun } from '#runtime/controller/capture-run.ts';
 import { moveTo, openNewRun, reopenRun, type OpenSetup } from '#runtime/controller/open-run.ts';
-import { RunSaver, storageNotice, type SaverSetup } from '#runtime/controller/run-saver.ts';
+import { RunSaver, storageNotice, type RunIdentity } from '#runtime/controller/run-saver.ts';
 import { sharedToStoredRun } from '#runtime/share/shared-state.ts';
-import { hasRealData, RunLibrary, type LoadedRun } from '#runtime/run/library.ts';
+import { newSummary, RunLibrary, summaryOf, type LoadedRun } from '#runtime/run/library.ts';
 import { hasWork, lastOwnRun, type ListedRun, type RunSummary } from '#runtime/run/retention.ts';
 import type { RunStore } from '#runtime/run/store.ts';
 import type { RunSettings, StoredRun } from '#runtime/run/stored-run.ts';
@@ -74,10 +75,7 @@ export class RunManager {
   /** Undefined if seeds are random. */
   #nextSeed: number | undefined;
   #saver: RunSaver | undefined;
-  /** Whether the user has been told that storage is blocked, and no run has been stored since. */
   #isKnownBlocked = false;
-  /** The link or file that reopens a shared run while it is not stored. */
-  #source: string | undefined;
   /** First checkpoint of a run that cannot be replayed from the start (stored-run.ts). */
   #origin: StoredRun['origin'];
 
@@ -109,9 +107,14 @@ export class RunManager {
   /** Undefined if this page stores nothing. */
   get address(): RunAddress | undefined {
     if (this.#library === undefined || this.#saver === undefined) return undefined;
-    const { summary } = this.#saver;
-    const { id, isShared } = summary;
-    return { id, isShared, source: this.#source, hasWork: hasWork({ ...summary, name: '' }) };
+    const { summary, name, source } = this.#saver;
+    const { id, isShared, isChanged } = summary;
+    return { id, isShared, isChanged, source, name, hasWork: hasWork({ ...summary, name }) };
+  }
+
+  /** Whether the user has been told that storage is blocked, and no run has been stored since. */
+  get isKnownBlocked(): boolean {
+    return this.#isKnownBlocked;
   }
 
   /**
@@ -133,9 +136,9 @@ export class RunManager {
   }
 
   configure({ scope, forgets = false, firstSeed }: BootOptions): void {
-    const { storageOf, date } = this.#environment;
     this.#nextSeed = firstSeed;
-    if (!forgets) this.#library = new RunLibrary(storageOf(scope), date);
+    if (!forgets)
+      this.#library = new RunLibrary(this.#environment.storageOf(scope), this.#environment);
   }
 
   /**
@@ -152,41 +155,47 @@ export class RunManager {
   }
 
   async #openAddressed({ fragment, preset, address }: BootOptions): Promise<OpenedRun> {
-    const isShared = address?.source !== undefined || (address === undefined && fragment !== '');
-    const runs = isShared && address === undefined ? [] : await this.#list();
-    const saved = runs?.find(({ id }) => id === address?.id);
-    if (saved !== undefined && !isShared) return this.#openOrStart(saved);
-    const stored = saved && (await this.#load(saved));
+    const source = address === undefined ? fragment : (address.source ?? '');
+    const runs = address === undefined ? [] : await this.#list(address.id);
+    const saved = runs?.[0];
+    if (saved !== undefined && source === '') return this.#openOrStart(saved);
+    // The entry has changes that the browser refused to store, or that have real keys.
+    const isNewer = address?.isChanged === true;
+    const stored = saved && !isNewer ? await this.#load(saved) : undefined;
     if (stored !== undefined && 'run' in stored) return stored;
-    // The entry still has a run that the browser refused to store.
     if (stored !== undefined && stored.type !== 'run-missing') this.#notify(stored);
-    const source = address?.source ?? fragment;
-    const linked = isShared ? await readLink(source) : undefined;
+    const linked = source === '' ? undefined : await readLink(source);
     if (linked?.type === 'ok') {
       await this.#environment.loadCommands();
+      if (saved !== undefined && isNewer) await this.#library?.removeIfEmpty(saved.id);
       // The stored run may be the version of a duplicate tab, which must not be overwritten.
       const renewed = saved && { ...address, id: this.#environment.newRunId() };
       const opened = await this.openShared(linked.run, { type: 'link' }, renewed ?? address);
-      this.#source = source;
+      const saver = assertDefined(this.#saver, () => 'the shared run has no saver');
       // Earlier releases kept a shared run's changes in the history entry, as a file.
-      if (address === undefined && source.startsWith('{')) this.#saver?.change();
+      if (isNewer || (address === undefined && source.startsWith('{'))) saver.change();
+      saver.source = source;
       return opened;
     }
     if (linked?.type === 'error')
       this.#notify({ type: 'bad-link', detail: `${linked.where} ${linked.message}`.trim() });
     else if (address?.hasWork === true && runs !== undefined) this.#notify({ type: 'run-missing' });
     if (preset === undefined) {
-      const own = await this.#openOwn(isShared ? await this.#list() : runs);
+      const own = await this.#openOwn(runs && (await this.#list()));
       return { ...own, isUnlinked: linked?.type === 'error' };
     }
     const spec = this.newSpec(PAPER_CLUSTER);
     return this.openShared({ spec, head: undefined, view: {} }, { type: 'link' });
   }
 
-  /** Returns the stored runs, or undefined if there is no storage. */
-  async #list(): Promise<readonly ListedRun[] | undefined> {
+  /** Returns the stored runs, or only the one with an ID, or undefined if there is no storage. */
+  async #list(id?: string): Promise<readonly ListedRun[] | undefined> {
+    const library = this.#library;
+    if (library === undefined) return undefined;
     try {
-      return await this.#library?.list();
+      if (id === undefined) return await library.list();
+      const run = await library.find(id);
+      return run === undefined ? [] : [run];
     } catch (error) {
       this.#notify(storageNotice(error));
       return undefined;
@@ -221,7 +230,7 @@ export class RunManager {
     const stored = await this.#library?.peek(id);
     if (stored?.type !== 'run') return undefined;
     await this.#environment.loadCommands();
-    return this.openHeld(stored.run, this.#summarize(stored.run.spec, origin, true));
+    return this.openHeld(stored.run, { summary: this.#summarize(stored.run.spec, origin, true) });
   }
 
   /** Starts a cluster in place of one that is unavailable, which remains the last own run. */
@@ -232,7 +241,7 @@ export class RunManager {
   }
 
   /** Opens a stored run. If that fails, sends a notice and leaves the current run as it is. */
-  async openStored(listed: RunSummary): Promise<StoredOpening | undefined> {
+  async openStored(listed: ListedRun): Promise<StoredOpening | undefined> {
     const opened = await this.#load(listed);
     if ('run' in opened) return opened;
     // A notice about storage would describe the current run, which may be stored.
@@ -244,12 +253,12 @@ export class RunManager {
    * @param listed undefined for the scope's first run, while the list is empty
    * @returns the run, or a notice that says why it cannot be opened
    */
-  async #load(listed: RunSummary | undefined): Promise<StoredOpening | Notice> {
+  async #load(listed: ListedRun | undefined): Promise<StoredOpening | Notice> {
     const library = this.#library;
     let saver: RunSaver | undefined;
     let loaded: LoadedRun | undefined;
     try {
-      loaded = await library?.load(listed?.id ?? FIRST_RUN, (error) => saver?.refuse(error));
+      loaded = await library?.load(listed?.id ?? FIRST_RUN, (error) => saver?.onRefused(error));
     } catch (error) {
       return storageNotice(error);
     }
@@ -264,14 +273,14 @@ export class RunManager {
     if (stored.type === 'none') {
       const spec = this.newSpec({});
       const summary = this.#summarize(spec, { type: 'new' }, false);
-      saver = this.#adopt({ ...summary, id: FIRST_RUN }, loaded);
+      saver = this.#adopt({ summary: { ...summary, id: FIRST_RUN } }, loaded);
       saver.use();
       this.#resetHistory();
       return { run: openNewRun(this.#setup(), spec, store) };
     }
     await this.#environment.loadCommands();
-    const broken = (detail: string): Notice => {
-      records.close();
+    const broken = async (detail: string): Promise<Notice> => {
+      await library.abandon(loaded);
       return { type: 'stored-run-broken', detail };
     };
     if (stored.type === 'broken') return broken(stored.detail);
@@ -280,19 +289,19 @@ export class RunManager {
     const { run, takeOver } = reopened;
     // The first run may have been listed while another tab had it, without its details.
     const isKnown = listed?.members !== undefined;
-    saver = this.#adopt(isKnown ? listed : library.summarizeFirst(loaded), loaded);
+    const summary = isKnown ? summaryOf(listed) : library.summarizeFirst(stored);
+    saver = this.#adopt({ summary, name: listed?.name }, loaded);
     this.#restoreHistory(withHandover(stored.run, takeOver));
     const older = takeOver && (takeOver.from === undefined ? 'played-again' : 'goes-on');
     return { run, settings: stored.run.settings, older, isRestored: true };
   }
 
   /** Opens a run that the tab has held in memory. */
-  async openHeld(held: StoredRun, summary: RunSummary, source?: string): Promise<OpenedRun> {
+  async openHeld(held: StoredRun, identity: RunIdentity): Promise<OpenedRun> {
     const reopened = await reopenRun(this.#setup(), held, undefined);
     if (reopened.type !== 'open') throw new Error(reopened.detail);
-    const saver = this.#adopt(summary);
-    this.#source = source;
-    if (source === undefined) saver.keep();
+    const saver = this.#adopt(identity);
+    if (identity.source === undefined) saver.keep();
     this.#restoreHistory(withHandover(held, reopened.takeOver));
     return { run: reopened.run, settings: held.settings };
   }
@@ -303,7 +312,7 @@ export class RunManager {
    */
   async openShared(given: RunExport, origin: RunOrigin, address?: RunAddress): Promise<OpenedRun> {
     const summary = this.#summarize(given.spec, origin, true);
-    const saver = this.#adopt({ ...summary, id: address?.id ?? summary.id });
+    const saver = this.#adopt({ summary: { ...summary, id: address?.id ?? summary.id } });
     if (origin.type === 'file' && !summary.hasRealData) saver.keep();
     const view = address?.view ?? given.view;
     const [made, present] = [given.spec.engine, ENGINE_VERSION];
@@ -364,25 +373,18 @@ export class RunManager {
   }
 
   #summarize(spec: RunSpec, origin: RunOrigin, isShared: boolean): RunSummary {
-    return {
-      id: this.#environment.newRunId(),
-      origin,
-      members: spec.options.nodes,
-      changedAt: this.#environment.date(),
-      bytes: 0,
-      hasRealData: hasRealData(spec),
-      isShared,
-      isChanged: false,
-    };
+    return newSummary(this.#environment, spec, origin, isShared);
   }
 
-  /** Makes a run's saver the current one, and releases the previous run. */
-  #adopt(summary: RunSummary, loaded?: LoadedRun): RunSaver {
+  /** Makes a run's saver the current one, and releases the previous run, which may then expire. */
+  #adopt(identity: RunIdentity, loaded?: LoadedRun): RunSaver {
     const { date, newRunId } = this.#environment;
-    const setup: SaverSetup = { date, newRunId, library: this.#library, notify: this.#notify };
+    const library = this.#library;
+    const setup = { date, newRunId, library, travel: this.#travel, notify: this.#notify };
+    const wasListed = this.#saver?.identity.owner !== undefined;
     this.#saver?.close();
-    this.#source = undefined;
-    return (this.#saver = new RunSaver(setup, summary, loaded));
+    if (wasListed) void library?.prune();
+    return (this.#saver = new RunSaver(setup, identity, loaded));
   }
 
   #newSeed(): number {
@@ -397,7 +399,7 @@ export class RunManager {
 
   /** Starts a run at time 0, which is stored once it changes. Its commands run as scheduled. */
   startUnsaved(spec: RunSpec, origin: RunOrigin): OpenedRun {
-    this.#adopt(this.#summarize(spec, origin, origin.type === 'link'));
+    this.#adopt({ summary: this.#summarize(spec, origin, origin.type === 'link') });
     this.#resetHistory();
     return { run: openNewRun(this.#setup(), spec, undefined) };
   }
@@ -408,12 +410,6 @@ export class RunManager {
     this.#saver?.keep();
     this.#saver?.use();
     return opened;
-  }
-
-  /** Records that the user has changed the current run. */
-  change(): void {
-    this.#saver?.change();
-    this.#source = undefined;
   }
 
   /**
@@ -448,11 +444,9 @@ export class RunManager {
     await saver?.save(run, settings, () => this.capture(run));
     if (saver?.isStored === true) this.#isKnownBlocked = false;
     if (this.#library === undefined || saver?.summary.isShared !== true) return;
-    if (saver.isStored) this.#source = undefined;
-    else if (this.#source === undefined) {
-      const shared = await toSharedRun(run, this.#travel);
-      this.#source = runToFile(shared.spec, shared);
-    }
+    if (saver.isStored || saver.source !== undefined) return;
+    const shared = await toSharedRun(run, this.#travel);
+    saver.source = runToFile(shared.spec, shared);
   }
 
   #setup(): OpenSetup {

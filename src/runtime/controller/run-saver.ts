@@ -4,18 +4,30 @@
  */
 
 import { describeError } from '#base/error-message.ts';
+import {
+  nextStorageState,
+  ownedIn,
+  type Refusal,
+  type StorageEvent,
+  type StorageState,
+} from '#runtime/controller/storage-state.ts';
 import { membershipOf } from '#runtime/frame/membership.ts';
 import type { LoadedRun, RunLibrary } from '#runtime/run/library.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import type { RunSummary } from '#runtime/run/retention.ts';
+import { isTaken } from '#runtime/run/ownership.ts';
+import type { ListedRun, RunSummary } from '#runtime/run/retention.ts';
+import { detailsOf } from '#runtime/run/run-details.ts';
 import type { RunSettings, StoredRun } from '#runtime/run/stored-run.ts';
+import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
 import type { Notice } from '#protocol/controller.ts';
 
-/** The list is updated when a run's size has changed by this share. */
-const SIZE_TOLERANCE = 0.1;
+/** The list is updated when a run's size or length has changed by this share. */
+const TOLERANCE = 0.1;
+/** The list shows a run's length to the second. */
+const LENGTH_STEP_MICROS = 1_000_000;
 
-export const storageNotice = (error: unknown): Notice =>
+export const storageNotice = (error: unknown): Extract<Notice, { type: Refusal }> =>
   error instanceof Error && error.name === 'QuotaExceededError'
     ? { type: 'storage-full' }
     : { type: 'no-storage', detail: describeError(error) };
@@ -23,51 +35,83 @@ export const storageNotice = (error: unknown): Notice =>
 export interface SaverSetup extends Pick<WorkerEnvironment, 'date' | 'newRunId'> {
   /** Undefined if this page stores nothing. */
   readonly library: RunLibrary | undefined;
+  readonly travel: TimeTravel;
   readonly notify: (notice: Notice) => void;
+}
+
+/** Everything that a later saver needs in order to continue with the same run. */
+export interface RunIdentity {
+  readonly summary: RunSummary;
+  readonly name?: string | undefined;
+  /** This tab's number among the run's owners (ownership.ts), if it has ever stored the run. */
+  readonly owner?: number | undefined;
+  /** The link or file that reopens a shared run while it is not stored. */
+  readonly source?: string | undefined;
 }
 
 /** Mutable. Owned by the run manager. */
 export class RunSaver {
   readonly #setup: SaverSetup;
+  #state: StorageState = { type: 'unsaved' };
   #summary: RunSummary;
-  /** The summary as the list has it. */
-  #listed: RunSummary | undefined;
-  /** A later change in the list was made by another tab. */
-  #knownChange: number;
-  #loaded: LoadedRun | undefined;
-  #isWanted = false;
-  #isRefused = false;
-  /** The stored settings, as JSON. */
-  #settings = '';
+  #owner: number | undefined;
+  /** The summary and the settings (as JSON) that were last written to the current records. */
+  #written: { readonly summary?: RunSummary; readonly settings?: string } = {};
+  /** The summary and the branch as of the last {@link #measure} that changed anything. */
+  #measured: { readonly summary?: RunSummary; readonly branch?: number } = {};
+  name: string;
+  source: string | undefined;
 
   /** @param loaded set if the run comes from storage */
-  constructor(setup: SaverSetup, summary: RunSummary, loaded?: LoadedRun) {
+  constructor(setup: SaverSetup, identity: RunIdentity, loaded?: LoadedRun) {
     this.#setup = setup;
-    this.#summary = summary;
-    this.#knownChange = summary.changedAt;
-    this.#loaded = loaded;
-    this.#isWanted = loaded !== undefined;
+    this.#summary = identity.summary;
+    this.#owner = identity.owner;
+    this.name = identity.name ?? '';
+    this.source = identity.source;
+    if (loaded !== undefined) this.#apply({ type: 'own', owned: loaded });
+    if (loaded?.refusal !== undefined) this.refuse(loaded.refusal.error);
+  }
+
+  /** Returns whether the event has changed the state. */
+  #apply(event: StorageEvent): boolean {
+    const before = this.#state;
+    this.#state = nextStorageState(before, event);
+    const [had, has] = [ownedIn(before), ownedIn(this.#state)];
+    if (had !== has) {
+      had?.records.close();
+      this.#owner = has?.owner ?? this.#owner;
+      this.#written = {};
+    }
+    return this.#state !== before;
   }
 
   get summary(): RunSummary {
     return this.#summary;
   }
 
+  get identity(): RunIdentity {
+    return { summary: this.#summary, name: this.name, owner: this.#owner, source: this.source };
+  }
+
   /** Whether storage has the run as of its last save. */
   get isStored(): boolean {
-    return this.#loaded?.store.works === true && !this.#isRefused;
+    return this.#state.type === 'stored';
+  }
+
+  get refusal(): Refusal | undefined {
+    return this.#state.type === 'refused' ? this.#state.refusal : undefined;
   }
 
   /** Stores the run at the next save. */
   keep(): void {
     this.retry();
-    this.#isWanted = true;
+    this.#apply({ type: 'want' });
   }
 
   /** After a refusal, makes the next save write the whole run again. */
   retry(): void {
-    if (this.#isRefused) this.close();
-    this.#isRefused = false;
+    this.#apply({ type: 'retry' });
   }
 
   /** Makes this the run that the plain address opens, if it is one of the user's own. */
@@ -85,13 +129,41 @@ export class RunSaver {
   /** Records that the user has changed the run. */
   change(): void {
     this.#summary = { ...this.#summary, isChanged: true, changedAt: this.#setup.date() };
-    this.#isWanted ||= !(this.#summary.isShared && this.#summary.hasRealData);
+    this.source = undefined;
+    if (!(this.#summary.isShared && this.#summary.hasRealData)) this.#apply({ type: 'want' });
   }
 
-  /** Reports the first failure. The run continues in memory. */
+  /**
+   * Follows the list, where another tab may have renamed the run. A duplicate of this tab may also
+   * have stored its own version of a link under the same ID.
+   */
+  follow(listed: ListedRun | undefined): void {
+    if (listed === undefined) return;
+    if (this.#owner === undefined) this.#becomeCopy();
+    else this.name = listed.name;
+  }
+
+  /** Leaves the ID, and the name that goes with it, to the version of another tab. */
+  #becomeCopy(): void {
+    this.#summary = { ...this.#summary, id: this.#setup.newRunId() };
+    if (this.#owner !== undefined) this.name = '';
+    this.#owner = undefined;
+  }
+
+  /** Handles a failed write. Only the first is reported, and the run continues in memory. */
   readonly refuse = (error: unknown): void => {
-    if (!this.#isRefused) this.#setup.notify(storageNotice(error));
-    this.#isRefused = true;
+    const notice = storageNotice(error);
+    if (this.#apply({ type: 'refuse', refusal: notice.type })) this.#setup.notify(notice);
+  };
+
+  /** Handles a failed write to the run's own records. */
+  readonly onRefused = (error: unknown): void => {
+    if (!isTaken(error)) return this.refuse(error);
+    if (!this.#apply({ type: 'lose' })) return;
+    // This tab may have listed a deleted run again.
+    void this.#setup.library?.removeIfEmpty(this.#summary.id);
+    this.#becomeCopy();
+    this.#setup.notify({ type: 'run-taken' });
   };
 
   /**
@@ -104,70 +176,91 @@ export class RunSaver {
     capture: () => Promise<StoredRun>,
   ): Promise<void> {
     const { library } = this.#setup;
+    if (library === undefined) return;
+    if (this.#state.type === 'wanted') await this.#claim(library, capture);
+    this.#measure(run);
+    await this.#describe(library);
     // The list can refuse a write while the run's own records still work.
-    if (this.#isRefused) run.store = undefined;
-    if (library === undefined || !this.#isWanted || this.#isRefused) return;
-    const isNew = this.#loaded === undefined;
-    const loaded = this.#loaded ?? (await this.#claim(library).catch(this.refuse));
-    if (loaded === undefined) return;
-    this.#loaded = loaded;
-    const { store } = loaded;
-    if (isNew) store.put(await capture());
+    run.store = this.#state.type === 'stored' ? this.#state.owned.store : undefined;
+    if (run.store === undefined) return;
+    this.source = undefined;
     const json = JSON.stringify(settings);
-    if (isNew || json !== this.#settings) store.settings(settings);
-    this.#settings = json;
-    await this.#describe(library, run);
-    run.store = this.#isRefused ? undefined : store;
-    await run.store?.save();
-    await this.#describe(library, run);
-    if (isNew) void library.prune();
+    if (json !== this.#written.settings) run.store.settings(settings);
+    this.#written = { ...this.#written, settings: json };
+    await run.store.save();
+    this.#measure(run);
+    await this.#describe(library);
   }
 
   /** Takes the run's records, or new ones if another tab has stored its own version there. */
-  async #claim(library: RunLibrary): Promise<LoadedRun> {
-    const others = await library.listAll();
-    const { id } = this.#summary;
-    const listed = others.find((run) => run.id === id);
-    const isOurs = listed === undefined || listed.changedAt <= this.#knownChange;
-    const loaded = isOurs ? await library.load(id, this.refuse) : undefined;
-    if (loaded !== undefined) return loaded;
-    this.#summary = { ...this.#summary, id: this.#setup.newRunId() };
-    return this.#claim(library);
+  async #claim(library: RunLibrary, capture: () => Promise<StoredRun>): Promise<void> {
+    const claim = () => library.claim(this.#summary.id, this.#owner, this.onRefused);
+    try {
+      let owned = await claim();
+      if (owned === undefined) this.#becomeCopy();
+      owned ??= await claim();
+      if (owned === undefined) throw new Error('the database is closed');
+      if (!this.#apply({ type: 'own', owned })) return owned.records.close();
+      // The list has the current name of a run that was stored before.
+      this.name = (await library.find(this.#summary.id))?.name ?? this.name;
+      // Records that the list lacks could never be deleted.
+      await library.describe(this.#summary, this.name);
+    } catch (error) {
+      return this.refuse(error);
+    }
+    ownedIn(this.#state)?.store.put(await capture());
   }
 
-  async #describe(library: RunLibrary, run: LiveRun): Promise<void> {
-    const bytes = this.#loaded?.store.bytes ?? 0;
-    const listed = this.#listed;
-    if (this.#isRefused) return;
+  /** Updates the summary if the run has changed noticeably. */
+  #measure(run: LiveRun): void {
+    const { travel } = this.#setup;
+    const summary = this.#summary;
     const { slots } = run.sim.core;
     const { removed, unstarted } = membershipOf(slots);
-    const members = slots.length - removed.length + unstarted.length || this.#summary.members;
-    const isSame = listed === this.#summary && members === listed.members;
-    if (isSame && Math.abs(bytes - listed.bytes) <= SIZE_TOLERANCE * bytes) return;
-    this.#listed = this.#summary = { ...this.#summary, bytes, members };
-    this.#knownChange = this.#summary.changedAt;
-    const written = library.describe(this.#summary).catch(this.refuse);
-    // Records that the list lacks could never be deleted, and unchanged runs expire.
-    if (listed?.isChanged !== this.#summary.isChanged) await written;
+    const members = slots.length - removed.length + unstarted.length || summary.members;
+    const bytes = ownedIn(this.#state)?.store.bytes ?? summary.bytes;
+    const length = Math.floor(travel.whole.headOf(run));
+    const branches = travel.branches.all.length;
+    const drift = Math.abs(length - (summary.details?.length ?? 0));
+    const isSame =
+      summary === this.#measured.summary &&
+      travel.branches.current.id === this.#measured.branch &&
+      members === summary.members &&
+      branches === summary.details?.branches &&
+      Math.abs(bytes - summary.bytes) <= TOLERANCE * bytes &&
+      drift <= (run.paused ? 0 : Math.max(LENGTH_STEP_MICROS, TOLERANCE * length));
+    if (isSame) return;
+    const details = detailsOf(run.sim.spec(), length, branches);
+    this.#summary = { ...summary, bytes, members, details };
+    this.#measured = { summary: this.#summary, branch: travel.branches.current.id };
+  }
+
+  async #describe(library: RunLibrary): Promise<void> {
+    const [summary, listed] = [this.#summary, this.#written.summary];
+    if (!this.isStored || summary === listed) return;
+    this.#written = { ...this.#written, summary };
+    const written = library.describe(summary).catch(this.refuse);
+    if (listed === undefined || listed.usedAt !== summary.usedAt)
+      void written.then(() => library.pruneAfterUse(listed?.usedAt !== undefined));
+    // Unchanged runs expire.
+    if (listed?.isChanged !== summary.isChanged) await written;
   }
 
   /** Waits for the submitted changes, and returns whether storage has accepted them all. */
   async confirm(): Promise<boolean> {
-    await this.#loaded?.store.settled();
+    await ownedIn(this.#state)?.store.settled();
     return this.isStored;
   }
 
   /** Stops saving, but keeps other tabs from opening the run. */
   reserve(): void {
-    if (this.#loaded !== undefined)
-      this.#setup.library?.reserve(this.#summary.id, this.#loaded.records);
-    this.#loaded = undefined;
+    const owned = ownedIn(this.#state);
+    if (owned !== undefined) this.#setup.library?.reserve(this.#summary.id, owned.records);
+    this.#state = nextStorageState(this.#state, { type: 'close' });
   }
 
   /** Lets other tabs open the run. */
   close(): void {
-    this.#loaded?.records.close();
-    this.#loaded = undefined;
-    this.#listed = undefined;
+    this.#apply({ type: 'close' });
   }
 }

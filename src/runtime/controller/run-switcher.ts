@@ -4,10 +4,11 @@ import { assertDefined } from '#base/assert.ts';
 import { equalBytes } from '#base/bytes.ts';
 import { encodePlain } from '#base/serializable.ts';
 import type { OpenedRun } from '#runtime/controller/run-manager.ts';
+import type { RunIdentity } from '#runtime/controller/run-saver.ts';
 import type { SessionState } from '#runtime/controller/session-state.ts';
 import type { Playback } from '#runtime/playback/playback.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import { hasWork, isLasting, type ListedRun, type RunSummary } from '#runtime/run/retention.ts';
+import { hasWork, isLasting } from '#runtime/run/retention.ts';
 import type { RunSettings, StoredRun } from '#runtime/run/stored-run.ts';
 import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import type { BootOptions } from '#protocol/controller.ts';
@@ -31,9 +32,7 @@ interface SwitchedSession extends SessionState {
 }
 
 /** A run that the tab has left, with everything about it that storage does not keep. */
-interface LeftRun {
-  readonly summary: RunSummary;
-  readonly source: string | undefined;
+interface LeftRun extends RunIdentity {
   /** Whether storage had its last state. */
   readonly wasStored: boolean;
   /** The run itself, unless storage will keep it. */
@@ -144,7 +143,8 @@ export class RunSwitcher {
     const id = this.#session.keeper.saver?.summary.replaces;
     if (id === undefined || (last >= 0 && !isSame(commands[last], this.#given[last])))
       return undefined;
-    return (this.#leftRun(id)?.held ?? (await this.#listed(id))) && id;
+    const { library } = this.#session.keeper;
+    return (this.#leftRun(id)?.held ?? (await library?.find(id).catch(() => undefined))) && id;
   }
 
   /** Switches to an earlier run, paused, and offers the way back. Must be called from the queue. */
@@ -155,12 +155,7 @@ export class RunSwitcher {
     const left = this.#deferred && !this.#setAside ? undefined : await this.#leave();
     if (!(await this.#reopen(id, target))) return;
     keeper.saver?.use();
-    if (left === undefined) return;
-    this.#offer(left, true);
-    if (!left.summary.hasRealData) return;
-    // Real keys expire as soon as the list has another last own run.
-    await this.#session.save();
-    await keeper.library?.prune();
+    if (left !== undefined) this.#offer(left, true);
   }
 
   /**
@@ -172,7 +167,7 @@ export class RunSwitcher {
     const { keeper, guide } = this.#session;
     const { left, wasPlaying } = this.#setAside;
     const isChanged = guide?.hasLearnerCommands === true;
-    if (isChanged) keeper.change();
+    if (isChanged) keeper.saver?.change();
     const lesson = isChanged ? await this.#leave() : undefined;
     if (this.#deferred !== undefined) await this.openDeferred();
     else if (left === undefined || !(await this.#reopen(left.summary.id, left))) {
@@ -191,13 +186,13 @@ export class RunSwitcher {
     const current = this.#session.leavePast();
     const { keeper, guide } = this.#session;
     if (current === undefined || this.#session.hasFailed) return this.returnFromLesson();
-    if (guide?.hasLearnerCommands === true) keeper.change();
-    const { summary } = assertDefined(keeper.saver, () => 'the lesson has no run');
+    if (guide?.hasLearnerCommands === true) keeper.saver?.change();
+    const saver = assertDefined(keeper.saver, () => 'the lesson has no run');
     const { breakpoints } = this.#session.settings;
     this.#session.endLesson();
     const held = { ...(await keeper.capture(current)), settings: { breakpoints, view: {} } };
     const left = await this.#leaveOwnRun();
-    const opened = await keeper.openHeld(held, summary);
+    const opened = await keeper.openHeld(held, saver.identity);
     await this.#install(opened, held.spec.commands);
     keeper.saver?.use();
     this.#session.resume(opened.run);
@@ -256,27 +251,19 @@ export class RunSwitcher {
     return [...this.#left, this.#setAside?.left].find((left) => left?.summary.id === id);
   }
 
-  async #listed(id: string): Promise<ListedRun | undefined> {
-    return (await this.#list())?.find((run) => run.id === id);
-  }
-
-  /** Returns undefined if the list cannot be read. */
-  async #list(): Promise<readonly ListedRun[] | undefined> {
-    const { library } = this.#session.keeper;
-    return library === undefined ? [] : library.list().catch(() => undefined);
-  }
-
   /** Makes an earlier run the current one, paused. If that fails, a notice says why. */
   async #reopen(id: string, left: LeftRun | undefined): Promise<boolean> {
     const { keeper, playback, updates } = this.#session;
-    const runs = left?.wasStored === false ? [] : await this.#list();
-    const listed = runs?.find((run) => run.id === id);
+    let missing: 'run-missing' | 'run-unavailable' = 'run-missing';
+    const finding = left?.wasStored === false ? undefined : keeper.library?.find(id);
+    const listed = await finding?.catch(() => void (missing = 'run-unavailable'));
+    // A stored run that is no longer listed has lost any name that it had.
+    const identity = left?.wasStored ? { ...left, name: '' } : left;
     const opened =
       listed === undefined
-        ? left?.held && (await keeper.openHeld(left.held, left.summary, left.source))
+        ? identity?.held && (await keeper.openHeld(identity.held, identity))
         : await keeper.openStored(listed);
-    if (listed === undefined && opened === undefined)
-      updates.tell({ type: runs === undefined ? 'run-unavailable' : 'run-missing' });
+    if (listed === undefined && opened === undefined) updates.tell({ type: missing });
     if (opened === undefined) return false;
     this.#endLesson();
     this.#deferred = undefined;
@@ -294,13 +281,14 @@ export class RunSwitcher {
       return undefined;
     run.savePosition();
     this.#session.saveBranches();
-    await this.#session.save();
-    const wasStored = await keeper.saver.confirm();
-    const { summary } = keeper.saver;
+    const { saver } = keeper;
+    const store = (): Promise<boolean> => this.#session.save().then(() => saver.confirm());
+    // If the first attempt finds that another tab has taken the run, the second stores a copy.
+    const wasStored = (await store()) || (await store());
+    const { summary } = saver;
     const isKept = wasStored && isLasting({ ...summary, name: '' });
     const left: LeftRun = {
-      summary,
-      source: keeper.address?.source,
+      ...saver.identity,
       wasStored,
       held: isKept ? undefined : { ...(await keeper.capture(run)), settings },
       given: this.#given,
@@ -326,14 +314,16 @@ export class RunSwitcher {
     if (left === undefined || saver === undefined) return;
     const { id, hasRealData } = left.summary;
     saver.replaces = id;
-    const name = hasRealData ? ((await this.#listed(id))?.name ?? '') : '';
+    // Another tab may have named the run.
+    const listed = hasRealData ? await library?.find(id).catch(() => undefined) : undefined;
+    const name = listed?.name ?? left.name ?? '';
     // Real keys do not wait for the next own run, as the last own run otherwise would.
-    if (hasRealData && name === '' && !saver.summary.isShared)
+    if (listed?.name === '' && !saver.summary.isShared)
       await library?.remove(id).catch(() => undefined);
-    if (hasWork({ ...left.summary, name })) this.#offer(left, false, name);
+    if (hasWork({ ...left.summary, name })) this.#offer({ ...left, name }, false);
   }
 
-  #offer({ summary, wasStored }: LeftRun, back: boolean, name = ''): void {
+  #offer({ summary, wasStored, name = '' }: LeftRun, back: boolean): void {
     const isStored = wasStored && isLasting({ ...summary, name });
     this.#session.updates.tell({ type: 'replaced', left: summary.id, back, isStored });
   }

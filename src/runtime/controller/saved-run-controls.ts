@@ -1,7 +1,7 @@
 /** Controller methods for listing, opening, naming and deleting the stored runs. */
 
 import type { Session } from '#runtime/controller/session.ts';
-import { expiredRuns, type ListedRun } from '#runtime/run/retention.ts';
+import type { ListedRun } from '#runtime/run/retention.ts';
 import {
   FIRST_RUN,
   RUN_NAME_MAX,
@@ -11,15 +11,27 @@ import {
 import { textStart } from '#base/text/shorten.ts';
 
 const toView = (
-  { id, name, origin, members, changedAt, bytes, hasRealData }: ListedRun,
+  { id, name, origin, members, changedAt, bytes, hasRealData, details }: ListedRun,
   openIn: SavedRun['openIn'],
-  isStored = true,
-): SavedRun => ({ id, name, origin, members, changedAt, bytes, hasRealData, openIn, isStored });
+): SavedRun => {
+  return {
+    id,
+    name,
+    origin,
+    members,
+    changedAt,
+    bytes,
+    hasRealData,
+    details,
+    openIn,
+    isStored: true,
+  };
+};
 
 export function savedRunControls(session: Session): SavedRunControls {
   const { keeper, runs, updates } = session;
 
-  /** Queues a change to the list. Its errors reach the caller, and do not stop the run. */
+  /** Queues a use of the list. Its errors reach the caller, and do not stop the run. */
   const edit = <T>(act: () => Promise<T>): Promise<T> =>
     session.ask(async () => {
       try {
@@ -29,62 +41,86 @@ export function savedRunControls(session: Session): SavedRunControls {
       }
     });
 
-  const remove = async (id: string): Promise<void> => {
-    if ((await keeper.library?.remove(id)) === false) updates.tell({ type: 'run-in-use' });
-    else runs.forget(id);
+  /** Resolves to false if another tab has the run. */
+  const remove = async (id: string): Promise<boolean> => {
+    const isRemoved = (await keeper.library?.remove(id)) !== false;
+    if (isRemoved) runs.forget(id);
+    return isRemoved;
+  };
+
+  const removeOrReport = async (id: string): Promise<void> => {
+    if (!(await remove(id))) updates.tell({ type: 'run-in-use' });
+  };
+
+  const removeAll = async (): Promise<void> => {
+    runs.forget();
+    let hasFailed = false;
+    const fail = (): undefined => void (hasFailed = true);
+    const listed = (await keeper.library?.list().catch(fail)) ?? [];
+    for (const id of new Set([FIRST_RUN, ...listed.map((run) => run.id)]))
+      await removeOrReport(id).catch(fail);
+    // The user already knows if storage is blocked altogether.
+    if (hasFailed && !keeper.isKnownBlocked) updates.tell({ type: 'runs-not-deleted' });
   };
 
   return {
     listRuns: () =>
-      session.ask(async () => {
+      edit(async () => {
         const { library, saver } = keeper;
         const listed = (await library?.listAll()) ?? [];
-        const open = (await library?.openAmong(listed)) ?? new Set<string>();
-        const expired = expiredRuns(listed, open);
+        const open = (await library?.openRuns()) ?? new Set<string>();
         const isElsewhere = (id: string): boolean => open.has(id) && id !== library?.reservedId;
-        const name = listed.find(({ id }) => id === saver?.summary.id)?.name ?? '';
-        return [
-          ...(saver ? [toView({ ...saver.summary, name }, 'this-tab', saver.isStored)] : []),
-          ...listed
-            .filter((run) => run.id !== saver?.summary.id && !expired.includes(run))
-            .map((run) => toView(run, isElsewhere(run.id) ? 'other-tab' : undefined)),
-        ];
+        const isOurs = ({ id }: ListedRun): boolean => id === saver?.summary.id;
+        saver?.follow(listed.find(isOurs));
+        const others = listed
+          .filter((run) => !isOurs(run))
+          .map((run) => toView(run, isElsewhere(run.id) ? 'other-tab' : undefined));
+        if (saver === undefined) return others;
+        const { summary, name, refusal } = saver;
+        const ours = toView({ ...summary, name }, 'this-tab');
+        return [{ ...ours, isStored: listed.some(isOurs), refusal }, ...others];
       }),
     openSavedRun: (id) => session.turn(() => runs.switchTo(id)),
-    renameRun: (id, name) =>
+    renameRun: (id, typed) =>
       edit(async () => {
-        const saver = id === keeper.saver?.summary.id ? keeper.saver : undefined;
-        if (name.trim() !== '') saver?.keep();
+        const name = textStart(typed.trim(), RUN_NAME_MAX);
+        const { library, saver } = keeper;
+        if (id !== saver?.summary.id) return (await library?.rename(id, name)) === true;
+        if (name !== '') saver.keep();
         // Storing the run may give it a different ID.
         await session.save();
-        const named = saver?.summary.id ?? id;
-        if (!(await keeper.library?.list())?.some((run) => run.id === named)) return false;
-        await keeper.library?.rename(named, textStart(name.trim(), RUN_NAME_MAX));
+        const isListed =
+          saver.identity.owner !== undefined && (await library?.rename(saver.summary.id, name));
+        if (!isListed && name !== '') throw new Error('the run could not be stored');
+        saver.name = name;
         return true;
-      }),
-    deleteUnnamedRuns: () =>
-      edit(async () => {
-        let count = 0;
-        for (const { id, name } of (await keeper.library?.list()) ?? [])
-          if (name === '' && (await keeper.library?.remove(id))) count++;
-        return count;
       }),
     deleteRun: (id) =>
       edit(async () => {
-        if (id === keeper.saver?.summary.id) return runs.discard(() => remove(id));
-        await remove(id);
+        const { saver, library } = keeper;
+        if (id !== saver?.summary.id) await removeOrReport(id);
+        // A duplicate of this tab may have stored its own version of a link under the same ID.
+        else
+          await runs.discard(async () => {
+            if (saver.identity.owner !== undefined) await removeOrReport(id);
+          });
+        await library?.prune();
         // The browser may now have room for the current run.
         keeper.saver?.retry();
       }),
-    deleteStored: () =>
-      edit(() =>
-        runs.discard(async () => {
-          runs.forget();
-          // A browser that denies access has stored nothing.
-          const listed = await keeper.library?.list().catch(() => undefined);
-          if (listed === undefined) return;
-          for (const id of new Set([FIRST_RUN, ...listed.map((run) => run.id)])) await remove(id);
-        }),
-      ),
+    deleteUnnamedRuns: () =>
+      edit(async () => {
+        const { library } = keeper;
+        const listed = (await library?.list()) ?? [];
+        const open = (await library?.openRuns()) ?? new Set<string>();
+        let count = 0;
+        for (const { id, name } of listed) {
+          const isFree = !open.has(id) || id === library?.reservedId;
+          if (name === '' && isFree && (await remove(id))) count++;
+        }
+        keeper.saver?.retry();
+        return count;
+      }),
+    deleteStored: () => edit(() => runs.discard(removeAll)),
   };
 }

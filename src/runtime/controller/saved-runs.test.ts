@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
-import { BOOKMARKS_MAX } from '#runtime/run/branches.ts';
-import { expiredRuns, type ListedRun } from '#runtime/run/retention.ts';
+import { asSerializable, decodeAs, encodePlain } from '#base/serializable.ts';
+import type { RunSummary } from '#runtime/run/retention.ts';
+import { BOOKMARKS_MAX, type BranchState } from '#runtime/run/branches.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeRecords, FakeStorage } from '#runtime/testing/test-tab.ts';
-import { FIRST_RUN, SAVED_BYTES_MAX, UNNAMED_RUNS_MAX } from '#protocol/saved-runs.ts';
+import { FIRST_RUN } from '#protocol/saved-runs.ts';
 
 const SECOND = 1_000_000;
 const EXAMPLE = `lesson: Keys
@@ -171,6 +172,65 @@ describe('a stored run', () => {
     expect(page.frame.run.storage).toBe('memory');
   });
 
+  it('is left untouched if one of its branches cannot be read', async () => {
+    const page = await put(await withKey('kept'), 'undone');
+    await page.controller.undo();
+    page.tab.close();
+    const { records } = page.records;
+    const state = decodeAs<BranchState>(records.get('branches') ?? new Uint8Array());
+    const commands = [{ at: 1, command: { type: 'of-a-newer-release' } }];
+    const branches = state.branches.map((each) => (each.id === 1 ? { ...each, commands } : each));
+    records.set('branches', encodePlain(asSerializable({ ...state, branches })));
+    const before = new Map(records);
+    expect((await page.reload()).notices).toMatchObject([{ type: 'stored-run-broken' }]);
+    expect(records).toEqual(before);
+  });
+
+  it('cannot be renamed once another tab has deleted it', async () => {
+    const page = await withKey('mine');
+    await page.controller.newRun({});
+    await (await new Page(page.storage).boot()).controller.deleteRun(FIRST_RUN);
+    expect(await page.controller.renameRun(FIRST_RUN, 'Demo')).toBe(false);
+    expect(page.storage.list.records.has(`name-${FIRST_RUN}`)).toBe(false);
+  });
+
+  it('opens on a full disk, and is listed as stored without its changes', async () => {
+    const page = await withKey('mine');
+    await page.controller.renameRun(FIRST_RUN, 'Demo');
+    page.storage.refusal = page.storage.list.refusal = new DOMException('', 'QuotaExceededError');
+    const again = await page.reload();
+    expect(await keysOf(again)).toEqual(['mine']);
+    expect(again.address?.name).toBe('Demo');
+    expect(await again.controller.listRuns()).toMatchObject([
+      { name: 'Demo', isStored: true, refusal: 'storage-full' },
+    ]);
+  });
+
+  it('is reported if the list cannot be read while all runs are deleted', async () => {
+    const page = await withKey('mine');
+    await page.controller.newRun({});
+    await put(page, 'more');
+    const { list } = page.storage;
+    const read = list.read.bind(list);
+    list.read = () => {
+      list.read = read;
+      return Promise.reject(new Error('the database is not responding'));
+    };
+    await page.controller.deleteStored();
+    expect(page.notices.at(-1)).toEqual({ type: 'runs-not-deleted' });
+    await page.controller.deleteStored();
+    expect(storedBytes(page.storage).includes('more')).toBe(false);
+  });
+
+  it('reloads without reading the rest of the list', async () => {
+    const page = await withKey('old');
+    await page.controller.newRun({});
+    const { list } = page.storage;
+    const read = list.read.bind(list);
+    list.read = (prefix) => (prefix ? read(prefix) : Promise.reject(new Error('too much')));
+    expect(await keysOf(await (await put(page, 'new')).reload())).toEqual(['new']);
+  });
+
   it('reports blocked storage once, and not for each new cluster', async () => {
     const page = await new Page(new FakeStorage(), { refuses: 'denied' }).boot();
     await page.controller.bookmark(0, 'start');
@@ -314,6 +374,39 @@ describe('a shared run', () => {
     expect(await keysOf(await second.reload())).toEqual(['added', 'copy', 'sent']);
   });
 
+  it('does not overwrite the version that a duplicate of its tab has named', async () => {
+    const first = await new Page(new FakeStorage()).boot((await sharedRun()).fragment);
+    const second = await new Page(first.storage).boot('', undefined, first.address);
+    await first.controller.renameRun(first.address?.id ?? '', 'Demo');
+    first.tab.close();
+    await second.controller.bookmark(0, 'second');
+    expect(await storedRuns(second)).toMatchObject([{ name: '' }, { name: 'Demo' }]);
+    expect((await first.reload()).bookmarks).toEqual([]);
+  });
+
+  it('is listed apart from that version, which deleting it spares', async () => {
+    const first = await new Page(new FakeStorage()).boot((await sharedRun()).fragment);
+    const second = await new Page(first.storage).boot('', undefined, first.address);
+    await first.controller.renameRun(first.address?.id ?? '', 'Demo');
+    first.tab.close();
+    const [own, named] = await second.controller.listRuns();
+    expect([own, named]).toMatchObject([{ name: '', isStored: false }, { name: 'Demo' }]);
+    await second.controller.deleteRun(own?.id ?? '');
+    expect(await storedRuns(second)).toContainEqual(named);
+  });
+
+  it('survives a reload with the changes that the browser refused after its first save', async () => {
+    const page = await new Page(new FakeStorage()).boot((await sharedRun()).fragment);
+    await page.controller.bookmark(0, 'stored');
+    page.records.refusal = new DOMException('', 'QuotaExceededError');
+    await page.controller.bookmark(1, 'refused');
+    await page.controller.pause();
+    expect((await page.reload()).bookmarks).toMatchObject([
+      { name: 'stored' },
+      { name: 'refused' },
+    ]);
+  });
+
   it('gets two IDs if it changes in a tab and in its duplicate', async () => {
     const first = await new Page(new FakeStorage()).boot((await sharedRun()).fragment);
     const second = await new Page(first.storage).boot('', undefined, first.address);
@@ -360,6 +453,42 @@ describe('keys from a real cluster', () => {
     expect(await keysOf(page)).toEqual(['real']);
   });
 
+  it('leave the disk when the user opens their own run from an example', async () => {
+    const page = await withKey('mine');
+    const id = page.address?.id ?? '';
+    await page.controller.openCopy(COPY);
+    await page.controller.openLesson('example', EXAMPLE, 0);
+    await page.controller.openSavedRun(id);
+    await page.tab.passExactly(1000);
+    expect(storedBytes(page.storage).includes('cmVhbA==')).toBe(false);
+  });
+
+  it('leave the disk when their name is cleared, and Undo does not bring the name back', async () => {
+    const page = await withCopy();
+    const id = page.address?.id ?? '';
+    await page.controller.renameRun(id, 'Production');
+    await page.controller.newRun({});
+    await page.controller.renameRun(id, '');
+    expect(storedBytes(page.storage).includes('cmVhbA==')).toBe(false);
+    await page.controller.undo();
+    expect(await storedRuns(page)).toMatchObject([{ name: '', hasRealData: true }]);
+  });
+
+  it('leave the disk when another tab goes on with its own run', async () => {
+    const page = await withKey('mine');
+    const other = await new Page(page.storage).boot();
+    await other.controller.openCopy(COPY);
+    other.tab.close();
+    await put(page, 'more');
+    expect(storedBytes(page.storage).includes('cmVhbA==')).toBe(false);
+  });
+
+  it('stay out of the list', async () => {
+    const page = await withCopy();
+    await put(page, 'secret');
+    expect(Buffer.concat([...page.storage.list.records.values()]).includes('secret')).toBe(false);
+  });
+
   it('stay in a named run', async () => {
     const page = await withCopy();
     const id = page.address?.id ?? '';
@@ -380,43 +509,127 @@ describe('keys from a real cluster', () => {
   });
 });
 
+describe('without Web Locks, a tab that was frozen', () => {
+  async function withTakenRun() {
+    const frozen = await withKey('both', Object.assign(new FakeStorage(), { hasLocks: false }));
+    await frozen.controller.renameRun(FIRST_RUN, 'Demo');
+    frozen.storage.frozen.add(frozen.tab);
+    const taker = await put(await new Page(frozen.storage).boot(), 'taker');
+    return { frozen, taker };
+  }
+
+  it('continues with a copy of the run that another tab has taken', async () => {
+    const { frozen, taker } = await withTakenRun();
+    await put(frozen, 'thawed');
+    expect(frozen.notices).toEqual([{ type: 'run-taken' }]);
+    expect(await keysOf(await taker.reload())).toEqual(['both', 'taker']);
+    const again = await frozen.reload();
+    expect(await keysOf(again)).toEqual(['both', 'thawed']);
+    expect(await storedRuns(again)).toMatchObject([{ name: '' }, { name: 'Demo' }]);
+  });
+
+  it('continues with a copy of the run that another tab has deleted', async () => {
+    const { frozen, taker } = await withTakenRun();
+    await taker.controller.deleteRun(FIRST_RUN);
+    await put(frozen, 'thawed');
+    expect((await storedRuns(frozen)).map(({ id }) => id)).not.toContain(FIRST_RUN);
+    expect(await keysOf(await frozen.reload())).toEqual(['both', 'thawed']);
+  });
+});
+
 describe('retention', () => {
-  it('keeps named runs and the newest changed ones, however many clusters were only started', async () => {
+  const onDisk = ({ runs }: FakeStorage) =>
+    [...runs.values()].filter(({ records }) => records.size > 0);
+
+  it('keeps every changed run, and no cluster that was only started', async () => {
     const page = await new Page(new FakeStorage()).boot();
     const ids: string[] = [];
-    for (let i = 0; i < UNNAMED_RUNS_MAX + 3; i++) {
+    for (let i = 0; i < 25; i++) {
       await page.controller.bookmark(0, `run ${i}`);
       ids.push(page.address?.id ?? '');
-      if (i === 0) await page.controller.renameRun(ids[0] ?? '', 'Demo');
       await page.controller.newRun({ nodes: 1 });
       await page.controller.newRun({ nodes: 1 });
     }
     await page.tab.passExactly(1000);
+    expect(onDisk(page.storage)).toHaveLength(ids.length + 1);
     const [, ...others] = await page.controller.listRuns();
-    expect(others.map(({ id }) => id).toReversed()).toEqual([ids[0], ...ids.slice(3)]);
-    const onDisk = [...page.storage.runs.values()].filter(({ records }) => records.size > 0);
-    expect(onDisk).toHaveLength(UNNAMED_RUNS_MAX + 2);
+    expect(others.map(({ id }) => id).toReversed()).toEqual(ids);
     await page.controller.deleteStored();
     expect(await page.controller.listRuns()).toHaveLength(1);
     expect(storedBytes(page.storage).includes('run 5')).toBe(false);
   });
 
-  it('drops the oldest unnamed runs beyond the total size', () => {
-    const run = (id: string, name = ''): ListedRun => ({
-      id,
-      name,
-      origin: { type: 'new' },
-      members: 3,
-      changedAt: 0,
-      bytes: 0.3 * SAVED_BYTES_MAX,
-      hasRealData: false,
-      isShared: false,
-      isChanged: true,
-    });
-    const runs = [run('a'), run('b'), run('c'), run('open'), run('d', 'named')];
-    expect(expiredRuns(runs, new Set(['open'])).map(({ id }) => id)).toEqual(['b', 'c']);
-    const replacing = runs.map((each) => ({ ...each, replaces: 'c' }));
-    expect(expiredRuns(replacing, new Set(['open'])).map(({ id }) => id)).toEqual(['a', 'b']);
+  it('keeps an unchanged run whose name is cleared', async () => {
+    const page = await new Page(new FakeStorage()).boot();
+    await page.controller.renameRun(FIRST_RUN, 'Demo');
+    await page.controller.newRun({});
+    await page.controller.renameRun(FIRST_RUN, '');
+    expect(await storedRuns(await page.reload())).toMatchObject([{}, { id: FIRST_RUN, name: '' }]);
+  });
+
+  it('deletes the unnamed runs on request, except those that are open', async () => {
+    const page = await withKey('named');
+    await page.controller.renameRun(FIRST_RUN, 'Demo');
+    for (const key of ['gone', 'open']) {
+      await page.controller.newRun({});
+      await put(page, key);
+    }
+    const other = await withKey('other', page.storage);
+    expect(await other.controller.deleteUnnamedRuns()).toBe(1);
+    expect(storedBytes(page.storage).includes('gone')).toBe(false);
+    expect(onDisk(page.storage)).toHaveLength(3);
+  });
+
+  it('deletes a name that an earlier release left without its run', async () => {
+    const page = await withKey('mine');
+    page.storage.list.records.set('name-5', utf8('Orphan'));
+    await page.controller.listRuns();
+    expect(page.storage.list.records.has('name-5')).toBe(false);
+  });
+});
+
+describe('the details of a listed run', () => {
+  async function withLeftRun() {
+    const page = await new Page(new FakeStorage()).boot();
+    await page.controller.newRun({ preset: 'paper', seed: 4 });
+    await put(await put(page, 'kept'), 'undone');
+    await page.controller.undo();
+    const length = Math.floor(page.frame.now);
+    await page.controller.newRun({});
+    const details = {
+      seed: 4,
+      preset: 'paper',
+      length,
+      branches: 2,
+      lastAction: 'etcdctl put kept 1',
+    };
+    return { page, details };
+  }
+
+  it('are those of its current branch', async () => {
+    const { page, details } = await withLeftRun();
+    expect((await storedRuns(page))[1]?.details).toEqual(details);
+  });
+
+  it('are added if an earlier release has listed it', async () => {
+    const { page, details } = await withLeftRun();
+    const { records } = page.storage.list;
+    for (const [key, bytes] of records) {
+      const { details: _, ...released } = decodeAs<RunSummary>(bytes);
+      records.set(key, encodePlain(asSerializable(released)));
+    }
+    expect((await storedRuns(page))[1]?.details).toEqual(details);
+  });
+
+  it.each([
+    ['etcdctl user add alice:hunter2', "etcdctl user add 'alice:***'"],
+    ['ETCDCTL_USER=root:hunter2 etcdctl get a', "'ETCDCTL_USER=root:***' etcdctl get a"],
+  ])('leave out the password in %s', async (line, shown) => {
+    const page = await withKey('a');
+    await page.controller.play();
+    await page.run(line);
+    await page.controller.pause();
+    expect((await storedRuns(page))[0]?.details?.lastAction).toBe(shown);
   });
 });
 

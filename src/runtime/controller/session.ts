@@ -191,7 +191,7 @@ export class Session {
 
   /** Records that the user has changed the current run, which is therefore stored. */
   change(): void {
-    this.keeper.change();
+    this.keeper.saver?.change();
     if (this.runs.isAside) return;
     this.keeper.saver?.use();
     this.updates.keepsLink = false;

@@ -1,7 +1,7 @@
 /** Formats a recorded command for people to read. The result is not meant to be replayed. */
 
 import { WAIT_FOR_LEADER } from '#base/text/wait-for-leader.ts';
-import { maskPasswords } from '#runtime/frame/mask-passwords.ts';
+import { maskPasswords, maskVariable } from '#runtime/frame/mask-passwords.ts';
 import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 
@@ -15,6 +15,6 @@ export function formatShownCommand(command: SimCommand): string | undefined {
   return formatSimCommand({
     ...command,
     argv: maskPasswords(command.argv),
-    env: Object.fromEntries(env),
+    env: Object.fromEntries(env.map(([name, value]) => [name, maskVariable(name, value)])),
   });
 }

@@ -23,6 +23,15 @@ function maskWord(word: string, previous: string | undefined, isNewUser: boolean
   );
 }
 
+/** Returns an environment variable's value, masked like the flag that it stands for. */
+export const maskVariable = (name: string, value: string): string =>
+  FLAGS.get(
+    name
+      .replace(/^ETCDCTL_/, '--')
+      .replaceAll('_', '-')
+      .toLowerCase(),
+  )?.(value) ?? value;
+
 export function maskPasswords(argv: readonly string[]): readonly string[] {
   const add = argv.findIndex((word, at) => word === 'add' && argv[at - 1] === 'user');
   return argv.map((word, at) => maskWord(word, argv[at - 1], add >= 0 && at > add));

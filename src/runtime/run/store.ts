@@ -13,6 +13,7 @@
  * - `settings`: the breakpoints and the viewed moment
  * - `packed-NAME`, `pack-N`: a checkpoint that is too large for one record (packed-checkpoints.ts)
  * - `turn-N`: the order of writes (write-chain.ts)
+ * - `owner-N`: the tabs that have had the run (ownership.ts)
  *
  * Invariants:
  * - At each `save`, the records describe a state that the run was in. In particular, `checkpoint`
@@ -38,6 +39,7 @@ import type {
   EngineHandover,
   RunSettings,
 } from '#runtime/run/stored-run.ts';
+import { OWNER_PREFIX } from '#runtime/run/ownership.ts';
 import { PackedCheckpoints } from '#runtime/run/packed-checkpoints.ts';
 import { checkpointSize } from '#sim/simulator/checkpoint.ts';
 import { readVersion1 } from '#runtime/run/version-1.ts';
@@ -111,7 +113,7 @@ export class RunStore {
     this.#measure(records);
     this.#packed = new PackedCheckpoints(records.keys());
     try {
-      if (records.size > 0) {
+      if ([...records.keys()].some((name) => !name.startsWith(OWNER_PREFIX))) {
         // An earlier release leaves the packed checkpoints behind when it replaces a run.
         if (formatOf(records) === UNPACKED_FORMAT_VERSION) this.#packed.clear(this.#changes);
         const run = readRecords(records, this.#packed);
@@ -261,6 +263,10 @@ export class RunStore {
   }
 }
 
+/** Returns whether a run has been written to these records, without reading it. */
+export const holdsRun = async (records: RecordStorage): Promise<boolean> =>
+  (await records.read('form')).size > 0;
+
 const formatOf = (records: ReadonlyMap<string, Bytes>): string =>
   fromUtf8(records.get('form') ?? EMPTY_BYTES);
 
@@ -301,13 +307,18 @@ function readRecords(records: ReadonlyMap<string, Bytes>, packed: PackedCheckpoi
     checkpoint,
     newest: stood !== undefined && stood.at > at ? stood : checkpoint,
     origin,
-    branches: records.has('branches')
-      ? branchesFrom(decodePlain(read('branches')), spec)
-      : undefined,
+    branches: records.has('branches') ? readBranches(read('branches'), spec) : undefined,
     takeOver,
     // Written by RunStore.settings.
     ...(records.has('settings') && { settings: decodeAs<RunSettings>(read('settings')) }),
   };
+}
+
+/** @throws DecodeError if a branch is unusable, because opening the others would erase it */
+function readBranches(bytes: Bytes, spec: RunSpec): BranchState {
+  const branches = branchesFrom(decodePlain(bytes), spec);
+  if (branches === undefined) throw new DecodeError('one of its branches cannot be read');
+  return branches;
 }
 
 function readTakeOver(bytes: Bytes | undefined): EngineHandover | undefined {

@@ -56,9 +56,9 @@ export class WriteChain {
     if (this.#isBroken) return;
     const all = new Map(changes);
     if (number === 0) for (let i = 0; i < TURNS; i++) all.set(turnName(i), EMPTY_BYTES);
-    all.set(turnName(number + 1), undefined);
+    all.set(turnName(number), EMPTY_BYTES).set(turnName(number + 1), undefined);
     try {
-      await this.#records.write(all, number === 0 ? undefined : turnName(number));
+      await this.#records.write(all, number === 0 ? [] : [turnName(number)]);
     } catch (error) {
       this.#break(error);
     }

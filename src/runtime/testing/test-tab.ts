@@ -13,7 +13,7 @@ import type {
 import type { WorkerPort } from '#runtime/workers/node-client.ts';
 import { decodeRequest, encodeReply } from '#runtime/workers/node-message.ts';
 import { NodeRuntime } from '#runtime/workers/node-runtime.ts';
-import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import type { Bytes } from '#base/bytes.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
 import { FIRST_RUN } from '#protocol/saved-runs.ts';
@@ -34,6 +34,8 @@ export class FakeRecords implements RecordStorage {
   queuedBehindRefusal = 0;
   /** Set to refuse every write with this error. */
   refusal: Error | undefined;
+  /** How often the database has been deleted, which closes all connections to it. */
+  deletions = 0;
   readonly #queue: (() => void)[] = [];
 
   constructor(
@@ -44,19 +46,18 @@ export class FakeRecords implements RecordStorage {
     this.firstForm = new Map(firstForm);
   }
 
-  async read(): Promise<ReadonlyMap<string, Bytes>> {
-    return new Map(this.records);
+  async read(prefix = ''): Promise<ReadonlyMap<string, Bytes>> {
+    return new Map([...this.records].filter(([name]) => name.startsWith(prefix)));
   }
 
-  write(changes: RecordChanges, newRecord?: string): Promise<void> {
+  write(changes: RecordChanges, absent: readonly string[] = []): Promise<void> {
     const isRefused = this.writes++ === this.refusedWrite;
     return new Promise((resolve, reject) => {
       this.#queue.push(() => {
         if (this.refusal !== undefined) return reject(this.refusal);
         if (isRefused) return reject(new Error('no room'));
-        if (newRecord !== undefined && this.records.has(newRecord))
-          return reject(new Error(`${newRecord} already exists`));
-        if (newRecord !== undefined) this.records.set(newRecord, EMPTY_BYTES);
+        if (absent.some((name) => this.records.has(name)))
+          return reject(new DOMException('the record already exists', 'ConstraintError'));
         for (const [name, bytes] of changes) {
           if (bytes === undefined) this.records.delete(name);
           else this.records.set(name, bytes);
@@ -90,6 +91,9 @@ export class FakeStorage extends FakeRecords {
   readonly runs = new Map<string, FakeRecords>([[FIRST_RUN, this]]);
   /** The tab that has each run. */
   readonly locks = new Map<string, TestTab>();
+  /** Without Web Locks, the runs of a {@link frozen} tab seem to be free. */
+  hasLocks = true;
+  readonly frozen = new Set<TestTab>();
   /** Serves as the date, and for the IDs of runs. */
   counter = 0;
 
@@ -109,29 +113,39 @@ export class FakeStorage extends FakeRecords {
     const recordsOf = (id: string, close: () => void): LockedRecords => {
       const run = this.runs.get(id) ?? new FakeRecords();
       this.runs.set(id, run);
+      const { deletions } = run;
+      const closed = () => Promise.reject(new DOMException('closed', 'InvalidStateError'));
       return {
-        read: () => run.read(),
-        write: (changes, newRecord) => run.write(changes, newRecord),
+        read: (prefix) => (run.deletions > deletions ? closed() : run.read(prefix)),
+        write: (changes, absent) =>
+          run.deletions > deletions ? closed() : run.write(changes, absent),
         readLegacyFiles: () => run.readLegacyFiles(),
         removeLegacyFiles: () => run.removeLegacyFiles(),
         close,
         remove: async () => {
+          run.deletions++;
           run.records.clear();
           run.firstForm.clear();
           close();
         },
       };
     };
+    const isOpen = (id: string): boolean => {
+      const holder = this.locks.get(id);
+      return holder !== undefined && (this.hasLocks || holder === tab || !this.frozen.has(holder));
+    };
     const openRun: RunStorage['openRun'] = async (id) => {
-      if (this.locks.has(id)) return undefined;
+      if (isOpen(id)) return undefined;
       this.locks.set(id, tab);
-      return recordsOf(id, () => void this.locks.delete(id));
+      return recordsOf(id, () => {
+        if (this.locks.get(id) === tab) this.locks.delete(id);
+      });
     };
     return {
       openList: refuse ?? (async () => this.list),
       openRun: refuse ?? openRun,
       peekRun: refuse ?? (async (id) => recordsOf(id, () => undefined)),
-      isOpen: async (id) => this.locks.has(id),
+      openRuns: async () => new Set([...this.locks.keys()].filter(isOpen)),
     };
   }
 }

@@ -13,15 +13,15 @@ export type RecordChanges = ReadonlyMap<string, Bytes | undefined>;
 
 /** Persistent storage of named byte records. */
 export interface RecordStorage {
-  /** Returns all records by name. */
-  read(): Promise<ReadonlyMap<string, Bytes>>;
+  /** Returns all records by name, or those whose names start with `prefix`. */
+  read(prefix?: string): Promise<ReadonlyMap<string, Bytes>>;
   /**
    * Applies the changes atomically, after all earlier writes. Once called, the write survives
    * closing the tab unless {@link endsWithTab} is set. Rejects if the browser denies it, which does
    * not affect later writes.
-   * @param newRecord an empty record to create as well. If it already exists, the write is denied.
+   * @param absent if any of these records exists, the write is denied with a `ConstraintError`
    */
-  write(changes: RecordChanges, newRecord?: string): Promise<void>;
+  write(changes: RecordChanges, absent?: readonly string[]): Promise<void>;
   /** Whether closing the tab rolls back a write in progress. */
   readonly endsWithTab?: boolean;
   /** Returns the first release's storage files (see version-1.ts), if any. */
@@ -29,7 +29,10 @@ export interface RecordStorage {
   removeLegacyFiles(): Promise<void>;
 }
 
-/** A run's records, which one tab uses at a time. */
+/**
+ * A run's records. Their lock keeps other tabs away as long as they can tell that this one is open.
+ * Only ownership.ts guarantees a single writer.
+ */
 export interface LockedRecords extends RecordStorage {
   /** Lets other tabs open the run. Writes that were submitted still complete. */
   close(): void;
@@ -45,8 +48,8 @@ export interface RunStorage {
   openRun(id: string): Promise<LockedRecords | undefined>;
   /** Opens a run without its lock, only to read it. */
   peekRun(id: string): Promise<LockedRecords>;
-  /** Returns whether any tab has the run, including this one. */
-  isOpen(id: string): Promise<boolean>;
+  /** Returns the IDs of the runs that a tab has, including this one. */
+  openRuns(): Promise<ReadonlySet<string>>;
 }
 
 export interface WorkerEnvironment extends MembersSetup {

@@ -51,9 +51,9 @@ export function keepRunAddress(
     const state = store.getState();
     const { address } = state;
     if (ended.aborted || address === undefined || isPreparing(state) || !isOwnEntry()) return;
-    const { id, source, hasWork } = address;
+    const { id, source, hasWork, isChanged } = address;
     const { run: _released, ...entry } = currentEntry();
-    const kept: RunAddress = source ? { id, source, view } : { id, hasWork };
+    const kept: RunAddress = source ? { id, source, view, isChanged } : { id, hasWork };
     replaceEntry({ ...entry, address: kept });
   };
   store.subscribe((state, before) => {

@@ -1,0 +1,55 @@
+/**
+ * Finds the runs that other tabs have by asking them, because a page that is served over plain HTTP
+ * has no Web Locks. A tab that is too busy to reply loses its run to the tab that asks, and
+ * continues with a copy (ownership.ts).
+ */
+
+/** Tells a tab which runs to leave alone. */
+export interface RunLocks {
+  /** Resolves to the lock's release, or to undefined if a tab has the run. */
+  take(id: string): Promise<(() => void) | undefined>;
+  /** Returns the IDs of the runs that a tab has. */
+  taken(): Promise<ReadonlySet<string>>;
+}
+
+/** Each reload waits this long. A playing tab replies between two slices of its run. */
+const REPLY_WAIT_MILLIS = 150;
+const QUERY = 'whose?';
+
+/** @param name the channel that the tabs share */
+export function rollCall(name: string, ended: AbortSignal): RunLocks {
+  const channel = new BroadcastChannel(name);
+  const ours = new Set<string>();
+  /** The runs that other tabs have announced. A tab that closes does not say so. */
+  const theirs = new Set<string>();
+  let calling: Promise<void> | undefined;
+  const post = (message: typeof QUERY | readonly string[]): void => {
+    if (!ended.aborted) channel.postMessage(message);
+  };
+  const call = (): Promise<void> =>
+    (calling ??= new Promise<void>((resolve) => {
+      theirs.clear();
+      post(QUERY);
+      setTimeout(resolve, REPLY_WAIT_MILLIS);
+    }).then(() => (calling = undefined)));
+  channel.onmessage = ({ data }: MessageEvent<typeof QUERY | readonly string[]>) => {
+    if (data === QUERY) post([...ours]);
+    else for (const id of data) theirs.add(id);
+  };
+  ended.addEventListener('abort', () => channel.close());
+  void call();
+  return {
+    take: async (id) => {
+      await calling;
+      if (theirs.has(id)) await call();
+      if (theirs.has(id) || ours.has(id)) return undefined;
+      ours.add(id);
+      post([id]);
+      return () => void ours.delete(id);
+    },
+    taken: async () => {
+      await (theirs.size > 0 ? call() : calling);
+      return new Set([...ours, ...theirs]);
+    },
+  };
+}

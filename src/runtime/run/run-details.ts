@@ -1,0 +1,36 @@
+/** Finds the facts that tell one unnamed run from another in the list. */
+
+import { sensitiveContent } from '#base/files/sensitive-content.ts';
+import type { StoredRun } from '#runtime/run/stored-run.ts';
+import { shortCommandLine } from '#runtime/time-travel/replay/trace-text.ts';
+import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
+import type { RunDetails } from '#protocol/saved-runs.ts';
+
+/** The first command of a run shows whether it is a copy of real keys. */
+export const hasRealData = ({ commands }: RunSpec): boolean =>
+  sensitiveContent(commands.slice(0, 1)).includes('real-data');
+
+/** A client's input and signals have no command line, and can follow one by the thousand. */
+const RECENT_COMMANDS = 100;
+
+function lastLine(commands: readonly TimedCommand[]): string | undefined {
+  for (const { command } of commands.slice(-RECENT_COMMANDS).toReversed()) {
+    const line = shortCommandLine(command);
+    if (line !== undefined) return line;
+  }
+  return undefined;
+}
+
+/** @param length how far the current branch has run, in virtual µs */
+export const detailsOf = (spec: RunSpec, length: number, branches: number): RunDetails => ({
+  seed: spec.seed,
+  preset: spec.options.preset ?? 'etcd',
+  length,
+  branches,
+  lastAction: hasRealData(spec) ? undefined : lastLine(spec.commands),
+});
+
+export function storedDetails({ spec, present, branches }: StoredRun): RunDetails {
+  const head = branches?.branches.find(({ id }) => id === branches.current)?.head ?? 0;
+  return detailsOf(spec, Math.max(head, Math.floor(present.now)), branches?.branches.length ?? 1);
+}
