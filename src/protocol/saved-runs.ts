@@ -7,8 +7,6 @@ import type { ViewOptions } from '#protocol/shared-run.ts';
 export const FIRST_RUN = 'first';
 /** Number of unnamed runs that are kept. Named runs are never deleted automatically. */
 export const UNNAMED_RUNS_MAX = 20;
-/** Once all runs together are larger than this, the oldest unnamed ones are deleted. */
-export const SAVED_BYTES_MAX = 2 ** 30;
 /** In UTF-16 code units, as in an input's `maxLength`. */
 export const RUN_NAME_MAX = 100;
 
