@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { englishNewCluster } from '#i18n/en/new-cluster.ts';
 import { english } from '#i18n/en/page.ts';
+import { englishRunFiles } from '#i18n/en/run-files.ts';
 import { englishRuns } from '#i18n/en/runs.ts';
 import { englishShareDialog } from '#i18n/en/share-dialog.ts';
 import { listTree } from '#node/files/list-folder.ts';
@@ -22,7 +23,7 @@ it('every message key is referenced in the source', () => {
     files.flatMap((file) => readFileSync(`src/${file}`, 'utf8').match(/[\w-]+/g) ?? []),
   );
   expect(
-    [english, englishNewCluster, englishRuns, englishShareDialog]
+    [english, englishNewCluster, englishRunFiles, englishRuns, englishShareDialog]
       .flatMap(namesOf)
       .filter((name) => name.split(' ').some((part) => !written.has(part))),
   ).toEqual([]);

@@ -24,6 +24,8 @@ import type { LessonSummary, LessonSheet, LessonView, OpenLessonResult } from '#
 import type { RunAddress, SavedRunControls } from '#protocol/saved-runs.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import type {
+  AddedRuns,
+  NamedRunsFile,
   OpenFileResult,
   OpenRunResult,
   SharedRun,
@@ -384,6 +386,13 @@ export interface RunControls {
     lookFor?: string,
     isLinked?: boolean,
   ): Promise<OpenFileResult>;
+  /**
+   * Stores the runs in a file without opening them. Returns undefined if it is not a run file.
+   * @param name file name for messages
+   */
+  addRuns(name: string, file: Uint8Array): Promise<AddedRuns | undefined>;
+  /** Exports all named runs. Rejects if the list of runs cannot be read. */
+  exportNamedRuns(): Promise<NamedRunsFile>;
   /**
    * Begins a cluster with keys of a real one, and plays it until they are all there.
    * @param text the scenario that puts them

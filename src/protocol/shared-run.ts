@@ -2,6 +2,7 @@
 
 import type { LessonMistake } from '#protocol/lesson-mistake.ts';
 import type { UnsupportedFileType } from '#base/files/file-type.ts';
+import type { SensitiveKind } from '#base/files/sensitive-content.ts';
 import type { FileReadError } from '#base/files/read-error.ts';
 
 /**
@@ -34,6 +35,50 @@ export interface SharedRun {
   readonly fragmentLength: number;
   /** File contents. */
   readonly file: string;
+  readonly contents: RunFileContents;
+}
+
+/** A description of a run file. */
+export interface RunFileContents {
+  /** The run's name, or empty. */
+  readonly name: string;
+  readonly seed: number;
+  readonly branches: number;
+  /** Whether the other branches were left out, because the file would be too large. */
+  readonly isCut: boolean;
+  /** Covers all of its branches. */
+  readonly sensitive: readonly SensitiveKind[];
+}
+
+/** One file with all named runs. */
+export interface NamedRunsFile {
+  readonly file: string;
+  /** The number of runs in the file. It cannot be opened if that is 0. */
+  readonly count: number;
+  /** The runs in the file that have sensitive content. */
+  readonly sensitive: readonly {
+    readonly name: string;
+    readonly kinds: readonly SensitiveKind[];
+  }[];
+  readonly skipped: readonly {
+    readonly name: string;
+    readonly reason: 'unreadable' | 'from-disks' | 'too-large';
+  }[];
+}
+
+/** A file or a run that was not added to the stored runs. */
+export interface RunNotAdded {
+  readonly name: string;
+  /** `real-data` is an unnamed run with real keys, which is never stored. */
+  readonly reason: OpenFileError | 'not-a-run' | 'real-data' | 'not-stored';
+}
+
+/** The result of storing the runs of one or more files. */
+export interface AddedRuns {
+  readonly added: number;
+  /** The number of runs that were already stored. */
+  readonly known: number;
+  readonly failed: readonly RunNotAdded[];
 }
 
 /**
@@ -62,7 +107,9 @@ export type OpenFileError =
   | { readonly type: 'script'; readonly message: string };
 
 export type OpenFileResult =
-  | { readonly type: 'ok' }
+  | { readonly type: 'ok'; readonly isNamed?: true }
+  /** The file has several runs, which were stored instead of opened. */
+  | { readonly type: 'runs'; readonly runs: AddedRuns }
   /** The file is a lesson and should be opened as one. */
   | { readonly type: 'lesson'; readonly text: string }
   | { readonly type: 'error'; readonly reason: OpenFileError };

@@ -40,8 +40,8 @@ const NAMES: Readonly<Record<UnsupportedFileType, string>> = {
 export const describeFileType = (kind: UnsupportedFileType): string => NAMES[kind];
 
 /**
- * The result of file type detection. `run` is a saved run, a trace that includes its run, or a run
- * link. `script` is text whose lines are tried as commands.
+ * The result of file type detection. `run` is one or more saved runs, a trace that includes its
+ * run, or a run link. `script` is text whose lines are tried as commands.
  */
 export type DetectedFile =
   | { readonly type: 'run'; readonly text: string }
@@ -172,7 +172,7 @@ const hasMagicNumber = (
  */
 function isRun(text: string): boolean {
   const trimmed = text.trim();
-  if (trimmed.startsWith('{') && /"etcd-playground (?:run|trace)"/.test(trimmed)) return true;
+  if (trimmed.startsWith('{') && /"etcd-playground (?:runs?|trace)"/.test(trimmed)) return true;
   return !/\s/.test(trimmed) && /(?:^|[#&])run=./.test(trimmed);
 }
 

@@ -11,7 +11,7 @@ export const englishShareDialog = defineNamespace('share-dialog', {
   link: 'Link',
   linkExplained:
     'The link contains the seed, the options and every command so far. It opens at the current time, and nothing is sent to a server.',
-  onlyThisBranch: 'Links and files contain only the current branch. The others are left out.',
+  onlyThisBranch: 'A link contains only the current branch. To share the others, save a file.',
   opens: 'Initial state',
   paused: 'paused at this moment',
   running: 'running',
@@ -21,6 +21,9 @@ export const englishShareDialog = defineNamespace('share-dialog', {
   qrTooLong: (length: number): string =>
     `The link is ${length} characters long, too long for a QR code that a camera can read. Shorten the note if there is one, or save the run as a file.`,
   files: 'Files',
+  fileHas: (branches: number, hasUndone: boolean): string =>
+    `The run’s file has ${branches === 1 ? '1 branch' : `${branches} branches`}, with all names, bookmarks and breakpoints.${hasUndone ? ' It leaves out the branches that Undo left behind. To include one, name it.' : ''}`,
+  fileCut: 'The whole run is too large for a file, so the file has only the current branch.',
   saveRun: 'Save run',
   saveTrace: 'Save trace (JSON)',
   dropExplained:

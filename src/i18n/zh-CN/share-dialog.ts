@@ -9,7 +9,7 @@ export const messages: typeof englishShareDialog = {
   link: '链接',
   linkExplained:
     '种子、选项和到此为止的每条命令都在链接里。打开后停在同一时刻，不会向任何服务器发送内容。',
-  onlyThisBranch: '链接和文件只包含当前分支，不包含其他分支。',
+  onlyThisBranch: '链接只包含当前分支。要分享其他分支，请保存为文件。',
   opens: '打开之后',
   paused: '停在此刻',
   running: '继续运行',
@@ -19,6 +19,9 @@ export const messages: typeof englishShareDialog = {
   qrTooLong: (length) =>
     `链接有 ${length} 个字符，做成二维码后摄像头难以识别。如有留言，请将其缩短，或改存为文件。`,
   files: '文件',
+  fileHas: (branches, hasUndone) =>
+    `运行文件包含 ${branches} 个分支，以及所有名称、书签和断点。${hasUndone ? '撤销后留下的分支不包含在内；如需包含，请为其命名。' : ''}`,
+  fileCut: '整个运行太大，无法存入一个文件，因此文件只包含当前分支。',
   saveRun: '保存本次运行',
   saveTrace: '保存轨迹 trace（JSON）',
   dropExplained:

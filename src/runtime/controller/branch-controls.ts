@@ -25,13 +25,7 @@ export function branchControls(session: Session): BranchControls {
     });
 
   return {
-    switchBranch: (id) =>
-      session.withRun(async (run) => {
-        const replica = await travel.headOfBranch(run, id);
-        if (replica === undefined) return;
-        session.halt(run);
-        await session.moveTo(run, replica, (moved) => travel.switched(id, run, moved));
-      }),
+    switchBranch: (id) => session.withRun(() => session.switchBranch(id)),
     renameBranch: (id, name) => change(() => travel.branches.rename(id, name)),
     deleteBranch: (id) =>
       session.turn(async () => {

@@ -2,9 +2,10 @@
 
 import { spansUpTo } from '#runtime/run/actions.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import type { StoredRun } from '#runtime/run/stored-run.ts';
-import type { RunExport } from '#runtime/share/export-run.ts';
+import type { RunSettings, StoredRun } from '#runtime/run/stored-run.ts';
+import type { RunExport } from '#runtime/share/exported-run.ts';
 import { stateToText } from '#runtime/share/shared-state.ts';
+import { currentBookmarks } from '#runtime/share/whole-run.ts';
 import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 
@@ -35,16 +36,20 @@ export async function toStoredRun(
   };
 }
 
-/** Returns the current branch, without a view. */
-export async function toSharedRun(run: LiveRun, travel: TimeTravel): Promise<RunExport> {
+/** Returns the whole run, without a view. */
+export async function toSharedRun(
+  run: LiveRun,
+  travel: TimeTravel,
+  name: string,
+  { breakpoints }: RunSettings,
+): Promise<RunExport> {
   const spec = run.sim.spec();
   const head = await travel.sharedHead(run);
-  const bookmarks = travel.branches.bookmarks
-    .filter((each) => each.here)
-    .map(({ at, name }) => ({ at, name }));
+  const branches = travel.save(run);
+  const bookmarks = currentBookmarks(branches);
   // A run has no state before its first step.
   const hasState = head !== undefined && run.played >= 0;
   const state = hasState ? stateToText({ at: run.played, ...(await run.checkpoint()) }) : undefined;
   const actions = spansUpTo(travel.branches.actions, spec.commands.at(-1)?.at ?? 0);
-  return { spec, head, view: {}, bookmarks, actions, state };
+  return { spec, head, view: {}, bookmarks, actions, state, name, branches, breakpoints };
 }

@@ -2,8 +2,8 @@
 
 import type { ProgramRegistry } from '#terminal/program.ts';
 import { detectFileType, isEnvironmentFile, isStartScript } from '#base/files/file-type.ts';
-import type { RunExport } from '#runtime/share/export-run.ts';
-import { parseSharedRun } from '#runtime/share/parse-run.ts';
+import type { RunExport } from '#runtime/share/exported-run.ts';
+import { parseRuns, type SeveralRuns } from '#runtime/share/parse-run.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { loadGuardedScenario } from '#runtime/memory/load-guarded-scenario.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
@@ -11,6 +11,7 @@ import type { OpenFileError } from '#protocol/shared-run.ts';
 
 export type ImportedFile =
   | { readonly type: 'run'; readonly run: RunExport }
+  | SeveralRuns
   | { readonly type: 'lesson'; readonly text: string }
   /**
    * `printed` is the scenario's terminal output. `end` is when its last line finished, in virtual
@@ -44,7 +45,8 @@ export function readImportedFile(
     case 'lesson':
       return given;
     case 'run': {
-      const read = parseSharedRun(given.text);
+      const read = parseRuns(given.text);
+      if (read.type === 'runs') return read;
       return read.type === 'ok'
         ? { type: 'run', run: read.run }
         : failed({ type: 'run', where: read.where, message: read.message });
@@ -58,4 +60,11 @@ export function readImportedFile(
         : failed({ type: 'script', message: loaded.message });
     }
   }
+}
+
+/** Parses the runs in a file. Returns undefined for any other type of file. */
+export function readRunFile(file: Bytes): SeveralRuns['runs'] | undefined {
+  const given = detectFileType(file);
+  const read = given.type === 'run' ? parseRuns(given.text) : undefined;
+  return read?.type === 'runs' ? read.runs : read && [{ ...read, name: '' }];
 }

@@ -2,8 +2,15 @@
 
 import type { Session } from '#runtime/controller/session.ts';
 import { toSharedRun } from '#runtime/controller/capture-run.ts';
-import { readImportedFile } from '#runtime/controller/open-file.ts';
-import { shareRun, type RunExport } from '#runtime/share/export-run.ts';
+import { readImportedFile, readRunFile } from '#runtime/controller/open-file.ts';
+import {
+  addRuns,
+  exportNamedRuns,
+  openRunFile,
+  startScenario,
+} from '#runtime/controller/run-files.ts';
+import { shareRun } from '#runtime/share/export-run.ts';
+import type { RunExport } from '#runtime/share/exported-run.ts';
 import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import { traceJson } from '#runtime/share/trace-json.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
@@ -43,7 +50,7 @@ export function runControls(session: Session): RunControls {
         const given: RunExport =
           run === undefined
             ? { spec: newRunSpec(1, optionsFromInput({}).options), head: undefined, view }
-            : await toSharedRun(run, session.travel);
+            : await toSharedRun(run, session.travel, keeper.saver?.name ?? '', session.settings);
         const { spec, head } = given;
         const opening = isPresent && head !== undefined ? { ...view, at: String(head.at) } : view;
         return shareRun(spec, { ...given, view: opening });
@@ -62,28 +69,36 @@ export function runControls(session: Session): RunControls {
     openFile: async (name, file, terminal, toEnd = false, lookFor, isLinked = false) => {
       const read = readImportedFile(name, file, environment.programs);
       if (read.type === 'error' || read.type === 'lesson') return read;
-      const opened = session.runs.replace(() => {
-        if (read.type === 'run') return keeper.openShared(read.run, { type: 'file', title: name });
-        session.updates.queueTerminalEvents([
-          { type: 'output', terminal, stderr: false, text: read.printed },
-        ]);
-        return isLinked
-          ? keeper.startUnsaved(read.spec, { type: 'link' })
-          : keeper.start(read.spec, { type: 'file', title: name });
-      });
-      // Queue this right away, so that no command comes between the scenario's own.
-      const ended =
-        read.type === 'script' && toEnd
+      if (read.type === 'runs')
+        return { type: 'runs', runs: await addRuns(session, name, read.runs) };
+      if (read.type === 'run') await openRunFile(session, name, read.run);
+      else {
+        const opened = session.runs.replace(() => {
+          session.updates.queueTerminalEvents([
+            { type: 'output', terminal, stderr: false, text: read.printed },
+          ]);
+          return isLinked
+            ? keeper.startUnsaved(read.spec, { type: 'link' })
+            : startScenario(session, name, read.spec);
+        });
+        // Queue this right away, so that no command comes between the scenario's own.
+        const ended = toEnd
           ? session.withRun((run) => {
               session.halt(run);
               return session.loop.runTo(run, read.end);
             })
           : undefined;
-      await Promise.all([opened, ended]);
+        await Promise.all([opened, ended]);
+      }
       if (lookFor !== undefined)
         await session.turn(() => session.updates.tell({ type: 'look-for', text: lookFor }));
-      return { type: 'ok' };
+      return read.type === 'run' && read.run.name ? { type: 'ok', isNamed: true } : { type: 'ok' };
     },
+    addRuns: async (name, file) => {
+      const runs = readRunFile(file);
+      return runs && addRuns(session, name, runs);
+    },
+    exportNamedRuns: () => exportNamedRuns(session),
     openCopy: (text) => openCopy(session, text),
     openRun: async (text) => {
       const read = parseSharedRun(text);

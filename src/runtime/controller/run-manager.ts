@@ -15,7 +15,8 @@ import { newSummary, RunLibrary, summaryOf, type LoadedRun } from '#runtime/run/
 import { hasWork, lastOwnRun, type ListedRun, type RunSummary } from '#runtime/run/retention.ts';
 import type { RunStore } from '#runtime/run/store.ts';
 import type { RunSettings, StoredRun } from '#runtime/run/stored-run.ts';
-import { runToFile, type RunExport } from '#runtime/share/export-run.ts';
+import { runToFile } from '#runtime/share/export-run.ts';
+import type { RunExport } from '#runtime/share/exported-run.ts';
 import type { SharedRunResult } from '#runtime/share/parse-run.ts';
 import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
@@ -125,8 +126,8 @@ export class RunManager {
     return this.#origin !== undefined;
   }
 
-  #resetHistory(): void {
-    this.#travel.begin({ branches: undefined, checkpoint: undefined, origin: undefined });
+  #resetHistory(branches?: StoredRun['branches']): void {
+    this.#travel.begin({ branches, checkpoint: undefined, origin: undefined });
     this.#origin = undefined;
   }
 
@@ -230,7 +231,9 @@ export class RunManager {
     const stored = await this.#library?.peek(id);
     if (stored?.type !== 'run') return undefined;
     await this.#environment.loadCommands();
-    return this.openHeld(stored.run, { summary: this.#summarize(stored.run.spec, origin, true) });
+    return this.openHeld(stored.run, {
+      summary: newSummary(this.#environment, stored.run, origin, true),
+    });
   }
 
   /** Starts a cluster in place of one that is unavailable, which remains the last own run. */
@@ -307,22 +310,30 @@ export class RunManager {
   }
 
   /**
-   * Starts a run from a link or a run file. Only a file is stored right away.
+   * Starts a run from a link or a run file. Unless it has a name, it is stored once it changes.
    * @param address the run's address before a reload
    */
   async openShared(given: RunExport, origin: RunOrigin, address?: RunAddress): Promise<OpenedRun> {
-    const summary = this.#summarize(given.spec, origin, true);
-    const saver = this.#adopt({ summary: { ...summary, id: address?.id ?? summary.id } });
-    if (origin.type === 'file' && !summary.hasRealData) saver.keep();
+    const summary = newSummary(this.#environment, given, origin, true);
+    const saver = this.#adopt({
+      summary: { ...summary, id: address?.id ?? summary.id },
+      name: given.name,
+    });
+    if (saver.name !== '') saver.keep();
     const view = address?.view ?? given.view;
     const [made, present] = [given.spec.engine, ENGINE_VERSION];
     const whole = made === present ? undefined : await this.#openWhole(given);
-    if (whole === undefined) this.#resetHistory();
+    if (whole === undefined) this.#resetHistory(given.branches);
     // After a reload, the run may be further than its sender got.
-    const head = Math.max(given.head?.at ?? -1, Number(address?.view?.['at'] ?? -1));
+    const head = Math.max(
+      this.#travel.whole.recordedHead,
+      given.head?.at ?? -1,
+      Number(address?.view?.['at'] ?? -1),
+    );
     if (head > (whole?.moment ?? -1)) this.#travel.whole.reaches(head);
     const { branches } = this.#travel;
-    for (const { at, name } of given.bookmarks ?? []) branches.bookmark(at, name);
+    if (given.branches === undefined)
+      for (const { at, name } of given.bookmarks ?? []) branches.bookmark(at, name);
     if (given.actions !== undefined) branches.actions = given.actions;
     if (made !== present)
       this.#notify({ type: 'other-engine', made, present, ...(whole && { isWhole: true }) });
@@ -331,7 +342,14 @@ export class RunManager {
     // slow machine.
     if (head >= 0 && view['time'] === 'stands') run.paused = true;
     const verified = whole === undefined ? given : { ...given, head: undefined };
-    return { run, settings: { breakpoints: [], view }, given: verified };
+    return { run, settings: { breakpoints: given.breakpoints ?? [], view }, given: verified };
+  }
+
+  /** Starts a run from a run file, and stores it unless it has real keys and no name. */
+  async openFile(given: RunExport, origin: RunOrigin): Promise<OpenedRun> {
+    const opened = await this.openShared(given, origin);
+    if (this.#saver?.summary.hasRealData === false) this.#saver.keep();
+    return opened;
   }
 
   /**
@@ -373,7 +391,7 @@ export class RunManager {
   }
 
   #summarize(spec: RunSpec, origin: RunOrigin, isShared: boolean): RunSummary {
-    return newSummary(this.#environment, spec, origin, isShared);
+    return newSummary(this.#environment, { spec }, origin, isShared);
   }
 
   /** Makes a run's saver the current one, and releases the previous run, which may then expire. */
@@ -445,7 +463,7 @@ export class RunManager {
     if (saver?.isStored === true) this.#isKnownBlocked = false;
     if (this.#library === undefined || saver?.summary.isShared !== true) return;
     if (saver.isStored || saver.source !== undefined) return;
-    const shared = await toSharedRun(run, this.#travel);
+    const shared = await toSharedRun(run, this.#travel, saver.name, settings);
     saver.source = runToFile(shared.spec, shared);
   }
 

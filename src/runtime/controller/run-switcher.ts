@@ -95,7 +95,7 @@ export class RunSwitcher {
       const left = await this.#leaveOwnRun();
       await this.#session.close();
       const { run, settings, given } = await next();
-      const breakpoints = left?.settings.breakpoints ?? [];
+      const breakpoints = given?.breakpoints ?? left?.settings.breakpoints ?? [];
       await this.#install({ run, given, settings: { view: {}, ...settings, breakpoints } });
       if (ahead !== undefined) await run.terminals.submit(ahead.terminal, ahead.inputs);
       run.saveCommands();
@@ -313,7 +313,10 @@ export class RunSwitcher {
     const { saver, library } = this.#session.keeper;
     if (left === undefined || saver === undefined) return;
     const { id, hasRealData } = left.summary;
-    saver.replaces = id;
+    // Opening a scenario again deletes its unchanged run.
+    const isDeleted = !this.#left.includes(left);
+    saver.replaces = isDeleted ? left.summary.replaces : id;
+    if (isDeleted) return;
     // Another tab may have named the run.
     const listed = hasRealData ? await library?.find(id).catch(() => undefined) : undefined;
     const name = listed?.name ?? left.name ?? '';

@@ -14,7 +14,8 @@ import { PageUpdates } from '#runtime/controller/page-updates.ts';
 import { Playback } from '#runtime/playback/playback.ts';
 import { RunManager, type OpenedRun, type RunEvents } from '#runtime/controller/run-manager.ts';
 import type { RunSettings } from '#runtime/run/stored-run.ts';
-import { runToFile, type RunExport } from '#runtime/share/export-run.ts';
+import { runToFile } from '#runtime/share/export-run.ts';
+import type { RunExport } from '#runtime/share/exported-run.ts';
 import { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import { verifySharedTrace } from '#runtime/share/trace-check.ts';
 import { SerialQueue } from '#runtime/playback/serial-queue.ts';
@@ -200,6 +201,13 @@ export class Session {
   /** Replays a shared run in the background and reports whether its trace matches the original. */
   async #verifySharedRun(given: RunExport, run: LiveRun): Promise<void> {
     const notice = await verifySharedTrace(given, (head) => this.travel.replaySharedRun(run, head));
+    // A run that was rewound when it was saved has no trace hash for its end.
+    if (
+      given.branches &&
+      this.#run === run &&
+      this.travel.whole.recordedHead > (given.head?.at ?? 0)
+    )
+      await this.#replayAhead(run);
     await this.turn(() => {
       this.updates.timelineChanged();
       if (notice !== undefined) this.updates.tell(notice);
@@ -306,6 +314,25 @@ export class Session {
     this.guide?.moved(run, moved);
     this.decider?.moved(moved);
     return moved;
+  }
+
+  /** Moves to the head of another branch and pauses. Must be called from the queue. */
+  async switchBranch(id: number): Promise<void> {
+    const run = this.#run;
+    const replica = run && (await this.travel.headOfBranch(run, id));
+    if (run === undefined || replica === undefined) return;
+    this.halt(run);
+    await this.moveTo(run, replica, (moved) => this.travel.switched(id, run, moved));
+    // A reload must return to this branch.
+    if (this.keeper.saver !== undefined) this.keeper.saver.source = undefined;
+  }
+
+  /** Has the page show the current run in a view, as if it had just been opened with it. */
+  showView(view: ViewOptions): void {
+    if (this.#run !== undefined) this.halt(this.#run);
+    this.#view = view;
+    this.isOpeningView = true;
+    this.updates.opened(view);
   }
 
   /** Saves the branches and includes them in the next page update. */

@@ -15,9 +15,9 @@ import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import type { AddBreakpointResult, BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
 
 /** Maximum number of breakpoints per run. */
-const BREAKPOINTS_MAX = 32;
+export const BREAKPOINTS_MAX = 32;
 /** Maximum length of a condition, in characters. */
-const CONDITION_MAX = 2000;
+export const CONDITION_MAX = 2000;
 
 interface Breakpoint {
   readonly id: number;

@@ -36,6 +36,8 @@ export interface Branch {
    * its last command.
    */
   readonly head: number;
+  /** Set if Undo left this branch behind, until the user returns to it. */
+  readonly isUndone?: true;
 }
 
 /** A named point in time on a branch. */
@@ -78,6 +80,7 @@ const stateSchema = v.object({
         commands: v.array(v.unknown()),
         actions: v.exactOptional(actionSpansSchema),
         head: number,
+        isUndone: v.exactOptional(v.literal(true)),
       }),
     ),
     v.minLength(1),
@@ -243,6 +246,28 @@ export class BranchTree {
   /** Switches to another branch. */
   select(id: number): void {
     if (this.find(id) !== undefined) this.#current = id;
+    this.#change(id, ({ isUndone: _returned, ...branch }) => branch);
+  }
+
+  /** Records that Undo has taken back a branch's last action. */
+  markUndone(id: number): void {
+    this.#change(id, (branch) => ({ ...branch, isUndone: true }));
+  }
+
+  /**
+   * Deletes the branches that Undo left behind, unless they have a name or a bookmark that no other
+   * branch inherits. These include a branch that Undo started, if nothing ever happened on it.
+   */
+  deleteUndone(): void {
+    const isUnused = ({ parent, forkedAt, head, commands }: Branch): boolean =>
+      parent !== undefined && Math.max(head, endOf(commands)) <= forkedAt;
+    const leftovers = this.#branches.filter((each) => each.isUndone === true || isUnused(each));
+    for (const { id } of leftovers.filter(({ name }) => name === '')) {
+      const isInherited = (at: number): boolean =>
+        this.#branches.some(({ parent, forkedAt }) => parent === id && at <= forkedAt);
+      if (this.#bookmarks.every(({ branch, at }) => branch !== id || isInherited(at)))
+        this.delete(id);
+    }
   }
 
   rename(id: number, name: string): void {

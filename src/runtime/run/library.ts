@@ -11,7 +11,7 @@ import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { asSerializable, decodeAs, encodePlain } from '#base/serializable.ts';
 import { becomeOwner, isTaken, latestOwner, ownedRecords, resign } from '#runtime/run/ownership.ts';
 import { expiredRuns, type ListedRun, type RunSummary } from '#runtime/run/retention.ts';
-import { hasRealData, storedDetails } from '#runtime/run/run-details.ts';
+import { hasRealData, storedDetails, type RunCommands } from '#runtime/run/run-details.ts';
 import { holdsRun, RunStore } from '#runtime/run/store.ts';
 import type { StoredResult, StoredRun } from '#runtime/run/stored-run.ts';
 import type {
@@ -21,7 +21,6 @@ import type {
   RunStorage,
   WorkerEnvironment,
 } from '#runtime/workers/environment.ts';
-import type { RunSpec } from '#sim/commands/spec.ts';
 import { FIRST_RUN, type RunOrigin } from '#protocol/saved-runs.ts';
 
 /** A run that this tab has locked, and may write. */
@@ -159,7 +158,7 @@ export class RunLibrary {
       changedAt: now,
       usedAt: now,
       bytes: 0,
-      hasRealData: spec !== undefined && hasRealData(spec),
+      hasRealData: run !== undefined && hasRealData(run),
       isShared: false,
       isChanged: spec === undefined || spec.commands.length > 0 || run?.branches !== undefined,
     };
@@ -261,7 +260,7 @@ export class RunLibrary {
   /** Stores a run from a file without opening it, and returns its ID. */
   async add(run: StoredRun, origin: RunOrigin, name: string): Promise<string> {
     const summary = {
-      ...newSummary(this.#setup, run.spec, origin, true),
+      ...newSummary(this.#setup, run, origin, true),
       details: storedDetails(run),
     };
     const refusals: unknown[] = [];
@@ -362,16 +361,16 @@ export class RunLibrary {
 /** Describes a run that has just started. */
 export const newSummary = (
   { newRunId, date }: LibrarySetup,
-  spec: RunSpec,
+  run: RunCommands,
   origin: RunOrigin,
   isShared: boolean,
 ): RunSummary => ({
   id: newRunId(),
   origin,
-  members: spec.options.nodes,
+  members: run.spec.options.nodes,
   changedAt: date(),
   bytes: 0,
-  hasRealData: hasRealData(spec),
+  hasRealData: hasRealData(run),
   isShared,
   isChanged: false,
 });

@@ -6,9 +6,13 @@ import { shortCommandLine } from '#runtime/time-travel/replay/trace-text.ts';
 import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import type { RunDetails } from '#protocol/saved-runs.ts';
 
-/** The first command of a run shows whether it is a copy of real keys. */
-export const hasRealData = ({ commands }: RunSpec): boolean =>
-  sensitiveContent(commands.slice(0, 1)).includes('real-data');
+export type RunCommands = Pick<StoredRun, 'spec'> & Partial<Pick<StoredRun, 'branches'>>;
+
+/** The first command of a branch shows whether it is a copy of real keys. */
+export const hasRealData = ({ spec, branches }: RunCommands): boolean =>
+  [spec, ...(branches?.branches ?? [])].some(({ commands }) =>
+    sensitiveContent(commands.slice(0, 1)).includes('real-data'),
+  );
 
 /** A client's input and signals have no command line, and can follow one by the thousand. */
 const RECENT_COMMANDS = 100;
@@ -27,7 +31,7 @@ export const detailsOf = (spec: RunSpec, length: number, branches: number): RunD
   preset: spec.options.preset ?? 'etcd',
   length,
   branches,
-  lastAction: hasRealData(spec) ? undefined : lastLine(spec.commands),
+  lastAction: hasRealData({ spec }) ? undefined : lastLine(spec.commands),
 });
 
 export function storedDetails({ spec, present, branches }: StoredRun): RunDetails {

@@ -6,30 +6,24 @@
  * - `marks=…`: bookmarks
  * - `actions=…`: the spans of actions with several commands
  *
- * A file has the same content as JSON, with one command per line. `parse-run.ts` reads both.
+ * A file has the same content as JSON, with one command per line, and adds the rest of the run: its
+ * name, its other branches and its breakpoints. `parse-run.ts` reads both.
  */
 
 import { deflateSync } from 'fflate';
 import { toBase64url } from '#runtime/share/base64url.ts';
-import { requireReadable } from '#runtime/share/file-size.ts';
-import { bookmarksToText, type SharedBookmark } from '#runtime/share/shared-bookmarks.ts';
-import type { ActionSpan } from '#runtime/run/actions.ts';
-import type { RunHead } from '#runtime/run/run-head.ts';
+import {
+  areBranchesReadable,
+  bookmarksOn,
+  formatBranches,
+  formatList,
+} from '#runtime/share/file-branches.ts';
+import type { RunExport } from '#runtime/share/exported-run.ts';
+import { isReadable, requireReadable } from '#runtime/share/file-size.ts';
+import { branchesOf, sensitiveIn, withoutUndone } from '#runtime/share/whole-run.ts';
+import { bookmarksToText } from '#runtime/share/shared-bookmarks.ts';
 import { encodeRunSpec, type RunSpec } from '#sim/commands/spec.ts';
-import { LINK_CHARACTERS_MAX, type SharedRun, type ViewOptions } from '#protocol/shared-run.ts';
-
-export interface RunExport {
-  readonly spec: RunSpec;
-  /** Undefined if the run has not started or was written by hand. */
-  readonly head: RunHead | undefined;
-  readonly view: ViewOptions;
-  /** Omitted if there are none. */
-  readonly bookmarks?: readonly SharedBookmark[];
-  /** Omitted if there are none. */
-  readonly actions?: readonly ActionSpan[];
-  /** The saved state, in files only (see shared-state.ts). */
-  readonly state?: string | undefined;
-}
+import { LINK_CHARACTERS_MAX, type SharedRun } from '#protocol/shared-run.ts';
 
 export const RUN_PARAM = 'run=';
 export const HEAD_PARAM = 'head=';
@@ -41,8 +35,13 @@ export const FILE_MARK = 'etcd-playground run';
 export const FILE_FORMAT_VERSION = 1;
 /** The format of a file with `actions`, which a reader of format 1 would reject. */
 export const ACTIONS_FORMAT_VERSION = 2;
+/** The format of a file with `branches`, `name` or `breakpoints`. */
+export const WHOLE_FORMAT_VERSION = 3;
+/** Key that identifies a file with several runs. Its value is the format version. */
+export const RUNS_MARK = 'etcd-playground runs';
+export const RUNS_FORMAT_VERSION = 1;
 
-type ShareOptions = Pick<RunExport, 'head' | 'view' | 'bookmarks' | 'actions' | 'state'>;
+type ShareOptions = Omit<RunExport, 'spec'>;
 const BARE: ShareOptions = { head: undefined, view: {} };
 
 /** Returns the link fragment, without `#` and with no length limit. */
@@ -61,38 +60,62 @@ export function encodeLink(
 }
 
 /** Formats the run as JSON for a file or bug report, with one command per line. */
-export function runToFile(
-  spec: RunSpec,
-  { head, view, bookmarks = [], actions = [], state }: ShareOptions = BARE,
-): string {
-  const parts: [string, unknown][] = [
-    [FILE_MARK, actions.length > 0 ? ACTIONS_FORMAT_VERSION : FILE_FORMAT_VERSION],
-    ['engine', spec.engine],
-    ['seed', spec.seed],
-    ['options', spec.options],
-  ];
+export function runToFile(spec: RunSpec, how: ShareOptions = BARE): string {
+  const { head, view, actions = [], state, name = '', branches, breakpoints = [] } = how;
+  const bookmarks = branches ? bookmarksOn(branches, branches.current) : (how.bookmarks ?? []);
+  const isWhole = branches !== undefined || name !== '' || breakpoints.length > 0;
+  const plainFormat = actions.length > 0 ? ACTIONS_FORMAT_VERSION : FILE_FORMAT_VERSION;
+  const parts: [string, unknown][] = [[FILE_MARK, isWhole ? WHOLE_FORMAT_VERSION : plainFormat]];
+  if (name !== '') parts.push(['name', name]);
+  parts.push(['engine', spec.engine], ['seed', spec.seed], ['options', spec.options]);
   if (head !== undefined) parts.push(['head', head]);
   if (Object.keys(view).length > 0) parts.push(['view', view]);
   if (bookmarks.length > 0) parts.push(['bookmarks', bookmarks]);
   if (actions.length > 0) parts.push(['actions', actions]);
+  if (breakpoints.length > 0)
+    parts.push([
+      'breakpoints',
+      breakpoints.map(({ condition, enabled }) => ({ condition, enabled })),
+    ]);
   if (state !== undefined) parts.push(['state', state]);
-  const lines = parts.map(
-    ([name, value]) => ` ${JSON.stringify(name)}: ${JSON.stringify(value)},\n`,
-  );
-  const commands = spec.commands.map((command) => `\n  ${JSON.stringify(command)}`).join(',');
-  return `{\n${lines.join('')} "commands": [${commands}${commands === '' ? '' : '\n '}]\n}\n`;
+  const lines = parts.map(([key, value]) => ` ${JSON.stringify(key)}: ${JSON.stringify(value)}`);
+  const commands = spec.commands.map((command) => JSON.stringify(command));
+  if (branches !== undefined) lines.push(` "branches": ${formatBranches(branches, commands)}`);
+  lines.push(` "commands": ${formatList(commands, ' ')}`);
+  return `{\n${lines.join(',\n')}\n}\n`;
+}
+
+/** Joins the texts of run files into one file. */
+export const runsToFile = (files: readonly string[]): string =>
+  `{"${RUNS_MARK}": ${RUNS_FORMAT_VERSION}, "runs": [\n${files.join(',\n')}]}\n`;
+
+/** Returns a run's file, or undefined if it would be too large to open. */
+export function readableFile(run: RunExport): string | undefined {
+  if (!areBranchesReadable(branchesOf(run))) return undefined;
+  const file = runToFile(run.spec, run);
+  return isReadable(file) ? file : undefined;
 }
 
 /**
- * Both ways of giving a run away; a link that browsers may not carry is left out.
- * @throws Error if the file would be too large to open
+ * Both ways of giving a run away; a link that browsers may not carry is left out. If the whole run
+ * is too large for a file, the file has only the current branch.
+ * @throws Error if that is also too large
  */
 export function shareRun(spec: RunSpec, how: ShareOptions): SharedRun {
-  const file = requireReadable(runToFile(spec, how));
+  const whole = withoutUndone({ ...how, spec });
+  const wholeFile = readableFile(whole);
+  const saved = wholeFile === undefined ? { ...whole, branches: undefined } : whole;
   const fragment = encodeLink(spec, how);
   return {
     fragment: fragment.length <= LINK_CHARACTERS_MAX ? fragment : undefined,
     fragmentLength: fragment.length,
-    file,
+    file: wholeFile ?? requireReadable(runToFile(spec, saved)),
+    contents: {
+      name: how.name ?? '',
+      seed: spec.seed,
+      branches: branchesOf(saved).branches.length,
+      isCut: wholeFile === undefined,
+      sensitive: sensitiveIn(saved),
+    },
   };
 }

@@ -18,9 +18,19 @@ import {
   HEAD_PARAM,
   BOOKMARKS_PARAM,
   RUN_PARAM,
+  RUNS_FORMAT_VERSION,
+  RUNS_MARK,
+  WHOLE_FORMAT_VERSION,
   VIEW_PARAM_PREFIX,
-  type RunExport,
 } from '#runtime/share/export-run.ts';
+import type { RunExport } from '#runtime/share/exported-run.ts';
+import { checkBranches } from '#runtime/share/file-branches.ts';
+import { currentBookmarks } from '#runtime/share/whole-run.ts';
+import { BREAKPOINTS_MAX, CONDITION_MAX } from '#runtime/playback/breakpoints.ts';
+import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
+import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
+import { textStart } from '#base/text/shorten.ts';
+import { RUN_NAME_MAX } from '#protocol/saved-runs.ts';
 import { inflate } from '#runtime/share/inflate.ts';
 import { actionSpansSchema } from '#runtime/run/actions.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';
@@ -42,6 +52,14 @@ export type SharedRunResult =
   | { readonly type: 'ok'; readonly run: RunExport }
   | { readonly type: 'error'; readonly where: string; readonly message: string };
 
+/** The runs of one file. An invalid run does not affect the others. `name` may be empty. */
+export interface SeveralRuns {
+  readonly type: 'runs';
+  readonly runs: readonly (SharedRunResult & { readonly name: string })[];
+}
+
+const RUNS_MAX = 10_000;
+
 /** Key that identifies a trace file, which also contains its run. */
 const TRACE_MARK = 'etcd-playground trace';
 
@@ -56,6 +74,12 @@ const failed = (
 
 /** Parses a run from a file's text, a link or a link fragment. */
 export function parseSharedRun(text: string): SharedRunResult {
+  const read = parseRuns(text);
+  return read.type === 'runs' ? failed('it has several runs') : read;
+}
+
+/** Like {@link parseSharedRun}, but also accepts a file with several runs. */
+export function parseRuns(text: string): SharedRunResult | SeveralRuns {
   const trimmed = text.trim();
   if (trimmed === '') return failed('it is empty');
   if (trimmed.startsWith('{')) return fileToRun(text);
@@ -173,7 +197,7 @@ function childOf(node: ParsedNode | null, name: string): ParsedNode | null {
   return null;
 }
 
-function fileToRun(text: string): SharedRunResult {
+function fileToRun(text: string): SharedRunResult | SeveralRuns {
   if (text.length > FILE_CHARACTERS_MAX)
     return failed(`the file is larger than ${FILE_CHARACTERS_MAX / 1024 / 1024} MiB`);
   let json: unknown;
@@ -183,6 +207,7 @@ function fileToRun(text: string): SharedRunResult {
     if (!(error instanceof SyntaxError)) throw error;
     return failed(`not JSON: ${error.message}${lineOfPosition(text, error.message)}`);
   }
+  if (isRecord(json) && json[RUNS_MARK] !== undefined) return readSeveral(json);
   const result = readFile(json);
   if (result.type === 'ok' || result.where === '') return result;
   const line = lineOfPath(text, result.where.split('.'));
@@ -200,6 +225,25 @@ function lineOfPosition(text: string, message: string): string {
     : ` (line ${text.slice(0, Number(position)).split('\n').length})`;
 }
 
+function readSeveral({
+  [RUNS_MARK]: form,
+  runs,
+}: Readonly<Record<string, unknown>>): SeveralRuns | Failed {
+  if (typeof form !== 'number') return failed('must be a number', RUNS_MARK);
+  if (form !== RUNS_FORMAT_VERSION)
+    return failed(`unsupported format ${form}, expected ${RUNS_FORMAT_VERSION}`, RUNS_MARK);
+  if (!Array.isArray(runs) || runs.length === 0 || runs.length > RUNS_MAX)
+    return failed(`must be a list of 1 to ${RUNS_MAX} runs`, 'runs');
+  const read = (json: unknown, i: number): SeveralRuns['runs'][number] => {
+    const given = isRecord(json) ? json['name'] : undefined;
+    const name = typeof given === 'string' ? textStart(given, RUN_NAME_MAX) : '';
+    const result = readFile(json);
+    if (result.type === 'ok') return { ...result, name };
+    return { ...result, name, where: `runs.${i}${result.where && `.${result.where}`}` };
+  };
+  return { type: 'runs', runs: runs.map(read) };
+}
+
 function readFile(json: unknown): SharedRunResult {
   if (!isRecord(json)) return failed('not a run: expected a JSON object');
   if (json[TRACE_MARK] !== undefined) return readTraceFile(json);
@@ -211,13 +255,20 @@ function readFile(json: unknown): SharedRunResult {
     bookmarks,
     actions,
     state,
+    name,
+    branches,
+    breakpoints,
     ...spec
   } = json;
   if (form === undefined) return failed(`not a run: "${FILE_MARK}" is missing`);
   if (typeof form === 'object') return failed('must be a number', FILE_MARK);
-  if (form !== FILE_FORMAT_VERSION && form !== ACTIONS_FORMAT_VERSION)
+  if (
+    form !== FILE_FORMAT_VERSION &&
+    form !== ACTIONS_FORMAT_VERSION &&
+    form !== WHOLE_FORMAT_VERSION
+  )
     return failed(
-      `unsupported format ${JSON.stringify(form)}, expected ${FILE_FORMAT_VERSION} or ${ACTIONS_FORMAT_VERSION}`,
+      `unsupported format ${JSON.stringify(form)}, expected ${FILE_FORMAT_VERSION} to ${WHOLE_FORMAT_VERSION}`,
       FILE_MARK,
     );
   const checked = checkSpec(spec, options);
@@ -233,9 +284,44 @@ function readFile(json: unknown): SharedRunResult {
     checkBookmarks(bookmarks ?? []),
     actions,
   );
-  return result.type === 'error' || state === undefined
-    ? result
-    : { type: 'ok', run: { ...result.run, state } };
+  if (result.type === 'error') return result;
+  const run = state === undefined ? result.run : { ...result.run, state };
+  const isPlain = [name, branches, breakpoints].every((field) => field === undefined);
+  return isPlain ? { type: 'ok', run } : addWholeRun(run, { name, breakpoints }, branches);
+}
+
+const wholeSchema = v.object({
+  name: v.optional(v.pipe(v.string(), v.trim(), v.maxLength(RUN_NAME_MAX)), ''),
+  breakpoints: v.optional(
+    v.pipe(
+      v.array(
+        v.strictObject({
+          condition: v.pipe(v.string(), v.maxLength(CONDITION_MAX)),
+          enabled: v.optional(v.boolean(), true),
+        }),
+      ),
+      v.maxLength(BREAKPOINTS_MAX),
+    ),
+    [],
+  ),
+});
+
+/** Adds the fields of format 3. */
+function addWholeRun(run: RunExport, fields: object, rawBranches: unknown): SharedRunResult {
+  const parsed = v.safeParse(wholeSchema, fields);
+  if (!parsed.success)
+    return failed(parsed.issues[0].message, v.getDotPath(parsed.issues[0]) ?? '');
+  const breakpoints = parsed.output.breakpoints.map((each, i) => ({ ...each, id: i + 1 }));
+  for (const [i, { condition }] of breakpoints.entries()) {
+    const read = parsePredicate(condition, { events: EVENT_KINDS });
+    if (read.type === 'error') return failed(read.message, `breakpoints.${i}.condition`);
+  }
+  const named = { ...run, name: parsed.output.name, breakpoints };
+  if (rawBranches === undefined) return { type: 'ok', run: named };
+  const checked = checkBranches(rawBranches, run);
+  if (checked.type === 'error') return checked;
+  const { branches } = checked;
+  return { type: 'ok', run: { ...named, branches, bookmarks: currentBookmarks(branches) } };
 }
 
 /** Validates a spec, filling in missing options from its profile's defaults. */
@@ -265,6 +351,7 @@ function readTraceFile({ run, at, traceHash }: Readonly<Record<string, unknown>>
       spec: checked.spec,
       head: head.head,
       view: { at: String(head.head.at), time: 'stands' },
+      isTrace: true,
     },
   };
 }

@@ -12,7 +12,7 @@ export interface SharedBookmark {
   readonly name: string;
 }
 
-const schema = v.pipe(
+export const bookmarksSchema = v.pipe(
   v.array(
     v.strictObject({
       at: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
@@ -27,7 +27,7 @@ type Checked =
   | { readonly type: 'error'; readonly where: string; readonly message: string };
 
 export function checkBookmarks(input: unknown): Checked {
-  const parsed = v.safeParse(schema, input);
+  const parsed = v.safeParse(bookmarksSchema, input);
   if (parsed.success) return { type: 'ok', bookmarks: parsed.output };
   const [issue] = parsed.issues;
   return {

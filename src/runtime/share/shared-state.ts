@@ -6,7 +6,7 @@
 
 import { deflateSync } from 'fflate';
 import { fromBase64url, toBase64url } from '#runtime/share/base64url.ts';
-import type { RunExport } from '#runtime/share/export-run.ts';
+import type { RunExport } from '#runtime/share/exported-run.ts';
 import { inflate } from '#runtime/share/inflate.ts';
 import { sealCheckpoint, unsealCheckpoint } from '#runtime/run/checksummed.ts';
 import type { StoredCheckpoint, StoredRun } from '#runtime/run/stored-run.ts';
@@ -37,7 +37,8 @@ function stateFromText(text: string): StoredCheckpoint | undefined {
 }
 
 /** Converts a shared run to a stored run. Returns undefined if it has no usable state. */
-export function sharedToStoredRun({ spec, head, state }: RunExport): StoredRun | undefined {
+export function sharedToStoredRun(run: RunExport): StoredRun | undefined {
+  const { spec, head, state, branches } = run;
   const kept = state === undefined ? undefined : stateFromText(state);
   if (kept === undefined || head === undefined || kept.at > head.at) return undefined;
   const present = { now: head.at, played: kept.at, paused: true };
@@ -47,7 +48,7 @@ export function sharedToStoredRun({ spec, head, state }: RunExport): StoredRun |
     checkpoint: kept,
     newest: kept,
     origin: undefined,
-    branches: undefined,
+    branches,
     takeOver: undefined,
   };
 }

@@ -4,7 +4,7 @@ import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { HeadlessRun, type HeadlessRunSetup } from '#runtime/time-travel/replay/headless-run.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';
-import type { RunExport } from '#runtime/share/export-run.ts';
+import type { RunExport } from '#runtime/share/exported-run.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
 import type { Notice } from '#protocol/controller.ts';

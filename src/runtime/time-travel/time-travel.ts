@@ -483,6 +483,8 @@ export class TimeTravel {
     adoptBranchHistory(run, memory);
     this.branches.update(before, this.whole.headOf(from));
     const left = this.branched(before, action.before, memory);
+    // After an Undo in the past, the branch also has later actions, which were not undone.
+    if (action.commands.at(-1)?.at === before.at(-1)?.at) this.branches.markUndone(left.id);
     this.leave();
     return left;
   }

@@ -19,7 +19,7 @@ import type { LessonView } from '#protocol/lesson.ts';
 import type { RunAddress } from '#protocol/saved-runs.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
-import type { OpenFileError } from '#protocol/shared-run.ts';
+import type { AddedRuns, OpenFileError } from '#protocol/shared-run.ts';
 import type { RelatedEntry, RelatedTime } from '#protocol/explain/why.ts';
 import type { RequestInput } from '#protocol/panel-request.ts';
 import type { CourseProgress } from '#web/store/saved/course-progress.ts';
@@ -223,6 +223,8 @@ export interface PlaygroundState {
   readonly compared: number | undefined;
   /** A file or link that failed to open. */
   readonly unopened: { readonly name: string; readonly reason: OpenFileError } | undefined;
+  /** The result of opening several runs, while the Runs dialog shows it. */
+  readonly addedRuns?: AddedRuns | undefined;
   /** Whether a link or a run file is still being replayed to the moment that it shows. */
   readonly isOpeningMoment: boolean;
   /** Imported history. `answer` is undefined until it has been checked. */

@@ -4,6 +4,7 @@ import { useRef, useState, type JSX } from 'react';
 import { flushSync } from 'react-dom';
 import { englishRuns } from '#i18n/en/runs.ts';
 import type { SavedRun } from '#protocol/saved-runs.ts';
+import { RunFiles } from '#web/features/runs/RunFiles.tsx';
 import { RunRow } from '#web/features/runs/RunRow.tsx';
 import { RunsToolbar } from '#web/features/runs/RunsToolbar.tsx';
 import { keyOf } from '#web/features/runs/run-order.ts';
@@ -81,6 +82,7 @@ export function RunsDialog(): JSX.Element {
   return (
     <Dialog title={header.runs} isTall={runs !== undefined && runs.length > SHORT_LIST_MAX}>
       <p>{messages.retention}</p>
+      <RunFiles onAdded={refresh} />
       {hasFailed && (
         <Card padding="compact" tone="danger" role="alert">
           {messages.failed.list}{' '}

@@ -1,6 +1,6 @@
 /** Share dialog: links, files, exports for other tools and embed code. */
 
-import { useEffect, useState, useMemo, type JSX } from 'react';
+import { useEffect, useState, type JSX } from 'react';
 import { errorMessage } from '#base/error-message.ts';
 import { englishShareDialog } from '#i18n/en/share-dialog.ts';
 import { lessonEmbedHtml, runEmbedHtml } from '#web/features/share/embed-html.ts';
@@ -29,7 +29,8 @@ import { selectionFilter } from '#web/features/space-time/drawing/flights-of-sel
 import { formatMermaid } from '#web/features/share/drawing/mermaid-text.ts';
 import { formatShiviz } from '#web/features/share/drawing/shiviz-text.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
-import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
+import { runFileName } from '#web/features/share/run-file-name.ts';
+import type { SensitiveKind } from '#base/files/sensitive-content.ts';
 import type { ExportedRun } from '#web/store/actions/action-context.ts';
 import type { SpaceTimeData } from '#protocol/space-time.ts';
 import '#web/shared/styles/share.css';
@@ -157,13 +158,18 @@ function FilesPart({
   readonly onSaveTrace: () => void;
 }): JSX.Element {
   const labels = useMessages(englishShareDialog);
+  const { name, seed, branches, isCut } = shared.contents;
+  const hasMore = useAppState((state) => state.branches.length > branches);
   return (
     <section>
       <h3>{labels.files}</h3>
+      <p className={isCut ? 'share-note' : undefined}>
+        {isCut ? labels.fileCut : labels.fileHas(branches, hasMore)}
+      </p>
       <Row wrap>
         <Button
           disabled={isStale}
-          onClick={() => saveFile('run.json', shared.file, 'application/json')}
+          onClick={() => saveFile(runFileName(name, seed), shared.file, 'application/json')}
         >
           {labels.saveRun}
         </Button>
@@ -305,10 +311,13 @@ function LessonLink({ copy }: { readonly copy: (text: string) => void }): JSX.El
   );
 }
 
-/** Warns if the run in `file` contains credentials or the data of a real cluster. */
-function SensitiveWarning({ file }: { readonly file: string }): JSX.Element | undefined {
+/** Warns if the run contains credentials or the data of a real cluster. */
+function SensitiveWarning({
+  kinds,
+}: {
+  readonly kinds: readonly SensitiveKind[];
+}): JSX.Element | undefined {
   const messages = useMessages().share;
-  const kinds = useMemo(() => sensitiveInRunFile(file), [file]);
   if (kinds.length === 0) return undefined;
   return (
     <Card padding="compact" tone="danger" className="share-warning" role="alert">
@@ -352,8 +361,7 @@ export function ShareDialog(): JSX.Element {
     const trace = await traceJson();
     // The run goes on behind the dialog, so a client may have sent credentials since it was opened.
     const latest = await sharedRun(playing);
-    if (sensitiveInRunFile(latest.file).length > sensitiveInRunFile(known.file).length)
-      setShared(latest);
+    if (latest.contents.sensitive.length > known.contents.sensitive.length) setShared(latest);
     else saveFile('trace.json', trace, 'application/json');
   };
   useEffect(() => {
@@ -379,7 +387,7 @@ export function ShareDialog(): JSX.Element {
   return (
     <Dialog title={labels.title}>
       <Stack gap={16} className="share">
-        {shared !== undefined && <SensitiveWarning file={shared.file} />}
+        {shared !== undefined && <SensitiveWarning kinds={shared.contents.sensitive} />}
         <LessonLink copy={copy} />
         {shared !== undefined && <NotePart />}
         {hasBranches && <p className="share-note">{labels.onlyThisBranch}</p>}

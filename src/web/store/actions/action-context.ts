@@ -1,5 +1,6 @@
 /** Dependencies of the store's actions. */
 
+import type { RunFileContents } from '#protocol/shared-run.ts';
 import type { DiagnosedFiles } from '#analysis/findings/diagnosed-files.ts';
 import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
@@ -83,6 +84,7 @@ export interface ExportedRun {
   /** Length of the link's fragment, even if it is too long to use. */
   readonly length: number;
   readonly file: string;
+  readonly contents: RunFileContents;
 }
 
 export type MemberVerb = 'kill' | 'restart' | 'freeze' | 'thaw' | 'isolate' | 'timeout' | 'wipe';

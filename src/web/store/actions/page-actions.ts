@@ -3,11 +3,12 @@
 import { SHOW_RUN, type MenuTarget, type PlaygroundState } from '#web/store/state.ts';
 import { FILE_BYTES_MAX, LOG_BYTES_MAX } from '#base/files/read-error.ts';
 import type { BookmarkView } from '#protocol/controller.ts';
-import type { OpenFileError } from '#protocol/shared-run.ts';
+import type { AddedRuns, OpenFileError } from '#protocol/shared-run.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 import { joinProgress, NO_PROGRESS, writeProgress } from '#web/store/saved/course-progress.ts';
 import { isProgressFile, readProgressFile } from '#web/store/saved/progress-file.ts';
+import { addRunFiles } from '#web/store/actions/add-run-files.ts';
 import { diagnosisActions } from '#web/store/actions/diagnosis-actions.ts';
 import { historyActions } from '#web/store/actions/history-actions.ts';
 import { lessonActions } from '#web/store/actions/lesson-actions.ts';
@@ -52,14 +53,18 @@ export function pageActions(tools: ActionContext) {
     addToDiagnosis([file], { onUnusable: giveUp, onOpensElsewhere: giveUp });
   };
   /** Short excerpts and status output have no format that `detectFileType` knows. */
-  const isDiagnosable = async (file: File): Promise<boolean> => {
-    if (/\.(?:play|sh)$/.test(file.name)) return false;
+  const isDiagnosable = async (...files: readonly File[]): Promise<boolean> => {
+    if (files.every(({ name }) => /\.(?:play|sh)$/.test(name))) return false;
     try {
-      return (await env.diagnoseFiles([file], () => undefined).answer).diagnosis !== undefined;
+      return (await env.diagnoseFiles(files, () => undefined).answer).diagnosis !== undefined;
     } catch (error) {
       if (isLoadFailure(error)) store.setState({ loadFailed: true });
       return false;
     }
+  };
+  const showAdded = (addedRuns: AddedRuns): void => {
+    store.setState({ addedRuns, dialog: 'runs', unopened: undefined });
+    if (addedRuns.added > 0) env.persistStorage?.();
   };
   const openFile = async (file: File): Promise<void> => {
     if (await isSnapshot(file)) return openSnapshot(file);
@@ -81,7 +86,9 @@ export function pageActions(tools: ActionContext) {
       new Uint8Array(bytes),
       store.getState().terminals.active,
     );
+    if (answer.type === 'ok' && answer.isNamed === true) env.persistStorage?.();
     if (answer.type === 'ok') return store.setState({ ...SHOW_RUN, unopened: undefined });
+    if (answer.type === 'runs') return showAdded(answer.runs);
     if (answer.type === 'lesson')
       return lessonActions(tools).openLessonText(file.name, answer.text);
     const { reason } = answer;
@@ -96,6 +103,16 @@ export function pageActions(tools: ActionContext) {
     else if ((reason.type === 'script' || kind === 'data') && (await isDiagnosable(file)))
       addToDiagnosis([file]);
     else refuse(file.name, reason);
+  };
+  const diagnose = (files: readonly File[]): void =>
+    addToDiagnosis(files, { onOpensElsewhere: (other) => send(openFile(other)) });
+  const openSeveral = async (files: readonly File[]): Promise<void> => {
+    const { runs, others } = await addRunFiles(env.controller, files);
+    if (runs === undefined) return diagnose(files);
+    const hasLogs = await isDiagnosable(...others);
+    if (hasLogs) addToDiagnosis(others);
+    const refused = others.map(({ name }) => ({ name, reason: 'not-a-run' }) as const);
+    showAdded(hasLogs ? runs : { ...runs, failed: [...runs.failed, ...refused] });
   };
   const playFirst = async (
     name: string,
@@ -179,20 +196,22 @@ export function pageActions(tools: ActionContext) {
     },
     show: (dialog: PlaygroundState['dialog']) => {
       if (dialog !== 'snapshot') leaveSnapshot();
-      store.setState({ dialog, loadFailed: false });
+      store.setState({ dialog, loadFailed: false, addedRuns: undefined });
     },
     /**
      * Exports the run so far as a URL and as file contents. Rejects if the run cannot be reproduced
      * from its commands alone.
      */
     sharedRun: async (playing: boolean) => {
-      const { fragment, fragmentLength, file } = await share(playing);
+      const { fragment, fragmentLength, file, contents } = await share(playing);
       return {
         address: fragment === undefined ? undefined : env.addressWith(fragment),
         length: fragmentLength,
         file,
+        contents,
       };
     },
+    exportNamedRuns: () => env.controller.exportNamedRuns(),
     /** Opens the current view as a full page in a new tab. */
     openWhole: () => {
       const { frame } = store.getState();
@@ -200,15 +219,15 @@ export function pageActions(tools: ActionContext) {
       env.openTab(shared.then(({ fragment = '' }) => env.addressWith(fragment)));
     },
     /**
-     * Opens the user's files. Multiple files are diagnosed together. If a file cannot be opened,
-     * shows the reason and keeps the current run.
+     * Opens the user's files. Of several files, runs are stored and the others are diagnosed
+     * together. If a file cannot be opened, shows the reason and keeps the current run.
      */
     openFile: (...files: readonly File[]) => {
       const [file, ...more] = files;
       if (file === undefined) return;
+      if (more.length > 0) send(openSeveral(files));
       // On the diagnosis page, a script that starts members is input and must not be run.
-      if (more.length > 0 || toolOf(store.getState().route) === 'logs')
-        addToDiagnosis(files, { onOpensElsewhere: (other) => send(openFile(other)) });
+      else if (toolOf(store.getState().route) === 'logs') diagnose(files);
       else send(openFile(file));
     },
     ...diagnosis,

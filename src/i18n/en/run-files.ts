@@ -1,0 +1,44 @@
+/** English messages for saving and opening several runs at once. */
+
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
+
+const runs = (count: number): string => (count === 1 ? '1 run' : `${count} runs`);
+
+export const englishRunFiles = defineNamespace('run-files', {
+  save: 'Save named runs',
+  saveAnyway: 'Save anyway',
+  cancel: 'Cancel',
+  open: 'Open files…',
+  working: 'Preparing the file…',
+  saved: (count: number, skipped: number): string => {
+    if (count > 0) return `Saved ${runs(count)} in one file.`;
+    return skipped > 0 ? 'No run was saved.' : 'No run has a name yet. Name a run to include it.';
+  },
+  failed: 'Your runs could not be read, so no file was saved.',
+  skipped: {
+    unreadable: (name: string): string => `“${name}” was left out because it could not be read.`,
+    'from-disks': (name: string): string =>
+      `“${name}” was left out because it started from an earlier run’s disks.`,
+    'too-large': (name: string): string =>
+      `“${name}” was left out because the file would be too large. Open the run and save it from Share.`,
+  },
+  sensitive: {
+    credentials: (name: string): string =>
+      `“${name}” contains credentials (passwords, tokens or private keys).`,
+    'real-data': (name: string): string =>
+      `“${name}” contains keys and values from a real cluster.`,
+  },
+  notEncrypted: 'The file is not encrypted. Anyone who receives it can read this data.',
+  added: (added: number, known: number, failed: number): string =>
+    [
+      added === 0 ? 'No runs were added.' : `Added ${runs(added)}.`,
+      ...(known === 0 ? [] : [`${runs(known)} ${known === 1 ? 'was' : 'were'} already here.`]),
+      ...(failed === 0 ? [] : [`${failed} could not be added.`]),
+    ].join(' '),
+  notAdded: (name: string, reason: string): string => `${name} was not added: ${reason}`,
+  reasons: {
+    'not-a-run': 'it is not a saved run. To open another kind of file, choose only that file.',
+    'real-data': 'it has keys from a real cluster and no name. Open it alone, and then name it.',
+    'not-stored': 'the browser’s storage is full or blocked.',
+  },
+});

@@ -1,0 +1,36 @@
+import type { englishRunFiles } from '#i18n/en/run-files.ts';
+
+export const messages: typeof englishRunFiles = {
+  save: '保存已命名的运行',
+  saveAnyway: '仍然保存',
+  cancel: '取消',
+  open: '打开文件…',
+  working: '正在准备文件…',
+  saved: (count, skipped) => {
+    if (count > 0) return `已将 ${count} 个运行保存到一个文件。`;
+    return skipped > 0 ? '没有保存任何运行。' : '还没有已命名的运行。请先为运行命名。';
+  },
+  failed: '无法读取你的运行，因此没有保存文件。',
+  skipped: {
+    unreadable: (name) => `“${name}”无法读取，未包含在文件中。`,
+    'from-disks': (name) => `“${name}”是从先前运行的磁盘启动的，未包含在文件中。`,
+    'too-large': (name) => `“${name}”会使文件过大，未包含在文件中。请打开它，在“分享”中单独保存。`,
+  },
+  sensitive: {
+    credentials: (name) => `“${name}”包含凭据（密码、令牌或私钥）。`,
+    'real-data': (name) => `“${name}”包含来自真实集群的键和值。`,
+  },
+  notEncrypted: '文件未加密，任何收到的人都能读取这些数据。',
+  added: (added, known, failed) =>
+    [
+      added === 0 ? '没有添加任何运行。' : `已添加 ${added} 个运行。`,
+      known === 0 ? '' : `${known} 个运行已存在。`,
+      failed === 0 ? '' : `${failed} 个未能添加。`,
+    ].join(''),
+  notAdded: (name, reason) => `未添加 ${name}：${reason}`,
+  reasons: {
+    'not-a-run': '它不是保存的运行。要打开其他类型的文件，请单独选择该文件。',
+    'real-data': '它包含来自真实集群的键，且没有名称。请单独打开它，然后为其命名。',
+    'not-stored': '浏览器的存储空间已满或被禁用。',
+  },
+};

@@ -1,0 +1,94 @@
+/** Saves all named runs as one file, and opens run files. */
+
+import { useEffect, useState, type JSX } from 'react';
+import { englishRunFiles } from '#i18n/en/run-files.ts';
+import type { AddedRuns, NamedRunsFile } from '#protocol/shared-run.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
+import { FileButton } from '#web/shared/components/FileButton.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { saveFile } from '#web/shared/save-file.ts';
+
+type Saving =
+  | { readonly type: 'working' | 'failed' }
+  | { readonly type: 'asking' | 'saved'; readonly named: NamedRunsFile };
+
+function Problems({ lines }: { readonly lines: readonly string[] }): JSX.Element | undefined {
+  if (lines.length === 0) return undefined;
+  return (
+    <Card padding="compact" tone="danger" role="alert" className="run-files-problems">
+      {lines.map((line, i) => (
+        // oxlint-disable-next-line react/no-array-index-key -- Two runs can have the same name.
+        <p key={i}>{line}</p>
+      ))}
+    </Card>
+  );
+}
+
+/** @param onAdded called when files have added runs to the list */
+export function RunFiles({ onAdded }: { readonly onAdded: () => unknown }): JSX.Element {
+  const messages = useMessages(englishRunFiles);
+  const { files } = useMessages();
+  const { exportNamedRuns } = useActions();
+  const latest = useAppState((state) => state.addedRuns);
+  // Only the result of the last action is shown.
+  const [last, setLast] = useState<{ saving: Saving; after: AddedRuns | undefined }>();
+  const saving = last?.after === latest ? last?.saving : undefined;
+  const added = saving === undefined ? latest : undefined;
+  useEffect(() => {
+    if (latest !== undefined) onAdded();
+  }, [latest, onAdded]);
+  const show = (next: Saving): void => setLast({ saving: next, after: latest });
+  const download = (named: NamedRunsFile): void => {
+    if (named.count > 0) saveFile('etcd-playground-runs.json', named.file, 'application/json');
+    show({ type: 'saved', named });
+  };
+  const save = (): void => {
+    if (saving?.type === 'working') return;
+    if (saving?.type === 'asking') return download(saving.named);
+    show({ type: 'working' });
+    exportNamedRuns().then(
+      (named) => (named.sensitive.length > 0 ? show({ type: 'asking', named }) : download(named)),
+      () => show({ type: 'failed' }),
+    );
+  };
+  const problems = (): readonly string[] => {
+    if (saving?.type === 'failed') return [messages.failed];
+    if (saving?.type === 'saved')
+      return saving.named.skipped.map(({ name, reason }) => messages.skipped[reason](name));
+    if (saving?.type === 'asking')
+      return [
+        ...saving.named.sensitive.flatMap(({ name, kinds }) =>
+          kinds.map((kind) => messages.sensitive[kind](name)),
+        ),
+        messages.notEncrypted,
+      ];
+    return (added?.failed ?? []).map(({ name, reason }) =>
+      messages.notAdded(
+        name,
+        typeof reason === 'string' ? messages.reasons[reason] : files.reason(reason),
+      ),
+    );
+  };
+  return (
+    <Stack gap={8}>
+      <Row wrap>
+        <Button onClick={save}>
+          {saving?.type === 'asking' ? messages.saveAnyway : messages.save}
+        </Button>
+        {saving?.type === 'asking' && (
+          <Button onClick={() => setLast(undefined)}>{messages.cancel}</Button>
+        )}
+        <FileButton label={messages.open} />
+        <span aria-live="polite">
+          {saving?.type === 'working' && messages.working}
+          {saving?.type === 'saved' &&
+            messages.saved(saving.named.count, saving.named.skipped.length)}
+          {added && messages.added(added.added, added.known, added.failed.length)}
+        </span>
+      </Row>
+      <Problems lines={problems()} />
+    </Stack>
+  );
+}

@@ -1,0 +1,39 @@
+/** Stores the run files among several files that the user has chosen. */
+
+import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
+import type { SimController } from '#protocol/controller.ts';
+import type { AddedRuns } from '#protocol/shared-run.ts';
+
+const HEAD_BYTES = 1024;
+
+/** Spares logs, which can be huge, from being read whole. The controller has the last word. */
+async function mayBeRun(file: File): Promise<boolean> {
+  if (file.size > FILE_BYTES_MAX) return false;
+  if (/\.json(?:\.gz)?$/i.test(file.name)) return true;
+  // UTF-16 has a zero byte beside each of these characters.
+  const head = (await file.slice(0, HEAD_BYTES).text()).replaceAll('\0', '');
+  return /"etcd-playground (?:run|trace)|^\S*#run=/.test(head);
+}
+
+/** @returns the files that are not runs in `others`. `runs` is undefined if that is all of them. */
+export async function addRunFiles(
+  controller: SimController,
+  files: readonly File[],
+): Promise<{ readonly runs: AddedRuns | undefined; readonly others: readonly File[] }> {
+  const others: File[] = [];
+  let runs: AddedRuns | undefined;
+  for (const file of files) {
+    const bytes = await mayBeRun(file)
+      .then((may) => (may ? file.arrayBuffer() : undefined))
+      .catch(() => undefined);
+    const more = bytes && (await controller.addRuns(file.name, new Uint8Array(bytes)));
+    if (more === undefined) others.push(file);
+    else
+      runs = {
+        added: (runs?.added ?? 0) + more.added,
+        known: (runs?.known ?? 0) + more.known,
+        failed: [...(runs?.failed ?? []), ...more.failed],
+      };
+  }
+  return { runs, others };
+}
