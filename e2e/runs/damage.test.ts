@@ -117,7 +117,7 @@ test.describe('error handling', () => {
       await page.goto(HARNESS_URL);
       const sizes = [10, 3 * QUOTA_BYTES, 10, 10];
       expect(await callHarness(page, 'writes', { type: 'writes', sizes })).toEqual({
-        outcomes: ['committed', 'QuotaExceededError', 'AbortError', 'AbortError'],
+        outcomes: ['committed', 'QuotaExceededError', 'ConstraintError', 'ConstraintError'],
         stored: ['write-0'],
       });
     },

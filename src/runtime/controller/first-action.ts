@@ -2,7 +2,7 @@
 
 import type { BranchTree } from '#runtime/run/branches.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import { shortCommandLine } from '#runtime/time-travel/replay/trace-text.ts';
+import { shortCommandLine } from '#runtime/feed/shown-command.ts';
 
 /** Returns a branch's first command line after its earliest fork, from its parent or to a child. */
 export function firstActionOf(tree: BranchTree, id: number, run: LiveRun): string | undefined {

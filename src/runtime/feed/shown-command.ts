@@ -1,9 +1,12 @@
 /** Formats a recorded command for people to read. The result is not meant to be replayed. */
 
+import { shorten } from '#base/text/shorten.ts';
 import { WAIT_FOR_LEADER } from '#base/text/wait-for-leader.ts';
 import { maskPasswords, maskVariable } from '#runtime/frame/mask-passwords.ts';
 import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
+
+const SHORT_LINE_MAX = 200;
 
 /**
  * Hides passwords, and leaves out the variable that waits for a leader, which means nothing to real
@@ -17,4 +20,10 @@ export function formatShownCommand(command: SimCommand): string | undefined {
     argv: maskPasswords(command.argv),
     env: Object.fromEntries(env.map(([name, value]) => [name, maskVariable(name, value)])),
   });
+}
+
+/** Returns the line that identifies a command in a list, or undefined if it has none. */
+export function shortCommandLine(command: SimCommand): string | undefined {
+  const line = formatShownCommand(command);
+  return line === undefined ? undefined : shorten(line, SHORT_LINE_MAX);
 }

@@ -2,7 +2,7 @@
 
 import { sensitiveContent } from '#base/files/sensitive-content.ts';
 import type { StoredRun } from '#runtime/run/stored-run.ts';
-import { shortCommandLine } from '#runtime/time-travel/replay/trace-text.ts';
+import { shortCommandLine } from '#runtime/feed/shown-command.ts';
 import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import type { RunDetails } from '#protocol/saved-runs.ts';
 

@@ -120,8 +120,10 @@ it('migrates data from the first release even if the tab closes during the migra
   storage.onWrite = () => void moments.push(storage.copy());
   const page = await new Page(storage).boot();
   expect(
-    moments.map(({ records, firstForm }) => [records.size > 0, firstForm.size > 0]).slice(0, 3),
+    moments.map(({ records, firstForm }) => [records.has('form'), firstForm.size > 0]).slice(0, 4),
   ).toEqual([
+    [false, true],
+    // The tab has become the run's owner.
     [false, true],
     [true, true],
     [true, false],

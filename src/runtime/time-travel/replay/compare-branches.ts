@@ -8,7 +8,7 @@ import { HeadlessRun, type MemberReader } from '#runtime/time-travel/replay/head
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
 import { isSameOperation } from '#runtime/time-travel/replay/same-operation.ts';
-import { shortCommandLine } from '#runtime/time-travel/replay/trace-text.ts';
+import { shortCommandLine } from '#runtime/feed/shown-command.ts';
 import type { LogInspection } from '#etcd/server/contract/inspection.ts';
 import { equalBytes, toHex, type Bytes } from '#base/bytes.ts';
 import { encodePlain } from '#base/serializable.ts';

@@ -1,12 +1,11 @@
 /** Formats trace events and recorded commands for display. */
 
 import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
-import { formatShownCommand } from '#runtime/feed/shown-command.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { eventActor, NO_EVENT } from '#base/brand.ts';
 import { toHex, type Bytes } from '#base/bytes.ts';
 import { decodeAs } from '#base/serializable.ts';
-import { shorten, textStart } from '#base/text/shorten.ts';
+import { textStart } from '#base/text/shorten.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import { decodeTraceEvent } from '#etcd/trace/event.ts';
 import { decodePrintable } from '#protocol/data/byte-text.ts';
@@ -24,12 +23,6 @@ interface TraceLine {
 
 /** Maximum length of a formatted value. */
 const VALUE_MAX = 200;
-
-/** Returns the line that identifies a command on a branch, or undefined if it has none. */
-export function shortCommandLine(command: SimCommand): string | undefined {
-  const line = formatShownCommand(command);
-  return line === undefined ? undefined : shorten(line, VALUE_MAX);
-}
 
 /**
  * @param record a trace record without its length prefix
