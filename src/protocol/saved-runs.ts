@@ -5,8 +5,6 @@ import type { ViewOptions } from '#protocol/shared-run.ts';
 
 /** The ID of a scope's first run. Releases with one run per scope stored theirs in its place. */
 export const FIRST_RUN = 'first';
-/** Number of unnamed runs that are kept. Named runs are never deleted automatically. */
-export const UNNAMED_RUNS_MAX = 20;
 /** In UTF-16 code units, as in an input's `maxLength`. */
 export const RUN_NAME_MAX = 100;
 

@@ -29,7 +29,7 @@ import {
   PAINT_VISITS,
   paintsAndClicks,
 } from '#node/bench/page/loading.ts';
-import { reloadsInTurns } from '#node/bench/page/reload.ts';
+import { MANY_RUNS, reloadsInTurns } from '#node/bench/page/reload.ts';
 import { firstDownload, keysToResults } from '#node/bench/page/search.ts';
 import { slowLine, slowVisits } from '#node/bench/page/slow-device.ts';
 
@@ -65,12 +65,12 @@ const pageRows = async (site: Site): Promise<Row[]> => [
 ];
 
 /** Returns a baseline's row for the same measurement and the ratio to it, if it has one. */
-function compare(row: Row, baseline: readonly Row[]): readonly Row[] {
+function compare(row: Row, baseline: readonly Row[], label = 'baseline'): readonly Row[] {
   const other = baseline.find(({ name }) => name === row.name);
   if (other === undefined) return [];
   return [
-    { ...other, name: `${row.name}: baseline` },
-    ratioRow(`${row.name}: ratio to baseline`, row, other),
+    { ...other, name: `${row.name}: ${label}` },
+    ratioRow(`${row.name}: ratio to ${label}`, row, other),
   ];
 }
 
@@ -106,11 +106,11 @@ async function slowDeviceRows(site: Site, { rounds, baseline }: Turns): Promise<
   ]);
 }
 
-async function reloadRows(site: Site, { rounds, baseline }: Turns): Promise<Row[]> {
-  const [ours = [], theirs = []] = await reloadsInTurns(site, baseline, rounds);
-  return summarize('reload', ours).flatMap((row) => [
-    row,
-    ...compare(row, summarize('reload', theirs)),
+async function reloadRows(site: Site, { rounds }: Turns): Promise<Row[]> {
+  const { many, one } = await reloadsInTurns(site, rounds);
+  return summarize('reload', many).flatMap((row) => [
+    { ...row, name: `${row.name}: ${MANY_RUNS} runs` },
+    ...compare(row, summarize('reload', one), 'one run'),
   ]);
 }
 
