@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from '@playwright/test';
 import { HARNESS_PORT, HARNESS_URL } from './e2e/support/call-harness.ts';
 import { COMMANDS } from './e2e/support/commands.ts';
+import { PLAIN_HOST } from './e2e/support/plain-http.ts';
 import {
   CHROMIUM_FLAGS,
   DETERMINISTIC_RASTER_FLAGS,
@@ -86,6 +87,7 @@ export default defineConfig({
       args: [
         ...CHROMIUM_FLAGS,
         ...DETERMINISTIC_RASTER_FLAGS,
+        `--host-resolver-rules=MAP ${PLAIN_HOST} 127.0.0.1`,
         // Most optimizations do not pay off in a short test. Long-running code is still optimized.
         '--js-flags=--invocation-count-for-maglev=5000 --invocation-count-for-turbofan=50000 --no-concurrent-sparkplug',
       ],

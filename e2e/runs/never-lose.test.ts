@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { unpack } from '#runtime/testing/packed-files.ts';
 import { leavePlayground, writeStorage } from '../released/storage.ts';
 import { expect, test } from '../support/playground.ts';
-import { RunsTab, sharedFile, sharedLink } from '../support/runs-tab.ts';
+import { duplicateTab, RunsTab, sharedFile, sharedLink } from '../support/runs-tab.ts';
 import { FRESH_BROWSER, LOADS_PAGE } from '../support/shared-tab.ts';
 
 test.use(LOADS_PAGE);
@@ -91,17 +91,12 @@ test('a link leaves your run to a second tab, and leads to it as well @ci', asyn
   await expect(first.log).toContainText('w10');
 });
 
-test('a duplicate of a tab gets a copy of its changed link', async ({ page, context }) => {
+test('a duplicate of a tab gets a copy of its changed link', async ({ page }) => {
   const first = await visit(page);
   await first.open('link');
   await first.put('w10');
   await expect(page).not.toHaveURL(/#./);
-  const duplicate = await context.newPage();
-  await leavePlayground(duplicate);
-  const entry = await page.evaluate(() => history.state as unknown);
-  await duplicate.evaluate((state) => history.replaceState(state, '', './'), entry);
-  const second = new RunsTab(duplicate);
-  await second.reload();
+  const second = new RunsTab(await duplicateTab(page));
   await expect(second.log).toContainText('w10');
   await expect(second.log).toContainText('sent');
   await second.put('w11');

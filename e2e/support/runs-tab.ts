@@ -1,6 +1,14 @@
 /** Page object for moving between runs, and for reading the keys on their branches. */
 import type { Locator, Page } from '@playwright/test';
-import { keysIn, type Keys, type Opening, type WalkedTab } from '#runtime/testing/run-walk.ts';
+import {
+  keysIn,
+  nameIn,
+  type Keys,
+  type Opening,
+  type ShownRun,
+  type WholeRun,
+} from '#runtime/testing/run-walk/walked-tab.ts';
+import { leavePlayground } from '../released/storage.ts';
 import { defaultRunOptions, newRunSpec, runToFile, traceUntil } from './engine.ts';
 import { LessonCard, LESSON_PATIENCE } from './lesson-card.ts';
 import { etcdctlAt, pausedLink } from './paused-link.ts';
@@ -23,7 +31,20 @@ export function sharedFile(seed: number, at = SHARED_AT): string {
   return runToFile(spec, { head: { at, trace: traceUntil(spec, at) }, view });
 }
 
-export class RunsTab implements WalkedTab {
+/** Opens a tab with another tab's address and history entry. */
+export async function duplicateTab(page: Page): Promise<Page> {
+  const duplicate = await page.context().newPage();
+  await leavePlayground(duplicate);
+  const entry = await page.evaluate(() => ({
+    state: history.state as unknown,
+    url: location.href,
+  }));
+  await duplicate.evaluate(({ state, url }) => history.replaceState(state, '', url), entry);
+  await duplicate.reload();
+  return duplicate;
+}
+
+export class RunsTab {
   readonly page: Page;
   readonly playground: Playground;
 
@@ -41,8 +62,13 @@ export class RunsTab implements WalkedTab {
     return this.page.getByRole('dialog', { name: 'Runs' }).getByRole('listitem');
   }
 
-  get #branchesButton(): Locator {
+  get branchesButton(): Locator {
     return this.page.getByRole('button', { name: /^\d+ branches/ });
+  }
+
+  /** The row of this tab's run. */
+  get ownRow(): Locator {
+    return this.rows.filter({ hasText: 'open in this tab' });
   }
 
   async showRuns(): Promise<void> {
@@ -50,7 +76,7 @@ export class RunsTab implements WalkedTab {
     await expect(this.rows.first()).toBeVisible();
   }
 
-  async openFile(name: string, text: string): Promise<void> {
+  async openFile(name: string, text: string | Uint8Array): Promise<void> {
     await this.page.getByRole('button', { name: 'Share' }).click();
     await this.page
       .locator('input[type=file]')
@@ -124,13 +150,17 @@ export class RunsTab implements WalkedTab {
     return this.page.close();
   }
 
-  async look(): Promise<{ readonly keys: Keys; readonly branches: number }> {
+  async look(): Promise<ShownRun> {
     await expect(this.playground.runLine).toBeVisible();
     await caughtUp(this.playground);
     await expect(this.log).toBeVisible();
     await this.playground.drawn();
-    const [branches = '1'] = await this.#branchesButton.allInnerTexts();
-    return { keys: keysIn(await this.log.innerText()), branches: Number.parseInt(branches) };
+    const [branches = '1'] = await this.branchesButton.allInnerTexts();
+    return {
+      name: nameIn(await this.page.title()),
+      keys: keysIn(await this.log.innerText()),
+      branches: Number.parseInt(branches),
+    };
   }
 
   /** Returns the keys on each branch of the shown run, from the first branch. */
@@ -138,26 +168,39 @@ export class RunsTab implements WalkedTab {
     const { keys, branches } = await this.look();
     if (branches === 1) return [keys];
     const found: Keys[] = [];
-    for (let id = 1; id <= branches; id++) {
-      await this.#branchesButton.click();
-      await this.page.getByRole('button', { name: `Switch: Branch ${id}`, exact: true }).click();
+    for (let index = 0; index < branches; index++) {
+      await this.branchesButton.click();
+      const row = await this.branchRow(index);
+      if ((await row.getAttribute('aria-current')) === 'true')
+        await this.page.keyboard.press('Escape');
+      else await row.getByRole('button', { name: /^Switch/ }).click();
       await expect(this.page.getByRole('dialog')).toBeHidden();
       found.push((await this.look()).keys);
     }
     return found;
   }
 
-  /** Names each run that it has read, because the list changes its order. */
-  async readAllRuns(): Promise<readonly (readonly Keys[])[]> {
-    const runs: (readonly Keys[])[] = [];
+  /** Returns a row of the open list of branches, by the order in which they were made. */
+  async branchRow(index: number): Promise<Locator> {
+    const rows = this.page.getByRole('dialog').locator('li.branch');
+    await expect(rows.first()).toBeVisible();
+    const numberOf = (title: string): number => Number(/\d+/.exec(title)?.[0]);
+    const numbers = (await rows.locator('strong').allInnerTexts()).map(numberOf);
+    return rows.nth(numbers.indexOf(numbers.toSorted((a, b) => a - b).at(index) ?? NaN));
+  }
+
+  /** Renames each run that it has read, because the list changes its order. */
+  async readAllRuns(): Promise<readonly WholeRun[]> {
+    const runs: WholeRun[] = [];
     const unread = this.rows.filter({ hasNotText: 'Was read' });
     for (;;) {
-      runs.push(await this.readBranches());
+      const branches = await this.readBranches();
       await this.showRuns();
-      const name = this.rows.first().getByRole('textbox');
+      const name = this.ownRow.getByRole('textbox');
+      runs.push({ name: await name.inputValue(), branches });
       await name.fill('Was read');
       await name.press('Enter');
-      await expect(this.rows.first()).toContainText('Was read');
+      await expect(this.ownRow).toContainText('Was read');
       if ((await unread.count()) === 0) return runs;
       await unread.first().getByRole('button', { name: 'Open', exact: true }).click();
     }

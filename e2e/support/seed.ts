@@ -2,12 +2,20 @@
 import { test as base, type BrowserContext } from '@playwright/test';
 import { createPrng } from '#base/prng.ts';
 import { SEED_COOKIE } from '#web/shared/fixed-seed.ts';
+import { PLAIN_HOST } from './plain-http.ts';
 
 const SET = process.env['E2E_SEED'] ?? '';
 
 /** Makes every page of a context take its seeds from this one. Cookies ignore the port. */
 export const plantSeed = (context: BrowserContext, seed: number): Promise<void> =>
-  context.addCookies([{ name: SEED_COOKIE, value: String(seed), domain: '127.0.0.1', path: '/' }]);
+  context.addCookies(
+    ['127.0.0.1', PLAIN_HOST].map((domain) => ({
+      name: SEED_COOKIE,
+      value: String(seed),
+      domain,
+      path: '/',
+    })),
+  );
 
 export const test = base.extend<{ readonly seed: number }>({
   seed: async ({ playwright: _playwright }, use, info) => {

@@ -1,11 +1,19 @@
 /** Checks that no walk between runs loses one. Set `RUN_SEEDS=1-1000` for a longer search. */
 
-import { it } from 'vitest';
+import { expect, it } from 'vitest';
+import { assertDefined } from '#base/assert.ts';
 import { utf8 } from '#base/bytes.ts';
 import { sampleEvery, seedRange } from '#base/testing/sampling.ts';
-import { keysIn, walkBetweenRuns, type Keys, type WalkedTab } from '#runtime/testing/run-walk.ts';
+import { walkBetweenRuns } from '#runtime/testing/run-walk/walk.ts';
+import {
+  keysIn,
+  REAL_KEY,
+  type Keys,
+  type WalkedTab,
+  type WholeRun,
+} from '#runtime/testing/run-walk/walked-tab.ts';
 import { Page } from '#runtime/testing/test-page.ts';
-import { FakeStorage } from '#runtime/testing/test-tab.ts';
+import { FakeStorage, type FakeRecords } from '#runtime/testing/test-tab.ts';
 import type { RunAddress } from '#protocol/saved-runs.ts';
 import type { SharedRun } from '#protocol/shared-run.ts';
 
@@ -15,6 +23,10 @@ play new --nodes 3 --seed 7
 see: The members elect a leader.
 play until "leader" --within 10s
 etcdctl put taught 1`;
+/** Starts like the scenario that copies a real cluster's keys. */
+const COPY = `play new --nodes 3 --seed 3
+play until "leader"
+curl -s http://127.0.0.1:2379/v3/kv/txn -d '{"success":[{"request_put":{"key":"${REAL_KEY.base64}","value":"MQ=="}}]}'`;
 
 async function put(page: Page, key: string): Promise<void> {
   await page.controller.play();
@@ -44,36 +56,73 @@ async function shownKeys(page: Page): Promise<Keys> {
   return keysIn((await page.keys('etcd-1')).map(({ key }) => key).join(' '));
 }
 
-async function readAllRuns(page: Page): Promise<readonly (readonly Keys[])[]> {
-  const runs: Keys[][] = [];
-  for (const { id } of await page.controller.listRuns()) {
+async function readAllRuns(page: Page): Promise<readonly WholeRun[]> {
+  const runs: WholeRun[] = [];
+  for (const { id, name, hasRealData } of await page.controller.listRuns()) {
     await page.controller.openSavedRun(id);
+    // Opening another run may have made these keys expire.
+    if (hasRealData && name === '' && page.address?.id !== id) continue;
     const shown = await shownKeys(page);
     const branches: Keys[] = [];
     for (const branch of page.branches ?? []) {
       if (!branch.current) await page.controller.switchBranch(branch.id);
       branches.push(branch.current ? shown : await shownKeys(page));
     }
-    runs.push(branches);
+    runs.push({ name, branches });
   }
   return runs;
 }
 
-async function openTab(storage: FakeStorage, shared: SharedRun): Promise<WalkedTab> {
-  let page = await boot(storage);
+/** Returns the history entry, to which the page adds the moment of a run that is not stored. */
+const entryOf = ({ address, frame }: Page): RunAddress | undefined =>
+  address?.source === undefined
+    ? address
+    : { ...address, view: { at: String(Math.floor(frame.now)), time: 'stands' } };
+
+const databasesOf = ({ list, runs }: FakeStorage): readonly FakeRecords[] => [
+  list,
+  ...runs.values(),
+];
+
+const hasRealKey = ({ records }: FakeRecords): boolean =>
+  Object.values(REAL_KEY).some((key) => Buffer.concat([...records.values()]).includes(key));
+
+async function putOnFullDisk(page: Page, key: string): Promise<void> {
+  const databases = databasesOf(page.storage);
+  const told = page.notices.length;
+  for (const each of databases) each.refusal = new DOMException('', 'QuotaExceededError');
+  await put(page, key);
+  expect(page.notices.slice(told)).toContainEqual({ type: 'storage-full' });
+  for (const each of databases) each.refusal = undefined;
+}
+
+async function openTab(
+  storage: FakeStorage,
+  shared: SharedRun,
+  entry?: RunAddress,
+): Promise<WalkedTab> {
+  let page = await boot(storage, '', entry);
   const history: (RunAddress | undefined)[] = [];
   const load = async (fragment: string, address?: RunAddress): Promise<void> => {
     page.tab.close();
     page = await boot(storage, fragment, address);
+    await showOpened(page);
   };
+  const idOf = async (listed: string | undefined): Promise<string> => {
+    const runs = await page.controller.listRuns();
+    const run = listed === undefined ? runs[0] : runs.find(({ name }) => name === listed);
+    return assertDefined(run, () => `${listed} is not listed`).id;
+  };
+  const freeze = (isFrozen: boolean): void =>
+    void storage.frozen[isFrozen ? 'add' : 'delete'](page.tab);
   return {
     open: async (what) => {
-      const { controller, address } = page;
+      const { controller } = page;
       if (what === 'newCluster') await controller.newRun({});
       else if (what === 'runFile') await controller.openFile('a.json', utf8(shared.file), 'main');
       else if (what === 'scenario') await controller.openFile('a.play', utf8('play new'), 'main');
       else if (what === 'link') {
-        history.push(address);
+        history.push(entryOf(page));
         await load(shared.fragment ?? '');
       } else {
         await controller.openLesson(what === 'lesson' ? '' : 'example', LESSON, 0);
@@ -84,23 +133,55 @@ async function openTab(storage: FakeStorage, shared: SharedRun): Promise<WalkedT
       await page.controller.openLesson('example', LESSON, 0);
       await page.controller.leaveLesson();
     },
+    copyRealKeys: async () => expect(await page.controller.openCopy(COPY)).toBeUndefined(),
     put: (key) => put(page, key),
+    putOnFullDisk: (key) => putOnFullDisk(page, key),
     undo: () => page.controller.undo(),
+    nameLeftBranch: () => page.controller.renameBranch(page.branches?.at(-2)?.id ?? 0, 'Kept'),
     back: async () => (history.length > 0 ? load('', history.pop()) : undefined),
-    reload: () => load('', page.address),
+    reload: () => load('', entryOf(page)),
+    duplicate: () => openTab(storage, shared, entryOf(page)),
+    freeze: storage.hasLocks ? undefined : freeze,
     close: async () => page.tab.close(),
-    look: async () => ({ keys: await shownKeys(page), branches: page.branches?.length ?? 1 }),
+    rename: async (listed, name) =>
+      expect(await page.controller.renameRun(await idOf(listed), name)).toBe(true),
+    openListed: async (listed) => page.controller.openSavedRun(await idOf(listed)),
+    delete: async (listed) => page.controller.deleteRun(await idOf(listed)),
+    deleteUnnamed: async () => {
+      await page.controller.deleteUnnamedRuns();
+    },
+    saveRun: async () => {
+      const { file } = await page.controller.share({ time: 'stands' }, true);
+      return { name: 'run.json', bytes: utf8(file) };
+    },
+    saveNamedRuns: async () => {
+      const { file } = await page.controller.exportNamedRuns();
+      return { name: 'runs.json', bytes: utf8(file) };
+    },
+    openDownload: async ({ name, bytes }) =>
+      expect(await page.controller.openFile(name, bytes, 'main')).not.toHaveProperty('reason'),
+    look: async () => ({
+      name: page.address?.name ?? '',
+      keys: await shownKeys(page),
+      branches: page.branches?.length ?? 1,
+    }),
+    listNames: async () => (await page.controller.listRuns()).flatMap(({ name }) => name || []),
+    countRealRuns: async () => {
+      await page.tab.passExactly(1000);
+      return databasesOf(storage).filter(hasRealKey).length;
+    },
     readAllRuns: () => readAllRuns(page),
   };
 }
 
-it.each(sampleEvery(4, seedRange('RUN_SEEDS', '1-8')))(
+it.each(sampleEvery(3, seedRange('RUN_SEEDS', '1-6')))(
   'every changed run opens with all of its branches after walk %i',
   async (seed) => {
     const sender = await boot(new FakeStorage());
     await put(sender, 'sent');
     const shared = await sender.controller.share({ time: 'stands' }, true);
     const storage = new FakeStorage();
-    await walkBetweenRuns(seed, 2, () => openTab(storage, shared));
+    storage.hasLocks = seed % 2 === 0;
+    await walkBetweenRuns(seed, 1, () => openTab(storage, shared));
   },
 );
