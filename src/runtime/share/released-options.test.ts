@@ -72,6 +72,15 @@ const RUNS = [
     },
     keys: ['color', 'door/58548cc251f4000b'],
   },
+  {
+    name: 'countdown',
+    behavior: 'a lease counts down to -1',
+    head: {
+      at: 8_012_004,
+      trace: 'd13d0f0b44a5efa212be22f4affcd5b3f90cb9fc0de45e921546ea0a3e326c42',
+    },
+    keys: ['tide'],
+  },
 ];
 
 const FORMS = [
