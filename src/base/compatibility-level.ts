@@ -37,6 +37,10 @@ const CORRECTIONS = {
   saveOntoDirectory: 3,
   /** The error for an advertised peer URL that `--initial-cluster` lacks has etcd's wording. */
   unlistedPeerUrl: 3,
+  /** A lease's remaining TTL is rounded toward zero, and has no lower limit. */
+  leaseCountdown: 4,
+  /** `watch` prints a progress notification's response too, in the chosen output format. */
+  progressResponse: 4,
 } as const;
 
 /** The level of a new run. */

@@ -107,3 +107,36 @@ describe('a new run', () => {
     expect(printed.includes('Content-Length')).toBe(!hasTrailer);
   });
 });
+
+describe('level 4', () => {
+  it.each(['lease-countdown-stops-at-zero', 'watch-progress-as-json'])(
+    'passes %s.play, unlike level 3',
+    (name) => {
+      const file = new URL(`../../../testdata/etcd-differences/${name}.play`, import.meta.url);
+      const text = readFileSync(file, 'utf8');
+      expect(runScenarioLines(text).failure).toBeUndefined();
+      const earlier = text.replace('play new', 'play new --compatibility-level 3');
+      expect(runScenarioLines(earlier).failure).toContain('expect');
+    },
+  );
+
+  it('counts below -1 while an expired lease cannot be revoked', () => {
+    const { printed } = run(
+      '',
+      "id=$(etcdctl lease grant 2 | cut -d' ' -f2)",
+      'play disk leader --latency 20s',
+      'sleep 5.5; etcdctl lease timetolive $id',
+    );
+    expect(printed).toContain('granted with TTL(2s), remaining(-3s)');
+  });
+
+  // Recorded from etcdctl 3.5.16, which prints the notification once for each watch.
+  it.each([
+    ['json', /^(?:progress notify: 1\n\{"Header":.*"Events":\[\],.*\}\n){2}Error: error reading/m],
+    ['fields', /^(?:progress notify: 1\n"ClusterID".*\n.*\n.*\n"RaftTerm" : 2\n){2}Error: error/m],
+    ['table', /^progress notify: 1\nError: table not supported as output format/m],
+  ])('prints the progress of two watches with -w %s', (format, output) => {
+    const input = "echo 'watch a'; echo 'watch b'; sleep 1; echo progress; sleep 1";
+    expect(run('', `(${input}) | etcdctl watch -i -w ${format}`).printed).toMatch(output);
+  });
+});

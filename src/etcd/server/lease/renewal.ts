@@ -3,6 +3,7 @@
  * forwarded by another member (forwarding.ts).
  */
 
+import { hasCorrection } from '#base/compatibility-level.ts';
 import type { LeaseRequester, LeaseQueryResult, LeaseQuery } from '#etcd/server/state/waits.ts';
 import { LeaseService } from '#etcd/api/rpc.ts';
 import { type EventId, leaseId, MICROS_PER_SECOND, simTime } from '#base/brand.ts';
@@ -72,10 +73,7 @@ export function serveLeaseRequestNow(
   const lease = lessor.get(id);
   if (lease === undefined)
     return { type: 'remaining', id: question.id, ttl: -1n, granted: 0n, keys: [] };
-  const left =
-    lease.expiresAt === undefined
-      ? lease.ttl
-      : BigInt(Math.max(Math.floor((lease.expiresAt - server.out.now) / MICROS_PER_SECOND), -1));
+  const left = lease.expiresAt === undefined ? lease.ttl : secondsUntil(server, lease.expiresAt);
   return {
     type: 'remaining',
     id: question.id,
@@ -83,6 +81,16 @@ export function serveLeaseRequestNow(
     granted: lease.ttl,
     keys: question.withKeys ? lease.keys : [],
   };
+}
+
+/** The result is negative while the revocation of an expired lease is overdue. */
+function secondsUntil({ config, out }: ServerState, deadline: number): bigint {
+  const seconds = (deadline - out.now) / MICROS_PER_SECOND;
+  return BigInt(
+    hasCorrection(config, 'leaseCountdown')
+      ? Math.trunc(seconds)
+      : Math.max(Math.floor(seconds), -1),
+  );
 }
 
 function renew(server: ServerState, id: bigint): LeaseQueryResult {

@@ -310,7 +310,13 @@ function onProgress(ctx: ScriptContext, data: WatchData, r: WatchResponse): Phas
   if (r.watchId !== -1n && !data.watchers.some((w) => w.id === r.watchId)) return again(data);
   // A stream-wide notification is printed once per watch.
   const notified = r.watchId === -1n ? data.watchers.filter((w) => w.id !== undefined).length : 1;
-  ctx.stdout(`progress notify: ${revision}\n`.repeat(notified));
+  const line = `progress notify: ${revision}\n`;
+  if (!hasCorrection(ctx.start, 'progressResponse')) ctx.stdout(line.repeat(notified));
+  else
+    for (let i = 0; i < notified; i++) {
+      ctx.stdout(line);
+      printWatch(ctx, r);
+    }
   const reached = data.watchers.map((w) =>
     (r.watchId === -1n || w.id === r.watchId) && w.nextRevision <= revision
       ? { ...w, nextRevision: revision + 1n }
