@@ -12,7 +12,13 @@ import { moveTo, openNewRun, reopenRun, type OpenSetup } from '#runtime/controll
 import { RunSaver, storageNotice, type RunIdentity } from '#runtime/controller/run-saver.ts';
 import { sharedToStoredRun } from '#runtime/share/shared-state.ts';
 import { newSummary, RunLibrary, summaryOf, type LoadedRun } from '#runtime/run/library.ts';
-import { hasWork, lastOwnRun, type ListedRun, type RunSummary } from '#runtime/run/retention.ts';
+import {
+  hasWork,
+  isLasting,
+  lastOwnRun,
+  type ListedRun,
+  type RunSummary,
+} from '#runtime/run/retention.ts';
 import type { RunStore } from '#runtime/run/store.ts';
 import type { RunSettings, StoredRun } from '#runtime/run/stored-run.ts';
 import { runToFile } from '#runtime/share/export-run.ts';
@@ -304,7 +310,10 @@ export class RunManager {
     const reopened = await reopenRun(this.#setup(), held, undefined);
     if (reopened.type !== 'open') throw new Error(reopened.detail);
     const saver = this.#adopt(identity);
-    if (identity.source === undefined) saver.keep();
+    const { summary, name, source } = saver;
+    // A shared run also has a source if the browser refused its changes. It may have room by now.
+    const wasRefused = summary.isChanged && isLasting({ ...summary, name });
+    if (source === undefined || wasRefused) saver.keep();
     this.#restoreHistory(withHandover(held, reopened.takeOver));
     return { run: reopened.run, settings: held.settings };
   }

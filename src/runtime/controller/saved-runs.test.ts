@@ -350,6 +350,20 @@ describe('a shared run', () => {
     expect(again.notices).not.toContainEqual({ type: 'run-missing' });
   });
 
+  it('stores its refused changes when Undo returns to it and there is room again', async () => {
+    const page = await new Page(new FakeStorage()).boot((await sharedRun()).fragment);
+    await page.controller.bookmark(0, 'stored');
+    const { records, address } = page;
+    records.refusal = new DOMException('', 'QuotaExceededError');
+    await page.controller.bookmark(1, 'refused');
+    await page.controller.newRun({});
+    records.refusal = undefined;
+    await page.controller.undo();
+    const again = await page.revisit();
+    await again.controller.openSavedRun(address?.id ?? '');
+    expect(again.bookmarks).toMatchObject([{ name: 'stored' }, { name: 'refused' }]);
+  });
+
   it('reloads from its link while a duplicate of its tab has a changed version', async () => {
     const first = await new Page(new FakeStorage()).boot((await sharedRun()).fragment);
     const second = await new Page(first.storage).boot('', undefined, first.address);
