@@ -40,7 +40,7 @@ export interface RunDetails {
   /** How far the current branch has run, in virtual µs. */
   readonly length: number;
   readonly branches: number;
-  /** The current branch's last command line, without passwords. Left out if it has real keys. */
+  /** The current branch's last request or fault, without passwords. Absent with real keys. */
   readonly lastAction: string | undefined;
 }
 
@@ -80,8 +80,8 @@ export interface SavedRunControls {
   renameRun(id: string, name: string): Promise<boolean>;
   /** Deletes a run. If it is this tab's, a new cluster takes its place. */
   deleteRun(id: string): Promise<void>;
-  /** Deletes the unnamed runs that no tab has open, and returns their number. */
-  deleteUnnamedRuns(): Promise<number>;
+  /** Deletes those of the runs that are still unnamed and not open, and returns their number. */
+  deleteUnnamedRuns(ids: readonly string[]): Promise<number>;
   /** Deletes every run that no other tab has open, and starts a new cluster. */
   deleteStored(): Promise<void>;
 }

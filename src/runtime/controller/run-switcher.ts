@@ -327,7 +327,9 @@ export class RunSwitcher {
   }
 
   #offer({ summary, wasStored, name = '' }: LeftRun, back: boolean): void {
-    const isStored = wasStored && isLasting({ ...summary, name });
+    const current = this.#session.keeper.saver?.summary;
+    const isLastOwn = summary.usedAt !== undefined && current?.usedAt === undefined;
+    const isStored = wasStored && (isLasting({ ...summary, name }) || (back && isLastOwn));
     this.#session.updates.tell({ type: 'replaced', left: summary.id, back, isStored });
   }
 }

@@ -148,7 +148,8 @@ async function openTab(
     openListed: async (listed) => page.controller.openSavedRun(await idOf(listed)),
     delete: async (listed) => page.controller.deleteRun(await idOf(listed)),
     deleteUnnamed: async () => {
-      await page.controller.deleteUnnamedRuns();
+      const runs = await page.controller.listRuns();
+      await page.controller.deleteUnnamedRuns(runs.map(({ id }) => id));
     },
     saveRun: async () => {
       const { file } = await page.controller.share({ time: 'stands' }, true);

@@ -108,7 +108,7 @@ export function savedRunControls(session: Session): SavedRunControls {
         // The browser may now have room for the current run.
         keeper.saver?.retry();
       }),
-    deleteUnnamedRuns: () =>
+    deleteUnnamedRuns: (ids) =>
       edit(async () => {
         const { library } = keeper;
         const listed = (await library?.list()) ?? [];
@@ -116,7 +116,7 @@ export function savedRunControls(session: Session): SavedRunControls {
         let count = 0;
         for (const { id, name } of listed) {
           const isFree = !open.has(id) || id === library?.reservedId;
-          if (name === '' && isFree && (await remove(id))) count++;
+          if (ids.includes(id) && name === '' && isFree && (await remove(id))) count++;
         }
         keeper.saver?.retry();
         return count;

@@ -305,6 +305,14 @@ describe('the plain address', () => {
     expect(await keysOf(await again.revisit())).toEqual(['second']);
   });
 
+  it('keeps an untouched cluster when a file takes its place, as the notice says', async () => {
+    const page = await new Page(new FakeStorage()).boot();
+    await page.controller.addRuns('run.json', utf8((await sharedRun()).file));
+    await page.controller.openSavedRun((await storedRuns(page))[1]?.id ?? '');
+    expect(page.notices.at(-1)).toMatchObject({ left: FIRST_RUN, isStored: true });
+    expect((await page.revisit()).address?.id).toBe(FIRST_RUN);
+  });
+
   it('opens the run of a release without a list, even after a link was changed', async () => {
     const { records } = (await withKey('released')).storage;
     const page = await new Page(new FakeStorage(records)).boot((await sharedRun()).fragment);
@@ -589,7 +597,9 @@ describe('retention', () => {
       await put(page, key);
     }
     const other = await withKey('other', page.storage);
-    expect(await other.controller.deleteUnnamedRuns()).toBe(1);
+    const ids = (await other.controller.listRuns()).map(({ id }) => id);
+    expect(await other.controller.deleteUnnamedRuns([FIRST_RUN])).toBe(0);
+    expect(await other.controller.deleteUnnamedRuns(ids)).toBe(1);
     expect(storedBytes(page.storage).includes('gone')).toBe(false);
     expect(onDisk(page.storage)).toHaveLength(3);
   });
@@ -615,7 +625,7 @@ describe('the details of a listed run', () => {
       preset: 'paper',
       length,
       branches: 2,
-      lastAction: 'etcdctl put kept 1',
+      lastAction: 'put kept 1',
     };
     return { page, details };
   }
@@ -636,9 +646,10 @@ describe('the details of a listed run', () => {
   });
 
   it.each([
-    ['etcdctl user add alice:hunter2', "etcdctl user add 'alice:***'"],
-    ['ETCDCTL_USER=root:hunter2 etcdctl get a', "'ETCDCTL_USER=root:***' etcdctl get a"],
-  ])('leave out the password in %s', async (line, shown) => {
+    ['etcdctl user add alice:hunter2', 'user add alice'],
+    ['ETCDCTL_USER=root:hunter2 etcdctl get a', 'get a'],
+    ['etcdctl --endpoints=127.0.0.1:2579 --user root:hunter2 put a b', 'put a b'],
+  ])('leave out the passwords and global flags in %s', async (line, shown) => {
     const page = await withKey('a');
     await page.controller.play();
     await page.run(line);

@@ -4,6 +4,7 @@ import { sensitiveContent } from '#base/files/sensitive-content.ts';
 import type { StoredRun } from '#runtime/run/stored-run.ts';
 import { shortCommandLine } from '#runtime/feed/shown-command.ts';
 import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
+import { commandLineOf } from '#terminal/command-line.ts';
 import type { RunDetails } from '#protocol/saved-runs.ts';
 
 export type RunCommands = Pick<StoredRun, 'spec'> & Partial<Pick<StoredRun, 'branches'>>;
@@ -19,7 +20,9 @@ const RECENT_COMMANDS = 100;
 
 function lastLine(commands: readonly TimedCommand[]): string | undefined {
   for (const { command } of commands.slice(-RECENT_COMMANDS).toReversed()) {
-    const line = shortCommandLine(command);
+    // A request's name leaves out the flags, which would fill the row.
+    const label = command.type === 'start' ? commandLineOf(command.argv)?.label : undefined;
+    const line = label || shortCommandLine(command);
     if (line !== undefined) return line;
   }
   return undefined;

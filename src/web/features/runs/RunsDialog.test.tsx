@@ -93,3 +93,26 @@ it('renders a long list in portions, and filters all of it', async () => {
   await enter(field('[type=search]'), '#499');
   expect(rows().map((row) => row.querySelector('strong')?.textContent)).toEqual(['#499']);
 });
+
+it.each([
+  ['5 members', ['Demo 2']],
+  [' demo  1', ['Demo 1']],
+])('matches the number in the filter "%s" together with its word', async (text, names) => {
+  await showRuns([
+    { ...RUN, name: 'Demo 1', bytes: 5 },
+    { ...RUN, id: 'b', name: 'Demo 2', members: 5, bytes: 1 },
+  ]);
+  await enter(field('[type=search]'), text);
+  expect(rows().map((row) => row.querySelector('strong')?.textContent)).toEqual(names);
+});
+
+it('deletes only the unnamed runs that the question was about', async () => {
+  const unnamed = { ...RUN, name: '' };
+  const { controller } = await showRuns([unnamed, { ...RUN, id: 'b' }]);
+  const deleteUnnamedRuns = (controller.deleteUnnamedRuns = vi.fn(async () => 1));
+  await click('Delete unnamed runs');
+  controller.listRuns = async () => [unnamed, { ...unnamed, id: 'b' }];
+  await act(async () => window.dispatchEvent(new Event('focus')));
+  await click('Delete 1 unnamed run');
+  expect(deleteUnnamedRuns).toHaveBeenCalledWith(['a']);
+});

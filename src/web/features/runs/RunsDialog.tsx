@@ -68,10 +68,10 @@ export function RunsDialog(): JSX.Element {
       { key: keyOf(run), text: messages.failed.delete },
     );
   };
-  const removeUnnamed = (): void => {
+  const removeUnnamed = (ids: readonly string[]): void => {
     list.current?.focus({ preventScroll: true });
     report(
-      deleteUnnamedRuns().then((count) => ({ text: messages.unnamed.deleted(count) })),
+      deleteUnnamedRuns(ids).then((count) => ({ text: messages.unnamed.deleted(count) })),
       { text: messages.failed.deleteUnnamed },
     );
   };

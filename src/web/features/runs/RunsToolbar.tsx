@@ -16,22 +16,27 @@ interface RunsToolbarProps {
   readonly filter: string;
   readonly onFilter: (text: string) => void;
   /** Must move the focus. */
-  readonly onDeleteUnnamed: () => void;
+  readonly onDeleteUnnamed: (ids: readonly string[]) => void;
 }
 
-const countDeletable = (runs: readonly SavedRun[]): number =>
-  runs.filter(({ name, openIn }) => name === '' && openIn === undefined).length;
+const deletableIds = (runs: readonly SavedRun[]): readonly string[] =>
+  runs.filter(({ name, openIn }) => name === '' && openIn === undefined).map(({ id }) => id);
 
 export function RunsToolbar(props: RunsToolbarProps): JSX.Element {
   const { runs, matches, filter, onFilter, onDeleteUnnamed } = props;
   const messages = useMessages(englishRuns);
   const button = useRef<HTMLButtonElement>(null);
-  const [isAsking, setAsking] = useState(false);
-  const count = countDeletable(runs);
-  if (isAsking && count === 0) setAsking(false);
+  // A run that another tab leaves or renames while the question is open does not join these.
+  const [asked, setAsked] = useState<ReadonlySet<string>>();
+  const isAsking = asked !== undefined;
+  const askedAbout = (some: readonly SavedRun[]): readonly string[] =>
+    deletableIds(some).filter((id) => asked?.has(id) ?? true);
+  const ids = askedAbout(runs);
+  const count = ids.length;
+  if (isAsking && count === 0) setAsked(undefined);
   const answer = (agreed: boolean): void => {
-    setAsking(false);
-    if (agreed) onDeleteUnnamed();
+    setAsked(undefined);
+    if (agreed) onDeleteUnnamed(ids);
     else button.current?.focus();
   };
   return (
@@ -47,14 +52,14 @@ export function RunsToolbar(props: RunsToolbarProps): JSX.Element {
           />
         </label>
         {count > 0 && (
-          <Button ref={button} aria-expanded={isAsking} onClick={() => setAsking(true)}>
+          <Button ref={button} aria-expanded={isAsking} onClick={() => setAsked(new Set(ids))}>
             {messages.unnamed.delete}
           </Button>
         )}
       </Row>
       {isAsking && (
         <DeleteQuestion
-          question={messages.unnamed.confirm(count, count - countDeletable(matches))}
+          question={messages.unnamed.confirm(count, count - askedAbout(matches).length)}
           cancelText={messages.cancel}
           confirmText={messages.unnamed.deleteCount(count)}
           onAnswer={answer}

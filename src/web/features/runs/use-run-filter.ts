@@ -17,6 +17,12 @@ interface RunFilter {
 
 const normalize = (text: string): string => text.normalize('NFKC').toLowerCase();
 
+/** A number alone occurs in every row's times, so a text with one must match as a whole. */
+function termsOf(text: string): readonly string[] {
+  const words = normalize(text).trim().split(/\s+/);
+  return words.some((word) => /^\d+$/.test(word)) ? [words.join(' ')] : words;
+}
+
 export function useRunFilter(runs: readonly SavedRun[] | undefined): RunFilter {
   const messages = useMessages(englishRuns);
   const language = useAppState((state) => state.language);
@@ -29,7 +35,7 @@ export function useRunFilter(runs: readonly SavedRun[] | undefined): RunFilter {
       }),
     [runs, messages, language],
   );
-  const words = normalize(text).split(' ');
+  const words = termsOf(text);
   return {
     text,
     setText: (typed) => setFilter({ text: typed, kept: new Set() }),

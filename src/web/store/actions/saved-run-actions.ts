@@ -38,6 +38,6 @@ export function savedRunActions({ env, store, send }: ActionContext) {
       if (runs.some((run) => run.id === id && run.openIn === 'other-tab'))
         throw new Error(`run ${id} is open in another tab`);
     },
-    deleteUnnamedRuns: () => env.controller.deleteUnnamedRuns(),
+    deleteUnnamedRuns: (ids: readonly string[]) => env.controller.deleteUnnamedRuns(ids),
   };
 }
