@@ -153,7 +153,7 @@ for (const release of ETCD_RELEASES)
       );
       await strict.stop();
 
-      await page.reload();
+      await expect(addresses).toHaveValue(strict.endpoints.join(','));
       await addresses.fill(etcd.endpoints.join(','));
       await page.getByRole('button', { name: 'Connect' }).click();
       await expect(page.getByRole('status').first()).toHaveText(/^real-\d is leader in term \d+$/);

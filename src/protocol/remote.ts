@@ -176,6 +176,12 @@ export type AttachResponse =
       readonly type: 'error';
       readonly problem: 'address' | 'certificate' | 'lost';
       readonly detail: string;
+    }
+  /** No endpoint responded, or etcd rejected the user. */
+  | {
+      readonly type: 'failed';
+      readonly problem: 'unreachable' | 'login';
+      readonly endpoints: readonly RemoteEndpoint[];
     };
 
 /** Path for attaching a cluster. Requires the secret from the printed URL. */

@@ -102,9 +102,12 @@ export const englishRemote = defineNamespace('remote', {
       key: 'Client key (--key)',
     },
     show: 'Connect',
+    connecting: 'Connecting…',
     back: 'Back to the playground',
     problems: {
       address: 'One of the addresses is not a valid etcd endpoint.',
+      unreachable: 'The cluster could not be reached. Check the endpoints, and try again.',
+      login: 'The user name or password is wrong.',
       certificate: 'The certificate and key cannot be used.',
       lost: 'The etcd-playground command is not responding.',
     },

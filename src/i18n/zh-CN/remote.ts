@@ -66,7 +66,10 @@ export const messages: RemoteMessages = {
     files: { ca: 'CA 证书（--cacert）', cert: '客户端证书（--cert）', key: '证书的密钥（--key）' },
     show: '显示',
     back: '返回 playground',
+    connecting: '正在连接…',
     problems: {
+      unreachable: '无法连接到集群。请检查端点，然后重试。',
+      login: '用户名或密码不正确。',
       address: '其中有地址不是有效的 etcd 端点。',
       certificate: '证书和密钥无法使用。',
       lost: 'etcd-playground 命令没有响应。',

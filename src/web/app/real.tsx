@@ -8,6 +8,7 @@ import { readEndpoints } from '#runtime/remote/endpoints.ts';
 import { ResponseBuffer, type GatewayTransport } from '#runtime/remote/gateway.ts';
 import { handleRemoteQuery, type RemotePageQuery } from '#runtime/remote/handle-query.ts';
 import { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
+import { connectionFailure } from '#web/features/remote/connection-failure.ts';
 import { DirectPage } from '#web/features/remote/DirectPage.tsx';
 import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
 import { ignoreInputMethodKeys } from '#web/app/input-method.ts';
@@ -64,6 +65,8 @@ const attach = async ({ endpoints, user, password }: AttachQuery): Promise<Attac
       fetchFromGateway,
       user === '' ? undefined : { name: user, password },
     );
+    const failure = connectionFailure(await reader.look());
+    if (failure !== undefined) return failure;
     // Only views with supported queries are enabled.
     page.show((query) => handleRemoteQuery(reader, query as RemotePageQuery), HOME);
     return { type: 'ok', secret: '' };

@@ -5,7 +5,13 @@ import { createRoot } from 'react-dom/client';
 import { errorMessage } from '#base/error-message.ts';
 import { DEFAULT_HOST_PORT } from '#base/text/host-ports.ts';
 import type { ExternalControls } from '#protocol/controller.ts';
-import { ATTACH_PATH, type AttachResponse, type AttachQuery } from '#protocol/remote.ts';
+import {
+  ATTACH_PATH,
+  ATTACHED_PATH,
+  type RemoteClusterView,
+  type AttachResponse,
+  type AttachQuery,
+} from '#protocol/remote.ts';
 import { showLanguage } from '#web/store/shown-language.ts';
 import { createPlayground, type Playground } from '#web/store/playground.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
@@ -26,6 +32,7 @@ import {
 import { openController } from '#runtime/browser/open-controller.ts';
 import { markOwnerPage } from '#runtime/browser/owner-page.ts';
 import { folderOf, isUnusedScope } from '#runtime/browser/storage-name.ts';
+import { connectionFailure } from '#web/features/remote/connection-failure.ts';
 import { startFromCopy } from '#web/app/cluster-copy.ts';
 import { engine } from '#web/app/engine.ts';
 import { PREFERS_DARK, syncDocument } from '#web/app/sync-document.ts';
@@ -89,8 +96,16 @@ async function attachCluster(secret: string, query: AttachQuery): Promise<Attach
     });
     if (!response.ok) return { type: 'error', problem: 'lost', detail: await response.text() };
     const answer = (await response.json()) as AttachResponse; // the server is from the same build
-    if (answer.type === 'ok') location.assign(`${location.search}&attached=${answer.secret}`);
-    return answer;
+    if (answer.type !== 'ok') return answer;
+    const status = await fetch(`.${ATTACHED_PATH}?secret=${encodeURIComponent(answer.secret)}`, {
+      method: 'POST',
+      body: JSON.stringify({ type: 'look' }),
+    });
+    if (!status.ok) return { type: 'error', problem: 'lost', detail: await status.text() };
+    // The server is from the same build.
+    const failure = connectionFailure((await status.json()) as RemoteClusterView);
+    if (failure === undefined) location.assign(`${location.search}&attached=${answer.secret}`);
+    return failure ?? answer;
   } catch (error) {
     return {
       type: 'error',

@@ -4,8 +4,10 @@ import { useState, type JSX, type SubmitEvent } from 'react';
 import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
 import type { RemoteMessages } from '#i18n/en/remote.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import { Row } from '#web/shared/components/Flex.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
+import { EndpointErrors } from '#web/features/remote/RemoteMembers.tsx';
 import '#web/features/remote/remote.css';
 
 const FILES = ['ca', 'cert', 'key'] as const;
@@ -28,10 +30,13 @@ interface AttachFormProps {
 
 export function AttachForm({ attach, hasFiles, messages }: AttachFormProps): JSX.Element {
   const [query, setQuery] = useState(EMPTY_QUERY);
-  const [answer, setAnswer] = useState<AttachResponse>();
+  const [answer, setAnswer] = useState<AttachResponse | 'pending'>();
+  const isPending = answer === 'pending';
   const set = (part: Partial<AttachQuery>): void => setQuery((before) => ({ ...before, ...part }));
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
+    if (isPending) return;
+    setAnswer('pending');
     void attach(query).then(setAnswer);
   };
   return (
@@ -80,10 +85,16 @@ export function AttachForm({ attach, hasFiles, messages }: AttachFormProps): JSX
             </label>
           ))}
       </details>
-      <Button type="submit" variant="primary">
-        {messages.show}
+      <Button type="submit" variant="primary" aria-disabled={isPending}>
+        {isPending ? messages.connecting : messages.show}
       </Button>
-      {answer?.type === 'error' && (
+      {!isPending && answer?.type === 'failed' && (
+        <Stack ref={revealElement} gap={8} role="alert">
+          <p className="data-error">{messages.problems[answer.problem]}</p>
+          <EndpointErrors endpoints={answer.endpoints} />
+        </Stack>
+      )}
+      {!isPending && answer?.type === 'error' && (
         <p className="data-error" role="alert">
           {messages.problems[answer.problem]}{' '}
           {answer.detail !== '' && <small className="quiet">({answer.detail})</small>}

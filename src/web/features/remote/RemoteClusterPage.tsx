@@ -162,7 +162,7 @@ export function RemoteClusterPage({
           </p>
         )}
         {cluster !== undefined && <Warnings cluster={cluster} messages={messages} />}
-        {cluster !== undefined && <EndpointErrors cluster={cluster} messages={messages} />}
+        {cluster !== undefined && <EndpointErrors endpoints={cluster.endpoints} />}
         <div className="attached-parts">
           <Stack gap={12}>
             {cluster !== undefined && cluster.members.length > 0 && (

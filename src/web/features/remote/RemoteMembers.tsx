@@ -3,7 +3,7 @@
 import type { JSX } from 'react';
 import type { RemoteClusterView, RemoteMemberView } from '#protocol/remote.ts';
 import { englishData } from '#i18n/en/data.ts';
-import type { RemoteMessages } from '#i18n/en/remote.ts';
+import { englishRemote, type RemoteMessages } from '#i18n/en/remote.ts';
 import { missingQuorum, memberDisplayName, stateOf } from '#web/features/remote/remote-frame.ts';
 import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
@@ -102,8 +102,11 @@ export function Warnings({ cluster, messages }: Props): JSX.Element {
   );
 }
 
-export function EndpointErrors({ cluster, messages }: Props): JSX.Element | null {
-  const silent = cluster.endpoints.flatMap(({ url, trouble }) =>
+export function EndpointErrors({
+  endpoints,
+}: Pick<RemoteClusterView, 'endpoints'>): JSX.Element | null {
+  const messages = useMessages(englishRemote);
+  const silent = endpoints.flatMap(({ url, trouble }) =>
     trouble === undefined ? [] : [{ url, ...trouble }],
   );
   if (silent.length === 0) return null;

@@ -1,0 +1,65 @@
+import { createServer } from 'node:http';
+import { once } from 'node:events';
+import { json } from 'node:stream/consumers';
+import { expect, test } from '../support/playground.ts';
+
+/** Starts a stand-in for a one-member cluster that accepts the password `right`. */
+async function startGateway() {
+  const header = { cluster_id: '9', member_id: '1', revision: '1' };
+  const server = createServer((request, response) => {
+    response.setHeader('access-control-allow-origin', '*');
+    response.setHeader('access-control-allow-headers', 'content-type, authorization');
+    if (request.method !== 'POST') return void response.end();
+    void json(request).then((body) => {
+      const isWrong =
+        request.url === '/v3/auth/authenticate' && !JSON.stringify(body).includes('"right"');
+      const message = 'etcdserver: authentication failed, invalid user ID or password';
+      const members = [{ ID: '1', name: 'only' }];
+      const answer = { header, version: '3.5.16', leader: '1', raftTerm: '2', members, token: 't' };
+      response.statusCode = isWrong ? 400 : 200;
+      response.end(JSON.stringify(isWrong ? { error: message, message, code: 3 } : answer));
+    });
+  });
+  return listen(server);
+}
+
+async function listen(server: ReturnType<typeof createServer>) {
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const address = server.address();
+  return {
+    url: `http://127.0.0.1:${typeof address === 'object' ? address?.port : address}`,
+    [Symbol.dispose]: () => server.close().closeAllConnections(),
+  };
+}
+
+test('a wrong address or password keeps the form and its text @ci', async ({ page }) => {
+  using gateway = await startGateway();
+  using wrong = await listen(
+    createServer((_, response) =>
+      response
+        .writeHead(200, { 'access-control-allow-origin': '*', 'access-control-allow-headers': '*' })
+        .end('hello'),
+    ),
+  );
+  await page.goto('./real.html');
+  const form = page.getByRole('form');
+  const endpoints = form.getByLabel('Endpoints');
+  const password = form.getByLabel('Password');
+  await endpoints.fill(wrong.url);
+  await form.locator('summary').click();
+  await form.getByRole('textbox', { name: 'User' }).fill('root');
+  await password.fill('typo');
+  await password.press('Enter');
+  await expect(form.getByRole('alert')).toContainText(`${wrong.url} is not responding as etcd`);
+  await expect(endpoints).toHaveValue(wrong.url);
+
+  // One bad endpoint does not hide the rest of a cluster.
+  await endpoints.fill(`${wrong.url},${gateway.url}`);
+  await password.press('Enter');
+  await expect(form.getByRole('alert')).toContainText('The user name or password is wrong.');
+  await expect(password).toHaveValue('typo');
+
+  await password.fill('right');
+  await password.press('Enter');
+  await expect(page.getByRole('status').first()).toHaveText('only is leader in term 2');
+});
