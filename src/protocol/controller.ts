@@ -84,6 +84,13 @@ export type TerminalEvent =
   | { readonly type: 'note'; readonly terminal: string; readonly note: TerminalNote }
   /** The line is incomplete and continues with the next input. */
   | { readonly type: 'more'; readonly terminal: string }
+  /** `line` continued the incomplete command `start`, so the history keeps them as one entry. */
+  | {
+      readonly type: 'joined';
+      readonly terminal: string;
+      readonly start: string;
+      readonly line: string;
+    }
   /** Sets the prompt for subsequent lines. */
   | { readonly type: 'prompt'; readonly terminal: string; readonly text: string }
   /** The command cannot proceed while the simulation is paused, so the page offers to resume. */

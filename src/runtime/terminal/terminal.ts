@@ -254,6 +254,8 @@ export class Terminal {
   /** Starts a line, unless it is incomplete. */
   #start(line: string, input: readonly string[]): void {
     const text = this.#partial === '' ? line : `${this.#partial}\n${line}`;
+    if (this.#partial !== '')
+      this.#host.emit({ type: 'joined', terminal: this.name, start: this.#partial, line });
     if (!this.#host.shell().isWhole(text)) {
       this.#partial = text;
       this.#host.emit({ type: 'more', terminal: this.name });

@@ -23,6 +23,7 @@ import { keepUnchanged } from '#web/store/structural-share.ts';
 import { withTakeoverUpdate } from '#web/store/takeover-game.ts';
 import {
   withEntered,
+  withJoined,
   withNote,
   withOutput,
   withRunning,
@@ -53,6 +54,8 @@ function withEvent(terminal: TerminalState, event: TerminalEvent): TerminalState
       return withNote(terminal, event.note);
     case 'more':
       return { ...terminal, busy: false, open: false, goesOn: true };
+    case 'joined':
+      return withJoined(terminal, event.start, event.line);
     case 'prompt':
       return { ...terminal, prompt: event.text };
     case 'needs-time':

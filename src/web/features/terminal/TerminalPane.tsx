@@ -180,6 +180,7 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
           }}
           onKeyDown={typing.onKeyDown}
           onPaste={typing.onPaste}
+          onCopy={typing.onCopy}
         />
       </Row>
     </>

@@ -11,6 +11,7 @@ import { flushSync } from 'react-dom';
 import { EMPTY_LINE, lineOf, withRecalled, withShown } from '#web/store/drafts.ts';
 import { takeTypedAhead } from '#web/shared/commands/terminal-keys.ts';
 import { searchInputHistory } from '#web/store/terminal/terminal-history.ts';
+import { withBreakMarks, withFieldEdit } from '#web/features/terminal/line-breaks.ts';
 import { usePaste } from '#web/features/terminal/use-paste.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { useActions, usePage, useAppState } from '#web/shared/hooks/playground-context.ts';
@@ -34,6 +35,7 @@ export interface LineEditor {
   readonly setValue: (value: string) => void;
   readonly onKeyDown: (event: KeyboardEvent<HTMLInputElement>) => void;
   readonly onPaste: (event: ClipboardEvent<HTMLInputElement>) => void;
+  readonly onCopy: (event: ClipboardEvent<HTMLInputElement>) => void;
   /** Handles a key from the touch key bar. */
   readonly press: (key: BarKey) => void;
 }
@@ -107,7 +109,7 @@ export function useLineEditor(
     const { from, words } = await complete(terminal, value, cursor);
     const [only] = words;
     // Discard the completion if the user has typed in the meantime.
-    if (only === undefined || input.current?.value !== value) return;
+    if (only === undefined || input.current?.value !== withBreakMarks(value)) return;
     const start = words.length === 1 ? only : commonPrefix(words);
     const rest = value.slice(cursor);
     const needsSpace = words.length === 1 && !/[/=]$/.test(only) && !rest.startsWith(' ');
@@ -157,10 +159,10 @@ export function useLineEditor(
     return true;
   };
   return {
-    value,
+    value: withBreakMarks(value),
     searching: search?.text,
     choices,
-    setValue: set,
+    setValue: (edited) => set(withFieldEdit(value, edited)),
     onKeyDown: (event) => {
       if (event.ctrlKey) return onControl(event);
       if (onSearchKey(event)) return;
@@ -174,6 +176,13 @@ export function useLineEditor(
       event.preventDefault();
     },
     onPaste,
+    onCopy: (event) => {
+      const { selectionStart, selectionEnd } = event.currentTarget;
+      const selected = value.slice(selectionStart ?? 0, selectionEnd ?? 0);
+      if (!selected.includes('\n')) return;
+      event.preventDefault();
+      event.clipboardData.setData('text/plain', selected);
+    },
     press: (key) => {
       if (key === 'tab') void tab(input.current?.selectionStart ?? value.length);
       else if (key === 'interrupt') stop();

@@ -19,6 +19,7 @@ interface Pasting {
 export function usePaste(terminal: string): Pasting {
   const { paste, editLine } = useActions();
   const wholeLine = useAppState(({ drafts }) => lineOf(drafts, terminal).pasted);
+  const value = useAppState(({ drafts }) => lineOf(drafts, terminal).text);
   const setLine = (edit: Edit): void =>
     editLine(terminal, (old) => ({ ...old, text: edit(old.text) }));
   const setWholeLine = (pasted: string | undefined): void =>
@@ -28,12 +29,19 @@ export function usePaste(terminal: string): Pasting {
   const lineNumber = useRef(0);
 
   const onPaste: Pasting['onPaste'] = (event) => {
-    const { value, selectionStart, selectionEnd } = event.currentTarget;
+    const { selectionStart, selectionEnd } = event.currentTarget;
     const pasted = event.clipboardData.getData('text');
     if (pasted === '') return;
     const after = value.slice(selectionEnd ?? value.length);
     const inserted = after === '' ? pasted : pasted.replace(/\r?\n$/, '');
     const before = value.slice(0, selectionStart ?? value.length);
+    // This edits a recalled command of several lines, which must still wait for Enter.
+    if ((before + after).includes('\n')) {
+      if (!/[\r\n]/.test(pasted)) return;
+      event.preventDefault();
+      setLine(() => before + inserted.replace(/\r\n?/g, '\n') + after);
+      return;
+    }
     // The user has not confirmed that line, so it must neither run nor take this text as arguments.
     const replacesLine = value !== '' && before === value && wholeLine === value;
     const text = (replacesLine ? '' : before) + inserted + after;

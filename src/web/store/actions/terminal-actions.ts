@@ -51,10 +51,14 @@ export function terminalActions(tools: ActionContext) {
   };
   const otherNotices = () =>
     store.getState().notices.filter(({ notice }) => notice.type !== 'no-free-terminal');
-  const openInTerminal = (line: string): void => {
-    const { terminals, frame, notices } = store.getState();
-    const more = withNewTab(terminals);
-    // An idle tab is not reused, because its shell's variables may conflict with the line's flags.
+  /** @param isReusable whether the line leaves the shell as it found it */
+  const runInFreeTab = (line: string, isReusable: boolean): void => {
+    const { terminals, frame, notices, drafts, actionCount } = store.getState();
+    // If the user has typed in a tab, its shell's variables may conflict with the line's flags.
+    const idle = terminals.tabs.find(
+      ({ name, screen }) => screen.isReusable && !screen.busy && lineOf(drafts, name).text === '',
+    );
+    const more = idle === undefined ? withNewTab(terminals) : { ...terminals, active: idle.name };
     if (more === terminals) {
       const id = (notices.at(-1)?.id ?? 0) + 1;
       store.setState({
@@ -65,18 +69,21 @@ export function terminalActions(tools: ActionContext) {
     const prompt = `${frame?.members[0]?.name ?? ''} $`;
     store.setState({
       lastCommand: { line, error: undefined },
+      actionCount: actionCount + 1,
+      notices: otherNotices(),
       terminals: withScreen(more, more.active, (screen) => ({ ...screen, prompt })),
     });
     showTab('terminal');
     type(more.active, line);
+    change(more.active, (screen) => ({ ...screen, isReusable }));
   };
   return {
-    /** Runs a long-lived command, such as a watch, in a new terminal and shows that terminal. */
-    openInTerminal,
-    /** Runs a command in the main terminal, or in a new one if it would become input there. */
+    /** Runs a long-lived command, such as a watch, in a free terminal and shows that terminal. */
+    openInTerminal: (line: string) => runInFreeTab(line, true),
+    /** Runs a command in the main terminal, or in a free one if it would become input there. */
     runInTerminal: (line: string) => {
       const { busy, goesOn } = screenOf(store.getState().terminals, MAIN_TERMINAL);
-      if (busy || goesOn) return openInTerminal(line);
+      if (busy || goesOn) return runInFreeTab(line, false);
       tabs((old) => ({ ...old, active: MAIN_TERMINAL }));
       showTab('terminal');
       type(MAIN_TERMINAL, line);

@@ -42,6 +42,8 @@ export interface TerminalState {
   readonly prompt: string;
   /** Whether the last input was incomplete and the next line continues it. */
   readonly goesOn: boolean;
+  /** Whether the page opened this terminal for a watch or the like, and only it has typed there. */
+  readonly isReusable: boolean;
 }
 
 /** Maximum scrollback length. Older lines are dropped a block at a time. */
@@ -60,6 +62,7 @@ export const EMPTY_TERMINAL: TerminalState = {
   typed: [],
   prompt: '',
   goesOn: false,
+  isReusable: false,
 };
 
 type NewLine = Pick<TerminalLine, 'kind' | 'text' | 'note'> & { readonly prompt?: string };
@@ -148,7 +151,6 @@ export function withEntered(
 ): TerminalState {
   // etcdctl does not echo a password.
   if (asksForPassword(state)) return state;
-  // The input line cannot edit line breaks.
   const recalled = onOneLine(text);
   const typed =
     kind === 'input' && text.trim() !== '' && state.typed.at(-1) !== recalled
@@ -157,7 +159,21 @@ export function withEntered(
   const promptAt = (at: number): string =>
     state.busy ? '' : state.goesOn || at > 0 ? '>' : state.prompt;
   const lines = text.split('\n').map((piece, at) => ({ kind, text: piece, prompt: promptAt(at) }));
-  return { ...appended({ ...state, open: false }, lines), typed };
+  const isReusable = state.isReusable && text.trim() === '';
+  return { ...appended({ ...state, open: false }, lines), typed, isReusable };
+}
+
+/** Merges the history entries of an incomplete command and the line that continued it. */
+export function withJoined(state: TerminalState, start: string, line: string): TerminalState {
+  const { typed } = state;
+  const [first, second] = [onOneLine(start), onOneLine(line)];
+  // Later lines may have been typed ahead. A blank or repeated line has no entry.
+  const pair = typed.findLastIndex((entry, at) => entry === first && typed[at + 1] === second);
+  const at = pair < 0 ? typed.lastIndexOf(first) : pair;
+  if (at < 0) return state;
+  const whole = onOneLine(`${start}\n${line}`);
+  const entries = typed[at - 1] === whole ? [] : [whole];
+  return { ...state, typed: typed.toSpliced(at, pair < 0 ? 1 : 2, ...entries) };
 }
 
 export const withNote = (state: TerminalState, note: TerminalNote): TerminalState =>

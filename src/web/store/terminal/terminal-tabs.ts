@@ -64,7 +64,8 @@ export function withNewTab(state: TerminalTabs): TerminalTabs {
 /** Restores the tab of a program that is still running, without activating it. */
 export function withReopenedTab(state: TerminalTabs, name: string): TerminalTabs {
   if (!TAB_NAME.test(name) || state.tabs.some((tab) => tab.name === name)) return state;
-  return { ...state, tabs: [...state.tabs, { name, screen: EMPTY_TERMINAL }] };
+  const screen = { ...EMPTY_TERMINAL, isReusable: true };
+  return { ...state, tabs: [...state.tabs, { name, screen }] };
 }
 
 /** Closes a tab. The main terminal cannot be closed. */
