@@ -172,6 +172,7 @@ export const englishData = defineNamespace('data', {
     lastRead: 'The value below is the last one that was read. It may be outdated.',
     lagging: (revision: number): string =>
       `This member has not reached revision ${revision}, so its own copy may be outdated.`,
+    quorumUnread: 'The keys have not been read with the current settings.',
     quorumWaits: 'Waiting for a quorum to confirm…',
     quorumFailed: 'The linearizable read failed:',
     quorumSaid: (revision: number): string =>
@@ -191,6 +192,9 @@ export const englishData = defineNamespace('data', {
     folded: 'Only the changed lines are shown.',
     same: 'The value did not change. Only its start is shown.',
     cut: 'The value is too large to show in full.',
+    previousCut: 'The previous value is too large to show in full.',
+    tooLarge: (kibibytes: number): string =>
+      `Values larger than ${kibibytes} KiB cannot be restored here. Use “etcdctl get --rev” to read this one.`,
     back: 'Restore',
     backLabel: (revision: number): string => `Restore the value from revision ${revision}`,
     compacted: (revision: number): string =>
@@ -205,6 +209,10 @@ export const englishData = defineNamespace('data', {
     older: 'Previous revision',
     newer: 'Next revision',
     go: 'Go to',
+    range: (oldest: number, newest: number): string =>
+      oldest === newest
+        ? `This member has only revision ${newest}.`
+        : `Choose a revision from ${oldest} to ${newest}.`,
     of: (revision: number, newest: number): string => `${revision} of ${newest}`,
     compactedPart: (revision: number): string => `compacted below ${revision}`,
     compactedExplained: 'This revision has been compacted on every member.',

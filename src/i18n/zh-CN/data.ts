@@ -145,6 +145,7 @@ export const messages: DataMessages = {
     noMember: '没有成员响应，无法读取这个键。',
     lastRead: '下面是最后一次读到的值，可能已经过时。',
     lagging: (revision) => `该成员还没有追上修订版本 ${revision}，它自己的副本可能已经过时。`,
+    quorumUnread: '还没有按当前设置读取键。',
     quorumWaits: '正在等待多数派确认…',
     quorumFailed: '线性一致读失败：',
     quorumSaid: (revision) => `这次读取时，多数派确认了修订版本 ${revision}。`,
@@ -163,6 +164,9 @@ export const messages: DataMessages = {
     folded: '只显示有变化的行。',
     same: '值没有变化，只显示开头部分。',
     cut: '值太大，无法完整显示。',
+    previousCut: '之前的值太大，无法完整显示。',
+    tooLarge: (kibibytes) =>
+      `超过 ${kibibytes} KiB 的值无法在这里恢复。可以用“etcdctl get --rev”读取这个值。`,
     back: '恢复',
     backLabel: (revision) => `恢复修订版本 ${revision} 的值`,
     compacted: (revision) => `修订版本 ${revision} 及以前已压缩：每个键只留下最新的值。`,
@@ -175,6 +179,10 @@ export const messages: DataMessages = {
     older: '退一个修订版本',
     newer: '进一个修订版本',
     go: '前往',
+    range: (oldest, newest) =>
+      oldest === newest
+        ? `该成员只有修订版本 ${newest}。`
+        : `请选择 ${oldest} 到 ${newest} 之间的修订版本。`,
     of: (revision, newest) => `${revision} / ${newest}`,
     compactedPart: (revision) => `${revision} 以前已压缩`,
     compactedExplained: '这个修订版本的内容已经没有了：压缩在每个成员上都删掉了它。',

@@ -109,6 +109,8 @@ export interface ChangeExcerpt {
   readonly after: Bytes;
   readonly omitsStart: boolean;
   readonly omitsEnd: boolean;
+  /** The value that is short enough to reach its end, although the other is cut. */
+  readonly complete: 'before' | 'after' | undefined;
   /** Whether the omitted end may contain more changes. */
   readonly isCut: boolean;
 }

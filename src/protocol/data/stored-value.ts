@@ -29,11 +29,14 @@ function excerptOf(before: Bytes, after: Bytes, max: number): ChangeExcerpt {
   const part = (value: Bytes): Bytes =>
     cut(value.subarray(start), Math.min(max, value.length - skipped - start));
   const isCut = Math.max(before.length, after.length) - skipped - start > max;
+  const reachesEnd = ({ length }: Bytes): boolean =>
+    isCut && skipped === 0 && length - start <= max;
   return {
     before: part(before),
     after: part(after),
     omitsStart: start > 0,
     omitsEnd: isCut || skipped > 0,
+    complete: reachesEnd(before) ? 'before' : reachesEnd(after) ? 'after' : undefined,
     isCut,
   };
 }

@@ -1,7 +1,7 @@
 /** State of the data views: the open view and the commands they have run. */
 
 import { equalBytes, type Bytes } from '#base/bytes.ts';
-import type { StoredKey } from '#protocol/data/data.ts';
+import type { StoredChange, StoredKey } from '#protocol/data/data.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import type { ConditionalPut } from '#protocol/data/key-commands.ts';
 import type { CancelReason, ChangeOutcome } from '#protocol/remote.ts';
@@ -38,7 +38,17 @@ export interface RemotePut extends ConditionalPut {
   readonly isRestore?: true;
 }
 
+/** The settings of the Data tab when a command started. */
+interface Sender {
+  /** `NAME:PASSWORD`, or empty for no user. */
+  readonly login: string;
+  readonly member: string | undefined;
+  /** The member that the user had picked, if any. */
+  readonly chosen: string | undefined;
+}
+
 export interface RunPurpose {
+  readonly sender?: Sender;
   /** Set if the command puts a key on a real cluster. */
   readonly put?: RemotePut;
   /** Set if a form puts this key in the simulator. */
@@ -89,10 +99,15 @@ export function followsUnknown({ runs }: DataState, { id, line, put }: RunState)
   return statuses.lastIndexOf('unknown') > statuses.lastIndexOf('ok');
 }
 
+/** A change to a key, from which the user opens that key's history. */
+export type HistoryLink = Pick<StoredChange, 'key' | 'modRevision' | 'tombstone'>;
+
 export interface DataState {
   readonly view: DataView;
   /** Member to query and send commands to. Defaults to the selected member or the leader. */
   readonly member: string | undefined;
+  /** Set until the Keys view has opened this history. */
+  readonly historyLink?: HistoryLink | undefined;
   /** Oldest first. */
   readonly runs: readonly RunState[];
 }

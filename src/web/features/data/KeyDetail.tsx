@@ -1,6 +1,6 @@
 /** Details of one key: its value as text, JSON or hex, its metadata, and its actions. */
 
-import { useCallback, useEffect, useId, useRef, useState, type JSX } from 'react';
+import { useCallback, useEffect, useId, useLayoutEffect, useRef, useState, type JSX } from 'react';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { isDown } from '#base/process-status.ts';
 import { englishData, type DataMessages } from '#i18n/en/data.ts';
@@ -30,7 +30,7 @@ import {
 import { RestoreStatus } from '#web/features/data/parts/PutStatus.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { useNewestVersion, type KeyVersion } from '#web/features/data/parts/use-conflict.ts';
-import { statusOf, type RunState } from '#web/store/data-state.ts';
+import { statusOf, type HistoryLink, type RunState } from '#web/store/data-state.ts';
 import type { QuorumRead } from '#web/features/data/parts/quorum-read.ts';
 import { useOpenKey, type OpenKey } from '#web/features/data/parts/use-open-key.ts';
 import {
@@ -46,6 +46,8 @@ type Format = 'text' | 'json' | 'hex';
 
 interface KeyDetailProps {
   readonly subject: Bytes;
+  /** Set if the card starts with the key's history. */
+  readonly link: HistoryLink | undefined;
   /** The member's keys on the list's current page. */
   readonly listed: readonly StoredKey[] | undefined;
   /** The list's quorum read, if it went through this member. */
@@ -76,6 +78,7 @@ function whyStale({ status, error, stored }: OpenKey, { keys }: DataMessages): s
 
 export function KeyDetail({
   subject: key,
+  link,
   listed,
   confirmed,
   quorumRevision,
@@ -103,7 +106,12 @@ export function KeyDetail({
   const object = readEnvelope(whole.value);
   const isText = decodePrintable(whole.value) !== undefined;
   const [chosen, setChosen] = useState<Format>();
-  const [showsHistory, setShowsHistory] = useState(false);
+  const [showsHistory, setShowsHistory] = useState(link !== undefined);
+  const historyButton = useRef<HTMLButtonElement>(null);
+  // The link's button has disappeared with its view.
+  useLayoutEffect(() => {
+    if (link !== undefined) historyButton.current?.focus({ preventScroll: true });
+  }, [link]);
   const form = editFormOf(key);
   const hasDraft = useIsFormOpen(form);
   const isEdited = useAppState(({ drafts }) => ifEdited(drafts.puts[form]) !== undefined);
@@ -192,6 +200,7 @@ export function KeyDetail({
           </Button>
         )}
         <Button
+          ref={historyButton}
           aria-pressed={part === 'history'}
           onClick={() => {
             dropUntouched();
@@ -233,7 +242,7 @@ export function KeyDetail({
         <RunLine run={result} isBelowDraft={part === 'edit' && isEdited} />
       )}
       {part === 'history' && (
-        <KeyHistory current={open.version} isBusy={lastPut?.output.busy === true} />
+        <KeyHistory current={open.version} link={link} isBusy={lastPut?.output.busy === true} />
       )}
       {part === 'value' && open.status === 'loading' && <p className="empty">{messages.loading}</p>}
       {part === 'value' && isLoaded && (

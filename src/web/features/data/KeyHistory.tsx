@@ -6,6 +6,7 @@
 import type { JSX } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';
+import { VALUE_BYTES_MAX } from '#protocol/data/data.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
@@ -21,6 +22,7 @@ import {
 import { useNewestVersion, type KeyVersion } from '#web/features/data/parts/use-conflict.ts';
 import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import type { HistoryLink } from '#web/store/data-state.ts';
 import { currentBranch } from '#web/store/terminal/recorded-output.ts';
 
 const NO_END = new Uint8Array(0);
@@ -29,11 +31,12 @@ const PAGE = 30;
 interface KeyHistoryProps {
   /** The history is read again only when the mod revision changes. It is 0 for a deleted key. */
   readonly current: KeyVersion;
+  readonly link: HistoryLink | undefined;
   /** Whether a put of this key is pending. */
   readonly isBusy: boolean;
 }
 
-export function KeyHistory({ current, isBusy }: KeyHistoryProps): JSX.Element {
+export function KeyHistory({ current, link, isBusy }: KeyHistoryProps): JSX.Element {
   const { key, modRevision } = current;
   const isReal = useIsRealCluster();
   const messages = useMessages(englishData);
@@ -43,7 +46,12 @@ export function KeyHistory({ current, isBusy }: KeyHistoryProps): JSX.Element {
   // A page starts at a revision, which means something else on another branch.
   const branch = useAppState(({ branches }) => currentBranch(branches));
   const cursors = useCursors<number>(String(branch));
-  const before = cursors.current ?? 0;
+  // A real cluster lists a deleted key's versions only from a revision at which it existed.
+  const start =
+    isReal && modRevision === 0 && link !== undefined
+      ? link.modRevision + (link.tombstone ? 0 : 1)
+      : 0;
+  const before = cursors.current ?? start;
   const answer = useData(
     member === undefined
       ? undefined
@@ -71,6 +79,8 @@ export function KeyHistory({ current, isBusy }: KeyHistoryProps): JSX.Element {
       <Stack as="ol" aria-label={messages.history.title(name)}>
         {answer.changes.map((change) => {
           const isNow = change.modRevision === newest?.modRevision;
+          const isEarlierValue = writes && !change.tombstone && !isNow;
+          const isWhole = change.value.length === change.size;
           return (
             <li
               key={change.modRevision}
@@ -85,7 +95,7 @@ export function KeyHistory({ current, isBusy }: KeyHistoryProps): JSX.Element {
                   {!change.tombstone && change.version === 1 && ` · ${messages.history.created}`}
                   {isNow && ` · ${messages.history.newest}`}
                 </span>
-                {writes && !change.tombstone && !isNow && change.value.length === change.size && (
+                {isEarlierValue && isWhole && (
                   <Button
                     variant="link"
                     aria-label={messages.history.backLabel(change.modRevision)}
@@ -97,6 +107,9 @@ export function KeyHistory({ current, isBusy }: KeyHistoryProps): JSX.Element {
                   </Button>
                 )}
               </Row>
+              {isEarlierValue && !isWhole && (
+                <p className="quiet">{messages.history.tooLarge(VALUE_BYTES_MAX / 1024)}</p>
+              )}
               <ValueDiff
                 before={change.before}
                 after={change.tombstone ? undefined : change.value}

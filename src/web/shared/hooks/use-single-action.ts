@@ -4,8 +4,9 @@ import { useEffect } from 'react';
 import { usePage } from '#web/shared/hooks/playground-context.ts';
 
 /**
- * Drops the rest of a double click whose first click was a fault or repair. It listens on the
- * window, because the pointer may by then be over Restart, or over what a menu had covered.
+ * Drops the rest of a double click whose first click was a fault, a repair or a command of the Data
+ * tab. It listens on the window, because the pointer may by then be over a different control, such
+ * as Restart.
  */
 export function useSingleAction(): void {
   const { store } = usePage().playground;

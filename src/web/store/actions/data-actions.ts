@@ -8,6 +8,7 @@ import {
   statusOf,
   withRun,
   type DataState,
+  type HistoryLink,
   type RunPurpose,
   type RunState,
 } from '#web/store/data-state.ts';
@@ -43,6 +44,10 @@ export function dataActions(tools: ActionContext) {
       change((data) => ({ ...data, view }));
       showTab('data');
     },
+    /** Opens a key's history in the Keys view, which clears the link once it has followed it. */
+    setHistoryLink: (historyLink: HistoryLink | undefined) => {
+      change((data) => ({ ...data, view: 'keys', historyLink }));
+    },
     /** Sets the member that the data views query. */
     askMember: (member: string) => {
       change((data) => ({ ...data, member }));
@@ -59,6 +64,7 @@ export function dataActions(tools: ActionContext) {
       const { data, run, interrupted } = withRun(store.getState().data, view, line, purpose);
       store.setState((state) => ({
         data,
+        actionCount: state.actionCount + 1,
         lastCommand: { line, error: undefined },
         terminals: withClick(state.terminals, line),
       }));

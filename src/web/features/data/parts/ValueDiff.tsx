@@ -26,10 +26,12 @@ export function ValueDiff({ before, after, excerpt }: ValueDiffProps): JSX.Eleme
   const { parts, isFolded, isCut } = useMemo(() => {
     const isObject = [before, after].some((bytes) => bytes && readEnvelope(bytes));
     if (excerpt !== undefined && !isObject) {
-      const [start, end] = [excerpt.omitsStart ? '…' : '', excerpt.omitsEnd ? '…' : ''];
-      const text = (bytes: Uint8Array): string =>
-        bytes.length === 0 ? '' : start + showBytes(bytes) + end;
-      const diff = diffTexts(text(excerpt.before), text(excerpt.after), true);
+      const text = (side: 'before' | 'after'): string => {
+        const start = excerpt.omitsStart ? '…' : '';
+        const end = excerpt.omitsEnd && excerpt.complete !== side ? '…' : '';
+        return excerpt[side].length === 0 ? '' : start + showBytes(excerpt[side]) + end;
+      };
+      const diff = diffTexts(text('before'), text('after'), true);
       return { ...diff, isCut: diff.isCut || excerpt.isCut };
     }
     const isJson = oldJson !== undefined && newJson !== undefined;
@@ -40,6 +42,13 @@ export function ValueDiff({ before, after, excerpt }: ValueDiffProps): JSX.Eleme
     return { ...diff, isCut: diff.isCut || excerpt !== undefined };
   }, [before, after, excerpt, oldJson, newJson]);
   const isSame = parts.every(({ type }) => type === 'same');
+  const isAfterWhole =
+    isCut &&
+    parts
+      .filter(({ type }) => type !== 'removed')
+      .map(({ text }) => text)
+      .join('') === showBytes(after ?? EMPTY_BYTES);
+  const cut = isAfterWhole ? messages.previousCut : messages.cut;
   return (
     <>
       <pre className="diff">
@@ -55,7 +64,7 @@ export function ValueDiff({ before, after, excerpt }: ValueDiffProps): JSX.Eleme
         })}
       </pre>
       {(isCut || isFolded) && (
-        <p className="quiet">{isCut ? messages.cut : isSame ? messages.same : messages.folded}</p>
+        <p className="quiet">{isCut ? cut : isSame ? messages.same : messages.folded}</p>
       )}
     </>
   );

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useCallback, useState } from 'react';
 import type { Playground } from '#web/store/playground.ts';
 import { usePage } from '#web/shared/hooks/playground-context.ts';
 
@@ -12,10 +12,13 @@ export function createPageStateHook<T>(first: T): () => readonly [T, (next: T) =
   return function useKept() {
     const { store } = usePage().playground;
     const [value, setValue] = useState(kept.get(store) ?? first);
-    const set = (next: T): void => {
-      kept.set(store, next);
-      setValue(next);
-    };
+    const set = useCallback(
+      (next: T): void => {
+        kept.set(store, next);
+        setValue(next);
+      },
+      [store],
+    );
     return [value, set];
   };
 }

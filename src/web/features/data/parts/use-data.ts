@@ -4,11 +4,12 @@
  */
 
 import { useEffect, useRef, useState } from 'react';
+import { isRunning } from '#base/process-status.ts';
 import { byteId } from '#protocol/data/byte-text.ts';
 import type { ResponseFor, DataFlags, DataQuery } from '#protocol/data/data.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import { compareAndSwapLine, putLine } from '#protocol/data/key-commands.ts';
-import type { MemberView } from '#protocol/frame.ts';
+import type { Frame, MemberView } from '#protocol/frame.ts';
 import { selectedMember } from '#protocol/selection.ts';
 import { etcdctlLine } from '#web/store/command-lines.ts';
 import {
@@ -139,16 +140,20 @@ export function useDataMember(): MemberView | undefined {
     const find = (name: string | undefined): MemberView | undefined =>
       frame?.members.find((member) => member.name === name);
     const leader = frame?.headline.type === 'leader' ? frame.headline.leader : undefined;
-    // Skip a selected member that is down, since it cannot respond, unless the user chose it
-    // explicitly for the data views.
-    const chosen = find(selectedMember(selected));
+    const preferred = [find(selectedMember(selected)), find(leader)];
+    // Skip members that cannot respond, unless the user chose one explicitly for the data views.
     return (
       find(data.member) ??
-      (chosen?.life === 'up' ? chosen : undefined) ??
-      find(leader) ??
-      frame?.members[0]
+      preferred.find((member) => member?.life === 'up') ??
+      (frame && fallbackMember(frame))
     );
   });
+}
+
+/** Returns the member that is most likely to respond. A frozen one at least has a store to show. */
+function fallbackMember(frame: Frame): MemberView | undefined {
+  const members = [...failoverOrder(frame), ...frame.members];
+  return members.find(({ life }) => life === 'up') ?? members.find(isRunning) ?? frame.members[0];
 }
 
 export interface ViewCommands {
@@ -163,6 +168,11 @@ export interface ViewCommands {
   /** Puts a key. On a real cluster, that is a compare-and-swap unless the user overwrites. */
   readonly put: (put: RemotePut) => number;
   readonly last: RunState | undefined;
+  /**
+   * Returns whether a command ran with the user and the endpoint that are selected now. A result
+   * that is shown without its command would otherwise seem to be theirs.
+   */
+  readonly isCurrent: (run: RunState) => boolean;
 }
 
 /**
@@ -193,10 +203,14 @@ export function useViewCommands(view: DataView): ViewCommands {
   const login = useAppState(loginOf);
   const etcdctlAt: ViewCommands['etcdctlAt'] = (at, ...words) => etcdctlLine([at], words, login);
   const etcdctl: ViewCommands['etcdctl'] = (...words) => etcdctlAt(url, ...words);
+  const chosen = useAppState(({ data, selected }) => data.member ?? selectedMember(selected));
   const run: ViewCommands['run'] = (line, purpose) => {
-    // A double click must not send a change twice.
-    const pending = store.getState().data.runs.find((one) => one.output.busy && one.line === line);
-    return isReal && pending !== undefined ? pending.id : runLine(view, line, purpose);
+    // Pressing a button again before its result arrives must not send the change twice.
+    const state = store.getState();
+    const recent = isReal ? state.data.runs : [lastShownRun(state, (one) => one.view === view)];
+    const pending = recent.find((one) => one?.output.busy === true && one.line === line);
+    const sender = { login, member: member?.name, chosen };
+    return pending?.id ?? runLine(view, line, { ...purpose, sender });
   };
   return {
     etcdctl,
@@ -211,5 +225,8 @@ export function useViewCommands(view: DataView): ViewCommands {
         isReal ? { put } : undefined,
       ),
     last,
+    // The default member follows the leader, and an election must not hide a result.
+    isCurrent: ({ sender }) =>
+      sender?.login === login && (sender.member === member?.name || sender.chosen === chosen),
   };
 }

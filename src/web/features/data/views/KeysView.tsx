@@ -1,6 +1,6 @@
 /** A searchable tree or list of one member's keys, with key details and a form for new keys. */
 
-import { useMemo, useState, type JSX } from 'react';
+import { useEffect, useMemo, useState, type JSX } from 'react';
 import { equalBytes, toHex, type Bytes } from '#base/bytes.ts';
 import { englishData } from '#i18n/en/data.ts';
 import { shellWord, showBytes } from '#protocol/data/byte-text.ts';
@@ -8,7 +8,7 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import { Segmented } from '#web/shared/components/Segmented.tsx';
-import { lastShownRun } from '#web/store/data-state.ts';
+import { lastShownRun, type HistoryLink } from '#web/store/data-state.ts';
 import type { KeyRange, StoredKey } from '#protocol/data/data.ts';
 import { includesBytes, isOpenEnd } from '#protocol/data/key-range.ts';
 import { listRows, treeRows, type KeyRow } from '#protocol/data/key-tree.ts';
@@ -90,15 +90,27 @@ function useRows(
 
 const useLastSelected = createPageStateHook<Bytes | undefined>(undefined);
 
-/** Starts with the key that was being edited when the user left this view, if any. */
-function useSelectedKey(): ReturnType<typeof useLastSelected> {
+/** Starts with a linked key, or the one that was being edited when the user left this view. */
+function useSelectedKey(): readonly [
+  ...ReturnType<typeof useLastSelected>,
+  HistoryLink | undefined,
+] {
+  const { setHistoryLink } = useActions();
+  const incoming = useAppState(({ data }) => data.historyLink);
+  const [link, setLink] = useState(incoming);
   const [last, setLast] = useLastSelected();
   const [isShown, setShown] = useState(useIsFormOpen(last && editFormOf(last)));
   const select = (next: Bytes | undefined): void => {
     setLast(next);
     setShown(true);
+    setLink(undefined);
   };
-  return [isShown ? last : undefined, select];
+  useEffect(() => {
+    if (incoming === undefined) return;
+    setLast(incoming.key);
+    setHistoryLink(undefined);
+  }, [incoming, setLast, setHistoryLink]);
+  return [link?.key ?? (isShown ? last : undefined), select, link];
 }
 
 function LayoutSwitch({
@@ -126,18 +138,18 @@ function LayoutSwitch({
 export function KeysView(): JSX.Element {
   const messages = useMessages(englishData);
   const { writes, internals } = useFlags();
-  const { etcdctl, run, last } = useViewCommands('keys');
+  const { etcdctl, run, last, isCurrent } = useViewCommands('keys');
   const [reading, setReading] = useState<Reading>('serializable');
   const member = useDataMember()?.name;
   const generation = useGeneration();
-  const unasked = { id: 0, range: '', member, generation };
+  const unasked = { id: 0, range: '', generation };
   const [asked, setAsked] = useState(unasked);
   // A new cluster numbers its commands from the start.
   if (asked.generation !== generation) setAsked(unasked);
   const [typedPrefix, setPrefix] = useState('');
   const [typedSearch, setSearch] = useState('');
   const [isTree, setTree] = useState(true);
-  const [chosen, setChosen] = useSelectedKey();
+  const [chosen, setChosen, link] = useSelectedKey();
   const { setPutDraft } = useActions();
   const isNew = useIsFormOpen('new');
   const hasAuth = useAppState(isAuthEnabled);
@@ -148,17 +160,19 @@ export function KeysView(): JSX.Element {
   const { page } = pages;
   const rangeId = `${toHex(pages.range.key)} ${toHex(pages.range.rangeEnd)}`;
 
-  const quorumRun = useAppState((state) =>
+  const askedRun = useAppState((state) =>
     lastShownRun(state, (one) => one.id === asked.id && asked.range === rangeId),
   );
-  const confirmed = useMemo(() => {
-    if (quorumRun === undefined || quorumRun.output.busy || quorumRun.output.code !== 0)
+  const answer = useMemo(() => {
+    if (askedRun === undefined || askedRun.output.busy || askedRun.output.code !== 0)
       return undefined;
-    const read = parseQuorumRead(outputText(quorumRun.output));
+    const read = parseQuorumRead(outputText(askedRun.output));
     return (
       read && { ...read, keys: read.keys.map((kv) => ({ ...kv, isValueOmitted: !internals })) }
     );
-  }, [quorumRun, internals]);
+  }, [askedRun, internals]);
+  const quorumRun = askedRun !== undefined && isCurrent(askedRun) ? askedRun : undefined;
+  const confirmed = quorumRun && answer;
   const listed = isQuorum
     ? confirmed?.keys
     : (scan?.matches ?? (page?.error === undefined ? page?.keys : undefined));
@@ -180,9 +194,9 @@ export function KeysView(): JSX.Element {
   const askQuorum = (): void => {
     const flags = [`--limit=${pageSize}`, ...(internals ? [] : ['--keys-only']), '-w', 'json'];
     const id = run(etcdctl('get', ...getArguments(pages.range, flags)));
-    setAsked({ id, range: rangeId, member, generation });
+    setAsked({ id, range: rangeId, generation });
   };
-  const revision = isQuorum ? (confirmed?.revision ?? 0) : 0;
+  const revision = isQuorum ? (answer?.revision ?? 0) : 0;
   const isEditing = useIsFormOpen(chosen && editFormOf(chosen));
   const newKeyRun = useFormRun('new');
   const shownRun = last?.id === asked.id || last === newKeyRun ? undefined : last;
@@ -214,6 +228,7 @@ export function KeysView(): JSX.Element {
         <Card padding="compact" tone="muted" gap={6} className="data-note">
           <p className="quiet">{messages.keys.linearizableExplained}</p>
           <p role="status">
+            {quorumRun === undefined && messages.keys.quorumUnread}
             {quorumRun?.output.busy === true && messages.keys.quorumWaits}
             {confirmed !== undefined && messages.keys.quorumSaid(confirmed.revision)}
             {quorumRun !== undefined && !quorumRun.output.busy && confirmed === undefined && (
@@ -297,8 +312,9 @@ export function KeysView(): JSX.Element {
         <KeyDetail
           key={rowId(chosen)}
           subject={chosen}
+          link={link}
           listed={page?.keys}
-          confirmed={isQuorum && asked.member === member ? confirmed : undefined}
+          confirmed={isQuorum && quorumRun?.sender?.member === member ? confirmed : undefined}
           quorumRevision={revision}
           lastPut={isPutOfChosen ? shownRun : undefined}
           onClose={() => {

@@ -1,6 +1,6 @@
 /** Shows the store at any revision, that revision's changes, and the compacted range. */
 
-import { useRef, useState, type JSX } from 'react';
+import { useRef, useState, type JSX, type SubmitEvent } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import { byteId, showBytes } from '#protocol/data/byte-text.ts';
 import type { StoredChange } from '#protocol/data/data.ts';
@@ -24,7 +24,7 @@ import {
 } from '#web/features/data/parts/use-data.ts';
 import { useKeyPages } from '#web/features/data/parts/use-keys.ts';
 import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
-import { useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
@@ -87,6 +87,7 @@ function useMarks(member: string | undefined): Marks | undefined {
 
 function ChangeList({ changes }: { readonly changes: readonly StoredChange[] }): JSX.Element {
   const messages = useMessages(englishData);
+  const { setHistoryLink } = useActions();
   return (
     <>
       <Stack as="ul" className="changes">
@@ -96,6 +97,13 @@ function ChangeList({ changes }: { readonly changes: readonly StoredChange[] }):
               {change.tombstone ? `− ${messages.revisions.deleted}` : `+ ${messages.revisions.put}`}
             </span>
             <strong className="mono">{showBytes(change.key)}</strong>
+            <Button
+              variant="link"
+              aria-label={messages.history.title(showBytes(change.key))}
+              onClick={() => setHistoryLink(change)}
+            >
+              {messages.keys.history}
+            </Button>
             <ValueDiff
               before={change.before}
               after={change.tombstone ? undefined : change.value}
@@ -120,7 +128,10 @@ export function RevisionsView(): JSX.Element {
   const [typed, setTyped] = useState('');
   const [box, { width }] = useSize<HTMLDivElement>();
   const newest = member?.revision ?? 1;
-  const revision = wanted ?? newest;
+  const [isRejected, setRejected] = useState(false);
+  // Rewinding, or a member that lags, can put the wanted revision in the future.
+  const isAhead = wanted !== undefined && wanted > newest;
+  const revision = isAhead ? newest : (wanted ?? newest);
   const name = member?.name;
   const history = useMarks(name);
   const pages = useKeyPages(ALL, PAGE, revision);
@@ -153,8 +164,19 @@ export function RevisionsView(): JSX.Element {
   });
   const here = (changed?.changes ?? []).filter(({ modRevision }) => modRevision === revision);
   const go = (to: number): void => {
-    const next = Math.max(1, to);
-    setWanted(next >= newest && to <= newest ? undefined : next);
+    setWanted(to >= newest ? undefined : Math.max(1, to));
+    setRejected(false);
+  };
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    // A Chinese input method can type full-width digits.
+    const text = typed.normalize('NFKC').trim();
+    if (text === '') return go(newest);
+    const to = /^\d+$/.test(text) ? Number(text) : 0;
+    // A compacted revision is accepted, so that etcd's own error explains it.
+    const isValid = to >= 1 && to <= newest;
+    if (isValid) setWanted(to);
+    setRejected(!isValid);
   };
   const isGone = compact > 0 && revision < compact;
   return (
@@ -162,16 +184,7 @@ export function RevisionsView(): JSX.Element {
       <p className="quiet">{messages.revisions.explained}</p>
       <Row align="end" className="fields">
         <MemberSelect />
-        <Row
-          as="form"
-          align="end"
-          className="fields"
-          onSubmit={(event) => {
-            event.preventDefault();
-            // Accept any revision, so that etcd's own error explains an invalid one.
-            if (/^\d{1,15}$/.test(typed)) setWanted(Number(typed));
-          }}
-        >
+        <Row as="form" align="end" className="fields" onSubmit={submit}>
           <TextField
             label={messages.revisions.go}
             value={typed}
@@ -182,6 +195,11 @@ export function RevisionsView(): JSX.Element {
           />
         </Row>
       </Row>
+      {(isRejected || isAhead || isGone) && newest >= 1 && (
+        <p className="data-error" role="status">
+          {messages.revisions.range(Math.max(1, compact), newest)}
+        </p>
+      )}
       <Stack gap={4} className="revision-slider" ref={box}>
         <RevisionTrackDrawing track={track} label={messages.revisions.marks} />
         <input
@@ -219,7 +237,7 @@ export function RevisionsView(): JSX.Element {
             variant="link"
             disabled={wanted === undefined}
             onClick={() => {
-              setWanted(undefined);
+              go(newest);
             }}
           >
             {messages.revisions.now}

@@ -5,6 +5,7 @@
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
+import { quoteWord } from '#base/text/shell-quote.ts';
 import { englishData, type DataMessages } from '#i18n/en/data.ts';
 import type { ClusterQueryResult, ClusterRow } from '#protocol/data/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
@@ -113,7 +114,8 @@ export function StorageView(): JSX.Element {
     member === undefined ? undefined : { type: 'cluster', member: member.name },
     'time',
   );
-  const revision = /^\d{1,15}$/.test(to) ? to : String(member?.revision ?? 1);
+  // etcdctl rejects a typo, which must not stand for the latest revision.
+  const revision = to.trim() === '' ? String(member?.revision ?? 1) : quoteWord(to.trim());
   const line = etcdctl('compact', ...(physical ? ['--physical'] : []), revision);
   const alarms = cluster === undefined ? [] : alarmsOf(cluster, messages);
   const submit = (event: SubmitEvent): void => {

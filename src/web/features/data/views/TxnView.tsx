@@ -36,7 +36,8 @@ const useTxn = createPageStateHook(PRESETS.create);
 export function TxnView(): JSX.Element {
   const messages = useMessages(englishData);
   const { clearRuns } = useActions();
-  const { etcdctl, login, run, last } = useViewCommands('txn');
+  const { etcdctl, login, run, last: latest, isCurrent } = useViewCommands('txn');
+  const last = latest !== undefined && isCurrent(latest) ? latest : undefined;
   const [txn, setTxnState] = useTxn();
   const setTxn = (next: Txn): void => {
     setTxnState(next);

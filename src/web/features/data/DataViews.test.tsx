@@ -1,0 +1,155 @@
+// @vitest-environment happy-dom
+import type { JSX } from 'react';
+import { flushSync } from 'react-dom';
+import { describe, expect, it } from 'vitest';
+import type { DataView } from '#protocol/data/data-view.ts';
+import { DataViews } from '#web/features/data/DataViews.tsx';
+import { useSingleAction } from '#web/shared/hooks/use-single-action.ts';
+import { openLivePage } from '#web/features/testing/live-page.tsx';
+
+const AUTH =
+  'etcdctl user add root:pw; etcdctl user grant-role root root; etcdctl user add ann:pw; etcdctl auth enable';
+const PUTS = 'for n in 1 2 3 4; do etcdctl put k v$n; done';
+
+function Page(): JSX.Element {
+  useSingleAction();
+  return <DataViews />;
+}
+
+async function open(view: DataView, line: string) {
+  const page = await openLivePage(<Page />);
+  await page.type(line);
+  flushSync(() => page.actions.showData(view));
+  const submit = async (label: string, text: string): Promise<void> => {
+    const { form } = await page.fill(label, text);
+    flushSync(() => form?.dispatchEvent(new Event('submit', { bubbles: true, cancelable: true })));
+  };
+  const click = async (name: string, detail = 1): Promise<void> => {
+    const button = await page.button(name);
+    flushSync(() =>
+      button.dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true, detail })),
+    );
+  };
+  const lines = () => page.store.getState().data.runs.map((run) => run.line);
+  return { ...page, submit, click, lines };
+}
+
+describe('the default endpoint', () => {
+  it.each([
+    ['play kill etcd-1; play kill etcd-3', 'etcd-2'],
+    ['play kill etcd-1; play kill etcd-2', 'etcd-3'],
+    ['play freeze etcd-1; play kill etcd-2', 'etcd-3'],
+    ['play kill etcd-1; play kill etcd-2; play freeze etcd-3', 'etcd-3'],
+  ])('is running after %s', async (faults, member) => {
+    const page = await open('keys', `etcdctl put survivor 1; sleep 1; ${faults}; sleep 5`);
+    expect((await page.field('Endpoint')).value).toBe(member);
+    await page.shows('survivor');
+  });
+});
+
+describe('a result that is shown without its command', () => {
+  const changes = [
+    ['Run commands as', 'ann:pw'],
+    ['Run commands as', ''],
+    ['Endpoint', 'etcd-2'],
+  ] as const;
+  async function asRoot(view: DataView) {
+    const page = await open(view, `etcdctl put secret 1; ${AUTH}`);
+    await page.fill('Run commands as', 'root:pw');
+    await page.fill('Endpoint', 'etcd-1');
+    return page;
+  }
+
+  it.each(changes)('leaves the Keys view when %s becomes "%s"', async (label, value) => {
+    const page = await asRoot('keys');
+    await page.fill('Read', 'linearizable');
+    await page.settle();
+    await page.shows('A quorum confirmed');
+    await page.shows('secret');
+    await page.fill(label, value);
+    expect(page.element.textContent).not.toMatch(/A quorum confirmed|secret|kvs/);
+    await page.shows('have not been read with the current settings');
+  });
+
+  it.each(changes)('leaves the Transaction view when %s becomes "%s"', async (label, value) => {
+    const page = await asRoot('txn');
+    const result = () => page.element.querySelector('.txn-said')?.textContent;
+    page.element.querySelector<HTMLButtonElement>('[type="submit"]')?.click();
+    await page.settle();
+    await page.eventually(() => expect(result()).toContain('All comparisons were true'));
+    await page.fill(label, value);
+    expect(result()).toBe('');
+  });
+});
+
+describe('Revisions', () => {
+  it('gives the valid range for a revision that does not exist, and stays where it was', async () => {
+    const page = await open('revisions', PUTS);
+    for (const text of ['0', '999', '6', '-1', '2.5', 'abc', '1e0', '9'.repeat(30)]) {
+      await page.submit('Go to', ' ３ ');
+      expect(page.element.textContent).not.toContain('Choose a revision');
+      await page.submit('Go to', text);
+      expect(page.element.textContent).toContain('Choose a revision from 1 to 5.');
+      expect(page.element.querySelector('output')?.textContent).toBe('3 of 5');
+    }
+  });
+
+  it('leaves compacted revisions out of the range', async () => {
+    const page = await open('revisions', `${PUTS}; etcdctl compact 4`);
+    await page.submit('Go to', '2');
+    await page.shows('Choose a revision from 4 to 5.');
+  });
+
+  it('shows the latest revision of a member that lacks the chosen one', async () => {
+    const page = await open(
+      'revisions',
+      `etcdctl put a 1; sleep 1; play isolate etcd-3; sleep 5; ${PUTS}`,
+    );
+    await page.submit('Go to', '5');
+    await page.fill('Endpoint', 'etcd-3');
+    expect(page.element.querySelector('output')?.textContent).toBe('2 of 2');
+    await page.shows('Choose a revision from 1 to 2.');
+  });
+
+  it('leads to the history of a deleted key, which restores it once', async () => {
+    const page = await open('revisions', `${PUTS}; etcdctl del k`);
+    await page.click('History of k');
+    await page.click('Restore the value from revision 3');
+    await page.settle();
+    await page.click('Restore the value from revision 3', 2);
+    expect(page.lines()).toEqual([expect.stringMatching(/put k v2$/)]);
+    await page.shows('version 1 · created · now');
+    await page.click('Revisions');
+    await page.click('Keys');
+    expect(page.element.querySelector('.key-detail-head')).toBeNull();
+  });
+});
+
+it('states the limit of Restore, and shows the short value after a large one whole', async () => {
+  const page = await open('revisions', 'etcdctl put k "$(seq 20000)"; etcdctl put k short');
+  await page.click('History of k');
+  await page.shows('Values larger than 64 KiB cannot be restored here.');
+  const [short, large] = page.element.querySelectorAll('ol > li');
+  expect(short?.querySelector('ins')?.textContent).toBe('added short');
+  expect(short?.textContent).toContain('The previous value is too large');
+  expect(large?.querySelector('ins')?.textContent).toMatch(/…$/);
+});
+
+it('grants one lease for two presses, and another once the first is done', async () => {
+  const page = await open('leases', 'etcdctl lease grant 600');
+  await page.shows('600');
+  await page.click('▸ Grant a lease');
+  await page.submit('TTL', '60');
+  await page.submit('TTL', '60');
+  expect(page.lines()).toHaveLength(1);
+  await page.settle();
+  await page.submit('TTL', '60');
+  expect(page.lines()).toHaveLength(2);
+});
+
+it('does not compact to the latest revision because of a typo', async () => {
+  const page = await open('storage', PUTS);
+  await page.submit('up to revision', '2x');
+  await page.settle();
+  expect(page.store.getState().data.runs.map(({ output }) => output.code === 0)).toEqual([false]);
+});
