@@ -180,3 +180,20 @@ test('a scan is marked after a write, and dropped with its branch', async ({
   await expect(row(page, /^cfg alpha/)).toBeHidden();
   await expect(button(page, /^Scan for/)).toBeVisible();
 });
+
+test('Revisions leads to a deleted key, and a double click restores it once @ci', async ({
+  page,
+  playground,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await card(page).getByRole('button', { name: 'Delete' }).click();
+  await expect(card(page)).toContainText('This key is no longer in this member’s store.');
+  await button(page, 'Revisions').click();
+  await button(page, 'History of cfg').click();
+  const history = page.getByRole('list', { name: 'History of cfg' });
+  await expect(history.getByText('tombstone')).toBeInViewport();
+  await button(page, 'Restore the value from revision 2').dblclick();
+  await expect(history.getByRole('listitem').first()).toContainText('version 1 · created · now');
+  await playground.type('etcdctl get cfg -w fields | grep Version');
+  await expect(playground.output).toContainText('"Version" : 1');
+});

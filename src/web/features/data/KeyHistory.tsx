@@ -21,6 +21,7 @@ import {
 } from '#web/features/data/parts/use-data.ts';
 import { useNewestVersion, type KeyVersion } from '#web/features/data/parts/use-conflict.ts';
 import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import type { HistoryLink } from '#web/store/data-state.ts';
 import { currentBranch } from '#web/store/terminal/recorded-output.ts';
@@ -76,7 +77,7 @@ export function KeyHistory({ current, link, isBusy }: KeyHistoryProps): JSX.Elem
           {isReal && before === 0 ? messages.history.unlisted : messages.history.none}
         </p>
       )}
-      <Stack as="ol" aria-label={messages.history.title(name)}>
+      <Stack ref={link && revealElement} as="ol" aria-label={messages.history.title(name)}>
         {answer.changes.map((change) => {
           const isNow = change.modRevision === newest?.modRevision;
           const isEarlierValue = writes && !change.tombstone && !isNow;

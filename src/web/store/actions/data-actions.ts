@@ -46,7 +46,7 @@ export function dataActions(tools: ActionContext) {
     },
     /** Opens a key's history in the Keys view, which clears the link once it has followed it. */
     setHistoryLink: (historyLink: HistoryLink | undefined) => {
-      change((data) => ({ ...data, view: 'keys', historyLink }));
+      change((data) => ({ ...data, view: historyLink ? 'keys' : data.view, historyLink }));
     },
     /** Sets the member that the data views query. */
     askMember: (member: string) => {

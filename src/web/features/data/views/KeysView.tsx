@@ -90,26 +90,30 @@ function useRows(
 
 const useLastSelected = createPageStateHook<Bytes | undefined>(undefined);
 
-/** Starts with a linked key, or the one that was being edited when the user left this view. */
-function useSelectedKey(): readonly [
-  ...ReturnType<typeof useLastSelected>,
-  HistoryLink | undefined,
-] {
+/**
+ * Starts with a linked key, or the one that was being edited when the user left this view.
+ * @param isListed whether the list has loaded, which would otherwise push the card out of view
+ */
+function useSelectedKey(
+  isListed: boolean,
+): readonly [...ReturnType<typeof useLastSelected>, HistoryLink | undefined] {
   const { setHistoryLink } = useActions();
   const incoming = useAppState(({ data }) => data.historyLink);
-  const [link, setLink] = useState(incoming);
+  const [link, setLink] = useState<HistoryLink>();
   const [last, setLast] = useLastSelected();
-  const [isShown, setShown] = useState(useIsFormOpen(last && editFormOf(last)));
+  const isEditing = useIsFormOpen(last && editFormOf(last));
+  const [isShown, setShown] = useState(isEditing && incoming === undefined);
+  if (isListed && incoming !== undefined && incoming !== link) setLink(incoming);
+  useEffect(() => {
+    if (link === undefined) return;
+    setLast(link.key);
+    setHistoryLink(undefined);
+  }, [link, setLast, setHistoryLink]);
   const select = (next: Bytes | undefined): void => {
     setLast(next);
     setShown(true);
     setLink(undefined);
   };
-  useEffect(() => {
-    if (incoming === undefined) return;
-    setLast(incoming.key);
-    setHistoryLink(undefined);
-  }, [incoming, setLast, setHistoryLink]);
   return [link?.key ?? (isShown ? last : undefined), select, link];
 }
 
@@ -149,7 +153,6 @@ export function KeysView(): JSX.Element {
   const [typedPrefix, setPrefix] = useState('');
   const [typedSearch, setSearch] = useState('');
   const [isTree, setTree] = useState(true);
-  const [chosen, setChosen, link] = useSelectedKey();
   const { setPutDraft } = useActions();
   const isNew = useIsFormOpen('new');
   const hasAuth = useAppState(isAuthEnabled);
@@ -158,6 +161,7 @@ export function KeysView(): JSX.Element {
     useKeySearch(typedPrefix, typedSearch, !isQuorum);
   const scan = scanner?.scan;
   const { page } = pages;
+  const [chosen, setChosen, link] = useSelectedKey(page !== undefined);
   const rangeId = `${toHex(pages.range.key)} ${toHex(pages.range.rangeEnd)}`;
 
   const askedRun = useAppState((state) =>
