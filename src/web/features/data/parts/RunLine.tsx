@@ -1,6 +1,6 @@
 /** Shows the last command that a view ran, with its status and output. */
 
-import type { JSX } from 'react';
+import type { JSX, ReactNode } from 'react';
 import { englishData, type DataMessages } from '#i18n/en/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
@@ -38,23 +38,18 @@ function describeOutcome(
   return messages.notWritten;
 }
 
-/** Other successes do not scroll, so that the user keeps their place in a long list. */
-const needsAttention = (run: RunState): boolean =>
-  !run.output.busy &&
-  (run.deletesKey === true ||
-    run.put !== undefined ||
-    cancelReasonOf(run) !== undefined ||
-    ['failed', 'unknown'].includes(statusOf(run)));
-
 export function RunLine({
   run,
   quiet = false,
   isBelowDraft = false,
+  children,
 }: {
   readonly run: RunState | undefined;
   readonly quiet?: boolean;
   /** Whether the form above holds newer text, which must not seem to be stored. */
   readonly isBelowDraft?: boolean;
+  /** An explanation of the output. */
+  readonly children?: ReactNode;
 }): JSX.Element | null {
   const messages = useMessages(englishData);
   const { stopRun } = useActions();
@@ -62,7 +57,7 @@ export function RunLine({
   const isRetry = useAppState(
     ({ data }) => isReal && run !== undefined && followsUnknown(data, run),
   );
-  const ref = useRevealResult(isReal && run !== undefined && needsAttention(run) ? run : undefined);
+  const ref = useRevealResult(run);
   if (run === undefined) return null;
   const { busy, code = 0 } = run.output;
   const state = statusOf(run);
@@ -103,7 +98,8 @@ export function RunLine({
           </Button>
         )}
       </Row>
-      {text !== '' && <pre>{text}</pre>}
+      {text !== '' && <pre tabIndex={0}>{text}</pre>}
+      {children}
     </Stack>
   );
 }

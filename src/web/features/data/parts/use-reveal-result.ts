@@ -6,24 +6,40 @@ import type { RunState } from '#web/store/data-state.ts';
 const HOLD_MS = 6000;
 const revealed = new WeakSet<RunState>();
 
-/** Scrolls to a result once, and keeps it in view until the page settles or the user moves on. */
-export function useRevealResult(run: RunState | undefined): RefObject<HTMLElement | null> {
-  const ref = useRef<HTMLElement>(null);
+/**
+ * Shows each new state of a command once, and keeps it in view until the user moves on. The result
+ * has `data-pinned` meanwhile, so that it can stick to the view's edge instead of scrolling a list.
+ */
+export function useRevealResult<T extends HTMLElement = HTMLElement>(
+  run: RunState | undefined,
+): RefObject<T | null> {
+  const ref = useRef<T>(null);
   useEffect(() => {
     const result = ref.current?.closest('.put-status') ?? ref.current;
     if (run === undefined || result === null || revealed.has(run)) return undefined;
+    result.toggleAttribute('data-pinned', true);
     const observer = new ResizeObserver(() => {
       revealed.add(run);
       revealElement(result);
     });
     for (let box: Element | null = result; box !== null; box = box.parentElement)
       observer.observe(box);
-    const stop = (): void => observer.disconnect();
-    const signal = AbortSignal.timeout(HOLD_MS);
-    signal.addEventListener('abort', stop);
+    const timer = setTimeout(() => observer.disconnect(), HOLD_MS);
+    const listeners = new AbortController();
+    const release = (): void => {
+      observer.disconnect();
+      clearTimeout(timer);
+      listeners.abort();
+      result.removeAttribute('data-pinned');
+    };
+    const onInput = ({ target }: Event): void => {
+      // The user may be reading or selecting the result.
+      if (target instanceof Node && result.contains(target)) observer.disconnect();
+      else release();
+    };
     for (const type of ['pointerdown', 'keydown', 'wheel'])
-      window.addEventListener(type, stop, { signal, capture: true });
-    return stop;
+      window.addEventListener(type, onInput, { signal: listeners.signal, capture: true });
+    return release;
   }, [run]);
   return ref;
 }

@@ -27,6 +27,7 @@ import {
 } from '#web/features/data/parts/PutForm.tsx';
 import { parseQuorumRead } from '#web/features/data/parts/quorum-read.ts';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
+import { useRevealResult } from '#web/features/data/parts/use-reveal-result.ts';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
 import {
   useDataMember,
@@ -201,6 +202,7 @@ export function KeysView(): JSX.Element {
     setAsked({ id, range: rangeId, generation });
   };
   const revision = isQuorum ? (answer?.revision ?? 0) : 0;
+  const quorumStatus = useRevealResult<HTMLParagraphElement>(quorumRun);
   const isEditing = useIsFormOpen(chosen && editFormOf(chosen));
   const newKeyRun = useFormRun('new');
   const shownRun = last?.id === asked.id || last === newKeyRun ? undefined : last;
@@ -231,7 +233,7 @@ export function KeysView(): JSX.Element {
       {isQuorum && (
         <Card padding="compact" tone="muted" gap={6} className="data-note">
           <p className="quiet">{messages.keys.linearizableExplained}</p>
-          <p role="status">
+          <p ref={quorumStatus} role="status">
             {quorumRun === undefined && messages.keys.quorumUnread}
             {quorumRun?.output.busy === true && messages.keys.quorumWaits}
             {confirmed !== undefined && messages.keys.quorumSaid(confirmed.revision)}

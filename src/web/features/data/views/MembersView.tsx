@@ -249,10 +249,11 @@ export function MembersView(): JSX.Element {
             {messages.members.explained(cluster.voters, cluster.quorum)}{' '}
             <span className="quiet">{messages.members.asked(cluster.member)}</span>
           </p>
-          <RunLine run={last} quiet={faults} />
-          {last !== undefined && outputText(last.output).includes('unhealthy cluster') && (
-            <p>{messages.members.unhealthyExplained(internals)}</p>
-          )}
+          <RunLine run={last} quiet={faults}>
+            {last !== undefined && outputText(last.output).includes('unhealthy cluster') && (
+              <p>{messages.members.unhealthyExplained(internals)}</p>
+            )}
+          </RunLine>
           {writes && (
             <>
               <h3>{messages.members.steps}</h3>

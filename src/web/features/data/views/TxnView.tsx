@@ -11,6 +11,7 @@ import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { TxnLists } from '#web/features/data/TxnLists.tsx';
 import { useDataMember, useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { createPageStateHook } from '#web/features/data/parts/page-state.ts';
+import { useRevealResult } from '#web/features/data/parts/use-reveal-result.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const PRESETS: Readonly<Record<'create' | 'cas' | 'guard', Txn>> = {
@@ -46,6 +47,8 @@ export function TxnView(): JSX.Element {
   };
   const output = last === undefined || last.output.busy ? '' : outputText(last.output);
   const result = parseTxnResult(output) ?? parseGatewayTxn(output);
+  // A response is shown in the branch that was taken.
+  const status = useRevealResult<HTMLParagraphElement>(result === undefined ? last : undefined);
   const url = useDataMember()?.clientUrl ?? '';
   const throughGateway = needsGateway(txn);
   const line = throughGateway ? gatewayLine(url, txn, login) : txnLine(etcdctl('txn'), txn);
@@ -83,7 +86,7 @@ export function TxnView(): JSX.Element {
           <Button type="submit" variant="primary">
             {messages.txn.run}
           </Button>
-          <p role="status" className="txn-said">
+          <p ref={status} role="status" className="txn-said">
             {last?.output.busy === true && messages.txn.waiting}
             {result !== undefined &&
               (result.branch === 'success' ? messages.txn.succeeded : messages.txn.failed)}
