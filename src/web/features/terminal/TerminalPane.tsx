@@ -105,12 +105,17 @@ function useFollow(blocks: readonly TerminalBlock[]): RefObject<HTMLDivElement |
       following.current = element.scrollTop + element.clientHeight > element.scrollHeight - 40;
     };
     element.addEventListener('scroll', onScroll, { passive: true });
-    // Keep the last line visible when the pane shrinks.
-    const observer = new ResizeObserver(() => {
+    const follow = (): void => {
       if (following.current) element.scrollTop = element.scrollHeight;
-    });
+    };
+    // Keep the last line visible when the pane shrinks.
+    const observer = new ResizeObserver(follow);
     observer.observe(element);
+    // Notices and completions come and go above the prompt without any new output.
+    const notices = new MutationObserver(follow);
+    notices.observe(element, { childList: true, characterData: true, subtree: true });
     return () => {
+      notices.disconnect();
       element.removeEventListener('scroll', onScroll);
       observer.disconnect();
     };
