@@ -50,6 +50,13 @@ function Cell(props: CellProps): JSX.Element {
   const { copy, keyName, member } = props;
   const { editRequest, setEndpoint, request } = useActions();
   const { copies, emptyValue } = useMessages().client;
+  // Other copies are outdated only for a moment after each write.
+  const isCutOff = useAppState(({ frame }) => {
+    if (!isOutdated(copy) || frame === undefined || member === undefined) return false;
+    const { cutOff, unlinked, frozen } = summarizeCluster(frame);
+    return [...cutOff, ...unlinked, ...frozen].includes(member.name);
+  });
+  const outdated = isCutOff ? 'key-outdated key-left-behind' : 'key-outdated';
   const content =
     'value' in copy ? (
       <>
@@ -67,7 +74,7 @@ function Cell(props: CellProps): JSX.Element {
     request(input, name);
   };
   return (
-    <td className={isOutdated(copy) ? 'key-outdated' : 'value' in copy ? undefined : 'quiet'}>
+    <td className={isOutdated(copy) ? outdated : 'value' in copy ? undefined : 'quiet'}>
       {member !== undefined && canRead(props) ? (
         <Button variant="plain" title={copies.read(member.name)} onClick={() => read(member.name)}>
           {content}

@@ -178,7 +178,10 @@ export function Watches({ showsAllEvents }: ListProps): JSX.Element | false {
   );
   // On a phone, a write's response can push the event that it causes off the screen.
   const cause = useMedia(NARROW) ? write?.id : undefined;
-  const list = useReveal<HTMLUListElement>([watches.at(-1)?.id, cause].join());
+  const newest = watches.at(-1);
+  // A rejected watch gets its error only after it is listed.
+  const hasEnded = newest !== undefined && !isRunning(newest);
+  const list = useReveal<HTMLUListElement>([newest?.id, hasEnded, cause].join());
   const isDocked = useClientDock() === 'open';
   return (
     watches.length > 0 && (

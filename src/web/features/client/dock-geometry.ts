@@ -8,6 +8,7 @@ const CURRENT = [
   '.client-watches > li > :not(.client-item)',
   '.client-watches .client-item > div',
   '.request-preview .client-warning',
+  '.key-left-behind',
   ':scope > p:not(.key-table)',
   ':scope:not(:has(li)) .request-preview > *',
 ].join();
@@ -79,7 +80,12 @@ export function followOverflow(
   const sizes = new ResizeObserver(schedule);
   for (const element of [panel, ...panel.children]) sizes.observe(element);
   const contents = new MutationObserver(schedule);
-  contents.observe(panel, { childList: true, characterData: true, subtree: true });
+  contents.observe(panel, {
+    childList: true,
+    characterData: true,
+    attributeFilter: ['class'],
+    subtree: true,
+  });
   panel.addEventListener('scroll', schedule);
   update();
   return () => {
