@@ -51,6 +51,9 @@ export const UPRIGHT_PHONE = `(width < ${width.upright}px)`;
 /** Matches short windows with two columns: a phone in landscape or a laptop at 200% zoom. */
 export const LANDSCAPE = `(width > ${width.phone}px) and (height <= ${height.landscape}px)`;
 
+/** Matches windows whose side column is too short for the Data tab and a second panel. */
+export const SHORT_COLUMN = `(height <= ${height.phone}px)`;
+
 /** Matches a phone on its side, where the cluster's card has no room for its caption. */
 export const SIDEWAYS_PHONE = `(width > ${width.phone}px) and (width < ${width.sideways}px) and (height <= ${height.embed}px) and (pointer: coarse)`;
 

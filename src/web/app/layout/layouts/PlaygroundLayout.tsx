@@ -13,6 +13,7 @@ import { useMedia } from '#web/shared/hooks/use-media.ts';
 import {
   LANDSCAPE,
   NARROW,
+  SHORT_COLUMN,
   SIDEWAYS_PHONE,
   UPRIGHT_PHONE,
 } from '#web/shared/styles/breakpoints.ts';
@@ -32,12 +33,17 @@ import { TimelineSection } from '#web/app/layout/parts/TimelineSection.tsx';
 import { Workspace } from '#web/app/layout/parts/Workspace.tsx';
 
 function Panels({ isDocked }: { readonly isDocked: boolean }): JSX.Element {
+  const isDataInFront = useAppState(
+    ({ lastOpenedPanel, preferences }) =>
+      lastOpenedPanel === 'details' && preferences.railTab === 'data',
+  );
+  const isCollapsed = useMedia(SHORT_COLUMN) && isDataInFront;
   return useMedia(NARROW) ? (
     <PanelCard panels={isDocked ? ['terminal', 'details'] : ['client', 'terminal', 'details']} />
   ) : (
     <>
-      <PanelCard panels={['client', 'terminal']} />
-      <UpperPanelSplitter />
+      <PanelCard panels={['client', 'terminal']} isCollapsed={isCollapsed} />
+      {!isCollapsed && <UpperPanelSplitter />}
       <Staggered>
         <PanelCard panels={['details']} />
       </Staggered>

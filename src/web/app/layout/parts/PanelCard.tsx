@@ -20,7 +20,13 @@ function selectedTab(state: PlaygroundState, panels: readonly SidePanel[]): Pane
   return panel === 'details' ? state.preferences.railTab : panel;
 }
 
-export function PanelCard({ panels }: { readonly panels: readonly SidePanel[] }): JSX.Element {
+interface PanelCardProps {
+  readonly panels: readonly SidePanel[];
+  /** Shows only the tabs, with none selected, to leave the height to another card. */
+  readonly isCollapsed?: boolean;
+}
+
+export function PanelCard({ panels, isCollapsed = false }: PanelCardProps): JSX.Element {
   const messages = useMessages();
   const id = useId();
   const { showTab, collapseWhy } = useActions();
@@ -48,7 +54,7 @@ export function PanelCard({ panels }: { readonly panels: readonly SidePanel[] })
       ref={card}
       className="side-panel"
       data-panel={panels.join(' ')}
-      data-selected={tab}
+      data-selected={isCollapsed ? undefined : tab}
       onFocus={panels.includes('details') ? undefined : collapseWhy}
       data-tall={(isSidePanelTab(tab) && sidePanel(tab).isTall) || undefined}
       {...(panels[0] === 'details' ? { role: 'region', 'aria-label': label } : {})}
@@ -61,8 +67,8 @@ export function PanelCard({ panels }: { readonly panels: readonly SidePanel[] })
             role="tab"
             id={`${id}-${each}`}
             data-tab={each}
-            aria-selected={tab === each}
-            aria-controls={id}
+            aria-selected={tab === each && !isCollapsed}
+            aria-controls={isCollapsed ? undefined : id}
             tabIndex={tab === each ? 0 : -1}
             onClick={({ detail }) => {
               select(each);
@@ -75,9 +81,11 @@ export function PanelCard({ panels }: { readonly panels: readonly SidePanel[] })
           </Button>
         ))}
       </div>
-      <div className="side-panel-body" role="tabpanel" id={id} aria-labelledby={`${id}-${tab}`}>
-        <PanelBody tab={tab} />
-      </div>
+      {!isCollapsed && (
+        <div className="side-panel-body" role="tabpanel" id={id} aria-labelledby={`${id}-${tab}`}>
+          <PanelBody tab={tab} />
+        </div>
+      )}
     </Card>
   );
 }
