@@ -25,6 +25,7 @@ import { GlossaryText } from '#web/shared/glossary/GlossaryText.tsx';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { shortEventText } from '#web/shared/text/event-text.ts';
 import type { Playground } from '#web/store/playground.ts';
+import { currentBranch } from '#web/store/terminal/recorded-output.ts';
 import { withCode, type MarkCode } from '#i18n/sentence-code.ts';
 import { toPlainText } from '#base/text/text-span.ts';
 
@@ -35,9 +36,14 @@ function followCaption(
   store: Playground['store'],
 ): readonly [subscribe: (render: () => void) => () => void, read: () => CaptionEvent | undefined] {
   let caption = EMPTY_CAPTION;
-  const update = ({ frame, feed }: PlaygroundState): void => {
+  const update = ({ frame, feed, branches }: PlaygroundState): void => {
     if (frame === undefined) return;
-    const input = { ...frame, generation: frame.run.generation, feed };
+    const input = {
+      ...frame,
+      generation: frame.run.generation,
+      branch: currentBranch(branches),
+      feed,
+    };
     caption = updateCaption(caption, input, performance.now());
   };
   update(store.getState());

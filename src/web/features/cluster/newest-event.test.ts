@@ -62,6 +62,17 @@ describe('latest event caption', () => {
     expect(captionType(updateCaption(soon, seen(feed), 2_000))).toBe('saved');
   });
 
+  it.each([
+    ['the same sequence numbers', 1],
+    ['fewer events', 5],
+  ])('shows the event of a branch that ends later and has %s', (_, seq) => {
+    const paused = { playing: false, branch: 0, now: 15, messages: [heartbeat] };
+    const first = updateCaption(EMPTY_CAPTION, seen([item(seq, COMMITTED)], paused), 0);
+    const killed = item(1, { type: 'killed', powerLoss: false });
+    const other = seen([killed], { playing: false, branch: 1, now: 900 });
+    expect(captionType(updateCaption(first, other, 100))).toBe('killed');
+  });
+
   it('does not change when nothing happens', () => {
     const first = updateCaption(EMPTY_CAPTION, seen([item(1, APPENDED)]), 0);
     const later = updateCaption(first, seen([item(1, APPENDED)], { now: 900 }), 60_000);

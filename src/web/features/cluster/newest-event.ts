@@ -59,6 +59,8 @@ const weightOf = ({ fact }: FeedItem): number =>
 export interface CaptionInput
   extends NarratedRun, Pick<Frame, 'playing' | 'messages' | 'safety' | 'requests'> {
   readonly generation: number;
+  /** Branches share times and sequence numbers, so neither reveals a switch. */
+  readonly branch?: number | undefined;
 }
 
 export type CaptionEvent =
@@ -70,7 +72,7 @@ export interface CaptionState {
   /** Wall-clock time in milliseconds. */
   readonly since: number;
   /** The state when the caption was chosen. Events after `seq` have not been shown. */
-  readonly seen: Pick<CaptionInput, 'generation' | 'now' | 'playing' | 'messages'> & {
+  readonly seen: Pick<CaptionInput, 'generation' | 'branch' | 'now' | 'playing' | 'messages'> & {
     readonly seq: number;
   };
   /** Set if the caption stays for as long as time runs and nothing else in this input changes. */
@@ -164,10 +166,11 @@ export function updateCaption(
   input: CaptionInput,
   wall: number,
 ): CaptionState {
-  const { generation, now, playing, messages, safety } = input;
+  const { generation, branch, now, playing, messages, safety } = input;
   const previous = state.seen;
-  const seen = { generation, now, playing, messages, seq: input.feed.at(-1)?.seq ?? 0 };
-  const hasJumped = generation !== previous.generation || now < previous.now;
+  const seen = { generation, branch, now, playing, messages, seq: input.feed.at(-1)?.seq ?? 0 };
+  const hasJumped =
+    generation !== previous.generation || branch !== previous.branch || now < previous.now;
   // Rereading the feed on every frame would be a noticeable part of an idle page's work.
   if (!hasJumped && state.restsOn !== undefined && isIdle(state.restsOn, input))
     return { ...state, seen: { ...seen, seq: previous.seq }, restsOn: input };

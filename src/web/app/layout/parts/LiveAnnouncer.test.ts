@@ -35,6 +35,13 @@ describe('LiveAnnouncer', () => {
     ).toEqual([1, 2, 3]);
   });
 
+  it('announces a longer branch from the start', () => {
+    const heard = { generation: 1, branch: 0, seq: 2 };
+    expect(seqs(unannouncedEvents(feed, { ...heard, branch: 1, seq: 3 }, heard))).toEqual([
+      1, 2, 3,
+    ]);
+  });
+
   it('announces earlier events again after a rewind', () => {
     expect(
       seqs(unannouncedEvents(feed, { generation: 1, seq: 3 }, { generation: 1, seq: 50 })),

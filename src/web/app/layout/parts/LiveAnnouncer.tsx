@@ -7,6 +7,7 @@ import type { LocaleMessages } from '#i18n/en/page.ts';
 import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { foldActions } from '#web/shared/text/fold-actions.ts';
 import { longEventText } from '#web/shared/text/event-text.ts';
+import { currentBranch } from '#web/store/terminal/recorded-output.ts';
 
 /** Wall-clock milliseconds between announcements. */
 const PAUSE = 4_000;
@@ -54,19 +55,20 @@ export function narration(items: readonly FeedItem[], messages: LocaleMessages):
 /** The last announced event and its run. */
 export interface AnnouncementCursor {
   readonly generation: number;
+  readonly branch?: number | undefined;
   readonly seq: number;
 }
 
 /**
- * Returns the events not yet announced. A new run or a rewind resets the sequence numbers, so the
- * whole feed counts as new.
+ * Returns the events not yet announced. A new run, another branch or a rewind reuses sequence
+ * numbers, so the whole feed counts as new.
  */
 export function unannouncedEvents(
   feed: readonly FeedItem[],
-  { generation, seq }: AnnouncementCursor,
+  { generation, branch, seq }: AnnouncementCursor,
   heard: AnnouncementCursor,
 ): readonly FeedItem[] {
-  return generation !== heard.generation || seq < heard.seq
+  return generation !== heard.generation || branch !== heard.branch || seq < heard.seq
     ? feed
     : feed.filter((item) => item.seq > heard.seq);
 }
@@ -78,10 +80,14 @@ export function LiveAnnouncer(): JSX.Element {
   const [text, setText] = useState('');
   useEffect(() => {
     const timer = window.setInterval(() => {
-      const { feed, frame, lesson } = playground.store.getState();
+      const { feed, frame, lesson, branches } = playground.store.getState();
       // Events stay hidden for as long as the picture shows only one member's view.
       if (lesson !== undefined && viewerOf(lesson) !== undefined) return;
-      const now = { generation: frame?.run.generation ?? -1, seq: feed.at(-1)?.seq ?? -1 };
+      const now = {
+        generation: frame?.run.generation ?? -1,
+        branch: currentBranch(branches),
+        seq: feed.at(-1)?.seq ?? -1,
+      };
       const next = narration(unannouncedEvents(foldActions(feed), now, heard.current), messages);
       heard.current = now;
       if (next !== '') setText(next);
