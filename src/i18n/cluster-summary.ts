@@ -23,6 +23,8 @@ export interface ClusterSummary {
     | undefined;
   /** Other running leaders that are neither stale nor in a separate cluster. */
   readonly rivals: readonly string[];
+  /** Whether every member is down or frozen, so that the network does not matter. */
+  readonly isHalted: boolean;
   readonly removed: readonly string[];
   readonly dead: readonly string[];
   readonly crashed: readonly string[];
@@ -85,6 +87,10 @@ export function summarizeCluster(frame: SummaryInput): ClusterSummary {
     rivals: named(
       ({ name, role, life }) => role === 'leader' && life === 'up' && !known.includes(name),
     ),
+    isHalted:
+      headline.type === 'no-leader' &&
+      !headline.quorumPossible &&
+      members.every(({ life }) => life !== 'up'),
     removed,
     dead: named(({ name, life }) => life === 'dead' && !removed.includes(name)),
     crashed: named(({ name, life }) => life === 'crashed' && !removed.includes(name)),

@@ -10,6 +10,7 @@ const CALM: ClusterSummary = {
   headline: { type: 'booting' },
   broken: undefined,
   claims: undefined,
+  isHalted: false,
   rivals: [],
   removed: [],
   dead: [],

@@ -32,6 +32,8 @@ export const checkStatus = fieldChecker<ClusterSummary>('status line', {
         : working.length === 0;
     return isNamed && isTrueHeadline(headline, run);
   },
+  isHalted: ({ isHalted }, { run }) =>
+    isHalted ? run.members.every(({ life }) => life !== 'up') : undefined,
   broken: ({ broken }, { run }) =>
     broken === undefined
       ? run.run.violations.length === 0

@@ -41,6 +41,10 @@ const SENTENCES: Wordings<Evidence> = [
   [/^No member has started$/, (_, { members }) => members.every(({ life }) => life !== 'up')],
   [/^(?:The members are starting|Waiting for an election timeout)$/, (_, run) => hasNoLeader(run)],
   [
+    /^No leader: no member is running$/,
+    (_, { members }) => members.every((member) => member.life !== 'up'),
+  ],
+  [
     /^No leader(: too few members can reach each other)?$/,
     ([isHopeless], run) =>
       hasNoLeader(run) &&

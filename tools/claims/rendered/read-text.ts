@@ -18,6 +18,7 @@ const MEANINGS: readonly (readonly [RegExp | string, string])[] = [
   ['还没有成员启动', 'No member has started'],
   ['成员正在启动', 'The members are starting'],
   ['选不出领导者：能互通的成员不足多数派', 'No leader: too few members can reach each other'],
+  ['选不出领导者：没有成员在运行', 'No leader: no member is running'],
   ['，都在等待选举超时', '。Waiting for an election timeout'],
   ['没有领导者。', 'No leader. '],
   [/任期 (\d+) 出现选票瓜分/g, 'The vote is split in term $1'],

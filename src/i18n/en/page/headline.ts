@@ -90,6 +90,11 @@ function clusterStatus(situation: ClusterSummary): RichText {
           ],
           ' ',
         );
+      if (situation.isHalted)
+        return joinRichText(
+          [richText`No leader: no member is running.`, ...troubles(situation)],
+          ' ',
+        );
       if (!headline.quorumPossible)
         return joinRichText(
           [richText`No leader: too few members can reach each other.`, ...troubles(situation)],

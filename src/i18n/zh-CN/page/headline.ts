@@ -57,6 +57,8 @@ function clusterStatus(situation: ClusterSummary): RichText {
           ],
           '',
         );
+      if (situation.isHalted)
+        return joinRichText([richText`选不出领导者：没有成员在运行。`, ...troubles(situation)], '');
       if (!headline.quorumPossible)
         return joinRichText(
           [richText`选不出领导者：能互通的成员不足多数派。`, ...troubles(situation)],
