@@ -124,6 +124,22 @@ test('a watch on a frozen member waits for it to thaw', async ({ playground }) =
   await expect(watch).not.toContainText('is waiting');
 });
 
+test('a watch on an isolated member has a note until the repair', async ({ playground, page }) => {
+  await playground.openCluster(7);
+  const watch = await playground.request('watch', 'fruit', { through: 'etcd-1' });
+  await expect(page.getByLabel('Latest event')).toContainText('created a watch');
+  await playground.pause();
+  await playground.clickMemberAction('etcd-1', 'Isolate');
+  await expect(watch).toContainText(
+    'etcd-1 is cut off from the majority. The watch gets no new events from this member.',
+  );
+  await page
+    .getByRole('button', { name: /^Repair everything/ })
+    .first()
+    .click();
+  await expect(watch).not.toContainText('cut off');
+});
+
 test('a value keeps its lines', async ({ playground, page }) => {
   await playground.openCluster(7);
   const value = playground.requestForm.getByLabel('Value');

@@ -137,6 +137,27 @@ const stall = (core: SimState, members: readonly SimMember[]): Obstacle | undefi
   return slow && { type: 'slow-disk', member: slow.name };
 };
 
+const workingLeader = (core: SimState, up: readonly SimMember[]): SimMember | undefined =>
+  up
+    .filter((each) => each.status?.role === 'leader' && reachesQuorum(core, each, up))
+    .toSorted((a, b) => (b.status?.term ?? 0) - (a.status?.term ?? 0))[0];
+
+/**
+ * Returns what keeps new entries from a running member, and so from its watches. An ordinary
+ * election does not count, and neither does a link that only loses the member's own messages.
+ */
+export function isolationOf(core: SimState, member: SimMember): Obstacle | undefined {
+  const cluster = clusterOf(core, member);
+  const up = cluster.filter(({ life }) => life === 'up');
+  const leader = workingLeader(core, up);
+  if (leader !== undefined)
+    return core.links.isCut(leader.actor, member.actor)
+      ? (quorumFault(core, member, cluster) ?? leaderFault(core, member, leader))
+      : undefined;
+  if (member.status?.learner !== true) return quorumFault(core, member, cluster);
+  return canReachQuorum(core, up) ? undefined : { type: 'no-quorum', member: member.name };
+}
+
 /** Returns undefined if the cluster's current state does not show one. */
 export function obstacleOf(run: ReadableRun, call: BlockedCall): Obstacle | undefined {
   const { core } = run.sim;
@@ -157,11 +178,7 @@ export function obstacleOf(run: ReadableRun, call: BlockedCall): Obstacle | unde
   const cluster = clusterOf(core, member);
   const up = cluster.filter(({ life }) => life === 'up');
   // A member that has lost its leader may be separated from one that the others still follow.
-  const leader =
-    lead ??
-    up
-      .filter((each) => each.status?.role === 'leader' && reachesQuorum(core, each, up))
-      .toSorted((a, b) => (b.status?.term ?? 0) - (a.status?.term ?? 0))[0];
+  const leader = lead ?? workingLeader(core, up);
   const separated = leader && leaderFault(core, member, leader);
   // A follower needs only its leader, which then needs the majority.
   const hub = lead !== undefined && separated === undefined ? lead : member;

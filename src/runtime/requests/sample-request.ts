@@ -1,11 +1,12 @@
 /** Looks up what is in a running request's way, and reports it if no timeout will. */
 
 import { millis } from '#base/brand.ts';
+import { WatchService } from '#etcd/api/rpc.ts';
 import type { Obstacle } from '#protocol/request-record.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { isStreamCall } from '#runtime/frame/stream-calls.ts';
 import { currentObstacle, type Attempt } from '#runtime/requests/attempt.ts';
-import { isDelay, strongerOf } from '#runtime/requests/obstacle.ts';
+import { isDelay, isolationOf, strongerOf } from '#runtime/requests/obstacle.ts';
 import { SAMPLE_MICROS, type RunningRequest } from '#runtime/requests/running-request.ts';
 
 /** A shorter wait is not reported, so that moving on to another member goes without saying. */
@@ -50,6 +51,17 @@ function resume(request: RunningRequest): WaitReport | undefined {
   return { type: 'request-resumed', reason: wait.listed, isQuiet: wait.listed === undefined };
 }
 
+/** Notes at once that an open watch receives nothing. The caption is narrating the fault. */
+function starve(request: RunningRequest, obstacle: Obstacle, now: number): WaitReport | undefined {
+  if (request.hasConnected !== true || request.wait?.listed !== undefined) {
+    const resumed = resume(request);
+    if (resumed?.isQuiet === false) return resumed;
+  }
+  if (isReported(request, obstacle)) return undefined;
+  request.wait = { since: now, state: { type: 'blocked', obstacle } };
+  return { type: 'request-waiting', reason: obstacle, isQuiet: true };
+}
+
 /** Updates a request and its latest attempt after a step. Returns any change to its record. */
 export function sampleRequest(
   run: ReadableRun,
@@ -70,5 +82,9 @@ export function sampleRequest(
   const timers = core.clients.get(attempt.client)?.processes.get(process)?.timers;
   if (!isStream && request.hasNoTimeout !== true && timers?.size !== 0) return undefined;
   if (found !== undefined && !isDelay(found)) return block(request, found, now);
-  return isOpen ? resume(request) : awaitRetry(request);
+  if (!isOpen) return awaitRetry(request);
+  const member = core.slots[attempt.member - 1];
+  const isWatch = attempt.method === WatchService.Watch.path;
+  const isolation = isWatch && member !== undefined ? isolationOf(core, member) : undefined;
+  return isolation === undefined ? resume(request) : starve(request, isolation, now);
 }

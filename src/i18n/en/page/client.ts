@@ -133,6 +133,7 @@ export const englishClient = {
     frozen: 'The watch is waiting for it to thaw.',
     unreachable: 'The watch is waiting for a repair.',
     'not-serving': 'The watch is waiting for it.',
+    isolated: 'The watch gets no new events from this member.',
     retrying: 'The watch keeps trying to reconnect.',
   },
   watchResumed: 'The watch had to wait, and is connected now.',

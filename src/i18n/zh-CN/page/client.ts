@@ -123,6 +123,7 @@ export const chineseClient: typeof englishClient = {
     frozen: '监听正在等待它解冻。',
     unreachable: '监听正在等待连接修复。',
     'not-serving': '监听正在等待该成员。',
+    isolated: '监听无法从该成员收到新事件。',
     retrying: '监听会不断尝试重新连接。',
   },
   watchResumed: '监听此前一直在等待，现已连接。',

@@ -12,6 +12,7 @@ import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { Reason, WhyLink } from '#web/features/client/RequestStatus.tsx';
 import { resultOf, shortened } from '#web/features/client/request-result.ts';
 import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
+import { watchWaitOf } from '#web/features/client/watch-wait.ts';
 import { useReveal } from '#web/features/client/use-reveal.ts';
 
 const KEY_MAX = 40;
@@ -38,15 +39,12 @@ function WatchNotes({ watch }: Props): JSX.Element {
   const { client } = useMessages();
   const { record, events, hasDroppedEvents, stderr } = watch;
   const state = record?.fact.type;
-  const obstacle = record?.fact.reason?.type;
-  // These leave the call open, so the client does not try another member.
-  const isHeld = obstacle === 'frozen' || obstacle === 'unreachable' || obstacle === 'not-serving';
   if (watch.awaitsLeader === true) return <p>{client.awaitsLeader}</p>;
   return (
     <>
       {state === 'request-waiting' && (
         <p className="client-warning">
-          <Reason request={watch}>{client.watchWaits[isHeld ? obstacle : 'retrying']}</Reason>
+          <Reason request={watch}>{client.watchWaits[watchWaitOf(record?.fact.reason)]}</Reason>
         </p>
       )}
       {stderr !== '' && (
