@@ -7,6 +7,7 @@ import {
   eventReason,
   nameOf,
   simMemberAt,
+  simMemberNamed,
   votersOf,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
@@ -60,6 +61,7 @@ interface Failure extends Campaign {
   readonly faults?: Setback['faults'];
   /** The member for which the user ignored a vote request, or did not act on a vote. */
   readonly controlled?: string;
+  readonly believers?: readonly string[];
 }
 
 /** Returns the member for which the user gave up a vote in a campaign, without rejecting it. */
@@ -75,6 +77,22 @@ function controlledIn(
     return sent.message === 'MsgVoteResp' && event.to === actor && !sent.reject && does !== 'lead';
   });
   return choice && nameOf(context, choice.event.to);
+}
+
+/** Returns the voters that refused because of their leader, and have run ever since. */
+function believersOf(
+  context: ExplainContext,
+  campaign: Campaign,
+  start: IndexedEvent,
+  until: Instant,
+): readonly string[] {
+  return votersWho(campaign, 'lease').filter((name) => {
+    const voter = simMemberNamed(context, name);
+    if (voter === undefined) return false;
+    const { life, known } = processStatusAt(context, voter.actor, until.place);
+    // A thawed member remembers its leader, but a restarted one does not.
+    return life === 'up' && (known?.trace?.type !== 'member-started' || known.place < start.place);
+  });
 }
 
 function failureOf(
@@ -95,6 +113,12 @@ function failureOf(
   const isAlone = !reach.hasQuorum && campaign.answers.size < majorityOf(reach.voters);
   const failure = { ...campaign, known, reach };
   const refusal = refusalOf(campaign, reach.voters);
+  if (refusal === 'lease') {
+    const believers = believersOf(context, campaign, known, until);
+    if (believers.length > 0) return { ...failure, reason: refusal, believers };
+    // The voters' outage is the story. Only a lost term still has to be accounted for.
+    return campaign.term === undefined ? undefined : { ...failure, reason: 'unfinished' };
+  }
   if (refusal !== undefined) return { ...failure, reason: refusal };
   const controlled = controlledIn(context, known, campaign, until);
   if (controlled !== undefined && reach.hasQuorum)
@@ -124,7 +148,9 @@ function peersOf({ reason, reach }: Failure, group: readonly Failure[]): readonl
   if (reason === 'unreachable')
     return reach.down.filter((name) => group.every((each) => each.reach.down.includes(name)));
   return reason === 'log-behind' || reason === 'lease' || reason === 'chosen'
-    ? sortedNames(group.flatMap((each) => each.controlled ?? votersWho(each, reason)))
+    ? sortedNames(
+        group.flatMap((each) => each.controlled ?? each.believers ?? votersWho(each, reason)),
+      )
     : [];
 }
 
