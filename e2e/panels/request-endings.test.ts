@@ -29,7 +29,7 @@ test('a put to an isolated leader times out, is explained, and is lost after the
   await expect(caption).toContainText('Your put fruit pear was lost');
   await expect(put).toContainText('The write was lost');
   await caption.getByRole('button', { name: 'Why?' }).click();
-  await expect(page.getByText(/Why did entry \d+ disappear/)).toBeVisible();
+  await expect(page.getByText(/Why did entry \d+ of term \d+ disappear/)).toBeVisible();
 
   await playground.pause();
   await page.reload();

@@ -134,7 +134,7 @@ test.describe('the Events tab', () => {
     await playground.pause();
     await cell.click();
     await expect(why(playground).getByRole('heading')).toHaveText(
-      new RegExp(`^Why is entry \\d+ on ${leader} not committed\\?$`),
+      new RegExp(`^Why is entry \\d+ of term \\d+ on ${leader} not committed\\?$`),
     );
     await expect(why(playground)).toContainText('1 of 5; quorum is 3.');
   });

@@ -173,6 +173,7 @@ const QUESTIONS: readonly WhyQuestion[] = [
       type: 'entry',
       member: a,
       index: 9,
+      term: 2,
       state,
     }),
   ),

@@ -110,6 +110,8 @@ export type FeedEvent =
   | {
       readonly type: 'committed';
       readonly index: number;
+      /** Absent in older checkpoints, and if a broken rule or the user may commit an older term. */
+      readonly entryTerm?: number;
       readonly holders: readonly string[];
       /** One of the holders that lacks the entry, and counts only because of the user's choice. */
       readonly unstoredOn?: string;
@@ -117,6 +119,8 @@ export type FeedEvent =
   | {
       readonly type: 'applied';
       readonly index: number;
+      /** Absent in older checkpoints. */
+      readonly entryTerm?: number;
       readonly label: string;
       readonly revision: number;
     }

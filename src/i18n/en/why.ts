@@ -237,17 +237,19 @@ function memberQuestion({
 function entryQuestion({
   member,
   index,
+  term,
   state,
 }: Extract<WhyQuestion, { readonly type: 'entry' }>): string {
+  const entry = `entry ${index} of term ${term}`;
   switch (state) {
     case 'committed':
-      return `Why is entry ${index} on ${member} committed?`;
+      return `Why is ${entry} on ${member} committed?`;
     case 'uncommitted':
-      return `Why is entry ${index} on ${member} not committed?`;
+      return `Why is ${entry} on ${member} not committed?`;
     case 'not-known-committed':
-      return `Why does ${member} not know that entry ${index} is committed?`;
+      return `Why does ${member} not know that ${entry} is committed?`;
     case 'gone':
-      return `Why did entry ${index} disappear from ${member}?`;
+      return `Why did ${entry} disappear from ${member}?`;
   }
 }
 

@@ -234,17 +234,19 @@ function memberQuestion({
 function entryQuestion({
   member,
   index,
+  term,
   state,
 }: Extract<WhyQuestion, { readonly type: 'entry' }>): string {
+  const entry = `任期 ${term} 的条目 ${index}`;
   switch (state) {
     case 'committed':
-      return `${member} 上的条目 ${index} 为什么已提交？`;
+      return `${member} 上${entry} 为什么已提交？`;
     case 'uncommitted':
-      return `${member} 上的条目 ${index} 为什么没有提交？`;
+      return `${member} 上${entry} 为什么没有提交？`;
     case 'not-known-committed':
-      return `${member} 为什么不知道条目 ${index} 已提交？`;
+      return `${member} 为什么不知道${entry} 已提交？`;
     case 'gone':
-      return `条目 ${index} 为什么从 ${member} 消失？`;
+      return `${entry} 为什么从 ${member} 消失？`;
   }
 }
 

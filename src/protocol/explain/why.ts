@@ -81,6 +81,7 @@ export type WhyQuestion =
       readonly type: 'entry';
       readonly member: string;
       readonly index: number;
+      readonly term: number;
       readonly state: 'committed' | 'uncommitted' | 'not-known-committed' | 'gone';
     }
   | {

@@ -34,6 +34,7 @@ import { slowDiskReasons } from '#runtime/explain/disk.ts';
 import { whyLacking, acknowledgements, missingAckReason } from '#runtime/explain/missing-acks.ts';
 import { choiceReason, whyChosen } from '#runtime/explain/user-choice.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
+import type { LogCell } from '#protocol/frame.ts';
 
 /** Finds the retained event in which a leader committed an index by quorum. */
 export function commitOf(
@@ -100,9 +101,17 @@ async function termAt(
   index: number,
 ): Promise<number | undefined> {
   const log = await context.run.ask(slot.actor, { type: 'log', from: index, to: index });
-  const cells = log?.cells ?? context.run.details.get(slot.actor)?.cells ?? [];
-  return cells.find((cell) => cell.index === index)?.term ?? appliedTerm(context, slot, index);
+  return lastKnownTerm(context, slot, index, log?.cells);
 }
+
+const lastKnownTerm = (
+  context: ExplainContext,
+  slot: SimMember,
+  index: number,
+  cells: readonly Pick<LogCell, 'index' | 'term'>[] = context.run.details.get(slot.actor)?.cells ??
+    [],
+): number | undefined =>
+  cells.find((cell) => cell.index === index)?.term ?? appliedTerm(context, slot, index);
 
 const appliedTerm = (
   context: ExplainContext,
@@ -155,16 +164,7 @@ export function whyStale(
   ];
 }
 
-const entryQuestion = (
-  member: string,
-  index: number,
-  what: Extract<WhyQuestion, { readonly type: 'entry' }>['state'],
-): WhyQuestion => ({
-  type: 'entry',
-  member,
-  index,
-  state: what,
-});
+type EntryState = Extract<WhyQuestion, { readonly type: 'entry' }>['state'];
 
 /** Explains why an entry is or is not committed. */
 export async function whyEntry(
@@ -181,13 +181,22 @@ export async function whyEntry(
   const status = slot?.status;
   if (slot === undefined || status === undefined)
     return { question: { type: 'forgotten' }, reasons: [], root: undefined };
+  const question = (state: EntryState): WhyQuestion => ({
+    type: 'entry',
+    member,
+    index,
+    term,
+    state,
+  });
   const root = appendOf(context, slot, index);
   const present =
-    slot.life === 'up' || slot.life === 'frozen' ? await termAt(context, slot, index) : term;
+    slot.life === 'up' || slot.life === 'frozen'
+      ? await termAt(context, slot, index)
+      : (lastKnownTerm(context, slot, index) ?? term);
   // The commit index may cover a different entry that has replaced this one.
   if (index <= status.commit && (present ?? term) === term)
     return {
-      question: entryQuestion(member, index, 'committed'),
+      question: question('committed'),
       reasons: [
         ...committedReasons(context, slot, index),
         ...whyCaughtUp(context, { index, term }, commitOf(context, index)?.known),
@@ -197,15 +206,15 @@ export async function whyEntry(
     };
   if (present !== term)
     return {
-      question: entryQuestion(member, index, 'gone'),
-      reasons: goneReasons(context, slot, index),
+      question: question('gone'),
+      reasons: goneReasons(context, slot, index, term),
       root: undefined,
     };
   const leader = leaderOf(context);
   const leading = status.role === 'leader' && slot.life === 'up' ? slot : leader;
   if (leading === undefined)
     return {
-      question: entryQuestion(member, index, 'uncommitted'),
+      question: question('uncommitted'),
       reasons: [...feedReasons(context, root)],
       root,
     };
@@ -215,7 +224,7 @@ export async function whyEntry(
   const isKnown = theirs !== undefined || index >= (leading.status?.firstIndex ?? 0);
   if (theirs !== term && isKnown)
     return {
-      question: entryQuestion(member, index, 'uncommitted'),
+      question: question('uncommitted'),
       reasons: replacedBy(context, leading, index, term, theirs),
       root,
     };
@@ -232,7 +241,7 @@ export async function whyEntry(
         ? []
         : [stateReason(context, { type: 'silent', member, to: leading.name, reason: life }, known)];
     return {
-      question: entryQuestion(member, index, 'not-known-committed'),
+      question: question('not-known-committed'),
       reasons: [
         untold,
         ...silence,
@@ -242,8 +251,7 @@ export async function whyEntry(
     };
   }
   const raft = await queryRaft(context, leading);
-  if (raft === undefined)
-    return { question: entryQuestion(member, index, 'uncommitted'), reasons: [], root };
+  if (raft === undefined) return { question: question('uncommitted'), reasons: [], root };
   const acks = acknowledgements(context, leading, index, raft);
   const rule =
     acks.have >= acks.needed && term < (leading.status?.term ?? 0)
@@ -275,7 +283,7 @@ export async function whyEntry(
   );
   const chosen = choice === undefined ? [] : [choiceReason(context, choice)];
   return {
-    question: entryQuestion(member, index, 'uncommitted'),
+    question: question('uncommitted'),
     reasons: [...chosen, ...acks.reasons, ...rule, ...stale, ...rival],
     root,
   };
@@ -356,12 +364,17 @@ function goneReasons(
   context: ExplainContext,
   slot: SimMember,
   index: number,
+  term: number,
 ): readonly WhyReason[] {
   const conflict = context.index.lastRaft(
     context.end,
     slot.actor,
     ['conflict-found'],
-    (event) => event.index <= index,
+    // Terms never decrease within a log, so any other conflict removed a different entry.
+    (event) =>
+      event.index === index
+        ? event.existingTerm === term
+        : event.index < index && event.existingTerm <= term,
   );
   return conflict === undefined
     ? []

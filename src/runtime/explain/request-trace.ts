@@ -194,7 +194,10 @@ function replicaOf(
       known.trace.message === 'MsgApp' &&
       known.trace.to === id
     ) {
-      const carries = known.trace.index < index && index <= known.trace.index + known.trace.entries;
+      const carries =
+        (term ?? known.trace.term) === known.trace.term &&
+        known.trace.index < index &&
+        index <= known.trace.index + known.trace.entries;
       // A lost append is resent. Use the one that was delivered.
       if (carries && appended === undefined && sent?.end?.event.type !== 'message-delivered')
         sent = deliveryOf(context, known) ?? sent;
@@ -207,7 +210,13 @@ function replicaOf(
     )
       appended ??= known;
     else if (appended !== undefined && known.actor === actor && isTrace(known, ['message-sent'])) {
-      if (known.trace.message === 'MsgAppResp' && !known.trace.reject && known.trace.index >= index)
+      const { message, reject, index: acknowledged, term: ackTerm } = known.trace;
+      if (
+        message === 'MsgAppResp' &&
+        !reject &&
+        acknowledged >= index &&
+        (term ?? ackTerm) === ackTerm
+      )
         ack = deliveryOf(context, known) ?? ack;
     }
   }
@@ -302,7 +311,7 @@ function entryTrace(
     (known) =>
       covers(known) &&
       known.raft.reason === 'quorum' &&
-      hasEntry(context, known, leader, appended.known, index),
+      hasEntry(context, known, leader, appended, index),
   );
   const { request } = proposed.event;
   const term = committed === undefined ? appended.event.term : undefined;
@@ -346,9 +355,16 @@ function hasEntry(
   context: ExplainContext,
   committed: IndexedEvent,
   leader: number,
-  appended: IndexedEvent,
+  { known: appended, event: { term } }: EventMatch<RaftOf<'entries-appended'>>,
   index: number,
 ): boolean {
+  const applied = context.index.first(
+    committed.place,
+    context.end,
+    (known) =>
+      known.actor === committed.actor && isTrace(known, ['applied']) && known.trace.index >= index,
+  )?.trace;
+  if (applied?.type === 'applied' && applied.index === index) return applied.term === term;
   if (committed.actor === leader) {
     const again = context.index.lastRaft(
       committed.place,
@@ -364,7 +380,12 @@ function hasEntry(
     ['entries-appended'],
     (event) => event.first <= index && index <= event.last,
   );
-  return own !== undefined && !own.event.proposed && own.known.place > appended.place;
+  return (
+    own !== undefined &&
+    !own.event.proposed &&
+    own.event.term >= term &&
+    own.known.place > appended.place
+  );
 }
 
 function confirmedBy(

@@ -214,7 +214,13 @@ describe('entry explanations', () => {
   it('list the holders, missing acknowledgments and step-down time for an entry in the minority', async () => {
     const { lab, leader, friend, others, index, term } = await minority();
     const answer = await whyOf(lab.inquiry, { type: 'entry', member: leader, index, term });
-    expect(answer.question).toEqual({ type: 'entry', member: leader, index, state: 'uncommitted' });
+    expect(answer.question).toEqual({
+      type: 'entry',
+      member: leader,
+      index,
+      term,
+      state: 'uncommitted',
+    });
     expect(factsOf(answer, 'holders')).toEqual([
       {
         type: 'holders',

@@ -281,6 +281,7 @@ export class FeedBuilder {
     const memory = this.#raft.get(actor) ?? this.#newRaftMemory(actor);
     this.#raft.set(actor, memory);
     this.choices.note(raft, event.cause, memory.name);
+    const isForced = this.choices.isForced(raft, event.cause);
     let fact = raftFeedEvent(raft, memory, this.#actorNames, label, event.at);
     if (fact?.type === 'became-leader') {
       const after = this.#election.preludeTo(memory.term, memory.name, fact.voters);
@@ -291,9 +292,11 @@ export class FeedBuilder {
       const { index, holders } = fact;
       const unstoredOn = holders.find((holder) => this.choices.lacks(holder, index));
       if (unstoredOn !== undefined) fact = { ...fact, unstoredOn };
+      // A leader counts replicas only for entries of its own term (Raft §5.4.2).
+      if (memory.term > 0 && !isForced && !this.#actorNames.commitsOlderTerms)
+        fact = { ...fact, entryTerm: memory.term };
     }
     if (fact === undefined) return;
-    const isForced = this.choices.isForced(raft, event.cause);
     this.#push(event, fact, memberOfEvent(this.#actorNames, event.id), memory.term, isForced);
   }
 

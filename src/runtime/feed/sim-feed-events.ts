@@ -241,6 +241,7 @@ function memberFeedEvent(
         fact: {
           type: 'applied',
           index: event.index,
+          entryTerm: event.term,
           label:
             label === '' && event.what !== 'empty' ? appliedText(event.what, event.key) : label,
           revision: event.revision,

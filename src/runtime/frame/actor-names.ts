@@ -13,6 +13,8 @@ export interface ActorNames {
   /** Highest actor number that belongs to a member. */
   readonly members: number;
   readonly heartbeatMicros: number;
+  /** Set if a broken rule lets a leader commit an older term's entry by counting replicas. */
+  readonly commitsOlderTerms?: boolean | undefined;
 }
 
 /** Formats an ID in hex, like etcdctl. */

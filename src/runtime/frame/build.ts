@@ -69,6 +69,9 @@ export function actorNamesOf(sim: () => Simulator): ActorNames {
     get members() {
       return core().slots.length;
     },
+    get commitsOlderTerms() {
+      return core().options.broken.includes('commit-older-term');
+    },
     get heartbeatMicros() {
       return core().options.heartbeatMicros;
     },

@@ -23,6 +23,9 @@ const entries = (count: number, index: number): string =>
       ? 'no entries'
       : `entries ${index - count + 1}–${index}`;
 
+/** Leaders of different terms can each have an entry at one index. */
+const ofTerm = (term: number | undefined): string => (term === undefined ? '' : ` of term ${term}`);
+
 const LOST: Readonly<Record<FactOf<'message-lost'>['reason'], string>> = {
   cut: 'the link is cut',
   loss: 'the link is unreliable',
@@ -217,7 +220,7 @@ export function englishFact(item: FeedItem, code = unmarked): FactSentence {
     case 'appended':
       return {
         actor,
-        text: `appended ${entries(fact.count, fact.index)} to its log${fact.label === '' ? '' : `: ${code(briefLabel(fact.label))}`}`,
+        text: `appended ${entries(fact.count, fact.index)}${ofTerm(item.term)} to its log${fact.label === '' ? '' : `: ${code(briefLabel(fact.label))}`}`,
         rule: RULE.replication,
       };
     case 'replicated':
@@ -250,15 +253,15 @@ export function englishFact(item: FeedItem, code = unmarked): FactSentence {
     case 'committed':
       return {
         actor,
-        text: `committed up to index ${fact.index}${fact.holders.length === 0 ? '' : `: ${englishList(fact.holders)} ${fact.holders.length === 1 ? 'has' : 'have'} it, forming a quorum`}`,
-        short: `Entry ${fact.index} was committed${fact.holders.length < 2 ? '' : `: ${englishList(fact.holders)} have it on disk`}`,
+        text: `committed up to index ${fact.index}${ofTerm(fact.entryTerm)}${fact.holders.length === 0 ? '' : `: ${englishList(fact.holders)} ${fact.holders.length === 1 ? 'has' : 'have'} it, forming a quorum`}`,
+        short: `Entry ${fact.index}${ofTerm(fact.entryTerm)} was committed${fact.holders.length < 2 ? '' : `: ${englishList(fact.holders)} have it on disk`}`,
         rule: RULE.commit,
       };
     case 'applied':
       return {
         actor,
-        text: `applied entry ${fact.index}${fact.label === '' ? '' : ` (${code(briefLabel(fact.label))})`}${fact.revision > 0 ? `: its store is at revision ${fact.revision}` : ''}`,
-        short: `${actor} applied entry ${fact.index}${fact.label === '' ? '' : `: ${code(briefLabel(fact.label))}`}`,
+        text: `applied entry ${fact.index}${ofTerm(fact.entryTerm)}${fact.label === '' ? '' : ` (${code(briefLabel(fact.label))})`}${fact.revision > 0 ? `: its store is at revision ${fact.revision}` : ''}`,
+        short: `${actor} applied entry ${fact.index}${ofTerm(fact.entryTerm)}${fact.label === '' ? '' : `: ${code(briefLabel(fact.label))}`}`,
       };
     case 'saved':
       return {

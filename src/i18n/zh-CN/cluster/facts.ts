@@ -22,6 +22,8 @@ type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T
 const entries = (count: number, index: number): string =>
   count === 1 ? `条目 ${index}` : count === 0 ? '0 个条目' : `条目 ${index - count + 1}–${index}`;
 
+const ofTerm = (term: number | undefined): string => (term === undefined ? '' : `任期 ${term} 的`);
+
 const LOST: Readonly<Record<FactOf<'message-lost'>['reason'], string>> = {
   cut: '链路已被切断',
   loss: '链路不稳定',
@@ -215,7 +217,7 @@ export function chineseFact(item: FeedItem, code = unmarked): FactSentence {
     case 'appended':
       return {
         actor,
-        text: `把${entries(fact.count, fact.index)} 追加到自己的日志${fact.label === '' ? '' : `：${code(briefLabel(fact.label))}`}`,
+        text: `把${ofTerm(item.term)}${entries(fact.count, fact.index)} 追加到自己的日志${fact.label === '' ? '' : `：${code(briefLabel(fact.label))}`}`,
         rule: RULE.replication,
       };
     case 'replicated':
@@ -248,15 +250,15 @@ export function chineseFact(item: FeedItem, code = unmarked): FactSentence {
     case 'committed':
       return {
         actor,
-        text: `提交到 ${fact.index}${fact.holders.length === 0 ? '' : `：${chineseList(fact.holders)} 已保存，达到多数派`}`,
-        short: `条目 ${fact.index} 已提交${fact.holders.length < 2 ? '' : `：${chineseList(fact.holders)} 都已落盘`}`,
+        text: `提交到${ofTerm(fact.entryTerm)}条目 ${fact.index}${fact.holders.length === 0 ? '' : `：${chineseList(fact.holders)} 已保存，达到多数派`}`,
+        short: `${ofTerm(fact.entryTerm)}条目 ${fact.index} 已提交${fact.holders.length < 2 ? '' : `：${chineseList(fact.holders)} 都已落盘`}`,
         rule: RULE.commit,
       };
     case 'applied':
       return {
         actor,
-        text: `应用条目 ${fact.index}${fact.label === '' ? '' : `（${code(briefLabel(fact.label))}）`}${fact.revision > 0 ? `：存储到达修订版本 ${fact.revision}` : ''}`,
-        short: `${actor} 应用条目 ${fact.index}${fact.label === '' ? '' : `：${code(briefLabel(fact.label))}`}`,
+        text: `应用${ofTerm(fact.entryTerm)}条目 ${fact.index}${fact.label === '' ? '' : `（${code(briefLabel(fact.label))}）`}${fact.revision > 0 ? `：存储到达修订版本 ${fact.revision}` : ''}`,
+        short: `${actor} 应用${ofTerm(fact.entryTerm)}条目 ${fact.index}${fact.label === '' ? '' : `：${code(briefLabel(fact.label))}`}`,
       };
     case 'saved':
       return {

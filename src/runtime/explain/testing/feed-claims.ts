@@ -181,11 +181,16 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
     event.index === from &&
     event.existingTerm === existingTerm &&
     event.conflictingTerm === newTerm,
-  committed: ({ index, holders }, recorded, m) =>
+  committed: ({ index, entryTerm, holders }, recorded, m) =>
     recorded.event.type === 'commit-advanced' &&
+    (entryTerm === undefined || wasThen(m, recorded, ({ status }) => status?.term === entryTerm)) &&
     recorded.event.index === index &&
     wasThen(m, recorded, ({ status }) => holders.length * 2 > (status?.voters.length ?? 0)),
-  applied: ({ index }, { event }) => event.type === 'applied' && event.index === index,
+  applied: ({ index, entryTerm }, { event }) =>
+    event.type === 'applied' &&
+    event.index === index &&
+    'term' in event &&
+    event.term === entryTerm,
   saved: hasEventType('save-completed'),
   forwarded: ({ to }, { event }, m) =>
     event.type === 'request-proposed' && event.forwarded && m.idName(event.to) === to,

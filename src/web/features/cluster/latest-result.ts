@@ -61,9 +61,12 @@ const isWritten = ({ fact }: FeedItem): boolean =>
   fact.type === 'answered' && fact.ok && fact.isKeyWrite === true && !fact.mayStillFail;
 
 /** Returns whether a leader appends or sends a write's entry in this event. */
-const carries = ({ fact }: FeedItem, write: WriteOutcome | undefined): boolean =>
+const carries = ({ fact, member, term }: FeedItem, write: WriteOutcome | undefined): boolean =>
   write !== undefined &&
   (fact.type === 'appended' || fact.type === 'replicated') &&
+  // A leader of another term may have a different entry at that index.
+  (term === write.entry.term ||
+    (member === write.member && (term ?? Infinity) > write.entry.term)) &&
   fact.index - fact.count < write.entry.index &&
   write.entry.index <= fact.index;
 

@@ -28,7 +28,9 @@ export function entryGroups(
   login = '',
 ): MenuGroups {
   const view = frame.members.find(({ name }) => name === target.member);
-  const label = view?.log.cells.find(({ index }) => index === target.index)?.label ?? '';
+  const label =
+    view?.log.cells.find(({ index, term }) => index === target.index && term === target.term)
+      ?.label ?? '';
   const key = keyOfLabel(label);
   return [
     [whyMenuItem(target, messages)],

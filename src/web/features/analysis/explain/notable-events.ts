@@ -109,22 +109,42 @@ function reportedResponses(feed: readonly FeedItem[]): ReadonlySet<number> {
   return reported;
 }
 
+/** Returns the sequence numbers of the commits that include an entry that a client requested. */
+function commitsOfWrites(feed: readonly FeedItem[]): ReadonlySet<number> {
+  const commits = new Set<number>();
+  /** By term, the first index that its leader appended. */
+  const starts = new Map<number, number>();
+  let writes: readonly { readonly index: number; readonly term: number }[] = [];
+  for (const { fact, seq, term = 0 } of feed) {
+    if (fact.type === 'appended') {
+      const index = fact.index - fact.count + 1;
+      starts.set(term, Math.min(index, starts.get(term) ?? index));
+      // Only entries that a client requested have a label.
+      if (fact.label !== '') writes = [...writes, { index, term }];
+    } else if (fact.type === 'committed') {
+      const covered = writes.filter((write) => write.index <= fact.index && write.term <= term);
+      const isReplaced = (write: (typeof writes)[number]): boolean =>
+        [...starts].some(
+          ([each, first]) => write.term < each && each <= term && first <= write.index,
+        );
+      if (!covered.every(isReplaced)) commits.add(seq);
+      writes = writes.filter((write) => !covered.includes(write));
+    }
+  }
+  return commits;
+}
+
 /** Returns the events listed by default: elections, requests, their commits, and faults. */
 export function keyEvents(feed: readonly FeedItem[]): readonly FeedItem[] {
-  // Only entries that a client requested have a label.
-  let writes: readonly number[] = [];
+  const commits = commitsOfWrites(feed);
   const reported = reportedResponses(feed);
   return notableEvents(feed).filter(({ fact, seq }) => {
     if (reported.has(seq)) return false;
     switch (fact.type) {
       case 'appended':
-        if (fact.label !== '') writes = [...writes, fact.index];
         return false;
-      case 'committed': {
-        const commitsWrite = writes.some((index) => index <= fact.index);
-        writes = writes.filter((index) => index > fact.index);
-        return commitsWrite;
-      }
+      case 'committed':
+        return commits.has(seq);
       case 'request':
         return fact.client !== LOAD_CLIENT;
       case 'answered':

@@ -41,7 +41,7 @@ describe('outcomes for decision point queries', () => {
     const selected = { type: 'entry', member: 'etcd-1', index: 9, term: 2 } as const;
     const ofState = (state: 'committed' | 'uncommitted' | 'gone') =>
       queryableOutcome(
-        { question: { type: 'entry', member: 'etcd-1', index: 9, state } },
+        { question: { type: 'entry', member: 'etcd-1', index: 9, term: 2, state } },
         selected,
         [],
       );

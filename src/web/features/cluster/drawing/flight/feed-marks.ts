@@ -44,7 +44,8 @@ export function hasFailed(entry: Omit<EntryView, 'kind'>, feed: readonly FeedIte
   // The error that follows an alarm belongs to the rejected write that raised it.
   if (entry.label === 'alarm') return false;
   return feed.some(({ fact, at, member, term }, position) => {
-    if (fact.type !== 'applied' || fact.index !== entry.index || term !== entry.term) return false;
+    if (fact.type !== 'applied' || fact.index !== entry.index) return false;
+    if ((fact.entryTerm ?? term) !== entry.term) return false;
     const next = feed[position + 1];
     return (
       next?.at === at &&
