@@ -3,10 +3,17 @@
 import { describe, expect, it } from 'vitest';
 
 import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
-import { adviceInput, recordedRepair } from '#analysis/diagnose/testing/recordings.ts';
+import {
+  adviceInput,
+  filesAt,
+  mapFiles,
+  recordedRepair,
+} from '#analysis/diagnose/testing/recordings.ts';
 import { subsetsOf } from '#analysis/diagnose/testing/subsets.ts';
 import { journal, zap } from '#analysis/diagnose/testing/timed-lines.ts';
 import { describeFinding } from '#analysis/findings/describe.ts';
+import { standingOf } from '#analysis/findings/report/lines.ts';
+import { elementAt } from '#base/assert.ts';
 import { sampleEvery } from '#base/testing/sampling.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
 
@@ -134,4 +141,63 @@ it('does not take a new member’s silence for a sign that the cluster has a lea
     'cp4.log': [start(20, d), refused, ''].join('\n'),
   };
   expect(statesOf(logs)).toContain('no-quorum');
+});
+
+describe('a delay and a later outage', () => {
+  const logs = filesAt('delays/pause-then-two-stopped');
+  const rolesOf = (input: typeof logs): string[] =>
+    diagnoseText(input).findings.map((one) => `${one.cause} ${standingOf(one)}`);
+  const OUTAGE = ['no-quorum cause', 'member-down cause', 'member-down cause'];
+  const timeOf = (line: string): string => /"ts":"[\d-]+T([\d:.]+)/.exec(line)?.[1] ?? '';
+
+  const endingAt = (member: string, time: string): typeof logs =>
+    mapFiles(logs, (text, name) =>
+      text
+        .split('\n')
+        .filter((line) => !name.includes(member) || timeOf(line) < time)
+        .join('\n'),
+    );
+
+  /** Replaces the pause with slow syncs at the given times. */
+  const withSyncs = (member: string, times: readonly string[], from = logs): typeof logs =>
+    mapFiles(from, (text, name) => {
+      const syncs = times.map((time) =>
+        zap(0, 'slow fdatasync', { ts: `2027-01-08T${time}.000000Z`, took: '2.5s' }),
+      );
+      return text
+        .split('\n')
+        .filter((line) => timeOf(line) < '13:09:25' || timeOf(line) > '13:09:35')
+        .concat(name.includes(member) ? syncs : [])
+        .toSorted((a, b) => timeOf(a).localeCompare(timeOf(b)))
+        .join('\n');
+    });
+
+  it('resolves a pause that is over, and keeps the advice on prevention', () => {
+    expect(rolesOf(logs)).toEqual([...OUTAGE, 'member-stalled resolved']);
+    const pause = elementAt(diagnoseText(logs).findings, 3);
+    expect(pause.values['overAt']).toBe('13:09:33 UTC');
+    expect(describeFinding(pause, englishAdvice).fix).toHaveLength(2);
+  });
+
+  it('does not blame a pause whose member was killed as it resumed', () => {
+    const killed = endingAt('fra2', '13:09:35');
+    expect(rolesOf(killed)).toEqual([...OUTAGE, 'member-stalled cause']);
+  });
+
+  it.each([
+    ['fra1', '13:08:50'],
+    ['fra2', '13:08:50'],
+    ['fra3', '13:09:30'],
+  ])('does not blame a slow sync of %s at %s', (member, time) => {
+    expect(rolesOf(withSyncs(member, [time]))).toEqual([...OUTAGE, 'disk-slow cause']);
+  });
+
+  it('blames a disk that is slow throughout the outage', () => {
+    const times = ['13:08:50', '13:09:45', '13:09:52', '13:09:58', '13:10:04'];
+    const neverStopped = endingAt('fra3', '13:09:49');
+    expect(rolesOf(withSyncs('fra3', times, neverStopped)).slice(0, 2)).toEqual([
+      'disk-slow cause',
+      'no-quorum consequence',
+    ]);
+  });
 });

@@ -108,6 +108,16 @@ export const outweighs = (origin: Candidate, effect: Candidate): boolean =>
 const wasOverBefore = (one: Candidate, other: Candidate, slack: number): boolean =>
   timesOf(other).length > 0 && (one.end?.time ?? Infinity) + slack < Math.min(...timesOf(other));
 
+/** An outage shows within this many milliseconds of the delay that causes it. */
+const OUTAGE_ONSET = 5000;
+
+/** A delay is logged when it ends, so the cluster outlived one whose lines precede an outage. */
+const hadPassed = (one: Candidate, outage: Candidate): boolean =>
+  DELAYS.includes(one.rule.cause) &&
+  ['no-quorum', 'network'].includes(outage.rule.cause) &&
+  timesOf(outage).length > 0 &&
+  lastTimeOf(one) + OUTAGE_ONSET < Math.min(...timesOf(outage));
+
 /** Returns whether a problem continued after another, which therefore is not its cause. */
 export function outlasts(one: Candidate, { end }: Candidate): boolean {
   if (end === undefined || one.end !== undefined) return false;
@@ -139,6 +149,7 @@ export const mayAccountFor = (origin: Candidate, effect: Candidate): boolean =>
   origin.isSymptom !== true &&
   !isOtherClient(origin, effect) &&
   !outlasts(effect, origin) &&
+  !hadPassed(origin, effect) &&
   !wasCutOffBefore(effect, origin);
 
 function explains(origin: Candidate, effect: Candidate): boolean {
@@ -177,7 +188,8 @@ function tierOf(one: Candidate, all: readonly Candidate[]): number {
   if (one.rivals?.why === 'misleading') return -1;
   if (one.isSymptom === true) return 7;
   if (one.rule.cause === 'requests-slow') return 6;
-  if (isSuspectedDelay(one)) return 5;
+  const hasPassed = all.some((other) => other.isMinor !== true && hadPassed(one, other));
+  if (isSuspectedDelay(one) || hasPassed) return 5;
   // Any named cause says more than a crash without one.
   if (one.rule.cause === 'crashed') return 4;
   // Restarting a member that has data is the surest way back to a quorum.

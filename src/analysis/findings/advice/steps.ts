@@ -169,6 +169,8 @@ export const PREVENTION: ReadonlySet<string> = new Set([
   'matchDrivers',
   'correctProbe',
   'relaxProbe',
+  'avoidPauses',
+  'reserveResources',
 ]);
 
 /** Of these, a finding shows the steps that fit its platform. */

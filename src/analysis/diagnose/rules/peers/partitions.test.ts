@@ -34,7 +34,8 @@ it('does not date a cut within a pause', () => {
 });
 
 it('reports a partition that outlasts a pause of the same member', () => {
-  expect(reportOf('leader-paused').findings).toContainEqual(
-    expect.objectContaining({ rule: 'partition', member: 'm3', role: 'cause' }),
-  );
+  expect(reportOf('leader-paused').findings.slice(0, 2)).toMatchObject([
+    { rule: 'partition', member: 'm3', role: 'cause' },
+    { cause: 'member-stalled', member: 'm3', isOver: true },
+  ]);
 });

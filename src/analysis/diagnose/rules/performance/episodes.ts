@@ -35,6 +35,16 @@ export function pausesOf(facts: Facts, delays: Delays): Episode[] {
   return pauses.some(({ bursts }) => bursts !== undefined) ? all.map(() => ({})) : all;
 }
 
+/** Returns whether the log of a line's writer continues for more than `millis` after it. */
+function logContinues(facts: Facts, line: Occurrence | undefined, millis: number): boolean {
+  const { member, time = NaN } = line ?? {};
+  const isOwn = (writer: string) => (findMember(facts.members, writer)?.name ?? writer) === member;
+  return facts.logs.some(
+    ({ writers, lastTime }) =>
+      (facts.logs.length === 1 || writers.some(isOwn)) && lastTime > time + millis,
+  );
+}
+
 /** Splits warnings at gaps. The last episode has ended only if its log continues for that long. */
 export function periodsOf(
   facts: Facts,
@@ -43,11 +53,17 @@ export function periodsOf(
   leadOf?: (line: Occurrence) => number,
 ): Episode[] {
   const periods = burstsOf(lines, gapMillis, leadOf);
-  const { member, time = NaN } = latest(lines) ?? {};
-  const isOwn = (writer: string) => (findMember(facts.members, writer)?.name ?? writer) === member;
-  const hasEnded = facts.logs.some(
-    ({ writers, lastTime }) =>
-      (facts.logs.length === 1 || writers.some(isOwn)) && lastTime > time + gapMillis,
-  );
+  const hasEnded = logContinues(facts, latest(lines), gapMillis);
   return hasEnded ? periods : [...periods.slice(0, -1), { from: periods.at(-1)?.from }];
+}
+
+/** A member that resumes catches up and reconnects within this many milliseconds. */
+const RECOVERY = 5 * SECOND;
+
+/** Returns the line with which a member resumed for good. One that paused repeatedly may go on. */
+export function endOfPause(facts: Facts, delays: Delays): Occurrence | undefined {
+  const { pauses, missedElections, wakeUps } = delays;
+  const last = latest([...pauses, ...missedElections, ...wakeUps]);
+  const isOnly = pausesOf(facts, delays).length === 1;
+  return isOnly && logContinues(facts, last, RECOVERY) ? last : undefined;
 }

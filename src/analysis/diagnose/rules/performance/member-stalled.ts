@@ -4,7 +4,7 @@ import {
   leadershipCost,
   DELAY_MESSAGES,
 } from '#analysis/diagnose/rules/performance/delays.ts';
-import { pausesOf } from '#analysis/diagnose/rules/performance/episodes.ts';
+import { endOfPause, pausesOf } from '#analysis/diagnose/rules/performance/episodes.ts';
 import {
   clockTime,
   longest,
@@ -15,7 +15,11 @@ import {
 import { quote, type Rule } from '#analysis/diagnose/rules/rule.ts';
 
 const pausedMembers = (facts: Facts) =>
-  findDelays(facts).map((delays) => ({ ...delays, episodes: pausesOf(facts, delays) }));
+  findDelays(facts).map((delays) => ({
+    ...delays,
+    episodes: pausesOf(facts, delays),
+    end: endOfPause(facts, delays),
+  }));
 
 const PAUSED_LEADER: Rule = {
   id: 'member-stalled-leader',
@@ -31,6 +35,7 @@ const PAUSED_LEADER: Rule = {
         return {
           member,
           episodes,
+          end: delays.end,
           isCertain: isSilenceShown || machinePauses.length > 0,
           values: {
             ...cost.values,
@@ -55,9 +60,10 @@ const PAUSED_MACHINE: Rule = {
   detect: (facts) =>
     pausedMembers(facts)
       .filter(({ pauses, machinePauses }) => pauses.length === 0 && machinePauses.length > 0)
-      .map(({ member, machinePauses, wakeUps, episodes }) => ({
+      .map(({ member, machinePauses, wakeUps, episodes, end }) => ({
         member,
         episodes,
+        end,
         values: { worst: roundedDuration(longestMillis(machinePauses)) },
         evidence: [...quoteLongest(machinePauses), ...quote(wakeUps)],
       })),
@@ -71,9 +77,10 @@ const REPLACED_LEADER: Rule = {
     pausedMembers(facts)
       .filter(({ pauses, machinePauses }) => pauses.length + machinePauses.length === 0)
       .filter(({ missedElections }) => missedElections.length > 0)
-      .map(({ member, missedElections, wakeUps, episodes }) => ({
+      .map(({ member, missedElections, wakeUps, episodes, end }) => ({
         member,
         episodes,
+        end,
         isCertain: wakeUps.length > 0,
         values: {
           worst: roundedDuration(longestMillis(missedElections)),
@@ -92,9 +99,10 @@ const PAUSED_FOLLOWER: Rule = {
     pausedMembers(facts)
       .filter(({ pauses, machinePauses }) => pauses.length + machinePauses.length === 0)
       .filter(({ wakeUps, missedElections }) => wakeUps.length > 0 && missedElections.length === 0)
-      .map(({ member, wakeUps, episodes }) => ({
+      .map(({ member, wakeUps, episodes, end }) => ({
         member,
         episodes,
+        end,
         isCertain: false,
         values: { resumedAt: clockTime(wakeUps[0]) },
         evidence: quote(wakeUps),
