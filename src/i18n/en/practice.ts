@@ -40,8 +40,7 @@ export const englishPractice = defineNamespace('practice', {
   },
   score: (topic: string, right: number, all: number): string =>
     `${topic}: ${right} of ${all} correct`,
-  levelUp: (level: number): string =>
-    `That is two in a row. This topic moves up to level ${level}.`,
+  levelUp: (level: number): string => `This topic moves up to level ${level}.`,
   levelDown: (level: number): string => `This topic goes back to level ${level} for now.`,
   loading: 'Running Raft…',
   failed: (reason: string): string => `The problems could not be generated: ${reason}`,

@@ -31,7 +31,7 @@ export const messages: typeof englishPractice = {
     4: '4 级：图 7',
   },
   score: (topic, right, all) => `${topic}：已做 ${all} 题，答对 ${right} 题`,
-  levelUp: (level) => `连续答对两题，该题型升到 ${level} 级。`,
+  levelUp: (level) => `该题型升到 ${level} 级。`,
   levelDown: (level) => `该题型暂时回到 ${level} 级。`,
   loading: '正在运行 Raft…',
   failed: (reason) => `无法生成题目：${reason}`,

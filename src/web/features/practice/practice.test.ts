@@ -3,6 +3,7 @@ import { englishManual } from '#i18n/en/manual.ts';
 import { english } from '#i18n/en/page.ts';
 import { englishPicture } from '#i18n/en/picture.ts';
 import { englishPractice } from '#i18n/en/practice.ts';
+import { messages as chinesePractice } from '#i18n/zh-CN/practice.ts';
 import { LOG_RULES, PRACTICE_TOPICS, type Problem, type ProblemId } from '#protocol/practice.ts';
 import { generateProblem, generateWithProofs } from '#runtime/practice/generate.ts';
 import { stepText } from '#web/features/manual/drawing/step-text.ts';
@@ -167,6 +168,13 @@ describe('difficulty', () => {
     }
     expect(skillIn(progress, 'safe').level).toBe(expected);
     expect(skillIn(progress, 'reply').level).toBe(1);
+  });
+
+  it('does not claim a streak, because a wrong answer at a higher level may interrupt it', () => {
+    const failedHarder = withAnswer(withAnswer({}, ID, true), { ...ID, level: 3 }, false);
+    const { level } = skillIn(withAnswer(failedHarder, { ...ID, seed: 1 }, true), 'safe');
+    expect(englishPractice.levelUp(level)).toBe('This topic moves up to level 2.');
+    expect(chinesePractice.levelUp(level)).toBe('该题型升到 2 级。');
   });
 
   it('counts only the first try at a problem', () => {

@@ -11,7 +11,7 @@ import { problemName, TOPIC_CHOICES, type TopicChoice } from '#web/features/prac
 
 interface Skill {
   readonly level: PracticeLevel;
-  /** Correct answers in a row at this level or, if negative, wrong ones. */
+  /** Correct answers in a row or, if negative, wrong ones. Those that say little are left out. */
   readonly streak: number;
   readonly right: number;
   readonly answered: number;
