@@ -142,3 +142,31 @@ it('clears the shows of hands of only the lesson that starts over', async () => 
   expect(pollAt(polls, other).hands).toEqual([3]);
   expect(classAnswers).toEqual({});
 });
+
+it('does not count an answer as a first try once a skip has shown it', async () => {
+  const stored = new Map<string, string>();
+  const { controller, act, store, view } = await visit(stored, 0);
+  await act(controller.skipStep());
+  const right = assertDefined(view().right, 'the answer');
+  // A teacher who shows an answer has not asked the class.
+  expect(store.getState().classAnswers[0]).toBeUndefined();
+  await act(controller.goToStep(0));
+  await act(controller.answerLesson(right));
+  expect(view().chosen).toBe(right);
+  expect(store.getState().firstAnswers).toEqual({ 0: false });
+  expect(store.getState().classAnswers).toEqual({ 0: false });
+});
+
+it('remembers a skipped question after a reload, until the quiz starts over', async () => {
+  const stored = new Map<string, string>();
+  const first = await visit(stored, 0);
+  await first.act(first.controller.skipStep());
+  const right = assertDefined(first.view().right, 'the answer');
+  const second = await visit(stored, 0);
+  await second.act(second.controller.answerLesson(right));
+  expect(savedIn(stored)?.answers).toEqual({ 0: false });
+  second.actions.startLessonOver();
+  const third = await visit(stored, 0);
+  await third.act(third.controller.answerLesson(right));
+  expect(savedIn(stored)?.answers).toEqual({ 0: true });
+});

@@ -14,10 +14,20 @@ import {
 import type { PlaygroundState } from '#web/store/state.ts';
 
 type Records = Pick<PlaygroundState, 'course' | 'firstAnswers' | 'classAnswers'>;
+type ClassAnswers = Records['classAnswers'];
+
+/** Returns whether a question's answer is being shown although none was chosen. */
+const isSkipped = ({ type, phase, chosen }: LessonView): boolean =>
+  type === 'predict' && phase !== 'asking' && chosen === undefined;
+
+/** Returns whether the current question has just been answered correctly, if it has an answer. */
+function answerIn({ stepIndex, chosen, right, isChosenRight }: LessonView): FirstAnswers {
+  const isRight = right === undefined ? isChosenRight : chosen === right;
+  return chosen === undefined || isRight === undefined ? {} : { [stepIndex]: isRight };
+}
 
 function visitOf(view: LessonView, previous: LessonView | undefined): StepVisit {
-  const { stepIndex, stepCount, phase, chosen, right } = view;
-  const isRight = right === undefined ? view.isChosenRight : chosen === right;
+  const { stepIndex, stepCount, phase } = view;
   // A step without an animation is over at once, so its view does not change when it starts over.
   const left = previous?.stepIndex === stepIndex - 1 ? [previous] : [];
   return {
@@ -26,12 +36,22 @@ function visitOf(view: LessonView, previous: LessonView | undefined): StepVisit 
     taken: [...left, { stepIndex, phase }]
       .filter((step) => step.phase === 'standing')
       .map((step) => step.stepIndex),
-    answers: chosen === undefined || isRight === undefined ? {} : { [stepIndex]: isRight },
+    // Skipping shows the answer, so it uses up the first try.
+    answers: isSkipped(view) ? { [stepIndex]: false } : answerIn(view),
   };
 }
 
 const answersBefore = (stepIndex: number, answers: FirstAnswers = {}): FirstAnswers =>
   Object.fromEntries(Object.entries(answers).filter(([index]) => Number(index) < stepIndex));
+
+/** A teacher may show an answer without a vote. That is not scored, unless a vote follows. */
+function withClassAnswer(known: ClassAnswers, view: LessonView): ClassAnswers {
+  const { stepIndex, chosen } = view;
+  if (isSkipped(view)) return { [stepIndex]: undefined, ...known };
+  if (chosen !== undefined && stepIndex in known)
+    return { ...known, [stepIndex]: known[stepIndex] ?? false };
+  return { ...answerIn(view), ...known };
+}
 
 /** Adds a lesson update to the records. Only the course's lessons are saved. */
 export function recordLesson(
@@ -47,10 +67,10 @@ export function recordLesson(
   if (isRepeated) return { course, firstAnswers, classAnswers: known };
   const visit = visitOf(view, previous);
   // A lesson that opens at a later step continues with the saved answers.
-  const classAnswers = {
-    ...visit.answers,
-    ...(previous ? known : answersBefore(view.stepIndex, course.lessons[view.name]?.answers)),
-  };
+  const classAnswers = withClassAnswer(
+    previous ? known : answersBefore(view.stepIndex, course.lessons[view.name]?.answers),
+    view,
+  );
   if (!isCourseLesson(view.name))
     return {
       course,

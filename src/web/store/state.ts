@@ -298,8 +298,11 @@ export interface PlaygroundState {
    * Whether the first answer to each of this lesson's questions was correct, keyed by step index.
    */
   readonly firstAnswers: FirstAnswers;
-  /** The same since the lesson was opened, so that a class does not get an earlier one's score. */
-  readonly classAnswers: FirstAnswers;
+  /**
+   * The same since the lesson was opened, so that a class does not get an earlier one's score. An
+   * answer that was shown without a vote is undefined.
+   */
+  readonly classAnswers: Partial<FirstAnswers>;
   /** Whether the storage is full or blocked, so that new progress exists only in this tab. */
   readonly isProgressUnsaved: boolean;
   readonly polls: Polls;

@@ -132,14 +132,14 @@ describe('lesson actions', () => {
     answer('etcd-2');
     show({});
     answer('etcd-1');
-    for (const stepIndex of [1, 2, 1]) show({ stepIndex, phase: 'standing' });
+    for (const stepIndex of [1, 2, 1]) show({ type: 'see', stepIndex, phase: 'standing' });
     show({});
     answer('etcd-1');
     show({ stepIndex: 1 });
     expect(store.getState().firstAnswers).toEqual({ 0: false });
     const saved = (): unknown => store.getState().course.lessons[lesson.name];
     expect(saved()).toMatchObject({ stepIndex: 2, done: false, answers: { 0: false } });
-    show({ stepIndex: 3, phase: 'standing' });
+    show({ type: 'see', stepIndex: 3, phase: 'standing' });
     show({ stepIndex: 2 });
     expect(saved()).toMatchObject({ stepIndex: 0, done: true, answers: { 0: false } });
   });
