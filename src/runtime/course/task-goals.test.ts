@@ -115,3 +115,19 @@ it.each([
   expect(page.lesson?.because?.['en']).toMatch(en);
   expect(page.lesson?.because?.['zh-CN']).toMatch(chinese);
 });
+
+it.each([
+  ['split-votes', 2, 'play timeout all'],
+  ['split-votes', 2, 'play timeout etcd-3 etcd-4'],
+  ['late-messages', 9, 'play link all <> all --latency 3s'],
+  ['safety-properties', 8, 'play link all <> all --latency 3s'],
+])('shows each candidate’s own vote at the end of %s %i after %s', async (name, step, line) => {
+  const page = await new Page(new FakeStorage()).boot();
+  await page.controller.openLesson(name, courseText(name), step - 1);
+  await page.controller.attemptTask([line]);
+  await page.until(() => page.lesson?.phase === 'standing', 90_000_000);
+  const candidates = page.frame.members.filter(({ role }) => role === 'candidate');
+  expect(candidates.length).toBeGreaterThan(1);
+  for (const { name: own, votes } of candidates)
+    expect(votes).toContainEqual({ name: own, vote: 'granted' });
+});

@@ -86,6 +86,7 @@ export const WRONG_ROUTES: readonly Route[] = [
 export const OWN_ROUTES: readonly Route[] = [
   ['split-votes 2', 'play timeout etcd-3 etcd-4'],
   ['split-votes 2', 'play timeout etcd-2 etcd-3 etcd-4'],
+  ['split-votes 2', 'play timeout all'],
   ['clients-and-speed 4', txn('value("anna") < "1"', 'put anna 1\\nput x fig')],
   ['cluster-health 3', 'etcdctl endpoint status'],
   ['cluster-health 3', 'etcdctl endpoint health --cluster -w table'],

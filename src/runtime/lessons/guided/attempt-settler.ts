@@ -8,6 +8,12 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 
 export const ENDLESS = 'the command does not finish';
 
+/** A candidate counts its own vote once it is on disk. Until then, the picture shows no votes. */
+const isSavingOwnVote = ({ core }: Simulator): boolean =>
+  core.slots.some(
+    ({ life, status }) => life === 'up' && status?.role === 'candidate' && status.saving !== 0,
+  );
+
 /** Mutable. One per run of a lesson whose last step is an attempt. */
 export class AttemptSettler {
   readonly #lines: readonly string[];
@@ -28,8 +34,8 @@ export class AttemptSettler {
     this.#line = line;
     if (this.#recorder.step !== this.#step || this.#lines[line - 1] !== SETTLE_LINE) return;
     const end = sim.now + this.#limits.settle;
-    while (!this.#recorder.isGoalMet() && (sim.nextStepAt() ?? Infinity) <= end)
-      yield* playNext(sim);
+    const isSettled = (): boolean => this.#recorder.isGoalMet() && !isSavingOwnVote(sim);
+    while (!isSettled() && (sim.nextStepAt() ?? Infinity) <= end) yield* playNext(sim);
   }
 
   /** Called after each simulation step. */
