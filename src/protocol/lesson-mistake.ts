@@ -2,6 +2,7 @@
 
 export type LessonMistake =
   | { readonly type: 'unknown-command'; readonly command: string; readonly isAfterText: boolean }
+  | { readonly type: 'missing-title' }
   /** The line continues the text above it. */
   | { readonly type: 'wrapped-text' }
   /** `output` is the terminal's, which is not translated. */
@@ -18,6 +19,8 @@ export function formatLessonMistake(mistake: LessonMistake): string {
       return mistake.isAfterText
         ? `unknown command "${mistake.command}"${WRAP_HINT}`
         : `unknown command "${mistake.command}". Correct it, or add an expect line if the error is intended`;
+    case 'missing-title':
+      return 'the title is missing: a lesson must start with lesson: TITLE';
     case 'wrapped-text':
       return `this line continues the text above. Join them: ${ONE_LINE_RULE}`;
     case 'failed-action':

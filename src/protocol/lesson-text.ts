@@ -3,13 +3,32 @@
 /** Translations of a text by language tag (`en`, `zh-CN`). The file's own language comes first. */
 export type LessonText = Readonly<Record<string, string>>;
 
-const DIRECTIVE = /^\s*([A-Za-z][A-Za-z0-9-]*):\s+(\S.*)$/;
+interface NamedLine {
+  readonly name: string;
+  /** Empty if nothing follows the colon. */
+  readonly value: string;
+  /** Whether it lacks the usual colon and space, so that it may also be a word such as a URL. */
+  readonly isLoose: boolean;
+}
+
+/** Splits a `name: value` line. The colon may be the Chinese one, and needs no space after it. */
+export function splitNamedLine(line: string): NamedLine | undefined {
+  const [, name, rest] = /^([A-Za-z][A-Za-z0-9-]*)([:：].*)$/.exec(line.trim()) ?? [];
+  if (name === undefined || rest === undefined) return undefined;
+  return { name, value: rest.slice(1).trim(), isLoose: !/^:(?:\s|$)/.test(rest) };
+}
 
 export const isLanguageTag = (text: string): boolean =>
   /^[a-z]{2,3}(-[A-Za-z0-9]{2,8})*$/.test(text);
 
 export const linesOf = (text: string): readonly string[] =>
   text.replace(/^\uFEFF/, '').split(/\r?\n/);
+
+/** Splits a line of a translation file, if it has a language and a text. */
+function splitTextLine(line: string): NamedLine | undefined {
+  const found = splitNamedLine(line);
+  return found?.value && (!found.isLoose || isLanguageTag(found.name)) ? found : undefined;
+}
 
 interface TranslatedText {
   /** 1-based line of the original text in the translation file. */
@@ -25,7 +44,7 @@ export function readTranslation(file: string): readonly TranslatedText[] {
   let source: string | undefined;
   let original: { readonly line: number; readonly original: string } | undefined;
   for (const [i, line] of linesOf(file).entries()) {
-    const [, language, text] = DIRECTIVE.exec(line.trimEnd()) ?? [];
+    const { name: language, value: text } = splitTextLine(line) ?? {};
     if (language === undefined || text === undefined) continue;
     source ??= language;
     if (language === source) original = { line: i + 1, original: text };
@@ -37,9 +56,9 @@ export function readTranslation(file: string): readonly TranslatedText[] {
 /** Returns the 1-based lines of a translation file that continue a text, and so would be lost. */
 export const wrappedLinesIn = (file: string): readonly number[] =>
   linesOf(file).flatMap((line, i, lines) =>
-    /^\s*(?:#|$|[\w-]+:\s*$)/.test(line) ||
-    DIRECTIVE.test(line) ||
-    !DIRECTIVE.test(lines[i - 1] ?? '')
+    /^\s*(?:#|$|[\w-]+[:：]\s*$)/.test(line) ||
+    splitTextLine(line) !== undefined ||
+    splitTextLine(lines[i - 1] ?? '') === undefined
       ? []
       : [i + 1],
   );
@@ -63,8 +82,8 @@ export function withTranslations(lesson: string, files: readonly string[]): stri
   const languages = files.flatMap(readTranslation).map(({ language }) => language);
   return linesOf(lesson)
     .flatMap((line) => {
-      const [, keyword, value] = DIRECTIVE.exec(line.trimEnd()) ?? [];
-      if (value === undefined) return [line];
+      const { name: keyword, value = '' } = splitNamedLine(line) ?? {};
+      if (value === '') return [line];
       const defaults = keyword === 'lesson' ? languages.map((tag) => [tag, value] as const) : [];
       const found = [...new Map([...defaults, ...translationsOf(value)])];
       return [line, ...found.map(([language, text]) => `  ${language}: ${text}`)];

@@ -80,7 +80,7 @@ const SCRIPT =
   /^(?:\s|#.*\n)*(?:[@&]\S+ +|at \S+ *: *){0,3}(?:play|etcdctl|etcdutl|etcd|curl|export|cat|echo|printf|for|while|if|sleep|mkdir|cd)\s/;
 
 /** A lesson is a scenario that starts with `lesson:`. */
-const LESSON = /^(?:\s|#.*\n)*lesson:/;
+const LESSON = /^(?:\s|#.*\n)*lesson[:：]/;
 
 /** Patterns that identify a text format from its first lines. The first match wins. */
 const TEXT_PATTERNS: readonly { readonly kind: UnsupportedFileType; readonly looks: RegExp }[] = [

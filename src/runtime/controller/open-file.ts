@@ -2,6 +2,7 @@
 
 import type { ProgramRegistry } from '#terminal/program.ts';
 import { detectFileType, isEnvironmentFile, isStartScript } from '#base/files/file-type.ts';
+import { isLesson } from '#runtime/lessons/lesson-lines.ts';
 import type { RunExport } from '#runtime/share/exported-run.ts';
 import { parseRuns, type SeveralRuns } from '#runtime/share/parse-run.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -52,6 +53,8 @@ export function readImportedFile(
         : failed({ type: 'run', where: read.where, message: read.message });
     }
     case 'script': {
+      // It lacks its title, which the lesson's reader reports.
+      if (isLesson(given.text)) return { type: 'lesson', text: given.text };
       if (isEnvironmentFile(name, given.text)) return CONFIGURATION;
       const loaded = loadGuardedScenario(name, given.text, programs);
       if (loaded.type === 'ok') return { ...loaded, type: 'script' };

@@ -1,6 +1,12 @@
 /** Reads the `keyword: text` lines of a lesson or a puzzle, and the translations below them. */
 
-import { isLanguageTag, linesOf, translationsIn, type LessonText } from '#protocol/lesson-text.ts';
+import {
+  isLanguageTag,
+  linesOf,
+  splitNamedLine,
+  translationsIn,
+  type LessonText,
+} from '#protocol/lesson-text.ts';
 import { WRAP_HINT } from '#protocol/lesson-mistake.ts';
 import { lessonError, type LessonError } from '#runtime/lessons/lesson.ts';
 
@@ -36,6 +42,8 @@ interface Syntax<Word> {
   readonly keywords: readonly Word[];
   /** The keywords whose value is prose. */
   readonly textKeywords?: readonly Word[];
+  /** Returns whether a line such as `host:2379` is meant to run, although it has a colon. */
+  readonly isCommand?: (lines: readonly string[], at: number) => boolean;
   /**
    * Takes a line that is not a directive, and returns the index of the last one to skip.
    * @param isAfterText whether only blank lines separate it from a text
@@ -50,7 +58,7 @@ interface Syntax<Word> {
 /** @param translations the contents of the file's translation files */
 export function parseDirectives<Word extends string>(
   text: string,
-  { noun, keywords, textKeywords = [], skipOther }: Syntax<Word>,
+  { noun, keywords, textKeywords = [], isCommand, skipOther }: Syntax<Word>,
   translations: readonly string[] = [],
 ): DirectiveLines<Word> | LessonError {
   if (text.length > CHARACTERS_MAX)
@@ -75,29 +83,28 @@ export function parseDirectives<Word extends string>(
       script[at] = '';
       continue;
     }
-    const found = /^\s*([A-Za-z][A-Za-z0-9-]*):(?:\s+(?!\s)(.*))?$/.exec(lines[at] ?? '');
-    if (found === null) {
+    const found = splitNamedLine(lines[at] ?? '');
+    if (found === undefined || (found.isLoose && isCommand?.(lines, at) === true)) {
       const end = skipOther(lines, at, isAfterText);
       if (typeof end !== 'number') return end;
       at = end;
       continue;
     }
-    const [, name = '', value = ''] = found;
+    const { name, value } = found;
     script[at] = '';
-    if (value.trim() === '') return lessonError(at + 1, `${name}: needs a value`);
+    if (value === '') return lessonError(at + 1, `${name}: needs a value`);
     const word = keywords.find((each) => each === name);
     const last = said.at(-1);
     const hint = textLines.at(-1) === at ? WRAP_HINT : '';
     wasText = word === undefined || textKeywords.includes(word);
     if (wasText) textLines.push(at + 1);
-    if (word !== undefined)
-      said.push({ word, line: at + 1, value: value.trim(), others: new Map() });
+    if (word !== undefined) said.push({ word, line: at + 1, value, others: new Map() });
     else if (
       last !== undefined &&
       isLanguageTag(name) &&
       (said.length === 1 || said[0]?.others.has(name) === true)
     )
-      last.others.set(name, value.trim());
+      last.others.set(name, value);
     else
       return lessonError(
         at + 1,

@@ -15,7 +15,7 @@ import {
   type Directive,
   type DirectiveLines,
 } from '#runtime/lessons/directive-lines.ts';
-import { linesOf } from '#protocol/lesson-text.ts';
+import { linesOf, splitNamedLine } from '#protocol/lesson-text.ts';
 
 /** Directive keywords. See docs/reference/lesson-format.md. */
 const KEYWORDS = [
@@ -98,12 +98,31 @@ const TEXT_KEYWORDS: readonly LessonKeyword[] = [
 export type LessonDirective = Directive<LessonKeyword>;
 export type LessonLines = DirectiveLines<LessonKeyword>;
 
-/** Returns whether the first line that is not blank or a comment starts with `lesson:`. */
+export const STEP_KEYWORDS = ['see', 'predict', 'do', 'understand'] as const;
+
+const nameOf = (line = ''): string | undefined => splitNamedLine(line)?.name;
+const isStepLine = (line?: string): boolean => STEP_KEYWORDS.some((word) => word === nameOf(line));
+
+/** Returns whether a step begins outside of any command, such as a here-document. */
+function hasStep(lines: readonly string[]): boolean {
+  const last = lines.findLastIndex(isStepLine);
+  for (let at = 0; at <= last; at++) {
+    if (isStepLine(lines[at]) && !isExpected(lines, at)) return true;
+    const end = nameOf(lines[at]) === undefined ? endOfCommand(lines, at, false) : at;
+    if (typeof end === 'number') at = end;
+  }
+  return false;
+}
+
+/** Returns whether a file starts with a title, or is a lesson that lacks one. */
 export function isLesson(text: string): boolean {
-  const first = linesOf(text.slice(0, CHARACTERS_MAX)).find(
-    (line) => line.trim() !== '' && !line.trim().startsWith('#'),
+  const lines = linesOf(text.slice(0, CHARACTERS_MAX));
+  if (nameOf(lines.find((line) => !/^\s*(?:#|$)/.test(line))) === 'lesson') return true;
+  // A log or a note may have a single line such as `see: URL`.
+  const typical = lines.filter(
+    (line) => /^(?:play|etcdctl) /.test(line) || KEYWORDS.some((word) => word === nameOf(line)),
   );
-  return first !== undefined && /^\s*lesson:/.test(first);
+  return typical.length > 1 && hasStep(lines);
 }
 
 /**
@@ -114,9 +133,18 @@ export function parseLessonLines(
   text: string,
   translations: readonly string[] = [],
 ): LessonLines | LessonError {
+  // The title lists the languages, so without it, a translation would be blamed.
+  if (!linesOf(text).some((line) => nameOf(line) === 'lesson'))
+    return mistakeAt(1, { type: 'missing-title' });
   return parseDirectives(
     text,
-    { noun: 'lesson', keywords: KEYWORDS, textKeywords: TEXT_KEYWORDS, skipOther: endOfCommand },
+    {
+      noun: 'lesson',
+      keywords: KEYWORDS,
+      textKeywords: TEXT_KEYWORDS,
+      isCommand: isExpected,
+      skipOther: endOfCommand,
+    },
     translations,
   );
 }

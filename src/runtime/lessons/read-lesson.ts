@@ -4,19 +4,21 @@ import { utf8 } from '#base/bytes.ts';
 import { crc32c } from '#base/crc32c.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { BROKEN_RULES } from '#base/broken-rule.ts';
-import type {
-  AnswerCondition,
-  LessonStep,
-  Lesson,
-  LessonAnswer,
-  LessonClick,
-  LessonError,
-  TaskStep,
-  TextStep,
-  TaskAction,
+import {
+  mistakeAt,
+  type AnswerCondition,
+  type LessonStep,
+  type Lesson,
+  type LessonAnswer,
+  type LessonClick,
+  type LessonError,
+  type TaskStep,
+  type TextStep,
+  type TaskAction,
 } from '#runtime/lessons/lesson.ts';
 import {
   parseLessonLines,
+  STEP_KEYWORDS,
   type LessonKeyword,
   type LessonDirective,
 } from '#runtime/lessons/lesson-lines.ts';
@@ -37,7 +39,6 @@ import { LABEL_KEYWORDS, readLabels } from '#runtime/lessons/read-labels.ts';
 
 export type LessonResult = { readonly type: 'ok'; readonly lesson: Lesson } | LessonError;
 
-const STEPS = ['see', 'predict', 'do', 'understand'] as const;
 const HEAD: readonly LessonKeyword[] = [
   'lesson',
   'chapter',
@@ -68,7 +69,7 @@ const OF_MOVES: readonly LessonKeyword[] = [
   'within',
 ];
 /** Additional keywords allowed in each step type. */
-const OF_STEP: Readonly<Record<(typeof STEPS)[number], readonly LessonKeyword[]>> = {
+const OF_STEP: Readonly<Record<(typeof STEP_KEYWORDS)[number], readonly LessonKeyword[]>> = {
   see: [],
   understand: [],
   predict: ['answer', 'click', 'if', 'ever', 'never', 'idea', 'rule', 'again'],
@@ -95,8 +96,8 @@ const WITHIN_SECONDS_MAX = 20;
 /** Answers are selected with the keys 1 to 9. */
 const ANSWERS_MAX = 9;
 
-const isStep = (word: LessonKeyword): word is (typeof STEPS)[number] =>
-  STEPS.some((step) => step === word);
+const isStep = (word: LessonKeyword): word is (typeof STEP_KEYWORDS)[number] =>
+  STEP_KEYWORDS.some((step) => step === word);
 
 /**
  * Parses a lesson, or returns the first error and its line.
@@ -109,11 +110,10 @@ export function readLesson(text: string, translations: readonly string[] = []): 
   try {
     const firstStep = said.findIndex(({ word }) => isStep(word));
     const [title, ...head] = said.slice(0, firstStep === -1 ? undefined : firstStep);
-    if (title?.word !== 'lesson')
-      throw new LessonSyntaxError(1, 'a lesson must start with lesson: TITLE');
+    if (title?.word !== 'lesson') return mistakeAt(1, { type: 'missing-title' });
     checkDirectives([title, ...head], HEAD, 'before the first step');
     if (firstStep === -1)
-      throw new LessonSyntaxError(title.line, `a lesson needs a step: ${STEPS.join(', ')}`);
+      throw new LessonSyntaxError(title.line, `a lesson needs a step: ${STEP_KEYWORDS.join(', ')}`);
     const steps: LessonStep[] = [];
     for (let at = firstStep; at < said.length;) {
       const next = said.findIndex(({ word }, i) => i > at && isStep(word));

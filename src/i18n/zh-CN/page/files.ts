@@ -53,6 +53,8 @@ function mistakeText(mistake: LessonMistake): string {
       return mistake.isAfterText
         ? `未知命令“${mistake.command}”。如果这一行是上一行文字的延续，请把它们合并：一段文字必须写在同一行。`
         : `未知命令“${mistake.command}”。请改正；如果是有意演示这个错误，请加一行 expect。`;
+    case 'missing-title':
+      return '缺少标题：课程文件必须以“lesson: 标题”开头。';
     case 'wrapped-text':
       return '这一行是上面文字的延续，请把它们合并：一段文字必须写在同一行。';
     case 'failed-action':

@@ -3,12 +3,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
 
+import { utf8 } from '#base/bytes.ts';
 import { chineseFiles } from '#i18n/zh-CN/page/files.ts';
 import { reportLesson } from '#node/cli/scenario/report-lesson.ts';
 import { cleanUp } from '#node/files/busy-files.mjs';
+import { withTranslations } from '#protocol/lesson-text.ts';
+import { readImportedFile } from '#runtime/controller/open-file.ts';
 import { Session } from '#runtime/controller/session.ts';
 import { openLesson } from '#runtime/course/open-lesson.ts';
 import { BARE_TAB } from '#runtime/course/rehearse-lesson.ts';
+import { isLesson } from '#runtime/lessons/lesson-lines.ts';
+import { readLesson } from '#runtime/lessons/read-lesson.ts';
+import { PROGRAMS } from '#sim/traffic/programs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lesson-mistakes-'));
 afterAll(() => cleanUp(folder));
@@ -107,6 +113,7 @@ describe('the command and the page', () => {
     VALID.replace('run: play kill etcd-2', 'run: etcdctl gett x\nrun: expect unknown command'),
     short('etcdctl gett x\n\nexpect unknown command'),
     short('nothing\nexpect-exit 127'),
+    short('localhost:2379/health\nexpect-exit 127'),
     short('&anna etcdctl wach x\nwait anna\nexpect unknown command'),
     short('picture: roles\ndo: Try\ngoal-output: not found\naction: A\nrun: nope\nnope'),
     short('echo This is the end.\netcdctl member\netcdctl memb list\netcdctl get'),
@@ -145,4 +152,57 @@ it('explains a wrapped text in Chinese', async () => {
   expect(mistake && chineseFiles.reason({ type: 'lesson', where: 'a.play:9', mistake })).toMatch(
     /a\.play:9: .*一段文字必须写在同一行/,
   );
+});
+
+const importedType = (text: string): string =>
+  readImportedFile('mine.play', utf8(text), PROGRAMS).type;
+
+describe.each([':', '：', '： ', '：\u3000'])('the colon %j', (colon) => {
+  const retyped = (text: string): string => text.replaceAll(/^( *[\w-]+): /gm, `$1${colon}`);
+  const lesson = readFileSync('content/lessons/split-votes.play', 'utf8');
+  const chinese = readFileSync('content/lessons/zh-CN/split-votes.txt', 'utf8');
+  const inline = withTranslations(lesson, [chinese]);
+
+  it('follows any keyword or language', () => {
+    expect(readLesson(inline).type).toBe('ok');
+    expect(readLesson(retyped(inline))).toEqual(readLesson(inline));
+    expect([isLesson(retyped(inline)), importedType(retyped(inline))]).toEqual([true, 'lesson']);
+  });
+
+  it('follows a language in a translation file', () => {
+    const [own, file] = [retyped(lesson), retyped(chinese)];
+    expect(readLesson(own, [file])).toEqual(readLesson(lesson, [chinese]));
+    expect(readLesson(withTranslations(own, [file]))).toEqual(readLesson(inline));
+  });
+
+  it('does not hide a misspelled keyword or a missing value', async () => {
+    await expectRejected(short(`predcit${colon}Why?\nanswer: No`), 4, 'predcit: is not a keyword');
+    await expectRejected(short(`because${colon}`), 4, 'because: needs a value');
+  });
+});
+
+describe('a file without a title', () => {
+  it.each([
+    VALID.replace(/^lesson:.*\n/m, ''),
+    'play new\nsee: Look\n',
+    'play new\nsee：看\n  en：Look\n',
+    '  zh-CN: 测试\nplay new\nsee: Look\n',
+    'title: Test\nplay new\ndo:Kill it\n',
+  ])('is a lesson that lacks one, in case %#', async (text) => {
+    expect([isLesson(text), importedType(text)]).toEqual([true, 'lesson']);
+    await expectRejected(text, 1, 'the title is missing');
+  });
+
+  it.each([
+    'play new\ncat > a.txt <<EOF\nsee: Look\ndo：it\nEOF\n',
+    'play new\netcdctl put a "one\nsee: two"\n',
+    'play new\netcdctl put a\n< see: Look\n# do: it\n',
+    'play new\nsee: Look\nexpect-exit 127\n',
+  ])('stays a scenario in %j', (text) => {
+    expect([isLesson(text), importedType(text)]).toEqual([false, 'script']);
+  });
+
+  it('is not a lesson because of one line in a note', () => {
+    expect(isLesson('panic: lost the log\nsee: the manual\n')).toBe(false);
+  });
 });
