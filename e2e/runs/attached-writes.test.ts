@@ -328,6 +328,17 @@ test("a deleted key's history points to etcdctl", async () => {
   await expect(page.getByRole('region', { name: 'cfg' })).toContainText('etcdctl get --rev');
 });
 
+test('Revisions leads to the history of a deleted key, which restores it', async () => {
+  await open();
+  etcdctl('del', 'cfg');
+  await button('Revisions').click();
+  await expect(page.locator('.change-delete')).toBeVisible();
+  await button('History of cfg').click();
+  await button(/^Restore the value from revision/).click();
+  await button('Send command').click();
+  await expect.poll(() => stored()).toBe('replicas=3');
+});
+
 test('the confirmation shows a long file whole, with a command that works in bash', async () => {
   const yaml = Array.from({ length: 200 }, (_, i) => `名称${i}: {"a": '$x \\'}`).join('\n');
   await open();

@@ -1,6 +1,7 @@
 import { createServer } from 'node:http';
 import { once } from 'node:events';
 import { json } from 'node:stream/consumers';
+import { servePage, stopServers } from '../support/commands.ts';
 import { expect, test } from '../support/playground.ts';
 
 /** Starts a stand-in for a one-member cluster that accepts the password `right`. */
@@ -62,4 +63,18 @@ test('a wrong address or password keeps the form and its text @ci', async ({ pag
   await password.fill('right');
   await password.press('Enter');
   await expect(page.getByRole('status').first()).toHaveText('only is leader in term 2');
+});
+
+test.afterAll(stopServers);
+
+test('the form that etcd-playground serves also keeps a wrong address', async ({ page }) => {
+  using wrong = await listen(createServer((_, response) => response.end('hello')));
+  await page.goto(await servePage('--client-port', '0'));
+  await page.getByRole('button', { name: 'New cluster' }).click();
+  await page.getByRole('button', { name: 'Connect to a live cluster…' }).click();
+  const form = page.getByRole('form', { name: 'Connect to a live cluster' });
+  await form.getByLabel('Endpoints').fill(wrong.url);
+  await form.getByRole('button', { name: 'Connect' }).click();
+  await expect(form.getByRole('alert')).toContainText('The cluster could not be reached.');
+  await expect(form.getByLabel('Endpoints')).toHaveValue(wrong.url);
 });
