@@ -458,7 +458,8 @@ export interface LessonControls {
   /**
    * Opens a lesson at a step index in a new cluster. On error, keeps the current cluster. Has no
    * effect if `openLesson` or `leaveLesson` is called again before the lesson is ready.
-   * @param name the lesson's name in the course, or empty
+   * @param name the lesson's name in the course, or empty. A name that stands for a run
+   * (course/run-scene.ts) needs no text.
    */
   openLesson(name: string, text: string, stepIndex: number): Promise<OpenLessonResult>;
   /**

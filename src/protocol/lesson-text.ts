@@ -3,6 +3,12 @@
 /** Translations of a text by language tag (`en`, `zh-CN`). The file's own language comes first. */
 export type LessonText = Readonly<Record<string, string>>;
 
+/** The language tag for "undetermined". Text with this tag never has markup. */
+export const USER_TEXT_TAG = 'und';
+
+/** Wraps text that the user has typed, such as the name of a run or a bookmark. */
+export const userText = (text: string): LessonText => ({ [USER_TEXT_TAG]: text });
+
 interface NamedLine {
   readonly name: string;
   /** Empty if nothing follows the colon. */

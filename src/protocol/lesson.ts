@@ -55,11 +55,22 @@ export interface QuizQuestion {
   readonly again: readonly string[];
 }
 
+/** A named run that a lecture presents in place of a lesson. */
+export interface PresentedRun {
+  readonly name: string;
+  /** Why its steps cannot be shown. */
+  readonly problem: 'missing' | 'unreadable' | undefined;
+  /** The step's branch, if the steps are on several. */
+  readonly branch: { readonly id: number; readonly name: string } | undefined;
+}
+
 export interface LessonView {
   /** Set while the user is on a "What if?" detour. */
   readonly isSuspended?: true;
   /** Name in the course, or empty for an imported file. */
   readonly name: string;
+  /** Set if the steps are a run's bookmarks. */
+  readonly run?: PresentedRun;
   readonly title: LessonText;
   readonly chapter: LessonText | undefined;
   /** Index of the current step, and the number of steps. */
@@ -176,6 +187,10 @@ export type OpenLessonResult =
       readonly message: string;
       readonly mistake?: LessonMistake;
     };
+
+/** Returns whether a lesson is built in, and not a file or a run that other people lack. */
+export const hasLink = (lesson: LessonView | undefined): lesson is LessonView =>
+  lesson !== undefined && lesson.name !== '' && lesson.run === undefined;
 
 /** Returns the member to whose knowledge the picture is limited. The outcome reveals the rest. */
 export const viewerOf = ({ phase, guided }: LessonView): string | undefined =>

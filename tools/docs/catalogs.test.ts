@@ -25,6 +25,8 @@ import {
   EXAMPLE_IDS,
   exampleText,
   parseExample,
+  PLANNED_EXAMPLES,
+  plannedExamples,
   playbackSeconds,
   playExample,
   summarizeExample,
@@ -43,6 +45,7 @@ const MOMENT_SECONDS_MAX = 8;
 describe('the generated lists (to update them, run npm run docs)', () => {
   it('have every example', () => {
     expect(Object.keys(examples)).toEqual(EXAMPLE_IDS);
+    expect(JSON.parse(readFileSync(PLANNED_EXAMPLES, 'utf8'))).toEqual(plannedExamples());
     const files = (ids: readonly string[]) => ids.map((id) => `${id}.play`).sort();
     expect(listFolder('content/scenarios').sort()).toEqual(files(SCENARIO_IDS));
     expect(listFolder('content/experiments').sort()).toEqual(files(EXPERIMENT_IDS));

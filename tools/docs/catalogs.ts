@@ -5,6 +5,7 @@
 
 import { createHash } from 'node:crypto';
 
+import type { PlannedLesson } from '#protocol/course/catalog.ts';
 import {
   exampleSectionOf,
   EXAMPLE_SECTIONS,
@@ -14,6 +15,7 @@ import {
 import { knownIssueFile } from '#protocol/known-issues.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
+import { classSecondsOf } from '#runtime/lessons/lesson-sheet.ts';
 import type { PlayedStep } from '#runtime/lessons/played-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 
@@ -23,6 +25,8 @@ import { updateGeneratedFile } from './generated-file.ts';
 import { PUZZLE_CATALOG, puzzleCatalog } from './puzzle-catalog.ts';
 
 export const EXAMPLE_CATALOG = 'src/web/features/examples/catalog.json';
+/** The planner's list, which is much smaller than the gallery's. */
+export const PLANNED_EXAMPLES = 'src/web/features/course/lecture/examples.json';
 /** A hash of the files from which each example's card was made. */
 const EXAMPLE_HASHES = 'tools/docs/example-hashes.json';
 
@@ -83,6 +87,13 @@ export async function summarizeExample(id: ExampleId): Promise<ExampleSummary> {
   return { title: lesson.title, seconds: lengthOf(lesson, steps[0]), ...capture };
 }
 
+export const plannedExamples = (): readonly PlannedLesson[] =>
+  EXAMPLE_IDS.map((name) => {
+    const { title, steps } = parseExample(exampleText(name), translationFiles(name));
+    const seconds = steps.reduce((sum, step) => sum + classSecondsOf(step), 0);
+    return { name, title, stepCount: steps.length, classMinutes: Math.ceil(seconds / 60) };
+  });
+
 const hashOf = (id: ExampleId): string =>
   createHash('sha256')
     .update([exampleText(id), ...translationFiles(id)].join('\n'))
@@ -105,6 +116,7 @@ export async function updateCatalogs(replayed: 'all' | 'edited'): Promise<void> 
   }
   await updateGeneratedFile(EXAMPLE_CATALOG, JSON.stringify(Object.fromEntries(cards)));
   await updateGeneratedFile(EXAMPLE_HASHES, JSON.stringify(hashes));
+  await updateGeneratedFile(PLANNED_EXAMPLES, JSON.stringify(plannedExamples()));
   await updateCourseCatalog();
   await updateGeneratedFile(PUZZLE_CATALOG, JSON.stringify(puzzleCatalog()));
 }

@@ -25,8 +25,21 @@ export const englishLecture = defineNamespace('lecture', {
   planner: {
     title: 'Plan your own lecture',
     about:
-      'Choose lessons and put them in order. Times include voting and discussion. To keep your plan, bookmark this page or copy its link.',
+      'Choose lessons, examples and your own runs, and put them in order. Times include voting and discussion. To keep your plan, bookmark this page or copy its link.',
     lesson: 'Lesson to add',
+    example: 'Example to add',
+    run: 'Run to add',
+    addExample: 'Add example',
+    addRun: 'Add run',
+    noRuns: 'To add a run of your own, name it in Runs. Its bookmarks become its steps.',
+    link: 'Link to an example or a lesson',
+    addLink: 'Add link',
+    badLink:
+      'This is not a link to an example or a lesson. To add a run, open it and name it in Runs.',
+    takeRuns:
+      'The plan’s link has only the names of your runs. To present on another computer, save them as a file and open it there.',
+    missingRun: (name: string): string =>
+      `The run “${name}” is not in this browser. Open its file.`,
     chapter: 'Chapter: ',
     path: 'Path: ',
     choice: (title: string, minutes: number): string => `${title} (${minutes} min in class)`,
@@ -37,7 +50,7 @@ export const englishLecture = defineNamespace('lecture', {
     down: (title: string): string => `Move down: ${title}`,
     remove: (title: string): string => `Remove: ${title}`,
     clear: 'Remove all',
-    empty: 'Your plan has no lessons yet.',
+    empty: 'Your plan is empty.',
     start: 'Present your plan',
     unknown: (names: string): string =>
       `The link refers to a lecture or lesson that does not exist: “${names}”. Check that the link is complete, or add the missing lessons below.`,

@@ -112,6 +112,14 @@ export const englishPlayer = defineNamespace('player', {
     notes: 'Speaker notes',
     blocked: 'Allow pop-ups to see your notes.',
     waiting: 'Waiting for the lecture to reload. If it has ended, you can close this window.',
+    run: {
+      missing: (name: string): string =>
+        `The run “${name}” is not in this browser. Open its file, or continue without it.`,
+      unreadable: (name: string): string =>
+        `The run “${name}” cannot be replayed. Open its file, or continue without it.`,
+      open: 'Open a file…',
+      notInFile: (file: string): string => `${file} has no usable run with this name.`,
+    },
   },
   sheet: 'For teachers',
   print: 'Print',

@@ -24,8 +24,20 @@ export const messages: typeof englishLecture = {
   drawing: '正在绘制图片…',
   planner: {
     title: '安排自己的一堂课',
-    about: '选择课程并排好顺序。时间包括投票和讨论。收藏本页或复制链接即可保存教案。',
+    about:
+      '选择课程、示例和你自己的运行，并排好顺序。时间包括投票和讨论。收藏本页或复制链接即可保存教案。',
     lesson: '要添加的课程',
+    example: '要添加的示例',
+    run: '要添加的运行',
+    addExample: '添加示例',
+    addRun: '添加运行',
+    noRuns: '要添加自己的运行，请先在“运行记录”中为它命名。它的每个书签就是一步。',
+    link: '示例或课程的链接',
+    addLink: '添加链接',
+    badLink: '这不是示例或课程的链接。要添加运行，请先打开它，并在“运行记录”中为它命名。',
+    takeRuns:
+      '教案的链接只包含运行的名称。要在另一台电脑上演示，请把运行保存为文件，再在那台电脑上打开。',
+    missingRun: (name) => `此浏览器中没有运行“${name}”。请打开它的文件。`,
     chapter: '整章：',
     path: '路线：',
     choice: (title, minutes) => `${title}（课堂用时 ${minutes} 分钟）`,
@@ -36,7 +48,7 @@ export const messages: typeof englishLecture = {
     down: (title) => `下移：${title}`,
     remove: (title) => `移除：${title}`,
     clear: '全部移除',
-    empty: '教案中还没有课程。',
+    empty: '教案还是空的。',
     start: '演示你的教案',
     unknown: (names) =>
       `链接指向的讲座或课程不存在：“${names}”。请检查链接是否完整，或在下面添加缺少的课程。`,

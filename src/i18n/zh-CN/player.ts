@@ -105,6 +105,12 @@ export const messages: typeof englishPlayer = {
     notes: '讲者备注',
     blocked: '请允许弹出窗口以查看备注。',
     waiting: '正在等待页面重新加载。如果讲课已经结束，可以关闭此窗口。',
+    run: {
+      missing: (name) => `此浏览器中没有运行“${name}”。请打开它的文件，或跳过它继续讲课。`,
+      unreadable: (name) => `无法重放运行“${name}”。请打开它的文件，或跳过它继续讲课。`,
+      open: '打开文件…',
+      notInFile: (file) => `${file} 中没有可用的同名运行。`,
+    },
   },
   sheet: '给老师',
   print: '打印',

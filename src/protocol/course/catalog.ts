@@ -46,6 +46,9 @@ export interface CourseLesson {
   readonly isQuiz: boolean;
 }
 
+/** The facts that the planner needs about a lesson or an example. */
+export type PlannedLesson = Pick<CourseLesson, 'name' | 'title' | 'stepCount' | 'classMinutes'>;
+
 export interface CourseCatalog extends Omit<CourseOutline, 'renamed' | 'beats'> {
   /** In course order. */
   readonly lessons: readonly CourseLesson[];

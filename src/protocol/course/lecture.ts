@@ -1,13 +1,18 @@
 /** A lecture is a sequence of scenes from lessons. This is also the format of content/lectures. */
 
+import { isRunLesson } from '#protocol/course/run-scene.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 
 export interface Scene {
   /** A permanent name within the lecture. Without one, links name the scene by its position. */
   readonly id?: string;
   readonly title: LessonText;
+  /** A lesson, an example, or a name that stands for a run (run-scene.ts). */
   readonly lesson: string;
-  /** The lesson's steps to show, counting from 1. A step occurs only once in a lecture. */
+  /**
+   * The lesson's steps to show, counting from 1. A step occurs only once in a lecture. A run counts
+   * as one step, because its bookmarks are known only once it is open.
+   */
   readonly steps: readonly number[];
   /** Time in class, including discussion. */
   readonly minutes: number;
@@ -55,7 +60,8 @@ export function placeIn({ scenes }: Lecture, current: LessonPosition | undefined
     scene.steps.map((step) => ({ name: scene.lesson, stepIndex: step - 1, scene })),
   );
   const at = steps.findIndex(
-    ({ name, stepIndex }) => name === current?.name && stepIndex === current.stepIndex,
+    ({ name, stepIndex }) =>
+      name === current?.name && (stepIndex === current.stepIndex || isRunLesson(name)),
   );
   return { steps, at };
 }

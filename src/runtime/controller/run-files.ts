@@ -118,19 +118,30 @@ function listNamed(session: Session) {
   });
 }
 
+async function peek(session: Session, id: string): Promise<StoredRun | undefined> {
+  const found = await session.keeper.library?.peek(id).catch(() => undefined);
+  return found?.type === 'run' ? found.run : undefined;
+}
+
+/** Reads the most recently changed run with a name, even if it is open in some tab. */
+export async function readNamedRun(
+  session: Session,
+  name: string,
+): Promise<StoredRun | 'missing' | 'unreadable'> {
+  const listed = (await listNamed(session).catch(() => [])).find((each) => each.name === name);
+  if (listed === undefined) return 'missing';
+  return listed.open ?? (await peek(session, listed.id)) ?? 'unreadable';
+}
+
 /** Replays outside the queue, so that the open run goes on. */
 export async function exportNamedRuns(session: Session): Promise<NamedRunsFile> {
-  const peek = async (id: string): Promise<StoredRun | undefined> => {
-    const found = await session.keeper.library?.peek(id).catch(() => undefined);
-    return found?.type === 'run' ? found.run : undefined;
-  };
   const files: string[] = [];
   const sensitive: NamedRunsFile['sensitive'][number][] = [];
   const skipped: NamedRunsFile['skipped'][number][] = [];
   const room = new FileRoom(runsToFile([]));
   // The oldest comes first, so that restoring the runs keeps their order.
   for (const { id, name, open } of (await listNamed(session)).toReversed()) {
-    const stored = open ?? (await peek(id));
+    const stored = open ?? (await peek(session, id));
     if (stored?.origin !== undefined) {
       skipped.push({ name, reason: 'from-disks' });
       continue;

@@ -2,17 +2,17 @@
 
 import type { Session } from '#runtime/controller/session.ts';
 import { startDetour } from '#runtime/course/detour.ts';
-import type { LessonGuide } from '#runtime/course/lesson-guide.ts';
+import type { StepGuide } from '#runtime/course/step-guide.ts';
 import type { LessonControls } from '#protocol/controller.ts';
 
 const loadLessonCode = () => import('#runtime/course/open-lesson.ts');
 
 export function lessonControls(session: Session): LessonControls {
-  let guide: LessonGuide | undefined;
+  let guide: StepGuide | undefined;
   /** Counts requests to open or leave a lesson, so that a slow one cannot undo a later one. */
   let requests = 0;
   /** Queues an action on the open lesson, if any. */
-  const withGuide = (act: (open: LessonGuide) => Promise<void>): Promise<void> =>
+  const withGuide = (act: (open: StepGuide) => Promise<void>): Promise<void> =>
     session.turn(async () => {
       if (guide !== undefined && guide === session.guide) await act(guide);
     });
@@ -40,7 +40,7 @@ export function lessonControls(session: Session): LessonControls {
       });
       return { type: 'ok' };
     },
-    answerLesson: (choice) => withGuide((open) => open.choose(choice)),
+    answerLesson: (choice) => withGuide(async (open) => open.choose?.(choice)),
     nextStep: (from) =>
       withGuide(async (open) => {
         if (await open.next(from)) await session.runs.returnFromLesson();
@@ -49,7 +49,7 @@ export function lessonControls(session: Session): LessonControls {
     skipStep: () => withGuide((open) => open.skip()),
     controlAnimation: (command) => withGuide(async (open) => open.control?.(command)),
     attemptTask: (lines) => withGuide(async (open) => open.attempt?.(lines)),
-    showWay: () => withGuide((open) => open.showWay()),
+    showWay: () => withGuide(async (open) => open.showWay?.()),
     keepLessonCluster: () => withGuide(() => session.runs.keepLessonRun()),
     toggleDetour: () =>
       session.turn(async () => {

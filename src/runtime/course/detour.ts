@@ -5,11 +5,11 @@
 
 import type { Session } from '#runtime/controller/session.ts';
 import type { Guide } from '#runtime/controller/session-hooks.ts';
-import type { LessonGuide } from '#runtime/course/lesson-guide.ts';
+import type { StepGuide } from '#runtime/course/step-guide.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 
 /** Captures the lesson's run and playback, and returns a function that restores them. */
-function suspend(session: Session, guide: LessonGuide, run: LiveRun): () => Promise<void> {
+function suspend(session: Session, guide: StepGuide, run: LiveRun): () => Promise<void> {
   const { playback, updates, travel, decider } = session;
   const { until, tempo, delayMicros, pace, inLesson } = playback;
   const { overwrittenSince } = updates;
@@ -34,7 +34,7 @@ function suspend(session: Session, guide: LessonGuide, run: LiveRun): () => Prom
 }
 
 /** Starts a detour, paused at the displayed time. Must be called from the session's queue. */
-export async function startDetour(session: Session, guide: LessonGuide): Promise<void> {
+export async function startDetour(session: Session, guide: StepGuide): Promise<void> {
   const { run, shown } = session;
   if (run === undefined || shown === undefined) return;
   const [{ view }, spec, now] = [guide, run.sim.spec(), Math.floor(shown.playhead)];

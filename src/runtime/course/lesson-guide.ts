@@ -7,11 +7,11 @@
 
 import { elementAt } from '#base/assert.ts';
 import type { Session } from '#runtime/controller/session.ts';
-import type { Guide } from '#runtime/controller/session-hooks.ts';
 import { Takeover } from '#runtime/takeover/takeover.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { LiveTask } from '#runtime/course/live-task.ts';
 import type { Planner } from '#runtime/course/plan-lesson.ts';
+import { releaseSession, type StepGuide } from '#runtime/course/step-guide.ts';
 import type { Lesson, LessonStep } from '#runtime/lessons/lesson.ts';
 import {
   chooseAnswer,
@@ -41,7 +41,7 @@ export interface PlannedStep {
 }
 
 /** Mutable; one per open lesson, owned by the session. */
-export abstract class LessonGuide implements Guide {
+export abstract class LessonGuide implements StepGuide {
   protected readonly session: Session;
   readonly #name: string;
   protected readonly lesson: Lesson;
@@ -355,13 +355,6 @@ export abstract class LessonGuide implements Guide {
 
   /** Stops guiding the run. */
   leave(): void {
-    const { playback, updates } = this.session;
-    this.session.handBack();
-    playback.until = undefined;
-    playback.tempo = undefined;
-    playback.delayMicros = 0;
-    playback.inLesson = false;
-    updates.lesson = undefined;
-    updates.overwrittenSince = undefined;
+    releaseSession(this.session);
   }
 }

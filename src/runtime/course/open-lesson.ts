@@ -2,12 +2,15 @@
 
 import type { Session } from '#runtime/controller/session.ts';
 import { guideOf } from '#runtime/course/guide-of.ts';
-import type { LessonGuide } from '#runtime/course/lesson-guide.ts';
+import type { StepGuide } from '#runtime/course/step-guide.ts';
 import { LessonPlanner, planLesson } from '#runtime/course/plan-lesson.ts';
+import { RunGuide } from '#runtime/course/run-guide.ts';
+import { readRunScene, runSheetOf } from '#runtime/course/run-steps.ts';
 import { SkippingPlanner } from '#runtime/course/skipping-planner.ts';
 import { isGuided, isQuiz, type LessonError } from '#runtime/lessons/lesson.ts';
 import { sheetOf } from '#runtime/lessons/lesson-sheet.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
+import { isRunLesson } from '#protocol/course/run-scene.ts';
 import type { LessonSummary, LessonSheet } from '#protocol/lesson.ts';
 
 /** @param name the lesson's name in the course, or empty */
@@ -16,7 +19,9 @@ export async function openLesson(
   name: string,
   text: string,
   step: number,
-): Promise<{ readonly type: 'ok'; readonly guide: LessonGuide } | LessonError> {
+): Promise<{ readonly type: 'ok'; readonly guide: StepGuide } | LessonError> {
+  if (isRunLesson(name))
+    return { type: 'ok', guide: new RunGuide(session, name, await readRunScene(session, name)) };
   const read = readLesson(text);
   if (read.type === 'error') return read;
   const { lesson } = read;
@@ -36,13 +41,14 @@ export async function openLesson(
 
 /** See `lessonSheet` in protocol/controller.ts. */
 export async function sheetFor(
-  { environment }: Session,
+  session: Session,
   name: string,
   text: string,
 ): Promise<LessonSheet | undefined> {
+  if (isRunLesson(name)) return runSheetOf(name, await readRunScene(session, name));
   const read = readLesson(text);
   if (read.type === 'error') return undefined;
-  const played = await planLesson(read.lesson, environment);
+  const played = await planLesson(read.lesson, session.environment);
   return played.problem === undefined ? sheetOf(name, read.lesson, played) : undefined;
 }
 

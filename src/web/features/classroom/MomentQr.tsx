@@ -4,6 +4,7 @@ import { useEffect, useRef, useState, type JSX } from 'react';
 import { errorMessage } from '#base/error-message.ts';
 import { englishClassroom } from '#i18n/en/classroom.ts';
 import { englishShareDialog } from '#i18n/en/share-dialog.ts';
+import { hasLink } from '#protocol/lesson.ts';
 import { QR_TEXT_MAX } from '#protocol/shared-run.ts';
 import { COMMANDS } from '#web/shared/commands/page-commands.ts';
 import { Button } from '#web/shared/components/Button.tsx';
@@ -30,7 +31,7 @@ export function MomentQr(): JSX.Element {
   const { show, lessonLink, sharedRun } = useActions();
   const ref = useRef<HTMLDialogElement>(null);
   const short = useAppState(({ lesson }) =>
-    lesson?.name ? lessonLink(lesson.name, lesson.stepIndex) : undefined,
+    hasLink(lesson) ? lessonLink(lesson.name, lesson.stepIndex) : undefined,
   );
   const [run, setRun] = useState<ExportedRun>();
   const [failure, setFailure] = useState<string>();

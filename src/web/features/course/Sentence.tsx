@@ -1,7 +1,7 @@
 /** Renders lesson text in the page's language if available, and otherwise in the lesson's own. */
 
 import { createContext, use, type JSX } from 'react';
-import type { LessonText } from '#protocol/lesson-text.ts';
+import { USER_TEXT_TAG, type LessonText } from '#protocol/lesson-text.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { localizeLessonText, type LocalizedText } from '#i18n/registry/lesson-text.ts';
 import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
@@ -21,7 +21,7 @@ export const HasMarkup = createContext<boolean | undefined>(undefined);
 export function Sentence({ text }: { readonly text: LessonText }): JSX.Element {
   const [tag, said] = useLocalizeLessonText()(text);
   const isGuided = useAppState((state) => state.lesson?.guided !== undefined);
-  const hasMarkup = use(HasMarkup) ?? isGuided;
+  const hasMarkup = (use(HasMarkup) ?? isGuided) && tag !== USER_TEXT_TAG;
   return (
     <span lang={tag}>
       {hasMarkup ? <RichTextView spans={parseMarkup(said)} /> : <NonBreakingNames text={said} />}

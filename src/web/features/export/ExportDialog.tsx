@@ -56,7 +56,9 @@ function useClipFields({ frame, lesson }: PlaygroundState): {
   const [from, setFrom] = useState(String(toSeconds(start)));
   const [to, setTo] = useState(String(Math.min(last, toSeconds(start + SUGGESTED_MICROS))));
   const [speed, setSpeed] = useState<ClipSpeed>(1);
-  const [isRange, setRange] = useState(lesson === undefined);
+  // A lecture's run has no script for a whole step.
+  const hasSteps = lesson !== undefined && lesson.run === undefined;
+  const [isRange, setRange] = useState(!hasSteps);
   const source = useMemo((): ClipSource | undefined => {
     if (!isRange) return { type: 'step', speed };
     const [a, b] = [Number(from), Number(to)];
@@ -65,7 +67,7 @@ function useClipFields({ frame, lesson }: PlaygroundState): {
   }, [isRange, from, to, speed, first, last]);
   const fields = (
     <Row wrap align="end">
-      {lesson !== undefined && lesson.guided === undefined && (
+      {hasSteps && lesson.guided === undefined && (
         <Segmented
           aria-label={words.part}
           value={isRange}
@@ -200,7 +202,7 @@ function PictureFields({
 }
 
 const fileNameOf = ({ lesson }: PlaygroundState, extension: string): string =>
-  `${lesson?.name || 'etcd-playground'}${lesson?.guided ? `-step-${lesson.stepIndex + 1}` : ''}.${extension}`;
+  `${(!lesson?.run && lesson?.name) || 'etcd-playground'}${lesson?.guided ? `-step-${lesson.stepIndex + 1}` : ''}.${extension}`;
 
 const extensionOf = async (format: ExportFormat) =>
   format === 'video'

@@ -8,6 +8,7 @@ import { elementAt } from '#base/assert.ts';
 import { englishLecture } from '#i18n/en/lecture.ts';
 import { englishPlayer } from '#i18n/en/player.ts';
 import type { Lecture, Scene } from '#protocol/course/lecture.ts';
+import { isRunLesson, runNameOf } from '#protocol/course/run-scene.ts';
 import type { LessonSheet, SheetStep } from '#protocol/lesson.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
@@ -93,6 +94,32 @@ function Sheet({ sheet, scene, lecture }: SheetProps): JSX.Element {
   );
 }
 
+/** Lists a run's bookmarks. It has no link, because students do not have the run. */
+function RunSheet({ sheet, scene, lecture }: Required<SheetProps>): JSX.Element {
+  const messages = useMessages(englishLecture);
+  return (
+    <article>
+      <header>
+        <div>
+          <h3>
+            {lecture.scenes.indexOf(scene) + 1}. <Sentence text={scene.title} />
+          </h3>
+          <p>{messages.slot(timeSlotOf(lecture, scene))}</p>
+        </div>
+      </header>
+      {sheet.steps.length === 0 ? (
+        <p>{messages.planner.missingRun(runNameOf(sheet.name))}</p>
+      ) : (
+        <ol className="sheet-steps">
+          {sheet.steps.map((step, i) => (
+            <StepItem key={i} step={step} />
+          ))}
+        </ol>
+      )}
+    </article>
+  );
+}
+
 function Overview({ lecture }: { readonly lecture: Lecture }): JSX.Element {
   const messages = useMessages(englishLecture);
   return (
@@ -162,7 +189,11 @@ export function SheetDialog(): JSX.Element {
             key={`${part.scene.lesson} ${part.scene.steps[0]}`}
             value={part.sheet.steps[0]?.guided !== undefined}
           >
-            <Sheet {...part} />
+            {!isLesson && isRunLesson(part.sheet.name) ? (
+              <RunSheet {...part} lecture={printed} />
+            ) : (
+              <Sheet {...part} />
+            )}
           </HasMarkup>
         ))}
       </div>

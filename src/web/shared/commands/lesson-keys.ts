@@ -48,6 +48,8 @@ export function lessonKeyHandler(key: string, playground: Playground): Handler |
   if (/^[1-9]$/.test(key)) return numberKey(Number(key), lesson, playground);
   const { stepIndex, phase, animation } = lesson;
   const { hasAudience } = layoutOptionsOf(state);
+  // The button for the speaker notes takes this key, which must not also open the Client panel.
+  if (key === 'n' && hasAudience && state.lecture !== undefined) return () => undefined;
   const toggle = animation && (() => void actions.controlAnimation({ type: 'toggle' }));
   if (key === ' ') return toggle;
   if (key === 'R' || (key === 'Enter' && phase === 'mistake'))

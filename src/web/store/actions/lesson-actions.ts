@@ -4,6 +4,7 @@
  */
 
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { addRunFiles } from '#web/store/actions/add-run-files.ts';
 import { navigationActions } from '#web/store/actions/navigation-actions.ts';
 import type { Route } from '#web/store/navigation/route.ts';
 import { pollAt, withPoll } from '#web/store/polls.ts';
@@ -13,7 +14,9 @@ import { SHOW_RUN, type PlaygroundState } from '#web/store/state.ts';
 import { beatOf } from '#protocol/course/beats.ts';
 import type { AnimationCommand } from '#protocol/lesson-animation.ts';
 import { placeIn, type Lecture, type LessonPosition } from '#protocol/course/lecture.ts';
+import { isRunLesson } from '#protocol/course/run-scene.ts';
 import type { LessonSummary } from '#protocol/lesson.ts';
+import type { AddedRuns } from '#protocol/shared-run.ts';
 import {
   COURSE_LESSONS,
   currentLessonName,
@@ -141,7 +144,7 @@ export function lessonActions(tools: ActionContext) {
       : (step ?? course.lessons[name]?.stepIndex ?? 0);
     if (isLinked) linked = { name, stepIndex };
     startOpening(name, isLinked, async (isLatest) => {
-      const text = await lessons.text(name);
+      const text = isRunLesson(name) ? '' : await lessons.text(name);
       if (!isLatest()) return;
       if (text !== undefined) return open({ title: name, name, text, stepIndex, route }, isLatest);
       store.setState({
@@ -154,9 +157,13 @@ export function lessonActions(tools: ActionContext) {
   const moveIn = (lecture: Lecture, by: 1 | -1): void => {
     const { lesson } = store.getState();
     const { steps, at } = placeIn(lecture, lesson);
-    const to = steps[at + by];
+    const stepIndex = (lesson?.stepIndex ?? 0) + by;
+    const isWithinRun = lesson?.run !== undefined && stepIndex >= 0 && stepIndex < lesson.stepCount;
+    const to = isWithinRun ? { name: lesson.name, stepIndex } : steps[at + by];
     if (to === undefined) return;
-    if (to.name !== lesson?.name) return openLesson(to.name, to.stepIndex);
+    // Going back enters a run at its last bookmark, whichever that is.
+    if (to.name !== lesson?.name)
+      return openLesson(to.name, by < 0 && isRunLesson(to.name) ? Infinity : to.stepIndex);
     if (to.stepIndex === lesson.stepIndex + 1) send(controller.nextStep(lesson.stepIndex));
     else send(controller.goToStep(to.stepIndex));
     restoreAnswer(to);
@@ -204,6 +211,22 @@ export function lessonActions(tools: ActionContext) {
     openLessonText: (file: string, text: string, stepIndex = 0, isLinked = false) => {
       const request = { title: file, name: '', text, stepIndex, route: store.getState().route };
       startOpening(file, isLinked, (isLatest) => open(request, isLatest));
+    },
+    /**
+     * Stores a file's runs, and opens the lecture's missing run again.
+     * @param onDone is given undefined if the file has no runs
+     */
+    addLectureRuns: (file: File, onDone: (runs: AddedRuns | undefined) => void) => {
+      const name = store.getState().lesson?.name;
+      const add = async (): Promise<void> => {
+        const { runs } = await addRunFiles(controller, [file]);
+        if (runs !== undefined && runs.added > 0) env.persistStorage?.();
+        const { lesson, lessonOpening } = store.getState();
+        const isStillShown = lesson?.name === name && lessonOpening === undefined;
+        if (runs !== undefined && isStillShown) openLesson(name, 0);
+        onDone(runs);
+      };
+      send(add());
     },
     answerLesson: (choice: string) => send(controller.answerLesson(choice)),
     /** Records the number of hands raised for an answer index. */

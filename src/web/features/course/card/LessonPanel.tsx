@@ -52,6 +52,10 @@ const Turn = lazy(async () => ({
   default: (await import('#web/features/takeover/Turn.tsx')).Turn,
 }));
 
+const MissingRun = lazy(async () => ({
+  default: (await import('#web/features/course/card/MissingRun.tsx')).MissingRun,
+}));
+
 const LessonRules = lazy(async () => ({
   default: (await import('#web/features/course/rules/LessonRules.tsx')).LessonRules,
 }));
@@ -117,7 +121,8 @@ function ClientResponses({ heard }: Pick<LessonView, 'heard'>): JSX.Element | un
 function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   const messages = useMessages(englishPlayer);
   const { hasAudience } = useLayout();
-  const { stepIndex, stepCount, type, text, guided } = lesson;
+  const { branches } = useMessages();
+  const { stepIndex, stepCount, type, text, guided, run } = lesson;
   const isFinished = useIsFinished(lesson);
   return (
     <>
@@ -126,8 +131,23 @@ function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
         {type === 'understand' && guided?.sampleAnswer === undefined && (
           <p className="lesson-label">{messages.kinds.understand}</p>
         )}
-        <Prose text={text} isQuestion={type === 'predict' || guided?.sampleAnswer !== undefined} />
+        {run?.branch && (
+          <p className="lesson-label">{branches.name(run.branch.id, run.branch.name)}</p>
+        )}
+        {run?.problem === undefined ? (
+          <Prose
+            text={text}
+            isQuestion={type === 'predict' || guided?.sampleAnswer !== undefined}
+          />
+        ) : (
+          <p>{messages.lecture.run[run.problem](run.name)}</p>
+        )}
       </div>
+      {run?.problem !== undefined && (
+        <LazyPart>
+          <MissingRun />
+        </LazyPart>
+      )}
       {guided?.snippet && <Snippet snippet={guided.snippet} />}
       {hasAudience && (lesson.memberChoices ?? lesson.answers).length > 0 ? (
         <Poll lesson={lesson} />

@@ -1,15 +1,12 @@
 /** The ready-made lectures, and the planner, which keeps the teacher's own one in the address. */
 
-import { useRef, useState, type JSX } from 'react';
+import { useRef, type JSX } from 'react';
 import { elementAt } from '#base/assert.ts';
 import { englishLecture } from '#i18n/en/lecture.ts';
 import type { Lecture, Scene } from '#protocol/course/lecture.ts';
-import { COURSE_LESSONS } from '#protocol/course/outline.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
-import { Select } from '#web/shared/components/Select.tsx';
-import { CHAPTERS, lessonsNamed, PATHS } from '#web/shared/course/course-catalog.ts';
 import {
   useActions,
   useAppState,
@@ -27,6 +24,7 @@ import {
   sceneName,
   totalMinutes,
 } from '#web/features/course/lecture/lectures.ts';
+import { ScenePickers } from '#web/features/course/lecture/ScenePickers.tsx';
 import { Schedule } from '#web/features/course/lecture/Schedule.tsx';
 import { plannerRoute } from '#web/features/course/lesson-list.ts';
 import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
@@ -82,61 +80,6 @@ export function ReadyLecture({ lecture }: { readonly lecture: Lecture }): JSX.El
   );
 }
 
-interface PickerProps {
-  readonly chosen: readonly string[];
-  readonly onAdd: (names: readonly string[]) => void;
-}
-
-/** Adding takes a button press, because arrow keys change a closed list's value. */
-function LessonPicker({ chosen, onAdd }: PickerProps): JSX.Element {
-  const { planner } = useMessages(englishLecture);
-  const localize = useLocalizeLessonText();
-  const [picked, setPicked] = useState(0);
-  const all = [
-    ...lessonsNamed(COURSE_LESSONS).map(({ name, title }) => ({
-      title: localize(title)[1],
-      lessons: [name],
-    })),
-    ...CHAPTERS.map(({ title, lessons }) => ({
-      title: planner.chapter + localize(title)[1],
-      lessons,
-    })),
-    // The short path's title states the time that it takes to read alone.
-    ...PATHS.map(({ id, title, lessons }) => ({
-      title: planner.path + (id === 'short' ? planner.shortPath : localize(title)[1]),
-      lessons,
-    })),
-  ];
-  const isNew = ({ lessons }: (typeof all)[number]): boolean =>
-    lessons.some((name) => !chosen.includes(name));
-  // Once a choice has been added, the list moves on to the next one.
-  const current = all.slice(picked).find(isNew) ?? all.find(isNew);
-  return (
-    <Row className="lecture-picker">
-      <Select
-        aria-label={planner.lesson}
-        value={current ? all.indexOf(current) : 0}
-        onChange={setPicked}
-        options={all
-          .filter(isNew)
-          .map(
-            (choice) =>
-              [
-                all.indexOf(choice),
-                planner.choice(choice.title, totalMinutes(lectureOf(choice.lessons).scenes)),
-              ] as const,
-          )}
-      />
-      <Button
-        aria-disabled={current === undefined}
-        onClick={() => current && onAdd(current.lessons)}
-      >
-        {planner.add}
-      </Button>
-    </Row>
-  );
-}
-
 export function Planner(): JSX.Element {
   const { planner, total } = useMessages(englishLecture);
   const { navigate } = useActions();
@@ -186,7 +129,7 @@ export function Planner(): JSX.Element {
         </Card>
       )}
       {names.length > 0 && <LectureButtons lecture={lecture} />}
-      <LessonPicker
+      <ScenePickers
         chosen={lecture.scenes.map(({ lesson }) => lesson)}
         onAdd={(added) => choose([...names, ...added])}
       />

@@ -40,11 +40,11 @@ function Hands(): JSX.Element | undefined {
   );
 }
 
-function Notes({ lecture, scene, sceneNumber, stepIndex }: LecturePlace): JSX.Element {
+function Notes(place: LecturePlace): JSX.Element {
+  const { lecture, scene, sceneNumber, stepIndex, stepNumber, stepCount } = place;
   const messages = useMessages(englishLecture);
   const player = useMessages(englishPlayer);
   const step = useSheets([scene.lesson]).get(scene.lesson)?.steps[stepIndex];
-  const stepNumber = scene.steps.indexOf(stepIndex + 1) + 1;
   const next = lecture.scenes[sceneNumber];
   return (
     <main className="speaker-notes">
@@ -57,11 +57,13 @@ function Notes({ lecture, scene, sceneNumber, stepIndex }: LecturePlace): JSX.El
         <Sentence text={scene.title} />
       </h1>
       <SceneNotes scene={scene} />
-      <h2>{player.position(stepNumber, scene.steps.length)}</h2>
+      <h2>{player.position(stepNumber, stepCount)}</h2>
       <Hands />
       {step && (
         <ol className="sheet-steps" start={stepNumber}>
-          <StepItem step={step} />
+          <HasMarkup value={step.guided !== undefined}>
+            <StepItem step={step} />
+          </HasMarkup>
         </ol>
       )}
       {next && (
@@ -75,7 +77,9 @@ function Notes({ lecture, scene, sceneNumber, stepIndex }: LecturePlace): JSX.El
 
 function CurrentNotes(): JSX.Element | undefined {
   const place = useLecturePlace();
-  return place && <Notes {...place} />;
+  // Once a missing run's file has been opened, its steps must be read again.
+  const problem = useAppState(({ lesson }) => lesson?.run?.problem);
+  return place && <Notes key={problem} {...place} />;
 }
 
 /** Copies the page's styles without requests, which a blank window may not get answered offline. */

@@ -1,7 +1,17 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { EXAMPLE_SECTIONS } from '#protocol/examples.ts';
+import { formatRoute } from '#web/store/navigation/route.ts';
+import { lessonNameOfRun } from '#protocol/course/run-scene.ts';
 import type { SheetStep } from '#protocol/lesson.ts';
-import { testPlayground } from '#web/store/testing/test-playground.ts';
 import {
+  lessonView,
+  PATIENCE,
+  testPlayground,
+  update,
+} from '#web/store/testing/test-playground.ts';
+import {
+  lectureOf,
+  nameInLink,
   openLectureLink,
   pollText,
   readLecture,
@@ -117,4 +127,87 @@ it('opens the released scenes by position, and links to them by ID', () => {
       scenes: [{ lesson }],
     });
   expect(readLecture('raft-12').unknown).toEqual(['raft-12']);
+});
+
+it('takes every example', () => {
+  const names = EXAMPLE_SECTIONS.flatMap<string>(({ examples }) => examples);
+  expect(readLecture(names.join('.')).lecture.scenes.map(({ lesson }) => lesson)).toEqual(names);
+});
+
+it.each(['v1.2', '...', '100%', '%2E', '%252E', 'a/b&c=d#e+f, g', '脑裂 🙂', 'quorum', 'run:x'])(
+  'keeps the run "%s" in the link of a plan',
+  (name) => {
+    const { id } = lectureOf(['quorum', lessonNameOfRun(name), 'leader-killed']);
+    const query = new URLSearchParams(formatRoute('', { page: 'playground', lecture: id }));
+    expect(readLecture(query.get('lecture') ?? '')).toMatchObject({
+      lecture: { id, scenes: [{}, { title: { und: name } }, {}] },
+      unknown: [],
+    });
+  },
+);
+
+it.each([
+  ['https://example.org/play/?lesson=leader-killed&beat=1#note=Hi', 'leader-killed'],
+  [' ?beat=2&lesson=quorum ', 'quorum'],
+  ['https://example.org/?lesson=nope', undefined],
+  ['https://example.org/#run=abc', undefined],
+  ['', undefined],
+])('finds the example or lesson in the link "%s"', (link, name) => {
+  expect(nameInLink(link)).toBe(name);
+});
+
+it('steps through the bookmarks of a run, and returns to its last one', async () => {
+  const playground = testPlayground({ lessons: { text: async () => 'text' } });
+  const { actions, controller, sent, store } = playground;
+  const show = (name: string, stepIndex: number): void => {
+    const run = { name: 'Demo', problem: undefined, branch: undefined };
+    const view = lessonView({ name, stepIndex, stepCount: 2, phase: 'standing' });
+    actions.receive(update({ lesson: name === 'run:Demo' ? { ...view, run } : view }));
+  };
+  controller.openLesson = async (name, _text, stepIndex) => {
+    sent.push(`open ${name} ${stepIndex}`);
+    show(name, Math.min(stepIndex, 1));
+    return { type: 'ok' };
+  };
+  const opened = () =>
+    vi.waitFor(() => expect(store.getState().lessonOpening).toBeUndefined(), PATIENCE);
+  const { course } = store.getState();
+  openLectureLink(playground, new URLSearchParams('lecture=run:Demo.leader-killed'));
+  await opened();
+  actions.previousStep();
+  actions.nextStep();
+  show('run:Demo', 1);
+  actions.nextStep();
+  await opened();
+  actions.previousStep();
+  await opened();
+  actions.previousStep();
+  expect(sent.filter((call) => /^(open|nextStep|goToStep) /.test(call))).toEqual([
+    'open run:Demo 0',
+    'nextStep 0',
+    'open leader-killed 0',
+    'open run:Demo Infinity',
+    'goToStep 0',
+  ]);
+  expect(store.getState().course).toBe(course);
+});
+
+it.each([
+  ['lecture=raft', 'raft-lecture 0'],
+  ['lecture=raft-3.locks', 'quorum 0'],
+  ['lecture=03-first-election.quorum', 'terms-and-elections 0'],
+  ['lecture=raft-recap.raft-intro', 'raft-lecture 1'],
+  ['lecture=quorum.partitions&lesson=partitions&beat=3', 'partitions 2'],
+  ['lecture=raft&lesson=figure-8&beat=3', 'figure-8 2'],
+  ['lecture=raft&lesson=terms-and-elections&beat=7', 'terms-and-elections 4'],
+])('opens the released link ?%s where it did', async (query, place) => {
+  const playground = testPlayground({ lessons: { text: async () => '' } });
+  const opened = new Promise<string>((resolve) => {
+    playground.controller.openLesson = async (name, _text, stepIndex) => {
+      resolve(`${name} ${stepIndex}`);
+      return { type: 'ok' };
+    };
+  });
+  openLectureLink(playground, new URLSearchParams(query));
+  expect(await opened).toBe(place);
 });

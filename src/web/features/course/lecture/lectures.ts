@@ -3,8 +3,9 @@
 import { elementAt } from '#base/assert.ts';
 import { toPlainText } from '#base/text/text-span.ts';
 import { stepIndexOf } from '#protocol/course/beats.ts';
+import type { PlannedLesson } from '#protocol/course/catalog.ts';
 import type { SheetStep } from '#protocol/lesson.ts';
-import type { LessonText } from '#protocol/lesson-text.ts';
+import { userText, type LessonText } from '#protocol/lesson-text.ts';
 import {
   namedScenes,
   placeIn,
@@ -13,6 +14,7 @@ import {
   type Scene,
 } from '#protocol/course/lecture.ts';
 import { currentLessonName } from '#protocol/course/outline.ts';
+import { isRunLesson, runNameOf } from '#protocol/course/run-scene.ts';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
 import { parseMarkup } from '#web/shared/text/markup.ts';
 import { hasLesson } from '#web/store/actions/lesson-actions.ts';
@@ -21,9 +23,15 @@ import type { Polls } from '#web/store/polls.ts';
 import { loadPolls, savePolls } from '#web/features/course/lecture/lecture-session.ts';
 import { plannerRoute } from '#web/features/course/lesson-list.ts';
 import catalog from '#web/features/course/lecture/catalog.json' with { type: 'json' };
+import examples from '#web/features/course/lecture/examples.json' with { type: 'json' };
 
 /** The build collects these from content/lectures. */
 export const READY_LECTURES: readonly Lecture[] = catalog;
+
+export const EXAMPLES: readonly PlannedLesson[] = examples;
+
+/** A plan's link holds only a run's name, so every run gets the same time. */
+const RUN_MINUTES = 5;
 
 /** Unlike a comma, a period needs no escaping in an address. */
 const SEPARATOR = '.';
@@ -34,7 +42,11 @@ export const sceneName = (scene: Scene): string =>
   [...READY_SCENES].find(([, each]) => each === scene)?.[0] ?? scene.lesson;
 
 function sceneNamed(name: string): Scene | undefined {
-  const [lesson] = lessonsNamed([name]);
+  if (isRunLesson(name)) {
+    const title = userText(runNameOf(name));
+    return { title, lesson: name, steps: [1], minutes: RUN_MINUTES, notes: [] };
+  }
+  const lesson = lessonsNamed([name])[0] ?? EXAMPLES.find((each) => each.name === name);
   if (lesson === undefined) return READY_SCENES.get(name);
   const steps = Array.from({ length: lesson.stepCount }, (_, i) => i + 1);
   return { title: lesson.title, lesson: name, steps, minutes: lesson.classMinutes, notes: [] };
@@ -43,7 +55,7 @@ function sceneNamed(name: string): Scene | undefined {
 const overlap = (a: Scene, b: Scene): boolean =>
   a.lesson === b.lesson && a.steps.some((step) => b.steps.includes(step));
 
-/** Returns a lecture of the named lessons and ready-made scenes that repeat no step. */
+/** Returns a lecture of the named lessons, examples, runs and scenes that repeat no step. */
 export function lectureOf(names: readonly string[]): Lecture {
   const scenes = names
     .flatMap((name) => sceneNamed(name) ?? [])
@@ -68,6 +80,13 @@ export function readLecture(id: string): {
   };
 }
 
+/** Returns the name of the lesson or example that a pasted link opens. */
+export function nameInLink(link: string): string | undefined {
+  const [, query] = /\?([^#\s]*)/.exec(link) ?? [];
+  const name = currentLessonName(new URLSearchParams(query).get('lesson') ?? '');
+  return sceneNamed(name) && name;
+}
+
 /** Opens a lecture in presentation mode. It ends when the teacher leaves its page or its lesson. */
 export function presentLecture(
   { store, actions }: Playground,
@@ -76,7 +95,7 @@ export function presentLecture(
   polls: Polls = {},
 ): void {
   const { steps, at } = placeIn(lecture, from);
-  const { name, stepIndex } = elementAt(steps, Math.max(0, at));
+  const { name, stepIndex } = from && at >= 0 ? from : elementAt(steps, 0);
   store.setState({ lecture, polls });
   savePolls(lecture.id, polls);
   actions.setMode('room');

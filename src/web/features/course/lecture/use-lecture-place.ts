@@ -8,6 +8,9 @@ export interface LecturePlace {
   readonly sceneNumber: number;
   /** The step's index in its lesson. */
   readonly stepIndex: number;
+  /** The step's position in its scene, from 1, and the scene's number of steps. */
+  readonly stepNumber: number;
+  readonly stepCount: number;
   /** The share of the lecture's steps that have been reached. */
   readonly progress: number;
   readonly isFirst: boolean;
@@ -20,16 +23,22 @@ export function useLecturePlace(): LecturePlace | undefined {
   const lesson = useAppState((state) => state.lesson ?? state.detour?.lesson);
   if (lecture === undefined) return undefined;
   const { steps, at } = placeIn(lecture, lesson);
-  const step = steps[at];
-  return (
-    step && {
-      lecture,
-      scene: step.scene,
-      sceneNumber: lecture.scenes.indexOf(step.scene) + 1,
-      stepIndex: step.stepIndex,
-      progress: (at + 1) / steps.length,
-      isFirst: at === 0,
-      isLast: at + 1 === steps.length,
-    }
-  );
+  const scene = steps[at]?.scene;
+  if (scene === undefined || lesson === undefined) return undefined;
+  const { stepIndex, run } = lesson;
+  const stepNumber = run ? stepIndex + 1 : scene.steps.indexOf(stepIndex + 1) + 1;
+  const stepCount = run ? lesson.stepCount : scene.steps.length;
+  // A run's bookmarks share one of the lecture's steps.
+  const reached = at + (run ? stepNumber / stepCount : 1);
+  return {
+    lecture,
+    scene,
+    sceneNumber: lecture.scenes.indexOf(scene) + 1,
+    stepIndex,
+    stepNumber,
+    stepCount,
+    progress: reached / steps.length,
+    isFirst: at === 0 && stepNumber === 1,
+    isLast: reached === steps.length,
+  };
 }

@@ -8,11 +8,12 @@ type Sheets = ReadonlyMap<string, LessonSheet | undefined>;
 export function useSheets(names: readonly string[]): Sheets {
   const { lessonSheet } = useActions();
   const [sheets, setSheets] = useState<Sheets>(new Map());
-  const wanted = names.join();
+  // A run's name can have commas, but its periods are escaped.
+  const wanted = names.join('.');
   useEffect(() => {
     let here = true;
     const find = async (): Promise<void> => {
-      for (const name of wanted.split(',')) {
+      for (const name of wanted.split('.')) {
         const sheet = await lessonSheet(name);
         if (!here) return;
         setSheets((before) => new Map(before).set(name, sheet));

@@ -1,0 +1,142 @@
+import { describe, expect, it } from 'vitest';
+import { assertDefined, elementAt } from '#base/assert.ts';
+import { lessonNameOfRun } from '#protocol/course/run-scene.ts';
+import { parseSharedRun } from '#runtime/share/parse-run.ts';
+import { Page } from '#runtime/testing/test-page.ts';
+import { FakeStorage } from '#runtime/testing/test-tab.ts';
+
+const SECOND = 1_000_000;
+const NAME = 'v1.2, 100% **脑裂**';
+const LESSON = lessonNameOfRun(NAME);
+
+async function nameRun(page: Page, name = NAME): Promise<void> {
+  await page.controller.renameRun(assertDefined(page.address, 'a run').id, name);
+}
+
+/** Returns the displayed moment and the trace hash that a link would have there. */
+async function headOf(page: Page) {
+  const read = parseSharedRun((await page.controller.share()).file);
+  return read.type === 'ok' ? read.run.head : undefined;
+}
+
+/** Makes a run with two bookmarks on each of two branches. They fork between the first two. */
+async function prepare(seed = 7) {
+  const page = await new Page(new FakeStorage()).boot();
+  const { controller } = page;
+  const heads: Awaited<ReturnType<typeof headOf>>[] = [];
+  const play = async (line: string): Promise<number> => {
+    await controller.play();
+    await page.run(line, 120 * SECOND);
+    await controller.pause();
+    return page.frame.now;
+  };
+  const mark = async (name: string, line: string): Promise<void> => {
+    await controller.bookmark(await play(line), name);
+    heads.push(await headOf(page));
+  };
+  await controller.newRun({ nodes: 3, seed });
+  await controller.setSpeed({ type: 'fixed', rate: 2 });
+  await mark('calm', 'play run 3s');
+  const fork = await play('etcdctl put both 1; play run 200ms');
+  await mark('*first*', 'etcdctl put first 1; play run 200ms');
+  await controller.seek(fork);
+  await mark('second', 'etcdctl put second 1; play run 200ms');
+  await mark('killed', 'play kill etcd-3; play run 200ms');
+  await nameRun(page);
+  return { page, heads, fork };
+}
+
+const textOf = ({ lesson }: Page): string => Object.values(lesson?.text ?? {}).join();
+const keysOf = async (page: Page) => (await page.keys('etcd-1')).map(({ key }) => key);
+
+describe('a named run in a lecture', () => {
+  it.each(['played', 'skipped'])('stops at each bookmark of each branch when %s', async (how) => {
+    const { page, heads, fork } = await prepare();
+    await page.controller.openLesson(LESSON, '', 0);
+    const seen = [[textOf(page), page.lesson?.run?.branch?.id, await headOf(page)]];
+    const starts: number[] = [];
+    for (let step = 0; step < 3; step++) {
+      await page.controller.nextStep(step);
+      expect(page.lesson?.phase).toBe('playing');
+      starts.push(page.frame.now);
+      if (how === 'skipped') await page.controller.skipStep();
+      await page.until(() => page.lesson?.phase === 'standing', 120 * SECOND);
+      expect(page.frame.playing).toBe(false);
+      seen.push([textOf(page), page.lesson?.run?.branch?.id, await headOf(page)]);
+    }
+    expect(seen).toEqual([
+      ['calm', 1, heads[0]],
+      ['*first*', 1, heads[1]],
+      ['second', 2, heads[2]],
+      ['killed', 2, heads[3]],
+    ]);
+    expect(starts).toEqual([heads[0]?.at, fork, heads[2]?.at]);
+    await page.controller.goToStep(1);
+    expect([page.lesson?.phase, await keysOf(page)]).toEqual(['standing', ['both', 'first']]);
+    expect(await page.controller.listRuns()).not.toContainEqual(
+      expect.objectContaining({ isStored: true, origin: { type: 'lesson', title: NAME } }),
+    );
+  });
+
+  it.each(['in a detour', 'directly'])(
+    'stays unchanged when a member is killed %s',
+    async (how) => {
+      const { page, heads } = await prepare();
+      const { controller } = page;
+      const before = (await controller.exportNamedRuns()).file;
+      await controller.openLesson(LESSON, '', 0);
+      if (how === 'in a detour') await controller.toggleDetour();
+      await controller.execute('main', 'play kill etcd-1');
+      await controller.play();
+      await page.until(() => page.frame.members[0]?.life === 'dead', 10 * SECOND);
+      if (how === 'in a detour') await controller.toggleDetour();
+      await controller.nextStep(0);
+      await controller.skipStep();
+      expect(await headOf(page)).toEqual(heads[1]);
+      await controller.leaveLesson();
+      expect((await controller.exportNamedRuns()).file).toBe(before);
+    },
+  );
+
+  it('returns from a detour to the middle of a step, and finishes it', async () => {
+    const { page, heads } = await prepare();
+    await page.controller.openLesson(LESSON, '', 0);
+    await page.controller.nextStep(0);
+    await page.controller.toggleDetour();
+    await page.controller.toggleDetour();
+    await page.until(() => page.lesson?.phase === 'standing', 120 * SECOND);
+    expect(await headOf(page)).toEqual(heads[1]);
+  });
+
+  it('opens while another tab has the run', async () => {
+    const { page, heads } = await prepare();
+    const other = await new Page(page.storage).boot();
+    await other.controller.openLesson(LESSON, '', Infinity);
+    expect([textOf(other), await headOf(other)]).toEqual(['killed', heads[3]]);
+  });
+
+  it('is missing on another computer until its file is opened, and the newest file wins', async () => {
+    const page = await new Page(new FakeStorage()).boot();
+    await page.controller.openLesson(LESSON, '', 2);
+    expect(page.lesson).toMatchObject({ stepCount: 1, run: { name: NAME, problem: 'missing' } });
+    for (const seed of [7, 8]) {
+      const prepared = await prepare(seed);
+      const { file } = await prepared.page.controller.exportNamedRuns();
+      await page.tab.passUntil(() => false, SECOND);
+      await page.controller.addRuns('runs.json', new TextEncoder().encode(file));
+      await page.controller.openLesson(LESSON, '', 2);
+      expect([textOf(page), await headOf(page)]).toEqual(['second', elementAt(prepared.heads, 2)]);
+    }
+  });
+
+  it('is one step at its saved moment if it has no bookmarks', async () => {
+    const page = await new Page(new FakeStorage()).boot();
+    await page.run('play run 2s', 120 * SECOND);
+    await page.controller.seek(SECOND);
+    await nameRun(page, 'plain');
+    const other = await page.revisit();
+    await other.controller.openLesson(lessonNameOfRun('plain'), '', 0);
+    expect(other.lesson).toMatchObject({ stepCount: 1, phase: 'standing' });
+    expect([textOf(other), other.frame.now]).toEqual(['plain', SECOND]);
+  });
+});
