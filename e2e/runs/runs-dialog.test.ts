@@ -174,6 +174,27 @@ test('leads from an example back to a stored run', async ({ playground, page }) 
   await expect(page).not.toHaveURL(/lesson=/);
 });
 
+test('offers an example’s link, and names only a copy of its cluster', async ({ page }) => {
+  await page.goto('./?lesson=leader-killed');
+  const leave = page.getByRole('button', { name: 'Open in the playground' });
+  await expect(leave).toBeVisible();
+  await page.getByRole('button', { name: 'Share' }).click();
+  await expect(page.getByRole('button', { name: 'Save trace' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Save run' })).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await runsButton(page).click();
+  const row = rowWith(page, 'Example: Leader failure');
+  await expect(buttonIn(row, 'Copy link')).toBeVisible();
+  await expect(row.getByRole('textbox')).toHaveCount(0);
+  await page.keyboard.press('Escape');
+
+  await leave.click();
+  await runsButton(page).click();
+  await expect(row).toContainText(/a copy of the cluster from [\d.]+ s/);
+  await rename(row, 'My copy');
+  await expect(page).toHaveTitle(/^My copy/);
+});
+
 test('follows a run in another tab', FRESH_BROWSER, async ({ playground, page, context }) => {
   await playground.open();
   await runsButton(page).click();

@@ -229,6 +229,8 @@ export interface Update {
   readonly stopped: BreakpointHit | undefined;
   /** View options of a run that was just opened. Sent once. */
   readonly opened: ViewOptions | undefined;
+  /** The user's own note for a run that was just opened. Sent once. */
+  readonly ownNote?: string;
   /** The run that a reload should return to. Omitted if unchanged. */
   readonly address?: RunAddress;
   /** The stored run that has the user's changes to the open lesson. Sent once. */
@@ -372,8 +374,15 @@ export interface RunControls {
    * Exports the run as a URL fragment and as file contents.
    * @param view the page's current view options
    * @param isPresent whether to open at the run's end, which may be later than the page's frame
+   * @param isFixed whether to export the run as it was at the last call of `fixSharedRun`
    */
-  share(view?: ViewOptions, isPresent?: boolean): Promise<SharedRun>;
+  share(view?: ViewOptions, isPresent?: boolean, isFixed?: boolean): Promise<SharedRun>;
+  /** Captures the run for `share`, so that several exports agree while time goes on. */
+  fixSharedRun(): Promise<void>;
+  /** Sets the user's own note. This changes the run, unless it is an example's or a lesson's. */
+  setNote(note: string): Promise<void>;
+  /** Keeps a shared run's view and panels with that run. This does not count as a change. */
+  setLayout(layout: ViewOptions): Promise<void>;
   /** Removes the sender's note from the current run. This does not count as a change. */
   dismissNote(): Promise<void>;
   /**

@@ -14,7 +14,12 @@ export interface RunOrigin {
   readonly type: 'new' | 'link' | 'file' | 'example' | 'lesson' | 'copy';
   /** The name of the file, or the title of the example or lesson. */
   readonly title?: string | LessonText | undefined;
+  /** When the cluster of an example or lesson became a stored run, in virtual µs. */
+  readonly copiedAt?: number | undefined;
 }
+
+export const isFromLesson = ({ type }: RunOrigin): boolean =>
+  type === 'example' || type === 'lesson';
 
 /** The page keeps this in its history entry, so that a reload returns to the same run. */
 export interface RunAddress {
@@ -63,6 +68,8 @@ export interface SavedRun {
   readonly details?: RunDetails | undefined;
   /** False only for this tab's run, such as an unchanged link. Naming it stores it. */
   readonly isStored: boolean;
+  /** Set for this tab's example or lesson until the user changes it. It cannot be named. */
+  readonly isUnchangedLesson?: boolean | undefined;
   /** Why the latest changes to this tab's run are not stored. An earlier state may still be. */
   readonly refusal?: 'storage-full' | 'no-storage' | undefined;
 }
@@ -74,7 +81,7 @@ export interface SavedRunControls {
   /** Switches to a stored or replaced run, and pauses. If that fails, a notice says why. */
   openSavedRun(id: string): Promise<void>;
   /**
-   * An empty name makes the run an unnamed one again.
+   * An empty name makes the run an unnamed one again. Rejects for an unchanged example or lesson.
    * @returns false if the run has been deleted
    */
   renameRun(id: string, name: string): Promise<boolean>;

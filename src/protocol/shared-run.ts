@@ -8,13 +8,15 @@ import type { FileReadError } from '#base/files/read-error.ts';
 /**
  * View state of a page: time, playing or paused, and the selected view and panel. Opaque to the
  * engine. Has at most {@link VIEW_ENTRIES_MAX} names made of letters, digits and `-`, with values
- * of at most {@link VIEW_VALUE_MAX} characters. The page must validate these, since anyone can
- * craft a link.
+ * of at most {@link VIEW_VALUE_MAX} characters, or {@link NOTE_MAX} for the `note`. The page must
+ * validate these, since anyone can craft a link.
  */
 export type ViewOptions = Readonly<Record<string, string>>;
 export const VIEW_ENTRIES_MAX = 16;
-/** Also limits the sender's note. Earlier releases refuse a link with a longer value. */
 export const VIEW_VALUE_MAX = 100;
+export const NOTE_MAX = 280;
+/** The view options that select the cluster's view and the panels. */
+export const LAYOUT_OPTIONS: readonly string[] = ['stage', 'panels', 'closed'];
 
 /**
  * Maximum link length in characters that Firefox, Safari, Chromium, and mail and chat apps handle
@@ -36,6 +38,10 @@ export interface SharedRun {
   /** File contents. */
   readonly file: string;
   readonly contents: RunFileContents;
+  /** The moment at which the link and the file open, in virtual µs. */
+  readonly at: number;
+  /** Set for an example or a lesson that the user has not changed, which is not a run to save. */
+  readonly isUnchangedLesson?: boolean;
 }
 
 /** A description of a run file. */

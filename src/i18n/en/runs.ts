@@ -33,6 +33,11 @@ export const englishRuns = defineNamespace('runs', {
   openIn: { 'this-tab': 'open in this tab', 'other-tab': 'open in another tab' },
   otherTab: 'To open or delete it here, close the other tab.',
   notStored: 'This run is not saved. Name it to save it.',
+  useLink:
+    'An unchanged example or lesson is not saved as a run. To return to it, share it or add it to a lecture, use its link.',
+  useFile: 'An unchanged lesson is not saved as a run. To return to it, open its file again.',
+  lessonCopy: (micros: number | undefined): string =>
+    `This run is a copy of the cluster ${micros === undefined ? 'from one moment' : `from ${formatTime(micros)} s`}, without the explanations and later steps.`,
   refused: {
     'storage-full':
       'Browser storage is full, so new changes to this run are not saved. Delete another run to make room.',

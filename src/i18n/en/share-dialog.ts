@@ -1,5 +1,6 @@
 /** English messages for the share dialog. */
 
+import { formatTime } from '#i18n/measure.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
 export const englishShareDialog = defineNamespace('share-dialog', {
@@ -7,10 +8,16 @@ export const englishShareDialog = defineNamespace('share-dialog', {
   exportExplained: 'Save a picture, an animated GIF or a video.',
   note: (max: number): string => `Note for the recipient (optional, up to ${max} characters)`,
   noteExample: 'PreVote is off. Press Run and watch the term.',
-  noteNotInLesson: 'The lesson’s link and embed show the lesson’s text instead of this note.',
+  moment: (micros: number): string =>
+    `The link, QR code, embed and file open at ${formatTime(micros)} s, when you opened this dialog.`,
+  copyMoment: (micros: number): string =>
+    `The run below is a copy of the cluster at ${formatTime(micros)} s, without the explanations and later steps.`,
+  notARun:
+    'An unchanged example or lesson is not saved as a run, because the file would lack its explanations and later steps.',
+  stepQrTooLong: 'The link is too long for a QR code that a camera can read. Shorten the note.',
   link: 'Link',
   linkExplained:
-    'The link contains the seed, the options and every command so far. It opens at the current time, and nothing is sent to a server.',
+    'The link contains the seed, the options and every command so far. Nothing is sent to a server.',
   onlyThisBranch: 'A link contains only the current branch. To share the others, save a file.',
   opens: 'Initial state',
   paused: 'paused at this moment',

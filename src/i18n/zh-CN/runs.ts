@@ -29,6 +29,10 @@ export const messages: typeof englishRuns = {
   openIn: { 'this-tab': '已在此标签页打开', 'other-tab': '已在另一个标签页打开' },
   otherTab: '要在这里打开或删除它，请先关闭那个标签页。',
   notStored: '此运行尚未保存。命名后即可保存。',
+  useLink: '未改动的示例或课程不能保存为运行。要再次打开、分享或在讲课时使用它，请用它的链接。',
+  useFile: '未改动的课程不能保存为运行。要再次使用它，请重新打开它的文件。',
+  lessonCopy: (micros) =>
+    `此运行是集群在${micros === undefined ? '某一时刻' : ` ${formatTime(micros)} s 时`}的副本，不含讲解和后续步骤。`,
   refused: {
     'storage-full': '浏览器存储空间已满，此运行的新改动没有保存。请删除其他运行以腾出空间。',
     'no-storage': '浏览器存储被禁用或没有响应，此运行的新改动没有保存。',

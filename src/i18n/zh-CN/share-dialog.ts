@@ -1,14 +1,19 @@
 import type { englishShareDialog } from '#i18n/en/share-dialog.ts';
+import { formatTime } from '#i18n/measure.ts';
 
 export const messages: typeof englishShareDialog = {
   title: '分享本次运行',
   exportExplained: '保存图片、GIF 动画或视频。',
   note: (max) => `给接收者的留言（可选，最多 ${max} 个字符）`,
   noteExample: 'PreVote 已关闭。请点击“运行”，观察任期。',
-  noteNotInLesson: '课程的链接和嵌入代码显示课程内容，不包含这条留言。',
+  moment: (micros) =>
+    `链接、二维码、嵌入代码和文件都从 ${formatTime(micros)} s 打开，即你打开此对话框的时刻。`,
+  copyMoment: (micros) =>
+    `下面的运行是集群在 ${formatTime(micros)} s 时的副本，不含讲解和后续步骤。`,
+  notARun: '未改动的示例或课程不能保存为运行，因为文件中不会有讲解和后续步骤。',
+  stepQrTooLong: '链接太长，做成二维码后摄像头难以识别。请缩短留言。',
   link: '链接',
-  linkExplained:
-    '种子、选项和到此为止的每条命令都在链接里。打开后停在同一时刻，不会向任何服务器发送内容。',
+  linkExplained: '种子、选项和到此为止的每条命令都在链接里。不会向任何服务器发送内容。',
   onlyThisBranch: '链接只包含当前分支。要分享其他分支，请保存为文件。',
   opens: '打开之后',
   paused: '停在此刻',

@@ -61,6 +61,8 @@ export class PageUpdates {
   #sentRate = 0;
   #stopped: BreakpointHit | undefined;
   #opened: ViewOptions | undefined;
+  /** The user's note for the run that was just opened, until the page has it. */
+  ownNote: string | undefined;
   #lesson: Update['lesson'];
   #openLesson: LessonView | undefined;
   #takeover: Update['takeover'];
@@ -219,6 +221,7 @@ export class PageUpdates {
       breakpoints: this.#breakpoints.take(),
       stopped: this.#stopped,
       opened: this.#opened,
+      ...(this.ownNote !== undefined && { ownNote: this.ownNote }),
       ...this.#changedAddress(),
       ...(experiment !== undefined && experiment !== this.#sentExperiment && { experiment }),
       lesson: this.#lesson,
@@ -229,6 +232,7 @@ export class PageUpdates {
     this.#takeover = undefined;
     this.#stopped = undefined;
     this.#opened = undefined;
+    this.ownNote = undefined;
     this.#notices = [];
     this.#feedReset = false;
     this.#isHistoryRebuilt = false;

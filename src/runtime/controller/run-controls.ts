@@ -41,20 +41,32 @@ export function runControls(session: Session): RunControls {
       );
   };
 
+  const capture = () =>
+    session.ask(async () => {
+      requireCommandsLead();
+      const { run, isUnchangedLesson } = session;
+      const given: RunExport =
+        run === undefined
+          ? { spec: newRunSpec(1, optionsFromInput({}).options), head: undefined, view: {} }
+          : await toSharedRun(run, session.travel, keeper.saver?.name ?? '', session.settings);
+      return { given, isUnchangedLesson };
+    });
+  let fixed: ReturnType<typeof capture> | undefined;
+
   return {
     newRun: (options) => session.runs.startNew(() => keeper.newSpec(options)),
-    share: (view = {}, isPresent = false) =>
-      session.ask(async () => {
-        requireCommandsLead();
-        const { run } = session;
-        const given: RunExport =
-          run === undefined
-            ? { spec: newRunSpec(1, optionsFromInput({}).options), head: undefined, view }
-            : await toSharedRun(run, session.travel, keeper.saver?.name ?? '', session.settings);
-        const { spec, head } = given;
-        const opening = isPresent && head !== undefined ? { ...view, at: String(head.at) } : view;
-        return shareRun(spec, { ...given, view: opening });
-      }),
+    share: async (view = {}, isPresent = false, isFixed = false) => {
+      const { given, isUnchangedLesson } = await (isFixed ? (fixed ??= capture()) : capture());
+      const { spec, head } = given;
+      const opening = isPresent && head !== undefined ? { ...view, at: String(head.at) } : view;
+      return { ...shareRun(spec, { ...given, view: opening }), isUnchangedLesson };
+    },
+    fixSharedRun: async () => {
+      fixed = capture();
+      await fixed;
+    },
+    setNote: (note) => session.turn(() => session.setNote(note)),
+    setLayout: (layout) => session.turn(() => session.setLayout(layout)),
     dismissNote: () => session.turn(() => session.dismissNote()),
     /**
      * Runs outside the queue, because replaying a long run takes seconds and must not block the

@@ -351,7 +351,10 @@ export class RunManager {
     // slow machine.
     if (head >= 0 && view['time'] === 'stands') run.paused = true;
     const verified = whole === undefined ? given : { ...given, head: undefined };
-    return { run, settings: { breakpoints: given.breakpoints ?? [], view }, given: verified };
+    // A file may be its author's only copy, so its note outlasts a dismissal.
+    const isFile = origin.type === 'file' || address?.source?.startsWith('{') === true;
+    const note = isFile ? given.view['note'] : undefined;
+    return { run, settings: { breakpoints: given.breakpoints ?? [], view, note }, given: verified };
   }
 
   /** Starts a run from a run file, and stores it unless it has real keys and no name. */
@@ -473,7 +476,8 @@ export class RunManager {
     if (this.#library === undefined || saver?.summary.isShared !== true) return;
     if (saver.isStored || saver.source !== undefined) return;
     const shared = await toSharedRun(run, this.#travel, saver.name, settings);
-    saver.source = runToFile(shared.spec, shared);
+    const { note } = settings;
+    saver.source = runToFile(shared.spec, { ...shared, view: note === undefined ? {} : { note } });
   }
 
   #setup(): OpenSetup {

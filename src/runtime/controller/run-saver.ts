@@ -21,6 +21,7 @@ import type { RunSettings, StoredRun } from '#runtime/run/stored-run.ts';
 import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
 import type { Notice } from '#protocol/controller.ts';
+import { isFromLesson } from '#protocol/saved-runs.ts';
 
 /** The list is updated when a run's size or length has changed by this share. */
 const TOLERANCE = 0.1;
@@ -177,7 +178,10 @@ export class RunSaver {
   ): Promise<void> {
     const { library } = this.#setup;
     if (library === undefined) return;
-    if (this.#state.type === 'wanted') await this.#claim(library, capture);
+    if (this.#state.type === 'wanted') {
+      this.#markCopy(run);
+      await this.#claim(library, capture);
+    }
     this.#measure(run);
     await this.#describe(library);
     // The list can refuse a write while the run's own records still work.
@@ -190,6 +194,14 @@ export class RunSaver {
     await run.store.save();
     this.#measure(run);
     await this.#describe(library);
+  }
+
+  /** Records the moment at which the cluster of an example or lesson is first stored. */
+  #markCopy(run: LiveRun): void {
+    const { origin } = this.#summary;
+    if (!isFromLesson(origin) || origin.copiedAt !== undefined || this.#owner !== undefined) return;
+    const copiedAt = Math.max(0, Math.floor(run.playhead));
+    this.#summary = { ...this.#summary, origin: { ...origin, copiedAt } };
   }
 
   /** Takes the run's records, or new ones if another tab has stored its own version there. */

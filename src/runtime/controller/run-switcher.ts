@@ -188,9 +188,9 @@ export class RunSwitcher {
     if (current === undefined || this.#session.hasFailed) return this.returnFromLesson();
     if (guide?.hasLearnerCommands === true) keeper.saver?.change();
     const saver = assertDefined(keeper.saver, () => 'the lesson has no run');
-    const { breakpoints } = this.#session.settings;
+    const { breakpoints, note } = this.#session.settings;
     this.#session.endLesson();
-    const held = { ...(await keeper.capture(current)), settings: { breakpoints, view: {} } };
+    const held = { ...(await keeper.capture(current)), settings: { breakpoints, view: {}, note } };
     const left = await this.#leaveOwnRun();
     const opened = await keeper.openHeld(held, saver.identity);
     await this.#install(opened, held.spec.commands);

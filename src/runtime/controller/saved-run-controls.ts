@@ -78,7 +78,8 @@ export function savedRunControls(session: Session): SavedRunControls {
         if (saver === undefined) return others;
         const { summary, name, refusal } = saver;
         const ours = toView({ ...summary, name }, 'this-tab');
-        return [{ ...ours, isStored: listed.some(isOurs), refusal }, ...others];
+        const { isUnchangedLesson } = session;
+        return [{ ...ours, isStored: listed.some(isOurs), refusal, isUnchangedLesson }, ...others];
       }),
     openSavedRun: (id) => session.turn(() => runs.switchTo(id)),
     renameRun: (id, typed) =>
@@ -86,6 +87,8 @@ export function savedRunControls(session: Session): SavedRunControls {
         const name = textStart(typed.trim(), RUN_NAME_MAX);
         const { library, saver } = keeper;
         if (id !== saver?.summary.id) return (await library?.rename(id, name)) === true;
+        if (name !== '' && session.isUnchangedLesson)
+          throw new Error('an unchanged example or lesson cannot be saved as a run');
         if (name !== '') saver.keep();
         // Storing the run may give it a different ID.
         await session.save();

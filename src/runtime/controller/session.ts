@@ -4,6 +4,7 @@
  */
 
 import { describeError } from '#base/error-message.ts';
+import { textStart } from '#base/text/shorten.ts';
 import { Breakpoints } from '#runtime/playback/breakpoints.ts';
 import { PlayLoop } from '#runtime/controller/play-loop.ts';
 import { RunSwitcher } from '#runtime/controller/run-switcher.ts';
@@ -23,7 +24,12 @@ import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import type { Guide, ManualControl } from '#runtime/controller/session-hooks.ts';
 import type { TimedCommand } from '#sim/commands/spec.ts';
 import type { BootOptions, Update } from '#protocol/controller.ts';
-import type { ViewOptions } from '#protocol/shared-run.ts';
+import { isFromLesson } from '#protocol/saved-runs.ts';
+import { LAYOUT_OPTIONS, NOTE_MAX, type ViewOptions } from '#protocol/shared-run.ts';
+
+const withOptions = (view: ViewOptions, isKept: (name: string) => boolean): ViewOptions =>
+  Object.fromEntries(Object.entries(view).filter(([name]) => isKept(name)));
+const isLayout = (name: string): boolean => LAYOUT_OPTIONS.includes(name);
 
 /** Mutable; one per tab, owned by its controller. */
 export class Session {
@@ -46,6 +52,8 @@ export class Session {
   decider: ManualControl | undefined;
   /** The view that the run was opened with. */
   #view: ViewOptions = {};
+  /** The user's own note. A sender's note is in the view. */
+  #note: string | undefined;
   /** Whether the page has yet to show the moment of that view. */
   isOpeningView = false;
   #playing = false;
@@ -139,6 +147,8 @@ export class Session {
     this.#failed = false;
     this.#playing = !run.paused;
     this.#view = settings?.view ?? {};
+    this.#note = settings?.note;
+    this.updates.ownNote = this.#note;
     this.isOpeningView = 'at' in this.#view;
     this.loop.reset(run);
     this.travel.whole.arrive(run);
@@ -163,18 +173,42 @@ export class Session {
   /** The settings that are stored with the current run. */
   get settings(): RunSettings {
     const breakpoints = this.breakpoints.saved;
-    if (this.isOpeningView) return { breakpoints, view: this.#view };
+    const own = this.#note !== undefined && { note: this.#note };
+    if (this.isOpeningView) return { breakpoints, view: this.#view, ...own };
+    const isShared = this.keeper.saver?.summary.isShared === true;
     const { cells, note } = this.#view;
     // A link that hands a member to its recipient keeps doing so.
-    const takes = this.keeper.saver?.summary.isShared ? this.decider?.member : undefined;
+    const takes = isShared ? this.decider?.member : undefined;
     const shown = takes === undefined ? this.travel.viewedPast : this.shown;
     const view = {
       ...(shown && { at: String(shown.moment), time: 'stands' }),
+      ...(isShared && withOptions(this.#view, isLayout)),
       ...(cells !== undefined && { cells }),
       ...(note !== undefined && { note }),
       ...(takes !== undefined && { takes }),
     };
-    return { breakpoints, view };
+    return { breakpoints, view, ...own };
+  }
+
+  /** Whether the current run only plays an example or a lesson, whose text it does not contain. */
+  get isUnchangedLesson(): boolean {
+    const [{ guide }, { saver }] = [this, this.keeper];
+    if (guide === undefined || saver === undefined || !isFromLesson(guide.origin)) return false;
+    // A detour is a copy that the user has asked for.
+    if (guide.endDetour !== undefined || guide.hasLearnerCommands) return false;
+    return !saver.summary.isChanged && saver.name === '';
+  }
+
+  setNote(typed: string): void {
+    const note = textStart(typed, NOTE_MAX);
+    if (note === (this.#note ?? this.#view['note'] ?? '')) return;
+    this.#note = note;
+    if (!this.runs.isAside) this.change();
+  }
+
+  setLayout(layout: ViewOptions): void {
+    const rest = withOptions(this.#view, (name) => !isLayout(name));
+    if (this.keeper.saver?.summary.isShared === true) this.#view = { ...rest, ...layout };
   }
 
   dismissNote(): void {

@@ -114,6 +114,36 @@ describe('continuing a lesson in the playground', () => {
   });
 });
 
+describe.each(['', 'leader-killed'])('saving the lesson or example "%s"', (name) => {
+  async function watching() {
+    const page = await new Page(new FakeStorage()).boot();
+    await page.controller.openLesson(name, LESSON, 0);
+    await page.until(() => page.lesson?.phase === 'standing', 120 * SECOND);
+    const current = async () => (await page.controller.listRuns())[0];
+    const rename = async () => page.controller.renameRun((await current())?.id ?? '', 'Demo');
+    return { page, current, rename };
+  }
+
+  it('is refused while it is unchanged', async () => {
+    const { page, current, rename } = await watching();
+    await expect(rename()).rejects.toThrow('cannot be saved as a run');
+    expect(await current()).toMatchObject({ name: '', isStored: false, isUnchangedLesson: true });
+    expect((await page.controller.share()).isUnchangedLesson).toBe(true);
+  });
+
+  it.each(['change', 'continue'])('names a copy from the moment of a %s', async (way) => {
+    const { page, current, rename } = await watching();
+    const { now } = page.frame;
+    if (way === 'change') await page.run('play kill etcd-3');
+    else await page.controller.keepLessonCluster();
+    await rename();
+    expect((await page.controller.share()).isUnchangedLesson).toBe(false);
+    await page.controller.keepLessonCluster();
+    expect(page.address?.name).toBe('Demo');
+    expect(((await current())?.origin.copiedAt ?? 0) / SECOND).toBeCloseTo(now / SECOND, 1);
+  });
+});
+
 describe('leaving a lesson', () => {
   const leave = (page: Page) => page.controller.leaveLesson();
 

@@ -46,6 +46,8 @@ export interface RunSettings {
   readonly breakpoints: readonly Pick<BreakpointView, 'id' | 'condition' | 'enabled'>[];
   /** The view to return to, as in a link. Empty if the run's own position is displayed. */
   readonly view: ViewOptions;
+  /** The note to pass on, in place of a sender's note in `view`. Empty if the user cleared it. */
+  readonly note?: string | undefined;
 }
 
 export interface StoredRun {

@@ -23,7 +23,7 @@ import { isReadable, requireReadable } from '#runtime/share/file-size.ts';
 import { branchesOf, sensitiveIn, withoutUndone } from '#runtime/share/whole-run.ts';
 import { bookmarksToText } from '#runtime/share/shared-bookmarks.ts';
 import { encodeRunSpec, type RunSpec } from '#sim/commands/spec.ts';
-import { LINK_CHARACTERS_MAX, type SharedRun } from '#protocol/shared-run.ts';
+import { LINK_CHARACTERS_MAX, VIEW_VALUE_MAX, type SharedRun } from '#protocol/shared-run.ts';
 
 export const RUN_PARAM = 'run=';
 export const HEAD_PARAM = 'head=';
@@ -35,7 +35,7 @@ export const FILE_MARK = 'etcd-playground run';
 export const FILE_FORMAT_VERSION = 1;
 /** The format of a file with `actions`, which a reader of format 1 would reject. */
 export const ACTIONS_FORMAT_VERSION = 2;
-/** The format of a file with `branches`, `name` or `breakpoints`. */
+/** The format of a file with `branches`, `name`, `breakpoints` or a long note. */
 export const WHOLE_FORMAT_VERSION = 3;
 /** Key that identifies a file with several runs. Its value is the format version. */
 export const RUNS_MARK = 'etcd-playground runs';
@@ -63,7 +63,8 @@ export function encodeLink(
 export function runToFile(spec: RunSpec, how: ShareOptions = BARE): string {
   const { head, view, actions = [], state, name = '', branches, breakpoints = [] } = how;
   const bookmarks = branches ? bookmarksOn(branches, branches.current) : (how.bookmarks ?? []);
-  const isWhole = branches !== undefined || name !== '' || breakpoints.length > 0;
+  const hasLongNote = (view['note'] ?? '').length > VIEW_VALUE_MAX;
+  const isWhole = branches !== undefined || name !== '' || breakpoints.length > 0 || hasLongNote;
   const plainFormat = actions.length > 0 ? ACTIONS_FORMAT_VERSION : FILE_FORMAT_VERSION;
   const parts: [string, unknown][] = [[FILE_MARK, isWhole ? WHOLE_FORMAT_VERSION : plainFormat]];
   if (name !== '') parts.push(['name', name]);
@@ -110,6 +111,7 @@ export function shareRun(spec: RunSpec, how: ShareOptions): SharedRun {
     fragment: fragment.length <= LINK_CHARACTERS_MAX ? fragment : undefined,
     fragmentLength: fragment.length,
     file: wholeFile ?? requireReadable(runToFile(spec, saved)),
+    at: Number(how.view['at'] ?? 0),
     contents: {
       name: how.name ?? '',
       seed: spec.seed,

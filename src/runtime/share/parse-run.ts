@@ -41,7 +41,12 @@ import {
   type RunSpec,
   type RunSpecResult,
 } from '#sim/commands/spec.ts';
-import { VIEW_ENTRIES_MAX, VIEW_VALUE_MAX, type ViewOptions } from '#protocol/shared-run.ts';
+import {
+  NOTE_MAX,
+  VIEW_ENTRIES_MAX,
+  VIEW_VALUE_MAX,
+  type ViewOptions,
+} from '#protocol/shared-run.ts';
 import { isMap, isScalar, isSeq, LineCounter, parseDocument, type ParsedNode } from 'yaml';
 
 /**
@@ -377,8 +382,9 @@ function checkView(view: unknown): { readonly type: 'ok'; readonly view: ViewOpt
   for (const [name, value] of entries) {
     if (!/^[A-Za-z][A-Za-z0-9-]{0,31}$/.test(name))
       return failed(`${JSON.stringify(name)} is not a valid entry name`, 'view');
-    if (typeof value !== 'string' || value.length > VIEW_VALUE_MAX)
-      return failed(`must be a string of at most ${VIEW_VALUE_MAX} characters`, `view.${name}`);
+    const max = name === 'note' ? NOTE_MAX : VIEW_VALUE_MAX;
+    if (typeof value !== 'string' || value.length > max)
+      return failed(`must be a string of at most ${max} characters`, `view.${name}`);
     checked.push([name, value]);
   }
   return { type: 'ok', view: Object.fromEntries(checked) };

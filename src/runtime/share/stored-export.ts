@@ -15,7 +15,10 @@ import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 /** Returns everything but the head and the state, which need a replay. */
 export function describeStored(stored: StoredRun, name: string): RunExport {
   const { spec, present, settings } = stored;
-  const view = { at: String(Math.floor(present.now)), ...settings?.view, time: 'stands' };
+  const { note: received, ...shown } = settings?.view ?? {};
+  const note = settings?.note ?? received;
+  const at = String(Math.floor(present.now));
+  const view = { at, ...shown, time: 'stands', ...(note ? { note } : {}) };
   const tree = new BranchTree(stored.branches);
   // The current branch's record is not written again as the run goes on.
   tree.update(spec.commands, Math.max(present.now, Number(view.at) || 0));
@@ -75,6 +78,6 @@ export function importToStored(run: RunExport): StoredRun {
     takeOver: undefined,
     ...continued,
     branches: branchesOf(run),
-    settings: { breakpoints, view: { ...view, time: 'stands' } },
+    settings: { breakpoints, view: { ...view, time: 'stands' }, note: view['note'] },
   };
 }

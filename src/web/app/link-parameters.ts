@@ -5,7 +5,7 @@
 
 import { RENAMED_LESSONS } from '#protocol/course/outline.ts';
 import type { BadParameter } from '#web/store/state.ts';
-import { parseRoute } from '#web/store/navigation/route.ts';
+import { NOTE_FRAGMENT, parseRoute } from '#web/store/navigation/route.ts';
 
 const KNOWN = new Set([
   'page',
@@ -68,7 +68,8 @@ export function findBadParameter({
   const fragment = new URLSearchParams(hash.slice(1));
   const hasCode = parameters.get('page') === 'build-raft' && fragment.has('code');
   const hasMoves = parameters.get('page')?.startsWith('course/puzzles/') && fragment.has('moves');
-  if (hasCode || hasMoves || fragment.has('run')) return undefined;
+  const hasNote = parameters.has('lesson') && hash.startsWith(NOTE_FRAGMENT);
+  if (hasCode || hasMoves || hasNote || fragment.has('run')) return undefined;
   const stray = [...fragment].find(([, value]) => value !== '');
   return stray && { name: `#${stray[0]}`, value: stray[1], problem: 'unknown' };
 }

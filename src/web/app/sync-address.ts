@@ -4,6 +4,7 @@
  * the Back button. A lesson from a file has its step in the history entry instead.
  */
 
+import { fieldsOf } from '#base/serializable.ts';
 import { stepIndexOf } from '#protocol/course/beats.ts';
 import { RENAMED_LESSONS } from '#protocol/course/outline.ts';
 import { hasLesson } from '#web/store/actions/lesson-actions.ts';
@@ -15,6 +16,7 @@ import {
   type Route,
 } from '#web/store/navigation/route.ts';
 import type { Playground } from '#web/store/playground.ts';
+import { lessonNoteOf, noteFragment, noteInFragment } from '#web/store/run-note.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { numberParameter } from '#web/app/link-parameters.ts';
 import {
@@ -96,6 +98,15 @@ function openLinkedLecture(playground: Playground): void {
   );
 }
 
+/** Takes a lesson's notes from its link, and from the history entry of the user who wrote one. */
+function readLessonNote({ store }: Playground, lesson: string): void {
+  const kept = fieldsOf(currentEntry()['lessonNote']);
+  const own =
+    kept['lesson'] === lesson && typeof kept['own'] === 'string' ? kept['own'] : undefined;
+  const received = noteInFragment(currentAddress().hash);
+  if ((own ?? received) !== undefined) store.setState({ lessonNote: { lesson, received, own } });
+}
+
 /**
  * Shows what the address selects.
  * @param isLeaving whether the lesson in the store is about to close
@@ -109,6 +120,7 @@ function followAddress(playground: Playground, isLeaving = false): void {
   const open = state.lessonOpening ?? lessonOf(state)?.name ?? '';
   actions.navigate(route);
   if (route.page !== 'playground') return;
+  readLessonNote(playground, linked);
   if (route.lecture !== undefined) return openLinkedLecture(playground);
   if (linked === open && isAddressed(filePositionOf(state)) && !isLeaving) return;
   const file = addressedFile();
@@ -171,7 +183,8 @@ export function syncAddress(
     const { pathname, search, hash } = currentAddress();
     const query = formatRoute(search, { ...route, lecture }, named);
     const lessonFile = route.page === 'playground' ? filePositionOf(state) : undefined;
-    const address = `${pathname}${query}${route.page === 'playground' ? fragment : ''}`;
+    const end = fragment || noteFragment(lessonNoteOf(state)?.received);
+    const address = `${pathname}${query}${route.page === 'playground' ? end : ''}`;
     const isHere = address === `${pathname}${search}${hash}` && isAddressed(lessonFile);
     if (isHere && lessonFile?.stepIndex === addressedFile()?.stepIndex) return;
     if (isHere || !isNewEntry) return markEntry(address, { lessonFile });
@@ -213,6 +226,10 @@ export function syncAddress(
     if (state.route !== before.route) writeRoute(state, before);
     else if (file !== undefined && state.route.page === 'playground') write(state, true);
     else if (lessonOf(state) !== lessonOf(before)) writeLesson(state, before);
+    else if (state.lessonNote !== before.lessonNote) {
+      write(state, false);
+      updateEntry({ lessonNote: state.lessonNote });
+    }
   });
   const onPopState = (): void => {
     const { owner: entryOwner, fragment: entryFragment } = currentEntry();

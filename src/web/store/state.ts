@@ -27,7 +27,7 @@ import type { FirstAnswers } from '#web/store/saved/lesson-progress.ts';
 import { INITIAL_DATA_STATE, type DataState } from '#web/store/data-state.ts';
 import type { LoginRequest } from '#web/store/command-lines.ts';
 import { NO_DRAFTS, type Drafts } from '#web/store/drafts.ts';
-import type { Preferences, Theme } from '#web/store/saved/preferences.ts';
+import type { LayoutPreferences, Preferences, Theme } from '#web/store/saved/preferences.ts';
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import { INITIAL_GAME, type TakeoverGame } from '#web/store/takeover-game.ts';
 import type { UnsentRequest } from '#web/store/requests/shown-requests.ts';
@@ -195,6 +195,13 @@ export interface BadParameter {
  */
 export type UpdateStatus = 'none' | 'checking' | 'ready' | 'diverted';
 
+/** The notes of an example or lesson. They outlast its runs, which change with the step. */
+export interface LessonNote {
+  readonly lesson: string;
+  readonly received?: string | undefined;
+  readonly own?: string | undefined;
+}
+
 export interface PlaygroundState {
   readonly phase: 'opening' | 'ready' | 'failed';
   readonly failure: string | undefined;
@@ -281,7 +288,10 @@ export interface PlaygroundState {
   /** The note that came with this run, until the user dismisses it. */
   readonly senderNote: string | undefined;
   /** The note that the user has typed for this run in the Share dialog. */
-  readonly noteDraft: string | undefined;
+  readonly ownNote: string | undefined;
+  readonly lessonNote: LessonNote | undefined;
+  /** The user's own layout, while `preferences` has that of a shared run. */
+  readonly ownLayout: LayoutPreferences | undefined;
   /** The member that the user has taken over, if any. */
   readonly takeover: TakeoverView | undefined;
   readonly game: TakeoverGame;
@@ -409,7 +419,9 @@ export function initialPlaygroundState(
     spotlit: undefined,
     hasSquares: false,
     senderNote: undefined,
-    noteDraft: undefined,
+    ownNote: undefined,
+    lessonNote: undefined,
+    ownLayout: undefined,
     takeover: undefined,
     game: INITIAL_GAME,
     lessonOpening: undefined,

@@ -1,5 +1,6 @@
 /** Applies updates from the simulation worker to the state. */
 
+import { withOwnLayout } from '#web/store/navigation/shared-view.ts';
 import { plainNote } from '#web/store/run-note.ts';
 import type { Notice, TerminalEvent, Update } from '#protocol/controller.ts';
 import type { Frame } from '#protocol/frame.ts';
@@ -191,13 +192,24 @@ function withLesson(state: PlaygroundState, incoming: LessonView | 'none'): Play
   // A leftover line would run together with the command that a lesson asks for.
   const name = incoming === 'none' ? undefined : incoming.name;
   const drafts = lesson?.name === name ? state.drafts : NO_DRAFTS;
+  const isLeft = lesson?.name !== name && lesson?.name === state.lessonNote?.lesson;
+  const lessonNote = isLeft ? undefined : state.lessonNote;
   if (incoming === 'none')
-    return { ...state, lesson: undefined, openPanels: {}, firstAnswers: {}, polls, drafts };
+    return {
+      ...state,
+      lesson: undefined,
+      openPanels: {},
+      firstAnswers: {},
+      polls,
+      drafts,
+      lessonNote,
+    };
   const isSame = lesson?.name === incoming.name && lesson.panels.join() === incoming.panels.join();
   const next = {
     ...state,
     lesson: incoming,
     drafts,
+    lessonNote,
     openPanels: isSame ? state.openPanels : {},
     polls:
       incoming.right === undefined
@@ -348,7 +360,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     selected: fresh || !isThere(state.selected, frame) ? undefined : state.selected,
     hasSquares: showsSquares(state, update, fresh),
     senderNote: fresh || update.opened ? plainNote(update.opened?.['note']) : state.senderNote,
-    noteDraft: fresh ? undefined : state.noteDraft,
+    ownNote: update.ownNote ?? (fresh ? undefined : state.ownNote),
     choosing: fresh ? undefined : state.choosing,
     decided: fresh || isOtherBranch(state, update) ? undefined : state.decided,
     menu: fresh ? undefined : state.menu,
@@ -363,7 +375,8 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
       ? state.endpoint
       : undefined,
   };
-  const taught = update.lesson === undefined ? next : withLesson(next, update.lesson);
+  const laidOut = fresh ? withOwnLayout(next) : next;
+  const taught = update.lesson === undefined ? laidOut : withLesson(laidOut, update.lesson);
   const taken = update.takeover === undefined ? taught : withTakeover(taught, update.takeover);
   return update.terminal.reduce(withTerminalEvent, taken);
 }

@@ -15,6 +15,7 @@ import { QrCodeSvg } from '#web/shared/components/QrCode.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { shortAddressOf } from '#web/shared/short-address.ts';
 import type { ExportedRun } from '#web/store/actions/action-context.ts';
+import { noteFragment, outgoingNote } from '#web/store/run-note.ts';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
 import '#web/features/classroom/classroom.css';
 
@@ -33,6 +34,7 @@ export function MomentQr(): JSX.Element {
   const short = useAppState(({ lesson }) =>
     hasLink(lesson) ? lessonLink(lesson.name, lesson.stepIndex) : undefined,
   );
+  const note = useAppState(outgoingNote);
   const [run, setRun] = useState<ExportedRun>();
   const [failure, setFailure] = useState<string>();
   useEffect(() => {
@@ -50,7 +52,9 @@ export function MomentQr(): JSX.Element {
     return () => window.removeEventListener('keydown', closeOnKey, true);
   }, [show]);
   const address =
-    short ?? shortAddressOf(run?.address) ?? run?.address?.replaceAll(OPTIONAL_PARTS, '');
+    (short && short + noteFragment(note)) ??
+    shortAddressOf(run?.address) ??
+    run?.address?.replaceAll(OPTIONAL_PARTS, '');
   // A copied link need not be scanned, so it keeps the bookmarks.
   const link = run?.address?.includes('&marks=') === true ? run.address : address;
   const warnings = [

@@ -30,13 +30,13 @@ import { Segmented } from '#web/shared/components/Segmented.tsx';
 import { CheckField, TextField } from '#web/shared/components/TextField.tsx';
 import { useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import { saveFile } from '#web/shared/save-file.ts';
+import { NOTE_MAX } from '#protocol/shared-run.ts';
 import { outgoingNote, plainNote } from '#web/store/run-note.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 
 const MOMENT: ClipSource = { type: 'moment' };
 /** The length of the suggested range, in virtual µs. */
 const SUGGESTED_MICROS = 10_000_000;
-const CAPTION_CHARACTERS_MAX = 200;
 /** A preview waits this long for the next key in the caption, because drawings are queued. */
 const TYPING_MILLIS = 200;
 
@@ -189,7 +189,7 @@ function PictureFields({
         <TextField
           label={words.captionText}
           value={text}
-          maxLength={CAPTION_CHARACTERS_MAX}
+          maxLength={NOTE_MAX}
           placeholder={automatic}
           onChange={(typed) => {
             setText(typed);

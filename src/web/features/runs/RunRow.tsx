@@ -4,9 +4,10 @@ import { useId, useRef, useState, type JSX } from 'react';
 import { flushSync } from 'react-dom';
 import { englishRuns } from '#i18n/en/runs.ts';
 import { RUN_NAME_MAX, type SavedRun } from '#protocol/saved-runs.ts';
-import { runFacts, runNotes, runTitle } from '#web/features/runs/run-text.ts';
+import { copyNote, runFacts, runNotes, runTitle } from '#web/features/runs/run-text.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
+import { CopyButton } from '#web/shared/components/CopyButton.tsx';
 import { DeleteQuestion } from '#web/shared/components/DeleteQuestion.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { NameField } from '#web/shared/components/NameField.tsx';
@@ -15,6 +16,7 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 function Description({ run }: { readonly run: SavedRun }): JSX.Element {
   const messages = useMessages(englishRuns);
   const language = useAppState((state) => state.language);
+  const copy = copyNote(run, messages);
   return (
     <>
       <p>
@@ -30,6 +32,7 @@ function Description({ run }: { readonly run: SavedRun }): JSX.Element {
           </span>
         ))}
       </p>
+      {copy !== undefined && <p className="quiet">{copy}</p>}
       {run.details?.lastAction !== undefined && (
         <p className="quiet saved-run-action">
           {messages.lastAction} <code>{run.details.lastAction}</code>
@@ -40,6 +43,21 @@ function Description({ run }: { readonly run: SavedRun }): JSX.Element {
           {note}
         </p>
       ))}
+    </>
+  );
+}
+
+/** Offers the link of the open example or lesson, which a name could not save. */
+function LessonLinkOffer(): JSX.Element {
+  const { share } = useMessages();
+  const messages = useMessages(englishRuns);
+  const { lessonLink } = useActions();
+  const link = useAppState(({ lesson }) => lesson?.name && lessonLink(lesson.name, 0));
+  if (!link) return <p>{messages.useFile}</p>;
+  return (
+    <>
+      <p>{messages.useLink}</p>
+      <CopyButton label={share.copyLink} text={link} />
     </>
   );
 }
@@ -88,15 +106,19 @@ export function RunRow({ run, problem, onRename, onDelete }: RunRowProps): JSX.E
       <Stack gap={2} id={id} className="saved-run-text">
         <Description run={run} />
       </Stack>
-      <Row align="end" role="group" aria-labelledby={id}>
-        <NameField
-          key={fieldKey}
-          label={messages.name}
-          name={run.name}
-          maxLength={RUN_NAME_MAX}
-          grows
-          onName={rename}
-        />
+      <Row align="end" wrap={run.isUnchangedLesson === true} role="group" aria-labelledby={id}>
+        {run.isUnchangedLesson ? (
+          <LessonLinkOffer />
+        ) : (
+          <NameField
+            key={fieldKey}
+            label={messages.name}
+            name={run.name}
+            maxLength={RUN_NAME_MAX}
+            grows
+            onName={rename}
+          />
+        )}
         {run.openIn === undefined && <Button onClick={open}>{messages.open}</Button>}
         {canDelete && (
           <Button

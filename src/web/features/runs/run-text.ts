@@ -4,7 +4,7 @@ import type { englishRuns } from '#i18n/en/runs.ts';
 import type { Language } from '#i18n/locales.ts';
 import { localeOf } from '#i18n/registry/language.ts';
 import { localizeLessonText } from '#i18n/registry/lesson-text.ts';
-import type { SavedRun } from '#protocol/saved-runs.ts';
+import { isFromLesson, type SavedRun } from '#protocol/saved-runs.ts';
 import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 
 type Messages = typeof englishRuns;
@@ -55,8 +55,16 @@ export function runFacts(run: SavedRun, messages: Messages, language: Language):
   ];
 }
 
+/** Says what a run has kept of its example or lesson, if it came from one. */
+export const copyNote = (
+  { origin, isUnchangedLesson }: SavedRun,
+  messages: Messages,
+): string | undefined =>
+  isFromLesson(origin) && !isUnchangedLesson ? messages.lessonCopy(origin.copiedAt) : undefined;
+
 /** Returns the reasons why the run may not be kept, or cannot be opened. */
 export function runNotes(run: SavedRun, messages: Messages): readonly string[] {
+  if (run.isUnchangedLesson) return [];
   const notes = run.openIn === 'other-tab' ? [messages.otherTab] : [];
   // A name would not help.
   if (run.refusal !== undefined) notes.push(messages.refused[run.refusal]);

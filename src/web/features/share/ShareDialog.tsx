@@ -20,8 +20,8 @@ import {
 } from '#web/shared/hooks/playground-context.ts';
 import { QrCode } from '#web/shared/components/QrCode.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
-import { outgoingNote } from '#web/store/run-note.ts';
-import { QR_TEXT_MAX, VIEW_VALUE_MAX } from '#protocol/shared-run.ts';
+import { noteFragment, outgoingNote, typedNote } from '#web/store/run-note.ts';
+import { NOTE_MAX, QR_TEXT_MAX } from '#protocol/shared-run.ts';
 import { OpenFileButton } from '#web/features/share/OpenFile.tsx';
 import { saveFile } from '#web/shared/save-file.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
@@ -90,22 +90,26 @@ function QrButton({ name, shown, onShown }: QrButtonProps): JSX.Element {
 
 function NotePart(): JSX.Element {
   const labels = useMessages(englishShareDialog);
-  const { setNoteDraft } = useActions();
-  const text = useAppState(({ noteDraft, senderNote }) => noteDraft ?? senderNote ?? '');
-  const isLesson = useAppState(({ lesson }) => Boolean(lesson?.name));
+  const { setNote } = useActions();
   return (
-    <section>
-      <Row>
-        <TextField
-          label={labels.note(VIEW_VALUE_MAX)}
-          value={text}
-          maxLength={VIEW_VALUE_MAX}
-          placeholder={labels.noteExample}
-          onChange={setNoteDraft}
-        />
-      </Row>
-      {isLesson && <p>{labels.noteNotInLesson}</p>}
-    </section>
+    <Row>
+      <TextField
+        label={labels.note(NOTE_MAX)}
+        value={useAppState(typedNote)}
+        maxLength={NOTE_MAX}
+        placeholder={labels.noteExample}
+        onChange={setNote}
+      />
+    </Row>
+  );
+}
+
+/** Returns the link to the open step of a built-in lesson or example, with the note. */
+function useStepLink(): string | undefined {
+  const { lessonLink } = useActions();
+  const note = useAppState(outgoingNote);
+  return useAppState(({ lesson }) =>
+    lesson?.name ? lessonLink(lesson.name, lesson.stepIndex) + noteFragment(note) : undefined,
   );
 }
 
@@ -163,16 +167,22 @@ function FilesPart({
   return (
     <section>
       <h3>{labels.files}</h3>
-      <p className={isCut ? 'share-note' : undefined}>
-        {isCut ? labels.fileCut : labels.fileHas(branches, hasMore)}
-      </p>
+      {shared.isUnchangedLesson ? (
+        <p>{labels.notARun}</p>
+      ) : (
+        <p className={isCut ? 'share-note' : undefined}>
+          {isCut ? labels.fileCut : labels.fileHas(branches, hasMore)}
+        </p>
+      )}
       <Row wrap>
-        <Button
-          disabled={isStale}
-          onClick={() => saveFile(runFileName(name, seed), shared.file, 'application/json')}
-        >
-          {labels.saveRun}
-        </Button>
+        {!shared.isUnchangedLesson && (
+          <Button
+            disabled={isStale}
+            onClick={() => saveFile(runFileName(name, seed), shared.file, 'application/json')}
+          >
+            {labels.saveRun}
+          </Button>
+        )}
         <Button onClick={onSaveTrace}>{labels.saveTrace}</Button>
         <OpenFileButton />
       </Row>
@@ -258,11 +268,8 @@ function EmbedPart({
   readonly copy: (text: string) => void;
 }): JSX.Element {
   const labels = useMessages(englishShareDialog);
-  const { lessonLink } = useActions();
   const [hasSide, setSide] = useState(true);
-  const step = useAppState(
-    ({ lesson }) => lesson?.name && lessonLink(lesson.name, lesson.stepIndex),
-  );
+  const step = useStepLink();
   const html = useAppState((state) =>
     step ? lessonEmbedHtml(step) : runEmbedHtml(address, state, hasSide),
   );
@@ -289,11 +296,12 @@ function EmbedPart({
 /** Link to a lesson step, as copyable text or a QR code. */
 function LessonLink({ copy }: { readonly copy: (text: string) => void }): JSX.Element | undefined {
   const messages = useMessages();
-  const { lessonLink, showSheets } = useActions();
+  const labels = useMessages(englishShareDialog);
+  const { showSheets } = useActions();
+  const address = useStepLink();
   const lesson = useAppState((state) => state.lesson);
   const [qr, setQr] = useState(false);
-  if (lesson === undefined || lesson.name === '') return undefined;
-  const address = lessonLink(lesson.name, lesson.stepIndex);
+  if (lesson === undefined || address === undefined) return undefined;
   return (
     <section>
       <h3>{messages.lesson.link}</h3>
@@ -306,7 +314,10 @@ function LessonLink({ copy }: { readonly copy: (text: string) => void }): JSX.El
         <QrButton name={messages.share.showQr} shown={qr} onShown={setQr} />
         <Button onClick={() => showSheets(lesson.name)}>{messages.lesson.paper}</Button>
       </Row>
-      {qr && <QrCode text={address} label={messages.lesson.linkQr} onClose={() => setQr(false)} />}
+      {qr && address.length <= QR_TEXT_MAX && (
+        <QrCode text={address} label={messages.lesson.linkQr} onClose={() => setQr(false)} />
+      )}
+      {qr && address.length > QR_TEXT_MAX && <p className="share-note">{labels.stepQrTooLong}</p>}
     </section>
   );
 }
@@ -332,10 +343,14 @@ function SensitiveWarning({
 export function ShareDialog(): JSX.Element {
   const messages = useMessages();
   const labels = useMessages(englishShareDialog);
-  const { copy: copyText, sharedRun, traceJson, setLoadFailed } = useActions();
+  const { copy: copyText, sharedMoment, sharedRun, traceJson, setLoadFailed } = useActions();
   const generation = useAppState((state) => state.frame?.run.generation);
   const hasBranches = useAppState((state) => state.branches.length > 1);
+  const isLesson = useAppState(({ lesson, detour }) => (lesson ?? detour) !== undefined);
   const [shared, setShared] = useState<ExportedRun>();
+  /** The sensitive content of the trace, if it has more than the shared moment. */
+  const [traceKinds, setTraceKinds] = useState<readonly SensitiveKind[]>();
+  const kinds = traceKinds ?? shared?.contents.sensitive ?? [];
   const note = useAppState(outgoingNote);
   // Exporting a long run is slow, so typing starts the next export only after the previous one.
   const [request, setRequest] = useState({ note, isDone: false });
@@ -357,16 +372,16 @@ export function ShareDialog(): JSX.Element {
     const isCopied = await copyText(text);
     setSaid({ type: 'copy', text: await text, isCopied });
   };
-  const saveTrace = async (known: ExportedRun): Promise<void> => {
+  const saveTrace = async (): Promise<void> => {
     const trace = await traceJson();
     // The run goes on behind the dialog, so a client may have sent credentials since it was opened.
-    const latest = await sharedRun(playing);
-    if (latest.contents.sensitive.length > known.contents.sensitive.length) setShared(latest);
+    const { sensitive } = (await sharedRun(playing)).contents;
+    if (sensitive.length > kinds.length) setTraceKinds(sensitive);
     else saveFile('trace.json', trace, 'application/json');
   };
   useEffect(() => {
     let wanted = true;
-    sharedRun(playing).then(
+    sharedMoment(playing).then(
       (found) => {
         if (!wanted) return;
         setShared(found);
@@ -383,13 +398,18 @@ export function ShareDialog(): JSX.Element {
     return () => {
       wanted = false;
     };
-  }, [sharedRun, generation, playing, request.note]);
+  }, [sharedMoment, generation, playing, request.note]);
   return (
     <Dialog title={labels.title}>
       <Stack gap={16} className="share">
-        {shared !== undefined && <SensitiveWarning kinds={shared.contents.sensitive} />}
+        <SensitiveWarning kinds={kinds} />
+        {(shared !== undefined || isLesson) && <NotePart />}
         <LessonLink copy={copy} />
-        {shared !== undefined && <NotePart />}
+        {shared !== undefined && (
+          <p className="share-moment">
+            {isLesson ? labels.copyMoment(shared.at) : labels.moment(shared.at)}
+          </p>
+        )}
         {hasBranches && <p className="share-note">{labels.onlyThisBranch}</p>}
         {shared?.address !== undefined && (
           <LinkPart
@@ -410,11 +430,7 @@ export function ShareDialog(): JSX.Element {
           <p>{labels.exportExplained}</p>
         </Row>
         {shared !== undefined && (
-          <FilesPart
-            isStale={isStale}
-            shared={shared}
-            onSaveTrace={() => act(() => saveTrace(shared))}
-          />
+          <FilesPart isStale={isStale} shared={shared} onSaveTrace={() => act(saveTrace)} />
         )}
         <p>
           <PageLink to={{ page: 'examples' }} className={buttonClass()}>

@@ -13,7 +13,7 @@ const iframe = (source: string, width: number, height: number): string =>
   `<iframe src="${source}" title="etcd playground" width="${width}" height="${height}" allow="clipboard-write"></iframe>`;
 
 export const lessonEmbedHtml = (link: string): string =>
-  iframe(`${link}&embed`, LESSON.width, LESSON.height);
+  iframe(link.replace(/#|$/, '&embed$&'), LESSON.width, LESSON.height);
 
 /** Lists every panel in the link, because an embed does not open the playground's default ones. */
 export function runEmbedHtml(link: string, state: PlaygroundState, hasSide: boolean): string {

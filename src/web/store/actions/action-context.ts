@@ -1,6 +1,6 @@
 /** Dependencies of the store's actions. */
 
-import type { RunFileContents } from '#protocol/shared-run.ts';
+import type { SharedRun } from '#protocol/shared-run.ts';
 import type { DiagnosedFiles } from '#analysis/findings/diagnosed-files.ts';
 import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
@@ -78,13 +78,11 @@ export interface PageEnvironment {
 }
 
 /** A run exported as a link and a file. */
-export interface ExportedRun {
+export interface ExportedRun extends Omit<SharedRun, 'fragment' | 'fragmentLength'> {
   /** Undefined if the run is too long for a link. */
   readonly address: string | undefined;
   /** Length of the link's fragment, even if it is too long to use. */
   readonly length: number;
-  readonly file: string;
-  readonly contents: RunFileContents;
 }
 
 export type MemberVerb = 'kill' | 'restart' | 'freeze' | 'thaw' | 'isolate' | 'timeout' | 'wipe';

@@ -9,6 +9,7 @@ import { reachabilityActions } from '#web/store/actions/reachability-actions.ts'
 import { requestActions } from '#web/store/actions/request-actions.ts';
 import { runActions } from '#web/store/actions/run-actions.ts';
 import { savedRunActions } from '#web/store/actions/saved-run-actions.ts';
+import { shareActions } from '#web/store/actions/share-actions.ts';
 import { takeoverActions } from '#web/store/actions/takeover-actions.ts';
 import { terminalActions } from '#web/store/actions/terminal-actions.ts';
 import { timeActions } from '#web/store/actions/time-actions.ts';
@@ -24,6 +25,7 @@ export const createActions = (tools: ActionContext) => ({
   ...dataActions(tools),
   ...terminalActions(tools),
   ...pageActions(tools),
+  ...shareActions(tools),
   ...navigationActions(tools),
   ...lessonActions(tools),
   ...takeoverActions(tools),

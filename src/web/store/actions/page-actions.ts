@@ -15,8 +15,6 @@ import { lessonActions } from '#web/store/actions/lesson-actions.ts';
 import { deletePreferences, readPreferences, type Theme } from '#web/store/saved/preferences.ts';
 import { isSnapshot, snapshotActions } from '#web/store/actions/snapshot-actions.ts';
 import { toolOf } from '#web/store/navigation/analyze-route.ts';
-import { outgoingNote } from '#web/store/run-note.ts';
-import { viewOf } from '#web/store/navigation/shared-view.ts';
 import { INITIAL_TABS } from '#web/store/terminal/terminal-tabs.ts';
 import { NO_DRAFTS } from '#web/store/drafts.ts';
 import type { Language } from '#i18n/locales.ts';
@@ -151,11 +149,6 @@ export function pageActions(tools: ActionContext) {
     if (reason === undefined) store.setState({ ...SHOW_RUN, unopened: undefined });
     else refuse(name, reason);
   };
-  const share = (playing: boolean) => {
-    const state = store.getState();
-    const view = viewOf(state, playing, outgoingNote(state));
-    return env.controller.share(view, state.frame?.now === state.frame?.head);
-  };
   return {
     /**
      * Starts a cluster with keys copied from a real one.
@@ -167,11 +160,6 @@ export function pageActions(tools: ActionContext) {
     readSnapshot,
     prefer,
     dismissNotice,
-    setNoteDraft: (noteDraft: string) => store.setState({ noteDraft }),
-    dismissNote: () => {
-      store.setState({ senderNote: undefined });
-      send(env.controller.dismissNote());
-    },
     /** Opens a menu at a window position, in px. */
     openMenu: (target: MenuTarget, x: number, y: number) => {
       store.setState({ menu: { target, x, y } });
@@ -198,26 +186,7 @@ export function pageActions(tools: ActionContext) {
       if (dialog !== 'snapshot') leaveSnapshot();
       store.setState({ dialog, loadFailed: false, addedRuns: undefined });
     },
-    /**
-     * Exports the run so far as a URL and as file contents. Rejects if the run cannot be reproduced
-     * from its commands alone.
-     */
-    sharedRun: async (playing: boolean) => {
-      const { fragment, fragmentLength, file, contents } = await share(playing);
-      return {
-        address: fragment === undefined ? undefined : env.addressWith(fragment),
-        length: fragmentLength,
-        file,
-        contents,
-      };
-    },
     exportNamedRuns: () => env.controller.exportNamedRuns(),
-    /** Opens the current view as a full page in a new tab. */
-    openWhole: () => {
-      const { frame } = store.getState();
-      const shared = share(frame?.playing ?? false);
-      env.openTab(shared.then(({ fragment = '' }) => env.addressWith(fragment)));
-    },
     /**
      * Opens the user's files. Of several files, runs are stored and the others are diagnosed
      * together. If a file cannot be opened, shows the reason and keeps the current run.
@@ -258,6 +227,7 @@ export function pageActions(tools: ActionContext) {
       const preferences = readPreferences(undefined);
       store.setState({
         preferences,
+        ownLayout: undefined,
         course: NO_PROGRESS,
         dialog: undefined,
         notices: [],

@@ -7,18 +7,23 @@ import {
   type SimController,
   type Update,
 } from '#protocol/controller.ts';
+import { LAYOUT_OPTIONS } from '#protocol/shared-run.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
-import { readView, type SharedViewState } from '#web/store/navigation/shared-view.ts';
+import {
+  readView,
+  withSharedLayout,
+  type SharedViewState,
+} from '#web/store/navigation/shared-view.ts';
 import { withUpdate } from '#web/store/updates.ts';
 import { navigationActions } from '#web/store/actions/navigation-actions.ts';
 
 /** Restores the view that a shared run was exported with. */
 function restoreSharedView(
   tools: ActionContext,
-  { at, playing, takes, preferences, panels }: SharedViewState,
+  { at, playing, takes, panels }: SharedViewState,
 ): void {
-  const { exclusively, prefer, send, store } = tools;
-  prefer(preferences);
+  const { exclusively, send, store } = tools;
   for (const panel of panels) navigationActions(tools).setPanelOpen(panel, true);
   if (at === undefined) return;
   // A takeover switches to a layout that ignores the playground's tabs.
@@ -35,6 +40,10 @@ function restoreSharedView(
   send(exclusively(arrive).finally(() => store.setState({ isOpeningMoment: false })));
 }
 
+/** A QR code leaves out a default layout, and the user's own run has only a moment to return to. */
+const hasLayout = ({ opened = {} }: Update, { address }: PlaygroundState): boolean =>
+  LAYOUT_OPTIONS.some((name) => name in opened) || ('at' in opened && address?.isShared === true);
+
 export function runActions(tools: ActionContext) {
   const { env, store, clock, send, exclusively } = tools;
   /** The link that the page was opened with. */
@@ -44,7 +53,10 @@ export function runActions(tools: ActionContext) {
     clock.anchor(update.frame, env.wall());
     const view = update.opened && readView(update.opened);
     const opening = view?.at !== undefined && { isOpeningMoment: true };
-    store.setState((state) => ({ ...withUpdate(state, update), ...opening }));
+    store.setState((state) => {
+      const next = { ...withUpdate(state, update), ...opening };
+      return view && hasLayout(update, next) ? withSharedLayout(next, view.preferences) : next;
+    });
     if (view !== undefined) restoreSharedView(tools, view);
     onUpdate();
   };

@@ -29,10 +29,14 @@ export const CODE_FRAGMENT = '#code=';
 
 /** Starts a fragment that holds the solution of a puzzle. */
 export const MOVES_FRAGMENT = '#moves=';
+/** Starts the sender's note in a link to a lesson. */
+export const NOTE_FRAGMENT = '#note=';
 
 /** Returns a fragment, unless it holds code or moves instead of a run. */
 export const runFragment = (hash: string): string =>
-  hash.startsWith(CODE_FRAGMENT) || hash.startsWith(MOVES_FRAGMENT) ? '' : hash;
+  [CODE_FRAGMENT, MOVES_FRAGMENT, NOTE_FRAGMENT].some((start) => hash.startsWith(start))
+    ? ''
+    : hash;
 
 /** Returns the route in a query string, or undefined if it names an unknown page. */
 export function parseRoute(parameters: URLSearchParams): Route | undefined {

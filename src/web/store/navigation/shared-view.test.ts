@@ -20,7 +20,14 @@ describe('shared view', () => {
       at: 0,
       playing: false,
       takes: undefined,
-      preferences: { stage: 'time', railTab: 'safety' },
+      preferences: {
+        stage: 'time',
+        table: false,
+        log: undefined,
+        rail: false,
+        railTab: 'safety',
+        terminal: false,
+      },
       panels: ['details', 'terminal'],
     });
   });

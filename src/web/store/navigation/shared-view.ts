@@ -1,6 +1,6 @@
 /** View state carried in a shared link. It is validated on read. */
 
-import type { Preferences } from '#web/store/saved/preferences.ts';
+import { layoutIn, type LayoutPreferences } from '#web/store/saved/preferences.ts';
 import { SIDE_PANEL_TABS } from '#web/store/side-panels.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { ViewOptions } from '#protocol/shared-run.ts';
@@ -14,14 +14,15 @@ export interface SharedViewState {
   readonly playing: boolean;
   /** Member that the recipient takes over. */
   readonly takes: string | undefined;
-  readonly preferences: Partial<Preferences>;
+  /** The layout before `panels` open. Anything that the link leaves out has its default. */
+  readonly preferences: LayoutPreferences;
   /** Panels to open, in order. */
   readonly panels: readonly Panel[];
 }
 
-/** @param playing whether playback starts after seeking to the shared time */
-export function viewOf(state: PlaygroundState, playing: boolean, note?: string): ViewOptions {
-  const { preferences, frame, takeover } = state;
+/** Returns the view options for the cluster's view and the panels. */
+export function layoutViewOf(state: PlaygroundState): ViewOptions {
+  const { preferences } = state;
   // Leave out what the playground shows by default, which keeps the link short.
   const { fixedPanels } = layoutOptionsOf(state);
   const hasDetails = fixedPanels
@@ -34,10 +35,19 @@ export function viewOf(state: PlaygroundState, playing: boolean, note?: string):
     ...(hasLog ? ['log'] : []),
   ];
   return {
+    stage: preferences.table ? 'table' : preferences.stage,
+    ...(panels.length === 0 ? {} : { panels: panels.join('.') }),
+    ...(fixedPanels && preferences.log === false && { closed: 'log' }),
+  };
+}
+
+/** @param playing whether playback starts after seeking to the shared time */
+export function viewOf(state: PlaygroundState, playing: boolean, note?: string): ViewOptions {
+  const { frame, takeover } = state;
+  return {
     at: String(Math.floor(frame?.now ?? 0)),
     time: playing ? 'runs' : 'stands',
-    stage: preferences.stage,
-    ...(panels.length === 0 ? {} : { panels: panels.join('.') }),
+    ...layoutViewOf(state),
     ...(state.hasSquares && { cells: 'squares' }),
     ...(takeover === undefined ? {} : { takes: takeover.member }),
     ...(note !== undefined && { note }),
@@ -46,7 +56,7 @@ export function viewOf(state: PlaygroundState, playing: boolean, note?: string):
 
 /** Parses the view state. Unknown keys are ignored for forward compatibility. */
 export function readView(view: ViewOptions): SharedViewState {
-  const { at = '', time, stage, panels = '', takes = '' } = view;
+  const { at = '', time, stage, panels = '', closed, takes = '' } = view;
   const open = panels.split('.');
   const railTab = SIDE_PANEL_TABS.find((tab) => open.includes(tab));
   return {
@@ -54,12 +64,39 @@ export function readView(view: ViewOptions): SharedViewState {
     playing: time !== 'stands',
     takes: /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(takes) ? takes : undefined,
     preferences: {
-      ...(stage === 'ring' || stage === 'time' ? { stage } : {}),
-      ...(railTab === undefined ? {} : { railTab }),
+      stage: stage === 'time' ? 'time' : 'ring',
+      table: stage === 'table',
+      log: closed === 'log' ? false : undefined,
+      rail: false,
+      railTab: railTab ?? 'why',
+      terminal: false,
     },
     panels: [
       ...(railTab === undefined ? [] : ['details' as const]),
       ...(['client', 'terminal', 'log'] as const).filter((panel) => open.includes(panel)),
     ],
+  };
+}
+
+/** Shows a shared run's layout, and sets the user's own aside. */
+export const withSharedLayout = (
+  state: PlaygroundState,
+  layout: LayoutPreferences,
+): PlaygroundState => ({
+  ...state,
+  ownLayout: state.ownLayout ?? layoutIn(state.preferences),
+  preferences: { ...state.preferences, ...layout },
+  lastOpenedPanel: undefined,
+});
+
+/** Returns to the user's own layout, if a shared run has replaced it. */
+export function withOwnLayout(state: PlaygroundState): PlaygroundState {
+  const { preferences, ownLayout } = state;
+  if (ownLayout === undefined) return state;
+  return {
+    ...state,
+    ownLayout: undefined,
+    preferences: { ...preferences, ...ownLayout },
+    lastOpenedPanel: ownLayout.rail ? 'details' : undefined,
   };
 }

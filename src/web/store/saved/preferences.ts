@@ -45,6 +45,23 @@ export interface Preferences {
   readonly seen: readonly string[];
 }
 
+/** The preferences that a shared run replaces while it is shown. */
+export type LayoutPreferences = Pick<
+  Preferences,
+  'stage' | 'table' | 'log' | 'rail' | 'railTab' | 'terminal'
+>;
+
+export function layoutIn({
+  stage,
+  table,
+  log,
+  rail,
+  railTab,
+  terminal,
+}: Preferences): LayoutPreferences {
+  return { stage, table, log, rail, railTab, terminal };
+}
+
 export const DEFAULT_PREFERENCES: Preferences = {
   language: undefined,
   theme: undefined,

@@ -36,11 +36,12 @@ export function syncWithStorage(
   // Changes count from the last accepted write, so the next write makes up for a refused one.
   let { preferences: savedPreferences, course: savedCourse } = store.getState();
   store.setState({ isProgressUnsaved: !canStore(storage) });
-  store.subscribe(({ preferences, course }, before) => {
+  store.subscribe(({ preferences, ownLayout, course }, before) => {
     if (isReading) return;
     if (preferences !== before.preferences) {
-      const merged = mergePreferences(readPreferences(storage), savedPreferences, preferences);
-      if (writePreferences(storage, merged)) savedPreferences = preferences;
+      const own = { ...preferences, ...ownLayout };
+      const merged = mergePreferences(readPreferences(storage), savedPreferences, own);
+      if (writePreferences(storage, merged)) savedPreferences = own;
     }
     if (course !== before.course) {
       const merged = mergeProgress(readProgress(storage), savedCourse, course);

@@ -135,6 +135,8 @@ export function testPlayground({
   const answers: Partial<Mutable<SimController>> = {
     complete: async () => ({ from: 0, words: [] }),
     dismissNote: async () => undefined,
+    fixSharedRun: async () => undefined,
+    setLayout: async () => undefined,
     openCopy: async () => undefined,
     openRun: async () => ({ type: 'ok' }),
   };

@@ -1,6 +1,7 @@
 import { lazy, type JSX, type ReactNode } from 'react';
 import { ErrorBoundary, LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { receivedNote } from '#web/store/run-note.ts';
 import { hasSlowTimers, type PlaygroundState } from '#web/store/state.ts';
 import { useNotice } from '#web/app/layout/parts/Notices.tsx';
 import { SenderNote } from '#web/app/layout/parts/SenderNote.tsx';
@@ -18,16 +19,20 @@ const isStaged = (state: PlaygroundState): boolean =>
     ((state.hasSquares || state.address?.isShared === true) && hasSlowTimers(state)));
 
 function WithNotice({ children }: { readonly children: ReactNode }): ReactNode {
+  const note = useAppState((state) =>
+    state.route.page === 'playground' ? receivedNote(state) : undefined,
+  );
   return (
     <>
+      {note !== undefined && <SenderNote note={note} />}
       {useAppState(isStaged) ? (
         <LazyPart>
           <DetourBar />
         </LazyPart>
       ) : (
-        children
+        note === undefined && children
       )}
-      {useNotice() ?? <SenderNote />}
+      {useNotice()}
     </>
   );
 }
@@ -38,7 +43,7 @@ interface BannerProps {
   readonly children?: ReactNode;
 }
 
-/** The line below the header. The most important notice, or else a note, covers its children. */
+/** The line below the header. A note replaces its children, and a notice covers them. */
 export function Banner({ isNested = false, children }: BannerProps): JSX.Element {
   return (
     <aside

@@ -1,15 +1,11 @@
 import type { JSX } from 'react';
 import { Button } from '#web/shared/components/Button.tsx';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** The note of a shared run. Anyone can write one, so it is quoted and never parsed. */
-export function SenderNote(): JSX.Element | undefined {
+export function SenderNote({ note }: { readonly note: string }): JSX.Element {
   const { share } = useMessages();
   const { dismissNote } = useActions();
-  const note = useAppState(({ route, senderNote }) =>
-    route.page === 'playground' ? senderNote : undefined,
-  );
-  if (note === undefined) return undefined;
   return (
     <div className="notice sender-note" role="status">
       <p>
