@@ -10,14 +10,24 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 
 function BookmarkRow({ bookmark }: { readonly bookmark: BookmarkView }): JSX.Element {
   const messages = useMessages();
-  const { seek, renameBookmark, deleteBookmark, show } = useActions();
+  const { seek, renameBookmark, deleteBookmark, show, goToBranch } = useActions();
+  const branchName = useAppState(
+    ({ branches }) => branches.find(({ id }) => id === bookmark.branch)?.name,
+  );
+  const title = bookmark.name || messages.controls.bookmark.name(bookmark.id);
+  const go = (): void => {
+    if (!bookmark.here) return goToBranch(bookmark.branch, bookmark.at);
+    show(undefined);
+    seek(bookmark.at);
+  };
   return (
     <li className="branch">
       <div>
-        <strong>{bookmark.name}</strong>{' '}
+        <strong>{title}</strong>{' '}
         <span className="quiet">
           {formatTime(bookmark.at)} s
-          {!bookmark.here && ` · ${messages.controls.bookmark.elsewhere}`}
+          {!bookmark.here &&
+            ` · ${messages.controls.bookmark.elsewhere(messages.branches.name(bookmark.branch, branchName ?? ''))}`}
         </span>
       </div>
       <Row align="end" wrap className="branch-actions">
@@ -28,19 +38,12 @@ function BookmarkRow({ bookmark }: { readonly bookmark: BookmarkView }): JSX.Ele
             if (name !== '') renameBookmark(bookmark.id, name);
           }}
         />
-        {bookmark.here && (
-          <Button
-            onClick={() => {
-              show(undefined);
-              seek(bookmark.at);
-            }}
-          >
-            {messages.controls.bookmark.go(bookmark.name)}
-          </Button>
-        )}
+        <Button aria-label={messages.controls.bookmark.go(title)} onClick={go}>
+          {messages.controls.bookmark.goTo}
+        </Button>
         <Button
           variant="text"
-          aria-label={messages.controls.bookmark.remove(bookmark.name)}
+          aria-label={messages.controls.bookmark.remove(title)}
           onClick={() => {
             deleteBookmark(bookmark.id);
           }}

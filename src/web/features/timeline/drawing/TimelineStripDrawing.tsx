@@ -9,6 +9,7 @@ import {
   type TimelineStrip,
 } from '#web/features/timeline/drawing/timeline-strip.ts';
 import { shortenToFit } from '#base/text/shorten.ts';
+import { textColumns } from '#web/shared/drawing/entry-chip.ts';
 
 interface TimelineStripProps {
   readonly strip: TimelineStrip;
@@ -33,6 +34,14 @@ function asButton(label: string, press: () => void) {
   };
 }
 
+/** The characters that fit beside an item: Latin ones, and the wider Chinese ones. */
+const LABEL_MAX = { narrow: 12, wide: 7 } as const;
+
+function shortLabel(name: string): string {
+  const label = shortenToFit(name, LABEL_MAX.narrow);
+  return textColumns(label) > 2 * LABEL_MAX.wide ? shortenToFit(name, LABEL_MAX.wide) : label;
+}
+
 /** The clickable area of an item and, if it fits, its name. */
 function Label({ name, named }: { readonly name: string; readonly named: boolean }): JSX.Element {
   const width = named ? STRIP.named : STRIP.unnamed;
@@ -42,7 +51,7 @@ function Label({ name, named }: { readonly name: string; readonly named: boolean
       <rect className="strip-touch" x={-3} width={width} height={STRIP.height} rx={4} />
       {named && (
         <text x={15} y={13}>
-          {shortenToFit(name, 12)}
+          {shortLabel(name)}
         </text>
       )}
     </>
@@ -58,15 +67,16 @@ function Flag({
   'messages' | 'onBookmark'
 >): JSX.Element {
   const { bookmark, x, named } = flag;
+  const name = bookmark.name || messages.controls.bookmark.name(bookmark.id);
   return (
     <g
       className="strip-flag"
       transform={`translate(${x} 0)`}
-      {...asButton(messages.controls.bookmark.go(bookmark.name), () => {
+      {...asButton(messages.controls.bookmark.go(name), () => {
         onBookmark(bookmark.at);
       })}
     >
-      <Label name={bookmark.name} named={named} />
+      <Label name={name} named={named} />
       <path d="M0 15V3H9L6.5 6.2L9 9.5H0" />
     </g>
   );

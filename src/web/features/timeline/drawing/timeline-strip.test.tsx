@@ -70,6 +70,22 @@ describe('timeline strip', () => {
     ]);
   });
 
+  it.each([
+    ['plum is stuck in the log', 'plum is stu…'],
+    ['旧领导者无法联系到多数成员', '旧领导者无法…'],
+    ['', 'Bookmark 1'],
+  ])('fits a label for the bookmark %j beside its flag', (name, label) => {
+    const svg = renderToStaticMarkup(
+      <TimelineStripDrawing
+        strip={timelineStrip([], [bookmark(1, SECOND, { name })], view)}
+        messages={english}
+        onBookmark={() => undefined}
+        onBranch={() => undefined}
+      />,
+    );
+    expect(svg).toContain(`>${label}</text>`);
+  });
+
   it('renders buttons labeled with their destinations', () => {
     const strip = timelineStrip(
       [branch(1), branch(2, { current: true, forkedAt: 2 * SECOND })],
