@@ -338,6 +338,13 @@ export interface TimeControls {
   seek(at: number): Promise<void>;
   /** Rewinds by one step of the given size. */
   stepBack(size: StepSize): Promise<void>;
+  /**
+   * Plays to the branch's next bookmark and pauses, or skips there if it is already on the way.
+   * After the last bookmark, it takes a step of the given size.
+   */
+  nextBookmark(size: StepSize): Promise<void>;
+  /** Shows the branch's previous bookmark, or its start if there is none. */
+  previousBookmark(): Promise<void>;
 }
 
 /**

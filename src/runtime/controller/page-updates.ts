@@ -253,7 +253,7 @@ export class PageUpdates {
     this.#sentRate = rate;
     const now = shown.playhead;
     const next = shown.sim.nextStepAt() ?? idleFrameAt(now);
-    const until = rate === 0 ? now : Math.min(next, this.#playback.until ?? Infinity);
+    const until = rate === 0 ? now : Math.min(next, this.#playback.end);
     const facts = {
       generation: this.#generation,
       engine: run.sim.spec().engine,

@@ -17,7 +17,9 @@ interface PlayedSession extends SessionState {
   readonly breakpoints: Breakpoints;
   readonly isRunning: boolean;
   ask(task: () => Promise<void>): Promise<void>;
+  turn(act: () => Promise<void>): Promise<void>;
   halt(run: LiveRun): void;
+  skipToDestination(seekId: number): Promise<void>;
   save(): Promise<void>;
   saveNewBranches(): void;
   fail(error: unknown, options: { readonly fatal: boolean }): void;
@@ -125,6 +127,13 @@ export class PlayLoop {
       if (run === undefined || session.hasFailed) return;
     }
     await this.#play(run, { mayDraw: true });
+    const { destination } = session.playback;
+    if (destination?.isOver(run) !== true) return;
+    const seekId = session.travel.continueSeek();
+    void session.turn(async () => {
+      // A key press may have been ahead in the queue.
+      if (destination === session.playback.destination) await session.skipToDestination(seekId);
+    });
   }
 
   /**

@@ -301,13 +301,43 @@ export class Session {
    */
   withRun(act: (run: LiveRun) => Promise<void> | void): Promise<void> {
     this.travel.startSeek();
-    return this.turn(async () => {
-      this.isOpeningView = false;
-      await this.#moveToViewedTime();
-      if (this.#run === undefined) return;
-      await act(this.#run);
-      if (this.travel.whole.arrive(this.#run)) this.updates.timelineChanged();
-      this.saveNewBranches();
+    return this.turn(() => this.actOnRun(act));
+  }
+
+  /** Like {@link withRun}, but lets earlier seeks finish. Must be called from the queue. */
+  async actOnRun(act: (run: LiveRun) => Promise<void> | void): Promise<void> {
+    this.isOpeningView = false;
+    await this.#moveToViewedTime();
+    if (this.#run === undefined) return;
+    await act(this.#run);
+    if (this.travel.whole.arrive(this.#run)) this.updates.timelineChanged();
+    this.saveNewBranches();
+  }
+
+  /** Pauses and displays a different time. Must be called from the queue. */
+  async look(at: (run: LiveRun) => Promise<void>): Promise<void> {
+    const { run, travel } = this;
+    if (run === undefined || this.hasFailed) return;
+    const before = travel.viewedPast;
+    if (this.isPlaying) {
+      this.halt(run);
+      run.savePosition();
+    }
+    await at(run);
+    this.isOpeningView = false;
+    await this.#returnToHead();
+    if (before !== undefined || travel.viewedPast !== undefined) this.updates.resetView();
+  }
+
+  /** Pauses at the time that playback is heading for. Must be called from the queue. */
+  async skipToDestination(seekId: number): Promise<void> {
+    const at = this.playback.destination?.at;
+    if (at === undefined) return;
+    await this.look(async (run) => {
+      if (run.moment >= at) return;
+      // An older link can end before its last bookmark.
+      if (at > this.travel.whole.headOf(run)) this.travel.whole.reaches(at);
+      await this.travel.look(run, at, seekId);
     });
   }
 
@@ -315,7 +345,7 @@ export class Session {
    * Moves a stored run that was rewound to its head if that is displayed. A shared run's head is
    * the end of a recording instead of the present. Must be called from the queue.
    */
-  async returnToHead(): Promise<void> {
+  async #returnToHead(): Promise<void> {
     const { viewedPast, whole } = this.travel;
     if (this.#run?.isKept !== true || whole.recordedHead < 0) return;
     if (this.keeper.saver?.summary.isShared === true) return;
@@ -386,6 +416,8 @@ export class Session {
   #branch(before: readonly TimedCommand[], at: number): void {
     const pending = before.filter((command) => command.at > at).length;
     const left = this.travel.branched(before, at);
+    // The bookmark ahead stays on the old branch.
+    this.playback.destination = undefined;
     this.updates.tell({ type: 'branched', left: left.id, pending, at: Math.max(0, at) });
     this.updates.timelineChanged();
     this.#hasUnsavedBranches = true;
@@ -411,6 +443,7 @@ export class Session {
     this.#playing = false;
     run.paused = true;
     run.playhead = run.moment;
+    this.playback.destination = undefined;
     this.playback.halt();
   }
 

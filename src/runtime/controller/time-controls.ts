@@ -2,27 +2,27 @@
 
 import type { Session } from '#runtime/controller/session.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
+import { Destination } from '#runtime/playback/destination.ts';
 import { playStep } from '#runtime/playback/step.ts';
-import type { TimeControls } from '#protocol/controller.ts';
+import type { StepSize, TimeControls } from '#protocol/controller.ts';
 
 export function timeControls(session: Session): TimeControls {
   const { travel } = session;
 
-  /** Pauses and displays a different time. */
   const look = (at: (run: LiveRun) => Promise<void>): Promise<void> =>
-    session.turn(async () => {
-      const { run } = session;
-      if (run === undefined || session.hasFailed) return;
-      const before = travel.viewedPast;
-      if (session.isPlaying) {
-        session.halt(run);
-        run.savePosition();
-      }
-      await at(run);
-      session.isOpeningView = false;
-      await session.returnToHead();
-      if (before !== undefined || travel.viewedPast !== undefined) session.updates.resetView();
-    });
+    session.turn(() => session.look(at));
+
+  const step = async (run: LiveRun, size: StepSize): Promise<void> => {
+    session.halt(run);
+    const from = run.moment;
+    await playStep(run, size, session.loop.stops, () => travel.lastAction(run));
+    travel.trail.add({ size, from, to: run.moment });
+    run.savePosition();
+  };
+
+  /** Returns the times of the current branch's bookmarks, in order. */
+  const bookmarkTimes = (): readonly number[] =>
+    travel.branches.bookmarks.flatMap(({ at, here }) => (here ? at : []));
 
   return {
     play: () =>
@@ -38,14 +38,7 @@ export function timeControls(session: Session): TimeControls {
         session.halt(run);
         run.savePosition();
       }),
-    step: (size) =>
-      session.withRun(async (run) => {
-        session.halt(run);
-        const from = run.moment;
-        await playStep(run, size, session.loop.stops, () => travel.lastAction(run));
-        travel.trail.add({ size, from, to: run.moment });
-        run.savePosition();
-      }),
+    step: (size) => session.withRun((run) => step(run, size)),
     seek: (at) => {
       const seekId = travel.startSeek();
       return look((run) => travel.look(run, at, seekId));
@@ -54,6 +47,25 @@ export function timeControls(session: Session): TimeControls {
     stepBack: (size) => {
       const seekId = travel.continueSeek();
       return look((run) => travel.lookBack(run, size, seekId));
+    },
+    nextBookmark: (size) => {
+      const seekId = travel.continueSeek();
+      return session.turn(() => {
+        if (session.playback.destination !== undefined) return session.skipToDestination(seekId);
+        return session.actOnRun(async (run) => {
+          const next = bookmarkTimes().find((at) => at > run.moment);
+          if (next === undefined) return step(run, size);
+          session.playback.destination = new Destination(next);
+          session.resume(run);
+        });
+      });
+    },
+    previousBookmark: () => {
+      const seekId = travel.continueSeek();
+      return look((run) => {
+        const { moment } = travel.viewedPast ?? run;
+        return travel.look(run, bookmarkTimes().findLast((at) => at < moment) ?? 0, seekId);
+      });
     },
     setSpeed: (pace) =>
       session.turn(() => {

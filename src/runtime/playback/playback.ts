@@ -4,6 +4,7 @@
  * not catch up afterward.
  */
 
+import type { Destination } from '#runtime/playback/destination.ts';
 import { Overload } from '#runtime/playback/overload.ts';
 import { AdaptiveSpeed, fixedRate, type SpeedInputs } from '#runtime/playback/speed.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
@@ -73,6 +74,8 @@ export class Playback {
   #settledAt = -Infinity;
   /** Virtual time (µs) at which playback pauses, after running all steps up to and including it. */
   until: number | undefined;
+  /** The bookmark that is being played to. Unlike `until`, it does not outlast a pause. */
+  destination: Destination | undefined;
   /** Whether the user prefers reduced motion. */
   reducesMotion = false;
   /** Whether a lesson is open. Lessons show the start of a cluster in full. */
@@ -99,6 +102,11 @@ export class Playback {
   /** Virtual µs per wall µs as of the last slice, or 0 if the rate is unbounded. */
   get rate(): number {
     return Number.isFinite(this.#rate) ? this.#rate : 0;
+  }
+
+  /** Virtual time (µs) that playback does not pass. */
+  get end(): number {
+    return Math.min(this.until ?? Infinity, this.destination?.at ?? Infinity);
   }
 
   /** Wall ms until the next slice. */
@@ -153,6 +161,7 @@ export class Playback {
 
   reset(): void {
     this.halt();
+    this.destination = undefined;
     this.#adaptive.reset();
     this.#grouping = undefined;
     this.#settledAt = -Infinity;
@@ -173,6 +182,7 @@ export class Playback {
       this.#catchesUp ? LAG_MAX : ELAPSED_MAX,
       this.#lag + wall - (this.#lastWall ?? wall),
     );
+    this.destination?.spend(wall - (this.#lastWall ?? wall));
     this.#lag = 0;
     this.#lastWall = wall;
     this.delayMicros = Math.max(0, this.delayMicros - elapsed);
@@ -185,7 +195,7 @@ export class Playback {
     for (let goesOn = true; goesOn && this.#now() - wall <= work;) {
       const instant = run.sim.nextStepAt() ?? Infinity;
       const awaited = run.terminals.nextAwaited ?? Infinity;
-      const end = this.until ?? Infinity;
+      const { end } = this;
       const next = Math.min(instant, awaited, end);
       if (this.#isSettling(run, wall) && next > run.playhead) {
         this.#rate = 0;
@@ -263,7 +273,8 @@ export class Playback {
 
   #rateNow(run: LiveRun): number {
     const fixed = this.tempo?.(run.playhead) ?? fixedRate(this.#pace);
-    return fixed ?? this.#adaptive.rate(speedInputsOf(run, this.inLesson), this.#running);
+    const rate = fixed ?? this.#adaptive.rate(speedInputsOf(run, this.inLesson), this.#running);
+    return this.destination?.rate(run.playhead, rate) ?? rate;
   }
 }
 

@@ -49,6 +49,14 @@ const CLICKER: Readonly<Record<string, PageCommand>> = {
   ArrowUp: 'stepBack',
 };
 
+/** Returns what a clicker's key does on a branch that has bookmarks. */
+function bookmarkKeyHandler(key: string, { store, actions }: Playground): (() => void) | undefined {
+  const { bookmarks, lesson } = store.getState();
+  if (lesson !== undefined || !bookmarks.some(({ here }) => here)) return undefined;
+  if (key === 'PageDown') return actions.nextBookmark;
+  return key === 'PageUp' ? actions.previousBookmark : undefined;
+}
+
 function act(
   { key, repeat: isRepeat }: KeyboardEvent,
   isDouble: boolean,
@@ -100,6 +108,12 @@ function act(
   if (key === 'Enter') {
     if (state.choosing === undefined) return false;
     actions.cut();
+    return true;
+  }
+  const toBookmark = hasAudience ? bookmarkKeyHandler(key, playground) : undefined;
+  if (toBookmark !== undefined) {
+    // Holding a key down must not rush through the talking points.
+    if (!isRepeat) toBookmark();
     return true;
   }
   const command = (hasAudience ? CLICKER[key] : undefined) ?? commandOfKey(key);

@@ -3,7 +3,7 @@
 import type { JSX } from 'react';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
-import { EventCaption } from '#web/features/cluster/EventCaption.tsx';
+import { PresentationCaption } from '#web/features/cluster/PresentationCaption.tsx';
 import { ChoosingBar } from '#web/features/faults/ChoosingBar.tsx';
 import { FaultButtons } from '#web/features/faults/FaultToolbar.tsx';
 import { MemberBar } from '#web/features/member/MemberCard.tsx';
@@ -36,7 +36,7 @@ export function PresentationLayout(): JSX.Element {
       <Banner />
       <Workspace name="presentation" side={side}>
         <ClusterFrame>
-          {isChoosing ? <ChoosingBar /> : <EventCaption showsEarlier />}
+          {isChoosing ? <ChoosingBar /> : <PresentationCaption />}
           <ClusterContent />
         </ClusterFrame>
         <LogSection />

@@ -1,0 +1,150 @@
+/** Presenting a run from bookmark to bookmark. */
+
+import { describe, expect, it } from 'vitest';
+import { MICROS_PER_SECOND as SECOND } from '#base/brand.ts';
+import type { PlaybackSpeed } from '#protocol/frame.ts';
+import { JOURNEY_MICROS_MAX } from '#runtime/playback/destination.ts';
+import { Page } from '#runtime/testing/test-page.ts';
+import { FakeStorage } from '#runtime/testing/test-tab.ts';
+
+const [FIRST, SECOND_MARK] = [1_234_567, 4_000_001];
+const SLOWEST: PlaybackSpeed = { type: 'fixed', rate: 1 / 1000 };
+
+/** Returns a run in which the leader is killed between two bookmarks, rewound to its start. */
+async function prepare(): Promise<Page> {
+  const page = await new Page(new FakeStorage()).boot();
+  await page.controller.setSpeed({ type: 'fixed', rate: 10 });
+  await page.until(() => page.leader !== undefined && page.frame.now > FIRST, 10 * SECOND);
+  await page.run('play kill leader');
+  await page.until(() => page.frame.now > SECOND_MARK + SECOND, 10 * SECOND);
+  await page.controller.bookmark(SECOND_MARK, 'second');
+  await page.controller.bookmark(FIRST, 'first');
+  await page.controller.bookmark(FIRST, 'also first');
+  await page.controller.seek(0);
+  return page;
+}
+
+/** Presses the clicker, and returns the wall µs until playback has stopped. */
+async function playToNext(page: Page): Promise<number> {
+  await page.controller.nextBookmark('state');
+  await page.until(() => page.frame.playing, SECOND);
+  return page.until(() => !page.frame.playing, JOURNEY_MICROS_MAX + SECOND);
+}
+
+async function shownTime(page: Page): Promise<number> {
+  await page.tab.passUntil(() => false, 100_000);
+  expect(page.frame.playing).toBe(false);
+  return page.frame.now;
+}
+
+/** Opens the prepared run's link at its start. */
+async function openLink(edit = (fragment: string): string => fragment): Promise<Page> {
+  const { fragment = '' } = await (await prepare()).controller.share();
+  const page = await new Page(new FakeStorage()).boot(edit(fragment));
+  await page.controller.seek(0);
+  return page;
+}
+
+describe('the next bookmark', () => {
+  it.each<PlaybackSpeed>([
+    { type: 'adaptive' },
+    SLOWEST,
+    { type: 'fixed', rate: 10 },
+    { type: 'fastest' },
+  ])('is reached exactly and in time at the speed %j', async (pace) => {
+    const page = await prepare();
+    await page.controller.setSpeed(pace);
+    for (const at of [FIRST, SECOND_MARK]) {
+      await playToNext(page);
+      expect(await shownTime(page)).toBe(at);
+    }
+    expect(page.frame.pace).toEqual(pace);
+    expect(page.branches).toHaveLength(1);
+  });
+
+  it('is reached exactly with reduced motion', async () => {
+    const page = await prepare();
+    await page.controller.setReducedMotion(true);
+    await playToNext(page);
+    expect(await shownTime(page)).toBe(FIRST);
+  });
+
+  it('is skipped to by a second press, and left by a third', async () => {
+    const page = await prepare();
+    await page.controller.setSpeed(SLOWEST);
+    const press = (): Promise<void> => page.controller.nextBookmark('state');
+    await Promise.all([press(), press()]);
+    expect(await shownTime(page)).toBe(FIRST);
+    await page.controller.seek(0);
+    await Promise.all([press(), press(), press(), press()]);
+    expect(await shownTime(page)).toBe(SECOND_MARK);
+  });
+
+  it('is a step after the last one', async () => {
+    const page = await prepare();
+    await page.controller.seek(SECOND_MARK);
+    await page.controller.step('message');
+    const stepped = await shownTime(page);
+    await page.controller.seek(SECOND_MARK);
+    await page.controller.nextBookmark('message');
+    expect(await shownTime(page)).toBe(stepped);
+  });
+
+  it('is played to again after a breakpoint', async () => {
+    const page = await prepare();
+    await page.controller.seek(FIRST);
+    await page.controller.addBreakpoint('role = candidate');
+    await playToNext(page);
+    expect(page.frame.members.map(({ role }) => role)).toContain('candidate');
+    expect(await shownTime(page)).toBeLessThan(SECOND_MARK);
+    await page.controller.removeBreakpoint(1);
+    await playToNext(page);
+    expect(await shownTime(page)).toBe(SECOND_MARK);
+  });
+
+  it.each([
+    ['a pause', (page: Page) => page.controller.pause().then(() => page.controller.play())],
+    ['a command', (page: Page) => page.controller.execute('main', 'play kill etcd-1')],
+  ])('no longer stops playback after %s', async (_, interrupt) => {
+    const page = await prepare();
+    await page.controller.nextBookmark('state');
+    await interrupt(page);
+    await page.until(() => page.frame.now > FIRST, 10 * SECOND);
+    expect(page.frame.playing).toBe(true);
+  });
+
+  it('is reached in a link, which stays unchanged', async () => {
+    const page = await openLink();
+    await playToNext(page);
+    await playToNext(page);
+    expect(await shownTime(page)).toBe(SECOND_MARK);
+    await page.controller.previousBookmark();
+    expect(page.branches).toHaveLength(1);
+    expect(await page.controller.listRuns()).toMatchObject([{ isStored: false }]);
+  });
+
+  it.each(['played', 'skipped'])('is %s to far beyond the end of a link', async (how) => {
+    const far = 90 * SECOND + 1;
+    const page = await openLink((link) => link.replace(/marks=[^&]*/, `marks=${far}.far`));
+    if (how === 'played') expect(await playToNext(page)).toBeLessThan(JOURNEY_MICROS_MAX);
+    else {
+      await page.controller.nextBookmark('state');
+      await page.controller.nextBookmark('state');
+    }
+    expect(await shownTime(page)).toBe(far);
+  });
+});
+
+it('goes back through the bookmarks to the start, also from the way to one', async () => {
+  const page = await prepare();
+  await page.controller.seek(Infinity);
+  for (const at of [SECOND_MARK, FIRST, 0, 0]) {
+    await page.controller.previousBookmark();
+    expect(await shownTime(page)).toBe(at);
+  }
+  await page.controller.seek(FIRST);
+  await page.controller.nextBookmark('state');
+  await page.until(() => page.frame.now > FIRST, SECOND);
+  await page.controller.previousBookmark();
+  expect(await shownTime(page)).toBe(FIRST);
+});
