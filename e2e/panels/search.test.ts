@@ -69,6 +69,41 @@ test(
   },
 );
 
+test(
+  'a named run comes first, and opens from any page unless another tab has it',
+  FRESH_BROWSER,
+  async ({ playground, page, context }) => {
+    const name = 'Split vote 网络的分区';
+    await playground.openCluster(1, { nodes: 5 });
+    await page.getByRole('button', { name: 'Runs', exact: true }).click();
+    const row = page.getByRole('dialog').getByRole('listitem').first();
+    await row.getByRole('textbox').fill(name);
+    await row.getByRole('textbox').press('Enter');
+    await expect(row.locator('strong')).toHaveText(name);
+
+    const other = await context.newPage();
+    await other.goto('./?page=docs');
+    await button(other).click();
+    await other.getByRole('combobox', { name: 'Search' }).fill('网络分区');
+    await expect(chosen(other)).toHaveText(`${name}In another tab`);
+    await other.keyboard.press('Enter');
+    await expect(other.getByText('That run is open in another tab.')).toBeVisible();
+    await other.close();
+
+    for (const address of ['./?lesson=split-votes', './?page=examples']) {
+      await page.goto(address);
+      await button(page).click();
+      await page.getByRole('combobox', { name: 'Search' }).fill('split vote');
+      await expect(rows(page).nth(1)).toHaveText(/^Split votes.*Lesson$/);
+      await expect(chosen(page)).toHaveText(`${name}Your run`);
+      await page.keyboard.press('Enter');
+      await expect(playground.member('etcd-5')).toBeVisible();
+      await expect(page).toHaveTitle(new RegExp(name));
+      await expect(page).not.toHaveURL(/lesson=|page=/);
+    }
+  },
+);
+
 test('the Search button fits in the header at every width', async ({ playground, page }) => {
   await playground.openCluster(1);
   for (const width of [320, 360, 761, 941, 991, 1241, 1366]) {

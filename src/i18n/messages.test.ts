@@ -185,6 +185,7 @@ const item = (fact: FeedEvent): FeedItem => ({
 const NOTICES: readonly Notice[] = [
   { type: 'no-storage', detail: 'd' },
   { type: 'second-tab' },
+  { type: 'run-elsewhere' },
   { type: 'run-missing' },
   { type: 'run-unavailable' },
   { type: 'run-too-large' },

@@ -101,8 +101,10 @@ export type Notice =
   /** Browser storage is unavailable or no longer accepts writes. */
   | { readonly type: 'no-storage'; readonly detail: string }
   | { readonly type: 'storage-full' }
-  /** A run could not be opened because another tab has it. */
+  /** This tab starts with a separate run, because another tab has the user's. */
   | { readonly type: 'second-tab' }
+  /** The run that the user chose was not opened, because another tab has it. */
+  | { readonly type: 'run-elsewhere' }
   /** Another tab has opened or deleted this tab's run, which continues as a copy. */
   | { readonly type: 'run-taken' }
   /** Storage failed while all runs were being deleted. */

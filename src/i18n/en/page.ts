@@ -77,6 +77,8 @@ const RESULTS = {
   'storage-full':
     'Browser storage is full, so new changes will be lost when you reload. Delete a run to make room.',
   'second-tab': 'Your run is open in another tab, so this tab has a separate one.',
+  'run-elsewhere':
+    'That run is open in another tab. Switch to that tab, or close it and try again.',
   'run-taken': 'Another tab has opened or deleted this run, so this tab continues with a copy.',
   'runs-not-deleted':
     'Some runs were not deleted, because browser storage is blocked or not responding. Try again.',
@@ -526,6 +528,7 @@ export const english = defineNamespace('page', {
         case 'no-storage':
         case 'storage-full':
         case 'second-tab':
+        case 'run-elsewhere':
         case 'run-taken':
         case 'runs-not-deleted':
         case 'run-in-use':

@@ -29,6 +29,7 @@ const RESULTS = {
     '浏览器的存储拒绝访问或没有响应：这个集群只在内存中，刷新后会丢失从现在起发生的一切。',
   'storage-full': '浏览器的存储空间已满，刷新后会丢失新的更改。请删除一个运行以腾出空间。',
   'second-tab': '你的运行已在另一个标签页中打开，因此本页使用单独的运行。',
+  'run-elsewhere': '那个运行已在另一个标签页中打开。请切换到该标签页，或关闭它后重试。',
   'run-taken': '另一个标签页打开或删除了这个运行，因此本页改用它的副本继续。',
   'runs-not-deleted': '浏览器的存储拒绝访问或没有响应，因此有些运行没有删除。请重试。',
   'run-in-use': '有一个运行正在另一个标签页中打开，因此没有删除。请关闭那个标签页后重试。',
@@ -449,6 +450,7 @@ export const messages: LocaleMessages = {
         case 'no-storage':
         case 'storage-full':
         case 'second-tab':
+        case 'run-elsewhere':
         case 'run-taken':
         case 'runs-not-deleted':
         case 'run-in-use':

@@ -253,8 +253,9 @@ export class RunManager {
   async openStored(listed: ListedRun): Promise<StoredOpening | undefined> {
     const opened = await this.#load(listed);
     if ('run' in opened) return opened;
+    if (opened.type === 'second-tab') this.#notify({ type: 'run-elsewhere' });
     // A notice about storage would describe the current run, which may be stored.
-    this.#notify(isRefusal(opened) ? { type: 'run-unavailable' } : opened);
+    else this.#notify(isRefusal(opened) ? { type: 'run-unavailable' } : opened);
     return undefined;
   }
 

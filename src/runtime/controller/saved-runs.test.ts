@@ -92,7 +92,7 @@ describe('a stored run', () => {
     await second.controller.openSavedRun(id);
     await second.controller.deleteRun(id);
     await second.controller.deleteStored();
-    const types = ['second-tab', 'second-tab', 'run-in-use', 'run-in-use'];
+    const types = ['second-tab', 'run-elsewhere', 'run-in-use', 'run-in-use'];
     expect(second.notices.map(({ type }) => type)).toEqual(types);
     expect(await keysOf(await first.reload())).toEqual(['first']);
   });

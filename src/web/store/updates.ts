@@ -153,6 +153,7 @@ const isOfRun = (notice: Notice): boolean =>
   notice.type === 'restored' ||
   notice.type === 'look-for' ||
   notice.type === 'second-tab' ||
+  notice.type === 'run-elsewhere' ||
   notice.type === 'run-missing' ||
   notice.type === 'run-unavailable' ||
   notice.type === 'bookmarks-full' ||

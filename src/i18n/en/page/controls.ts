@@ -101,6 +101,8 @@ export const englishControls = {
     topicPlaceholder: 'Search lessons, examples and the manual',
     loading: 'Loading more results…',
     kinds: {
+      run: 'Your run',
+      runElsewhere: 'In another tab',
       command: 'Command',
       lesson: 'Lesson',
       quiz: 'Quiz',

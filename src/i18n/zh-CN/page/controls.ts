@@ -96,6 +96,8 @@ export const chineseControls: ControlMessages = {
     topicPlaceholder: '搜索课程、示例和手册',
     loading: '正在加载更多结果…',
     kinds: {
+      run: '你的运行',
+      runElsewhere: '在另一个标签页中',
       command: '命令',
       lesson: '课程',
       quiz: '测验',

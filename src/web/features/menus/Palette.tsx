@@ -1,6 +1,7 @@
 /**
- * Command palette. Searches the commands and the site's topics, and shows each result's kind.
- * The field is part of the first download, so that it takes every key while the items load.
+ * Command palette. Searches the named runs, the commands and the site's topics, and shows each
+ * result's kind. The field is part of the first download, so that it takes every key while the
+ * items load.
  */
 
 import {
@@ -13,6 +14,8 @@ import {
   type JSX,
   type KeyboardEvent,
 } from 'react';
+import type { LocaleMessages } from '#i18n/en/page.ts';
+import type { SavedRun } from '#protocol/saved-runs.ts';
 import type { PaletteSearch, startSearch } from '#web/features/menus/palette-search.ts';
 import type { PaletteItem } from '#web/features/menus/palette-items.ts';
 import type { FindTopics } from '#web/features/search/find-topics.ts';
@@ -30,6 +33,8 @@ interface Sources {
   readonly search: PaletteSearch | undefined;
   /** Undefined until the index has loaded. The commands do not wait for it. */
   readonly findTopics: FindTopics | undefined;
+  /** Undefined until the simulation worker has listed them. Nothing else waits for that. */
+  readonly runs: readonly SavedRun[] | undefined;
 }
 
 const noTopics: FindTopics = () => [];
@@ -40,10 +45,11 @@ function useSources(onArrival: (sources: Sources) => void): Sources {
   const { playground } = usePage();
   const loadTopics = use(LoadTopics);
   const hasTopics = useAppState(hasTopicSearch);
-  const [sources, setSources] = useState<Sources>(() => ({
+  const [sources, setSources] = useState<Omit<Sources, 'runs'>>(() => ({
     search: loaded.start?.(playground, messages),
     findTopics: hasTopics ? loaded.findTopics : noTopics,
   }));
+  const [runs, setRuns] = useState<Sources['runs']>(hasTopics ? undefined : []);
   const arrive = useEffectEvent((hasFailed: boolean) => {
     if (hasFailed) playground.actions.setLoadFailed(true);
     const next = {
@@ -51,7 +57,7 @@ function useSources(onArrival: (sources: Sources) => void): Sources {
       findTopics: sources.findTopics ?? (hasFailed ? noTopics : loaded.findTopics),
     };
     setSources(next);
-    onArrival(next);
+    onArrival({ ...next, runs });
   });
   const needs = sources.search ? (sources.findTopics ? undefined : 'topics') : 'commands';
   useEffect(() => {
@@ -70,7 +76,27 @@ function useSources(onArrival: (sources: Sources) => void): Sources {
       isOpen = false;
     };
   }, [needs, loadTopics]);
-  return sources;
+  const receiveRuns = useEffectEvent((listed: readonly SavedRun[]) => {
+    setRuns(listed);
+    onArrival({ ...sources, runs: listed });
+  });
+  useEffect(() => {
+    if (!hasTopics) return undefined;
+    let isOpen = true;
+    playground.actions.listRuns().then(
+      (listed) => isOpen && receiveRuns(listed),
+      () => isOpen && receiveRuns([]),
+    );
+    return () => {
+      isOpen = false;
+    };
+  }, [hasTopics, playground]);
+  return { ...sources, runs };
+}
+
+function kindOf(item: PaletteItem): keyof LocaleMessages['controls']['palette']['kinds'] {
+  if (item.type === 'run') return item.run.openIn === 'other-tab' ? 'runElsewhere' : 'run';
+  return item.type === 'topic' ? item.topic.kind : 'command';
 }
 
 /** The highlighted row. Its ID keeps it highlighted when late results shift it. */
@@ -98,14 +124,18 @@ export function Palette(): JSX.Element {
     // Runs after the dialog has opened and taken focus.
     input.current?.focus();
   }, []);
-  const { search, findTopics } = useSources((arrived) => {
+  const { search, findTopics, runs } = useSources((arrived) => {
     if (!isEntered) return;
-    const item = highlighted(arrived.search?.find(query, arrived.findTopics) ?? [], highlight);
+    const items = arrived.search?.find(query, arrived.findTopics, arrived.runs) ?? [];
+    const item = highlighted(items, highlight);
     if (item !== undefined) arrived.search?.run(item);
   });
-  const isLoading = search === undefined || findTopics === undefined;
-  const found = useMemo(() => search?.find(query, findTopics) ?? [], [search, findTopics, query]);
-  const isMixed = found.some(({ type }) => type === 'topic');
+  const isLoading = search === undefined || findTopics === undefined || runs === undefined;
+  const found = useMemo(
+    () => search?.find(query, findTopics, runs) ?? [],
+    [search, findTopics, runs, query],
+  );
+  const isMixed = found.some((item) => kindOf(item) !== 'command');
   const chosen = highlighted(found, highlight);
   const at = chosen === undefined ? highlight.at : found.indexOf(chosen);
   const move = (to: number): void => {
@@ -178,9 +208,7 @@ export function Palette(): JSX.Element {
             <span>{item.text}</span>
             {item.type === 'line' && !item.typed && <code>{item.line}</code>}
             {item.keys !== undefined && <kbd>{item.keys}</kbd>}
-            {isMixed && (
-              <small>{palette.kinds[item.type === 'topic' ? item.topic.kind : 'command']}</small>
-            )}
+            {isMixed && <small>{palette.kinds[kindOf(item)]}</small>}
           </li>
         ))}
       </ul>

@@ -5,6 +5,7 @@
 
 import { escapeRegExp } from '#base/text/escape-regexp.ts';
 import { shownLeaderOf } from '#protocol/member-roles.ts';
+import type { SavedRun } from '#protocol/saved-runs.ts';
 import { linkLine } from '#web/store/command-lines.ts';
 import { STEP_CHOICES, type StepChoice } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
@@ -35,6 +36,7 @@ export type PaletteItem = {
       readonly button: 'killLeader' | 'isolatedWrite' | 'partitions' | 'faults';
     }
   | { readonly type: 'topic'; readonly topic: FoundTopic }
+  | { readonly type: 'run'; readonly run: SavedRun }
   | { readonly type: 'step'; readonly step: StepChoice }
   | { readonly type: 'line'; readonly line: string; readonly typed: boolean }
 );

@@ -1,6 +1,7 @@
 /** Finds and runs the command palette's items. It loads when the palette first opens. */
 
 import { shownLeaderOf } from '#protocol/member-roles.ts';
+import type { SavedRun } from '#protocol/saved-runs.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { localeOf } from '#i18n/registry/language.ts';
 import type { Playground } from '#web/store/playground.ts';
@@ -12,12 +13,18 @@ import {
   withTopics,
   type PaletteItem,
 } from '#web/features/menus/palette-items.ts';
+import { findRuns } from '#web/features/menus/palette-runs.ts';
+import { PLAYGROUND_ROUTE } from '#web/store/navigation/route.ts';
 import type { FindTopics, FoundTopic } from '#web/features/search/find-topics.ts';
 import { runCommand, takesClusterCommands } from '#web/shared/commands/page-commands.ts';
 import { keyboardMenuPosition } from '#web/shared/hooks/pointer-position.ts';
 
 export interface PaletteSearch {
-  readonly find: (query: string, findTopics: FindTopics | undefined) => readonly PaletteItem[];
+  readonly find: (
+    query: string,
+    findTopics: FindTopics | undefined,
+    runs: readonly SavedRun[] | undefined,
+  ) => readonly PaletteItem[];
   /** Closes the palette and runs an item. */
   readonly run: (item: PaletteItem) => void;
 }
@@ -47,6 +54,10 @@ function runItem(item: PaletteItem, playground: Playground): void {
       else playground.actions.openPage({ ...place.route });
       break;
     }
+    case 'run':
+      playground.actions.navigate(PLAYGROUND_ROUTE);
+      playground.actions.openSavedRun(item.run.id);
+      break;
     case 'step':
       setStepSize(item.step);
       break;
@@ -70,13 +81,15 @@ export function startSearch(playground: Playground, messages: LocaleMessages): P
   const items = paletteItems(state, messages);
   const { tag } = localeOf(state.language);
   return {
-    find: (query, findTopics) =>
-      withTopics(
+    find: (query, findTopics, runs = []) => [
+      ...findRuns(runs, query),
+      ...withTopics(
         findItems(items, query, messages).filter(
           (item) => takesClusterCommands(state) || !isTypedLine(item),
         ),
         findTopics?.(query).map((topic) => topicItem(topic, tag)) ?? [],
       ),
+    ],
     run: (item) => runItem(item, playground),
   };
 }

@@ -6,6 +6,7 @@ import type { SavedRun } from '#protocol/saved-runs.ts';
 import { keyOf } from '#web/features/runs/run-order.ts';
 import { runFacts, runTitle } from '#web/features/runs/run-text.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { foldText } from '#web/shared/text/fold-text.ts';
 
 interface RunFilter {
   readonly text: string;
@@ -15,11 +16,9 @@ interface RunFilter {
   readonly keep: (run: SavedRun) => void;
 }
 
-const normalize = (text: string): string => text.normalize('NFKC').toLowerCase();
-
 /** A number alone occurs in every row's times, so a text with one must match as a whole. */
 function termsOf(text: string): readonly string[] {
-  const words = normalize(text).trim().split(/\s+/);
+  const words = foldText(text).trim().split(/\s+/);
   return words.some((word) => /^\d+$/.test(word)) ? [words.join(' ')] : words;
 }
 
@@ -31,7 +30,7 @@ export function useRunFilter(runs: readonly SavedRun[] | undefined): RunFilter {
     () =>
       (runs ?? []).map((run) => {
         const parts = [runTitle(run, messages, language), ...runFacts(run, messages, language)];
-        return { run, description: normalize([...parts, run.details?.lastAction].join(' ')) };
+        return { run, description: foldText([...parts, run.details?.lastAction].join(' ')) };
       }),
     [runs, messages, language],
   );
