@@ -217,7 +217,7 @@ test.describe('time controls', () => {
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('list', { name: 'Bookmarks' }).getByLabel('Name').fill('calm');
     await page.keyboard.press('Tab');
-    await expect(dialog).toContainText('Go to calm');
+    await expect(dialog.getByRole('button', { name: 'Go to calm' })).toBeVisible();
     await page.keyboard.press('Escape');
     await page.reload();
     await expect(page.getByRole('button', { name: 'Go to calm' })).toBeVisible();

@@ -90,8 +90,13 @@ test(
     await expect(other.getByText('That run is open in another tab.')).toBeVisible();
     await other.close();
 
-    for (const address of ['./?lesson=split-votes', './?page=examples']) {
+    for (const [address, heading] of [
+      ['./?lesson=split-votes', /^Split votes/],
+      ['./?page=docs', /^Guide$/],
+    ] as const) {
       await page.goto(address);
+      // A lesson closes any dialog when it opens.
+      await expect(page.getByRole('heading', { name: heading })).toBeVisible();
       await button(page).click();
       await page.getByRole('combobox', { name: 'Search' }).fill('split vote');
       await expect(rows(page).nth(1)).toHaveText(/^Split votes.*Lesson$/);
