@@ -31,6 +31,7 @@ export const englishLecture = defineNamespace('lecture', {
     run: 'Run to add',
     addExample: 'Add example',
     addRun: 'Add run',
+    allAdded: 'All are in your plan',
     noRuns: 'To add a run of your own, name it in Runs. Its bookmarks become its steps.',
     link: 'Link to an example or a lesson',
     addLink: 'Add link',

@@ -31,6 +31,7 @@ export const messages: typeof englishLecture = {
     run: '要添加的运行',
     addExample: '添加示例',
     addRun: '添加运行',
+    allAdded: '已全部加入教案',
     noRuns: '要添加自己的运行，请先在“运行记录”中为它命名。它的每个书签就是一步。',
     link: '示例或课程的链接',
     addLink: '添加链接',

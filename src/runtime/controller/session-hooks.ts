@@ -12,6 +12,8 @@ export interface Guide {
   readonly isExperiment: boolean;
   /** The origin of the lesson's runs. */
   readonly origin: RunOrigin;
+  /** Set if it presents a copy of the user's own run, which no built-in link opens. */
+  readonly isOwnRun?: true;
   /** Called after time has advanced. */
   passed(): Promise<void>;
   /** Called after each step. Returns whether to pause there. */

@@ -194,6 +194,7 @@ export class Session {
   get isUnchangedLesson(): boolean {
     const [{ guide }, { saver }] = [this, this.keeper];
     if (guide === undefined || saver === undefined || !isFromLesson(guide.origin)) return false;
+    if (guide.isOwnRun === true) return false;
     // A detour is a copy that the user has asked for.
     if (guide.endDetour !== undefined || guide.hasLearnerCommands) return false;
     return !saver.summary.isChanged && saver.name === '';

@@ -108,6 +108,12 @@ describe('a named run in a lecture', () => {
     expect(await headOf(page)).toEqual(heads[1]);
   });
 
+  it('is shared as a run, unlike an unchanged example', async () => {
+    const { page } = await prepare();
+    await page.controller.openLesson(LESSON, '', 0);
+    expect(await page.controller.share()).toMatchObject({ isUnchangedLesson: false });
+  });
+
   it('opens while another tab has the run', async () => {
     const { page, heads } = await prepare();
     const other = await new Page(page.storage).boot();

@@ -12,6 +12,7 @@ import type { RunOrigin } from '#protocol/saved-runs.ts';
 
 /** Mutable; owned by the session. */
 export class RunGuide implements StepGuide {
+  readonly isOwnRun = true;
   readonly #session: Session;
   readonly #lesson: string;
   readonly #scene: RunScene;
@@ -86,9 +87,10 @@ export class RunGuide implements StepGuide {
     if (!isFirst && stepIndex === this.#stepIndex) return this.#play();
     this.#stepIndex = Math.min(Math.max(0, stepIndex), this.#steps.length - 1);
     await this.#showEnd();
+    if (!isFirst) return;
+    this.#session.playback.pace = { type: 'adaptive' };
     const [made, present] = [this.#step.spec.engine, ENGINE_VERSION];
-    if (isFirst && made !== present)
-      this.#session.updates.tell({ type: 'other-engine', made, present });
+    if (made !== present) this.#session.updates.tell({ type: 'other-engine', made, present });
   }
 
   async next(stepIndex = this.#stepIndex): Promise<boolean> {
@@ -176,7 +178,6 @@ export class RunGuide implements StepGuide {
     this.#isPlaying = isPlaying;
     playback.inLesson = true;
     playback.until = isPlaying ? this.#step.to : undefined;
-    playback.pace = { type: 'adaptive' };
     updates.overwrittenSince = this.#step.from + 1;
     updates.lesson = this.view;
   }

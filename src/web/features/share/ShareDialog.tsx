@@ -3,6 +3,7 @@
 import { useEffect, useState, type JSX } from 'react';
 import { errorMessage } from '#base/error-message.ts';
 import { englishShareDialog } from '#i18n/en/share-dialog.ts';
+import { hasLink } from '#protocol/lesson.ts';
 import { lessonEmbedHtml, runEmbedHtml } from '#web/features/share/embed-html.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { Button, buttonClass } from '#web/shared/components/Button.tsx';
@@ -109,7 +110,7 @@ function useStepLink(): string | undefined {
   const { lessonLink } = useActions();
   const note = useAppState(outgoingNote);
   return useAppState(({ lesson }) =>
-    lesson?.name ? lessonLink(lesson.name, lesson.stepIndex) + noteFragment(note) : undefined,
+    hasLink(lesson) ? lessonLink(lesson.name, lesson.stepIndex) + noteFragment(note) : undefined,
   );
 }
 

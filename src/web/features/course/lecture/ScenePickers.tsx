@@ -44,21 +44,17 @@ function Picker({ label, addLabel, all, chosen, onAdd }: PickerProps): JSX.Eleme
   const isNew = ({ lessons }: Choice): boolean => lessons.some((name) => !chosen.includes(name));
   // Once a choice has been added, the list moves on to the next one.
   const current = all.slice(picked).find(isNew) ?? all.find(isNew);
+  const optionOf = (choice: Choice): readonly [number, string] => [
+    all.indexOf(choice),
+    planner.choice(choice.title, totalMinutes(lectureOf(choice.lessons).scenes)),
+  ];
   return (
     <Row className="lecture-picker">
       <Select
         aria-label={label}
         value={current ? all.indexOf(current) : 0}
         onChange={setPicked}
-        options={all
-          .filter(isNew)
-          .map(
-            (choice) =>
-              [
-                all.indexOf(choice),
-                planner.choice(choice.title, totalMinutes(lectureOf(choice.lessons).scenes)),
-              ] as const,
-          )}
+        options={current ? all.filter(isNew).map(optionOf) : [[0, planner.allAdded]]}
       />
       <Button
         aria-disabled={current === undefined}
