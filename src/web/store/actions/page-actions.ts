@@ -112,6 +112,20 @@ export function pageActions(tools: ActionContext) {
     const refused = others.map(({ name }) => ({ name, reason: 'not-a-run' }) as const);
     showAdded(hasLogs ? runs : { ...runs, failed: [...runs.failed, ...refused] });
   };
+  /** Set while several files are told apart. Files that are opened later must not overtake them. */
+  let sorting: Promise<unknown> | undefined;
+  const openFiles = (files: readonly File[]): void => {
+    const [file, ...more] = files;
+    if (file === undefined) return;
+    if (more.length > 0) {
+      const opened = openSeveral(files);
+      sorting = Promise.allSettled([opened]).then(() => (sorting = undefined));
+      send(opened);
+    }
+    // On the diagnosis page, a script that starts members is input and must not be run.
+    else if (toolOf(store.getState().route) === 'logs') diagnose(files);
+    else send(openFile(file));
+  };
   const playFirst = async (
     name: string,
     scenarios: Iterable<string>,
@@ -192,12 +206,8 @@ export function pageActions(tools: ActionContext) {
      * together. If a file cannot be opened, shows the reason and keeps the current run.
      */
     openFile: (...files: readonly File[]) => {
-      const [file, ...more] = files;
-      if (file === undefined) return;
-      if (more.length > 0) send(openSeveral(files));
-      // On the diagnosis page, a script that starts members is input and must not be run.
-      else if (toolOf(store.getState().route) === 'logs') diagnose(files);
-      else send(openFile(file));
+      if (sorting === undefined) openFiles(files);
+      else send(sorting.then(() => openFiles(files)));
     },
     ...diagnosis,
     /**
