@@ -36,6 +36,7 @@ export const englishRuns = defineNamespace('runs', {
   useLink:
     'An unchanged example or lesson is not saved as a run. To return to it, share it or add it to a lecture, use its link.',
   useFile: 'An unchanged lesson is not saved as a run. To return to it, open its file again.',
+  presented: 'The lecture shows a copy of your named run, which is not saved unless you change it.',
   lessonCopy: (micros: number | undefined): string =>
     `This run is a copy of the cluster ${micros === undefined ? 'from one moment' : `from ${formatTime(micros)} s`}, without the explanations and later steps.`,
   refused: {

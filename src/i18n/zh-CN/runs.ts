@@ -31,6 +31,7 @@ export const messages: typeof englishRuns = {
   notStored: '此运行尚未保存。命名后即可保存。',
   useLink: '未改动的示例或课程不能保存为运行。要再次打开、分享或在讲课时使用它，请用它的链接。',
   useFile: '未改动的课程不能保存为运行。要再次使用它，请重新打开它的文件。',
+  presented: '这里展示的是已命名运行的副本，只有改动后才会保存。',
   lessonCopy: (micros) =>
     `此运行是集群在${micros === undefined ? '某一时刻' : ` ${formatTime(micros)} s 时`}的副本，不含讲解和后续步骤。`,
   refused: {

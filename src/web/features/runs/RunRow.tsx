@@ -53,6 +53,8 @@ function LessonLinkOffer(): JSX.Element {
   const messages = useMessages(englishRuns);
   const { lessonLink } = useActions();
   const link = useAppState(({ lesson }) => lesson?.name && lessonLink(lesson.name, 0));
+  const isRun = useAppState(({ lesson }) => lesson?.run !== undefined);
+  if (isRun) return <p>{messages.presented}</p>;
   if (!link) return <p>{messages.useFile}</p>;
   return (
     <>

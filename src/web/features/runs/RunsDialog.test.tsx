@@ -3,11 +3,12 @@ import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { assertDefined } from '#base/assert.ts';
+import { englishRuns } from '#i18n/en/runs.ts';
 import type { SavedRun } from '#protocol/saved-runs.ts';
 import { RunsDialog } from '#web/features/runs/RunsDialog.tsx';
 import { createFrameTicker } from '#web/shared/hooks/frame-ticker.ts';
 import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
-import { testPlayground, update } from '#web/store/testing/test-playground.ts';
+import { lessonView, testPlayground, update } from '#web/store/testing/test-playground.ts';
 
 vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
 
@@ -115,4 +116,15 @@ it('deletes only the unnamed runs that the question was about', async () => {
   await act(async () => window.dispatchEvent(new Event('focus')));
   await click('Delete 1 unnamed run');
   expect(deleteUnnamedRuns).toHaveBeenCalledWith(['a']);
+});
+
+it.each([
+  [{ name: 'leader-killed' }, englishRuns.useLink],
+  [{ name: '' }, englishRuns.useFile],
+  [{ run: { name: 'Demo', problem: undefined, branch: undefined } }, englishRuns.presented],
+])('offers no name for the unchanged lesson %o', async (lesson, text) => {
+  const { actions } = await showRuns([{ ...RUN, name: '', isUnchangedLesson: true }]);
+  await act(async () => actions.receive(update({ lesson: lessonView(lesson) })));
+  expect(rows()[0]?.textContent).toContain(text);
+  expect(rows()[0]?.querySelector('input')).toBeNull();
 });
