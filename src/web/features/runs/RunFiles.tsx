@@ -9,6 +9,7 @@ import { FileButton } from '#web/shared/components/FileButton.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { saveFile } from '#web/shared/save-file.ts';
+import '#web/features/runs/runs.css';
 
 type Saving =
   | { readonly type: 'working' | 'failed' }
