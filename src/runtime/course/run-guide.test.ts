@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { assertDefined, elementAt } from '#base/assert.ts';
 import { lessonNameOfRun } from '#protocol/course/run-scene.ts';
+import { JOURNEY_MICROS_MAX } from '#runtime/playback/destination.ts';
 import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
@@ -112,6 +113,18 @@ describe('a named run in a lecture', () => {
     const { page } = await prepare();
     await page.controller.openLesson(LESSON, '', 0);
     expect(await page.controller.share()).toMatchObject({ isUnchangedLesson: false });
+  });
+
+  it('reaches a distant bookmark before the class loses patience', async () => {
+    const page = await new Page(new FakeStorage()).boot();
+    await page.controller.newRun({ nodes: 1, seed: 7 });
+    for (const at of [SECOND, 60 * SECOND]) await page.controller.bookmark(at, `${at}`);
+    await nameRun(page);
+    await page.controller.openLesson(LESSON, '', 0);
+    await page.controller.setSpeed({ type: 'fixed', rate: 1 / 4 });
+    await page.controller.nextStep(0);
+    await page.until(() => page.lesson?.phase === 'standing', JOURNEY_MICROS_MAX + SECOND);
+    expect(page.frame).toMatchObject({ now: 60 * SECOND, playing: false, isRewound: false });
   });
 
   it('opens while another tab has the run', async () => {

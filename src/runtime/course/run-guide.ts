@@ -4,6 +4,7 @@ import { elementAt } from '#base/assert.ts';
 import type { Session } from '#runtime/controller/session.ts';
 import { releaseSession, type StepGuide } from '#runtime/course/step-guide.ts';
 import { sharedCount, type RunScene, type RunStep } from '#runtime/course/run-steps.ts';
+import { Destination } from '#runtime/playback/destination.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import type { LessonView } from '#protocol/lesson.ts';
@@ -105,6 +106,7 @@ export class RunGuide implements StepGuide {
     const run = this.#session.leavePast();
     if (run === undefined || !this.#isPlaying) return;
     const { to } = this.#step;
+    this.#session.playback.destination = undefined;
     await run.host.gather();
     while ((run.sim.nextStepAt() ?? Infinity) <= to && (await run.runNextStep()))
       await this.#session.loop.stops(run);
@@ -114,8 +116,10 @@ export class RunGuide implements StepGuide {
 
   async passed(): Promise<void> {
     const [run, { to }] = [this.#run, this.#step];
-    if (!this.#isPlaying || run === undefined || run.playhead < to) return;
-    if ((run.sim.nextStepAt() ?? Infinity) <= to) return;
+    if (!this.#isPlaying || run === undefined) return;
+    // The session's own way of skipping would leave out the commands that are still to come.
+    if (this.#session.playback.destination?.isOver(run) === true) return this.skip();
+    if (run.playhead < to || (run.sim.nextStepAt() ?? Infinity) <= to) return;
     run.sim.confirmTentative();
     this.#session.halt(run);
     run.savePosition();
@@ -178,6 +182,7 @@ export class RunGuide implements StepGuide {
     this.#isPlaying = isPlaying;
     playback.inLesson = true;
     playback.until = isPlaying ? this.#step.to : undefined;
+    playback.destination = isPlaying ? new Destination(this.#step.to) : undefined;
     updates.overwrittenSince = this.#step.from + 1;
     updates.lesson = this.view;
   }
