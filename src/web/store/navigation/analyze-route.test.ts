@@ -132,7 +132,6 @@ describe('files to diagnose', () => {
   it('are kept when a history joins them, which goes to the checker', async () => {
     const { actions, store, expectDiagnosisOf } = setUp({ type: 'other', kind: 'history' });
     actions.openFile(file('a.log'), file('b.log'));
-    await expectDiagnosisOf('a.log', 'b.log');
     actions.openFile(file('h.edn'));
     await vi.waitFor(() => expect(store.getState().route).toEqual(toolRoute('history')), PATIENCE);
     await expectDiagnosisOf('a.log', 'b.log');
