@@ -182,6 +182,17 @@ describe('a branch that Undo left behind', () => {
     expect((await share(await undone(mark))).contents.branches).toBe(2);
   });
 
+  it('passes on the actions that were not undone, even if the user then switches away', async () => {
+    const page = await forked();
+    await put(page, 'mistake');
+    await page.controller.undo();
+    await page.controller.switchBranch(1);
+    const { file, contents } = await share(page);
+    expect(contents.branches).toBe(2);
+    expect(file).toContain('"right"');
+    expect(file).not.toContain('mistake');
+  });
+
   it('is kept if the user has returned to it', async () => {
     const page = await undone();
     await page.controller.switchBranch(1);
@@ -228,6 +239,27 @@ describe('opening a file again', () => {
     await page.controller.openSavedRun(changed);
     expect(await keysOf(page)).toEqual(['both', 'mine', 'right']);
     expect(await fromFiles(page)).toHaveLength(2);
+  });
+
+  it('adds a second run if the file has a note that the first lacks', async () => {
+    const [teacher, page] = [await demo(), await fresh()];
+    const restore = async () =>
+      page.controller.addRuns('all.json', utf8((await teacher.controller.exportNamedRuns()).file));
+    await restore();
+    await teacher.controller.setNote('Who wins?');
+    expect(await restore()).toMatchObject({ added: 1, known: 0 });
+    expect(await restore()).toMatchObject({ added: 0, known: 1 });
+  });
+
+  it('does not show the user’s own run as a sender’s', async () => {
+    const page = await demo();
+    await page.controller.setNote('Who wins?');
+    const view = { at: '1000', time: 'stands' };
+    await open(
+      page,
+      (await page.controller.share({ ...view, note: 'Who wins?', stage: 'time' })).file,
+    );
+    expect(page.opened).toEqual(view);
   });
 
   it('recognizes a plain file after its note was dismissed', async () => {
@@ -312,6 +344,22 @@ describe('the file of all named runs', () => {
     expect((await openNamed(page, 'Demo')).frame.now).toBe(moment);
     await expectDemo(page);
     expect(await open(page, named.file)).toMatchObject({ runs: { added: 0, known: 2 } });
+  });
+
+  it('has the changes that a full disk has refused, also after the run was left', async () => {
+    const page = await demo();
+    const full = new DOMException('', 'QuotaExceededError');
+    page.records.refusal = full;
+    await put(page, 'refused');
+    await page.controller.newRun({});
+    expect((await page.controller.exportNamedRuns()).file).toContain('"refused"');
+  });
+
+  it('has a named file that a full disk has never stored', async () => {
+    const page = await fresh();
+    page.storage.list.refusal = new DOMException('', 'QuotaExceededError');
+    await open(page, (await share(await demo())).file);
+    expect(await page.controller.exportNamedRuns()).toMatchObject({ count: 1, skipped: [] });
   });
 
   it('adds nothing in the browser that saved it', async () => {

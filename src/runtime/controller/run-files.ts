@@ -11,7 +11,12 @@ import { exportStored, importToStored } from '#runtime/share/stored-export.ts';
 import { TwinFinder, type Twin } from '#runtime/share/twins.ts';
 import { sensitiveIn, withoutUndone } from '#runtime/share/whole-run.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
-import type { AddedRuns, NamedRunsFile, RunNotAdded } from '#protocol/shared-run.ts';
+import {
+  LAYOUT_OPTIONS,
+  type AddedRuns,
+  type NamedRunsFile,
+  type RunNotAdded,
+} from '#protocol/shared-run.ts';
 
 /** Must be called from the queue. Returns undefined if the stored runs cannot be listed. */
 async function twinFinder(session: Session): Promise<TwinFinder | undefined> {
@@ -36,7 +41,13 @@ async function showTwin(session: Session, { listed, branch }: Twin, given: RunEx
   // The file's run may have played further.
   const head = given.head?.at ?? -1;
   if (session.run && head > travel.whole.headOf(session.run)) travel.whole.reaches(head);
-  session.showView({ at: '0', ...given.view });
+  // The user's own run has no sender, and follows their preferences.
+  const isOwn = ([name]: readonly [string, string]): boolean =>
+    name !== 'note' && !LAYOUT_OPTIONS.includes(name);
+  const view = listed.isShared
+    ? given.view
+    : Object.fromEntries(Object.entries(given.view).filter(isOwn));
+  session.showView({ at: '0', ...view });
   return true;
 }
 
@@ -105,16 +116,40 @@ export function addRuns(
   });
 }
 
-/** Returns the named runs, and the open one as it is now, since storage may have refused it. */
-function listNamed(session: Session) {
+interface NamedRun {
+  readonly id: string;
+  readonly name: string;
+  /** Set if the tab has a state that may be newer than the stored one. */
+  readonly open: StoredRun | undefined;
+}
+
+/** Returns the named runs, with those that the tab has in memory, since storage may refuse them. */
+function listNamed(session: Session): Promise<readonly NamedRun[]> {
   return session.ask(async () => {
-    const { keeper, run, settings } = session;
+    const { keeper, run, runs, settings } = session;
     await session.save();
-    const named = ((await keeper.library?.list()) ?? []).filter(({ name }) => name !== '');
-    const id = keeper.saver?.summary.id;
-    const isNamed = run !== undefined && !session.hasFailed && named.some((each) => each.id === id);
-    const open = isNamed ? { ...(await keeper.capture(run)), settings } : undefined;
-    return named.map((each) => ({ ...each, open: each.id === id ? open : undefined }));
+    const listed = (await keeper.library?.list()) ?? [];
+    const { saver } = keeper;
+    const inMemory: NamedRun[] = runs.unstored.map(({ summary: { id }, name = '', held }) => ({
+      id,
+      name,
+      open: held,
+    }));
+    if (saver !== undefined) {
+      const { id } = saver.summary;
+      saver.follow(listed.find((each) => each.id === id));
+      if (run !== undefined && !session.hasFailed && saver.name !== '')
+        inMemory.unshift({
+          id,
+          name: saver.name,
+          open: { ...(await keeper.capture(run)), settings },
+        });
+    }
+    const unlisted = inMemory.filter(({ id }) => !listed.some((each) => each.id === id));
+    const stored = listed.map(({ id, name }) => {
+      return { id, name, open: inMemory.find((each) => each.id === id)?.open };
+    });
+    return [...unlisted, ...stored].filter(({ name }) => name !== '');
   });
 }
 

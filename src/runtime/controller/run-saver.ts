@@ -16,7 +16,7 @@ import type { LoadedRun, RunLibrary } from '#runtime/run/library.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { isTaken } from '#runtime/run/ownership.ts';
 import type { ListedRun, RunSummary } from '#runtime/run/retention.ts';
-import { detailsOf } from '#runtime/run/run-details.ts';
+import { detailsOf, hasRealData } from '#runtime/run/run-details.ts';
 import type { RunSettings, StoredRun } from '#runtime/run/stored-run.ts';
 import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
@@ -242,8 +242,11 @@ export class RunSaver {
       Math.abs(bytes - summary.bytes) <= TOLERANCE * bytes &&
       drift <= (run.paused ? 0 : Math.max(LENGTH_STEP_MICROS, TOLERANCE * length));
     if (isSame) return;
-    const details = detailsOf(run.sim.spec(), length, branches);
-    this.#summary = { ...summary, bytes, members, details };
+    const spec = run.sim.spec();
+    const details = detailsOf(spec, length, branches);
+    // A lecture adds a run's commands to its copy as it plays.
+    const isReal = summary.hasRealData || hasRealData({ spec });
+    this.#summary = { ...summary, bytes, members, details, hasRealData: isReal };
     this.#measured = { summary: this.#summary, branch: travel.branches.current.id };
   }
 

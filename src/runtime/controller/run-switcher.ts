@@ -68,6 +68,13 @@ export class RunSwitcher {
     return this.#setAside !== undefined || this.#deferred !== undefined;
   }
 
+  /** The runs that the tab has left after storage refused their latest state. */
+  get unstored(): readonly LeftRun[] {
+    return this.#left.filter(
+      ({ wasStored, owner, name = '' }) => !wasStored && (owner !== undefined || name !== ''),
+    );
+  }
+
   /** Opens the tab's first run. Must be called from the queue. */
   async boot(options: BootOptions): Promise<void> {
     const { keeper } = this.#session;

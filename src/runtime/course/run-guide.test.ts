@@ -159,3 +159,22 @@ describe('a named run in a lecture', () => {
     expect([textOf(other), other.frame.now]).toEqual(['plain', SECOND]);
   });
 });
+
+it('does not keep real keys that a changed copy received while it played', async () => {
+  const page = await new Page(new FakeStorage()).boot();
+  const { controller } = page;
+  await controller.openCopy(`play new --nodes 3 --seed 3
+play until "leader"
+curl -s http://127.0.0.1:2379/v3/kv/txn -d '{"success":[{"request_put":{"key":"cmVhbA==","value":"MQ=="}}]}'`);
+  await nameRun(page);
+  await controller.openLesson(LESSON, '', 0);
+  await controller.goToStep(0);
+  await controller.skipStep();
+  await controller.execute('main', 'play kill etcd-1');
+  expect(await controller.listRuns()).toMatchObject([
+    { name: '', isStored: true, hasRealData: true },
+    { name: NAME },
+  ]);
+  await controller.leaveLesson();
+  expect(await controller.listRuns()).toMatchObject([{ name: NAME }]);
+});

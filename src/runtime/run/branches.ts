@@ -261,8 +261,13 @@ export class BranchTree {
   deleteUndone(): void {
     const isUnused = ({ parent, forkedAt, head, commands }: Branch): boolean =>
       parent !== undefined && Math.max(head, endOf(commands)) <= forkedAt;
-    const leftovers = this.#branches.filter((each) => each.isUndone === true || isUnused(each));
-    for (const { id } of leftovers.filter(({ name }) => name === '')) {
+    this.#deleteUnmarked(({ isUndone }) => isUndone === true);
+    // Only now does a branch that has taken over its parent's actions count as used.
+    this.#deleteUnmarked(isUnused);
+  }
+
+  #deleteUnmarked(isLeftover: (branch: Branch) => boolean): void {
+    for (const { id } of this.#branches.filter((each) => each.name === '' && isLeftover(each))) {
       const isInherited = (at: number): boolean =>
         this.#branches.some(({ parent, forkedAt }) => parent === id && at <= forkedAt);
       if (this.#bookmarks.every(({ branch, at }) => branch !== id || isInherited(at)))

@@ -20,8 +20,8 @@ const breakpointsOf = ({ breakpoints = [] }: RunExport): string =>
 function hasSameSettings(given: RunExport, stored: RunExport, listed: ListedRun): boolean {
   // A file that does not list breakpoints takes those of the run that it replaces.
   const hasInherited = given.breakpoints === undefined && !listed.isChanged;
-  // Dismissing a sender's note is not a change.
-  const hasDismissed = listed.isShared && stored.view['note'] === undefined;
+  // Dismissing a link's note is not a change. A file's note outlasts that.
+  const hasDismissed = listed.origin.type === 'link' && stored.view['note'] === undefined;
   return (
     (hasInherited || breakpointsOf(given) === breakpointsOf(stored)) &&
     (hasDismissed || given.view['note'] === stored.view['note'])
