@@ -34,7 +34,7 @@ export const englishRuns = defineNamespace('runs', {
   otherTab: 'To open or delete it here, close the other tab.',
   notStored: 'This run is not saved. Name it to save it.',
   useLink:
-    'An unchanged example or lesson is not saved as a run. To return to it, share it or add it to a lecture, use its link.',
+    'An unchanged example or lesson is not saved as a run. Use its link to open it again, to share it or to add it to a lecture.',
   useFile: 'An unchanged lesson is not saved as a run. To return to it, open its file again.',
   presented: 'The lecture shows a copy of your named run, which is not saved unless you change it.',
   lessonCopy: (micros: number | undefined): string =>

@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, it } from 'vitest';
-import { addressedRun, keepRunAddress } from '#web/app/run-address.ts';
+import { addressedRun, keepExperiment, keepRunAddress } from '#web/app/run-address.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
 import { frame, testPlayground, update } from '#web/store/testing/test-playground.ts';
 
 function openPage() {
@@ -25,4 +26,13 @@ it('records a linked position only once it has opened, and with its moment', () 
   expect(addressedRun().address).toBeUndefined();
   store.setState({ lessonOpening: undefined });
   expect(addressedRun().address).toMatchObject({ id: '2', view: { at: '7000', time: 'stands' } });
+});
+
+it('offers a what-if after a reload only if the user was still in it', () => {
+  const playground = openPage();
+  keepExperiment(playground, new AbortController().signal);
+  playground.store.setState({ detour: {} as PlaygroundState['detour'], experiment: '5' });
+  expect(history.state.experiment).toBe('5');
+  playground.store.setState({ detour: undefined });
+  expect(history.state.experiment).toBeUndefined();
 });

@@ -90,7 +90,11 @@ export function keepExperiment({ store }: Playground, ended: AbortSignal): void 
       store.setState({ notices: [...notices, { id, notice: { type: 'experiment-kept', left } }] });
     });
   }
-  store.subscribe(({ experiment }, before) => {
-    if (experiment !== before.experiment && !ended.aborted) updateEntry({ experiment });
+  store.subscribe(({ experiment, detour }, before) => {
+    if (ended.aborted) return;
+    if (experiment !== before.experiment) updateEntry({ experiment });
+    // The user has left a what-if on purpose, so a reload takes nothing from them.
+    else if (detour === undefined && before.detour !== undefined)
+      updateEntry({ experiment: undefined });
   });
 }
