@@ -3,6 +3,9 @@ import { once } from 'node:events';
 import { json } from 'node:stream/consumers';
 import { servePage, stopServers } from '../support/commands.ts';
 import { expect, test } from '../support/playground.ts';
+import { LOADS_PAGE } from '../support/shared-tab.ts';
+
+test.use(LOADS_PAGE);
 
 /** Starts a stand-in for a one-member cluster that accepts the password `right`. */
 async function startGateway() {
