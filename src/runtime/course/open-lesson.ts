@@ -4,14 +4,15 @@ import type { Session } from '#runtime/controller/session.ts';
 import { guideOf } from '#runtime/course/guide-of.ts';
 import type { StepGuide } from '#runtime/course/step-guide.ts';
 import { LessonPlanner, planLesson } from '#runtime/course/plan-lesson.ts';
-import { RunGuide } from '#runtime/course/run-guide.ts';
-import { readRunScene, runSheetOf } from '#runtime/course/run-steps.ts';
 import { SkippingPlanner } from '#runtime/course/skipping-planner.ts';
 import { isGuided, isQuiz, type LessonError } from '#runtime/lessons/lesson.ts';
 import { sheetOf } from '#runtime/lessons/lesson-sheet.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { isRunLesson } from '#protocol/course/run-scene.ts';
 import type { LessonSummary, LessonSheet } from '#protocol/lesson.ts';
+
+/** A static import would move the code for run files here, and every page would wait for it. */
+const loadRunGuide = () => import('#runtime/course/run-guide.ts');
 
 /** @param name the lesson's name in the course, or empty */
 export async function openLesson(
@@ -21,7 +22,7 @@ export async function openLesson(
   step: number,
 ): Promise<{ readonly type: 'ok'; readonly guide: StepGuide } | LessonError> {
   if (isRunLesson(name))
-    return { type: 'ok', guide: new RunGuide(session, name, await readRunScene(session, name)) };
+    return { type: 'ok', guide: await (await loadRunGuide()).openRunGuide(session, name) };
   const read = readLesson(text);
   if (read.type === 'error') return read;
   const { lesson } = read;
@@ -45,7 +46,7 @@ export async function sheetFor(
   name: string,
   text: string,
 ): Promise<LessonSheet | undefined> {
-  if (isRunLesson(name)) return runSheetOf(name, await readRunScene(session, name));
+  if (isRunLesson(name)) return (await loadRunGuide()).runSheetFor(session, name);
   const read = readLesson(text);
   if (read.type === 'error') return undefined;
   const played = await planLesson(read.lesson, session.environment);

@@ -3,16 +3,22 @@
 import { elementAt } from '#base/assert.ts';
 import type { Session } from '#runtime/controller/session.ts';
 import { releaseSession, type StepGuide } from '#runtime/course/step-guide.ts';
-import { sharedCount, type RunScene, type RunStep } from '#runtime/course/run-steps.ts';
+import {
+  readRunScene,
+  runSheetOf,
+  sharedCount,
+  type RunScene,
+  type RunStep,
+} from '#runtime/course/run-steps.ts';
 import { Destination } from '#runtime/playback/destination.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
-import type { LessonView } from '#protocol/lesson.ts';
+import type { LessonSheet, LessonView } from '#protocol/lesson.ts';
 import { userText } from '#protocol/lesson-text.ts';
 import type { RunOrigin } from '#protocol/saved-runs.ts';
 
 /** Mutable; owned by the session. */
-export class RunGuide implements StepGuide {
+class RunGuide implements StepGuide {
   readonly isOwnRun = true;
   readonly #session: Session;
   readonly #lesson: string;
@@ -187,3 +193,10 @@ export class RunGuide implements StepGuide {
     updates.lesson = this.view;
   }
 }
+
+/** @param lesson the lesson name that stands for the run */
+export const openRunGuide = async (session: Session, lesson: string): Promise<StepGuide> =>
+  new RunGuide(session, lesson, await readRunScene(session, lesson));
+
+export const runSheetFor = async (session: Session, lesson: string): Promise<LessonSheet> =>
+  runSheetOf(lesson, await readRunScene(session, lesson));
