@@ -607,7 +607,7 @@ describe('retention', () => {
   it('deletes a name that an earlier release left without its run', async () => {
     const page = await withKey('mine');
     page.storage.list.records.set('name-5', utf8('Orphan'));
-    await page.controller.listRuns();
+    await (await page.reload()).tab.passExactly(1000);
     expect(page.storage.list.records.has('name-5')).toBe(false);
   });
 });

@@ -120,9 +120,10 @@ export class RunLibrary {
   /** Like {@link list}, but deletes expired runs and completes those of earlier releases. */
   async listAll(): Promise<readonly ListedRun[]> {
     await this.#listFirstRun();
-    await this.prune();
+    let listed = await this.list();
+    if (expiredRuns(listed).length > 0) listed = await this.prune().then(() => this.list());
     const runs: ListedRun[] = [];
-    for (const run of await this.list()) {
+    for (const run of listed) {
       const lacksDetails = run.details === undefined && run.bytes <= DETAILED_BYTES_MAX;
       runs.push(lacksDetails ? await this.#addDetails(run).catch(() => run) : run);
     }
@@ -333,7 +334,9 @@ export class RunLibrary {
       const start = now();
       const records = await (await this.#openList()).read();
       this.#restsUntil = start + REST_FACTOR * (now() - start);
-      const expired = expiredRuns(listedRuns(records));
+      const runs = listedRuns(records);
+      this.#hasListedRuns ||= runs.length > 0;
+      const expired = expiredRuns(runs);
       const open = expired.length > 0 ? await this.openRuns() : undefined;
       for (const { id } of expired) {
         const locked = open?.has(id) ? undefined : await this.#storage.openRun(id);
