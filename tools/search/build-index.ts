@@ -4,7 +4,6 @@ import { existsSync } from 'node:fs';
 import { mean } from 'd3';
 import MiniSearch, { type AsPlainObject } from 'minisearch';
 
-import { elementAt } from '#base/assert.ts';
 import { englishEtcdTerms } from '#i18n/en/etcd-terms.ts';
 import { englishExamples } from '#i18n/en/examples.ts';
 import { englishRaftTerms } from '#i18n/en/raft-terms.ts';
@@ -13,7 +12,9 @@ import type { LessonText } from '#protocol/lesson-text.ts';
 import { isQuiz, type LessonStep } from '#runtime/lessons/lesson.ts';
 import { courseTerms, type TaughtTerm } from '#web/features/course/glossary/course-terms.ts';
 import type { DocumentNode } from '#web/features/docs/document-tree.ts';
+import { meaningFinder } from '#web/features/search/meanings.ts';
 import { indexOptions, type SearchIndex, type Topic } from '#web/features/search/search-index.ts';
+import { indexedWords, nameWord } from '#web/features/search/words.ts';
 import { puzzleRoute } from '#web/shared/course/puzzle-catalog.ts';
 
 import { EXAMPLE_IDS, exampleText, parseExample } from '../docs/catalogs.ts';
@@ -21,11 +22,14 @@ import { readContentFile } from '../docs/content-file.ts';
 import { OUTLINE, readCourseLesson, translationFiles } from '../docs/course-catalog.ts';
 import { puzzleIds, readPuzzleView } from '../docs/puzzle-catalog.ts';
 import { renderDocs, type RenderedDocument } from '../vite/docs-render.ts';
+import { addressOf, phrasesOf, readHints, readSynonyms } from './hints.ts';
 
 interface Entry {
   readonly topic: Topic;
   /** Counts for less than the title, and more than the text. */
   readonly keywords: string;
+  /** The forms of the glossary terms that a lesson teaches. */
+  readonly terms?: readonly string[];
   readonly text?: string;
   readonly steps?: readonly string[];
 }
@@ -38,6 +42,7 @@ interface Catalogs {
 }
 
 const ROOT = new URL('../../', import.meta.url);
+const SHORT_FIELDS: ReadonlySet<string> = new Set(['title', 'keywords', 'hints']);
 
 async function readCatalogs({ tag }: { readonly tag: string }): Promise<Catalogs> {
   const translated = async <T>(name: string, english: T): Promise<T> => {
@@ -78,8 +83,10 @@ const lessonEntries = (terms: readonly TaughtTerm[]): readonly Entry[] =>
       const kind = isQuiz(lesson) ? 'quiz' : 'lesson';
       return {
         topic: { kind, title: lesson.title, place: { type: 'lesson', name } },
-        keywords: [name, ...formsOf(terms.filter((term) => term.lesson === name))].join('\n'),
-        steps: lesson.steps.map(stepText),
+        keywords: name,
+        terms: formsOf(terms.filter((term) => term.lesson === name)),
+        text: allOf(lesson.steps.map(({ because }) => because)),
+        steps: lesson.steps.map(({ text }) => allOf([text])),
       };
     });
 
@@ -120,6 +127,17 @@ const termEntries = (catalogs: readonly Catalogs[]): readonly Entry[] =>
     keywords: formsOf(versions).join('\n'),
     text: versions.map(({ means }) => means).join('\n'),
   }));
+
+/** Joins each glossary term's forms with the everyday words that have its ID. */
+async function synonymGroups(terms: readonly TaughtTerm[]): Promise<SearchIndex['synonyms']> {
+  const groups = [
+    ...terms.map((term) => [term.id, formsOf([term])] as const),
+    ...(await readSynonyms()),
+  ];
+  return [...Map.groupBy(groups, ([id]) => id).values()]
+    .map((group) => [...new Set(group.flatMap(([, phrases]) => phrases))])
+    .filter((phrases) => phrases.length > 1);
+}
 
 const textOf = (node: DocumentNode, separator = ' '): string =>
   typeof node === 'string'
@@ -167,25 +185,42 @@ function withOwnAverages(index: AsPlainObject): AsPlainObject {
 
 export async function buildIndex(): Promise<SearchIndex> {
   const catalogs = await Promise.all(LOCALES.map(readCatalogs));
+  const terms = catalogs.flatMap((catalog) => catalog.terms);
   const entries = [
-    ...lessonEntries(catalogs.flatMap(({ terms }) => terms)),
+    ...lessonEntries(terms),
     ...exampleEntries(catalogs),
     ...puzzleEntries(),
     ...termEntries(catalogs),
     ...manualEntries(),
   ];
   const stepCount = Math.max(...entries.map(({ steps = [] }) => steps.length));
-  const engine = new MiniSearch(indexOptions(stepCount));
-  for (const [id, { topic, keywords, text, steps = [] }] of entries.entries()) {
+  const synonyms = await synonymGroups(terms);
+  const meaningsOf = meaningFinder(synonyms);
+  const engine = new MiniSearch({
+    ...indexOptions(stepCount),
+    tokenize: (text, field = '') =>
+      field === 'names'
+        ? text.split('\n').map(nameWord)
+        : [...indexedWords(text, SHORT_FIELDS.has(field)), ...meaningsOf(text)],
+  });
+  const allHints = await readHints();
+  for (const [id, { topic, terms: taught = [], keywords, text, steps = [] }] of entries.entries()) {
     const title = allOf([topic.title]);
-    engine.add({ id, title, keywords, text, ...Object.fromEntries(steps.entries()) });
+    const hints = allHints.flatMap((catalog) => catalog[addressOf(topic)] ?? []);
+    const names = topic.kind === 'lesson' ? hints.flatMap((each) => phrasesOf(each.keywords)) : [];
+    engine.add({
+      id,
+      names: [title, ...taught, ...names].join('\n'),
+      title,
+      keywords: [keywords, ...taught].join('\n'),
+      hints: hints.flatMap((each) => Object.values(each)).join('\n'),
+      text,
+      ...Object.fromEntries(steps.entries()),
+    });
   }
   return {
     topics: entries.map(({ topic }) => topic),
-    terms: termVersions(catalogs).map(({ versions }) => ({
-      forms: formsOf(versions),
-      lesson: elementAt(versions, 0).lesson,
-    })),
+    synonyms,
     stepCount,
     words: JSON.stringify(withOwnAverages(engine.toJSON())),
   };

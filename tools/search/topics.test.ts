@@ -1,15 +1,19 @@
+import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 
-import { openIndex, type FoundTopic } from '#web/features/search/find-topics.ts';
+import { englishRaftTerms } from '#i18n/en/raft-terms.ts';
+import { englishEtcdTerms } from '#i18n/en/etcd-terms.ts';
+import { courseTerms } from '#web/features/course/glossary/course-terms.ts';
+import { openIndex } from '#web/features/search/find-topics.ts';
+import { readCourseLesson } from '../docs/course-catalog.ts';
+import BEGINNER_QUERIES from './beginner-queries.json' with { type: 'json' };
 import { buildIndex } from './build-index.ts';
+import { addressOf, readHints } from './hints.ts';
 
 const index = await buildIndex();
 const find = await openIndex(index);
 
-const addressOf = ({ place }: FoundTopic): string =>
-  place.type === 'lesson'
-    ? place.name
-    : [place.route.path, place.route.section].filter(Boolean).join('#');
+const firstThree = (query: string): readonly string[] => find(query).slice(0, 3).map(addressOf);
 
 /** Model-labelled: a query, and the addresses of the results that would answer it. */
 const TOPICS: readonly (readonly [string, RegExp])[] = [
@@ -43,17 +47,43 @@ const TOPICS: readonly (readonly [string, RegExp])[] = [
   ['分布式锁', /^locks$/],
   ['预投票', /^prevote$/],
   ['日志压缩', /^snapshots$/],
+  ['what happens when the leader dies', /^leader-killed$/],
+  ['领导者挂了怎么办', /^leader-killed$/],
+  ['tie in election', /^split-votes$/],
+  ['get notified when a key changes', /^watches$/],
+  ['two leaders at the same time', /^two-leaders$/],
+  ['zero downtime upgrade', /^rolling-restarts$/],
+  ['为什么节点数是奇数', /^quorum$/],
+  ['半数以上', /^quorum$/],
+  ['删除节点', /^membership-changes$/],
+  ['证书', /#set-up-tls$/],
+  ['鉴权', /#enable-authentication$/],
+  ['打印练习卷', /#print-a-worksheet$/],
 ];
 
 describe('the search index', () => {
-  it('has an answer among the first three results', () => {
-    const missed = TOPICS.filter(([query, answer]) =>
-      find(query)
-        .slice(0, 3)
-        .every((found) => !answer.test(addressOf(found))),
+  it.each(TOPICS)('has an answer to "%s" among the first three results', (query, answer) => {
+    expect(firstThree(query)).toContainEqual(expect.stringMatching(answer));
+  });
+
+  // Model-labelled. An address without a section stands for all sections of its page.
+  it("answers at least five in six of a beginner's queries", () => {
+    const answerable = Object.entries<string[]>(BEGINNER_QUERIES).filter(
+      ([, all]) => all.length > 0,
     );
-    // "Majority" leads to the lessons that define it, and "Leader failure" never says "crash".
-    expect(missed.map(([query]) => query)).toEqual(['majority', 'leader crash']);
+    const missed = answerable.flatMap(([query, answers]) =>
+      firstThree(query).some((found) =>
+        answers.some((answer) => found === answer || found.startsWith(`${answer}#`)),
+      )
+        ? []
+        : query,
+    );
+    expect(1 - missed.length / answerable.length, missed.join('\n')).toBeGreaterThan(5 / 6);
+  });
+
+  it('finds the lesson that teaches each term', () => {
+    const terms = courseTerms({ ...englishRaftTerms, ...englishEtcdTerms });
+    expect(terms.filter(({ name, lesson }) => !firstThree(name).includes(lesson))).toEqual([]);
   });
 
   it('finds every lesson, example and puzzle by its title in each language', () => {
@@ -72,6 +102,27 @@ describe('the search index', () => {
       find(query).find((found) => addressOf(found) === name)?.stepIndex;
     expect(stepOf('disruptive', 'prevote')).toBe(0);
     expect(stepOf('eight more seconds', 'prevote')).toBe(1);
+    // Only the explanation after a question's answer has this term.
+    expect(stepOf('split brain', 'partitions')).toBe(0);
+  });
+
+  it.each(['split brain', '脑裂', 'crash', 'minority', 'overwrite', 'heartbeat', '落盘', 'disk'])(
+    'opens a later step for "%s" only if that step shows it on arrival',
+    (query) => {
+      const later = find(query).filter(({ stepIndex }) => stepIndex > 0);
+      const texts = later.map((found) =>
+        Object.values(
+          readCourseLesson(addressOf(found))?.steps[found.stepIndex]?.text ?? {},
+        ).join(),
+      );
+      // The other words have endings, or are not the ones that the lesson matched.
+      const stems = query.split(' ').map((word) => word.replace(/[ey]$/, ''));
+      expect(texts.filter((text) => !new RegExp(stems.join('|'), 'i').test(text))).toEqual([]);
+    },
+  );
+
+  it('stays under 400 kB gzipped', () => {
+    expect(gzipSync(JSON.stringify(index)).length).toBeLessThan(400_000);
   });
 
   it.each(['', '  ', '---', '(*', 'qzxwvk', 'constructor__proto__qq zzqq'])(
@@ -80,4 +131,25 @@ describe('the search index', () => {
       expect(find(query)).toEqual([]);
     },
   );
+});
+
+describe.each(['en', 'zh-CN'])('the search hints in %s', async (tag) => {
+  const hints = new Map((await readHints([tag])).flatMap((catalog) => Object.entries(catalog)));
+  const addresses = index.topics.map(addressOf);
+  const guide = addresses.filter((address) => address.startsWith('guide/'));
+
+  it('belong to existing topics', () => {
+    expect([...hints.keys()].filter((address) => !addresses.includes(address))).toEqual([]);
+  });
+
+  it('have questions for every lesson, example and guide page', () => {
+    const lessons = index.topics.filter(({ place }) => place.type === 'lesson').map(addressOf);
+    const pages = guide.filter((address) => !address.includes('#'));
+    expect([...lessons, ...pages].filter((address) => !hints.get(address)?.questions)).toEqual([]);
+  });
+
+  if (tag !== 'en')
+    it('cover every section of the guide, which is in English', () => {
+      expect(guide.filter((address) => !hints.has(address))).toEqual([]);
+    });
 });

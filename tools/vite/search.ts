@@ -15,7 +15,7 @@ const PREVIEW_MODES = new Set([START_MODE, 'development']);
 const emptyIndex = (): string =>
   JSON.stringify({
     topics: [],
-    terms: [],
+    synonyms: [],
     stepCount: 0,
     words: JSON.stringify(new MiniSearch({ fields: [] })),
   });

@@ -49,7 +49,7 @@ export const hints: SearchHints = {
   },
   'log-matching': {
     keywords:
-      'inconsistent logs, out of sync, conflicting entries, consistency check, nextIndex, prevLogIndex, duplicate messages',
+      'inconsistent logs, out of sync, conflicting entries, consistency check, nextIndex, prevLogIndex, duplicate messages, catch up after being offline',
     questions:
       'How does the leader fix a follower with a different log? What happens when a follower misses an entry?',
   },
@@ -129,7 +129,7 @@ export const hints: SearchHints = {
   },
   'read-consistency': {
     keywords:
-      'strong consistency, eventual consistency, read from a replica, read your writes, replication lag, consistency level',
+      'linearizable, strong consistency, eventual consistency, read from a replica, read your writes, replication lag, consistency level',
     questions:
       'Do I always get the latest value? Can I read from a follower? Why do I read old data after a write?',
   },
@@ -189,7 +189,7 @@ export const hints: SearchHints = {
   },
   latency: {
     keywords:
-      'high latency, frequent leader changes, leader flapping, tuning, heartbeat-interval, cross-region deployment, SSD, slow fdatasync',
+      'high latency, frequent leader changes, leader flapping, tuning, heartbeat-interval, cross-region deployment, SSD, slow fdatasync, two datacenters',
     questions:
       'Why is etcd slow? Why does the leader keep changing? How long should the election timeout be?',
   },

@@ -78,13 +78,15 @@ export const hints: SearchHints = {
     questions: 'Where do I start? How do I use the playground? How do I run it on my computer?',
   },
   'guide/getting-started#watch-the-first-election': {
-    keywords: 'meaning of the circles, crown, ring around a member, legend',
+    keywords: 'meaning of the circles, colors, dots, crown, ring around a member, legend',
   },
   'guide/getting-started#install-the-command': {
     keywords: 'download, local setup, command not found',
   },
   'guide/getting-started#use-powershell': { keywords: 'Windows' },
-  'guide/getting-started#next-steps': { keywords: 'change the number of members, bigger cluster' },
+  'guide/getting-started#next-steps': {
+    keywords: 'change the number of members, bigger cluster, start over, reset',
+  },
   'guide/host-the-site': {
     keywords: 'self-hosting, deploy my own copy, publish the website, intranet, Docker image',
     questions:
@@ -94,7 +96,9 @@ export const hints: SearchHints = {
   'guide/host-the-site#serve-a-local-network': {
     keywords: 'LAN, classroom Wi-Fi, access from another computer',
   },
-  'guide/host-the-site#offline-use': { keywords: 'no internet, air-gapped, download size' },
+  'guide/host-the-site#offline-use': {
+    keywords: 'works without internet, air-gapped, download size',
+  },
   'guide/inject-faults': {
     keywords:
       'simulate a failure, break things on purpose, unplug the network cable, failure drill',
@@ -165,7 +169,7 @@ export const hints: SearchHints = {
       'How do I teach Raft with this? Is there a ready-made lecture? Can I print exercises for my students?',
   },
   'guide/teach-a-class#present': {
-    keywords: 'slideshow, presentation mode, remote control, audience poll',
+    keywords: 'slideshow, presentation mode, projector, large text, remote control, audience poll',
   },
   'guide/teach-a-class#answer-a-what-if-question': {
     keywords: 'improvise during a lecture, laser pointer',
@@ -179,7 +183,8 @@ export const hints: SearchHints = {
       'Where do I type commands? Can I try etcdctl without installing it? Can I paste commands from a tutorial?',
   },
   'guide/test-your-application': {
-    keywords: 'mock etcd, fake etcd server, integration tests, unit tests, CI, connect my code',
+    keywords:
+      'mock etcd, fake etcd server, integration tests, unit tests, run in CI, connect my code',
     questions:
       'How do I test code that uses etcd? Can my own program connect to the simulator? How do I test failover in my app?',
   },
@@ -217,6 +222,7 @@ export const hints: SearchHints = {
   'reference/compatibility': {
     keywords:
       'supported etcd versions, differences from real etcd, how realistic is the simulation, unsupported features',
+    questions: 'Is this real etcd?',
   },
   'reference/conditions': { keywords: 'condition syntax, wait until, breakpoint expressions' },
   'reference/file-formats': { keywords: 'supported files, import a file, JSON structure' },
@@ -245,4 +251,5 @@ export const hints: SearchHints = {
   'reference/test-api': {
     keywords: 'control the cluster from code, JavaScript API, HTTP control API',
   },
+  'guide/share-and-embed#save-a-file': { keywords: 'save my work' },
 };

@@ -36,7 +36,8 @@ export const hints: SearchHints = {
     questions: '网络断成两半会怎样？两边都能写入吗？网络恢复后以谁的数据为准？',
   },
   'log-matching': {
-    keywords: '日志不一致，日志冲突，日志对齐，一致性检查，nextIndex 回退，prevLogIndex，消息重复',
+    keywords:
+      '日志不一致，日志冲突，日志对齐，一致性检查，nextIndex 回退，prevLogIndex，消息重复，掉线后追上进度',
     questions: '跟随者的日志和领导者不一样怎么办？中间漏了一条日志怎么补？',
   },
   persistence: {

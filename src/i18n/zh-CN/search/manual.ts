@@ -144,7 +144,7 @@ export const hints: SearchHints = {
     questions: '从哪里开始？这个网站怎么用？怎么在自己电脑上运行？',
   },
   'guide/getting-started#watch-the-first-election': {
-    keywords: '观看第一次选举，界面怎么看，圆圈和皇冠的含义，图例',
+    keywords: '观看第一次选举，界面怎么看，圆圈、圆点、颜色和皇冠的含义，图例',
   },
   'guide/getting-started#write-a-key': { keywords: '写入一个键，客户端面板怎么用，发送第一个请求' },
   'guide/getting-started#kill-the-leader': { keywords: '杀掉领导者，终止领导者的按钮，重启按钮' },
@@ -158,7 +158,9 @@ export const hints: SearchHints = {
   'guide/getting-started#use-powershell': {
     keywords: '使用 PowerShell，Windows 上怎么运行，命令写法的区别',
   },
-  'guide/getting-started#next-steps': { keywords: '下一步，新建集群，设置节点数量，论文预设' },
+  'guide/getting-started#next-steps': {
+    keywords: '下一步，新建集群，清空重来，设置节点数量，论文预设',
+  },
   'guide/host-the-site': {
     keywords: '托管网站，私有化部署，自己搭建，内网部署，发布网站',
     questions: '怎么部署到自己的服务器？需要后端吗？没有网络能用吗？',
@@ -234,7 +236,7 @@ export const hints: SearchHints = {
   },
   'guide/learn-raft#break-raft': { keywords: '攻破 Raft，谜题，闯关，小游戏，挑战' },
   'guide/learn-raft#practice-for-an-exam': {
-    keywords: '考试练习，刷题，练习题，期末复习，面试准备',
+    keywords: '考试练习，刷题，练习题，期末复习，面试准备，面试题',
   },
   'guide/learn-raft#use-the-rule-card': { keywords: '使用规则卡，速查表，规则总结，小抄' },
   'guide/learn-raft#keep-your-progress': {
@@ -358,7 +360,7 @@ export const hints: SearchHints = {
     questions: '操作错了怎么撤销？动画太快怎么调慢？能回到之前换一种做法吗？',
   },
   'guide/time-travel#control-the-speed': {
-    keywords: '控制速度，动画太快，慢放，倍速，快进，一步一步看',
+    keywords: '控制速度，动画太快，慢放，倍速，快进，一步一步看，暂停',
   },
   'guide/time-travel#rewind': { keywords: '回退，倒带，回到过去，拖动时间线，再看一遍' },
   'guide/time-travel#try-an-alternative-on-a-branch': {

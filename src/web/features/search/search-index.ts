@@ -3,7 +3,7 @@
 import type { Options } from 'minisearch';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import type { Route } from '#web/store/navigation/route.ts';
-import { indexedWords, storedForm } from '#web/features/search/words.ts';
+import { storedForm } from '#web/features/search/words.ts';
 
 export type TopicKind = 'lesson' | 'quiz' | 'example' | 'puzzle' | 'term' | 'manual';
 
@@ -20,17 +20,19 @@ export interface Topic {
 export interface SearchIndex {
   /** A topic's position is its ID in `words`. */
   readonly topics: readonly Topic[];
-  /** Each glossary term's forms in all languages, and the name of the lesson that teaches it. */
-  readonly terms: readonly { readonly forms: readonly string[]; readonly lesson: string }[];
+  /** Groups of phrases that mean the same, in all languages. */
+  readonly synonyms: readonly (readonly string[])[];
   /** The most steps that a topic has. */
   readonly stepCount: number;
   /** The serialized MiniSearch. */
   readonly words: string;
 }
 
-/** Each step of a lesson is a field that is named by its index, so a match tells where to open. */
+/** `names` holds the whole queries that put a topic first, such as its title. */
+const FIELDS = ['names', 'title', 'keywords', 'hints', 'text'];
+
+/** What a lesson's step shows on arrival is a field that is named by the step's index. */
 export const indexOptions = (stepCount: number): Options => ({
-  fields: ['title', 'keywords', 'text', ...Array.from({ length: stepCount }, (_, at) => `${at}`)],
-  tokenize: indexedWords,
+  fields: [...FIELDS, ...Array.from({ length: stepCount }, (_, at) => `${at}`)],
   processTerm: storedForm,
 });

@@ -47,7 +47,8 @@ export async function openWords({ words, stepCount }: SearchIndex): Promise<Sear
     ...options,
     searchOptions: {
       tokenize: (word) => [word],
-      boost: { ...boost, title: 5, keywords: 3, text: 1 },
+      boost: { ...boost, title: 4, keywords: 3, hints: 4, text: 1 },
+      weights: { prefix: 0.2, fuzzy: 0.45 },
     },
   });
   // A key changes only one word of the query.

@@ -4,8 +4,10 @@ const RUN = /\p{Script=Han}+|[\p{Script=Latin}\p{Script=Cyrillic}\p{Script=Greek
 const HAN = /\p{Script=Han}/u;
 const PARTS = /-+|(?<=\p{Ll})(?=\p{Lu})|(?<=\p{L}{3})(?=\d)/u;
 const STOP_WORDS: ReadonlySet<string> = new Set(
-  `a an and are be by can do does for how i in is it my of on or s the to vs what when why with
-  的 了 是 吗 和 与 在 什么 为什么 如何 怎么 怎样`.split(/\s+/),
+  `a about an and are at be by can did do does for get got happen happens has have how i if in is it
+  me mean means my of on or s should t that the there this to vs was we what when why will with you
+  的 了 是 吗 呢 啊 和 与 在 我 它 给 会 能 有 要 可以 啥 什么 为什么 为啥 如何 怎么 怎样 怎么样 怎么办
+  意思`.split(/\s+/),
 );
 
 const segmenter = new Intl.Segmenter('zh', { granularity: 'word' });
@@ -13,6 +15,8 @@ const segmenter = new Intl.Segmenter('zh', { granularity: 'word' });
 export const isChinese = (word: string): boolean => HAN.test(word);
 
 const runsOf = (text: string): readonly string[] => text.normalize('NFKC').match(RUN) ?? [];
+
+const partsOf = (run: string): string[] => run.split(PARTS).filter((part) => part !== '');
 
 const pairsOf = (run: string): string[] =>
   Array.from(run.matchAll(/(?=(..))/gu), ([, pair = '']) => pair);
@@ -36,28 +40,41 @@ export const storedForm = (word: string): string =>
     ? word.replace(/./gu, (each) => `#${each.codePointAt(0)?.toString(32)}`)
     : stem(word);
 
+/** Returns a text's stems and Chinese characters in order, to compare it with a phrase. */
+export const unitsOf = (text: string): readonly string[] =>
+  runsOf(text.toLowerCase()).flatMap((run) =>
+    isChinese(run) ? Array.from(run) : partsOf(run).map(stem),
+  );
+
+/** Returns one word for a whole title or query, which no ordinary word is a prefix of. */
+export const nameWord = (text: string): string => `"${unitsOf(text).join('')}"`;
+
 /**
  * Returns the words to index. A compound such as "PreVote" counts both whole and in parts. Chinese
- * counts as characters and pairs, because the build and the browser may segment it differently.
+ * counts as pairs of characters, because the browser's dictionary lacks words such as 脑裂.
+ * @param withCharacters whether single Chinese characters count too. Long texts have most of them.
  */
-export const indexedWords = (text: string): string[] =>
+export const indexedWords = (text: string, withCharacters: boolean): string[] =>
   runsOf(text).flatMap((run) => {
-    if (isChinese(run)) return [...Array.from(run), ...pairsOf(run)];
-    const parts = run.split(PARTS).filter((part) => part !== '');
+    if (isChinese(run)) return [...(withCharacters ? Array.from(run) : []), ...pairsOf(run)];
+    const parts = partsOf(run);
     return parts.length > 1 ? [...parts, parts.join('')] : parts;
   });
 
+/** Returns the pieces of a run that remain without its fillers. */
+function withoutFillers(run: string): readonly string[] {
+  if (!isChinese(run)) return partsOf(run).filter((word) => !STOP_WORDS.has(word));
+  const kept = Array.from(segmenter.segment(run), ({ segment }) =>
+    STOP_WORDS.has(segment) ? ' ' : segment,
+  );
+  return runsOf(kept.join(''));
+}
+
 /** Returns the words of a query in lowercase, without fillers unless it has nothing else. */
 export function queryWords(query: string): readonly string[] {
-  const words = runsOf(query.toLowerCase())
-    .flatMap((run) =>
-      isChinese(run)
-        ? Array.from(segmenter.segment(run), ({ segment }) => segment)
-        : run.split(PARTS),
-    )
-    .filter((word) => word !== '');
-  const meaningful = words.filter((word) => !STOP_WORDS.has(word));
-  return (meaningful.length > 0 ? meaningful : words).flatMap((word) =>
+  const runs = runsOf(query.toLowerCase());
+  const meaningful = runs.flatMap(withoutFillers);
+  return (meaningful.length > 0 ? meaningful : runs.flatMap(partsOf)).flatMap((word) =>
     isChinese(word) && word.length > 2 ? pairsOf(word) : word,
   );
 }

@@ -1,0 +1,30 @@
+/**
+ * Gives all synonyms one more word in common, in the index and in a query. That word is as rare as
+ * the whole group, so an unusual synonym of a common word does not outweigh the rest of a query.
+ */
+
+import { unitsOf } from '#web/features/search/words.ts';
+
+/** Returns the word for each phrase of a text that has synonyms. The longest phrase wins. */
+export type FindMeanings = (text: string) => string[];
+
+export function meaningFinder(groups: readonly (readonly string[])[]): FindMeanings {
+  const phrases = groups.flatMap((synonyms, group) =>
+    synonyms.map((phrase) => ({ units: unitsOf(phrase), group })),
+  );
+  const byFirst = new Map<string | undefined, typeof phrases>();
+  for (const phrase of phrases.toSorted((a, b) => b.units.length - a.units.length))
+    byFirst.set(phrase.units[0], [...(byFirst.get(phrase.units[0]) ?? []), phrase]);
+  return (text) => {
+    const all = unitsOf(text);
+    let end = 0;
+    return all.flatMap((first, at) => {
+      const found = (byFirst.get(first) ?? []).filter(
+        ({ units }) => at + units.length > end && units.every((unit, n) => unit === all[at + n]),
+      );
+      const longest = found.filter(({ units }) => units.length === found[0]?.units.length);
+      end = Math.max(end, at + (longest[0]?.units.length ?? 0));
+      return [...new Set(longest.map(({ group }) => `=${group}`))];
+    });
+  };
+}
