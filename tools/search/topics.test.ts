@@ -97,6 +97,16 @@ describe('the search index', () => {
     expect(missed).toEqual([]);
   });
 
+  it('finds nearly every topic by the first three words of its title', () => {
+    const ranks = index.topics.flatMap(({ title }, id) => {
+      const words = title.en?.split(' ') ?? [];
+      const start = words.slice(0, 3).join(' ');
+      return words.length > 3 ? find(start).findIndex((found) => found.id === id) : [];
+    });
+    const early = ranks.filter((rank) => rank >= 0 && rank < 3);
+    expect(early.length / ranks.length).toBeGreaterThan(0.95);
+  });
+
   it('opens a lesson at its start for a title, and at the step for other text', () => {
     const stepOf = (query: string, name: string): number | undefined =>
       find(query).find((found) => addressOf(found) === name)?.stepIndex;

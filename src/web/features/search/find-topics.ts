@@ -31,6 +31,8 @@ const KIND_WEIGHTS: Readonly<Record<TopicKind, number>> = {
   quiz: 0.5,
 };
 const REFERENCE_WEIGHT = 0.4;
+/** A title that has every word is probably the one that is being typed. */
+const TITLE_WEIGHT = 4;
 const SYNONYM_WEIGHT = 0.7;
 /** Chinese words that share a character are often related. */
 const CHARACTER_WEIGHT = 0.3;
@@ -44,6 +46,8 @@ interface Match {
   sum: number;
 }
 
+const isInTitle = ({ fields }: Hit): boolean => fields.includes('title');
+
 const weightOf = ({ kind, place }: Topic): number =>
   place.type === 'page' && place.route.path?.startsWith('reference/') === true
     ? REFERENCE_WEIGHT
@@ -51,7 +55,7 @@ const weightOf = ({ kind, place }: Topic): number =>
 
 /** Returns the first step that shows all the words, or the start if the title has one of them. */
 function stepShowing(hits: readonly Hit[]): number {
-  if (hits.some(({ fields }) => fields.includes('title'))) return 0;
+  if (hits.some(isInTitle)) return 0;
   const steps = (hits[0]?.fields ?? [])
     .filter((field) => hits.every(({ fields }) => fields.includes(field)))
     .map(Number)
@@ -89,8 +93,10 @@ export async function openIndex(index: SearchIndex): Promise<FindTopics> {
 
     const exact = new Set(searchWord(nameWord(query), false).map(({ id }) => id));
     // This is MiniSearch's own formula, applied to the cached hits of each word.
-    const scoreOf = ({ id, sum, count }: Match): number =>
-      sum * count * weightOf(elementAt(topics, id));
+    const scoreOf = ({ id, hits, sum, count }: Match): number => {
+      const isTitled = hits.length === words.length && hits.every(isInTitle);
+      return sum * count * (isTitled ? TITLE_WEIGHT : 1) * weightOf(elementAt(topics, id));
+    };
     return [...matches.values()]
       .filter(({ count }) => count >= words.length * SHARE_MIN)
       .sort((a, b) => Number(exact.has(b.id)) - Number(exact.has(a.id)) || scoreOf(b) - scoreOf(a))

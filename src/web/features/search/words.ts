@@ -4,7 +4,7 @@ const RUN = /\p{Script=Han}+|[\p{Script=Latin}\p{Script=Cyrillic}\p{Script=Greek
 const HAN = /\p{Script=Han}/u;
 const PARTS = /-+|(?<=\p{Ll})(?=\p{Lu})|(?<=\p{L}{3})(?=\d)/u;
 const STOP_WORDS: ReadonlySet<string> = new Set(
-  `a about an and are at be by can did do does for get got happen happens has have how i if in is it
+  `a about an and are at be by can did do does for get got happen happens has have how i in is it
   me mean means my of on or s should t that the there this to vs was we what when why will with you
   的 了 是 吗 呢 啊 和 与 在 我 它 给 会 能 有 要 可以 啥 什么 为什么 为啥 如何 怎么 怎样 怎么样 怎么办
   意思`.split(/\s+/),
