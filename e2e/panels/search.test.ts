@@ -95,7 +95,6 @@ test(
       ['./?page=docs', /^Guide$/],
     ] as const) {
       await page.goto(address);
-      // A lesson closes any dialog when it opens.
       await expect(page.getByRole('heading', { name: heading })).toBeVisible();
       await button(page).click();
       await page.getByRole('combobox', { name: 'Search' }).fill('split vote');

@@ -12,6 +12,7 @@ const KNOWN = new Set([
   'section',
   'lesson',
   'beat',
+  'lookup',
   'lecture',
   'preset',
   'position',

@@ -31,6 +31,7 @@ import { currentAddress, currentEntry, pushEntry, updateEntry } from '#web/share
 
 const currentParameters = (): URLSearchParams => currentAddress().searchParams;
 const linkedLesson = (): string => currentParameters().get('lesson') ?? '';
+const linksLookup = (): boolean => currentParameters().has('lookup');
 
 /** A detour keeps its lesson's address, so that a reload returns to the step. */
 const lessonOf = ({ lesson, detour }: PlaygroundState) => lesson ?? detour?.lesson;
@@ -60,7 +61,7 @@ function openAddressedFile({ store, actions }: Playground, { stepIndex }: FilePo
 function openLinkedLesson({ store, actions }: Playground, name: string): void {
   const beat = numberParameter(currentParameters(), 'beat');
   const stepIndex = beat === undefined ? 0 : stepIndexOf(name, beat);
-  actions.openLesson(name, stepIndex, true);
+  actions.openLesson(name, stepIndex, { isLinked: true, isLookup: linksLookup() });
   let isFirst = true;
   const unsubscribe = store.subscribe(({ lesson }, before) => {
     if (lesson === before.lesson || lesson === undefined) return;
@@ -122,7 +123,9 @@ function followAddress(playground: Playground, isLeaving = false): void {
   if (route.page !== 'playground') return;
   readLessonNote(playground, linked);
   if (route.lecture !== undefined) return openLinkedLecture(playground);
-  if (linked === open && isAddressed(filePositionOf(state)) && !isLeaving) return;
+  // A lookup has its own entry, even within the open lesson.
+  const isOpen = linked === open && (linked === '' || !(state.isLookup || linksLookup()));
+  if (isOpen && isAddressed(filePositionOf(state)) && !isLeaving) return;
   const file = addressedFile();
   if (file !== undefined) openAddressedFile(playground, file);
   else if (linked === '') actions.leaveLesson();
@@ -134,11 +137,19 @@ const isEdit = (from: Route, to: Route): boolean =>
   to.replaces === from ||
   (to.lecture !== undefined && (from.path === to.path || from.lecture !== undefined));
 
+/** Returns the ID of the lecture, unless another lesson has arrived and is about to end it. */
+const lectureIdOf = (state: PlaygroundState): string | undefined =>
+  state.lecture?.scenes.some((scene) => scene.lesson === lessonOf(state)?.name)
+    ? state.lecture.id
+    : undefined;
+
+/** A lookup, and the lesson after one, get their entries when they have opened. */
+const defersEntry = ({ isLookup, lessonOpening }: PlaygroundState): boolean =>
+  isLookup && lessonOpening !== undefined;
+
 /** Returns whether the user chose the lesson that has arrived, not an address or lecture. */
-const isChosen = ({ lesson, lessonOpening, isLessonLinked, lecture }: PlaygroundState): boolean =>
-  lessonOpening !== undefined &&
-  !isLessonLinked &&
-  lecture?.scenes.some((scene) => scene.lesson === lesson?.name) !== true;
+const isChosen = (state: PlaygroundState): boolean =>
+  state.lessonOpening !== undefined && !state.isLessonLinked && lectureIdOf(state) === undefined;
 
 /**
  * Synchronizes the address and the store in both directions.
@@ -179,9 +190,9 @@ export function syncAddress(
     const [{ route }, lesson] = [state, lessonOf(state)];
     if (lesson !== undefined) fragment = ''; // a lesson has its own run
     const named = lesson?.name === '' ? undefined : lesson;
-    const lecture = route.page === 'playground' ? named && state.lecture?.id : route.lecture;
+    const lecture = route.page === 'playground' ? lectureIdOf(state) : route.lecture;
     const { pathname, search, hash } = currentAddress();
-    const query = formatRoute(search, { ...route, lecture }, named);
+    const query = formatRoute(search, { ...route, lecture }, named, state.isLookup);
     const lessonFile = route.page === 'playground' ? filePositionOf(state) : undefined;
     const end = fragment || noteFragment(lessonNoteOf(state)?.received);
     const address = `${pathname}${query}${route.page === 'playground' ? end : ''}`;
@@ -225,6 +236,9 @@ export function syncAddress(
     if (file !== undefined && state.mode !== 'embed') storeLessonFile(file);
     if (state.route !== before.route) writeRoute(state, before);
     else if (file !== undefined && state.route.page === 'playground') write(state, true);
+    else if (defersEntry(state)) isLeaving = false;
+    else if (defersEntry(before) && state.route.page === 'playground')
+      write(state, !state.isLessonLinked);
     else if (lessonOf(state) !== lessonOf(before)) writeLesson(state, before);
     else if (state.lessonNote !== before.lessonNote) {
       write(state, false);

@@ -16,7 +16,7 @@ const savedIn = (stored: Map<string, string>) =>
   testPlayground({ stored }).store.getState().course.lessons[NAME];
 
 /** Follows a link to a step in a new tab. */
-async function visit(stored: Map<string, string>, stepIndex: number) {
+async function visit(stored: Map<string, string>, stepIndex: number, isLookup = false) {
   const tab = new TestTab(new FakeStorage());
   const controller = createController(tab.environment);
   const page = testPlayground({ controller, stored, lessons });
@@ -28,7 +28,7 @@ async function visit(stored: Map<string, string>, stepIndex: number) {
     await Promise.all([call, settle()]);
     await settle();
   };
-  actions.openLesson(NAME, stepIndex, true);
+  actions.openLesson(NAME, stepIndex, { isLinked: true, isLookup });
   await vi.waitFor(async () => {
     await settle();
     expect(store.getState().lessonOpening).toBeUndefined();
@@ -169,4 +169,32 @@ it('remembers a skipped question after a reload, until the quiz starts over', as
   const third = await visit(stored, 0);
   await third.act(third.controller.answerLesson(right));
   expect(savedIn(stored)?.answers).toEqual({ 0: true });
+});
+
+it.each([0, 3, 99])('saves nothing of a lookup at step index %i', async (stepIndex) => {
+  const stored = new Map<string, string>();
+  const page = await visit(stored, stepIndex, true);
+  await page.takeThrough(page.view().stepIndex);
+  expect(testPlayground({ stored }).store.getState().course).toMatchObject({ last: undefined });
+  expect(savedIn(stored)).toBeUndefined();
+});
+
+it('keeps the place when the learner goes on from a later step that was looked up', async () => {
+  const stored = new Map<string, string>();
+  await (await visit(stored, 0)).takeThrough(1);
+  const saved = savedIn(stored);
+  const { actions, act, view, takeThrough } = await visit(stored, 2, true);
+  await takeThrough(2);
+  await act(Promise.resolve(actions.nextStep()));
+  expect(view().stepIndex).toBe(3);
+  expect(savedIn(stored)).toEqual(saved);
+});
+
+it('counts a lookup, with its answer, once the learner goes on from a reached step', async () => {
+  const stored = new Map<string, string>();
+  const { actions, act, takeThrough } = await visit(stored, 0, true);
+  await takeThrough(0);
+  expect(savedIn(stored)).toBeUndefined();
+  await act(Promise.resolve(actions.nextStep()));
+  expect(savedIn(stored)).toEqual({ stepIndex: 1, done: false, answers: { 0: false } });
 });

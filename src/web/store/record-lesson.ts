@@ -1,5 +1,6 @@
 /** Records what the learner does in a lesson. */
 
+import type { LessonPosition } from '#protocol/course/lecture.ts';
 import { isCourseLesson } from '#protocol/course/outline.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import { withoutPolls } from '#web/store/polls.ts';
@@ -53,9 +54,9 @@ function withClassAnswer(known: ClassAnswers, view: LessonView): ClassAnswers {
   return { ...answerIn(view), ...known };
 }
 
-/** Adds a lesson update to the records. Only the course's lessons are saved. */
+/** Adds a lesson update to the records. Only the course's lessons are saved, outside a lookup. */
 export function recordLesson(
-  { lesson, course, firstAnswers, classAnswers: known }: PlaygroundState,
+  { lesson, course, firstAnswers, classAnswers: known, isLookup }: PlaygroundState,
   view: LessonView,
 ): Records {
   const previous = lesson?.name === view.name ? lesson : undefined;
@@ -66,23 +67,37 @@ export function recordLesson(
     previous.chosen === view.chosen;
   if (isRepeated) return { course, firstAnswers, classAnswers: known };
   const visit = visitOf(view, previous);
+  const saved = course.lessons[view.name];
   // A lesson that opens at a later step continues with the saved answers.
   const classAnswers = withClassAnswer(
-    previous ? known : answersBefore(view.stepIndex, course.lessons[view.name]?.answers),
+    previous ? known : answersBefore(view.stepIndex, saved?.answers),
     view,
   );
-  if (!isCourseLesson(view.name))
+  if (isLookup || !isCourseLesson(view.name))
     return {
       course,
-      firstAnswers: { ...visit.answers, ...(previous && firstAnswers) },
+      firstAnswers: { ...visit.answers, ...(previous ? firstAnswers : saved?.answers) },
       classAnswers,
     };
-  const record = withVisit(course.lessons[view.name] ?? NOT_STARTED, visit);
+  const record = withVisit(saved ?? NOT_STARTED, visit);
   return {
     course: withLessonRecord(course, view.name, record),
     firstAnswers: record.answers ?? {},
     classAnswers,
   };
+}
+
+/** Ends a lookup, and records the step that is shown if the learner continues from it. */
+export function endLookup(
+  state: PlaygroundState,
+  { name, stepIndex }: LessonPosition,
+): Pick<PlaygroundState, 'course' | 'isLookup'> {
+  const { lesson, isLookup } = state;
+  const { course } =
+    isLookup && lesson?.name === name && lesson.stepIndex === stepIndex
+      ? recordLesson({ ...state, lesson: undefined, isLookup: false }, lesson)
+      : state;
+  return { course, isLookup: false };
 }
 
 /** Clears a lesson's place, first answers and shows of hands. */

@@ -299,6 +299,8 @@ export interface PlaygroundState {
   readonly lessonOpening: string | undefined;
   /** Whether the address asked for `lessonOpening`, as opposed to a click on the page. */
   readonly isLessonLinked: boolean;
+  /** Whether the lesson was opened as a search result, so that it adds nothing to the progress. */
+  readonly isLookup: boolean;
   /** Whether the first run will be the default cluster, because nothing is linked or stored. */
   readonly expectsNewCluster: boolean;
   /** Panels that the user or a link has toggled, in the layouts that open panels on demand. */
@@ -426,6 +428,7 @@ export function initialPlaygroundState(
     game: INITIAL_GAME,
     lessonOpening: undefined,
     isLessonLinked: false,
+    isLookup: false,
     expectsNewCluster: false,
     openPanels: {},
     lastOpenedPanel: preferences.rail ? 'details' : undefined,

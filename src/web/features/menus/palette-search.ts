@@ -49,7 +49,8 @@ function runItem(item: PaletteItem, playground: Playground): void {
       break;
     case 'topic': {
       const { place, stepIndex } = item.topic;
-      if (place.type === 'lesson') playground.actions.openLesson(place.name, stepIndex);
+      if (place.type === 'lesson')
+        playground.actions.openLesson(place.name, stepIndex, { isLookup: true });
       // A new object makes the page scroll again, even if it already shows this route.
       else playground.actions.openPage({ ...place.route });
       break;

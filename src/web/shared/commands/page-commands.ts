@@ -133,9 +133,9 @@ const TAB_COMMANDS = Object.fromEntries(SIDE_PANEL_TABS.map((id) => [id, tab(id)
 /** An embed stays on its own subject. */
 export const hasTopicSearch = ({ mode }: PlaygroundState): boolean => mode !== 'embed';
 
-/** Returns whether the cluster is shown, and no guided lesson controls it. */
-export const takesClusterCommands = ({ route, lesson }: PlaygroundState): boolean =>
-  route.page === 'playground' && lesson?.guided === undefined;
+/** Returns whether the cluster is shown, and no guided lesson controls it or may be about to. */
+export const takesClusterCommands = ({ route, lesson, lessonOpening }: PlaygroundState): boolean =>
+  route.page === 'playground' && (lessonOpening ?? lesson?.guided) === undefined;
 
 /** All commands, in display order. */
 export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {

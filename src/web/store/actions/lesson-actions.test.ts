@@ -90,6 +90,19 @@ describe('lesson actions', () => {
     await vi.waitFor(() => expect(store.getState().route.page).toBe('playground'), PATIENCE);
   });
 
+  it.each([
+    ['palette', 'palette'],
+    ['share', undefined],
+  ] as const)('closes any dialog but Search once a lesson has opened: %s', async (dialog, left) => {
+    const { actions, store, controller } = testPlayground();
+    controller.openLesson = async () => ({ type: 'ok' });
+    actions.openLesson('final-quiz', 0, { isLinked: true });
+    actions.show(dialog);
+    actions.receive(update({ lesson }));
+    await vi.waitFor(() => expect(store.getState().lessonOpening).toBeUndefined(), PATIENCE);
+    expect(store.getState().dialog).toBe(left);
+  });
+
   it('drops a lesson that is still loading when another one is requested', async () => {
     const { actions, store, controller, sent } = testPlayground();
     controller.openLesson = async (name) => {

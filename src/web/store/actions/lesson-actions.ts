@@ -4,11 +4,10 @@
  */
 
 import type { ActionContext } from '#web/store/actions/action-context.ts';
-import { addRunFiles } from '#web/store/actions/add-run-files.ts';
 import { navigationActions } from '#web/store/actions/navigation-actions.ts';
 import type { Route } from '#web/store/navigation/route.ts';
 import { pollAt, withPoll } from '#web/store/polls.ts';
-import { recordStartOver } from '#web/store/record-lesson.ts';
+import { endLookup, recordStartOver } from '#web/store/record-lesson.ts';
 import { joinPuzzles, type PuzzleProgress } from '#web/store/saved/puzzle-progress.ts';
 import { SHOW_RUN, type PlaygroundState } from '#web/store/state.ts';
 import { beatOf } from '#protocol/course/beats.ts';
@@ -53,6 +52,14 @@ interface LessonRequest {
   readonly stepIndex: number;
   /** The route at the time of the request. */
   readonly route: Route;
+  readonly isLookup?: boolean;
+}
+
+export interface OpenOptions {
+  /** Whether the address or a lecture's link asks for the lesson. */
+  readonly isLinked?: boolean;
+  /** Whether the lesson is a search result. That ends a lecture, and saves no progress. */
+  readonly isLookup?: boolean;
 }
 
 export function lessonActions(tools: ActionContext) {
@@ -96,7 +103,7 @@ export function lessonActions(tools: ActionContext) {
     send(controller.skipStep());
   };
   const open = async (
-    { title, name, text, stepIndex, route }: LessonRequest,
+    { title, name, text, stepIndex, route, isLookup }: LessonRequest,
     isLatest: () => boolean,
   ): Promise<void> => {
     const answer = await controller.openLesson(name, text, stepIndex);
@@ -115,12 +122,16 @@ export function lessonActions(tools: ActionContext) {
     restoreAnswer({ name, stepIndex });
     await arrivalOf(name, isLatest);
     if (!isLatest()) return;
+    const state = store.getState();
+    // The user may have begun a search, or moved to another page, while the lesson was loading.
+    const dialog = state.dialog === 'palette' ? state.dialog : undefined;
     store.setState({
       unopened: undefined,
       lessonOpening: undefined,
       ...(name === '' ? { lessonFile: { name: title, text }, badParameter: undefined } : {}),
-      // The user may have moved to another page while the lesson was being prepared.
-      ...(store.getState().route === route ? { ...SHOW_RUN, selected: undefined } : {}),
+      ...(state.route === route ? { ...SHOW_RUN, dialog, selected: undefined } : {}),
+      // Until now, a lesson that was looked up before could still send updates.
+      ...(isLookup ? {} : endLookup(state, { name, stepIndex })),
     });
   };
   const lessonSummaries = async (names: readonly string[]): Promise<readonly LessonSummary[]> => {
@@ -135,7 +146,11 @@ export function lessonActions(tools: ActionContext) {
       ? names[names.indexOf(name) + 1]
       : lessonAfterOnPath(name, store.getState().course.path);
   };
-  const openLesson = (given = COURSE_LESSONS[0] ?? '', step?: number, isLinked = false): void => {
+  const openLesson = (
+    given = COURSE_LESSONS[0] ?? '',
+    step?: number,
+    { isLinked = false, isLookup = false }: OpenOptions = {},
+  ): void => {
     const name = currentLessonName(given);
     const { course, route } = store.getState();
     // The steps of a replaced lesson do not correspond to those of its successor.
@@ -143,10 +158,12 @@ export function lessonActions(tools: ActionContext) {
       ? 0
       : (step ?? course.lessons[name]?.stepIndex ?? 0);
     if (isLinked) linked = { name, stepIndex };
+    if (isLookup) store.setState({ isLookup, lecture: undefined });
     startOpening(name, isLinked, async (isLatest) => {
       const text = isRunLesson(name) ? '' : await lessons.text(name);
       if (!isLatest()) return;
-      if (text !== undefined) return open({ title: name, name, text, stepIndex, route }, isLatest);
+      if (text !== undefined)
+        return open({ title: name, name, text, stepIndex, route, isLookup }, isLatest);
       store.setState({
         lessonOpening: undefined,
         badParameter: { name: 'lesson', value: name, problem: 'lesson' },
@@ -219,6 +236,7 @@ export function lessonActions(tools: ActionContext) {
     addLectureRuns: (file: File, onDone: (runs: AddedRuns | undefined) => void) => {
       const name = store.getState().lesson?.name;
       const add = async (): Promise<void> => {
+        const { addRunFiles } = await import('#web/store/actions/add-run-files.ts');
         const { runs } = await addRunFiles(controller, [file]);
         if (runs !== undefined && runs.added > 0) env.persistStorage?.();
         const { lesson, lessonOpening } = store.getState();
@@ -257,12 +275,15 @@ export function lessonActions(tools: ActionContext) {
       `${env.addressWith('').replace(/#$/, '')}?lesson=${name}&beat=${beatOf(name, stepIndex)}`,
     /** Advances to the next step, or to the next lesson after the last step. */
     nextStep: () => {
-      const { lesson, lessonOpening, lecture } = store.getState();
+      const { lesson, lessonOpening, lecture, course } = store.getState();
       if (lesson?.phase !== 'standing' || lessonOpening !== undefined) return;
       if (lecture !== undefined) return moveIn(lecture, 1);
+      // Going on from a step that the learner had reached leaves no steps out.
+      if (lesson.stepIndex <= (course.lessons[lesson.name]?.stepIndex ?? 0))
+        store.setState((state) => endLookup(state, lesson));
       const isLast = lesson.stepIndex + 1 === lesson.stepCount;
       const next = isLast ? nameAfter(lesson.name) : undefined;
-      if (next !== undefined) openLesson(next, 0);
+      if (next !== undefined) openLesson(next, 0, { isLookup: store.getState().isLookup });
       else if (isLast && lesson.guided !== undefined && lesson.name !== '')
         store.setState({ route: { page: 'course' } });
       else send(controller.nextStep(lesson.stepIndex));

@@ -8,7 +8,6 @@ import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 import { joinProgress, NO_PROGRESS, writeProgress } from '#web/store/saved/course-progress.ts';
 import { isProgressFile, readProgressFile } from '#web/store/saved/progress-file.ts';
-import { addRunFiles } from '#web/store/actions/add-run-files.ts';
 import { diagnosisActions } from '#web/store/actions/diagnosis-actions.ts';
 import { historyActions } from '#web/store/actions/history-actions.ts';
 import { lessonActions } from '#web/store/actions/lesson-actions.ts';
@@ -105,6 +104,7 @@ export function pageActions(tools: ActionContext) {
   const diagnose = (files: readonly File[]): void =>
     addToDiagnosis(files, { onOpensElsewhere: (other) => send(openFile(other)) });
   const openSeveral = async (files: readonly File[]): Promise<void> => {
+    const { addRunFiles } = await import('#web/store/actions/add-run-files.ts');
     const { runs, others } = await addRunFiles(env.controller, files);
     if (runs === undefined) return diagnose(files);
     const hasLogs = await isDiagnosable(...others);

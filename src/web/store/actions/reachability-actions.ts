@@ -5,7 +5,6 @@ import type { ReplayedResult } from '#analysis/reachability/check.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 import { showTool } from '#web/store/navigation/analyze-route.ts';
-import { sketchCluster } from '#web/store/sketch-cluster.ts';
 import type { ReachabilityState } from '#web/store/state.ts';
 
 export function reachabilityActions({ env, store, send, prefer }: ActionContext) {
@@ -21,7 +20,9 @@ export function reachabilityActions({ env, store, send, prefer }: ActionContext)
     const members = store.getState().frame?.members.filter(({ learner }) => !learner) ?? [];
     const from = Math.max(1, ...members.map(({ firstIndex }) => firstIndex));
     const to = Math.max(from, ...members.map(({ lastIndex }) => lastIndex));
-    const present = sketchCluster(members, await env.controller.log({ from, to }));
+    const log = await env.controller.log({ from, to });
+    const { sketchCluster } = await import('#web/store/sketch-cluster.ts');
+    const present = sketchCluster(members, log);
     if (present === undefined) set({ about: 'too-much' });
     else draw(present.drawing, { leftOut: present.leftOut, lower: present.lower });
   };

@@ -58,9 +58,15 @@ export function parseRoute(parameters: URLSearchParams): Route | undefined {
  * Returns the query string for a route, including its `?`. Parameters of `current` that do not
  * select a page or lesson are kept.
  */
-export function formatRoute(current: string, route: Route, lesson?: LessonPosition): string {
+export function formatRoute(
+  current: string,
+  route: Route,
+  lesson?: LessonPosition,
+  isLookup = false,
+): string {
   const parameters = new URLSearchParams(current);
-  for (const name of ['page', 'section', 'lesson', 'beat', 'lecture']) parameters.delete(name);
+  for (const name of ['page', 'section', 'lesson', 'beat', 'lookup', 'lecture'])
+    parameters.delete(name);
   const { page, path, section, lecture } = route;
   if (page !== 'playground') {
     parameters.set('page', path === undefined ? page : `${page}/${path}`);
@@ -68,6 +74,7 @@ export function formatRoute(current: string, route: Route, lesson?: LessonPositi
   } else if (lesson !== undefined) {
     parameters.set('lesson', lesson.name);
     parameters.set('beat', `${beatOf(lesson.name, lesson.stepIndex)}`);
+    if (isLookup) parameters.set('lookup', '1');
   }
   if (lecture) parameters.set('lecture', lecture);
   // A slash is valid in a query, and easier to read.

@@ -96,10 +96,9 @@ export function presentLecture(
 ): void {
   const { steps, at } = placeIn(lecture, from);
   const { name, stepIndex } = from && at >= 0 ? from : elementAt(steps, 0);
-  store.setState({ lecture, polls });
+  store.setState({ lecture, polls, mode: 'room', openPanels: {} });
   savePolls(lecture.id, polls);
-  actions.setMode('room');
-  actions.openLesson(name, stepIndex, true);
+  actions.openLesson(name, stepIndex, { isLinked: true });
   const unsubscribe = store.subscribe((state, before) => {
     const hasLeft = state.route !== before.route && state.route.page !== 'playground';
     const isInOtherLesson =
