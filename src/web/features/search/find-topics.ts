@@ -94,7 +94,7 @@ export async function openIndex(index: SearchIndex): Promise<FindTopics> {
     const exact = new Set(searchWord(nameWord(query), false).map(({ id }) => id));
     // This is MiniSearch's own formula, applied to the cached hits of each word.
     const scoreOf = ({ id, hits, sum, count }: Match): number => {
-      const isTitled = hits.length === words.length && hits.every(isInTitle);
+      const isTitled = !exact.has(id) && hits.length === words.length && hits.every(isInTitle);
       return sum * count * (isTitled ? TITLE_WEIGHT : 1) * weightOf(elementAt(topics, id));
     };
     return [...matches.values()]
