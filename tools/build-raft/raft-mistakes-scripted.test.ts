@@ -22,7 +22,11 @@ const edited = (base: string, ...edits: Edits): string =>
 
 /** Each method returns the ID of its last event. */
 class Script {
-  constructor(private readonly simulation: Simulation) {}
+  private readonly simulation: Simulation;
+
+  constructor(simulation: Simulation) {
+    this.simulation = simulation;
+  }
 
   perform(choice: Choice): number {
     return assertDefined(this.simulation.perform(choice), JSON.stringify(choice)).id;

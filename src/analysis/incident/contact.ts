@@ -49,6 +49,9 @@ const RECENT_ELECTIONS = 3;
 export type Periods = ReadonlyMap<string, readonly { readonly at: number; readonly to: number }[]>;
 
 export class Contacts {
+  private readonly record: ObservationIndex;
+  private readonly history: History;
+  private readonly apart: Periods;
   private readonly timeout: number;
   private readonly stepDowns: ReadonlyMap<string, readonly LogObservation[]>;
   /** The vote requests that peers logged, by candidate. */
@@ -58,11 +61,10 @@ export class Contacts {
   /** By member: the lines in which it learned of a leader, or got a response from one. */
   private readonly fromLeader: ReadonlyMap<string, readonly LogObservation[]>;
 
-  constructor(
-    private readonly record: ObservationIndex,
-    private readonly history: History,
-    private readonly apart: Periods,
-  ) {
+  constructor(record: ObservationIndex, history: History, apart: Periods) {
+    this.record = record;
+    this.history = history;
+    this.apart = apart;
     this.timeout = record.electionTimeout;
     this.stepDowns = groupBy(
       record.all('leader-lost').filter(({ member, about }) => member === about),

@@ -29,11 +29,13 @@ const latest = <T extends Timed>(items: readonly T[], at: number): T | undefined
   items[firstFrom(items, at, true) - 1];
 
 export class History {
+  private readonly known: KnownEvents;
   /** The leaderships that began before all later terms, which puts them in time order. */
   private readonly leaderships: Leadership[] = [];
   private readonly members = new Map<string, MemberHistory>();
 
-  constructor(private readonly known: KnownEvents) {
+  constructor(known: KnownEvents) {
+    this.known = known;
     for (const one of known.leaderships) {
       while ((this.leaderships.at(-1)?.at ?? -Infinity) > one.at) this.leaderships.pop();
       this.leaderships.push(one);

@@ -13,16 +13,22 @@ type OfType<T extends LogEvent['type']> = LogObservation<Extract<LogEvent, { rea
 const LINES_MAX = 12;
 
 export class ObservationIndex {
+  /** In time order. */
+  readonly observations: readonly LogObservation[];
+  readonly speakers: AttributedLogs;
+  /** In milliseconds. */
+  readonly electionTimeout: number;
   private readonly byType = new Map<LogEvent['type'], LogObservation[]>();
   private readonly byMember = new Map<string, LogObservation[]>();
 
   constructor(
-    /** In time order. */
-    readonly observations: readonly LogObservation[],
-    readonly speakers: AttributedLogs,
-    /** In milliseconds. */
-    readonly electionTimeout: number,
+    observations: readonly LogObservation[],
+    speakers: AttributedLogs,
+    electionTimeout: number,
   ) {
+    this.observations = observations;
+    this.speakers = speakers;
+    this.electionTimeout = electionTimeout;
     for (const observation of observations) {
       push(this.byType, observation.logged.type, observation);
       push(this.byMember, observation.member, observation);

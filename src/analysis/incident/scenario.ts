@@ -78,6 +78,10 @@ function isMoved(succession: LeaderChange | undefined): boolean {
 }
 
 class Writer {
+  private readonly incident: Incident;
+  private readonly offset: number;
+  private readonly notes: ScenarioNotes;
+  private readonly isSteered: boolean;
   readonly lines: string[] = [];
   private readonly names: ReadonlyMap<string, string>;
   private readonly down = new Set<string>();
@@ -96,12 +100,11 @@ class Writer {
   /** The current leader's term, as numbered in the logs. */
   private term: number;
 
-  constructor(
-    private readonly incident: Incident,
-    private readonly offset: number,
-    private readonly notes: ScenarioNotes,
-    private readonly isSteered: boolean,
-  ) {
+  constructor(incident: Incident, offset: number, notes: ScenarioNotes, isSteered: boolean) {
+    this.incident = incident;
+    this.offset = offset;
+    this.notes = notes;
+    this.isSteered = isSteered;
     this.term = offset + 1;
     this.present = new Set(incident.initial);
     this.names = numbered(incident);

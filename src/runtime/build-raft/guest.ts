@@ -208,12 +208,13 @@ type Entry =
   | 'stackOf';
 
 export class Guest {
+  readonly machine: Machine;
+  private readonly source: string;
   readonly #entries: Readonly<Record<Entry, Value>>;
 
-  constructor(
-    readonly machine: Machine,
-    private readonly source: string,
-  ) {
+  constructor(machine: Machine, source: string) {
+    this.machine = machine;
+    this.source = source;
     const entries = machine.evaluate(SOURCE);
     const entry = (name: Entry) => machine.property(entries, name);
     this.#entries = {

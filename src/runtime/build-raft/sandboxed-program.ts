@@ -102,6 +102,7 @@ class CallContext {
 }
 
 export class SandboxedProgram implements Program {
+  private readonly guest: Guest;
   /** Undefined while the top-level code runs. */
   #context: CallContext | undefined;
   /**
@@ -115,7 +116,8 @@ export class SandboxedProgram implements Program {
   #calls = 0;
   readonly #changedVariables = new Set<string>();
 
-  constructor(private readonly guest: Guest) {
+  constructor(guest: Guest) {
+    this.guest = guest;
     guest.connect(this.#hostFunctions());
   }
 

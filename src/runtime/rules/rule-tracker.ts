@@ -47,6 +47,7 @@ const when = (holds: boolean, rule: RaftRule): readonly RaftRule[] => (holds ? [
 
 /** Mutable. An event alone does not tell a no-op from a write, or a first election from a retry. */
 export class RuleTracker {
+  broken: readonly BrokenRule[];
   #isCandidate = false;
   #config: Configuration | undefined;
   #commit = 0;
@@ -57,7 +58,9 @@ export class RuleTracker {
   readonly #peerTerms = new Map<NodeId, number>();
 
   /** @param broken the rules that the member lacks, which are never reported */
-  constructor(public broken: readonly BrokenRule[] = []) {}
+  constructor(broken: readonly BrokenRule[] = []) {
+    this.broken = broken;
+  }
 
   /** Takes each event of the member's core, in order. */
   event(event: RaftEvent): readonly RaftRule[] {

@@ -23,6 +23,7 @@ const SECOND = 1_000_000;
 
 /** A tab and the state that its UI would show. */
 class Page {
+  readonly storage: FakeStorage;
   readonly tab: TestTab;
   readonly controller: SimController;
   readonly notices: Notice[] = [];
@@ -34,7 +35,8 @@ class Page {
   exits = 0;
   #frame: Frame | undefined;
 
-  constructor(readonly storage: FakeStorage) {
+  constructor(storage: FakeStorage) {
+    this.storage = storage;
     this.tab = new TestTab(storage);
     this.controller = createController(this.tab.environment);
   }

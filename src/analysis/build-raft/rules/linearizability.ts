@@ -47,15 +47,17 @@ interface KeyHistory {
 }
 
 export class Linearizability {
+  private readonly run: RunSoFar;
+  private readonly past: Milestones;
   readonly #keys = new Map<string, KeyHistory>();
   /** The operation that each client is waiting for. */
   readonly #open = new Map<string, ClientOperation>();
   #time = 0;
 
-  constructor(
-    private readonly run: RunSoFar,
-    private readonly past: Milestones,
-  ) {}
+  constructor(run: RunSoFar, past: Milestones) {
+    this.run = run;
+    this.past = past;
+  }
 
   invoke(request: ClientRequest): void {
     const { operation: input } = request;

@@ -65,12 +65,14 @@ function acknowledgedWrite(
 }
 
 export class Monitor {
+  readonly run: RunSoFar;
   readonly #past = new Milestones();
   readonly #diskDurability = new DiskDurability();
   readonly #linearizability: Linearizability;
   readonly #checks: readonly Check[];
 
-  constructor(readonly run: RunSoFar) {
+  constructor(run: RunSoFar) {
+    this.run = run;
     this.#linearizability = new Linearizability(run, this.#past);
     const messageLimit = new MessageLimit();
     const endlessExchange = new EndlessExchange();

@@ -42,6 +42,8 @@ interface SentMessage {
 }
 
 export class Cluster {
+  readonly program: Program;
+  readonly options: ClusterOptions;
   readonly step: Step;
   readonly maxLog: number | undefined;
   readonly manualDisk: boolean;
@@ -60,10 +62,9 @@ export class Cluster {
   readonly #disks = new Map<string, Disk>();
   readonly #monitor: Monitor;
 
-  constructor(
-    readonly program: Program,
-    readonly options: ClusterOptions,
-  ) {
+  constructor(program: Program, options: ClusterOptions) {
+    this.program = program;
+    this.options = options;
     this.step = options.step;
     this.maxLog = options.maxLog;
     this.ids = Array.from({ length: options.size }, (_, index) => `s${index + 1}`);

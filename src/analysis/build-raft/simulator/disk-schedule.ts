@@ -16,15 +16,18 @@ export const INSTANT_DISK: DiskSpeed = { instantChance: 1, maxDelayMs: 10 };
 export const STALLED_DISK: DiskSpeed = { instantChance: 0, maxDelayMs: Infinity };
 
 export class DiskSchedule {
+  private readonly cluster: Cluster;
+  private readonly network: Network;
+  private readonly random: Prng;
   readonly #speeds = new Map<string, DiskSpeed>();
   /** The time at which each write completes, unless it has to wait for an earlier one. */
   readonly #due = new WeakMap<object, number>();
 
-  constructor(
-    private readonly cluster: Cluster,
-    private readonly network: Network,
-    private readonly random: Prng,
-  ) {}
+  constructor(cluster: Cluster, network: Network, random: Prng) {
+    this.cluster = cluster;
+    this.network = network;
+    this.random = random;
+  }
 
   /** The member's unfinished writes start over at the new speed. */
   setSpeed(now: number, member: string, speed: DiskSpeed): void {

@@ -10,16 +10,18 @@ interface Write {
 }
 
 export class Disk {
+  saved: PersistentState;
+  private readonly isManual: boolean;
   /** Oldest first. */
   readonly writes: Write[] = [];
   /** The event whose state is saved. An older write that completes later must not replace it. */
   #savedBy = -Infinity;
 
   /** @param isManual if false, every call ends with an implicit `persist` */
-  constructor(
-    public saved: PersistentState,
-    private readonly isManual: boolean,
-  ) {}
+  constructor(saved: PersistentState, isManual: boolean) {
+    this.saved = saved;
+    this.isManual = isManual;
+  }
 
   /** Performs the disk effects of the call `startedBy`, which left this state. */
   record(startedBy: number, state: PersistentState, effects: readonly Effect[]): void {

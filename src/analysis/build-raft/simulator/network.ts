@@ -50,6 +50,7 @@ interface Scheduled extends Packet {
 }
 
 export class Network {
+  private readonly random: Prng;
   /** Packets that reached a held link, oldest first. */
   held: Packet[] = [];
   /** If set, every packet takes exactly this long. */
@@ -58,7 +59,9 @@ export class Network {
   readonly #inFlight = new Heap<Scheduled>((a, b) => (a.at - b.at || a.order - b.order) < 0);
   #sent = 0;
 
-  constructor(private readonly random: Prng) {}
+  constructor(random: Prng) {
+    this.random = random;
+  }
 
   link(from: string, to: string): LinkSettings {
     return this.#links.get(`${from}>${to}`) ?? HEALTHY_LINK;

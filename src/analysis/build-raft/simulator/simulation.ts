@@ -41,6 +41,7 @@ class MemberClock {
 }
 
 export class Simulation {
+  readonly cluster: Cluster;
   now: number;
   readonly network: Network;
   readonly #clocks = new Map<string, MemberClock>();
@@ -49,10 +50,8 @@ export class Simulation {
   #lastId: number;
 
   /** The cluster may have a past. Its timers and writes start over, with no message in flight. */
-  constructor(
-    readonly cluster: Cluster,
-    seed: number,
-  ) {
+  constructor(cluster: Cluster, seed: number) {
+    this.cluster = cluster;
     this.now = cluster.events.at(-1)?.at ?? 0;
     this.#lastId = cluster.events.reduce((last, { id }) => Math.max(last, id), 0);
     this.network = new Network(createPrng(seed, 'network'));

@@ -29,16 +29,17 @@ interface Task {
  * requests and replies still travel, so a directed scenario can make a single attempt that way.
  */
 export class Clients {
+  private readonly simulation: Simulation;
+  private readonly members: readonly string[];
   readonly #tasks = new Map<string, Task>();
   /** The number of the cluster's events that have been searched for replies. */
   #seen: number;
   #lastToSucceed: string | undefined;
 
   /** @param members the members that the clients try */
-  constructor(
-    private readonly simulation: Simulation,
-    private readonly members: readonly string[] = simulation.cluster.ids,
-  ) {
+  constructor(simulation: Simulation, members: readonly string[] = simulation.cluster.ids) {
+    this.simulation = simulation;
+    this.members = members;
     this.#seen = simulation.cluster.events.length;
   }
 

@@ -4,7 +4,11 @@ import { elementAt } from '#base/assert.ts';
 import type { Prng } from '#base/prng.ts';
 
 export class Dice {
-  constructor(private readonly random: Prng) {}
+  private readonly random: Prng;
+
+  constructor(random: Prng) {
+    this.random = random;
+  }
 
   chance(probability: number): boolean {
     return this.random.nextFloat() < probability;

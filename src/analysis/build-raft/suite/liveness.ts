@@ -32,6 +32,8 @@ interface Script {
 }
 
 class LivenessCheck {
+  private readonly simulation: Simulation;
+  private readonly group: HealthyGroup;
   readonly #cluster: Cluster;
   readonly #clients: Clients;
   #scripts: Script[] = [];
@@ -39,10 +41,9 @@ class LivenessCheck {
   readonly #writers: string[] = [];
   readonly #newClient: string;
 
-  constructor(
-    private readonly simulation: Simulation,
-    private readonly group: HealthyGroup,
-  ) {
+  constructor(simulation: Simulation, group: HealthyGroup) {
+    this.simulation = simulation;
+    this.group = group;
     this.#cluster = simulation.cluster;
     this.#clients = new Clients(simulation, group.ids);
     const used = new Set(requestsOf(this.#cluster).map(({ clientId }) => clientId));

@@ -63,6 +63,8 @@ export type ReadLogsResult =
 const QUIET = 200;
 
 class Source {
+  private readonly file: number;
+  private readonly name: string;
   readonly parts: LogPart[] = [];
   /** Number of lines later than their predecessor, minus the number that are earlier. */
   forward = 0;
@@ -75,10 +77,9 @@ class Source {
   private stamp: LogTimestamp = { at: 0, open: 0, hasZone: false };
   private year: number | undefined;
 
-  constructor(
-    private readonly file: number,
-    private readonly name: string,
-  ) {
+  constructor(file: number, name: string) {
+    this.file = file;
+    this.name = name;
     this.part = this.begin();
   }
 
@@ -209,9 +210,12 @@ export interface ObservedFile {
 
 /** Groups a file's lines by source. */
 class Sources {
+  private readonly file: number;
   private readonly byName = new Map<string, Source>();
 
-  constructor(private readonly file: number) {}
+  constructor(file: number) {
+    this.file = file;
+  }
 
   take(matched: MatchedRecord, event: LogEvent | undefined): void {
     const name = matched.origin.source;
@@ -253,16 +257,18 @@ function provesEtcd(record: LogRecord, logged: LogEvent | undefined): boolean {
 
 /** Collects the observations in one file, from its records. */
 export class FileObserver {
+  private readonly given: LogFile;
+  private readonly file: number;
+  private readonly year: number;
   /** Whether the file is an etcd log. */
   isLog = false;
   private linesRead = 0;
   private readonly sources: Sources;
 
-  constructor(
-    private readonly given: LogFile,
-    private readonly file: number,
-    private readonly year: number,
-  ) {
+  constructor(given: LogFile, file: number, year: number) {
+    this.given = given;
+    this.file = file;
+    this.year = year;
     this.sources = new Sources(file);
   }
 

@@ -69,6 +69,10 @@ function heartbeatRounds(clues: readonly Clue[]): Clue[][] {
 }
 
 export class StreamWriters {
+  readonly stream: LogStream;
+  readonly label: string | undefined;
+  private readonly names: ReadonlyMap<string, string>;
+  private readonly borrowedIds: readonly BorrowedId[];
   /** The members that any line states as its writer. */
   readonly members: ReadonlySet<string>;
   private readonly segments: readonly SignedSegment[];
@@ -79,11 +83,15 @@ export class StreamWriters {
 
   /** @param label the source or file name, if it can stand in for a member's name */
   constructor(
-    readonly stream: LogStream,
-    readonly label: string | undefined,
-    private readonly names: ReadonlyMap<string, string>,
-    private readonly borrowedIds: readonly BorrowedId[],
+    stream: LogStream,
+    label: string | undefined,
+    names: ReadonlyMap<string, string>,
+    borrowedIds: readonly BorrowedId[],
   ) {
+    this.stream = stream;
+    this.label = label;
+    this.names = names;
+    this.borrowedIds = borrowedIds;
     this.defaultIdName = [...namedIds(stream.clues)].find(([id]) => id === DEFAULT_MEMBER_ID)?.[1];
     this.segments = stream.segments().map(({ position, clues }) => {
       const signatures = clues.flatMap(({ origin }) => {

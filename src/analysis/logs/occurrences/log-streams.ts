@@ -71,6 +71,8 @@ function suggestsMember({ record, matches, origin }: MatchedRecord): boolean {
 
 /** The lines of one file that have the same source. They may still come from several members. */
 export class LogStream {
+  readonly file: number;
+  readonly source: string;
   /** Whether any line is clearly etcd's, or has a known message. */
   isLog = false;
   /** False if all its matched lines may be another program's. */
@@ -94,10 +96,10 @@ export class LogStream {
   private repeats = 0;
   private burst: { from: number; to: number; silenceBefore: number | undefined } | undefined;
 
-  constructor(
-    readonly file: number,
-    readonly source: string,
-  ) {}
+  constructor(file: number, source: string) {
+    this.file = file;
+    this.source = source;
+  }
 
   add(matched: MatchedRecord): void {
     const { record, matches, origin } = matched;

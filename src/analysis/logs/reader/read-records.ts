@@ -35,6 +35,7 @@ function lastEntryOf(texts: readonly string[]): number {
 
 /** Reads one file. Records of the same source are emitted in order. */
 export class RecordReader {
+  private readonly file: number;
   /** The number of lines read so far. */
   lines = 0;
   /** The latest batch, which waits until it is known whether another one follows. */
@@ -50,11 +51,8 @@ export class RecordReader {
   private readonly clock: RecordClock;
 
   /** @param year the year to assume for timestamps without one */
-  constructor(
-    private readonly file: number,
-    year: number,
-    emit: (record: LogRecord) => void,
-  ) {
+  constructor(file: number, year: number, emit: (record: LogRecord) => void) {
+    this.file = file;
     this.stacks = new StackCollector(emit);
     this.clock = new RecordClock(year);
   }

@@ -21,11 +21,14 @@ export const ZONE_STEP = 15 * 60_000;
  * timestamps gives the difference, which then applies to lines that have only the journal's.
  */
 export class RecordClock {
+  private year: number;
   private reference: ParsedLine | undefined;
   /** The first timestamp of an entry that has a full date. */
   private fullDate: string | undefined;
 
-  constructor(private year: number) {}
+  constructor(year: number) {
+    this.year = year;
+  }
 
   /** Looks ahead for a line with both timestamps, for the lines that precede it. */
   prepare(lines: readonly { readonly parsed: ParsedLine }[]): void {

@@ -15,9 +15,12 @@ interface Crash {
 
 /** Holds back each source's fatal entries until their stack trace is complete. */
 export class StackCollector {
+  private readonly emit: (record: LogRecord) => void;
   private readonly crashes = new Map<string, Crash>();
 
-  constructor(private readonly emit: (record: LogRecord) => void) {}
+  constructor(emit: (record: LogRecord) => void) {
+    this.emit = emit;
+  }
 
   addRecord(record: LogRecord): void {
     const { source, level, format, speaker } = record;

@@ -32,6 +32,8 @@ const endedTests = (tests: readonly TestTally[] = []): number =>
   tests.filter(({ status }) => status !== undefined).length;
 
 class Check {
+  private readonly solution: Solution;
+  private readonly args: CheckArguments;
   saved: SavedFailure | undefined;
   readonly #setting: Setting;
   readonly #limit: TimeLimit;
@@ -39,10 +41,9 @@ class Check {
   #tests: readonly TestTally[] | undefined;
   #stderr: readonly string[] | undefined;
 
-  constructor(
-    private readonly solution: Solution,
-    private readonly args: CheckArguments,
-  ) {
+  constructor(solution: Solution, args: CheckArguments) {
+    this.solution = solution;
+    this.args = args;
     const { submission, file } = solution;
     const command = 'command' in solution ? solution.command : undefined;
     const { labels, options } = args;

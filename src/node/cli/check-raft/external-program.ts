@@ -100,6 +100,8 @@ export function withSecondChance(pipe: Pipe): Pipe {
 }
 
 export class ExternalProgram implements Program {
+  private readonly pipe: Pipe;
+  private readonly timeoutMillis: number;
   /** The last lines that the latest process wrote to standard error. Known once it has stopped. */
   stderr: readonly string[] = [];
   manualDisk = false;
@@ -108,10 +110,9 @@ export class ExternalProgram implements Program {
   #late: { readonly line: string; readonly result: HandlerResult } | undefined;
   readonly #onExit = (): void => this.#stop();
 
-  private constructor(
-    private readonly pipe: Pipe,
-    private readonly timeoutMillis: number,
-  ) {
+  private constructor(pipe: Pipe, timeoutMillis: number) {
+    this.pipe = pipe;
+    this.timeoutMillis = timeoutMillis;
     process.once('exit', this.#onExit);
   }
 

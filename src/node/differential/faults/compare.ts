@@ -66,14 +66,17 @@ const agrees = ({ expected, actual }: Difference, comparesTiming: boolean): bool
 
 /** The runs of one server. Mutable. */
 class Samples {
+  private readonly side: string;
+  private readonly runner: Runner;
+  private readonly schedule: Schedule;
   readonly runs: Observations[] = [];
   readonly disturbances: string[] = [];
 
-  constructor(
-    private readonly side: string,
-    private readonly runner: Runner,
-    private readonly schedule: Schedule,
-  ) {}
+  constructor(side: string, runner: Runner, schedule: Schedule) {
+    this.side = side;
+    this.runner = runner;
+    this.schedule = schedule;
+  }
 
   async addRun(): Promise<void> {
     // A different seed gives the playground different election timeouts.

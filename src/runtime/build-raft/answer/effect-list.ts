@@ -36,15 +36,17 @@ function replyOf(reply: unknown): ClientReply {
 
 /** Each method takes plain data, and throws a `ProblemError` if it is not valid. */
 export class EffectList {
+  private readonly peers: readonly string[];
+  private readonly currentLine: (() => number | undefined) | undefined;
   readonly effects: Effect[] = [];
   #sends = 0;
   #debugLines = 0;
 
   /** @param currentLine returns the line of code that causes an effect, in traced calls */
-  constructor(
-    private readonly peers: readonly string[],
-    private readonly currentLine?: () => number | undefined,
-  ) {}
+  constructor(peers: readonly string[], currentLine?: () => number | undefined) {
+    this.peers = peers;
+    this.currentLine = currentLine;
+  }
 
   send(to: unknown, message: unknown): void {
     if (typeof to !== 'string' || !this.peers.includes(to))

@@ -5,15 +5,14 @@ import type { StackFrame } from '#protocol/build-raft/trace.ts';
 import { shorten } from '#base/text/shorten.ts';
 
 export class ProblemError extends Error {
+  readonly kind: HandlerProblem['kind'];
   line: number | undefined;
   frames: readonly StackFrame[] | undefined;
   column: number | undefined;
 
-  constructor(
-    readonly kind: HandlerProblem['kind'],
-    detail: string,
-  ) {
+  constructor(kind: HandlerProblem['kind'], detail: string) {
     super(detail);
+    this.kind = kind;
   }
 }
 

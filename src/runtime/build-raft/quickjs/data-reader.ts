@@ -34,6 +34,9 @@ export interface Repair {
 }
 
 export class DataReader {
+  private readonly heap: Heap;
+  private readonly objectPrototype: number;
+  private readonly arrayPrototype: number;
   /**
    * Whether the last value read is indistinguishable from a fresh copy once `repairs` are made. It
    * is not if it has a second reference or is frozen, or if the copy leaves out a property.
@@ -43,11 +46,11 @@ export class DataReader {
   #size = 0;
   readonly #ancestors: number[] = [];
 
-  constructor(
-    private readonly heap: Heap,
-    private readonly objectPrototype: number,
-    private readonly arrayPrototype: number,
-  ) {}
+  constructor(heap: Heap, objectPrototype: number, arrayPrototype: number) {
+    this.heap = heap;
+    this.objectPrototype = objectPrototype;
+    this.arrayPrototype = arrayPrototype;
+  }
 
   /** Starts counting toward the size limit again. */
   resetSize(): void {

@@ -34,6 +34,7 @@ const STRING_CACHE_SIZE = 4096;
 const MAX_CACHED_LENGTH = 200;
 
 export class Heap {
+  private readonly runtime: number;
   #words = new Int32Array();
   #halves = new Uint16Array();
   #bytes = new Uint8Array();
@@ -41,7 +42,9 @@ export class Heap {
   /** Recent strings by address. QuickJS reuses addresses, so a hit must be verified. */
   readonly #strings: string[] = Array.from({ length: STRING_CACHE_SIZE }, () => '');
 
-  constructor(private readonly runtime: number) {}
+  constructor(runtime: number) {
+    this.runtime = runtime;
+  }
 
   /** Must be called whenever the memory has grown. */
   attach(buffer: ArrayBuffer): void {

@@ -29,8 +29,11 @@ const PROMISE_FULFILLED = 1;
 
 /** A value that the guest code threw. */
 export class GuestError extends Error {
-  constructor(readonly thrown: Value) {
+  readonly thrown: Value;
+
+  constructor(thrown: Value) {
     super('uncaught exception in QuickJS');
+    this.thrown = thrown;
   }
 }
 
@@ -82,6 +85,8 @@ function bindInterface(module: Module) {
 }
 
 export class Machine {
+  private readonly module: Module;
+  private readonly memory: CappedMemory;
   readonly heap: Heap;
   readonly reader: DataReader;
   /** The interrupts during the current `run`. QuickJS makes one per 10,000 jumps and calls. */
@@ -104,10 +109,9 @@ export class Machine {
     return new Machine(await loadModule({ wasmMemory }), wasmMemory);
   }
 
-  private constructor(
-    private readonly module: Module,
-    private readonly memory: CappedMemory,
-  ) {
+  private constructor(module: Module, memory: CappedMemory) {
+    this.module = module;
+    this.memory = memory;
     const c = bindInterface(module);
     this.#c = c;
     this.#runtime = c.newRuntime();

@@ -62,6 +62,7 @@ function changes(before: unknown, after: unknown, path: readonly string[]): Chan
 }
 
 export class Recording {
+  private readonly before: RaftState;
   readonly #frames: Frame[] = [];
   readonly #executions: Execution[] = [];
   readonly #writes: (Change & { readonly by: Execution })[] = [];
@@ -72,7 +73,8 @@ export class Recording {
   #state: unknown;
   #wasReadable = true;
 
-  constructor(private readonly before: RaftState) {
+  constructor(before: RaftState) {
+    this.before = before;
     this.#state = before;
   }
 

@@ -41,6 +41,8 @@ const ELECTION_ATTEMPTS = 6;
 const PENDING_MAX = 5;
 
 export class Director {
+  readonly simulation: Simulation;
+  readonly dice: Dice;
   readonly links: HeldLinks;
   readonly clients: ScriptedClients;
   /** All members, in random order. */
@@ -55,10 +57,9 @@ export class Director {
   /** The longest time that a member has taken to time out. */
   #timeoutMs = 0;
 
-  constructor(
-    readonly simulation: Simulation,
-    readonly dice: Dice,
-  ) {
+  constructor(simulation: Simulation, dice: Dice) {
+    this.simulation = simulation;
+    this.dice = dice;
     const { cluster, network } = simulation;
     this.members = dice.shuffle(cluster.members);
     this.votesNeeded = majorityOf(cluster.ids.length) - 1;

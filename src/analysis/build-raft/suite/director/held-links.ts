@@ -41,6 +41,8 @@ const hasChanged = (before: PersistentState, after: PersistentState): boolean =>
   versionOf(before) !== versionOf(after) || before.snapshot?.index !== after.snapshot?.index;
 
 export class HeldLinks {
+  private readonly simulation: Simulation;
+  private readonly dice: Dice;
   /** Whether `deliver` repeats each message that changes the receiver's persistent state. */
   isEchoing = false;
   /** Whether `deliver` completes a background write once nothing else can reach its goal. */
@@ -53,10 +55,9 @@ export class HeldLinks {
   /** Members whose answers may be waiting for a tick. Undefined once one has answered at once. */
   #silent: Set<string> | undefined = new Set();
 
-  constructor(
-    private readonly simulation: Simulation,
-    private readonly dice: Dice,
-  ) {
+  constructor(simulation: Simulation, dice: Dice) {
+    this.simulation = simulation;
+    this.dice = dice;
     const { ids } = simulation.cluster;
     for (const from of ids)
       for (const to of ids) simulation.network.setLink(from, to, { mode: 'held' });

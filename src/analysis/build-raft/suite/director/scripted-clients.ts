@@ -18,12 +18,14 @@ export interface Ticket {
 const REPLY_MS = 10;
 
 export class ScriptedClients {
+  private readonly simulation: Simulation;
   /** Every request so far, oldest first. */
   readonly tickets: Ticket[] = [];
   readonly #latest = new Map<string, Ticket>();
 
   /** Takes over the clients of a cluster that has a past. */
-  constructor(private readonly simulation: Simulation) {
+  constructor(simulation: Simulation) {
+    this.simulation = simulation;
     for (const event of simulation.cluster.events)
       if (event.type === 'invoke') this.#record(event.request.clientId, event.id);
   }

@@ -27,14 +27,16 @@ export interface Measurement {
 export type Benchmark = (bench: Bench) => Measurement | undefined;
 
 export class Bench {
+  readonly simulation: Simulation;
+  readonly random: Prng;
+  readonly onMissedGoal: () => void;
   readonly cluster: Cluster;
   readonly #group: HealthyGroup;
 
-  constructor(
-    readonly simulation: Simulation,
-    readonly random: Prng,
-    readonly onMissedGoal: () => void,
-  ) {
+  constructor(simulation: Simulation, random: Prng, onMissedGoal: () => void) {
+    this.simulation = simulation;
+    this.random = random;
+    this.onMissedGoal = onMissedGoal;
     this.cluster = simulation.cluster;
     this.#group = new HealthyGroup(simulation, this.cluster.ids);
     simulation.network.fixedDelayMs = DELAY_MS;

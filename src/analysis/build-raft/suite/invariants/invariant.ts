@@ -35,10 +35,12 @@ export const diskAfter = (call: HandlerRan): PersistentState => call.disk ?? cal
  * member cannot have heard of is luck, and another schedule would leave it out.
  */
 export class History {
+  readonly cluster: Cluster;
   readonly calls: readonly HandlerRan[];
   readonly causality: Causality;
 
-  constructor(readonly cluster: Cluster) {
+  constructor(cluster: Cluster) {
+    this.cluster = cluster;
     this.calls = cluster.events.filter((event) => event.type === 'handler');
     this.causality = new Causality(cluster.events);
   }

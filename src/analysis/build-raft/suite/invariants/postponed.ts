@@ -8,16 +8,14 @@ import { setDisks } from '#analysis/build-raft/suite/steps/disk.ts';
 import type { RunEvent } from '#protocol/build-raft/run.ts';
 
 export class Postponed {
+  private readonly director: Director;
   /** For each event of the original run, the ID of its counterpart in the continuation. */
   readonly counterparts: Map<number, number | undefined>;
   readonly #moves: readonly Move[];
 
   /** Must be created before the continuation adds an event. */
-  constructor(
-    private readonly director: Director,
-    { cluster }: History,
-    isPostponed: (event: RunEvent) => boolean,
-  ) {
+  constructor(director: Director, { cluster }: History, isPostponed: (event: RunEvent) => boolean) {
+    this.director = director;
     this.counterparts = new Map(director.simulation.cluster.events.map(({ id }) => [id, id]));
     this.#moves = movesOf(cluster).filter(({ event }) => isPostponed(event));
   }

@@ -33,9 +33,12 @@ function isElectingSlowly(group: HealthyGroup, now: number): boolean {
 }
 
 export class Deadline {
+  private readonly since: number;
   #ms = DEADLINE_MS;
 
-  constructor(private readonly since: number) {}
+  constructor(since: number) {
+    this.since = since;
+  }
 
   get at(): number {
     return this.since + this.#ms;

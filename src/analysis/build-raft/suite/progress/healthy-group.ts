@@ -20,16 +20,15 @@ export const indexOfRequest = (
 ): number => log.findIndex(({ command }) => command?.clientId === clientId && command.seq === seq);
 
 export class HealthyGroup {
+  readonly ids: readonly string[];
   readonly cluster: Cluster;
   readonly members: readonly Member[];
   /** The number of events before the group became healthy. */
   readonly #start: number;
 
   /** Makes the members healthy, and isolates the others. */
-  constructor(
-    simulation: Simulation,
-    readonly ids: readonly string[],
-  ) {
+  constructor(simulation: Simulation, ids: readonly string[]) {
+    this.ids = ids;
     const { cluster, network } = simulation;
     this.cluster = cluster;
     this.members = ids.map((id) => cluster.member(id));

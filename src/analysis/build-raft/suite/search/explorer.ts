@@ -55,16 +55,17 @@ const ODDS = {
 };
 
 export class Explorer {
+  readonly director: Director;
+  private readonly coverage: Coverage;
   readonly #dice: Dice;
   readonly #cluster: Cluster;
   /** As in PCT, the members at the end fall far behind, until the order changes. */
   #priorities: readonly Member[];
   #isInterrupting = false;
 
-  constructor(
-    readonly director: Director,
-    private readonly coverage: Coverage,
-  ) {
+  constructor(director: Director, coverage: Coverage) {
+    this.director = director;
+    this.coverage = coverage;
     this.#dice = director.dice;
     this.#cluster = director.simulation.cluster;
     this.#priorities = director.members;

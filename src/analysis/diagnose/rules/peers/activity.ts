@@ -48,6 +48,7 @@ const atEarliest = (event: IncidentEvent): IncidentEvent =>
   event.what === 'kill' && Number.isFinite(event.from) ? { ...event, at: event.from } : event;
 
 export class Activity {
+  readonly facts: Facts;
   /** By writer, in time order. */
   readonly entries: ReadonlyMap<string | undefined, readonly Entry[]>;
   /** In milliseconds. */
@@ -55,7 +56,8 @@ export class Activity {
   private readonly lives: ReadonlyMap<string, readonly IncidentEvent[]>;
   private readonly shifts: ReadonlyMap<string | undefined, number>;
 
-  constructor(readonly facts: Facts) {
+  constructor(facts: Facts) {
+    this.facts = facts;
     const { incident, members } = facts;
     const nameOf = (key: string): string => nameOfMember(members, key);
     this.shifts = new Map(incident?.clocks.map(({ member, shift }) => [nameOf(member), shift]));

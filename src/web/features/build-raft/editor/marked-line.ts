@@ -22,11 +22,13 @@ export const NO_MARKS: LineMarks = { marked: [], shaded: [] };
 export const onlyLine = (line: number): LineMarks => ({ marked: [line], shaded: [], focus: line });
 
 class Note extends WidgetType {
-  constructor(
-    private readonly text: string,
-    private readonly isAbove: boolean,
-  ) {
+  private readonly text: string;
+  private readonly isAbove: boolean;
+
+  constructor(text: string, isAbove: boolean) {
     super();
+    this.text = text;
+    this.isAbove = isAbove;
   }
 
   override eq(other: Note): boolean {

@@ -122,6 +122,10 @@ export interface Outcome {
 }
 
 export class Machine {
+  readonly name: string;
+  readonly root: string;
+  readonly platform: SelfManagedPlatform;
+  readonly program: string;
   /** What the platform's log command would print. */
   log = '';
   /** The position in `log` at which its recent part starts. */
@@ -133,12 +137,11 @@ export class Machine {
   readonly #shells = new Map<ChildProcess, string>();
   #isDestroyed = false;
 
-  constructor(
-    readonly name: string,
-    readonly root: string,
-    readonly platform: SelfManagedPlatform,
-    readonly program: string,
-  ) {
+  constructor(name: string, root: string, platform: SelfManagedPlatform, program: string) {
+    this.name = name;
+    this.root = root;
+    this.platform = platform;
+    this.program = program;
     this.dataDir = join(root, 'data');
     this.manifest = join(root, 'etc/kubernetes/manifests/etcd.yaml');
     for (const folder of [dirname(this.manifest), join(root, 'bin')])

@@ -64,6 +64,9 @@ const databasesIn = (folder: string): string[] =>
 class MissingValue extends Error {}
 
 export class Operator {
+  private readonly site: Site;
+  private readonly patienceMillis: number;
+  private readonly known: Readonly<Record<string, string>>;
   /** The commands that have run, with their output. */
   transcript = '';
   /** The IDs of the procedures and steps that have been completed. */
@@ -77,11 +80,11 @@ export class Operator {
    * @param patienceMillis how long to repeat a step that keeps failing
    * @param known values for placeholders, by their names without brackets
    */
-  constructor(
-    private readonly site: Site,
-    private readonly patienceMillis: number,
-    private readonly known: Readonly<Record<string, string>> = {},
-  ) {}
+  constructor(site: Site, patienceMillis: number, known: Readonly<Record<string, string>> = {}) {
+    this.site = site;
+    this.patienceMillis = patienceMillis;
+    this.known = known;
+  }
 
   /**
    * @param subject the member to repair, unless the steps show which one it is

@@ -60,6 +60,7 @@ export interface SiteOptions {
 }
 
 export class Site {
+  private readonly reserved: readonly ReservedPorts[];
   readonly folder = mkdtempSync(join(tmpdir(), 'procedure-'));
   readonly machines: Machine[] = [];
   readonly acknowledged = new Set<string>();
@@ -70,7 +71,9 @@ export class Site {
   readonly #ports = new Set<number>();
   readonly #created: Machine[] = [];
 
-  constructor(private readonly reserved: readonly ReservedPorts[]) {}
+  constructor(reserved: readonly ReservedPorts[]) {
+    this.reserved = reserved;
+  }
 
   static async reserve(): Promise<Site> {
     // One set has too few ports for five members.
