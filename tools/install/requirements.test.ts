@@ -1,10 +1,11 @@
 /** Checks the stated requirements, and the check that `npm start` and `npm test` begin with. */
 
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect, it } from 'vitest';
 
+import { listTree } from '#node/files/list-folder.ts';
 import { OLDEST_NODE, requiredPackages } from '../setup.mjs';
 import { OLDEST_BROWSERS } from '../vite/browsers.ts';
 
@@ -48,10 +49,38 @@ it.each([
 
 const textOf = (path: string): string => readFileSync(path, 'utf8').replaceAll(/\s+/g, ' ');
 
-it.each(['README.md', 'docs/guide/getting-started.md'])(
-  '%s states the supported Node versions',
-  (path) => expect(textOf(path)).toContain(`Node.js ${OLDEST_NODE} or later`),
-);
+/** The ways to name a version of Node. Each captures one version, or a workflow's list of them. */
+const NODE_VERSIONS = [
+  /\bnode(?:\.?js)?(?: version)?[ :@=]?[v^~>=]*(\d\d)\b/gi,
+  /(?:setup_|nvm (?:install|use) |"@types\/node": "\D?)(\d+)/g,
+  /node-version: ['"]?(\[.*?\]|\w+)/g,
+  /(?:FROM|image:) node:([a-z]+)/g,
+];
+
+it('names only the version of Node in `engines`, in the docs, examples, workflows and builds', () => {
+  const { engines } = require('../../package.json') as { engines: { node: string } };
+  expect(engines.node).toBe(`>=${OLDEST_NODE}`);
+  const mustName = [
+    'README.md',
+    'docs/README.zh-CN.md',
+    'docs/guide/getting-started.md',
+    '.github/workflows/deploy.yml',
+    '.github/workflows/verify.yml',
+    'package.json',
+    'tools/package/Dockerfile',
+    'tools/package/bundle-for-node.mjs',
+  ];
+  const mayName = ['docs', 'examples', '.github']
+    .flatMap((folder) => listTree(folder).map((path) => `${folder}/${path}`))
+    .filter((path) => statSync(path).isFile() && !/\.(?:png|gif|webp|jpe?g)$/.test(path));
+  const named = [...new Set([...mustName, ...mayName, 'testdata/README.md'])].flatMap((path) =>
+    NODE_VERSIONS.flatMap((pattern) => [...textOf(path).matchAll(pattern)])
+      .flatMap(([, versions = '']) => versions.match(/(?<![.\w])\w+/g) ?? [])
+      .map((version) => ({ path, version })),
+  );
+  expect(named.filter(({ version }) => version !== `${OLDEST_NODE}`)).toEqual([]);
+  expect(named.map(({ path }) => path)).toEqual(expect.arrayContaining(mustName));
+});
 
 it.each(['README.md', 'docs/README.zh-CN.md'])('%s states the supported browsers', (path) => {
   const stated = /Edge (\d+)\W+Firefox (\d+)\W+Safari ([\d.]*\d)/.exec(textOf(path));

@@ -184,15 +184,3 @@ describe('examples', () => {
     },
   );
 });
-
-it('asks for the version of Node that the package needs, in every document', () => {
-  const [needed] = all(read('package.json'), /"node": ">=(\d+)/g);
-  // A measurement names the version that it was made "with".
-  const version =
-    /(?:(?<!with )\bNode(?:\.js)? v?|setup_|node-version: ['"]?|\bnode[:@]|nodejs=|nvm (?:install|use) )(\d\d)\b/g;
-  const named = DOCUMENTS.flatMap((document) =>
-    all(read(document), version).map((major) => ({ document, major })),
-  );
-  expect(named).toContainEqual({ document: 'README.md', major: needed });
-  expect(named.filter(({ major }) => major !== needed)).toEqual([]);
-});
