@@ -73,12 +73,17 @@ const proposalOf = (call: Call, run: Witness) =>
 const answerOf = (call: Call, run: Witness) =>
   run.trace('request-answered').findLast(({ event }) => isOf(call, event));
 
-/** A member that was down during its removal knows nothing of it, so the others are asked. */
+/**
+ * Returns whether any member has applied a member's removal. One that was down at the time knows
+ * nothing of it. Absence from a member list proves nothing, because that list may be out of date.
+ */
 export const wasRemoved = ({ ended, status }: SimMemberSnapshot, still: WitnessSnapshot): boolean =>
   ended === 'removed' ||
   (status !== undefined &&
-    still.slots.some(({ cluster }) =>
-      cluster?.members.every(({ id }) => BigInt(`0x${id}`) !== status.id),
+    still.slots.some(({ databases = {} }) =>
+      Object.values(databases).some(({ database }) =>
+        database?.removed.some((id) => BigInt(`0x${id}`) === status.id),
+      ),
     ));
 
 function isTrueCause(cause: DownCause, member: SimMemberSnapshot, still: WitnessSnapshot): boolean {

@@ -51,7 +51,7 @@ export type SimMemberSnapshot = Readonly<
     | 'begun'
     | 'clock'
     | 'config'
-    | 'cluster'
+    | 'databases'
     | 'busy'
     | 'busyUntil'
     | 'latency'
@@ -96,7 +96,7 @@ export function snapshotOf(at: number, core: SimState): WitnessSnapshot {
         begun,
         clock,
         config,
-        cluster,
+        databases = {},
         busy,
         busyUntil,
         latency,
@@ -111,7 +111,7 @@ export function snapshotOf(at: number, core: SimState): WitnessSnapshot {
         begun: begun.length === 0 ? [] : [...begun],
         clock,
         config,
-        cluster,
+        databases,
         busy,
         busyUntil: { ...busyUntil },
         latency: { ...latency },
