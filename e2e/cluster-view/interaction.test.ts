@@ -208,10 +208,12 @@ test.describe('time controls', () => {
     await playground.pause();
     const at = await playground.seconds();
     await page.keyboard.press('b');
-    await expect(page.getByRole('button', { name: 'Go to Bookmark 1' })).toBeVisible();
+    await expect(
+      page.getByRole('button', { name: 'Bookmark 1: go to this bookmark' }),
+    ).toBeVisible();
     await playground.resume();
     await expect.poll(() => playground.seconds()).toBeGreaterThan(at + 0.3);
-    await page.getByRole('button', { name: 'Go to Bookmark 1' }).click();
+    await page.getByRole('button', { name: 'Bookmark 1: go to this bookmark' }).click();
     await expect.poll(() => playground.seconds()).toBeCloseTo(at, 2);
     await page.getByRole('button', { name: /1 bookmark/ }).click();
     const dialog = page.getByRole('dialog');
@@ -220,7 +222,7 @@ test.describe('time controls', () => {
     await expect(dialog.getByRole('button', { name: 'Go to calm' })).toBeVisible();
     await page.keyboard.press('Escape');
     await page.reload();
-    await expect(page.getByRole('button', { name: 'Go to calm' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'calm: go to this bookmark' })).toBeVisible();
   });
 
   test('stepping forward and backward by one state change visits the same states', async ({

@@ -219,7 +219,7 @@ test('the link beside the QR code keeps the bookmarks', async ({ playground, pag
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await presentPaused(playground);
   await page.keyboard.press('b');
-  await expect(page.getByLabel('Go to Bookmark 1').first()).toBeAttached();
+  await expect(page.getByLabel('Bookmark 1: go to this bookmark').first()).toBeAttached();
   await page.keyboard.press('q');
   await page.getByRole('button', { name: 'Copy link' }).click();
   await expect

@@ -47,7 +47,7 @@ test('the clicker moves between bookmarks, whose names are the caption', async (
 
 test('a bookmark on another branch names it, and can be visited', async ({ playground, page }) => {
   await openBookmarked(playground);
-  await page.getByRole('button', { name: `Go to ${ENGLISH}` }).click();
+  await page.getByRole('button', { name: `${ENGLISH}: go to this bookmark` }).click();
   await expect.poll(() => playground.seconds()).toBe(3.05);
   await playground.type('play kill etcd-1');
   await expect(playground.member('etcd-1')).toHaveAccessibleName(/down/);

@@ -30,7 +30,7 @@ async function fork(playground: Playground) {
   await put(playground, 'bravo');
 }
 
-const goToFirstBranch = (page: Page) => button(page, 'Go to branch 1').click();
+const goToFirstBranch = (page: Page) => button(page, 'Branch 1: go to this branch').click();
 
 test.beforeEach(async ({ page, playground }) => {
   await playground.openCluster(1);

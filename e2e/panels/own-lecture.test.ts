@@ -54,7 +54,7 @@ async function prepareDemo(tab: RunsTab): Promise<readonly number[]> {
   await mark(calm);
   await tab.put('left');
   await mark(stored);
-  await button(page, `Go to ${calm}`).dispatchEvent('click');
+  await button(page, `${calm}: go to this bookmark`).dispatchEvent('click');
   await expect.poll(() => playground.seconds()).toBe(5);
   await playground.clickMemberAction('etcd-3', 'Kill');
   await playground.resume();

@@ -137,7 +137,9 @@ test(
     const expectWhole = async (tab: RunsTab): Promise<void> => {
       await expect(tab.log).toContainText('w10');
       await expect(tab.log).toContainText('sent');
-      await expect(tab.page.getByRole('button', { name: 'Go to Bookmark 1' })).toBeVisible();
+      await expect(
+        tab.page.getByRole('button', { name: 'Bookmark 1: go to this bookmark' }),
+      ).toBeVisible();
       await expect.poll(() => tab.playground.seconds()).toBe(7.413);
     };
     const tab = new RunsTab(page);

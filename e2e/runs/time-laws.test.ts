@@ -64,7 +64,7 @@ test('a kill that was stepped back over stays on its own branch', async ({ playg
   await press(`Kill ${follower}`);
   await expect(button(`Restart ${follower}`)).toBeVisible();
   await expect(button(`Kill ${leader}`)).toBeVisible();
-  await press('Go to Bookmark 1');
+  await press('Bookmark 1: go to this bookmark');
   await expectScreen(healthy);
   await playground.page.locator('.strip-branch').press('Enter');
   await expectScreen(later);

@@ -362,6 +362,7 @@ export const english = defineNamespace('page', {
     open: (count: number): string => (count === 1 ? '1 branch' : `${count} branches`),
     explained: 'Changing anything in the past starts a new branch. The original run is kept.',
     name: (id: number, name: string): string => (name === '' ? `Branch ${id}` : name),
+    fork: (name: string): string => `${name}: go to this branch`,
     span: (forkedAt: number, head: number): string =>
       `from ${formatTime(forkedAt)} s to ${formatTime(head)} s`,
     here: 'current',

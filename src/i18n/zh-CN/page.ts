@@ -301,6 +301,7 @@ export const messages: LocaleMessages = {
     open: (count) => `${count} 个分支`,
     explained: '在过去做任何改动都会新建分支，原来的运行会保留。',
     name: (id, name) => (name === '' ? `分支 ${id}` : name),
+    fork: (name) => `${name}：前往此分支`,
     span: (forkedAt, head) => `从 ${formatTime(forkedAt)} s 到 ${formatTime(head)} s`,
     here: '你在这里',
     go: '前往',

@@ -200,6 +200,7 @@ export const englishControls = {
     count: (count: number): string => (count === 1 ? '1 bookmark' : `${count} bookmarks`),
     goTo: 'Go to',
     go: (name: string): string => `Go to ${name}`,
+    flag: (name: string): string => `${name}: go to this bookmark`,
     rename: 'Name',
     remove: (name: string): string => `Delete ${name}`,
     elsewhere: (branch: string): string => `on “${branch}”`,

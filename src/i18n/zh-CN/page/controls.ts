@@ -195,6 +195,7 @@ export const chineseControls: ControlMessages = {
     count: (count) => `${count} 个书签`,
     goTo: '前往',
     go: (name) => `前往 ${name}`,
+    flag: (name) => `${name}：前往此书签`,
     rename: '名称',
     remove: (name) => `删除 ${name}`,
     elsewhere: (branch) => `在“${branch}”上`,

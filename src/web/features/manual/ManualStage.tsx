@@ -17,8 +17,9 @@ import { LostMark } from '#web/features/cluster/drawing/flight/MessageDrawing.ts
 import { TallyMeter } from '#web/features/cluster/drawing/flight/TallyMeter.tsx';
 import { describeMember } from '#web/features/course/picture/drawing/member-text.ts';
 import { boxStyle, ChipFace, Travelers } from '#web/features/manual/Chips.tsx';
+import type { Chip } from '#web/features/manual/drawing/chip-layout.ts';
 import { manualScene } from '#web/features/manual/drawing/manual-scene.ts';
-import { messageTitle } from '#web/features/manual/drawing/message-text.ts';
+import { messageTitle, type ManualWords } from '#web/features/manual/drawing/message-text.ts';
 import { linksOf, MoveMenu, type Controls, type Subject } from '#web/features/manual/MoveMenu.tsx';
 import { useManualWords } from '#web/features/manual/use-manual-words.ts';
 import { Button } from '#web/shared/components/Button.tsx';
@@ -50,6 +51,12 @@ const Member = ({ children }: { readonly children: ReactNode }): JSX.Element => 
   <g aria-hidden>{children}</g>
 );
 const PARTS = { Member };
+
+/** Returns a chip's accessible name, which starts with its visible name for voice control. */
+function chipLabel({ names, messages }: Chip, words: ManualWords): string {
+  const titles = messages.map((message) => messageTitle(message, words)).join('; ');
+  return titles.startsWith(`${names.join(' ')} `) ? titles : words.manual.list([...names, titles]);
+}
 
 export function ManualStage({
   view,
@@ -177,7 +184,7 @@ export function ManualStage({
           {chips.map((chip) =>
             target(
               `${chip.first.id}`,
-              chip.messages.map((message) => messageTitle(message, words)).join('; '),
+              chipLabel(chip, words),
               { type: 'messages', messages: chip.messages },
               boxStyle(chip.box),
               <ChipFace

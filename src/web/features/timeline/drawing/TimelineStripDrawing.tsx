@@ -72,7 +72,7 @@ function Flag({
     <g
       className="strip-flag"
       transform={`translate(${x} 0)`}
-      {...asButton(messages.controls.bookmark.go(name), () => {
+      {...asButton(messages.controls.bookmark.flag(name), () => {
         onBookmark(bookmark.at);
       })}
     >
@@ -91,15 +91,16 @@ function Branch({
   'messages' | 'onBranch'
 >): JSX.Element {
   const { branch, x, named, indirect } = shape;
+  const name = messages.branches.name(branch.id, branch.name);
   return (
     <g
       className="strip-branch"
       transform={`translate(${x} 0)`}
-      {...asButton(messages.notices.goBackTo(branch.id), () => {
+      {...asButton(messages.branches.fork(name), () => {
         onBranch(branch.id);
       })}
     >
-      <Label name={messages.branches.name(branch.id, branch.name)} named={named} />
+      <Label name={name} named={named} />
       <path className={indirect ? 'strip-line strip-indirect' : 'strip-line'} d="M0 0Q0 9 8 9" />
       <circle cx={9} cy={9} r={3} />
     </g>

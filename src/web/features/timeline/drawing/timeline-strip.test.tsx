@@ -102,7 +102,7 @@ describe('timeline strip', () => {
       />,
     );
     expect(svg).toMatchInlineSnapshot(
-      `"<svg class="timeline-strip" width="816" height="16" role="group" aria-label="Branches"><g class="strip-branch" transform="translate(320 0)" role="button" tabindex="0" aria-label="Go to branch 1"><title>Branch 1</title><rect class="strip-touch" x="-3" width="104" height="16" rx="4"></rect><text x="15" y="13">Branch 1</text><path class="strip-line" d="M0 0Q0 9 8 9"></path><circle cx="9" cy="9" r="3"></circle></g><g class="strip-flag" transform="translate(160 0)" role="button" tabindex="0" aria-label="Go to Bookmark 1"><title>Bookmark 1</title><rect class="strip-touch" x="-3" width="104" height="16" rx="4"></rect><text x="15" y="13">Bookmark 1</text><path d="M0 15V3H9L6.5 6.2L9 9.5H0"></path></g></svg>"`,
+      `"<svg class="timeline-strip" width="816" height="16" role="group" aria-label="Branches"><g class="strip-branch" transform="translate(320 0)" role="button" tabindex="0" aria-label="Branch 1: go to this branch"><title>Branch 1</title><rect class="strip-touch" x="-3" width="104" height="16" rx="4"></rect><text x="15" y="13">Branch 1</text><path class="strip-line" d="M0 0Q0 9 8 9"></path><circle cx="9" cy="9" r="3"></circle></g><g class="strip-flag" transform="translate(160 0)" role="button" tabindex="0" aria-label="Bookmark 1: go to this bookmark"><title>Bookmark 1</title><rect class="strip-touch" x="-3" width="104" height="16" rx="4"></rect><text x="15" y="13">Bookmark 1</text><path d="M0 15V3H9L6.5 6.2L9 9.5H0"></path></g></svg>"`,
     );
   });
 });
