@@ -243,6 +243,17 @@ test.describe('in a short window', () => {
     await page.mouse.wheel(0, 20);
     await expect(page.locator('.run-ok')).not.toBeInViewport();
   });
+
+  test('a result does not cover the button that was clicked', async ({ playground, page }) => {
+    await open(playground, Array<string>(8).fill('lease grant 9000'));
+    await tab(page, 'Data').click();
+    await button(page, 'Leases').click();
+    const check = button(page, /^Check TTL/).nth(3);
+    await check.evaluate((element) => element.scrollIntoView({ block: 'end' }));
+    await check.click();
+    await expectInView(page.locator('.run-ok'));
+    await expectInView(check);
+  });
 });
 
 test.describe('in the dock', () => {

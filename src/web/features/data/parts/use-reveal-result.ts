@@ -4,7 +4,24 @@ import type { RunState } from '#web/store/data-state.ts';
 
 /** Covers the next poll of the cluster, whose warnings can push the result down. */
 const HOLD_MS = 6000;
+/** The room in px between a result and a control, which includes the result's outline. */
+const GAP = 16;
 const revealed = new WeakSet<RunState>();
+
+/** Scrolls the control that ran a command out from under its pinned result. */
+function uncoverFocus(result: Element): void {
+  const control = document.activeElement;
+  if (!(control instanceof HTMLElement) || !result.closest('.data-view')?.contains(control)) return;
+  if (result.contains(control) || control.contains(result)) return;
+  const [cover, box] = [result.getBoundingClientRect(), control.getBoundingClientRect()];
+  if (box.bottom <= cover.top || cover.bottom <= box.top) return;
+  if (box.right <= cover.left || cover.right <= box.left) return;
+  const isAbove = control.compareDocumentPosition(result) === Node.DOCUMENT_POSITION_FOLLOWING;
+  const margin = isAbove ? 'scroll-margin-bottom' : 'scroll-margin-top';
+  control.style.setProperty(margin, `${cover.height + GAP}px`);
+  revealElement(control);
+  control.style.removeProperty(margin);
+}
 
 /**
  * Shows each new state of a command once, and keeps it in view until the user moves on. The result
@@ -21,6 +38,7 @@ export function useRevealResult<T extends HTMLElement = HTMLElement>(
     const observer = new ResizeObserver(() => {
       revealed.add(run);
       revealElement(result);
+      uncoverFocus(result);
     });
     for (let box: Element | null = result; box !== null; box = box.parentElement)
       observer.observe(box);
