@@ -68,6 +68,26 @@ test('a wrong address or password keeps the form and its text @ci', async ({ pag
   await expect(page.getByRole('status').first()).toHaveText('only is leader in term 2');
 });
 
+test('a cluster that demands a user is not called unreachable', async ({ page }) => {
+  const message = 'etcdserver: user name is empty';
+  using gateway = await listen(
+    createServer(({ method }, response) =>
+      response
+        .writeHead(method === 'POST' ? 400 : 200, {
+          'access-control-allow-origin': '*',
+          'access-control-allow-headers': '*',
+        })
+        .end(JSON.stringify({ message, code: 3 })),
+    ),
+  );
+  await page.goto('./real.html');
+  await page.getByLabel('Endpoints').fill(gateway.url);
+  await page.getByLabel('Endpoints').press('Enter');
+  const alert = page.getByRole('form').getByRole('alert');
+  await expect(alert).toContainText(gateway.url);
+  await expect(alert).toContainText('The cluster’s status could not be read.');
+});
+
 test.afterAll(stopServers);
 
 test('the form that etcd-playground serves also keeps a wrong address', async ({ page }) => {
@@ -78,6 +98,6 @@ test('the form that etcd-playground serves also keeps a wrong address', async ({
   const form = page.getByRole('form', { name: 'Connect to a live cluster' });
   await form.getByLabel('Endpoints').fill(wrong.url);
   await form.getByRole('button', { name: 'Connect' }).click();
-  await expect(form.getByRole('alert')).toContainText('The cluster could not be reached.');
+  await expect(form.getByRole('alert')).toContainText('The cluster’s status could not be read.');
   await expect(form.getByLabel('Endpoints')).toHaveValue(wrong.url);
 });

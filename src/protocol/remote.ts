@@ -177,7 +177,7 @@ export type AttachResponse =
       readonly problem: 'address' | 'certificate' | 'lost';
       readonly detail: string;
     }
-  /** No endpoint responded, or etcd rejected the user. */
+  /** No endpoint reported its status, or etcd rejected the user. */
   | {
       readonly type: 'failed';
       readonly problem: 'unreachable' | 'login';

@@ -106,7 +106,7 @@ export const englishRemote = defineNamespace('remote', {
     back: 'Back to the playground',
     problems: {
       address: 'One of the addresses is not a valid etcd endpoint.',
-      unreachable: 'The cluster could not be reached. Check the endpoints, and try again.',
+      unreachable: 'The cluster’s status could not be read. Check the errors below, and try again.',
       login: 'The user name or password is wrong.',
       certificate: 'The certificate and key cannot be used.',
       lost: 'The etcd-playground command is not responding.',

@@ -68,7 +68,7 @@ export const messages: RemoteMessages = {
     back: '返回 playground',
     connecting: '正在连接…',
     problems: {
-      unreachable: '无法连接到集群。请检查端点，然后重试。',
+      unreachable: '无法读取集群的状态。请查看下面的错误，然后重试。',
       login: '用户名或密码不正确。',
       address: '其中有地址不是有效的 etcd 端点。',
       certificate: '证书和密钥无法使用。',
