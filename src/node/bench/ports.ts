@@ -4,6 +4,7 @@
  * a headless cluster with simulated latency, and a cluster in the built page.
  *
  * - `ONLY=comparison` skips those last two.
+ * - `ONLY=large-values` compares only puts of 1 MiB and ranges of 20 MiB.
  * - `ROUNDS=N` sets the number of repetitions.
  * - `PUTS=N` sets the length of the sustained load, which also fills the large store.
  * - `ENDPOINTS=http://127.0.0.1:2379,…` measures only that cluster.
@@ -25,6 +26,7 @@ import {
 } from '#node/bench/ports/clusters.ts';
 import { firstPut, load, sustain, type LoadResult, type Target } from '#node/bench/ports/load.ts';
 import { largeStoreRows } from '#node/bench/ports/large-store.ts';
+import { largeValueRows } from '#node/bench/ports/large-values.ts';
 import { cleanUp } from '#node/files/busy-files.mjs';
 
 const ROUNDS = Number(process.env['ROUNDS'] ?? 7);
@@ -114,6 +116,9 @@ async function compareLoad(fast: Target, etcd: Target): Promise<readonly Row[]> 
   }
   return all.filter(({ median }) => !Number.isNaN(median));
 }
+
+const compareLargeValues = (fast: Target, etcd: Target): Promise<readonly Row[]> =>
+  largeValueRows(fast, etcd, ROUNDS);
 
 /** Loads a new cluster without a pause, for long enough that it takes several snapshots. */
 async function sustainedRows(
@@ -224,11 +229,13 @@ export async function rows(): Promise<readonly Row[]> {
   try {
     const command = await bundleCommand(folder);
     const launchFast: Launch<HeadlessProcess> = () => launchHeadless(command, ['--fast']);
+    const withBoth = (compare: typeof compareLoad): Promise<readonly Row[]> =>
+      withCluster(launchEtcd, (etcd) => withCluster(launchFast, (fast) => compare(fast, etcd)));
+    if (process.env['ONLY'] === 'large-values') return await withBoth(compareLargeValues);
     const comparison = [
       rowOf('--fast: first launch after installing', 'ms', [(await timeStart(launchFast)).millis]),
-      ...(await withCluster(launchEtcd, (etcd) =>
-        withCluster(launchFast, (fast) => compareLoad(fast, etcd)),
-      )),
+      ...(await withBoth(compareLoad)),
+      ...(await withBoth(compareLargeValues)),
       ...(await compareStart(launchFast)),
       ...(await compareSustained(launchFast)),
     ];

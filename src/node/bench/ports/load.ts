@@ -40,6 +40,9 @@ function cpuMicrosOf(pid: number): number {
   return (Number(user) + Number(system)) * TICK_MICROS;
 }
 
+export const serverMicrosOf = ({ pids }: Target): number =>
+  pids.reduce((sum, pid) => sum + cpuMicrosOf(pid), 0);
+
 async function isLeader(endpoint: string): Promise<boolean> {
   const client = new GrpcClient(endpoint);
   const { messages } = await client.ask(
@@ -86,9 +89,12 @@ async function sendPuts(
 /** Sends puts for a while. The first client talks to the leader. */
 export async function load(target: Target, clients: number, millis: number): Promise<LoadResult> {
   const endpoints = await leaderFirst(target.endpoints);
-  const serverMicros = (): number => target.pids.reduce((sum, pid) => sum + cpuMicrosOf(pid), 0);
   const took: number[] = [];
-  const [serverBefore, ownBefore, start] = [serverMicros(), process.cpuUsage(), performance.now()];
+  const [serverBefore, ownBefore, start] = [
+    serverMicrosOf(target),
+    process.cpuUsage(),
+    performance.now(),
+  ];
   await sendPuts(endpoints, clients, (now, putMillis) => {
     took.push(putMillis);
     return now < start + millis;
@@ -98,7 +104,7 @@ export async function load(target: Target, clients: number, millis: number): Pro
   return {
     puts: took.length,
     perSecond: took.length / seconds,
-    serverMicros: (serverMicros() - serverBefore) / took.length,
+    serverMicros: (serverMicrosOf(target) - serverBefore) / took.length,
     medianMillis: assertDefined(took.toSorted((a, b) => a - b)[took.length >> 1], 'median'),
     generatorPercent: (user + system) / seconds / 10_000,
   };
