@@ -66,8 +66,8 @@ export function encodeFrame(
 
 export type OutgoingFrame = Omit<Frame, 'payload'> & { readonly payload: Bytes };
 
-/** Writes a frame at an offset, and returns the offset after it. */
-export function writeFrame(
+/** Writes the head of a frame at an offset, and returns the offset after it. */
+export function writeFrameHead(
   target: Buffer,
   at: number,
   { type, flags, streamId, payload }: OutgoingFrame,
@@ -75,8 +75,13 @@ export function writeFrame(
   target.writeUInt32BE((payload.length << 8) | type, at);
   target[at + 4] = flags;
   target.writeUInt32BE(streamId, at + STREAM_ID_OFFSET);
-  target.set(payload, at + FRAME_HEAD_BYTES);
-  return at + FRAME_HEAD_BYTES + payload.length;
+  return at + FRAME_HEAD_BYTES;
+}
+
+/** Writes a frame at an offset, and returns the offset after it. */
+export function writeFrame(target: Buffer, at: number, frame: OutgoingFrame): number {
+  target.set(frame.payload, writeFrameHead(target, at, frame));
+  return at + FRAME_HEAD_BYTES + frame.payload.length;
 }
 
 /** Describes a frame without encoding it. */

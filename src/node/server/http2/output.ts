@@ -2,11 +2,22 @@
 
 import type { Socket } from 'node:net';
 
-import { FRAME_HEAD_BYTES, writeFrame, type OutgoingFrame } from '#node/server/http2/frame.ts';
+import { elementAt } from '#base/assert.ts';
+import type { Bytes } from '#base/bytes.ts';
+import {
+  FRAME_HEAD_BYTES,
+  PAYLOAD_BYTES_MAX,
+  writeFrame,
+  writeFrameHead,
+  type OutgoingFrame,
+} from '#node/server/http2/frame.ts';
 import type { Gate } from '#node/server/http2/gate.ts';
 
 /** With more unsent output than this, the client must read before we accept further requests. */
 const UNSENT_BYTES_MAX = 64 * 1024 * 1024;
+
+/** The full frames of a long response go to the socket without a copy. */
+const isBorrowed = ({ payload }: OutgoingFrame): boolean => payload.length === PAYLOAD_BYTES_MAX;
 
 /**
  * Mutable. Collects the frames of one simulation step into a single write, because a write costs
@@ -19,6 +30,7 @@ export class Output {
   readonly #gate: Gate;
   #frames: OutgoingFrame[] = [];
   #frameBytes = 0;
+  #borrowedBytes = 0;
   #callbacks: (() => void)[] = [];
 
   constructor(socket: Socket, gate: Gate) {
@@ -31,6 +43,7 @@ export class Output {
   add(frame: OutgoingFrame, written?: () => void): void {
     if (written !== undefined) this.#callbacks.push(written);
     this.#frameBytes += FRAME_HEAD_BYTES + frame.payload.length;
+    if (isBorrowed(frame)) this.#borrowedBytes += frame.payload.length;
     if (this.#frameBytes + this.#socket.writableLength > UNSENT_BYTES_MAX) this.#socket.pause();
     if (this.#frames.push(frame) === 1 && Output.#due.push(this) === 1)
       void Promise.resolve().then(() => Output.#flushDue());
@@ -50,24 +63,38 @@ export class Output {
   }
 
   /** Removes and encodes the frames, if they can be sent. */
-  #take(): Buffer | undefined {
+  #take(): readonly Bytes[] | undefined {
     if (this.#frames.length === 0 || !this.#socket.writable) return undefined;
     if (this.#gate.isSilent()) {
       this.#gate.onHold();
       return undefined;
     }
-    const data = Buffer.allocUnsafe(this.#frameBytes);
+    const data = Buffer.allocUnsafe(this.#frameBytes - this.#borrowedBytes);
+    const chunks: Bytes[] = [];
+    let from = 0;
     let at = 0;
-    for (const frame of this.#frames) at = writeFrame(data, at, frame);
+    for (const frame of this.#frames) {
+      if (isBorrowed(frame)) {
+        at = writeFrameHead(data, at, frame);
+        chunks.push(data.subarray(from, at), frame.payload);
+        from = at;
+      } else at = writeFrame(data, at, frame);
+    }
+    if (from < at) chunks.push(from === 0 ? data : data.subarray(from));
     this.#frames = [];
     this.#frameBytes = 0;
-    return data;
+    this.#borrowedBytes = 0;
+    return chunks;
   }
 
-  #write(data: Buffer | undefined): void {
-    if (data === undefined) return;
+  #write(chunks: readonly Bytes[] | undefined): void {
+    if (chunks === undefined) return;
     const socket = this.#socket;
-    const hasRoom = socket.write(data, this.#takeCallbacks());
+    const last = chunks.length - 1;
+    if (last > 0) socket.cork();
+    for (let i = 0; i < last; i++) socket.write(elementAt(chunks, i));
+    const hasRoom = socket.write(elementAt(chunks, last), this.#takeCallbacks());
+    if (last > 0) socket.uncork();
     // Otherwise, a `drain` event follows.
     if (hasRoom && socket.isPaused()) socket.resume();
   }
