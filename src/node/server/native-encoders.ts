@@ -1,5 +1,8 @@
-/** Node's encoders, which replace the engine's portable ones when requests are recorded. */
+/** Node's encoders, which replace the engine's portable ones to record and check requests. */
 
+import { crc32 } from 'node:zlib';
+
+import { shortenerWith, type Shortener } from '#analysis/checker/history/short-value.ts';
 import type { NativeUtf8 } from '#base/codec.ts';
 import type { Base64Encoder } from '#sim/external-clients/input.ts';
 
@@ -10,3 +13,5 @@ export const nativeUtf8: NativeUtf8 = (text, out, from) =>
 
 export const nativeBase64: Base64Encoder = ({ buffer, byteOffset, length }) =>
   Buffer.from(buffer, byteOffset, length).toString('base64');
+
+export const nativeShortener: Shortener = shortenerWith(crc32);

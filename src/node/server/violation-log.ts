@@ -5,6 +5,7 @@ import type { Violation } from '#analysis/checker/report/violation.ts';
 import { sensitiveContent, type SensitiveKind } from '#base/files/sensitive-content.ts';
 import { formatRunAsScenario } from '#sim/simulator/script.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
+import { nativeShortener } from '#node/server/native-encoders.ts';
 
 export interface Replay {
   readonly script: string;
@@ -23,7 +24,7 @@ export class ViolationLog {
   #logged: readonly LoggedViolation[] = [];
   /** How many of them earlier clusters had. */
   #earlier = 0;
-  readonly #monitor = new ViolationMonitor();
+  readonly #monitor = new ViolationMonitor(nativeShortener);
   readonly listener = this.#monitor.listener;
   readonly names = this.#monitor.names;
 

@@ -37,7 +37,7 @@ import type {
   Txn,
   TxnResult,
 } from '#analysis/checker/history/operations.ts';
-import { shortenedBytes } from '#analysis/checker/history/short-value.ts';
+import type { Shortener } from '#analysis/checker/history/short-value.ts';
 
 export const toVersion = ({
   key,
@@ -56,9 +56,9 @@ export const toVersion = ({
 });
 
 /** Like {@link toVersion}, with a shortened value. */
-export const toShortVersion = (kv: KeyValue): KeyVersion => ({
+export const toShortVersion = (kv: KeyValue, shortener: Shortener): KeyVersion => ({
   key: bytesToKey(kv.key),
-  value: shortenedBytes(kv.value),
+  value: shortener.bytes(kv.value),
   create: Number(kv.createRevision),
   mod: Number(kv.modRevision),
   version: Number(kv.version),
@@ -106,11 +106,11 @@ function rangeAction(r: RangeRequest): ReadAction {
   return { ...action, selection };
 }
 
-function putAction(r: PutRequest, shortens = false): PutAction {
+function putAction(r: PutRequest, shortener?: Shortener): PutAction {
   const { lease, prevKv, ignoreValue, ignoreLease } = r;
   const key = bytesToKey(r.key);
-  const action: PutAction = shortens
-    ? { type: 'put', key, value: shortenedBytes(r.value), lease, prevKv, isShortened: true }
+  const action: PutAction = shortener
+    ? { type: 'put', key, value: shortener.bytes(r.value), lease, prevKv, isShortened: true }
     : { type: 'put', key, value: bytesToKey(r.value), lease, prevKv };
   if (!ignoreValue && !ignoreLease) return action;
   return { ...action, ...(ignoreValue && { ignoreValue }), ...(ignoreLease && { ignoreLease }) };
@@ -215,12 +215,12 @@ const RECIPES = new Set<string>(
 /**
  * Decodes a request. External clients can send anything, but a malformed body changes nothing
  * because the member rejects it.
- * @param shortens whether to shorten the value of a single put
+ * @param shortener shortens the value of a single put
  */
-export function toRequest(method: string, body: Bytes, shortens = false): Request {
+export function toRequest(method: string, body: Bytes, shortener?: Shortener): Request {
   try {
     return (
-      knownRequest(method, body, shortens) ?? {
+      knownRequest(method, body, shortener) ?? {
         type: 'other',
         method,
         writes: RECIPES.has(method),
@@ -242,7 +242,7 @@ export function toWatchRequest(body: Bytes): WatchRequest['requestUnion'] {
   }
 }
 
-function knownRequest(method: string, body: Bytes, shortens: boolean): Request | undefined {
+function knownRequest(method: string, body: Bytes, shortener?: Shortener): Request | undefined {
   switch (method) {
     case KVService.Range.path: {
       const request = KVService.Range.request.decode(body);
@@ -254,7 +254,7 @@ function knownRequest(method: string, body: Bytes, shortens: boolean): Request |
     }
     case KVService.Put.path:
       return single(
-        putAction(KVService.Put.request.decode(new BinaryReader(body, 'view')), shortens),
+        putAction(KVService.Put.request.decode(new BinaryReader(body, 'view')), shortener),
       );
     case KVService.DeleteRange.path:
       return single(deleteAction(KVService.DeleteRange.request.decode(body)));
@@ -275,9 +275,9 @@ function knownRequest(method: string, body: Bytes, shortens: boolean): Request |
   }
 }
 
-const rangeResult = (r: RangeResponse, shortens = false): ActionResult => ({
+const rangeResult = (r: RangeResponse, shortener?: Shortener): ActionResult => ({
   type: 'range',
-  kvs: r.kvs.map(shortens ? toShortVersion : toVersion),
+  kvs: r.kvs.map((kv) => (shortener ? toShortVersion(kv, shortener) : toVersion(kv))),
   count: Number(r.count),
   more: r.more,
 });
@@ -326,18 +326,18 @@ const alone = (response: WithHeader, result: ActionResult): OperationResponse =>
 
 /**
  * Decodes a response.
- * @param shortens whether to shorten the values of a single range
+ * @param shortener shortens the values of a single range
  * @throws WireError
  */
 export function toOperationResponse(
   method: string,
   body: Bytes,
-  shortens = false,
+  shortener?: Shortener,
 ): OperationResponse {
   switch (method) {
     case KVService.Range.path: {
       const response = KVService.Range.response.decode(new BinaryReader(body, 'view'));
-      return alone(response, rangeResult(response, shortens));
+      return alone(response, rangeResult(response, shortener));
     }
     case KVService.Put.path: {
       const response = KVService.Put.response.decode(body);

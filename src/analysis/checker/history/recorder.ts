@@ -38,6 +38,7 @@ import {
   noChunks,
   type MergedChunks,
 } from '#analysis/checker/history/range-chunks.ts';
+import type { Shortener } from '#analysis/checker/history/short-value.ts';
 import { withIndexReads } from '#analysis/checker/history/txn-actions.ts';
 
 /** Maximum number of operations and watch responses to keep. */
@@ -102,8 +103,8 @@ export type WatchEnd = 'closed' | 'disconnected' | 'canceled' | 'compacted';
 
 /** Callbacks invoked as operations and watch responses are recorded. */
 export interface HistoryHooks {
-  /** Whether the hooks can do without whole values. */
-  readonly acceptsShortValues?: boolean;
+  /** Set if the hooks can do without whole values. */
+  readonly shortener?: Shortener | undefined;
   opened(operation: Omit<Operation, 'outcome' | 'returnedAt'>): void;
   closed(operation: Operation): void;
   /** Called when a watcher is created or receives a response. */
@@ -124,7 +125,7 @@ const USUAL_RULES: MemberRules = { isRenewalBinding: () => true, keysOnlyOmitsLe
 export class HistoryRecorder {
   readonly #hooks: HistoryHooks;
   readonly #keeps: boolean;
-  readonly #shortens: boolean;
+  readonly #shortener: Shortener | undefined;
   readonly #rules: MemberRules;
   readonly #operations: (Operation | undefined)[] = [];
   readonly #keys = new CallKeys();
@@ -139,7 +140,7 @@ export class HistoryRecorder {
   constructor(hooks: HistoryHooks, keeps = true, rules: MemberRules = USUAL_RULES) {
     this.#hooks = hooks;
     this.#keeps = keeps;
-    this.#shortens = !keeps && hooks.acceptsShortValues === true;
+    this.#shortener = keeps ? undefined : hooks.shortener;
     this.#rules = rules;
   }
 
@@ -227,7 +228,7 @@ export class HistoryRecorder {
       return;
     }
     this.#records++;
-    const asked = toRequest(method, body, this.#shortens);
+    const asked = toRequest(method, body, this.#shortener);
     const request: Request =
       asked.type === 'txn' && this.#rules.keysOnlyOmitsLeases(member)
         ? withIndexReads(asked)
@@ -250,7 +251,7 @@ export class HistoryRecorder {
                 event.body,
                 this.#keeps ? Infinity : LIVE_STREAM_BYTES_MAX,
               )
-            : toOperationResponse(open.method, event.body, this.#shortens);
+            : toOperationResponse(open.method, event.body, this.#shortener);
         // A keep-alive stream stays open, so its first response completes the operation. A TTL of 0
         // means that the lease is gone.
         if (open.method === LeaseService.LeaseKeepAlive.path)
@@ -346,7 +347,10 @@ export class HistoryRecorder {
         this.#hooks.watchEnded?.(watch, response.compactRevision === 0n ? 'canceled' : 'compacted');
         continue;
       }
-      const convert = this.#shortens ? toShortVersion : toVersion;
+      const shortener = this.#shortener;
+      const convert: typeof toVersion = shortener
+        ? (kv) => toShortVersion(kv, shortener)
+        : toVersion;
       const events: WatchedEvent[] = [];
       for (const { type, kv, prevKv } of response.events)
         if (kv !== undefined)

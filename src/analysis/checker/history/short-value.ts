@@ -1,6 +1,7 @@
-/** The live checks compare long values by their prefix, length and FNV-1a hash. */
+/** The live checks compare long values by their prefix, length and hash. */
 
 import { fromLatin1, WORDWISE_BYTES_MIN, type Bytes } from '#base/bytes.ts';
+import { keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
 
 const PREFIX_MAX = 32;
 const FNV_OFFSET = 0x811c9dc5 | 0;
@@ -43,4 +44,24 @@ export function shortenedBytes(value: Bytes): string {
   }
   for (; i < length; i++) hash = Math.imul(hash ^ (value[i] ?? 0), FNV_PRIME);
   return joined(fromLatin1(value, 0, PREFIX_MAX), length, hash);
+}
+
+/** Gives a value the same short form, whether it is text or bytes. */
+export interface Shortener {
+  readonly text: (value: string) => string;
+  readonly bytes: (value: Bytes) => string;
+}
+
+/** Uses FNV-1a. Checkpoints store these short forms, so they must not change. */
+export const STORED_SHORTENER: Shortener = { text: shortened, bytes: shortenedBytes };
+
+/** Hashes long values with a platform's faster checksum, for checks that are never saved. */
+export function shortenerWith(checksum: (value: Bytes) => number): Shortener {
+  const long = (value: Bytes): string =>
+    joined(fromLatin1(value, 0, PREFIX_MAX), value.length, checksum(value));
+  return {
+    text: (value) =>
+      value.length < WORDWISE_BYTES_MIN ? shortened(value) : long(keyToBytes(value)),
+    bytes: (value) => (value.length < WORDWISE_BYTES_MIN ? shortenedBytes(value) : long(value)),
+  };
 }

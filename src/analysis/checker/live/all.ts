@@ -23,6 +23,7 @@ import {
   type SavedRecorder,
 } from '#analysis/checker/history/recorder.ts';
 import { operationName, type History } from '#analysis/checker/history/operations.ts';
+import { STORED_SHORTENER, type Shortener } from '#analysis/checker/history/short-value.ts';
 import type { SavedBlock } from '#analysis/checker/report/block-queue.ts';
 import { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import { TraceChecks, type SavedTraceChecks } from '#analysis/checker/raft/trace-checks.ts';
@@ -31,6 +32,8 @@ import { WatchChecks, type SavedWatchChecks } from '#analysis/checker/live/watch
 export interface LiveRules {
   /** Whether to keep the client history for the complete checks. */
   readonly keeps: boolean;
+  /** Checks that are saved must use the default. */
+  readonly shortener?: Shortener | undefined;
 }
 
 /** Identifies the data that a member serves. */
@@ -114,7 +117,7 @@ export class LiveChecks {
       : undefined;
     this.#recorder = new HistoryRecorder(
       {
-        acceptsShortValues: also === undefined,
+        shortener: also === undefined ? (rules.shortener ?? STORED_SHORTENER) : undefined,
         opened: (operation) => {
           this.#clusterOf(operation.member)?.clients.opened(operation);
           also?.opened(operation);
@@ -190,8 +193,10 @@ export class LiveChecks {
 
   #cluster(id: string): ClusterChecks {
     let checks = this.#clusters.get(id);
-    if (checks === undefined)
-      this.#clusters.set(id, (checks = new ClusterChecks(this.tracker, this.clockRateMax)));
+    if (checks === undefined) {
+      checks = new ClusterChecks(this.tracker, this.clockRateMax, this.#rules.shortener);
+      this.#clusters.set(id, checks);
+    }
     return checks;
   }
 

@@ -28,6 +28,7 @@ import {
   quoted,
   quotedKey,
 } from '#analysis/checker/history/format.ts';
+import type { Shortener } from '#analysis/checker/history/short-value.ts';
 import { describeOperation, type Description } from '#analysis/checker/live/description.ts';
 import { KnownChanges } from '#analysis/checker/live/known-changes.ts';
 import { streamFault } from '#analysis/checker/live/range-stream.ts';
@@ -87,7 +88,7 @@ export interface SavedClientChecks {
 
 /** The client checks for one cluster. */
 export class ClientChecks {
-  readonly known = new KnownChanges();
+  readonly known: KnownChanges;
   readonly #tracker: PropertyTracker;
   readonly #clockRateMax: () => number;
   #newest = NO_FLOOR;
@@ -106,7 +107,8 @@ export class ClientChecks {
    * @param clockRateMax the fastest clock rate of any member, which determines the earliest lease
    * expiry
    */
-  constructor(tracker: PropertyTracker, clockRateMax = (): number => 1) {
+  constructor(tracker: PropertyTracker, clockRateMax = (): number => 1, shortener?: Shortener) {
+    this.known = new KnownChanges(shortener);
     this.#tracker = tracker;
     this.#clockRateMax = clockRateMax;
   }

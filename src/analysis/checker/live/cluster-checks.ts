@@ -4,6 +4,7 @@
 
 import { isRunning } from '#base/process-status.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
+import type { Shortener } from '#analysis/checker/history/short-value.ts';
 import { ClientChecks, type SavedClientChecks } from '#analysis/checker/live/client-checks.ts';
 import { V2Checks, type SavedV2Checks } from '#analysis/checker/live/v2.ts';
 import type { SavedBlock, SavedMap } from '#analysis/checker/report/block-queue.ts';
@@ -37,9 +38,9 @@ export class ClusterChecks {
   /** When a member was last seen leading an older term, virtual µs. */
   #deposedAt = -Infinity;
 
-  constructor(tracker: PropertyTracker, clockRateMax: () => number) {
+  constructor(tracker: PropertyTracker, clockRateMax: () => number, shortener?: Shortener) {
     this.#tracker = tracker;
-    this.clients = new ClientChecks(tracker, clockRateMax);
+    this.clients = new ClientChecks(tracker, clockRateMax, shortener);
     this.v2 = new V2Checks(tracker);
   }
 

@@ -6,7 +6,7 @@
 import { assertDefined } from '#base/assert.ts';
 import { fromSerializable } from '#base/serializable.ts';
 import type { KeyVersion } from '#analysis/checker/history/operations.ts';
-import { shortened } from '#analysis/checker/history/short-value.ts';
+import { STORED_SHORTENER, type Shortener } from '#analysis/checker/history/short-value.ts';
 import type { Description } from '#analysis/checker/live/description.ts';
 import {
   BlockQueue,
@@ -47,6 +47,11 @@ export class KnownChanges {
   readonly #newest = new Map<string, Slot>();
   /** The result of the last search, so that replaying a key's long history takes linear time. */
   #found: Slot | undefined;
+  readonly #shortener: Shortener;
+
+  constructor(shortener = STORED_SHORTENER) {
+    this.#shortener = shortener;
+  }
 
   clear(): void {
     this.#changes.clear();
@@ -57,7 +62,7 @@ export class KnownChanges {
   /**
    * Records a change. Returns the earlier record of the same change if the two contradict each
    * other.
-   * @param isShortened whether the value has been {@link shortened} already
+   * @param isShortened whether the value has been shortened already
    */
   learn(
     change: KnownChange & { readonly key: string },
@@ -66,7 +71,7 @@ export class KnownChanges {
     const { key, revision, isPartial, by } = change;
     if (key.length > KEY_MAX) return undefined;
     const value =
-      change.value === undefined || isShortened ? change.value : shortened(change.value);
+      change.value === undefined || isShortened ? change.value : this.#shortener.text(change.value);
     const whole = change.whole && {
       create: change.whole.create,
       version: change.whole.version,

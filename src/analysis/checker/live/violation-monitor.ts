@@ -3,7 +3,8 @@
  * are read-only.
  */
 
-import { LiveChecks } from '#analysis/checker/live/all.ts';
+import type { Shortener } from '#analysis/checker/history/short-value.ts';
+import { LiveChecks, type LiveRules } from '#analysis/checker/live/all.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 import type { SimListener } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
@@ -12,6 +13,11 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 export class ViolationMonitor {
   #sim: Simulator | undefined;
   #checks: LiveChecks | undefined;
+  readonly #rules: LiveRules;
+
+  constructor(shortener?: Shortener) {
+    this.#rules = { keeps: false, shortener };
+  }
 
   /** The listener to pass to each simulator. */
   readonly listener: Pick<Required<SimListener>, 'call' | 'member'> = {
@@ -32,7 +38,7 @@ export class ViolationMonitor {
   /** Resets the checks for a new simulator. */
   begun(sim: Simulator): void {
     this.#sim = sim;
-    this.#checks = new LiveChecks(() => this.#sim, sim.options.profile, { keeps: false });
+    this.#checks = new LiveChecks(() => this.#sim, sim.options.profile, this.#rules);
   }
 
   /**

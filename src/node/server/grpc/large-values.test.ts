@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 
 import { equalBytes, utf8 } from '#base/bytes.ts';
-import { PutRequest, RangeRequest, WatchCreateRequest } from '#etcd/api/gen/rpc.ts';
+import { PutRequest, RangeRequest, TxnRequest, WatchCreateRequest } from '#etcd/api/gen/rpc.ts';
 import { KVService, WatchService } from '#etcd/api/rpc.ts';
 import { GrpcClient } from '#node/server/testing/grpc-client.ts';
 import { testCluster } from '#node/server/testing/test-cluster.ts';
@@ -24,6 +24,11 @@ it('returns large values intact to ranges and watches, without a false violation
     await watch.until(i + 2);
   }
   const { messages } = await client.ask(KVService.Range, RangeRequest.create(range));
+  // The checks see a transaction's values as text, and all others as bytes.
+  const success = [
+    { request: { type: 'requestRange', value: RangeRequest.create(range) } },
+  ] as const;
+  expect((await client.ask(KVService.Txn, TxnRequest.create({ success }))).status).toBe(0);
 
   const read = messages.flatMap(({ kvs }) => kvs);
   const watched = watch.messages.flatMap(({ events }) => events.flatMap(({ kv }) => kv ?? []));
