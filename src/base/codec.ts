@@ -265,7 +265,8 @@ export class Writer {
  * encodings.
  */
 let idle: Writer | undefined;
-const IDLE_BYTES_MAX = 256 * 1024;
+/** Enough for a Raft message with the largest request that etcd accepts by default. */
+const IDLE_BYTES_MAX = 2 * 1024 * 1024;
 
 /** Encodes one value with the given write function. */
 export function encodeWith<T>(

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import {
   BinaryReader as ReferenceReader,
   BinaryWriter as ReferenceWriter,
@@ -40,6 +40,12 @@ describe('wire format', () => {
         expect(compareBytes(bytes, theirs.finish())).toBe(0);
       }),
     );
+  });
+
+  test('does not copy a long message again after assembling it', () => {
+    const copy = vi.fn<(view: Uint8Array) => Uint8Array>();
+    expect(new BinaryWriter().bytes(new Uint8Array(100_000)).finishWith(copy).length).toBe(100_003);
+    expect(copy).not.toHaveBeenCalled();
   });
 
   test("matches the protobuf library's output and round-trips it", async () => {

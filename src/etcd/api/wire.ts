@@ -180,9 +180,9 @@ export class BinaryWriter {
     return this.#reset(this.#withBorrowed() ?? this.#buffer.slice(0, this.#length));
   }
 
-  /** Like {@link finish}, but leaves the copying to `copy`, which must not keep the view. */
+  /** Like {@link finish}, but `copy` copies a short message. It must not keep the view. */
   finishWith(copy: (view: Bytes) => Bytes): Bytes {
-    return this.#reset(copy(this.#withBorrowed() ?? this.#buffer.subarray(0, this.#length)));
+    return this.#reset(this.#withBorrowed() ?? copy(this.#buffer.subarray(0, this.#length)));
   }
 
   /** Assembles the message. Returns undefined if all of it is in the buffer. */

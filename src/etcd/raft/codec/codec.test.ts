@@ -365,3 +365,15 @@ describe('the event codec', () => {
     expect(() => decodeEvent(decreased)).toThrow('unknown progress state 3 at offset 9');
   });
 });
+
+it.each([
+  [100, false],
+  [100_000, true],
+])('a single entry of %i bytes shares the buffer of its list: %s', (length, isShared) => {
+  const data = new Uint8Array(length).fill(7);
+  const entry: Entry = { type: 'EntryNormal', term: term(1), index: logIndex(2), data };
+  const bytes = encodeWith((w, list) => codec.writeList(w, list, codec.writeEntry), [entry]);
+  const read = codec.decodeWith(codec.readEntries, bytes);
+  expect(read).toEqual([entry]);
+  expect(read[0]?.data.buffer === bytes.buffer).toBe(isShared);
+});

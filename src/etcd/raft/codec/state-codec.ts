@@ -89,6 +89,9 @@ export const readEntry = (r: Reader): Entry => readEntryWith(r, true);
 /** Reads an entry without copying its data, for callers that retain the buffer. */
 export const readEntryInPlace = (r: Reader): Entry => readEntryWith(r, false);
 
+/** In a longer message, a single item also shares the buffer, which saves a copy. */
+const COPIED_BYTES_MAX = 64 * 1024;
+
 /**
  * Reads a list whose items' data shares one buffer, which costs less than one for each.
  * @param varints the number of varints that precede each item's data
@@ -100,7 +103,8 @@ export function readListWithData<T>(
 ): T[] {
   const start = r.offset;
   const count = r.varint();
-  if (count <= 1) return count === 0 ? [] : [read(r, true)];
+  if (count === 0) return [];
+  if (count === 1 && r.source.length <= COPIED_BYTES_MAX) return [read(r, true)];
   for (let i = 0; i < count; i++) {
     r.skipVarints(varints);
     r.skip(r.varint());
