@@ -9,10 +9,9 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { tsImport } from 'tsx/esm/api';
+import { listTree } from '#node/files/list-folder.ts';
 import { ROOT } from './setup.mjs';
 
-const { listTree } = await tsImport('../src/node/files/list-folder.ts', import.meta.url);
 
 /**
  * Relative to the root, so that spaces or version numbers in the checkout's path cannot confuse the

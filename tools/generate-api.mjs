@@ -16,10 +16,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { spawnSync } from 'cross-spawn';
-import { tsImport } from 'tsx/esm/api';
+import { listFolder } from '#node/files/list-folder.ts';
 import { cleanUp } from '#node/files/busy-files.mjs';
 
-const { listFolder } = await tsImport('../src/node/files/list-folder.ts', import.meta.url);
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const proto = join(root, 'src/etcd/api/proto');

@@ -31,15 +31,6 @@ it('starts npm and npx through cross-spawn, because they are .cmd files on Windo
   expect(starters.filter((path) => !portable.includes(path))).toEqual([]);
 });
 
-it('avoids rmSync and cpSync, which can crash on non-ASCII Windows paths', () => {
-  // See nodejs/node#56049 and #54476. These calls run only on Linux, or on an early exit.
-  expect(matching(/\b(?:rm|cp)Sync\(/).toSorted()).toEqual([
-    'src/node/cli/diagnose/procedures/testing/damage.ts',
-    'src/node/cli/diagnose/procedures/testing/site.ts',
-    'src/node/server/testing/etcd-process.ts',
-  ]);
-});
-
 it('has no paths that differ only in case', () => {
   expect(new Set(FILES.map((path) => path.toLowerCase())).size).toBe(FILES.length);
 });

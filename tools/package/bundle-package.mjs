@@ -6,7 +6,8 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { tsImport } from 'tsx/esm/api';
+import { asciiScripts } from '../vite/ascii.ts';
+import { VERSION_NAMES } from '#base/etcd-version.ts';
 import { ROOT } from '../setup.mjs';
 import { thirdPartyNotices } from '../vite/notices.mjs';
 import { bundleForNode, ES_MODULES } from './bundle-for-node.mjs';
@@ -23,7 +24,6 @@ const CHUNKS = [
 ];
 const PRELOAD = `require('./code-cache.cjs').preload(require.resolve('./core.cjs'));`;
 
-const { asciiScripts } = await tsImport('../vite/ascii.ts', import.meta.url);
 const outDir = resolve(process.argv[2]);
 const notices = thirdPartyNotices();
 
@@ -73,7 +73,6 @@ await bundleForNode(
   [lazyChunk('fflate'), asciiScripts(), notices.emit()],
 );
 
-const { VERSION_NAMES } = await tsImport('../../src/base/etcd-version.ts', import.meta.url);
 const types = readFileSync(join(ROOT, 'src/node/api/public-types.ts'), 'utf8')
   .replace(/^\/\*\*.*?\*\/\s*/s, '')
   .replace(/^import type \{ EtcdVersionName \}[^;]*;\s*/m, '')

@@ -4,10 +4,9 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { zipSync } from 'fflate';
-import { tsImport } from 'tsx/esm/api';
+import { isClutter } from '#base/files/clutter.ts';
 import { ROOT } from '../setup.mjs';
 
-const { isClutter } = await tsImport('../../src/base/files/clutter.ts', import.meta.url);
 
 const DIST = join(ROOT, 'dist');
 if (!existsSync(join(DIST, 'index.html'))) {

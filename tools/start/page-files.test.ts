@@ -68,7 +68,7 @@ async function start() {
 
 beforeEach(() => {
   vi.spyOn(console, 'error').mockReturnValue();
-  // The generator finds tsx from here.
+  // The project's configuration imports a plugin by a relative path.
   mkdirSync('.cache', { recursive: true });
   root = mkdtempSync(resolve('.cache', 'start-'));
   write('vite.config.ts', CONFIG);

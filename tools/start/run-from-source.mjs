@@ -1,4 +1,5 @@
 /** The part that `npm start` and `npm run dev` share. */
+import module from 'node:module';
 import { ensureDependencies } from '../setup.mjs';
 
 /**
@@ -14,9 +15,9 @@ export async function runFromSource(openFiles) {
     process.exit(1);
   }
   console.error('Compiling etcd playground…');
-  const { register } = await import('tsx/esm/api');
-  // It stays registered, because the command imports some of its parts on demand.
-  register();
+  // The cache also holds the sources with their types stripped.
+  module.enableCompileCache();
+  // An older Node cannot load this, so it is imported after the check of the version.
   const { main } = await import('../../src/node/cli/playground/main.ts');
   process.exitCode = await main(process.argv.slice(2), {
     openFiles,

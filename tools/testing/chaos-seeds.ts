@@ -1,5 +1,5 @@
 /**
- * `npx tsx tools/testing/chaos-seeds.ts [--seeds N] [--from SEED] [--seconds N] [--nodes N]
+ * `node tools/testing/chaos-seeds.ts [--seeds N] [--from SEED] [--seconds N] [--nodes N]
  * [--mix NAME]`: runs chaos seeds as the test suite does, with every release, the tiny thresholds
  * and restored checkpoints. Each seed chooses its cluster size and mix unless they are given.
  * Exits with 1 if a seed fails.

@@ -6,10 +6,9 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { tsImport } from 'tsx/esm/api';
+import { listTree } from '#node/files/list-folder.ts';
 import { ROOT } from '../setup.mjs';
 
-const { listTree } = await tsImport('../../src/node/files/list-folder.ts', import.meta.url);
 
 const VITEST = join(ROOT, 'node_modules', 'vitest', 'vitest.mjs');
 

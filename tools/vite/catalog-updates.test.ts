@@ -1,7 +1,8 @@
 /** Checks when the development server runs the generator, which here only counts its runs. */
 
-import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
 import { createServer, type ViteDevServer } from 'vite';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 
@@ -9,7 +10,8 @@ import { cleanUp } from '#node/files/busy-files.mjs';
 import { contentCatalogs } from './catalogs.ts';
 
 const GENERATOR = `
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 const lesson = readFileSync('content/a.play', 'utf8');
 appendFileSync('runs', lesson + ' ');
 if (lesson === 'broken') process.exit(1);
@@ -39,9 +41,7 @@ async function start(): Promise<ViteDevServer> {
 beforeEach(() => {
   vi.stubEnv('KEEP_CATALOGS', '');
   vi.spyOn(console, 'error').mockReturnValue();
-  // The generator finds tsx from here.
-  mkdirSync('.cache', { recursive: true });
-  root = mkdtempSync(resolve('.cache', 'catalogs-'));
+  root = realpathSync(mkdtempSync(join(tmpdir(), 'catalogs-')));
   write('tools/generate-catalogs.ts', GENERATOR);
   write('content/a.play', 'first');
   write('src/list.json', '');

@@ -21,8 +21,8 @@ export async function generateIfChanged(root: string): Promise<void> {
   const state = (): string => content + fingerprint(root, SOURCES);
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === state()) return;
   console.error('Updating the lists of lessons and examples…');
-  // This needs a new process, because Vite's configuration cannot load the engine's TypeScript.
-  const args = ['--import', 'tsx', 'tools/generate-catalogs.ts'];
+  // This needs a new process, because this one would keep the modules of an earlier run.
+  const args = ['tools/generate-catalogs.ts'];
   await promisify(execFile)(process.execPath, args, { cwd: root });
   mkdirSync(dirname(stamp), { recursive: true });
   writeFileSync(stamp, state());

@@ -1,7 +1,8 @@
 /** Builds a tiny project whose indexer fails, as the real one does on a half-written lesson. */
 
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { mkdirSync, mkdtempSync, realpathSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -28,9 +29,7 @@ async function buildIn(mode: string): Promise<SearchIndex> {
 }
 
 beforeEach(() => {
-  // The indexer finds tsx from here.
-  mkdirSync('.cache', { recursive: true });
-  root = mkdtempSync(resolve('.cache', 'search-'));
+  root = realpathSync(mkdtempSync(join(tmpdir(), 'search-')));
   mkdirSync(join(root, 'tools/search'), { recursive: true });
   writeFileSync(join(root, 'tools/search/print-index.ts'), `throw new Error('a.play:1');`);
   writeFileSync(join(root, 'main.js'), `export { index } from 'virtual:search';`);

@@ -27,8 +27,8 @@ export function searchIndex(): Plugin {
     load: {
       filter: { id: /virtual:search$/ },
       async handler() {
-        // This needs a new process, because Vite's configuration cannot load the lesson parser.
-        const args = ['--import', 'tsx', 'tools/search/print-index.ts'];
+        // This needs a new process, because this one would keep the modules of an earlier build.
+        const args = ['tools/search/print-index.ts'];
         const { root, mode } = this.environment.config;
         const options = { cwd: root, maxBuffer: Infinity };
         try {

@@ -71,7 +71,7 @@ describe('subcommands', () => {
     };
     for (const { name } of SUBCOMMANDS) {
       expect(stdout).toContain(`\n  ${name}  `);
-      expect(scripts[name]).toBe(`tsx src/node/cli/npm-script.ts ${name}`);
+      expect(scripts[name]).toBe(`node src/node/cli/npm-script.ts ${name}`);
     }
   });
 

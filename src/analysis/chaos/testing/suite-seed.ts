@@ -40,7 +40,7 @@ const profileOfSeed = (seed: number) =>
 function reproduction({ seed, nodes, mix, seconds }: SuiteSeed): string {
   const flags = `--nodes ${nodes} --mix ${mix.name}`;
   return usesTinyThresholds(seed)
-    ? `npx tsx tools/testing/chaos-seeds.ts --from ${seed} --seeds 1 ${flags} --seconds ${seconds}`
+    ? `node tools/testing/chaos-seeds.ts --from ${seed} --seeds 1 ${flags} --seconds ${seconds}`
     : `npm run chaos -- --seeds ${seed}..${seed} ${flags} --for ${seconds}s --profile ${profileOfSeed(seed)}`;
 }
 

@@ -38,7 +38,7 @@ export async function withProbedCluster<T>(
   measure: (client: GrpcClient, readMemory: ReadMemory) => Promise<T>,
 ): Promise<T> {
   const cluster = fork(PROGRAM, ['--headless', '--seed', '7', '--client-port', '0', ...flags], {
-    execArgv: ['--expose-gc', '--import', 'tsx', '--import', PROBE.href],
+    execArgv: ['--expose-gc', '--import', PROBE.href],
     stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
   });
   const exited = once(cluster, 'exit');

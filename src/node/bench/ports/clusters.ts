@@ -99,8 +99,8 @@ export async function launchHeadless(
 /** Starts a cluster in a Chromium page, which renders it during the benchmark. */
 export async function startInPage(): Promise<Cluster> {
   const browser = await chromium.launch(CHROMIUM);
-  const program = ['--import', 'tsx', 'src/node/cli/etcd-playground.ts'];
-  const child = spawn(process.execPath, [...program, '--no-open', '--port=0', '--client-port=0'], {
+  const program = 'src/node/cli/etcd-playground.ts';
+  const child = spawn(process.execPath, [program, '--no-open', '--port=0', '--client-port=0'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const stop = async (): Promise<void> => {

@@ -1,7 +1,4 @@
-/**
- * Distributes seeds over one process per core and reports the results in seed order. Uses processes
- * because they inherit this one's TypeScript loader.
- */
+/** Distributes seeds over one process per core and reports the results in seed order. */
 
 import { fork, type ChildProcess } from 'node:child_process';
 import { availableParallelism } from 'node:os';

@@ -144,7 +144,7 @@ it.each([
 it('reads standard input, and paths relative to where npm was run', FULL_RUN_ONLY, () => {
   const { status, stdout } = spawnSync(
     process.execPath,
-    ['--import', 'tsx', resolve('src/node/cli/npm-script.ts'), 'diagnose', 'healthy.txt', '-'],
+    [resolve('src/node/cli/npm-script.ts'), 'diagnose', 'healthy.txt', '-'],
     {
       input: ALARM,
       encoding: 'utf8',
