@@ -12,7 +12,6 @@ import { basename, join } from 'node:path';
 import { listTree } from '#node/files/list-folder.ts';
 import { ROOT } from './setup.mjs';
 
-
 /**
  * Relative to the root, so that spaces or version numbers in the checkout's path cannot confuse the
  * runner.

@@ -10,15 +10,13 @@
  * - Every codec has `create`.
  * - Codecs are shortened, because two workers each bundle all of them.
  */
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { spawnSync } from 'cross-spawn';
 import { listFolder } from '#node/files/list-folder.ts';
 import { cleanUp } from '#node/files/busy-files.mjs';
-
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const proto = join(root, 'src/etcd/api/proto');
@@ -190,7 +188,7 @@ function services(files) {
     );
     const name = typeName.split('.').at(-1);
     const module = file.name.replace('.proto', '');
-    imports.set(module, (imports.get(module) ?? new Set()).add(name));
+    imports.getOrInsert(module, new Set()).add(name);
     return name;
   };
   let body = '';
@@ -217,7 +215,7 @@ try {
   const out = join(work, 'out');
   mkdirSync(out);
   const image = runBuf(work, out);
-  await rm(gen, { recursive: true, force: true });
+  rmSync(gen, { recursive: true, force: true });
   mkdirSync(gen, { recursive: true });
   for (const name of readdirSync(out))
     writeFileSync(join(gen, name), shorten(rewrite(readFileSync(join(out, name), 'utf8'))));

@@ -41,8 +41,7 @@ test(
   'Escape leaves a terminal that is still loading',
   FRESH_BROWSER,
   async ({ playground, page }) => {
-    let release = (): void => undefined;
-    const held = new Promise<void>((resolve) => (release = resolve));
+    const { promise: held, resolve: release } = Promise.withResolvers<void>();
     await page.route('**/assets/Terminal-*.js', (route) => held.then(() => route.continue()));
     await playground.open();
     for (const key of ['t', 'Escape', '1']) await page.keyboard.press(key);

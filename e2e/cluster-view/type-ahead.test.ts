@@ -7,8 +7,7 @@ const LATE_CODE = /\/assets\/(?:palette|BreakpointsDialog|Terminal-)[^/]*\.js$/i
 
 /** Opens a paused cluster. The fields' code arrives only when the returned function is called. */
 async function openSlowly(playground: Playground): Promise<() => void> {
-  let release = (): void => undefined;
-  const held = new Promise<void>((resolve) => (release = resolve));
+  const { promise: held, resolve: release } = Promise.withResolvers<void>();
   await playground.page.route(LATE_CODE, (route) => held.then(() => route.continue()));
   await playground.openCluster(1);
   await playground.pause();

@@ -22,8 +22,7 @@ type Ending =
   | { readonly type: 'silent' | 'crashed'; readonly lastStep: string };
 
 async function attempt({ server, open, log, limits = LIMITS }: Journey): Promise<Ending> {
-  let end = (_ending: Ending): void => undefined;
-  const ended = new Promise<Ending>((resolve) => (end = resolve));
+  const { promise: ended, resolve: end } = Promise.withResolvers<Ending>();
   let timer = setTimeout(() => end({ type: 'not-started' }), limits.startMillis);
   const address = server.begin((report) => {
     clearTimeout(timer);

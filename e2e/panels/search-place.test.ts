@@ -78,8 +78,7 @@ test(
   'Search keeps its text when a linked lesson finishes loading',
   FRESH_BROWSER,
   async ({ page }) => {
-    let release = (): void => undefined;
-    const held = new Promise<void>((resolve) => (release = resolve));
+    const { promise: held, resolve: release } = Promise.withResolvers<void>();
     await page.route(/\/lesson-files[^/]*\.js$/, (route) => held.then(() => route.continue()));
     await page.goto('./?lesson=partitions');
     await page.getByRole('button', { name: 'Search', exact: true }).click();

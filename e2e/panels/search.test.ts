@@ -51,8 +51,7 @@ test(
   'a late index moves neither the text nor the highlight',
   FRESH_BROWSER,
   async ({ playground, page }) => {
-    let release = (): void => undefined;
-    const held = new Promise<void>((resolve) => (release = resolve));
+    const { promise: held, resolve: release } = Promise.withResolvers<void>();
     await page.route(/\/site-index[^/]*\.js$/, (route) => held.then(() => route.continue()));
     await playground.openCluster(1);
     await search(page, 'partition');

@@ -40,8 +40,7 @@ test.describe('a terminal', () => {
     'suppresses page shortcuts while it is loading',
     FRESH_BROWSER,
     async ({ playground, page }) => {
-      let release = (): void => undefined;
-      const held = new Promise<void>((resolve) => (release = resolve));
+      const { promise: held, resolve: release } = Promise.withResolvers<void>();
       await page.route(/\/assets\/Terminal-[^/]*\.js$/, async (route) => {
         await held;
         await route.continue();

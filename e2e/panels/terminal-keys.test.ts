@@ -80,8 +80,7 @@ test(
   'keys typed while the terminal loads reach it',
   FRESH_BROWSER,
   async ({ playground, page }) => {
-    let release = (): void => undefined;
-    const held = new Promise<void>((resolve) => (release = resolve));
+    const { promise: held, resolve: release } = Promise.withResolvers<void>();
     await page.route('**/assets/Terminal-*.js', (route) => held.then(() => route.continue()));
     await playground.openCluster(1);
     await playground.openPanel('Terminal');

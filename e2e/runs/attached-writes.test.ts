@@ -90,8 +90,7 @@ async function fillNewKey(key: string, value: string, opener: string | RegExp = 
 
 /** Holds the page's matching queries until the returned function is called. */
 async function hold(pattern: RegExp) {
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => (release = resolve));
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.route(/attached\?/, async (route) => {
     if (pattern.test(route.request().postData() ?? '')) await released;
     await route.continue();

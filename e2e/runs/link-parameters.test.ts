@@ -38,8 +38,7 @@ test(
       commands: [etcdctlAt(15_000_000, 'put', 'late', 'from-the-link')],
     };
     // Without this file the controller shows the start of the run, but cannot replay it yet.
-    let release = (): void => undefined;
-    const released = new Promise<void>((resolve) => (release = resolve));
+    const { promise: released, resolve: release } = Promise.withResolvers<void>();
     await page.route(/\/assets\/calls-[^/]*\.js$/, (route) =>
       released.then(() => route.continue()),
     );
@@ -57,8 +56,7 @@ test(
   'a lesson link shows its progress, and loads its text and its code in parallel',
   FRESH_BROWSER,
   async ({ page }) => {
-    let release = (): void => undefined;
-    const released = new Promise<void>((resolve) => (release = resolve));
+    const { promise: released, resolve: release } = Promise.withResolvers<void>();
     await page.route(/\/assets\/what-is-etcd-[^/]*\.js$/, (route) =>
       released.then(() => route.continue()),
     );

@@ -24,8 +24,7 @@ test(
 );
 
 test('a select looks the same if the fonts arrive late', FRESH_BROWSER, async ({ page }) => {
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => (release = resolve));
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.route('**/*.woff2', (route) => released.then(() => route.continue()));
   await page.goto(linkAt(2_000_000), { waitUntil: 'commit' });
   await expect(page.getByText('End of the recording')).toBeVisible();

@@ -7,8 +7,7 @@ const STARTING = 'Starting a simulated etcd cluster.';
 
 /** Holds back the simulator's code until the returned function is called. */
 async function holdSimulator(page: Page): Promise<() => void> {
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => (release = resolve));
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.context().route(SIMULATOR, (route) => released.then(() => route.continue()));
   return release;
 }

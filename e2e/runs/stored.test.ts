@@ -226,8 +226,7 @@ test.describe('startup', FRESH_BROWSER, () => {
           args[1] === skipped ? 0 : Reflect.apply(set, window, args),
       });
     }, SECOND_TRY_MILLIS);
-    let release = (): void => undefined;
-    const released = new Promise<void>((resolve) => (release = resolve));
+    const { promise: released, resolve: release } = Promise.withResolvers<void>();
     await page.route('**/assets/first-screen-*.js', (route) =>
       released.then(() => route.continue()),
     );

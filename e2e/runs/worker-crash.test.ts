@@ -86,8 +86,7 @@ test('each member has its own worker and recovers transparently when it crashes'
 });
 
 test('member workers start only after the commands have loaded', async ({ page }) => {
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => (release = resolve));
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.route('**/assets/commands-*.js', (route) => released.then(() => route.continue()));
   await page.goto('./');
   await new Playground(page).waitForLeader();

@@ -133,9 +133,7 @@ describe('examples', () => {
   /** Returns a pattern that matches the given whole lines in order, with any others between. */
   const outputPattern = (lines: readonly string[]): RegExp =>
     new RegExp(
-      lines
-        .map((line) => `^${line.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll('…', '.*')}$`)
-        .join('[^]*'),
+      lines.map((line) => `^${RegExp.escape(line).replaceAll('…', '.*')}$`).join('[^]*'),
       'm',
     );
 

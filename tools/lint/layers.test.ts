@@ -102,10 +102,9 @@ describe('imports', () => {
     for (const [path, imports] of IMPORTS) {
       const folder = subfolderOf(path);
       if (folder === undefined) continue;
-      const known = folders.get(folder) ?? new Set<string>();
+      const known = folders.getOrInsert(folder, new Set());
       for (const other of imports.map(subfolderOf))
         if (other !== undefined && other !== folder) known.add(other);
-      folders.set(folder, known);
     }
     expect(findCycle(folders)).toBeUndefined();
   });
@@ -125,10 +124,9 @@ describe('imports', () => {
     for (const path of [...IMPORTS.keys()].map((one) => `src/${one}`)) {
       const feature = featureOf(path);
       if (feature === undefined) continue;
-      const known = features.get(feature) ?? new Set<string>();
+      const known = features.getOrInsert(feature, new Set());
       for (const other of everyImportOf(path).map(featureOf))
         if (other !== undefined && other !== feature) known.add(other);
-      features.set(feature, known);
     }
     expect(features.get('cluster-area')).toContain('space-time');
     expect(findCycle(features)).toBeUndefined();
@@ -173,6 +171,19 @@ describe('modules', () => {
       lib: ['es2023'],
       types: [],
     });
+  });
+
+  it('compile for ES2023 if a browser runs them', () => {
+    const projects = MODULES.filter((name) => groupOf(name) !== 'node').map(
+      (name) => `src/${name}/tsconfig.json`,
+    );
+    for (const path of [...projects, 'src/tsconfig.service-worker.json']) {
+      const { lib = ['es2023'] } = tsconfig(path).compilerOptions ?? {};
+      expect(
+        lib.filter((name) => name.startsWith('es')),
+        path,
+      ).toEqual(['es2023']);
+    }
   });
 
   it('keep the engine out of the UI, and the store out of drawings', () => {

@@ -212,7 +212,7 @@ beforeAll(() => {
   const { diagnostics } = JSON.parse(stdout) as { readonly diagnostics: readonly Diagnostic[] };
   for (const { filename, code } of diagnostics) {
     const path = filename.replaceAll('\\', '/');
-    reported.set(path, (reported.get(path) ?? new Set()).add(code));
+    reported.getOrInsert(path, new Set()).add(code);
   }
 });
 

@@ -7,7 +7,6 @@ import { zipSync } from 'fflate';
 import { isClutter } from '#base/files/clutter.ts';
 import { ROOT } from '../setup.mjs';
 
-
 const DIST = join(ROOT, 'dist');
 if (!existsSync(join(DIST, 'index.html'))) {
   console.error('dist has no built site; run npm run build first');

@@ -9,7 +9,6 @@ import { join } from 'node:path';
 import { listTree } from '#node/files/list-folder.ts';
 import { ROOT } from '../setup.mjs';
 
-
 const VITEST = join(ROOT, 'node_modules', 'vitest', 'vitest.mjs');
 
 const rounds = Number(process.argv[2] ?? 5);

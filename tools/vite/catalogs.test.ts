@@ -1,7 +1,13 @@
 /** Makes a teacher's edits, and checks that they deploy and that mistakes do not. */
 
-import { mkdtempSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
-import { cp } from 'node:fs/promises';
+import {
+  cpSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { build, resolveConfig } from 'vite';
@@ -122,7 +128,7 @@ it('builds the lists from the edited content', FULL_RUN_ONLY, async () => {
   const root = realpathSync(mkdtempSync(join(tmpdir(), 'fork-')));
   onTestFinished(() => cleanUp(root));
   for (const path of ['content', 'src', 'tools', 'package.json'])
-    await cp(path, join(root, path), { recursive: true });
+    cpSync(path, join(root, path), { recursive: true });
   symlinkSync(resolve('node_modules'), join(root, 'node_modules'), 'junction');
   const edit = (path: string, from: RegExp, to: string): void =>
     writeFileSync(join(root, path), readFileSync(path, 'utf8').replace(from, to));

@@ -16,24 +16,8 @@ export interface Site {
   readonly pages: readonly string[];
 }
 
-interface WorkerEvents {
-  install: Event;
-  activate: Event;
-  message: MessageEvent<unknown>;
-  fetch: { request: Request; respondWith(response: Promise<Response>): void };
-}
-
 declare const SITE: Site;
-/** TypeScript's worker library cannot share a project with its DOM library. */
-declare const self: {
-  registration: ServiceWorkerRegistration;
-  clients: { claim(): Promise<void>; matchAll(): Promise<unknown[]> };
-  skipWaiting(): Promise<void>;
-  addEventListener<T extends keyof WorkerEvents>(
-    type: T,
-    listener: (event: WorkerEvents[T] & { waitUntil(work: Promise<unknown>): void }) => void,
-  ): void;
-};
+declare const self: ServiceWorkerGlobalScope;
 
 interface SiteFile {
   readonly url: string;

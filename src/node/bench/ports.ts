@@ -227,7 +227,7 @@ export async function rows(): Promise<readonly Row[]> {
   if (given !== undefined) return measure('ports', { endpoints: given.split(','), pids: [] });
   const folder = mkdtempSync(join(tmpdir(), 'bench-ports-'));
   try {
-    const command = await bundleCommand(folder);
+    const command = bundleCommand(folder);
     const launchFast: Launch<HeadlessProcess> = () => launchHeadless(command, ['--fast']);
     const withBoth = (compare: typeof compareLoad): Promise<readonly Row[]> =>
       withCluster(launchEtcd, (etcd) => withCluster(launchFast, (fast) => compare(fast, etcd)));

@@ -81,8 +81,7 @@ export class HttpTarget implements DifferentialTarget {
       headers: all.flat(),
       setHost: false,
     });
-    let resolve: () => void = () => undefined;
-    const ended = new Promise<void>((done) => (resolve = done));
+    const { promise: ended, resolve } = Promise.withResolvers<void>();
     const transfer: Transfer = { client, chunks: [], response: undefined, outcome: 'open', ended };
     const end = (outcome: TargetResponse['outcome']): void => {
       if (transfer.outcome === 'open') transfer.outcome = outcome;

@@ -53,13 +53,10 @@ export function frameTimes(json: string): FrameTimes {
   for (const { name, ph, pid, tid, ts, dur, tdur } of traceEvents) {
     if (ts === undefined) continue;
     const thread = `${pid}/${tid}`;
-    if (name === 'FireAnimationFrame')
-      framesByThread.set(thread, [...(framesByThread.get(thread) ?? []), ts]);
+    if (name === 'FireAnimationFrame') framesByThread.getOrInsert(thread, []).push(ts);
     else if (name.endsWith('RunTask') && ph === 'X' && dur !== undefined) {
-      const tasks = tasksByThread.get(thread) ?? [];
       // Chromium omits the CPU time of very short tasks.
-      tasks.push({ ts, dur, tdur: tdur ?? dur });
-      tasksByThread.set(thread, tasks);
+      tasksByThread.getOrInsert(thread, []).push({ ts, dur, tdur: tdur ?? dur });
     }
   }
   // The page's main thread is the one with the most frames.

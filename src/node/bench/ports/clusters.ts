@@ -2,7 +2,7 @@
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cp } from 'node:fs/promises';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
@@ -39,10 +39,10 @@ export interface HeadlessProcess extends RestartableCluster {
 const ReadyLine = v.pipe(v.string(), v.parseJson(), v.object({ control: v.string() }));
 
 /** Builds the package's command in a folder, and returns the path of its executable. */
-export async function bundleCommand(folder: string): Promise<string> {
+export function bundleCommand(folder: string): string {
   const bundle = ['tools/package/bundle-package.mjs', join(folder, 'dist-node')];
   execFileSync(process.execPath, bundle, { stdio: 'inherit' });
-  for (const file of [EXECUTABLE, 'package.json']) await cp(file, join(folder, file));
+  for (const file of [EXECUTABLE, 'package.json']) cpSync(file, join(folder, file));
   return join(folder, EXECUTABLE);
 }
 

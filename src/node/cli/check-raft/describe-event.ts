@@ -71,8 +71,7 @@ function detailsOf({ before, after, effects }: HandlerRan, labels: Labels): stri
     .filter(([name, value]) => value !== old[name])
     .map(([name, value]) => `${name} ${old[name]} → ${value}`);
   const receivers = new Map<string, string[]>();
-  const send = (what: string, to: string): void =>
-    void receivers.set(what, [...(receivers.get(what) ?? []), to]);
+  const send = (what: string, to: string): void => void receivers.getOrInsert(what, []).push(to);
   const applied: number[] = [];
   const storage = new Set<string>();
   for (const effect of effects) {

@@ -1,8 +1,15 @@
 /** Runs the Python and Go starters, and the solutions that were grown from them. */
 
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import { closeSync, mkdtempSync, openSync, readFileSync, readSync, writeFileSync } from 'node:fs';
-import { cp } from 'node:fs/promises';
+import {
+  cpSync,
+  closeSync,
+  mkdtempSync,
+  openSync,
+  readFileSync,
+  readSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -115,26 +122,26 @@ describe.each(LANGUAGES)(
     const solution = readFileSync(`testdata/build-raft/languages/${file}`, 'utf8');
 
     /** Builds a copy of the starter, with other code if given, and returns its command. */
-    async function commandFor(source?: string): Promise<string[]> {
+    function commandFor(source?: string): string[] {
       const folder = mkdtempSync(join(root, name));
-      await cp(`examples/build-raft/${name}`, folder, { recursive: true });
+      cpSync(`examples/build-raft/${name}`, folder, { recursive: true });
       if (source !== undefined) writeFileSync(join(folder, file), source);
       return build(folder);
     }
 
     it('runs as it is, and elects no leader', async () => {
-      expect(await check(await commandFor())).toMatchObject({ step: 1, rule: 'election-liveness' });
+      expect(await check(commandFor())).toMatchObject({ step: 1, rule: 'election-liveness' });
     });
 
     it('passes one seed of each test once its TODOs are done', FULL_RUN_ONLY, async () => {
       const options = { step: 5, seeds: 1, baseSeed: 1 } as const;
-      expect(violationOf(connect(await commandFor(solution)), options)).toBeUndefined();
+      expect(violationOf(connect(commandFor(solution)), options)).toBeUndefined();
     });
 
     it('supports snapshots on the manual disk', async () => {
       const options = { step: 6, seeds: 1, baseSeed: 1, manualDisk: true } as const;
       const suite = TESTS.filter(({ step }) => step === 6);
-      expect(violationOf(connect(await commandFor(solution)), options, suite)).toBeUndefined();
+      expect(violationOf(connect(commandFor(solution)), options, suite)).toBeUndefined();
     });
 
     it('opts in to the manual disk, and reports a background write with its tag', async () => {
@@ -143,7 +150,7 @@ describe.each(LANGUAGES)(
         .replace('manualDisk = false', 'manualDisk = true')
         .replace(/(def|func) onStart.*/, `$&\n    ${startWrite}`)
         .replace(/(def|func) onPersisted.*/, `$&\n    ${reportWrite}`);
-      expect(JSON.stringify(await check(await commandFor(source)))).toContain('finished write 7');
+      expect(JSON.stringify(await check(commandFor(source)))).toContain('finished write 7');
     });
   },
 );

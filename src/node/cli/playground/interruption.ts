@@ -18,12 +18,11 @@ export interface Interruption {
 
 export function onInterruption(stop: () => void): Interruption {
   let first: NodeJS.Signals | undefined;
-  let resolveHappened: (() => void) | undefined;
-  const happened = new Promise<void>((resolve) => (resolveHappened = resolve));
+  const { promise: happened, resolve: resolveHappened } = Promise.withResolvers<void>();
   const onSignal = (signal: NodeJS.Signals): void => {
     first ??= signal;
     stop();
-    resolveHappened?.();
+    resolveHappened();
   };
   const onClosed = (): void => onSignal('SIGPIPE');
   const streams = [process.stdout, process.stderr];

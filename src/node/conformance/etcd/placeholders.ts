@@ -1,7 +1,5 @@
 /** Matching and binding of transcript placeholders, `{{type[:lo-hi][ NAME]}}`. */
 
-import { escapeRegExp } from '#base/text/escape-regexp.ts';
-
 /**
  * Bound values by name. Numbers are bigints so that hexadecimal and decimal forms compare equal.
  */
@@ -65,12 +63,12 @@ export function mismatch(expected: string, actual: string, bindings: Bindings): 
   let pattern = '';
   let at = 0;
   for (const m of expected.matchAll(PLACEHOLDER)) {
-    pattern += escapeRegExp(expected.slice(at, m.index));
+    pattern += RegExp.escape(expected.slice(at, m.index));
     at = m.index + m[0].length;
     const [, type = '', low, high, name] = m;
     const bound = name === undefined ? undefined : bindings.get(name);
     if (bound !== undefined) {
-      pattern += (type === 'hexid' ? '0*' : '') + escapeRegExp(show(type, bound));
+      pattern += (type === 'hexid' ? '0*' : '') + RegExp.escape(show(type, bound));
       continue;
     }
     const inner = PATTERNS[type];
@@ -83,7 +81,7 @@ export function mismatch(expected: string, actual: string, bindings: Bindings): 
       high: high === undefined ? undefined : BigInt(high),
     });
   }
-  const match = new RegExp(`^${pattern}${escapeRegExp(expected.slice(at))}$`).exec(actual);
+  const match = new RegExp(`^${pattern}${RegExp.escape(expected.slice(at))}$`).exec(actual);
   if (match === null) return 'the text differs';
   const fresh: Bindings = new Map();
   for (const [i, { type, low, high, name }] of holes.entries()) {

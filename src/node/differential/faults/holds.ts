@@ -49,8 +49,8 @@ export async function hold(operator: Operator, member: number, fixture: Fixture)
   const opened = [watch, strictWatch, expiry, observer, keepAlive, strictKeepAlive].map((call) =>
     call.until(1),
   );
-  let onResponse: (() => void) | undefined;
-  opened.push(new Promise((resolve) => (onResponse = resolve)));
+  const { promise: responded, resolve: onResponse } = Promise.withResolvers<void>();
+  opened.push(responded);
   const holds = {
     waiting: {
       watch: client.responseOf(watch, describeEvents, 2),

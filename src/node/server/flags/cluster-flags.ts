@@ -129,11 +129,10 @@ function apply(flags: readonly string[], setup: Setup, run: RunOptionsInput, war
   if (setup.cluster.enableV2 === true && settings.enableV2 === false)
     refuse('--enable-v2 is set twice, to different values');
   const tls = mergeTls(values, setup.tls);
-  const unused = new Map<string, readonly string[]>();
+  const unused = new Map<string, string[]>();
   for (const name of values.keys()) {
     const reason = whyUnused(name, { values, settings: effective, isSecure: tls !== undefined });
-    if (reason !== undefined)
-      unused.set(reason, [...(unused.get(reason) ?? []), nameAsGiven(name, given)]);
+    if (reason !== undefined) unused.getOrInsert(reason, []).push(nameAsGiven(name, given));
   }
   for (const [reason, names] of unused) warn(noEffect(names, reason));
   return { cluster: { ...setup.cluster, settings }, tls };
