@@ -66,6 +66,10 @@ describe('the search index', () => {
     expect(firstThree(query)).toContainEqual(expect.stringMatching(answer));
   });
 
+  it('lists the lesson on quorums first for "quorum"', () => {
+    expect(firstThree('quorum')[0]).toBe('quorum');
+  });
+
   // Model-labelled. An address without a section stands for all sections of its page.
   it("answers at least five in six of a beginner's queries", () => {
     const answerable = Object.entries<string[]>(BEGINNER_QUERIES).filter(

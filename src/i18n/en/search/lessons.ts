@@ -22,7 +22,7 @@ export const hints: SearchHints = {
   },
   quorum: {
     keywords:
-      'majority, more than half, odd number of nodes, even number of nodes, fault tolerance, 2f+1, three or five nodes',
+      'quorum, majority, more than half, odd number of nodes, even number of nodes, fault tolerance, 2f+1, three or five nodes',
     questions:
       'How many nodes do I need? How many failures can a cluster survive? Why is four no better than three?',
   },
