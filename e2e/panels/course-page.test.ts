@@ -217,3 +217,10 @@ test('lessons, puzzles and practice warn while the storage is full', async ({ pa
   await expect(warning).toBeVisible();
   await expect(page.getByText('Your progress is stored')).toBeHidden();
 });
+
+test('the link to the final quiz returns to the saved step', async ({ page }) => {
+  await storeProgressBeforeLastStep(page, ['final-quiz']);
+  await page.reload();
+  await page.getByRole('link', { name: 'Final quiz', exact: true }).click();
+  await new LessonCard(page).isAt(stepsOf('final-quiz'));
+});

@@ -27,6 +27,13 @@ import { useAppState, useMessages, useActions } from '#web/shared/hooks/playgrou
 
 function MoreLinks(): JSX.Element {
   const messages = useMessages(englishCourse);
+  const progress = useAppState((state) => state.course);
+  const lessonLink = (name: string, text: string): readonly JSX.Element[] =>
+    lessonsNamed([name]).map((lesson) => (
+      <OpenLessonLink key={name} name={name} stepIndex={savedStepOf(lesson, progress)}>
+        {text}
+      </OpenLessonLink>
+    ));
   return (
     <Row
       as="nav"
@@ -37,8 +44,8 @@ function MoreLinks(): JSX.Element {
       className="course-links"
       aria-label={messages.more}
     >
-      <OpenLessonLink name="be-a-member">{messages.practice}</OpenLessonLink>
-      <OpenLessonLink name="final-quiz">{messages.finalQuiz}</OpenLessonLink>
+      {lessonLink('be-a-member', messages.practice)}
+      {lessonLink('final-quiz', messages.finalQuiz)}
       <PageLink to={{ page: 'build-raft' }}>{messages.buildRaft}</PageLink>
       <PageLink to={{ page: 'course', path: 'glossary' }}>{messages.glossary.title}</PageLink>
       <PageLink to={{ page: 'course', path: 'teachers' }}>{messages.teachers.title}</PageLink>

@@ -23,6 +23,7 @@ it.each([
   ['only a skipped lesson is left', finished('a', 'c'), 'resume', 'b'],
   ['all lessons are finished', finished('a', 'b', 'c'), 'review', 'a'],
   ['the lesson in progress is on another path', withStep(NO_PROGRESS, 'gone', 1), 'start', 'a'],
+  ['a visit left the path', withStep(withStep(NO_PROGRESS, 'b', 1), 'quiz', 2), 'resume', 'b'],
 ])('suggests a lesson when %s', (_, progress, action, name) => {
   expect(nextLessonOf(COURSE, progress)).toEqual({ action, lesson: lesson(name) });
 });

@@ -23,8 +23,10 @@ export function nextLessonOf(
   path: readonly CourseLesson[],
   { lessons, last }: CourseProgress,
 ): NextLesson | undefined {
-  const unfinished =
-    path.find(({ name }) => name === last) ?? path.find(({ name }) => lessons[name]?.done !== true);
+  const open = path.filter(({ name }) => lessons[name]?.done !== true);
+  // A visit to a lesson outside the path has replaced the last one.
+  const begun = last === undefined ? undefined : open.findLast(({ name }) => name in lessons);
+  const unfinished = path.find(({ name }) => name === last) ?? begun ?? open[0];
   if (unfinished === undefined) return path[0] && { lesson: path[0], action: 'review' };
   const hasStarted = path.some(({ name }) => name in lessons);
   return { lesson: unfinished, action: hasStarted ? 'resume' : 'start' };
