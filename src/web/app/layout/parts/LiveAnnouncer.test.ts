@@ -2,7 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import type { FeedItem } from '#protocol/feed.ts';
 import { english } from '#i18n/en/page.ts';
-import { narration, unannouncedEvents } from '#web/app/layout/parts/LiveAnnouncer.tsx';
+import { narration, showsEvents, unannouncedEvents } from '#web/app/layout/parts/LiveAnnouncer.tsx';
+import { NO_PROGRESS } from '#web/store/saved/course-progress.ts';
+import { DEFAULT_PREFERENCES } from '#web/store/saved/preferences.ts';
+import { initialPlaygroundState } from '#web/store/state.ts';
 
 const item = (seq: number, fact: FeedItem['fact']): FeedItem => ({
   seq,
@@ -17,6 +20,13 @@ const seqs = (items: readonly FeedItem[]): readonly number[] => items.map(({ seq
 const feed = [1, 2, 3].map((seq) => item(seq, { type: 'healed' }));
 
 describe('LiveAnnouncer', () => {
+  it('is silent about a run that is not on the screen', () => {
+    const state = initialPlaygroundState(DEFAULT_PREFERENCES, NO_PROGRESS, 'en', 'light');
+    expect(showsEvents(state)).toBe(true);
+    expect(showsEvents({ ...state, route: { page: 'course' } })).toBe(false);
+    expect(showsEvents({ ...state, lessonOpening: 'partitions' })).toBe(false);
+  });
+
   it('announces each event once', () => {
     expect(
       seqs(unannouncedEvents(feed, { generation: 1, seq: 3 }, { generation: 1, seq: 1 })),

@@ -7,6 +7,7 @@ import type { LocaleMessages } from '#i18n/en/page.ts';
 import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { foldActions } from '#web/shared/text/fold-actions.ts';
 import { longEventText } from '#web/shared/text/event-text.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
 import { currentBranch } from '#web/store/terminal/recorded-output.ts';
 
 /** Wall-clock milliseconds between announcements. */
@@ -73,6 +74,12 @@ export function unannouncedEvents(
     : feed.filter((item) => item.seq > heard.seq);
 }
 
+/** Returns false on other pages, before a lesson arrives, and while only one member's view shows. */
+export const showsEvents = ({ route, lesson, lessonOpening }: PlaygroundState): boolean =>
+  route.page === 'playground' &&
+  lessonOpening === undefined &&
+  (lesson === undefined || viewerOf(lesson) === undefined);
+
 export function LiveAnnouncer(): JSX.Element {
   const messages = useMessages();
   const { playground } = usePage();
@@ -80,9 +87,9 @@ export function LiveAnnouncer(): JSX.Element {
   const [text, setText] = useState('');
   useEffect(() => {
     const timer = window.setInterval(() => {
-      const { feed, frame, lesson, branches } = playground.store.getState();
-      // Events stay hidden for as long as the picture shows only one member's view.
-      if (lesson !== undefined && viewerOf(lesson) !== undefined) return;
+      const state = playground.store.getState();
+      if (!showsEvents(state)) return;
+      const { feed, frame, branches } = state;
       const now = {
         generation: frame?.run.generation ?? -1,
         branch: currentBranch(branches),
