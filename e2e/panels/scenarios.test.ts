@@ -35,7 +35,7 @@ test('a scenario is found by name, opens just before its event, and explains it'
   await expect(panel).toContainText('$ etcdctl get x');
   await expect(page.getByRole('list', { name: 'Requests and faults' })).toContainText('get x fig');
   await expect(panel).toContainText('Up next: Two leaders', { timeout: 30_000 });
-  await expect(panel.getByRole('button', { name: 'Next lesson' })).toBeEnabled();
+  await expect(panel.getByRole('button', { name: 'Next example' })).toBeEnabled();
   await page.goBack();
   await expect(link).toBeVisible();
   await page.goForward();

@@ -50,7 +50,7 @@ export class LessonCard {
   }
 
   get next(): Locator {
-    return this.card.getByRole('button', { name: /^(Next|Next lesson|Finish)$/ });
+    return this.card.getByRole('button', { name: /^(Next|Next lesson|Next example|Finish)$/ });
   }
 
   button(name: string | RegExp): Locator {

@@ -29,6 +29,7 @@ export const englishPlayer = defineNamespace('player', {
   steps: 'Steps of this lesson',
   taken: 'Done',
   nextLesson: 'Next lesson',
+  nextExample: 'Next example',
   finish: 'Finish',
   puzzle: 'Puzzle:',
   upNext: 'Up next:',

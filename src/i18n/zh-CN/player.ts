@@ -29,6 +29,7 @@ export const messages: typeof englishPlayer = {
   steps: '本课的步骤',
   taken: '已完成',
   nextLesson: '下一课',
+  nextExample: '下一个示例',
   finish: '完成',
   puzzle: '谜题：',
   upNext: '接下来：',

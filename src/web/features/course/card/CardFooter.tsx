@@ -2,6 +2,7 @@
 
 import { useEffect, useState, type JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
+import { exampleSectionOf } from '#protocol/examples.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { DOUBLE_PRESS_MILLIS } from '#web/shared/commands/double-press.ts';
@@ -55,7 +56,8 @@ function ForwardButton({ lesson, below }: Props): JSX.Element {
   const act = { reveal: revealAnswer, skip: skipStep, next: nextStep, more: below.scrollDown }[
     move
   ];
-  const onward = next === undefined ? messages.finish : messages.nextLesson;
+  const toNext = next && exampleSectionOf(next.name) ? messages.nextExample : messages.nextLesson;
+  const onward = next === undefined ? messages.finish : toNext;
   const plain = move === 'next' && isLast ? onward : messages[move];
   const hasChoices = hasMore && below.choices > 0;
   const label = hasChoices ? messages.moreChoices(below.choices) : plain;
