@@ -18,7 +18,7 @@ if (process.env['npm_package_resolved'] !== undefined || process.argv.includes('
     console.error(
       'The build tools are not installed. In a checkout, run `npm ci` first. For a global command from a git address:',
     );
-    console.error('  npm pack git+ADDRESS');
+    console.error('  npm pack --allow-git=all git+ADDRESS');
     console.error(
       `  npm install --global ./etcd-playground-${process.env['npm_package_version'] ?? 'VERSION'}.tgz`,
     );

@@ -170,11 +170,11 @@ async function trySubcommands(command, folder) {
   }
 }
 
-async function tryInstalled(name, source) {
+async function tryInstalled(name, source, ...flags) {
   const folder = join(work, name);
   mkdirSync(folder);
   writeFileSync(join(folder, 'package.json'), '{ "private": true }');
-  const { stderr } = await npm(['install', '--prefer-offline', source], folder);
+  const { stderr } = await npm(['install', '--prefer-offline', ...flags, source], folder);
   const installed = join(folder, 'node_modules', 'etcd-playground');
   if (source.endsWith('.tgz')) checkNoInstallScripts(installed, stderr);
   checkCodeCache(installed);
@@ -239,19 +239,21 @@ async function copyDockerContext(destination) {
 async function pack(checkout, destination, expectedCode) {
   const manifest = () => readFileSync(join(checkout, 'package.json'), 'utf8');
   const before = manifest();
-  const args = ['pack', '--json', '--pack-destination', destination];
-  const { stdout } = await npm(args, checkout, expectedCode);
+  const args = ['pack', '--pack-destination', destination];
+  await npm(args, checkout, expectedCode);
   if (manifest() !== before) throw new Error(`npm ${args.join(' ')} changed package.json`);
-  return stdout;
 }
 
 async function tryTarball() {
   const context = join(work, 'docker-context');
   await copyDockerContext(context);
-  await npm(['ci', '--prefer-offline'], context);
+  // Fails if a dependency has an install script that `allowScripts` in package.json does not list.
+  await npm(['ci', '--prefer-offline', '--strict-allow-scripts'], context);
   await pack(context, join(work, 'missing'), 1);
-  const stdout = await pack(context, work, 0);
-  const [{ filename }] = JSON.parse(stdout.replace(/^[^]*?(?=\[\s*\{)/, ''));
+  await pack(context, work, 0);
+  // The output of `npm pack --json` differs between npm 11 and 12.
+  const filename = readdirSync(work).find((name) => name.endsWith('.tgz'));
+  if (filename === undefined) throw new Error('npm pack wrote no tarball');
   await tryInstalled('from-tarball', join(work, filename));
   await tryApi(join(work, 'from-tarball'));
 }
@@ -267,7 +269,7 @@ async function tryGit() {
     pathToFileURL(ROOT).href,
     repository,
   ]);
-  await tryInstalled('from-git', `git+${pathToFileURL(repository).href}`);
+  await tryInstalled('from-git', `git+${pathToFileURL(repository).href}`, '--allow-git=root');
 }
 
 // The space catches unquoted paths.
