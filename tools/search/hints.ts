@@ -22,6 +22,7 @@ const readCatalogs = <T>(tags: readonly string[], names: readonly string[]): Pro
     tags
       .flatMap((tag) => names.map((name) => new URL(`${tag}/search/${name}.ts`, I18N)))
       .filter((file) => existsSync(file))
+      // The compiler checks each catalog against its declared type.
       .map((file) => import(file.href) as Promise<T>),
   );
 

@@ -161,9 +161,10 @@ describe.each(['en', 'zh-CN'])('the search hints in %s', async (tag) => {
     const pages = guide.filter((address) => !address.includes('#'));
     expect([...lessons, ...pages].filter((address) => !hints.get(address)?.questions)).toEqual([]);
   });
+});
 
-  if (tag !== 'en')
-    it('cover every section of the guide, which is in English', () => {
-      expect(guide.filter((address) => !hints.has(address))).toEqual([]);
-    });
+it('has Chinese hints for every section of the guide, which is in English', async () => {
+  const hinted = (await readHints(['zh-CN'])).flatMap((catalog) => Object.keys(catalog));
+  const guide = index.topics.map(addressOf).filter((address) => address.startsWith('guide/'));
+  expect(guide.filter((address) => !hinted.includes(address))).toEqual([]);
 });

@@ -74,7 +74,7 @@ export function unannouncedEvents(
     : feed.filter((item) => item.seq > heard.seq);
 }
 
-/** Returns false on other pages, before a lesson arrives, and while only one member's view shows. */
+/** Returns false on other pages, before a lesson arrives, and in a single member's view. */
 export const showsEvents = ({ route, lesson, lessonOpening }: PlaygroundState): boolean =>
   route.page === 'playground' &&
   lessonOpening === undefined &&

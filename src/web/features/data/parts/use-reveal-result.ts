@@ -1,5 +1,6 @@
 import { useEffect, useRef, type RefObject } from 'react';
 import { revealElement } from '#web/shared/hooks/host-page.ts';
+import { boxBeforeZoom } from '#web/shared/hooks/pointer-position.ts';
 import type { RunState } from '#web/store/data-state.ts';
 
 /** Covers the next poll of the cluster, whose warnings can push the result down. */
@@ -13,7 +14,7 @@ function uncoverFocus(result: Element): void {
   const control = document.activeElement;
   if (!(control instanceof HTMLElement) || !result.closest('.data-view')?.contains(control)) return;
   if (result.contains(control) || control.contains(result)) return;
-  const [cover, box] = [result.getBoundingClientRect(), control.getBoundingClientRect()];
+  const [cover, box] = [boxBeforeZoom(result), boxBeforeZoom(control)];
   if (box.bottom <= cover.top || cover.bottom <= box.top) return;
   if (box.right <= cover.left || cover.right <= box.left) return;
   const isAbove = control.compareDocumentPosition(result) === Node.DOCUMENT_POSITION_FOLLOWING;
