@@ -1,7 +1,7 @@
 /**
  * Represents keys as strings with one UTF-16 code unit per byte, so that `<` matches etcd's byte
- * order and they work as Map keys. On Node 20 with 20-byte keys, a Map lookup takes 0.35 µs
- * including conversion, versus 2.5 µs in a B-tree of byte arrays.
+ * order and they work as Map keys. Even with the conversion, a Map lookup is several times faster
+ * than one in a B-tree of byte arrays.
  */
 
 import { fromLatin1, type Bytes } from '#base/bytes.ts';
