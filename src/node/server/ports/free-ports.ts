@@ -5,8 +5,11 @@ import { createServer, type Server } from 'node:net';
 const HOST = '127.0.0.1';
 const TRIES = 50;
 const STEP = 100;
-/** Stays below the ephemeral ports and the ones that `reservePorts` hands out. */
-const DEFAULT_RANGE = { lowest: 10_000, count: 9000 };
+/**
+ * Stays below the ephemeral ports and the ones that `reservePorts` hands out, and above 10080, the
+ * highest port that browsers and `fetch` refuse to connect to.
+ */
+const DEFAULT_RANGE = { lowest: 10_100, count: 9000 };
 /** Four-digit ports, like etcd's defaults. */
 export const SHORT_PORTS = { lowest: 3000, count: 6000 };
 
