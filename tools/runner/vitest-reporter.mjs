@@ -5,7 +5,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
-const messagesOf = (errors = []) => errors.map((error) => error.stack ?? error.message);
+/** The cause comes first, because long messages are cut, and "fetch failed" alone says nothing. */
+const messageOf = ({ stack, message, cause }) =>
+  (cause?.message === undefined ? '' : `Cause: ${cause.message}\n`) + (stack ?? message);
+
+const messagesOf = (errors = []) => errors.map(messageOf);
 
 function describeModule(testModule) {
   const suites = [testModule, ...testModule.children.allSuites()];
