@@ -207,7 +207,10 @@ export async function buildIndex(): Promise<SearchIndex> {
   for (const [id, { topic, terms: taught = [], keywords, text, steps = [] }] of entries.entries()) {
     const title = allOf([topic.title]);
     const hints = allHints.flatMap((catalog) => catalog[addressOf(topic)] ?? []);
-    const names = topic.kind === 'lesson' ? hints.flatMap((each) => phrasesOf(each.keywords)) : [];
+    const names =
+      topic.kind === 'lesson'
+        ? [addressOf(topic), ...hints.flatMap((each) => phrasesOf(each.keywords))]
+        : [];
     engine.add({
       id,
       names: [title, ...taught, ...names].join('\n'),

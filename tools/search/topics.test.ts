@@ -66,9 +66,12 @@ describe('the search index', () => {
     expect(firstThree(query)).toContainEqual(expect.stringMatching(answer));
   });
 
-  it('lists the lesson on quorums first for "quorum"', () => {
-    expect(firstThree('quorum')[0]).toBe('quorum');
-  });
+  it.each(['quorum', 'leader completeness', 'replacing a member'])(
+    'lists the lesson that is named "%s" first',
+    (query) => {
+      expect(firstThree(query)[0]).toBe(query.replaceAll(' ', '-'));
+    },
+  );
 
   // Model-labelled. An address without a section stands for all sections of its page.
   it("answers at least five in six of a beginner's queries", () => {
@@ -120,20 +123,31 @@ describe('the search index', () => {
     expect(stepOf('split brain', 'partitions')).toBe(0);
   });
 
-  it.each(['split brain', '脑裂', 'crash', 'minority', 'overwrite', 'heartbeat', '落盘', 'disk'])(
-    'opens a later step for "%s" only if that step shows it on arrival',
+  it.each(['crash', 'overwrite', 'heartbeat', '落盘', 'disk', 'log entry'])(
+    'opens a later step for "%s" only if that step shows every word on arrival',
     (query) => {
       const later = find(query).filter(({ stepIndex }) => stepIndex > 0);
-      const texts = later.map((found) =>
-        Object.values(
-          readCourseLesson(addressOf(found))?.steps[found.stepIndex]?.text ?? {},
-        ).join(),
-      );
-      // The other words have endings, or are not the ones that the lesson matched.
-      const stems = query.split(' ').map((word) => word.replace(/[ey]$/, ''));
-      expect(texts.filter((text) => !new RegExp(stems.join('|'), 'i').test(text))).toEqual([]);
+      expect(later).not.toEqual([]);
+      for (const found of later) {
+        const step = readCourseLesson(addressOf(found))?.steps[found.stepIndex];
+        const text = Object.values(step?.text ?? {}).join();
+        // The text may have another ending.
+        for (const word of query.split(' '))
+          expect(text.toLowerCase()).toContain(word.replace(/[ey]$/, ''));
+      }
     },
   );
+
+  it.each(['split brain', 'stale read', 'heartbeat qzxwvk'])(
+    'opens every lesson at its start for "%s", because no step shows both words',
+    (query) => {
+      expect(new Set(find(query).map(({ stepIndex }) => stepIndex))).toEqual(new Set([0]));
+    },
+  );
+
+  it.each(['俯', '揭', '旦'])('finds %s, which only the text of a lesson has', (character) => {
+    expect(find(character)).not.toEqual([]);
+  });
 
   it('stays under 400 kB gzipped', () => {
     expect(gzipSync(JSON.stringify(index)).length).toBeLessThan(400_000);

@@ -103,11 +103,12 @@ export async function openIndex(index: SearchIndex): Promise<FindTopics> {
       .slice(0, TOPICS_MAX)
       .map(({ id, hits }) => {
         const topic = elementAt(topics, id);
+        const hasAll = hits.length === words.length;
         return {
           ...topic,
           id,
-          stepIndex: topic.kind === 'lesson' ? stepShowing(hits) : 0,
-          isNamed: hits.length === words.length && hits.every(({ isNamed }) => isNamed),
+          stepIndex: topic.kind === 'lesson' && hasAll ? stepShowing(hits) : 0,
+          isNamed: hasAll && hits.every(({ isNamed }) => isNamed),
         };
       });
   };

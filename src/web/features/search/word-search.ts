@@ -28,7 +28,12 @@ const swapsOf = (word: string): string[] =>
 
 /** Only a word that no topic has counts as a typo. */
 function searchLoosely(engine: MiniSearch, word: string): readonly SearchResult[] {
-  if (isChinese(word) || /^(?:\d+|.)$/.test(word)) return engine.search(word);
+  if (isChinese(word)) {
+    const named = engine.search(word);
+    // Long texts are indexed only as pairs, so a character that only they have is a prefix.
+    return named.length > 0 ? named : engine.search(word, { prefix: true });
+  }
+  if (/^(?:\d+|.)$/.test(word)) return engine.search(word);
   // Two letters start too many words of the text.
   if (word.length === 2)
     return engine.search({ queries: [word, { queries: [word], prefix: true, fields: ['title'] }] });
