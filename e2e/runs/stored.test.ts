@@ -139,11 +139,15 @@ test.describe('the stored cluster', () => {
     await playground.open();
     await playground.request('put', 'foo', { value: 'gone' });
     await expect(playground.answers).toContainText('OK');
+    await page.evaluate(() => sessionStorage.setItem('etcd-playground.notes-open', 'true'));
     await page.getByRole('button', { name: 'Help, legend and shortcuts' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Delete all stored data' }).click();
     await playground.begin(async () =>
       page.getByRole('dialog').getByRole('button', { name: 'Confirm deletion' }).click(),
     );
+    await expect
+      .poll(() => page.evaluate(() => sessionStorage.getItem('etcd-playground.notes-open')))
+      .toBeNull();
     const answer = await playground.request('get', 'foo');
     await expect(answer).toContainText('No such key');
     await expect(answer).not.toContainText('gone');

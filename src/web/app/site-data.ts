@@ -23,6 +23,7 @@ async function deleteLearnerWork(): Promise<void> {
   localStorage.removeItem('etcd-playground.build-raft-failure.1');
   localStorage.removeItem('etcd-playground.practice.1');
   sessionStorage.removeItem('etcd-playground.polls');
+  sessionStorage.removeItem('etcd-playground.notes-open');
   // The browser notifies only the other tabs, and this one may show the work too.
   dispatchEvent(new StorageEvent('storage'));
 }
