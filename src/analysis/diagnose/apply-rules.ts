@@ -168,7 +168,9 @@ function ownValues(found: Candidate, facts: Facts): Values {
 }
 
 const quotedLines = ({ evidence, end }: Candidate): readonly Evidence[] =>
-  end === undefined ? evidence : [...evidence, ...quote([{ ...end, count: 1 }])];
+  end === undefined || evidence.some((one) => placeOf(one) === placeOf(end))
+    ? evidence
+    : [...evidence, ...quote([{ ...end, count: 1 }])];
 
 /** Quotes the lines of past problems last, unless the open finding rests on them too. */
 function evidenceWithPast({ past, ...own }: MergedCandidate): readonly Evidence[] {

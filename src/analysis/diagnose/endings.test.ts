@@ -179,6 +179,11 @@ describe('a delay and a later outage', () => {
     expect(describeFinding(pause, englishAdvice).fix).toHaveLength(2);
   });
 
+  it('quotes a line once if it shows both the pause and its end', () => {
+    const { evidence } = elementAt(diagnoseText(logs).findings, 3);
+    expect(evidence.map(({ line }) => line)).toEqual([124, 120]);
+  });
+
   it('does not blame a pause whose member was killed as it resumed', () => {
     const killed = endingAt('fra2', '13:09:35');
     expect(rolesOf(killed)).toEqual([...OUTAGE, 'member-stalled cause']);
