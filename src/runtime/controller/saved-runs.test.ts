@@ -656,6 +656,14 @@ describe('the details of a listed run', () => {
     await page.controller.pause();
     expect((await storedRuns(page))[0]?.details?.lastAction).toBe(shown);
   });
+
+  it('have only the start of a long request', async () => {
+    const page = await withKey('a');
+    await page.controller.play();
+    await page.run(`etcdctl put big ${'x'.repeat(10_000)}`);
+    await page.controller.pause();
+    expect((await storedRuns(page))[0]?.details?.lastAction).toMatch(/^put big x{1,200}…$/);
+  });
 });
 
 it('lists a run with its current number of members', async () => {

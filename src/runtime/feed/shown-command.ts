@@ -6,7 +6,7 @@ import { maskPasswords, maskVariable } from '#runtime/frame/mask-passwords.ts';
 import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 
-const SHORT_LINE_MAX = 200;
+export const SHORT_LINE_MAX = 200;
 
 /**
  * Hides passwords, and leaves out the variable that waits for a leader, which means nothing to real

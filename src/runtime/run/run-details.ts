@@ -1,8 +1,9 @@
 /** Finds the facts that tell one unnamed run from another in the list. */
 
 import { sensitiveContent } from '#base/files/sensitive-content.ts';
+import { shorten } from '#base/text/shorten.ts';
 import type { StoredRun } from '#runtime/run/stored-run.ts';
-import { shortCommandLine } from '#runtime/feed/shown-command.ts';
+import { SHORT_LINE_MAX, shortCommandLine } from '#runtime/feed/shown-command.ts';
 import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import { commandLineOf } from '#terminal/command-line.ts';
 import type { RunDetails } from '#protocol/saved-runs.ts';
@@ -22,7 +23,7 @@ function lastLine(commands: readonly TimedCommand[]): string | undefined {
   for (const { command } of commands.slice(-RECENT_COMMANDS).toReversed()) {
     // A request's name leaves out the flags, which would fill the row.
     const label = command.type === 'start' ? commandLineOf(command.argv)?.label : undefined;
-    const line = label || shortCommandLine(command);
+    const line = label ? shorten(label, SHORT_LINE_MAX) : shortCommandLine(command);
     if (line !== undefined) return line;
   }
   return undefined;
