@@ -94,7 +94,7 @@ export const hints: SearchHints = {
   },
   'guide/host-the-site#use-another-web-server': { keywords: 'nginx, Apache, static hosting' },
   'guide/host-the-site#serve-a-local-network': {
-    keywords: 'LAN, classroom Wi-Fi, access from another computer',
+    keywords: 'LAN, classroom Wi-Fi, access from another computer, plain HTTP',
   },
   'guide/host-the-site#offline-use': {
     keywords: 'works without internet, air-gapped, download size',
