@@ -159,15 +159,18 @@ test('a presentation clicker steps through an election one state change at a tim
     );
   // About one election in a hundred is a split vote, so the leader may come from a later term.
   while ((await ledTerm()) <= term) {
-    const before = await playground.seconds();
-    await page.keyboard.press('PageDown');
-    await expect.poll(async () => playground.seconds()).toBeGreaterThanOrEqual(before);
+    await playground.stepUntilLater(() => page.keyboard.press('PageDown'));
     await playground.drawn();
     expect(++presses).toBeLessThan(60);
   }
-  const there = await playground.seconds();
-  await playground.stepUntilEarlier(() => page.keyboard.press('PageUp'));
-  expect(await playground.seconds()).toBeLessThan(there);
+  expect(presses).toBeGreaterThan(1);
+  // The headline can lag behind the clock, so the last press may have passed the election.
+  for (let back = 0; (await ledTerm()) > term; back++) {
+    expect(back).toBeLessThan(presses);
+    await playground.stepUntilEarlier(() => page.keyboard.press('PageUp'));
+    await playground.drawn();
+  }
+  await expect(playground.member(leader)).toHaveAccessibleName(/down/);
 });
 
 /** Presents a paused, healthy cluster, and returns its leader. */
