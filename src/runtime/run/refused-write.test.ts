@@ -75,8 +75,8 @@ describe.each([
     expect(healthy.writes).toBeGreaterThan(10);
 
     for (const [refusedWrite, expected] of sampleEvery(4, [...before.slice(0, -1).entries()])) {
-      // Nothing is queued behind a tab's first write.
-      const queuedBehindRefusal = refusedWrite === 0 ? 0 : 3;
+      // A tab waits for its first two writes, which take the run and set up the write chain.
+      const queuedBehindRefusal = refusedWrite < 2 ? 0 : 3;
       const storage = Object.assign(initial.copy(), { refusedWrite, queuedBehindRefusal });
       await playSession(storage);
       expect(await reloaded(storage), `write ${refusedWrite}`).toEqual(await reloaded(expected));
