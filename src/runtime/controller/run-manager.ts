@@ -11,7 +11,8 @@ import { toSharedRun, toStoredRun } from '#runtime/controller/capture-run.ts';
 import { moveTo, openNewRun, reopenRun, type OpenSetup } from '#runtime/controller/open-run.ts';
 import { RunSaver, storageNotice, type RunIdentity } from '#runtime/controller/run-saver.ts';
 import { sharedToStoredRun } from '#runtime/share/shared-state.ts';
-import { newSummary, RunLibrary, summaryOf, type LoadedRun } from '#runtime/run/library.ts';
+import { newSummary, RunLibrary } from '#runtime/run/library.ts';
+import { abandonRun, type LoadedRun } from '#runtime/run/owned-run.ts';
 import {
   hasWork,
   isLasting,
@@ -19,6 +20,7 @@ import {
   type ListedRun,
   type RunSummary,
 } from '#runtime/run/retention.ts';
+import { summaryOf } from '#runtime/run/run-list.ts';
 import type { RunStore } from '#runtime/run/store.ts';
 import type { RunSettings, StoredRun } from '#runtime/run/stored-run.ts';
 import { runToFile } from '#runtime/share/export-run.ts';
@@ -290,7 +292,7 @@ export class RunManager {
     }
     await this.#environment.loadCommands();
     const broken = async (detail: string): Promise<Notice> => {
-      await library.abandon(loaded);
+      await abandonRun(loaded);
       return { type: 'stored-run-broken', detail };
     };
     if (stored.type === 'broken') return broken(stored.detail);

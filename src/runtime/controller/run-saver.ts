@@ -12,8 +12,9 @@ import {
   type StorageState,
 } from '#runtime/controller/storage-state.ts';
 import { membershipOf } from '#runtime/frame/membership.ts';
-import type { LoadedRun, RunLibrary } from '#runtime/run/library.ts';
+import type { RunLibrary } from '#runtime/run/library.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
+import type { LoadedRun } from '#runtime/run/owned-run.ts';
 import { isTaken } from '#runtime/run/ownership.ts';
 import type { ListedRun, RunSummary } from '#runtime/run/retention.ts';
 import { detailsOf, hasRealData } from '#runtime/run/run-details.ts';

@@ -1,6 +1,6 @@
 /** The states of an open run's storage, and all transitions between them. */
 
-import type { OwnedRun } from '#runtime/run/library.ts';
+import type { OwnedRun } from '#runtime/run/owned-run.ts';
 import type { SavedRun } from '#protocol/saved-runs.ts';
 
 export type Refusal = NonNullable<SavedRun['refusal']>;

@@ -1,112 +1,61 @@
 /**
- * The stored runs of a scope. Each has its own records (store.ts), and a shared list describes
- * them, so that listing reads no run. The list has these records, in format 1:
- * - `run-ID`: the {@link RunSummary}, which is written before the run and deleted after it
- * - `name-ID`: the user's name for the run, which any tab may write. It is empty once cleared.
- *
- * While the list is empty, {@link FIRST_RUN} may hold the run of a release that had no list.
+ * The stored runs of a scope. Each has its own records (store.ts), and a shared list describes them
+ * (run-list.ts). While the list is empty, {@link FIRST_RUN} may hold the run of a release that had
+ * no list.
  */
 
-import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
-import { asSerializable, decodeAs, encodePlain } from '#base/serializable.ts';
-import { becomeOwner, isTaken, latestOwner, ownedRecords, resign } from '#runtime/run/ownership.ts';
+import {
+  claimRun,
+  loadRun,
+  readRun,
+  type LoadedRun,
+  type OnRefused,
+  type OwnedRun,
+} from '#runtime/run/owned-run.ts';
+import { eraseRun, Pruner } from '#runtime/run/pruning.ts';
 import { expiredRuns, type ListedRun, type RunSummary } from '#runtime/run/retention.ts';
 import { hasRealData, storedDetails, type RunCommands } from '#runtime/run/run-details.ts';
-import { holdsRun, RunStore } from '#runtime/run/store.ts';
+import { RunList, summaryOf } from '#runtime/run/run-list.ts';
+import { holdsRun } from '#runtime/run/store.ts';
 import type { StoredResult, StoredRun } from '#runtime/run/stored-run.ts';
-import type {
-  LockedRecords,
-  RecordChanges,
-  RecordStorage,
-  RunStorage,
-  WorkerEnvironment,
-} from '#runtime/workers/environment.ts';
+import type { LockedRecords, RunStorage, WorkerEnvironment } from '#runtime/workers/environment.ts';
 import { FIRST_RUN, type RunOrigin } from '#protocol/saved-runs.ts';
 
-/** A run that this tab has locked, and may write. */
-export interface OwnedRun {
-  readonly records: LockedRecords;
-  readonly store: RunStore;
-  /** This tab's number among the run's owners (ownership.ts). */
-  readonly owner: number;
-}
-
-export interface LoadedRun extends OwnedRun {
-  readonly stored: StoredResult;
-  /** Set if the browser has refused to record the new owner, so that the run can only be read. */
-  readonly refusal?: { readonly error: unknown } | undefined;
-}
-
-type OnRefused = (error: unknown) => void;
 type LibrarySetup = Pick<WorkerEnvironment, 'date' | 'now' | 'newRunId'>;
 
 /** The largest run that is read only to add its details to the list. */
 const DETAILED_BYTES_MAX = 4 * 2 ** 20;
-/** While a run keeps changing, the list rests this many times as long as a pruning has taken. */
-const REST_FACTOR = 20;
-
-function listedRuns(records: ReadonlyMap<string, Bytes>): readonly ListedRun[] {
-  return [...records]
-    .filter(([key]) => key.startsWith('run-'))
-    .map(([, bytes]) => decodeAs<RunSummary>(bytes)) // Written by `describe`.
-    .map((run) => {
-      const name = records.get(`name-${run.id}`);
-      return { ...run, name: fromUtf8(name ?? EMPTY_BYTES), wasNamed: name !== undefined };
-    })
-    .toSorted((a, b) => b.changedAt - a.changedAt);
-}
-
-export const summaryOf = ({ name: _, wasNamed: __, ...summary }: ListedRun): RunSummary => summary;
-
-const readRun = (records: RecordStorage): Promise<StoredResult> =>
-  new RunStore(records, () => undefined).load();
 
 /** Mutable. Owned by the controller. Methods reject if the browser denies access. */
 export class RunLibrary {
   readonly #storage: RunStorage;
   readonly #setup: LibrarySetup;
-  #list: Promise<RecordStorage> | undefined;
-  /** Deletions in progress. Their locks would look like those of another tab. */
-  #pruning: Promise<void> = Promise.resolve();
-  /** Wall time (µs) until which changes cause no pruning. None delays the first frame. */
-  #restsUntil = Infinity;
-  #hasListedRuns = false;
+  readonly #list: RunList;
+  readonly #pruner: Pruner;
   #reserved: { readonly id: string; readonly records: LockedRecords } | undefined;
 
   constructor(storage: RunStorage, setup: LibrarySetup) {
     this.#storage = storage;
     this.#setup = setup;
-  }
-
-  #openList(): Promise<RecordStorage> {
-    return (this.#list ??= this.#storage.openList().catch((error: unknown) => {
-      this.#list = undefined;
-      throw error;
-    }));
-  }
-
-  async #writeList(changes: RecordChanges): Promise<void> {
-    await (await this.#openList()).write(changes);
+    this.#list = new RunList(storage);
+    this.#pruner = new Pruner(storage, this.#list, setup.now);
   }
 
   /** Returns the listed runs, from the most recently changed. */
   async list(): Promise<readonly ListedRun[]> {
-    await this.#pruning;
-    return listedRuns(await (await this.#openList()).read());
+    await this.#pruner.idle;
+    return (await this.#list.read()).runs;
   }
 
   /** Returns one listed run, without reading the rest of the list. */
   async find(id: string): Promise<ListedRun | undefined> {
-    await this.#pruning;
-    const list = await this.#openList();
-    const [runs, names] = await Promise.all([list.read(`run-${id}`), list.read(`name-${id}`)]);
-    return listedRuns(new Map([...runs, ...names])).find((run) => run.id === id);
+    await this.#pruner.idle;
+    return this.#list.find(id);
   }
 
   /** Lists the run of a release that had no list. Call this before anything else is listed. */
   async #listFirstRun(): Promise<void> {
-    this.#hasListedRuns ||= (await this.list()).length > 0;
-    if (this.#hasListedRuns) return;
+    if (this.#list.hasSeenRuns || (await this.list()).length > 0) return;
     const records = await this.#lock(FIRST_RUN);
     try {
       const stored = records && (await readRun(records).catch(() => undefined));
@@ -185,7 +134,7 @@ export class RunLibrary {
 
   /** Resolves to undefined if another tab has the run. */
   async #lock(id: string): Promise<LockedRecords | undefined> {
-    await this.#pruning;
+    await this.#pruner.idle;
     const reserved = this.#reserved;
     if (reserved?.id !== id) return this.#storage.openRun(id);
     this.#reserved = undefined;
@@ -195,36 +144,10 @@ export class RunLibrary {
   /** Takes over and reads a run. Resolves to undefined if another tab has it. */
   async load(id: string, onRefused: OnRefused): Promise<LoadedRun | undefined> {
     const records = await this.#lock(id);
-    if (records === undefined) return undefined;
-    let owner = 0;
-    let refusal: LoadedRun['refusal'];
-    try {
-      owner = await latestOwner(records);
-      await becomeOwner(records, owner + 1);
-      owner++;
-    } catch (error) {
-      refusal = { error };
-    }
-    if (isTaken(refusal?.error)) {
-      records.close();
-      return undefined;
-    }
-    const store = new RunStore(ownedRecords(records, owner), onRefused);
-    const unreadable = (error: unknown) => ({ type: 'broken', detail: String(error) }) as const;
-    return { records, store, owner, refusal, stored: await store.load().catch(unreadable) };
+    return records && loadRun(records, onRefused);
   }
 
-  /** Leaves a run that cannot be opened as it was before {@link load}. */
-  async abandon({ records, owner, refusal }: LoadedRun): Promise<void> {
-    if (refusal === undefined) await resign(records, owner).catch(() => undefined);
-    records.close();
-  }
-
-  /**
-   * Takes the place of a run that is about to be written whole. Resolves to undefined if that would
-   * overwrite what another tab has stored there.
-   * @param known this tab's owner number when it last had the run, if it ever did
-   */
+  /** Locks a run for {@link claimRun}. Resolves to undefined if another tab has it. */
   async claim(
     id: string,
     known: number | undefined,
@@ -232,24 +155,7 @@ export class RunLibrary {
   ): Promise<OwnedRun | undefined> {
     await this.#listFirstRun();
     const records = await this.#lock(id);
-    if (records === undefined) return undefined;
-    try {
-      const previous = await latestOwner(records);
-      if (previous !== known && (await holdsRun(records))) {
-        records.close();
-        return undefined;
-      }
-      const owner = previous + 1;
-      await becomeOwner(records, owner);
-      const store = new RunStore(ownedRecords(records, owner), onRefused);
-      // The store must know the old records in order to replace them.
-      if (previous === known) await store.load();
-      return { records, store, owner };
-    } catch (error) {
-      records.close();
-      if (isTaken(error)) return undefined;
-      throw error;
-    }
+    return records && claimRun(records, known, onRefused);
   }
 
   /** Reads a run as another tab has last saved it. */
@@ -277,7 +183,7 @@ export class RunLibrary {
       if (refusals.length > 0) throw refusals[0];
       await this.describe({ ...summary, bytes: store.bytes });
     } catch (error) {
-      await this.#erase(summary.id, records).catch(() => undefined);
+      await eraseRun(this.#list, summary.id, records).catch(() => undefined);
       throw error;
     }
     records.close();
@@ -286,17 +192,13 @@ export class RunLibrary {
 
   /** @param name the name of a run that had one before it was stored */
   describe(summary: RunSummary, name = ''): Promise<void> {
-    const changes = new Map<string, Bytes>([
-      [`run-${summary.id}`, encodePlain(asSerializable(summary))],
-    ]);
-    if (name !== '') changes.set(`name-${summary.id}`, utf8(name));
-    return this.#writeList(changes);
+    return this.#list.describe(summary, name);
   }
 
   /** Resolves to false if the run is not listed. */
   async rename(id: string, name: string): Promise<boolean> {
     if ((await this.find(id)) === undefined) return false;
-    await this.#writeList(new Map([[`name-${id}`, utf8(name)]]));
+    await this.#list.rename(id, name);
     await this.prune();
     return true;
   }
@@ -304,7 +206,7 @@ export class RunLibrary {
   /** Deletes a run. Resolves to false if a tab has it. */
   async remove(id: string): Promise<boolean> {
     const records = await this.#lock(id);
-    if (records !== undefined) await this.#erase(id, records);
+    if (records !== undefined) await eraseRun(this.#list, id, records);
     return records !== undefined;
   }
 
@@ -313,13 +215,8 @@ export class RunLibrary {
     const records = await this.#lock(id).catch(() => undefined);
     if (records === undefined) return;
     const isEmpty = !(await holdsRun(records).catch(() => true));
-    if (isEmpty) await this.#erase(id, records).catch(() => undefined);
+    if (isEmpty) await eraseRun(this.#list, id, records).catch(() => undefined);
     else records.close();
-  }
-
-  async #erase(id: string, records: LockedRecords): Promise<void> {
-    await records.remove();
-    await this.#writeList(new Map([`run-${id}`, `name-${id}`].map((name) => [name, undefined])));
   }
 
   /** Returns the IDs of the runs that a tab has, including this one. */
@@ -329,35 +226,12 @@ export class RunLibrary {
 
   /** Deletes the expired runs. Never rejects, because the next call tries again. */
   prune(): Promise<void> {
-    const { now } = this.#setup;
-    const prune = async (): Promise<void> => {
-      const start = now();
-      const records = await (await this.#openList()).read();
-      this.#restsUntil = start + REST_FACTOR * (now() - start);
-      const runs = listedRuns(records);
-      this.#hasListedRuns ||= runs.length > 0;
-      const expired = expiredRuns(runs);
-      const open = expired.length > 0 ? await this.openRuns() : undefined;
-      for (const { id } of expired) {
-        const locked = open?.has(id) ? undefined : await this.#storage.openRun(id);
-        if (locked !== undefined) await this.#erase(id, locked);
-      }
-      const orphans = [...records.keys()].filter(
-        (key) => !records.has(key.replace(/^name-/, 'run-')),
-      );
-      if (orphans.length > 0)
-        await this.#writeList(new Map(orphans.map((key) => [key, undefined])));
-    };
-    return (this.#pruning = this.#pruning.then(prune).catch(() => undefined));
+    return this.#pruner.prune();
   }
 
-  /**
-   * Prunes after a run has been listed or used.
-   * @param isRepeat whether it has been before. A script can do so with every frame.
-   */
+  /** @see Pruner.pruneAfterUse */
   pruneAfterUse(isRepeat: boolean): void {
-    const isResting = this.#restsUntil > (isRepeat ? this.#setup.now() : Number.MAX_VALUE);
-    if (!isResting) void this.prune();
+    this.#pruner.pruneAfterUse(isRepeat);
   }
 }
 

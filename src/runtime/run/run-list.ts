@@ -1,0 +1,87 @@
+/**
+ * The list that describes a scope's runs, so that listing reads no run. Its records, in format 1:
+ * - `run-ID`: the {@link RunSummary}, which is written before the run and deleted after it
+ * - `name-ID`: the user's name for the run, which any tab may write. It is empty once cleared.
+ */
+
+import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
+import { asSerializable, decodeAs, encodePlain } from '#base/serializable.ts';
+import type { ListedRun, RunSummary } from '#runtime/run/retention.ts';
+import type { RecordChanges, RecordStorage, RunStorage } from '#runtime/workers/environment.ts';
+
+function listedRuns(records: ReadonlyMap<string, Bytes>): readonly ListedRun[] {
+  return [...records]
+    .filter(([key]) => key.startsWith('run-'))
+    .map(([, bytes]) => decodeAs<RunSummary>(bytes)) // Written by `describe`.
+    .map((run) => {
+      const name = records.get(`name-${run.id}`);
+      return { ...run, name: fromUtf8(name ?? EMPTY_BYTES), wasNamed: name !== undefined };
+    })
+    .toSorted((a, b) => b.changedAt - a.changedAt);
+}
+
+export const summaryOf = ({ name: _, wasNamed: __, ...summary }: ListedRun): RunSummary => summary;
+
+/** Mutable. Owned by the library. Methods reject if the browser denies access. */
+export class RunList {
+  readonly #storage: RunStorage;
+  #records: Promise<RecordStorage> | undefined;
+  #hasSeenRuns = false;
+
+  constructor(storage: RunStorage) {
+    this.#storage = storage;
+  }
+
+  #open(): Promise<RecordStorage> {
+    return (this.#records ??= this.#storage.openList().catch((error: unknown) => {
+      this.#records = undefined;
+      throw error;
+    }));
+  }
+
+  async #write(changes: RecordChanges): Promise<void> {
+    await (await this.#open()).write(changes);
+  }
+
+  /** Whether any reading of the list has found a run. */
+  get hasSeenRuns(): boolean {
+    return this.#hasSeenRuns;
+  }
+
+  /** Returns the runs, from the most recently changed, and the IDs of names that have no run. */
+  async read(): Promise<{ runs: readonly ListedRun[]; orphans: readonly string[] }> {
+    const records = await (await this.#open()).read();
+    const runs = listedRuns(records);
+    this.#hasSeenRuns ||= runs.length > 0;
+    const named = [...records.keys()].flatMap((key) => /^name-(.*)/.exec(key)?.[1] ?? []);
+    return { runs, orphans: named.filter((id) => !records.has(`run-${id}`)) };
+  }
+
+  /** Returns one run, without reading the rest of the list. */
+  async find(id: string): Promise<ListedRun | undefined> {
+    const list = await this.#open();
+    const [runs, names] = await Promise.all([list.read(`run-${id}`), list.read(`name-${id}`)]);
+    return listedRuns(new Map([...runs, ...names])).find((run) => run.id === id);
+  }
+
+  /** @param name the name of a run that had one before it was stored */
+  describe(summary: RunSummary, name = ''): Promise<void> {
+    const changes = new Map<string, Bytes>([
+      [`run-${summary.id}`, encodePlain(asSerializable(summary))],
+    ]);
+    if (name !== '') changes.set(`name-${summary.id}`, utf8(name));
+    return this.#write(changes);
+  }
+
+  rename(id: string, name: string): Promise<void> {
+    return this.#write(new Map([[`name-${id}`, utf8(name)]]));
+  }
+
+  remove(id: string): Promise<void> {
+    return this.#write(new Map([`run-${id}`, `name-${id}`].map((key) => [key, undefined])));
+  }
+
+  removeNames(ids: readonly string[]): Promise<void> {
+    return this.#write(new Map(ids.map((id) => [`name-${id}`, undefined])));
+  }
+}
