@@ -12,16 +12,7 @@ export type HarnessRequest =
    */
   | { readonly type: 'load'; readonly workers: boolean; readonly options: LoadBenchOptions }
   /** Runs the member host contract tests against members in workers. */
-  | { readonly type: 'contract' }
-  /** Queues one write to the browser's storage for each size in bytes, without waiting. */
-  | { readonly type: 'writes'; readonly sizes: readonly number[] };
-
-export interface HarnessWrites {
-  /** For each write, `committed` or the name of its error. */
-  readonly outcomes: readonly string[];
-  /** The records that were stored, named `write-N`. */
-  readonly stored: readonly string[];
-}
+  | { readonly type: 'contract' };
 
 export interface HarnessScenarioResult {
   readonly hash: string;
@@ -34,7 +25,6 @@ export interface HarnessResults {
   readonly scenario: HarnessScenarioResult;
   readonly load: LoadBench;
   readonly contract: readonly ContractReport[];
-  readonly writes: HarnessWrites;
 }
 
 export type HarnessResponse =

@@ -9,7 +9,6 @@ import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenario } from '#sim/scenario/scenario.ts';
 import type { DriverRequest, DriverResponse } from '#sim/hosts/driver-requests.ts';
 import { browserEnvironment } from '#runtime/browser/browser-environment.ts';
-import { queueWrites } from './queue-writes.ts';
 import type {
   HarnessResponse,
   HarnessRequest,
@@ -92,8 +91,6 @@ async function answer(request: HarnessRequest): Promise<HarnessResults[keyof Har
       );
     case 'contract':
       return playContract(() => Promise.resolve(createHost()));
-    case 'writes':
-      return queueWrites(request.sizes);
   }
 }
 

@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test';
 import { assertDefined } from '#base/assert.ts';
-import { callHarness, HARNESS_URL } from '../support/call-harness.ts';
 import { expect, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
@@ -106,20 +105,6 @@ test.describe('error handling', () => {
       await expect(page.getByText('Browser storage is blocked')).toBeVisible();
       await page.reload();
       await expect(playground.runLine).toHaveText(/3 members · seed 7/);
-    },
-  );
-
-  test(
-    'a write that exceeds the quota also cancels the writes queued behind it',
-    FRESH_BROWSER,
-    async ({ page }) => {
-      await limitStorage(page, HARNESS_URL);
-      await page.goto(HARNESS_URL);
-      const sizes = [10, 3 * QUOTA_BYTES, 10, 10];
-      expect(await callHarness(page, 'writes', { type: 'writes', sizes })).toEqual({
-        outcomes: ['committed', 'QuotaExceededError', 'ConstraintError', 'ConstraintError'],
-        stored: ['write-0'],
-      });
     },
   );
 

@@ -2,8 +2,8 @@
  * Persists records in IndexedDB, and reads the files that the first release used instead.
  */
 
-import { deleteDB, openDB, type IDBPDatabase } from 'idb';
-import type { LockedRecords } from '#runtime/workers/environment.ts';
+import { deleteDB, openDB, unwrap, type IDBPDatabase } from 'idb';
+import type { LockedRecords, RecordChanges } from '#runtime/workers/environment.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 
 const STORE = 'records';
@@ -11,15 +11,6 @@ const RELAXED = { durability: 'relaxed' } as const;
 
 /** Timeout for an unresponsive database. Giving up on one that is only slow would hide the run. */
 const TIMEOUT_MILLIS = 20_000;
-/** The timeout in a browser whose database is known to hang. */
-const HANG_TIMEOUT_MILLIS = 5000;
-
-/**
- * In WebKit, a transaction whose worker exits right after `commit()` neither completes nor aborts,
- * and the database then hangs for everyone. This can only be detected from the user agent.
- */
-const hangsAfterCommit = (agent: string): boolean =>
-  agent.includes('AppleWebKit/') && !agent.includes('Chrome/');
 
 async function openDatabase(name: string): Promise<IDBPDatabase> {
   const database = await openDB(name, 1, {
@@ -34,9 +25,9 @@ async function openDatabase(name: string): Promise<IDBPDatabase> {
   return database;
 }
 
-function withTimeout<T>(answer: Promise<T>, millis: number): Promise<T> {
+function withTimeout<T>(answer: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new Error('the database is not responding')), millis);
+    const timer = setTimeout(() => reject(new Error('the database is not responding')), TIMEOUT_MILLIS);
     answer.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }
@@ -47,11 +38,8 @@ function withTimeout<T>(answer: Promise<T>, millis: number): Promise<T> {
  */
 export async function openRecords(folder: readonly string[]): Promise<LockedRecords> {
   const name = folder.join('/');
-  const endsWithTab = hangsAfterCommit(navigator.userAgent);
-  const timeout = endsWithTab ? HANG_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
-  const database = await withTimeout(openDatabase(name), timeout);
+  const database = await withTimeout(openDatabase(name));
   return {
-    endsWithTab,
     read: async (prefix = '') => {
       const { store } = database.transaction(STORE);
       const range = IDBKeyRange.bound(prefix, `${prefix}\uFFFF`);
@@ -59,42 +47,49 @@ export async function openRecords(folder: readonly string[]): Promise<LockedReco
       // `write` only stores string keys and byte values.
       return new Map(names.map((key, i) => [key as string, values[i] as Bytes]));
     },
-    write: async (changes, absent = []) => {
-      const transaction = database.transaction(STORE, 'readwrite', RELAXED);
-      const { store, done } = transaction;
-      let denial: unknown;
-      const noteDenial = (error: unknown): void => {
-        if (error instanceof Error && error.name === 'ConstraintError') denial = error;
-      };
-      try {
-        // Adding a record is the only check that needs no reply before the commit.
-        for (const key of absent) {
-          store.add(EMPTY_BYTES, key).catch(noteDenial);
-          if (!changes.has(key)) store.delete(key).catch(() => undefined);
-        }
-        for (const [key, bytes] of changes)
-          void (bytes === undefined ? store.delete(key) : store.put(whole(bytes), key)).catch(
-            () => undefined,
-          ); // `done` reports the same error.
-      } catch (error) {
-        // A large value may fail to copy. The browser would still commit the changes before it.
-        void done.catch(() => undefined);
-        transaction.abort();
-        throw error;
-      }
-      // From here on, the browser completes the transaction even if the tab closes.
-      if (!endsWithTab) transaction.commit();
-      await done.catch((error: unknown) => Promise.reject(denial ?? error));
-    },
+    write: (changes, absent = []) => writeRecords(unwrap(database), changes, absent),
     readLegacyFiles: () => readFiles([...folder, 'run']),
     removeLegacyFiles: () => removeFolder(folder),
     close: () => database.close(),
     remove: async () => {
       database.close();
-      await withTimeout(deleteDB(name), timeout);
+      await withTimeout(deleteDB(name));
       await removeFolder(folder);
     },
   };
+}
+
+/**
+ * Writes in one transaction, and lets the browser commit it. After an explicit `commit()`, Firefox
+ * would store the other changes of a failed request, and WebKit would hang if the tab closed.
+ */
+function writeRecords(
+  database: IDBDatabase,
+  changes: RecordChanges,
+  absent: readonly string[],
+): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const transaction = database.transaction(STORE, 'readwrite', RELAXED);
+    transaction.oncomplete = () => resolve();
+    // The `done` promise of idb rejects earlier, before the transaction has its error.
+    transaction.onabort = () => reject(transaction.error ?? new Error('the write was aborted'));
+    const store = transaction.objectStore(STORE);
+    try {
+      // Adding a record checks that it is absent without a further round trip.
+      for (const key of absent) {
+        store.add(EMPTY_BYTES, key);
+        if (!changes.has(key)) store.delete(key);
+      }
+      for (const [key, bytes] of changes) {
+        if (bytes === undefined) store.delete(key);
+        else store.put(whole(bytes), key);
+      }
+    } catch (error) {
+      // A large value may fail to copy. The browser would still commit the changes before it.
+      transaction.abort();
+      throw error;
+    }
+  });
 }
 
 /** Copies a subarray, because storing a view would store its entire buffer. */

@@ -190,7 +190,6 @@ play kill all --power-loss; play restart all; play run 3s`,
     );
     expect(page.output()).not.toContain('play:');
     expect(oks(page)).toBe(8);
-    storage.flush();
     page.tab.close();
     return moments;
   }
@@ -206,7 +205,7 @@ play kill all --power-loss; play restart all; play run 3s`,
     const firstWrite = healthy.writes - moments.length;
     for (const [i, moment] of moments.entries()) {
       const refusing = new FakeStorage();
-      Object.assign(refusing, { refusedWrite: firstWrite + i + 1, queuedBehindRefusal: 3 });
+      refusing.refusedWrite = firstWrite + i + 1;
       await playSession(refusing);
       expect(refusing.records, `write ${i + 1}`).toEqual(moment.storage.records);
       await expectRecovery({ ...moment, storage: refusing.copy() });

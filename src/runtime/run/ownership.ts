@@ -1,7 +1,7 @@
 /**
  * Lets only one tab write a run, on any origin. The tab that opens a run becomes its next owner by
  * adding an empty `owner-N` record, and each write of owner N requires that `owner-(N+1)` does not
- * exist. The browser checks that in the write's own transaction, even after the tab has closed.
+ * exist. The browser checks that in the write's own transaction.
  */
 
 import { EMPTY_BYTES } from '#base/bytes.ts';

@@ -40,7 +40,6 @@ async function playSession(storage: FakeStorage): Promise<void> {
   void page.controller.undo().then(() => (isUndone = true));
   await page.until(() => isUndone, SECOND);
   await page.controller.step('state');
-  storage.flush();
   page.tab.close();
 }
 
@@ -75,9 +74,7 @@ describe.each([
     expect(healthy.writes).toBeGreaterThan(10);
 
     for (const [refusedWrite, expected] of sampleEvery(4, [...before.slice(0, -1).entries()])) {
-      // A tab waits for its first two writes, which take the run and set up the write chain.
-      const queuedBehindRefusal = refusedWrite < 2 ? 0 : 3;
-      const storage = Object.assign(initial.copy(), { refusedWrite, queuedBehindRefusal });
+      const storage = Object.assign(initial.copy(), { refusedWrite });
       await playSession(storage);
       expect(await reloaded(storage), `write ${refusedWrite}`).toEqual(await reloaded(expected));
     }

@@ -39,21 +39,18 @@ async function reload(storage: FakeStorage): Promise<StoredRun> {
 }
 
 describe('RunStore', () => {
-  it.each([
-    [false, ['saved']],
-    [true, ['written', 'saved']],
-  ])(
-    'waits for a write only if closing the tab would abort it (endsWithTab: %s)',
-    async (endsWithTab, expected) => {
-      const order: string[] = [];
-      const write = () =>
-        new Promise((resolve) => setTimeout(resolve)).then(() => void order.push('written'));
-      const store = new RunStore(Object.assign(new FakeStorage(), { endsWithTab, write }), refused);
-      store.begin(spec);
+  it('waits for each write, because closing the tab would abort it', async () => {
+    const order: string[] = [];
+    const write = () =>
+      new Promise((resolve) => setTimeout(resolve)).then(() => void order.push('written'));
+    const store = new RunStore(Object.assign(new FakeStorage(), { write }), refused);
+    for (const now of [1, 2]) {
+      store.present({ now, played: now, paused: false });
       await store.save();
-      expect([...order, 'saved']).toEqual(expected);
-    },
-  );
+      order.push('saved');
+    }
+    expect(order).toEqual(['written', 'saved', 'written', 'saved']);
+  });
 
   it('restores the commands, checkpoints and current position', async () => {
     const { storage, store } = await stored();
@@ -241,7 +238,7 @@ describe('RunStore with large checkpoints', () => {
   });
 
   it('keeps the stored run if a pack is refused while the next checkpoint is saved', async () => {
-    const storage = Object.assign(new FakeStorage(), { refusedWrite: 1, queuedBehindRefusal: 1 });
+    const storage = Object.assign(new FakeStorage(), { refusedWrite: 1 });
     const store = new RunStore(storage, () => undefined);
     store.begin(spec);
     store.present({ now: 3, played: 3, paused: true });

@@ -12,7 +12,7 @@
  * - `branches`, `origin`, `engine`: only when needed
  * - `settings`: the breakpoints and the viewed moment
  * - `packed-NAME`, `pack-N`: a checkpoint that is too large for one record (packed-checkpoints.ts)
- * - `turn-N`: the order of writes (write-chain.ts)
+ * - `turn-N`: empty and unused, in runs that an earlier release has written
  * - `owner-N`: the tabs that have had the run (ownership.ts)
  *
  * Invariants:

@@ -16,14 +16,11 @@ export interface RecordStorage {
   /** Returns all records by name, or those whose names start with `prefix`. */
   read(prefix?: string): Promise<ReadonlyMap<string, Bytes>>;
   /**
-   * Applies the changes atomically, after all earlier writes. Once called, the write survives
-   * closing the tab unless {@link endsWithTab} is set. Rejects if the browser denies it, which does
-   * not affect later writes.
+   * Applies the changes atomically, after all earlier writes. Until this resolves, closing the tab
+   * may roll the write back. Rejects if the browser denies it, which does not affect later writes.
    * @param absent if any of these records exists, the write is denied with a `ConstraintError`
    */
   write(changes: RecordChanges, absent?: readonly string[]): Promise<void>;
-  /** Whether closing the tab rolls back a write in progress. */
-  readonly endsWithTab?: boolean;
   /** Returns the first release's storage files (see version-1.ts), if any. */
   readLegacyFiles(): Promise<ReadonlyMap<string, Bytes>>;
   removeLegacyFiles(): Promise<void>;
