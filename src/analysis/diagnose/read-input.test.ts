@@ -62,10 +62,7 @@ describe('several files', () => {
       { type: 'no-log', kind: 'page' },
     ],
     [{ b: LOG, a: gzipSync(LOG).subarray(0, 40) }, { type: 'damaged-gzip' }],
-    [
-      { b: LOG, a: Uint8Array.of(1, 0, 0, 0, 2, 3, 4) },
-      { type: 'no-log', kind: 'binary' },
-    ],
+    [{ b: LOG, a: Uint8Array.of(1, 0, 0, 0, 2, 3, 4) }, { type: 'not-text' }],
   ])('are refused if one is unreadable or none is recognized: %#', (input, problem) => {
     expect(resultOf(input)).toEqual({ type: 'error', file: 'a', problem });
   });

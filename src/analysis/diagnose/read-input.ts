@@ -43,7 +43,6 @@ const BINARY_TYPES: ReadonlySet<UnsupportedFileType | undefined> = new Set([
   'image',
   'archive',
   'document',
-  'binary',
 ] as const);
 
 function typeOf(head: Bytes): UnsupportedFileType | undefined {
@@ -102,7 +101,8 @@ function* readFile(
     firstLine: 1,
     text: withoutUserInfo(text).replace(/\n$/, ''),
   };
-  const isText = isShort && !BINARY_TYPES.has(kind);
+  const hasZeros = text.slice(0, HEAD).includes('\0');
+  const isText = isShort && !hasZeros && !BINARY_TYPES.has(kind);
   const sections = isText ? splitSections(whole, linesOfEntries(waiting)) : [];
   const ofStatus = new Set(
     sections.flatMap(({ kind: one, section }) => (one === 'status' ? statusLines(section) : [])),
@@ -118,8 +118,9 @@ function* readFile(
     }
   }
   const isLog = tally.isLog || observer.isLog;
+  if (BINARY_TYPES.has(kind)) return { type: 'no-log', kind };
   // A log may contain a run of zeros where its machine lost power.
-  if (BINARY_TYPES.has(kind) && !(kind === 'binary' && isLog)) return { type: 'no-log', kind };
+  if (hasZeros && !isLog) return { type: 'not-text' };
   const summary: FileSummary = {
     name: given.name,
     kinds: [...new Set([...(isLog ? ['log' as const] : []), ...sections.map((one) => one.kind)])],

@@ -77,7 +77,9 @@ describe('detectFileType', () => {
     ['page', '<!DOCTYPE html><html></html>'],
     ['document', '%PDF-1.7\n'],
     ['data', '{"a": [1, 2]}'],
-    ['binary', 'a\u0000b'],
+    ['problem', 'a\u0000b'],
+    ['run', '{"etcd-playground runs": 1, "runs": [{"name": "\u007f"}]}'],
+    ['member-log', 'Dec 18 22:31:25 etcd-2 etcd[1204]: etcd Version: 3.4.23\n\0\0\0\0'],
   ])('detects %s: %j', (kind, text) => {
     expect(kindOf(text)).toBe(kind);
   });

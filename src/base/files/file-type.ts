@@ -19,8 +19,7 @@ export type UnsupportedFileType =
   | 'archive'
   | 'document'
   | 'page'
-  | 'data'
-  | 'binary';
+  | 'data';
 
 const NAMES: Readonly<Record<UnsupportedFileType, string>> = {
   snapshot: 'an etcd snapshot',
@@ -33,7 +32,6 @@ const NAMES: Readonly<Record<UnsupportedFileType, string>> = {
   document: 'a PDF document',
   page: 'a web page',
   data: 'JSON data, but not a saved run or trace',
-  binary: 'binary data',
 };
 
 /** Describes a file type in English, for terminal and CLI output. */
@@ -184,10 +182,7 @@ export function detectFileType(file: Bytes): DetectedFile {
   const marked = MAGIC_NUMBERS.find((mark) => hasMagicNumber(bytes, mark));
   if (marked !== undefined) return { type: 'other', kind: marked.kind };
   const decoded = decodeText(bytes);
-  if (decoded.type === 'error')
-    return bytes.subarray(0, HEAD).includes(0)
-      ? { type: 'other', kind: 'binary' }
-      : { type: 'problem', problem: decoded.problem };
+  if (decoded.type === 'error') return { type: 'problem', problem: decoded.problem };
   const { text } = decoded;
   if (isRun(text)) return { type: 'run', text };
   const head = text.slice(0, HEAD);

@@ -15,29 +15,8 @@ export type FileReadError =
   | { readonly type: 'damaged-gzip' }
   /** The file is compressed, but must not be. */
   | { readonly type: 'compressed' }
-  /**
-   * The text is not valid Unicode. Holds the first invalid byte, its 1-based line and the likely
-   * encoding.
-   */
-  | {
-      readonly type: 'code-page';
-      readonly line: number;
-      readonly byte: number;
-      readonly codePage: CodePage;
-    }
-  /** The file contains a control character that does not occur in text. */
-  | { readonly type: 'not-text'; readonly line: number };
-
-/** `western` covers Windows-1252 and similar code pages. */
-export type CodePage = 'western' | 'gb18030' | 'utf-8' | 'utf-16' | 'utf-32';
-
-const CODE_PAGES: Readonly<Record<CodePage, string>> = {
-  western: 'a Windows code page such as Windows-1252',
-  gb18030: 'GB18030 (GBK)',
-  'utf-8': 'UTF-8, but damaged there',
-  'utf-16': 'UTF-16, but damaged',
-  'utf-32': 'UTF-32, but damaged',
-};
+  /** The file is binary, or its encoding is neither UTF-8 nor UTF-16 with a byte order mark. */
+  | { readonly type: 'not-text' };
 
 const MIB = 1024 * 1024;
 
@@ -54,9 +33,7 @@ export function formatFileReadError(problem: FileReadError): string {
       return 'the file is compressed (gzip), but truncated or damaged';
     case 'compressed':
       return 'the file is compressed (gzip): unpack it first';
-    case 'code-page':
-      return `line ${problem.line}: byte 0x${problem.byte.toString(16)} is not valid UTF-8. The text is probably in ${CODE_PAGES[problem.codePage]}: save it as UTF-8`;
     case 'not-text':
-      return `line ${problem.line}: not a text file`;
+      return 'the file is binary or has an unsupported encoding. If it is text, save it as UTF-8';
   }
 }

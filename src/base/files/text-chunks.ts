@@ -1,23 +1,22 @@
 /**
  * Reads a large text file in chunks of whole lines, so that the caller can show progress and
- * cancel. Unlike `readText`, it tolerates invalid UTF-8 bytes, which can be legitimate content in a
- * log.
+ * cancel. Unlike `readText`, it tolerates invalid bytes, because a log can be cut or damaged
+ * anywhere.
  */
 
+import { lenientDecoder, type FileDecoder } from '#base/files/encoding.ts';
 import { isGzip } from '#base/files/is-gzip.ts';
 import type { FileReadError } from '#base/files/read-error.ts';
-import { decodeText, isWideText, normalizeText } from '#base/files/text.ts';
+import { normalizeText } from '#base/files/text.ts';
 import { gunzipChunks } from '#base/files/unpack.ts';
-import { concatBytes, EMPTY_BYTES, fromUtf8, type Bytes } from '#base/bytes.ts';
+import type { Bytes } from '#base/bytes.ts';
 
-/** Chunk size in bytes. */
-const CHUNK_BYTES = 1024 * 1024;
-
-const LINE_END = 0x0a;
+/** In bytes for the input, and in characters for the output. */
+const CHUNK_SIZE = 1024 * 1024;
 
 function* bytesOf(file: Bytes, max: number): Generator<Bytes, FileReadError | undefined> {
   if (isGzip(file)) return yield* gunzipChunks(file, max);
-  for (let at = 0; at < file.length; at += CHUNK_BYTES) yield file.subarray(at, at + CHUNK_BYTES);
+  for (let at = 0; at < file.length; at += CHUNK_SIZE) yield file.subarray(at, at + CHUNK_SIZE);
   return undefined;
 }
 
@@ -32,35 +31,21 @@ export function* readTextChunks(
   if (file.length === 0) return { type: 'empty' };
   if (file.length > max) return { type: 'too-large', max, unpacked: false };
   const source = bytesOf(file, max);
-  let waiting: Bytes[] = [];
-  let [size, isWide, isFirst] = [0, false, true];
-  for (let next = source.next(); ; next = source.next()) {
-    if (next.done === true) {
-      if (next.value !== undefined) return next.value;
-      break;
+  let decoder: FileDecoder | undefined;
+  let waiting = '';
+  let next = source.next();
+  for (; next.done !== true; next = source.next()) {
+    if (next.value.length === 0) continue;
+    decoder ??= lenientDecoder(next.value);
+    const piece = decoder.decode(next.value, { stream: true });
+    const end = waiting.length + piece.length < CHUNK_SIZE ? 0 : piece.lastIndexOf('\n') + 1;
+    if (end > 0) {
+      yield normalizeText(waiting + piece.slice(0, end));
+      waiting = '';
     }
-    const piece = next.value;
-    if (isFirst) isWide = isWideText(piece);
-    isFirst = false;
-    waiting.push(piece);
-    size += piece.length;
-    const end = isWide || size < CHUNK_BYTES ? -1 : piece.lastIndexOf(LINE_END);
-    if (end < 0) continue;
-    const rest = piece.slice(end + 1);
-    waiting[waiting.length - 1] = piece.subarray(0, end + 1);
-    yield normalizeText(fromUtf8(stripBom(concatBytes(waiting))));
-    waiting = [rest];
-    size = rest.length;
+    waiting += piece.slice(end);
   }
-  const last = size === 0 ? EMPTY_BYTES : concatBytes(waiting);
-  if (!isWide) yield normalizeText(fromUtf8(stripBom(last)));
-  else {
-    const text = decodeText(last);
-    if (text.type === 'error') return text.problem;
-    yield text.text;
-  }
+  if (next.value !== undefined) return next.value;
+  yield normalizeText(waiting + (decoder?.decode() ?? ''));
   return undefined;
 }
-
-const stripBom = (bytes: Bytes): Bytes =>
-  bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? bytes.subarray(3) : bytes;

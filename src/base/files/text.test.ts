@@ -2,6 +2,7 @@ import { gzipSync } from 'fflate';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatFileReadError } from '#base/files/read-error.ts';
+import { readTextChunks } from '#base/files/text-chunks.ts';
 import { decodeText, readText } from '#base/files/text.ts';
 import { unpack } from '#base/files/unpack.ts';
 import { concatBytes, utf8, type Bytes } from '#base/bytes.ts';
@@ -26,7 +27,6 @@ describe('reading a text file', () => {
     ['UTF-8 with a mark', utf8(`\ufeff${LINES}`)],
     ['UTF-16 of Windows PowerShell', utf16(`\ufeff${LINES}`, true)],
     ['UTF-16 with the high byte first', utf16(`\ufeff${LINES}`, false)],
-    ['UTF-16 without a mark', utf16(LINES, true)],
     ['lines of Windows', utf8(LINES.replaceAll('\n', '\r\n'))],
     ['lines of an old Mac', utf8(LINES.replaceAll('\n', '\r'))],
     ['what a terminal had coloured', utf8(LINES.replace('new', '\u001b[1;32mnew\u001b[0m'))],
@@ -46,29 +46,27 @@ describe('reading a text file', () => {
       gzipSync(utf8(LINES)).subarray(0, 40),
       'the file is compressed (gzip), but truncated or damaged',
     ],
-    [
-      concatBytes([utf8('play new\r\n# f'), Uint8Array.of(0xfc), utf8('r Anna\n')]),
-      'line 2: byte 0xfc is not valid UTF-8. The text is probably in a Windows code page such as Windows-1252: save it as UTF-8',
-    ],
-    [
-      concatBytes([utf8('# '), Uint8Array.of(0xb3, 0xc9, 0xd4, 0xb1), utf8('\n')]),
-      'line 1: byte 0xb3 is not valid UTF-8. The text is probably in GB18030 (GBK): save it as UTF-8',
-    ],
-    [
-      Uint8Array.of(0xd7, 0xb4, 0xcc, 0xac, 0xca, 0xb5, 0xca, 0xb1, 0xb5, 0xc4),
-      'line 1: byte 0xb5 is not valid UTF-8. The text is probably in GB18030 (GBK): save it as UTF-8',
-    ],
-    [
-      concatBytes([utf8('# 成员 Zo'), Uint8Array.of(0xeb), utf8('\n')]),
-      'line 1: byte 0xeb is not valid UTF-8. The text is probably in UTF-8, but damaged there: save it as UTF-8',
-    ],
-    [utf8('play new\n\u0001'), 'line 2: not a text file'],
   ])('explains why a file is unreadable: %#', (file, said) => {
     expect(message(file)).toBe(said);
   });
 
-  it('accepts a literal replacement character', () => {
-    expect(message(utf8('a \ufffd b'))).toBe('text: a \ufffd b');
+  it.each([
+    ['Windows-1252', concatBytes([utf8('# f'), Uint8Array.of(0xfc), utf8('r Anna\n')])],
+    ['GB18030', Uint8Array.of(0x23, 0xb3, 0xc9, 0xd4, 0xb1)],
+    ['UTF-32', Uint8Array.of(0xff, 0xfe, 0, 0, 0x61, 0, 0, 0)],
+    ['UTF-32 with the high byte first', Uint8Array.of(0, 0, 0xfe, 0xff, 0, 0, 0, 0x61)],
+    ['UTF-16 without a mark', utf16('play new\n', true)],
+    ['UTF-16 without a mark, and with the high byte first', utf16('play new\n', false)],
+    ['truncated UTF-16', utf16(`\ufeff${LINES}`, true).subarray(0, -1)],
+  ])('says to save %s as UTF-8', (_name, file) => {
+    expect(message(file)).toBe(
+      'the file is binary or has an unsupported encoding. If it is text, save it as UTF-8',
+    );
+  });
+
+  it('leaves unusual characters to the parser', () => {
+    const text = 'a \0\u0001\u007f\u0085\ufeff\ufffd\ufffe b';
+    expect(readText(utf8(text))).toEqual({ type: 'ok', text });
   });
 
   it('round-trips arbitrary text', async () => {
@@ -97,5 +95,25 @@ describe('reading a text file', () => {
       type: 'error',
       problem: { type: 'compressed' },
     });
+  });
+});
+
+describe.each([
+  ['UTF-8', utf8],
+  ['UTF-16', (text: string) => utf16(text, true)],
+  ['UTF-16 with the high byte first', (text: string) => utf16(text, false)],
+])('reading a log in %s', (_name, encode) => {
+  it('keeps the characters and line endings that span two chunks', () => {
+    const text = `${'成员😀'.repeat(9)}\n`.repeat(40_000);
+    const chunks = [...readTextChunks(encode(`\ufeff${text.replaceAll('\n', '\r\n')}`), Infinity)];
+    expect(chunks.length).toBeGreaterThan(1);
+    expect(chunks.slice(0, -1).every((chunk) => chunk.endsWith('\n'))).toBe(true);
+    expect(chunks.join('') === text).toBe(true);
+  });
+
+  it('tolerates zeros, and an end in the middle of a character', () => {
+    const file = encode('\ufeffa\n\0\0b 成').subarray(0, -1);
+    for (const given of [file, gzipSync(file)])
+      expect([...readTextChunks(given, Infinity)].join('')).toBe('a\n\0\0b \ufffd');
   });
 });

@@ -72,7 +72,7 @@ export const englishPuzzles = defineNamespace('puzzles', {
     file: (name: string, line: number, message: string): string =>
       `Cannot open ${name}. Line ${line}: ${message}`,
     unreadable: (name: string): string =>
-      `Cannot open ${name}. A puzzle must be a readable text file of at most 1 MB.`,
+      `Cannot open ${name}. A puzzle must be a text file of at most 1 MB, saved as UTF-8.`,
     link: 'The moves in this link do not solve the puzzle. It may be damaged or cut short, so ask for it again. Your own attempt is shown instead.',
     move: (number: number): string =>
       `Saved move ${number} is not possible in this puzzle, so your attempt stops before it.`,

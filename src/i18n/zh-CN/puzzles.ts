@@ -64,7 +64,7 @@ export const messages: typeof englishPuzzles = {
   errors: {
     unknown: (id) => `没有名为“${id}”的谜题，请从下面选择。`,
     file: (name, line, message) => `无法打开 ${name}。第 ${line} 行：${message}`,
-    unreadable: (name) => `无法打开 ${name}。谜题必须是可读取的文本文件，且不超过 1 MB。`,
+    unreadable: (name) => `无法打开 ${name}。谜题必须是以 UTF-8 保存的文本文件，且不超过 1 MB。`,
     link: '链接中的步骤解不出这道题。链接可能已损坏或被截断，请让对方重发。现在显示的是你自己的进度。',
     move: (number) => `保存的第 ${number} 步在本题中无法执行，局面停在了这一步之前。`,
     limit: '无法再走更多步了。请撤销，或重新开始。',

@@ -134,23 +134,28 @@ function readSection(
   }
 }
 
+// eslint-disable-next-line no-control-regex
+const CONTROL_CHARACTER = /[\u0000-\u0008\u000e-\u001a\u001c-\u001f\u007f]/;
+
+const yamlError = (message: string): ServerStartError =>
+  new ServerStartError('verify', `error converting YAML to JSON: yaml: ${message}`);
+
 /**
- * Decodes the file. Like etcd, accepts UTF-8 and UTF-16 and rejects compressed data and other
- * encodings.
+ * Decodes the file. Like etcd, accepts UTF-8 and UTF-16, and rejects compressed data, other
+ * encodings and control characters.
  */
 function textOfFile(file: Bytes): string {
   const read = decodeText(file);
-  if (read.type === 'ok') return read.text;
-  if (read.problem.type === 'empty') return '';
-  throw new ServerStartError(
-    'verify',
-    `error converting YAML to JSON: yaml: ${formatFileReadError(read.problem)}`,
-  );
+  if (read.type === 'error') {
+    if (read.problem.type === 'empty') return '';
+    throw yamlError(formatFileReadError(read.problem));
+  }
+  if (CONTROL_CHARACTER.test(read.text)) throw yamlError('control characters are not allowed');
+  return read.text;
 }
 
 function parsed(text: string, hasEtcdScalars: boolean): unknown {
-  if (isYamlTooDeep(text))
-    throw new ServerStartError('verify', 'error converting YAML to JSON: yaml: nested too deeply');
+  if (isYamlTooDeep(text)) throw yamlError('nested too deeply');
   try {
     const document = parseDocument(text, {
       logLevel: 'error',
@@ -168,15 +173,9 @@ function parsed(text: string, hasEtcdScalars: boolean): unknown {
           ? 'found a tab character that violates indentation'
           : first.replace(/ at line \d.*/, '');
       const line = error.linePos?.[0].line ?? 1;
-      throw new ServerStartError(
-        'verify',
-        `error converting YAML to JSON: yaml: line ${line}: ${why}`,
-      );
+      throw yamlError(`line ${line}: ${why}`);
     }
-    throw new ServerStartError(
-      'verify',
-      `error converting YAML to JSON: yaml: ${error instanceof Error ? error.message : 'unreadable'}`,
-    );
+    throw yamlError(error instanceof Error ? error.message : 'unreadable');
   }
 }
 

@@ -317,8 +317,11 @@ function* readFile(
   });
   if (problem !== undefined) return problem;
   reader.end();
-  if (!observer.isLog) return { type: 'no-log', kind: kindOf(head) };
-  return yield* observer.end(reader.lines);
+  if (observer.isLog) return yield* observer.end(reader.lines);
+  const kind = kindOf(head);
+  return kind === undefined && head.includes('\0')
+    ? { type: 'not-text' }
+    : { type: 'no-log', kind };
 }
 
 function kindOf(head: string): UnsupportedFileType | undefined {

@@ -17,7 +17,6 @@ const SUGGESTIONS: Readonly<Record<UnsupportedFileType, string>> = {
   document: '',
   page: ' To open a run from a link, paste the link into the address bar.',
   data: '',
-  binary: '',
 };
 
 function reasonText(reason: OpenFileError): string {

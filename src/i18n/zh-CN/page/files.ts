@@ -1,7 +1,7 @@
 /** 没有打开的文件。 */
 
 import type { UnsupportedFileType } from '#base/files/file-type.ts';
-import type { CodePage, FileReadError } from '#base/files/read-error.ts';
+import type { FileReadError } from '#base/files/read-error.ts';
 import type { LessonMistake } from '#protocol/lesson-mistake.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { englishFiles } from '#i18n/en/page/files.ts';
@@ -17,15 +17,6 @@ const KINDS: Readonly<Record<UnsupportedFileType, string>> = {
   document: 'PDF 文档。',
   page: '网页。要从链接打开运行，请把链接粘贴到地址栏。',
   data: 'JSON 数据，但不是保存的运行或轨迹。',
-  binary: '二进制文件，不是文本。',
-};
-
-const CODE_PAGES: Readonly<Record<CodePage, string>> = {
-  western: '某种 Windows 代码页（如 Windows-1252）',
-  gb18030: 'GB18030（GBK）',
-  'utf-8': 'UTF-8，但此处已损坏',
-  'utf-16': '损坏的 UTF-16',
-  'utf-32': '损坏的 UTF-32',
 };
 
 function problemText(problem: FileReadError): string {
@@ -40,10 +31,8 @@ function problemText(problem: FileReadError): string {
       return '文件经 gzip 压缩，但不完整或已损坏。';
     case 'compressed':
       return '文件经 gzip 压缩，请先解压。';
-    case 'code-page':
-      return `第 ${problem.line} 行的字节 0x${problem.byte.toString(16)} 不是 UTF-8。文本可能是${CODE_PAGES[problem.codePage]}，请另存为 UTF-8。`;
     case 'not-text':
-      return `第 ${problem.line} 行不是文本。`;
+      return '文件是二进制文件，或使用了不支持的编码。如果它是文本，请另存为 UTF-8。';
   }
 }
 

@@ -5,7 +5,8 @@ import type { DiagnosedFiles, Refusal } from '#analysis/findings/diagnosed-files
 import type { DiagnosisResult } from '#analysis/findings/diagnosis.ts';
 import type { LogFile } from '#analysis/logs/log-file.ts';
 import { assertDefined } from '#base/assert.ts';
-import { equalBytes, fromUtf8, type Bytes } from '#base/bytes.ts';
+import { equalBytes, type Bytes } from '#base/bytes.ts';
+import { decodeLeniently } from '#base/files/encoding.ts';
 import { detectFileType } from '#base/files/file-type.ts';
 import { isGzip } from '#base/files/is-gzip.ts';
 import { LOG_BYTES_MAX } from '#base/files/read-error.ts';
@@ -37,7 +38,7 @@ function headOf(bytes: Bytes): Bytes {
 function opensElsewhere(name: string, bytes: Bytes): boolean {
   const head = headOf(bytes);
   // Only its name distinguishes a scenario from a script that starts real members.
-  if (name.endsWith('.play') || PROGRESS_FILE.test(fromUtf8(head))) return true;
+  if (name.endsWith('.play') || PROGRESS_FILE.test(decodeLeniently(head))) return true;
   const detected = detectFileType(head);
   if (detected.type === 'other') return detected.kind === 'history' || detected.kind === 'snapshot';
   return detected.type === 'run' || detected.type === 'lesson';

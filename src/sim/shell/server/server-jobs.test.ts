@@ -277,7 +277,12 @@ describe('the etcd command line', () => {
     [
       "printf 'name: \\xe9\\n' > f.yml; etcd --config-file f.yml",
       1,
-      'yaml: line 1: byte 0xe9 is not valid UTF-8. The text is probably in a Windows code page',
+      'yaml: the file is binary or has an unsupported encoding. If it is text, save it as UTF-8',
+    ],
+    [
+      "printf 'name: a\\x7f\\n' > h.yml; etcd --config-file h.yml",
+      1,
+      'yaml: control characters are not allowed',
     ],
     // The encoding that Windows PowerShell writes.
     [

@@ -2,6 +2,7 @@
 
 import { useEffect, useState, type JSX } from 'react';
 import { assertDefined } from '#base/assert.ts';
+import { decodeStrictly } from '#base/files/encoding.ts';
 import { englishPuzzles } from '#i18n/en/puzzles.ts';
 import type { PuzzleRunner } from '#protocol/puzzle.ts';
 import { HasMarkup } from '#web/features/course/Sentence.tsx';
@@ -60,8 +61,9 @@ function ListOrFile({ unknownId }: { readonly unknownId: string | undefined }): 
   const [failure, setFailure] = useState<Error>();
   if (failure !== undefined) throw failure;
   const openFile = async (file: File): Promise<OpenPuzzle | string> => {
-    const source =
-      file.size > FILE_BYTES_MAX ? undefined : await file.text().catch(() => undefined);
+    const buffer =
+      file.size > FILE_BYTES_MAX ? undefined : await file.arrayBuffer().catch(() => undefined);
+    const source = buffer && decodeStrictly(new Uint8Array(buffer));
     if (source === undefined) return errors.unreadable(file.name);
     const runner = await loadRunner();
     const read = await runner.read(source);

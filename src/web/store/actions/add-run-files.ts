@@ -1,5 +1,6 @@
 /** Stores the run files among several files that the user has chosen. */
 
+import { decodeLeniently } from '#base/files/encoding.ts';
 import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
 import type { SimController } from '#protocol/controller.ts';
 import type { AddedRuns } from '#protocol/shared-run.ts';
@@ -10,8 +11,7 @@ const HEAD_BYTES = 1024;
 async function mayBeRun(file: File): Promise<boolean> {
   if (file.size > FILE_BYTES_MAX) return false;
   if (/\.json(?:\.gz)?$/i.test(file.name)) return true;
-  // UTF-16 has a zero byte beside each of these characters.
-  const head = (await file.slice(0, HEAD_BYTES).text()).replaceAll('\0', '');
+  const head = decodeLeniently(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()));
   return /"etcd-playground (?:run|trace)|^\S*#run=/.test(head);
 }
 

@@ -1,6 +1,7 @@
 /** Page-level actions: preferences, dialogs, notices, sharing and deleting stored data. */
 
 import { SHOW_RUN, type MenuTarget, type PlaygroundState } from '#web/store/state.ts';
+import { decodeLeniently } from '#base/files/encoding.ts';
 import { FILE_BYTES_MAX, LOG_BYTES_MAX } from '#base/files/read-error.ts';
 import type { BookmarkView } from '#protocol/controller.ts';
 import type { AddedRuns, OpenFileError } from '#protocol/shared-run.ts';
@@ -76,7 +77,7 @@ export function pageActions(tools: ActionContext) {
     }
     const bytes = await file.arrayBuffer().catch(() => undefined);
     if (bytes === undefined) return refuse(file.name, { type: 'unreadable' });
-    const text = file.size > PROGRESS_BYTES_MAX ? '' : new TextDecoder().decode(bytes);
+    const text = file.size > PROGRESS_BYTES_MAX ? '' : decodeLeniently(new Uint8Array(bytes));
     if (isProgressFile(text)) return openProgress(file.name, text);
     const answer = await env.controller.openFile(
       file.name,

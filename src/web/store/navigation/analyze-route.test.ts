@@ -122,7 +122,7 @@ describe('files to diagnose', () => {
   });
 
   it('return to the previous page if they only might have been logs', async () => {
-    const reason = { type: 'problem', problem: { type: 'not-text', line: 1 } } as const;
+    const reason = { type: 'problem', problem: { type: 'not-text' } } as const;
     const { actions, store } = setUp(reason);
     actions.openFile(file('x.txt'));
     await vi.waitFor(() => expect(store.getState().unopened?.reason).toEqual(reason), PATIENCE);

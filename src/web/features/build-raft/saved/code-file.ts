@@ -1,5 +1,6 @@
 /** Reads a solution from a file that the student chose or dropped. */
 
+import { decodeStrictly } from '#base/files/encoding.ts';
 import { CODE_KIB_MAX } from '#web/features/build-raft/saved/code-link.ts';
 
 export type CodeFile =
@@ -12,11 +13,7 @@ export async function readCodeFile(file: File): Promise<CodeFile> {
   if (!CODE_EXTENSIONS.some((extension) => file.name.toLowerCase().endsWith(extension)))
     return { type: 'error', problem: 'wrongType' };
   if (file.size > CODE_KIB_MAX * 1024) return { type: 'error', problem: 'tooLarge' };
-  try {
-    const text = new TextDecoder('utf-8', { fatal: true }).decode(await file.arrayBuffer());
-    if (text.includes('\0')) return { type: 'error', problem: 'unreadable' };
-    return { type: 'ok', code: text };
-  } catch {
-    return { type: 'error', problem: 'unreadable' };
-  }
+  const buffer = await file.arrayBuffer().catch(() => undefined);
+  const code = buffer && decodeStrictly(new Uint8Array(buffer));
+  return code === undefined ? { type: 'error', problem: 'unreadable' } : { type: 'ok', code };
 }

@@ -44,6 +44,12 @@ describe('a file with code', () => {
     expect(read).toEqual({ type: 'ok', code: CODE });
   });
 
+  it.each(['utf8', 'utf16le'] as const)('keeps unusual characters in %s', async (encoding) => {
+    const code = `${CODE}// \0\u007f\u001b[0m\ufffd\ufffe`;
+    const file = new File([Buffer.from(`\uFEFF${code}`, encoding)], 'raft.ts');
+    expect(await readCodeFile(file)).toEqual({ type: 'ok', code });
+  });
+
   it.each([
     ['raft.py', CODE, 'wrongType'],
     ['raft.ts', 'a'.repeat(300_000), 'tooLarge'],

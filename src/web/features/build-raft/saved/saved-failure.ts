@@ -1,6 +1,7 @@
 /** Reads a failure from a file, a link or the storage. */
 
 import { explainViolation } from '#analysis/build-raft/explain/explain-violation.ts';
+import { decodeLeniently } from '#base/files/encoding.ts';
 import { englishExplanations } from '#i18n/en/explanations.ts';
 import {
   FAILURE_FILE_BYTES_MAX,
@@ -23,7 +24,8 @@ export function readFailure(text: string): ParsedFailureFile {
 
 export async function readFailureFile(file: File): Promise<ParsedFailureFile> {
   if (file.size > FAILURE_FILE_BYTES_MAX) return { type: 'error', problem: 'too-large' };
-  return readFailure(await file.text().catch(() => ''));
+  const buffer = await file.arrayBuffer().catch(() => undefined);
+  return readFailure(decodeLeniently(new Uint8Array(buffer ?? [])));
 }
 
 /** Returns the stage whose tests include the run that failed. */
