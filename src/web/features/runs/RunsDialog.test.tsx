@@ -128,3 +128,28 @@ it.each([
   expect(rows()[0]?.textContent).toContain(text);
   expect(rows()[0]?.querySelector('input')).toBeNull();
 });
+
+it.each([
+  ['demo 1 failover', ['Demo 1: failover']],
+  ['failover, demo 1:', ['Demo 1: failover']],
+  ['failover 1', ['Demo 1: failover', 'Demo 12: failover']],
+  ['Demo 1:', ['Demo 1: failover']],
+  ['Demo 2:', ['Demo 2: split vote']],
+  ['demo2 split-vote 3 members', ['Demo 2: split vote']],
+  ['demo 2:30 PM', ['Demo 1: failover', 'Demo 12: failover', 'Demo 2: split vote']],
+  ['演示 1 故障转移', ['演示1：故障转移']],
+  ['演示２：', ['演示 2：脑裂，恢复']],
+  ['演示2脑裂恢复', ['演示 2：脑裂，恢复']],
+  ['#', []],
+])('finds runs by "%s", whatever the punctuation of their names', async (text, expected) => {
+  const names = ['Demo 1: failover', 'Demo 2: split vote', 'Demo 12: failover'];
+  const changedAt = new Date(2026, 1, 2, 14, 30).getTime();
+  await showRuns(
+    [...names, '演示1：故障转移', '演示 2：脑裂，恢复'].map((name) => {
+      return { ...RUN, id: name, name, changedAt };
+    }),
+  );
+  await enter(field('[type=search]'), text);
+  const shown = rows().map((row) => row.querySelector('strong')?.textContent);
+  expect(new Set(shown)).toEqual(new Set(expected));
+});

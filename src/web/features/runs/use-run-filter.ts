@@ -3,10 +3,10 @@
 import { useMemo, useState } from 'react';
 import { englishRuns } from '#i18n/en/runs.ts';
 import type { SavedRun } from '#protocol/saved-runs.ts';
+import { matchFilter, toSearchable } from '#web/features/runs/match-filter.ts';
 import { keyOf } from '#web/features/runs/run-order.ts';
 import { runFacts, runTitle } from '#web/features/runs/run-text.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { foldText } from '#web/shared/text/fold-text.ts';
 
 interface RunFilter {
   readonly text: string;
@@ -16,12 +16,6 @@ interface RunFilter {
   readonly keep: (run: SavedRun) => void;
 }
 
-/** A number alone occurs in every row's times, so a text with one must match as a whole. */
-function termsOf(text: string): readonly string[] {
-  const words = foldText(text).trim().split(/\s+/);
-  return words.some((word) => /^\d+$/.test(word)) ? [words.join(' ')] : words;
-}
-
 export function useRunFilter(runs: readonly SavedRun[] | undefined): RunFilter {
   const messages = useMessages(englishRuns);
   const language = useAppState((state) => state.language);
@@ -29,20 +23,17 @@ export function useRunFilter(runs: readonly SavedRun[] | undefined): RunFilter {
   const described = useMemo(
     () =>
       (runs ?? []).map((run) => {
-        const parts = [runTitle(run, messages, language), ...runFacts(run, messages, language)];
-        return { run, description: foldText([...parts, run.details?.lastAction].join(' ')) };
+        const facts = [...runFacts(run, messages, language), run.details?.lastAction ?? ''];
+        return { run, description: toSearchable(runTitle(run, messages, language), facts) };
       }),
     [runs, messages, language],
   );
-  const words = termsOf(text);
+  const isMatch = matchFilter(text);
   return {
     text,
     setText: (typed) => setFilter({ text: typed, kept: new Set() }),
     matches: described
-      .filter(
-        ({ run, description }) =>
-          kept.has(keyOf(run)) || words.every((word) => description.includes(word)),
-      )
+      .filter(({ run, description }) => kept.has(keyOf(run)) || isMatch(description))
       .map(({ run }) => run),
     keep: (run) => setFilter((old) => ({ ...old, kept: new Set(old.kept).add(keyOf(run)) })),
   };
