@@ -446,13 +446,16 @@ export interface BranchControls {
   compareBranches(a: number, b: number): Promise<BranchComparison | undefined>;
   /**
    * Starts a new branch just before the last displayed command and pauses. The original branch is
-   * kept. If nothing was done since this run replaced another, restores that run instead.
+   * kept. If nothing was done since this run replaced another, restores that run instead, unless
+   * this one has a name, or is from a run file and has been changed or has an action to revert.
    */
   undo(): Promise<void>;
   /** Bookmarks a time (virtual µs) on the current branch. Bookmarks are saved with the run. */
   bookmark(at: number, name: string): Promise<void>;
   renameBookmark(id: number, name: string): Promise<void>;
   deleteBookmark(id: number): Promise<void>;
+  /** Restores a bookmark that was deleted since the run was opened, if its branch still exists. */
+  restoreBookmark(id: number): Promise<void>;
 }
 
 export interface BreakpointControls {

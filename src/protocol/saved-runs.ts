@@ -78,6 +78,8 @@ export interface SavedRun {
 export interface SavedRunControls {
   /** Returns this tab's run, followed by the others from the most recently changed. */
   listRuns(): Promise<readonly SavedRun[]>;
+  /** Updates the open run's name, which another tab may have changed. */
+  refreshRunName(): Promise<void>;
   /** Switches to a stored or replaced run, and pauses. If that fails, a notice says why. */
   openSavedRun(id: string): Promise<void>;
   /**

@@ -61,7 +61,11 @@ export function branchControls(session: Session): BranchControls {
       change(() => {
         if (!travel.branches.bookmark(at, name)) session.updates.tell({ type: 'bookmarks-full' });
       }),
-    renameBookmark: (id, name) => change(() => travel.branches.changeBookmark(id, name)),
-    deleteBookmark: (id) => change(() => travel.branches.changeBookmark(id, undefined)),
+    renameBookmark: (id, name) => change(() => travel.branches.renameBookmark(id, name)),
+    deleteBookmark: (id) => change(() => travel.branches.deleteBookmark(id)),
+    restoreBookmark: (id) =>
+      change(() => {
+        if (!travel.branches.restoreBookmark(id)) session.updates.tell({ type: 'bookmarks-full' });
+      }),
   };
 }

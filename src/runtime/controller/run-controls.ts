@@ -44,6 +44,7 @@ export function runControls(session: Session): RunControls {
   const capture = () =>
     session.ask(async () => {
       requireCommandsLead();
+      await keeper.refreshName();
       const { run, isUnchangedLesson } = session;
       const given: RunExport =
         run === undefined

@@ -175,11 +175,15 @@ describe('a branch that Undo left behind', () => {
     expect(parseSharedRun(file)).toMatchObject({ run: { bookmarks: [{ name: 'early' }] } });
   });
 
-  it.each([
-    ['a name', (page: Page) => page.controller.renameBranch(1, 'Mistake')],
-    ['a bookmark', (page: Page) => page.controller.bookmark(page.frame.now, 'oops')],
-  ])('is kept if it has %s', async (_, mark) => {
-    expect((await share(await undone(mark))).contents.branches).toBe(2);
+  it('is kept if the user names it', async () => {
+    const page = await undone();
+    await page.controller.renameBranch(1, 'Mistake');
+    expect((await share(page)).contents.branches).toBe(2);
+  });
+
+  it('is kept if it has a bookmark', async () => {
+    const page = await undone((each) => each.controller.bookmark(each.frame.now, 'oops'));
+    expect((await share(page)).contents.branches).toBe(2);
   });
 
   it('passes on the actions that were not undone, even if the user then switches away', async () => {

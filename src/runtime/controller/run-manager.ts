@@ -461,6 +461,14 @@ export class RunManager {
     return run;
   }
 
+  /** Reads the current run's name from the list, where another tab may have changed it. */
+  async refreshName(): Promise<void> {
+    const saver = this.#saver;
+    // Saving a file must not wait for storage that does not respond.
+    if (saver?.identity.owner === undefined || saver.refusal === 'no-storage') return;
+    saver.follow(await this.#library?.find(saver.summary.id).catch(() => undefined));
+  }
+
   /** Saves the branches of a persisted run. */
   saveBranches(run: LiveRun): void {
     this.storeOf(run)?.branches(this.#travel.save(run));

@@ -143,13 +143,21 @@ export class RunSwitcher {
       this.#setAside = { left: undefined, wasPlaying: false };
   }
 
-  /** Returns the run that Undo restores, unless the user has issued commands in the current one. */
+  /**
+   * Returns the run that Undo restores, unless the user has issued commands in the current one.
+   * Named runs and run files are work that the user came to edit, so Undo stays in them.
+   */
   async undoTarget(run: LiveRun): Promise<string | undefined> {
     const { commands } = run.sim.spec();
     const last = commands.findLastIndex((command) => command.at <= run.playhead);
-    const id = this.#session.keeper.saver?.summary.replaces;
-    if (id === undefined || (last >= 0 && !isSame(commands[last], this.#given[last])))
-      return undefined;
+    const { saver } = this.#session.keeper;
+    if (saver === undefined || saver.name !== '') return undefined;
+    const { replaces: id, origin, isShared, isChanged } = saver.summary;
+    const isRunFile = isShared && origin.type === 'file';
+    const isAtStart = isRunFile
+      ? last < 0 && !isChanged
+      : last < 0 || isSame(commands[last], this.#given[last]);
+    if (id === undefined || !isAtStart) return undefined;
     const { library } = this.#session.keeper;
     return (this.#leftRun(id)?.held ?? (await library?.find(id).catch(() => undefined))) && id;
   }

@@ -81,6 +81,7 @@ export function savedRunControls(session: Session): SavedRunControls {
         const { isUnchangedLesson } = session;
         return [{ ...ours, isStored: listed.some(isOurs), refusal, isUnchangedLesson }, ...others];
       }),
+    refreshRunName: () => edit(() => keeper.refreshName()),
     openSavedRun: (id) => session.turn(() => runs.switchTo(id)),
     renameRun: (id, typed) =>
       edit(async () => {

@@ -123,6 +123,28 @@ function isEmpty(branch: Branch, all: readonly Branch[]): boolean {
   return all.some(({ parent, forkedAt }) => parent === branch.id && forkedAt >= last.before);
 }
 
+/** Returns the child that Undo started from a branch, if that child leads to a named branch. */
+function namedSuccessor(all: readonly Branch[], id: number): Branch | undefined {
+  if (all.find((each) => each.id === id)?.isUndone !== true) return undefined;
+  const child = all.findLast(({ parent }) => parent === id);
+  return child && (child.name !== '' || namedSuccessor(all, child.id)) ? child : undefined;
+}
+
+/**
+ * Prepares the deletion of an undone branch. Its named successor takes its place in the list, which
+ * orders a lecture's steps, and takes the earlier forks, so that they keep their shared bookmarks.
+ */
+function withSuccessorInPlace(all: readonly Branch[], id: number): readonly Branch[] {
+  const successor = namedSuccessor(all, id);
+  if (successor === undefined) return all;
+  return all.flatMap((each) => {
+    if (each === successor) return [];
+    if (each.id === id) return [each, successor];
+    const isEarlierFork = each.parent === id && each.forkedAt <= successor.forkedAt;
+    return isEarlierFork ? { ...each, parent: successor.id } : each;
+  });
+}
+
 /**
  * Mutable. Owned by the controller. The current branch's commands and head are as of the last
  * {@link BranchTree.update}.
@@ -133,6 +155,12 @@ export class BranchTree {
   #bookmarks: readonly Bookmark[];
   #lastBranch: number;
   #lastBookmark: number;
+  readonly #deletedBookmarks = new Map<number, Bookmark>();
+  /**
+   * The branches through which Undo has just passed a name, each with its number of commands.
+   * Switching between them is a redo or another Undo, so the name follows. Not persisted.
+   */
+  readonly #undoChain = new Map<number, number>();
 
   constructor(
     state: BranchState = {
@@ -199,18 +227,30 @@ export class BranchTree {
       name: textStart(name.trim(), NAME_MAX),
     };
     this.#bookmarks = [...this.#bookmarks, made];
+    this.#undoChain.clear();
     return true;
   }
 
-  /** @param name the new name, or undefined to delete the bookmark */
-  changeBookmark(id: number, name: string | undefined): void {
-    this.#bookmarks = this.#bookmarks.flatMap((each) =>
-      each.id !== id
-        ? [each]
-        : name === undefined
-          ? []
-          : [{ ...each, name: textStart(name.trim(), NAME_MAX) }],
+  renameBookmark(id: number, name: string): void {
+    this.#bookmarks = this.#bookmarks.map((each) =>
+      each.id === id ? { ...each, name: textStart(name.trim(), NAME_MAX) } : each,
     );
+  }
+
+  deleteBookmark(id: number): void {
+    const bookmark = this.#bookmarks.find((each) => each.id === id);
+    if (bookmark !== undefined) this.#deletedBookmarks.set(id, bookmark);
+    this.#bookmarks = this.#bookmarks.filter((each) => each !== bookmark);
+  }
+
+  /** Restores a deleted bookmark if its branch still exists. Returns false if there is no room. */
+  restoreBookmark(id: number): boolean {
+    const bookmark = this.#deletedBookmarks.get(id);
+    if (bookmark === undefined || this.find(bookmark.branch) === undefined) return true;
+    if (this.#bookmarks.length >= BOOKMARKS_MAX) return false;
+    this.#deletedBookmarks.delete(id);
+    this.#bookmarks = [...this.#bookmarks, bookmark].sort((a, b) => a.id - b.id);
+    return true;
   }
 
   /**
@@ -245,13 +285,35 @@ export class BranchTree {
 
   /** Switches to another branch. */
   select(id: number): void {
-    if (this.find(id) !== undefined) this.#current = id;
+    if (this.find(id) === undefined) return;
+    if (this.#isInUndoChain(this.current) && this.#undoChain.has(id))
+      this.#moveName(this.current, id);
+    else this.#undoChain.clear();
+    this.#current = id;
     this.#change(id, ({ isUndone: _returned, ...branch }) => branch);
   }
 
-  /** Records that Undo has taken back a branch's last action. */
-  markUndone(id: number): void {
-    this.#change(id, (branch) => ({ ...branch, isUndone: true }));
+  /**
+   * Records that Undo has taken back a branch's last action. Its name moves to the current branch,
+   * which continues without that action.
+   */
+  markUndone(left: Branch): void {
+    this.#change(left.id, (branch) => ({ ...branch, isUndone: true }));
+    if (!this.#isInUndoChain(left)) this.#undoChain.clear();
+    if (left.name === '') return;
+    const { id, forkedAt } = this.current;
+    this.#moveName(left, id);
+    this.#undoChain.set(left.id, left.commands.length);
+    this.#undoChain.set(id, left.commands.filter(({ at }) => at <= forkedAt).length);
+  }
+
+  #isInUndoChain({ id, name, commands }: Branch): boolean {
+    return name !== '' && this.#undoChain.get(id) === commands.length;
+  }
+
+  #moveName({ id, name }: Branch, to: number): void {
+    this.#change(id, (branch) => ({ ...branch, name: '' }));
+    this.#change(to, (branch) => ({ ...branch, name }));
   }
 
   /**
@@ -270,12 +332,14 @@ export class BranchTree {
     for (const { id } of this.#branches.filter((each) => each.name === '' && isLeftover(each))) {
       const isInherited = (at: number): boolean =>
         this.#branches.some(({ parent, forkedAt }) => parent === id && at <= forkedAt);
-      if (this.#bookmarks.every(({ branch, at }) => branch !== id || isInherited(at)))
-        this.delete(id);
+      if (this.#bookmarks.some(({ branch, at }) => branch === id && !isInherited(at))) continue;
+      this.#branches = [...withSuccessorInPlace(this.#branches, id)];
+      this.delete(id);
     }
   }
 
   rename(id: number, name: string): void {
+    this.#undoChain.clear();
     this.#change(id, (branch) => ({ ...branch, name: textStart(name.trim(), NAME_MAX) }));
   }
 

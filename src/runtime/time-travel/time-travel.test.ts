@@ -437,6 +437,11 @@ describe('bookmarks', () => {
     const again = await page.reload();
     expect(again.bookmarks).toHaveLength(2);
     await again.controller.renameBookmark(1, 'calm');
+    const { bookmarks } = again;
+    await again.controller.deleteBookmark(2);
+    await again.controller.restoreBookmark(2);
+    await again.controller.restoreBookmark(2);
+    expect(again.bookmarks).toEqual(bookmarks);
     await again.controller.deleteBookmark(2);
     expect(again.bookmarks).toMatchObject([{ name: 'calm' }]);
   });

@@ -484,7 +484,7 @@ export class TimeTravel {
     this.branches.update(before, this.whole.headOf(from));
     const left = this.branched(before, action.before, memory);
     // After an Undo in the past, the branch also has later actions, which were not undone.
-    if (action.commands.at(-1)?.at === before.at(-1)?.at) this.branches.markUndone(left.id);
+    if (action.commands.at(-1)?.at === before.at(-1)?.at) this.branches.markUndone(left);
     this.leave();
     return left;
   }

@@ -1,13 +1,13 @@
 /** Shows the page that the route selects. The playground page has one of five layouts. */
 
-import { lazy, type JSX } from 'react';
+import { lazy, useEffect, type JSX } from 'react';
 import { awaitsLesson, awaitsLinkedLesson, hasLesson } from '#web/store/actions/lesson-actions.ts';
 import { layoutOf, type LayoutName } from '#web/store/navigation/layout.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { usePointerFocus } from '#web/shared/commands/pointer-focus.ts';
 import { useKeyboard } from '#web/shared/commands/use-keyboard.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
-import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { usePageTitle } from '#web/shared/hooks/use-page-title.ts';
@@ -86,6 +86,11 @@ function LessonPreload(): JSX.Element | undefined {
 function ClusterPage(): JSX.Element {
   useKeyboard();
   const runName = useAppState((state) => (hasLesson(state) ? '' : state.address?.name));
+  const { refreshRunName } = useActions();
+  useEffect(() => {
+    window.addEventListener('focus', refreshRunName);
+    return () => window.removeEventListener('focus', refreshRunName);
+  }, [refreshRunName]);
   usePageTitle(useLessonTitle() ?? (runName || undefined));
   const Layout = LAYOUTS[useAppState(layoutOf)];
   if (!useAppState(isGuided)) return <Layout />;

@@ -116,6 +116,7 @@ export function runActions(tools: ActionContext) {
     },
     renameBookmark: (id: number, name: string) => send(env.controller.renameBookmark(id, name)),
     deleteBookmark: (id: number) => send(env.controller.deleteBookmark(id)),
+    restoreBookmark: (id: number) => send(env.controller.restoreBookmark(id)),
     addBreakpoint: (condition: string) => env.controller.addBreakpoint(condition),
     removeBreakpoint: (id: number) => send(env.controller.removeBreakpoint(id)),
     enableBreakpoint: (id: number, enabled: boolean) =>

@@ -22,6 +22,7 @@ export function savedRunActions({ env, store, send }: ActionContext) {
   };
   return {
     listRuns,
+    refreshRunName: () => send(env.controller.refreshRunName()),
     openSavedRun: (id: string) => {
       store.setState({ dialog: undefined, selected: undefined, choosing: undefined });
       send(env.controller.openSavedRun(id));
