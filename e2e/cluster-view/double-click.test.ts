@@ -26,3 +26,31 @@ test('a double click on a fault or repair acts once @ci', async ({ playground, p
   await button(`Restart ${leader}`).click();
   await expect(button(`Kill ${leader}`)).toBeVisible();
 });
+
+test('a double click deletes one bookmark, and Undo restores it @ci', async ({
+  playground,
+  page,
+}) => {
+  await playground.openCluster(3);
+  await playground.waitForLeader();
+  await playground.pause();
+  const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
+  const deletes = page.getByRole('button', { name: /^Delete Bookmark/ });
+  for (let count = 0; count < 3; count++) await playground.timeline.press('b');
+  await page.getByRole('button', { name: /3 bookmarks/ }).click();
+
+  await button('Delete Bookmark 1').click();
+  await expect(deletes).toHaveCount(2);
+  // The next row can move under the pointer between the two clicks.
+  await button('Delete Bookmark 2').hover();
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  await button('Delete Bookmark 3').press('Enter');
+  await expect(button('Delete Bookmark 3')).toBeHidden();
+  await expect(deletes).toHaveCount(1);
+
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await button('Undo deleting Bookmark 1').dblclick();
+  await expect(deletes).toHaveCount(3);
+});

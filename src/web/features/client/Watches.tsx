@@ -93,11 +93,11 @@ function Watch({ watch, showsAllEvents }: Props & ListProps): JSX.Element {
   const buttons = (
     <>
       {!isOpen && (
-        <Button variant="link" size="inline" onClick={restart}>
+        <Button actsOnce variant="link" size="inline" onClick={restart}>
           {client.watchAgain}
         </Button>
       )}
-      <Button variant="link" size="inline" onClick={() => stopRequest(id)}>
+      <Button actsOnce variant="link" size="inline" onClick={() => stopRequest(id)}>
         {isOpen ? client.stop : client.dismiss}
       </Button>
     </>

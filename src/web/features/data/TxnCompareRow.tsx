@@ -64,7 +64,12 @@ export function TxnCompareRow({
           onChange({ ...compare, operand });
         }}
       />
-      <Button variant="icon" aria-label={messages.txn.removeCompare(number)} onClick={onRemove}>
+      <Button
+        actsOnce
+        variant="icon"
+        aria-label={messages.txn.removeCompare(number)}
+        onClick={onRemove}
+      >
         ×
       </Button>
     </Row>

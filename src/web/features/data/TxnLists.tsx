@@ -42,7 +42,12 @@ function OpRow({ op, number, branch, depth, onChange, onRemove }: OpRowProps): J
         }}
       />
       {op.type !== 'txn' && <SimpleFields op={op} onChange={onChange} />}
-      <Button variant="icon" aria-label={messages.txn.removeOp(branch, number)} onClick={onRemove}>
+      <Button
+        actsOnce
+        variant="icon"
+        aria-label={messages.txn.removeOp(branch, number)}
+        onClick={onRemove}
+      >
         ×
       </Button>
       {op.type === 'txn' && (

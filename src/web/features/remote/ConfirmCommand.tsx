@@ -1,6 +1,6 @@
 /** Asks the user to confirm the equivalent command before a click changes a remote cluster. */
 
-import { useEffect, useState, useSyncExternalStore, type JSX } from 'react';
+import { useState, useSyncExternalStore, type JSX } from 'react';
 import type { RemoteMessages } from '#i18n/en/remote.ts';
 import { decodePrintable } from '#protocol/data/byte-text.ts';
 import { showsValueVerbatim } from '#protocol/data/key-commands.ts';
@@ -14,25 +14,6 @@ export interface PendingConfirmations {
   /** Returns the first pending command. */
   readonly line: () => string | undefined;
   readonly answer: (agreed: boolean) => void;
-}
-
-/**
- * Drops the second half of a double click if the first opened or closed the dialog. It would press
- * the button that has appeared under the pointer.
- */
-function useDoubleClickGuard(): void {
-  useEffect(() => {
-    let wasInDialog = false;
-    const guard = (event: MouseEvent): void => {
-      const isInDialog = event.target instanceof Element && event.target.closest('dialog') !== null;
-      if (event.detail <= 1) wasInDialog = isInDialog;
-      if (isInDialog === wasInDialog) return;
-      event.preventDefault();
-      event.stopPropagation();
-    };
-    window.addEventListener('click', guard, true);
-    return () => window.removeEventListener('click', guard, true);
-  }, []);
 }
 
 function PutSummary({
@@ -71,7 +52,6 @@ export function ConfirmCommand({
   // The next command needs a new dialog, even if its text is the same.
   const [answers, setAnswers] = useState(0);
   const put = useAppState(({ data }) => data.runs.findLast((run) => run.line === line)?.put);
-  useDoubleClickGuard();
   return line === undefined ? null : (
     <ConfirmDialog
       key={`${answers} ${line}`}

@@ -30,6 +30,7 @@ import {
   useAppState,
   useMessages,
 } from '#web/shared/hooks/playground-context.ts';
+import { useSingleAction } from '#web/shared/hooks/use-single-action.ts';
 import '#web/shared/styles/forms.css';
 import '#web/features/remote/remote.css';
 
@@ -126,6 +127,7 @@ export function RemoteClusterPage({
 }: RemoteClusterPageProps): JSX.Element {
   const messages = useMessages(englishRemote);
   const { name } = useMessages();
+  useSingleAction();
   const { timeline, isServerDown } = useCluster(look, kept);
   const [at, setAt] = useState<number>();
   const newest = timeline.samples.at(-1)?.cluster;

@@ -124,6 +124,7 @@ export function RunRow({ run, problem, onRename, onDelete }: RunRowProps): JSX.E
         {run.openIn === undefined && <Button onClick={open}>{messages.open}</Button>}
         {canDelete && (
           <Button
+            actsOnce
             ref={deleteButton}
             variant="text"
             aria-expanded={asking === 'delete'}

@@ -52,7 +52,12 @@ export function RunsToolbar(props: RunsToolbarProps): JSX.Element {
           />
         </label>
         {count > 0 && (
-          <Button ref={button} aria-expanded={isAsking} onClick={() => setAsked(new Set(ids))}>
+          <Button
+            actsOnce
+            ref={button}
+            aria-expanded={isAsking}
+            onClick={() => setAsked(new Set(ids))}
+          >
             {messages.unnamed.delete}
           </Button>
         )}

@@ -1,6 +1,6 @@
-/** Bookmark list with controls to jump to, rename and delete each one. */
+/** Bookmark list with controls to jump to, rename, delete and restore each one. */
 
-import type { JSX } from 'react';
+import { useRef, useState, type JSX } from 'react';
 import type { BookmarkView } from '#protocol/controller.ts';
 import { formatTime } from '#i18n/measure.ts';
 import { Button } from '#web/shared/components/Button.tsx';
@@ -8,9 +8,16 @@ import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { NameField } from '#web/shared/components/NameField.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
-function BookmarkRow({ bookmark }: { readonly bookmark: BookmarkView }): JSX.Element {
+interface BookmarkRowProps {
+  readonly bookmark: BookmarkView;
+  readonly isDeleted: boolean;
+  readonly onDelete: () => void;
+}
+
+function BookmarkRow({ bookmark, isDeleted, onDelete }: BookmarkRowProps): JSX.Element {
   const messages = useMessages();
-  const { seek, renameBookmark, deleteBookmark, show, goToBranch } = useActions();
+  const { seek, renameBookmark, restoreBookmark, show, goToBranch } = useActions();
+  const row = useRef<HTMLLIElement>(null);
   const branchName = useAppState(
     ({ branches }) => branches.find(({ id }) => id === bookmark.branch)?.name,
   );
@@ -20,8 +27,22 @@ function BookmarkRow({ bookmark }: { readonly bookmark: BookmarkView }): JSX.Ele
     show(undefined);
     seek(bookmark.at);
   };
+  // The row takes the focus from Delete and Undo, which replace each other.
+  const restore = (): void => {
+    row.current?.focus();
+    restoreBookmark(bookmark.id);
+  };
+  if (isDeleted)
+    return (
+      <li ref={row} tabIndex={-1} className="branch">
+        <span role="status">{messages.controls.bookmark.deleted(title)}</span>{' '}
+        <Button actsOnce aria-label={messages.controls.bookmark.restore(title)} onClick={restore}>
+          {messages.controls.bookmark.undo}
+        </Button>
+      </li>
+    );
   return (
-    <li className="branch">
+    <li ref={row} tabIndex={-1} className="branch">
       <div>
         <strong>{title}</strong>{' '}
         <span className="quiet">
@@ -42,10 +63,12 @@ function BookmarkRow({ bookmark }: { readonly bookmark: BookmarkView }): JSX.Ele
           {messages.controls.bookmark.goTo}
         </Button>
         <Button
+          actsOnce
           variant="text"
           aria-label={messages.controls.bookmark.remove(title)}
           onClick={() => {
-            deleteBookmark(bookmark.id);
+            row.current?.focus();
+            onDelete();
           }}
         >
           {messages.branches.delete}
@@ -58,13 +81,31 @@ function BookmarkRow({ bookmark }: { readonly bookmark: BookmarkView }): JSX.Ele
 export function BookmarkList(): JSX.Element {
   const messages = useMessages();
   const bookmarks = useAppState((state) => state.bookmarks);
+  const branches = useAppState((state) => state.branches);
+  const { deleteBookmark } = useActions();
+  // A deleted bookmark keeps its row while the list is open, unless its branch is deleted too.
+  const [deleted, setDeleted] = useState<readonly BookmarkView[]>([]);
+  const restorable = deleted.filter(
+    ({ id, branch }) =>
+      !bookmarks.some((each) => each.id === id) && branches.some((each) => each.id === branch),
+  );
+  const rows = [...bookmarks, ...restorable].sort((a, b) => a.at - b.at || a.id - b.id);
+  const remove = (bookmark: BookmarkView): void => {
+    setDeleted([...deleted.filter(({ id }) => id !== bookmark.id), bookmark]);
+    deleteBookmark(bookmark.id);
+  };
   return (
     <>
       <h3>{messages.controls.bookmark.title}</h3>
-      {bookmarks.length === 0 && <p className="quiet">{messages.controls.bookmark.empty}</p>}
+      {rows.length === 0 && <p className="quiet">{messages.controls.bookmark.empty}</p>}
       <Stack as="ul" gap={12} aria-label={messages.controls.bookmark.title}>
-        {bookmarks.map((bookmark) => (
-          <BookmarkRow key={bookmark.id} bookmark={bookmark} />
+        {rows.map((bookmark) => (
+          <BookmarkRow
+            key={bookmark.id}
+            bookmark={bookmark}
+            isDeleted={restorable.includes(bookmark)}
+            onDelete={() => remove(bookmark)}
+          />
         ))}
       </Stack>
     </>

@@ -83,6 +83,7 @@ export function BranchRow({
               {comparing.compare}
             </Button>
             <Button
+              actsOnce
               ref={deleteButton}
               variant="text"
               aria-label={`${messages.branches.delete}: ${title}`}

@@ -42,6 +42,7 @@ function BreakpointRow({ breakpoint }: { readonly breakpoint: BreakpointView }):
         {lastHitAt !== undefined && ` · ${messages.views.lastHit(`${formatTime(lastHitAt)} s`)}`}
       </span>
       <Button
+        actsOnce
         variant="text"
         aria-label={messages.views.removeBreakpoint(condition)}
         onClick={() => {

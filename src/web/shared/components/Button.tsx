@@ -30,7 +30,13 @@ interface ButtonLook {
   readonly className?: string | undefined;
 }
 
-export type ButtonProps = ButtonLook & ComponentProps<'button'>;
+export interface ButtonProps extends ButtonLook, Omit<ComponentProps<'button'>, 'className'> {
+  /**
+   * Drops the rest of a double click (use-single-action.ts). Set it on a button that removes
+   * something or asks for confirmation. It is the default for the `danger` variant.
+   */
+  readonly actsOnce?: boolean;
+}
 
 /** Returns the classes that make a link look like a button. */
 export const buttonClass = (
@@ -38,11 +44,13 @@ export const buttonClass = (
   size?: ButtonLook['size'],
 ): string => classNames(VARIANTS[variant], size && `button-${size}`);
 
-export function Button({ variant, size, hasArrow, className, ...rest }: ButtonProps): JSX.Element {
+export function Button(props: ButtonProps): JSX.Element {
+  const { variant, size, hasArrow, className, actsOnce = variant === 'danger', ...rest } = props;
   return (
     <button
       type="button"
       className={classNames(buttonClass(variant, size), hasArrow && 'button-menu', className)}
+      data-acts-once={actsOnce || undefined}
       {...rest}
     />
   );

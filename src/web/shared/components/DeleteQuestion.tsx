@@ -27,7 +27,7 @@ export function DeleteQuestion(props: DeleteQuestionProps): JSX.Element {
         {question}
       </p>
       <Row justify="end" wrap>
-        <Button ref={cancel} onClick={() => onAnswer(false)}>
+        <Button actsOnce ref={cancel} onClick={() => onAnswer(false)}>
           {cancelText}
         </Button>
         <Button variant="danger" onClick={() => onAnswer(true)}>

@@ -94,7 +94,7 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
         </Button>
       )}
       {notice.type === 'engine-failed' && <CopyReport report={notice.report} />}
-      <Button variant="text" onClick={() => dismissNotice(id)}>
+      <Button actsOnce variant="text" onClick={() => dismissNotice(id)}>
         {messages.notices.dismiss}
       </Button>
     </div>
@@ -120,7 +120,7 @@ function UpdateBar(): JSX.Element {
     <div className="notice" role="status">
       <p>{messages.notices.update[outcome]}</p>
       <ReloadButton />
-      <Button variant="text" onClick={() => setUpdate('none')}>
+      <Button actsOnce variant="text" onClick={() => setUpdate('none')}>
         {messages.notices.dismiss}
       </Button>
     </div>
@@ -141,7 +141,7 @@ function DivertedBar(): JSX.Element {
     <div className="notice" role="status">
       <p>{isEmbedded ? notices.divertedEmbed : notices.diverted}</p>
       <Button onClick={follow}>{notices.follow}</Button>
-      <Button variant="text" onClick={() => setUpdate('none')}>
+      <Button actsOnce variant="text" onClick={() => setUpdate('none')}>
         {notices.dismiss}
       </Button>
     </div>
@@ -155,7 +155,7 @@ function LoadFailureBar(): JSX.Element {
     <div className="notice notice-grave" role="alert">
       <p>{messages.failedPart.notLoaded}</p>
       <ReloadButton />
-      <Button variant="text" onClick={() => setLoadFailed(false)}>
+      <Button actsOnce variant="text" onClick={() => setLoadFailed(false)}>
         {messages.notices.dismiss}
       </Button>
     </div>
@@ -174,7 +174,7 @@ function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
     return (
       <div className="notice" role="status">
         <p>{messages.notices.awaitingUpdate}</p>
-        <Button variant="text" onClick={() => setBadParameter(undefined)}>
+        <Button actsOnce variant="text" onClick={() => setBadParameter(undefined)}>
           {messages.notices.dismiss}
         </Button>
       </div>
@@ -198,7 +198,7 @@ function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
           {messages.notices.browse[list]}
         </Button>
       )}
-      <Button variant="text" onClick={() => setBadParameter(undefined)}>
+      <Button actsOnce variant="text" onClick={() => setBadParameter(undefined)}>
         {messages.notices.dismiss}
       </Button>
     </div>
@@ -287,7 +287,7 @@ export function useNotice(): JSX.Element | undefined {
     return (
       <div className="notice notice-grave" role="alert">
         <p>{messages.files.notOpened(unopened.name, unopened.reason)}</p>
-        <Button variant="text" onClick={dismissUnopened}>
+        <Button actsOnce variant="text" onClick={dismissUnopened}>
           {messages.notices.dismiss}
         </Button>
       </div>

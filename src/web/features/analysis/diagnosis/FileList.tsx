@@ -58,6 +58,7 @@ export function FileList(): JSX.Element {
                     )}
                   </p>
                   <Button
+                    actsOnce
                     variant="icon"
                     aria-label={messages.remove(name)}
                     onClick={() => {

@@ -77,7 +77,9 @@ function EntryTools({ drawing, chosen, messages }: ToolsProps): JSX.Element {
         member.committed === chosen.entry + 1,
       )}
       {tool(messages.hole, messages.hole, withTerm(drawing, chosen, HOLE), term === HOLE)}
-      {tool(messages.remove, messages.remove, withoutEntry(drawing, chosen))}
+      <Button actsOnce onClick={() => draw(withoutEntry(drawing, chosen))}>
+        {messages.remove}
+      </Button>
     </Row>
   );
 }

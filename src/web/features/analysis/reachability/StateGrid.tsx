@@ -217,6 +217,7 @@ export function StateGrid({
             )}
           </span>
           <Button
+            actsOnce
             variant="icon"
             className="state-remove"
             aria-label={messages.removeMember(member.name)}

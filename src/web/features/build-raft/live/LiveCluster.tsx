@@ -127,7 +127,7 @@ function MemberButtons({ scene, members, onCommand }: MemberButtonsProps): JSX.E
         const box = scene.members[at]?.label.button;
         if (box === undefined)
           return (
-            <Button key={name} onClick={onClick}>
+            <Button key={name} actsOnce onClick={onClick}>
               {label}
             </Button>
           );
@@ -136,6 +136,7 @@ function MemberButtons({ scene, members, onCommand }: MemberButtonsProps): JSX.E
           <Button
             key={name}
             variant="plain"
+            actsOnce
             className="kill-button"
             style={{ left, top, width: right - left, height: bottom - top }}
             data-hidden={scene.members[at]?.hidesButton || undefined}

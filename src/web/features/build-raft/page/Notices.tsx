@@ -98,7 +98,7 @@ export function FileNoticeBar(props: NoticeProps): JSX.Element {
   return (
     <div className={isError ? 'raft-notice raft-notice-grave' : 'raft-notice'}>
       <NoticeBody {...props} />
-      <Button variant="icon" aria-label={dismiss} onClick={props.onDismiss}>
+      <Button actsOnce variant="icon" aria-label={dismiss} onClick={props.onDismiss}>
         ×
       </Button>
     </div>

@@ -111,7 +111,12 @@ export function Planner(): JSX.Element {
       <Row gap={6}>
         {moveButton(at - 1, planner.up(title), '↑')}
         {moveButton(at + 1, planner.down(title), '↓')}
-        <Button variant="icon" aria-label={planner.remove(title)} onClick={() => keepOnly(others)}>
+        <Button
+          actsOnce
+          variant="icon"
+          aria-label={planner.remove(title)}
+          onClick={() => keepOnly(others)}
+        >
           ×
         </Button>
       </Row>

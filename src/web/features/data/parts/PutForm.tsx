@@ -225,7 +225,9 @@ function OpenForm({
           <Button type="submit" variant="primary" disabled={isBlocked}>
             {messages.keys.put}
           </Button>
-          <Button onClick={() => setPutDraft(form, undefined)}>{messages.keys.discard}</Button>
+          <Button actsOnce onClick={() => setPutDraft(form, undefined)}>
+            {messages.keys.discard}
+          </Button>
         </Row>
       </Row>
       <PutStatus put={put} conflict={conflict} run={attempt} onOverwrite={() => send(true)} />

@@ -107,6 +107,7 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
               </Button>
             )}
           <Button
+            actsOnce
             aria-label={
               isDead ? messages.members.replaceLabel(name) : messages.members.removeLabel(name)
             }
