@@ -36,8 +36,12 @@ test('a double click deletes one bookmark, and Undo restores it @ci', async ({
   await playground.pause();
   const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
   const deletes = page.getByRole('button', { name: /^Delete Bookmark/ });
-  for (let count = 0; count < 3; count++) await playground.timeline.press('b');
-  await page.getByRole('button', { name: /3 bookmarks/ }).click();
+  const list = page.getByRole('button', { name: /^1 branch · / });
+  for (const count of [1, 2, 3]) {
+    await playground.timeline.press('b');
+    await expect(list).toContainText(`${count} bookmark`);
+  }
+  await list.click();
 
   await button('Delete Bookmark 1').click();
   await expect(deletes).toHaveCount(2);
