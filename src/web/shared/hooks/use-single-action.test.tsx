@@ -1,8 +1,9 @@
 // @vitest-environment happy-dom
-import { act, type JSX } from 'react';
+import { act, useRef, type JSX } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Button } from '#web/shared/components/Button.tsx';
+import { Modal } from '#web/shared/components/Modal.tsx';
 import { createFrameTicker } from '#web/shared/hooks/frame-ticker.ts';
 import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
 import { useSingleAction } from '#web/shared/hooks/use-single-action.ts';
@@ -12,15 +13,16 @@ vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
 
 function Buttons({ onPress }: { readonly onPress: (id: string) => void }): JSX.Element {
   useSingleAction();
+  const dialog = useRef<HTMLDialogElement>(null);
   const named = (id: string) => ({ id, children: id, onClick: () => onPress(id) });
   return (
     <>
       <Button {...named('step')} />
       <Button {...named('delete')} actsOnce />
       <Button {...named('erase')} variant="danger" />
-      <dialog open>
+      <Modal ref={dialog} label="Question" onClose={() => undefined}>
         <Button {...named('confirm')} />
-      </dialog>
+      </Modal>
     </>
   );
 }
