@@ -12,6 +12,7 @@ import { moveTo, openNewRun, reopenRun, type OpenSetup } from '#runtime/controll
 import { RunSaver, storageNotice, type RunIdentity } from '#runtime/controller/run-saver.ts';
 import { sharedToStoredRun } from '#runtime/share/shared-state.ts';
 import { newSummary, RunLibrary } from '#runtime/run/library.ts';
+import { readOwnSummary } from '#runtime/run/own-summary.ts';
 import { abandonRun, type LoadedRun } from '#runtime/run/owned-run.ts';
 import {
   hasWork,
@@ -176,7 +177,7 @@ export class RunManager {
     const linked = source === '' ? undefined : await readLink(source);
     if (linked?.type === 'ok') {
       await this.#environment.loadCommands();
-      if (saved !== undefined && isNewer) await this.#library?.removeIfEmpty(saved.id);
+      if (saved !== undefined && isNewer) await this.#library?.check(saved.id);
       // The stored run may be the version of a duplicate tab, which must not be overwritten.
       const renewed = saved && { ...address, id: this.#environment.newRunId() };
       const opened = await this.openShared(linked.run, { type: 'link' }, renewed ?? address);
@@ -279,7 +280,7 @@ export class RunManager {
     if (stored.type === 'none' && listed !== undefined) {
       // The browser refused its first save.
       records.close();
-      await library.remove(listed.id).catch(() => undefined);
+      await library.check(listed.id);
       return { type: 'run-missing' };
     }
     if (stored.type === 'none') {
@@ -301,7 +302,9 @@ export class RunManager {
     const { run, takeOver } = reopened;
     // The first run may have been listed while another tab had it, without its details.
     const isKnown = listed?.members !== undefined;
-    const summary = isKnown ? summaryOf(listed) : library.summarizeFirst(stored);
+    const row = isKnown ? summaryOf(listed) : library.summarizeFirst(stored);
+    const writer = loaded.refusal === undefined ? loaded.owner - 1 : loaded.owner;
+    const summary = await readOwnSummary(records, row, writer).catch(() => row);
     saver = this.#adopt({ summary, name: listed?.name }, loaded);
     this.#restoreHistory(withHandover(stored.run, takeOver));
     const older = takeOver && (takeOver.from === undefined ? 'played-again' : 'goes-on');

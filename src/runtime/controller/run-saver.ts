@@ -14,13 +14,15 @@ import {
 import { membershipOf } from '#runtime/frame/membership.ts';
 import type { RunLibrary } from '#runtime/run/library.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
+import { encodeSummary } from '#runtime/run/own-summary.ts';
 import type { LoadedRun } from '#runtime/run/owned-run.ts';
-import { isTaken } from '#runtime/run/ownership.ts';
+import { isTaken, latestOwner } from '#runtime/run/ownership.ts';
 import type { ListedRun, RunSummary } from '#runtime/run/retention.ts';
 import { detailsOf, hasRealData } from '#runtime/run/run-details.ts';
 import type { RunSettings, StoredRun } from '#runtime/run/stored-run.ts';
 import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 import type { Notice } from '#protocol/controller.ts';
 import { isFromLesson } from '#protocol/saved-runs.ts';
 
@@ -59,8 +61,14 @@ export class RunSaver {
   #owner: number | undefined;
   /** The summary and the settings (as JSON) that were last written to the current records. */
   #written: { readonly summary?: RunSummary; readonly settings?: string } = {};
-  /** The summary and the branch as of the last {@link #measure} that changed anything. */
-  #measured: { readonly summary?: RunSummary; readonly branch?: number } = {};
+  /** The summary that was last copied from them to the list, and the end of that write. */
+  #listed: { readonly summary: RunSummary; readonly ended: Promise<void> } | undefined;
+  /** The state as of the last {@link #measure} that changed anything. */
+  #measured: {
+    readonly summary?: RunSummary;
+    readonly branch?: number;
+    readonly first?: TimedCommand | undefined;
+  } = {};
   name: string;
   source: string | undefined;
 
@@ -84,6 +92,7 @@ export class RunSaver {
       had?.records.close();
       this.#owner = has?.owner ?? this.#owner;
       this.#written = {};
+      this.#listed = undefined;
     }
     return this.#state !== before;
   }
@@ -160,13 +169,27 @@ export class RunSaver {
 
   /** Handles a failed write to the run's own records. */
   readonly onRefused = (error: unknown): void => {
-    if (!isTaken(error)) return this.refuse(error);
+    if (isTaken(error)) this.#lose();
+    else this.refuse(error);
+  };
+
+  #lose(): void {
     if (!this.#apply({ type: 'lose' })) return;
-    // This tab may have listed a deleted run again.
-    void this.#setup.library?.removeIfEmpty(this.#summary.id);
+    // This tab may have been frozen just before it wrote the run's row.
+    void this.#setup.library?.check(this.#summary.id);
     this.#becomeCopy();
     this.#setup.notify({ type: 'run-taken' });
-  };
+  }
+
+  /**
+   * Continues with a copy if another tab has taken the run. Call this before naming or deleting the
+   * run, which the owner check does not guard.
+   */
+  async checkOwner(): Promise<void> {
+    const owned = ownedIn(this.#state);
+    const latest = await (owned && latestOwner(owned.records).catch(this.onRefused));
+    if (owned !== undefined && latest !== undefined && latest !== owned.owner) this.#lose();
+  }
 
   /**
    * Submits all pending changes.
@@ -184,16 +207,25 @@ export class RunSaver {
       await this.#claim(library, capture);
     }
     this.#measure(run);
-    await this.#describe(library);
+    // If the tab closes right after real keys are stored, their row must lead pruning to them.
+    if (this.isStored && this.#summary.hasRealData && this.#written.summary?.hasRealData !== true)
+      await library.announce(this.#summary).catch(this.refuse);
     // The list can refuse a write while the run's own records still work.
-    run.store = this.#state.type === 'stored' ? this.#state.owned.store : undefined;
-    if (run.store === undefined) return;
+    const owned = this.#state.type === 'stored' ? this.#state.owned : undefined;
+    run.store = owned?.store;
+    if (owned === undefined) return;
     this.source = undefined;
-    const json = JSON.stringify(settings);
-    if (json !== this.#written.settings) run.store.settings(settings);
-    this.#written = { ...this.#written, settings: json };
-    await run.store.save();
+    const [summary, json] = [this.#summary, JSON.stringify(settings)];
+    if (json !== this.#written.settings) owned.store.settings(settings);
+    if (summary !== this.#written.summary) owned.store.summary(encodeSummary(summary, owned.owner));
+    this.#written = { summary, settings: json };
+    await owned.store.save();
+    await owned.store.settled();
+    // The row must not get ahead of the run's own records.
+    if (!this.isStored || this.#summary !== summary) return;
     this.#measure(run);
+    // A new size alone is not worth another write to the run.
+    this.#written = { summary: this.#summary, settings: json };
     await this.#describe(library);
   }
 
@@ -215,9 +247,9 @@ export class RunSaver {
       if (owned === undefined) throw new Error('the database is closed');
       if (!this.#apply({ type: 'own', owned })) return owned.records.close();
       // The list has the current name of a run that was stored before.
-      this.name = (await library.find(this.#summary.id))?.name ?? this.name;
-      // Records that the list lacks could never be deleted.
-      await library.describe(this.#summary, this.name);
+      const listed = await library.find(this.#summary.id);
+      if (listed === undefined) await library.announce(this.#summary, this.name);
+      else this.name = listed.name;
     } catch (error) {
       return this.refuse(error);
     }
@@ -235,7 +267,11 @@ export class RunSaver {
     const length = Math.floor(travel.whole.headOf(run));
     const branches = travel.branches.all.length;
     const drift = Math.abs(length - (summary.details?.length ?? 0));
+    const spec = run.sim.spec();
+    // It shows whether the run has real keys. A lecture adds the commands to its copy as it plays.
+    const first = spec.commands[0];
     const isSame =
+      first === this.#measured.first &&
       summary === this.#measured.summary &&
       travel.branches.current.id === this.#measured.branch &&
       members === summary.members &&
@@ -243,28 +279,28 @@ export class RunSaver {
       Math.abs(bytes - summary.bytes) <= TOLERANCE * bytes &&
       drift <= (run.paused ? 0 : Math.max(LENGTH_STEP_MICROS, TOLERANCE * length));
     if (isSame) return;
-    const spec = run.sim.spec();
     const details = detailsOf(spec, length, branches);
-    // A lecture adds a run's commands to its copy as it plays.
     const isReal = summary.hasRealData || hasRealData({ spec });
     this.#summary = { ...summary, bytes, members, details, hasRealData: isReal };
-    this.#measured = { summary: this.#summary, branch: travel.branches.current.id };
+    this.#measured = { summary: this.#summary, branch: travel.branches.current.id, first };
   }
 
+  /** Updates the run's row. Only a tab whose write has just passed the owner check may do so. */
   async #describe(library: RunLibrary): Promise<void> {
-    const [summary, listed] = [this.#summary, this.#written.summary];
-    if (!this.isStored || summary === listed) return;
-    this.#written = { ...this.#written, summary };
-    const written = library.describe(summary).catch(this.refuse);
+    const [summary, listed] = [this.#summary, this.#listed?.summary];
+    if (summary === listed) return;
+    const ended = library.describe(summary).catch(this.refuse);
+    this.#listed = { summary, ended };
     if (listed === undefined || listed.usedAt !== summary.usedAt)
-      void written.then(() => library.pruneAfterUse(listed?.usedAt !== undefined));
-    // Unchanged runs expire.
-    if (listed?.isChanged !== summary.isChanged) await written;
+      void ended.then(() => library.pruneAfterUse(listed?.usedAt !== undefined));
+    // The plain address may now open this run.
+    if (listed?.isChanged !== summary.isChanged) await ended;
   }
 
   /** Waits for the submitted changes, and returns whether storage has accepted them all. */
   async confirm(): Promise<boolean> {
     await ownedIn(this.#state)?.store.settled();
+    await this.#listed?.ended;
     return this.isStored;
   }
 

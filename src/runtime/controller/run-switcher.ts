@@ -14,7 +14,7 @@ import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import type { BootOptions } from '#protocol/controller.ts';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
 
-/** The number of left runs that the tab remembers. Storage keeps the others. */
+/** The number of left runs that the tab remembers, apart from those that storage has refused. */
 const LEFT_RUNS_MAX = 4;
 
 interface SwitchedSession extends SessionState {
@@ -45,6 +45,10 @@ interface LeftRun extends RunIdentity {
 const isSame = (a: TimedCommand | undefined, b: TimedCommand | undefined): boolean =>
   a !== undefined && b !== undefined && equalBytes(encodePlain(a), encodePlain(b));
 
+/** Returns whether a run has work, and storage has refused its latest state. */
+const isUnstored = ({ wasStored, owner, summary, name = '' }: LeftRun): boolean =>
+  !wasStored && (owner !== undefined || name !== '') && hasWork({ ...summary, name });
+
 /** Mutable; owned by the session. */
 export class RunSwitcher {
   readonly #session: SwitchedSession;
@@ -70,9 +74,7 @@ export class RunSwitcher {
 
   /** The runs that the tab has left after storage refused their latest state. */
   get unstored(): readonly LeftRun[] {
-    return this.#left.filter(
-      ({ wasStored, owner, name = '' }) => !wasStored && (owner !== undefined || name !== ''),
-    );
+    return this.#left.filter(isUnstored);
   }
 
   /** Opens the tab's first run. Must be called from the queue. */
@@ -170,6 +172,7 @@ export class RunSwitcher {
     const left = this.#deferred && !this.#setAside ? undefined : await this.#leave();
     if (!(await this.#reopen(id, target))) return;
     keeper.saver?.use();
+    await this.#tidyUp(left);
     if (left !== undefined) this.#offer(left, true);
   }
 
@@ -311,7 +314,9 @@ export class RunSwitcher {
       settings,
     };
     const others = this.#left.filter((each) => each.summary.id !== summary.id);
-    this.#left = [...others, left].slice(-LEFT_RUNS_MAX);
+    this.#left = [...others, left].filter(
+      (each, i, all) => i >= all.length - LEFT_RUNS_MAX || isUnstored(each),
+    );
     return left;
   }
 
@@ -326,24 +331,38 @@ export class RunSwitcher {
   /** Links the current run to the one that it has replaced. */
   async #replaced(left: LeftRun | undefined): Promise<void> {
     const { saver, library } = this.#session.keeper;
+    // Opening a scenario again deletes its unchanged run.
+    const isDeleted = left !== undefined && !this.#left.includes(left);
+    await this.#tidyUp(left);
     if (left === undefined || saver === undefined) return;
     const { id, hasRealData } = left.summary;
-    // Opening a scenario again deletes its unchanged run.
-    const isDeleted = !this.#left.includes(left);
     saver.replaces = isDeleted ? left.summary.replaces : id;
     if (isDeleted) return;
     // Another tab may have named the run.
     const listed = hasRealData ? await library?.find(id).catch(() => undefined) : undefined;
     const name = listed?.name ?? left.name ?? '';
-    // Real keys do not wait for the next own run, as the last own run otherwise would.
-    if (listed?.name === '' && !saver.summary.isShared)
-      await library?.remove(id).catch(() => undefined);
     if (hasWork({ ...left.summary, name })) this.#offer({ ...left, name }, false);
   }
 
-  #offer({ summary, wasStored, name = '' }: LeftRun, back: boolean): void {
+  /** Deletes the real keys that the current run displaces, and stores the runs that were refused. */
+  async #tidyUp(left: LeftRun | undefined): Promise<void> {
+    const { library, saver, isKnownBlocked } = this.#session.keeper;
+    if (library === undefined) return;
+    const pruned = saver?.summary.isShared === false ? library.prune(true) : undefined;
+    if (left?.summary.hasRealData === true) await pruned;
+    for (const each of isKnownBlocked ? [] : this.unstored) {
+      const { held, summary, owner } = each;
+      if (held === undefined || owner === undefined) continue;
+      const result = await library.storeAgain(held, summary, owner).catch(() => undefined);
+      this.#left = this.#left.map((other) => (other === each ? { ...each, ...result } : other));
+    }
+  }
+
+  #offer({ summary, name = '' }: LeftRun, back: boolean): void {
     const current = this.#session.keeper.saver?.summary;
-    const isLastOwn = summary.usedAt !== undefined && current?.usedAt === undefined;
+    const wasStored = this.#leftRun(summary.id)?.wasStored === true;
+    const isDisplaced = summary.hasRealData && current?.isShared === false;
+    const isLastOwn = summary.usedAt !== undefined && current?.usedAt === undefined && !isDisplaced;
     const isStored = wasStored && (isLasting({ ...summary, name }) || (back && isLastOwn));
     this.#session.updates.tell({ type: 'replaced', left: summary.id, back, isStored });
   }

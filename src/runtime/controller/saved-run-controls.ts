@@ -90,6 +90,7 @@ export function savedRunControls(session: Session): SavedRunControls {
         if (id !== saver?.summary.id) return (await library?.rename(id, name)) === true;
         if (name !== '' && session.isUnchangedLesson)
           throw new Error('an unchanged example or lesson cannot be saved as a run');
+        await saver.checkOwner();
         if (name !== '') saver.keep();
         // Storing the run may give it a different ID.
         await session.save();
@@ -103,11 +104,13 @@ export function savedRunControls(session: Session): SavedRunControls {
       edit(async () => {
         const { saver, library } = keeper;
         if (id !== saver?.summary.id) await removeOrReport(id);
-        // A duplicate of this tab may have stored its own version of a link under the same ID.
-        else
+        else {
+          await saver.checkOwner();
+          // Another tab may have stored its own version under the same ID.
           await runs.discard(async () => {
             if (saver.identity.owner !== undefined) await removeOrReport(id);
           });
+        }
         await library?.prune();
         // The browser may now have room for the current run.
         keeper.saver?.retry();

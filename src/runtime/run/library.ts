@@ -12,11 +12,11 @@ import {
   type OnRefused,
   type OwnedRun,
 } from '#runtime/run/owned-run.ts';
+import { encodeSummary } from '#runtime/run/own-summary.ts';
 import { eraseRun, Pruner } from '#runtime/run/pruning.ts';
-import { expiredRuns, type ListedRun, type RunSummary } from '#runtime/run/retention.ts';
+import type { ListedRun, RunSummary } from '#runtime/run/retention.ts';
 import { hasRealData, storedDetails, type RunCommands } from '#runtime/run/run-details.ts';
 import { RunList, summaryOf } from '#runtime/run/run-list.ts';
-import { holdsRun } from '#runtime/run/store.ts';
 import type { StoredResult, StoredRun } from '#runtime/run/stored-run.ts';
 import type { LockedRecords, RunStorage, WorkerEnvironment } from '#runtime/workers/environment.ts';
 import { FIRST_RUN, type RunOrigin } from '#protocol/saved-runs.ts';
@@ -60,7 +60,7 @@ export class RunLibrary {
     try {
       const stored = records && (await readRun(records).catch(() => undefined));
       if (stored?.type === 'none') await records?.remove();
-      else await this.describe(this.summarizeFirst(stored));
+      else await this.announce(this.summarizeFirst(stored));
     } finally {
       records?.close();
     }
@@ -70,7 +70,7 @@ export class RunLibrary {
   async listAll(): Promise<readonly ListedRun[]> {
     await this.#listFirstRun();
     let listed = await this.list();
-    if (expiredRuns(listed).length > 0) listed = await this.prune().then(() => this.list());
+    if (this.#pruner.suspects(listed).size > 0) listed = await this.prune().then(() => this.list());
     const runs: ListedRun[] = [];
     for (const run of listed) {
       const lacksDetails = run.details === undefined && run.bytes <= DETAILED_BYTES_MAX;
@@ -86,7 +86,9 @@ export class RunLibrary {
       const [stored, latest] = await Promise.all([readRun(records), this.find(run.id)]);
       if (stored.type !== 'run' || latest === undefined) return run;
       const detailed = { ...latest, details: storedDetails(stored.run) };
-      await this.describe(summaryOf(detailed));
+      await (latest.isConfirmed === true
+        ? this.describe(summaryOf(detailed))
+        : this.announce(summaryOf(detailed)));
       return detailed;
     } finally {
       records.close();
@@ -155,6 +157,7 @@ export class RunLibrary {
   ): Promise<OwnedRun | undefined> {
     await this.#listFirstRun();
     const records = await this.#lock(id);
+    if (records !== undefined) this.#pruner.spare(id);
     return records && claimRun(records, known, onRefused);
   }
 
@@ -173,26 +176,54 @@ export class RunLibrary {
     const refusals: unknown[] = [];
     const owned = await this.claim(summary.id, undefined, (error) => refusals.push(error));
     if (owned === undefined) return this.add(run, origin, name);
-    const { records, store } = owned;
     try {
-      await this.describe(summary, name);
-      store.put(run);
-      if (run.settings !== undefined) store.settings(run.settings);
-      await store.save();
-      await store.settled();
-      if (refusals.length > 0) throw refusals[0];
-      await this.describe({ ...summary, bytes: store.bytes });
+      await this.announce(summary, name);
+      if (!(await this.#writeWhole(owned, run, summary))) throw refusals[0];
     } catch (error) {
-      await eraseRun(this.#list, summary.id, records).catch(() => undefined);
+      await eraseRun(this.#list, summary.id, owned.records).catch(() => undefined);
       throw error;
     }
-    records.close();
+    owned.records.close();
     return summary.id;
   }
 
-  /** @param name the name of a run that had one before it was stored */
-  describe(summary: RunSummary, name = ''): Promise<void> {
-    return this.#list.describe(summary, name);
+  /**
+   * Stores a listed run whose latest state the browser has refused, without opening it.
+   * @param known this tab's owner number when it last had the run
+   * @returns its owner number now, and whether the run is stored
+   */
+  async storeAgain(
+    run: StoredRun,
+    summary: RunSummary,
+    known: number,
+  ): Promise<{ readonly owner: number; readonly wasStored: boolean }> {
+    const listed = await this.find(summary.id);
+    const owned = listed && (await this.claim(summary.id, known, () => undefined));
+    if (owned === undefined) return { owner: known, wasStored: false };
+    const wasStored = await this.#writeWhole(owned, run, summary).catch(() => false);
+    owned.records.close();
+    return { owner: owned.owner, wasStored };
+  }
+
+  /** Resolves to false if the browser refuses the run's records. */
+  async #writeWhole({ store, owner }: OwnedRun, run: StoredRun, summary: RunSummary) {
+    store.put(run);
+    if (run.settings !== undefined) store.settings(run.settings);
+    store.summary(encodeSummary(summary, owner));
+    await store.save();
+    await store.settled();
+    if (store.works) await this.describe({ ...summary, bytes: store.bytes });
+    return store.works;
+  }
+
+  /** @see RunList.announce */
+  announce(summary: RunSummary, name?: string): Promise<void> {
+    return this.#list.announce(summary, name);
+  }
+
+  /** @see RunList.describe */
+  describe(summary: RunSummary): Promise<void> {
+    return this.#list.describe(summary);
   }
 
   /** Resolves to false if the run is not listed. */
@@ -210,13 +241,9 @@ export class RunLibrary {
     return records !== undefined;
   }
 
-  /** Unlists a run whose records are gone, or were never written. Never rejects. */
-  async removeIfEmpty(id: string): Promise<void> {
-    const records = await this.#lock(id).catch(() => undefined);
-    if (records === undefined) return;
-    const isEmpty = !(await holdsRun(records).catch(() => true));
-    if (isEmpty) await eraseRun(this.#list, id, records).catch(() => undefined);
-    else records.close();
+  /** @see Pruner.check */
+  check(id: string): Promise<void> {
+    return this.#pruner.check(id);
   }
 
   /** Returns the IDs of the runs that a tab has, including this one. */
@@ -224,9 +251,9 @@ export class RunLibrary {
     return this.#storage.openRuns();
   }
 
-  /** Deletes the expired runs. Never rejects, because the next call tries again. */
-  prune(): Promise<void> {
-    return this.#pruner.prune();
+  /** @see Pruner.prune */
+  prune(hasMovedOn?: boolean): Promise<void> {
+    return this.#pruner.prune(hasMovedOn);
   }
 
   /** @see Pruner.pruneAfterUse */

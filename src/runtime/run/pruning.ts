@@ -1,7 +1,12 @@
-/** Deletes the stored runs that have expired (retention.ts). */
+/**
+ * Deletes the stored runs that have expired (retention.ts). The list only suggests which runs to
+ * check. A run's own records decide, and are read under its lock.
+ */
 
-import { expiredRuns } from '#runtime/run/retention.ts';
-import type { RunList } from '#runtime/run/run-list.ts';
+import { isEmptyRun, readOwnSummary } from '#runtime/run/own-summary.ts';
+import { latestOwner } from '#runtime/run/ownership.ts';
+import { expiredRuns, type ListedRun } from '#runtime/run/retention.ts';
+import { summaryOf, type RunList } from '#runtime/run/run-list.ts';
 import type { LockedRecords, RunStorage } from '#runtime/workers/environment.ts';
 
 /** While a run keeps changing, the list rests this many times as long as a pruning has taken. */
@@ -18,6 +23,8 @@ export class Pruner {
   readonly #storage: RunStorage;
   readonly #list: RunList;
   readonly #now: () => number;
+  /** The runs whose rows need no check by this tab, even though they may be unconfirmed. */
+  readonly #known = new Set<string>();
   #pruning: Promise<void> = Promise.resolve();
   /** Wall time (µs) until which changes cause no pruning. None delays the first frame. */
   #restsUntil = Infinity;
@@ -33,9 +40,33 @@ export class Pruner {
     return this.#pruning;
   }
 
-  /** Deletes the expired runs. Never rejects, because the next call tries again. */
-  prune(): Promise<void> {
-    return (this.#pruning = this.#pruning.then(() => this.#prune()).catch(() => undefined));
+  /** Never rejects, because the next pruning tries again. */
+  #queue(job: () => Promise<void>): Promise<void> {
+    return (this.#pruning = this.#pruning.then(job).catch(() => undefined));
+  }
+
+  /**
+   * Deletes the expired and the empty runs, and corrects the rows that are wrong.
+   * @param hasMovedOn see {@link expiredRuns}
+   */
+  prune(hasMovedOn = false): Promise<void> {
+    return this.#queue(() => this.#prune(hasMovedOn));
+  }
+
+  /** Like {@link prune}, but for one run whose row may be wrong. */
+  check(id: string): Promise<void> {
+    return this.#queue(async () => this.#check(id, (await this.#list.read()).runs, false));
+  }
+
+  /** Keeps the row of a run that this tab is storing, and may hold in memory after a refusal. */
+  spare(id: string): void {
+    this.#known.add(id);
+  }
+
+  /** Returns the runs that a pruning would check. */
+  suspects(runs: readonly ListedRun[], hasMovedOn = false): ReadonlySet<ListedRun> {
+    const unconfirmed = runs.filter((run) => run.isConfirmed !== true && !this.#known.has(run.id));
+    return new Set([...expiredRuns(runs, hasMovedOn), ...unconfirmed]);
   }
 
   /**
@@ -47,16 +78,34 @@ export class Pruner {
     if (!isResting) void this.prune();
   }
 
-  async #prune(): Promise<void> {
+  async #prune(hasMovedOn: boolean): Promise<void> {
     const start = this.#now();
     const { runs, orphans } = await this.#list.read();
     this.#restsUntil = start + REST_FACTOR * (this.#now() - start);
-    const expired = expiredRuns(runs);
-    const open = expired.length > 0 ? await this.#storage.openRuns() : undefined;
-    for (const { id } of expired) {
-      const locked = open?.has(id) ? undefined : await this.#storage.openRun(id);
-      if (locked !== undefined) await eraseRun(this.#list, id, locked);
-    }
+    const suspects = this.suspects(runs, hasMovedOn);
+    const open = suspects.size > 0 ? await this.#storage.openRuns() : undefined;
+    for (const { id } of suspects)
+      // A run that cannot be read or deleted must not keep the others on disk.
+      if (open?.has(id) !== true)
+        await this.#check(id, runs, hasMovedOn).catch(() => this.#known.add(id));
     if (orphans.length > 0) await this.#list.removeNames(orphans);
+  }
+
+  async #check(id: string, runs: readonly ListedRun[], hasMovedOn: boolean): Promise<void> {
+    const records = await this.#storage.openRun(id);
+    if (records === undefined) return;
+    try {
+      if (await isEmptyRun(records)) return await eraseRun(this.#list, id, records);
+      // Another tab may have named or used the run since the list was read.
+      const listed = await this.#list.find(id);
+      if (listed === undefined) return;
+      const own = await readOwnSummary(records, summaryOf(listed), await latestOwner(records));
+      const actual = { ...listed, ...own };
+      const all = [...runs.filter((run) => run.id !== id), actual];
+      if (expiredRuns(all, hasMovedOn).includes(actual)) await eraseRun(this.#list, id, records);
+      else await this.#list.describe(own);
+    } finally {
+      records.close();
+    }
   }
 }

@@ -2,7 +2,7 @@
 
 import type { SavedRun } from '#protocol/saved-runs.ts';
 
-/** A run's record in the list. Only the tab that has the run writes it. */
+/** Describes a run in its own records (own-summary.ts) and in the list. */
 export interface RunSummary extends Omit<SavedRun, 'name' | 'openIn' | 'isStored' | 'refusal'> {
   /** Whether it came from a link or a run file. Such a run is never the user's last own run. */
   readonly isShared: boolean;
@@ -17,6 +17,8 @@ export interface ListedRun extends RunSummary {
   readonly name: string;
   /** Whether it has ever had a name. Clearing a name is no request to delete the run. */
   readonly wasNamed?: boolean;
+  /** Whether the row was copied from the run's own records. Earlier releases never did that. */
+  readonly isConfirmed?: boolean;
 }
 
 /** Returns whether a run has anything that the user would miss. */
@@ -34,8 +36,13 @@ export const lastOwnRun = (runs: readonly ListedRun[]): ListedRun | undefined =>
     .toSorted((a, b) => (a.usedAt ?? 0) - (b.usedAt ?? 0))
     .at(-1);
 
-/** Returns the runs to delete, unless a tab has them. */
-export function expiredRuns(runs: readonly ListedRun[]): readonly ListedRun[] {
+/**
+ * Returns the runs to delete, unless a tab has them.
+ * @param hasMovedOn whether another of the user's runs has just taken the last one's place. Real keys
+ * then do not wait for that run to become the last own run.
+ */
+export function expiredRuns(runs: readonly ListedRun[], hasMovedOn = false): readonly ListedRun[] {
   const last = lastOwnRun(runs);
-  return runs.filter((run) => run !== last && !isLasting(run));
+  const isSpared = (run: ListedRun): boolean => run === last && !(hasMovedOn && run.hasRealData);
+  return runs.filter((run) => !isSpared(run) && !isLasting(run));
 }

@@ -1,6 +1,7 @@
 /**
  * The list that describes a scope's runs, so that listing reads no run. Its records, in format 1:
- * - `run-ID`: the {@link RunSummary}, which is written before the run and deleted after it
+ * - `run-ID`: the run's row, which is written before the run and deleted after it. It is a copy of
+ *   the run's own {@link RunSummary}, and may be outdated.
  * - `name-ID`: the user's name for the run, which any tab may write. It is empty once cleared.
  */
 
@@ -12,7 +13,7 @@ import type { RecordChanges, RecordStorage, RunStorage } from '#runtime/workers/
 function listedRuns(records: ReadonlyMap<string, Bytes>): readonly ListedRun[] {
   return [...records]
     .filter(([key]) => key.startsWith('run-'))
-    .map(([, bytes]) => decodeAs<RunSummary>(bytes)) // Written by `describe`.
+    .map(([, bytes]) => decodeAs<RunSummary>(bytes)) // Written by `rowOf`.
     .map((run) => {
       const name = records.get(`name-${run.id}`);
       return { ...run, name: fromUtf8(name ?? EMPTY_BYTES), wasNamed: name !== undefined };
@@ -20,7 +21,15 @@ function listedRuns(records: ReadonlyMap<string, Bytes>): readonly ListedRun[] {
     .toSorted((a, b) => b.changedAt - a.changedAt);
 }
 
-export const summaryOf = ({ name: _, wasNamed: __, ...summary }: ListedRun): RunSummary => summary;
+export function summaryOf(listed: ListedRun): RunSummary {
+  const { name: _name, wasNamed: _wasNamed, isConfirmed: _isConfirmed, ...summary } = listed;
+  return summary;
+}
+
+const rowOf = (summary: RunSummary, isConfirmed: boolean): [string, Bytes] => [
+  `run-${summary.id}`,
+  encodePlain(asSerializable({ ...summary, isConfirmed })),
+];
 
 /** Mutable. Owned by the library. Methods reject if the browser denies access. */
 export class RunList {
@@ -64,13 +73,20 @@ export class RunList {
     return listedRuns(new Map([...runs, ...names])).find((run) => run.id === id);
   }
 
-  /** @param name the name of a run that had one before it was stored */
-  describe(summary: RunSummary, name = ''): Promise<void> {
-    const changes = new Map<string, Bytes>([
-      [`run-${summary.id}`, encodePlain(asSerializable(summary))],
-    ]);
+  /**
+   * Lists a run before its records are written, because records that the list lacks could never be
+   * deleted. Pruning checks the row if no {@link describe} follows.
+   * @param name the name of a run that had one before it was stored
+   */
+  announce(summary: RunSummary, name = ''): Promise<void> {
+    const changes = new Map([rowOf(summary, false)]);
     if (name !== '') changes.set(`name-${summary.id}`, utf8(name));
     return this.#write(changes);
+  }
+
+  /** Copies a summary that the run's own records have into its row. */
+  describe(summary: RunSummary): Promise<void> {
+    return this.#write(new Map([rowOf(summary, true)]));
   }
 
   rename(id: string, name: string): Promise<void> {

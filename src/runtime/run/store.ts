@@ -11,6 +11,7 @@
  * - `standing`: a checkpoint at the paused position
  * - `branches`, `origin`, `engine`: only when needed
  * - `settings`: the breakpoints and the viewed moment
+ * - `summary`: whether the run has work or real keys, and the rest of its row (own-summary.ts)
  * - `packed-NAME`, `pack-N`: a checkpoint that is too large for one record (packed-checkpoints.ts)
  * - `turn-N`: empty and unused, in runs that an earlier release has written
  * - `owner-N`: the tabs that have had the run (ownership.ts)
@@ -180,6 +181,10 @@ export class RunStore {
 
   settings(settings: RunSettings): void {
     this.#changes.set('settings', encodePlain(asSerializable(settings)));
+  }
+
+  summary(record: Bytes): void {
+    this.#changes.set('summary', record);
   }
 
   /** Stores a checkpoint at the paused position. It is dropped when the commands branch. */
