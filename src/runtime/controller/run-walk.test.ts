@@ -142,6 +142,7 @@ async function openTab(
     reload: () => load('', entryOf(page)),
     duplicate: () => openTab(storage, shared, entryOf(page)),
     freeze: storage.hasLocks ? undefined : freeze,
+    step: storage.hasLocks ? undefined : () => page.controller.step('state'),
     close: async () => page.tab.close(),
     rename: async (listed, name) =>
       expect(await page.controller.renameRun(await idOf(listed), name)).toBe(true),

@@ -46,6 +46,7 @@ const MOVES = [
   ...(['otherTab', 'otherTab', 'closeTab', 'duplicate', 'duplicateLink', 'freeze'] as const),
   ...(['name', 'name', 'clearName', 'openNamed', 'delete', 'deleteUnnamed'] as const),
   ...(['saveRun', 'saveNamedRuns', 'openSaved', 'openSaved', 'copyRealKeys', 'fullDisk'] as const),
+  'freezeUnchanged' as const,
 ];
 type Move = (typeof MOVES)[number];
 
@@ -138,6 +139,8 @@ class Walk {
         return this.#duplicateLink();
       case 'freeze':
         return this.#freeze();
+      case 'freezeUnchanged':
+        return this.#freezeUnchanged();
       case 'name':
         return this.#name();
       case 'clearName':
@@ -240,6 +243,26 @@ class Walk {
     this.log.push('thaw');
     this.#swapTabs();
     await this.put();
+  }
+
+  /** Another tab takes and changes the untouched cluster of a frozen tab, which then only plays. */
+  async #freezeUnchanged(): Promise<void> {
+    const frozen = this.#tab;
+    const { page } = frozen;
+    if (page.freeze === undefined) return;
+    await this.#closeOtherTab();
+    await this.move('newCluster');
+    page.freeze(true);
+    this.#tabs.unshift({ page: await page.duplicate(), run: frozen.run, isEmpty: false });
+    Object.assign(frozen, { run: blankRun(true), isEmpty: true });
+    await this.put();
+    if (this.#flip()) await this.#name();
+    await this.move(this.#choose(['closeTab', 'otherTab']));
+    page.freeze(false);
+    this.log.push('thaw and step');
+    await page.step?.();
+    await this.move('newCluster');
+    await this.#checkList();
   }
 
   async #name(): Promise<void> {

@@ -52,6 +52,8 @@ export interface WalkedTab {
   duplicate(): Promise<WalkedTab>;
   /** Stops or resumes answering other tabs. Only set if they then take this tab's run. */
   readonly freeze?: ((isFrozen: boolean) => void) | undefined;
+  /** Advances the run without changing it. Only set together with {@link freeze}. */
+  readonly step?: (() => Promise<void>) | undefined;
   close(): Promise<void>;
   rename(listed: string | undefined, name: string): Promise<void>;
   openListed(listed: string): Promise<void>;
