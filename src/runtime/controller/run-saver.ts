@@ -220,7 +220,6 @@ export class RunSaver {
     if (summary !== this.#written.summary) owned.store.summary(encodeSummary(summary, owned.owner));
     this.#written = { summary, settings: json };
     await owned.store.save();
-    await owned.store.settled();
     // The row must not get ahead of the run's own records.
     if (!this.isStored || this.#summary !== summary) return;
     this.#measure(run);

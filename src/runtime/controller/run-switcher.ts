@@ -344,7 +344,7 @@ export class RunSwitcher {
     if (hasWork({ ...left.summary, name })) this.#offer({ ...left, name }, false);
   }
 
-  /** Deletes the real keys that the current run displaces, and stores the runs that were refused. */
+  /** Deletes the real keys that the current run displaces, and stores the refused runs. */
   async #tidyUp(left: LeftRun | undefined): Promise<void> {
     const { library, saver, isKnownBlocked } = this.#session.keeper;
     if (library === undefined) return;

@@ -59,7 +59,7 @@ const mayHaveWork = ({ spec, branches, settings }: StoredRun): boolean =>
   (settings?.breakpoints ?? []).length > 0 ||
   settings?.note !== undefined;
 
-/** Returns whether nothing of a run has been written. Earlier releases also left `turn-N` records. */
+/** Returns whether nothing of a run has been written. Earlier releases left `turn-N` records. */
 export async function isEmptyRun(records: RecordStorage): Promise<boolean> {
   if (await holdsRun(records)) return false;
   const [stored, legacy] = await Promise.all([records.read(), records.readLegacyFiles()]);

@@ -38,8 +38,8 @@ export const lastOwnRun = (runs: readonly ListedRun[]): ListedRun | undefined =>
 
 /**
  * Returns the runs to delete, unless a tab has them.
- * @param hasMovedOn whether another of the user's runs has just taken the last one's place. Real keys
- * then do not wait for that run to become the last own run.
+ * @param hasMovedOn whether another of the user's runs has just taken the last one's place. Real
+ * keys then do not wait for that run to become the last own run.
  */
 export function expiredRuns(runs: readonly ListedRun[], hasMovedOn = false): readonly ListedRun[] {
   const last = lastOwnRun(runs);
