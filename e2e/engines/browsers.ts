@@ -7,9 +7,10 @@ import { CHROMIUM_FLAGS } from '#node/bench/measure/chromium-flags.ts';
 import { cleanUp } from '#node/files/busy-files.mjs';
 import { findChromium } from '../../tools/install/chromium.mjs';
 import { DEBIAN_PACKAGES } from '../../tools/install/extras.mjs';
-import { openFirefox } from './firefox.ts';
-import type { OpenBrowser } from './open-browser.ts';
-import { openWebkit } from './webkit.ts';
+import { firefoxPreferences, openFirefox } from './firefox.ts';
+import { QUOTA_MIB, type OpenBrowser } from './open-browser.ts';
+import { openWebkit, proxyFor } from './webkit.ts';
+import { PLAIN_HOST } from '../support/plain-http.ts';
 
 export interface Engine {
   readonly name: string;
@@ -26,10 +27,20 @@ const playwrightLauncher =
     type: BrowserType,
     options: Parameters<BrowserType['launchPersistentContext']>[1] = {},
   ): OpenBrowser =>
-  async (address) => {
+  async (address, { hasQuota } = { hasQuota: false }) => {
     const profile = mkdtempSync(join(tmpdir(), 'journey-'));
-    const context = await type.launchPersistentContext(profile, { locale: 'en-US', ...options });
+    const server = type === webkit ? proxyFor(address) : undefined;
+    const context = await type.launchPersistentContext(profile, {
+      locale: 'en-US',
+      firefoxUserPrefs: firefoxPreferences(hasQuota),
+      ...(server !== undefined && { proxy: { server } }),
+      ...options,
+    });
     const page = context.pages()[0] ?? (await context.newPage());
+    if (hasQuota && type === chromium) {
+      const quota = { origin: new URL(address).origin, quotaSize: QUOTA_MIB * 2 ** 20 };
+      await (await context.newCDPSession(page)).send('Storage.overrideQuotaForOrigin', quota);
+    }
     await page.goto(address);
     return {
       close: async () => {
@@ -42,7 +53,8 @@ const playwrightLauncher =
 async function findInstalledChromium(): Promise<OpenBrowser> {
   const executablePath = await findChromium();
   if (executablePath === undefined) throw new Error('it is not installed');
-  return playwrightLauncher(chromium, { executablePath, args: CHROMIUM_FLAGS });
+  const args = [...CHROMIUM_FLAGS, `--host-resolver-rules=MAP ${PLAIN_HOST} 127.0.0.1`];
+  return playwrightLauncher(chromium, { executablePath, args });
 }
 
 /** Prefers Debian's build of a browser to Playwright's. */

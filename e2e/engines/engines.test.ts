@@ -1,7 +1,9 @@
+import { IS_SAMPLED } from '#base/testing/sampling.ts';
 import { ENGINES } from './browsers.ts';
 import type { OpenBrowser } from './open-browser.ts';
 import { openJourneyServer, type JourneyServer } from './journey-server.ts';
 import { runJourney } from './run-journey.ts';
+import { PLAIN_HOST } from '../support/plain-http.ts';
 import { test } from '../support/seed.ts';
 
 let server: JourneyServer;
@@ -13,11 +15,27 @@ test.afterAll(() => server.close());
 const JOURNEYS = [
   ['main', 'election, put, kill, partition, heal, terminal, link, layouts and back navigation'],
   ['pictures', 'geometry of Present mode, a lecture, a puzzle, a small embed and a phone'],
+  ['storage', 'a reload, a closed tab, a second tab and a backup'],
+  ['plain-http', 'a second tab and a takeover over plain HTTP'],
+  ['full-disk', 'a named run that fills the disk'],
 ] as const;
+
+function addressOf(start: string, journey: (typeof JOURNEYS)[number][0], engine: string): string {
+  const url = new URL(`${start}&${journey}`);
+  if (journey === 'plain-http') url.hostname = PLAIN_HOST;
+  if (journey === 'full-disk') {
+    const [sampled, all] = engine === 'Firefox' ? [2, 50] : [1, 3];
+    url.searchParams.set('overflows', String(IS_SAMPLED ? sampled : all));
+  }
+  return url.href;
+}
 
 for (const [journey, title] of JOURNEYS) {
   for (const { name, find } of ENGINES) {
+    // WebKit's quota cannot be set. The takeover tests another write that it rejects.
+    if (journey === 'full-disk' && name === 'WebKit') continue;
     test(`works in ${name}: ${title}`, async ({ seed }) => {
+      if (journey === 'full-disk') test.slow();
       let open: OpenBrowser | undefined;
       let missing = '';
       try {
@@ -30,9 +48,9 @@ for (const [journey, title] of JOURNEYS) {
       await runJourney({
         server: {
           ...server,
-          begin: (onReport) => `${server.begin(onReport)}&seed=${seed}&${journey}`,
+          begin: (onReport) => addressOf(`${server.begin(onReport)}&seed=${seed}`, journey, name),
         },
-        open,
+        open: (address) => open(address, { hasQuota: journey === 'full-disk' }),
         log: (line) => console.log(`${name}: ${line}`),
         onRelaunch: (reason) =>
           test.info().annotations.push({

@@ -7,7 +7,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { cleanUp } from '#node/files/busy-files.mjs';
 import { startProcess } from './process.ts';
-import type { OpenBrowser } from './open-browser.ts';
+import { QUOTA_MIB, type OpenBrowser } from './open-browser.ts';
+import { PLAIN_HOST } from '../support/plain-http.ts';
 
 /** Skips first-run pages and blocks non-local traffic by sending it to a nonexistent proxy. */
 const PREFERENCES = {
@@ -16,6 +17,8 @@ const PREFERENCES = {
   'browser.startup.homepage_override.mstone': 'ignore',
   'datareporting.policy.dataSubmissionEnabled': false,
   'intl.accept_languages': 'en-US',
+  'network.dns.localDomains': PLAIN_HOST,
+  'network.proxy.no_proxies_on': PLAIN_HOST,
   'network.proxy.type': 1,
   'network.proxy.http': '127.0.0.1',
   'network.proxy.http_port': 9,
@@ -24,9 +27,14 @@ const PREFERENCES = {
   'toolkit.telemetry.reportingpolicy.firstRun': false,
 };
 
-export const openFirefox: OpenBrowser = async (address) => {
+export const firefoxPreferences = (hasQuota: boolean) => ({
+  ...PREFERENCES,
+  ...(hasQuota && { 'dom.quotaManager.temporaryStorage.fixedLimit': QUOTA_MIB * 1024 }),
+});
+
+export const openFirefox: OpenBrowser = async (address, options) => {
   const profile = mkdtempSync(join(tmpdir(), 'journey-firefox-'));
-  const lines = Object.entries(PREFERENCES).map(
+  const lines = Object.entries(firefoxPreferences(options?.hasQuota === true)).map(
     ([name, value]) => `user_pref(${JSON.stringify(name)}, ${JSON.stringify(value)});\n`,
   );
   writeFileSync(join(profile, 'user.js'), lines.join(''));

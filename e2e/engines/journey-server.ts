@@ -1,7 +1,8 @@
 /** Serves the built site and the journey page from one origin, and collects progress reports. */
+import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { build } from 'vite';
 import { SEED_COOKIE } from '#web/shared/fixed-seed.ts';
 import { filesOf } from '../../tools/serve-site.mjs';
@@ -22,6 +23,10 @@ export interface JourneyServer {
   close(): void;
 }
 
+/** Under this path, the site sends nothing to other tabs, as if its tab were frozen. */
+const SILENT_SITE = '/silent/';
+const SILENCE = 'BroadcastChannel.prototype.postMessage = () => {};';
+
 async function textOf(request: IncomingMessage): Promise<string> {
   const parts: Buffer[] = [];
   // With no encoding set, the chunks are Buffers.
@@ -40,6 +45,7 @@ export async function openJourneyServer(): Promise<JourneyServer> {
     build: { outDir: built, emptyOutDir: true },
   });
   const site = filesOf({ dir: join(ROOT, 'dist'), base: '/etcd-playground/' });
+  const silent = filesOf({ dir: join(ROOT, 'dist'), base: SILENT_SITE });
   const journey = filesOf({ dir: built, base: '/journey/' });
   const listeners = new Map<string, (report: JourneyReport) => void>();
   const seeded = new Set<string | null>();
@@ -57,7 +63,12 @@ export async function openJourneyServer(): Promise<JourneyServer> {
         listeners.get(searchParams.get('journey') ?? '')?.(JSON.parse(text) as JourneyReport);
         response.writeHead(204).end();
       });
-    } else (pathname.startsWith('/journey/') ? journey : site)(request, response);
+    } else if (pathname.startsWith('/journey/')) journey(request, response);
+    else if (!pathname.startsWith(SILENT_SITE)) site(request, response);
+    else if (pathname.startsWith(`${SILENT_SITE}assets/`) && pathname.endsWith('.js')) {
+      const script = readFileSync(join(ROOT, 'dist/assets', basename(pathname)), 'utf8');
+      response.writeHead(200, { 'content-type': 'text/javascript' }).end(SILENCE + script);
+    } else silent(request, response);
   });
   await new Promise<void>((resolve) => void server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo; // A TCP server's address is an AddressInfo.

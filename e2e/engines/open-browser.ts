@@ -4,5 +4,14 @@ export interface RunningBrowser {
   readonly hasCrashed?: () => Promise<boolean>;
 }
 
-/** Launches a browser at a URL. */
-export type OpenBrowser = (address: string) => Promise<RunningBrowser>;
+/** The site's storage in a test of a full disk. */
+export const QUOTA_MIB = 10;
+
+/**
+ * Launches a browser at a URL, whose host is 127.0.0.1 or `PLAIN_HOST`.
+ * @param options `hasQuota` limits the site's storage to {@link QUOTA_MIB}, if the browser can
+ */
+export type OpenBrowser = (
+  address: string,
+  options?: { readonly hasQuota: boolean },
+) => Promise<RunningBrowser>;

@@ -4,6 +4,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startProcess } from './process.ts';
 import type { OpenBrowser } from './open-browser.ts';
+import { PLAIN_HOST } from '../support/plain-http.ts';
 
 const CALL_MILLIS = 60_000;
 
@@ -46,6 +47,12 @@ async function isDeleted(sessionUrl: string): Promise<boolean> {
   return status === 404;
 }
 
+/** WebKit cannot map a host name to an address, so the journey's server acts as its proxy. */
+export function proxyFor(address: string): string | undefined {
+  const { hostname, port } = new URL(address);
+  return hostname === PLAIN_HOST ? `127.0.0.1:${port}` : undefined;
+}
+
 export const openWebkit: OpenBrowser = async (address) => {
   // Xvfb picks the first free display number and writes it to file descriptor 3.
   const screen = startProcess(
@@ -76,7 +83,9 @@ export const openWebkit: OpenBrowser = async (address) => {
     );
     const driver = `http://127.0.0.1:${port}`;
     await ready(driver);
-    const session = (await call(`${driver}/session`, { capabilities: {} })) as {
+    const httpProxy = proxyFor(address);
+    const alwaysMatch = httpProxy ? { proxy: { proxyType: 'manual', httpProxy } } : {};
+    const session = (await call(`${driver}/session`, { capabilities: { alwaysMatch } })) as {
       readonly sessionId: string;
     }; // Response shape from the WebDriver spec.
     const sessionUrl = `${driver}/session/${session.sessionId}`;

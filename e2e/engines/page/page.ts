@@ -4,6 +4,7 @@
  * runs in any browser that can open a URL.
  */
 import { lecture, presentMode, smallPictures } from './pictures.ts';
+import { fullDisk, plainHttp, storage } from './storage.ts';
 import { User } from './user.ts';
 import type { JourneyReport } from '../journey-server.ts';
 
@@ -162,6 +163,12 @@ async function pictures(): Promise<void> {
   await postReport({ type: 'done' });
 }
 
+const whole = (journey: (report: typeof step) => Promise<void>) => async (): Promise<void> => {
+  await step('begun');
+  await journey(step);
+  await postReport({ type: 'done' });
+};
+
 function attempt(part: () => Promise<void>): void {
   part().catch((error: unknown) =>
     postReport({ type: 'failed', message: error instanceof Error ? error.message : String(error) }),
@@ -170,6 +177,9 @@ function attempt(part: () => Promise<void>): void {
 
 addEventListener('pageshow', ({ persisted }) => {
   if (parameters.has('pictures')) attempt(pictures);
+  else if (parameters.has('storage')) attempt(whole(storage));
+  else if (parameters.has('plain-http')) attempt(whole(plainHttp));
+  else if (parameters.has('full-disk')) attempt(whole(fullDisk));
   else if (parameters.has('elsewhere')) attempt(elsewhere);
   else if (sessionStorage.getItem(LEFT) === null) attempt(go);
   else attempt(() => restoreEarlierRun(persisted));

@@ -16,6 +16,9 @@ export interface Leader {
   readonly term: number;
 }
 
+const nameOf = (button: HTMLElement): string =>
+  (button.getAttribute('aria-label') ?? button.innerText).trim();
+
 export class User {
   #frame = document.createElement('iframe');
 
@@ -64,6 +67,42 @@ export class User {
     document.body.append(this.#frame);
   }
 
+  close(): void {
+    this.#frame.remove();
+  }
+
+  /** Resolves in the task that shows the text, so that the site has no time to save afterward. */
+  async atOnce(selector: string, text: RegExp): Promise<void> {
+    const element = await this.find(selector);
+    const shown = new Promise<void>((resolve) => {
+      new MutationObserver(() => {
+        if (text.test(element.textContent)) resolve();
+      }).observe(element, { subtree: true, childList: true, characterData: true });
+    });
+    await Promise.race([shown, this.reads(selector, text)]);
+  }
+
+  /** Presses a button, and returns the file that the site offers for download. */
+  async download(button: string): Promise<File> {
+    let link: HTMLAnchorElement | undefined;
+    const view = this.#document.defaultView;
+    if (view === null) throw new Error('the frame has no window');
+    view.HTMLAnchorElement.prototype.click = new Proxy(() => undefined, {
+      apply: (_, clicked: HTMLAnchorElement) => void (link = clicked),
+    });
+    await this.press(button);
+    const { href, download } = await this.until('a download', () => link);
+    return new File([await (await fetch(href)).arrayBuffer()], download);
+  }
+
+  async upload(selector: string, file: File): Promise<void> {
+    const input = await this.find(selector);
+    const transfer = new DataTransfer();
+    transfer.items.add(file);
+    Object.assign(input, { files: transfer.files });
+    input.dispatchEvent(new Event('change', { bubbles: true }));
+  }
+
   async reload(): Promise<number> {
     const old = this.#document;
     this.#frame.contentWindow?.location.reload();
@@ -109,12 +148,36 @@ export class User {
     const button = await this.until(`the button ${name}`, () =>
       [...this.#document.querySelectorAll('button')].find(
         (each) =>
-          !each.disabled &&
-          each.closest('.introduction') === null &&
-          (each.getAttribute('aria-label') ?? each.innerText).trim().startsWith(name),
+          !each.disabled && each.closest('.introduction') === null && nameOf(each).startsWith(name),
       ),
     );
     button.click();
+  }
+
+  /** Waits for a button in the element that matches the selector and contains the text. */
+  buttonIn(selector: string, text: string, name: string): Promise<HTMLButtonElement> {
+    return this.until(`the button ${name} in ${selector}`, () =>
+      [...this.#document.querySelectorAll<HTMLButtonElement>(`${selector} button`)].find(
+        (each) =>
+          !each.disabled &&
+          nameOf(each) === name &&
+          each.closest(selector)?.textContent.includes(text),
+      ),
+    );
+  }
+
+  async pressIn(selector: string, text: string, name: string): Promise<void> {
+    (await this.buttonIn(selector, text, name)).click();
+  }
+
+  async setSpeed(value: string): Promise<void> {
+    const select = await this.field('Speed');
+    select.value = value;
+    select.dispatchEvent(new Event('change', { bubbles: true }));
+  }
+
+  has(selector: string): boolean {
+    return this.#document.querySelector(selector) !== null;
   }
 
   async choose(member: string): Promise<void> {
@@ -164,13 +227,17 @@ export class User {
 
   /** Runs a command in the terminal. */
   async type(line: string): Promise<void> {
-    const input = await this.field('Command line');
+    await this.enter(await this.field('Command line'), line);
+  }
+
+  /** Fills in a field and presses Enter. */
+  async enter(input: Element, line: string): Promise<void> {
     // Use the native setter. React ignores input events for values set through its own.
     // An element's prototype is an object.
     const prototype = Object.getPrototypeOf(input) as object;
     Reflect.set(prototype, 'value', line, input);
     input.dispatchEvent(new InputEvent('input', { bubbles: true }));
-    await this.until('the typed line', () => input.value === line);
+    await this.until('the typed line', () => Reflect.get(input, 'value') === line);
     input.dispatchEvent(
       new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true }),
     );
@@ -198,8 +265,14 @@ export class User {
     return this.#document.querySelector('.run-summary')?.textContent;
   }
 
+  get title(): string {
+    return this.#document.title;
+  }
+
   get notices(): string {
-    return this.#document.querySelector<HTMLElement>('.notice')?.innerText ?? '';
+    return [...this.#document.querySelectorAll<HTMLElement>('.notice')]
+      .map((each) => each.innerText)
+      .join('\n');
   }
 
   /** The displayed virtual time, in seconds. */

@@ -27,7 +27,10 @@ async function openDatabase(name: string): Promise<IDBPDatabase> {
 
 function withTimeout<T>(answer: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new Error('the database is not responding')), TIMEOUT_MILLIS);
+    const timer = setTimeout(
+      () => reject(new Error('the database is not responding')),
+      TIMEOUT_MILLIS,
+    );
     answer.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }
