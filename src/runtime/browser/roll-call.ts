@@ -1,8 +1,10 @@
 /**
  * Finds the runs that other tabs have by asking them, because a page that is served over plain HTTP
- * has no Web Locks. A tab that is too busy to reply loses its run to the tab that asks, and
- * continues with a copy (ownership.ts).
+ * has no Web Locks. The worker may be busy for seconds, so its page replies too. A tab that is
+ * frozen loses its run to the tab that asks, and continues with a copy (ownership.ts).
  */
+
+import { QUERY, type HeldRuns, type Reply } from '#runtime/browser/roll-call-page.ts';
 
 /** Tells a tab which runs to leave alone. */
 export interface RunLocks {
@@ -12,9 +14,10 @@ export interface RunLocks {
   taken(): Promise<ReadonlySet<string>>;
 }
 
-/** Each reload waits this long. A playing tab replies between two slices of its run. */
+/** Each reload waits this long. */
 const REPLY_WAIT_MILLIS = 150;
-const QUERY = 'whose?';
+/** Identifies the replies of this worker's own page, which may be out of date. */
+const TAB = crypto.getRandomValues(new BigUint64Array(1)).toString();
 
 /** @param name the channel that the tabs share */
 export function rollCall(name: string, ended: AbortSignal): RunLocks {
@@ -26,17 +29,23 @@ export function rollCall(name: string, ended: AbortSignal): RunLocks {
   const post = (message: typeof QUERY | readonly string[]): void => {
     if (!ended.aborted) channel.postMessage(message);
   };
+  const reportToPage = (): void =>
+    postMessage({ channel: name, tab: TAB, ids: [...ours] } satisfies HeldRuns);
   const call = (): Promise<void> =>
     (calling ??= new Promise<void>((resolve) => {
       theirs.clear();
       post(QUERY);
       setTimeout(resolve, REPLY_WAIT_MILLIS);
     }).then(() => (calling = undefined)));
-  channel.onmessage = ({ data }: MessageEvent<typeof QUERY | readonly string[]>) => {
+  channel.onmessage = ({ data }: MessageEvent<typeof QUERY | Reply>) => {
     if (data === QUERY) post([...ours]);
-    else for (const id of data) theirs.add(id);
+    else if (data.tab !== TAB) for (const id of data) theirs.add(id);
   };
-  ended.addEventListener('abort', () => channel.close());
+  ended.addEventListener('abort', () => {
+    channel.close();
+    ours.clear();
+    reportToPage();
+  });
   void call();
   return {
     take: async (id) => {
@@ -45,7 +54,10 @@ export function rollCall(name: string, ended: AbortSignal): RunLocks {
       if (theirs.has(id) || ours.has(id)) return undefined;
       ours.add(id);
       post([id]);
-      return () => void ours.delete(id);
+      if (!ended.aborted) reportToPage();
+      return () => {
+        if (ours.delete(id) && !ended.aborted) reportToPage();
+      };
     },
     taken: async () => {
       await (theirs.size > 0 ? call() : calling);

@@ -1,5 +1,7 @@
 /** Page-side code that starts the simulation worker. */
 
+import { answerRollCalls } from '#runtime/browser/roll-call-page.ts';
+
 /** Wall ms to wait before starting a second worker if the first has neither started nor failed. */
 export const SECOND_TRY_MILLIS = 4000;
 
@@ -31,8 +33,9 @@ export function startEngine(): StartedEngine {
   function endAllBut(kept: Worker | undefined): void {
     clearTimeout(secondTry);
     for (const worker of workers) {
+      if (worker === kept) continue;
       worker.onmessage = null;
-      if (worker !== kept) worker.terminate();
+      worker.terminate();
     }
   }
 
@@ -43,6 +46,7 @@ export function startEngine(): StartedEngine {
     workers.push(worker);
     worker.onmessage = () => {
       endAllBut(worker);
+      worker.onmessage = answerRollCalls();
       begin(worker);
     };
     worker.onerror = ({ message }) => {

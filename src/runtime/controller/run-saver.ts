@@ -241,7 +241,11 @@ export class RunSaver {
     const claim = () => library.claim(this.#summary.id, this.#owner, this.onRefused);
     try {
       let owned = await claim();
-      if (owned === undefined) this.#becomeCopy();
+      if (owned === undefined) {
+        if (this.#owner !== undefined && this.name !== '')
+          this.#setup.notify({ type: 'run-taken' });
+        this.#becomeCopy();
+      }
       owned ??= await claim();
       if (owned === undefined) throw new Error('the database is closed');
       if (!this.#apply({ type: 'own', owned })) return owned.records.close();

@@ -550,6 +550,18 @@ describe('without Web Locks, a tab that was frozen', () => {
     expect(await storedRuns(again)).toMatchObject([{ name: '' }, { name: 'Demo' }]);
   });
 
+  it('says that its copy has no name, also if storage had refused its changes', async () => {
+    const frozen = await withKey('both', Object.assign(new FakeStorage(), { hasLocks: false }));
+    await frozen.controller.renameRun(FIRST_RUN, 'Demo');
+    frozen.storage.refusal = new Error('no room');
+    await put(frozen, 'refused');
+    frozen.storage.refusal = undefined;
+    frozen.storage.frozen.add(frozen.tab);
+    await put(await new Page(frozen.storage).boot(), 'taker');
+    await frozen.controller.deleteUnnamedRuns([]);
+    expect(frozen.notices).toContainEqual({ type: 'run-taken' });
+  });
+
   it('continues with a copy of the run that another tab has deleted', async () => {
     const { frozen, taker } = await withTakenRun();
     await taker.controller.deleteRun(FIRST_RUN);

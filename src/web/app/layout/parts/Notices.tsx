@@ -43,6 +43,7 @@ const isSevere = ({ notice: { type } }: NoticeState): boolean =>
 const RUNS_NOTICES: ReadonlySet<Notice['type']> = new Set([
   'storage-full',
   'stored-run-broken',
+  'run-taken',
   'run-missing',
   'run-unavailable',
 ] as const);
