@@ -186,6 +186,7 @@ const NOTICES: readonly Notice[] = [
   { type: 'no-storage', detail: 'd' },
   { type: 'second-tab' },
   { type: 'run-elsewhere' },
+  { type: 'run-rebuilt' },
   { type: 'run-missing' },
   { type: 'run-unavailable' },
   { type: 'run-too-large' },

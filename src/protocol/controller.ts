@@ -107,6 +107,8 @@ export type Notice =
   | { readonly type: 'run-elsewhere' }
   /** Another tab has opened or deleted this tab's run, which continues as a copy. */
   | { readonly type: 'run-taken' }
+  /** A part of the stored run was damaged, so it was replayed from its commands. */
+  | { readonly type: 'run-rebuilt' }
   /** Storage failed while all runs were being deleted. */
   | { readonly type: 'runs-not-deleted' }
   /** A run was not deleted because another tab has it. */

@@ -79,7 +79,10 @@ const RESULTS = {
   'second-tab': 'Your run is open in another tab, so this tab has a separate one.',
   'run-elsewhere':
     'That run is open in another tab. Switch to that tab, or close it and try again.',
-  'run-taken': 'Another tab has opened or deleted this run, so this tab continues with a copy.',
+  'run-taken':
+    'Another tab has opened or deleted this run, so this tab continues with an unnamed copy. Name the copy in Runs to include it in your backups.',
+  'run-rebuilt':
+    'Part of this run’s saved data was damaged, so the run was rebuilt from its commands. Check that your latest changes are there.',
   'runs-not-deleted':
     'Some runs were not deleted, because browser storage is blocked or not responding. Try again.',
   'run-in-use': 'A run that is open in another tab was not deleted. Close that tab and try again.',
@@ -531,6 +534,7 @@ export const english = defineNamespace('page', {
         case 'second-tab':
         case 'run-elsewhere':
         case 'run-taken':
+        case 'run-rebuilt':
         case 'runs-not-deleted':
         case 'run-in-use':
         case 'run-missing':

@@ -30,7 +30,10 @@ const RESULTS = {
   'storage-full': '浏览器的存储空间已满，刷新后会丢失新的更改。请删除一个运行以腾出空间。',
   'second-tab': '你的运行已在另一个标签页中打开，因此本页使用单独的运行。',
   'run-elsewhere': '那个运行已在另一个标签页中打开。请切换到该标签页，或关闭它后重试。',
-  'run-taken': '另一个标签页打开或删除了这个运行，因此本页改用它的副本继续。',
+  'run-taken':
+    '另一个标签页打开或删除了这个运行，因此本页改用一个未命名的副本继续。请在运行列表中为副本命名，备份才会包含它。',
+  'run-rebuilt':
+    '此运行保存的数据有一部分已损坏，因此已根据其中的命令重建。请检查最近的更改是否还在。',
   'runs-not-deleted': '浏览器的存储拒绝访问或没有响应，因此有些运行没有删除。请重试。',
   'run-in-use': '有一个运行正在另一个标签页中打开，因此没有删除。请关闭那个标签页后重试。',
   'experiment-kept': '这一步已重新开始。你更改过的集群保留在“运行记录”中。',
@@ -453,6 +456,7 @@ export const messages: LocaleMessages = {
         case 'second-tab':
         case 'run-elsewhere':
         case 'run-taken':
+        case 'run-rebuilt':
         case 'runs-not-deleted':
         case 'run-in-use':
         case 'run-missing':

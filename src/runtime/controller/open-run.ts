@@ -55,15 +55,19 @@ async function continueFrom(
   return run;
 }
 
+interface Replayed {
+  readonly replica: LiveRun;
+  readonly takeOver?: EngineHandover;
+  /** Set if this engine version could not use its own checkpoint. */
+  readonly isRebuilt?: true;
+}
+
 /**
  * Replays a run from another engine version, starting at its latest checkpoint. If this engine
  * cannot continue from that state, the older engine's results are discarded and all commands are
  * replayed.
  */
-async function replayOlder(
-  environment: WorkerEnvironment,
-  stored: StoredRun,
-): Promise<{ readonly replica: LiveRun; readonly takeOver: EngineHandover }> {
+async function replayOlder(environment: WorkerEnvironment, stored: StoredRun): Promise<Replayed> {
   const { newest, origin, takeOver } = stored;
   try {
     return {
@@ -74,6 +78,18 @@ async function replayOlder(
     if (newest === undefined) throw error;
     const replica = await replayStored(environment, stored, origin);
     return { replica, takeOver: { by: ENGINE_VERSION, from: undefined, isPastLost: false } };
+  }
+}
+
+/** Replays a run of this engine version, from its start if its checkpoint is unusable. */
+async function replayOwn(environment: WorkerEnvironment, stored: StoredRun): Promise<Replayed> {
+  const { checkpoint, takeOver, origin } = stored;
+  const first = takeOver?.from ?? origin;
+  try {
+    return { replica: await replayStored(environment, stored, checkpoint) };
+  } catch (error) {
+    if (checkpoint === first) throw error;
+    return { replica: await replayStored(environment, stored, first), isRebuilt: true };
   }
 }
 
@@ -89,6 +105,8 @@ export type ReopenResult =
       readonly run: LiveRun;
       /** Set if a different engine version produced the run. */
       readonly takeOver: EngineHandover | undefined;
+      /** The run as this engine version continues it, with a checkpoint that it can use. */
+      readonly stored: StoredRun;
     }
   | { readonly type: 'broken'; readonly detail: string };
 
@@ -106,21 +124,26 @@ export async function reopenRun(
   if (present.played < 0) {
     const run = openNewRun(setup, { ...spec, engine: ENGINE_VERSION }, store);
     run.paused = present.paused;
-    return { type: 'open', run, takeOver: undefined };
+    return { type: 'open', run, takeOver: undefined, stored };
   }
   const { environment } = setup;
   try {
-    const { replica, takeOver } =
-      engineVersionOf(stored) === ENGINE_VERSION
-        ? {
-            replica: await replayStored(environment, stored, stored.checkpoint),
-            takeOver: undefined,
-          }
-        : await replayOlder(environment, stored);
+    const replay = engineVersionOf(stored) === ENGINE_VERSION ? replayOwn : replayOlder;
+    const { replica, takeOver, isRebuilt } = await replay(environment, stored);
     const run = await continueFrom(setup, replica, store, present.paused);
     adoptBranchHistory(run, replica);
     if (takeOver !== undefined) store?.takeOver(takeOver);
-    return { type: 'open', run, takeOver };
+    const continued = takeOver ? { ...stored, checkpoint: takeOver.from, takeOver } : stored;
+    const isRepaired = isRebuilt ?? stored.isRepaired;
+    const needsCheckpoint = isRepaired ?? stored.checkpoint === undefined;
+    if (!needsCheckpoint || replica.played < 0)
+      return { type: 'open', run, takeOver, stored: continued };
+    const checkpoint = { at: replica.played, ...(await replica.checkpoint()) };
+    // Rewriting the commands also drops the checkpoint at the paused position.
+    store?.commands(spec.commands, true);
+    store?.checkpoint(checkpoint);
+    const rebuilt = { ...continued, checkpoint, ...(isRepaired && { isRepaired }) };
+    return { type: 'open', run, takeOver, stored: rebuilt };
   } catch (error) {
     return { type: 'broken', detail: errorMessage(error) };
   }

@@ -71,10 +71,6 @@ async function readLink(fragment: string): Promise<SharedRunResult | undefined> 
   return fragment.startsWith('{') ? parseSharedRun(fragment) : decodeLink(fragment);
 }
 
-/** Returns a stored run as this engine version continues it. */
-const withHandover = (stored: StoredRun, takeOver: StoredRun['takeOver']): StoredRun =>
-  takeOver === undefined ? stored : { ...stored, checkpoint: takeOver.from, takeOver };
-
 /** Mutable; owned by the session and called from its queue. */
 export class RunManager {
   readonly #environment: WorkerEnvironment;
@@ -306,7 +302,8 @@ export class RunManager {
     const writer = loaded.refusal === undefined ? loaded.owner - 1 : loaded.owner;
     const summary = await readOwnSummary(records, row, writer).catch(() => row);
     saver = this.#adopt({ summary, name: listed?.name }, loaded);
-    this.#restoreHistory(withHandover(stored.run, takeOver));
+    this.#restoreHistory(reopened.stored);
+    if (reopened.stored.isRepaired) this.#notify({ type: 'run-rebuilt' });
     const older = takeOver && (takeOver.from === undefined ? 'played-again' : 'goes-on');
     return { run, settings: stored.run.settings, older, isRestored: true };
   }
@@ -320,7 +317,8 @@ export class RunManager {
     // A shared run also has a source if the browser refused its changes. It may have room by now.
     const wasRefused = summary.isChanged && isLasting({ ...summary, name });
     if (source === undefined || wasRefused) saver.keep();
-    this.#restoreHistory(withHandover(held, reopened.takeOver));
+    this.#restoreHistory(reopened.stored);
+    if (reopened.stored.isRepaired) this.#notify({ type: 'run-rebuilt' });
     return { run: reopened.run, settings: held.settings };
   }
 

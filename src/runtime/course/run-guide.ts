@@ -6,10 +6,10 @@ import { releaseSession, type StepGuide } from '#runtime/course/step-guide.ts';
 import {
   readRunScene,
   runSheetOf,
-  sharedCount,
   type RunScene,
   type RunStep,
 } from '#runtime/course/run-steps.ts';
+import { sharedCount } from '#runtime/run/branches.ts';
 import { Destination } from '#runtime/playback/destination.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';

@@ -2,10 +2,10 @@
 
 import type { Session } from '#runtime/controller/session.ts';
 import { readNamedRun } from '#runtime/controller/run-files.ts';
-import { BranchTree, type Branch } from '#runtime/run/branches.ts';
+import { BranchTree, sharedCount, type Branch } from '#runtime/run/branches.ts';
 import type { StoredRun } from '#runtime/run/stored-run.ts';
 import { describeStored } from '#runtime/share/stored-export.ts';
-import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
+import type { RunSpec } from '#sim/commands/spec.ts';
 import { runNameOf } from '#protocol/course/run-scene.ts';
 import type { LessonSheet, PresentedRun } from '#protocol/lesson.ts';
 import { userText, type LessonText } from '#protocol/lesson-text.ts';
@@ -25,12 +25,6 @@ export interface RunScene {
   readonly problem: PresentedRun['problem'];
   /** Empty if there is a problem. */
   readonly steps: readonly RunStep[];
-}
-
-/** Returns the number of commands with which two lists start alike. */
-export function sharedCount(a: readonly TimedCommand[], b: readonly TimedCommand[]): number {
-  const first = a.findIndex((each, i) => JSON.stringify(each) !== JSON.stringify(b[i]));
-  return first < 0 ? a.length : first;
 }
 
 /** Returns the last moment at which two branches are the same. */

@@ -110,6 +110,12 @@ export function branchesFrom(stored: Serializable, spec: RunSpec): BranchState |
     : undefined;
 }
 
+/** Returns the number of commands with which two lists start alike. */
+export function sharedCount(a: readonly TimedCommand[], b: readonly TimedCommand[]): number {
+  const first = a.findIndex((each, i) => JSON.stringify(each) !== JSON.stringify(b[i]));
+  return first < 0 ? a.length : first;
+}
+
 const endOf = (commands: readonly TimedCommand[]): number => commands.at(-1)?.at ?? 0;
 
 /**

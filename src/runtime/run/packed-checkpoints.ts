@@ -11,6 +11,7 @@ import { readBlocks } from '#base/blocks.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import { seal, sealBlocks, unseal } from '#runtime/run/checksummed.ts';
+import { intact } from '#runtime/run/repair.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 import { joinView, splitView } from '#runtime/run/view-parts.ts';
 import { decodeCheckpoint, encodeCheckpoint } from '#sim/simulator/checkpoint.ts';
@@ -85,19 +86,18 @@ export class PackedCheckpoints {
     this.#deleteUnneeded(changes);
   }
 
-  /**
-   * Returns all packed checkpoints by name.
-   * @throws DecodeError
-   */
-  read(records: ReadonlyMap<string, Bytes>): ReadonlyMap<string, StoredCheckpoint> {
+  /** Returns all packed checkpoints by name, with undefined for a damaged one. */
+  read(records: ReadonlyMap<string, Bytes>): ReadonlyMap<string, StoredCheckpoint | undefined> {
     const open = (name: string): Reader =>
       new Reader(unseal(records.get(name) ?? EMPTY_BYTES, name));
     const packs = new Map(
-      [...this.#stored].map((number) => [number, readBlocks(open(`${PACK}${number}`))]),
+      [...this.#stored].map((number) => [
+        number,
+        intact(() => readBlocks(open(`${PACK}${number}`))) ?? [],
+      ]),
     );
     for (const [number, blocks] of packs) this.#place(number, blocks);
-    const found = new Map<string, StoredCheckpoint>();
-    for (const name of this.#needed.keys()) {
+    const readOne = (name: string): StoredCheckpoint => {
       const r = open(PACKED + name);
       const needed = new Set<number>();
       const readList = (): readonly Bytes[] =>
@@ -115,10 +115,10 @@ export class PackedCheckpoints {
         stateBlocks: readList(),
         diskBlocks: readList(),
       }));
-      found.set(name, { at, view, checkpoint: { world: bare.world, members } });
       this.#needed.set(name, needed);
-    }
-    return found;
+      return { at, view, checkpoint: { world: bare.world, members } };
+    };
+    return new Map([...this.#needed.keys()].map((name) => [name, intact(() => readOne(name))]));
   }
 
   /** Writes a pack of those blocks that are not stored yet, or only in a mostly unused pack. */

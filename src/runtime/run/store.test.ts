@@ -119,7 +119,8 @@ describe('RunStore', () => {
     for (const [name, detail] of [
       ['spec', 'stored run'],
       ['form', 'a newer version'],
-      ['checkpoint', 'bytes'],
+      ['origin', 'bytes'],
+      ['commands-0', 'broken'],
     ] as const) {
       const { storage, store } = await stored();
       store.checkpoint({ at: 1, checkpoint, view: undefined });
@@ -279,13 +280,13 @@ describe('RunStore with large checkpoints', () => {
     expect((await reload(storage)).newest?.at).toBe(1);
   });
 
-  it('reports a missing pack, and deletes the others when a new run starts', async () => {
+  it('drops a checkpoint with a missing pack, and deletes the others when a new run starts', async () => {
     const { storage, store } = await stored();
     for (const to of [3, 4]) store.checkpoint(large(to, 0, to));
     await store.save();
     storage.records.delete('pack-0');
     const next = new RunStore(storage, refused);
-    expect(JSON.stringify(await next.load())).toContain('pack-0 is missing');
+    expect(await next.load()).toMatchObject({ run: { checkpoint: undefined, isRepaired: true } });
     next.begin(spec);
     await next.save();
     const names = [...storage.records.keys()].filter((name) => !name.startsWith('turn-'));

@@ -25,13 +25,13 @@
  */
 
 import { assert } from '#base/assert.ts';
-import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
-import { DecodeError, Reader, Writer } from '#base/codec.ts';
-import { asSerializable, decodeAs, decodePlain, encodePlain } from '#base/serializable.ts';
+import { utf8, type Bytes } from '#base/bytes.ts';
+import { DecodeError, Writer } from '#base/codec.ts';
+import { asSerializable, encodePlain } from '#base/serializable.ts';
 import { THRESHOLDS } from '#base/thresholds.ts';
-import { branchesFrom, type BranchState } from '#runtime/run/branches.ts';
+import type { BranchState } from '#runtime/run/branches.ts';
 import type { RecordChanges, RecordStorage } from '#runtime/workers/environment.ts';
-import { sealCheckpoint, unsealCheckpoint } from '#runtime/run/checksummed.ts';
+import { sealCheckpoint } from '#runtime/run/checksummed.ts';
 import type {
   StoredPosition,
   StoredCheckpoint,
@@ -42,23 +42,18 @@ import type {
 } from '#runtime/run/stored-run.ts';
 import { OWNER_PREFIX } from '#runtime/run/ownership.ts';
 import { PackedCheckpoints } from '#runtime/run/packed-checkpoints.ts';
+import {
+  commandParts,
+  COMMANDS_PER_RECORD,
+  FORMAT_VERSION,
+  formatOf,
+  readRecords,
+  UNPACKED_FORMAT_VERSION,
+} from '#runtime/run/read-records.ts';
 import { checkpointSize } from '#sim/simulator/checkpoint.ts';
 import { readVersion1 } from '#runtime/run/version-1.ts';
 import { WriteChain } from '#runtime/run/write-chain.ts';
-import {
-  decodeRunSpec,
-  encodeRunSpec,
-  validateRunSpec,
-  type RunSpec,
-  type TimedCommand,
-} from '#sim/commands/spec.ts';
-
-const FORMAT_VERSION = '4';
-/** It has no packed checkpoints. Like format 3, it splits the feed (stored-feed.ts). */
-const UNPACKED_FORMAT_VERSION = '2';
-const READABLE_FORMATS = [UNPACKED_FORMAT_VERSION, '3', FORMAT_VERSION];
-/** Number of commands per record. */
-const COMMANDS_PER_RECORD = 100;
+import { encodeRunSpec, type RunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 
 /** Mutable. Owned by the controller. */
 export class RunStore {
@@ -120,9 +115,10 @@ export class RunStore {
         const run = readRecords(records, this.#packed);
         this.#commands = run.spec.commands;
         this.#stored = this.#commands.length;
-        this.#parts = Math.ceil(this.#stored / COMMANDS_PER_RECORD);
+        this.#parts = commandParts(records);
         this.#checkpointAt = run.checkpoint?.at ?? -1;
         this.#played = run.present.played;
+        if (run.isRepaired) this.#replaceDamaged(run);
         return { type: 'run', run };
       }
       const run = readVersion1(await this.#records.readLegacyFiles());
@@ -137,6 +133,12 @@ export class RunStore {
         return { type: 'broken', detail: error.message };
       throw error;
     }
+  }
+
+  /** Makes the next save write a repaired run as it was read. */
+  #replaceDamaged(run: StoredRun): void {
+    this.put(run);
+    if (run.settings !== undefined) this.settings(run.settings);
   }
 
   /** Replaces the stored run with a new one. */
@@ -271,67 +273,3 @@ export class RunStore {
 /** Returns whether a run has been written to these records, without reading it. */
 export const holdsRun = async (records: RecordStorage): Promise<boolean> =>
   (await records.read('form')).size > 0;
-
-const formatOf = (records: ReadonlyMap<string, Bytes>): string =>
-  fromUtf8(records.get('form') ?? EMPTY_BYTES);
-
-/** @throws DecodeError if the run is unusable */
-function readRecords(records: ReadonlyMap<string, Bytes>, packed: PackedCheckpoints): StoredRun {
-  const read = (name: string): Bytes => records.get(name) ?? EMPTY_BYTES;
-  const form = formatOf(records);
-  if (!READABLE_FORMATS.includes(form))
-    throw new DecodeError(`it was saved by a newer version, in format ${form}`);
-  const decoded = decodeRunSpec(read('spec'));
-  if (decoded.type === 'error')
-    throw new DecodeError(`the stored run: ${decoded.where} ${decoded.message}`.trim());
-  const commands: unknown[] = [];
-  for (let part = 0; records.has(`commands-${part}`); part++) {
-    const some = decodePlain(read(`commands-${part}`));
-    // Array.isArray narrows to any[].
-    if (Array.isArray(some)) commands.push(...(some as readonly unknown[]));
-  }
-  const checked = validateRunSpec({ ...decoded.spec, commands });
-  if (checked.type === 'error')
-    throw new DecodeError(`the stored commands: ${checked.where} ${checked.message}`.trim());
-  const { spec } = checked;
-  const large = packed.read(records);
-  const checkpointOf = (name: string): StoredCheckpoint | undefined =>
-    records.has(name) ? unsealCheckpoint(read(name), name) : large.get(name);
-  const [origin, stood, takeOver] = [
-    checkpointOf('origin'),
-    checkpointOf('standing'),
-    readTakeOver(records.get('engine')),
-  ];
-  const checkpoint = checkpointOf('checkpoint') ?? takeOver?.from ?? origin;
-  const present = decodeAs<StoredPosition>(read('present')); // Written by RunStore.present.
-  const at = checkpoint?.at ?? -1;
-  return {
-    spec,
-    // After a refused rewind, earlier releases could store a position before the checkpoint.
-    present: at > present.played ? { ...present, now: at, played: at } : present,
-    checkpoint,
-    newest: stood !== undefined && stood.at > at ? stood : checkpoint,
-    origin,
-    branches: records.has('branches') ? readBranches(read('branches'), spec) : undefined,
-    takeOver,
-    // Written by RunStore.settings.
-    ...(records.has('settings') && { settings: decodeAs<RunSettings>(read('settings')) }),
-  };
-}
-
-/** @throws DecodeError if a branch is unusable, because opening the others would erase it */
-function readBranches(bytes: Bytes, spec: RunSpec): BranchState {
-  const branches = branchesFrom(decodePlain(bytes), spec);
-  if (branches === undefined) throw new DecodeError('one of its branches cannot be read');
-  return branches;
-}
-
-function readTakeOver(bytes: Bytes | undefined): EngineHandover | undefined {
-  if (bytes === undefined) return undefined;
-  const r = new Reader(bytes);
-  return {
-    by: r.text(),
-    isPastLost: r.bool(),
-    from: r.done ? undefined : unsealCheckpoint(r.bytes(), 'engine'),
-  };
-}

@@ -71,6 +71,8 @@ export interface StoredRun {
   /** Undefined if only one engine version has played the run. */
   readonly takeOver: EngineHandover | undefined;
   readonly settings?: RunSettings | undefined;
+  /** Set if some records were damaged or did not match the others (repair.ts). */
+  readonly isRepaired?: true;
 }
 
 /**

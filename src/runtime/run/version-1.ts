@@ -15,6 +15,7 @@ import { crc32c } from '#base/crc32c.ts';
 import { decodePlain } from '#base/serializable.ts';
 import { branchesFrom } from '#runtime/run/branches.ts';
 import { unseal, unsealCheckpoint } from '#runtime/run/checksummed.ts';
+import { intact } from '#runtime/run/repair.ts';
 import type { StoredPosition, StoredCheckpoint, StoredRun } from '#runtime/run/stored-run.ts';
 import { decodeRunSpec, validateRunSpec } from '#sim/commands/spec.ts';
 
@@ -82,16 +83,6 @@ function readHeader(slot: Bytes): { readonly generation: number; readonly name: 
   if (magic !== MAGIC || crc32c(body) !== crc) throw new DecodeError('no header');
   const inner = new Reader(body);
   return { generation: inner.varint(), name: inner.text() };
-}
-
-/** Returns undefined if `read` throws a DecodeError. */
-function intact<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof DecodeError) return undefined;
-    throw error;
-  }
 }
 
 function readPresent(bytes: Bytes): StoredPosition {

@@ -75,6 +75,21 @@ export function saveSim(core: SimState, position: SimPosition): Bytes {
   return encodePlain(state);
 }
 
+/** How many commands a run has applied, and how many events its trace has. */
+export interface SimProgress {
+  readonly applied: number;
+  readonly events: number;
+}
+
+/**
+ * Returns a saved state's progress without loading it, or undefined if it has an unknown format.
+ * @throws DecodeError
+ */
+export function progressOf(bytes: Bytes): SimProgress | undefined {
+  const { position, nextEvent = 0 } = decodeAs<Partial<SavedSimState> | undefined>(bytes) ?? {};
+  return position && { applied: position.applied, events: nextEvent };
+}
+
 /**
  * Loads saved state into a fresh core.
  * @throws DecodeError if the bytes are not a saved simulator or belong to a different cluster.

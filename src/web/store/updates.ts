@@ -154,6 +154,7 @@ const isOfRun = (notice: Notice): boolean =>
   notice.type === 'look-for' ||
   notice.type === 'second-tab' ||
   notice.type === 'run-elsewhere' ||
+  notice.type === 'run-rebuilt' ||
   notice.type === 'run-missing' ||
   notice.type === 'run-unavailable' ||
   notice.type === 'bookmarks-full' ||
