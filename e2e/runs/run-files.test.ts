@@ -116,3 +116,31 @@ test('saving named runs warns about credentials first', async ({ page, playgroun
   await expect(page.getByRole('alert')).toContainText('“Login” contains credentials');
   expect((await download(page, 'Save anyway')).buffer.toString()).toContain('root:secret');
 });
+
+test('a demo that was improved elsewhere takes over its name', async ({ page, playground }) => {
+  const spec = newRunSpec(1, defaultRunOptions());
+  const version = (day: number) =>
+    runToFile(spec, {
+      head: undefined,
+      view: {},
+      name: 'Demo',
+      bookmarks: [{ at: 0, name: `Day ${day}` }],
+      version: { id: 'demo', editedAt: Date.UTC(2026, 5, day, 12) },
+    });
+  const tab = new RunsTab(page);
+  await playground.open();
+  await tab.openFile('a.json', version(10));
+  await expect(page).toHaveTitle(/Demo/);
+  await tab.openFile('b.json', version(20));
+  await expect(page.getByText('“Demo” is now the newer version.').first()).toBeVisible();
+  await tab.showRuns();
+  await pick(page, [asFile('a.json', version(10)), asFile('c.json', version(15))]);
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText('Added 1 run. 1 run was already here.');
+  await expect(dialog).toContainText(/is kept as “Demo \(2026-06-1\d /);
+  const earlier = tab.rows.filter({ hasText: 'Demo (2026' }).first();
+  await earlier.getByRole('textbox').fill('Demo');
+  await earlier.getByRole('textbox').press('Enter');
+  await expect(earlier).toContainText('Another run is already called “Demo”.');
+  expect(await axeViolations(page)).toEqual([]);
+});

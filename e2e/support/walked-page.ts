@@ -55,7 +55,9 @@ export class WalkedPage extends RunsTab implements WalkedTab {
 
   async #showRow(listed: string | undefined): Promise<Locator> {
     await this.showRuns();
-    return listed === undefined ? this.ownRow : this.rows.filter({ hasText: listed });
+    if (listed === undefined) return this.ownRow;
+    // The name of an earlier version starts the same way.
+    return this.rows.filter({ hasText: listed, hasNotText: `${listed} (` });
   }
 
   /** Waits for the Runs dialog to announce a result, and closes it. */

@@ -25,6 +25,8 @@ import type { RunAddress, SavedRunControls } from '#protocol/saved-runs.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import type {
   AddedRuns,
+  NameChange,
+  OnRunProgress,
   NamedRunsFile,
   OpenFileResult,
   OpenRunResult,
@@ -109,6 +111,8 @@ export type Notice =
   | { readonly type: 'run-taken' }
   /** A part of the stored run was damaged, so it was replayed from its commands. */
   | { readonly type: 'run-rebuilt' }
+  /** Two runs had the same name, or a run had two names. */
+  | { readonly type: 'run-named'; readonly change: NameChange }
   /** Storage failed while all runs were being deleted. */
   | { readonly type: 'runs-not-deleted' }
   /** A run was not deleted because another tab has it. */
@@ -412,14 +416,19 @@ export interface RunControls {
     toEnd?: boolean,
     lookFor?: string,
     isLinked?: boolean,
+    onProgress?: OnRunProgress,
   ): Promise<OpenFileResult>;
   /**
    * Stores the runs in a file without opening them. Returns undefined if it is not a run file.
    * @param name file name for messages
    */
-  addRuns(name: string, file: Uint8Array): Promise<AddedRuns | undefined>;
+  addRuns(
+    name: string,
+    file: Uint8Array,
+    onProgress?: OnRunProgress,
+  ): Promise<AddedRuns | undefined>;
   /** Exports all named runs. Rejects if the list of runs cannot be read. */
-  exportNamedRuns(): Promise<NamedRunsFile>;
+  exportNamedRuns(onProgress?: OnRunProgress): Promise<NamedRunsFile>;
   /**
    * Begins a cluster with keys of a real one, and plays it until they are all there.
    * @param text the scenario that puts them

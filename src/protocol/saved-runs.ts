@@ -58,6 +58,8 @@ export interface SavedRun {
   readonly members: number | undefined;
   /** When the user last changed the run, or else when it started. In ms since 1970. */
   readonly changedAt: number;
+  /** Set if it comes from a file without a date. `changedAt` is then when that was opened. */
+  readonly isUndated?: boolean | undefined;
   /** Its size in storage. */
   readonly bytes: number;
   /** Whether it has keys from a real cluster or a snapshot. If so, only a name makes it stay. */
@@ -84,9 +86,9 @@ export interface SavedRunControls {
   openSavedRun(id: string): Promise<void>;
   /**
    * An empty name makes the run an unnamed one again. Rejects for an unchanged example or lesson.
-   * @returns false if the run has been deleted
+   * @returns false if the run has been deleted, or `taken` if another run has the name
    */
-  renameRun(id: string, name: string): Promise<boolean>;
+  renameRun(id: string, name: string): Promise<boolean | 'taken'>;
   /** Deletes a run. If it is this tab's, a new cluster takes its place. */
   deleteRun(id: string): Promise<void>;
   /** Deletes those of the runs that are still unnamed and not open, and returns their number. */

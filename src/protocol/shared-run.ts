@@ -79,12 +79,36 @@ export interface RunNotAdded {
   readonly reason: OpenFileError | 'not-a-run' | 'real-data' | 'not-stored';
 }
 
+/**
+ * How a conflict over `name` was resolved. `as` is the name that one of the runs has instead.
+ * - `later`: a later version has taken the name, and the earlier one is kept
+ * - `earlier`: an earlier or undated version was added
+ * - `taken`: a different run has the name
+ * - `renamed`: the run was renamed in the browser that saved the file
+ * - `known`: the file's run was already stored under another name
+ */
+export interface NameChange {
+  readonly type: 'later' | 'earlier' | 'taken' | 'renamed' | 'known';
+  readonly name: string;
+  readonly as: string;
+}
+
+/** The number of a file's runs that have been saved or restored. */
+export interface RunProgress {
+  readonly done: number;
+  readonly total: number;
+}
+
+export type OnRunProgress = (progress: RunProgress) => void;
+
 /** The result of storing the runs of one or more files. */
 export interface AddedRuns {
   readonly added: number;
   /** The number of runs that were already stored. */
   readonly known: number;
   readonly failed: readonly RunNotAdded[];
+  /** Omitted if there are none. */
+  readonly changes?: readonly NameChange[];
 }
 
 /**

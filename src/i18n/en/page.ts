@@ -7,6 +7,7 @@ import type { ProcessStatus } from '#base/process-status.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Notice } from '#protocol/controller.ts';
+import type { NameChange } from '#protocol/shared-run.ts';
 import type { MemberRole, MessageView, PeerProgress } from '#protocol/frame.ts';
 import { englishList } from '#i18n/en/cluster/list.ts';
 import { englishFact } from '#i18n/en/cluster/facts.ts';
@@ -69,6 +70,14 @@ const OLDER = {
     'This run was created by an earlier version of the playground and continues in this one.',
   'played-again':
     'This run was created by an earlier version of the playground, so its commands were replayed.',
+};
+
+const NAME_CHANGES: Record<NameChange['type'], (name: string, as: string) => string> = {
+  later: (name, as) => `${name} is now the newer version. The earlier one is kept as ${as}.`,
+  earlier: (name, as) => `${name} is unchanged. An earlier or undated version is kept as ${as}.`,
+  taken: (name, as) => `Two different runs were called ${name}, so one is kept as ${as}.`,
+  renamed: (name, as) => `${name} is now called ${as}, as in the file.`,
+  known: (name, as) => `The file’s ${name} is already here as ${as}.`,
 };
 
 const RESULTS = {
@@ -543,6 +552,11 @@ export const english = defineNamespace('page', {
         case 'no-free-terminal':
         case 'experiment-kept':
           return RESULTS[notice.type];
+        case 'run-named':
+          return NAME_CHANGES[notice.change.type](
+            `“${notice.change.name}”`,
+            `“${notice.change.as}”`,
+          );
         case 'restored':
           return `Your run was restored at ${formatTime(notice.now)} s.${notice.older === undefined ? '' : ` ${OLDER[notice.older]}`}`;
         case 'stored-run-broken':

@@ -10,6 +10,8 @@ export const englishRunFiles = defineNamespace('run-files', {
   cancel: 'Cancel',
   open: 'Open files…',
   working: 'Preparing the file…',
+  restoring: 'Adding the runs…',
+  progress: (done: number, total: number): string => `${done} of ${total}`,
   saved: (count: number, skipped: number): string => {
     if (count > 0) return `Saved ${runs(count)} in one file.`;
     return skipped > 0 ? 'No run was saved.' : 'No run has a name yet. Name a run to include it.';

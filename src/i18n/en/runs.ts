@@ -30,6 +30,7 @@ export const englishRuns = defineNamespace('runs', {
   lastAction: 'Last action:',
   unreadable: 'could not be read',
   changed: (time: string): string => `changed ${time}`,
+  undated: 'last change unknown',
   openIn: { 'this-tab': 'open in this tab', 'other-tab': 'open in another tab' },
   otherTab: 'To open or delete it here, close the other tab.',
   notStored: 'This run is not saved. Name it to save it.',
@@ -68,6 +69,8 @@ export const englishRuns = defineNamespace('runs', {
   failed: {
     gone: (title: string): string =>
       `“${title}” was not renamed, because it has been deleted, perhaps in another tab.`,
+    taken: (name: string): string =>
+      `Another run is already called “${name}”. Choose a different name, or rename that run first.`,
     deleteUnnamed: 'Some runs could not be deleted. The browser’s storage may be blocked.',
     list: 'Your runs could not be listed. Check that the browser allows this site to store data.',
     rename: 'The name could not be saved. The browser’s storage may be full or blocked.',

@@ -2,6 +2,7 @@
  * Chinese message catalog. Technical terms include the English word on first use, as in “任期 term”.
  */
 
+import type { NameChange } from '#protocol/shared-run.ts';
 import { chineseList } from '#i18n/zh-CN/cluster/list.ts';
 import { chineseFact } from '#i18n/zh-CN/cluster/facts.ts';
 import { chineseGlossary } from '#i18n/zh-CN/page/glossary.ts';
@@ -22,6 +23,14 @@ import { formatShortDuration, formatTime } from '#i18n/measure.ts';
 const OLDER = {
   'goes-on': '此运行由本页的较早版本开始，现在由当前版本继续。',
   'played-again': '此运行由本页的较早版本开始，当前版本重新执行了其中的命令。',
+};
+
+const NAME_CHANGES: Record<NameChange['type'], (name: string, as: string) => string> = {
+  later: (name, as) => `${name}已更新为较新的版本。较早的版本保留为${as}。`,
+  earlier: (name, as) => `${name}保持不变。较早或没有日期的版本保留为${as}。`,
+  taken: (name, as) => `有两个不同的运行都叫${name}，其中一个保留为${as}。`,
+  renamed: (name, as) => `${name}已按文件改名为${as}。`,
+  known: (name, as) => `文件中的${name}已存在，名为${as}。`,
 };
 
 const RESULTS = {
@@ -465,6 +474,11 @@ export const messages: LocaleMessages = {
         case 'no-free-terminal':
         case 'experiment-kept':
           return RESULTS[notice.type];
+        case 'run-named':
+          return NAME_CHANGES[notice.change.type](
+            `“${notice.change.name}”`,
+            `“${notice.change.as}”`,
+          );
         case 'restored':
           return `已回到原来的时刻，${formatTime(notice.now)} s。${notice.older === undefined ? '' : OLDER[notice.older]}`;
         case 'stored-run-broken':

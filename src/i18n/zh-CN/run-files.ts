@@ -6,6 +6,8 @@ export const messages: typeof englishRunFiles = {
   cancel: '取消',
   open: '打开文件…',
   working: '正在准备文件…',
+  restoring: '正在添加运行…',
+  progress: (done, total) => `${done} / ${total}`,
   saved: (count, skipped) => {
     if (count > 0) return `已将 ${count} 个运行保存到一个文件。`;
     return skipped > 0 ? '没有保存任何运行。' : '还没有已命名的运行。请先为运行命名。';

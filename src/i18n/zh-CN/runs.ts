@@ -26,6 +26,7 @@ export const messages: typeof englishRuns = {
   lastAction: '最后的操作：',
   unreadable: '无法读取',
   changed: (time) => `修改于 ${time}`,
+  undated: '修改时间未知',
   openIn: { 'this-tab': '已在此标签页打开', 'other-tab': '已在另一个标签页打开' },
   otherTab: '要在这里打开或删除它，请先关闭那个标签页。',
   notStored: '此运行尚未保存。命名后即可保存。',
@@ -59,6 +60,7 @@ export const messages: typeof englishRuns = {
   },
   failed: {
     gone: (title) => `无法重命名“${title}”：它已被删除，可能是在另一个标签页中删除的。`,
+    taken: (name) => `已有另一个运行叫“${name}”。请换一个名称，或先重命名那个运行。`,
     deleteUnnamed: '部分运行无法删除。浏览器的存储可能被禁用。',
     list: '无法列出运行记录。请检查浏览器是否允许此网站存储数据。',
     rename: '无法保存名称。浏览器的存储空间可能已满或被禁用。',

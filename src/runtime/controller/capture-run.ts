@@ -36,11 +36,23 @@ export async function toStoredRun(
   };
 }
 
+/** Storing a larger state would delay the switch to another run. */
+const LEFT_STATE_BYTES_MAX = 2 ** 20;
+
+/** Stores the state of a run that the user is leaving, so that a backup need not replay it. */
+export async function saveLeftState(run: LiveRun, { past, viewedPast }: TimeTravel): Promise<void> {
+  // A file's run that has only been viewed has no state of its own.
+  const shown = run.played < 0 ? viewedPast : run;
+  if (!run.isKept || shown === undefined || shown.played < 0) return;
+  if ((past.sizeAt(shown.played) ?? 0) > LEFT_STATE_BYTES_MAX) return;
+  run.store?.standing({ at: shown.played, ...(await shown.checkpoint()) });
+}
+
 /** Returns the whole run, without a view. */
 export async function toSharedRun(
   run: LiveRun,
   travel: TimeTravel,
-  name: string,
+  { name, version }: Pick<RunExport, 'name' | 'version'>,
   { breakpoints }: RunSettings,
 ): Promise<RunExport> {
   const spec = run.sim.spec();
@@ -51,5 +63,5 @@ export async function toSharedRun(
   const hasState = head !== undefined && run.played >= 0;
   const state = hasState ? stateToText({ at: run.played, ...(await run.checkpoint()) }) : undefined;
   const actions = spansUpTo(travel.branches.actions, spec.commands.at(-1)?.at ?? 0);
-  return { spec, head, view: {}, bookmarks, actions, state, name, branches, breakpoints };
+  return { spec, head, view: {}, bookmarks, actions, state, name, version, branches, breakpoints };
 }

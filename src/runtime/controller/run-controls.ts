@@ -49,7 +49,7 @@ export function runControls(session: Session): RunControls {
       const given: RunExport =
         run === undefined
           ? { spec: newRunSpec(1, optionsFromInput({}).options), head: undefined, view: {} }
-          : await toSharedRun(run, session.travel, keeper.saver?.name ?? '', session.settings);
+          : await toSharedRun(run, session.travel, keeper.saver ?? {}, session.settings);
       return { given, isUnchangedLesson };
     });
   let fixed: ReturnType<typeof capture> | undefined;
@@ -79,11 +79,19 @@ export function runControls(session: Session): RunControls {
       requireCommandsLead();
       return traceJson(environment, run.sim.spec(), run.moment);
     },
-    openFile: async (name, file, terminal, toEnd = false, lookFor, isLinked = false) => {
+    openFile: async (
+      name,
+      file,
+      terminal,
+      toEnd = false,
+      lookFor,
+      isLinked = false,
+      onProgress,
+    ) => {
       const read = readImportedFile(name, file, environment.programs);
       if (read.type === 'error' || read.type === 'lesson') return read;
       if (read.type === 'runs')
-        return { type: 'runs', runs: await addRuns(session, name, read.runs) };
+        return { type: 'runs', runs: await addRuns(session, name, read.runs, onProgress) };
       if (read.type === 'run') await openRunFile(session, name, read.run);
       else {
         const opened = session.runs.replace(() => {
@@ -107,16 +115,18 @@ export function runControls(session: Session): RunControls {
         await session.turn(() => session.updates.tell({ type: 'look-for', text: lookFor }));
       return read.type === 'run' && read.run.name ? { type: 'ok', isNamed: true } : { type: 'ok' };
     },
-    addRuns: async (name, file) => {
+    addRuns: async (name, file, onProgress) => {
       const runs = readRunFile(file);
-      return runs && addRuns(session, name, runs);
+      return runs && addRuns(session, name, runs, onProgress);
     },
-    exportNamedRuns: () => exportNamedRuns(session),
+    exportNamedRuns: (onProgress) => exportNamedRuns(session, onProgress),
     openCopy: (text) => openCopy(session, text),
     openRun: async (text) => {
       const read = parseSharedRun(text);
       if (read.type === 'error') return read;
-      await session.runs.replace(() => keeper.openShared(read.run, { type: 'link' }));
+      // Only a file has a name, which another run may have too.
+      if (read.run.name) await openRunFile(session, read.run.name, read.run);
+      else await session.runs.replace(() => keeper.openShared(read.run, { type: 'link' }));
       return { type: 'ok' };
     },
   };

@@ -160,10 +160,10 @@ describe('a branch that Undo left behind', () => {
     return page;
   }
 
-  it('is left out, so that the file has the first format', async () => {
+  it('is left out', async () => {
     const { file, contents } = await share(await (await undone()).reload());
     expect(contents.branches).toBe(1);
-    expect(file).toContain('"etcd-playground run": 1');
+    expect(file).not.toContain('"branches"');
     expect(file).not.toContain('typo');
   });
 

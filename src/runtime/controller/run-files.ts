@@ -1,43 +1,62 @@
 /** Moves runs between files and storage. A file never overwrites a run, or adds a second copy. */
 
+import { withUniqueNames } from '#runtime/controller/run-names.ts';
 import type { Session } from '#runtime/controller/session.ts';
+import type { ListedRun } from '#runtime/run/retention.ts';
 import { hasRealData } from '#runtime/run/run-details.ts';
+import { versionOf } from '#runtime/run/run-version.ts';
 import type { StoredRun } from '#runtime/run/stored-run.ts';
+import {
+  compareRuns,
+  storedId,
+  twinBranch,
+  type ComparedRun,
+} from '#runtime/share/compare-runs.ts';
 import { readableFile, runsToFile } from '#runtime/share/export-run.ts';
 import type { RunExport } from '#runtime/share/exported-run.ts';
 import { FileRoom } from '#runtime/share/file-size.ts';
 import type { SeveralRuns } from '#runtime/share/parse-run.ts';
+import { inPlacingOrder, type Placement } from '#runtime/share/place-run.ts';
+import { givenRun, RunPlacer, type GivenRun } from '#runtime/share/run-placer.ts';
 import { exportStored, importToStored } from '#runtime/share/stored-export.ts';
-import { TwinFinder, type Twin } from '#runtime/share/twins.ts';
 import { sensitiveIn, withoutUndone } from '#runtime/share/whole-run.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
 import {
   LAYOUT_OPTIONS,
   type AddedRuns,
+  type NameChange,
   type NamedRunsFile,
+  type OnRunProgress,
   type RunNotAdded,
 } from '#protocol/shared-run.ts';
 
 /** Must be called from the queue. Returns undefined if the stored runs cannot be listed. */
-async function twinFinder(session: Session): Promise<TwinFinder | undefined> {
+async function runPlacer(
+  session: Session,
+  isCandidate: (run: ListedRun) => boolean = () => true,
+): Promise<RunPlacer | undefined> {
   const { library, saver } = session.keeper;
   await session.save();
   // Storage has only an earlier state of a run whose changes it has refused.
-  const outdated = (await saver?.confirm()) === true ? undefined : saver?.summary.id;
-  const listed = await library?.list().catch(() => undefined);
-  const current = listed?.filter(({ id }) => id !== outdated);
-  return library && current && new TwinFinder(library, current);
+  const outdated = saver === undefined || (await saver.confirm()) ? [] : [saver.summary.id];
+  const listed = await library
+    ?.list()
+    .then((runs) => withUniqueNames(session, runs))
+    .catch(() => undefined);
+  return library && listed && new RunPlacer(library, listed.filter(isCandidate), outdated);
 }
 
 /** Shows a file's branch and moment in its twin. Returns false if another tab has that run. */
-async function showTwin(session: Session, { listed, branch }: Twin, given: RunExport) {
+async function showTwin(session: Session, twin: ComparedRun, given: RunExport) {
   const { keeper, runs, travel } = session;
+  const { listed, contents } = twin;
+  if (listed === undefined || typeof contents !== 'object') return false;
   const isOurs = listed.id === keeper.saver?.summary.id || listed.id === keeper.library?.reservedId;
   const open = await keeper.library?.openRuns().catch(() => undefined);
   if (!isOurs && open?.has(listed.id) !== false) return false;
   await runs.switchTo(listed.id);
   if (listed.id !== keeper.saver?.summary.id) return false;
-  await session.switchBranch(branch);
+  await session.switchBranch(twinBranch(given, contents));
   // The file's run may have played further.
   const head = given.head?.at ?? -1;
   if (session.run && head > travel.whole.headOf(session.run)) travel.whole.reaches(head);
@@ -53,21 +72,48 @@ async function showTwin(session: Session, { listed, branch }: Twin, given: RunEx
 
 /** Opens a file's run, or the stored run that is the same. */
 export async function openRunFile(session: Session, title: string, given: RunExport) {
-  const { keeper, runs } = session;
-  let twin: Twin | undefined;
+  const { keeper, runs, updates } = session;
+  const run = givenRun(given, session.environment.newRunId);
+  let placer: RunPlacer | undefined;
+  let placement: Placement<ComparedRun> = {};
   let isShown = false;
+  const commit = async (id: string): Promise<void> => {
+    const isDone = await placer?.commit(id, placement).then(
+      () => true,
+      () => false,
+    );
+    await session.keeper.refreshName();
+    const { change } = placement;
+    if (isDone && change !== undefined) updates.tell({ type: 'run-named', change });
+  };
   session.travel.startSeek();
   await session.turn(async () => {
-    twin = await (await twinFinder(session))?.find(given);
-    isShown = twin !== undefined && (await showTwin(session, twin, given));
+    placer = await runPlacer(session);
+    placement = (await placer?.place(run)) ?? {};
+    const { twin } = placement;
+    if (twin?.listed === undefined) return;
+    isShown = await showTwin(session, twin, given);
+    await commit(twin.listed.id);
   });
   if (isShown) return;
   const origin = { type: 'file', title } as const;
-  await runs.replace(() =>
-    twin === undefined
-      ? keeper.openFile(given, origin)
-      : keeper.openShared({ ...given, name: '' }, origin),
-  );
+  const dated = { ...given, version: run.version };
+  if (placement.twin !== undefined)
+    return runs.replace(() => keeper.openShared({ ...dated, name: '' }, origin));
+  const name = placement.naming?.name ?? run.name;
+  let saver: typeof keeper.saver;
+  // Queue both tasks back to back, so that nothing sees two runs with the same name.
+  await Promise.all([
+    runs.replace(async () => {
+      const opened = await keeper.openFile({ ...dated, name }, origin);
+      saver = keeper.saver;
+      return opened;
+    }),
+    session.turn(async () => {
+      if (saver !== undefined && name !== '' && (await saver.confirm()))
+        await commit(saver.summary.id);
+    }),
+  ]);
 }
 
 /**
@@ -77,14 +123,14 @@ export async function openRunFile(session: Session, title: string, given: RunExp
 export async function startScenario(session: Session, title: string, spec: RunSpec) {
   const { keeper, runs } = session;
   const opened = keeper.start(spec, { type: 'file', title });
-  const finder = await twinFinder(session);
-  const twin = await finder?.find(
-    { spec, head: undefined, view: {} },
+  const placer = await runPlacer(
+    session,
     ({ name, isChanged, isShared, origin }) =>
       origin.type === 'file' && name === '' && !isChanged && !isShared,
   );
-  if (twin !== undefined && (await keeper.library?.remove(twin.listed.id).catch(() => false)))
-    runs.forget(twin.listed.id);
+  const run = givenRun({ spec, head: undefined, view: {} }, session.environment.newRunId);
+  const id = (await placer?.place(run))?.twin?.listed?.id;
+  if (id !== undefined && (await keeper.library?.remove(id).catch(() => false))) runs.forget(id);
   return opened;
 }
 
@@ -93,34 +139,51 @@ export function addRuns(
   session: Session,
   title: string,
   runs: SeveralRuns['runs'],
+  onProgress?: OnRunProgress,
 ): Promise<AddedRuns> {
-  return session.ask(async () => {
-    const finder = await twinFinder(session);
-    const failed: RunNotAdded[] = [];
-    let [added, known] = [0, 0];
-    for (const read of runs) {
-      const name = runs.length > 1 && read.name !== '' ? `${title} (${read.name})` : title;
-      if (read.type === 'error') {
-        failed.push({ name, reason: { type: 'run', where: read.where, message: read.message } });
-        continue;
-      }
-      const stored = importToStored(read.run);
-      const runName = read.run.name ?? '';
-      if ((await finder?.find(read.run)) !== undefined) known++;
-      else if (runName === '' && hasRealData(stored)) failed.push({ name, reason: 'real-data' });
-      else if (await finder?.add(stored, { type: 'file', title }, runName).catch(() => false))
-        added++;
-      else failed.push({ name, reason: 'not-stored' });
+  const labelOf = (name: string): string =>
+    runs.length > 1 && name !== '' ? `${title} (${name})` : title;
+  const failed: RunNotAdded[] = [];
+  const file: GivenRun[] = [];
+  for (const read of runs) {
+    if (read.type === 'ok') file.push(givenRun(read.run, session.environment.newRunId));
+    else {
+      const reason = { type: 'run', where: read.where, message: read.message } as const;
+      failed.push({ name: labelOf(read.name), reason });
     }
-    return { added, known, failed };
+  }
+  return session.ask(async () => {
+    const { library } = session.keeper;
+    const placer = await runPlacer(session);
+    const changes: NameChange[] = [];
+    const add = async (run: GivenRun): Promise<'added' | 'known' | 'real-data' | 'not-stored'> => {
+      const placement = await placer?.place(run, file);
+      const stored = importToStored(run.contents);
+      const twin = placement?.twin?.listed?.id;
+      if (twin === undefined && run.name === '' && hasRealData(stored)) return 'real-data';
+      if (library === undefined || placement === undefined) return 'not-stored';
+      const name = placement.naming?.name ?? '';
+      const id = twin ?? (await library.add(stored, { type: 'file', title }, name, run.version));
+      await placer?.commit(id, placement, twin === undefined ? run.contents : undefined);
+      if (placement.change !== undefined) changes.push(placement.change);
+      return twin === undefined ? 'added' : 'known';
+    };
+    const counts = { added: 0, known: 0 };
+    for (const [done, run] of inPlacingOrder(file, compareRuns).entries()) {
+      onProgress?.({ done, total: file.length });
+      const result = await add(run).catch(() => 'not-stored' as const);
+      if (result === 'added' || result === 'known') counts[result]++;
+      else failed.push({ name: labelOf(run.name), reason: result });
+    }
+    await session.keeper.refreshName();
+    await session.loop.push();
+    return { ...counts, failed, ...(changes.length > 0 && { changes }) };
   });
 }
 
-interface NamedRun {
-  readonly id: string;
-  readonly name: string;
+interface NamedRun extends ListedRun {
   /** Set if the tab has a state that may be newer than the stored one. */
-  readonly open: StoredRun | undefined;
+  readonly open?: StoredRun | undefined;
 }
 
 /** Returns the named runs, with those that the tab has in memory, since storage may refuse them. */
@@ -128,26 +191,26 @@ function listNamed(session: Session): Promise<readonly NamedRun[]> {
   return session.ask(async () => {
     const { keeper, run, runs, settings } = session;
     await session.save();
-    const listed = (await keeper.library?.list()) ?? [];
+    const listed = await withUniqueNames(session, (await keeper.library?.list()) ?? []);
     const { saver } = keeper;
-    const inMemory: NamedRun[] = runs.unstored.map(({ summary: { id }, name = '', held }) => ({
-      id,
+    const inMemory: NamedRun[] = runs.unstored.map(({ summary, name = '', naming, held }) => ({
+      ...summary,
       name,
+      naming,
       open: held,
     }));
     if (saver !== undefined) {
-      const { id } = saver.summary;
-      saver.follow(listed.find((each) => each.id === id));
-      if (run !== undefined && !session.hasFailed && saver.name !== '')
-        inMemory.unshift({
-          id,
-          name: saver.name,
-          open: { ...(await keeper.capture(run)), settings },
-        });
+      saver.follow(listed.find((each) => each.id === saver.summary.id));
+      const { summary, name = '', naming } = saver.identity;
+      if (run !== undefined && !session.hasFailed && name !== '') {
+        const open = { ...(await keeper.capture(run)), settings };
+        inMemory.unshift({ ...summary, name, naming, open });
+      }
     }
     const unlisted = inMemory.filter(({ id }) => !listed.some((each) => each.id === id));
-    const stored = listed.map(({ id, name }) => {
-      return { id, name, open: inMemory.find((each) => each.id === id)?.open };
+    const stored = listed.map((each) => {
+      const { name, naming } = each;
+      return { ...(inMemory.find(({ id }) => id === each.id) ?? each), name, naming };
     });
     return [...unlisted, ...stored].filter(({ name }) => name !== '');
   });
@@ -158,7 +221,7 @@ async function peek(session: Session, id: string): Promise<StoredRun | undefined
   return found?.type === 'run' ? found.run : undefined;
 }
 
-/** Reads the most recently changed run with a name, even if it is open in some tab. */
+/** Reads the run with a name, even if it is open in some tab. */
 export async function readNamedRun(
   session: Session,
   name: string,
@@ -169,13 +232,19 @@ export async function readNamedRun(
 }
 
 /** Replays outside the queue, so that the open run goes on. */
-export async function exportNamedRuns(session: Session): Promise<NamedRunsFile> {
+export async function exportNamedRuns(
+  session: Session,
+  onProgress?: OnRunProgress,
+): Promise<NamedRunsFile> {
   const files: string[] = [];
   const sensitive: NamedRunsFile['sensitive'][number][] = [];
   const skipped: NamedRunsFile['skipped'][number][] = [];
   const room = new FileRoom(runsToFile([]));
-  // The oldest comes first, so that restoring the runs keeps their order.
-  for (const { id, name, open } of (await listNamed(session)).toReversed()) {
+  // The oldest comes first, so that restoring undated runs keeps their order.
+  const named = (await listNamed(session)).toReversed();
+  for (const [done, { open, ...listed }] of named.entries()) {
+    onProgress?.({ done, total: named.length });
+    const { id, name, lineage } = listed;
     const stored = open ?? (await peek(session, id));
     if (stored?.origin !== undefined) {
       skipped.push({ name, reason: 'from-disks' });
@@ -183,7 +252,8 @@ export async function exportNamedRuns(session: Session): Promise<NamedRunsFile> 
     }
     const exported = stored && exportStored(session.environment, stored, name);
     const run = await exported?.then(withoutUndone, () => undefined);
-    const file = run && readableFile(run);
+    const version = stored && versionOf(listed, lineage ?? storedId(stored));
+    const file = run && readableFile({ ...run, version });
     if (run === undefined) skipped.push({ name, reason: 'unreadable' });
     else if (file === undefined || !room.take(`${file},\n`))
       skipped.push({ name, reason: 'too-large' });

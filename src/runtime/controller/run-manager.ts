@@ -22,6 +22,7 @@ import {
   type RunSummary,
 } from '#runtime/run/retention.ts';
 import { summaryOf } from '#runtime/run/run-list.ts';
+import { withVersion } from '#runtime/run/run-version.ts';
 import type { RunStore } from '#runtime/run/store.ts';
 import type { RunSettings, StoredRun } from '#runtime/run/stored-run.ts';
 import { runToFile } from '#runtime/share/export-run.ts';
@@ -69,6 +70,11 @@ const isRefusal = ({ type }: Notice): boolean => type === 'no-storage' || type =
 async function readLink(fragment: string): Promise<SharedRunResult | undefined> {
   const { decodeLink, parseSharedRun } = await import('#runtime/share/parse-run.ts');
   return fragment.startsWith('{') ? parseSharedRun(fragment) : decodeLink(fragment);
+}
+
+/** Returns the identity of an earlier release's named run, which another browser may also have. */
+async function derivedLineage(run: StoredRun): Promise<string> {
+  return (await import('#runtime/share/compare-runs.ts')).storedId(run);
 }
 
 /** Mutable; owned by the session and called from its queue. */
@@ -301,7 +307,10 @@ export class RunManager {
     const row = isKnown ? summaryOf(listed) : library.summarizeFirst(stored);
     const writer = loaded.refusal === undefined ? loaded.owner - 1 : loaded.owner;
     const summary = await readOwnSummary(records, row, writer).catch(() => row);
-    saver = this.#adopt({ summary, name: listed?.name }, loaded);
+    const { name, naming } = listed ?? {};
+    const lineage =
+      summary.lineage ?? (name ? await derivedLineage(stored.run) : this.#environment.newRunId());
+    saver = this.#adopt({ summary: { ...summary, lineage }, name, naming }, loaded);
     this.#restoreHistory(reopened.stored);
     if (reopened.stored.isRepaired) this.#notify({ type: 'run-rebuilt' });
     const older = takeOver && (takeOver.from === undefined ? 'played-again' : 'goes-on');
@@ -327,7 +336,7 @@ export class RunManager {
    * @param address the run's address before a reload
    */
   async openShared(given: RunExport, origin: RunOrigin, address?: RunAddress): Promise<OpenedRun> {
-    const summary = newSummary(this.#environment, given, origin, true);
+    const summary = withVersion(newSummary(this.#environment, given, origin, true), given.version);
     const saver = this.#adopt({
       summary: { ...summary, id: address?.id ?? summary.id },
       name: given.name,
@@ -487,7 +496,7 @@ export class RunManager {
     if (saver?.isStored === true) this.#isKnownBlocked = false;
     if (this.#library === undefined || saver?.summary.isShared !== true) return;
     if (saver.isStored || saver.source !== undefined) return;
-    const shared = await toSharedRun(run, this.#travel, saver.name, settings);
+    const shared = await toSharedRun(run, this.#travel, saver, settings);
     const { note } = settings;
     saver.source = runToFile(shared.spec, { ...shared, view: note === undefined ? {} : { note } });
   }

@@ -19,6 +19,7 @@ import type { LoadedRun } from '#runtime/run/owned-run.ts';
 import { isTaken, latestOwner } from '#runtime/run/ownership.ts';
 import type { ListedRun, RunSummary } from '#runtime/run/retention.ts';
 import { detailsOf, hasRealData } from '#runtime/run/run-details.ts';
+import { nextEditAt, versionOf, type Naming, type RunVersion } from '#runtime/run/run-version.ts';
 import type { RunSettings, StoredRun } from '#runtime/run/stored-run.ts';
 import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
@@ -47,6 +48,7 @@ export interface SaverSetup extends Pick<WorkerEnvironment, 'date' | 'newRunId'>
 export interface RunIdentity {
   readonly summary: RunSummary;
   readonly name?: string | undefined;
+  readonly naming?: Naming | undefined;
   /** This tab's number among the run's owners (ownership.ts), if it has ever stored the run. */
   readonly owner?: number | undefined;
   /** The link or file that reopens a shared run while it is not stored. */
@@ -69,6 +71,7 @@ export class RunSaver {
     readonly branch?: number;
     readonly first?: TimedCommand | undefined;
   } = {};
+  #naming: Naming | undefined;
   name: string;
   source: string | undefined;
 
@@ -78,6 +81,7 @@ export class RunSaver {
     this.#summary = identity.summary;
     this.#owner = identity.owner;
     this.name = identity.name ?? '';
+    this.#naming = identity.naming;
     this.source = identity.source;
     if (loaded !== undefined) this.#apply({ type: 'own', owned: loaded });
     if (loaded?.refusal !== undefined) this.refuse(loaded.refusal.error);
@@ -102,7 +106,13 @@ export class RunSaver {
   }
 
   get identity(): RunIdentity {
-    return { summary: this.#summary, name: this.name, owner: this.#owner, source: this.source };
+    const { name, source } = this;
+    return { summary: this.#summary, name, naming: this.#naming, owner: this.#owner, source };
+  }
+
+  get version(): RunVersion {
+    const run = { ...this.#summary, name: this.name, naming: this.#naming };
+    return versionOf(run, run.lineage ?? run.id);
   }
 
   /** Whether storage has the run as of its last save. */
@@ -139,7 +149,8 @@ export class RunSaver {
 
   /** Records that the user has changed the run. */
   change(): void {
-    this.#summary = { ...this.#summary, isChanged: true, changedAt: this.#setup.date() };
+    const changedAt = nextEditAt(this.#summary, this.#naming, this.#setup.date());
+    this.#summary = { ...this.#summary, isChanged: true, changedAt };
     this.source = undefined;
     if (!(this.#summary.isShared && this.#summary.hasRealData)) this.#apply({ type: 'want' });
   }
@@ -151,7 +162,7 @@ export class RunSaver {
   follow(listed: ListedRun | undefined): void {
     if (listed === undefined) return;
     if (this.#owner === undefined) this.#becomeCopy();
-    else this.name = listed.name;
+    else [this.name, this.#naming] = [listed.name, listed.naming];
   }
 
   /** Leaves the ID, and the name that goes with it, to the version of another tab. */

@@ -3,6 +3,7 @@
 import { assertDefined } from '#base/assert.ts';
 import { equalBytes } from '#base/bytes.ts';
 import { encodePlain } from '#base/serializable.ts';
+import { saveLeftState } from '#runtime/controller/capture-run.ts';
 import type { OpenedRun } from '#runtime/controller/run-manager.ts';
 import type { RunIdentity } from '#runtime/controller/run-saver.ts';
 import type { SessionState } from '#runtime/controller/session-state.ts';
@@ -300,6 +301,8 @@ export class RunSwitcher {
     run.savePosition();
     this.#session.saveBranches();
     const { saver } = keeper;
+    if (isLasting({ ...saver.summary, name: saver.name }))
+      await saveLeftState(run, this.#session.travel);
     const store = (): Promise<boolean> => this.#session.save().then(() => saver.confirm());
     // If the first attempt finds that another tab has taken the run, the second stores a copy.
     const wasStored = (await store()) || (await store());

@@ -1,7 +1,9 @@
 /** Controller methods for listing, opening, naming and deleting the stored runs. */
 
+import { isNameTaken, withUniqueNames } from '#runtime/controller/run-names.ts';
 import type { Session } from '#runtime/controller/session.ts';
 import type { ListedRun } from '#runtime/run/retention.ts';
+import { editedAtOf } from '#runtime/run/run-version.ts';
 import {
   FIRST_RUN,
   RUN_NAME_MAX,
@@ -10,23 +12,23 @@ import {
 } from '#protocol/saved-runs.ts';
 import { textStart } from '#base/text/shorten.ts';
 
-const toView = (
-  { id, name, origin, members, changedAt, bytes, hasRealData, details }: ListedRun,
-  openIn: SavedRun['openIn'],
-): SavedRun => {
+function toView(run: ListedRun, openIn: SavedRun['openIn']): SavedRun {
+  const { id, name, origin, members, bytes, hasRealData, details } = run;
+  const editedAt = editedAtOf(run, run.naming);
   return {
     id,
     name,
     origin,
     members,
-    changedAt,
+    changedAt: editedAt ?? run.changedAt,
+    ...(editedAt === undefined && { isUndated: true }),
     bytes,
     hasRealData,
     details,
     openIn,
     isStored: true,
   };
-};
+}
 
 export function savedRunControls(session: Session): SavedRunControls {
   const { keeper, runs, updates } = session;
@@ -67,7 +69,7 @@ export function savedRunControls(session: Session): SavedRunControls {
     listRuns: () =>
       edit(async () => {
         const { library, saver } = keeper;
-        const listed = (await library?.listAll()) ?? [];
+        const listed = await withUniqueNames(session, (await library?.listAll()) ?? []);
         const open = (await library?.openRuns()) ?? new Set<string>();
         const isElsewhere = (id: string): boolean => open.has(id) && id !== library?.reservedId;
         const isOurs = ({ id }: ListedRun): boolean => id === saver?.summary.id;
@@ -77,7 +79,7 @@ export function savedRunControls(session: Session): SavedRunControls {
           .map((run) => toView(run, isElsewhere(run.id) ? 'other-tab' : undefined));
         if (saver === undefined) return others;
         const { summary, name, refusal } = saver;
-        const ours = toView({ ...summary, name }, 'this-tab');
+        const ours = toView({ ...summary, name, naming: saver.identity.naming }, 'this-tab');
         const { isUnchangedLesson } = session;
         return [{ ...ours, isStored: listed.some(isOurs), refusal, isUnchangedLesson }, ...others];
       }),
@@ -87,6 +89,7 @@ export function savedRunControls(session: Session): SavedRunControls {
       edit(async () => {
         const name = textStart(typed.trim(), RUN_NAME_MAX);
         const { library, saver } = keeper;
+        if (name !== '' && (await isNameTaken(session, id, name))) return 'taken';
         if (id !== saver?.summary.id) return (await library?.rename(id, name)) === true;
         if (name !== '' && session.isUnchangedLesson)
           throw new Error('an unchanged example or lesson cannot be saved as a run');
@@ -98,6 +101,7 @@ export function savedRunControls(session: Session): SavedRunControls {
           saver.identity.owner !== undefined && (await library?.rename(saver.summary.id, name));
         if (!isListed && name !== '') throw new Error('the run could not be stored');
         saver.name = name;
+        await session.keeper.refreshName();
         return true;
       }),
     deleteRun: (id) =>

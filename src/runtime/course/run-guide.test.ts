@@ -134,18 +134,15 @@ describe('a named run in a lecture', () => {
     expect([textOf(other), await headOf(other)]).toEqual(['killed', heads[3]]);
   });
 
-  it('is missing on another computer until its file is opened, and the newest file wins', async () => {
+  it('is missing on another computer until its file is opened', async () => {
     const page = await new Page(new FakeStorage()).boot();
     await page.controller.openLesson(LESSON, '', 2);
     expect(page.lesson).toMatchObject({ stepCount: 1, run: { name: NAME, problem: 'missing' } });
-    for (const seed of [7, 8]) {
-      const prepared = await prepare(seed);
-      const { file } = await prepared.page.controller.exportNamedRuns();
-      await page.tab.passUntil(() => false, SECOND);
-      await page.controller.addRuns('runs.json', new TextEncoder().encode(file));
-      await page.controller.openLesson(LESSON, '', 2);
-      expect([textOf(page), await headOf(page)]).toEqual(['second', elementAt(prepared.heads, 2)]);
-    }
+    const prepared = await prepare(8);
+    const { file } = await prepared.page.controller.exportNamedRuns();
+    await page.controller.addRuns('runs.json', new TextEncoder().encode(file));
+    await page.controller.openLesson(LESSON, '', 2);
+    expect([textOf(page), await headOf(page)]).toEqual(['second', elementAt(prepared.heads, 2)]);
   });
 
   it('is one step at its saved moment if it has no bookmarks', async () => {

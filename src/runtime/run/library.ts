@@ -17,6 +17,7 @@ import { eraseRun, Pruner } from '#runtime/run/pruning.ts';
 import type { ListedRun, RunSummary } from '#runtime/run/retention.ts';
 import { hasRealData, storedDetails, type RunCommands } from '#runtime/run/run-details.ts';
 import { RunList, summaryOf } from '#runtime/run/run-list.ts';
+import { nextEditAt, withVersion, type Naming, type RunVersion } from '#runtime/run/run-version.ts';
 import type { StoredResult, StoredRun } from '#runtime/run/stored-run.ts';
 import type { LockedRecords, RunStorage, WorkerEnvironment } from '#runtime/workers/environment.ts';
 import { FIRST_RUN, type RunOrigin } from '#protocol/saved-runs.ts';
@@ -168,14 +169,14 @@ export class RunLibrary {
   }
 
   /** Stores a run from a file without opening it, and returns its ID. */
-  async add(run: StoredRun, origin: RunOrigin, name: string): Promise<string> {
+  async add(run: StoredRun, origin: RunOrigin, name: string, version: RunVersion): Promise<string> {
     const summary = {
-      ...newSummary(this.#setup, run, origin, true),
+      ...withVersion(newSummary(this.#setup, run, origin, true), version),
       details: storedDetails(run),
     };
     const refusals: unknown[] = [];
     const owned = await this.claim(summary.id, undefined, (error) => refusals.push(error));
-    if (owned === undefined) return this.add(run, origin, name);
+    if (owned === undefined) return this.add(run, origin, name, version);
     try {
       await this.announce(summary, name);
       if (!(await this.#writeWhole(owned, run, summary))) throw refusals[0];
@@ -226,12 +227,18 @@ export class RunLibrary {
     return this.#list.describe(summary);
   }
 
-  /** Resolves to false if the run is not listed. */
+  /** Names a run for the user, which is an edit. Resolves to false if the run is not listed. */
   async rename(id: string, name: string): Promise<boolean> {
-    if ((await this.find(id)) === undefined) return false;
-    await this.#list.rename(id, name);
+    const run = await this.find(id);
+    if (run === undefined) return false;
+    const editedAt = nextEditAt(run, run.naming, this.#setup.date());
+    await this.setNames(new Map([[id, { name, editedAt }]]));
     await this.prune();
     return true;
+  }
+
+  setNames(names: ReadonlyMap<string, Naming>): Promise<void> {
+    return this.#list.setNames(names);
   }
 
   /** Deletes a run. Resolves to false if a tab has it. */
@@ -270,6 +277,7 @@ export const newSummary = (
   isShared: boolean,
 ): RunSummary => ({
   id: newRunId(),
+  lineage: newRunId(),
   origin,
   members: run.spec.options.nodes,
   changedAt: date(),

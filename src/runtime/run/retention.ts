@@ -1,5 +1,6 @@
 /** Decides which stored runs are kept. Only the user deletes a run that has their work. */
 
+import type { Naming } from '#runtime/run/run-version.ts';
 import type { SavedRun } from '#protocol/saved-runs.ts';
 
 /** Describes a run in its own records (own-summary.ts) and in the list. */
@@ -11,6 +12,8 @@ export interface RunSummary extends Omit<SavedRun, 'name' | 'openIn' | 'isStored
   readonly usedAt?: number | undefined;
   /** The run that Undo returns to from the start of this one. */
   readonly replaces?: string | undefined;
+  /** The `id` of its versions (run-version.ts). An earlier release's run gets one when it opens. */
+  readonly lineage?: string | undefined;
 }
 
 export interface ListedRun extends RunSummary {
@@ -19,6 +22,7 @@ export interface ListedRun extends RunSummary {
   readonly wasNamed?: boolean;
   /** Whether the row was copied from the run's own records. Earlier releases never did that. */
   readonly isConfirmed?: boolean;
+  readonly naming?: Naming | undefined;
 }
 
 /** Returns whether a run has anything that the user would miss. */

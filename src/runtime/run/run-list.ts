@@ -3,26 +3,36 @@
  * - `run-ID`: the run's row, which is written before the run and deleted after it. It is a copy of
  *   the run's own {@link RunSummary}, and may be outdated.
  * - `name-ID`: the user's name for the run, which any tab may write. It is empty once cleared.
+ * - `naming-ID`: the {@link Naming}, which is written with the name. Earlier releases have none.
  */
 
 import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { asSerializable, decodeAs, encodePlain } from '#base/serializable.ts';
 import type { ListedRun, RunSummary } from '#runtime/run/retention.ts';
+import { editedAtOf, type Naming } from '#runtime/run/run-version.ts';
 import type { RecordChanges, RecordStorage, RunStorage } from '#runtime/workers/environment.ts';
+
+const nameKeys = (id: string): readonly string[] => [`name-${id}`, `naming-${id}`];
+const dateOf = (run: ListedRun): number => editedAtOf(run, run.naming) ?? run.changedAt;
 
 function listedRuns(records: ReadonlyMap<string, Bytes>): readonly ListedRun[] {
   return [...records]
     .filter(([key]) => key.startsWith('run-'))
     .map(([, bytes]) => decodeAs<RunSummary>(bytes)) // Written by `rowOf`.
     .map((run) => {
-      const name = records.get(`name-${run.id}`);
-      return { ...run, name: fromUtf8(name ?? EMPTY_BYTES), wasNamed: name !== undefined };
+      const [name, naming] = nameKeys(run.id).map((key) => records.get(key));
+      return {
+        ...run,
+        name: fromUtf8(name ?? EMPTY_BYTES),
+        wasNamed: name !== undefined,
+        naming: naming && decodeAs<Naming>(naming),
+      };
     })
-    .toSorted((a, b) => b.changedAt - a.changedAt);
+    .toSorted((a, b) => dateOf(b) - dateOf(a));
 }
 
 export function summaryOf(listed: ListedRun): RunSummary {
-  const { name: _name, wasNamed: _wasNamed, isConfirmed: _isConfirmed, ...summary } = listed;
+  const { name: _name, naming: _naming, wasNamed: _was, isConfirmed: _is, ...summary } = listed;
   return summary;
 }
 
@@ -62,15 +72,17 @@ export class RunList {
     const records = await (await this.#open()).read();
     const runs = listedRuns(records);
     this.#hasSeenRuns ||= runs.length > 0;
-    const named = [...records.keys()].flatMap((key) => /^name-(.*)/.exec(key)?.[1] ?? []);
+    const named = [...records.keys()].flatMap((key) => /^nam(?:e|ing)-(.*)/.exec(key)?.[1] ?? []);
     return { runs, orphans: named.filter((id) => !records.has(`run-${id}`)) };
   }
 
   /** Returns one run, without reading the rest of the list. */
   async find(id: string): Promise<ListedRun | undefined> {
     const list = await this.#open();
-    const [runs, names] = await Promise.all([list.read(`run-${id}`), list.read(`name-${id}`)]);
-    return listedRuns(new Map([...runs, ...names])).find((run) => run.id === id);
+    const found = await Promise.all([`run-${id}`, ...nameKeys(id)].map((key) => list.read(key)));
+    return listedRuns(new Map(found.flatMap((records) => [...records]))).find(
+      (run) => run.id === id,
+    );
   }
 
   /**
@@ -89,15 +101,21 @@ export class RunList {
     return this.#write(new Map([rowOf(summary, true)]));
   }
 
-  rename(id: string, name: string): Promise<void> {
-    return this.#write(new Map([[`name-${id}`, utf8(name)]]));
+  /** Writes all names or none. */
+  setNames(names: ReadonlyMap<string, Naming>): Promise<void> {
+    const changes = new Map<string, Bytes>();
+    for (const [id, naming] of names) {
+      changes.set(`name-${id}`, utf8(naming.name));
+      changes.set(`naming-${id}`, encodePlain(asSerializable(naming)));
+    }
+    return this.#write(changes);
   }
 
   remove(id: string): Promise<void> {
-    return this.#write(new Map([`run-${id}`, `name-${id}`].map((key) => [key, undefined])));
+    return this.#write(new Map([`run-${id}`, ...nameKeys(id)].map((key) => [key, undefined])));
   }
 
   removeNames(ids: readonly string[]): Promise<void> {
-    return this.#write(new Map(ids.map((id) => [`name-${id}`, undefined])));
+    return this.#write(new Map(ids.flatMap(nameKeys).map((key) => [key, undefined])));
   }
 }

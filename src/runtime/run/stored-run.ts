@@ -57,8 +57,8 @@ export interface StoredRun {
   /** The latest regular checkpoint. */
   readonly checkpoint: StoredCheckpoint | undefined;
   /**
-   * Either `checkpoint` or a newer one at the paused position. Only other engine versions use it,
-   * because the same engine restores more state by replaying.
+   * Either `checkpoint` or a newer one at the paused position. Only backups and other engine
+   * versions use it, because the same engine restores more state by replaying.
    */
   readonly newest: StoredCheckpoint | undefined;
   /**

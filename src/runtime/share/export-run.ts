@@ -7,7 +7,8 @@
  * - `actions=…`: the spans of actions with several commands
  *
  * A file has the same content as JSON, with one command per line, and adds the rest of the run: its
- * name, its other branches and its breakpoints. `parse-run.ts` reads both.
+ * name, its version, its other branches and its breakpoints.
+ * `parse-run.ts` reads both.
  */
 
 import { deflateSync } from 'fflate';
@@ -34,9 +35,11 @@ export const ACTIONS_PARAM = 'actions=';
 export const FILE_MARK = 'etcd-playground run';
 export const FILE_FORMAT_VERSION = 1;
 /** The format of a file with `actions`, which a reader of format 1 would reject. */
-export const ACTIONS_FORMAT_VERSION = 2;
+const ACTIONS_FORMAT_VERSION = 2;
 /** The format of a file with `branches`, `name`, `breakpoints` or a long note. */
-export const WHOLE_FORMAT_VERSION = 3;
+const WHOLE_FORMAT_VERSION = 3;
+/** The format of a file with `version`. All earlier formats can be read too. */
+export const LATEST_FORMAT_VERSION = 4;
 /** Key that identifies a file with several runs. Its value is the format version. */
 export const RUNS_MARK = 'etcd-playground runs';
 export const RUNS_FORMAT_VERSION = 1;
@@ -61,13 +64,15 @@ export function encodeLink(
 
 /** Formats the run as JSON for a file or bug report, with one command per line. */
 export function runToFile(spec: RunSpec, how: ShareOptions = BARE): string {
-  const { head, view, actions = [], state, name = '', branches, breakpoints = [] } = how;
+  const { head, view, actions = [], state, name = '', version, branches, breakpoints = [] } = how;
   const bookmarks = branches ? bookmarksOn(branches, branches.current) : (how.bookmarks ?? []);
   const hasLongNote = (view['note'] ?? '').length > VIEW_VALUE_MAX;
   const isWhole = branches !== undefined || name !== '' || breakpoints.length > 0 || hasLongNote;
   const plainFormat = actions.length > 0 ? ACTIONS_FORMAT_VERSION : FILE_FORMAT_VERSION;
-  const parts: [string, unknown][] = [[FILE_MARK, isWhole ? WHOLE_FORMAT_VERSION : plainFormat]];
+  const undatedFormat = isWhole ? WHOLE_FORMAT_VERSION : plainFormat;
+  const parts: [string, unknown][] = [[FILE_MARK, version ? LATEST_FORMAT_VERSION : undatedFormat]];
   if (name !== '') parts.push(['name', name]);
+  if (version !== undefined) parts.push(['version', version]);
   parts.push(['engine', spec.engine], ['seed', spec.seed], ['options', spec.options]);
   if (head !== undefined) parts.push(['head', head]);
   if (Object.keys(view).length > 0) parts.push(['view', view]);

@@ -3,6 +3,7 @@
 import type { ActionSpan } from '#runtime/run/actions.ts';
 import type { BranchState } from '#runtime/run/branches.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';
+import type { RunVersion } from '#runtime/run/run-version.ts';
 import type { RunSettings } from '#runtime/run/stored-run.ts';
 import type { SharedBookmark } from '#runtime/share/shared-bookmarks.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
@@ -21,9 +22,11 @@ export interface RunExport {
   readonly state?: string | undefined;
   /** Set if it comes from a trace file, which records only a part of a run. */
   readonly isTrace?: true;
-  /** This and the following fields are only in files of format 3. */
+  /** This and the following fields are only in files from format 3 on. */
   readonly name?: string | undefined;
   /** All branches and their bookmarks. The fields above describe the current one. */
   readonly branches?: BranchState | undefined;
   readonly breakpoints?: RunSettings['breakpoints'] | undefined;
+  /** From format 4 on. */
+  readonly version?: RunVersion | undefined;
 }

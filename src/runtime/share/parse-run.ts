@@ -11,16 +11,14 @@ import { bookmarksFromText, checkBookmarks } from '#runtime/share/shared-bookmar
 import { fromBase64url } from '#runtime/share/base64url.ts';
 import { FILE_CHARACTERS_MAX } from '#runtime/share/file-size.ts';
 import {
-  ACTIONS_FORMAT_VERSION,
   ACTIONS_PARAM,
-  FILE_FORMAT_VERSION,
   FILE_MARK,
   HEAD_PARAM,
   BOOKMARKS_PARAM,
   RUN_PARAM,
   RUNS_FORMAT_VERSION,
   RUNS_MARK,
-  WHOLE_FORMAT_VERSION,
+  LATEST_FORMAT_VERSION,
   VIEW_PARAM_PREFIX,
 } from '#runtime/share/export-run.ts';
 import type { RunExport } from '#runtime/share/exported-run.ts';
@@ -261,19 +259,16 @@ function readFile(json: unknown): SharedRunResult {
     actions,
     state,
     name,
+    version,
     branches,
     breakpoints,
     ...spec
   } = json;
   if (form === undefined) return failed(`not a run: "${FILE_MARK}" is missing`);
   if (typeof form === 'object') return failed('must be a number', FILE_MARK);
-  if (
-    form !== FILE_FORMAT_VERSION &&
-    form !== ACTIONS_FORMAT_VERSION &&
-    form !== WHOLE_FORMAT_VERSION
-  )
+  if (!v.is(formatSchema, form))
     return failed(
-      `unsupported format ${JSON.stringify(form)}, expected ${FILE_FORMAT_VERSION} to ${WHOLE_FORMAT_VERSION}`,
+      `unsupported format ${JSON.stringify(form)}, expected 1 to ${LATEST_FORMAT_VERSION}`,
       FILE_MARK,
     );
   const checked = checkSpec(spec, options);
@@ -290,13 +285,42 @@ function readFile(json: unknown): SharedRunResult {
     actions,
   );
   if (result.type === 'error') return result;
-  const run = state === undefined ? result.run : { ...result.run, state };
+  const dated = v.safeParse(format4Schema, { version });
+  if (!dated.success) return failed(dated.issues[0].message, v.getDotPath(dated.issues[0]) ?? '');
+  const run = {
+    ...result.run,
+    ...(state !== undefined && { state }),
+    ...(version !== undefined && dated.output),
+  };
   const isPlain = [name, branches, breakpoints].every((field) => field === undefined);
   return isPlain ? { type: 'ok', run } : addWholeRun(run, { name, breakpoints }, branches);
 }
 
+const formatSchema = v.pipe(
+  v.number(),
+  v.integer(),
+  v.minValue(1),
+  v.maxValue(LATEST_FORMAT_VERSION),
+);
+const nameSchema = v.pipe(v.string(), v.trim(), v.maxLength(RUN_NAME_MAX));
+/** Far beyond any clock's error, and far enough from the end of `Date` for all later edits. */
+const EDITED_AT_MAX = 1e15;
+
+const format4Schema = v.object({
+  version: v.optional(
+    v.strictObject({
+      id: v.pipe(v.string(), v.nonEmpty(), v.maxLength(100)),
+      editedAt: v.optional(
+        v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(EDITED_AT_MAX)),
+      ),
+      givenName: v.optional(v.pipe(nameSchema, v.nonEmpty())),
+      isSuperseded: v.optional(v.boolean()),
+    }),
+  ),
+});
+
 const wholeSchema = v.object({
-  name: v.optional(v.pipe(v.string(), v.trim(), v.maxLength(RUN_NAME_MAX)), ''),
+  name: v.optional(nameSchema, ''),
   breakpoints: v.optional(
     v.pipe(
       v.array(

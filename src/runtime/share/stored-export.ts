@@ -1,9 +1,8 @@
 /** Converts between a stored run and its export, without opening it. */
 
-import { DecodeError } from '#base/codec.ts';
 import { spansUpTo } from '#runtime/run/actions.ts';
 import { BranchTree } from '#runtime/run/branches.ts';
-import { engineVersionOf, type StoredCheckpoint, type StoredRun } from '#runtime/run/stored-run.ts';
+import type { StoredCheckpoint, StoredRun } from '#runtime/run/stored-run.ts';
 import type { RunExport } from '#runtime/share/exported-run.ts';
 import { sharedToStoredRun, stateToText } from '#runtime/share/shared-state.ts';
 import { branchesOf, currentBookmarks } from '#runtime/share/whole-run.ts';
@@ -51,32 +50,30 @@ export async function exportStored(
     const moment = Math.max(base?.at ?? 0, Number(run.view['at']) || 0);
     const shown = await replayTo(moment, { ...options, known: undefined });
     if (shown === undefined || shown.played < 0) return run;
-    const state = stateToText({ at: shown.played, ...(await shown.checkpoint()) });
+    const isBase = shown.played === base?.at && stored.spec.engine === ENGINE_VERSION;
+    const state = stateToText(isBase ? base : { at: shown.played, ...(await shown.checkpoint()) });
     const last = await replayTo(Math.max(moment, end), { ...options, known: shown });
     return { ...run, state, head: last && { at: last.moment, trace: last.sim.traceHash().hash } };
   };
-  const isOlder = engineVersionOf(stored) !== ENGINE_VERSION;
-  return replayFrom(isOlder ? stored.newest : stored.checkpoint).catch((error: unknown) => {
-    if (error instanceof DecodeError) return replayFrom(undefined);
-    throw error;
-  });
+  // The newest checkpoint may be a file's, which nothing has checked.
+  return replayFrom(stored.newest).catch(() => replayFrom(undefined));
 }
 
 /**
- * Returns a file's run for storage. As when the file is opened, its state is used only if another
- * engine version made it.
+ * Returns a file's run for storage. As when the file is opened, it continues from its state only
+ * if another engine version made that. Otherwise, the state spares the next backup a replay.
  */
 export function importToStored(run: RunExport): StoredRun {
   const { spec, view, breakpoints = [] } = run;
-  const continued = spec.engine === ENGINE_VERSION ? undefined : sharedToStoredRun(run);
+  const continued = sharedToStoredRun(run);
   return {
     spec,
     present: { now: 0, played: -1, paused: true },
     checkpoint: undefined,
-    newest: undefined,
+    newest: continued?.newest,
     origin: undefined,
     takeOver: undefined,
-    ...continued,
+    ...(spec.engine !== ENGINE_VERSION && continued),
     branches: branchesOf(run),
     settings: { breakpoints, view: { ...view, time: 'stands' }, note: view['note'] },
   };

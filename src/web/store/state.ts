@@ -19,7 +19,7 @@ import type { LessonView } from '#protocol/lesson.ts';
 import type { RunAddress } from '#protocol/saved-runs.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
-import type { AddedRuns, OpenFileError } from '#protocol/shared-run.ts';
+import type { AddedRuns, OpenFileError, RunProgress } from '#protocol/shared-run.ts';
 import type { RelatedEntry, RelatedTime } from '#protocol/explain/why.ts';
 import type { RequestInput } from '#protocol/panel-request.ts';
 import type { CourseProgress } from '#web/store/saved/course-progress.ts';
@@ -232,6 +232,8 @@ export interface PlaygroundState {
   readonly unopened: { readonly name: string; readonly reason: OpenFileError } | undefined;
   /** The result of opening several runs, while the Runs dialog shows it. */
   readonly addedRuns?: AddedRuns | undefined;
+  /** Set while the runs of a file are being stored. */
+  readonly addingRuns?: RunProgress | undefined;
   /** Whether a link or a run file is still being replayed to the moment that it shows. */
   readonly isOpeningMoment: boolean;
   /** Imported history. `answer` is undefined until it has been checked. */

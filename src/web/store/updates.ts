@@ -146,6 +146,8 @@ const isOfBranches = ({ type }: Notice): boolean =>
 const isOfSize = ({ type }: Notice): boolean =>
   type === 'run-too-large' || type === 'replay-too-large';
 
+const isOfNames = ({ type }: Notice): boolean => type === 'run-named';
+
 const isOfStorage = ({ type }: Notice): boolean => type === 'no-storage' || type === 'storage-full';
 
 /** Returns true for notices that become obsolete when the run changes. */
@@ -166,15 +168,15 @@ const isOfRun = (notice: Notice): boolean =>
   isOfBranches(notice);
 
 /**
- * Appends notices, keeping only the newest about branches, the run's size and storage. Older ones
- * are redundant, and the branch list shows every branch.
+ * Appends notices, keeping only the newest about branches, the run's size, storage and names.
+ * Older ones are redundant, and the branch list shows every branch.
  */
 function withNotices(
   before: readonly NoticeState[],
   noticed: readonly NoticeState[],
 ): readonly NoticeState[] {
   if (noticed.length === 0) return before;
-  const renewed = [isOfBranches, isOfSize, isOfStorage].filter((isOf) =>
+  const renewed = [isOfBranches, isOfSize, isOfStorage, isOfNames].filter((isOf) =>
     noticed.some(({ notice }) => isOf(notice)),
   );
   const kept = before.filter(({ notice }) => !renewed.some((isOf) => isOf(notice)));

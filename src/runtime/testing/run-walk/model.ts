@@ -21,6 +21,12 @@ export interface Run {
   readonly isOwn: boolean;
   /** Whether the user has given it a name or a key, or opened it from one of the walk's files. */
   hasWork: boolean;
+  /** The same for all versions of a run. */
+  origin: unknown;
+  /** Orders the edits of all runs. */
+  editedAt: number;
+  /** The name that it has lost to a later version, until it is edited. */
+  lostName?: string | undefined;
 }
 
 export const blankRun = (isOwn: boolean, isReal = false): Run => ({
@@ -30,7 +36,13 @@ export const blankRun = (isOwn: boolean, isReal = false): Run => ({
   isReal,
   isOwn,
   hasWork: false,
+  origin: Symbol('run'),
+  editedAt: 0,
 });
+
+/** Stands for the date in the name of an earlier version. */
+export const DATED = ' (dated)';
+export const withoutDate = (name: string): string => name.replace(/ \(.*/, DATED);
 
 export const keysOf = ({ branches }: Run): Keys => branches.at(-1)?.keys ?? [];
 
@@ -56,14 +68,20 @@ export function expectSame(what: string, found: unknown, expected: unknown): voi
 }
 
 const wholeText = ({ name, branches }: WholeRun): string =>
-  `${name}: ${branches.map((keys) => keys.join(' ')).join(' | ')}`;
+  `${withoutDate(name)}: ${branches.map((keys) => keys.join(' ')).join(' | ')}`;
 
 export const runText = ({ name, branches }: Run): string =>
   wholeText({ name, branches: branches.map(({ keys }) => keys) });
 
-/** A file without a name also matches a run that has got one since. */
+const givenName = ({ name, lostName }: Run): string => lostName ?? name;
+
+/** A file also matches a run that has got a name, or a different one, since. */
 export const isSameAsFile = (run: Run, saved: Run): boolean =>
-  runText({ ...inFile(run), name: saved.name && run.name }) === runText(saved);
+  runText({ ...inFile(run), name: saved.name }) === runText(saved) &&
+  (saved.name === '' ||
+    run.name === saved.name ||
+    givenName(run) === givenName(saved) ||
+    (run.name !== '' && run.origin === saved.origin));
 
 /** An unchanged copy, and real keys without a name, may disappear whenever no tab shows them. */
 const isFleeting = ({ hasWork, isReal, name }: Run): boolean => !hasWork || (isReal && name === '');
@@ -73,6 +91,8 @@ export class Model {
   #runs: readonly Run[] = [];
   /** The runs with real keys that the plain address may open, so that they may stay on disk. */
   readonly #maybeLast = new Set<Run>();
+
+  #edits = 0;
 
   get runs(): readonly Run[] {
     return this.#runs;
@@ -93,10 +113,24 @@ export class Model {
     return this.add(run);
   }
 
-  /** Adds a file's run, unless the browser has it already. */
+  edit(run: Run): void {
+    run.editedAt = ++this.#edits;
+    run.lostName = undefined;
+  }
+
+  /** Adds a file's run, unless the browser has it already. The last edit gets the name. */
   restore(saved: Run): void {
-    const isKept = this.#runs.some((run) => !isFleeting(run) && isSameAsFile(run, saved));
-    if (!isKept) this.keep({ ...saved });
+    const twin = this.#runs.find((run) => !isFleeting(run) && isSameAsFile(run, saved));
+    const run = twin ?? this.keep({ ...saved });
+    const { name, editedAt } = saved;
+    if (name === '' || name.endsWith(DATED)) return;
+    if (givenName(run) !== name && run.editedAt >= editedAt) return;
+    const holder = this.#runs.find((each) => each !== run && each.name === name);
+    const isLatest = holder === undefined || editedAt > holder.editedAt;
+    if (isLatest)
+      Object.assign(run, { name, lostName: undefined, editedAt: Math.max(editedAt, run.editedAt) });
+    const earlier = isLatest ? holder : twin === undefined && run;
+    if (earlier) Object.assign(earlier, { name: name + DATED, lostName: name });
   }
 
   /** A tab or a history entry may still hold real keys that have left the disk. */
@@ -126,7 +160,7 @@ export class Model {
 
   expectNames(found: readonly string[]): void {
     const expected = this.named.map(({ name }) => name);
-    expectSame('the listed names', found.toSorted(), expected.toSorted());
+    expectSame('the listed names', found.map(withoutDate).toSorted(), expected.toSorted());
   }
 
   /** Throws if a run is lost, incomplete, stored twice or back after its deletion. */

@@ -5,6 +5,7 @@ import { describeError } from '#base/error-message.ts';
 import { createPrng, type Prng } from '#base/prng.ts';
 import {
   blankRun,
+  DATED,
   expectSame,
   inFile,
   isSame,
@@ -13,12 +14,14 @@ import {
   Model,
   runText,
   screenOf,
+  withoutDate,
   type Run,
 } from '#runtime/testing/run-walk/model.ts';
 import {
   OPENINGS,
   type Download,
   type Opening,
+  type ShownRun,
   type WalkedTab,
 } from '#runtime/testing/run-walk/walked-tab.ts';
 
@@ -81,7 +84,7 @@ class Walk {
   /** Chooses a run that its name identifies, and that no tab has. */
   #chooseListed(): Run | undefined {
     const { named } = this.#model;
-    const isUnique = (run: Run): boolean => named.filter((r) => r.name === run.name).length === 1;
+    const isUnique = (run: Run): boolean => !run.name.endsWith(DATED);
     const free = named.filter((run) => isUnique(run) && this.#tabs.every((t) => t.run !== run));
     return free.length === 0 ? undefined : this.#choose(free);
   }
@@ -100,7 +103,7 @@ class Walk {
     this.log.push(`${how} ${key}`);
     await tab.page[how](key);
     run.branches = run.branches.with(-1, { keys: [...keysOf(run), key] });
-    this.#model.keep(run);
+    this.#model.edit(this.#model.keep(run));
     tab.isEmpty = false;
     if (how === 'put') this.#model.use(run);
     await this.#check();
@@ -183,6 +186,7 @@ class Walk {
     // The user may have named the run that this file opened before.
     if (what === 'runFile' && (await this.#tab.page.look()).keys.length === 0)
       await this.#recognize();
+    if (what === 'runFile') this.#tab.run.origin = what;
     if (what !== 'newCluster') return;
     this.#model.use(this.#tab.run);
     await this.#checkDisk();
@@ -195,6 +199,7 @@ class Walk {
     const [keys, isNamed] = [keysOf(run), this.#flip()];
     this.log.push(isNamed ? 'undo the put and name its branch' : 'undo the put');
     await page.undo();
+    this.#model.edit(run);
     run.branches = [...run.branches.with(-1, { keys, isNamed }), { keys: keys.slice(0, -1) }];
     await this.#check();
     if (isNamed) await page.nameLeftBranch();
@@ -270,7 +275,7 @@ class Walk {
     run.name = `Demo ${++this.#serial}`;
     this.log.push(`call it ${run.name}`);
     await page.rename(undefined, run.name);
-    this.#model.keep(run);
+    this.#model.edit(this.#model.keep(run));
   }
 
   async #clearName(): Promise<void> {
@@ -283,6 +288,7 @@ class Walk {
     this.log.push(`clear ${run.name}`);
     await this.#tab.page.rename(listed?.name, '');
     run.name = '';
+    this.#model.edit(run);
     await this.#checkList();
   }
 
@@ -342,7 +348,8 @@ class Walk {
     const { download, runs } = this.#choose(this.#files);
     this.log.push(`open the file of ${runs.map(runText).join('; ')}`);
     await this.#closeOtherTab();
-    for (const saved of runs) this.#model.restore(saved);
+    for (const saved of runs.toSorted((a, b) => b.editedAt - a.editedAt))
+      this.#model.restore(saved);
     const { page } = this.#tab;
     const only = runs.length === 1 ? runs[0] : undefined;
     for (const between of [this.#choose(['reload', 'newCluster'] as const), undefined]) {
@@ -380,7 +387,7 @@ class Walk {
       return page.undo();
     }
     await page.reload();
-    const { name, keys } = await page.look();
+    const { name, keys } = await this.#look();
     // A history entry holds a shared run's changes, which become a run beside the stored one.
     if (isSame(keys, keysOf(run))) this.#show(this.#model.keep({ ...run, name }));
     run.branches = before;
@@ -388,19 +395,27 @@ class Walk {
 
   /** Accepts any run that is whole and that no other tab has, or a copy of another tab's run. */
   async #recognize(): Promise<void> {
-    const shown = await this.#tab.page.look();
+    const shown = await this.#look();
     const other = this.#tabs[1]?.run;
     const isShown = (run: Run): boolean => run !== other && isSame(screenOf(run), shown);
     const known = [this.#tab.run, ...this.#model.runs].find(isShown);
-    const copy = other?.isOwn === false ? { ...other, name: '', hasWork: false } : undefined;
+    const copy =
+      other?.isOwn === false
+        ? { ...other, name: '', hasWork: false, origin: Symbol('copy') }
+        : undefined;
     if (known !== undefined && this.#model.runs.includes(known)) return this.#show(known);
     if (copy === undefined || shown.keys.length === 0) this.#show(blankRun(false));
     else this.#show(this.#model.add(copy));
     await this.#check();
   }
 
+  async #look(): Promise<ShownRun> {
+    const shown = await this.#tab.page.look();
+    return { ...shown, name: withoutDate(shown.name) };
+  }
+
   async #check(): Promise<void> {
-    expectSame('the shown run', await this.#tab.page.look(), screenOf(this.#tab.run));
+    expectSame('the shown run', await this.#look(), screenOf(this.#tab.run));
   }
 
   async #checkList(): Promise<void> {

@@ -7,7 +7,7 @@ export type Keys = readonly string[];
 export const keysIn = (text: string): Keys => [...new Set(text.match(/w\d+/g))].toSorted();
 
 /** Finds the name that the walk has given to a run, or returns an empty one. */
-export const nameIn = (text: string): string => /Demo \d+/.exec(text)?.[0] ?? '';
+export const nameIn = (text: string): string => /Demo \d+(?: \([^)]*\))?/.exec(text)?.[0] ?? '';
 
 /** A copy of real keys has this one, which a stored run holds as text or as base64. */
 export const REAL_KEY = { text: 'greeting', base64: 'Z3JlZXRpbmc=' } as const;

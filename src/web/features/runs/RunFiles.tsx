@@ -2,7 +2,8 @@
 
 import { useEffect, useState, type JSX } from 'react';
 import { englishRunFiles } from '#i18n/en/run-files.ts';
-import type { AddedRuns, NamedRunsFile } from '#protocol/shared-run.ts';
+import type { AddedRuns, NamedRunsFile, RunProgress } from '#protocol/shared-run.ts';
+import { RunsProgress } from '#web/features/runs/RunsProgress.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { FileButton } from '#web/shared/components/FileButton.tsx';
@@ -30,13 +31,15 @@ function Problems({ lines }: { readonly lines: readonly string[] }): JSX.Element
 /** @param onAdded called when files have added runs to the list */
 export function RunFiles({ onAdded }: { readonly onAdded: () => unknown }): JSX.Element {
   const messages = useMessages(englishRunFiles);
-  const { files } = useMessages();
+  const { files, notices } = useMessages();
   const { exportNamedRuns } = useActions();
   const latest = useAppState((state) => state.addedRuns);
+  const adding = useAppState((state) => state.addingRuns);
+  const [exported, setExported] = useState<RunProgress>();
   // Only the result of the last action is shown.
   const [last, setLast] = useState<{ saving: Saving; after: AddedRuns | undefined }>();
-  const saving = last?.after === latest ? last?.saving : undefined;
-  const added = saving === undefined ? latest : undefined;
+  const saving = last?.after === latest && !adding ? last?.saving : undefined;
+  const added = saving === undefined && !adding ? latest : undefined;
   useEffect(() => {
     if (latest !== undefined) onAdded();
   }, [latest, onAdded]);
@@ -49,7 +52,8 @@ export function RunFiles({ onAdded }: { readonly onAdded: () => unknown }): JSX.
     if (saving?.type === 'working') return;
     if (saving?.type === 'asking') return download(saving.named);
     show({ type: 'working' });
-    exportNamedRuns().then(
+    setExported(undefined);
+    exportNamedRuns(setExported).then(
       (named) => (named.sensitive.length > 0 ? show({ type: 'asking', named }) : download(named)),
       () => show({ type: 'failed' }),
     );
@@ -72,6 +76,9 @@ export function RunFiles({ onAdded }: { readonly onAdded: () => unknown }): JSX.
       ),
     );
   };
+  const changes = [
+    ...new Set(added?.changes?.map((change) => notices.text({ type: 'run-named', change }))),
+  ];
   return (
     <Stack gap={8}>
       <Row wrap>
@@ -83,12 +90,24 @@ export function RunFiles({ onAdded }: { readonly onAdded: () => unknown }): JSX.
         )}
         <FileButton label={messages.open} />
         <span aria-live="polite">
+          {adding && messages.restoring}
           {saving?.type === 'working' && messages.working}
           {saving?.type === 'saved' &&
             messages.saved(saving.named.count, saving.named.skipped.length)}
           {added && messages.added(added.added, added.known, added.failed.length)}
         </span>
       </Row>
+      {adding && <RunsProgress label={messages.restoring} progress={adding} />}
+      {saving?.type === 'working' && exported && (
+        <RunsProgress label={messages.working} progress={exported} />
+      )}
+      {changes.length > 0 && (
+        <Card padding="compact" aria-live="polite" className="run-files-problems">
+          {changes.map((text) => (
+            <p key={text}>{text}</p>
+          ))}
+        </Card>
+      )}
       <Problems lines={problems()} />
     </Stack>
   );

@@ -52,9 +52,11 @@ export function RunsDialog(): JSX.Element {
     filter.keep(run);
     const gone = messages.failed.gone(runTitle(run, messages, language));
     report(
-      renameRun(run.id, name).then((isRenamed) =>
-        isRenamed ? { text: messages.renamed(name) } : { text: gone, hasFailed: true },
-      ),
+      renameRun(run.id, name).then((result) => {
+        if (result === 'taken')
+          return { key: keyOf(run), text: messages.failed.taken(name), hasFailed: true };
+        return result ? { text: messages.renamed(name) } : { text: gone, hasFailed: true };
+      }),
       { key: keyOf(run), text: messages.failed.rename },
     );
   };

@@ -50,7 +50,10 @@ export function runFacts(run: SavedRun, messages: Messages, language: Language):
     run.members === undefined ? messages.unreadable : messages.members(run.members),
     ...detailsOf(run, messages),
     ...(run.isStored
-      ? [formatByteSize(run.bytes), messages.changed(formatDate(run.changedAt, language))]
+      ? [
+          formatByteSize(run.bytes),
+          run.isUndated ? messages.undated : messages.changed(formatDate(run.changedAt, language)),
+        ]
       : []),
   ];
 }

@@ -3,7 +3,7 @@
 import { decodeLeniently } from '#base/files/encoding.ts';
 import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
 import type { SimController } from '#protocol/controller.ts';
-import type { AddedRuns } from '#protocol/shared-run.ts';
+import type { AddedRuns, OnRunProgress } from '#protocol/shared-run.ts';
 
 const HEAD_BYTES = 1024;
 
@@ -19,20 +19,24 @@ async function mayBeRun(file: File): Promise<boolean> {
 export async function addRunFiles(
   controller: SimController,
   files: readonly File[],
+  onProgress: OnRunProgress,
 ): Promise<{ readonly runs: AddedRuns | undefined; readonly others: readonly File[] }> {
   const others: File[] = [];
   let runs: AddedRuns | undefined;
-  for (const file of files) {
+  for (const [index, file] of files.entries()) {
+    const report: OnRunProgress = (progress) =>
+      onProgress(progress.total > 1 ? progress : { done: index, total: files.length });
     const bytes = await mayBeRun(file)
       .then((may) => (may ? file.arrayBuffer() : undefined))
       .catch(() => undefined);
-    const more = bytes && (await controller.addRuns(file.name, new Uint8Array(bytes)));
+    const more = bytes && (await controller.addRuns(file.name, new Uint8Array(bytes), report));
     if (more === undefined) others.push(file);
     else
       runs = {
         added: (runs?.added ?? 0) + more.added,
         known: (runs?.known ?? 0) + more.known,
         failed: [...(runs?.failed ?? []), ...more.failed],
+        changes: [...(runs?.changes ?? []), ...(more.changes ?? [])],
       };
   }
   return { runs, others };

@@ -3,6 +3,7 @@
  * user's choice.
  */
 
+import { whileAddingRuns } from '#web/store/actions/adding-runs.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { navigationActions } from '#web/store/actions/navigation-actions.ts';
 import type { Route } from '#web/store/navigation/route.ts';
@@ -61,6 +62,9 @@ export interface OpenOptions {
   /** Whether the lesson is a search result. That ends a lecture, and saves no progress. */
   readonly isLookup?: boolean;
 }
+
+/** More notices would cover the lecture. */
+const NAME_NOTICES_MAX = 3;
 
 export function lessonActions(tools: ActionContext) {
   const { env, store, send } = tools;
@@ -237,9 +241,16 @@ export function lessonActions(tools: ActionContext) {
       const name = store.getState().lesson?.name;
       const add = async (): Promise<void> => {
         const { addRunFiles } = await import('#web/store/actions/add-run-files.ts');
-        const { runs } = await addRunFiles(controller, [file]);
+        const { runs } = await whileAddingRuns(store, (onProgress) =>
+          addRunFiles(controller, [file], onProgress),
+        );
         if (runs !== undefined && runs.added > 0) env.persistStorage?.();
-        const { lesson, lessonOpening } = store.getState();
+        const { lesson, lessonOpening, notices } = store.getState();
+        const told = (runs?.changes ?? []).slice(0, NAME_NOTICES_MAX).map((change, i) => ({
+          id: (notices.at(-1)?.id ?? 0) + 1 + i,
+          notice: { type: 'run-named', change } as const,
+        }));
+        if (told.length > 0) store.setState({ notices: [...notices, ...told] });
         const isStillShown = lesson?.name === name && lessonOpening === undefined;
         if (runs !== undefined && isStillShown) openLesson(name, 0);
         onDone(runs);

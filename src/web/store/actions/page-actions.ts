@@ -4,8 +4,9 @@ import { SHOW_RUN, type MenuTarget, type PlaygroundState } from '#web/store/stat
 import { decodeLeniently } from '#base/files/encoding.ts';
 import { FILE_BYTES_MAX, LOG_BYTES_MAX } from '#base/files/read-error.ts';
 import type { BookmarkView } from '#protocol/controller.ts';
-import type { AddedRuns, OpenFileError } from '#protocol/shared-run.ts';
+import type { AddedRuns, OnRunProgress, OpenFileError } from '#protocol/shared-run.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { whileAddingRuns } from '#web/store/actions/adding-runs.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 import { joinProgress, NO_PROGRESS, writeProgress } from '#web/store/saved/course-progress.ts';
 import { isProgressFile, readProgressFile } from '#web/store/saved/progress-file.ts';
@@ -79,11 +80,18 @@ export function pageActions(tools: ActionContext) {
     if (bytes === undefined) return refuse(file.name, { type: 'unreadable' });
     const text = file.size > PROGRESS_BYTES_MAX ? '' : decodeLeniently(new Uint8Array(bytes));
     if (isProgressFile(text)) return openProgress(file.name, text);
-    const answer = await env.controller.openFile(
-      file.name,
-      new Uint8Array(bytes),
-      store.getState().terminals.active,
-    );
+    const { active } = store.getState().terminals;
+    const open = (onProgress: OnRunProgress) =>
+      env.controller.openFile(
+        file.name,
+        new Uint8Array(bytes),
+        active,
+        false,
+        undefined,
+        false,
+        onProgress,
+      );
+    const answer = await whileAddingRuns(store, open, 'runs');
     if (answer.type === 'ok' && answer.isNamed === true) env.persistStorage?.();
     if (answer.type === 'ok') return store.setState({ ...SHOW_RUN, unopened: undefined });
     if (answer.type === 'runs') return showAdded(answer.runs);
@@ -106,7 +114,8 @@ export function pageActions(tools: ActionContext) {
     addToDiagnosis(files, { onOpensElsewhere: (other) => send(openFile(other)) });
   const openSeveral = async (files: readonly File[]): Promise<void> => {
     const { addRunFiles } = await import('#web/store/actions/add-run-files.ts');
-    const { runs, others } = await addRunFiles(env.controller, files);
+    const add = (onProgress: OnRunProgress) => addRunFiles(env.controller, files, onProgress);
+    const { runs, others } = await whileAddingRuns(store, add, 'runs');
     if (runs === undefined) return diagnose(files);
     const hasLogs = await isDiagnosable(...others);
     if (hasLogs) addToDiagnosis(others);
@@ -201,7 +210,7 @@ export function pageActions(tools: ActionContext) {
       if (dialog !== 'snapshot') leaveSnapshot();
       store.setState({ dialog, loadFailed: false, addedRuns: undefined });
     },
-    exportNamedRuns: () => env.controller.exportNamedRuns(),
+    exportNamedRuns: (onProgress?: OnRunProgress) => env.controller.exportNamedRuns(onProgress),
     /**
      * Opens the user's files. Of several files, runs are stored and the others are diagnosed
      * together. If a file cannot be opened, shows the reason and keeps the current run.

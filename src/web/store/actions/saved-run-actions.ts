@@ -27,7 +27,7 @@ export function savedRunActions({ env, store, send }: ActionContext) {
       store.setState({ dialog: undefined, selected: undefined, choosing: undefined });
       send(env.controller.openSavedRun(id));
     },
-    /** Resolves to false if the run has been deleted. */
+    /** Resolves to false if the run has been deleted, or to `taken`. */
     renameRun: (id: string, name: string) => {
       if (name !== '') env.persistStorage?.();
       return env.controller.renameRun(id, name);

@@ -2,6 +2,7 @@ import { useState, type JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import { englishRunFiles } from '#i18n/en/run-files.ts';
 import type { AddedRuns } from '#protocol/shared-run.ts';
+import { RunsProgress } from '#web/features/runs/RunsProgress.tsx';
 import { FileButton } from '#web/shared/components/FileButton.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -14,10 +15,11 @@ interface OpenedFile {
 /** Offers to open the file of a lecture's run that this browser lacks. */
 export function MissingRun(): JSX.Element {
   const messages = useMessages(englishPlayer).lecture.run;
-  const { reasons, notAdded } = useMessages(englishRunFiles);
+  const { reasons, notAdded, restoring } = useMessages(englishRunFiles);
   const { files } = useMessages();
   const { addLectureRuns } = useActions();
   const isOpening = useAppState(({ lessonOpening }) => lessonOpening !== undefined);
+  const adding = useAppState((state) => state.addingRuns);
   const [opened, setOpened] = useState<OpenedFile>();
   const problemOf = ({ name, runs }: OpenedFile): string => {
     if (runs === undefined) return notAdded(name, reasons['not-a-run']);
@@ -38,6 +40,7 @@ export function MissingRun(): JSX.Element {
       <Row>
         <FileButton label={messages.open} onFile={open} />
       </Row>
+      {adding && <RunsProgress label={restoring} progress={adding} />}
       {opened && !isOpening && <p role="alert">{problemOf(opened)}</p>}
     </>
   );
