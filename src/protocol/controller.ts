@@ -3,6 +3,7 @@
  * updates. All values are plain data.
  */
 
+import type { Slide } from '#protocol/bookmark.ts';
 import type { ChangeOutcome } from '#protocol/remote.ts';
 import type { TerminalNote } from '#base/notes/terminal-note.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
@@ -253,13 +254,12 @@ export interface Update {
 }
 
 /** A named point in time in the run. */
-export interface BookmarkView {
+export interface BookmarkView extends Slide {
   readonly id: number;
   /** Branch on which it was created. */
   readonly branch: number;
   /** Virtual µs. */
   readonly at: number;
-  readonly name: string;
   /**
    * Whether the current branch also contains this point, so that it can be viewed without switching
    * branches.
@@ -461,9 +461,14 @@ export interface BranchControls {
    * this one has a name, or is from a run file and has been changed or has an action to revert.
    */
   undo(): Promise<void>;
-  /** Bookmarks a time (virtual µs) on the current branch. Bookmarks are saved with the run. */
-  bookmark(at: number, name: string): Promise<void>;
-  renameBookmark(id: number, name: string): Promise<void>;
+  /**
+   * Bookmarks a time (virtual µs) on the current branch. Bookmarks are saved with the run.
+   * @param isNumbered whether to add a number that makes the name unique
+   * @returns the bookmark's ID, or undefined if the run has no room for it
+   */
+  bookmark(at: number, name: string, isNumbered?: boolean): Promise<number | undefined>;
+  /** Changes the given texts. An empty question or picture removes it. */
+  editBookmark(id: number, changes: Partial<Slide>): Promise<void>;
   deleteBookmark(id: number): Promise<void>;
   /** Restores a bookmark that was deleted since the run was opened, if its branch still exists. */
   restoreBookmark(id: number): Promise<void>;

@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { MICROS_PER_SECOND as SECOND } from '#base/brand.ts';
+import { slideOf } from '#protocol/bookmark.ts';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
 import { JOURNEY_MICROS_MAX } from '#runtime/playback/destination.ts';
 import { Page } from '#runtime/testing/test-page.ts';
@@ -147,4 +148,54 @@ it('goes back through the bookmarks to the start, also from the way to one', asy
   await page.until(() => page.frame.now > FIRST, SECOND);
   await page.controller.previousBookmark();
   expect(await shownTime(page)).toBe(FIRST);
+});
+
+describe('a bookmark’s texts', () => {
+  const slide = {
+    name: '长'.repeat(280),
+    question: 'Will a, b & c survive?',
+    picture: 'value x, log',
+  };
+
+  it('travel in a link, which has no new parts without them', async () => {
+    const { controller } = await prepare();
+    expect((await controller.share()).fragment).not.toMatch(/questions=|pictures=/);
+    await controller.editBookmark(1, slide);
+    const page = await new Page(new FakeStorage()).boot((await controller.share()).fragment);
+    expect(page.bookmarks?.map(slideOf)).toEqual([
+      { name: 'first' },
+      { name: 'also first' },
+      slide,
+    ]);
+  });
+
+  it('travel in a file from a branch that is not the current one', async () => {
+    const sender = await prepare();
+    await sender.controller.editBookmark(1, slide);
+    await sender.controller.seek(FIRST);
+    await sender.controller.execute('main', 'play kill etcd-1');
+    await sender.until(() => sender.branches?.length === 2, SECOND);
+    const page = await new Page(new FakeStorage()).boot();
+    await page.controller.openRun((await sender.controller.share()).file);
+    expect(page.bookmarks?.at(-1)).toMatchObject({ ...slide, here: false });
+  });
+
+  it('are edited one at a time, and an empty question is removed', async () => {
+    const page = await prepare();
+    await page.controller.editBookmark(1, slide);
+    await page.controller.editBookmark(1, { question: ' ' });
+    expect(page.bookmarks?.map(slideOf).at(-1)).toEqual({
+      name: slide.name,
+      picture: slide.picture,
+    });
+  });
+
+  it('start with a name that no other bookmark has', async () => {
+    const page = await new Page(new FakeStorage()).boot();
+    const add = () => page.controller.bookmark(0, 'Bookmark', true);
+    await Promise.all([add(), add()]);
+    await page.controller.deleteBookmark(1);
+    await add();
+    expect(page.bookmarks?.map(({ name }) => name)).toEqual(['Bookmark 2', 'Bookmark 3']);
+  });
 });

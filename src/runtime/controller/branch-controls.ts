@@ -57,11 +57,16 @@ export function branchControls(session: Session): BranchControls {
           line: formatAction(undone.action),
         });
       }),
-    bookmark: (at, name) =>
-      change(() => {
-        if (!travel.branches.bookmark(at, name)) session.updates.tell({ type: 'bookmarks-full' });
-      }),
-    renameBookmark: (id, name) => change(() => travel.branches.renameBookmark(id, name)),
+    bookmark: async (at, name, isNumbered) => {
+      let id: number | undefined;
+      await change(() => {
+        const { branches } = travel;
+        id = branches.bookmark(at, { name: isNumbered ? branches.numberedName(name) : name });
+        if (id === undefined) session.updates.tell({ type: 'bookmarks-full' });
+      });
+      return id;
+    },
+    editBookmark: (id, changes) => change(() => travel.branches.editBookmark(id, changes)),
     deleteBookmark: (id) => change(() => travel.branches.deleteBookmark(id)),
     restoreBookmark: (id) =>
       change(() => {

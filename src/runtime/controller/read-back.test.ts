@@ -61,6 +61,7 @@ async function demo({ value, name, note }: Contents): Promise<Page> {
   await page.run('play run 200ms');
   await page.controller.pause();
   await page.controller.bookmark(page.frame.now, name);
+  await page.controller.editBookmark(1, { question: `${note}?`, picture: 'value x, log' });
   await page.controller.setNote(note);
   await page.controller.renameRun(assertDefined(page.address, 'the address').id, name);
   return page;
@@ -94,6 +95,8 @@ async function expectValue(page: Page, value: Bytes): Promise<void> {
 
 const textsOf = (page: Page) => ({
   bookmarks: page.bookmarks?.map(({ name }) => name),
+  questions: page.bookmarks?.map(({ question }) => question),
+  pictures: page.bookmarks?.map(({ picture }) => picture),
   note: page.opened?.['note'],
 });
 
@@ -134,11 +137,19 @@ describe('a run with arbitrary values, names and notes', () => {
   });
 });
 
+it('replaces lone surrogates in a link', async () => {
+  const page = await demo(example(LONE_SURROGATES));
+  const { fragment } = await page.controller.share({ note: LONE_SURROGATES });
+  const text = LONE_SURROGATES.toWellFormed();
+  const back = textsOf(await fresh(fragment));
+  expect(back).toMatchObject({ bookmarks: [text], questions: [`${text}?`], note: text });
+});
+
 it('opens a released backup that has unusual characters', async () => {
   const page = await drop(readFileSync('testdata/backups/unusual-characters.json'));
   const text = UNUSUAL + LONE_SURROGATES;
   expect(page.address?.name).toBe(text.toWellFormed());
-  expect(textsOf(page)).toEqual({ bookmarks: [text], note: text });
+  expect(textsOf(page)).toMatchObject({ bookmarks: [text], note: text });
   await page.controller.play();
   await page.run('etcdctl get bytes -w json');
   const value = Buffer.from(concatBytes([EVERY_BYTE, utf8('\u0085\ufffd\ufffe')]));

@@ -355,7 +355,7 @@ export class RunManager {
     if (head > (whole?.moment ?? -1)) this.#travel.whole.reaches(head);
     const { branches } = this.#travel;
     if (given.branches === undefined)
-      for (const { at, name } of given.bookmarks ?? []) branches.bookmark(at, name);
+      for (const bookmark of given.bookmarks ?? []) branches.bookmark(bookmark.at, bookmark);
     if (given.actions !== undefined) branches.actions = given.actions;
     if (made !== present)
       this.#notify({ type: 'other-engine', made, present, ...(whole && { isWhole: true }) });

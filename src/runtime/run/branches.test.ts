@@ -42,7 +42,7 @@ function tryAlternatives(tree: BranchTree, prepare: () => void = () => undefined
 
 describe.each<[string, (tree: BranchTree) => void]>([
   ['named', (tree) => tree.rename(tree.current.id, 'demo')],
-  ['bookmarked', (tree) => tree.bookmark(25, 'here')],
+  ['bookmarked', (tree) => tree.bookmark(25, { name: 'here' })],
 ])('a %s branch', (_, mark) => {
   it.each([doAndUndo, tryAlternatives])('is kept during %o', (makeBranches) => {
     const tree = withAlternative(mark);

@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import { assertDefined } from '#base/assert.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { textStart } from '#base/text/shorten.ts';
+import { BOOKMARK_TEXT_MAX, slideOf, type Slide } from '#protocol/bookmark.ts';
 import { historyOf } from '#protocol/branch-history.ts';
 import { actionSpansSchema, lastAction, spansUpTo, type ActionSpan } from '#runtime/run/actions.ts';
 import { validateRunSpec, type RunSpec, type TimedCommand } from '#sim/commands/spec.ts';
@@ -16,8 +17,9 @@ import { validateRunSpec, type RunSpec, type TimedCommand } from '#sim/commands/
  * and the one just left are never evicted, so a run can have more.
  */
 export const BRANCHES_MAX = 40;
-export const BOOKMARK_NAME_MAX = 60;
-const NAME_MAX = BOOKMARK_NAME_MAX;
+export const BRANCH_NAME_MAX = 60;
+/** The longest name of a bookmark in the formats that have no questions or pictures. */
+const PLAIN_NAME_MAX = 60;
 
 export interface Branch {
   /** Starts at 1. */
@@ -41,13 +43,21 @@ export interface Branch {
 }
 
 /** A named point in time on a branch. */
-export interface Bookmark {
+export interface Bookmark extends Slide {
   /** Starts at 1. */
   readonly id: number;
   readonly branch: number;
   /** Virtual µs. */
   readonly at: number;
-  readonly name: string;
+}
+
+/** Returns whether a bookmark fits the formats in which it is only a time and a short name. */
+export const isPlainBookmark = ({ name, question, picture }: Slide): boolean =>
+  name.length <= PLAIN_NAME_MAX && question === undefined && picture === undefined;
+
+function fitSlide({ name, question = '', picture = '' }: Slide): Slide {
+  const fit = (text: string): string => textStart(text.trim(), BOOKMARK_TEXT_MAX);
+  return slideOf({ name: fit(name), question: fit(question), picture: fit(picture) });
 }
 
 /** Maximum number of bookmarks per run. */
@@ -87,7 +97,16 @@ const stateSchema = v.object({
   ),
   bookmarks: v.optional(
     v.pipe(
-      v.array(v.object({ id: number, branch: number, at: number, name: v.string() })),
+      v.array(
+        v.object({
+          id: number,
+          branch: number,
+          at: number,
+          name: v.string(),
+          question: v.exactOptional(v.string()),
+          picture: v.exactOptional(v.string()),
+        }),
+      ),
       v.maxLength(BOOKMARKS_MAX),
     ),
   ),
@@ -223,23 +242,33 @@ export class BranchTree {
       .sort((a, b) => a.at - b.at || a.id - b.id);
   }
 
-  /** Adds a bookmark to the current branch. Returns false if the run has no room for another. */
-  bookmark(at: number, name: string): boolean {
-    if (this.#bookmarks.length >= BOOKMARKS_MAX) return false;
+  /** Adds a bookmark to the current branch. Returns its ID, unless the run has no room for it. */
+  bookmark(at: number, slide: Slide): number | undefined {
+    if (this.#bookmarks.length >= BOOKMARKS_MAX) return undefined;
     const made = {
       id: ++this.#lastBookmark,
       branch: this.#current,
       at: Math.max(0, Math.floor(at)),
-      name: textStart(name.trim(), NAME_MAX),
+      ...fitSlide(slide),
     };
     this.#bookmarks = [...this.#bookmarks, made];
     this.#undoChain.clear();
-    return true;
+    return made.id;
   }
 
-  renameBookmark(id: number, name: string): void {
+  /** Returns a name such as "Bookmark 3" that no bookmark has. */
+  numberedName(label: string): string {
+    const names = new Set(this.#bookmarks.map(({ name }) => name));
+    let count = this.#bookmarks.length + 1;
+    while (names.has(`${label} ${count}`)) count++;
+    return `${label} ${count}`;
+  }
+
+  editBookmark(id: number, changes: Partial<Slide>): void {
     this.#bookmarks = this.#bookmarks.map((each) =>
-      each.id === id ? { ...each, name: textStart(name.trim(), NAME_MAX) } : each,
+      each.id === id
+        ? { id, branch: each.branch, at: each.at, ...fitSlide({ ...each, ...changes }) }
+        : each,
     );
   }
 
@@ -346,7 +375,7 @@ export class BranchTree {
 
   rename(id: number, name: string): void {
     this.#undoChain.clear();
-    this.#change(id, (branch) => ({ ...branch, name: textStart(name.trim(), NAME_MAX) }));
+    this.#change(id, (branch) => ({ ...branch, name: textStart(name.trim(), BRANCH_NAME_MAX) }));
   }
 
   /**

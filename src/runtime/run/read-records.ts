@@ -23,7 +23,9 @@ type Records = ReadonlyMap<string, Bytes>;
 export const FORMAT_VERSION = '4';
 /** It has no packed checkpoints. Like format 3, it splits the feed (stored-feed.ts). */
 export const UNPACKED_FORMAT_VERSION = '2';
-const READABLE_FORMATS = [UNPACKED_FORMAT_VERSION, '3', FORMAT_VERSION];
+/** It has had a bookmark that is not plain, whose texts a reader of format 4 would drop. */
+export const SLIDES_FORMAT_VERSION = '5';
+const READABLE_FORMATS = [UNPACKED_FORMAT_VERSION, '3', FORMAT_VERSION, SLIDES_FORMAT_VERSION];
 /** Number of commands per record. */
 export const COMMANDS_PER_RECORD = 100;
 

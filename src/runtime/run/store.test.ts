@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
+import { BranchTree } from '#runtime/run/branches.ts';
 import { RunStore } from '#runtime/run/store.ts';
 import type { StoredCheckpoint, StoredRun } from '#runtime/run/stored-run.ts';
 import { sealCheckpoint } from '#runtime/run/checksummed.ts';
@@ -292,4 +293,23 @@ describe('RunStore with large checkpoints', () => {
     const names = [...storage.records.keys()].filter((name) => !name.startsWith('turn-'));
     expect(names.toSorted()).toEqual(['form', 'present', 'spec']);
   });
+});
+
+it.each([
+  [{ name: 'a'.repeat(60) }, '4'],
+  [{ name: 'a'.repeat(61) }, '5'],
+  [{ name: 'a', question: 'Why?' }, '5'],
+  [{ name: 'a', picture: 'log' }, '5'],
+])('stores the bookmark %j in format %s, also after a reload', async (slide, form) => {
+  const { storage, store } = await stored();
+  const tree = new BranchTree();
+  tree.bookmark(5, slide);
+  store.branches(tree.save());
+  await store.save();
+  const again = new RunStore(storage, refused);
+  await again.load();
+  again.checkpoint({ at: 20, checkpoint, view: undefined });
+  await again.save();
+  expect(storage.records.get('form')).toEqual(utf8(form));
+  expect((await reload(storage)).branches?.bookmarks).toMatchObject([slide]);
 });

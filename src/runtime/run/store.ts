@@ -29,7 +29,7 @@ import { utf8, type Bytes } from '#base/bytes.ts';
 import { DecodeError, Writer } from '#base/codec.ts';
 import { asSerializable, encodePlain } from '#base/serializable.ts';
 import { THRESHOLDS } from '#base/thresholds.ts';
-import type { BranchState } from '#runtime/run/branches.ts';
+import { isPlainBookmark, type BranchState } from '#runtime/run/branches.ts';
 import type { RecordChanges, RecordStorage } from '#runtime/workers/environment.ts';
 import { sealCheckpoint } from '#runtime/run/checksummed.ts';
 import type {
@@ -48,6 +48,7 @@ import {
   FORMAT_VERSION,
   formatOf,
   readRecords,
+  SLIDES_FORMAT_VERSION,
   UNPACKED_FORMAT_VERSION,
 } from '#runtime/run/read-records.ts';
 import { checkpointSize } from '#sim/simulator/checkpoint.ts';
@@ -71,6 +72,7 @@ export class RunStore {
   /** The size of each stored record. */
   readonly #sizes = new Map<string, number>();
   #bytes = 0;
+  #format = FORMAT_VERSION;
 
   /**
    * @param onRefused called when the browser rejects a write. The stored run stays as it was before
@@ -113,6 +115,7 @@ export class RunStore {
         // An earlier release leaves the packed checkpoints behind when it replaces a run.
         if (formatOf(records) === UNPACKED_FORMAT_VERSION) this.#packed.clear(this.#changes);
         const run = readRecords(records, this.#packed);
+        if (formatOf(records) === SLIDES_FORMAT_VERSION) this.#format = SLIDES_FORMAT_VERSION;
         this.#commands = run.spec.commands;
         this.#stored = this.#commands.length;
         this.#parts = commandParts(records);
@@ -147,7 +150,7 @@ export class RunStore {
       this.#changes.set(name, undefined);
     for (const name of ['checkpoint', 'standing']) this.#delete(name);
     this.#checkpointAt = -1;
-    this.#changes.set('form', utf8(FORMAT_VERSION));
+    this.#setFormat(FORMAT_VERSION);
     this.#changes.set('spec', encodeRunSpec({ ...spec, commands: [] }));
     this.commands(spec.commands, true);
     this.present({ now: 0, played: -1, paused: false });
@@ -179,6 +182,12 @@ export class RunStore {
 
   branches(state: BranchState): void {
     this.#changes.set('branches', encodePlain(state));
+    if (state.bookmarks?.every(isPlainBookmark) === false) this.#setFormat(SLIDES_FORMAT_VERSION);
+  }
+
+  #setFormat(format: string): void {
+    this.#format = format;
+    this.#changes.set('form', utf8(format));
   }
 
   settings(settings: RunSettings): void {
@@ -201,7 +210,7 @@ export class RunStore {
 
   #putCheckpoint(name: string, kept: StoredCheckpoint): void {
     // An older page must refuse the run rather than misread this checkpoint and overwrite it.
-    this.#changes.set('form', utf8(FORMAT_VERSION));
+    this.#setFormat(this.#format);
     if (checkpointSize(kept.checkpoint) <= THRESHOLDS.wholeCheckpointBytesMax) {
       this.#packed.delete(name, this.#changes);
       this.#changes.set(name, sealCheckpoint(kept));

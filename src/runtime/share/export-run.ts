@@ -3,7 +3,7 @@
  * - `run=…`: the spec, deflated and base64url-encoded
  * - `head=…`: the position and the trace hash at that time
  * - `view.NAME=…`: view options
- * - `marks=…`: bookmarks
+ * - `marks=…`, `questions=…`, `pictures=…`: bookmarks
  * - `actions=…`: the spans of actions with several commands
  *
  * A file has the same content as JSON, with one command per line, and adds the rest of the run: its
@@ -12,6 +12,7 @@
  */
 
 import { deflateSync } from 'fflate';
+import { isPlainBookmark } from '#runtime/run/branches.ts';
 import { toBase64url } from '#runtime/share/base64url.ts';
 import {
   areBranchesReadable,
@@ -22,14 +23,14 @@ import {
 import type { RunExport } from '#runtime/share/exported-run.ts';
 import { isReadable, requireReadable } from '#runtime/share/file-size.ts';
 import { branchesOf, sensitiveIn, withoutUndone } from '#runtime/share/whole-run.ts';
-import { bookmarksToText } from '#runtime/share/shared-bookmarks.ts';
+import { bookmarksToLink } from '#runtime/share/shared-bookmarks.ts';
 import { encodeRunSpec, type RunSpec } from '#sim/commands/spec.ts';
+import { encodeLinkText } from '#runtime/share/link-text.ts';
 import { LINK_CHARACTERS_MAX, VIEW_VALUE_MAX, type SharedRun } from '#protocol/shared-run.ts';
 
 export const RUN_PARAM = 'run=';
 export const HEAD_PARAM = 'head=';
 export const VIEW_PARAM_PREFIX = 'view.';
-export const BOOKMARKS_PARAM = 'marks=';
 export const ACTIONS_PARAM = 'actions=';
 /** Key that identifies a run file. Its value is the format version. */
 export const FILE_MARK = 'etcd-playground run';
@@ -38,7 +39,10 @@ export const FILE_FORMAT_VERSION = 1;
 const ACTIONS_FORMAT_VERSION = 2;
 /** The format of a file with `branches`, `name`, `breakpoints` or a long note. */
 const WHOLE_FORMAT_VERSION = 3;
-/** The format of a file with `version`. All earlier formats can be read too. */
+/**
+ * The format of a file with `version`, or with a bookmark that has a question, a picture or a long
+ * name. All earlier formats can be read too.
+ */
 export const LATEST_FORMAT_VERSION = 4;
 /** Key that identifies a file with several runs. Its value is the format version. */
 export const RUNS_MARK = 'etcd-playground runs';
@@ -55,8 +59,8 @@ export function encodeLink(
   const parts = [RUN_PARAM + toBase64url(deflateSync(encodeRunSpec(spec), { level: 9 }))];
   if (head !== undefined) parts.push(`${HEAD_PARAM}${head.at}.${head.trace}`);
   for (const [name, value] of Object.entries(view))
-    parts.push(`${VIEW_PARAM_PREFIX}${name}=${encodeURIComponent(value)}`);
-  if (bookmarks.length > 0) parts.push(BOOKMARKS_PARAM + bookmarksToText(bookmarks));
+    parts.push(`${VIEW_PARAM_PREFIX}${name}=${encodeLinkText(value)}`);
+  parts.push(...bookmarksToLink(bookmarks));
   if (actions.length > 0)
     parts.push(ACTIONS_PARAM + actions.map(({ from, to }) => `${from}-${to}`).join(','));
   return parts.join('&');
@@ -70,7 +74,11 @@ export function runToFile(spec: RunSpec, how: ShareOptions = BARE): string {
   const isWhole = branches !== undefined || name !== '' || breakpoints.length > 0 || hasLongNote;
   const plainFormat = actions.length > 0 ? ACTIONS_FORMAT_VERSION : FILE_FORMAT_VERSION;
   const undatedFormat = isWhole ? WHOLE_FORMAT_VERSION : plainFormat;
-  const parts: [string, unknown][] = [[FILE_MARK, version ? LATEST_FORMAT_VERSION : undatedFormat]];
+  const isLatest =
+    version !== undefined || !(branches?.bookmarks ?? bookmarks).every(isPlainBookmark);
+  const parts: [string, unknown][] = [
+    [FILE_MARK, isLatest ? LATEST_FORMAT_VERSION : undatedFormat],
+  ];
   if (name !== '') parts.push(['name', name]);
   if (version !== undefined) parts.push(['version', version]);
   parts.push(['engine', spec.engine], ['seed', spec.seed], ['options', spec.options]);

@@ -6,13 +6,17 @@
 import * as v from 'valibot';
 import { actionSpansSchema } from '#runtime/run/actions.ts';
 import {
-  BOOKMARK_NAME_MAX,
   BOOKMARKS_MAX,
+  BRANCH_NAME_MAX,
   type Branch,
   type BranchState,
 } from '#runtime/run/branches.ts';
 import type { RunExport } from '#runtime/share/exported-run.ts';
-import { bookmarksSchema, type SharedBookmark } from '#runtime/share/shared-bookmarks.ts';
+import {
+  bookmarksSchema,
+  toSharedBookmark,
+  type SharedBookmark,
+} from '#runtime/share/shared-bookmarks.ts';
 import { validateRunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 
 const FILE_BRANCHES_MAX = 1000;
@@ -23,7 +27,7 @@ const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const id = v.pipe(count, v.minValue(1), v.maxValue(2 ** 31));
 const place = {
   id,
-  name: v.optional(v.pipe(v.string(), v.maxLength(BOOKMARK_NAME_MAX)), ''),
+  name: v.optional(v.pipe(v.string(), v.maxLength(BRANCH_NAME_MAX)), ''),
   parent: v.optional(id),
   forkedAt: v.optional(count, 0),
   head: count,
@@ -47,7 +51,7 @@ const schema = v.pipe(
 );
 
 export const bookmarksOn = ({ bookmarks = [] }: BranchState, on: number): SharedBookmark[] =>
-  bookmarks.filter(({ branch }) => branch === on).map(({ at, name }) => ({ at, name }));
+  bookmarks.filter(({ branch }) => branch === on).map(toSharedBookmark);
 
 /** Returns whether a file with these branches can be opened again. */
 export const areBranchesReadable = ({ branches }: BranchState): boolean =>

@@ -7,14 +7,13 @@ import * as v from 'valibot';
 import { isYamlTooDeep } from '#base/files/yaml-depth.ts';
 import { isRecord } from '#base/serializable.ts';
 import { profileOf } from '#base/etcd-version.ts';
-import { bookmarksFromText, checkBookmarks } from '#runtime/share/shared-bookmarks.ts';
+import { bookmarksFromLink, checkBookmarks } from '#runtime/share/shared-bookmarks.ts';
 import { fromBase64url } from '#runtime/share/base64url.ts';
 import { FILE_CHARACTERS_MAX } from '#runtime/share/file-size.ts';
 import {
   ACTIONS_PARAM,
   FILE_MARK,
   HEAD_PARAM,
-  BOOKMARKS_PARAM,
   RUN_PARAM,
   RUNS_FORMAT_VERSION,
   RUNS_MARK,
@@ -121,11 +120,7 @@ export function decodeLink(fragment: string): SharedRunResult | undefined {
     if (read === undefined) return failed('contains an invalid % escape', `view.${name}`);
     view[name] = read;
   }
-  const marks = parts.find((p) => p.startsWith(BOOKMARKS_PARAM));
-  const parsedBookmarks =
-    marks === undefined
-      ? NO_BOOKMARKS
-      : bookmarksFromText(marks.slice(BOOKMARKS_PARAM.length), fromPercent);
+  const parsedBookmarks = bookmarksFromLink(parts, fromPercent);
   const spans = parts.find((p) => p.startsWith(ACTIONS_PARAM))?.slice(ACTIONS_PARAM.length);
   const actions = spans?.split(',').map((span) => {
     const [from, to] = span.split('-').map(Number);
@@ -134,14 +129,12 @@ export function decodeLink(fragment: string): SharedRunResult | undefined {
   return assembleRun(decoded.spec, head.head, checkView(view), parsedBookmarks, actions);
 }
 
-const NO_BOOKMARKS = checkBookmarks([]);
-
 /** Assembles a run from its parsed parts, or returns the first error. */
 function assembleRun(
   spec: RunSpec,
   head: RunHead | undefined,
   parsedView: ReturnType<typeof checkView>,
-  parsedBookmarks: typeof NO_BOOKMARKS,
+  parsedBookmarks: ReturnType<typeof checkBookmarks>,
   rawActions: unknown,
 ): SharedRunResult {
   if (parsedView.type === 'error') return parsedView;

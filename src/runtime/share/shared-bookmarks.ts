@@ -1,25 +1,36 @@
 /**
- * Bookmarks of a shared run, encoded as `marks=AT.NAME,AT.NAME` in links and as a list in files.
- * Input is validated and size-limited.
+ * Bookmarks of a shared run, as a list in files and as `marks=AT.NAME,AT.NAME` in links. A link's
+ * `questions=` and `pictures=` list one text for each mark. Input is validated and size-limited.
  */
 
 import * as v from 'valibot';
-import { BOOKMARK_NAME_MAX, BOOKMARKS_MAX } from '#runtime/run/branches.ts';
+import { BOOKMARKS_MAX } from '#runtime/run/branches.ts';
+import { BOOKMARK_TEXT_MAX, slideOf, type Slide } from '#protocol/bookmark.ts';
+import { encodeLinkText } from '#runtime/share/link-text.ts';
 
 /** A named point in time (virtual µs). */
-export interface SharedBookmark {
+export interface SharedBookmark extends Slide {
   readonly at: number;
-  readonly name: string;
 }
+
+export const toSharedBookmark = (bookmark: SharedBookmark): SharedBookmark => ({
+  at: bookmark.at,
+  ...slideOf(bookmark),
+});
+
+const textSchema = v.pipe(v.string(), v.maxLength(BOOKMARK_TEXT_MAX));
 
 export const bookmarksSchema = v.pipe(
   v.array(
     v.strictObject({
       at: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
-      name: v.pipe(v.string(), v.maxLength(BOOKMARK_NAME_MAX)),
+      name: textSchema,
+      question: v.exactOptional(textSchema),
+      picture: v.exactOptional(textSchema),
     }),
   ),
   v.maxLength(BOOKMARKS_MAX),
+  v.mapItems(toSharedBookmark),
 );
 
 type Checked =
@@ -37,18 +48,38 @@ export function checkBookmarks(input: unknown): Checked {
   };
 }
 
-export const bookmarksToText = (bookmarks: readonly SharedBookmark[]): string =>
-  bookmarks.map(({ at, name }) => `${at}.${encodeURIComponent(name)}`).join(',');
+/** Returns the parts of a link, without those that no bookmark needs. */
+export function bookmarksToLink(bookmarks: readonly SharedBookmark[]): readonly string[] {
+  const lists = {
+    marks: bookmarks.map(({ at, name }) => `${at}.${name}`),
+    questions: bookmarks.map(({ question = '' }) => question),
+    pictures: bookmarks.map(({ picture = '' }) => picture),
+  };
+  return Object.entries(lists)
+    .filter(([, texts]) => texts.some((text) => text !== ''))
+    .map(([name, texts]) => `${name}=${texts.map(encodeLinkText).join(',')}`);
+}
 
 /** @param decode percent-decodes text, returning undefined if it is invalid */
-export function bookmarksFromText(
-  text: string,
+export function bookmarksFromLink(
+  parts: readonly string[],
   decode: (text: string) => string | undefined,
 ): Checked {
-  const given = text.split(',').map((each) => {
+  const listOf = (name: string): readonly string[] =>
+    parts
+      .find((part) => part.startsWith(`${name}=`))
+      ?.slice(name.length + 1)
+      .split(',') ?? [];
+  const [questions, pictures] = [listOf('questions'), listOf('pictures')];
+  const given = listOf('marks').map((each, i) => {
     const dot = each.indexOf('.');
     const at = each.slice(0, Math.max(0, dot));
-    return { at: /^\d{1,16}$/.test(at) ? Number(at) : at, name: decode(each.slice(dot + 1)) };
+    return {
+      at: /^\d{1,16}$/.test(at) ? Number(at) : at,
+      name: decode(each.slice(dot + 1)),
+      question: decode(questions[i] ?? ''),
+      picture: decode(pictures[i] ?? ''),
+    };
   });
   return checkBookmarks(given);
 }

@@ -74,7 +74,7 @@ describe('a shared run', () => {
   it.each([
     ['5.%', 'bookmarks.0.name'],
     ['x.a', 'bookmarks.0.at'],
-    [`1.a,2.${'b'.repeat(61)}`, 'bookmarks.1.name'],
+    [`1.a,2.${'b'.repeat(281)}`, 'bookmarks.1.name'],
     [Array.from({ length: 101 }, (_, at) => `${at}.a`).join(','), 'bookmarks'],
   ])('is rejected if its bookmarks are invalid: %#', (marks, where) => {
     expect(parseSharedRun(`${encodeLink(spec, given)}&marks=${marks}`)).toMatchObject({

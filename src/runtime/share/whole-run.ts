@@ -4,20 +4,21 @@ import { sensitiveContent, type SensitiveKind } from '#base/files/sensitive-cont
 import { BranchTree, type BranchState } from '#runtime/run/branches.ts';
 import type { RunExport } from '#runtime/share/exported-run.ts';
 import { bookmarksOn } from '#runtime/share/file-branches.ts';
+import { toSharedBookmark } from '#runtime/share/shared-bookmarks.ts';
 
 /** Returns a run's branches. A link or a file of an earlier format has one. */
 export function branchesOf({ branches, spec, head, bookmarks, actions }: RunExport): BranchState {
   if (branches !== undefined) return branches;
   const tree = new BranchTree();
   tree.update(spec.commands, head?.at ?? 0);
-  for (const { at, name } of bookmarks ?? []) tree.bookmark(at, name);
+  for (const bookmark of bookmarks ?? []) tree.bookmark(bookmark.at, bookmark);
   if (actions !== undefined) tree.actions = actions;
   return tree.save();
 }
 
 /** Returns the bookmarks of the current branch, including those that it has inherited. */
 export const currentBookmarks = (state: BranchState): NonNullable<RunExport['bookmarks']> =>
-  new BranchTree(state).bookmarks.filter(({ here }) => here).map(({ at, name }) => ({ at, name }));
+  new BranchTree(state).bookmarks.filter(({ here }) => here).map(toSharedBookmark);
 
 /**
  * Returns a run as the user hands it out: without the branches that Undo left behind, and in the

@@ -161,13 +161,13 @@ describe('BranchTree', () => {
   it('does not reuse the IDs of deleted branches and bookmarks, even after a reload', () => {
     const tree = new BranchTree();
     tree.fork([], 10);
-    tree.bookmark(5, 'first');
+    tree.bookmark(5, { name: 'first' });
     tree.select(1);
     tree.delete(2);
     const stored = decodePlain(encodePlain(tree.save()));
     const reloaded = new BranchTree(branchesFrom(stored, newRunSpec(1, defaultRunOptions())));
     reloaded.fork([], 20);
-    reloaded.bookmark(5, 'second');
+    reloaded.bookmark(5, { name: 'second' });
     expect([reloaded.current.id, reloaded.bookmarks.map(({ id }) => id)]).toEqual([3, [2]]);
   });
 

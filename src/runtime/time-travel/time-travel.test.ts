@@ -436,7 +436,7 @@ describe('bookmarks', () => {
     ]);
     const again = await page.reload();
     expect(again.bookmarks).toHaveLength(2);
-    await again.controller.renameBookmark(1, 'calm');
+    await again.controller.editBookmark(1, { name: 'calm' });
     const { bookmarks } = again;
     await again.controller.deleteBookmark(2);
     await again.controller.restoreBookmark(2);

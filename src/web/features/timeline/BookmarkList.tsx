@@ -16,7 +16,7 @@ interface BookmarkRowProps {
 
 function BookmarkRow({ bookmark, isDeleted, onDelete }: BookmarkRowProps): JSX.Element {
   const messages = useMessages();
-  const { seek, renameBookmark, restoreBookmark, show, goToBranch } = useActions();
+  const { seek, editBookmark, restoreBookmark, show, goToBranch } = useActions();
   const row = useRef<HTMLLIElement>(null);
   const branchName = useAppState(
     ({ branches }) => branches.find(({ id }) => id === bookmark.branch)?.name,
@@ -56,7 +56,7 @@ function BookmarkRow({ bookmark, isDeleted, onDelete }: BookmarkRowProps): JSX.E
           label={messages.controls.bookmark.rename}
           name={bookmark.name}
           onName={(name) => {
-            if (name !== '') renameBookmark(bookmark.id, name);
+            if (name !== '') editBookmark(bookmark.id, { name });
           }}
         />
         <Button aria-label={messages.controls.bookmark.go(title)} onClick={go}>

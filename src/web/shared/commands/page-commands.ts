@@ -152,10 +152,7 @@ export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {
   automatic: { key: '\\', run: ({ actions }) => actions.setSpeed({ type: 'adaptive' }) },
   bookmark: {
     key: 'b',
-    run: ({ store, actions }) => {
-      const { bookmarks } = store.getState();
-      actions.bookmark(shownMessages(english).controls.bookmark.name(bookmarks.length + 1));
-    },
+    run: ({ actions }) => actions.bookmark(shownMessages(english).transport.bookmark),
   },
   breakpoints: dialog('breakpoints', 'B'),
   undo: { key: 'Ctrl+Z', run: ({ actions }) => actions.undo() },

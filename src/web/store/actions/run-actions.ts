@@ -1,5 +1,6 @@
 /** Actions for the run: opening, undo, branches, bookmarks, breakpoints and queries. */
 
+import type { Slide } from '#protocol/bookmark.ts';
 import { hostPortOf } from '#base/text/host-ports.ts';
 import {
   PAPER_CLUSTER,
@@ -109,12 +110,13 @@ export function runActions(tools: ActionContext) {
     undo: () => send(env.controller.undo()),
     /** Restores a run that was replaced by a different one. */
     bringBack: (id: string) => send(env.controller.openSavedRun(id)),
-    /** Bookmarks the displayed time. */
-    bookmark: (name: string) => {
+    /** Bookmarks the displayed time, under a label with a number. */
+    bookmark: (label: string) => {
       const { frame } = store.getState();
-      if (frame !== undefined) send(env.controller.bookmark(frame.now, name));
+      if (frame !== undefined) send(env.controller.bookmark(frame.now, label, true));
     },
-    renameBookmark: (id: number, name: string) => send(env.controller.renameBookmark(id, name)),
+    editBookmark: (id: number, changes: Partial<Slide>) =>
+      send(env.controller.editBookmark(id, changes)),
     deleteBookmark: (id: number) => send(env.controller.deleteBookmark(id)),
     restoreBookmark: (id: number) => send(env.controller.restoreBookmark(id)),
     addBreakpoint: (condition: string) => env.controller.addBreakpoint(condition),
