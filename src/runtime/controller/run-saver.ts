@@ -63,8 +63,8 @@ export class RunSaver {
   #owner: number | undefined;
   /** The summary and the settings (as JSON) that were last written to the current records. */
   #written: { readonly summary?: RunSummary; readonly settings?: string } = {};
-  /** The summary that was last copied from them to the list, and the end of that write. */
-  #listed: { readonly summary: RunSummary; readonly ended: Promise<void> } | undefined;
+  /** The summary that was last copied from them to the list. */
+  #listed: RunSummary | undefined;
   /** The state as of the last {@link #measure} that changed anything. */
   #measured: {
     readonly summary?: RunSummary;
@@ -301,20 +301,18 @@ export class RunSaver {
 
   /** Updates the run's row. Only a tab whose write has just passed the owner check may do so. */
   async #describe(library: RunLibrary): Promise<void> {
-    const [summary, listed] = [this.#summary, this.#listed?.summary];
+    const [summary, listed] = [this.#summary, this.#listed];
     if (summary === listed) return;
-    const ended = library.describe(summary).catch(this.refuse);
-    this.#listed = { summary, ended };
+    this.#listed = summary;
+    // Until it has committed, the write keeps all tabs from the list, so no long work may follow.
+    await library.describe(summary).catch(this.refuse);
     if (listed === undefined || listed.usedAt !== summary.usedAt)
-      void ended.then(() => library.pruneAfterUse(listed?.usedAt !== undefined));
-    // The plain address may now open this run.
-    if (listed?.isChanged !== summary.isChanged) await ended;
+      library.pruneAfterUse(listed?.usedAt !== undefined);
   }
 
   /** Waits for the submitted changes, and returns whether storage has accepted them all. */
   async confirm(): Promise<boolean> {
     await ownedIn(this.#state)?.store.settled();
-    await this.#listed?.ended;
     return this.isStored;
   }
 

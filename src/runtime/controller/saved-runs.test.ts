@@ -161,15 +161,20 @@ describe('a stored run', () => {
   it('stops counting as stored when the browser refuses a write to the list', async () => {
     const page = await withKey('mine');
     page.storage.list.refusal = new DOMException('', 'QuotaExceededError');
-    const { list } = page.storage;
-    // The refusal arrives after the save that caused it.
-    list.refusedWrite = list.writes;
-    list.queuedBehindRefusal = Infinity;
     await page.controller.bookmark(0, 'start');
-    list.flush();
     await put(page, 'late');
     expect(page.notices).toEqual([{ type: 'storage-full' }]);
     expect(page.frame.run.storage).toBe('memory');
+  });
+
+  it('has updated its row when a change returns, because closing the tab aborts a write', async () => {
+    const page = await withKey('mine');
+    const { list } = page.storage;
+    const [write, before] = [list.write.bind(list), list.writes];
+    list.write = (...args) =>
+      new Promise((resolve) => setTimeout(resolve)).then(() => write(...args));
+    await page.controller.bookmark(0, 'start');
+    expect(list.writes).toBeGreaterThan(before);
   });
 
   it('is left untouched if one of its branches cannot be read', async () => {

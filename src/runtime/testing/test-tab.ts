@@ -30,13 +30,10 @@ export class FakeRecords implements RecordStorage {
   writes = 0;
   /** The value of {@link writes} at the one write that the browser refuses. */
   refusedWrite: number | undefined;
-  /** How many later writes queue up behind that write before it is refused. */
-  queuedBehindRefusal = 0;
   /** Set to refuse every write with this error. */
   refusal: Error | undefined;
   /** How often the database has been deleted, which closes all connections to it. */
   deletions = 0;
-  readonly #queue: (() => void)[] = [];
 
   constructor(
     records: ReadonlyMap<string, Bytes> = new Map(),
@@ -50,29 +47,17 @@ export class FakeRecords implements RecordStorage {
     return new Map([...this.records].filter(([name]) => name.startsWith(prefix)));
   }
 
-  write(changes: RecordChanges, absent: readonly string[] = []): Promise<void> {
+  async write(changes: RecordChanges, absent: readonly string[] = []): Promise<void> {
     const isRefused = this.writes++ === this.refusedWrite;
-    return new Promise((resolve, reject) => {
-      this.#queue.push(() => {
-        if (this.refusal !== undefined) return reject(this.refusal);
-        if (isRefused) return reject(new Error('no room'));
-        if (absent.some((name) => this.records.has(name)))
-          return reject(new DOMException('the record already exists', 'ConstraintError'));
-        for (const [name, bytes] of changes) {
-          if (bytes === undefined) this.records.delete(name);
-          else this.records.set(name, bytes);
-        }
-        this.onWrite?.();
-        resolve();
-      });
-      const isHeld = isRefused || this.#queue.length > 1;
-      if (!isHeld || this.#queue.length > this.queuedBehindRefusal) this.flush();
-    });
-  }
-
-  /** Completes the queued writes in order. */
-  flush(): void {
-    for (const complete of this.#queue.splice(0)) complete();
+    if (this.refusal !== undefined) throw this.refusal;
+    if (isRefused) throw new Error('no room');
+    if (absent.some((name) => this.records.has(name)))
+      throw new DOMException('the record already exists', 'ConstraintError');
+    for (const [name, bytes] of changes) {
+      if (bytes === undefined) this.records.delete(name);
+      else this.records.set(name, bytes);
+    }
+    this.onWrite?.();
   }
 
   async readLegacyFiles(): Promise<ReadonlyMap<string, Bytes>> {
