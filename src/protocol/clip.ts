@@ -12,8 +12,12 @@ export const CLIP_SPEEDS = [0.5, 1, 2] as const;
 export type ClipSpeed = (typeof CLIP_SPEEDS)[number];
 
 export type ClipSource =
-  /** One frame of the displayed time. */
-  | { readonly type: 'moment' }
+  /** One frame of the current branch. It defaults to the displayed time and lesson step. */
+  | {
+      readonly type: 'moment';
+      readonly at?: number | undefined;
+      readonly lesson?: LessonView | undefined;
+    }
   /** A part of the current branch, in virtual µs. */
   | {
       readonly type: 'range';

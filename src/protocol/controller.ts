@@ -31,6 +31,7 @@ import type {
   NamedRunsFile,
   OpenFileResult,
   OpenRunResult,
+  ShareChoices,
   SharedRun,
   OpenFileError,
   ViewOptions,
@@ -389,9 +390,8 @@ export interface RunControls {
    * Exports the run as a URL fragment and as file contents.
    * @param view the page's current view options
    * @param isPresent whether to open at the run's end, which may be later than the page's frame
-   * @param isFixed whether to export the run as it was at the last call of `fixSharedRun`
    */
-  share(view?: ViewOptions, isPresent?: boolean, isFixed?: boolean): Promise<SharedRun>;
+  share(view?: ViewOptions, isPresent?: boolean, choices?: ShareChoices): Promise<SharedRun>;
   /** Captures the run for `share`, so that several exports agree while time goes on. */
   fixSharedRun(): Promise<void>;
   /** Sets the user's own note. This changes the run, unless it is an example's or a lesson's. */
@@ -442,8 +442,9 @@ export interface RunControls {
   /**
    * Returns the trace up to the displayed time as JSON, along with its run. Rejects if the run
    * cannot be replayed from the start.
+   * @param until an earlier time at which to end, in virtual µs
    */
-  traceJson(): Promise<string>;
+  traceJson(until?: number): Promise<string>;
 }
 
 /** Branch and bookmark controls. */

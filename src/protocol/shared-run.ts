@@ -42,6 +42,28 @@ export interface SharedRun {
   readonly at: number;
   /** Set for an example or a lesson that the user has not changed, which is not a run to save. */
   readonly isUnchangedLesson?: boolean;
+  /** The parts that only the whole run has, whether or not this is a handout. */
+  readonly rest?: RunRest | undefined;
+}
+
+export interface ShareChoices {
+  /** Whether to export the run as it was at the last call of `fixSharedRun`. */
+  readonly isFixed?: boolean;
+  /** Whether to export only the current branch, up to the moment at which it opens. */
+  readonly isHandout?: boolean;
+}
+
+/** The parts of a run that do not lead to the shared moment. */
+export interface RunRest {
+  /** The end of the timeline in virtual µs, if that is later. */
+  readonly end: number | undefined;
+  /** The number of later commands on the current branch. */
+  readonly commands: number;
+  /** The number of later bookmarks on the current branch. */
+  readonly bookmarks: number;
+  /** The number of other branches. */
+  readonly branches: number;
+  readonly breakpoints: number;
 }
 
 /** A description of a run file. */

@@ -2,6 +2,12 @@
 
 import { formatTime } from '#i18n/measure.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
+import type { RunRest } from '#protocol/shared-run.ts';
+
+const counted = (count: number, one: string, many = `${one}s`): readonly string[] =>
+  count === 0 ? [] : [`${count} ${count === 1 ? one : many}`];
+const sentence = (start: string, parts: readonly string[]): readonly string[] =>
+  parts.length === 0 ? [] : [`${start} ${new Intl.ListFormat('en').format(parts)}.`];
 
 export const englishShareDialog = defineNamespace('share-dialog', {
   title: 'Share this run',
@@ -12,12 +18,32 @@ export const englishShareDialog = defineNamespace('share-dialog', {
     `The link, QR code, embed and file open at ${formatTime(micros)} s, when you opened this dialog.`,
   copyMoment: (micros: number): string =>
     `The run below is a copy of the cluster at ${formatTime(micros)} s, without the explanations and later steps.`,
+  rest: ({ end, commands, bookmarks, branches, breakpoints }: RunRest): string =>
+    [
+      ...sentence('The recipient also gets', [
+        ...counted(commands, 'later command'),
+        ...counted(bookmarks, 'later bookmark'),
+        ...(end === undefined ? [] : [`the timeline up to ${formatTime(end)} s`]),
+      ]),
+      ...sentence('The file includes', [
+        ...counted(branches, 'other branch', 'other branches'),
+        ...counted(breakpoints, 'breakpoint'),
+      ]),
+    ].join(' '),
+  handout: 'Only up to this moment',
+  handoutExplained:
+    'The recipient gets no later commands, later bookmarks, other branches or breakpoints. Your run stays as it is.',
+  handoutLink:
+    'The link contains the seed, the options, and the commands and bookmarks up to this moment. Nothing is sent to a server.',
+  handoutFile: 'The run’s file ends at this moment, and has no name.',
+  stepIsOriginal:
+    'This link opens the original step. To share the cluster as you see it, use the link below.',
   notARun:
     'An unchanged example or lesson is not saved as a run, because the file would lack its explanations and later steps.',
   stepQrTooLong: 'The link is too long for a QR code that a camera can read. Shorten the note.',
   link: 'Link',
   linkExplained:
-    'The link contains the seed, the options and every command so far. Nothing is sent to a server.',
+    'The link contains the seed, the options, and all commands and bookmarks of the current branch. Nothing is sent to a server.',
   onlyThisBranch: 'A link contains only the current branch. To share the others, save a file.',
   opens: 'Initial state',
   paused: 'paused at this moment',
@@ -44,6 +70,7 @@ export const englishShareDialog = defineNamespace('share-dialog', {
   stretch: 'The most recent part of the run',
   embed: 'Embed',
   embedExplained: 'Embed this view in a web page or slide.',
+  embedStep: 'Embed this step, with its explanations, in a web page or slide.',
   embedSide: 'Include the side panels',
   copyEmbed: 'Copy HTML',
   failed: (reason: string): string => `The operation failed: ${reason}`,

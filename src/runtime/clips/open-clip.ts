@@ -74,8 +74,9 @@ async function scriptOf(session: Session, source: ClipSource): Promise<ClipScrip
   switch (source.type) {
     case 'moment':
       return session.ask(() => {
-        const { playhead } = assertDefined(session.shown, 'a run');
-        return rangeScript(session, playhead, playhead);
+        const { at = assertDefined(session.shown, 'a run').playhead, lesson } = source;
+        const script = rangeScript(session, at, at);
+        return script.views && lesson ? { ...script, views: [lesson, lesson] } : script;
       });
     case 'range':
       return session.ask(() => rangeScript(session, source.from, source.to));

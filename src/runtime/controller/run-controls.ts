@@ -11,6 +11,7 @@ import {
 } from '#runtime/controller/run-files.ts';
 import { shareRun } from '#runtime/share/export-run.ts';
 import type { RunExport } from '#runtime/share/exported-run.ts';
+import { handoutOf, restOf } from '#runtime/share/handout.ts';
 import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import { traceJson } from '#runtime/share/trace-json.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
@@ -50,17 +51,29 @@ export function runControls(session: Session): RunControls {
         run === undefined
           ? { spec: newRunSpec(1, optionsFromInput({}).options), head: undefined, view: {} }
           : await toSharedRun(run, session.travel, keeper.saver ?? {}, session.settings);
-      return { given, isUnchangedLesson };
+      const { past } = session.travel;
+      // The dialog exports the same moment again after each key in the note.
+      const handouts = new Map<number, Promise<RunExport>>();
+      const handoutAt = (at: number): Promise<RunExport> => {
+        const handout = handouts.get(at) ?? handoutOf(environment, given, at, past.nearest(at));
+        handouts.set(at, handout);
+        return handout;
+      };
+      return { given, isUnchangedLesson, handoutAt };
     });
   let fixed: ReturnType<typeof capture> | undefined;
 
   return {
     newRun: (options) => session.runs.startNew(() => keeper.newSpec(options)),
-    share: async (view = {}, isPresent = false, isFixed = false) => {
-      const { given, isUnchangedLesson } = await (isFixed ? (fixed ??= capture()) : capture());
-      const { spec, head } = given;
+    share: async (view = {}, isPresent = false, { isFixed = false, isHandout = false } = {}) => {
+      const captured = await (isFixed ? (fixed ??= capture()) : capture());
+      const { given, isUnchangedLesson, handoutAt } = captured;
+      const { head } = given;
       const opening = isPresent && head !== undefined ? { ...view, at: String(head.at) } : view;
-      return { ...shareRun(spec, { ...given, view: opening }), isUnchangedLesson };
+      const at = Number(opening['at'] ?? 0);
+      const run = isHandout ? await handoutAt(at) : given;
+      const shared = shareRun(run.spec, { ...run, view: opening });
+      return { ...shared, isUnchangedLesson, rest: restOf(given, at) };
     },
     fixSharedRun: async () => {
       fixed = capture();
@@ -73,11 +86,11 @@ export function runControls(session: Session): RunControls {
      * Runs outside the queue, because replaying a long run takes seconds and must not block the
      * live one.
      */
-    traceJson: async () => {
+    traceJson: async (until) => {
       const run = session.shown;
       if (run === undefined) return '';
       requireCommandsLead();
-      return traceJson(environment, run.sim.spec(), run.moment);
+      return traceJson(environment, run.sim.spec(), until ?? run.moment);
     },
     openFile: async (
       name,

@@ -171,6 +171,18 @@ it('shares the moment at which the dialog opened, while time goes on', async () 
   expect((await actions.sharedMoment(false)).at).toBeGreaterThan(first.at);
 });
 
+it('exports for slides at the moment of the Share dialog, and a handout no further', async () => {
+  const { actions, state } = await open();
+  actions.show('share');
+  const shared = await actions.sharedMoment(false);
+  expect((await state()).frame?.now).toBeGreaterThan(shared.at);
+  actions.exportMoment(shared, true);
+  expect(actions.exportedPage().frame).toMatchObject({ now: shared.at, head: shared.at });
+  actions.show(undefined);
+  actions.show('export');
+  expect(actions.exportedPage().frame?.now).toBeGreaterThan(shared.at);
+});
+
 describe('the sender’s layout', () => {
   const OWN = {
     ...layoutIn(DEFAULT_PREFERENCES),

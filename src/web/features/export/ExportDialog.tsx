@@ -28,13 +28,13 @@ import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Segmented } from '#web/shared/components/Segmented.tsx';
 import { CheckField, TextField } from '#web/shared/components/TextField.tsx';
-import { useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import { saveFile } from '#web/shared/save-file.ts';
 import { NOTE_MAX } from '#protocol/shared-run.ts';
+import type { ExportedPage } from '#web/store/actions/share-actions.ts';
 import { outgoingNote, plainNote } from '#web/store/run-note.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 
-const MOMENT: ClipSource = { type: 'moment' };
 /** The length of the suggested range, in virtual µs. */
 const SUGGESTED_MICROS = 10_000_000;
 /** A preview waits this long for the next key in the caption, because drawings are queued. */
@@ -43,14 +43,15 @@ const TYPING_MILLIS = 200;
 const toSeconds = (micros: number): number => Math.ceil(micros / 1000) / 1000;
 
 /** Returns the choices for a clip, and its source unless they are invalid. */
-function useClipFields({ frame, lesson }: PlaygroundState): {
+function useClipFields({ frame, lesson, isCopy }: ExportedPage): {
   readonly fields: JSX.Element;
   readonly source: ClipSource | undefined;
   readonly hint: string;
 } {
   const words = useMessages(englishExport);
   const { since = 0, now = 0, head = 0 } = frame ?? {};
-  const [first, last] = [toSeconds(since), toSeconds(Math.max(now, head))];
+  const end = Math.max(now, head);
+  const [first, last] = [toSeconds(since), toSeconds(end)];
   // After rewinding, the user is at the start of something that they want to show.
   const start = now < head ? now : Math.max(since, now - SUGGESTED_MICROS);
   const [from, setFrom] = useState(String(toSeconds(start)));
@@ -58,16 +59,18 @@ function useClipFields({ frame, lesson }: PlaygroundState): {
   const [speed, setSpeed] = useState<ClipSpeed>(1);
   // A lecture's run has no script for a whole step.
   const hasSteps = lesson !== undefined && lesson.run === undefined;
-  const [isRange, setRange] = useState(!hasSteps);
+  // A whole step is played from its script, without the user's changes and to its end.
+  const [isRange, setRange] = useState(!hasSteps || isCopy);
   const source = useMemo((): ClipSource | undefined => {
     if (!isRange) return { type: 'step', speed };
     const [a, b] = [Number(from), Number(to)];
     if (!(a >= first && a < b && b <= last)) return undefined;
-    return { type: 'range', from: Math.round(a * 1e6), to: Math.round(b * 1e6), speed };
-  }, [isRange, from, to, speed, first, last]);
+    const until = Math.min(Math.round(b * 1e6), end);
+    return { type: 'range', from: Math.round(a * 1e6), to: until, speed };
+  }, [isRange, from, to, speed, first, last, end]);
   const fields = (
     <Row wrap align="end">
-      {hasSteps && lesson.guided === undefined && (
+      {hasSteps && (lesson.guided === undefined || isCopy) && (
         <Segmented
           aria-label={words.part}
           value={isRange}
@@ -212,7 +215,12 @@ const extensionOf = async (format: ExportFormat) =>
 export function ExportDialog(): JSX.Element {
   const words = useMessages(englishExport);
   // The run continues behind the dialog, which keeps the moment at which it was opened.
-  const [opened] = useState(usePage().playground.store.getState);
+  const [opened] = useState(useActions().exportedPage);
+  const [moment] = useState<ClipSource>({
+    type: 'moment',
+    at: opened.frame?.now,
+    lesson: opened.lesson,
+  });
   const [format, setFormat] = useState<ExportFormat>('png');
   const [picture, setPicture] = useState<PictureOptions>({
     theme: opened.theme,
@@ -223,7 +231,7 @@ export function ExportDialog(): JSX.Element {
   const [job, setJob] = useState<Job>();
   const isMoving = format === 'gif' || format === 'video';
   const { fields, source, hint } = useClipFields(opened);
-  const [still, moving] = [useClip(MOMENT), useClip(isMoving ? source : undefined)];
+  const [still, moving] = [useClip(moment), useClip(isMoving ? source : undefined)];
   const { value: clip, ...opening } = isMoving ? moving : still;
   const preview = usePreview(clip, picture);
   const file = useTask(useCallback(() => extensionOf(format), [format]));

@@ -240,7 +240,7 @@ export function pageActions(tools: ActionContext) {
       store.setState({ compared: branch, dialog: 'compare' });
     },
     compareBranches: (a: number, b: number) => env.controller.compareBranches(a, b),
-    traceJson: () => env.controller.traceJson(),
+    traceJson: (until?: number) => env.controller.traceJson(until),
     copy: env.copy,
     showUncopied: (uncopied: string | undefined) => store.setState({ uncopied, menu: undefined }),
     deleteStored: () => {

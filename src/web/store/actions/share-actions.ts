@@ -8,6 +8,12 @@ import { lessonNoteOf, outgoingNote, plainNote } from '#web/store/run-note.ts';
 import { layoutIn } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 
+/** The page at the moment that the export dialog shows. */
+export interface ExportedPage extends PlaygroundState {
+  /** Whether the user is sharing a changed or shortened version of the open step. */
+  readonly isCopy: boolean;
+}
+
 /** Has the controller keep a shared run's layout, which the stored preferences leave out. */
 function keepSharedLayout({ env, store, send }: ActionContext): void {
   store.subscribe((state, before) => {
@@ -23,7 +29,10 @@ export function shareActions(tools: ActionContext) {
   const { env, store, send } = tools;
   /** The page as it was when the Share dialog opened. The run continues behind the dialog. */
   let fixed: PlaygroundState | undefined;
+  /** The moment that the Share dialog has passed on to the export dialog. */
+  let exported: Pick<ExportedPage, 'frame' | 'lesson' | 'isCopy'> | undefined;
   store.subscribe((state) => {
+    if (state.dialog !== 'export') exported = undefined;
     if (state.dialog !== 'share') fixed = undefined;
     else if (fixed === undefined || fixed.frame?.run.generation !== state.frame?.run.generation) {
       fixed = state;
@@ -32,10 +41,15 @@ export function shareActions(tools: ActionContext) {
     }
   });
   keepSharedLayout(tools);
-  const share = (playing: boolean, from?: PlaygroundState): Promise<SharedRun> => {
+  const share = (
+    playing: boolean,
+    isHandout = false,
+    from?: PlaygroundState,
+  ): Promise<SharedRun> => {
     const shown = from ?? store.getState();
     const view = viewOf(shown, playing, outgoingNote(store.getState()));
-    return env.controller.share(view, shown.frame?.now === shown.frame?.head, from !== undefined);
+    const isPresent = shown.frame?.now === shown.frame?.head;
+    return env.controller.share(view, isPresent, { isFixed: from !== undefined, isHandout });
   };
   const withAddress = ({ fragment, fragmentLength, ...rest }: SharedRun): ExportedRun => ({
     ...rest,
@@ -46,10 +60,26 @@ export function shareActions(tools: ActionContext) {
     /**
      * Exports the run so far as a URL and as file contents. Rejects if the run cannot be reproduced
      * from its commands alone.
+     * @param isHandout whether to leave out everything that does not lead to the displayed moment
      */
-    sharedRun: async (playing: boolean) => withAddress(await share(playing)),
+    sharedRun: async (playing: boolean, isHandout = false) =>
+      withAddress(await share(playing, isHandout)),
     /** Exports the run as it was when the Share dialog opened, with the current note. */
-    sharedMoment: async (playing: boolean) => withAddress(await share(playing, fixed)),
+    sharedMoment: async (playing: boolean, isHandout = false) =>
+      withAddress(await share(playing, isHandout, fixed)),
+    /**
+     * Goes from the Share dialog to the export dialog, at the same moment.
+     * @param shared undefined if the run cannot be shared
+     */
+    exportMoment: (shared: ExportedRun | undefined, isHandout: boolean) => {
+      const { frame, lesson } = fixed ?? store.getState();
+      const now = shared?.at ?? frame?.now ?? 0;
+      const head = isHandout ? now : Math.max(now, frame?.head ?? 0);
+      const isCopy = isHandout || shared?.isUnchangedLesson === false;
+      exported = { frame: frame && { ...frame, now, head }, lesson, isCopy };
+      store.setState({ dialog: 'export', loadFailed: false });
+    },
+    exportedPage: (): ExportedPage => ({ ...store.getState(), isCopy: false, ...exported }),
     /** Opens the current view as a full page in a new tab. */
     openWhole: () => {
       const shared = share(store.getState().frame?.playing ?? false);
