@@ -63,6 +63,12 @@ describe('a clip of a run', () => {
     expect(await page.controller.share()).toEqual(before);
   });
 
+  it('shows a given moment, although the run has gone on', async () => {
+    const page = await pausedAfterElection();
+    const [still] = await framesOf(page, { type: 'moment', at: 1000 });
+    expect(still?.frame).toMatchObject({ now: 1000, headline: { type: 'booting' } });
+  });
+
   it('has no frames if it is closed early or exceeds the limit', async () => {
     const { controller } = await pausedAfterElection();
     const opening = controller.openClip(1, range);

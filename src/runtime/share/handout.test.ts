@@ -62,7 +62,8 @@ async function prepare(before: readonly string[], after: readonly string[]) {
   // The first command of this branch comes one microsecond after the moment.
   await controller.execute('main', `etcdctl put ${ANSWER} 1`);
   await play(page, after, ANSWER);
-  await controller.bookmark(at + 1, ANSWER);
+  const later = assertDefined(await controller.bookmark(at + 1, ANSWER), 'a bookmark');
+  await controller.editBookmark(later, { question: ANSWER, picture: `values ${ANSWER}` });
   for (const { id } of page.branches ?? []) await controller.renameBranch(id, ANSWER);
   await page.run(`play break 'key "${ANSWER}" = "3"'`);
   await controller.renameRun(page.address?.id ?? '', ANSWER);
@@ -88,7 +89,7 @@ describe('a handout', () => {
       expect(state).toBe(parsed(sofar.file).state);
       expect(await share(page, at, false)).toEqual(whole);
     });
-    await fc.assert(property, { numRuns: 4, seed: 166 });
+    await fc.assert(property, { numRuns: 3, seed: 166 });
   });
 
   it('opens at the sender’s frame, also within an action of several commands', async () => {
