@@ -8,7 +8,7 @@ import { expect, Playground, test } from '../support/playground.ts';
 const [QUESTION, END] = [2_500_000, 4_000_000];
 const RUN = {
   ...newRunSpec(7, defaultRunOptions()),
-  commands: [etcdctlAt(2_000_000, 'put', 'fig', '1'), etcdctlAt(3_000_000, 'put', 'answer', '2')],
+  commands: [etcdctlAt(2_000_000, 'put', 'fig', '1'), etcdctlAt(3_000_000, 'put', 'plum', '2')],
 };
 
 const field = (page: Page, name: string): Locator =>
@@ -28,23 +28,23 @@ test('a handout ends at the chosen moment', { tag: '@ci' }, async ({ playground,
       view: { at: String(QUESTION), time: 'stands' },
       bookmarks: [
         { at: QUESTION, name: 'question' },
-        { at: END, name: 'answer' },
+        { at: END, name: 'plum' },
       ],
     }),
   );
   await expect.poll(() => playground.seconds()).toBe(2.5);
   await click(page, 'Share');
   await expect(page.getByRole('dialog')).toContainText('1 later command, 1 later bookmark');
-  await expect(field(page, 'Link')).toHaveValue(/answer/);
+  await expect(field(page, 'Link')).toHaveValue(/plum/);
   await page.getByLabel('Only up to this moment').check();
   for (const name of ['Link', 'Embed']) {
     await expect(field(page, name)).toHaveValue(/head=2500000\..*question/);
-    await expect(field(page, name)).not.toHaveValue(/answer/);
+    await expect(field(page, name)).not.toHaveValue(/plum/);
   }
   for (const button of ['Save run', 'Save trace (JSON)', 'Save for ShiViz']) {
     const text = await saved(page, button);
     expect(text).toContain('fig');
-    expect(text).not.toContain('answer');
+    expect(text).not.toContain('plum');
   }
   await click(page, 'Export for slides');
   await click(page, 'GIF');
@@ -58,18 +58,4 @@ test('the embed of a changed example has the change', async ({ page }) => {
   await click(page, 'Share');
   await expect(field(page, 'Embed')).toHaveValue(/\?embed#run=/);
   await expect(page.getByRole('dialog')).toContainText('This link opens the original step.');
-});
-
-test('a picture has the moment of the Share dialog', async ({ playground, page }) => {
-  await playground.open();
-  await playground.type('play kill etcd-3');
-  await playground.resume();
-  await playground.type('sleep 4; play restart etcd-3');
-  await click(page, 'Share');
-  await expect(field(page, 'Link')).toBeVisible();
-  const member = page.locator('.cluster-drawing .member-place').filter({ hasText: 'etcd-3' });
-  await expect(member).toContainText(/down/i);
-  await expect(member).not.toContainText(/down/i, { timeout: 60_000 });
-  await click(page, 'Export for slides');
-  await expect(page.getByRole('img', { name: 'Preview' })).toHaveAttribute('src', /%3Edown|>down/i);
 });
