@@ -278,6 +278,9 @@ export const hints: SearchHints = {
     keywords: '备份或迁移运行，换电脑，换浏览器，批量导出运行',
   },
   'guide/share-and-embed#share-a-link': { keywords: '分享链接，复制网址，发给同学' },
+  'guide/share-and-embed#hand-out-a-run-without-its-answer': {
+    keywords: '只到此刻为止，分享时隐藏答案，不含后续命令',
+  },
   'guide/share-and-embed#add-a-note': { keywords: '添加备注，给对方留言，附加说明' },
   'guide/share-and-embed#save-a-file': { keywords: '保存文件，下载运行，存到本地，打开运行文件' },
   'guide/share-and-embed#export-a-diagram': { keywords: '导出图表，导出时序图，Mermaid，ShiViz' },
