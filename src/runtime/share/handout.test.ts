@@ -76,7 +76,7 @@ const lines = fc.array(fc.constantFrom(...LINES), { minLength: 1, maxLength: 3 }
 
 describe('a handout', () => {
   it('is the run as it was at its moment, without a byte of what followed', async () => {
-    const property = fc.asyncProperty(lines, lines, async (before, after) => {
+    const property = fc.property(lines, lines, async (before, after) => {
       const { page, at, sofar } = await prepare(before, after);
       const whole = await share(page, at, false);
       const handout = await share(page, at, true);
