@@ -18,7 +18,7 @@ test('renames, switches and deletes branches in an accessible dialog', async ({
   page,
 }) => {
   await branchOff(playground);
-  await page.keyboard.press('b');
+  await playground.bookmark();
   await page.getByRole('button', { name: /^2 branches · 1 bookmark/ }).click();
   const dialog = page.getByRole('dialog', { name: 'Branches' });
   const branches = dialog.getByRole('list').first().getByRole('listitem');
@@ -77,7 +77,7 @@ test('keeps a named branch and its bookmark through 40 actions that are undone',
   page,
 }) => {
   await branchOff(playground);
-  await page.keyboard.press('b');
+  await playground.bookmark();
   const list = page.getByRole('button', { name: /^\d+ branches/ });
   await list.click();
   const dialog = page.getByRole('dialog', { name: 'Branches' });

@@ -38,7 +38,8 @@ test('a double click deletes one bookmark, and Undo restores it @ci', async ({
   const deletes = page.getByRole('button', { name: /^Delete Bookmark/ });
   const list = page.getByRole('button', { name: /^1 branch · / });
   for (const count of [1, 2, 3]) {
-    await playground.timeline.press('b');
+    await playground.timeline.focus();
+    await playground.bookmark();
     await expect(list).toContainText(`${count} bookmark`);
   }
   await list.click();

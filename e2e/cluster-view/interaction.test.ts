@@ -207,7 +207,7 @@ test.describe('time controls', () => {
     await playground.open();
     await playground.pause();
     const at = await playground.seconds();
-    await page.keyboard.press('b');
+    await playground.bookmark();
     await expect(
       page.getByRole('button', { name: 'Bookmark 1: go to this bookmark' }),
     ).toBeVisible();
@@ -217,7 +217,7 @@ test.describe('time controls', () => {
     await expect.poll(() => playground.seconds()).toBeCloseTo(at, 2);
     await page.getByRole('button', { name: /1 bookmark/ }).click();
     const dialog = page.getByRole('dialog');
-    await dialog.getByRole('list', { name: 'Bookmarks' }).getByLabel('Name').fill('calm');
+    await dialog.getByRole('list', { name: 'Bookmarks' }).getByLabel('Caption').fill('calm');
     await page.keyboard.press('Tab');
     await expect(dialog.getByRole('button', { name: 'Go to calm' })).toBeVisible();
     await page.keyboard.press('Escape');

@@ -122,6 +122,7 @@ test('on a phone, the timeline keeps its height and has its other controls in a 
   await choose('Undo the last action');
   await expect(playground.member(leader)).toHaveAccessibleName(/up$/);
   await choose(/^Bookmark$/);
+  await playground.page.getByRole('dialog').getByRole('button', { name: 'Save' }).click();
   await expect(card.getByRole('button', { name: 'Bookmark 1: go to this bookmark' })).toBeVisible();
   await dragTo(playground, 0.02);
   await expect(card.getByRole('button', { name: 'Return to present' })).toBeVisible();

@@ -42,8 +42,9 @@ const STATES: readonly (readonly [string, (playground: Playground) => Promise<vo
   ],
   [
     'with the ring as a table',
-    async ({ page }) => {
-      await page.keyboard.press('b');
+    async (playground) => {
+      const { page } = playground;
+      await playground.bookmark();
       await page.keyboard.press('a');
       await expect(page.getByRole('region', { name: 'Cluster table' })).toBeVisible();
     },

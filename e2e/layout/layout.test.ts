@@ -121,6 +121,7 @@ for (const [width, height] of SIZES) {
       await main.evaluate((own) => own.scrollTo(0, 0));
       const before = await controlBounds(page);
       await press(page, 'b');
+      await page.keyboard.press('Escape');
       await page.keyboard.press('Control+z');
       await expect(page.locator('.notice')).toBeVisible();
       await waitForFittedRing(page);

@@ -221,7 +221,7 @@ test('a put during an election says that it waits for a leader', async ({ playgr
 test('the link beside the QR code keeps the bookmarks', async ({ playground, page }) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await presentPaused(playground);
-  await page.keyboard.press('b');
+  await playground.bookmark();
   await expect(page.getByLabel('Bookmark 1: go to this bookmark').first()).toBeAttached();
   await page.keyboard.press('q');
   await page.getByRole('button', { name: 'Copy link' }).click();

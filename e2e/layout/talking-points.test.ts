@@ -34,14 +34,14 @@ test('the clicker moves between bookmarks, whose names are the caption', async (
     });
   };
   await page.keyboard.press('PageUp');
-  await expectWhole(CHINESE, 4);
+  await expectWhole(`${CHINESE} End of the demo`, 4);
   await page.keyboard.press('PageUp');
   await expectWhole(ENGLISH, 3.05);
   await page.keyboard.press('PageDown');
-  await expect(caption).toHaveText(CHINESE);
+  await expect(caption).toHaveText(`${CHINESE} End of the demo`);
   await expect.poll(() => playground.seconds()).toBe(4);
   await playground.stepUntilEarlier(() => page.keyboard.press('ArrowLeft'));
-  await expect(caption).not.toHaveText(CHINESE);
+  await expect(caption).not.toContainText(CHINESE);
   await expect(caption).not.toHaveText(ENGLISH);
 });
 

@@ -38,14 +38,8 @@ async function prepareDemo(tab: RunsTab): Promise<readonly number[]> {
   const times: number[] = [];
   const mark = async (name: string): Promise<void> => {
     times.push(await playground.seconds());
-    await playground.timeline.press('b');
-    await page.getByRole('button', { name: new RegExp(`\\b${times.length} bookmarks?`) }).click();
-    const fields = page.getByRole('list', { name: 'Bookmarks' }).getByLabel('Name');
-    const names = await fields.evaluateAll((all: HTMLInputElement[]) => all.map((f) => f.value));
-    await fields.nth(names.indexOf(`Bookmark ${times.length}`)).fill(name);
-    await page.keyboard.press('Tab');
-    await expect(page.getByRole('dialog')).toContainText(name);
-    await page.keyboard.press('Escape');
+    await playground.timeline.focus();
+    await playground.bookmark(name);
   };
   const [calm = '', stored = '', down = '', other = ''] = MARKS;
   await playground.open();

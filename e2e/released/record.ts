@@ -90,6 +90,7 @@ test('records a cluster that uses many features', async ({ playground, page }) =
   );
   await playground.pause();
   await page.keyboard.press('b');
+  await page.keyboard.press('Escape');
   await expect(page.getByRole('button', { name: 'Bookmark 1: go to this bookmark' })).toBeVisible();
   await playground.resume();
   await run(playground, `etcdctl ${ROOT} put undone yes`);

@@ -52,7 +52,8 @@ for (const what of ['link', 'runFile'] as const)
   }) => {
     const tab = await visit(page);
     await tab.open(what);
-    await playground.timeline.press('b');
+    await playground.timeline.focus();
+    await playground.bookmark();
     await playground.timeline.press('Home');
     await expect.poll(() => playground.seconds()).toBe(0);
     await tab.put('w10');

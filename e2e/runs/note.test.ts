@@ -75,7 +75,7 @@ const longNoteLink = (): string =>
 test('shows the note beside a notice', async ({ playground, page }) => {
   await playground.open(longNoteLink());
   await caughtUp(playground);
-  await page.keyboard.press('b');
+  await playground.bookmark();
   await expect(page).not.toHaveURL(/#run=/);
   await page.reload();
   await expect(page.getByText('Your run was restored')).toBeVisible();

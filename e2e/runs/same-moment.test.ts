@@ -70,7 +70,8 @@ for (const seed of seedRange('ROUTE_SEEDS', '3-4'))
     await page.goto('./');
     await stopPainting(page);
     await randomJourney(playground, seed);
-    await playground.timeline.press('b');
+    await playground.timeline.focus();
+    await playground.bookmark();
     await page.getByRole('button', { name: 'Share' }).click();
     const link = await page.locator('.share-address').first().inputValue();
     const [download] = await Promise.all([

@@ -132,7 +132,7 @@ test('changing the URL opens a link without a reload, and Back restores the stor
   await page.goto(`${page.url()}#${link}`);
   await expect(playground.runLine).toContainText('5 members · seed 7 ');
   await expect.poll(() => playground.seconds()).toBe(2);
-  await page.keyboard.press('b');
+  await playground.bookmark();
   await expect(page.getByRole('button', { name: /1 bookmark/ })).toBeVisible();
 
   await page.goBack();
@@ -152,7 +152,7 @@ test('a reload keeps a linked run with its bookmarks, and an opened scenario', a
   const marks = page.getByRole('button', { name: /1 bookmark/ });
   await page.goto(`./#${pausedLink(newRunSpec(7, defaultRunOptions()), 2_000_000, {})}`);
   await expect.poll(async () => playground.seconds(), { timeout: 60_000 }).toBeCloseTo(2, 2);
-  await page.keyboard.press('b');
+  await playground.bookmark();
   await expect(marks).toBeVisible();
   await page.reload();
   await expect(marks).toBeVisible({ timeout: 60_000 });

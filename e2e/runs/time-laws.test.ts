@@ -52,7 +52,8 @@ async function visit(playground: Playground, nodes: number) {
 test('a kill that was stepped back over stays on its own branch', async ({ playground }) => {
   const { leader, follower, button, look, press, expectScreen } = await visit(playground, 3);
   const healthy = await look();
-  await playground.timeline.press('b');
+  await playground.timeline.focus();
+  await playground.bookmark();
   const killed = await press(`Kill ${leader}`);
   await playground.setStepSize('message');
   const later = await press('Step');

@@ -267,6 +267,16 @@ export class Playground {
     );
   }
 
+  /** Presses `b`, and types a caption or keeps the default name. */
+  async bookmark(caption?: string): Promise<void> {
+    const dialog = this.page.getByRole('dialog');
+    await this.page.keyboard.press('b');
+    await expect(dialog.getByRole('textbox').first()).toBeFocused();
+    if (caption !== undefined) await this.page.keyboard.insertText(caption);
+    await this.page.keyboard.press(caption === undefined ? 'Escape' : 'Enter');
+    await expect(dialog).toBeHidden();
+  }
+
   async resume(): Promise<void> {
     const time = this.page.getByRole('region', { name: 'Time' });
     await time.getByRole('button', { name: 'Run', exact: true }).click();

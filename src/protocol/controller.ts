@@ -3,7 +3,7 @@
  * updates. All values are plain data.
  */
 
-import type { Slide } from '#protocol/bookmark.ts';
+import type { ClickerPlace, Slide } from '#protocol/bookmark.ts';
 import type { ChangeOutcome } from '#protocol/remote.ts';
 import type { TerminalNote } from '#base/notes/terminal-note.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
@@ -233,6 +233,8 @@ export interface Update {
   readonly branches: readonly BranchView[] | undefined;
   /** The run's bookmarks, or undefined if neither they nor the branches changed. */
   readonly bookmarks: readonly BookmarkView[] | undefined;
+  /** Omitted unless the clicker has moved the run itself. */
+  readonly clicker?: ClickerPlace;
   /** The breakpoints, or undefined if unchanged. */
   readonly breakpoints: readonly BreakpointView[] | undefined;
   /** The breakpoint that just paused the simulation. */
@@ -348,11 +350,11 @@ export interface TimeControls {
   /** Rewinds by one step of the given size. */
   stepBack(size: StepSize): Promise<void>;
   /**
-   * Plays to the branch's next bookmark and pauses, or skips there if it is already on the way.
-   * After the last bookmark, it takes a step of the given size.
+   * Asks the next bookmark's question, plays to the bookmark, or skips there if the run is already
+   * on the way. The order is that of a lecture, so it can switch to another branch.
    */
-  nextBookmark(size: StepSize): Promise<void>;
-  /** Shows the branch's previous bookmark, or its start if there is none. */
+  nextBookmark(): Promise<void>;
+  /** Shows the previous bookmark, or the start of the run if there is none. */
   previousBookmark(): Promise<void>;
 }
 

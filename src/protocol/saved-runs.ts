@@ -14,6 +14,8 @@ export interface RunOrigin {
   readonly type: 'new' | 'link' | 'file' | 'example' | 'lesson' | 'copy';
   /** The name of the file, or the title of the example or lesson. */
   readonly title?: string | LessonText | undefined;
+  /** Set if the `lesson` is the user's own run, which a lecture has presented. */
+  readonly isOwnRun?: true;
   /** When the cluster of an example or lesson became a stored run, in virtual µs. */
   readonly copiedAt?: number | undefined;
 }

@@ -4,6 +4,7 @@ import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
 export const englishClassroom = defineNamespace('classroom', {
   detour: 'This is a detour. The lesson is unchanged.',
+  detourOfRun: 'This is a detour. Your run is unchanged.',
   paused: 'Press Space to run.',
   backToLecture: 'Back to the lecture',
   back: (step: number): string => `Back to step ${step}`,
@@ -17,6 +18,7 @@ export const englishClassroom = defineNamespace('classroom', {
   heal: 'Clear faults',
   qr: {
     scan: 'Scan to continue from here',
+    cut: 'The link ends at this moment. It has no later commands or captions.',
     close: 'Close',
     local:
       'This address works only on this computer. For students to open it, host the site or serve it on your local network.',

@@ -21,6 +21,7 @@ export const englishRuns = defineNamespace('runs', {
     lesson: 'Lesson',
     copy: 'Copy of real data',
   },
+  copyOfRun: 'Copy of a run',
   titled: (origin: string, title: string): string => `${origin}: ${title}`,
   members: (count: number): string => (count === 1 ? '1 member' : `${count} members`),
   presets: { etcd: 'etcd', paper: 'Raft paper' },

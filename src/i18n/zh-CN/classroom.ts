@@ -2,6 +2,7 @@ import type { englishClassroom } from '#i18n/en/classroom.ts';
 
 export const messages: typeof englishClassroom = {
   detour: '这是临时实验，不会影响课程。',
+  detourOfRun: '这是临时实验，不会影响你的运行。',
   paused: '按空格键运行。',
   backToLecture: '继续讲课',
   back: (step) => `回到第 ${step} 步`,
@@ -13,6 +14,7 @@ export const messages: typeof englishClassroom = {
   heal: '清除故障',
   qr: {
     scan: '扫码，从这里继续',
+    cut: '链接到此刻为止，不含之后的命令和书签说明。',
     close: '关闭',
     local: '这个地址只能在本机打开。要让学生访问，请托管本站，或在局域网中提供服务。',
     dense: '链接太长，远处难以扫码。请复制链接后发送。',

@@ -17,6 +17,7 @@ export const messages: typeof englishRuns = {
     lesson: '课程',
     copy: '真实数据的副本',
   },
+  copyOfRun: '运行的副本',
   titled: (origin, title) => `${origin}：${title}`,
   members: (count) => `${count} 个成员`,
   presets: { etcd: 'etcd', paper: 'Raft 论文' },

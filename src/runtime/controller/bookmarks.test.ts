@@ -27,7 +27,7 @@ async function prepare(): Promise<Page> {
 
 /** Presses the clicker, and returns the wall µs until playback has stopped. */
 async function playToNext(page: Page): Promise<number> {
-  await page.controller.nextBookmark('state');
+  await page.controller.nextBookmark();
   await page.until(() => page.frame.playing, SECOND);
   return page.until(() => !page.frame.playing, JOURNEY_MICROS_MAX + SECOND);
 }
@@ -73,7 +73,7 @@ describe('the next bookmark', () => {
   it('is skipped to by a second press, and left by a third', async () => {
     const page = await prepare();
     await page.controller.setSpeed(SLOWEST);
-    const press = (): Promise<void> => page.controller.nextBookmark('state');
+    const press = (): Promise<void> => page.controller.nextBookmark();
     await Promise.all([press(), press()]);
     expect(await shownTime(page)).toBe(FIRST);
     await page.controller.seek(0);
@@ -81,14 +81,32 @@ describe('the next bookmark', () => {
     expect(await shownTime(page)).toBe(SECOND_MARK);
   });
 
-  it('is a step after the last one', async () => {
+  it('is missing after the last one, where the demo is over', async () => {
     const page = await prepare();
-    await page.controller.seek(SECOND_MARK);
-    await page.controller.step('message');
-    const stepped = await shownTime(page);
-    await page.controller.seek(SECOND_MARK);
-    await page.controller.nextBookmark('message');
-    expect(await shownTime(page)).toBe(stepped);
+    await playToNext(page);
+    expect(page.clicker?.isLast).toBe(false);
+    await playToNext(page);
+    expect(page.clicker).toMatchObject({ isLast: true, to: SECOND_MARK });
+    await page.controller.nextBookmark();
+    expect(await shownTime(page)).toBe(SECOND_MARK);
+    await page.controller.seek(SECOND_MARK + 1);
+    await page.controller.nextBookmark();
+    expect(page.clicker).toMatchObject({ isLast: true, to: await shownTime(page) });
+  });
+
+  it('waits at its question, which the back key takes back', async () => {
+    const page = await prepare();
+    await page.controller.editBookmark(1, { question: 'Who wins?' });
+    await playToNext(page);
+    for (let round = 0; round < 2; round++) {
+      await page.controller.nextBookmark();
+      expect(await shownTime(page)).toBe(FIRST);
+      expect(page.clicker).toMatchObject({ bookmark: 1, isAsking: true });
+      if (round === 0) await page.controller.previousBookmark();
+      else await playToNext(page);
+      expect(await shownTime(page)).toBe(round === 0 ? FIRST : SECOND_MARK);
+      expect(page.clicker?.isAsking).toBe(false);
+    }
   });
 
   it('is played to again after a breakpoint', async () => {
@@ -108,7 +126,7 @@ describe('the next bookmark', () => {
     ['a command', (page: Page) => page.controller.execute('main', 'play kill etcd-1')],
   ])('no longer stops playback after %s', async (_, interrupt) => {
     const page = await prepare();
-    await page.controller.nextBookmark('state');
+    await page.controller.nextBookmark();
     await interrupt(page);
     await page.until(() => page.frame.now > FIRST, 10 * SECOND);
     expect(page.frame.playing).toBe(true);
@@ -129,8 +147,8 @@ describe('the next bookmark', () => {
     const page = await openLink((link) => link.replace(/marks=[^&]*/, `marks=${far}.far`));
     if (how === 'played') expect(await playToNext(page)).toBeLessThan(JOURNEY_MICROS_MAX);
     else {
-      await page.controller.nextBookmark('state');
-      await page.controller.nextBookmark('state');
+      await page.controller.nextBookmark();
+      await page.controller.nextBookmark();
     }
     expect(await shownTime(page)).toBe(far);
   });
@@ -144,7 +162,7 @@ it('goes back through the bookmarks to the start, also from the way to one', asy
     expect(await shownTime(page)).toBe(at);
   }
   await page.controller.seek(FIRST);
-  await page.controller.nextBookmark('state');
+  await page.controller.nextBookmark();
   await page.until(() => page.frame.now > FIRST, SECOND);
   await page.controller.previousBookmark();
   expect(await shownTime(page)).toBe(FIRST);

@@ -61,6 +61,8 @@ export function branchControls(session: Session): BranchControls {
       let id: number | undefined;
       await change(() => {
         const { branches } = travel;
+        // The demo may now have a different end.
+        session.updates.clicker = undefined;
         id = branches.bookmark(at, { name: isNumbered ? branches.numberedName(name) : name });
         if (id === undefined) session.updates.tell({ type: 'bookmarks-full' });
       });

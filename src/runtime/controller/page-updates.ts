@@ -9,6 +9,7 @@ import type { Breakpoints } from '#runtime/playback/breakpoints.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { idleFrameAt, type Playback } from '#runtime/playback/playback.ts';
 import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
+import type { ClickerPlace } from '#protocol/bookmark.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import type { BranchView, Notice, TerminalEvent, Update } from '#protocol/controller.ts';
@@ -37,6 +38,7 @@ export class PageUpdates {
   overwrittenSince: number | undefined;
   /** Undefined until the controller's methods have loaded. */
   storedValues: StoredValuesReader | undefined;
+  clicker: ClickerPlace | undefined;
   /** Whether the page keeps a link that did not open, instead of the current run's address. */
   keepsLink = false;
   readonly #travel: TimeTravel;
@@ -97,6 +99,7 @@ export class PageUpdates {
   begin(keepsLink = false): void {
     this.keepsLink = keepsLink;
     this.#generation++;
+    this.clicker = undefined;
     // The previous run may have been replaced before the page received its view.
     this.#opened = undefined;
   }
@@ -218,6 +221,7 @@ export class PageUpdates {
       }),
       branches: this.#changedBranches(run),
       bookmarks: this.#branchesStale ? this.#travel.branches.bookmarks : undefined,
+      ...(this.clicker && { clicker: this.clicker }),
       breakpoints: this.#breakpoints.take(),
       stopped: this.#stopped,
       opened: this.#opened,

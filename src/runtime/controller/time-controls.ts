@@ -1,8 +1,9 @@
 /** Controller methods for playing, pausing, stepping and rewinding. */
 
+import { LiveSlides } from '#runtime/controller/live-slides.ts';
 import type { Session } from '#runtime/controller/session.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import { Destination } from '#runtime/playback/destination.ts';
+import { pressForward } from '#runtime/playback/clicker.ts';
 import { playStep } from '#runtime/playback/step.ts';
 import type { StepSize, TimeControls } from '#protocol/controller.ts';
 
@@ -20,9 +21,13 @@ export function timeControls(session: Session): TimeControls {
     run.savePosition();
   };
 
-  /** Returns the times of the current branch's bookmarks, in order. */
-  const bookmarkTimes = (): readonly number[] =>
-    travel.branches.bookmarks.flatMap(({ at, here }) => (here ? at : []));
+  /** Each press counts, so it does not cancel the one before it. */
+  const press = (act: (slides: LiveSlides) => Promise<void>): Promise<void> => {
+    const seekId = travel.continueSeek();
+    return session.turn(async () => {
+      if (session.run !== undefined) await act(new LiveSlides(session, session.run, seekId));
+    });
+  };
 
   return {
     play: () =>
@@ -48,25 +53,11 @@ export function timeControls(session: Session): TimeControls {
       const seekId = travel.continueSeek();
       return look((run) => travel.lookBack(run, size, seekId));
     },
-    nextBookmark: (size) => {
-      const seekId = travel.continueSeek();
-      return session.turn(() => {
-        if (session.playback.destination !== undefined) return session.skipToDestination(seekId);
-        return session.actOnRun(async (run) => {
-          const next = bookmarkTimes().find((at) => at > run.moment);
-          if (next === undefined) return step(run, size);
-          session.playback.destination = new Destination(next);
-          session.resume(run);
-        });
-      });
-    },
-    previousBookmark: () => {
-      const seekId = travel.continueSeek();
-      return look((run) => {
-        const { moment } = travel.viewedPast ?? run;
-        return travel.look(run, bookmarkTimes().findLast((at) => at < moment) ?? 0, seekId);
-      });
-    },
+    nextBookmark: () =>
+      press(async (slides) => {
+        if (!(await pressForward(slides))) await slides.end();
+      }),
+    previousBookmark: () => press((slides) => slides.back()),
     setSpeed: (pace) =>
       session.turn(() => {
         session.playback.pace = pace;

@@ -58,7 +58,7 @@ describe('a named run in a lecture', () => {
     const starts: number[] = [];
     for (let step = 0; step < 3; step++) {
       await page.controller.nextStep(step);
-      expect(page.lesson?.phase).toBe('playing');
+      expect([page.lesson?.phase, textOf(page)]).toEqual(['playing', '']);
       starts.push(page.frame.now);
       if (how === 'skipped') await page.controller.skipStep();
       await page.until(() => page.lesson?.phase === 'standing', 120 * SECOND);
@@ -75,7 +75,7 @@ describe('a named run in a lecture', () => {
     await page.controller.goToStep(1);
     expect([page.lesson?.phase, await keysOf(page)]).toEqual(['standing', ['both', 'first']]);
     expect(await page.controller.listRuns()).not.toContainEqual(
-      expect.objectContaining({ isStored: true, origin: { type: 'lesson', title: NAME } }),
+      expect.objectContaining({ isStored: true, origin: expect.objectContaining({ title: NAME }) }),
     );
   });
 
@@ -107,6 +107,58 @@ describe('a named run in a lecture', () => {
     await page.controller.toggleDetour();
     await page.until(() => page.lesson?.phase === 'standing', 120 * SECOND);
     expect(await headOf(page)).toEqual(heads[1]);
+  });
+
+  it('has the same steps in Present mode, in both directions', async () => {
+    const { page, heads } = await prepare();
+    const { controller } = page;
+    const shown = () => [page.frame.now, page.branches?.find(({ current }) => current)?.id];
+    const stops = [2, 1, 2, 2].map((branch, i) => [heads[i]?.at, branch]);
+    await controller.seek(0);
+    for (const stop of stops) {
+      await controller.nextBookmark();
+      await page.until(() => !page.frame.playing, JOURNEY_MICROS_MAX + SECOND);
+      expect(shown()).toEqual(stop);
+    }
+    expect(page.clicker?.isLast).toBe(true);
+    for (const stop of [stops[2], stops[1], [heads[0]?.at, 1]]) {
+      await controller.previousBookmark();
+      expect(shown()).toEqual(stop);
+    }
+    expect(page.branches).toHaveLength(2);
+  });
+
+  it('waits at a question, which a link from there does not answer', async () => {
+    const { page, heads, fork } = await prepare();
+    const { controller } = page;
+    await controller.editBookmark(3, { question: 'Is first kept?' });
+    const expectQuestion = async (): Promise<void> => {
+      await page.tab.passUntil(() => false, 200_000);
+      expect([page.lesson?.phase, textOf(page)]).toEqual(['asking', 'Is first kept?']);
+      expect(page.frame).toMatchObject({ now: fork, playing: false });
+      expect(JSON.stringify(page.lesson)).not.toContain('second');
+      const link = parseSharedRun((await controller.share()).fragment ?? '');
+      const run = link.type === 'ok' ? link.run : undefined;
+      expect(run?.spec.commands.at(-1)?.at).toBeLessThanOrEqual(fork);
+      expect(run?.bookmarks).toBeUndefined();
+    };
+    await controller.openLesson(LESSON, '', 1);
+    await controller.nextStep(1);
+    await expectQuestion();
+    await controller.answerLesson('');
+    expect([page.lesson?.phase, textOf(page)]).toEqual(['playing', 'Is first kept?']);
+    await page.until(() => page.lesson?.phase === 'standing', 120 * SECOND);
+    expect([textOf(page), await headOf(page)]).toEqual(['second', heads[2]]);
+    // A reload opens the step again.
+    await controller.openLesson(LESSON, '', 2);
+    await expectQuestion();
+    await controller.skipStep();
+    expect([textOf(page), await headOf(page)]).toEqual(['second', heads[2]]);
+    const sheet = await controller.lessonSheet(LESSON, '');
+    expect(sheet?.steps[2]).toMatchObject({
+      text: { und: 'Is first kept?' },
+      because: { und: 'second' },
+    });
   });
 
   it('is shared as a run, unlike an unchanged example', async () => {
@@ -169,7 +221,7 @@ curl -s http://127.0.0.1:2379/v3/kv/txn -d '{"success":[{"request_put":{"key":"c
   await controller.skipStep();
   await controller.execute('main', 'play kill etcd-1');
   expect(await controller.listRuns()).toMatchObject([
-    { name: '', isStored: true, hasRealData: true },
+    { name: '', isStored: true, hasRealData: true, origin: { isOwnRun: true } },
     { name: NAME },
   ]);
   await controller.leaveLesson();

@@ -4,12 +4,19 @@ import { elementAt } from '#base/assert.ts';
 import type { Session } from '#runtime/controller/session.ts';
 import { releaseSession, type StepGuide } from '#runtime/course/step-guide.ts';
 import {
+  outlineOf,
   readRunScene,
   runSheetOf,
   type RunScene,
   type RunStep,
 } from '#runtime/course/run-steps.ts';
 import { sharedCount } from '#runtime/run/branches.ts';
+import {
+  pressForward,
+  startSlide,
+  type SlidePhase,
+  type SlidePlayer,
+} from '#runtime/playback/clicker.ts';
 import { Destination } from '#runtime/playback/destination.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
@@ -18,14 +25,14 @@ import { userText } from '#protocol/lesson-text.ts';
 import type { RunOrigin } from '#protocol/saved-runs.ts';
 
 /** Mutable; owned by the session. */
-class RunGuide implements StepGuide {
+class RunGuide implements StepGuide, SlidePlayer {
   readonly isOwnRun = true;
+  readonly slides: readonly RunStep[];
+  index = 0;
+  phase: SlidePhase = 'standing';
   readonly #session: Session;
   readonly #lesson: string;
   readonly #scene: RunScene;
-  readonly #steps: readonly RunStep[];
-  #stepIndex = 0;
-  #isPlaying = false;
   #run: LiveRun | undefined;
 
   /** @param lesson the lesson name that stands for the run */
@@ -37,26 +44,27 @@ class RunGuide implements StepGuide {
       const spec = session.keeper.newSpec({});
       return { text: userText(scene.name), branch: undefined, spec, from: 0, to: 0 };
     };
-    this.#steps = scene.problem === undefined ? scene.steps : [standIn()];
+    this.slides = scene.problem === undefined ? scene.steps : [standIn()];
   }
 
   get #step(): RunStep {
-    return elementAt(this.#steps, this.#stepIndex);
+    return elementAt(this.slides, this.index);
   }
 
   get view(): LessonView {
     const { name, problem } = this.#scene;
+    const { text, question = '' } = this.#step;
     return {
       name: this.#lesson,
       run: { name, problem, branch: this.#step.branch },
       title: userText(name),
       chapter: undefined,
-      stepIndex: this.#stepIndex,
-      stepCount: this.#steps.length,
-      outline: this.#steps.map(({ text }) => ({ type: 'see', text })),
-      type: 'see',
-      phase: this.#isPlaying ? 'playing' : 'standing',
-      text: this.#step.text,
+      stepIndex: this.index,
+      stepCount: this.slides.length,
+      outline: this.slides.map(outlineOf),
+      type: outlineOf(this.#step).type,
+      phase: this.phase,
+      text: this.phase === 'standing' ? text : userText(question),
       answers: [],
       click: undefined,
       chosen: undefined,
@@ -85,32 +93,49 @@ class RunGuide implements StepGuide {
   }
 
   get origin(): RunOrigin {
-    return { type: 'lesson', title: this.#scene.name };
+    return { type: 'lesson', title: this.#scene.name, isOwnRun: true };
   }
 
-  /** Shows a step's bookmark. Going to the current step plays it again. */
+  /** Shows a step's question, or else its bookmark. Going to the current step starts it again. */
   async begin(stepIndex: number): Promise<void> {
     const isFirst = this.#run === undefined;
-    if (!isFirst && stepIndex === this.#stepIndex) return this.#play();
-    this.#stepIndex = Math.min(Math.max(0, stepIndex), this.#steps.length - 1);
-    await this.#showEnd();
+    if (!isFirst && stepIndex === this.index) return startSlide(this, stepIndex);
+    this.index = Math.min(Math.max(0, stepIndex), this.slides.length - 1);
+    // A lecture that goes back into the run asks for a step beyond the last one.
+    if (this.slides[stepIndex]?.question === undefined) await this.#showEnd();
+    else await this.ask(stepIndex);
     if (!isFirst) return;
     this.#session.playback.pace = { type: 'adaptive' };
     const [made, present] = [this.#step.spec.engine, ENGINE_VERSION];
     if (made !== present) this.#session.updates.tell({ type: 'other-engine', made, present });
   }
 
-  async next(stepIndex = this.#stepIndex): Promise<boolean> {
-    if (this.#isPlaying || stepIndex !== this.#stepIndex) return false;
-    if (stepIndex + 1 === this.#steps.length) return true;
-    this.#stepIndex++;
-    await this.#play();
-    return false;
+  async next(stepIndex = this.index): Promise<boolean> {
+    return this.phase === 'standing' && stepIndex === this.index && !(await pressForward(this));
+  }
+
+  async choose(): Promise<void> {
+    if (this.phase === 'asking') await pressForward(this);
+  }
+
+  async ask(index: number): Promise<void> {
+    this.#session.halt(await this.#goToStart(index));
+    this.#enter('asking');
+  }
+
+  async play(index: number): Promise<void> {
+    const run = await this.#goToStart(index);
+    const { spec, from } = this.#step;
+    run.sim.scheduleTentative(spec.commands.filter(({ at }) => at > from));
+    this.#enter('playing');
+    this.#session.resume(run);
+    await this.passed();
   }
 
   async skip(): Promise<void> {
+    await this.choose();
     const run = this.#session.leavePast();
-    if (run === undefined || !this.#isPlaying) return;
+    if (run === undefined || this.phase !== 'playing') return;
     const { to } = this.#step;
     this.#session.playback.destination = undefined;
     await run.host.gather();
@@ -122,15 +147,15 @@ class RunGuide implements StepGuide {
 
   async passed(): Promise<void> {
     const [run, { to }] = [this.#run, this.#step];
-    if (!this.#isPlaying || run === undefined) return;
+    if (this.phase !== 'playing' || run === undefined) return;
     // The session's own way of skipping would leave out the commands that are still to come.
     if (this.#session.playback.destination?.isOver(run) === true) return this.skip();
     if (run.playhead < to || (run.sim.nextStepAt() ?? Infinity) <= to) return;
     run.sim.confirmTentative();
     this.#session.halt(run);
     run.savePosition();
-    // The bookmark's name describes the prepared run, and not one that was changed on the way.
-    if (this.#isAt(run, to)) this.#enter(false);
+    // The caption describes the prepared run, and not one that was changed on the way.
+    if (this.#isAt(run, to)) this.#enter('standing');
     else await this.#showEnd();
   }
 
@@ -169,23 +194,21 @@ class RunGuide implements StepGuide {
 
   async #showEnd(): Promise<void> {
     await this.#openAt(this.#step.to);
-    this.#enter(false);
+    this.#enter('standing');
   }
 
-  async #play(): Promise<void> {
-    const { spec, from } = this.#step;
+  async #goToStart(index: number): Promise<LiveRun> {
+    this.index = index;
+    const { from } = this.#step;
     const shown = this.#session.leavePast();
-    const goesOn = shown !== undefined && !this.#isPlaying && this.#isAt(shown, from);
-    const run = goesOn ? shown : await this.#openAt(from);
-    run.sim.scheduleTentative(spec.commands.filter(({ at }) => at > from));
-    this.#enter(true);
-    this.#session.resume(run);
-    await this.passed();
+    const goesOn = shown !== undefined && this.phase !== 'playing' && this.#isAt(shown, from);
+    return goesOn ? shown : this.#openAt(from);
   }
 
-  #enter(isPlaying: boolean): void {
+  #enter(phase: SlidePhase): void {
     const { playback, updates } = this.#session;
-    this.#isPlaying = isPlaying;
+    const isPlaying = phase === 'playing';
+    this.phase = phase;
     playback.inLesson = true;
     playback.until = isPlaying ? this.#step.to : undefined;
     playback.destination = isPlaying ? new Destination(this.#step.to) : undefined;

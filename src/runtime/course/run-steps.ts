@@ -2,16 +2,19 @@
 
 import type { Session } from '#runtime/controller/session.ts';
 import { readNamedRun } from '#runtime/controller/run-files.ts';
-import { BranchTree, sharedCount, type Branch } from '#runtime/run/branches.ts';
+import { slidesOf, type RunSlide } from '#runtime/playback/clicker.ts';
+import { BranchTree } from '#runtime/run/branches.ts';
 import type { StoredRun } from '#runtime/run/stored-run.ts';
 import { describeStored } from '#runtime/share/stored-export.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
 import { runNameOf } from '#protocol/course/run-scene.ts';
-import type { LessonSheet, PresentedRun } from '#protocol/lesson.ts';
+import type { LessonSheet, PresentedRun, SheetStep } from '#protocol/lesson.ts';
 import { userText, type LessonText } from '#protocol/lesson-text.ts';
 
 export interface RunStep {
+  /** The caption. */
   readonly text: LessonText;
+  readonly question?: string | undefined;
   readonly branch: PresentedRun['branch'];
   /** The run with the commands of the step's branch, up to the step's end. */
   readonly spec: RunSpec;
@@ -27,36 +30,26 @@ export interface RunScene {
   readonly steps: readonly RunStep[];
 }
 
-/** Returns the last moment at which two branches are the same. */
-function forkOf(a: Branch, b: Branch): number {
-  const count = a === b ? a.commands.length : sharedCount(a.commands, b.commands);
-  return Math.min(...[a, b].map(({ commands }) => commands[count]?.at ?? Infinity)) - 1;
-}
-
 function stepsOf(stored: StoredRun, name: string): readonly RunStep[] {
   const { spec, view, branches } = describeStored(stored, name);
-  const tree = new BranchTree(branches);
-  // A file leaves these out, and the steps must be the same on every computer.
-  tree.deleteUndone();
-  const marked = tree.all.flatMap((branch) =>
-    tree.bookmarks
-      .filter((bookmark) => bookmark.branch === branch.id)
-      .map((bookmark) => ({ branch, at: bookmark.at, text: bookmark.name || name })),
-  );
-  const saved = { branch: tree.current, at: Number(view['at']) || 0, text: name };
-  const stops = marked.length > 0 ? marked : [saved];
-  const hasBranches = stops.some(({ branch }) => branch !== stops[0]?.branch);
-  return stops.map(({ branch, at, text }, i) => {
-    const before = stops[i - 1];
-    return {
-      text: userText(text),
-      branch: hasBranches ? { id: branch.id, name: branch.name } : undefined,
-      spec: { ...spec, commands: branch.commands.filter((command) => command.at <= at) },
-      from: before ? Math.max(0, Math.min(before.at, at, forkOf(before.branch, branch))) : 0,
-      to: at,
-    };
-  });
+  const marked = slidesOf(branches);
+  const to = Number(view['at']) || 0;
+  const saved: RunSlide = { id: 0, name, branch: new BranchTree(branches).current, from: 0, to };
+  const slides = marked.length > 0 ? marked : [saved];
+  const hasBranches = slides.some(({ branch }) => branch !== slides[0]?.branch);
+  return slides.map(({ branch, ...slide }) => ({
+    text: userText(slide.name || name),
+    question: slide.question,
+    branch: hasBranches ? { id: branch.id, name: branch.name } : undefined,
+    spec: { ...spec, commands: branch.commands.filter((command) => command.at <= slide.to) },
+    from: slide.from,
+    to: slide.to,
+  }));
 }
+
+/** Returns a step as a lesson lists it: by its question if it has one. */
+export const outlineOf = ({ text, question }: RunStep): Pick<SheetStep, 'type' | 'text'> =>
+  question === undefined ? { type: 'see', text } : { type: 'predict', text: userText(question) };
 
 /** @param lesson the lesson name that stands for the run */
 export async function readRunScene(session: Session, lesson: string): Promise<RunScene> {
@@ -74,10 +67,9 @@ export const runSheetOf = (lesson: string, { name, steps }: RunScene): LessonShe
   chapter: undefined,
   belief: undefined,
   source: undefined,
-  steps: steps.map(({ text }) => ({
-    type: 'see',
-    text,
-    because: undefined,
+  steps: steps.map((step) => ({
+    ...outlineOf(step),
+    because: step.question === undefined ? undefined : step.text,
     answers: [],
     clicked: undefined,
     clickable: [],

@@ -33,6 +33,7 @@ export class Page {
   timeline: Update['timeline'];
   branches: Update['branches'];
   bookmarks: Update['bookmarks'];
+  clicker: Update['clicker'];
   opened: Update['opened'];
   address: RunAddress | undefined;
   lesson: LessonView | undefined;
@@ -59,6 +60,7 @@ export class Page {
       this.events = update.rebuiltFeed ?? trimFeed(events, FEED_MAX);
       this.timeline = update.timeline ?? this.timeline;
       this.branches = update.branches ?? this.branches;
+      this.clicker = update.clicker;
       this.bookmarks = update.bookmarks ?? this.bookmarks;
       this.opened = update.opened ?? this.opened;
       if (update.lesson !== undefined)

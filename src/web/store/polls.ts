@@ -1,6 +1,7 @@
 /** The shows of hands in presentation mode, which last until the lesson or lecture ends. */
 
 import type { LessonPosition } from '#protocol/course/lecture.ts';
+import type { LessonView } from '#protocol/lesson.ts';
 
 interface Poll {
   /** The count for each choice. */
@@ -26,3 +27,7 @@ export const withPoll = (polls: Polls, step: LessonPosition, change: Partial<Pol
 /** Removes the polls of one lesson. */
 export const withoutPolls = (polls: Polls, name: string): Polls =>
   Object.fromEntries(Object.entries(polls).filter(([key]) => !key.startsWith(`${name} `)));
+
+/** Returns whether a question's result is shown. A bookmark's question has no right choice. */
+export const isRevealed = ({ right, run, type, phase }: LessonView): boolean =>
+  right !== undefined || (run !== undefined && type === 'predict' && phase === 'standing');

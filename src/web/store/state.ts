@@ -10,6 +10,7 @@ import type { Diagnosis } from '#analysis/findings/diagnosis.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import type { ReplayedResult } from '#analysis/reachability/check.ts';
 import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
+import type { ClickerPlace } from '#protocol/bookmark.ts';
 import type { BookmarkView, BranchView, Notice } from '#protocol/controller.ts';
 import type { QueriedOutcome, DecisionPointResult } from '#protocol/explain/decision-point.ts';
 import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
@@ -218,6 +219,7 @@ export interface PlaygroundState {
   readonly stored: StoredValues;
   readonly branches: readonly BranchView[];
   readonly bookmarks: readonly BookmarkView[];
+  readonly clicker?: ClickerPlace | undefined;
   readonly breakpoints: readonly BreakpointView[];
   /** The breakpoint that paused the run. Cleared when playback resumes. */
   readonly stopped: BreakpointHit | undefined;
@@ -333,6 +335,7 @@ export interface PlaygroundState {
     | 'help'
     | 'new'
     | 'members'
+    | 'bookmark'
     | 'branches'
     | 'runs'
     | 'compare'

@@ -8,7 +8,7 @@ import type { LessonView } from '#protocol/lesson.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import { FEED_MAX, trimFeed } from '#protocol/trim-feed.ts';
-import { withPoll } from '#web/store/polls.ts';
+import { isRevealed, withPoll } from '#web/store/polls.ts';
 import { withMilestones } from '#web/store/milestones.ts';
 import { recordLesson } from '#web/store/record-lesson.ts';
 import { statusOf, withChangedRun } from '#web/store/data-state.ts';
@@ -215,10 +215,9 @@ function withLesson(state: PlaygroundState, incoming: LessonView | 'none'): Play
     drafts,
     lessonNote,
     openPanels: isSame ? state.openPanels : {},
-    polls:
-      incoming.right === undefined
-        ? polls
-        : withPoll(polls, incoming, { revealed: incoming.chosen ?? '' }),
+    polls: isRevealed(incoming)
+      ? withPoll(polls, incoming, { revealed: incoming.chosen ?? '' })
+      : polls,
     decided:
       lesson?.name === incoming.name && lesson.stepIndex === incoming.stepIndex
         ? state.decided
@@ -343,6 +342,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     experiment: update.experiment ?? state.experiment,
     branches: update.branches ?? state.branches,
     bookmarks: update.bookmarks ?? state.bookmarks,
+    clicker: keepUnchanged(state.clicker, update.clicker),
     breakpoints: update.breakpoints ?? state.breakpoints,
     stopped:
       update.stopped ??

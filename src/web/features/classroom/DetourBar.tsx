@@ -43,6 +43,7 @@ export function DetourBar(): JSX.Element {
   const { commands } = useMessages().controls;
   const { say } = useActions();
   const stepIndex = useAppState(({ detour }) => detour?.lesson.stepIndex);
+  const isRun = useAppState(({ detour }) => detour?.lesson.run !== undefined);
   const isLecture = useAppState(({ lecture }) => lecture !== undefined);
   const isPlaying = useAppState(({ frame }) => frame?.playing);
   const broken = useAppState(({ frame }) => frame?.run.broken) ?? [];
@@ -55,7 +56,7 @@ export function DetourBar(): JSX.Element {
         <p className="detour-title">
           <strong>{commands.detour}</strong>
           <span role="status">
-            {messages.detour} {!isPlaying && messages.paused}
+            {isRun ? messages.detourOfRun : messages.detour} {!isPlaying && messages.paused}
           </span>
           <CommandButton id="detour" variant="primary">
             {isLecture ? messages.backToLecture : messages.back(stepIndex + 1)} (d)

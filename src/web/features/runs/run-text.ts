@@ -10,12 +10,13 @@ import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 type Messages = typeof englishRuns;
 
 function originOf(
-  { origin: { type, title } }: SavedRun,
+  { origin: { type, title, isOwnRun } }: SavedRun,
   messages: Messages,
   language: Language,
 ): string {
   const text = typeof title === 'object' ? localizeLessonText(title, language)[1] : title;
-  return text ? messages.titled(messages.origins[type], text) : messages.origins[type];
+  const origin = isOwnRun ? messages.copyOfRun : messages.origins[type];
+  return text ? messages.titled(origin, text) : origin;
 }
 
 /** Returns the run's name, or its origin if it has none. */

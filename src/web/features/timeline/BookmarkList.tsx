@@ -1,12 +1,29 @@
-/** Bookmark list with controls to jump to, rename, delete and restore each one. */
+/** Bookmark list with controls to jump to, edit, delete and restore each one. */
 
 import { useRef, useState, type JSX } from 'react';
 import type { BookmarkView } from '#protocol/controller.ts';
+import { shortenToFit } from '#base/text/shorten.ts';
 import { formatTime } from '#i18n/measure.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
-import { NameField } from '#web/shared/components/NameField.tsx';
+import { SlideField } from '#web/features/timeline/SlideField.tsx';
+import { useNameDraft } from '#web/shared/hooks/use-name-draft.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+
+/** The row's heading and its buttons have only the start of a longer caption. */
+const TITLE_MAX = 60;
+
+interface StoredFieldProps {
+  readonly label: string;
+  readonly placeholder?: string;
+  readonly stored: string;
+  readonly onSave: (text: string) => void;
+}
+
+function StoredField({ stored, onSave, ...rest }: StoredFieldProps): JSX.Element {
+  const { text, setText, save } = useNameDraft(stored, onSave);
+  return <SlideField {...rest} value={text} onChange={setText} onEnter={save} onBlur={save} />;
+}
 
 interface BookmarkRowProps {
   readonly bookmark: BookmarkView;
@@ -21,7 +38,8 @@ function BookmarkRow({ bookmark, isDeleted, onDelete }: BookmarkRowProps): JSX.E
   const branchName = useAppState(
     ({ branches }) => branches.find(({ id }) => id === bookmark.branch)?.name,
   );
-  const title = bookmark.name || messages.controls.bookmark.name(bookmark.id);
+  const title =
+    shortenToFit(bookmark.name, TITLE_MAX) || messages.controls.bookmark.name(bookmark.id);
   const go = (): void => {
     if (!bookmark.here) return goToBranch(bookmark.branch, bookmark.at);
     show(undefined);
@@ -51,14 +69,20 @@ function BookmarkRow({ bookmark, isDeleted, onDelete }: BookmarkRowProps): JSX.E
             ` · ${messages.controls.bookmark.elsewhere(messages.branches.name(bookmark.branch, branchName ?? ''))}`}
         </span>
       </div>
-      <Row align="end" wrap className="branch-actions">
-        <NameField
-          label={messages.controls.bookmark.rename}
-          name={bookmark.name}
-          onName={(name) => {
-            if (name !== '') editBookmark(bookmark.id, { name });
-          }}
-        />
+      <StoredField
+        label={messages.controls.bookmark.caption}
+        stored={bookmark.name}
+        onSave={(name) => {
+          if (name !== '') editBookmark(bookmark.id, { name });
+        }}
+      />
+      <StoredField
+        label={messages.controls.bookmark.question}
+        placeholder={messages.controls.bookmark.questionHint}
+        stored={bookmark.question ?? ''}
+        onSave={(question) => editBookmark(bookmark.id, { question })}
+      />
+      <Row wrap className="branch-actions">
         <Button aria-label={messages.controls.bookmark.go(title)} onClick={go}>
           {messages.controls.bookmark.goTo}
         </Button>

@@ -69,9 +69,13 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
   );
   const branches = useThrottledState(branchesOf);
   const bookmarks = useAppState((state) => state.bookmarks);
+  // The room must not read a caption before the run arrives there.
+  const namedUntil = useAppState(({ frame }) =>
+    isPresenting ? (bookmarks.findLast(({ at }) => at <= (frame?.now ?? 0))?.at ?? -1) : Infinity,
+  );
   const strip = useMemo(
-    () => timelineStrip(branches, bookmarks, view),
-    [branches, bookmarks, view],
+    () => timelineStrip(branches, bookmarks, view, namedUntil),
+    [branches, bookmarks, view, namedUntil],
   );
   const scene = useMemo(
     () => timelineScene(timeline, view.now, view.width, view.head, since, strip.taken),

@@ -21,6 +21,8 @@ type Receiver = 'terminal' | 'page' | 'pageUntilClick';
 
 let receiver: Receiver = 'page';
 let receiverBeforePress: Receiver = 'page';
+/** Whether the last press was on the timeline's controls, where `b` means a bookmark. */
+let isAtTimeline = false;
 let isLoading = false;
 let typedAhead = '';
 
@@ -57,6 +59,7 @@ export function takeTypedAhead(): string {
 /** Reads the pressed element instead of the focus, because Safari does not focus buttons. */
 export function notePress({ target }: PointerEvent, state: PlaygroundState): void {
   receiverBeforePress = receiver;
+  isAtTimeline = target instanceof Element && target.closest('.timeline-card') !== null;
   if (receiver === 'page' && document.activeElement !== activePrompt()) return;
   const keepsTyping =
     state.choosing !== undefined ||
@@ -99,6 +102,7 @@ function typeAhead(event: KeyboardEvent): boolean {
 
 function isForPrompt(event: KeyboardEvent, line: string, state: PlaygroundState): boolean {
   const { key, target, ctrlKey, metaKey, altKey } = event;
+  if (key === 'b' && line === '' && isAtTimeline) return false;
   if (isCharacter(event)) return line !== '' || !STARTS_NO_COMMAND.test(key);
   if (ctrlKey && key === 'c') return getSelection()?.isCollapsed ?? true;
   if (ctrlKey || metaKey || altKey) return key === 'v' || (ctrlKey && /^[dlru]$/.test(key));

@@ -49,10 +49,10 @@ const CLICKER: Readonly<Record<string, PageCommand>> = {
   ArrowUp: 'stepBack',
 };
 
-/** Returns what a clicker's key does on a branch that has bookmarks. */
+/** Returns what a clicker's key does in a run that has bookmarks. */
 function bookmarkKeyHandler(key: string, { store, actions }: Playground): (() => void) | undefined {
   const { bookmarks, lesson } = store.getState();
-  if (lesson !== undefined || !bookmarks.some(({ here }) => here)) return undefined;
+  if (lesson !== undefined || bookmarks.length === 0) return undefined;
   if (key === 'PageDown') return actions.nextBookmark;
   return key === 'PageUp' ? actions.previousBookmark : undefined;
 }
@@ -86,10 +86,12 @@ function act(
     if (field === null && choice !== undefined) actions.decide(choice);
     return field === null;
   }
-  const inLesson = lessonKeyHandler(key, playground);
-  if (inLesson !== undefined) {
+  const onStep =
+    lessonKeyHandler(key, playground) ??
+    (hasAudience ? bookmarkKeyHandler(key, playground) : undefined);
+  if (onStep !== undefined) {
     // Holding a key down or pressing it twice must not rush through the steps.
-    if (!isRepeat && !(isDouble && isForwardKey(key))) inLesson();
+    if (!isRepeat && !(isDouble && isForwardKey(key))) onStep();
     return true;
   }
   if (number > 0 && lesson?.guided !== undefined && expectedClickTarget(state) !== 'member')
@@ -108,12 +110,6 @@ function act(
   if (key === 'Enter') {
     if (state.choosing === undefined) return false;
     actions.cut();
-    return true;
-  }
-  const toBookmark = hasAudience ? bookmarkKeyHandler(key, playground) : undefined;
-  if (toBookmark !== undefined) {
-    // Holding a key down must not rush through the talking points.
-    if (!isRepeat) toBookmark();
     return true;
   }
   const command = (hasAudience ? CLICKER[key] : undefined) ?? commandOfKey(key);

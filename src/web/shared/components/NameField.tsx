@@ -1,6 +1,7 @@
 /** Rename field that saves on Enter or blur. */
 
-import { useState, type JSX } from 'react';
+import type { JSX } from 'react';
+import { useNameDraft } from '#web/shared/hooks/use-name-draft.ts';
 
 interface NameFieldProps {
   readonly label: string;
@@ -14,21 +15,14 @@ interface NameFieldProps {
 
 export function NameField(props: NameFieldProps): JSX.Element {
   const { label, name, maxLength = 60, grows = false, onName } = props;
-  const [edit, setEdit] = useState({ name, text: name });
-  // Follow a change from elsewhere, such as another tab, or the next blur would revert it.
-  if (edit.name !== name) setEdit({ name, text: edit.text === edit.name ? name : edit.text });
-  const save = (): void => {
-    const text = edit.text.trim();
-    setEdit({ name, text });
-    if (text !== name) onName(text);
-  };
+  const { text, setText, save } = useNameDraft(name, onName);
   return (
     <label className={grows ? 'field field-grow' : 'field field-small'}>
       <span>{label}</span>
       <input
-        value={edit.text}
+        value={text}
         maxLength={maxLength}
-        onChange={(event) => setEdit({ name, text: event.target.value })}
+        onChange={(event) => setText(event.target.value)}
         onKeyDown={(event) => {
           if (event.key === 'Enter') save();
         }}

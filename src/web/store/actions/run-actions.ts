@@ -61,6 +61,8 @@ export function runActions(tools: ActionContext) {
     if (view !== undefined) restoreSharedView(tools, view);
     onUpdate();
   };
+  let addedBookmark: Promise<number | undefined> = Promise.resolve(undefined);
+  const closeDialog = (): void => store.setState({ dialog: undefined });
   return {
     receive,
     /** Records a fatal engine failure. */
@@ -110,10 +112,26 @@ export function runActions(tools: ActionContext) {
     undo: () => send(env.controller.undo()),
     /** Restores a run that was replaced by a different one. */
     bringBack: (id: string) => send(env.controller.openSavedRun(id)),
-    /** Bookmarks the displayed time, under a label with a number. */
+    /** Bookmarks the displayed time under a label with a number, and asks for its caption. */
     bookmark: (label: string) => {
       const { frame } = store.getState();
-      if (frame !== undefined) send(env.controller.bookmark(frame.now, label, true));
+      if (frame === undefined) return;
+      store.setState({ dialog: 'bookmark' });
+      addedBookmark = env.controller.bookmark(frame.now, label, true);
+      send(
+        addedBookmark.then((id) => {
+          // The dialog would cover the notice that the run has no room.
+          if (id === undefined && store.getState().dialog === 'bookmark') closeDialog();
+        }),
+      );
+    },
+    /** Edits the bookmark that was added last, even if the engine has yet to add it. */
+    describeBookmark: (changes: Partial<Slide>) => {
+      closeDialog();
+      const edit = async (id: number | undefined): Promise<void> => {
+        if (id !== undefined) await env.controller.editBookmark(id, changes);
+      };
+      send(addedBookmark.then(edit));
     },
     editBookmark: (id: number, changes: Partial<Slide>) =>
       send(env.controller.editBookmark(id, changes)),

@@ -34,7 +34,7 @@ export function timeActions({ env, store, send, prefer }: ActionContext) {
       prefer({ [layoutOptionsOf(store.getState()).stepPreference]: step }),
     /** Steps backward by the selected step size. */
     stepBack: () => send(env.controller.stepBack(stepOf(store.getState()))),
-    nextBookmark: () => advance(env.controller.nextBookmark(stepOf(store.getState()))),
+    nextBookmark: () => advance(env.controller.nextBookmark()),
     previousBookmark: () => send(env.controller.previousBookmark()),
     /**
      * Displays the run at a time (µs). While a seek is in flight, only the latest request is kept.

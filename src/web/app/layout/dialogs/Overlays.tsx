@@ -10,6 +10,7 @@ import { GlossaryTooltip } from '#web/shared/glossary/GlossaryTooltip.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ContextMenu } from '#web/features/menus/ContextMenu.tsx';
 import { Palette } from '#web/features/menus/Palette.tsx';
+import { BookmarkDialog } from '#web/features/timeline/BookmarkDialog.tsx';
 import { BreakpointsDialog } from '#web/features/timeline/BreakpointsDialog.tsx';
 import { FileDropZone } from '#web/features/share/OpenFile.tsx';
 import { LiveAnnouncer } from '#web/app/layout/parts/LiveAnnouncer.tsx';
@@ -117,6 +118,7 @@ function Dialogs(): JSX.Element {
   const compared = useAppState((state) => state.compared);
   // A shortcut opens these for typing, so their fields must exist before the next key.
   if (dialog === 'palette') return <Palette />;
+  if (dialog === 'bookmark') return <BookmarkDialog />;
   if (dialog === 'breakpoints') return <BreakpointsDialog />;
   return (
     <Loadable>

@@ -121,12 +121,13 @@ function ClientResponses({ heard }: Pick<LessonView, 'heard'>): JSX.Element | un
 function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   const messages = useMessages(englishPlayer);
   const { hasAudience } = useLayout();
-  const { branches } = useMessages();
-  const { stepIndex, stepCount, type, text, guided, run } = lesson;
+  const { branches, controls } = useMessages();
+  const { stepIndex, stepCount, type, phase, text, guided, run } = lesson;
+  const isCaption = run !== undefined && run.problem === undefined && phase === 'standing';
   const isFinished = useIsFinished(lesson);
   return (
     <>
-      <div className="lesson-text" tabIndex={-1}>
+      <div className="lesson-text" tabIndex={-1} aria-live={run && 'polite'}>
         <span className="visually-hidden">{messages.spokenPosition(stepIndex + 1, stepCount)}</span>
         {type === 'understand' && guided?.sampleAnswer === undefined && (
           <p className="lesson-label">{messages.kinds.understand}</p>
@@ -137,12 +138,15 @@ function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
         {run?.problem === undefined ? (
           <Prose
             text={text}
-            isQuestion={type === 'predict' || guided?.sampleAnswer !== undefined}
+            isQuestion={(type === 'predict' && !isCaption) || guided?.sampleAnswer !== undefined}
           />
         ) : (
           <p>{messages.lecture.run[run.problem](run.name)}</p>
         )}
       </div>
+      {isCaption && stepIndex + 1 === stepCount && (
+        <p className="lesson-cue">{controls.bookmark.over}</p>
+      )}
       {run?.problem !== undefined && (
         <LazyPart>
           <MissingRun />

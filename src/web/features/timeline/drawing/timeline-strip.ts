@@ -43,10 +43,12 @@ export interface TimelineStrip {
 /** Height of the strip, and the width of an item with and without its name, in px. */
 export const STRIP = { height: 16, named: 104, unnamed: 16 } as const;
 
+/** @param namedUntil the time of the last flag that may show its caption, in virtual µs */
 export function timelineStrip(
   branches: readonly BranchView[],
   bookmarks: readonly BookmarkView[],
   view: TimelineView,
+  namedUntil = Infinity,
 ): TimelineStrip {
   const { width } = view;
   const scale = timelineScale(view);
@@ -72,7 +74,9 @@ export function timelineStrip(
     list.filter(({ x }) => x <= width).map((item) => ({ ...item, named: isNamed(item) }));
   return {
     width,
-    flags: place(flags),
+    flags: place(flags).map((flag) =>
+      flag.bookmark.at > namedUntil ? { ...flag, named: false } : flag,
+    ),
     branches: place(forks),
     taken: place(items).map(({ x, named }) => [x, x + (named ? STRIP.named : STRIP.unnamed)]),
   };
