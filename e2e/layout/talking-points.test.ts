@@ -58,3 +58,46 @@ test('a bookmark on another branch names it, and can be visited', async ({ playg
   await expect.poll(() => playground.seconds()).toBe(4);
   await expect(playground.member('etcd-1')).not.toHaveAccessibleName(/down/);
 });
+
+test('a bookmark is a slide, whose question is not answered by the link @ci', async ({
+  playground,
+  page,
+}) => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await openBookmarked(playground);
+  const dialog = page.getByRole('dialog');
+  await playground.type('play kill etcd-1');
+  await playground.resume();
+  await expect.poll(() => playground.seconds()).toBeGreaterThan(5);
+  await page.getByRole('textbox', { name: 'Command line' }).click();
+  await playground.pause();
+  await page.keyboard.press('b');
+  const field = dialog.getByLabel('Caption');
+  await expect(field).toBeFocused();
+  const answer = 'The cluster survives. '.repeat(14);
+  await page.keyboard.insertText(answer);
+  await expect(field).toHaveValue(answer.slice(0, 280));
+  await expect(dialog).toContainText('the limit of 280 characters');
+  expect(await field.evaluate((each) => each.scrollHeight - each.clientHeight)).toBeLessThan(2);
+  await dialog.getByLabel('Question').fill('What if etcd-1 dies?');
+  await page.keyboard.press('Enter');
+
+  await page.getByRole('button', { name: `${CHINESE}: go to this bookmark` }).press('Enter');
+  await expect.poll(() => playground.seconds()).toBe(4);
+  await page.keyboard.press('w');
+  const caption = page.locator('.what-happened');
+  await expect(caption).toHaveText(CHINESE);
+  await page.keyboard.press('PageDown');
+  await expect(caption).toHaveText('What if etcd-1 dies?');
+  await expect(page.locator('.strip-flag text', { hasText: 'The cluster' })).toHaveCount(0);
+  await page.keyboard.press('q');
+  await dialog.getByRole('button', { name: 'Copy link' }).click();
+  const copied = () => page.evaluate(() => navigator.clipboard.readText());
+  await expect.poll(copied).toContain('&head=4000000.');
+  expect(await copied()).not.toContain('survives');
+  await page.keyboard.press('q');
+  expect(await playground.seconds()).toBe(4);
+  await page.keyboard.press('PageDown');
+  await expect(caption).toHaveText(`${answer.slice(0, 280)} End of the demo`, { timeout: 20_000 });
+  await expectToFitProjectors(page, 'a long caption', (size) => page.setViewportSize(size));
+});

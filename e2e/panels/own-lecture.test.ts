@@ -9,6 +9,7 @@ import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
 const RUN = 'Demo v1.2, **脑裂**';
 const MARKS = ['Calm', 'The write is `stored`', 'etcd-3 is down. Who notices?', 'Another write'];
+const QUESTION = 'Does the cluster still accept writes?';
 const PERMISSIONS = ['clipboard-read', 'clipboard-write'];
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -58,6 +59,11 @@ async function prepareDemo(tab: RunsTab): Promise<readonly number[]> {
   await mark(down);
   await tab.put('right');
   await mark(other);
+  await page.getByRole('button', { name: /\b4 bookmarks/ }).click();
+  const row = page.getByRole('dialog').getByRole('listitem').filter({ hasText: other });
+  await row.getByLabel('Question').fill(QUESTION);
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('Escape');
   await tab.showRuns();
   await tab.ownRow.getByRole('textbox').fill(RUN);
   await tab.ownRow.getByRole('textbox').press('Enter');
@@ -147,7 +153,7 @@ test(
     await isAt(0);
     await advanceTo(1);
     await laptop.keyboard.press('d');
-    await expect(laptop.locator('.detour-bar')).toBeVisible();
+    await expect(laptop.locator('.detour-bar')).toContainText('Your run is unchanged.');
     await laptop.keyboard.type('1k');
     await expect(projector.member('etcd-1')).toHaveAccessibleName(/down/i);
     await laptop.keyboard.press('d');
@@ -161,7 +167,15 @@ test(
     await expect(notes.getByRole('listitem')).toContainText(`${MARKS[2]}`);
     await notes.close();
     await expect(projector.requestForm).toBeHidden();
+    await laptop.keyboard.press('PageDown');
+    await expect(text).toContainText(QUESTION);
+    await laptop.reload();
+    await expect(card).toHaveAttribute('data-phase', 'asking', LESSON_PATIENCE);
+    await expect(card).not.toContainText(`${MARKS[3]}`);
     await advanceTo(3);
+    await laptop.reload();
+    await isAt(3);
+    await expect(card).toContainText('End of the demo');
     await expect(button(laptop, 'The end')).toBeVisible();
 
     await laptop.keyboard.press('q');
