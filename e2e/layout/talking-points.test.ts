@@ -82,7 +82,8 @@ test('a bookmark is a slide, whose question is not answered by the link @ci', as
   await dialog.getByLabel('Question').fill('What if etcd-1 dies?');
   await page.keyboard.press('Enter');
 
-  await page.getByRole('button', { name: `${CHINESE}: go to this bookmark` }).press('Enter');
+  await page.getByRole('button', { name: `${CHINESE}: go to this bookmark` }).click();
+  await page.keyboard.press('Escape');
   await expect.poll(() => playground.seconds()).toBe(4);
   await page.keyboard.press('w');
   const caption = page.locator('.what-happened');

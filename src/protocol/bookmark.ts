@@ -12,7 +12,7 @@ export interface Slide {
   readonly picture?: string;
 }
 
-/** Returns only a bookmark's texts, in a fixed order and without the optional ones that are empty. */
+/** Returns only a bookmark's texts, in a fixed order and without an empty question or picture. */
 export const slideOf = ({ name, question, picture }: Slide): Slide => ({
   name,
   ...(question ? { question } : {}),

@@ -13,7 +13,7 @@ import { Destination } from '#runtime/playback/destination.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { relationTo } from '#protocol/bookmark.ts';
 
-/** Bookmarks of one moment share a caption here, so they are one slide, with their first question. */
+/** Bookmarks of one moment share a caption here, so they are one slide. */
 function mergeSameMoments(slides: readonly RunSlide[]): readonly RunSlide[] {
   return slides.flatMap((slide) => {
     const group = slides.filter(({ branch, to }) => branch === slide.branch && to === slide.to);

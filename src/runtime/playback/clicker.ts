@@ -1,4 +1,4 @@
-/** The order of a run's slides and the effect of a press, in a lecture and in Present mode alike. */
+/** The order of a run's slides and the effect of a press, for lectures and Present mode. */
 
 import { BranchTree, sharedCount, type Branch, type BranchState } from '#runtime/run/branches.ts';
 import { slideOf, type Slide } from '#protocol/bookmark.ts';
