@@ -134,7 +134,7 @@ export async function startScenario(session: Session, title: string, spec: RunSp
   return opened;
 }
 
-/** Stores a file's runs without opening them. */
+/** Stores a file's runs. It opens only a later version of the open run, which edits should go to. */
 export function addRuns(
   session: Session,
   title: string,
@@ -156,6 +156,8 @@ export function addRuns(
     const { library } = session.keeper;
     const placer = await runPlacer(session);
     const changes: NameChange[] = [];
+    const shownId = session.keeper.saver?.summary.id ?? '';
+    let successor: string | undefined;
     const add = async (run: GivenRun): Promise<'added' | 'known' | 'real-data' | 'not-stored'> => {
       const placement = await placer?.place(run, file);
       const stored = importToStored(run.contents);
@@ -166,6 +168,7 @@ export function addRuns(
       const id = twin ?? (await library.add(stored, { type: 'file', title }, name, run.version));
       await placer?.commit(id, placement, twin === undefined ? run.contents : undefined);
       if (placement.change !== undefined) changes.push(placement.change);
+      if (placement.displaced?.run.listed?.id === shownId) successor = id;
       return twin === undefined ? 'added' : 'known';
     };
     const counts = { added: 0, known: 0 };
@@ -176,6 +179,7 @@ export function addRuns(
       else failed.push({ name: labelOf(run.name), reason: result });
     }
     await session.keeper.refreshName();
+    if (successor !== undefined) await session.runs.switchTo(successor);
     await session.loop.push();
     return { ...counts, failed, ...(changes.length > 0 && { changes }) };
   });

@@ -18,6 +18,7 @@ import {
   hasWork,
   isLasting,
   lastOwnRun,
+  latestVersion,
   type ListedRun,
   type RunSummary,
 } from '#runtime/run/retention.ts';
@@ -219,7 +220,7 @@ export class RunManager {
     if (runs === undefined) return this.startUnsaved(this.newSpec({}), { type: 'new' });
     const last = lastOwnRun(runs);
     if (last === undefined && runs.length > 0) return this.start(this.newSpec({}), { type: 'new' });
-    return this.#openOrStart(last);
+    return this.#openOrStart(last && latestVersion(last, runs));
   }
 
   async #openOrStart(listed: ListedRun | undefined): Promise<OpenedRun> {

@@ -97,6 +97,19 @@ describe.each([
     }
   });
 
+  it('shows the later version in place of the open one, and at the plain address', async () => {
+    const [here, hall] = [await office(), await machine(2)];
+    await open(hall, await save(here));
+    await edit(hall, 'Tuesday');
+    await open(here, await save(hall));
+    expect(here.address?.name).toBe('Demo');
+    here.tab.close();
+    const next = await new Page(here.storage).boot();
+    expect(next.address?.name).toBe('Demo');
+    await next.controller.bookmark(9000, 'Friday');
+    expect(await steps(next)).toBe('Monday Tuesday Friday');
+  });
+
   it('adds an earlier version with its date, and says so', async () => {
     const page = await office();
     const [monday, { changedAt }] = [await save(page), await find(page)];

@@ -1,6 +1,6 @@
 /** Decides which stored runs are kept. Only the user deletes a run that has their work. */
 
-import type { Naming } from '#runtime/run/run-version.ts';
+import { versionOf, type Naming } from '#runtime/run/run-version.ts';
 import type { SavedRun } from '#protocol/saved-runs.ts';
 
 /** Describes a run in its own records (own-summary.ts) and in the list. */
@@ -39,6 +39,14 @@ export const lastOwnRun = (runs: readonly ListedRun[]): ListedRun | undefined =>
     .filter(({ usedAt }) => usedAt !== undefined)
     .toSorted((a, b) => (a.usedAt ?? 0) - (b.usedAt ?? 0))
     .at(-1);
+
+/** Returns the later version that has taken a run's name, or else the run itself. */
+export function latestVersion(run: ListedRun, runs: readonly ListedRun[]): ListedRun {
+  const { isSuperseded, givenName } = versionOf(run, '');
+  const isSuccessor = ({ name, lineage }: ListedRun): boolean =>
+    name === givenName && lineage === (run.lineage ?? lineage);
+  return (isSuperseded === true ? runs.find(isSuccessor) : undefined) ?? run;
+}
 
 /**
  * Returns the runs to delete, unless a tab has them.
