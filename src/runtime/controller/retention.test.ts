@@ -253,3 +253,28 @@ it('lists a run once if its restore is interrupted at any write, and then repeat
     expect(again.address?.name).toBe('Demo');
   }
 });
+
+it('restores a run under its name after another tab was closed while restoring it', async () => {
+  const sender = await put(await boot(), 'sent');
+  await sender.controller.renameRun(FIRST_RUN, 'Demo');
+  const backup = utf8((await sender.controller.exportNamedRuns()).file);
+  const page = await boot();
+  const { storage } = page;
+  const closed = await boot(storage);
+  const setRun = storage.runs.set.bind(storage.runs);
+  await new Promise<void>((resolve) => {
+    storage.runs.set = (id, run) => {
+      // The first write takes the run, and the second never ends.
+      run.onWrite = () => {
+        run.write = () => new Promise(() => resolve());
+      };
+      return setRun(id, run);
+    };
+    void closed.controller.addRuns('runs.json', backup);
+  });
+  closed.tab.close();
+  storage.runs.set = setRun;
+  await page.controller.addRuns('runs.json', backup);
+  const names = (await page.controller.listRuns()).flatMap(({ name }) => name || []);
+  expect(names).toEqual(['Demo']);
+});

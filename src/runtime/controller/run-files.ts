@@ -39,6 +39,8 @@ async function runPlacer(
   await session.save();
   // Storage has only an earlier state of a run whose changes it has refused.
   const outdated = saver === undefined || (await saver.confirm()) ? [] : [saver.summary.id];
+  // A tab that closed during a restore may have left a name without a run.
+  await library?.prune();
   const listed = await library
     ?.list()
     .then((runs) => withUniqueNames(session, runs))

@@ -36,6 +36,8 @@ interface Tab {
 interface SavedFile {
   readonly download: Download;
   readonly runs: readonly Run[];
+  /** Opening a backup only stores its runs, even if it has just one. */
+  readonly isBackup?: true;
 }
 
 /** The page's log shows only the last few entries of a branch. */
@@ -49,7 +51,7 @@ const MOVES = [
   ...(['otherTab', 'otherTab', 'closeTab', 'duplicate', 'duplicateLink', 'freeze'] as const),
   ...(['name', 'name', 'clearName', 'openNamed', 'delete', 'deleteUnnamed'] as const),
   ...(['saveRun', 'saveNamedRuns', 'openSaved', 'openSaved', 'copyRealKeys', 'fullDisk'] as const),
-  'freezeUnchanged' as const,
+  ...(['freezeUnchanged', 'restoreOldBackup'] as const),
 ];
 type Move = (typeof MOVES)[number];
 
@@ -160,6 +162,8 @@ class Walk {
         return this.#saveNamedRuns();
       case 'openSaved':
         return this.#openSaved();
+      case 'restoreOldBackup':
+        return this.#restoreOldBackup();
       case 'copyRealKeys':
         return this.#copyRealKeys();
       case 'fullDisk':
@@ -337,21 +341,48 @@ class Walk {
       await this.put();
       await this.#name();
     }
-    const runs = this.#model.named.map(inFile);
-    this.#files.push({ download: await this.#tab.page.saveNamedRuns(), runs });
+    await this.#backUp();
     await this.#delete(this.#chooseListed());
   }
 
-  /** Opens a file twice. The second time must add nothing. */
+  async #backUp(): Promise<SavedFile> {
+    const runs = this.#model.named.map(inFile);
+    const file: SavedFile = {
+      download: await this.#tab.page.saveNamedRuns(),
+      runs,
+      isBackup: true,
+    };
+    this.log.push('back up');
+    this.#files.push(file);
+    return file;
+  }
+
+  /** Restores a backup from before the last edit. That edit is in the browser or in a later one. */
+  async #restoreOldBackup(): Promise<void> {
+    await this.move('newCluster');
+    await this.put();
+    await this.#name();
+    const old = await this.#backUp();
+    await this.put();
+    if (this.#flip()) return this.#openFile(old);
+    const later = await this.#backUp();
+    await this.#delete(undefined);
+    for (const file of this.#flip() ? [old, later] : [later, old]) await this.#openFile(file);
+  }
+
   async #openSaved(): Promise<void> {
     if (this.#files.length === 0) await this.move(this.#choose(['saveRun', 'saveNamedRuns']));
-    const { download, runs } = this.#choose(this.#files);
+    await this.#openFile(this.#choose(this.#files));
+  }
+
+  /** Opens a file twice. The second time must add nothing. */
+  async #openFile({ download, runs, isBackup }: SavedFile): Promise<void> {
     this.log.push(`open the file of ${runs.map(runText).join('; ')}`);
     await this.#closeOtherTab();
     for (const saved of runs.toSorted((a, b) => b.editedAt - a.editedAt))
       this.#model.restore(saved);
     const { page } = this.#tab;
-    const only = runs.length === 1 ? runs[0] : undefined;
+    const only = isBackup ? undefined : runs[0];
     for (const between of [this.#choose(['reload', 'newCluster'] as const), undefined]) {
       await page.openDownload(download, only && keysOf(only));
       await this.#recognize();
@@ -389,8 +420,14 @@ class Walk {
     await page.reload();
     const { name, keys } = await this.#look();
     // A history entry holds a shared run's changes, which become a run beside the stored one.
-    if (isSame(keys, keysOf(run))) this.#show(this.#model.keep({ ...run, name }));
+    const changed = isSame(keys, keysOf(run)) ? { ...run, name } : undefined;
     run.branches = before;
+    if (changed === undefined) return;
+    this.#show(this.#model.keep(changed));
+    this.#model.edit(changed);
+    if (name === '' || name.endsWith(DATED)) return;
+    Object.assign(run, { name: name + DATED, lostName: name });
+    await this.#checkList();
   }
 
   /** Accepts any run that is whole and that no other tab has, or a copy of another tab's run. */
