@@ -79,6 +79,7 @@ export class RunsTab {
   async openFile(name: string, text: string | Uint8Array): Promise<void> {
     await this.page.getByRole('button', { name: 'Share' }).click();
     await this.page
+      .getByRole('dialog')
       .locator('input[type=file]')
       .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
     await expect(this.page.getByRole('dialog')).toBeHidden();
@@ -198,7 +199,8 @@ export class RunsTab {
       await this.showRuns();
       const name = this.ownRow.getByRole('textbox');
       runs.push({ name: await name.inputValue(), branches });
-      await name.fill('Was read');
+      // Two runs cannot have the same name.
+      await name.fill(`Was read ${runs.length}`);
       await name.press('Enter');
       await expect(this.ownRow).toContainText('Was read');
       if ((await unread.count()) === 0) return runs;

@@ -81,7 +81,7 @@ export class WalkedPage extends RunsTab implements WalkedTab {
   async #chooseFile({ name, bytes }: Download): Promise<void> {
     await this.page.getByRole('button', { name: 'Share' }).click();
     const file = { name, mimeType: 'application/octet-stream', buffer: Buffer.from(bytes) };
-    await this.page.locator('input[type=file]').setInputFiles(file);
+    await this.#dialog.locator('input[type=file]').setInputFiles(file);
   }
 
   async copyRealKeys(): Promise<void> {
