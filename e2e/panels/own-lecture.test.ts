@@ -108,10 +108,10 @@ test(
     await page.getByRole('link', { name: 'For teachers' }).click();
     const planner = page.getByRole('region', { name: 'Plan your own lecture' });
     await button(page, 'Add').click();
-    await planner.getByRole('textbox').fill('no link');
+    await planner.getByLabel('Link to an example').fill('no link');
     await button(page, 'Add link').click();
     await expect(planner.getByRole('alert')).toContainText('not a link to an example');
-    await planner.getByRole('textbox').fill(`${baseURL}?lesson=leader-killed&beat=1`);
+    await planner.getByLabel('Link to an example').fill(`${baseURL}?lesson=leader-killed&beat=1`);
     await button(page, 'Add link').click();
     await button(page, 'Add run').click();
     await expect(planner.getByRole('rowheader')).toHaveText([/^1\. /, /^2\. Leader/, `3. ${RUN}`]);
@@ -139,6 +139,7 @@ test(
     await input.setInputFiles(asFile('other.json', sharedFile(2)));
     await expect(card.getByRole('alert')).toContainText('other.json has no usable run');
     await input.setInputFiles(asFile('runs.json', file));
+    await expect(laptop.getByText('lecture plans are on the teachers’ page')).toBeVisible();
 
     const isAt = async (index: number): Promise<void> => {
       await expect(text).toContainText(`${MARKS[index]}`, LESSON_PATIENCE);

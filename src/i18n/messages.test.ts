@@ -191,6 +191,7 @@ const NOTICES: readonly Notice[] = [
   { type: 'run-missing' },
   { type: 'run-unavailable' },
   { type: 'run-too-large' },
+  { type: 'plans-restored', isSaved: true },
   { type: 'replay-too-large', at: 1000 },
   { type: 'restored', now: 1000 },
   { type: 'restored', now: 1000, older: 'goes-on' },

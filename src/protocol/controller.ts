@@ -23,6 +23,7 @@ import type { SpaceTimeData, HistoryQuery } from '#protocol/space-time.ts';
 import type { AnimationCommand } from '#protocol/lesson-animation.ts';
 import type { LessonSummary, LessonSheet, LessonView, OpenLessonResult } from '#protocol/lesson.ts';
 import type { RunAddress, SavedRunControls } from '#protocol/saved-runs.ts';
+import type { Plan, RunRenames } from '#protocol/course/plan.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import type {
   AddedRuns,
@@ -114,7 +115,14 @@ export type Notice =
   /** A part of the stored run was damaged, so it was replayed from its commands. */
   | { readonly type: 'run-rebuilt' }
   /** Two runs had the same name, or a run had two names. */
-  | { readonly type: 'run-named'; readonly change: NameChange }
+  | {
+      readonly type: 'run-named';
+      readonly change: NameChange;
+      /** Set if a stored run has a new name, which plans must follow. */
+      readonly rename?: RunRenames[number];
+    }
+  /** A file that was opened during a lecture had plans. */
+  | { readonly type: 'plans-restored'; readonly isSaved: boolean }
   /** Storage failed while all runs were being deleted. */
   | { readonly type: 'runs-not-deleted' }
   /** A run was not deleted because another tab has it. */
@@ -429,8 +437,8 @@ export interface RunControls {
     file: Uint8Array,
     onProgress?: OnRunProgress,
   ): Promise<AddedRuns | undefined>;
-  /** Exports all named runs. Rejects if the list of runs cannot be read. */
-  exportNamedRuns(onProgress?: OnRunProgress): Promise<NamedRunsFile>;
+  /** Exports all named runs, and the plans. Rejects if the list of runs cannot be read. */
+  exportNamedRuns(onProgress?: OnRunProgress, plans?: readonly Plan[]): Promise<NamedRunsFile>;
   /**
    * Begins a cluster with keys of a real one, and plays it until they are all there.
    * @param text the scenario that puts them

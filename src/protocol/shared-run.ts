@@ -1,5 +1,6 @@
 /** A run shared as a link or file, along with the sender's view options. */
 
+import type { PlanImport, RestoredPlan } from '#protocol/course/plan.ts';
 import type { LessonMistake } from '#protocol/lesson-mistake.ts';
 import type { UnsupportedFileType } from '#base/files/file-type.ts';
 import type { SensitiveKind } from '#base/files/sensitive-content.ts';
@@ -81,8 +82,9 @@ export interface RunFileContents {
 /** One file with all named runs. */
 export interface NamedRunsFile {
   readonly file: string;
-  /** The number of runs in the file. It cannot be opened if that is 0. */
+  /** The numbers of runs and plans in the file. It cannot be opened if both are 0. */
   readonly count: number;
+  readonly planCount: number;
   /** The runs in the file that have sensitive content. */
   readonly sensitive: readonly {
     readonly name: string;
@@ -129,6 +131,9 @@ export interface AddedRuns {
   /** The number of runs that were already stored. */
   readonly known: number;
   readonly failed: readonly RunNotAdded[];
+  /** The page stores plans, so it applies this, and reports the result in `plans`. */
+  readonly planImport?: PlanImport;
+  readonly plans?: readonly RestoredPlan[];
   /** Omitted if there are none. */
   readonly changes?: readonly NameChange[];
 }

@@ -25,7 +25,7 @@ export const englishLecture = defineNamespace('lecture', {
   planner: {
     title: 'Plan your own lecture',
     about:
-      'Choose lessons, examples and your own runs, and put them in order. Times include voting and discussion. To keep your plan, bookmark this page or copy its link.',
+      'Choose lessons, examples and your own runs, and put them in order. Times include voting and discussion. This browser keeps every plan that you edit.',
     lesson: 'Lesson to add',
     example: 'Example to add',
     run: 'Run to add',
@@ -38,7 +38,7 @@ export const englishLecture = defineNamespace('lecture', {
     badLink:
       'This is not a link to an example or a lesson. To add a run, open it and name it in Runs.',
     takeRuns:
-      'The plan’s link has only the names of your runs. To present on another computer, save them as a file and open it there.',
+      'To present on another computer, save your named runs and plans as one file, and open it there. A plan’s link has only the names of its runs.',
     missingRun: (name: string): string =>
       `The run “${name}” is not in this browser. Open its file.`,
     chapter: 'Chapter: ',
@@ -50,7 +50,20 @@ export const englishLecture = defineNamespace('lecture', {
     up: (title: string): string => `Move up: ${title}`,
     down: (title: string): string => `Move down: ${title}`,
     remove: (title: string): string => `Remove: ${title}`,
-    clear: 'Remove all',
+    kept: {
+      list: 'Your plans',
+      option: (title: string, scenes: number): string =>
+        `${title} · ${scenes === 1 ? '1 scene' : `${scenes} scenes`}`,
+      linked: 'Not saved until you edit or name it',
+      new: 'New plan',
+      name: 'Plan name (optional)',
+      delete: 'Delete',
+      confirm: (title: string): string =>
+        `Delete the plan “${title}”? Its runs stay. You cannot undo this.`,
+      deleteNow: 'Delete plan',
+      unsaved:
+        'Browser storage is full or blocked, so changes to your plans will be lost when you reload or close this tab. To keep a plan, copy its link.',
+    },
     empty: 'Your plan is empty.',
     start: 'Present your plan',
     unknown: (names: string): string =>

@@ -552,6 +552,10 @@ export const english = defineNamespace('page', {
         case 'no-free-terminal':
         case 'experiment-kept':
           return RESULTS[notice.type];
+        case 'plans-restored':
+          return notice.isSaved
+            ? 'The file’s lecture plans are on the teachers’ page.'
+            : 'The file’s lecture plans are only in this tab, because storage is full or blocked.';
         case 'run-named':
           return NAME_CHANGES[notice.change.type](
             `“${notice.change.name}”`,

@@ -12,7 +12,9 @@ export const englishRunFiles = defineNamespace('run-files', {
   working: 'Preparing the file…',
   restoring: 'Adding the runs…',
   progress: (done: number, total: number): string => `${done} of ${total}`,
-  saved: (count: number, skipped: number): string => {
+  saved: (count: number, skipped: number, plans: number): string => {
+    const planned = plans === 1 ? '1 lecture plan' : `${plans} lecture plans`;
+    if (plans > 0) return `Saved ${count > 0 ? `${runs(count)} and ` : ''}${planned} in one file.`;
     if (count > 0) return `Saved ${runs(count)} in one file.`;
     return skipped > 0 ? 'No run was saved.' : 'No run has a name yet. Name a run to include it.';
   },
@@ -38,6 +40,20 @@ export const englishRunFiles = defineNamespace('run-files', {
       ...(failed === 0 ? [] : [`${failed} could not be added.`]),
     ].join(' '),
   notAdded: (name: string, reason: string): string => `${name} was not added: ${reason}`,
+  plans: {
+    unnamed: (date: string): string => `Unnamed plan (${date})`,
+    added: (plan: string): string => `Added the lecture plan “${plan}” to the teachers’ page.`,
+    known: (plan: string): string => `The lecture plan “${plan}” was already here.`,
+    updated: (plan: string): string => `The lecture plan “${plan}” now has the file’s later edits.`,
+    earlier: (plan: string): string =>
+      `The lecture plan “${plan}” is unchanged, because the file has an earlier version.`,
+    forked: (plan: string, copy: string): string =>
+      `The lecture plan “${plan}” was edited in two places. The earlier edit is kept as “${copy}”.`,
+    followed: (plan: string, from: string, to: string): string =>
+      `The lecture plan “${plan}” now plays “${to}” in place of “${from}”.`,
+    unsaved: (plan: string): string =>
+      `The lecture plan “${plan}” is only in this tab, because the browser’s storage is full or blocked.`,
+  },
   reasons: {
     'not-a-run': 'it is not a saved run. To open another kind of file, choose only that file.',
     'real-data': 'it has keys from a real cluster and no name. Open it alone, and then name it.',

@@ -1,5 +1,6 @@
 /** English messages for the Runs dialog. */
 
+import { englishList } from '#i18n/en/cluster/list.ts';
 import { formatTime } from '#i18n/measure.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
@@ -55,6 +56,10 @@ export const englishRuns = defineNamespace('runs', {
   confirm: 'Delete this run with its branches and bookmarks? You cannot undo this.',
   confirmClearName:
     'This run has keys from a real cluster or a snapshot, so it is not kept without a name. Delete it with its branches and bookmarks? You cannot undo this.',
+  confirmUnname: 'A plan cannot play a run that has no name. Remove the name?',
+  unname: 'Remove name',
+  usedBy: (plans: readonly string[]): string =>
+    `This run is used by the lecture ${plans.length === 1 ? 'plan' : 'plans'} ${englishList(plans.map((plan) => `“${plan}”`))}.`,
   replaced: 'A new cluster will take its place.',
   cancel: 'Cancel',
   deleteRun: 'Delete run',

@@ -25,7 +25,7 @@ export const messages: typeof englishLecture = {
   planner: {
     title: '安排自己的一堂课',
     about:
-      '选择课程、示例和你自己的运行，并排好顺序。时间包括投票和讨论。收藏本页或复制链接即可保存教案。',
+      '选择课程、示例和你自己的运行，并排好顺序。时间包括投票和讨论。此浏览器会保存你编辑过的每份教案。',
     lesson: '要添加的课程',
     example: '要添加的示例',
     run: '要添加的运行',
@@ -37,7 +37,7 @@ export const messages: typeof englishLecture = {
     addLink: '添加链接',
     badLink: '这不是示例或课程的链接。要添加运行，请先打开它，并在“运行记录”中为它命名。',
     takeRuns:
-      '教案的链接只包含运行的名称。要在另一台电脑上演示，请把运行保存为文件，再在那台电脑上打开。',
+      '要在另一台电脑上演示，请把已命名的运行和教案保存为一个文件，再在那台电脑上打开。教案的链接只包含运行的名称。',
     missingRun: (name) => `此浏览器中没有运行“${name}”。请打开它的文件。`,
     chapter: '整章：',
     path: '路线：',
@@ -48,7 +48,18 @@ export const messages: typeof englishLecture = {
     up: (title) => `上移：${title}`,
     down: (title) => `下移：${title}`,
     remove: (title) => `移除：${title}`,
-    clear: '全部移除',
+    kept: {
+      list: '你的教案',
+      option: (title, scenes) => `${title} · ${scenes} 个场景`,
+      linked: '编辑或命名后才会保存',
+      new: '新建教案',
+      name: '教案名称（可选）',
+      delete: '删除',
+      confirm: (title) => `要删除教案“${title}”吗？其中的运行会保留。此操作无法撤销。`,
+      deleteNow: '删除教案',
+      unsaved:
+        '浏览器的存储空间已满或被禁用，刷新或关闭此标签页后，对教案的修改将会丢失。要保留教案，请复制它的链接。',
+    },
     empty: '教案还是空的。',
     start: '演示你的教案',
     unknown: (names) =>

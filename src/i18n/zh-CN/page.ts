@@ -474,6 +474,10 @@ export const messages: LocaleMessages = {
         case 'no-free-terminal':
         case 'experiment-kept':
           return RESULTS[notice.type];
+        case 'plans-restored':
+          return notice.isSaved
+            ? '文件中的教案已在教师页面中。'
+            : '存储空间已满或被禁用，文件中的教案仅存在于此标签页中。';
         case 'run-named':
           return NAME_CHANGES[notice.change.type](
             `“${notice.change.name}”`,

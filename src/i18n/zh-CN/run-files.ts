@@ -8,7 +8,9 @@ export const messages: typeof englishRunFiles = {
   working: '正在准备文件…',
   restoring: '正在添加运行…',
   progress: (done, total) => `${done} / ${total}`,
-  saved: (count, skipped) => {
+  saved: (count, skipped, plans) => {
+    if (plans > 0)
+      return `已将 ${count > 0 ? `${count} 个运行和 ` : ''}${plans} 份教案保存到一个文件。`;
     if (count > 0) return `已将 ${count} 个运行保存到一个文件。`;
     return skipped > 0 ? '没有保存任何运行。' : '还没有已命名的运行。请先为运行命名。';
   },
@@ -30,6 +32,16 @@ export const messages: typeof englishRunFiles = {
       failed === 0 ? '' : `${failed} 个未能添加。`,
     ].join(''),
   notAdded: (name, reason) => `未添加 ${name}：${reason}`,
+  plans: {
+    unnamed: (date) => `未命名教案（${date}）`,
+    added: (plan) => `已将教案“${plan}”添加到教师页面。`,
+    known: (plan) => `教案“${plan}”已存在。`,
+    updated: (plan) => `教案“${plan}”已更新为文件中较新的版本。`,
+    earlier: (plan) => `文件中的版本较旧，教案“${plan}”保持不变。`,
+    forked: (plan, copy) => `教案“${plan}”在两处都被修改过。较早的修改保留为“${copy}”。`,
+    followed: (plan, from, to) => `教案“${plan}”现在使用“${to}”，而不是“${from}”。`,
+    unsaved: (plan) => `浏览器的存储空间已满或被禁用，教案“${plan}”仅存在于此标签页中。`,
+  },
   reasons: {
     'not-a-run': '它不是保存的运行。要打开其他类型的文件，请单独选择该文件。',
     'real-data': '它包含来自真实集群的键，且没有名称。请单独打开它，然后为其命名。',

@@ -47,6 +47,9 @@ export const messages: typeof englishRuns = {
   confirm: '要删除此运行及其分支和书签吗？此操作无法撤销。',
   confirmClearName:
     '此运行含有来自真实集群或快照的键，没有名称就不会保留。要删除它及其分支和书签吗？此操作无法撤销。',
+  confirmUnname: '教案无法使用没有名称的运行。要移除名称吗？',
+  unname: '移除名称',
+  usedBy: (plans) => `教案${plans.map((plan) => `“${plan}”`).join('、')}使用了此运行。`,
   replaced: '一个新集群将取代它。',
   cancel: '取消',
   deleteRun: '删除运行',

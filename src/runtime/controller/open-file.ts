@@ -66,8 +66,8 @@ export function readImportedFile(
 }
 
 /** Parses the runs in a file. Returns undefined for any other type of file. */
-export function readRunFile(file: Bytes): SeveralRuns['runs'] | undefined {
+export function readRunFile(file: Bytes): SeveralRuns | undefined {
   const given = detectFileType(file);
   const read = given.type === 'run' ? parseRuns(given.text) : undefined;
-  return read?.type === 'runs' ? read.runs : read && [{ ...read, name: '' }];
+  return read?.type === 'runs' ? read : read && { type: 'runs', runs: [{ ...read, name: '' }] };
 }

@@ -104,7 +104,7 @@ export function runControls(session: Session): RunControls {
       const read = readImportedFile(name, file, environment.programs);
       if (read.type === 'error' || read.type === 'lesson') return read;
       if (read.type === 'runs')
-        return { type: 'runs', runs: await addRuns(session, name, read.runs, onProgress) };
+        return { type: 'runs', runs: await addRuns(session, name, read, onProgress) };
       if (read.type === 'run') await openRunFile(session, name, read.run);
       else {
         const opened = session.runs.replace(() => {
@@ -132,7 +132,7 @@ export function runControls(session: Session): RunControls {
       const runs = readRunFile(file);
       return runs && addRuns(session, name, runs, onProgress);
     },
-    exportNamedRuns: (onProgress) => exportNamedRuns(session, onProgress),
+    exportNamedRuns: (onProgress, plans) => exportNamedRuns(session, onProgress, plans),
     openCopy: (text) => openCopy(session, text),
     openRun: async (text) => {
       const read = parseSharedRun(text);

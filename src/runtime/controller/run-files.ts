@@ -17,10 +17,12 @@ import type { RunExport } from '#runtime/share/exported-run.ts';
 import { FileRoom } from '#runtime/share/file-size.ts';
 import type { SeveralRuns } from '#runtime/share/parse-run.ts';
 import { inPlacingOrder, type Placement } from '#runtime/share/place-run.ts';
+import { planImportOf, renameOf, type PlacedRun } from '#runtime/share/planned-runs.ts';
 import { givenRun, RunPlacer, type GivenRun } from '#runtime/share/run-placer.ts';
 import { exportStored, importToStored } from '#runtime/share/stored-export.ts';
 import { sensitiveIn, withoutUndone } from '#runtime/share/whole-run.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
+import type { Plan } from '#protocol/course/plan.ts';
 import {
   LAYOUT_OPTIONS,
   type AddedRuns,
@@ -86,7 +88,9 @@ export async function openRunFile(session: Session, title: string, given: RunExp
     );
     await session.keeper.refreshName();
     const { change } = placement;
-    if (isDone && change !== undefined) updates.tell({ type: 'run-named', change });
+    const rename = renameOf(placement);
+    if (isDone && change !== undefined)
+      updates.tell({ type: 'run-named', change, ...(rename && { rename }) });
   };
   session.travel.startSeek();
   await session.turn(async () => {
@@ -140,7 +144,7 @@ export async function startScenario(session: Session, title: string, spec: RunSp
 export function addRuns(
   session: Session,
   title: string,
-  runs: SeveralRuns['runs'],
+  { runs, plans }: SeveralRuns,
   onProgress?: OnRunProgress,
 ): Promise<AddedRuns> {
   const labelOf = (name: string): string =>
@@ -160,6 +164,7 @@ export function addRuns(
     const changes: NameChange[] = [];
     const shownId = session.keeper.saver?.summary.id ?? '';
     let successor: string | undefined;
+    const placed: PlacedRun[] = [];
     const add = async (run: GivenRun): Promise<'added' | 'known' | 'real-data' | 'not-stored'> => {
       const placement = await placer?.place(run, file);
       const stored = importToStored(run.contents);
@@ -171,6 +176,7 @@ export function addRuns(
       await placer?.commit(id, placement, twin === undefined ? run.contents : undefined);
       if (placement.change !== undefined) changes.push(placement.change);
       if (placement.displaced?.run.listed?.id === shownId) successor = id;
+      placed.push({ run, placement });
       return twin === undefined ? 'added' : 'known';
     };
     const counts = { added: 0, known: 0 };
@@ -183,7 +189,13 @@ export function addRuns(
     await session.keeper.refreshName();
     if (successor !== undefined) await session.runs.switchTo(successor);
     await session.loop.push();
-    return { ...counts, failed, ...(changes.length > 0 && { changes }) };
+    const planImport = planImportOf(placer?.runs ?? [], placed, plans);
+    return {
+      ...counts,
+      failed,
+      ...(changes.length > 0 && { changes }),
+      ...(planImport && { planImport }),
+    };
   });
 }
 
@@ -241,11 +253,12 @@ export async function readNamedRun(
 export async function exportNamedRuns(
   session: Session,
   onProgress?: OnRunProgress,
+  plans: readonly Plan[] = [],
 ): Promise<NamedRunsFile> {
   const files: string[] = [];
   const sensitive: NamedRunsFile['sensitive'][number][] = [];
   const skipped: NamedRunsFile['skipped'][number][] = [];
-  const room = new FileRoom(runsToFile([]));
+  const room = new FileRoom(runsToFile([], plans));
   // The oldest comes first, so that restoring undated runs keeps their order.
   const named = (await listNamed(session)).toReversed();
   for (const [done, { open, ...listed }] of named.entries()) {
@@ -269,5 +282,11 @@ export async function exportNamedRuns(
       if (kinds.length > 0) sensitive.push({ name, kinds });
     }
   }
-  return { file: runsToFile(files), count: files.length, sensitive, skipped };
+  return {
+    file: runsToFile(files, plans),
+    count: files.length,
+    planCount: plans.length,
+    sensitive,
+    skipped,
+  };
 }

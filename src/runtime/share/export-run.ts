@@ -26,6 +26,7 @@ import { branchesOf, sensitiveIn, withoutUndone } from '#runtime/share/whole-run
 import { bookmarksToLink } from '#runtime/share/shared-bookmarks.ts';
 import { encodeRunSpec, type RunSpec } from '#sim/commands/spec.ts';
 import { encodeLinkText } from '#runtime/share/link-text.ts';
+import type { Plan } from '#protocol/course/plan.ts';
 import { LINK_CHARACTERS_MAX, VIEW_VALUE_MAX, type SharedRun } from '#protocol/shared-run.ts';
 
 export const RUN_PARAM = 'run=';
@@ -47,6 +48,8 @@ export const LATEST_FORMAT_VERSION = 4;
 /** Key that identifies a file with several runs. Its value is the format version. */
 export const RUNS_MARK = 'etcd-playground runs';
 export const RUNS_FORMAT_VERSION = 1;
+/** The format of such a file with `plans`, which a reader of format 1 would drop. */
+export const PLANS_FORMAT_VERSION = 2;
 
 type ShareOptions = Omit<RunExport, 'spec'>;
 const BARE: ShareOptions = { head: undefined, view: {} };
@@ -99,9 +102,13 @@ export function runToFile(spec: RunSpec, how: ShareOptions = BARE): string {
   return `{\n${lines.join(',\n')}\n}\n`;
 }
 
-/** Joins the texts of run files into one file. */
-export const runsToFile = (files: readonly string[]): string =>
-  `{"${RUNS_MARK}": ${RUNS_FORMAT_VERSION}, "runs": [\n${files.join(',\n')}]}\n`;
+/** Joins the texts of run files, and any lecture plans, into one file. */
+export function runsToFile(files: readonly string[], plans: readonly Plan[] = []): string {
+  const list = plans.map((plan) => JSON.stringify(plan)).join(',\n');
+  const head =
+    plans.length === 0 ? RUNS_FORMAT_VERSION : `${PLANS_FORMAT_VERSION}, "plans": [\n${list}]`;
+  return `{"${RUNS_MARK}": ${head}, "runs": [\n${files.join(',\n')}]}\n`;
+}
 
 /** Returns a run's file, or undefined if it would be too large to open. */
 export function readableFile(run: RunExport): string | undefined {

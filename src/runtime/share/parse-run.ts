@@ -14,6 +14,7 @@ import {
   ACTIONS_PARAM,
   FILE_MARK,
   HEAD_PARAM,
+  PLANS_FORMAT_VERSION,
   RUN_PARAM,
   RUNS_FORMAT_VERSION,
   RUNS_MARK,
@@ -27,6 +28,7 @@ import { BREAKPOINTS_MAX, CONDITION_MAX } from '#runtime/playback/breakpoints.ts
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import { textStart } from '#base/text/shorten.ts';
+import { isPlan, planProblem, type Plan } from '#protocol/course/plan.ts';
 import { RUN_NAME_MAX } from '#protocol/saved-runs.ts';
 import { inflate } from '#runtime/share/inflate.ts';
 import { actionSpansSchema } from '#runtime/run/actions.ts';
@@ -58,6 +60,8 @@ export type SharedRunResult =
 export interface SeveralRuns {
   readonly type: 'runs';
   readonly runs: readonly (SharedRunResult & { readonly name: string })[];
+  /** Undefined for the file of a single run. An invalid plan is listed as an error in `runs`. */
+  readonly plans?: readonly Plan[];
 }
 
 const RUNS_MAX = 10_000;
@@ -224,12 +228,23 @@ function lineOfPosition(text: string, message: string): string {
 function readSeveral({
   [RUNS_MARK]: form,
   runs,
+  plans = [],
 }: Readonly<Record<string, unknown>>): SeveralRuns | Failed {
   if (typeof form !== 'number') return failed('must be a number', RUNS_MARK);
-  if (form !== RUNS_FORMAT_VERSION)
-    return failed(`unsupported format ${form}, expected ${RUNS_FORMAT_VERSION}`, RUNS_MARK);
-  if (!Array.isArray(runs) || runs.length === 0 || runs.length > RUNS_MAX)
-    return failed(`must be a list of 1 to ${RUNS_MAX} runs`, 'runs');
+  if (form !== RUNS_FORMAT_VERSION && form !== PLANS_FORMAT_VERSION)
+    return failed(
+      `unsupported format ${form}, expected ${RUNS_FORMAT_VERSION} or ${PLANS_FORMAT_VERSION}`,
+      RUNS_MARK,
+    );
+  if (!Array.isArray(plans) || plans.length > RUNS_MAX)
+    return failed(`must be a list of at most ${RUNS_MAX} plans`, 'plans');
+  const least = plans.length === 0 ? 1 : 0;
+  if (!Array.isArray(runs) || runs.length < least || runs.length > RUNS_MAX)
+    return failed(`must be a list of ${least} to ${RUNS_MAX} runs`, 'runs');
+  const invalid = plans.flatMap((plan, i) => {
+    const problem = planProblem(plan);
+    return problem ? { ...failed(problem[1], `plans.${i}.${problem[0]}`), name: '' } : [];
+  });
   const read = (json: unknown, i: number): SeveralRuns['runs'][number] => {
     const given = isRecord(json) ? json['name'] : undefined;
     const name = typeof given === 'string' ? textStart(given, RUN_NAME_MAX) : '';
@@ -237,7 +252,7 @@ function readSeveral({
     if (result.type === 'ok') return { ...result, name };
     return { ...result, name, where: `runs.${i}${result.where && `.${result.where}`}` };
   };
-  return { type: 'runs', runs: runs.map(read) };
+  return { type: 'runs', runs: [...runs.map(read), ...invalid], plans: plans.filter(isPlan) };
 }
 
 function readFile(json: unknown): SharedRunResult {

@@ -5,6 +5,7 @@
 
 import { textStart } from '#base/text/shorten.ts';
 import type { Naming, RunVersion } from '#runtime/run/run-version.ts';
+import { dateText } from '#protocol/date-text.ts';
 import { RUN_NAME_MAX } from '#protocol/saved-runs.ts';
 import type { NameChange } from '#protocol/shared-run.ts';
 
@@ -33,15 +34,6 @@ export interface Placement<T> {
 
 export const givenNameOf = ({ name, version }: NamedVersion): string => version.givenName ?? name;
 
-const pad = (part: number): string => String(part).padStart(2, '0');
-
-/** Returns the local time in a form that sorts, and that reads the same in every language. */
-function dateText(at: number): string {
-  const date = new Date(at);
-  const day = `${date.getFullYear()}-${pad(date.getMonth() + 1)}-${pad(date.getDate())}`;
-  return `${day} ${pad(date.getHours())}:${pad(date.getMinutes())}`;
-}
-
 /** Returns an unused name that adds a date or a number to `given`. */
 function freeName(given: string, at: number | undefined, isFree: (name: string) => boolean) {
   for (let count = at === undefined ? 2 : 1; ; count++) {
@@ -55,6 +47,15 @@ function isSameRun<T extends NamedVersion>(a: T, b: T, compare: Compare<T>): boo
   if (a.version.id === b.version.id) return true;
   const relation = compare(a, b);
   return relation === 'shorter' || relation === 'longer' || relation === 'same-length';
+}
+
+/** Returns the version of a run that has the name which the user gave it. */
+export function holderOf<T extends NamedVersion>(runs: readonly T[], run: T, compare: Compare<T>) {
+  const given = givenNameOf(run);
+  return runs.find(
+    (each) =>
+      !each.version.isSuperseded && givenNameOf(each) === given && isSameRun(run, each, compare),
+  );
 }
 
 function isLater<T extends NamedVersion>(a: T, b: T, compare: Compare<T>): boolean {
@@ -121,10 +122,7 @@ export function placeRun<T extends NamedVersion>(
   const others = stored.filter((each) => each !== twin);
   const taken = new Set(others.map((each) => each.name));
   const isFree = (wanted: string): boolean => !taken.has(wanted);
-  const holder = others.find(
-    (each) =>
-      !each.version.isSuperseded && givenNameOf(each) === given && isSameRun(run, each, compare),
-  );
+  const holder = holderOf(others, run, compare);
   const isLatest = (other: T): boolean =>
     editedAt !== undefined &&
     (isLater(run, other, compare) ||

@@ -37,6 +37,11 @@ export class RunPlacer {
     this.#outdated = outdated;
   }
 
+  /** The stored runs, including those that have been placed. */
+  get runs(): readonly ComparedRun[] {
+    return [...this.#runs.values()];
+  }
+
   async #read(isWanted: (run: ComparedRun) => boolean): Promise<readonly ComparedRun[]> {
     for (const [id, run] of this.#runs) {
       if (!run.listed || run.contents || this.#outdated.includes(id) || !isWanted(run)) continue;
@@ -47,7 +52,7 @@ export class RunPlacer {
       const contents = stored ? describeStored(stored, run.name) : 'unreadable';
       this.#runs.set(id, comparedRun(run.listed, contents));
     }
-    return [...this.#runs.values()];
+    return this.runs;
   }
 
   /** @param file all runs of the file that `run` comes from */

@@ -204,6 +204,7 @@ export function showPlayground(place: HTMLElement): void {
     clientPort,
     controller,
     storage: localPreferences(),
+    scope,
     deleteSiteData: scope === '' ? deleteSiteData : deleteLessonFiles,
     persistStorage,
     languages: navigator.languages,

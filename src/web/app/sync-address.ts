@@ -114,7 +114,9 @@ function readLessonNote({ store }: Playground, lesson: string): void {
  */
 function followAddress(playground: Playground, isLeaving = false): void {
   const { store, actions } = playground;
-  const route = parseRoute(currentParameters()) ?? PLAYGROUND_ROUTE;
+  const addressed = parseRoute(currentParameters()) ?? PLAYGROUND_ROUTE;
+  const { plan } = currentEntry();
+  const route = typeof plan === 'string' ? { ...addressed, plan } : addressed;
   if (route.page === 'playground') correctRenamedLesson();
   const linked = linkedLesson();
   const state = store.getState();
@@ -197,11 +199,14 @@ export function syncAddress(
     const end = fragment || noteFragment(lessonNoteOf(state)?.received);
     const address = `${pathname}${query}${route.page === 'playground' ? end : ''}`;
     const isHere = address === `${pathname}${search}${hash}` && isAddressed(lessonFile);
-    if (isHere && lessonFile?.stepIndex === addressedFile()?.stepIndex) return;
-    if (isHere || !isNewEntry) return markEntry(address, { lessonFile });
-    const entry = { address: currentEntry()['address'], owner, fragment, lessonFile };
+    const marks = { lessonFile, plan: route.plan };
+    const isMarked =
+      lessonFile?.stepIndex === addressedFile()?.stepIndex && route.plan === currentEntry()['plan'];
+    if (isHere && isMarked) return;
+    if (isHere || !isNewEntry) return markEntry(address, marks);
+    const entry = { address: currentEntry()['address'], owner, fragment, ...marks };
     // An iframe shares its host's history.
-    if (currentParameters().has('embed')) markEntry(address, { lessonFile });
+    if (currentParameters().has('embed')) markEntry(address, marks);
     else pushEntry(entry, address);
     writeRunAddress();
     window.scrollTo(0, 0);

@@ -17,6 +17,7 @@ import type {
 } from '#web/store/actions/action-context.ts';
 import { simulatedSource } from '#web/store/actions/data-actions.ts';
 import { noteActionInTakeover } from '#web/store/actions/takeover-actions.ts';
+import { createPlanStorage, type PlanStorage } from '#web/store/plans/plan-storage.ts';
 import { readProgress } from '#web/store/saved/course-progress.ts';
 import { readPreferences } from '#web/store/saved/preferences.ts';
 import { syncWithStorage } from '#web/store/saved/sync.ts';
@@ -35,6 +36,7 @@ export interface Playground {
   readonly actions: Actions;
   readonly queries: RunQueries & ClipControls;
   readonly lessons: LessonFiles;
+  readonly plans: PlanStorage;
   /** Data source for the data views. */
   readonly source: DataSource;
   /** Shows what another tab has stored. */
@@ -74,6 +76,7 @@ function createTools(given: PageEnvironment): ActionContext {
     env,
     store,
     clock: createVirtualClock(),
+    plans: createPlanStorage(env.storage, env.scope),
     send,
     exclusively,
     click: (line) => {
@@ -96,8 +99,8 @@ function createTools(given: PageEnvironment): ActionContext {
 /** Creates the store and actions for a controller. Nothing runs until `actions.open` is called. */
 export function createPlayground(env: PageEnvironment): Playground {
   const tools = createTools(env);
-  const { store, clock } = tools;
-  const readStorage = syncWithStorage(store, env.storage);
+  const { store, clock, plans } = tools;
+  const readShared = syncWithStorage(store, env.storage);
   followRelated(tools);
   return {
     store,
@@ -106,6 +109,10 @@ export function createPlayground(env: PageEnvironment): Playground {
     queries: tools.env.controller,
     lessons: tools.env.lessons,
     source: simulatedSource(tools.env.controller),
-    readStorage,
+    plans,
+    readStorage: () => {
+      readShared();
+      plans.refresh();
+    },
   };
 }

@@ -1,8 +1,9 @@
-/** Saves all named runs as one file, and opens run files. */
+/** Saves all named runs and lecture plans as one file, and opens run files. */
 
 import { useEffect, useState, type JSX } from 'react';
 import { englishRunFiles } from '#i18n/en/run-files.ts';
 import type { AddedRuns, NamedRunsFile, RunProgress } from '#protocol/shared-run.ts';
+import { restoredText } from '#web/features/runs/plan-text.ts';
 import { RunsProgress } from '#web/features/runs/RunsProgress.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
@@ -45,7 +46,8 @@ export function RunFiles({ onAdded }: { readonly onAdded: () => unknown }): JSX.
   }, [latest, onAdded]);
   const show = (next: Saving): void => setLast({ saving: next, after: latest });
   const download = (named: NamedRunsFile): void => {
-    if (named.count > 0) saveFile('etcd-playground-runs.json', named.file, 'application/json');
+    if (named.count + named.planCount > 0)
+      saveFile('etcd-playground-runs.json', named.file, 'application/json');
     show({ type: 'saved', named });
   };
   const save = (): void => {
@@ -77,7 +79,10 @@ export function RunFiles({ onAdded }: { readonly onAdded: () => unknown }): JSX.
     );
   };
   const changes = [
-    ...new Set(added?.changes?.map((change) => notices.text({ type: 'run-named', change }))),
+    ...new Set([
+      ...(added?.changes ?? []).map((change) => notices.text({ type: 'run-named', change })),
+      ...(added?.plans ?? []).map((plan) => restoredText(plan, messages)),
+    ]),
   ];
   return (
     <Stack gap={8}>
@@ -93,7 +98,7 @@ export function RunFiles({ onAdded }: { readonly onAdded: () => unknown }): JSX.
           {adding && messages.restoring}
           {saving?.type === 'working' && messages.working}
           {saving?.type === 'saved' &&
-            messages.saved(saving.named.count, saving.named.skipped.length)}
+            messages.saved(saving.named.count, saving.named.skipped.length, saving.named.planCount)}
           {added && messages.added(added.added, added.known, added.failed.length)}
         </span>
       </Row>

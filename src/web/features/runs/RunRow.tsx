@@ -2,8 +2,11 @@
 
 import { useId, useRef, useState, type JSX } from 'react';
 import { flushSync } from 'react-dom';
+import { englishRunFiles } from '#i18n/en/run-files.ts';
 import { englishRuns } from '#i18n/en/runs.ts';
+import { usesRun } from '#protocol/course/plan.ts';
 import { RUN_NAME_MAX, type SavedRun } from '#protocol/saved-runs.ts';
+import { planTitle } from '#web/features/runs/plan-text.ts';
 import { copyNote, runFacts, runNotes, runTitle } from '#web/features/runs/run-text.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
@@ -12,6 +15,7 @@ import { DeleteQuestion } from '#web/shared/components/DeleteQuestion.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { NameField } from '#web/shared/components/NameField.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { usePlans } from '#web/shared/hooks/use-plans.ts';
 
 function Description({ run }: { readonly run: SavedRun }): JSX.Element {
   const messages = useMessages(englishRuns);
@@ -74,7 +78,9 @@ interface RunRowProps {
 
 export function RunRow({ run, problem, onRename, onDelete }: RunRowProps): JSX.Element {
   const messages = useMessages(englishRuns);
+  const files = useMessages(englishRunFiles);
   const { openSavedRun } = useActions();
+  const users = usePlans().plans.filter((plan) => usesRun(plan, run.name));
   const id = useId();
   const row = useRef<HTMLLIElement>(null);
   const deleteButton = useRef<HTMLButtonElement>(null);
@@ -83,26 +89,34 @@ export function RunRow({ run, problem, onRename, onDelete }: RunRowProps): JSX.E
   const [fieldKey, setFieldKey] = useState(0);
   const isCurrent = run.openIn === 'this-tab';
   const canDelete = run.isStored && run.openIn !== 'other-tab';
+  // Real keys stay only while their run has a name or is open.
+  const needsName = run.hasRealData && run.openIn === undefined;
+  const keepsRun = asking === 'clear-name' && !needsName;
   const open = (): void => {
     // Closing the dialog before it is removed returns the focus to the control that opened it.
     row.current?.closest('dialog')?.close();
     openSavedRun(run.id);
   };
   const rename = (name: string): void => {
-    // Real keys stay only while their run has a name or is open.
-    const wouldDelete = name === '' && run.hasRealData && run.openIn === undefined;
-    if (wouldDelete) return setAsking('clear-name');
+    if (name === '' && (needsName || users.length > 0)) return setAsking('clear-name');
     if (asking === 'clear-name') setAsking(undefined);
     onRename(name);
   };
   const answer = (agreed: boolean): void => {
     setAsking(undefined);
-    if (agreed) return onDelete(row.current);
+    if (agreed && !keepsRun) return onDelete(row.current);
     if (asking === 'delete') return deleteButton.current?.focus();
+    if (agreed) {
+      row.current?.focus();
+      return onRename('');
+    }
     flushSync(() => setFieldKey(fieldKey + 1));
     row.current?.querySelector('input')?.focus();
   };
   const question = isCurrent ? `${messages.confirm} ${messages.replaced}` : messages.confirm;
+  const nameQuestion = needsName ? messages.confirmClearName : messages.confirmUnname;
+  const titles = users.map((plan) => planTitle(plan, files));
+  const warning = users.length > 0 ? `${messages.usedBy(titles)} ` : '';
   return (
     <li ref={row} className="saved-run" tabIndex={-1} aria-current={isCurrent}>
       <Stack gap={2} id={id} className="saved-run-text">
@@ -134,11 +148,11 @@ export function RunRow({ run, problem, onRename, onDelete }: RunRowProps): JSX.E
           </Button>
         )}
       </Row>
-      {asking !== undefined && canDelete && (
+      {asking !== undefined && (canDelete || keepsRun) && (
         <DeleteQuestion
-          question={asking === 'delete' ? question : messages.confirmClearName}
+          question={warning + (asking === 'delete' ? question : nameQuestion)}
           cancelText={messages.cancel}
-          confirmText={messages.deleteRun}
+          confirmText={keepsRun ? messages.unname : messages.deleteRun}
           onAnswer={answer}
         />
       )}

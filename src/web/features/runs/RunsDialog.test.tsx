@@ -8,6 +8,7 @@ import type { SavedRun } from '#protocol/saved-runs.ts';
 import { RunsDialog } from '#web/features/runs/RunsDialog.tsx';
 import { createFrameTicker } from '#web/shared/hooks/frame-ticker.ts';
 import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
+import { editPlan } from '#web/store/plans/plans.ts';
 import { lessonView, testPlayground, update } from '#web/store/testing/test-playground.ts';
 
 vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
@@ -152,4 +153,21 @@ it.each([
   await enter(field('[type=search]'), text);
   const shown = rows().map((row) => row.querySelector('strong')?.textContent);
   expect(new Set(shown)).toEqual(new Set(expected));
+});
+
+it('names the plans that use a run before deleting it or clearing its name', async () => {
+  const { plans, sent } = await showRuns([RUN]);
+  await act(async () => {
+    editPlan(plans, { name: 'Week 1', scenes: ['run:Staging'] }, () => ({}));
+    editPlan(plans, { name: 'Week 2', scenes: ['quorum'] }, () => ({}));
+  });
+  const warning = 'This run is used by the lecture plan “Week 1”.';
+  await click(englishRuns.delete);
+  expect(document.body.textContent).toContain(`${warning} ${englishRuns.confirm}`);
+  await click(englishRuns.cancel);
+  await enter(field('li input'), '');
+  expect(document.body.textContent).toContain(`${warning} ${englishRuns.confirmUnname}`);
+  expect(sent).toEqual([]);
+  await click(englishRuns.unname);
+  expect(sent).toEqual(['renameRun a ']);
 });

@@ -12,6 +12,7 @@ import type { DecisionPointResult, DecisionPointInput } from '#protocol/explain/
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import type { CallQueue } from '#web/store/call-queue.ts';
 import type { Preferences, PreferenceStorage } from '#web/store/saved/preferences.ts';
+import type { PlanStorage } from '#web/store/plans/plan-storage.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { VirtualClock } from '#web/store/virtual-clock.ts';
 
@@ -57,6 +58,8 @@ export interface PageEnvironment {
     onProgress: (part: number) => void,
   ) => { readonly answer: Promise<DecisionPointResult>; readonly end: () => void };
   readonly storage: PreferenceStorage | undefined;
+  /** The value of `?scope=`. Each scope has its own runs and plans. */
+  readonly scope?: string | undefined;
   /** Deletes the offline copy of the site and the samples of real clusters. */
   readonly deleteSiteData?: (() => Promise<void>) | undefined;
   /** Asks the browser not to clear the site's data when it needs room. */
@@ -98,6 +101,7 @@ export interface ActionContext {
   readonly env: PageEnvironment;
   readonly store: StoreApi<PlaygroundState>;
   readonly clock: VirtualClock;
+  readonly plans: PlanStorage;
   /** Awaits a call in the background and shows its error if it fails. */
   readonly send: (call: Promise<unknown>) => void;
   readonly exclusively: CallQueue['exclusively'];

@@ -2,8 +2,9 @@
 
 import { decodeLeniently } from '#base/files/encoding.ts';
 import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
-import type { SimController } from '#protocol/controller.ts';
 import type { AddedRuns, OnRunProgress } from '#protocol/shared-run.ts';
+import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { withRestoredPlans } from '#web/store/actions/plan-actions.ts';
 
 const HEAD_BYTES = 1024;
 
@@ -17,7 +18,7 @@ async function mayBeRun(file: File): Promise<boolean> {
 
 /** @returns the files that are not runs in `others`. `runs` is undefined if that is all of them. */
 export async function addRunFiles(
-  controller: SimController,
+  tools: ActionContext,
   files: readonly File[],
   onProgress: OnRunProgress,
 ): Promise<{ readonly runs: AddedRuns | undefined; readonly others: readonly File[] }> {
@@ -29,7 +30,9 @@ export async function addRunFiles(
     const bytes = await mayBeRun(file)
       .then((may) => (may ? file.arrayBuffer() : undefined))
       .catch(() => undefined);
-    const more = bytes && (await controller.addRuns(file.name, new Uint8Array(bytes), report));
+    const { controller } = tools.env;
+    const read = bytes && (await controller.addRuns(file.name, new Uint8Array(bytes), report));
+    const more = read && (await withRestoredPlans(tools, read));
     if (more === undefined) others.push(file);
     else
       runs = {
@@ -37,6 +40,7 @@ export async function addRunFiles(
         known: (runs?.known ?? 0) + more.known,
         failed: [...(runs?.failed ?? []), ...more.failed],
         changes: [...(runs?.changes ?? []), ...(more.changes ?? [])],
+        plans: [...(runs?.plans ?? []), ...(more.plans ?? [])],
       };
   }
   return { runs, others };

@@ -14,6 +14,7 @@ import { SHOW_RUN, type PlaygroundState } from '#web/store/state.ts';
 import { beatOf } from '#protocol/course/beats.ts';
 import type { AnimationCommand } from '#protocol/lesson-animation.ts';
 import { placeIn, type Lecture, type LessonPosition } from '#protocol/course/lecture.ts';
+import type { Notice } from '#protocol/controller.ts';
 import { isRunLesson } from '#protocol/course/run-scene.ts';
 import type { LessonSummary } from '#protocol/lesson.ts';
 import type { AddedRuns } from '#protocol/shared-run.ts';
@@ -242,14 +243,19 @@ export function lessonActions(tools: ActionContext) {
       const add = async (): Promise<void> => {
         const { addRunFiles } = await import('#web/store/actions/add-run-files.ts');
         const { runs } = await whileAddingRuns(store, (onProgress) =>
-          addRunFiles(controller, [file], onProgress),
+          addRunFiles(tools, [file], onProgress),
         );
         if (runs !== undefined && runs.added > 0) env.persistStorage?.();
         const { lesson, lessonOpening, notices } = store.getState();
-        const told = (runs?.changes ?? []).slice(0, NAME_NOTICES_MAX).map((change, i) => ({
-          id: (notices.at(-1)?.id ?? 0) + 1 + i,
-          notice: { type: 'run-named', change } as const,
-        }));
+        const news: Notice[] = (runs?.changes ?? [])
+          .slice(0, NAME_NOTICES_MAX)
+          .map((change) => ({ type: 'run-named', change }));
+        if (runs?.plans?.some(({ type }) => type !== 'followed'))
+          news.push({
+            type: 'plans-restored',
+            isSaved: runs.plans.every(({ type }) => type !== 'unsaved'),
+          });
+        const told = news.map((notice, i) => ({ id: (notices.at(-1)?.id ?? 0) + 1 + i, notice }));
         if (told.length > 0) store.setState({ notices: [...notices, ...told] });
         const isStillShown = lesson?.name === name && lessonOpening === undefined;
         if (runs !== undefined && isStillShown) openLesson(name, 0);

@@ -13,6 +13,7 @@ import { isProgressFile, readProgressFile } from '#web/store/saved/progress-file
 import { diagnosisActions } from '#web/store/actions/diagnosis-actions.ts';
 import { historyActions } from '#web/store/actions/history-actions.ts';
 import { lessonActions } from '#web/store/actions/lesson-actions.ts';
+import { hasPlans, loadPlans, withRestoredPlans } from '#web/store/actions/plan-actions.ts';
 import { deletePreferences, readPreferences, type Theme } from '#web/store/saved/preferences.ts';
 import { isSnapshot, snapshotActions } from '#web/store/actions/snapshot-actions.ts';
 import { toolOf } from '#web/store/navigation/analyze-route.ts';
@@ -94,7 +95,7 @@ export function pageActions(tools: ActionContext) {
     const answer = await whileAddingRuns(store, open, 'runs');
     if (answer.type === 'ok' && answer.isNamed === true) env.persistStorage?.();
     if (answer.type === 'ok') return store.setState({ ...SHOW_RUN, unopened: undefined });
-    if (answer.type === 'runs') return showAdded(answer.runs);
+    if (answer.type === 'runs') return showAdded(await withRestoredPlans(tools, answer.runs));
     if (answer.type === 'lesson')
       return lessonActions(tools).openLessonText(file.name, answer.text);
     const { reason } = answer;
@@ -114,7 +115,7 @@ export function pageActions(tools: ActionContext) {
     addToDiagnosis(files, { onOpensElsewhere: (other) => send(openFile(other)) });
   const openSeveral = async (files: readonly File[]): Promise<void> => {
     const { addRunFiles } = await import('#web/store/actions/add-run-files.ts');
-    const add = (onProgress: OnRunProgress) => addRunFiles(env.controller, files, onProgress);
+    const add = (onProgress: OnRunProgress) => addRunFiles(tools, files, onProgress);
     const { runs, others } = await whileAddingRuns(store, add, 'runs');
     if (runs === undefined) return diagnose(files);
     const hasLogs = await isDiagnosable(...others);
@@ -210,7 +211,10 @@ export function pageActions(tools: ActionContext) {
       if (dialog !== 'snapshot') leaveSnapshot();
       store.setState({ dialog, loadFailed: false, addedRuns: undefined });
     },
-    exportNamedRuns: (onProgress?: OnRunProgress) => env.controller.exportNamedRuns(onProgress),
+    exportNamedRuns: async (onProgress?: OnRunProgress) => {
+      const plans = hasPlans(tools) ? (await loadPlans()).readPlans(tools.plans) : [];
+      return env.controller.exportNamedRuns(onProgress, plans);
+    },
     /**
      * Opens the user's files. Of several files, runs are stored and the others are diagnosed
      * together. If a file cannot be opened, shows the reason and keeps the current run.
@@ -258,6 +262,7 @@ export function pageActions(tools: ActionContext) {
       // After the change of state, which is itself stored.
       deletePreferences(env.storage);
       writeProgress(env.storage, NO_PROGRESS);
+      tools.plans.write(null);
       send(Promise.all([env.controller.deleteStored(), env.deleteSiteData?.()]));
     },
   };

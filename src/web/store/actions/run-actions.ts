@@ -11,6 +11,7 @@ import {
 import { LAYOUT_OPTIONS } from '#protocol/shared-run.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { renameInPlans } from '#web/store/actions/plan-actions.ts';
 import {
   readView,
   withSharedLayout,
@@ -59,6 +60,8 @@ export function runActions(tools: ActionContext) {
       return view && hasLayout(update, next) ? withSharedLayout(next, view.preferences) : next;
     });
     if (view !== undefined) restoreSharedView(tools, view);
+    for (const notice of update.notices)
+      if (notice.type === 'run-named' && notice.rename) send(renameInPlans(tools, [notice.rename]));
     onUpdate();
   };
   let addedBookmark: Promise<number | undefined> = Promise.resolve(undefined);

@@ -2,9 +2,11 @@
 
 import type { SavedRun } from '#protocol/saved-runs.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { hasPlans, loadPlans } from '#web/store/actions/plan-actions.ts';
 import { offeredStoredRun } from '#web/store/standing-notices.ts';
 
-export function savedRunActions({ env, store, send }: ActionContext) {
+export function savedRunActions(tools: ActionContext) {
+  const { env, store, send } = tools;
   /** Also withdraws the offers to switch to a run that has been deleted. */
   const listRuns = async (): Promise<readonly SavedRun[]> => {
     // A notice that arrives in the meantime may be newer than the list.
@@ -28,9 +30,15 @@ export function savedRunActions({ env, store, send }: ActionContext) {
       send(env.controller.openSavedRun(id));
     },
     /** Resolves to false if the run has been deleted, or to `taken`. */
-    renameRun: (id: string, name: string) => {
+    renameRun: async (id: string, name: string) => {
       if (name !== '') env.persistStorage?.();
-      return env.controller.renameRun(id, name);
+      if (name === '' || !hasPlans(tools)) return env.controller.renameRun(id, name);
+      // If this cannot be loaded, the run keeps the name that the plans use.
+      const { followRenames } = await loadPlans();
+      const from = (await listRuns()).find((run) => run.id === id)?.name;
+      const result = await env.controller.renameRun(id, name);
+      if (result === true && from) followRenames(tools.plans, [[from, name.trim()]]);
+      return result;
     },
     /** Rejects if another tab has opened the run since it was listed. */
     deleteRun: async (id: string) => {

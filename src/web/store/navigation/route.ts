@@ -18,6 +18,8 @@ export interface Route {
   readonly section?: string;
   /** The ID of the lecture to plan or, on the playground page, to present. */
   readonly lecture?: string | undefined;
+  /** The ID of the stored plan in the planner. It is in the history entry, not in the address. */
+  readonly plan?: string | undefined;
   /** The route whose history entry this one takes over. */
   readonly replaces?: Route;
 }

@@ -1,4 +1,4 @@
-/** The ready-made lectures, and the planner, which keeps the teacher's own one in the address. */
+/** The ready-made lectures, and the planner, in which teachers put together their own. */
 
 import { useRef, type JSX } from 'react';
 import { elementAt } from '#base/assert.ts';
@@ -7,25 +7,20 @@ import type { Lecture, Scene } from '#protocol/course/lecture.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
-import {
-  useActions,
-  useAppState,
-  useMessages,
-  usePage,
-} from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import { useLinkError } from '#web/shared/hooks/use-link-error.ts';
 import { formatRoute } from '#web/store/navigation/route.ts';
 import { CopyButton } from '#web/shared/components/CopyButton.tsx';
 import {
-  lectureOf,
   presentLecture,
-  readLecture,
   READY_LECTURES,
   sceneName,
   totalMinutes,
 } from '#web/features/course/lecture/lectures.ts';
+import { PlanChooser } from '#web/features/course/lecture/PlanChooser.tsx';
 import { ScenePickers } from '#web/features/course/lecture/ScenePickers.tsx';
 import { Schedule } from '#web/features/course/lecture/Schedule.tsx';
+import { useOpenPlan } from '#web/features/course/lecture/use-open-plan.ts';
 import { plannerRoute } from '#web/features/course/lesson-list.ts';
 import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 
@@ -82,27 +77,30 @@ export function ReadyLecture({ lecture }: { readonly lecture: Lecture }): JSX.El
 
 export function Planner(): JSX.Element {
   const { planner, total } = useMessages(englishLecture);
-  const { navigate } = useActions();
   const localize = useLocalizeLessonText();
   const card = useRef<HTMLElement>(null);
-  const linked = readLecture(useAppState((state) => state.route.lecture ?? ''));
-  const lecture = READY_LECTURES.includes(linked.lecture) ? lectureOf([]) : linked.lecture;
+  const plan = useOpenPlan();
+  const { lecture, editScenes } = plan;
   const names = lecture.scenes.map(sceneName);
-  const choose = (chosen: readonly string[]): void => navigate(plannerRoute(lectureOf(chosen).id));
-  const keepOnly = (kept: readonly string[]): void => {
+  const focusPicker = (): void =>
+    card.current
+      ?.querySelector<HTMLElement>('.lecture-pickers select')
+      ?.focus({ preventScroll: true });
+  const editAndLeave: typeof editScenes = (change) => {
     // The focused button is about to disappear.
-    card.current?.querySelector('select')?.focus({ preventScroll: true });
-    choose(kept);
+    focusPicker();
+    editScenes(change);
   };
   const controls = (scene: Scene, at: number): JSX.Element => {
     const [, title] = localize(scene.title);
-    const others = names.toSpliced(at, 1);
+    const name = sceneName(scene);
+    const without = (all: readonly string[]) => all.filter((each) => each !== name);
     const moveButton = (to: number, label: string, icon: string): JSX.Element => (
       <Button
         variant="icon"
         aria-label={label}
         aria-disabled={!(to in names)}
-        onClick={() => to in names && choose(others.toSpliced(to, 0, sceneName(scene)))}
+        onClick={() => to in names && editScenes((all) => without(all).toSpliced(to, 0, name))}
       >
         {icon}
       </Button>
@@ -115,19 +113,20 @@ export function Planner(): JSX.Element {
           actsOnce
           variant="icon"
           aria-label={planner.remove(title)}
-          onClick={() => keepOnly(others)}
+          onClick={() => editAndLeave(without)}
         >
           ×
         </Button>
       </Row>
     );
   };
-  const unknown = linked.unknown.join(', ').slice(0, QUOTED_MAX);
-  const linkError = useLinkError(linked.unknown.length > 0 ? planner.unknown(unknown) : undefined);
+  const unknown = plan.unknown.join(', ').slice(0, QUOTED_MAX);
+  const linkError = useLinkError(plan.unknown.length > 0 ? planner.unknown(unknown) : undefined);
   return (
     <Card ref={card} as="section" padding="normal" aria-label={planner.title}>
       <h2>{planner.title}</h2>
       <p>{planner.about}</p>
+      <PlanChooser plan={plan} onLeave={focusPicker} />
       {linkError !== undefined && (
         <Card padding="compact" tone="danger" role="alert" className="lecture-error">
           {linkError}
@@ -136,22 +135,17 @@ export function Planner(): JSX.Element {
       {names.length > 0 && <LectureButtons lecture={lecture} />}
       <ScenePickers
         chosen={lecture.scenes.map(({ lesson }) => lesson)}
-        onAdd={(added) => choose([...names, ...added])}
+        onAdd={(added) => editScenes((all) => [...all, ...added])}
       />
       {names.length > 0 && <Schedule lecture={lecture} controls={controls} />}
       <Row className="lecture-total">
         <span role="status">
           {names.length > 0 ? <b>{total(totalMinutes(lecture.scenes))}</b> : planner.empty}
         </span>
-        {names.length > 0 && (
-          <Button variant="text" onClick={() => keepOnly([])}>
-            {planner.clear}
-          </Button>
-        )}
       </Row>
       {names.length === 0 &&
         READY_LECTURES.map(({ id, title, scenes }) => (
-          <Button key={id} onClick={() => keepOnly(scenes.map(sceneName))}>
+          <Button key={id} onClick={() => editAndLeave(() => scenes.map(sceneName))}>
             {planner.customize(title ? localize(title)[1] : id)}
           </Button>
         ))}

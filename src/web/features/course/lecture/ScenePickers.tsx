@@ -109,12 +109,8 @@ function Runs(plan: PlanProps): JSX.Element | undefined {
           {planner.missingRun(name)}
         </Card>
       ))}
-      {planned.length > 0 && (
-        <>
-          <p>{planner.takeRuns}</p>
-          <RunFiles onAdded={refresh} />
-        </>
-      )}
+      <p>{planner.takeRuns}</p>
+      <RunFiles onAdded={refresh} />
     </>
   );
 }

@@ -9,11 +9,13 @@ import {
   testPlayground,
   update,
 } from '#web/store/testing/test-playground.ts';
+import { editPlan, followRenames } from '#web/store/plans/plans.ts';
 import {
   lectureOf,
   nameInLink,
   openLectureLink,
   pollText,
+  presentLecture,
   readLecture,
   timeSlotOf,
 } from '#web/features/course/lecture/lectures.ts';
@@ -210,4 +212,14 @@ it.each([
   });
   openLectureLink(playground, new URLSearchParams(query));
   expect(await opened).toBe(place);
+});
+
+it('follows a run that is renamed while its plan is presented', () => {
+  const playground = testPlayground();
+  const scenes = ['quorum', 'run:Demo'];
+  editPlan(playground.plans, { name: '', scenes }, () => ({}));
+  presentLecture(playground, lectureOf(scenes));
+  followRenames(testPlayground({ stored: playground.stored }).plans, [['Demo', 'Failover']]);
+  playground.readStorage();
+  expect(playground.store.getState().lecture?.id).toBe('quorum.run:Failover');
 });

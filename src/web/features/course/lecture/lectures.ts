@@ -18,6 +18,7 @@ import { isRunLesson, runNameOf } from '#protocol/course/run-scene.ts';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
 import { parseMarkup } from '#web/shared/text/markup.ts';
 import { hasLesson } from '#web/store/actions/lesson-actions.ts';
+import { readPlans } from '#web/store/plans/plans.ts';
 import type { Playground } from '#web/store/playground.ts';
 import type { Polls } from '#web/store/polls.ts';
 import { loadPolls, savePolls } from '#web/features/course/lecture/lecture-session.ts';
@@ -35,6 +36,8 @@ const RUN_MINUTES = 5;
 
 /** Unlike a comma, a period needs no escaping in an address. */
 const SEPARATOR = '.';
+
+export const lectureIdOf = (names: readonly string[]): string => names.join(SEPARATOR);
 
 const READY_SCENES: ReadonlyMap<string, Scene> = new Map(READY_LECTURES.flatMap(namedScenes));
 
@@ -60,7 +63,7 @@ export function lectureOf(names: readonly string[]): Lecture {
   const scenes = names
     .flatMap((name) => sceneNamed(name) ?? [])
     .filter((scene, at, all) => all.findIndex((each) => overlap(each, scene)) === at);
-  return { id: scenes.map(sceneName).join(SEPARATOR), scenes };
+  return { id: lectureIdOf(scenes.map(sceneName)), scenes };
 }
 
 /** Returns the lecture with an ID, and the names in the ID that had to be left out. */
@@ -89,7 +92,7 @@ export function nameInLink(link: string): string | undefined {
 
 /** Opens a lecture in presentation mode. It ends when the teacher leaves its page or its lesson. */
 export function presentLecture(
-  { store, actions }: Playground,
+  { store, actions, plans }: Playground,
   lecture: Lecture,
   from?: LessonPosition,
   polls: Polls = {},
@@ -99,16 +102,38 @@ export function presentLecture(
   store.setState({ lecture, polls, mode: 'room', openPanels: {} });
   savePolls(lecture.id, polls);
   actions.openLesson(name, stepIndex, { isLinked: true });
+  let shown = lecture;
+  const plan = readPlans(plans).find(({ scenes }) => lectureIdOf(scenes) === lecture.id);
+  /** Follows runs that are renamed during the lecture. The open scene waits until it is left. */
+  const followRenames = (): void => {
+    const latest = readPlans(plans).find(({ id }) => id === plan?.id);
+    if (latest === undefined || latest.editedAt !== plan?.editedAt) return;
+    const { lesson, detour, lessonOpening, polls } = store.getState();
+    const open = new Set([(lesson ?? detour?.lesson)?.name, lessonOpening]);
+    const names = shown.scenes.map(sceneName);
+    const next = lectureOf(
+      names.map((own, i) => (open.has(own) ? own : (latest.scenes[i] ?? own))),
+    );
+    if (next.id === shown.id || next.scenes.length !== names.length) return;
+    shown = next;
+    store.setState({ lecture: shown });
+    savePolls(shown.id, polls);
+  };
+  const stopFollowing = plans.store.subscribe(followRenames);
   const unsubscribe = store.subscribe((state, before) => {
     const hasLeft = state.route !== before.route && state.route.page !== 'playground';
     const isInOtherLesson =
       state.lesson !== undefined &&
       state.lessonOpening === undefined &&
-      steps.every((step) => step.name !== state.lesson?.name);
-    if (state.lecture !== lecture) return unsubscribe();
-    if (state.polls !== before.polls) savePolls(lecture.id, state.polls);
-    if (hasLesson(state) && !hasLeft && !isInOtherLesson) return;
-    store.setState({ lecture: undefined, mode: hasLeft ? 'page' : state.mode });
+      shown.scenes.every((scene) => scene.lesson !== state.lesson?.name);
+    if (store.getState().lecture !== shown) {
+      stopFollowing();
+      return unsubscribe();
+    }
+    if (state.polls !== before.polls) savePolls(shown.id, state.polls);
+    if (!hasLesson(state) || hasLeft || isInOtherLesson)
+      store.setState({ lecture: undefined, mode: hasLeft ? 'page' : state.mode });
+    else if (state.lesson?.name !== before.lesson?.name) followRenames();
   });
 }
 

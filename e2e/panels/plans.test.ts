@@ -1,0 +1,80 @@
+/** The planner keeps a teacher's plans. */
+import type { Page } from '@playwright/test';
+import { axeViolations } from '../support/accessibility.ts';
+import { expect, test } from '../support/playground.ts';
+import { FRESH_BROWSER } from '../support/shared-tab.ts';
+
+const TEACHERS = '?page=course/teachers';
+
+function plannerOf(page: Page) {
+  const card = page.getByRole('region', { name: 'Plan your own lecture' });
+  return {
+    card,
+    scenes: card.getByRole('rowheader'),
+    name: card.getByLabel('Plan name'),
+    list: card.getByLabel('Your plans'),
+    click: (name: string) => card.getByRole('button', { name, exact: true }).click(),
+  };
+}
+
+test(
+  'plans outlast the course, a link, a second tab and a move @ci',
+  FRESH_BROWSER,
+  async ({ page, playground }) => {
+    const { card, scenes, name, list, click } = plannerOf(page);
+    await page.goto(TEACHERS);
+    await click('Add');
+    await name.fill('Week 1');
+    await click('Add');
+    await playground.goTo('Course');
+    await page.getByRole('link', { name: 'For teachers' }).click();
+    await expect(scenes).toHaveCount(2);
+    await expect(name).toHaveValue('Week 1');
+
+    const other = await page.context().newPage();
+    const second = plannerOf(other);
+    await other.goto(`${TEACHERS}&lecture=quorum`);
+    await expect(second.scenes).toHaveCount(1);
+    await expect(list.getByRole('option')).toHaveText(['Week 1 · 2 scenes']);
+    await second.click('Add');
+    await expect(list.getByRole('option')).toHaveText([/^Unnamed plan/, 'Week 1 · 2 scenes']);
+    await expect(name).toHaveValue('Week 1');
+
+    // This tab's history entry has the plan's earlier scenes.
+    await playground.goTo('Course');
+    await second.list.selectOption('Week 1 · 2 scenes');
+    await second.click('Add');
+    await other.close();
+    await page.goBack();
+    await expect(scenes).toHaveCount(3);
+    await page.reload();
+    await expect(name).toHaveValue('Week 1');
+
+    const download = page.waitForEvent('download');
+    await click('Save named runs');
+    await expect(card).toContainText('Saved 2 lecture plans in one file.');
+    await click('Delete');
+    expect(await axeViolations(page)).toEqual([]);
+    await click('Delete plan');
+    await expect(list.getByRole('option')).toHaveText([/^Unnamed plan/]);
+    await card.locator('input[type=file]').setInputFiles(await (await download).path());
+    await expect(page.getByRole('dialog')).toContainText('Added the lecture plan “Week 1”');
+    await page.keyboard.press('Escape');
+    await expect(list.getByRole('option')).toHaveText(['Week 1 · 3 scenes', /^Unnamed plan/]);
+    await click('New plan');
+    await expect(card).toContainText('Your plan is empty.');
+  },
+);
+
+test('the planner says that a full storage has refused a plan', FRESH_BROWSER, async ({ page }) => {
+  const { card, scenes, click } = plannerOf(page);
+  await page.goto(TEACHERS);
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('full', 'QuotaExceededError');
+    };
+  });
+  await click('Add');
+  await expect(scenes).toHaveCount(1);
+  await expect(card.getByRole('alert')).toContainText('storage is full or blocked');
+});

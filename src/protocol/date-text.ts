@@ -1,0 +1,6 @@
+/**
+ * Returns the local time in a form that sorts, and that reads the same in every language. Swedish
+ * has that form: `2027-01-04 10:15`.
+ */
+export const dateText = (at: number): string =>
+  new Intl.DateTimeFormat('sv-SE', { dateStyle: 'short', timeStyle: 'short' }).format(at);
