@@ -140,7 +140,7 @@ export async function startScenario(session: Session, title: string, spec: RunSp
   return opened;
 }
 
-/** Stores a file's runs. It opens only a later version of the open run, which edits should go to. */
+/** Stores a file's runs. Opens only a later version of the open run, which edits should go to. */
 export function addRuns(
   session: Session,
   title: string,
