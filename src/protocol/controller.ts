@@ -408,6 +408,11 @@ export interface RunControls {
   setNote(note: string): Promise<void>;
   /** Keeps a shared run's view and panels with that run. This does not count as a change. */
   setLayout(layout: ViewOptions): Promise<void>;
+  /**
+   * Chooses the picture for the bookmark that is displayed or comes next, or else for the run.
+   * @param picture in the syntax of `picture:`, or empty for an automatic one
+   */
+  setPicture(picture: string): Promise<void>;
   /** Removes the sender's note from the current run. This does not count as a change. */
   dismissNote(): Promise<void>;
   /**

@@ -47,6 +47,34 @@ export interface LessonPicture {
   readonly objects?: readonly ObjectChoice[];
 }
 
+export const CLUSTER_PICTURE: LessonPicture = {
+  hasCluster: true,
+  details: [],
+  valueKey: undefined,
+  panel: undefined,
+  prefix: '',
+};
+
+/** Returns whether `picture:` can name a key, and still fit in a link's view options. */
+export const isPictureKey = (key: string): boolean => /^[^\s,]{1,60}$/.test(key);
+
+/** Formats a picture of the cluster in the syntax of `picture:`. */
+export function pictureText({
+  details,
+  valueKey = '',
+  panel,
+  prefix,
+  objects = [],
+}: LessonPicture): string {
+  const parts = [
+    ...details,
+    ...(isPictureKey(valueKey) ? [`value ${valueKey}`] : []),
+    ...(panel === undefined ? [] : [`${panel} ${prefix}`]),
+    ...objects.map(({ type, argument }) => `${type} ${argument}`),
+  ];
+  return parts.map((part) => part.trim()).join(', ') || 'cluster';
+}
+
 /** Returns whether a picture has a drawing, which leaves a phone no room for the transcript. */
 export const hasDrawing = ({ hasCluster, objects }: LessonPicture): boolean =>
   hasCluster || objects !== undefined;
@@ -102,6 +130,11 @@ export interface TranscriptEntry {
   readonly killedAt?: number;
   /** Whether it starts, prints or is killed in the current step. */
   readonly isCurrent: boolean;
+  /** Set if it was recorded from a process, so that nothing must be inferred from `line`. */
+  readonly exact?: {
+    readonly request: string;
+    readonly state: 'running' | 'done' | 'failed' | 'stopped';
+  };
 }
 
 /** A button in a task. */
@@ -142,6 +175,22 @@ export interface PictureView {
   /** The commands in the current cluster, oldest first. */
   readonly transcript: readonly TranscriptEntry[];
 }
+
+/** The picture of a run that no lesson illustrates. */
+export interface RunPicture {
+  readonly picture: LessonPicture;
+  readonly isAutomatic: boolean;
+  /** Includes those that are yet to be sent, so that the picture can leave room for their list. */
+  readonly hasRequests: boolean;
+  /** Whether the run has its own picture, as a copy of an example does. It needs no audience. */
+  readonly isAlwaysShown: boolean;
+  /** The caption of the bookmark that a choice would be saved in. */
+  readonly bookmark: string | undefined;
+  /** The keys whose values the user can choose to show. */
+  readonly keys: readonly string[];
+}
+
+export type RunIllustration = RunPicture & PictureView;
 
 /** The parts of a lesson's view that only guided lessons have. */
 export interface GuidedView extends PictureView {

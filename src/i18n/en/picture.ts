@@ -36,6 +36,7 @@ export const englishPicture = defineNamespace('picture', {
     serializable: (value: string): string => `${value} (serializable)`,
     watching: 'watching…',
     running: 'running…',
+    stopped: 'stopped',
     crashed: 'crashed',
     holdsLock: 'holds the lock',
     notFound: 'not found',

@@ -35,6 +35,7 @@ export const messages: PictureMessages = {
     serializable: (value) => `${value}（可串行化读）`,
     watching: '监听中…',
     running: '运行中…',
+    stopped: '已停止',
     crashed: '已崩溃',
     holdsLock: '持有锁',
     notFound: '不存在',

@@ -26,6 +26,7 @@ import { isPanelProcess, processNumber } from '#runtime/frame/actor-names.ts';
 import { TERMINAL_CLIENT } from '#runtime/terminal/terminals.ts';
 import type { ClientActor, ClientCall, Process } from '#sim/state/client.ts';
 import type { ClientCallEvent } from '#sim/state/sim-state.ts';
+import { TranscriptLog } from '#runtime/client-panel/transcript-log.ts';
 
 /** Finished requests beyond this many are dropped when the next one starts. */
 const FINISHED_MAX = 8;
@@ -66,10 +67,12 @@ export class RequestLog {
   /** Identifies the partition. Each has new arrays, and an added member joins the first side. */
   #lastSide: readonly number[] | undefined;
   readonly records: RequestRecords;
+  readonly transcript: TranscriptLog;
 
   constructor(run: ExplainedRun) {
     this.#run = run;
     this.records = new RequestRecords(run);
+    this.transcript = new TranscriptLog(run);
     this.#trace = new TraceWindow(run.actorNames, TRACE_BYTES_MAX);
   }
 
@@ -83,6 +86,7 @@ export class RequestLog {
     this.#followed = saved.followed;
     this.#typed = saved.typed === undefined ? this.#lastTypedProcess() : saved.typed;
     this.records.resume(saved.records);
+    this.transcript.resume(saved.transcript);
     for (const block of saved.trace) this.#trace.add(block);
   }
 
@@ -114,11 +118,13 @@ export class RequestLog {
       followed: this.#followed,
       typed: this.#typed,
       records: this.records.save(),
+      transcript: this.transcript.save(),
       trace: this.#trace.blocksUpTo(Infinity, Infinity).map(({ bytes }) => bytes),
     };
   }
 
   started(process: Process): void {
+    this.transcript.started(process);
     const { slots } = this.#run.sim.core;
     if (isTypedProcess(process.name) && this.#user()?.processes.has(process.name) === true)
       this.#typed = { process: process.name, request: readRequest(process, slots) };
@@ -146,6 +152,7 @@ export class RequestLog {
   }
 
   call(client: ClientActor, call: number, event: ClientCallEvent): void {
+    if (event.type === 'open') this.transcript.called(event.process, event.member);
     if (client.name !== TERMINAL_CLIENT) return;
     this.records.call(client, call, event);
     if (event.type === 'message') this.#countKeys(client.calls.get(call), event.body);
@@ -186,6 +193,7 @@ export class RequestLog {
   }
 
   output(process: string, isError: boolean, data: Bytes): void {
+    this.transcript.output(process, isError, data);
     const request = this.#find(process);
     if (isError) this.records.gaveUp(process);
     if (request === undefined) return;
@@ -209,6 +217,7 @@ export class RequestLog {
   exited(process: string, code: number): void {
     this.#notePartition();
     this.records.exited(process, code);
+    this.transcript.exited(process, code);
     const request = this.#find(process);
     if (request === undefined) return;
     const { sim, actorNames } = this.#run;

@@ -3,6 +3,7 @@
 import type { Bytes } from '#base/bytes.ts';
 import type { PanelRequest } from '#protocol/panel-request.ts';
 import type { SavedRecords } from '#runtime/requests/request-records.ts';
+import type { SavedTranscript } from '#runtime/client-panel/transcript-log.ts';
 
 export const REQUESTS_FORMAT = 2;
 
@@ -21,5 +22,7 @@ export interface SavedRequests {
   readonly trace: readonly Bytes[];
   /** Null if nothing was typed. Absent in older checkpoints. */
   readonly typed?: TypedCommand | null;
+  /** Absent in older checkpoints, whose list of requests then starts empty. */
+  readonly transcript?: SavedTranscript;
   readonly records: SavedRecords;
 }

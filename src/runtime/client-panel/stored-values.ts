@@ -8,6 +8,10 @@ import type { LessonView } from '#protocol/lesson.ts';
 import { readKeyCopies } from '#runtime/client-panel/read-key-copies.ts';
 import { readMemberStates } from '#runtime/client-panel/read-member-states.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
+import type { RunPicture } from '#protocol/lesson-picture.ts';
+import type { Session } from '#runtime/controller/session.ts';
+import type { LiveRun } from '#runtime/run/live-run.ts';
+import { runPictureOf, runPictureVersion } from '#runtime/picture/run-picture.ts';
 
 const picturedKey = (lesson: LessonView | undefined): string | undefined =>
   (lesson?.guided ?? lesson?.illustration)?.picture.valueKey;
@@ -20,12 +24,14 @@ async function readHasAuth(run: ReadableRun): Promise<boolean | undefined> {
 }
 
 export async function readStoredValues(
-  run: ReadableRun,
+  run: LiveRun,
   lesson: LessonView | undefined,
+  own: RunPicture | undefined,
   query?: KeyCopiesQuery,
 ): Promise<StoredValues> {
-  const key = picturedKey(lesson);
+  const key = own === undefined ? picturedKey(lesson) : own.picture.valueKey;
   return {
+    illustration: own && { ...own, highlights: [], transcript: run.requests.transcript.entries },
     table: query && (await readKeyCopies(run, query)),
     pictured: key === undefined ? undefined : await readMemberStates(run, key),
   };
@@ -41,20 +47,38 @@ function comparedMember({ members, headline }: Frame, chosen?: string): string |
 export class StoredValuesReader {
   query: KeyCopiesQuery | undefined;
   #version = '';
+  readonly #session: Session;
+  #own: { readonly version: string; readonly picture: RunPicture } | undefined;
+
+  constructor(session: Session) {
+    this.#session = session;
+  }
+
+  /** Choosing a picture reads every command, so the result is kept. */
+  #ownPicture(lesson: LessonView | undefined, hasJumped: boolean): RunPicture | undefined {
+    if (lesson !== undefined && lesson.run === undefined && lesson.isSuspended !== true)
+      return (this.#own = undefined);
+    const version = runPictureVersion(this.#session);
+    if (hasJumped || this.#own?.version !== version)
+      this.#own = { version, picture: runPictureOf(this.#session) };
+    return this.#own.picture;
+  }
 
   /**
    * Returns undefined if nothing can have changed since the last call, as after a heartbeat.
    * @param hasJumped whether a different run, branch or time is now displayed
    */
   async readChanged(
-    run: ReadableRun,
+    run: LiveRun,
     frame: Frame,
     lesson: LessonView | undefined,
     hasJumped: boolean,
   ): Promise<StoredValues | undefined> {
     const query = this.query && { ...this.query, member: comparedMember(frame, this.query.member) };
+    const own = this.#ownPicture(lesson, hasJumped);
     const version = JSON.stringify([
       query,
+      own && [own, run.requests.transcript.version],
       picturedKey(lesson),
       run.sim.lastCommandAt,
       frame.members.map((each) => [
@@ -70,7 +94,7 @@ export class StoredValuesReader {
     if (version === this.#version && !hasJumped) return undefined;
     this.#version = version;
     const [values, hasAuth] = await Promise.all([
-      readStoredValues(run, lesson, query),
+      readStoredValues(run, lesson, own, query),
       // Only a command can enable it, so startup waits for no reads.
       run.sim.commandCount > 0 || frame.members.some(({ revision }) => revision > 1)
         ? readHasAuth(run)

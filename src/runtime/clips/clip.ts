@@ -22,6 +22,7 @@ import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { replayTo, type ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
 import { readStoredValues } from '#runtime/client-panel/stored-values.ts';
+import type { RunPicture } from '#protocol/lesson-picture.ts';
 
 const FRAME_MICROS = 1_000_000 / FRAMES_PER_SECOND;
 const FRAMES_MAX = CLIP_MINUTES_MAX * 60 * FRAMES_PER_SECOND;
@@ -41,6 +42,8 @@ export interface ClipScript {
   /** Replaces the pace in a guided step. */
   readonly tempo?: Tempo | undefined;
   readonly overwrittenSince: number | undefined;
+  /** Set if there is no lesson. */
+  readonly picture?: RunPicture | undefined;
   /** The lesson's view while the clip plays, and in its last frame. */
   readonly views: readonly [playing: LessonView, last: LessonView] | undefined;
 }
@@ -151,7 +154,7 @@ export class Clip {
       const lesson = views?.[playing ? 0 : 1];
       return {
         frame: { ...frame, ...run.requests.view() },
-        stored: await readStoredValues(run, lesson),
+        stored: await readStoredValues(run, lesson, this.#script.picture),
         feed: run.recentFacts,
         timeline: this.#timeline,
         lesson,

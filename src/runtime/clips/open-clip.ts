@@ -13,6 +13,7 @@ import { lessonViewOf } from '#runtime/lessons/lesson-state.ts';
 import { playedStepOf } from '#runtime/lessons/played-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { illustrationOf } from '#runtime/lessons/illustration-view.ts';
+import { runPictureOf } from '#runtime/picture/run-picture.ts';
 
 /** A checkpoint omits details of earlier events, so a replay starts this many virtual µs early. */
 const LEAD_IN_MICROS = 30_000_000;
@@ -35,6 +36,7 @@ function rangeScript(session: Session, start: number, end: number): ClipScript {
     reached: Math.max(run.playhead, session.shown?.playhead ?? 0, past.times.at(-1) ?? 0),
     pace: pace.type === 'fixed' ? pace : { type: 'adaptive' },
     overwrittenSince: session.updates.overwrittenSince,
+    picture: view === undefined ? runPictureOf(session) : undefined,
     views: view && [view, view],
   };
 }

@@ -63,7 +63,9 @@ export function branchControls(session: Session): BranchControls {
         const { branches } = travel;
         // The demo may now have a different end.
         session.updates.clicker = undefined;
-        id = branches.bookmark(at, { name: isNumbered ? branches.numberedName(name) : name });
+        const caption = isNumbered ? branches.numberedName(name) : name;
+        // It keeps the run's current picture, even if the user later chooses a different one.
+        id = branches.bookmark(at, { name: caption, picture: session.picture ?? '' });
         if (id === undefined) session.updates.tell({ type: 'bookmarks-full' });
       });
       return id;

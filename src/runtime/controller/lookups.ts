@@ -12,7 +12,7 @@ import { readObjects } from '#runtime/objects/read-objects.ts';
 import { StoredValuesReader } from '#runtime/client-panel/stored-values.ts';
 
 export function lookups(session: Session): RunQueries {
-  const storedValues = new StoredValuesReader();
+  const storedValues = new StoredValuesReader(session);
   session.updates.storedValues = storedValues;
   return {
     followKeys: (query) =>

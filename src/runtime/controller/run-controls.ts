@@ -19,6 +19,7 @@ import { newRunSpec } from '#sim/commands/spec.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import type { RunControls } from '#protocol/controller.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
+import { setPicture } from '#runtime/picture/run-picture.ts';
 
 async function openCopy(session: Session, text: string): Promise<OpenFileError | undefined> {
   const loaded = loadScenario('copy.play', text, session.environment.programs);
@@ -59,7 +60,7 @@ export function runControls(session: Session): RunControls {
         handouts.set(at, handout);
         return handout;
       };
-      return { given, isUnchangedLesson, handoutAt };
+      return { given, isUnchangedLesson, handoutAt, picture: session.picture };
     });
   let fixed: ReturnType<typeof capture> | undefined;
 
@@ -67,12 +68,15 @@ export function runControls(session: Session): RunControls {
     newRun: (options) => session.runs.startNew(() => keeper.newSpec(options)),
     share: async (view = {}, isPresent = false, { isFixed = false, isHandout = false } = {}) => {
       const captured = await (isFixed ? (fixed ??= capture()) : capture());
-      const { given, isUnchangedLesson, handoutAt } = captured;
+      const { given, isUnchangedLesson, handoutAt, picture } = captured;
       const { head } = given;
       const opening = isPresent && head !== undefined ? { ...view, at: String(head.at) } : view;
       const at = Number(opening['at'] ?? 0);
       const run = isHandout ? await handoutAt(at) : given;
-      const shared = shareRun(run.spec, { ...run, view: opening });
+      const shared = shareRun(run.spec, {
+        ...run,
+        view: { ...opening, ...(picture && { picture }) },
+      });
       return { ...shared, isUnchangedLesson, rest: restOf(given, at) };
     },
     fixSharedRun: async () => {
@@ -81,6 +85,7 @@ export function runControls(session: Session): RunControls {
     },
     setNote: (note) => session.turn(() => session.setNote(note)),
     setLayout: (layout) => session.turn(() => session.setLayout(layout)),
+    setPicture: (picture) => session.turn(() => setPicture(session, picture)),
     dismissNote: () => session.turn(() => session.dismissNote()),
     /**
      * Runs outside the queue, because replaying a long run takes seconds and must not block the

@@ -21,6 +21,7 @@ const LEFT_RUNS_MAX = 4;
 interface SwitchedSession extends SessionState {
   readonly playback: Playback;
   readonly settings: RunSettings;
+  picture: string | undefined;
   turn(act: () => Promise<void>): Promise<void>;
   install(opened: OpenedRun): Promise<void>;
   close(): Promise<void>;
@@ -208,8 +209,10 @@ export class RunSwitcher {
     if (guide?.hasLearnerCommands === true) keeper.saver?.change();
     const saver = assertDefined(keeper.saver, () => 'the lesson has no run');
     const { breakpoints, note } = this.#session.settings;
+    const { picture } = this.#session;
+    const view = { ...(picture !== undefined && { picture }) };
     this.#session.endLesson();
-    const held = { ...(await keeper.capture(current)), settings: { breakpoints, view: {}, note } };
+    const held = { ...(await keeper.capture(current)), settings: { breakpoints, view, note } };
     const left = await this.#leaveOwnRun();
     const opened = await keeper.openHeld(held, saver.identity);
     await this.#install(opened, held.spec.commands);
@@ -237,6 +240,7 @@ export class RunSwitcher {
     if (keeper.saver !== undefined) keeper.saver.replaces = this.#setAside.left?.summary.id;
     run.paused = true;
     await this.#install({ run }, this.#given);
+    this.#session.picture = guide?.picture;
     const replica = await this.#session.travel.ahead(run, at);
     const moved =
       replica === undefined

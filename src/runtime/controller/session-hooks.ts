@@ -14,6 +14,10 @@ export interface Guide {
   readonly origin: RunOrigin;
   /** Set if it presents a copy of the user's own run, which no built-in link opens. */
   readonly isOwnRun?: true;
+  /** The picture that its runs keep, in the syntax of `picture:`. */
+  readonly picture?: string | undefined;
+  /** Called when the user chooses a picture. It is empty for an automatic one. */
+  pictureChosen?(picture: string): void;
   /** Called after time has advanced. */
   passed(): Promise<void>;
   /** Called after each step. Returns whether to pause there. */

@@ -25,7 +25,12 @@ import type { Guide, ManualControl } from '#runtime/controller/session-hooks.ts'
 import type { TimedCommand } from '#sim/commands/spec.ts';
 import type { BootOptions, Update } from '#protocol/controller.ts';
 import { isFromLesson } from '#protocol/saved-runs.ts';
-import { LAYOUT_OPTIONS, NOTE_MAX, type ViewOptions } from '#protocol/shared-run.ts';
+import {
+  LAYOUT_OPTIONS,
+  NOTE_MAX,
+  VIEW_VALUE_MAX,
+  type ViewOptions,
+} from '#protocol/shared-run.ts';
 
 const withOptions = (view: ViewOptions, isKept: (name: string) => boolean): ViewOptions =>
   Object.fromEntries(Object.entries(view).filter(([name]) => isKept(name)));
@@ -54,6 +59,7 @@ export class Session {
   #view: ViewOptions = {};
   /** The user's own note. A sender's note is in the view. */
   #note: string | undefined;
+  #picture: string | undefined;
   /** Whether the page has yet to show the moment of that view. */
   isOpeningView = false;
   #playing = false;
@@ -146,7 +152,9 @@ export class Session {
     this.updates.begin(isUnlinked);
     this.#failed = false;
     this.#playing = !run.paused;
-    this.#view = settings?.view ?? {};
+    const { picture, ...view } = settings?.view ?? {};
+    this.#view = view;
+    this.picture = picture;
     this.#note = settings?.note;
     this.updates.ownNote = this.#note;
     this.isOpeningView = 'at' in this.#view;
@@ -170,11 +178,21 @@ export class Session {
     await this.turn(() => this.updates.timelineChanged());
   }
 
+  /** The run's own picture, in the syntax of `picture:`. It is stored as a view option. */
+  get picture(): string | undefined {
+    return this.#picture;
+  }
+
+  set picture(text: string | undefined) {
+    this.#picture = text && text.length <= VIEW_VALUE_MAX ? text : undefined;
+  }
+
   /** The settings that are stored with the current run. */
   get settings(): RunSettings {
     const breakpoints = this.breakpoints.saved;
     const own = this.#note !== undefined && { note: this.#note };
-    if (this.isOpeningView) return { breakpoints, view: this.#view, ...own };
+    const picture = this.#picture !== undefined && { picture: this.#picture };
+    if (this.isOpeningView) return { breakpoints, view: { ...this.#view, ...picture }, ...own };
     const isShared = this.keeper.saver?.summary.isShared === true;
     const { cells, note } = this.#view;
     // A link that hands a member to its recipient keeps doing so.
@@ -184,6 +202,7 @@ export class Session {
       ...(shown && { at: String(shown.moment), time: 'stands' }),
       ...(isShared && withOptions(this.#view, isLayout)),
       ...(cells !== undefined && { cells }),
+      ...picture,
       ...(note !== undefined && { note }),
       ...(takes !== undefined && { takes }),
     };
@@ -393,7 +412,8 @@ export class Session {
   }
 
   /** Has the page show the current run in a view, as if it had just been opened with it. */
-  showView(view: ViewOptions): void {
+  showView({ picture, ...view }: ViewOptions): void {
+    this.picture ??= picture;
     if (this.#run !== undefined) this.halt(this.#run);
     this.#view = view;
     this.isOpeningView = true;

@@ -42,6 +42,7 @@ export async function startDetour(session: Session, guide: StepGuide): Promise<v
     hasLearnerCommands: false,
     isExperiment: true,
     origin: guide.origin,
+    picture: guide.picture,
     passed: () => Promise.resolve(),
     played: () => Promise.resolve(false),
     moved: () => undefined,

@@ -33,6 +33,8 @@ class RunGuide implements StepGuide, SlidePlayer {
   readonly #session: Session;
   readonly #lesson: string;
   readonly #scene: RunScene;
+  /** The pictures that were chosen during the lecture. The stored run is never changed. */
+  readonly #pictures = new Map<RunStep, string>();
   #run: LiveRun | undefined;
 
   /** @param lesson the lesson name that stands for the run */
@@ -81,6 +83,14 @@ class RunGuide implements StepGuide, SlidePlayer {
       ways: undefined,
       asked: [],
     };
+  }
+
+  get picture(): string | undefined {
+    return this.#pictures.get(this.#step) ?? this.#step.picture;
+  }
+
+  pictureChosen(picture: string): void {
+    this.#pictures.set(this.#step, picture);
   }
 
   get hasLearnerCommands(): boolean {
@@ -213,6 +223,7 @@ class RunGuide implements StepGuide, SlidePlayer {
     playback.until = isPlaying ? this.#step.to : undefined;
     playback.destination = isPlaying ? new Destination(this.#step.to) : undefined;
     updates.overwrittenSince = this.#step.from + 1;
+    this.#session.picture = this.picture;
     updates.lesson = this.view;
   }
 }

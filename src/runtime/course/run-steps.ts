@@ -16,6 +16,8 @@ export interface RunStep {
   readonly text: LessonText;
   readonly question?: string | undefined;
   readonly branch: PresentedRun['branch'];
+  /** In the syntax of `picture:`. Without it, the commands decide. */
+  readonly picture?: string | undefined;
   /** The run with the commands of the step's branch, up to the step's end. */
   readonly spec: RunSpec;
   /** The last moment that it shares with the step before it, in virtual µs. */
@@ -40,6 +42,7 @@ function stepsOf(stored: StoredRun, name: string): readonly RunStep[] {
   return slides.map(({ branch, ...slide }) => ({
     text: userText(slide.name || name),
     question: slide.question,
+    picture: slide.picture ?? view['picture'],
     branch: hasBranches ? { id: branch.id, name: branch.name } : undefined,
     spec: { ...spec, commands: branch.commands.filter((command) => command.at <= slide.to) },
     from: slide.from,

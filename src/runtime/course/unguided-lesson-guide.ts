@@ -16,6 +16,7 @@ import {
   type PlayedStep,
 } from '#runtime/lessons/played-lesson.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
+import { pictureText } from '#protocol/lesson-picture.ts';
 
 /** Wall µs per word, at 240 words a minute. A caption sets a whole scene, so it is read slowly. */
 const WORD_MICROS = 250_000;
@@ -37,6 +38,10 @@ export class UnguidedLessonGuide extends LessonGuide {
     const step = playedStepOf(this.model, this.state.stepIndex);
     const illustration = illustrationOf(picture, step, this.departedAt);
     return { ...super.view, illustration: { ...illustration, readingMicros: this.#readingMicros } };
+  }
+
+  get picture(): string | undefined {
+    return this.lesson.picture && pictureText(this.lesson.picture);
   }
 
   override get isExperiment(): boolean {

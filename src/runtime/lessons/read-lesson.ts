@@ -31,11 +31,12 @@ import {
   type LessonPanel,
 } from '#protocol/lesson.ts';
 import { LessonSyntaxError, listOf, readCondition } from '#runtime/lessons/directives.ts';
-import { GUIDE_KEYWORDS, readGuide, readPicture } from '#runtime/lessons/guided/read-guide.ts';
+import { GUIDE_KEYWORDS, readGuide } from '#runtime/lessons/guided/read-guide.ts';
 import { readCommandTest, readTextTest } from '#runtime/lessons/guided/text-goal.ts';
 import { parseDuration } from '#terminal/text/duration.ts';
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
 import { LABEL_KEYWORDS, readLabels } from '#runtime/lessons/read-labels.ts';
+import { readPicture } from '#runtime/lessons/read-picture.ts';
 
 export type LessonResult = { readonly type: 'ok'; readonly lesson: Lesson } | LessonError;
 

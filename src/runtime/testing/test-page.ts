@@ -35,6 +35,7 @@ export class Page {
   bookmarks: Update['bookmarks'];
   clicker: Update['clicker'];
   opened: Update['opened'];
+  stored: Update['stored'];
   address: RunAddress | undefined;
   lesson: LessonView | undefined;
   takeover: TakeoverView | undefined;
@@ -62,6 +63,7 @@ export class Page {
       this.branches = update.branches ?? this.branches;
       this.clicker = update.clicker;
       this.bookmarks = update.bookmarks ?? this.bookmarks;
+      this.stored = update.stored ?? this.stored;
       this.opened = update.opened ?? this.opened;
       if (update.lesson !== undefined)
         this.lesson = update.lesson === 'none' ? undefined : update.lesson;

@@ -90,7 +90,8 @@ export interface NoticeState {
 export type MenuTarget =
   | Selection
   | { readonly type: 'disk' | 'clock' | 'crash' | 'links'; readonly member: string }
-  | { readonly type: 'stage' | 'partitions' | 'faults' };
+  | { readonly type: 'stage' | 'partitions' | 'faults' }
+  | { readonly type: 'picture' };
 
 /** State changes that bring a newly opened run into view. */
 export const SHOW_RUN = { dialog: undefined, route: PLAYGROUND_ROUTE } as const;

@@ -229,7 +229,9 @@ function withLesson(state: PlaygroundState, incoming: LessonView | 'none'): Play
   const detour = { lesson: incoming, openPanels, lastOpenedPanel };
   const { picture } = incoming.guided ?? incoming.illustration ?? {};
   const hasSquares = picture?.details.includes('squares') === true;
-  return { ...next, detour, hasSquares, lesson: undefined, openPanels: { log: true } };
+  // A picture decides whether there is room for the log.
+  const panels = (incoming.run ?? incoming.illustration) === undefined ? { log: true } : {};
+  return { ...next, detour, hasSquares, lesson: undefined, openPanels: panels };
 }
 
 function withTakeover(state: PlaygroundState, incoming: TakeoverView | 'none'): PlaygroundState {

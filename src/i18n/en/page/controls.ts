@@ -16,6 +16,7 @@ export const englishControls = {
     key: (key: string): string => `Key ${key}`,
     gone: 'This item no longer exists.',
   },
+  picture: 'Choose the picture',
   back: 'Back',
   copyLine: 'Copy command',
   entries: {

@@ -17,6 +17,7 @@ export const chineseControls: ControlMessages = {
     key: (key) => `键 ${key}`,
     gone: '它已经不在了。',
   },
+  picture: '选择图示',
   back: '返回',
   copyLine: '复制命令行',
   entries: {

@@ -5,11 +5,10 @@ import { readEnding } from '#runtime/lessons/guided/read-ending.ts';
 import { highlightsOf } from '#runtime/lessons/guided/read-highlights.ts';
 import type { LessonStep, StepGuide } from '#runtime/lessons/lesson.ts';
 import type { LessonDirective, LessonKeyword } from '#runtime/lessons/lesson-lines.ts';
-import { PICTURE_DETAILS, PICTURE_PANELS, type LessonPicture } from '#protocol/lesson-picture.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import { isRaftRule, RAFT_RULES, type RaftRule } from '#protocol/raft-rules.ts';
 import { NO_ENDING } from '#protocol/step-ending.ts';
-import { OBJECT_ARGUMENTS, type ObjectChoice } from '#protocol/data/objects.ts';
+import { readPicture } from '#runtime/lessons/read-picture.ts';
 
 export const GUIDE_KEYWORDS: readonly LessonKeyword[] = [
   'picture',
@@ -81,20 +80,6 @@ const readRules = ({ value, line }: LessonDirective): readonly RaftRule[] =>
     );
   });
 
-const OBJECT_SYNTAX = Object.entries(OBJECT_ARGUMENTS).map((words) => words.join(' ').trim());
-const isObjectType = (name: string): name is ObjectChoice['type'] =>
-  Object.hasOwn(OBJECT_ARGUMENTS, name);
-
-function readObjectChoice(part: string): ObjectChoice | undefined {
-  // Released lessons call the quota `sizes`.
-  const [type = '', argument = '', ...extra] = (part === 'sizes' ? 'quota' : part).split(/\s+/);
-  if (!isObjectType(type) || extra.length > 0) return undefined;
-  const syntax = OBJECT_ARGUMENTS[type];
-  return syntax.startsWith('[') || (syntax === '') === (argument === '')
-    ? { type, argument }
-    : undefined;
-}
-
 /** Joins the lines of a snippet. Those without a translation are the same in every language. */
 const joinLines = (lines: readonly LessonDirective[]): LessonText =>
   Object.fromEntries(
@@ -105,44 +90,3 @@ const joinLines = (lines: readonly LessonDirective[]): LessonText =>
         lines.map(({ text, value }) => (text[language] ?? value).replace(/^\| ?/, '')).join('\n'),
       ]),
   );
-
-export function readPicture({ value, line }: LessonDirective): LessonPicture {
-  let picture: LessonPicture = {
-    hasCluster: true,
-    details: [],
-    valueKey: undefined,
-    panel: undefined,
-    prefix: '',
-  };
-  for (const part of listOf(value, ',')) {
-    const [name, argument, ...extra] = part.split(/\s+/);
-    const detail = PICTURE_DETAILS.find((each) => each === part);
-    const panel = PICTURE_PANELS.find((each) => each === name);
-    const object = readObjectChoice(part);
-    const takesPrefix = panel === 'keys' || panel === 'history';
-    if (part === 'cluster' || part === 'no-cluster')
-      picture = { ...picture, hasCluster: part === 'cluster' };
-    else if (detail !== undefined) picture = { ...picture, details: [...picture.details, detail] };
-    else if (object !== undefined)
-      picture = { ...picture, objects: [...(picture.objects ?? []), object] };
-    else if (name === 'value' && argument !== undefined && extra.length === 0)
-      picture = { ...picture, valueKey: argument };
-    else if (name === 'seen-by' && argument !== undefined && extra.length === 0)
-      picture = { ...picture, seenBy: argument };
-    else if (panel === undefined || extra.length > 0 || (argument !== undefined && !takesPrefix)) {
-      const known = [
-        'cluster',
-        'no-cluster',
-        ...PICTURE_DETAILS,
-        'value KEY',
-        'seen-by MEMBER',
-        ...PICTURE_PANELS,
-        ...OBJECT_SYNTAX,
-      ];
-      throw new LessonSyntaxError(line, `picture: cannot show "${part}": use ${known.join(', ')}`);
-    } else if (picture.panel !== undefined)
-      throw new LessonSyntaxError(line, `picture: has two panels, ${picture.panel} and ${panel}`);
-    else picture = { ...picture, panel, prefix: argument ?? '' };
-  }
-  return picture;
-}

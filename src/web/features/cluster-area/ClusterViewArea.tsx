@@ -21,6 +21,7 @@ import {
   SMALL_FRAME,
 } from '#web/shared/styles/breakpoints.ts';
 import { isPanelOpen } from '#web/store/navigation/layout.ts';
+import { illustrationOf } from '#web/store/navigation/illustration.ts';
 
 const SpaceTime = lazy(async () => ({
   default: (await import('#web/features/space-time/SpaceTime.tsx')).SpaceTime,
@@ -103,7 +104,7 @@ export function ClusterViewArea({ extra }: { readonly extra?: ClusterExtra }): J
   const yieldsToLog = useAppState(
     (state) =>
       isPanelOpen(state, 'log') &&
-      (state.hasSquares || state.lesson?.illustration?.picture.details.includes('squares')),
+      (state.hasSquares || illustrationOf(state)?.picture.details.includes('squares')),
   );
   // A lesson needs the room for its text.
   const isSplit = useAppState(

@@ -122,7 +122,8 @@ function RunSlide({
   earlierBytes,
 }: SlideProps): JSX.Element {
   const messages = useMessages();
-  const view = lesson?.illustration ?? PLAYGROUND;
+  const own = useAppState(({ stored }) => stored.illustration);
+  const view = lesson?.illustration ?? own ?? PLAYGROUND;
   const { requests, extra } = useIllustration(view, frame);
   const details = [...view.picture.details, ...PLAYGROUND.picture.details];
   if (useAppState((state) => state.hasSquares)) details.push('squares');
@@ -151,7 +152,7 @@ function RunSlide({
           )}
         </div>
       </div>
-      {lesson === undefined && picture.hasCluster && (
+      {lesson === undefined && picture.hasCluster && picture.objects === undefined && (
         <div className="slide-objects">
           <ObjectsStrip />
         </div>

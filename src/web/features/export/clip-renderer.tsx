@@ -17,6 +17,7 @@ import { PlaygroundContext, type PageContext } from '#web/shared/hooks/playgroun
 import { simulatedSource } from '#web/store/actions/data-actions.ts';
 import type { Playground } from '#web/store/playground.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
+import { runIllustrationOf } from '#web/store/navigation/illustration.ts';
 
 export interface PictureOptions extends SlideOptions {
   readonly theme: PlaygroundState['theme'];
@@ -87,6 +88,11 @@ function contextAt(
   const store = createStore<PlaygroundState>(() => ({
     ...live.store.getInitialState(),
     ...shown,
+    // A slide has the run's picture only if the page does.
+    stored:
+      runIllustrationOf(live.store.getState()) === undefined
+        ? { ...shown.stored, illustration: undefined }
+        : shown.stored,
     language,
     hasSquares,
   }));

@@ -9,6 +9,7 @@ import { GlossaryText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { canCompareLogs, logStatus } from '#web/features/log/log-agreement.ts';
 import { LogMatrix } from '#web/features/log/LogMatrix.tsx';
+import { illustrationOf } from '#web/store/navigation/illustration.ts';
 import '#web/features/log/log.css';
 
 const NO_MEMBERS: readonly MemberView[] = [];
@@ -88,7 +89,7 @@ export function LogCard(): JSX.Element {
   );
   const detailed = useAppState(({ selected }) => selected?.type === 'member');
   const isSubject = useAppState(
-    ({ lesson, hasSquares }) => hasSquares || lesson?.illustration?.picture.panel === 'log',
+    (state) => state.hasSquares || illustrationOf(state)?.picture.panel === 'log',
   );
   const height = useAppState((state) => state.preferences.sizes.log);
   const canCompare = useAppState(({ frame }) => canCompareLogs(frame?.safety ?? []));

@@ -25,6 +25,7 @@ import { EntryNotes } from '#web/features/log/drawing/EntryNotes.tsx';
 import { useEntryNotes } from '#web/features/log/use-entry-notes.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { UPRIGHT_PHONE } from '#web/shared/styles/breakpoints.ts';
+import { illustrationOf } from '#web/store/navigation/illustration.ts';
 
 const MIN_COLUMNS = 3;
 
@@ -77,8 +78,7 @@ export const LogMatrix = memo(function LogMatrix({
   const { hasAudience } = useLayout();
   const { select, explain, openMenu, point } = useActions();
   const wantsSquares = useAppState(
-    ({ lesson, hasSquares }) =>
-      hasSquares || lesson?.illustration?.picture.details.includes('squares'),
+    (state) => state.hasSquares || illustrationOf(state)?.picture.details.includes('squares'),
   );
   // On a phone or a projector, whole labels matter more than another entry.
   const minColumns = useMedia(UPRIGHT_PHONE) || hasAudience ? 0 : MIN_COLUMNS;

@@ -15,9 +15,13 @@ import { useCopy } from '#web/shared/hooks/use-copy.ts';
 import { MenuList } from '#web/shared/menu/MenuList.tsx';
 import { isolatedWriteEntry } from '#web/features/menus/isolated-write.ts';
 import { menuContent, type MenuContent } from '#web/features/menus/menu-content.ts';
-import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
+import { submenuItem, type MenuEntry } from '#web/shared/menu/menu-entry.ts';
 import { loginOf } from '#web/store/run-as.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
+import { runIllustrationOf } from '#web/store/navigation/illustration.ts';
+import { englishPictureMenu } from '#i18n/en/picture-menu.ts';
+import { pictureMenu } from '#web/features/menus/picture-menu.ts';
+import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 
 /** Minimum distance from the window's edge, in pixels. */
 const EDGE = 8;
@@ -36,7 +40,8 @@ function Entries({
       {group.map((entry) => (
         <Button
           key={entry.id}
-          role="menuitem"
+          role={entry.isChecked === undefined ? 'menuitem' : 'menuitemcheckbox'}
+          aria-checked={entry.isChecked}
           tabIndex={-1}
           variant="menuItem"
           aria-haspopup={'menu' in entry ? 'menu' : undefined}
@@ -54,6 +59,7 @@ function Entries({
         >
           <span>{entry.text}</span>
           {entry.key !== undefined && <kbd aria-hidden>{entry.key}</kbd>}
+          {entry.isChecked === true && <span aria-hidden>✓</span>}
           {'menu' in entry && <span aria-hidden>›</span>}
         </Button>
       ))}
@@ -98,20 +104,19 @@ function useRestoreFocus(): void {
   );
 }
 
-function Menu({ menu }: { readonly menu: MenuState }): JSX.Element | undefined {
+interface MenuProps {
+  readonly menu: MenuState;
+  /** Undefined closes the menu. */
+  readonly content: MenuContent | undefined;
+}
+
+function Menu({ menu, content }: MenuProps): JSX.Element | undefined {
   const messages = useMessages();
-  const frame = useAppState((state) => state.frame);
   const { closeMenu, openMenu, say } = useActions();
   const { playground } = usePage();
   const ref = useRef<HTMLElement>(null);
   const [place, setPlace] = useState({ left: menu.x, top: menu.y });
   const [focused, setFocused] = useState<MenuEntry>();
-  const isolatedWrite =
-    menu.target.type === 'partitions'
-      ? isolatedWriteEntry(playground.store.getState(), messages)
-      : undefined;
-  const login = loginOf(playground.store.getState());
-  const content = frame && menuContent(menu.target, frame, messages, isolatedWrite, login);
   const gone = content === undefined;
   useRestoreFocus();
   useEffect(() => {
@@ -169,12 +174,45 @@ function Menu({ menu }: { readonly menu: MenuState }): JSX.Element | undefined {
       >
         <Entries content={content} onFocus={setFocused} onChoose={choose} />
       </MenuList>
-      <LineOf entry={focused} />
+      {menu.target.type !== 'picture' && <LineOf entry={focused} />}
     </section>
+  );
+}
+
+function PictureMenu({ menu }: Pick<MenuProps, 'menu'>): JSX.Element {
+  const words = useMessages(englishPictureMenu);
+  const picture = useAppState(runIllustrationOf);
+  const isLecture = useAppState(({ lesson }) => lesson !== undefined);
+  return <Menu menu={menu} content={picture && pictureMenu(picture, isLecture, words)} />;
+}
+
+function CommandMenu({ menu }: Pick<MenuProps, 'menu'>): JSX.Element {
+  const messages = useMessages();
+  const frame = useAppState((state) => state.frame);
+  const state = usePage().playground.store.getState();
+  const { target } = menu;
+  const isolatedWrite =
+    target.type === 'partitions' ? isolatedWriteEntry(state, messages) : undefined;
+  const content = frame && menuContent(target, frame, messages, isolatedWrite, loginOf(state));
+  const picture =
+    target.type === 'stage' && runIllustrationOf(state) !== undefined
+      ? [[submenuItem('picture', messages.controls.picture, { type: 'picture' })]]
+      : [];
+  return (
+    <Menu
+      menu={menu}
+      content={content && { ...content, groups: [...content.groups, ...picture] }}
+    />
   );
 }
 
 export function ContextMenu(): JSX.Element | undefined {
   const menu = useAppState((state) => state.menu);
-  return menu === undefined ? undefined : <Menu menu={menu} />;
+  if (menu === undefined) return undefined;
+  if (menu.target.type !== 'picture') return <CommandMenu menu={menu} />;
+  return (
+    <LazyPart>
+      <PictureMenu menu={menu} />
+    </LazyPart>
+  );
 }

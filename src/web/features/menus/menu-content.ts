@@ -113,6 +113,9 @@ export function menuContent(
             : partitionGroups(frame, messages, isolatedWrite),
         parent: undefined,
       };
+    case 'picture':
+      // Its content does not come from the frame (picture-menu.ts).
+      return undefined;
     case 'stage':
       return {
         title: controls.menuOf.stage,

@@ -16,6 +16,8 @@ interface Named {
   readonly id: string;
   readonly text: string;
   readonly key?: string | undefined;
+  /** Set if the item is an option that is on or off. */
+  readonly isChecked?: boolean;
   /** Disables the item, and gives the reason. */
   readonly whyDisabled?: string | undefined;
 }

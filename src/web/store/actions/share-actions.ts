@@ -90,6 +90,7 @@ export function shareActions(tools: ActionContext) {
       store.setState(ofLesson ? { lessonNote: { ...ofLesson, own } } : { ownNote: own });
       send(env.controller.setNote(plainNote(own) ?? ''));
     },
+    setPicture: (picture: string) => send(env.controller.setPicture(picture)),
     dismissNote: () => {
       store.setState(({ lessonNote }) => ({
         senderNote: undefined,

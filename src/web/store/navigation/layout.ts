@@ -6,6 +6,7 @@
 import type { StepChoice } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { Panel, SidePanel } from '#web/store/navigation/panel.ts';
+import { runIllustrationOf } from '#web/store/navigation/illustration.ts';
 
 export type LayoutName = 'playground' | 'lesson' | 'presentation' | 'embed';
 
@@ -65,6 +66,9 @@ export function isPanelOpen(state: PlaygroundState, panel: Panel): boolean {
     const { log = true, terminal } = preferences;
     return { log, terminal, client: !terminal, details: true }[panel];
   }
+  const own = runIllustrationOf(state)?.picture;
+  if (panel === 'log' && own !== undefined)
+    return openPanels.log ?? (own.panel === 'log' || (!own.panel && !own.objects?.length));
   // A projector shows the log, unless an example needs the room for a table or its objects.
   const picture = lesson?.illustration?.picture;
   if (panel === 'log' && state.mode === 'room' && !picture?.panel && !picture?.objects?.length)

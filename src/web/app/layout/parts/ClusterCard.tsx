@@ -14,6 +14,7 @@ import { Headline } from '#web/app/layout/parts/Headline.tsx';
 import { classNames } from '#web/shared/components/class-names.ts';
 import { presetChangesText } from '#web/shared/text/preset-changes.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
+import { illustrationOf } from '#web/store/navigation/illustration.ts';
 
 const ObjectsStrip = lazy(async () => ({
   default: (await import('#web/features/objects/ObjectsStrip.tsx')).ObjectsStrip,
@@ -23,9 +24,9 @@ const IllustratedCluster = lazy(async () => ({
     .IllustratedCluster,
 }));
 
-/** The cluster view, and whatever an example adds to it. */
+/** The cluster view, and whatever an example or a run's picture adds to it. */
 export function ClusterContent(): JSX.Element {
-  const view = useAppState((state) => state.lesson?.illustration);
+  const view = useAppState(illustrationOf);
   if (view === undefined) return <ClusterViewArea />;
   return (
     <LazyPart fallback={<ClusterViewArea />}>
@@ -199,9 +200,12 @@ export function ClusterCard({
   settings,
   footer = <CaptionRow />,
 }: ClusterCardProps): JSX.Element {
-  // Lessons and examples choose their own objects.
+  // Lessons and pictures choose their own objects.
   const hasObjects = useAppState(
-    ({ frame, lesson }) => frame?.hasObjects === true && lesson === undefined,
+    (state) =>
+      state.frame?.hasObjects === true &&
+      state.lesson === undefined &&
+      illustrationOf(state)?.picture.objects === undefined,
   );
   return (
     <ClusterFrame>

@@ -1,4 +1,4 @@
-/** The interactive cluster view, with the parts that the header of a lesson adds to it. */
+/** The interactive cluster view, with the parts that an example's or a run's picture adds to it. */
 
 import { useMemo, type JSX } from 'react';
 import type { RequestRow } from '#protocol/examples.ts';
@@ -20,6 +20,8 @@ import { PictureObjects } from '#web/features/objects/PictureObjects.tsx';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { useKeepUnchanged } from '#web/shared/hooks/use-keep-unchanged.ts';
 import { useMemberNotes } from '#web/features/examples/picture/use-member-notes.ts';
+import { isUser } from '#i18n/user.ts';
+import { runIllustrationOf } from '#web/store/navigation/illustration.ts';
 import '#web/features/examples/picture/illustration.css';
 
 interface IllustrationProps {
@@ -42,13 +44,20 @@ export function useIllustration(
   const cutAt = useAppState(
     ({ timeline }) => faultRows(timeline, frame.now).findLast(({ kind }) => kind === 'cut')?.at,
   );
+  // The playground's own figure says more about the user's requests.
+  const isUserAlone = useAppState(
+    ({ lesson }) =>
+      lesson?.illustration === undefined && frame.clients.every(({ name }) => isUser(name)),
+  );
   const current = {
     ...notes,
-    clients: clientsWithOutcomes(
-      drawnClients(frame, words.page),
-      requests,
-      frame.partition.length > 1 ? cutAt : 0,
-    ),
+    ...(!isUserAlone && {
+      clients: clientsWithOutcomes(
+        drawnClients(frame, words.page),
+        requests,
+        frame.partition.length > 1 ? cutAt : 0,
+      ),
+    }),
     values:
       picture.valueKey === undefined
         ? undefined
@@ -63,8 +72,10 @@ function Illustration({ view, frame }: IllustrationProps): JSX.Element {
   const hasEvents = useAppState(({ lesson }) =>
     lesson?.illustration?.labels.some(({ place }) => place.type === 'history'),
   );
+  const hasRequests =
+    useAppState((state) => runIllustrationOf(state)?.hasRequests) ?? transcript.length > 0;
   // Restarts explain the disks, even without requests.
-  const hasHistory = transcript.length > 0 || picture.panel === 'disks' || hasEvents === true;
+  const hasHistory = hasRequests || picture.panel === 'disks' || hasEvents === true;
   // Only the list follows every frame.
   const cluster = useMemo(() => <ClusterViewArea extra={extra} />, [extra]);
   return (

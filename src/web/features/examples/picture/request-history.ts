@@ -37,6 +37,7 @@ const withoutVariables = (request: string): string =>
 
 /** Returns undefined for lines such as assignments, whose output is not etcd's response. */
 function requestText(entry: TranscriptEntry): string | undefined {
+  if (entry.exact !== undefined) return entry.exact.request;
   const [, variable, count, body] =
     /^for (\w+) in \$\(seq (\d+)\); do ([^;]*); done$/.exec(entry.line) ?? [];
   const line = body ?? entry.line;
@@ -107,13 +108,17 @@ export function requestRows(
         each.at === sentAt && each.line === entry.line && each.output.some(({ at }) => at > now),
     );
     const isPending =
-      outcome === undefined && (isLatest || hasReplyToCome) && (isBusy || sentAt === now);
+      outcome === undefined &&
+      (entry.exact === undefined
+        ? (isLatest || hasReplyToCome) && (isBusy || sentAt === now)
+        : entry.exact.state === 'running');
     const pending = /\bwatch\b/.test(request)
       ? words.watching
       : request.includes(';')
         ? words.running
         : words.waiting;
-    const silent = request.startsWith('get ') ? words.notFound : words.done;
+    const ended = request.startsWith('get ') ? words.notFound : words.done;
+    const silent = (entry.exact?.state ?? 'done') === 'done' ? ended : words.stopped;
     const result =
       outcome?.text.replaceAll(/\b[\da-f]{15,16}\b/g, nameOf) ?? (isPending ? pending : silent);
     const state = isPending ? 'pending' : outcome?.isError === true ? 'failed' : 'idle';
