@@ -33,6 +33,7 @@ const playwrightLauncher =
     const context = await type.launchPersistentContext(profile, {
       locale: 'en-US',
       firefoxUserPrefs: firefoxPreferences(hasQuota),
+      serviceWorkers: hasQuota ? 'block' : 'allow',
       ...(server !== undefined && { proxy: { server } }),
       ...options,
     });

@@ -24,8 +24,8 @@ function addressOf(start: string, journey: (typeof JOURNEYS)[number][0], engine:
   const url = new URL(`${start}&${journey}`);
   if (journey === 'plain-http') url.hostname = PLAIN_HOST;
   if (journey === 'full-disk') {
-    const [sampled, all] = engine === 'Firefox' ? [2, 50] : [1, 3];
-    url.searchParams.set('overflows', String(IS_SAMPLED ? sampled : all));
+    const all = engine === 'Firefox' ? 50 : 3;
+    url.searchParams.set('overflows', String(IS_SAMPLED ? 1 : all));
   }
   return url.href;
 }

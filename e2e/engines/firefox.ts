@@ -29,7 +29,11 @@ const PREFERENCES = {
 
 export const firefoxPreferences = (hasQuota: boolean) => ({
   ...PREFERENCES,
-  ...(hasQuota && { 'dom.quotaManager.temporaryStorage.fixedLimit': QUOTA_MIB * 1024 }),
+  ...(hasQuota && {
+    'dom.quotaManager.temporaryStorage.fixedLimit': QUOTA_MIB * 1024,
+    // The site's offline copy would leave no room for a run's first checkpoint.
+    'dom.serviceWorkers.enabled': false,
+  }),
 });
 
 export const openFirefox: OpenBrowser = async (address, options) => {

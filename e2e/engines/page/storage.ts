@@ -161,7 +161,8 @@ export async function fullDisk(step: Step): Promise<void> {
   const parameters = new URLSearchParams(location.search);
   for (let n = 0; n < Number(parameters.get('overflows')); n++) {
     // Each size makes a different record cross the limit.
-    const saved = await overflow(750_000 - 4000 * n);
+    const saved = await overflow(358_000 + 8000 * n);
+    if (n === 0 && saved < 2) throw new Error('the disk had no room for one large value');
     await step(`overflow ${n + 1} kept ${saved} keys`);
   }
 }
