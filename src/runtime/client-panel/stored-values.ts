@@ -9,9 +9,15 @@ import { readKeyCopies } from '#runtime/client-panel/read-key-copies.ts';
 import { readMemberStates } from '#runtime/client-panel/read-member-states.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { RunPicture } from '#protocol/lesson-picture.ts';
-import type { Session } from '#runtime/controller/session.ts';
-import type { LiveRun } from '#runtime/run/live-run.ts';
-import { runPictureOf, runPictureVersion } from '#runtime/picture/run-picture.ts';
+import type { TranscriptLog } from '#runtime/client-panel/transcript-log.ts';
+
+type PicturedRun = ReadableRun & { readonly requests: { readonly transcript: TranscriptLog } };
+
+/** Returns the run's own picture, unless a lesson has one. */
+export type OwnPictureReader = (
+  lesson: LessonView | undefined,
+  hasJumped: boolean,
+) => RunPicture | undefined;
 
 const picturedKey = (lesson: LessonView | undefined): string | undefined =>
   (lesson?.guided ?? lesson?.illustration)?.picture.valueKey;
@@ -24,7 +30,7 @@ async function readHasAuth(run: ReadableRun): Promise<boolean | undefined> {
 }
 
 export async function readStoredValues(
-  run: LiveRun,
+  run: PicturedRun,
   lesson: LessonView | undefined,
   own: RunPicture | undefined,
   query?: KeyCopiesQuery,
@@ -47,21 +53,10 @@ function comparedMember({ members, headline }: Frame, chosen?: string): string |
 export class StoredValuesReader {
   query: KeyCopiesQuery | undefined;
   #version = '';
-  readonly #session: Session;
-  #own: { readonly version: string; readonly picture: RunPicture } | undefined;
+  readonly #ownPicture: OwnPictureReader;
 
-  constructor(session: Session) {
-    this.#session = session;
-  }
-
-  /** Choosing a picture reads every command, so the result is kept. */
-  #ownPicture(lesson: LessonView | undefined, hasJumped: boolean): RunPicture | undefined {
-    if (lesson !== undefined && lesson.run === undefined && lesson.isSuspended !== true)
-      return (this.#own = undefined);
-    const version = runPictureVersion(this.#session);
-    if (hasJumped || this.#own?.version !== version)
-      this.#own = { version, picture: runPictureOf(this.#session) };
-    return this.#own.picture;
+  constructor(ownPicture: OwnPictureReader) {
+    this.#ownPicture = ownPicture;
   }
 
   /**
@@ -69,7 +64,7 @@ export class StoredValuesReader {
    * @param hasJumped whether a different run, branch or time is now displayed
    */
   async readChanged(
-    run: LiveRun,
+    run: PicturedRun,
     frame: Frame,
     lesson: LessonView | undefined,
     hasJumped: boolean,

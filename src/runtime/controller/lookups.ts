@@ -8,11 +8,12 @@ import { readLogWindow } from '#runtime/data/read-log.ts';
 import { readPersistentStates } from '#runtime/data/read-persistent-states.ts';
 import type { ClipQuery } from '#protocol/clip.ts';
 import type { RunQueries } from '#protocol/controller.ts';
+import { ownPictureReader } from '#runtime/controller/run-picture.ts';
 import { readObjects } from '#runtime/objects/read-objects.ts';
 import { StoredValuesReader } from '#runtime/client-panel/stored-values.ts';
 
 export function lookups(session: Session): RunQueries {
-  const storedValues = new StoredValuesReader(session);
+  const storedValues = new StoredValuesReader(ownPictureReader(session));
   session.updates.storedValues = storedValues;
   return {
     followKeys: (query) =>

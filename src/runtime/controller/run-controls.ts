@@ -19,7 +19,7 @@ import { newRunSpec } from '#sim/commands/spec.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import type { RunControls } from '#protocol/controller.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
-import { setPicture } from '#runtime/picture/run-picture.ts';
+import { setPicture } from '#runtime/controller/run-picture.ts';
 
 async function openCopy(session: Session, text: string): Promise<OpenFileError | undefined> {
   const loaded = loadScenario('copy.play', text, session.environment.programs);

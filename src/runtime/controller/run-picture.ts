@@ -2,6 +2,7 @@
 
 import type { BookmarkView } from '#protocol/controller.ts';
 import { isPictureKey, type LessonPicture, type RunPicture } from '#protocol/lesson-picture.ts';
+import type { OwnPictureReader } from '#runtime/client-panel/stored-values.ts';
 import type { Session } from '#runtime/controller/session.ts';
 import { LessonSyntaxError } from '#runtime/lessons/directives.ts';
 import { readPicture } from '#runtime/lessons/read-picture.ts';
@@ -41,7 +42,7 @@ function slideOf({ shown, travel, updates }: Session): {
 }
 
 /** Returns a text that changes whenever {@link runPictureOf} can return something else. */
-export function runPictureVersion(session: Session): string {
+function runPictureVersion(session: Session): string {
   const { run, picture } = session;
   const counts = [run?.sim.commandCount, run?.sim.tentative.length];
   return JSON.stringify([counts, picture, slideOf(session)]);
@@ -75,4 +76,16 @@ export function setPicture(session: Session, picture: string): void {
   session.guide?.pictureChosen?.(picture);
   if (!session.runs.isAside) session.change();
   session.saveBranches();
+}
+
+/** Choosing a picture reads every command, so the reader keeps its result. */
+export function ownPictureReader(session: Session): OwnPictureReader {
+  let own: { readonly version: string; readonly picture: RunPicture } | undefined;
+  return (lesson, hasJumped) => {
+    if (lesson !== undefined && lesson.run === undefined && lesson.isSuspended !== true)
+      return (own = undefined);
+    const version = runPictureVersion(session);
+    if (hasJumped || own?.version !== version) own = { version, picture: runPictureOf(session) };
+    return own.picture;
+  };
 }
