@@ -17,7 +17,7 @@ const TEXT_MAX = 200;
 /** A watch keeps this many of its latest events. */
 const PIECES_MAX = 8;
 /** A lease's drawing has no ID, and on a projector, one would take a whole line. */
-const LEASE_ID = /(?<=lease|keep-alive|revoke|timetolive|--once)[= ][\da-f]{12,16}\b/;
+const LEASE_ID = /(?: --lease|(?<=lease|keep-alive|revoke|timetolive|--once))[= ][\da-f]{12,16}\b/;
 const PROGRAMS: ReadonlySet<string> = new Set(['etcdctl', 'etcdutl', 'curl', 'http']);
 
 export type SavedTranscript = readonly (readonly [process: string, entry: TranscriptEntry])[];

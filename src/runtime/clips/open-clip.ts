@@ -13,7 +13,7 @@ import { lessonViewOf } from '#runtime/lessons/lesson-state.ts';
 import { playedStepOf } from '#runtime/lessons/played-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { illustrationOf } from '#runtime/lessons/illustration-view.ts';
-import { runPictureOf } from '#runtime/picture/run-picture.ts';
+import { runPictureOf } from '#runtime/controller/run-picture.ts';
 
 /** A checkpoint omits details of earlier events, so a replay starts this many virtual µs early. */
 const LEAD_IN_MICROS = 30_000_000;

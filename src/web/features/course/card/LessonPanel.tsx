@@ -248,6 +248,7 @@ function StepCard({ lesson }: { readonly lesson: LessonView }): JSX.Element {
       ref={card}
       as="section"
       className="lesson step-card sheet"
+      data-own-run={lesson.run === undefined ? undefined : true}
       aria-label={messages.region}
       data-phase={phase}
       tabIndex={-1}

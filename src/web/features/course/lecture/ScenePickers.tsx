@@ -1,6 +1,6 @@
 /** The planner's controls for adding lessons, examples and runs. */
 
-import { useState, type JSX } from 'react';
+import { useCallback, useState, type JSX } from 'react';
 import { englishLecture } from '#i18n/en/lecture.ts';
 import { COURSE_LESSONS } from '#protocol/course/outline.ts';
 import { isRunLesson, lessonNameOfRun, runNameOf } from '#protocol/course/run-scene.ts';
@@ -10,7 +10,7 @@ import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Select } from '#web/shared/components/Select.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import { CHAPTERS, lessonsNamed, PATHS } from '#web/shared/course/course-catalog.ts';
-import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import {
   EXAMPLES,
   lectureOf,
@@ -93,10 +93,15 @@ function LinkField({ onAdd }: Pick<PlanProps, 'onAdd'>): JSX.Element {
 function Runs(plan: PlanProps): JSX.Element | undefined {
   const { planner } = useMessages(englishLecture);
   const { runs, hasFailed, refresh } = useSavedRuns();
+  // A file's plan can arrive before the list has its runs.
+  const added = useAppState((state) => state.addedRuns);
+  const [listed, setListed] = useState(added);
+  const isListed = useAppState((state) => state.addingRuns === undefined) && listed === added;
+  const onAdded = useCallback(() => refresh().then(() => setListed(added)), [refresh, added]);
   if (runs === undefined && !hasFailed) return undefined;
   const names = [...new Set(runs?.map(({ name }) => name))].filter((name) => name !== '');
   const planned = plan.chosen.filter(isRunLesson).map(runNameOf);
-  const missing = planned.filter((name) => !names.includes(name));
+  const missing = planned.filter((name) => isListed && !names.includes(name));
   const all = names.map((name) => ({ title: name, lessons: [lessonNameOfRun(name)] }));
   return (
     <>
@@ -110,7 +115,7 @@ function Runs(plan: PlanProps): JSX.Element | undefined {
         </Card>
       ))}
       <p>{planner.takeRuns}</p>
-      <RunFiles onAdded={refresh} />
+      <RunFiles onAdded={onAdded} />
     </>
   );
 }
