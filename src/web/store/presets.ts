@@ -2,8 +2,9 @@
 
 import { majorityOf } from '#base/majority.ts';
 import { isDown } from '#base/process-status.ts';
-import type { MemberView } from '#protocol/frame.ts';
-import { isVoter, shownLeaderOf } from '#protocol/member-roles.ts';
+import type { FeedItem } from '#protocol/feed.ts';
+import type { Frame, MemberView } from '#protocol/frame.ts';
+import { isVoter, remainingMembers, shownLeaderOf } from '#protocol/member-roles.ts';
 import { partitionLine } from '#web/store/command-lines.ts';
 
 export const PARTITION_PRESETS = ['isolate-leader', 'isolate-follower', 'split'] as const;
@@ -68,6 +69,38 @@ export function presetLines(preset: Preset, members: readonly MemberView[]): rea
       // Healing also thaws frozen members.
       return ['play heal --all', ...restartLines(members)];
   }
+}
+
+/**
+ * Returns the members whose election timeouts were set to the same value and still have it. The
+ * frame alone cannot tell, because random timeouts can be equal too.
+ */
+function alignedMembers({ members, now }: Frame, feed: readonly FeedItem[]): readonly MemberView[] {
+  const ticksSet = new Map<string | undefined, number>();
+  for (const { fact, member, at } of feed)
+    if (fact.type === 'timer-set' && at <= now) ticksSet.set(member, fact.ticks);
+  const kept = members.filter(({ name, role, life, timer }) => {
+    const ticks = ticksSet.get(name);
+    // A frozen member's timer is not shown.
+    return (
+      ticks !== undefined && role !== 'leader' && (life === 'frozen' || timer?.ticks === ticks)
+    );
+  });
+  return kept.filter((one) =>
+    kept.some((other) => other !== one && ticksSet.get(other.name) === ticksSet.get(one.name)),
+  );
+}
+
+/** Returns the commands of Repair everything. `play heal --all` does not change election timers. */
+export function repairLines(frame: Frame, feed: readonly FeedItem[]): readonly string[] {
+  const aligned = alignedMembers(frame, feed);
+  const frozen = namesOf(aligned.filter(({ life }) => life === 'frozen'));
+  // The timers come first, so that the caption ends with the outcome of the repair.
+  return [
+    ...(frozen.length > 0 ? [`play thaw ${frozen.join(' ')}`] : []),
+    ...(aligned.length > 0 ? ['play timers spread'] : []),
+    ...presetLines('calm', remainingMembers(frame)),
+  ];
 }
 
 /** Returns the commands that bring back every stopped member. */

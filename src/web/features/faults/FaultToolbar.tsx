@@ -1,10 +1,15 @@
 /** Buttons that break and repair the cluster. */
 
 import type { JSX, MouseEvent } from 'react';
-import { remainingMembers, shownLeaderOf } from '#protocol/member-roles.ts';
+import { shownLeaderOf } from '#protocol/member-roles.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import { presetLines } from '#web/store/presets.ts';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { repairLines } from '#web/store/presets.ts';
+import {
+  useActions,
+  useAppState,
+  useMessages,
+  usePage,
+} from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import { ChoosingBar } from '#web/features/faults/ChoosingBar.tsx';
 
@@ -53,12 +58,13 @@ function MenuButton({ menu }: { readonly menu: 'partitions' | 'faults' }): JSX.E
 
 function RepairButton(): JSX.Element {
   const { text, short, explained } = useMessages().faults.repair;
-  const { say } = useActions();
-  const line = useAppState(({ frame }) =>
-    presetLines('calm', frame ? remainingMembers(frame) : []).join('; '),
-  );
+  const { store, actions } = usePage().playground;
+  const repair = (): void => {
+    const { frame, feed } = store.getState();
+    if (frame !== undefined) actions.say(repairLines(frame, feed).join('; '));
+  };
   return (
-    <Button aria-label={text} title={explained} onClick={() => say(line)}>
+    <Button aria-label={text} title={explained} onClick={repair}>
       <Label text={text} short={short} />
     </Button>
   );

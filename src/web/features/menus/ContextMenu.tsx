@@ -193,7 +193,8 @@ function CommandMenu({ menu }: Pick<MenuProps, 'menu'>): JSX.Element {
   const { target } = menu;
   const isolatedWrite =
     target.type === 'partitions' ? isolatedWriteEntry(state, messages) : undefined;
-  const content = frame && menuContent(target, frame, messages, isolatedWrite, loginOf(state));
+  const content =
+    frame && menuContent(target, frame, messages, isolatedWrite, loginOf(state), state.feed);
   const picture =
     target.type === 'stage' && runIllustrationOf(state) !== undefined
       ? [[submenuItem('picture', messages.controls.picture, { type: 'picture' })]]

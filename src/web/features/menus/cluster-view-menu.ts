@@ -1,9 +1,16 @@
 /** Menus for the whole cluster: its context menu, and the menus of the fault toolbar. */
 
+import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { isVoter, remainingMembers } from '#protocol/member-roles.ts';
 import { presetChangesText } from '#web/shared/text/preset-changes.ts';
-import { FAULT_PRESETS, PARTITION_PRESETS, presetLines, type Preset } from '#web/store/presets.ts';
+import {
+  FAULT_PRESETS,
+  PARTITION_PRESETS,
+  presetLines,
+  repairLines,
+  type Preset,
+} from '#web/store/presets.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { COMMANDS } from '#web/shared/commands/page-commands.ts';
 import {
@@ -17,14 +24,19 @@ import { keepsQuorum, sidesOf } from '#web/features/menus/partition-sides.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import { memberLine } from '#web/store/command-lines.ts';
 
+/** @param feed is needed only for the repair */
 export function presetEntries(
   presets: readonly Preset[],
   frame: Frame,
   messages: LocaleMessages,
+  feed: readonly FeedItem[] = [],
 ): readonly MenuEntry[] {
   return presets.flatMap((preset) => {
     const isPartition = PARTITION_PRESETS.some((each) => each === preset);
-    const lines = presetLines(preset, isPartition ? frame.members : remainingMembers(frame));
+    const lines =
+      preset === 'calm'
+        ? repairLines(frame, feed)
+        : presetLines(preset, isPartition ? frame.members : remainingMembers(frame));
     const [first] = lines;
     if (first === undefined) return [];
     const { controls } = messages;
@@ -89,14 +101,18 @@ function restoreEntries({ run }: Frame, messages: LocaleMessages): readonly Menu
   return [{ id: 'restore-preset', text, run: ({ actions }) => actions.restorePreset() }];
 }
 
-export function clusterViewGroups(frame: Frame, messages: LocaleMessages): MenuGroups {
+export function clusterViewGroups(
+  frame: Frame,
+  messages: LocaleMessages,
+  feed: readonly FeedItem[],
+): MenuGroups {
   const menus =
     frame.members.length > 1 ? (['partitions', 'faults'] as const) : ['faults' as const];
   return [
     [
       commandMenuItem('request', messages),
       ...menus.map((type) => submenuItem(type, messages.faults[type].text, { type })),
-      ...presetEntries(['calm'], frame, messages),
+      ...presetEntries(['calm'], frame, messages, feed),
     ],
     [
       ...(['members', 'preset', 'newCluster'] as const).map((id) => commandMenuItem(id, messages)),

@@ -3,6 +3,7 @@
  * commands.
  */
 
+import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import type { MenuTarget } from '#web/store/state.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
@@ -35,6 +36,7 @@ export function menuContent(
   messages: LocaleMessages,
   isolatedWrite?: MenuEntry,
   login = '',
+  feed: readonly FeedItem[] = [],
 ): MenuContent | undefined {
   const { controls } = messages;
   const member = (name: string): MemberView | undefined =>
@@ -119,7 +121,7 @@ export function menuContent(
     case 'stage':
       return {
         title: controls.menuOf.stage,
-        groups: clusterViewGroups(frame, messages),
+        groups: clusterViewGroups(frame, messages, feed),
         parent: undefined,
       };
     default:

@@ -122,7 +122,7 @@ export function paletteItems(
     keys: undefined,
     step,
   }));
-  const presets = [presetEntries(PRESETS, frame, messages)];
+  const presets = [presetEntries(PRESETS, frame, messages, state.feed)];
   const members = frame.members.flatMap(({ name }) =>
     [
       { type: 'member' as const, name },

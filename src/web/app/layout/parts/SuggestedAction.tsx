@@ -1,7 +1,7 @@
 /** Leads a first visitor through a write, a crash and a partition, and then to the course. */
 
 import { useCallback, useRef, type ComponentProps, type JSX, type RefCallback } from 'react';
-import { remainingMembers, shownLeaderOf } from '#protocol/member-roles.ts';
+import { shownLeaderOf } from '#protocol/member-roles.ts';
 import { freshValue, sendAndSuggest } from '#web/features/client/suggested-value.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { isPutting } from '#web/store/requests/shown-requests.ts';
@@ -9,7 +9,7 @@ import { Button, buttonClass } from '#web/shared/components/Button.tsx';
 import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import { suggestionFor, type Suggestion } from '#web/store/milestones.ts';
 import type { Playground } from '#web/store/playground.ts';
-import { presetLines, restartLines } from '#web/store/presets.ts';
+import { presetLines, repairLines, restartLines } from '#web/store/presets.ts';
 import { FIRST_REQUEST } from '#web/store/state.ts';
 
 const FIRST_LESSON = 'what-is-etcd';
@@ -25,7 +25,6 @@ function perform(suggestion: Exclude<Suggestion, 'course'>, playground: Playgrou
   const { store, actions } = playground;
   const state = store.getState();
   const members = state.frame?.members ?? [];
-  const remaining = state.frame ? remainingMembers(state.frame) : [];
   switch (suggestion) {
     case 'put':
     case 'putAgain': {
@@ -43,7 +42,7 @@ function perform(suggestion: Exclude<Suggestion, 'course'>, playground: Playgrou
       return actions.say(...restartLines(members));
     case 'restoreQuorum':
     case 'heal':
-      return actions.say(...presetLines('calm', remaining));
+      return state.frame && actions.say(...repairLines(state.frame, state.feed));
   }
 }
 

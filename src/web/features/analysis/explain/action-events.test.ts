@@ -11,7 +11,7 @@ import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { keyEvents } from '#web/features/analysis/explain/notable-events.ts';
 import { shortEventText } from '#web/shared/text/event-text.ts';
 import { foldActions } from '#web/shared/text/fold-actions.ts';
-import { presetLines, PRESETS } from '#web/store/presets.ts';
+import { presetLines, PRESETS, repairLines } from '#web/store/presets.ts';
 
 /** Starts a cluster that etcd-3 leads. */
 async function start(): Promise<Page> {
@@ -22,14 +22,18 @@ async function start(): Promise<Page> {
   return page;
 }
 
+const feedOf = ({ feed }: Page) => feed.slice(feed.findLastIndex(({ seq }) => seq === 1));
+
 async function rowsOf(page: Page, action: string, wait = '20ms'): Promise<readonly string[]> {
   const preset = PRESETS.find((each) => each === action);
-  const line =
-    preset === undefined ? action : presetLines(preset, remainingMembers(page.frame)).join('; ');
+  const lines =
+    preset === 'calm'
+      ? repairLines(page.frame, feedOf(page))
+      : preset && presetLines(preset, remainingMembers(page.frame));
+  const line = lines?.join('; ') ?? action;
   const { seq } = assertDefined(page.feed.at(-1), 'an event');
   await page.run(`${line}; play run ${wait}`);
-  const feed = page.feed.slice(page.feed.findLastIndex((item) => item.seq === 1));
-  return keyEvents(foldActions(feed))
+  return keyEvents(foldActions(feedOf(page)))
     .filter((item) => item.seq > seq)
     .map((item) => english.events.sentence(shortEventText(item, english)));
 }
@@ -125,6 +129,22 @@ it('no longer repairs a corrupt member once it is removed', async () => {
   expect(await rowsOf(page, 'calm')).toEqual([]);
   expect(summarizeCluster(page.frame)).toMatchObject({ removed: ['etcd-1'], crashed: [] });
 });
+
+it.each([[[]], [['slow-disk']], [['play freeze etcd-1']], [['play freeze etcd-1 etcd-2']]])(
+  'needs one term to elect a leader after aligned timers, %j and a repair',
+  async (faults) => {
+    const page = await start();
+    for (const action of ['play timers align', ...faults]) await rowsOf(page, action, '130ms');
+    expect(await rowsOf(page, 'calm', '1s')).toContain(
+      'The election timers of etcd-1 and etcd-2 were set to expire one after another.',
+    );
+    expect(repairLines(page.frame, feedOf(page))).toEqual(['play heal --all']);
+    await rowsOf(page, 'play kill leader', '4s');
+    expect(
+      page.frame.members.find(({ role, life }) => role === 'leader' && life === 'up')?.term,
+    ).toBe((page.frame.members[2]?.term ?? 0) + 1);
+  },
+);
 
 it('folds an unchanged feed only once', async () => {
   const page = await start();
