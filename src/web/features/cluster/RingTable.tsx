@@ -14,6 +14,8 @@ import {
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { memberStatus } from '#i18n/member-status.ts';
+import { placeholderName } from '#web/features/cluster/drawing/member-label.ts';
+import { withUnstarted } from '#web/features/cluster/drawing/membership.ts';
 import { tableFaults } from '#web/features/cluster/table-faults.ts';
 import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
@@ -63,24 +65,32 @@ function Members(): JSX.Element {
         ]}
       />
       <tbody>
-        {frame?.members.map((member) => (
-          <tr key={member.name}>
-            <th scope="row">
-              <NonBreakingNames text={member.name} />
-            </th>
-            <td>
-              <NonBreakingNames text={memberStatus(member, messages)} />
-            </td>
-            <td className="mono">{member.term}</td>
-            <td className="mono">{member.commit}</td>
-            <td>
-              <NonBreakingNames text={tableFaults(member, frame, messages)} />
-            </td>
-            <td>
-              <ActionsOf target={{ type: 'member', name: member.name }} name={member.name} />
-            </td>
-          </tr>
-        ))}
+        {frame &&
+          withUnstarted(frame).map((member) => (
+            <tr key={member.name}>
+              <th scope="row">
+                <NonBreakingNames text={placeholderName(member, frame, messages) ?? member.name} />
+              </th>
+              <td>
+                <NonBreakingNames text={memberStatus(member, messages)} />
+              </td>
+              <td className="mono">{member.term}</td>
+              <td className="mono">{member.commit}</td>
+              <td>
+                <NonBreakingNames text={tableFaults(member, frame, messages)} />
+              </td>
+              <td>
+                {frame.members.includes(member) ? (
+                  <ActionsOf target={{ type: 'member', name: member.name }} name={member.name} />
+                ) : (
+                  // A member without a process has no menu.
+                  <CommandButton id="members" variant="link">
+                    {messages.controls.commands.members}
+                  </CommandButton>
+                )}
+              </td>
+            </tr>
+          ))}
       </tbody>
     </table>
   );

@@ -13,6 +13,8 @@ import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { USUAL_DETAILS } from '#web/features/cluster/drawing/cluster-data.ts';
 import { clusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { KillButtons } from '#web/features/cluster/KillButtons.tsx';
+import { RingTable } from '#web/features/cluster/RingTable.tsx';
+import { partitionGroups } from '#web/features/menus/cluster-view-menu.ts';
 import { useSilentWord } from '#web/features/data/parts/use-silent-word.ts';
 import { formatShiviz } from '#web/features/share/drawing/shiviz-text.ts';
 import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
@@ -142,4 +144,34 @@ it('names the Start button of an added member like its label', async () => {
   );
   const buttons = [...render(page, <KillButtons scene={scene} />).querySelectorAll('button')];
   expect(buttons.map((each) => each.getAttribute('aria-label'))).toContain('Start new member');
+});
+
+const tableRows = (page: Page): readonly (readonly string[])[] =>
+  [...render(page, <RingTable />).querySelectorAll('table:first-child tbody tr')].map((row) =>
+    [...row.children].map(({ textContent }) => textContent),
+  );
+
+describe('a member that was added and has not started', () => {
+  const ADD = `${AT_LEADER} member add etcd-4 --peer-urls=http://127.0.0.1:2680`;
+  const menuTexts = ({ frame }: Page): readonly string[] =>
+    partitionGroups(frame, english)[0]?.map(({ text }) => text) ?? [];
+
+  it('counts as a voter in the partition menu, and has a row in the table', async () => {
+    const page = await after(`${ADD}; play run 1s`);
+    expect(menuTexts(page)).toEqual([
+      'Isolate the leader (leaves no quorum)',
+      'Isolate a follower (leaves no quorum)',
+      'Split into groups of 1 and 2 (leaves no quorum)',
+    ]);
+    expect(tableRows(page)[3]?.slice(0, 2)).toEqual(['new member', english.stage.notStarted]);
+    // A restart would not keep a majority either.
+    await page.run('play kill etcd-1');
+    expect(menuTexts(page).join()).not.toContain('Restart');
+  });
+
+  it('needs no vote as a learner', async () => {
+    const page = await after(`${ADD} --learner; play run 1s`);
+    expect(menuTexts(page).join()).not.toContain('no quorum');
+    expect(tableRows(page)).toHaveLength(4);
+  });
 });

@@ -45,23 +45,28 @@ export function presetEntries(
       preset === 'split'
         ? controls.splitInto(sides.map(({ length }) => length))
         : controls.presets[preset];
-    const text = isPartition && !keepsQuorum(sides) ? controls.leavesNoQuorum(name) : name;
+    const text = isPartition && !keepsQuorum(first, frame) ? controls.leavesNoQuorum(name) : name;
     return [shellMenuItem(preset, text, lines.join('; '))];
   });
 }
 
 /** Offers to restart the members that are down, if a partition would otherwise stop the cluster. */
-function restartEntries({ members }: Frame, messages: LocaleMessages): readonly MenuEntry[] {
-  const lines = PARTITION_PRESETS.flatMap((preset) => presetLines(preset, members));
-  if (lines.some((line) => keepsQuorum(sidesOf(line, members)))) return [];
-  return members
-    .filter(
-      (member) =>
-        member.incarnation > 0 && isVoter(member) && MEMBER_VERBS.restart.can(member, false),
-    )
-    .map(({ name }) =>
-      shellMenuItem(name, messages.faults.restartFirst(name), memberLine('restart', name)),
+function restartEntries(frame: Frame, messages: LocaleMessages): readonly MenuEntry[] {
+  const survives = (members: Frame['members']): boolean =>
+    PARTITION_PRESETS.flatMap((preset) => presetLines(preset, members)).some((line) =>
+      keepsQuorum(line, { ...frame, members }),
     );
+  const down = frame.members.filter(
+    (member) =>
+      member.incarnation > 0 && isVoter(member) && MEMBER_VERBS.restart.can(member, false),
+  );
+  const restarted = frame.members.map((member) =>
+    down.includes(member) ? ({ ...member, life: 'up', role: 'follower' } as const) : member,
+  );
+  if (survives(frame.members) || !survives(restarted)) return [];
+  return down.map(({ name }) =>
+    shellMenuItem(name, messages.faults.restartFirst(name), memberLine('restart', name)),
+  );
 }
 
 export const partitionGroups = (

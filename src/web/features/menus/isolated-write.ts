@@ -1,11 +1,11 @@
 /** The item that isolates the leader and sends it a put before it can step down. */
 
 import type { LocaleMessages } from '#i18n/en/page.ts';
-import { remainingMembers, shownLeaderOf } from '#protocol/member-roles.ts';
+import { shownLeaderOf } from '#protocol/member-roles.ts';
 import type { RequestInput } from '#protocol/panel-request.ts';
 import { freshValue, sendAndSuggest } from '#web/features/client/suggested-value.ts';
 import { isFull } from '#web/features/client/use-shown-requests.ts';
-import { keepsQuorum, sidesOf } from '#web/features/menus/partition-sides.ts';
+import { keepsQuorum } from '#web/features/menus/partition-sides.ts';
 import { isCommandAvailable } from '#web/shared/commands/page-commands.ts';
 import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
 import { requestLine } from '#web/store/command-lines.ts';
@@ -30,7 +30,7 @@ function planOf(state: PlaygroundState) {
   const [fault] = presetLines('isolate-leader', frame.members);
   const hasClient = state.route.page === 'playground' && isCommandAvailable('request', state);
   if (!hasClient || leader === undefined || fault === undefined) return undefined;
-  const hasQuorum = keepsQuorum(sidesOf(fault, remainingMembers(frame)));
+  const hasQuorum = keepsQuorum(fault, frame);
   return { leader, fault, hasQuorum, input: putOf(state) };
 }
 

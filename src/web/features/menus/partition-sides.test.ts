@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import { PARTITION_PRESETS, presetLines } from '#web/store/presets.ts';
-import { keepsQuorum, sidesOf } from '#web/features/menus/partition-sides.ts';
+import { keepsQuorum } from '#web/features/menus/partition-sides.ts';
 import { partitionGroups } from '#web/features/menus/cluster-view-menu.ts';
 import { english } from '#i18n/en/page.ts';
 
@@ -11,7 +11,7 @@ const cluster = (...changes: readonly Partial<MemberView>[]): readonly MemberVie
 
 const survives = (members: readonly MemberView[]): readonly boolean[] =>
   PARTITION_PRESETS.flatMap((preset) => presetLines(preset, members)).map((line) =>
-    keepsQuorum(sidesOf(line, members)),
+    keepsQuorum(line, { members }),
   );
 
 describe('partition presets', () => {

@@ -1,7 +1,8 @@
 /** Predicts the effect of a partition preset. */
 
-import type { MemberView } from '#protocol/frame.ts';
+import type { Frame, MemberView } from '#protocol/frame.ts';
 import { isVoter } from '#protocol/member-roles.ts';
+import { isRemoved, withUnstarted } from '#web/features/cluster/drawing/membership.ts';
 
 type Sides = readonly (readonly MemberView[])[];
 
@@ -13,9 +14,15 @@ export function sidesOf(line: string, members: readonly MemberView[]): Sides {
   );
 }
 
-/** Returns whether the running voters on some side are a majority of all voters. */
-export function keepsQuorum(sides: Sides): boolean {
-  const voters = sides.map((side) => side.filter(isVoter));
+/**
+ * Returns whether the running voters on some side of a preset's command are a majority of all
+ * voters, which include those that were added and have not started.
+ */
+export function keepsQuorum(line: string, cluster: Pick<Frame, 'members' | 'membership'>): boolean {
+  const voters = sidesOf(
+    line,
+    withUnstarted(cluster).filter((member) => isVoter(member) && !isRemoved(member, cluster)),
+  );
   const total = voters.flat().length;
   return voters.some((side) => side.filter(({ life }) => life === 'up').length * 2 > total);
 }

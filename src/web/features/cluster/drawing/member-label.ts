@@ -48,6 +48,17 @@ export interface MemberText {
 /** etcd names a member `default` unless it is given a name. */
 export const shownMemberName = (name: string): string => (name === 'default' ? 'etcd' : name);
 
+/** Returns the name for a member that has not started, if the cluster knows only its ID. */
+export function placeholderName(
+  { name, learner }: MemberView,
+  { membership }: Pick<ClusterData, 'membership'>,
+  { stage }: LocaleMessages,
+): string | undefined {
+  if (membership?.unstarted.includes(name) !== true || !/^[\da-f]{12,16}$/.test(name))
+    return undefined;
+  return learner ? stage.newLearner : stage.newMember;
+}
+
 export function memberText(
   member: MemberView,
   data: ClusterData,
@@ -76,15 +87,9 @@ export function memberText(
       ? memberRole(member, messages)
       : undefined;
   return {
-    // The cluster knows only the ID of a member until it starts.
     name:
-      data.membership?.unstarted.includes(name) === true && /^[\da-f]{12,16}$/.test(name)
-        ? learner
-          ? stage.newLearner
-          : stage.newMember
-        : details.includes('indexes')
-          ? name
-          : shownMemberName(name),
+      placeholderName(member, data, messages) ??
+      (details.includes('indexes') ? name : shownMemberName(name)),
     status: isKnown ? (own(data.statuses) ?? status) : undefined,
     badge:
       isKnown && !removed && own(data.statuses) === undefined
