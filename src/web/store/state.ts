@@ -256,7 +256,7 @@ export interface PlaygroundState {
   readonly drafts: Drafts;
   readonly data: DataState;
   readonly lastCommand: LastCommand | undefined;
-  /** The number of commands, such as faults and repairs, that the page's controls have run. */
+  /** The number of commands, such as requests and faults, that the page's controls have run. */
   readonly actionCount: number;
   /** Text that the clipboard refused, shown for the user to copy. */
   readonly uncopied: string | undefined;

@@ -8,7 +8,7 @@ const closest = ({ target }: MouseEvent, selector: string): Element | null =>
 
 /**
  * Drops the rest of a double click if its first click:
- * - was a fault, a repair or a command of the Data tab,
+ * - was a request, a fault, a repair or a command of the Data tab,
  * - pressed a button with `actsOnce`, or
  * - opened or closed a dialog.
  *

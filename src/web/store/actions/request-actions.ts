@@ -68,7 +68,8 @@ export function requestActions({ env, store, send }: ActionContext) {
           ...(target.members.length === 0 && { held: { ...request, input: sent } }),
         },
         terminals: withClick(terminals, line),
-        ...(fault !== undefined && { actionCount: actionCount + 1, isWhyExpanded: false }),
+        actionCount: actionCount + 1,
+        ...(fault !== undefined && { isWhyExpanded: false }),
       });
       noteActionInTakeover(store);
       send(env.controller.execute(terminal, afterFault(fault, executedLine(sent, target))));

@@ -99,11 +99,12 @@ function RequestForm({
         value={value}
         onChange={({ target }) => setValue(target.value)}
       />
-      <Button type="submit" disabled={!isReady} title={title}>
+      <Button actsOnce type="submit" disabled={!isReady} title={title}>
         {live.put}
       </Button>
       {hasReads && (
         <Button
+          actsOnce
           disabled={!isReady}
           title={title}
           onClick={() => onCommand({ type: 'request', operation: { type: 'get', key } })}

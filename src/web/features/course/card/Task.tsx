@@ -30,6 +30,7 @@ export function TaskActions({ lesson }: Props): JSX.Element | undefined {
         return (
           <li key={i}>
             <Button
+              actsOnce
               variant="plain"
               data-state={verdict && String(verdict === 'right')}
               aria-disabled={!isAvailable}
@@ -122,7 +123,7 @@ function CommandField({ isReady }: { readonly isReady: boolean }): JSX.Element {
         {...VERBATIM}
         onChange={({ target }) => setLine(target.value)}
       />
-      <Button type="submit" aria-disabled={!canRun}>
+      <Button actsOnce type="submit" aria-disabled={!canRun}>
         {messages.run}
       </Button>
     </Row>

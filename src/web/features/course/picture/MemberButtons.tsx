@@ -66,6 +66,7 @@ function ActionButton({ shape, scene, actions }: ActionButtonProps): JSX.Element
             {actions.map(({ label: text, lines }) => (
               <Button
                 key={lines.join('\n')}
+                actsOnce
                 role="menuitem"
                 variant="menuItem"
                 onClick={() => {
