@@ -198,3 +198,32 @@ it('counts a lookup, with its answer, once the learner goes on from a reached st
   await act(Promise.resolve(actions.nextStep()));
   expect(savedIn(stored)).toEqual({ stepIndex: 1, done: false, answers: { 0: false } });
 });
+
+it.each(['Next', 'the Course page', 'Search'])(
+  'keeps the wrong first answer of a lookup after a replay and %s',
+  async (way) => {
+    const stored = new Map<string, string>();
+    const { actions, act, controller, store, takeThrough, view } = await visit(stored, 0, true);
+    await takeThrough(0);
+    const right = assertDefined(view().right, 'the answer');
+    await act(controller.goToStep(0));
+    if (way !== 'Next') {
+      await act(Promise.resolve(actions.leaveLesson()));
+      await act(Promise.resolve(actions.openLesson(NAME, 0, { isLookup: way === 'Search' })));
+    }
+    await act(controller.answerLesson(right));
+    await act(controller.skipStep());
+    expect(view().chosen).toBe(right);
+    await act(Promise.resolve(actions.nextStep()));
+    expect(store.getState().firstAnswers).toEqual({ 0: false });
+    expect(savedIn(stored)?.answers).toEqual({ 0: false });
+  },
+);
+
+it('forgets the answers of a lookup when the quiz starts over', async () => {
+  const { actions, act, store, takeThrough, view } = await visit(new Map(), 0, true);
+  await takeThrough(0);
+  await act(Promise.resolve(actions.startLessonOver()));
+  expect(view().phase).toBe('asking');
+  expect(store.getState().firstAnswers).toEqual({});
+});

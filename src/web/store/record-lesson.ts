@@ -14,7 +14,7 @@ import {
 } from '#web/store/saved/lesson-progress.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 
-type Records = Pick<PlaygroundState, 'course' | 'firstAnswers' | 'classAnswers'>;
+type Records = Pick<PlaygroundState, 'course' | 'firstAnswers' | 'classAnswers' | 'lookupAnswers'>;
 type ClassAnswers = Records['classAnswers'];
 
 /** Returns whether a question's answer is being shown although none was chosen. */
@@ -56,7 +56,7 @@ function withClassAnswer(known: ClassAnswers, view: LessonView): ClassAnswers {
 
 /** Adds a lesson update to the records. Only the course's lessons are saved, outside a lookup. */
 export function recordLesson(
-  { lesson, course, firstAnswers, classAnswers: known, isLookup }: PlaygroundState,
+  { lesson, course, firstAnswers, classAnswers: known, lookupAnswers, isLookup }: PlaygroundState,
   view: LessonView,
 ): Records {
   const previous = lesson?.name === view.name ? lesson : undefined;
@@ -65,7 +65,7 @@ export function recordLesson(
     previous?.stepIndex === view.stepIndex &&
     previous.phase === view.phase &&
     previous.chosen === view.chosen;
-  if (isRepeated) return { course, firstAnswers, classAnswers: known };
+  if (isRepeated) return { course, firstAnswers, classAnswers: known, lookupAnswers };
   const visit = visitOf(view, previous);
   const saved = course.lessons[view.name];
   // A lesson that opens at a later step continues with the saved answers.
@@ -73,17 +73,21 @@ export function recordLesson(
     previous ? known : answersBefore(view.stepIndex, saved?.answers),
     view,
   );
-  if (isLookup || !isCourseLesson(view.name))
+  const answers = { ...visit.answers, ...lookupAnswers[view.name] };
+  const isCourse = isCourseLesson(view.name);
+  if (isLookup || !isCourse)
     return {
       course,
-      firstAnswers: { ...visit.answers, ...(previous ? firstAnswers : saved?.answers) },
+      firstAnswers: { ...answers, ...(previous ? firstAnswers : saved?.answers) },
       classAnswers,
+      lookupAnswers: isCourse ? { ...lookupAnswers, [view.name]: answers } : lookupAnswers,
     };
-  const record = withVisit(saved ?? NOT_STARTED, visit);
+  const record = withVisit(saved ?? NOT_STARTED, { ...visit, answers });
   return {
     course: withLessonRecord(course, view.name, record),
     firstAnswers: record.answers ?? {},
     classAnswers,
+    lookupAnswers: { ...lookupAnswers, [view.name]: undefined },
   };
 }
 
@@ -102,7 +106,7 @@ export function endLookup(
 
 /** Clears a lesson's place, first answers and shows of hands. */
 export function recordStartOver(
-  { course, polls }: PlaygroundState,
+  { course, polls, lookupAnswers }: PlaygroundState,
   name: string,
 ): Records & Pick<PlaygroundState, 'polls'> {
   const known = course.lessons[name];
@@ -110,6 +114,7 @@ export function recordStartOver(
     course: known ? withLessonRecord(course, name, startedOver(known)) : course,
     firstAnswers: {},
     classAnswers: {},
+    lookupAnswers: { ...lookupAnswers, [name]: undefined },
     polls: withoutPolls(polls, name),
   };
 }

@@ -315,9 +315,11 @@ export interface PlaygroundState {
    * Whether the first answer to each of this lesson's questions was correct, keyed by step index.
    */
   readonly firstAnswers: FirstAnswers;
+  /** The first answers given during lookups, by lesson. They are saved once the lesson counts. */
+  readonly lookupAnswers: Readonly<Record<string, FirstAnswers | undefined>>;
   /**
-   * The same since the lesson was opened, so that a class does not get an earlier one's score. An
-   * answer that was shown without a vote is undefined.
+   * The first answers since the lesson was opened, so that a class does not get an earlier one's
+   * score. An answer that was shown without a vote is undefined.
    */
   readonly classAnswers: Partial<FirstAnswers>;
   /** Whether the storage is full or blocked, so that new progress exists only in this tab. */
@@ -439,6 +441,7 @@ export function initialPlaygroundState(
     openPanels: {},
     lastOpenedPanel: preferences.rail ? 'details' : undefined,
     firstAnswers: {},
+    lookupAnswers: {},
     classAnswers: {},
     isProgressUnsaved: false,
     polls: {},
