@@ -17,11 +17,16 @@ async function startGateway() {
     void json(request).then((body) => {
       const isWrong =
         request.url === '/v3/auth/authenticate' && !JSON.stringify(body).includes('"right"');
-      const message = 'etcdserver: authentication failed, invalid user ID or password';
+      const isAnonymous =
+        request.url === '/v3/kv/range' && request.headers.authorization === undefined;
+      const message = isAnonymous
+        ? 'etcdserver: user name is empty'
+        : 'etcdserver: authentication failed, invalid user ID or password';
+      const isRejected = isWrong || isAnonymous;
       const members = [{ ID: '1', name: 'only' }];
       const answer = { header, version: '3.5.16', leader: '1', raftTerm: '2', members, token: 't' };
-      response.statusCode = isWrong ? 400 : 200;
-      response.end(JSON.stringify(isWrong ? { error: message, message, code: 3 } : answer));
+      response.statusCode = isRejected ? 400 : 200;
+      response.end(JSON.stringify(isRejected ? { error: message, message, code: 3 } : answer));
     });
   });
   return listen(server);
@@ -85,7 +90,29 @@ test('a cluster that demands a user is not called unreachable', async ({ page })
   await page.getByLabel('Endpoints').press('Enter');
   const alert = page.getByRole('form').getByRole('alert');
   await expect(alert).toContainText(gateway.url);
-  await expect(alert).toContainText('The cluster’s status could not be read.');
+  await expect(alert).toContainText('This cluster requires a user.');
+});
+
+test('a cluster that needs a user only for its keys keeps the form @ci', async ({ page }) => {
+  using gateway = await startGateway();
+  await page.goto('./real.html');
+  const form = page.getByRole('form');
+  const connect = async (): Promise<void> => {
+    await form.getByLabel('Endpoints').fill(gateway.url);
+    await form.getByRole('button', { name: 'Connect' }).click();
+    await expect(form.getByRole('alert')).toContainText('This cluster requires a user.');
+  };
+  const headline = page.getByRole('status').first();
+  await connect();
+  await form.getByRole('button', { name: 'Show only the status' }).click();
+  await expect(headline).toHaveText('only is leader in term 2');
+
+  await page.getByRole('link', { name: 'Change connection' }).click();
+  await connect();
+  await form.getByRole('textbox', { name: 'User' }).fill('root');
+  await form.getByLabel('Password').fill('right');
+  await form.getByLabel('Password').press('Enter');
+  await expect(headline).toHaveText('only is leader in term 2');
 });
 
 test.afterAll(stopServers);
@@ -100,4 +127,9 @@ test('the form that etcd-playground serves also keeps a wrong address', async ({
   await form.getByRole('button', { name: 'Connect' }).click();
   await expect(form.getByRole('alert')).toContainText('The cluster’s status could not be read.');
   await expect(form.getByLabel('Endpoints')).toHaveValue(wrong.url);
+
+  using gateway = await startGateway();
+  await form.getByLabel('Endpoints').fill(gateway.url);
+  await form.getByRole('button', { name: 'Connect' }).click();
+  await expect(form.getByRole('alert')).toContainText('This cluster requires a user.');
 });

@@ -177,12 +177,18 @@ export type AttachResponse =
       readonly problem: 'address' | 'certificate' | 'lost';
       readonly detail: string;
     }
-  /** No endpoint reported its status, or etcd rejected the user. */
+  /** No endpoint reported its status, or etcd rejected the user or requires one. */
   | {
       readonly type: 'failed';
-      readonly problem: 'unreachable' | 'login';
+      readonly problem: 'unreachable' | 'login' | 'user' | 'user-for-keys';
       readonly endpoints: readonly RemoteEndpoint[];
     };
+
+/**
+ * Opens a cluster's page, or returns the error.
+ * @param checksKeys whether to fail if reading keys needs a user
+ */
+export type Attach = (query: AttachQuery, checksKeys: boolean) => Promise<AttachResponse>;
 
 /** Path for attaching a cluster. Requires the secret from the printed URL. */
 export const ATTACH_PATH = '/attach';

@@ -104,9 +104,14 @@ export const englishRemote = defineNamespace('remote', {
     show: 'Connect',
     connecting: 'Connecting…',
     back: 'Back to the playground',
+    statusOnly: 'Show only the status',
+    change: 'Change connection',
     problems: {
       address: 'One of the addresses is not a valid etcd endpoint.',
       unreachable: 'The cluster’s status could not be read. Check the errors below, and try again.',
+      user: 'This cluster requires a user. Enter a user name and password, and connect again.',
+      'user-for-keys':
+        'This cluster requires a user. Enter a user name and password, and connect again. Without them, you can see the members’ status but no keys.',
       login: 'The user name or password is wrong.',
       certificate: 'The certificate and key cannot be used.',
       lost: 'The etcd-playground command is not responding.',

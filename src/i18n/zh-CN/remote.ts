@@ -66,9 +66,14 @@ export const messages: RemoteMessages = {
     files: { ca: 'CA 证书（--cacert）', cert: '客户端证书（--cert）', key: '证书的密钥（--key）' },
     show: '显示',
     back: '返回 playground',
+    statusOnly: '只查看状态',
+    change: '更改连接',
     connecting: '正在连接…',
     problems: {
       unreachable: '无法读取集群的状态。请查看下面的错误，然后重试。',
+      user: '此集群需要登录。请输入用户名和密码，然后重新连接。',
+      'user-for-keys':
+        '此集群需要登录。请输入用户名和密码，然后重新连接。不登录只能查看成员的状态，无法读取键。',
       login: '用户名或密码不正确。',
       address: '其中有地址不是有效的 etcd 端点。',
       certificate: '证书和密钥无法使用。',

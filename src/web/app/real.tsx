@@ -10,13 +10,15 @@ import { handleRemoteQuery, type RemotePageQuery } from '#runtime/remote/handle-
 import { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 import { connectionFailure } from '#web/features/remote/connection-failure.ts';
 import { DirectPage } from '#web/features/remote/DirectPage.tsx';
-import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
+import type { Attach } from '#protocol/remote.ts';
 import { ignoreInputMethodKeys } from '#web/app/input-method.ts';
 import { keepOfflineCopy } from '#web/app/offline-copy.ts';
 import { openRemotePage } from '#web/app/remote-page.tsx';
 import '#web/app/styles.ts';
 
 const HOME = './';
+/** Loading the form again drops the credentials and everything that was read with them. */
+const FORM = './real.html';
 
 keepOfflineCopy();
 ignoreInputMethodKeys();
@@ -58,17 +60,20 @@ const fetchFromGateway: GatewayTransport = async ({ url, path, body, token, mill
   }
 };
 
-const attach = async ({ endpoints, user, password }: AttachQuery): Promise<AttachResponse> => {
+const attach: Attach = async ({ endpoints, user, password }, checksKeys) => {
   try {
     const reader = new RemoteClusterReader(
       readEndpoints(endpoints),
       fetchFromGateway,
       user === '' ? undefined : { name: user, password },
     );
-    const failure = connectionFailure(await reader.look());
+    const failure = await connectionFailure(
+      (query) => handleRemoteQuery(reader, query),
+      checksKeys,
+    );
     if (failure !== undefined) return failure;
     // Only views with supported queries are enabled.
-    page.show((query) => handleRemoteQuery(reader, query as RemotePageQuery), HOME);
+    page.show((query) => handleRemoteQuery(reader, query as RemotePageQuery), HOME, FORM);
     return { type: 'ok', secret: '' };
   } catch (error) {
     return {

@@ -66,8 +66,9 @@ export interface RemotePageHandle {
   /**
    * Shows a cluster.
    * @param home URL of the playground.
+   * @param form URL of the connection form, if the page has one.
    */
-  readonly show: (ask: QueryCluster, home: string) => void;
+  readonly show: (ask: QueryCluster, home: string, form?: string) => void;
 }
 
 export function openRemotePage(element: HTMLElement): RemotePageHandle {
@@ -108,7 +109,7 @@ export function openRemotePage(element: HTMLElement): RemotePageHandle {
   syncDocument(playground);
   return {
     render,
-    show: (ask, home) => {
+    show: (ask, home, form) => {
       const page = pageOf(playground, ask);
       const kept = createSampleStore(SAMPLES_MAX);
       execute = page.lines.execute;
@@ -116,6 +117,7 @@ export function openRemotePage(element: HTMLElement): RemotePageHandle {
         <RemoteClusterPage
           look={page.look}
           kept={kept}
+          form={form}
           sourceOf={page.sourceOf}
           agreement={page.lines}
           copy={page.copy}

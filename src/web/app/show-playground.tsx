@@ -8,7 +8,8 @@ import type { ExternalControls } from '#protocol/controller.ts';
 import {
   ATTACH_PATH,
   ATTACHED_PATH,
-  type RemoteClusterView,
+  parseWithBytes,
+  stringifyWithBytes,
   type AttachResponse,
   type AttachQuery,
 } from '#protocol/remote.ts';
@@ -88,7 +89,11 @@ function until<A extends readonly unknown[], T extends { readonly end: () => voi
  * cluster and serves a page for it.
  * @param secret The secret from the URL that the server printed.
  */
-async function attachCluster(secret: string, query: AttachQuery): Promise<AttachResponse> {
+async function attachCluster(
+  secret: string,
+  query: AttachQuery,
+  checksKeys: boolean,
+): Promise<AttachResponse> {
   try {
     const response = await fetch(`.${ATTACH_PATH}?secret=${encodeURIComponent(secret)}`, {
       method: 'POST',
@@ -97,13 +102,15 @@ async function attachCluster(secret: string, query: AttachQuery): Promise<Attach
     if (!response.ok) return { type: 'error', problem: 'lost', detail: await response.text() };
     const answer = (await response.json()) as AttachResponse; // the server is from the same build
     if (answer.type !== 'ok') return answer;
-    const status = await fetch(`.${ATTACHED_PATH}?secret=${encodeURIComponent(answer.secret)}`, {
-      method: 'POST',
-      body: JSON.stringify({ type: 'look' }),
-    });
-    if (!status.ok) return { type: 'error', problem: 'lost', detail: await status.text() };
-    // The server is from the same build.
-    const failure = connectionFailure((await status.json()) as RemoteClusterView);
+    const failure = await connectionFailure(async (asked) => {
+      const reply = await fetch(`.${ATTACHED_PATH}?secret=${encodeURIComponent(answer.secret)}`, {
+        method: 'POST',
+        body: stringifyWithBytes(asked),
+      });
+      const text = await reply.text();
+      if (!reply.ok) throw new Error(text);
+      return parseWithBytes(text);
+    }, checksKeys);
     if (failure === undefined) location.assign(`${location.search}&attached=${answer.secret}`);
     return failure ?? answer;
   } catch (error) {
@@ -213,7 +220,8 @@ export function showPlayground(place: HTMLElement): void {
     findDecision: until(signal, startDecisionPointSearch),
     judgeHistory: until(signal, startHistoryCheck),
     readSnapshot: until(signal, startSnapshotImport),
-    attach: secret === null ? undefined : (query) => attachCluster(secret, query),
+    attach:
+      secret === null ? undefined : (query, checksKeys) => attachCluster(secret, query, checksKeys),
     diagnoseFiles: until(signal, startDiagnosis),
     // The list of all lesson files is too long for the entry bundle.
     lessons: { text: async (name) => (await import('#web/app/lesson-files.ts')).loadLesson(name) },

@@ -1,7 +1,7 @@
 /** Form for a remote cluster's endpoints and credentials. */
 
-import { useState, type JSX, type SubmitEvent } from 'react';
-import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
+import { useRef, useState, type JSX, type SubmitEvent } from 'react';
+import type { Attach, AttachResponse, AttachQuery } from '#protocol/remote.ts';
 import type { RemoteMessages } from '#i18n/en/remote.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
@@ -21,8 +21,7 @@ const EMPTY_QUERY: AttachQuery = {
 };
 
 interface AttachFormProps {
-  /** Opens the cluster's page, or returns the error. */
-  readonly attach: (query: AttachQuery) => Promise<AttachResponse>;
+  readonly attach: Attach;
   /** Whether to offer certificate files; a browser that connects directly uses its own. */
   readonly hasFiles: boolean;
   readonly messages: RemoteMessages['attach'];
@@ -33,11 +32,17 @@ export function AttachForm({ attach, hasFiles, messages }: AttachFormProps): JSX
   const [answer, setAnswer] = useState<AttachResponse | 'pending'>();
   const isPending = answer === 'pending';
   const set = (part: Partial<AttachQuery>): void => setQuery((before) => ({ ...before, ...part }));
+  const credentials = useRef<HTMLDetailsElement>(null);
+  const connect = async (checksKeys: boolean): Promise<void> => {
+    setAnswer('pending');
+    const response = await attach(query, checksKeys);
+    if (response.type === 'failed' && response.problem !== 'unreachable')
+      credentials.current?.toggleAttribute('open', true);
+    setAnswer(response);
+  };
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    if (isPending) return;
-    setAnswer('pending');
-    void attach(query).then(setAnswer);
+    if (!isPending) void connect(query.user === '');
   };
   return (
     <form className="attach-form" onSubmit={submit} aria-label={messages.title}>
@@ -48,7 +53,7 @@ export function AttachForm({ attach, hasFiles, messages }: AttachFormProps): JSX
         required
         placeholder="http://127.0.0.1:2379,http://127.0.0.1:2479"
       />
-      <details>
+      <details ref={credentials}>
         <summary>{hasFiles ? messages.more : messages.user}</summary>
         <Row wrap align="end">
           <TextField
@@ -91,6 +96,11 @@ export function AttachForm({ attach, hasFiles, messages }: AttachFormProps): JSX
       {!isPending && answer?.type === 'failed' && (
         <Stack ref={revealElement} gap={8} role="alert">
           <p className="data-error">{messages.problems[answer.problem]}</p>
+          {answer.problem === 'user-for-keys' && (
+            <Row>
+              <Button onClick={() => void connect(false)}>{messages.statusOnly}</Button>
+            </Row>
+          )}
           <EndpointErrors endpoints={answer.endpoints} />
         </Stack>
       )}

@@ -1,7 +1,7 @@
 /** The start page of `real.html`, where the browser connects to a cluster directly. */
 
 import type { JSX } from 'react';
-import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
+import type { Attach } from '#protocol/remote.ts';
 import { englishRemote } from '#i18n/en/remote.ts';
 import { Card } from '#web/shared/components/Card.tsx';
 import { AttachForm } from '#web/features/remote/AttachForm.tsx';
@@ -13,7 +13,7 @@ import '#web/features/remote/remote.css';
 interface DirectPageProps {
   /** This page's origin, which etcd's `--cors` has to allow. */
   readonly origin: string;
-  readonly attach: (query: AttachQuery) => Promise<AttachResponse>;
+  readonly attach: Attach;
 }
 
 export function DirectPage({ origin, attach }: DirectPageProps): JSX.Element {

@@ -112,6 +112,8 @@ function RemoteSource({
 
 export interface RemoteClusterPageProps extends CopyActions {
   readonly kept: SampleStore;
+  /** URL of the connection form, if the page has one. */
+  readonly form: string | undefined;
   /** Fetches the cluster status and makes it available to the data views. */
   readonly look: () => Promise<RemoteClusterView>;
   readonly sourceOf: (mayWrite: boolean) => DataSource;
@@ -121,6 +123,7 @@ export interface RemoteClusterPageProps extends CopyActions {
 export function RemoteClusterPage({
   look,
   kept,
+  form,
   sourceOf,
   agreement,
   ...copying
@@ -154,6 +157,7 @@ export function RemoteClusterPage({
         <p className="headline" role="status">
           {headline}
         </p>
+        {form !== undefined && <a href={form}>{messages.attach.change}</a>}
         <PageTools />
       </header>
       <main>

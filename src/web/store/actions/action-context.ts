@@ -6,7 +6,7 @@ import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/clien
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import type { ReplayedResult } from '#analysis/reachability/check.ts';
 import type { StoreApi } from 'zustand/vanilla';
-import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
+import type { Attach } from '#protocol/remote.ts';
 import type { SimController } from '#protocol/controller.ts';
 import type { DecisionPointResult, DecisionPointInput } from '#protocol/explain/decision-point.ts';
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
@@ -19,7 +19,7 @@ import type { VirtualClock } from '#web/store/virtual-clock.ts';
 /** Browser services used by the page, abstracted so that tests can run without a browser. */
 export interface PageEnvironment {
   /** Navigates to a remote cluster's page. Undefined if there is no server to proxy requests. */
-  readonly attach?: ((query: AttachQuery) => Promise<AttachResponse>) | undefined;
+  readonly attach?: Attach | undefined;
   /** The host port of the first member; undefined if no server opens client ports for this page. */
   readonly clientPort?: number | undefined;
   readonly controller: SimController;
