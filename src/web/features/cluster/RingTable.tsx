@@ -85,7 +85,7 @@ function Members(): JSX.Element {
                 ) : (
                   // A member without a process has no menu.
                   <CommandButton id="members" variant="link">
-                    {messages.controls.commands.members}
+                    {table.members}…
                   </CommandButton>
                 )}
               </td>
