@@ -4,6 +4,7 @@ import { useEffect, useMemo, useRef, useState, type JSX, type PropsWithChildren 
 import type { RemoteClusterView } from '#protocol/remote.ts';
 import type { DataSource } from '#protocol/data/data.ts';
 import { englishRemote } from '#i18n/en/remote.ts';
+import { buttonClass } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Stack } from '#web/shared/components/Flex.tsx';
 import { ConfirmCommand, type PendingConfirmations } from '#web/features/remote/ConfirmCommand.tsx';
@@ -157,7 +158,11 @@ export function RemoteClusterPage({
         <p className="headline" role="status">
           {headline}
         </p>
-        {form !== undefined && <a href={form}>{messages.attach.change}</a>}
+        {form !== undefined && (
+          <a className={buttonClass('link')} href={form}>
+            {messages.attach.change}
+          </a>
+        )}
         <PageTools />
       </header>
       <main>
