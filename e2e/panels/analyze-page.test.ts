@@ -39,7 +39,7 @@ test('an unknown tool lists the others, whose samples give results', async ({ pa
   await page.getByRole('link', { name: 'Check a client history' }).click();
   await page.getByRole('button', { name: 'Try the sample history' }).click();
   await expect(main.getByRole('status')).toHaveText(
-    'Not linearizable: Carol read "red" after Bob had already read "green".',
+    'Not linearizable: Carol read "red" after Bob had already read "green". 0 of 5 operations had no known outcome.',
     { timeout: 60_000 },
   );
   await expect(main.locator('.operation-impossible text')).toContainText('read color → "red"');

@@ -8,12 +8,14 @@ import {
 } from '#analysis/jepsen/check.ts';
 import { isJepsenLog, readEdn, readJepsenLog } from '#analysis/jepsen/edn.ts';
 import { isJson, readJsonLines } from '#analysis/jepsen/json-lines.ts';
+import { gapError } from '#analysis/jepsen/missing-field.ts';
 import { guessModel, firstUnsupported, type ModelName } from '#analysis/jepsen/model.ts';
 import type { JepsenOperation, HistoryResult } from '#analysis/jepsen/operation.ts';
 import { formatClientOperation } from '#analysis/jepsen/format-operation.ts';
 import { operationsOf } from '#analysis/jepsen/pair-events.ts';
 import { smallestPart } from '#analysis/jepsen/smallest-part.ts';
 import type { Value } from '#analysis/jepsen/value.ts';
+import type { HistoryError } from '#protocol/explain/client-history.ts';
 
 export interface HistoryCheckOptions {
   /** If undefined, it is inferred from the operations. */
@@ -27,18 +29,27 @@ export type Judged =
       readonly type: 'judged';
       readonly model: ModelName;
       readonly operations: readonly JepsenOperation[];
+      readonly unknownOutcomes: number;
+      readonly nilReads: number;
       /** For a failing history, the rules under which its minimal part fails. */
       readonly rules: HistoryRules;
       /** For a failing history, `part` is the minimal failing part. */
       readonly verdict: HistoryVerdict;
     }
-  | { readonly type: 'error'; readonly line: number; readonly message: string };
+  | HistoryError;
+
+const isUnfinished = ({ returnedAt }: JepsenOperation): boolean => returnedAt === Infinity;
 
 /** Parses a client history in any supported format. */
 function readHistory(text: string): HistoryResult {
   const result = read(text);
-  return result.type === 'ok' && result.operations.length === 0
-    ? { type: 'error', line: 1, message: 'the history contains no client operations' }
+  if (result.type === 'error') return result;
+  const { operations, unknownFields } = result;
+  const [first] = operations;
+  if (first === undefined)
+    return { type: 'error', line: 1, message: 'the history contains no client operations' };
+  return operations.every(isUnfinished)
+    ? gapError(first.lines[0], { type: 'nothing-finished', unknownFields })
     : result;
 }
 
@@ -57,7 +68,7 @@ export function checkHistoryFile(
 ): Judged {
   const history = readHistory(text);
   if (history.type === 'error') return history;
-  const { operations, isVersioned } = history;
+  const { operations, isVersioned, nilReads } = history;
   const name = model ?? guessModel(operations, isVersioned);
   const stranger = firstUnsupported(name, operations);
   if (stranger !== undefined)
@@ -71,13 +82,12 @@ export function checkHistoryFile(
     ...(initial === undefined ? {} : { initial }),
   };
   const verdict = checkClientHistory(operations, rules);
-  if (verdict.type !== 'not linearizable')
-    return { type: 'judged', model: name, operations, rules, verdict };
+  const unknownOutcomes = operations.filter(isUnfinished).length;
+  const judged = { type: 'judged', model: name, operations, unknownOutcomes, nilReads } as const;
+  if (verdict.type !== 'not linearizable') return { ...judged, rules, verdict };
   const smallest = smallestPart(verdict.part, rules);
   return {
-    type: 'judged',
-    model: name,
-    operations,
+    ...judged,
     rules: smallest.rules,
     verdict: { ...verdict, part: smallest.part },
   };

@@ -31,7 +31,7 @@ const isRead = ({ steps }: JepsenOperation): boolean => steps.every(({ type }) =
 
 export function toDisplayHistory(judged: Judged): HistoryCheckResult {
   if (judged.type === 'error') return judged;
-  const { model, operations, rules, verdict } = judged;
+  const { model, operations, rules, verdict, unknownOutcomes, nilReads } = judged;
   // Recheck the minimal part to find its longest valid order.
   const wrong = verdict.type === 'not linearizable' ? checkPart(verdict.part, rules) : undefined;
   const [best, stuck] =
@@ -48,6 +48,8 @@ export function toDisplayHistory(judged: Judged): HistoryCheckResult {
     verdict: verdict.type,
     model,
     count: operations.length,
+    unknownOutcomes,
+    nilReads,
     initial: rules.initial.map(formatHistoryValue),
     staleRead: verdict.type === 'not linearizable' ? findStaleRead(shown, operations) : undefined,
     operations: shown.map((operation, call) => {

@@ -156,7 +156,7 @@ function valueAndError(text: string): { readonly value: Plain; readonly error: P
 export function readJepsenLog(text: string): ReadEventsResult {
   const events: HistoryEvent[] = [];
   for (const [i, line] of text.split('\n').entries()) {
-    const [, process = '', type = '', f = '', rest = 'nil'] = LOGGED.exec(line) ?? [];
+    const [, process = '', type = '', f = '', rest = ''] = LOGGED.exec(line) ?? [];
     if (process === '') continue; // Skip other log lines.
     const read = valueAndError(rest);
     if (read === undefined)

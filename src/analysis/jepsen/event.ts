@@ -3,7 +3,9 @@
  * no effect (`fail`) or has an unknown outcome (`info`).
  */
 
+import { unknownFieldsOf } from '#analysis/jepsen/missing-field.ts';
 import { isDeeperThan, textOf, type Plain } from '#analysis/jepsen/value.ts';
+import type { HistoryError } from '#protocol/explain/client-history.ts';
 
 export interface HistoryEvent {
   readonly line: number;
@@ -12,19 +14,22 @@ export interface HistoryEvent {
   /** The operation, such as `read`, `write`, `cas`, `txn` or `acquire`. */
   readonly f: string;
   readonly key: string | undefined;
+  /** Undefined if the field is missing, and null for nil. */
   readonly value: Plain;
   readonly time: string | undefined;
   /** The key's version after the operation, if the response includes it. */
   readonly version: number | undefined;
   /** Whether the event gives a reason for the failure or unknown outcome. */
   readonly hasError: boolean;
+  readonly unknownFields: readonly string[];
 }
 
 export type ReadEventsResult =
   | { readonly type: 'ok'; readonly events: readonly HistoryEvent[] }
-  | { readonly type: 'error'; readonly line: number; readonly message: string };
+  | HistoryError;
 
 const TYPES: ReadonlySet<string> = new Set(['invoke', 'ok', 'fail', 'info']);
+const FIELDS = ['process', 'type', 'f', 'key', 'value', 'time', 'error', 'index'];
 const DEPTH_MAX = 64;
 
 /** Converts an EDN or JSON map to an event. Returns an error message if it is invalid. */
@@ -48,6 +53,7 @@ export function eventOf(
     time: textOf(time),
     version: undefined,
     hasError,
+    unknownFields: unknownFieldsOf(map, FIELDS),
   };
   // Checked against TYPES above.
   return { ...common, type: kind as HistoryEvent['type'], f: textOf(f)?.replace(/^:/, '') ?? '' };

@@ -33,10 +33,6 @@ describe("a history in the playground's JSON Lines format", () => {
       [put, { client: 'b', begin: 2, end: 3, op: 'get', key: 'x', value: '1' }],
     ],
     [
-      'a read that does not say what it saw',
-      [put, { client: 'b', begin: 2, end: 3, op: 'get', key: 'x' }],
-    ],
-    [
       'a delete of a key that is not there',
       [{ client: 'a', begin: 0, end: 1, op: 'delete', key: 'x' }],
     ],

@@ -3,7 +3,7 @@
  * Jepsen events (`{"type":"invoke","process":0,"f":"write","value":3}`) or operations in our own
  * format: `{"client":"c1","begin":0,"end":12,"op":"put","key":"x","value":"1"}`.
  * - `op` is `put`, `get`, `delete`, `append` or `cas`.
- * - For `get`, `value` is the result: null if the key is missing, or omitted if unknown.
+ * - For `get`, `value` is the result: null if the key is missing.
  * - `cas` has `expected`, `value` and `ok` (whether it succeeded). Any other operation with
  *   `"ok":false` was rejected.
  * - Values are strings, numbers or booleans.
@@ -16,9 +16,11 @@ import * as v from 'valibot';
 
 import type { JepsenOperation, HistoryResult, OperationStep } from '#analysis/jepsen/operation.ts';
 import { eventOf, type HistoryEvent } from '#analysis/jepsen/event.ts';
+import { gapError, unknownFieldsOf } from '#analysis/jepsen/missing-field.ts';
 import { operationsOf } from '#analysis/jepsen/pair-events.ts';
 import { valueOf, withLongNumbers, type Plain } from '#analysis/jepsen/value.ts';
 import { errorMessage } from '#base/error-message.ts';
+import type { HistoryError } from '#protocol/explain/client-history.ts';
 
 const text = v.pipe(v.string(), v.maxLength(1_000_000));
 /** Unix nanoseconds exceed a number's precision, so they arrive as strings. */
@@ -62,7 +64,7 @@ function stepOf(
     return { type: 'read', key, value: undefined, isKnown: false };
   switch (op) {
     case 'get':
-      return { type: 'read', key, value: valueOf(value), isKnown: isKnown && value !== undefined };
+      return { type: 'read', key, value: valueOf(value), isKnown };
     case 'cas':
       return { type: 'cas', key, expected: valueOf(expected), value: valueOf(value), done: ok };
     case 'delete':
@@ -76,8 +78,38 @@ function stepOf(
 const isMap = (json: unknown): json is { readonly [name: string]: Plain } =>
   typeof json === 'object' && json !== null && !Array.isArray(json);
 
-/** @param since a base time near the file's timestamps, subtracted to keep long ones precise */
-function operationOf(json: unknown, at: number, since: bigint): JepsenOperation | string {
+const FIELDS = [...Object.keys(single.entries), 'ops'];
+
+/** Returns the unknown fields of an operation and of the actions in its `ops`. */
+function unknownFieldsIn(json: unknown): readonly string[] {
+  if (!isMap(json)) return [];
+  const maps = [json, json['ops']].flat().filter(isMap);
+  return [...new Set(maps.flatMap((map) => unknownFieldsOf(map, FIELDS)))];
+}
+
+/** Returns the field that an action needs in order to be checked, if it is missing. */
+function missingField(
+  { op, value, expected, ok }: v.InferOutput<typeof step>,
+  isFinished: boolean,
+): 'value' | 'expected' | undefined {
+  if (op === 'cas' && expected === undefined) return 'expected';
+  const needsValue = isFinished ? ok && op !== 'delete' : op !== 'get' && op !== 'delete';
+  return needsValue && value === undefined ? 'value' : undefined;
+}
+
+/** What the lines of a file have in common. */
+interface FileFacts {
+  /** A base time near the file's timestamps, subtracted to keep long ones precise. */
+  readonly since: bigint;
+  /** The unknown fields of operations that have an `end`, which therefore mean something else. */
+  readonly extraFields: ReadonlySet<string>;
+}
+
+function operationOf(
+  json: unknown,
+  at: number,
+  { since, extraFields }: FileFacts,
+): JepsenOperation | HistoryError | string {
   const parsed = v.safeParse(isMap(json) && 'ops' in json ? several : single, json);
   if (!parsed.success)
     return parsed.issues
@@ -88,9 +120,20 @@ function operationOf(json: unknown, at: number, since: bigint): JepsenOperation 
   if (isKnown && end < begin) return `the end time (${end}) is before the start time (${begin})`;
   const counted = (instant: number | bigint): number =>
     typeof instant === 'bigint' ? Number(instant - since) : instant - Number(since);
-  const steps = ('ops' in parsed.output ? parsed.output.ops : [parsed.output]).map((one) =>
-    stepOf(one, isKnown),
-  );
+  const actions = 'ops' in parsed.output ? parsed.output.ops : [parsed.output];
+  const unknownFields = unknownFieldsIn(json);
+  // Otherwise, a read whose end time has a different name would have its result ignored.
+  const hasMisnamedEnd =
+    end === undefined &&
+    isMap(json) &&
+    unknownFields.some((field) => !extraFields.has(field) && v.is(time, json[field]));
+  for (const action of actions) {
+    const hasResult = action.op === 'get' && action.value !== undefined;
+    const field = hasResult && hasMisnamedEnd ? 'end' : missingField(action, isKnown);
+    if (field !== undefined)
+      return gapError(at, { type: 'field', operation: action.op, field, unknownFields });
+  }
+  const steps = actions.map((one) => stepOf(one, isKnown));
   const times = [String(begin), isKnown ? String(end) : undefined] as const;
   return {
     lines: [at, at],
@@ -112,9 +155,7 @@ interface Item {
  * Returns the objects with their line numbers, or with their positions if the list is not one
  * object per line.
  */
-function itemsOf(
-  content: string,
-): readonly Item[] | Extract<HistoryResult, { readonly type: 'error' }> {
+function itemsOf(content: string): readonly Item[] | HistoryError {
   const whole = withLongNumbers(content, (digits) => `"${digits}"`);
   const items: Item[] = [];
   for (const [i, raw] of whole.split('\n').entries()) {
@@ -152,6 +193,9 @@ export function readJsonLines(content: string): HistoryResult {
   const items = itemsOf(content);
   if ('type' in items) return items;
   const since = BigInt(/"begin"\s*:\s*"?(\d{16,})/.exec(content)?.[1] ?? 0);
+  const extraFields = new Set(
+    items.flatMap(({ json }) => (isMap(json) && 'end' in json ? unknownFieldsIn(json) : [])),
+  );
   const areEvents = items.some(({ json }) => isMap(json) && 'type' in json && 'process' in json);
   const operations: JepsenOperation[] = [];
   const events: HistoryEvent[] = [];
@@ -160,15 +204,21 @@ export function readJsonLines(content: string): HistoryResult {
       ? isMap(json)
         ? eventOf(json, line)
         : 'no object'
-      : operationOf(json, line, since);
+      : operationOf(json, line, { since, extraFields });
     if (typeof read === 'string') return { type: 'error', line, message: read };
     if ('steps' in read) operations.push(read);
+    else if (read.type === 'error') return read;
     else events.push(read);
   }
   if (areEvents) return operationsOf(events, false);
+  operations.sort((a, b) => a.invokedAt - b.invokedAt);
   return {
     type: 'ok',
-    operations: operations.toSorted((a, b) => a.invokedAt - b.invokedAt),
+    operations,
+    nilReads: 0,
+    unknownFields: unknownFieldsIn(
+      items.find(({ line }) => line === operations[0]?.lines[0])?.json,
+    ),
     isLog: true,
     isVersioned: false,
   };

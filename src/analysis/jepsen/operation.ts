@@ -1,6 +1,7 @@
 /** Format-independent types for client requests and responses. */
 
 import type { Value } from '#analysis/jepsen/value.ts';
+import type { HistoryError } from '#protocol/explain/client-history.ts';
 
 /** One action on one key. Registers and locks use the empty key. */
 export type OperationStep =
@@ -45,5 +46,9 @@ export type HistoryResult =
       readonly isLog: boolean;
       /** Whether revisions are per-key versions. */
       readonly isVersioned: boolean;
+      /** Number of finished operations that read nil, in a format where that means any value. */
+      readonly nilReads: number;
+      /** The unknown fields on the first operation's line. */
+      readonly unknownFields: readonly string[];
     }
-  | { readonly type: 'error'; readonly line: number; readonly message: string };
+  | HistoryError;

@@ -1,9 +1,11 @@
 /** Pairs each invocation with its completion to form an operation. */
 
 import type { HistoryEvent } from '#analysis/jepsen/event.ts';
+import { gapError } from '#analysis/jepsen/missing-field.ts';
 import type { JepsenOperation, HistoryResult, OperationStep } from '#analysis/jepsen/operation.ts';
 import { withoutTuples } from '#analysis/jepsen/tuples.ts';
 import { isList, textOf, valueOf, type Plain } from '#analysis/jepsen/value.ts';
+import type { HistoryError } from '#protocol/explain/client-history.ts';
 
 const list = (plain: Plain): readonly Plain[] => (isList(plain) ? plain : []);
 
@@ -14,6 +16,20 @@ const isPart = (plain: Plain): boolean =>
   /^:?(?:r|w|read|write|append)$/.test(textOf(plain[0]) ?? '');
 const isTransaction = (plain: Plain): boolean =>
   isList(plain) && plain.length > 0 && plain.every(isPart);
+
+const isRead = (name: Plain): boolean => /^:?(?:r|read|get)$/.test(textOf(name) ?? '');
+
+/** Returns the event that should say what an operation wrote or read, but does not. */
+function eventWithoutValue(
+  asked: HistoryEvent,
+  answered: HistoryEvent | undefined,
+): HistoryEvent | undefined {
+  const { f, type, value } = asked;
+  if (f === 'cas' && type === 'invoke' && list(value).length < 2) return asked;
+  if (/^(?:write|put|append|cas)$/.test(f) && value === undefined) return asked;
+  const reads = isTransaction(value) ? list(value).some((one) => isRead(list(one)[0])) : isRead(f);
+  return reads && answered?.value === undefined ? answered : undefined;
+}
 
 /**
  * Returns an operation's steps from its invocation and its completion (undefined if the outcome is
@@ -75,7 +91,7 @@ function stepsOf(
         const at = textOf(name) ?? '';
         const action = textOf(what)?.replace(/^:/, '') ?? '';
         // A list that was never appended to reads as empty.
-        if (action === 'r' || action === 'read')
+        if (isRead(action))
           return read(
             at,
             isList(wanted) && wanted.length === 0 ? null : wanted,
@@ -109,9 +125,15 @@ export function operationsOf(
     at: number,
     answered: HistoryEvent | undefined,
     returnedAt: number,
-  ): string | undefined => {
+  ): HistoryError | undefined => {
+    const lacking = eventWithoutValue(asked, answered);
+    if (lacking !== undefined) {
+      const { line, unknownFields } = lacking;
+      return gapError(line, { type: 'field', operation: asked.f, field: 'value', unknownFields });
+    }
     const steps = stepsOf(asked, answered, isAnswerCertain);
-    if (typeof steps === 'string') return steps;
+    if (typeof steps === 'string')
+      return { type: 'error', line: (answered ?? asked).line, message: steps };
     const times = [asked.time, answered?.time] as const;
     const lines = [asked.line, answered?.line] as const;
     operations.push({
@@ -146,15 +168,21 @@ export function operationsOf(
     if (event.type === 'fail' && !isObserved) continue;
     const problem =
       event.type === 'info' ? end(asked, from, undefined, Infinity) : end(asked, from, event, at);
-    if (problem !== undefined) return { type: 'error', line: event.line, message: problem };
+    if (problem !== undefined) return problem;
   }
   for (const [asked, at] of open.values()) {
     const problem = end(asked, at, undefined, Infinity);
-    if (problem !== undefined) return { type: 'error', line: asked.line, message: problem };
+    if (problem !== undefined) return problem;
   }
+  operations.sort((a, b) => a.invokedAt - b.invokedAt);
   return {
     type: 'ok',
-    operations: operations.toSorted((a, b) => a.invokedAt - b.invokedAt),
+    operations,
+    nilReads: operations.filter(
+      ({ returnedAt, steps }) =>
+        returnedAt < Infinity && steps.some((step) => step.type === 'read' && !step.isKnown),
+    ).length,
+    unknownFields: events.find(({ line }) => line === operations[0]?.lines[0])?.unknownFields ?? [],
     isLog: isAnswerCertain,
     isVersioned,
   };

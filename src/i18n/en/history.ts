@@ -3,6 +3,7 @@
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type {
   HistoryCheckResult,
+  HistoryError,
   HistoryModel,
   HistoryPosition,
   StaleRead,
@@ -36,6 +37,8 @@ export const englishHistory = defineNamespace('history', {
   },
   staleRead: ({ client, value, newer }: StaleRead, nameOf: (client: string) => string): string =>
     `Not linearizable: ${nameOf(client)} read ${value} after ${newer.client === client ? 'it' : nameOf(newer.client)} had already ${newer.type === 'read' ? 'read' : 'written'} ${newer.value}.`,
+  unchecked: ({ count, unknownOutcomes, nilReads }: Judged): string =>
+    `${unknownOutcomes} of ${count} ${count === 1 ? 'operation' : 'operations'} had no known outcome.${nilReads === 0 ? '' : ` ${nilReads} read nil, which this format treats as any value.`}`,
   conflict: (shown: number, count: number): string =>
     `The conflict involves ${shown} of the ${count} operations in the file.`,
   explained: {
@@ -48,7 +51,7 @@ export const englishHistory = defineNamespace('history', {
   } satisfies Record<Judged['verdict'], string>,
   begins: (initial: readonly string[]): string => `Initial value: ${initial.join(' or ')}.`,
   shown: (shown: number, count: number): string => `The first ${shown} of ${count} operations.`,
-  failed: (line: number, message: string): string =>
+  failed: ({ line, message }: HistoryError): string =>
     `${line === 0 ? '' : `Line ${line}: `}${message}.`,
   model: 'Model',
   initial: 'Initial value',

@@ -1,6 +1,16 @@
 /** Chinese messages for checking an imported history. */
 
 import type { englishHistory } from '#i18n/en/history.ts';
+import type { HistoryGap } from '#protocol/explain/client-history.ts';
+
+function gapText(gap: HistoryGap): string {
+  const problem =
+    gap.type === 'field'
+      ? `${gap.operation} 缺少 "${gap.field}" 字段`
+      : '没有任何操作完成，因此没有可检查的响应';
+  const names = gap.unknownFields.map((name) => JSON.stringify(name)).join('、');
+  return `${problem}${names === '' ? '' : `（未知字段：${names}）`}。`;
+}
 
 export const messages: typeof englishHistory = {
   title: (name) => `客户端的请求与响应：${name}`,
@@ -19,6 +29,8 @@ export const messages: typeof englishHistory = {
   },
   staleRead: ({ client, value, newer }, nameOf) =>
     `不可线性化：${nameOf(newer.client)} 已经${newer.type === 'read' ? '读到' : '写入'} ${newer.value}，之后 ${nameOf(client)} 却读到${value === 'nothing' ? '空值' : ` ${value}`}。`,
+  unchecked: ({ count, unknownOutcomes, nilReads }) =>
+    `${count} 个操作中有 ${unknownOutcomes} 个结果未知。${nilReads === 0 ? '' : `另有 ${nilReads} 个读到 nil，这种格式将其视为任意值。`}`,
   conflict: (shown, count) => `矛盾涉及文件中 ${count} 个操作里的 ${shown} 个。`,
   explained: {
     linearizable: '每个横条从请求延续到响应，右端开口表示结果未知。竖线标出操作可能生效的时刻。',
@@ -29,7 +41,8 @@ export const messages: typeof englishHistory = {
   begins: (initial) =>
     `开始时的值：${initial.map((value) => (value === 'nothing' ? '无' : value)).join(' / ')}。`,
   shown: (shown, count) => `${count} 个操作中的前 ${shown} 个。`,
-  failed: (line, message) => `${line === 0 ? '' : `第 ${line} 行：`}${message}`,
+  failed: ({ line, message, gap }) =>
+    `${line === 0 ? '' : `第 ${line} 行：`}${gap === undefined ? message : gapText(gap)}`,
   model: '对照的模型',
   initial: '初始值',
   initialHint: '0、文本、nil；未知填 ?',

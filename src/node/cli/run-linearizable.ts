@@ -19,7 +19,8 @@ Checks whether the histories of a database's clients are linearizable. FILE is a
 Knossos or Porcupine, or one in the playground's JSON lines format.
 
 Each file is reported as "linearizable", as "not linearizable" with a minimal set of conflicting
-operations, or as "undecided" if the search gave up.
+operations, or as "undecided" if the search gave up. Each verdict says how many operations had no known
+outcome.
 
   --model NAME      override the detected model: ${MODELS.join(', ')}
   --initial VALUE   set the initial value; '?' uses the first value read
@@ -77,15 +78,20 @@ function checkFile(
         : `line ${judged.line}: ${judged.message}`,
     );
   }
-  const { verdict, operations } = judged;
+  const { verdict, operations, unknownOutcomes, nilReads } = judged;
+  const unchecked = [
+    `  ${unknownOutcomes} of ${operations.length} operations had no known outcome`,
+    ...(nilReads > 0 ? [`  ${nilReads} read nil, which this format treats as any value`] : []),
+  ];
   switch (verdict.type) {
     case 'linearizable':
-      return { lines: [`${file}: linearizable`], verdict: verdict.type };
+      return { lines: [`${file}: linearizable`, ...unchecked], verdict: verdict.type };
     case 'undecided':
       return {
         lines: [
           `${file}: undecided`,
           `  as a ${judged.model}, ${operations.length} operations: gave up after ${verdict.steps} steps`,
+          ...unchecked,
         ],
         verdict: verdict.type,
       };
@@ -97,6 +103,7 @@ function checkFile(
           `${file}: not linearizable`,
           head,
           ...part.map((one) => `    ${formatClientOperation(one)}`),
+          ...unchecked,
         ],
         verdict: verdict.type,
       };
@@ -109,21 +116,27 @@ function run({ values, positionals: files }: ParsedArguments<typeof OPTIONS>): n
   if (values.model !== undefined && model === undefined)
     throw new UsageError(`unknown model ${values.model}: expected one of ${MODELS.join(', ')}`);
   if (files.length === 0) throw new UsageError('missing FILE argument');
-  let [wrong, unchecked] = [0, 0];
+  let [wrong, undecided, unreadable] = [0, 0, 0];
   for (const file of files) {
     try {
       const { lines, verdict } = checkFile(file, { model, initial: values.initial });
       if (verdict === 'not linearizable') wrong++;
-      if (verdict === 'undecided') unchecked++;
+      if (verdict === 'undecided') undecided++;
       console.log(lines.join('\n'));
     } catch (error) {
-      unchecked++;
+      unreadable++;
       console.error(`${file}: ${errorMessage(error)}`);
     }
   }
-  console.log(`${files.length} histories, ${wrong} violations`);
+  const checked = files.length - unreadable;
+  const summary = [
+    checked === 0 ? 'No history was checked' : `${checked} histories, ${wrong} violations`,
+    ...(undecided > 0 ? [`${undecided} undecided`] : []),
+    ...(unreadable > 0 ? [`${unreadable} unreadable`] : []),
+  ];
+  console.log(summary.join(', '));
   if (wrong > 0) return 1;
-  return unchecked > 0 ? 2 : 0;
+  return undecided + unreadable > 0 ? 2 : 0;
 }
 
 export const runLinearizable = defineSubcommand({

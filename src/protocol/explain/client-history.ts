@@ -41,6 +41,20 @@ export interface StaleRead {
   };
 }
 
+/** A fact that a history lacks. One of the unknown fields may have it under a different name. */
+export type HistoryGap = { readonly unknownFields: readonly string[] } & (
+  | { readonly type: 'field'; readonly operation: string; readonly field: string }
+  | { readonly type: 'nothing-finished' }
+);
+
+export interface HistoryError {
+  readonly type: 'error';
+  readonly line: number;
+  /** In English. */
+  readonly message: string;
+  readonly gap?: HistoryGap;
+}
+
 export type HistoryCheckResult =
   | {
       readonly type: 'judged';
@@ -48,6 +62,10 @@ export type HistoryCheckResult =
       readonly model: HistoryModel;
       /** Number of operations in the whole history. */
       readonly count: number;
+      /** Number of operations without a response. */
+      readonly unknownOutcomes: number;
+      /** Number of finished operations that read nil, in a format where that means any value. */
+      readonly nilReads: number;
       /** Possible initial values, as text. */
       readonly initial: readonly string[];
       readonly staleRead: StaleRead | undefined;
@@ -57,4 +75,4 @@ export type HistoryCheckResult =
        */
       readonly operations: readonly (ClientOperation & { readonly place: HistoryPosition })[];
     }
-  | { readonly type: 'error'; readonly line: number; readonly message: string };
+  | HistoryError;

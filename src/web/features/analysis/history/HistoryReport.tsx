@@ -38,9 +38,12 @@ function Verdict({ judged }: { readonly judged: CheckedHistory }): JSX.Element {
   const clientOf = useClientName();
   const { staleRead } = judged;
   return (
-    <strong>
-      {staleRead === undefined ? history.verdict(judged) : history.staleRead(staleRead, clientOf)}
-    </strong>
+    <>
+      <strong>
+        {staleRead === undefined ? history.verdict(judged) : history.staleRead(staleRead, clientOf)}
+      </strong>{' '}
+      {history.unchecked(judged)}
+    </>
   );
 }
 
@@ -95,7 +98,7 @@ export function HistoryReport({ history }: { readonly history: HistoryState }): 
       <h2>{messages.title(name)}</h2>
       <p role="status" className="tool-verdict">
         {answer === undefined && messages.working}
-        {answer?.type === 'error' && messages.failed(answer.line, answer.message)}
+        {answer?.type === 'error' && messages.failed(answer)}
         {answer?.type === 'judged' && <Verdict judged={answer} />}
       </p>
       {answer?.type === 'judged' && answer.operations.length > 0 && <Operations judged={answer} />}
