@@ -87,6 +87,8 @@ export type TerminalEvent =
   /** A pasted command started, or a pasted line went to the running command. */
   | { readonly type: 'entered'; readonly terminal: string; readonly text: string }
   | { readonly type: 'note'; readonly terminal: string; readonly note: TerminalNote }
+  /** The running command has started or stopped reading a password. */
+  | { readonly type: 'echo'; readonly terminal: string; readonly isOff: boolean }
   /** The line is incomplete and continues with the next input. */
   | { readonly type: 'more'; readonly terminal: string }
   /** `line` continued the incomplete command `start`, so the history keeps them as one entry. */

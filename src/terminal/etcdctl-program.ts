@@ -39,7 +39,7 @@ import {
   missingFlagNote,
   profileOfState,
 } from '#terminal/etcdctl/commands/other-versions.ts';
-import { launch, resume, readsInput } from '#terminal/etcdctl/runner.ts';
+import { hidesInput, launch, resume, readsInput } from '#terminal/etcdctl/runner.ts';
 import { exit, Exit, fail, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
 import { snapshotCommand } from '#terminal/etcdctl/commands/snapshot.ts';
 import { txnCommand } from '#terminal/etcdctl/commands/txn.ts';
@@ -207,6 +207,7 @@ export const etcdctl: Program = {
   step: (state, event, now, connections) =>
     resume(forProfile(PHASES, profileOfState(state)), state, event, now, connections),
   reads: readsInput,
+  hidesInput,
   unknownSubcommand: ({ argv, env, profile }) => {
     const args = argv.slice(1);
     if (env['ETCDCTL_API'] !== '2' || !releaseOf(profile).hasV2)

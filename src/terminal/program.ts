@@ -195,6 +195,8 @@ export interface Program<State = Serializable> {
    * Returns whether the program is waiting for stdin. Undefined for programs that never read it.
    */
   readonly reads?: (state: State) => boolean;
+  /** Returns whether the program has turned the terminal's echo off, to read a password. */
+  readonly hidesInput?: (state: State) => boolean;
   /**
    * For a program that reads stdin only if it is a pipe or a file: returns the option that takes
    * this input instead, since a program cannot tell what its stdin is.

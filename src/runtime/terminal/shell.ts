@@ -12,13 +12,14 @@ import type { Shell } from '#runtime/terminal/terminal.ts';
 import { loadGuardedScenario } from '#runtime/memory/load-guarded-scenario.ts';
 import { runReachabilityCommand } from '#analysis/reachability/play-command/run.ts';
 import { ShellSession } from '#sim/shell/session.ts';
-import { readsInput } from '#sim/shell/standard-input.ts';
+import { hidesInput, readsInput } from '#sim/shell/standard-input.ts';
 
 export const SHELL: Shell = {
   open: (setting) => new ShellSession({ ...setting, possible: runReachabilityCommand }),
   isWhole: (text) => parseShell(text).type !== 'incomplete',
   loadScenario: loadGuardedScenario,
   readsInput,
+  hidesInput,
   readPaste,
   hasRemainingCommands,
   keepsRunning: (process) => runsUntilInterrupted(readClientLine(process, DEFAULT_PROFILE)),

@@ -5,7 +5,7 @@ import { excerptNote, type NoteId, type TerminalNote } from '#base/notes/termina
 import type { Process } from '#sim/state/client.ts';
 import { memberAt } from '#sim/state/endpoint.ts';
 import type { loadGuardedScenario } from '#runtime/memory/load-guarded-scenario.ts';
-import type { readsInput } from '#sim/shell/standard-input.ts';
+import type { hidesInput, readsInput } from '#sim/shell/standard-input.ts';
 import type { RunningLine, ShellSessionOptions, ShellSession } from '#sim/shell/session.ts';
 import type { TerminalEvent } from '#protocol/controller.ts';
 import { InputQueue, type QueuedInput } from '#runtime/terminal/input-queue.ts';
@@ -23,6 +23,8 @@ const WAITING_NOTES = new Set<NoteId>(['reads-keyboard', 'still-waiting', 'waits
 /** Rows of output after which a note may have scrolled out of view. */
 const ROWS_IN_VIEW = 5;
 export const COLUMNS = 100;
+/** Replaces a line that may be a password in a note. */
+const MASK = '********';
 const INTERRUPTED = 130;
 /** Maximum output shown per command line. Further output is dropped. */
 const OUTPUT_MAX = 4 * 1024 * 1024;
@@ -37,6 +39,7 @@ export interface Shell {
   readonly isWhole: (text: string) => boolean;
   readonly loadScenario: typeof loadGuardedScenario;
   readonly readsInput: typeof readsInput;
+  readonly hidesInput: typeof hidesInput;
   readonly readPaste: typeof readPaste;
   readonly hasRemainingCommands: typeof hasRemainingCommands;
   readonly keepsRunning: (process: Process) => boolean;
@@ -49,6 +52,8 @@ interface Foreground {
   readonly text: string;
   /** Pasted lines that the command has yet to read. */
   input: string[];
+  /** Whether `input` was pasted at a password prompt. */
+  isInputHidden?: boolean;
   /** When to point out that pasted commands are waiting, in virtual µs. */
   remindAt: number;
 }
@@ -83,6 +88,8 @@ export class Terminal {
   readonly #orphans = new Map<string, Process>();
   /** The last adopted command that the page knows about. */
   #announced: Foreground | undefined;
+  /** Whether the page has been told to hide typed text. */
+  #isEchoOff = false;
   /** The current paste's note about skipped options, and the rows printed below it. */
   #skipped: { readonly note: TerminalNote; rows: number } | undefined;
 
@@ -94,10 +101,12 @@ export class Terminal {
 
   /** Returns the meaning that pasted text has at this moment, without acting on it. */
   readPaste(text: string): Paste {
+    // A password is never corrected, as the input of `etcdctl txn` would be.
+    const reader = this.#hidesInput() ? '' : this.foreground?.text;
     return this.#host.shell().readPaste(text, {
       isKnown: (word) => this.session.knows(word),
       isDefined: (word) => this.session.defines(word),
-      reader: this.#readsKeyboard() ? this.foreground?.text : undefined,
+      reader: this.#readsKeyboard() ? reader : undefined,
       unfinished: this.#partial || undefined,
     });
   }
@@ -126,6 +135,13 @@ export class Terminal {
       (process !== undefined && this.#host.shell().keepsRunning(process)) || this.#readsKeyboard();
     const note = excerptNote('still-running', [foreground.text]);
     this.#host.emit({ type: 'running', terminal: this.name, ...(isLasting && { note }) });
+  }
+
+  /** Reports to the page when a password prompt starts or ends. */
+  announceEcho(): void {
+    const isOff = this.#hidesInput();
+    if (isOff !== this.#isEchoOff) this.#host.emit({ type: 'echo', terminal: this.name, isOff });
+    this.#isEchoOff = isOff;
   }
 
   /** Queues input, and returns whether the terminal was ready for it. */
@@ -217,11 +233,13 @@ export class Terminal {
 
   /** Shows the prompt if the foreground command has exited. */
   #reap(): void {
-    const { run, adopted, input = [] } = this.foreground ?? {};
+    const { run, adopted, input = [], isInputHidden = false } = this.foreground ?? {};
     const adoptedEnd = adopted === undefined ? undefined : this.#host.sim().core.exits.get(adopted);
     const code = run?.task.done === true ? run.task.code : adoptedEnd?.code;
     if (code === undefined) return;
-    const unread = input.filter((line) => line.trim() !== '');
+    const unread = input
+      .filter((line) => line.trim() !== '')
+      .map((line) => (isInputHidden ? MASK : line));
     if (unread.length > 0) this.#note(excerptNote('paste-dropped', unread));
     this.#repeatSkipped();
     this.#end(code);
@@ -308,13 +326,16 @@ export class Terminal {
     const skipped = notes.find(({ id }) => id === 'skipped-options');
     if (skipped !== undefined && commands.length > 0) this.#skipped = { note: skipped, rows: 0 };
     if (draft !== undefined) this.#note(excerptNote('paste-dropped', [draft]));
-    if (foreground !== undefined) foreground.input = [...input];
+    if (foreground !== undefined) {
+      foreground.input = [...input];
+      foreground.isInputHidden = this.#hidesInput();
+    }
     queue.addCommands(commands);
   }
 
   /** Types pasted text into the foreground command. */
   #type(text: string): void {
-    this.#host.emit({ type: 'entered', terminal: this.name, text });
+    if (!this.#hidesInput()) this.#host.emit({ type: 'entered', terminal: this.name, text });
     this.#write(`${text}\n`, false);
   }
 
@@ -335,6 +356,12 @@ export class Terminal {
     return adopted !== undefined && this.#host.shell().readsInput(this.#host.sim().core, adopted);
   }
 
+  #hidesInput(): boolean {
+    const { run, adopted } = this.foreground ?? {};
+    if (run !== undefined) return this.session.hidesInput(run);
+    return adopted !== undefined && this.#host.shell().hidesInput(this.#host.sim().core, adopted);
+  }
+
   #dropPasted(): void {
     const { queue } = this;
     const dropped = queue.dropCommands();
@@ -343,6 +370,7 @@ export class Terminal {
 
   #end(code: number, isAbandoned = false): void {
     this.foreground = undefined;
+    this.announceEcho();
     this.#host.emit({
       type: 'exit',
       terminal: this.name,

@@ -109,7 +109,10 @@ export class Terminals {
 
   /** Returns the events since the last call. */
   take(): readonly TerminalEvent[] {
-    for (const terminal of this.#terminals.values()) terminal.announceAdopted();
+    for (const terminal of this.#terminals.values()) {
+      terminal.announceAdopted();
+      terminal.announceEcho();
+    }
     const events = this.#events;
     this.#events = [];
     return events;

@@ -18,7 +18,7 @@ import type { ClientAdvisor } from '#sim/shell/notes/client-advisor.ts';
 import { withMemberEndpoint } from '#sim/shell/member-prefix.ts';
 import type { CommandError } from '#sim/commands/command-schema.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
-import { readsStdinFirst, readsInput } from '#sim/shell/standard-input.ts';
+import { hidesInput, readsStdinFirst, readsInput } from '#sim/shell/standard-input.ts';
 import { processExists } from '#sim/simulator/apply-command.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
@@ -108,6 +108,13 @@ export class ClientProcesses {
       const process = this.#fed.get(task);
       return process === undefined || readsInput(this.#setting.sim().core, process);
     });
+  }
+
+  /** Returns whether a process is waiting for a password from this input. */
+  hidesInput(stdin: Pipe): boolean {
+    for (const [process, { streams }] of this.#attached)
+      if (streams.stdin === stdin && hidesInput(this.#setting.sim().core, process)) return true;
+    return false;
   }
 
   /** Starts a program without input, and returns the pipe with its output. */

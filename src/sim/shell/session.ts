@@ -269,6 +269,11 @@ export class ShellSession {
     return this.#processes.isAwaited(stdin);
   }
 
+  /** Returns whether the text that the user types into a line must not be shown. */
+  hidesInput({ stdin }: RunningLine): boolean {
+    return stdin.isEchoOff || this.#processes.hidesInput(stdin);
+  }
+
   /**
    * Shows notes about commands that are waiting.
    * @param silent The foreground line, unless it has printed something, such as a prompt.

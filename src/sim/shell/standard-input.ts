@@ -3,7 +3,7 @@
 import { simTime } from '#base/brand.ts';
 import type { ProgramStart } from '#terminal/program.ts';
 import { newestRelease } from '#sim/state/releases.ts';
-import type { SimState } from '#sim/state/sim-state.ts';
+import { clientOfProcess, type SimState } from '#sim/state/sim-state.ts';
 
 /** Returns whether a process is currently waiting for standard input. */
 export function readsInput(core: SimState, name: string): boolean {
@@ -14,6 +14,13 @@ export function readsInput(core: SimState, name: string): boolean {
       return core.programs[process.argv[0] ?? '']?.reads?.(process.state) ?? false;
   }
   return false;
+}
+
+/** Returns whether a process is waiting for a password. */
+export function hidesInput(core: SimState, name: string): boolean {
+  const process = clientOfProcess(core, name)?.processes.get(name);
+  if (process === undefined) return false;
+  return core.programs[process.argv[0] ?? '']?.hidesInput?.(process.state) ?? false;
 }
 
 /**

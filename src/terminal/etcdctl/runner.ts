@@ -86,6 +86,12 @@ export function readsInput(state: Serializable): boolean {
   );
 }
 
+/** Returns whether the command is waiting for a password. */
+export function hidesInput(state: Serializable): boolean {
+  const { ask } = fromSerializable<RunnerState>(state);
+  return ask?.type === 'line' && ask.isHidden === true;
+}
+
 /** Executes a single program step and must not outlive it. */
 class Runner {
   readonly #phases: ReadonlyMap<string, Phase>;

@@ -35,8 +35,8 @@ export type IoRequest =
     }
   /** All of standard input. */
   | { readonly type: 'input' }
-  /** The next line of standard input. */
-  | { readonly type: 'line' }
+  /** The next line of standard input. With `isHidden`, the terminal does not echo it. */
+  | { readonly type: 'line'; readonly isHidden?: true }
   /** The first word of the next line of standard input. The result has the type `input`. */
   | { readonly type: 'word' }
   /** A file operation. */

@@ -21,6 +21,8 @@ export class Pipe {
   #broken = false;
   /** Whether data was dropped because the reader fell too far behind. */
   overflowed = false;
+  /** Whether `read -s` or `stty -echo` hides the text that the user types into this pipe. */
+  isEchoOff = false;
 
   /** Creates an ended pipe that contains `data`. */
   static of(data: Bytes): Pipe {

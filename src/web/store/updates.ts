@@ -19,6 +19,7 @@ import {
   recorded,
   type RecordedOutput,
 } from '#web/store/terminal/recorded-output.ts';
+import { EMPTY_LINE } from '#web/store/drafts.ts';
 import { stillUnsent } from '#web/store/requests/shown-requests.ts';
 import { keepUnchanged } from '#web/store/structural-share.ts';
 import { withTakeoverUpdate } from '#web/store/takeover-game.ts';
@@ -31,6 +32,7 @@ import {
   type TerminalState,
 } from '#web/store/terminal/terminal-history.ts';
 import {
+  screenOf,
   withReopenedTab,
   withScreen,
   type TerminalTabs,
@@ -53,6 +55,8 @@ function withEvent(terminal: TerminalState, event: TerminalEvent): TerminalState
       return withRunning(terminal, event.note);
     case 'note':
       return withNote(terminal, event.note);
+    case 'echo':
+      return { ...terminal, isEchoOff: event.isOff };
     case 'more':
       return { ...terminal, busy: false, open: false, goesOn: true };
     case 'joined':
@@ -92,7 +96,10 @@ function withTerminalEvent(state: PlaygroundState, event: TerminalEvent): Playgr
   // Any non-output event sets or clears `needsTime`. Terminal tabs show their own notice instead.
   const isSeen = state.terminals.tabs.some(({ name }) => name === event.terminal);
   const asked =
-    event.type === 'output' || event.type === 'note' || event.type === 'running'
+    event.type === 'output' ||
+    event.type === 'note' ||
+    event.type === 'running' ||
+    event.type === 'echo'
       ? state
       : { ...state, needsTime: event.type === 'needs-time' && !isSeen };
   if (event.terminal === PAGE_TERMINAL) return withClickEvent(asked, event);
@@ -111,6 +118,7 @@ function withTerminalEvent(state: PlaygroundState, event: TerminalEvent): Playgr
 const ended = (terminal: TerminalState): TerminalState => ({
   ...terminal,
   busy: false,
+  isEchoOff: false,
   open: false,
   goesOn: false,
   prompt: '',
@@ -120,6 +128,17 @@ const withEnded = (terminals: TerminalTabs): TerminalTabs => ({
   ...terminals,
   tabs: terminals.tabs.map((tab) => ({ ...tab, screen: ended(tab.screen) })),
 });
+
+/** Clears a half-typed password whose prompt has ended, since the input line would reveal it. */
+function withoutPasswords(before: TerminalTabs, state: PlaygroundState): PlaygroundState {
+  const { terminals, drafts } = state;
+  const cleared = before.tabs
+    .filter(({ name, screen }) => screen.isEchoOff && !screenOf(terminals, name).isEchoOff)
+    .map(({ name }) => [name, EMPTY_LINE] as const);
+  if (cleared.length === 0) return state;
+  const lines = { ...drafts.lines, ...Object.fromEntries(cleared) };
+  return { ...state, drafts: { ...drafts, lines } };
+}
 
 /** Defaults prompts to etcdctl's default endpoint, which belongs to the first member, if any. */
 function withPrompts(terminals: TerminalTabs, first = '127.0.0.1:2379'): TerminalTabs {
@@ -384,5 +403,5 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
   const laidOut = fresh ? withOwnLayout(next) : next;
   const taught = update.lesson === undefined ? laidOut : withLesson(laidOut, update.lesson);
   const taken = update.takeover === undefined ? taught : withTakeover(taught, update.takeover);
-  return update.terminal.reduce(withTerminalEvent, taken);
+  return withoutPasswords(state.terminals, update.terminal.reduce(withTerminalEvent, taken));
 }

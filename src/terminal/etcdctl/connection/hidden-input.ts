@@ -17,7 +17,7 @@ export function* readHidden(
   prompt: string,
 ): Generator<IoRequest, string, IoResult> {
   ctx.stdout(prompt);
-  const line = yield { type: 'line' };
+  const line = yield { type: 'line', isHidden: true };
   printSttyOutput(ctx);
   const text = line.type === 'line' ? decodeLossless(line.data) : '';
   return hasCorrection(ctx.start, 'passwordInput') ? text.replace(/\r$/, '') : text;

@@ -3,7 +3,7 @@
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { NAME } from '#terminal/shell/commands/declare.ts';
-import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
+import { readOptions, unsupported, type Options } from '#terminal/shell/commands/options.ts';
 import { print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { putArray, setVariable, variable } from '#terminal/shell/state.ts';
@@ -27,7 +27,18 @@ function* waitForInput<W>(
 }
 
 export const read: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions('read', args, 'ersa:d:i:n:N:p:t:u:');
+  const options = readOptions('read', args, 'ersa:d:i:n:N:p:t:u:');
+  const { stdin } = frame.streams;
+  if (!options.flags.has('s') || stdin.isEchoOff) return yield* readFields(frame, options);
+  stdin.isEchoOff = true;
+  try {
+    return yield* readFields(frame, options);
+  } finally {
+    stdin.isEchoOff = false;
+  }
+};
+
+function* readFields<W>(frame: ExecContext<W>, { flags, rest }: Options): Task<number, W> {
   const arrayName = flags.get('a');
   const names = arrayName === undefined ? rest : [arrayName, ...rest];
   const prompt = flags.get('p') ?? '';
@@ -88,7 +99,7 @@ export const read: ShellCommand = function* (frame, args) {
     setVariable(frame.state, name, pieces[i] ?? '');
   }
   return isCut || line?.complete === true ? 0 : 1;
-};
+}
 
 /**
  * Splits a line into fields, with the remainder in the last one. A run of `IFS` whitespace is one

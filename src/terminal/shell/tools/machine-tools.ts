@@ -19,6 +19,18 @@ import { toHex, type Bytes } from '#base/bytes.ts';
 import { walk } from '#terminal/shell/tools/file-tools.ts';
 import { variable } from '#terminal/shell/state.ts';
 
+/** Only the echo setting has an effect. */
+const stty: ShellCommand = (frame, args, name) => {
+  const echo = args.findLast((arg) => /^(?:-?echo|sane)$/.test(arg));
+  if (echo !== undefined) frame.streams.stdin.isEchoOff = echo === '-echo';
+  const settings = /^-(?:echo\w*|icanon|ix\w+|isig|icrnl|onlcr|opost|raw|cooked|cbreak|tostop)$/;
+  return noopCommand('g')(
+    frame,
+    args.filter((arg) => !settings.test(arg)),
+    name,
+  );
+};
+
 const sleep: ShellCommand = function* (frame, args) {
   if (args.length === 0) throw new CommandError('sleep: missing operand');
   let total = 0;
@@ -233,15 +245,7 @@ export const MACHINE_TOOLS: Readonly<Record<string, ShellCommand>> = {
   ),
   logger,
   tput,
-  stty: (frame, args, name) =>
-    noopCommand('g')(
-      frame,
-      args.filter(
-        (arg) =>
-          !/^-(?:echo\w*|icanon|ix\w+|isig|icrnl|onlcr|opost|raw|cooked|cbreak|tostop)$/.test(arg),
-      ),
-      name,
-    ),
+  stty,
   // The only user has full privileges, so report UID 0 to scripts that check for root.
   id: infoCommand(
     (flags) => (flags.has('n') ? 'you' : flags.size > 0 ? '0' : 'uid=0(you) gid=0(you)'),

@@ -80,3 +80,59 @@ it('reuses the idle tab of a watch, unless the user has typed in it', async () =
   actions.editLine('terminal-4', (line) => ({ ...line, text: 'unsent' }));
   expect(await watch()).toBe('terminal-5');
 });
+
+it.each([
+  ['etcdctl user add ann', 2],
+  ['etcdctl user passwd ann', 2],
+  ['etcdctl --user ann get a', 1],
+  ['etcdctl --user ann get a > /dev/null', 1],
+  ['read -s -p "PIN? " pin', 1],
+  ['stty -echo; read pin; stty echo', 1],
+])('hides what is typed into %s', async (command, prompts) => {
+  const page = await open();
+  page.actions.type('main', command);
+  for (let prompt = 0; prompt < prompts; prompt++) {
+    await page.until(() => page.input.type === 'password');
+    page.actions.clearTerminal('main');
+    await page.fill('Command line', 'etcd');
+    for (const key of ['Tab', 'ArrowUp']) page.press(key);
+    await page.until(() => true);
+    expect(page.input.value).toBe('etcd');
+    await page.fill('Command line', 'walnut');
+    page.press('Enter');
+    await page.until(() => true);
+  }
+  await page.until(() => !page.screen().busy);
+  expect(page.input.type).toBe('text');
+  const { terminals, drafts } = page.store.getState();
+  expect(JSON.stringify([terminals, drafts])).not.toContain('walnut');
+});
+
+it('shows the answer to a prompt that only mentions a password', async () => {
+  const page = await open();
+  page.actions.type('main', 'read -p "Password file: " name');
+  await page.until(() => outputText(page.screen()) !== '');
+  await page.type('secrets.txt');
+  expect(page.element.textContent).toContain('secrets.txt');
+});
+
+it('drops a half-typed password when its prompt ends', async () => {
+  const page = await open();
+  page.actions.type('main', 'read -s -t 2 pin');
+  await page.until(() => page.input.type === 'password');
+  await page.fill('Command line', 'walnut');
+  await page.until(() => !page.screen().busy);
+  expect(page.input.value).toBe('');
+});
+
+it.each(['etcdctl user add ann', 'etcdctl --user ann get a'])(
+  'hides the lines that are pasted into %s',
+  async (command) => {
+    const page = await open();
+    page.actions.type('main', command);
+    await page.until(() => outputText(page.screen()) !== '');
+    await page.actions.paste('main', 'walnut\nwalnut\n');
+    await page.until(() => !page.screen().busy);
+    expect(JSON.stringify(page.screen())).not.toContain('walnut');
+  },
+);

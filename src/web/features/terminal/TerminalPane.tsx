@@ -176,6 +176,7 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
         </span>
         <input
           ref={input}
+          type={typing.isHidden ? 'password' : 'text'}
           data-active={focused || undefined}
           aria-label={label}
           value={typing.value}

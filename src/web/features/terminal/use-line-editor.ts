@@ -28,6 +28,8 @@ export type BarKey = 'tab' | 'interrupt' | 'up' | 'down' | 'left' | 'right';
 
 export interface LineEditor {
   readonly value: string;
+  /** Whether the line is a password, which has no history and no completion. */
+  readonly isHidden: boolean;
   /** Query of the active history search, if any. */
   readonly searching: string | undefined;
   /** Completion candidates shown after Tab. */
@@ -68,8 +70,11 @@ export function useLineEditor(
   const { playground } = usePage();
   const busy = useAppState((state) => screenOf(state.terminals, terminal).busy);
   const goesOn = useAppState((state) => screenOf(state.terminals, terminal).goesOn);
+  const isHidden = useAppState((state) => screenOf(state.terminals, terminal).isEchoOff);
   const value = useAppState(({ drafts }) => lineOf(drafts, terminal).text);
   const [search, setSearch] = useState<Search>();
+  // A search that is still open would show the password as its query.
+  if (isHidden && search !== undefined) setSearch(undefined);
   const [choices, setChoices] = useState<readonly string[]>([]);
   const { onPaste, afterPastes, endLine } = usePaste(terminal);
   useLayoutEffect(() => {
@@ -88,10 +93,12 @@ export function useLineEditor(
     setChoices([]);
   };
   const recall = (step: -1 | 1): void => {
+    if (isHidden) return;
     editLine(terminal, (line) => withRecalled(line, typed(), step));
     setChoices([]);
   };
   const find = (text: string, skip: number): void => {
+    if (isHidden) return;
     const found = searchInputHistory(typed(), text, skip);
     if (found !== undefined || text === '') setSearch({ text, skip });
     else setSearch({ text, skip: Math.max(0, skip - 1) });
@@ -106,6 +113,7 @@ export function useLineEditor(
     if (busy || goesOn) interrupt(terminal);
   };
   const tab = async (cursor: number): Promise<void> => {
+    if (isHidden) return;
     const { from, words } = await complete(terminal, value, cursor);
     const [only] = words;
     // Discard the completion if the user has typed in the meantime.
@@ -160,6 +168,7 @@ export function useLineEditor(
   };
   return {
     value: withBreakMarks(value),
+    isHidden,
     searching: search?.text,
     choices,
     setValue: (edited) => set(withFieldEdit(value, edited)),

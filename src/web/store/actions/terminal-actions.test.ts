@@ -71,7 +71,10 @@ describe('terminal actions', () => {
     actions.type('main', 'etcdctl user add ann');
     actions.receive(
       update({
-        terminal: [{ type: 'output', terminal: 'main', stderr: false, text: 'Password of ann: ' }],
+        terminal: [
+          { type: 'output', terminal: 'main', stderr: false, text: 'Password of ann: ' },
+          { type: 'echo', terminal: 'main', isOff: true },
+        ],
       }),
     );
     actions.type('main', 'secret');

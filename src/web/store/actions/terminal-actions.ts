@@ -36,9 +36,9 @@ export function terminalActions(tools: ActionContext) {
     store.setState({ drafts: { ...drafts, lines } });
   };
   const type = (name: string, line: string): void => {
-    const { busy, goesOn } = screenOf(store.getState().terminals, name);
+    const { busy, goesOn, isEchoOff } = screenOf(store.getState().terminals, name);
     if (busy) {
-      change(name, (screen) => withEntered(screen, line, 'input'));
+      if (!isEchoOff) change(name, (screen) => withEntered(screen, line, 'input'));
       send(env.controller.input(name, `${line}\n`, false));
       return;
     }

@@ -30,6 +30,8 @@ export interface TerminalState {
   readonly nextId: number;
   /** Whether a foreground program is running. */
   readonly busy: boolean;
+  /** Whether that program is reading a password, which must not be shown or remembered. */
+  readonly isEchoOff: boolean;
   /** Whether the last line is unterminated. */
   readonly open: boolean;
   /** Incomplete escape sequence from the previous chunk. */
@@ -56,6 +58,7 @@ export const EMPTY_TERMINAL: TerminalState = {
   blocks: [],
   nextId: 1,
   busy: false,
+  isEchoOff: false,
   open: false,
   held: '',
   code: undefined,
@@ -136,21 +139,12 @@ function extended(state: TerminalState, text: string): TerminalState {
   return { ...state, blocks: [...state.blocks.slice(0, -1), { ...block, lines }] };
 }
 
-function asksForPassword(state: TerminalState): boolean {
-  // A note may have appeared below the prompt.
-  if (!state.busy || !(state.open || lastLine(state)?.kind === 'note')) return false;
-  const asked = linesOf(state).findLast(({ kind }) => kind !== 'note')?.text ?? '';
-  return asked.endsWith(': ') && /password/i.test(asked);
-}
-
 /** Adds a typed or clicked command. Multiline text is split into separate lines. */
 export function withEntered(
   state: TerminalState,
   text: string,
   kind: 'input' | 'click',
 ): TerminalState {
-  // etcdctl does not echo a password.
-  if (asksForPassword(state)) return state;
   const recalled = onOneLine(text);
   const typed =
     kind === 'input' && text.trim() !== '' && state.typed.at(-1) !== recalled
