@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { TerminalPane } from '#web/features/terminal/TerminalPane.tsx';
 import { openLivePage } from '#web/features/testing/live-page.tsx';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
-import { screenOf, TABS_MAX } from '#web/store/terminal/terminal-tabs.ts';
+import { screenOf, TABS_MAX, withClick } from '#web/store/terminal/terminal-tabs.ts';
 
 async function open() {
   const page = await openLivePage(<TerminalPane name="main" title={undefined} focused />);
@@ -136,3 +136,21 @@ it.each(['etcdctl user add ann', 'etcdctl --user ann get a'])(
     expect(JSON.stringify(page.screen())).not.toContain('walnut');
   },
 );
+
+it.each([
+  ["etcdctl put a 'one\ntwo'", 'one\ntwo'],
+  ["etcdctl put a 'one\n\ntwo'", 'one\n\ntwo'],
+  ['etcdctl txn <<\'EOF\'\n\nput a "one\\ntwo"\n\n\nEOF', 'one\ntwo'],
+])('stores the same value when the echo of %j is pasted', async (command, value) => {
+  const { store, actions, element, shows, until, screen, type } = await open();
+  store.setState(({ terminals }) => ({ terminals: withClick(terminals, command) }));
+  await shows('two');
+  const echo = [...element.querySelectorAll('.tline-click')]
+    .map((line) => line.textContent)
+    .join('\n');
+  await actions.paste('main', echo);
+  await until(() => outputText(screen()).includes('OK') || screen().goesOn);
+  actions.clearTerminal('main');
+  await type('etcdctl get a --print-value-only');
+  expect(outputText(screen())).toBe(value);
+});

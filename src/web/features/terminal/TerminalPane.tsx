@@ -47,8 +47,14 @@ function Line({
   return (
     <div className={`tline tline-${line.kind}`} translate="no">
       {line.prompt !== '' && <span className="prompt">{line.prompt} </span>}
-      <CommandLine line={line.text === '' ? ' ' : line.text} />
-      {line.kind === 'click' && <span className="quiet"> # {clicked}</span>}
+      <CommandLine line={line.text === '' && line.prompt === '' ? ' ' : line.text} />
+      {line.kind === 'click' && line.part === undefined && (
+        <span className="quiet"> # {clicked}</span>
+      )}
+      {/* CSS draws this one, because a copied comment would break a here-document's last line. */}
+      {line.kind === 'click' && line.part === 'last' && (
+        <span className="quiet" data-comment={clicked} />
+      )}
     </div>
   );
 }

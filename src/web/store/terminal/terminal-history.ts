@@ -15,6 +15,8 @@ export interface TerminalLine {
   readonly text: string;
   /** Prompt shown before a typed line. */
   readonly prompt: string;
+  /** Set on the lines of a command that has several. */
+  readonly part?: 'continued' | 'last';
   /** Replaces the text in a `note`, so that it follows the page's language. */
   readonly note?: TerminalNote;
 }
@@ -68,7 +70,7 @@ export const EMPTY_TERMINAL: TerminalState = {
   isReusable: false,
 };
 
-type NewLine = Pick<TerminalLine, 'kind' | 'text' | 'note'> & { readonly prompt?: string };
+type NewLine = Pick<TerminalLine, 'kind' | 'text' | 'note' | 'part'> & { readonly prompt?: string };
 
 function appended(state: TerminalState, lines: readonly NewLine[]): TerminalState {
   const blocks = [...state.blocks];
@@ -152,7 +154,12 @@ export function withEntered(
       : state.typed;
   const promptAt = (at: number): string =>
     state.busy ? '' : state.goesOn || at > 0 ? '>' : state.prompt;
-  const lines = text.split('\n').map((piece, at) => ({ kind, text: piece, prompt: promptAt(at) }));
+  const lines = text.split('\n').map((piece, at, { length }): NewLine => ({
+    kind,
+    text: piece,
+    prompt: promptAt(at),
+    ...(length > 1 && { part: at === length - 1 ? 'last' : 'continued' }),
+  }));
   const isReusable = state.isReusable && text.trim() === '';
   return { ...appended({ ...state, open: false }, lines), typed, isReusable };
 }
