@@ -11,6 +11,7 @@ import {
   type TimelineState,
 } from '#web/store/terminal/recorded-output.ts';
 import { EMPTY_TERMINAL } from '#web/store/terminal/terminal-history.ts';
+import type { Drafts } from '#web/store/drafts.ts';
 
 /** The version of a key that a put is based on. Its mod revision is 0 if the key did not exist. */
 export type BaseVersion = Pick<
@@ -48,12 +49,16 @@ interface Sender {
 }
 
 export interface RunPurpose {
+  /** The text of "Run commands as". Unlike the login, it outlasts `auth disable`. */
+  readonly runAs?: string;
   readonly sender?: Sender;
   /** Set if the command puts a key on a real cluster. */
   readonly put?: RemotePut;
   /** Set if a form puts this key in the simulator. */
   readonly formKey?: Bytes;
   readonly deletesKey?: true;
+  /** Set if the key list shows the command's output. */
+  readonly listsKeys?: true;
   /** Set if the command starts a member's process instead of sending a request. */
   readonly startsMember?: true;
 }
@@ -160,9 +165,15 @@ export function withChangedRun(
   return run === undefined ? data : { ...data, runs: data.runs.with(at, change(run)) };
 }
 
-/** Returns the latest matching command whose newest output applies at the displayed time. */
+/**
+ * Returns the current user's latest matching command whose newest output applies at the displayed
+ * time.
+ */
 export const lastShownRun = (
-  state: TimelineState & { readonly data: DataState },
+  state: TimelineState & { readonly data: DataState; readonly drafts: Drafts },
   matches: (run: RunState) => boolean,
 ): RunState | undefined =>
-  state.data.runs.findLast((run) => matches(run) && shownOutput(run, state) === run.output);
+  state.data.runs.findLast(
+    (run) =>
+      matches(run) && run.runAs === state.drafts.runAs && shownOutput(run, state) === run.output,
+  );

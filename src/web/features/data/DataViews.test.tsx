@@ -6,6 +6,7 @@ import type { DataView } from '#protocol/data/data-view.ts';
 import { DataViews } from '#web/features/data/DataViews.tsx';
 import { useSingleAction } from '#web/shared/hooks/use-single-action.ts';
 import { openLivePage } from '#web/features/testing/live-page.tsx';
+import { assertDefined } from '#base/assert.ts';
 
 const AUTH =
   'etcdctl user add root:pw; etcdctl user grant-role root root; etcdctl user add ann:pw; etcdctl auth enable';
@@ -31,7 +32,20 @@ async function open(view: DataView, line: string) {
     );
   };
   const lines = () => page.store.getState().data.runs.map((run) => run.line);
-  return { ...page, submit, click, lines };
+  const select = async (key: string): Promise<HTMLElement> => {
+    const row = await page.eventually(() =>
+      assertDefined(
+        [...page.element.querySelectorAll<HTMLElement>('.key-name')].find(
+          ({ textContent }) => textContent === key,
+        ),
+        key,
+      ),
+    );
+    flushSync(() => row.click());
+    await page.shows('Modified');
+    return row;
+  };
+  return { ...page, submit, click, select, lines };
 }
 
 describe('the default endpoint', () => {
@@ -69,6 +83,28 @@ describe('a result that is shown without its command', () => {
     await page.fill(label, value);
     expect(page.element.textContent).not.toMatch(/A quorum confirmed|secret|kvs/);
     await page.shows('have not been read with the current settings');
+  });
+
+  it('takes the open key with it, and does not come back for another user', async () => {
+    const page = await asRoot('keys');
+    await page.fill('Read', 'linearizable');
+    await page.settle();
+    await page.select('secret');
+    await page.click('History');
+    await page.fill('Run commands as', 'ann:pw');
+    expect(page.element.textContent).not.toContain('secret');
+    await page.click('Leases');
+    await page.click('Keys');
+    expect(page.element.querySelector('.run, .key-detail-head')).toBeNull();
+  });
+
+  it('leaves any view when the user changes, even if it arrives later', async () => {
+    const page = await asRoot('leases');
+    await page.submit('TTL', '60');
+    await page.shows('running');
+    await page.fill('Run commands as', 'ann:pw');
+    await page.settle();
+    expect(page.element.querySelector('.run')).toBeNull();
   });
 
   it.each(changes)('leaves the Transaction view when %s becomes "%s"', async (label, value) => {

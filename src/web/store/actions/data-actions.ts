@@ -61,7 +61,11 @@ export function dataActions(tools: ActionContext) {
     /** Runs a data view's shell command and returns the run's ID. */
     runLine: (view: DataView, line: string, purpose?: RunPurpose) => {
       noteActionInTakeover(store);
-      const { data, run, interrupted } = withRun(store.getState().data, view, line, purpose);
+      const {
+        data: before,
+        drafts: { runAs },
+      } = store.getState();
+      const { data, run, interrupted } = withRun(before, view, line, { ...purpose, runAs });
       store.setState((state) => ({
         data,
         actionCount: state.actionCount + 1,

@@ -196,7 +196,9 @@ export function useStreamEtcdctl(chosen = ''): ViewCommands['etcdctl'] {
 export function useViewCommands(view: DataView): ViewCommands {
   const member = useDataMember();
   const { runLine } = useActions();
-  const last = useAppState((state) => lastShownRun(state, (each) => each.view === view));
+  const last = useAppState((state) =>
+    lastShownRun(state, (each) => each.view === view && each.listsKeys !== true),
+  );
   const url = member?.clientUrl ?? '';
   const isReal = useIsRealCluster();
   const { store } = usePage().playground;

@@ -17,7 +17,7 @@ import { KeyDetail } from '#web/features/data/KeyDetail.tsx';
 import { KeyList } from '#web/features/data/KeyList.tsx';
 import { countText, KeyPager, Permissions, ScanControls } from '#web/features/data/KeyPaging.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
-import { newPutDraft } from '#web/store/drafts.ts';
+import { ifEdited, newPutDraft } from '#web/store/drafts.ts';
 import { createPageStateHook } from '#web/features/data/parts/page-state.ts';
 import {
   editFormOf,
@@ -94,9 +94,11 @@ const useLastSelected = createPageStateHook<Bytes | undefined>(undefined);
 /**
  * Starts with a linked key, or the one that was being edited when the user left this view.
  * @param isListed whether the list has loaded, which would otherwise push the card out of view
+ * @param isQuorum whether the keys are read as the current user
  */
 function useSelectedKey(
   isListed: boolean,
+  isQuorum: boolean,
 ): readonly [...ReturnType<typeof useLastSelected>, HistoryLink | undefined] {
   const { setHistoryLink } = useActions();
   const incoming = useAppState(({ data }) => data.historyLink);
@@ -105,6 +107,17 @@ function useSelectedKey(
   const isEditing = useIsFormOpen(last && editFormOf(last));
   const [isShown, setShown] = useState(isEditing && incoming === undefined);
   if (isListed && incoming !== undefined && incoming !== link) setLink(incoming);
+  const runAs = useAppState(({ drafts }) => drafts.runAs);
+  const isEdited = useAppState(
+    ({ drafts }) => last !== undefined && ifEdited(drafts.puts[editFormOf(last)]) !== undefined,
+  );
+  const [reader, setReader] = useState(runAs);
+  if (reader !== runAs) {
+    setReader(runAs);
+    setLink(undefined);
+    // The user may be logging in to send an edit that was denied.
+    setShown((isShown || link !== undefined) && isEdited && !isQuorum);
+  }
   useEffect(() => {
     if (link === undefined) return;
     setLast(link.key);
@@ -162,7 +175,7 @@ export function KeysView(): JSX.Element {
     useKeySearch(typedPrefix, typedSearch, !isQuorum);
   const scan = scanner?.scan;
   const { page } = pages;
-  const [chosen, setChosen, link] = useSelectedKey(page !== undefined);
+  const [chosen, setChosen, link] = useSelectedKey(page !== undefined, isQuorum);
   const rangeId = `${toHex(pages.range.key)} ${toHex(pages.range.rangeEnd)}`;
 
   const askedRun = useAppState((state) =>
@@ -198,14 +211,14 @@ export function KeysView(): JSX.Element {
   });
   const askQuorum = (): void => {
     const flags = [`--limit=${pageSize}`, ...(internals ? [] : ['--keys-only']), '-w', 'json'];
-    const id = run(etcdctl('get', ...getArguments(pages.range, flags)));
+    const id = run(etcdctl('get', ...getArguments(pages.range, flags)), { listsKeys: true });
     setAsked({ id, range: rangeId, generation });
   };
   const revision = isQuorum ? (answer?.revision ?? 0) : 0;
   const quorumStatus = useRevealResult<HTMLParagraphElement>(quorumRun);
   const isEditing = useIsFormOpen(chosen && editFormOf(chosen));
   const newKeyRun = useFormRun('new');
-  const shownRun = last?.id === asked.id || last === newKeyRun ? undefined : last;
+  const shownRun = last === newKeyRun ? undefined : last;
   const putKey = shownRun?.put?.key ?? (isEditing ? shownRun?.formKey : undefined);
   const isPutOfChosen = chosen !== undefined && putKey !== undefined && equalBytes(putKey, chosen);
   const isStoreEmpty = listed?.length === 0 && !isNarrowed && !isPartial;
