@@ -3,7 +3,7 @@
 import { responseBase } from '#runtime/data/query-member.ts';
 import type { WatchLog } from '#runtime/data/watch-log.ts';
 import { terminalOf } from '#runtime/frame/actor-names.ts';
-import { maskPasswords } from '#runtime/frame/mask-passwords.ts';
+import { maskPasswords } from '#base/text/mask-passwords.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { actorName } from '#sim/state/sim-state.ts';
 import type { WatcherView, WatchersQueryResult } from '#protocol/data/data.ts';

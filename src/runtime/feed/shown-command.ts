@@ -2,7 +2,7 @@
 
 import { shorten } from '#base/text/shorten.ts';
 import { WAIT_FOR_LEADER } from '#base/text/wait-for-leader.ts';
-import { maskPasswords, maskVariable } from '#runtime/frame/mask-passwords.ts';
+import { maskPasswords, maskVariable } from '#base/text/mask-passwords.ts';
 import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 

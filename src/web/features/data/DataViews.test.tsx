@@ -189,3 +189,17 @@ it('does not compact to the latest revision because of a typo', async () => {
   await page.settle();
   expect(page.store.getState().data.runs.map(({ output }) => output.code === 0)).toEqual([false]);
 });
+
+it('shows the password only in its own field', async () => {
+  const page = await open('leases', `etcdctl lease grant 600; ${AUTH}`);
+  await page.fill('Run commands as', 'root:pw');
+  await page.click('▸ Grant a lease');
+  await page.submit('TTL', '60');
+  await page.settle();
+  for (const view of ['Leases', 'Watchers', 'Transaction', 'Storage', 'Load']) {
+    await page.click(view);
+    await page.shows('root:***');
+    expect(page.element.textContent).not.toContain(':pw');
+    expect(page.element.querySelector('[title*=":pw"]')).toBeNull();
+  }
+});

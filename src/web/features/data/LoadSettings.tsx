@@ -9,7 +9,7 @@ import { Card } from '#web/shared/components/Card.tsx';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { loginOf } from '#web/store/run-as.ts';
-import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { ShortCommand } from '#web/features/data/parts/ShortCommand.tsx';
 
 const ALL_MEMBERS = 'all';
 
@@ -156,9 +156,7 @@ export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.E
           required
         />
       </Row>
-      <code className="line-preview">
-        <CommandLine line={loadLine(settings, login)} />
-      </code>
+      <ShortCommand className="line-preview" line={loadLine(settings, login)} />
     </Card>
   );
 }

@@ -22,6 +22,7 @@ import { runIllustrationOf } from '#web/store/navigation/illustration.ts';
 import { englishPictureMenu } from '#i18n/en/picture-menu.ts';
 import { pictureMenu } from '#web/features/menus/picture-menu.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
+import { maskLine } from '#base/text/mask-passwords.ts';
 
 /** Minimum distance from the window's edge, in pixels. */
 const EDGE = 8;
@@ -73,7 +74,7 @@ function LineOf({ entry }: { readonly entry: MenuEntry | undefined }): JSX.Eleme
   const line = entry !== undefined && 'line' in entry ? entry.line : '';
   return (
     <div className="menu-line">
-      <code>{line === '' ? '\u00a0' : <CommandLine line={`$ ${line}`} />}</code>
+      <code>{line === '' ? '\u00a0' : <CommandLine line={`$ ${maskLine(line)}`} />}</code>
       <Button
         variant="link"
         disabled={line === ''}

@@ -5,6 +5,7 @@ import { useAppState, useMessages } from '#web/shared/hooks/playground-context.t
 import { useCopy } from '#web/shared/hooks/use-copy.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { lastCommandLine } from '#web/store/requests/last-command-line.ts';
+import { maskLine } from '#base/text/mask-passwords.ts';
 
 /** Shows the command equivalent to the last click, and its error if it failed. */
 export function LastCommand(): JSX.Element | undefined {
@@ -20,7 +21,7 @@ export function LastCommand(): JSX.Element | undefined {
       </span>
       {/* Scrolls on overflow, so it must be focusable. */}
       <code tabIndex={0}>
-        <CommandLine line={line} />
+        <CommandLine line={maskLine(line)} />
       </code>
       <Button variant="link" aria-label={messages.controls.copyLine} onClick={() => copy(line)}>
         <CopyIcon done={copied === line} />

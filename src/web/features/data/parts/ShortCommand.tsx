@@ -3,11 +3,15 @@ import { englishData } from '#i18n/en/data.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { textStart } from '#base/text/shorten.ts';
+import { maskLine } from '#base/text/mask-passwords.ts';
 
 export const COMMAND_CHARACTERS_MAX = 500;
 const LINES_MAX = 16;
 
-/** Shows the start of a command. Each word is an element, so a whole value would slow typing. */
+/**
+ * Shows the start of a command, without its passwords. Each word is an element, so a whole value
+ * would slow typing.
+ */
 export function ShortCommand({
   line,
   ...rest
@@ -17,7 +21,7 @@ export function ShortCommand({
   return (
     <>
       <code {...rest}>
-        <CommandLine line={start === line ? line : `${start}…`} />
+        <CommandLine line={`${maskLine(start)}${start === line ? '' : '…'}`} />
       </code>
       {start !== line && <span className="quiet">{messages.shortened}</span>}
     </>

@@ -28,7 +28,8 @@ import {
 } from '#web/features/data/parts/use-data.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { ShortCommand } from '#web/features/data/parts/ShortCommand.tsx';
+import { maskLine } from '#base/text/mask-passwords.ts';
 
 /** Shows the remaining TTL as a bar and as text, to a tenth of a second. */
 function Countdown({
@@ -76,7 +77,7 @@ function Lease({
   ): JSX.Element => (
     <Button
       aria-label={messages.leases.label(text, lease.id)}
-      title={line}
+      title={maskLine(line)}
       onClick={() => {
         what(line);
       }}
@@ -237,9 +238,7 @@ export function LeasesView(): JSX.Element {
                 {messages.leases.grant}
               </Button>
             </Row>
-            <code className="line-preview">
-              <CommandLine line={line} />
-            </code>
+            <ShortCommand className="line-preview" line={line} />
           </Card>
         </Collapsible>
       )}

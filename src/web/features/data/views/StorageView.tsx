@@ -24,7 +24,7 @@ import {
 } from '#web/features/data/parts/use-data.ts';
 import { useSilentWord } from '#web/features/data/parts/use-silent-word.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
-import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { ShortCommand } from '#web/features/data/parts/ShortCommand.tsx';
 
 function Busy({ until }: { readonly until: number }): JSX.Element {
   const messages = useMessages(englishData);
@@ -196,9 +196,7 @@ export function StorageView(): JSX.Element {
               {messages.storage.compact}
             </Button>
           </Row>
-          <code className="line-preview">
-            <CommandLine line={line} />
-          </code>
+          <ShortCommand className="line-preview" line={line} />
         </Card>
       )}
       {shell && (

@@ -13,6 +13,7 @@ import { useDataMember, useViewCommands } from '#web/features/data/parts/use-dat
 import { createPageStateHook } from '#web/features/data/parts/page-state.ts';
 import { useRevealResult } from '#web/features/data/parts/use-reveal-result.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { maskLine } from '#base/text/mask-passwords.ts';
 
 const PRESETS: Readonly<Record<'create' | 'cas' | 'guard', Txn>> = {
   create: {
@@ -105,7 +106,7 @@ export function TxnView(): JSX.Element {
         tabIndex={0}
         aria-label={throughGateway ? messages.txn.gateway : messages.txn.input}
       >
-        {throughGateway ? line : `${etcdctl('txn')}\n${txnInput(txn)}`}
+        {throughGateway ? maskLine(line) : `${maskLine(etcdctl('txn'))}\n${txnInput(txn)}`}
       </pre>
     </div>
   );

@@ -18,7 +18,7 @@ import { CheckField, TextField } from '#web/shared/components/TextField.tsx';
 import { useData, useStreamEtcdctl } from '#web/features/data/parts/use-data.ts';
 import { WatcherEvents } from '#web/features/data/WatcherEvents.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { ShortCommand } from '#web/features/data/parts/ShortCommand.tsx';
 
 const ENDED_MAX = 5;
 /** A shape for each state, so that color is not the only cue. */
@@ -66,11 +66,7 @@ function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
           aria-label={messages.watchers.states[watcher.state]}
         />
       )}
-      {watcher.line !== '' && (
-        <code className="line-preview">
-          <CommandLine line={watcher.line} />
-        </code>
-      )}
+      {watcher.line !== '' && <ShortCommand className="line-preview" line={watcher.line} />}
       <WatcherEvents watcher={watcher} />
     </Card>
   );
@@ -140,9 +136,7 @@ function WatchForm(): JSX.Element {
           {messages.watchers.start}
         </Button>
       </Row>
-      <code className="line-preview">
-        <CommandLine line={line} />
-      </code>
+      <ShortCommand className="line-preview" line={line} />
     </Card>
   );
 }
