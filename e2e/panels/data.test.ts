@@ -183,7 +183,7 @@ test("a key's context menu opens by mouse and by keyboard", async ({ playground,
   await page.getByRole('tree').focus();
   await page.keyboard.press('Shift+F10');
   await menu.getByRole('menuitem', { name: /^Delete.*color/ }).click();
-  await expect(playground.lastLine).toHaveText('etcdctl del color');
+  await expect(playground.lastLine).toHaveText(/^etcdctl (--endpoints=\S+ )?del color$/);
   await expect(row).toBeHidden();
 });
 

@@ -56,7 +56,8 @@ export interface RunPurpose {
   readonly put?: RemotePut;
   /** Set if a form puts this key in the simulator. */
   readonly formKey?: Bytes;
-  readonly deletesKey?: true;
+  /** Set if the command only gets a key. */
+  readonly readsKey?: true;
   /** Set if the key list shows the command's output. */
   readonly listsKeys?: true;
   /** Set if the command starts a member's process instead of sending a request. */

@@ -7,6 +7,7 @@ import { DataViews } from '#web/features/data/DataViews.tsx';
 import { useSingleAction } from '#web/shared/hooks/use-single-action.ts';
 import { openLivePage } from '#web/features/testing/live-page.tsx';
 import { assertDefined } from '#base/assert.ts';
+import { ContextMenu } from '#web/features/menus/ContextMenu.tsx';
 
 const AUTH =
   'etcdctl user add root:pw; etcdctl user grant-role root root; etcdctl user add ann:pw; etcdctl auth enable';
@@ -14,7 +15,12 @@ const PUTS = 'for n in 1 2 3 4; do etcdctl put k v$n; done';
 
 function Page(): JSX.Element {
   useSingleAction();
-  return <DataViews />;
+  return (
+    <>
+      <DataViews />
+      <ContextMenu />
+    </>
+  );
 }
 
 async function open(view: DataView, line: string) {
@@ -201,5 +207,18 @@ it('shows the password only in its own field', async () => {
     await page.shows('root:***');
     expect(page.element.textContent).not.toContain(':pw');
     expect(page.element.querySelector('[title*=":pw"]')).toBeNull();
+  }
+});
+
+it('sends the commands of a key’s menu to the view’s endpoint, and shows their results', async () => {
+  const page = await open('keys', 'etcdctl put k stored; sleep 1; play kill etcd-1; sleep 5');
+  for (const [item, output] of [
+    ['Get key: k', 'k\nstored'],
+    ['Delete key: k', '1'],
+  ] as const) {
+    flushSync(() => page.actions.openMenu({ type: 'key', key: 'k' }, 0, 0));
+    await page.click(item);
+    await page.settle();
+    expect(page.element.querySelector('.run-ok pre')?.textContent.trim()).toBe(output);
   }
 });

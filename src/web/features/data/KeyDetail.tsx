@@ -223,7 +223,7 @@ export function KeyDetail({
             variant="danger"
             disabled={isGone}
             onClick={() => {
-              run(deleteLine(etcdctl, key), { deletesKey: true });
+              run(deleteLine(etcdctl, key));
             }}
           >
             {messages.keys.remove}

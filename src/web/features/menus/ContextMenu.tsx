@@ -23,6 +23,7 @@ import { englishPictureMenu } from '#i18n/en/picture-menu.ts';
 import { pictureMenu } from '#web/features/menus/picture-menu.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { maskLine } from '#base/text/mask-passwords.ts';
+import { dataMemberOf } from '#web/store/data-member.ts';
 
 /** Minimum distance from the window's edge, in pixels. */
 const EDGE = 8;
@@ -194,8 +195,8 @@ function CommandMenu({ menu }: Pick<MenuProps, 'menu'>): JSX.Element {
   const { target } = menu;
   const isolatedWrite =
     target.type === 'partitions' ? isolatedWriteEntry(state, messages) : undefined;
-  const content =
-    frame && menuContent(target, frame, messages, isolatedWrite, loginOf(state), state.feed);
+  const client = { member: dataMemberOf(state), login: loginOf(state) };
+  const content = frame && menuContent(target, frame, messages, isolatedWrite, client, state.feed);
   const picture =
     target.type === 'stage' && runIllustrationOf(state) !== undefined
       ? [[submenuItem('picture', messages.controls.picture, { type: 'picture' })]]

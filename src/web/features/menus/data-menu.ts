@@ -7,9 +7,10 @@ import type { LocaleMessages } from '#i18n/en/page.ts';
 import {
   shellMenuItem,
   whyMenuItem,
-  type MenuEntry,
+  type LineEntry,
   type MenuGroups,
 } from '#web/shared/menu/menu-entry.ts';
+import type { RunPurpose } from '#web/store/data-state.ts';
 import { etcdctlLine } from '#web/store/command-lines.ts';
 
 /**
@@ -21,20 +22,28 @@ export function keyOfLabel(label: string): string | undefined {
   return deleted ?? put;
 }
 
+/** The Data tab's settings, which apply to requests for a key. */
+export interface KeyClient {
+  readonly member?: MemberView | undefined;
+  /** `NAME:PASSWORD`, or empty for no user. */
+  readonly login?: string;
+}
+
 export function entryGroups(
   target: Extract<Selection, { readonly type: 'entry' }>,
   frame: Frame,
   messages: LocaleMessages,
-  login = '',
+  client: KeyClient = {},
 ): MenuGroups {
   const view = frame.members.find(({ name }) => name === target.member);
   const label =
     view?.log.cells.find(({ index, term }) => index === target.index && term === target.term)
       ?.label ?? '';
   const key = keyOfLabel(label);
+  const member = view?.life === 'up' ? view : client.member;
   return [
     [whyMenuItem(target, messages)],
-    ...(key === undefined ? [] : [keyEntries(key, view, messages, login)]),
+    ...(key === undefined ? [] : [keyEntries(key, member, messages, client.login)]),
   ];
 }
 
@@ -43,7 +52,7 @@ export function keyEntries(
   member: MemberView | undefined,
   messages: LocaleMessages,
   login = '',
-): readonly MenuEntry[] {
+): readonly LineEntry[] {
   const { entries } = messages.controls;
   const at = etcdctlLine([member?.clientUrl ?? ''], [], login);
   const word = `${key.startsWith('-') ? '-- ' : ''}${quoteWord(key)}`;
@@ -52,3 +61,14 @@ export function keyEntries(
     shellMenuItem('del', `${entries.deleteKey}: ${key}`, `${at} del ${word}`),
   ];
 }
+
+/** Returns the items for a key in the Data tab, whose Keys view shows their results. */
+export const listedKeyEntries = (
+  key: string,
+  { member, login }: KeyClient,
+  messages: LocaleMessages,
+): readonly LineEntry[] =>
+  keyEntries(key, member, messages, login).map((entry) => {
+    const purpose: RunPurpose = entry.id === 'del' ? {} : { readsKey: true };
+    return { ...entry, run: ({ actions }) => void actions.runLine('keys', entry.line, purpose) };
+  });

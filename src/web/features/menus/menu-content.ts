@@ -8,7 +8,7 @@ import type { Frame, MemberView } from '#protocol/frame.ts';
 import type { MenuTarget } from '#web/store/state.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
-import { entryGroups, keyEntries } from '#web/features/menus/data-menu.ts';
+import { entryGroups, listedKeyEntries, type KeyClient } from '#web/features/menus/data-menu.ts';
 import { memberGroups, partGroups } from '#web/features/menus/member-menu.ts';
 import { whyMenuItem, type MenuEntry, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
 import { clientGroups, linkGroups, messageGroups } from '#web/features/menus/network-menu.ts';
@@ -28,14 +28,13 @@ export interface MenuContent {
 /**
  * Returns the menu's current content, or undefined if its target no longer exists.
  * @param isolatedWrite an item of the partition menu that depends on more than the frame
- * @param login the `NAME:PASSWORD` of requests for a key
  */
 export function menuContent(
   target: MenuTarget,
   frame: Frame,
   messages: LocaleMessages,
   isolatedWrite?: MenuEntry,
-  login = '',
+  client: KeyClient = {},
   feed: readonly FeedItem[] = [],
 ): MenuContent | undefined {
   const { controls } = messages;
@@ -87,7 +86,7 @@ export function menuContent(
     case 'entry':
       return {
         title: controls.menuOf.entry(target.index, target.member),
-        groups: entryGroups(target, frame, messages, login),
+        groups: entryGroups(target, frame, messages, client),
         parent: undefined,
       };
     case 'client':
@@ -99,10 +98,7 @@ export function menuContent(
     case 'key':
       return {
         title: controls.menuOf.key(target.key),
-        groups: [
-          keyEntries(target.key, undefined, messages, login),
-          [whyMenuItem(target, messages)],
-        ],
+        groups: [listedKeyEntries(target.key, client, messages), [whyMenuItem(target, messages)]],
         parent: undefined,
       };
     case 'partitions':

@@ -4,12 +4,11 @@
  */
 
 import { useEffect, useRef, useState } from 'react';
-import { isRunning } from '#base/process-status.ts';
 import { byteId } from '#protocol/data/byte-text.ts';
 import type { ResponseFor, DataFlags, DataQuery } from '#protocol/data/data.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import { compareAndSwapLine, putLine } from '#protocol/data/key-commands.ts';
-import type { Frame, MemberView } from '#protocol/frame.ts';
+import type { MemberView } from '#protocol/frame.ts';
 import { selectedMember } from '#protocol/selection.ts';
 import { etcdctlLine } from '#web/store/command-lines.ts';
 import {
@@ -22,6 +21,7 @@ import { failoverOrder } from '#web/store/requests/request-target.ts';
 import { loginOf } from '#web/store/run-as.ts';
 import { historyId } from '#web/store/shown-moment.ts';
 import { useActions, usePage, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { dataMemberOf } from '#web/store/data-member.ts';
 
 /** Minimum interval between queries. */
 const REFETCH_MS = 200;
@@ -131,30 +131,7 @@ export function useFlags(): DataFlags {
 /** Returns whether changes go to a real cluster, where rewinding cannot undo them. */
 export const useIsRealCluster = (): boolean => !useFlags().internals;
 
-/**
- * Returns the member that the views query and send commands to, or undefined before the first
- * frame.
- */
-export function useDataMember(): MemberView | undefined {
-  return useAppState(({ frame, data, selected }) => {
-    const find = (name: string | undefined): MemberView | undefined =>
-      frame?.members.find((member) => member.name === name);
-    const leader = frame?.headline.type === 'leader' ? frame.headline.leader : undefined;
-    const preferred = [find(selectedMember(selected)), find(leader)];
-    // Skip members that cannot respond, unless the user chose one explicitly for the data views.
-    return (
-      find(data.member) ??
-      preferred.find((member) => member?.life === 'up') ??
-      (frame && fallbackMember(frame))
-    );
-  });
-}
-
-/** Returns the member that is most likely to respond. A frozen one at least has a store to show. */
-function fallbackMember(frame: Frame): MemberView | undefined {
-  const members = [...failoverOrder(frame), ...frame.members];
-  return members.find(({ life }) => life === 'up') ?? members.find(isRunning) ?? frame.members[0];
-}
+export const useDataMember = (): MemberView | undefined => useAppState(dataMemberOf);
 
 export interface ViewCommands {
   /** Builds an etcdctl command for the target member. */
