@@ -222,3 +222,20 @@ it('sends the commands of a key’s menu to the view’s endpoint, and shows the
     expect(page.element.querySelector('.run-ok pre')?.textContent.trim()).toBe(output);
   }
 });
+
+it('reads a linearizable list again after the user’s own put or delete', async () => {
+  const page = await open('keys', 'etcdctl put old 1');
+  const names = () => [...page.element.querySelectorAll('.key-name')].map((n) => n.textContent);
+  await page.fill('Read', 'linearizable');
+  await page.settle();
+  await page.click('New key');
+  await page.submit('Key', 'new');
+  await page.settle();
+  expect(names()).toEqual(['new', 'old']);
+  await page.select('old');
+  await page.click('Delete');
+  await page.settle();
+  expect(names()).toEqual(['new']);
+  expect(page.element.querySelector('.run-ok')?.textContent).toContain('del old');
+  expect(page.lines().filter((line) => line.includes(' get '))).toHaveLength(3);
+});

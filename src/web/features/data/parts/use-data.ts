@@ -187,7 +187,9 @@ export function useViewCommands(view: DataView): ViewCommands {
     // Pressing a button again before its result arrives must not send the change twice.
     const state = store.getState();
     const recent = isReal ? state.data.runs : [lastShownRun(state, (one) => one.view === view)];
-    const pending = recent.find((one) => one?.output.busy === true && one.line === line);
+    const pending = recent.find(
+      (one) => one?.output.busy === true && one.line === line && one.listsKeys !== true,
+    );
     const sender = { login, member: member?.name, chosen };
     return pending?.id ?? runLine(view, line, { ...purpose, sender });
   };

@@ -1,6 +1,6 @@
 /** A searchable tree or list of one member's keys, with key details and a form for new keys. */
 
-import { useEffect, useMemo, useState, type JSX } from 'react';
+import { useEffect, useEffectEvent, useMemo, useState, type JSX } from 'react';
 import { equalBytes, toHex, type Bytes } from '#base/bytes.ts';
 import { englishData } from '#i18n/en/data.ts';
 import { shellWord, showBytes } from '#protocol/data/byte-text.ts';
@@ -8,7 +8,7 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import { Segmented } from '#web/shared/components/Segmented.tsx';
-import { lastShownRun, type HistoryLink } from '#web/store/data-state.ts';
+import { lastShownRun, statusOf, type HistoryLink } from '#web/store/data-state.ts';
 import type { KeyRange, StoredKey } from '#protocol/data/data.ts';
 import { includesBytes, isOpenEnd } from '#protocol/data/key-range.ts';
 import { listRows, treeRows, type KeyRow } from '#protocol/data/key-tree.ts';
@@ -37,7 +37,12 @@ import {
 } from '#web/features/data/parts/use-data.ts';
 import { useKeySearch } from '#web/features/data/parts/use-key-search.ts';
 import { isAuthEnabled } from '#web/store/run-as.ts';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useActions,
+  useAppState,
+  useMessages,
+  usePage,
+} from '#web/shared/hooks/playground-context.ts';
 
 const NONE: readonly StoredKey[] = [];
 type Reading = 'serializable' | 'linearizable';
@@ -131,6 +136,28 @@ function useSelectedKey(
   return [link?.key ?? (isShown ? last : undefined), select, link];
 }
 
+/** Calls back when one of this view's puts or deletes has just succeeded for the current user. */
+function useOwnWrites(callback: () => void): void {
+  const { store } = usePage().playground;
+  const onWrite = useEffectEvent(callback);
+  useEffect(
+    () =>
+      store.subscribe((state, previous) => {
+        if (state.data.runs === previous.data.runs) return;
+        const pending = previous.data.runs.filter(
+          ({ view, output, listsKeys, readsKey }) =>
+            view === 'keys' && output.busy && !listsKeys && !readsKey,
+        );
+        const written = lastShownRun(
+          state,
+          (run) => statusOf(run) === 'ok' && pending.some(({ id }) => id === run.id),
+        );
+        if (written !== undefined) onWrite();
+      }),
+    [store],
+  );
+}
+
 function LayoutSwitch({
   isTree,
   onChange,
@@ -160,7 +187,8 @@ export function KeysView(): JSX.Element {
   const [reading, setReading] = useState<Reading>('serializable');
   const member = useDataMember()?.name;
   const generation = useGeneration();
-  const unasked = { id: 0, range: '', generation };
+  // A read that follows the user's own write `replaces` an earlier one.
+  const unasked = { id: 0, replaces: 0, range: '', generation };
   const [asked, setAsked] = useState(unasked);
   // A new cluster numbers its commands from the start.
   if (asked.generation !== generation) setAsked(unasked);
@@ -181,14 +209,19 @@ export function KeysView(): JSX.Element {
   const askedRun = useAppState((state) =>
     lastShownRun(state, (one) => one.id === asked.id && asked.range === rangeId),
   );
+  // The earlier list stays until then, so that the view does not jump.
+  const listedRun = useAppState((state) =>
+    askedRun?.output.busy === true
+      ? lastShownRun(state, (one) => one.id === asked.replaces)
+      : askedRun,
+  );
   const answer = useMemo(() => {
-    if (askedRun === undefined || askedRun.output.busy || askedRun.output.code !== 0)
-      return undefined;
-    const read = parseQuorumRead(outputText(askedRun.output));
+    if (listedRun === undefined || statusOf(listedRun) !== 'ok') return undefined;
+    const read = parseQuorumRead(outputText(listedRun.output));
     return (
       read && { ...read, keys: read.keys.map((kv) => ({ ...kv, isValueOmitted: !internals })) }
     );
-  }, [askedRun, internals]);
+  }, [listedRun, internals]);
   const quorumRun = askedRun !== undefined && isCurrent(askedRun) ? askedRun : undefined;
   const confirmed = quorumRun && answer;
   const listed = isQuorum
@@ -209,13 +242,18 @@ export function KeysView(): JSX.Element {
     hasPrevious,
     hasNext,
   });
-  const askQuorum = (): void => {
+  const askQuorum = (replaces = 0): void => {
     const flags = [`--limit=${pageSize}`, ...(internals ? [] : ['--keys-only']), '-w', 'json'];
     const id = run(etcdctl('get', ...getArguments(pages.range, flags)), { listsKeys: true });
-    setAsked({ id, range: rangeId, generation });
+    setAsked({ id, replaces, range: rangeId, generation });
   };
+  useOwnWrites(() => {
+    if (isQuorum) askQuorum(confirmed && listedRun?.id);
+  });
   const revision = isQuorum ? (answer?.revision ?? 0) : 0;
-  const quorumStatus = useRevealResult<HTMLParagraphElement>(quorumRun);
+  // The result of the write stays in view, unless the read after it fails.
+  const isRefresh = asked.replaces !== 0 && confirmed !== undefined;
+  const quorumStatus = useRevealResult<HTMLParagraphElement>(isRefresh ? undefined : quorumRun);
   const isEditing = useIsFormOpen(chosen && editFormOf(chosen));
   const newKeyRun = useFormRun('new');
   const shownRun = last === newKeyRun ? undefined : last;
@@ -248,15 +286,15 @@ export function KeysView(): JSX.Element {
           <p className="quiet">{messages.keys.linearizableExplained}</p>
           <p ref={quorumStatus} role="status">
             {quorumRun === undefined && messages.keys.quorumUnread}
+            {confirmed !== undefined && `${messages.keys.quorumSaid(confirmed.revision)} `}
             {quorumRun?.output.busy === true && messages.keys.quorumWaits}
-            {confirmed !== undefined && messages.keys.quorumSaid(confirmed.revision)}
             {quorumRun !== undefined && !quorumRun.output.busy && confirmed === undefined && (
               <span className="data-error">
                 {messages.keys.quorumFailed} {outputText(quorumRun.output)}
               </span>
             )}
           </p>
-          <Button disabled={quorumRun?.output.busy === true} onClick={askQuorum}>
+          <Button disabled={quorumRun?.output.busy === true} onClick={() => askQuorum()}>
             {messages.keys.readAgain}
           </Button>
         </Card>
