@@ -99,7 +99,7 @@ for (const [view, opener] of [
     await showTab(page, 'Data');
     await click(page, view);
     await click(page, opener);
-    for (const ending of [opener, 'Put']) {
+    for (const ending of ['Discard', 'Put']) {
       await form.getByLabel('Key').pressSequentially('c');
       await form.getByLabel('Value').pressSequentially('two\nlines');
       await click(page, 'Watchers');
@@ -131,6 +131,9 @@ test('an edit stays with its key @ci', async ({ page, playground }) => {
   await expect(value).toHaveValue('2x');
   await expect(value).not.toBeFocused();
   await click(page, 'Edit');
+  await expect(value).toHaveValue('2x');
+  await expect(value).toBeFocused();
+  await click(page, 'Discard');
   await click(page, 'Edit');
   await expect(value).toHaveValue('2');
   await rows.first().click();

@@ -239,3 +239,56 @@ it('reads a linearizable list again after the user’s own put or delete', async
   expect(page.element.querySelector('.run-ok')?.textContent).toContain('del old');
   expect(page.lines().filter((line) => line.includes(' get '))).toHaveLength(3);
 });
+
+describe('a form that a button opens', () => {
+  const SETUP = 'etcdctl put k v; etcdctl lease grant 600';
+  const focused = () => document.activeElement?.closest('input, textarea') ?? undefined;
+  function typeText(text: string): void {
+    const field = assertDefined(focused(), 'a focused field');
+    Reflect.set(Object.getPrototypeOf(field), 'value', text, field);
+    flushSync(() => field.dispatchEvent(new Event('input', { bubbles: true })));
+  }
+
+  it.each([
+    ['keys', 'New key'],
+    ['keys', 'Edit'],
+    ['leases', 'Attach a key'],
+    ['leases', 'Grant a lease'],
+    ['watchers', 'New watch'],
+  ] as const)('in %s, %s takes the focus and keeps its text', async (view, name) => {
+    const page = await open(view, SETUP);
+    if (name === 'Edit') await page.select('k');
+    if (view === 'leases') await page.shows('Attach a key');
+    if (view === 'watchers') await page.click('▾ New watch');
+    const press = (): void => {
+      const buttons = [...page.element.querySelectorAll('button')];
+      flushSync(() => buttons.find(({ textContent }) => textContent.endsWith(name))?.click());
+    };
+    press();
+    typeText('42');
+    press();
+    press();
+    expect(focused()).toHaveProperty('value', '42');
+  });
+
+  it('keeps an edit when its card is closed', async () => {
+    const page = await open('keys', SETUP);
+    const row = await page.select('k');
+    await page.click('Edit');
+    typeText('mine');
+    await page.click('Close');
+    flushSync(() => row.click());
+    expect(page.element.querySelector('textarea')?.value).toBe('mine');
+  });
+
+  it('focuses the new row of a transaction', async () => {
+    const page = await open('txn', SETUP);
+    const buttons = page.element.querySelectorAll<HTMLElement>('.txn-branch .watcher-head button');
+    expect(buttons).toHaveLength(3);
+    for (const button of buttons) {
+      flushSync(() => button.click());
+      expect(focused()).toHaveProperty('value', '');
+      typeText('key');
+    }
+  });
+});

@@ -19,6 +19,7 @@ import {
   PutForm,
   useFormRun,
   useIsFormOpen,
+  useToggleForm,
 } from '#web/features/data/parts/PutForm.tsx';
 import {
   useDataMember,
@@ -143,19 +144,11 @@ export function KeyDetail({
     [store, form, setPutDraft],
   );
   useEffect(() => dropUntouched, [dropUntouched]);
-  const toggleEdit = (): void => {
-    setShowsHistory(false);
-    if (part === 'edit') setPutDraft(form, undefined);
-    else if (!hasDraft)
-      setPutDraft(
-        form,
-        newPutDraft(decodePrintable(newest.value), newest.lease, newest.modRevision),
-      );
-  };
-  const close = (): void => {
-    setPutDraft(form, undefined);
-    onClose();
-  };
+  const toggleForm = useToggleForm(form);
+  const toggleEdit = (): void =>
+    toggleForm(newPutDraft(decodePrintable(newest.value), newest.lease, newest.modRevision), () =>
+      setShowsHistory(false),
+    );
   return (
     <Card
       ref={section}
@@ -167,7 +160,7 @@ export function KeyDetail({
     >
       <Row lineGap={4} wrap className="key-detail-head">
         <h3 className="mono">{name}</h3>
-        <Button variant="icon" aria-label={messages.close} onClick={close}>
+        <Button variant="icon" aria-label={messages.close} onClick={onClose}>
           ×
         </Button>
       </Row>

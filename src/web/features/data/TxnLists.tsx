@@ -11,11 +11,16 @@ import { TxnCompareRow } from '#web/features/data/TxnCompareRow.tsx';
 import { asKind, EMPTY_OP, SimpleFields } from '#web/features/data/TxnOpFields.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { revealElement } from '#web/shared/hooks/host-page.ts';
+import { openFields } from '#web/features/data/parts/open-fields.ts';
 
 /** etcd's default limit on operations per transaction. */
 const OPS_MAX = 128;
 /** Maximum nesting depth that the form supports. */
 const DEPTH_MAX = 2;
+
+/** Adds a row to the list below a button, and focuses it. */
+const addRow = (button: Element, add: () => void): void =>
+  openFields(add, () => button.closest('.txn-branch')?.querySelector('ol')?.lastElementChild);
 
 interface OpRowProps {
   readonly op: TxnOp;
@@ -104,9 +109,7 @@ function Branch({ title, ops, taken, answer, depth, onChange }: BranchProps): JS
           variant="link"
           disabled={ops.length >= OPS_MAX}
           aria-label={`${title}: + ${messages.txn.addOp}`}
-          onClick={() => {
-            onChange([...ops, EMPTY_OP]);
-          }}
+          onClick={({ currentTarget }) => addRow(currentTarget, () => onChange([...ops, EMPTY_OP]))}
         >
           + {messages.txn.addOp}
         </Button>
@@ -159,15 +162,17 @@ export function TxnLists({ txn, result, depth, onChange }: TxnListsProps): JSX.E
           <h3>{messages.txn.ifTitle}</h3>
           <Button
             variant="link"
-            onClick={() => {
-              onChange({
-                ...txn,
-                compares: [
-                  ...txn.compares,
-                  { target: 'value', key: '', relation: '=', operand: '' },
-                ],
-              });
-            }}
+            onClick={({ currentTarget }) =>
+              addRow(currentTarget, () =>
+                onChange({
+                  ...txn,
+                  compares: [
+                    ...txn.compares,
+                    { target: 'value', key: '', relation: '=', operand: '' },
+                  ],
+                }),
+              )
+            }
           >
             + {messages.txn.addCompare}
           </Button>

@@ -4,6 +4,7 @@ import { useEffect, useRef, useState, type JSX, type ReactNode } from 'react';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Stack } from '#web/shared/components/Flex.tsx';
 import { revealElement } from '#web/shared/hooks/host-page.ts';
+import { openFields } from '#web/features/data/parts/open-fields.ts';
 
 interface CollapsibleProps {
   readonly title: string;
@@ -33,12 +34,18 @@ export function Collapsible({
         className="fold-head"
         aria-expanded={isOpen}
         onClick={() => {
-          setChosen(!isOpen);
+          if (isOpen) setChosen(false);
+          else
+            openFields(
+              () => setChosen(true),
+              () => section.current,
+            );
         }}
       >
         <span aria-hidden="true">{isOpen ? '▾' : '▸'}</span> {title}
       </Button>
-      {kept ? <div hidden={!isOpen}>{children}</div> : isOpen && children}
+      {/* Collapsing a form must not lose its text. */}
+      {(kept || open || chosen !== undefined) && <div hidden={!isOpen}>{children}</div>}
     </Stack>
   );
 }

@@ -25,7 +25,7 @@ import { PutStatus } from '#web/features/data/parts/PutStatus.tsx';
 import { COMMAND_CHARACTERS_MAX, ShortCommand } from '#web/features/data/parts/ShortCommand.tsx';
 import { useConflict, type Conflict } from '#web/features/data/parts/use-conflict.ts';
 import { lastShownRun, type BaseVersion, type RunState } from '#web/store/data-state.ts';
-import { afterStored, type PutDraft, type PutFormId } from '#web/store/drafts.ts';
+import { afterStored, ifEdited, type PutDraft, type PutFormId } from '#web/store/drafts.ts';
 import {
   useActions,
   useAppState,
@@ -34,6 +34,7 @@ import {
 } from '#web/shared/hooks/playground-context.ts';
 import { revealElement } from '#web/shared/hooks/host-page.ts';
 import { VERBATIM } from '#web/shared/components/verbatim.ts';
+import { openFields } from '#web/features/data/parts/open-fields.ts';
 
 interface PutFormProps {
   readonly view: DataView;
@@ -60,6 +61,29 @@ export const useFormRun = (id: PutFormId): RunState | undefined =>
     // Rewinding the simulator undoes the command.
     return run.put === undefined ? lastShownRun(state, (one) => one === run) : run;
   });
+
+/**
+ * Returns the action of a button that opens a form. Pressing it again closes the form, unless that
+ * would lose the user's text.
+ */
+export function useToggleForm(id: PutFormId): (fresh: PutDraft, reveal?: () => void) => void {
+  const { store } = usePage().playground;
+  const { setPutDraft } = useActions();
+  const find = (): Element | null => document.querySelector(`.put-form[data-form="${id}"]`);
+  return (fresh, reveal) => {
+    const draft = store.getState().drafts.puts[id];
+    const edited = ifEdited(draft);
+    // The leases share one form, so the text moves to the lease whose button was pressed.
+    const { lease } = fresh;
+    const isMoved = id === 'lease' && draft?.lease !== lease;
+    if (find() !== null && edited === undefined && !isMoved) return setPutDraft(id, undefined);
+    const kept = edited && isMoved ? { ...edited, lease, base: { ...edited.base, lease } } : edited;
+    openFields(() => {
+      reveal?.();
+      setPutDraft(id, kept ?? fresh);
+    }, find);
+  };
+}
 
 /** Renders the form while it has a draft. */
 export function PutForm(props: PutFormProps): JSX.Element | undefined {
@@ -170,6 +194,7 @@ function OpenForm({
       padding="compact"
       gap={8}
       className="put-form"
+      data-form={form}
       onSubmit={submit}
       aria-label={known === undefined ? messages.keys.newKey : messages.keys.edit}
     >

@@ -24,6 +24,7 @@ import {
   PutForm,
   useFormRun,
   useIsFormOpen,
+  useToggleForm,
 } from '#web/features/data/parts/PutForm.tsx';
 import { parseQuorumRead } from '#web/features/data/parts/quorum-read.ts';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
@@ -195,7 +196,7 @@ export function KeysView(): JSX.Element {
   const [typedPrefix, setPrefix] = useState('');
   const [typedSearch, setSearch] = useState('');
   const [isTree, setTree] = useState(true);
-  const { setPutDraft } = useActions();
+  const toggleNew = useToggleForm('new');
   const isNew = useIsFormOpen('new');
   const hasAuth = useAppState(isAuthEnabled);
   const isQuorum = reading === 'linearizable';
@@ -311,7 +312,7 @@ export function KeysView(): JSX.Element {
           <Button
             aria-expanded={isNew}
             onClick={() => {
-              setPutDraft('new', isNew ? undefined : newPutDraft());
+              toggleNew(newPutDraft());
             }}
           >
             {messages.keys.newKey}
@@ -359,7 +360,7 @@ export function KeysView(): JSX.Element {
           variant="primary"
           className="data-start"
           onClick={() => {
-            setPutDraft('new', newPutDraft());
+            toggleNew(newPutDraft());
           }}
         >
           {messages.keys.newKey}

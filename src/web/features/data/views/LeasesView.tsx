@@ -15,7 +15,7 @@ import { Collapsible } from '#web/features/data/parts/Collapsible.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
 import { newPutDraft } from '#web/store/drafts.ts';
-import { PutForm, useFormRun } from '#web/features/data/parts/PutForm.tsx';
+import { PutForm, useFormRun, useToggleForm } from '#web/features/data/parts/PutForm.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { StreamEndpoint } from '#web/features/data/parts/StreamEndpoint.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
@@ -139,8 +139,7 @@ export function LeasesView(): JSX.Element {
   );
   const [ttl, setTtl] = useState('30');
   const [keepAliveMember, setKeepAliveMember] = useState('');
-  const { setPutDraft } = useActions();
-  const putting = useAppState(({ drafts }) => drafts.puts.lease?.base.lease);
+  const toggleForm = useToggleForm('lease');
   const formRun = useFormRun('lease');
   const hasText = useAppState(({ drafts: { puts } }) =>
     Boolean(puts.lease?.key || puts.lease?.value),
@@ -207,11 +206,7 @@ export function LeasesView(): JSX.Element {
             key={lease.id}
             lease={lease}
             keepAliveMember={keepAliveMember}
-            onPut={() => {
-              const isOpen = showsForm && putting === lease.id;
-              setShowsForm(true);
-              setPutDraft('lease', isOpen ? undefined : newPutDraft('', lease.id));
-            }}
+            onPut={() => toggleForm(newPutDraft('', lease.id), () => setShowsForm(true))}
           />
         ))}
       </Stack>
