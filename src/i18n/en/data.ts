@@ -34,6 +34,10 @@ export const englishData = defineNamespace('data', {
   askExplained: 'the member that receives reads and commands',
   unchecked: 'This view looks inside the member and ignores permissions.',
   loading: 'Reading…',
+  memberErrors: {
+    down: (member: string): string => `${member} is not running`,
+    starting: (member: string): string => `${member} is still starting`,
+  },
   close: 'Close',
   stop: 'Stop',
   line: 'Command',
@@ -167,7 +171,6 @@ export const englishData = defineNamespace('data', {
     gone: 'This key is no longer in this member’s store.',
     absent: 'This key is not in this member’s store.',
     unreadable: (error: string): string => `This key cannot be read: ${error}`,
-    memberDown: (member: string): string => `This key cannot be read: ${member} is not running`,
     noMember: 'This key cannot be read, because no member is responding.',
     lastRead: 'The value below is the last one that was read. It may be outdated.',
     lagging: (revision: number): string =>

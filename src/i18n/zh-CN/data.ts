@@ -21,6 +21,10 @@ export const messages: DataMessages = {
   askExplained: '读取哪个成员的存储，命令发给哪个成员',
   unchecked: '此视图直接查看成员内部，不受用户权限的限制。',
   loading: '正在读取…',
+  memberErrors: {
+    down: (member) => `${member} 没有运行`,
+    starting: (member) => `${member} 仍在启动`,
+  },
   close: '关闭',
   stop: '停止',
   line: '命令',
@@ -141,7 +145,6 @@ export const messages: DataMessages = {
     gone: '该成员的存储里已经没有这个键了。',
     absent: '该成员的存储里没有这个键。',
     unreadable: (error) => `无法读取这个键：${error}`,
-    memberDown: (member) => `无法读取这个键：${member} 没有运行`,
     noMember: '没有成员响应，无法读取这个键。',
     lastRead: '下面是最后一次读到的值，可能已经过时。',
     lagging: (revision) => `该成员还没有追上修订版本 ${revision}，它自己的副本可能已经过时。`,

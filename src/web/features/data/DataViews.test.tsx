@@ -1,13 +1,14 @@
 // @vitest-environment happy-dom
 import type { JSX } from 'react';
 import { flushSync } from 'react-dom';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import type { DataView } from '#protocol/data/data-view.ts';
 import { DataViews } from '#web/features/data/DataViews.tsx';
 import { useSingleAction } from '#web/shared/hooks/use-single-action.ts';
 import { openLivePage } from '#web/features/testing/live-page.tsx';
 import { assertDefined } from '#base/assert.ts';
 import { ContextMenu } from '#web/features/menus/ContextMenu.tsx';
+import { showLanguage } from '#web/store/shown-language.ts';
 
 const AUTH =
   'etcdctl user add root:pw; etcdctl user grant-role root root; etcdctl user add ann:pw; etcdctl auth enable';
@@ -291,4 +292,16 @@ describe('a form that a button opens', () => {
       typeText('key');
     }
   });
+});
+
+it('says in the page’s language that a member is down', async () => {
+  const page = await open('keys', 'play kill etcd-1');
+  await page.fill('Endpoint', 'etcd-1');
+  onTestFinished(() => showLanguage('en'));
+  await new Promise<void>((resolve) => showLanguage('zh', resolve));
+  for (const view of ['keys', 'revisions', 'leases', 'storage', 'users', 'v2'] as const) {
+    flushSync(() => page.actions.showData(view));
+    await page.shows('etcd-1 没有运行');
+    expect(page.element.textContent).not.toContain('is not running');
+  }
 });

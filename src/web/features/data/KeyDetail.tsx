@@ -2,7 +2,6 @@
 
 import { useCallback, useEffect, useId, useLayoutEffect, useRef, useState, type JSX } from 'react';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
-import { isDown } from '#base/process-status.ts';
 import { englishData, type DataMessages } from '#i18n/en/data.ts';
 import { hexDump, showBytes, decodePrintable } from '#protocol/data/byte-text.ts';
 import { VALUE_BYTES_MAX, type StoredKey } from '#protocol/data/data.ts';
@@ -22,7 +21,6 @@ import {
   useToggleForm,
 } from '#web/features/data/parts/PutForm.tsx';
 import {
-  useDataMember,
   useFlags,
   useIsRealCluster,
   useStreamEtcdctl,
@@ -42,6 +40,7 @@ import {
 } from '#web/shared/hooks/playground-context.ts';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 import { revealElement } from '#web/shared/hooks/host-page.ts';
+import { readErrorText } from '#web/features/data/parts/ReadError.tsx';
 
 type Format = 'text' | 'json' | 'hex';
 
@@ -71,8 +70,10 @@ function whyNotEditable({ value, size }: KeyVersion, { keys }: DataMessages): st
 }
 
 /** Returns why the card has no current value, or undefined if it has one or is loading it. */
-function whyStale({ status, error, stored }: OpenKey, { keys }: DataMessages): string | undefined {
-  if (status === 'unreadable') return error === undefined ? keys.noMember : keys.unreadable(error);
+function whyStale({ status, error, stored }: OpenKey, messages: DataMessages): string | undefined {
+  const { keys } = messages;
+  if (status === 'unreadable')
+    return error === undefined ? keys.noMember : keys.unreadable(readErrorText(error, messages));
   if (status !== 'absent') return undefined;
   return stored === undefined ? keys.absent : keys.gone;
 }
@@ -97,11 +98,7 @@ export function KeyDetail({
   const isLoaded = open.stored !== undefined;
   const isGone = open.status === 'absent';
   const isUnreadable = open.status === 'unreadable';
-  const member = useDataMember();
-  const stale =
-    isUnreadable && !isReal && member !== undefined && isDown(member)
-      ? messages.keys.memberDown(member.name)
-      : whyStale(open, messages);
+  const stale = whyStale(open, messages);
   const json = useJsonText(whole.value);
   const isJson = json !== undefined;
   const object = readEnvelope(whole.value);

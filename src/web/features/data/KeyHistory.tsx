@@ -25,6 +25,7 @@ import { revealElement } from '#web/shared/hooks/host-page.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import type { HistoryLink } from '#web/store/data-state.ts';
 import { currentBranch } from '#web/store/terminal/recorded-output.ts';
+import { ReadError } from '#web/features/data/parts/ReadError.tsx';
 
 const NO_END = new Uint8Array(0);
 const PAGE = 30;
@@ -69,7 +70,7 @@ export function KeyHistory({ current, link, isBusy }: KeyHistoryProps): JSX.Elem
   };
   const name = showBytes(key);
   if (answer === undefined) return <p className="empty">{messages.loading}</p>;
-  if (answer.error !== undefined) return <p className="data-error">{answer.error}</p>;
+  if (answer.error !== undefined) return <ReadError error={answer.error} />;
   return (
     <>
       {answer.changes.length === 0 && (

@@ -15,6 +15,7 @@ import { Pager } from '#web/features/data/parts/Pager.tsx';
 import { formatKeyRange } from '#web/features/data/parts/format-key-range.ts';
 import type { KeyPages, Scanner } from '#web/features/data/parts/use-keys.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { ReadError } from '#web/features/data/parts/ReadError.tsx';
 
 const SKIPS_MAX = 3;
 
@@ -102,7 +103,7 @@ export function ScanControls({
       {outdated !== undefined && !isRunning && (
         <p className="quiet">{keys.scanOutdated(outdated.member, outdated.revision)}</p>
       )}
-      {scan?.error !== undefined && <p className="data-error">{scan.error}</p>}
+      {scan?.error !== undefined && <ReadError error={scan.error} />}
       <Button variant="link" onClick={isRunning ? pause : resume}>
         {isRunning ? keys.scanPause : idle}
       </Button>

@@ -44,6 +44,7 @@ import {
   useMessages,
   usePage,
 } from '#web/shared/hooks/playground-context.ts';
+import { ReadError } from '#web/features/data/parts/ReadError.tsx';
 
 const NONE: readonly StoredKey[] = [];
 type Reading = 'serializable' | 'linearizable';
@@ -320,7 +321,7 @@ export function KeysView(): JSX.Element {
         )}
       </Row>
       <PutForm view="keys" id="new" />
-      {!isQuorum && page?.error !== undefined && <p className="data-error">{page.error}</p>}
+      {!isQuorum && page?.error !== undefined && <ReadError error={page.error} />}
       <Permissions page={unsearched?.readable === undefined ? page : unsearched} />
       {scanner !== undefined && <ScanControls scanner={scanner} text={search} />}
       {!isQuorum && page !== undefined && page.error === undefined && (

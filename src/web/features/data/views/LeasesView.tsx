@@ -30,6 +30,7 @@ import { useNow } from '#web/shared/hooks/use-now.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ShortCommand } from '#web/features/data/parts/ShortCommand.tsx';
 import { maskLine } from '#base/text/mask-passwords.ts';
+import { ReadError } from '#web/features/data/parts/ReadError.tsx';
 
 /** Shows the remaining TTL as a bar and as text, to a tenth of a second. */
 function Countdown({
@@ -172,7 +173,7 @@ export function LeasesView(): JSX.Element {
           />
         )}
       </Row>
-      {answer?.error !== undefined && <p className="data-error">{answer.error}</p>}
+      {answer?.error !== undefined && <ReadError error={answer.error} />}
       {answer !== undefined && answer.error === undefined && (
         <Card as="p" padding="compact" tone="muted" gap={6} className="data-note">
           {answer.isPrimary

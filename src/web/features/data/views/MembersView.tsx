@@ -25,6 +25,7 @@ import { useAppState, useMessages } from '#web/shared/hooks/playground-context.t
 import { useSilentWord } from '#web/features/data/parts/use-silent-word.ts';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
 import { revealElement } from '#web/shared/hooks/host-page.ts';
+import { ReadError } from '#web/features/data/parts/ReadError.tsx';
 
 function Badge({
   row,
@@ -243,7 +244,7 @@ export function MembersView(): JSX.Element {
       <Row align="end" className="fields">
         <MemberSelect />
       </Row>
-      {cluster?.error !== undefined && <p className="data-error">{cluster.error}</p>}
+      {cluster?.error !== undefined && <ReadError error={cluster.error} />}
       {cluster !== undefined && cluster.error === undefined && (
         <>
           <p>

@@ -27,6 +27,7 @@ import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
 import { useActions, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
+import { ReadError } from '#web/features/data/parts/ReadError.tsx';
 
 const ALL = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
 const MARKS_MAX = 1000;
@@ -251,7 +252,7 @@ export function RevisionsView(): JSX.Element {
       </Stack>
       {store?.error !== undefined && (
         <Card padding="compact" tone="muted" gap={6} className="data-note" role="alert">
-          <p className="data-error">{store.error}</p>
+          <ReadError error={store.error} />
           {isGone && <p className="quiet">{messages.revisions.compactedExplained}</p>}
         </Card>
       )}
@@ -270,7 +271,7 @@ export function RevisionsView(): JSX.Element {
               </Button>
             </Card>
           )}
-          {changed?.error !== undefined && <p className="data-error">{changed.error}</p>}
+          {changed?.error !== undefined && <ReadError error={changed.error} />}
           {changed !== undefined && changed.error === undefined && here.length === 0 && (
             <p className="empty">{messages.revisions.noChanges}</p>
           )}

@@ -25,6 +25,7 @@ import {
 import { useSilentWord } from '#web/features/data/parts/use-silent-word.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { ShortCommand } from '#web/features/data/parts/ShortCommand.tsx';
+import { ReadError } from '#web/features/data/parts/ReadError.tsx';
 
 function Busy({ until }: { readonly until: number }): JSX.Element {
   const messages = useMessages(englishData);
@@ -125,7 +126,7 @@ export function StorageView(): JSX.Element {
   return (
     <div className="data-view scroll">
       <p className="quiet">{messages.storage.explained}</p>
-      {cluster?.error !== undefined && <p className="data-error">{cluster.error}</p>}
+      {cluster?.error !== undefined && <ReadError error={cluster.error} />}
       {alarms.length === 0 ? (
         cluster !== undefined &&
         cluster.error === undefined && (

@@ -22,6 +22,7 @@ import {
 } from '#web/features/data/parts/use-data.ts';
 import { statusOf } from '#web/store/data-state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { ReadError } from '#web/features/data/parts/ReadError.tsx';
 
 const word = (text: string): string => shellWord(utf8(text));
 /** Quotes positional arguments, with `--` before them if one would be read as a flag. */
@@ -315,7 +316,7 @@ export function UsersView(): JSX.Element {
           </Button>
         </Card>
       )}
-      {auth?.error !== undefined && <p className="data-error">{auth.error}</p>}
+      {auth?.error !== undefined && <ReadError error={auth.error} />}
       {isLoaded && (
         <Card padding="compact" tone="muted">
           <Row lineGap={4} wrap className="watcher-head">

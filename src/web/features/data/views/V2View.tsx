@@ -19,6 +19,7 @@ import {
 } from '#web/features/data/parts/use-data.ts';
 import { ShortCommand } from '#web/features/data/parts/ShortCommand.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { ReadError } from '#web/features/data/parts/ReadError.tsx';
 
 const word = (text: string): string => shellWord(utf8(text));
 const INDENT_PX = 16;
@@ -80,7 +81,7 @@ export function V2View(): JSX.Element {
         </Row>
         <ShortCommand className="line-preview" line={line} />
       </Card>
-      {answer?.error !== undefined && <p className="data-error">{answer.error}</p>}
+      {answer?.error !== undefined && <ReadError error={answer.error} />}
       {answer !== undefined && answer.error === undefined && (
         <>
           <p className="quiet" role="status">

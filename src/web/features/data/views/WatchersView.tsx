@@ -74,6 +74,7 @@ function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
 
 function Ended(): JSX.Element | null {
   const messages = useMessages(englishData);
+  const { you } = useMessages();
   const feed = useAppState((state) => state.feed);
   const ended = feed.filter(({ fact }) => fact.type === 'watch-cancelled').slice(-ENDED_MAX);
   if (ended.length === 0) return null;
@@ -83,7 +84,9 @@ function Ended(): JSX.Element | null {
       <Stack as="ul" className="changes">
         {ended.map(({ seq, fact }) =>
           fact.type === 'watch-cancelled' ? (
-            <li key={seq}>{messages.watchers.endedWhy(fact.client, fact.reason)}</li>
+            <li key={seq}>
+              {messages.watchers.endedWhy(fact.client === 'you' ? you : fact.client, fact.reason)}
+            </li>
           ) : null,
         )}
       </Stack>
