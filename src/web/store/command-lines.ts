@@ -17,6 +17,12 @@ function endpointFlag(...clientUrls: readonly string[]): readonly string[] {
   return ['', '127.0.0.1:2379', 'localhost:2379'].includes(hosts) ? [] : [`--endpoints=${hosts}`];
 }
 
+/** Returns whether a command's `--endpoints` flag names an endpoint other than `clientUrl`. */
+export function hasOtherEndpoint(line: string, clientUrl: string): boolean {
+  const endpoints = /--endpoints[= ]['"]?([^\s'"]+)/.exec(line)?.[1]?.split(',') ?? [];
+  return endpoints.some((one) => endpointOf(one) !== endpointOf(clientUrl));
+}
+
 /** Starts every etcdctl command. `login` is `NAME:PASSWORD`, or empty for no user. */
 const etcdctlHead = (clientUrls: readonly string[], login: string): readonly string[] => [
   'etcdctl',

@@ -5,7 +5,7 @@ import type { MemberView } from '#protocol/frame.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import { decidingMember } from '#web/store/actions/takeover-actions.ts';
-import { endpointsLine } from '#web/store/command-lines.ts';
+import { endpointsLine, hasOtherEndpoint } from '#web/store/command-lines.ts';
 import type { TerminalBlock, TerminalLine } from '#web/store/terminal/terminal-history.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -273,8 +273,11 @@ function UnresponsiveMemberNotice({ name }: { readonly name: string }): JSX.Elem
   const busy = useAppState((state) => screenOf(state.terminals, name).busy);
   const prompt = useAppState((state) => screenOf(state.terminals, name).prompt);
   const members = useAppState((state) => state.frame?.members) ?? [];
+  const line = useAppState((state) => screenOf(state.terminals, name).typed.at(-1) ?? '');
   const silent = members.find((member) => prompt === `${member.name} $`);
   if (silent === undefined || isResponsive(silent)) return undefined;
+  // The running command does not depend on the terminal's endpoint.
+  if (busy && hasOtherEndpoint(line, silent.clientUrl)) return undefined;
   const other = members.find((member) => isResponsive(member) && member.clientUrl !== '');
   return (
     <div className="tline quiet terminal-silent" role="status">
