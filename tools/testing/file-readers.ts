@@ -49,7 +49,7 @@ const HISTORIES = texts(
  {:type :ok, :process 0, :f :write, :value [1 "a"]}
  #jepsen.history.Op{:type :invoke, :process 1, :f :read, :value [1 nil]}
  {:type :ok, :process 1, :f :read, :value [1 "b"]}]`,
-  `INFO jepsen.util - 0\t:invoke\t:cas\t[1 2]\nINFO jepsen.util - 0\t:info\t:cas\t[1 2]\t:timed-out\n`,
+  `INFO jepsen.util - 0\t:invoke\t:cas\t[1 2]\nINFO jepsen.util - 0\t:info\t:cas\t[1 2]\t:timed-out\nINFO jepsen.util - 1\t:invoke\t:read\tnil\nINFO jepsen.util - 1\t:ok\t:read\tnil\n`,
   `{"type":"invoke","process":0,"f":"write","value":[3]}\n{"type":"ok","process":0,"f":"write","value":[3]}\n`,
   `[{"client":"a","begin":1700000000000000001,"end":1700000000000000002,"op":"put","key":"x","value":"1"},
 {"client":"b","begin":1700000000000000003,"end":1700000000000000004,"op":"get","key":"x","value":null}]`,
