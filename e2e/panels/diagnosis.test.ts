@@ -100,6 +100,31 @@ test('markup in a log stays text, and the report can mask addresses', async ({ p
   expect(masked).not.toContain('10.4.0.7');
 });
 
+test('the choice to mask a report stays until the user changes it', async ({ page }) => {
+  const mask = page.getByRole('checkbox', { name: 'Mask addresses and key names' });
+  const add = (member: string): Promise<void> =>
+    page
+      .getByLabel('Choose files…')
+      .setInputFiles(`testdata/real-logs/02-leader-killed/${member}.log`);
+  const copyReport = async (confirmation: string): Promise<string> => {
+    await page.getByRole('button', { name: 'Copy report' }).click();
+    await expect(page.getByText(confirmation)).toBeVisible();
+    return page.evaluate(() => navigator.clipboard.readText());
+  };
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto('./?page=analyze');
+  await add('etcd-1');
+  await mask.check({ timeout: 60_000 });
+  await add('etcd-2');
+  await expect(page.getByText('etcd-2 is leader in term 2.').first()).toBeVisible();
+  expect(await copyReport('Addresses and key names are masked.')).not.toContain('etcd-1');
+  await page.reload();
+  await add('etcd-1');
+  await expect(mask).toBeChecked({ timeout: 60_000 });
+  await mask.uncheck();
+  expect(await copyReport('It has the real addresses and key names.')).toContain('etcd-1');
+});
+
 test('alternative repairs have separate headings and numbered steps', async ({ page }) => {
   await page.goto('./?page=analyze');
   await page

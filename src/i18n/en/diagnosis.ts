@@ -132,7 +132,11 @@ export const englishDiagnosis = defineNamespace('diagnosis', {
   report: {
     copy: 'Copy report',
     mask: 'Mask addresses and key names',
-    copied: 'Copied as Markdown. Read it before you post it.',
+    copied: {
+      masked: 'Copied as Markdown. Addresses and key names are masked. Read it before you post it.',
+      unmasked:
+        'Copied as Markdown. It has the real addresses and key names. Read it before you post it.',
+    },
     text: 'Report',
   },
   cluster: {

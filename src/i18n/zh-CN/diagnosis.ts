@@ -125,7 +125,10 @@ export const messages: typeof englishDiagnosis = {
   report: {
     copy: '复制报告',
     mask: '隐去地址和键名',
-    copied: '已复制为 Markdown。发布前请先通读一遍。',
+    copied: {
+      masked: '已复制为 Markdown，地址和键名已隐去。发布前请先通读一遍。',
+      unmasked: '已复制为 Markdown，其中含有真实的地址和键名。发布前请先通读一遍。',
+    },
     text: '报告',
   },
   cluster: {

@@ -35,6 +35,8 @@ export interface Preferences {
   /** Panel sizes set by the user, in px. 0 means the default size. */
   readonly sizes: PanelSizes;
   readonly everyEvent: boolean;
+  /** Whether a copied diagnosis report has placeholders for addresses and names. */
+  readonly maskReport: boolean;
   readonly step: StepChoice;
   /**
    * Step size in presentation mode, where stepping through an election event by event would take
@@ -73,6 +75,7 @@ export const DEFAULT_PREFERENCES: Preferences = {
   table: false,
   sizes: { side: 0, log: 0, terminal: 0 },
   everyEvent: false,
+  maskReport: false,
   step: 'event',
   roomStep: 'state',
   seen: [],
@@ -135,6 +138,7 @@ export function readPreferences(storage: PreferenceStorage | undefined): Prefere
     railTab: sidePanelTabOf(stored['railTab']),
     terminal: flag(stored['terminal'], false),
     everyEvent: flag(stored['everyEvent'], false),
+    maskReport: flag(stored['maskReport'], false),
     stage: oneOf(stored['stage'], ['ring', 'time']) ?? 'ring',
     table: flag(stored['table'], false),
     sizes: sizesFrom(stored['sizes']),

@@ -8,23 +8,22 @@ import { englishReport } from '#i18n/en/diagnosis-report.ts';
 import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
-import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export function CopyReport({ diagnosis }: { readonly diagnosis: Diagnosis }): JSX.Element {
   const { report, command } = useMessages(englishDiagnosis);
   const advice = useMessages(englishAdvice);
   const labels = useMessages(englishReport);
-  const { copy } = useActions();
-  const [mask, setMask] = useState(false);
-  const [outcome, setOutcome] = useState<'copied' | 'denied'>();
+  const { copy, prefer } = useActions();
+  const mask = useAppState((state) => state.preferences.maskReport);
+  const [outcome, setOutcome] = useState<'masked' | 'unmasked' | 'denied'>();
+  const kind = mask ? 'masked' : 'unmasked';
   const text = (): string => markdownReport(diagnosis, advice, { mask, labels });
   return (
     <>
       <Row gap={12} lineGap={8} wrap className="tool-actions">
         <Button
-          onClick={() =>
-            void copy(text()).then((isDone) => setOutcome(isDone ? 'copied' : 'denied'))
-          }
+          onClick={() => void copy(text()).then((isDone) => setOutcome(isDone ? kind : 'denied'))}
         >
           {report.copy}
         </Button>
@@ -32,17 +31,14 @@ export function CopyReport({ diagnosis }: { readonly diagnosis: Diagnosis }): JS
           <input
             type="checkbox"
             checked={mask}
-            onChange={({ target }) => {
-              setMask(target.checked);
-              // The clipboard still holds the other version.
-              if (outcome === 'copied') setOutcome(undefined);
-            }}
+            onChange={({ target }) => prefer({ maskReport: target.checked })}
           />
           {report.mask}
         </label>
       </Row>
       <span className="tool-said" role="status">
-        {outcome === 'copied' && report.copied}
+        {/* After the choice changes, the clipboard still holds the other kind. */}
+        {outcome === kind && report.copied[kind]}
         {outcome === 'denied' && command.denied}
       </span>
       {outcome === 'denied' && (
