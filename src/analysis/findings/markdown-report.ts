@@ -10,8 +10,10 @@ import {
   noFindingsText,
   printable,
   standingOf,
+  timelineFailures,
 } from '#analysis/findings/report/lines.ts';
 import { masked, withoutSecrets } from '#analysis/findings/report/sanitize.ts';
+import { eventLine } from '#analysis/incident/event-line.ts';
 import type { RichText } from '#base/text/text-span.ts';
 
 export interface ReportOptions {
@@ -112,6 +114,21 @@ const memberItem = ({ name, id, version, peerUrls }: KnownMember): string =>
     ...peerUrls.map(code),
   ].join(' · ')}`;
 
+/** Keeps a report within the size of a GitHub comment. */
+const TIMELINE_EVENTS_MAX = 200;
+
+function timelineBlocks({ timeline }: Diagnosis, labels: ReportLabels): string[] {
+  const events = timeline?.incident.events ?? [];
+  if (events.length === 0) return [];
+  const shown = events.slice(-TIMELINE_EVENTS_MAX);
+  return [
+    `### ${labels.timeline}`,
+    ...(shown.length < events.length ? [labels.earlierEvents(events.length - shown.length)] : []),
+    block('text', shown.map(eventLine)),
+    ...(shown.some(({ isSuggested }) => isSuggested) ? [labels.timelineNote] : []),
+  ];
+}
+
 export function markdownReport(
   original: Diagnosis,
   advice: AdviceCatalog,
@@ -122,8 +139,10 @@ export function markdownReport(
   const blocks = [
     `## ${labels.heading}`,
     ...(mask ? [labels.masked] : []),
+    ...timelineFailures(diagnosis, labels).map(prose),
     ...(findings.length === 0 ? [noFindingsText(original, labels)] : []),
     ...findings.flatMap((finding) => findingBlocks(finding, diagnosis, advice, labels)),
+    ...timelineBlocks(diagnosis, labels),
     ...(members.length === 0 ? [] : [`### ${labels.members}`, members.map(memberItem).join('\n')]),
     `### ${labels.files}`,
     files.map((file) => `- ${code(file.name)} · ${prose(fileDetails(file, labels))}`).join('\n'),

@@ -1,16 +1,25 @@
 /** Infers the likely cause of each leader change from what happened to the previous leader. */
 
-import type { ElectionCause, IncidentEvent, LeaderChange } from '#analysis/incident/incident.ts';
+import {
+  commonSilence,
+  type ElectionCause,
+  type IncidentEvent,
+  type LeaderChange,
+} from '#analysis/incident/incident.ts';
 import type { Leadership } from '#analysis/incident/leaders.ts';
 import { within, type ObservationIndex } from '#analysis/incident/observation-index.ts';
 
 const CAUSES: Partial<
-  Record<IncidentEvent['what'], 'killed' | 'removed' | 'cut' | 'frozen' | 'slow-disk'>
+  Record<
+    IncidentEvent['what'],
+    'killed' | 'removed' | 'cut' | 'frozen' | 'went-silent' | 'slow-disk'
+  >
 > = {
   kill: 'killed',
   'member-remove': 'removed',
   cut: 'cut',
   freeze: 'frozen',
+  silent: 'went-silent',
   'disk-slow': 'slow-disk',
 };
 
@@ -73,8 +82,17 @@ function causeOf(
     );
   const type = trouble === undefined ? undefined : CAUSES[trouble.what];
   if (trouble !== undefined && type !== undefined) return because({ type, leader }, trouble);
-  if (alone !== undefined)
-    return { cause: { type: 'no-majority', leader }, isSuggested: false, lines: [alone.ref] };
+  if (alone !== undefined) {
+    const silent = within(events, alone.from - 2 * timeout, alone.to).filter(
+      ({ what, silence }) => what === 'silent' || silence !== undefined,
+    );
+    const followers = silent.map(({ member }) => member);
+    const cause: ElectionCause =
+      followers.length === 0
+        ? { type: 'no-majority', leader }
+        : { type: 'silent-followers', leader, followers, silence: commonSilence(silent) };
+    return { cause, isSuggested: false, lines: [alone.ref] };
+  }
   const newer = within(record.own(leader), before.at, leadership.at).find(
     ({ logged }) =>
       logged.type === 'higher-term' && logged.term > before.term && logged.term < leadership.term,

@@ -17,6 +17,8 @@ export type EventKind =
   | 'heal'
   | 'freeze'
   | 'thaw'
+  /** The member is frozen or cut off, and the logs do not show which. `heal` ends it. */
+  | 'silent'
   | 'member-add'
   | 'member-remove'
   | 'member-promote'
@@ -48,19 +50,29 @@ export interface IncidentEvent {
   readonly isForced?: boolean;
   /** For `disk-slow` events: the end time. */
   readonly until?: number;
+  /** For `freeze` events: for how many milliseconds it held no election without a leader. */
+  readonly silence?: number;
+  /** For `kill` events: whether `at` is only the middle between `from` and `to`. */
+  readonly isTimeGuessed?: boolean;
 }
 
 /** Returns the peers that still received the vote requests of a partitioned member. */
 export const heardBy = ({ what, member, toldBy }: IncidentEvent): readonly string[] =>
   what === 'cut' && toldBy.includes(member) ? toldBy.filter((one) => one !== member) : [];
 
+/** Returns the shortest `silence` of some events, if all of them have one. */
+export function commonSilence(events: readonly IncidentEvent[]): number | undefined {
+  const shortest = Math.min(...events.map(({ silence = NaN }) => silence));
+  return Number.isFinite(shortest) ? shortest : undefined;
+}
+
 /** A member's role or state over a period. */
 export interface RoleSpan {
-  readonly role: LoggedRole | 'down' | 'cut' | 'frozen';
+  readonly role: LoggedRole | 'down' | 'cut' | 'frozen' | 'silent';
   readonly term: number;
   readonly from: number;
   readonly to: number;
-  /** Whether the logs only suggest that it was down, partitioned or frozen. */
+  /** Whether the logs only suggest that it was down, partitioned, frozen or silent. */
   readonly isSuggested: boolean;
 }
 
@@ -102,9 +114,19 @@ export type ElectionCause =
   | { readonly type: 'removed'; readonly leader: string }
   | { readonly type: 'cut'; readonly leader: string }
   | { readonly type: 'frozen'; readonly leader: string }
+  /** The leader is frozen or cut off, and the logs do not show which. */
+  | { readonly type: 'went-silent'; readonly leader: string }
   | { readonly type: 'slow-disk'; readonly leader: string }
   /** The leader was healthy, but too many other members were down. */
   | { readonly type: 'no-majority'; readonly leader: string }
+  /** The leader lost its quorum, and no log shows its followers running. */
+  | {
+      readonly type: 'silent-followers';
+      readonly leader: string;
+      readonly followers: readonly string[];
+      /** For how many milliseconds their own logs show that they held no election. */
+      readonly silence: number | undefined;
+    }
   | { readonly type: 'handed-over'; readonly leader: string }
   /** A previously isolated member returned with a higher term. */
   | { readonly type: 'disturbed'; readonly leader: string; readonly by: string }

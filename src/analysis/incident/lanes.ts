@@ -3,14 +3,15 @@
 import type { IncidentEvent, MemberRoleLane, RoleSpan } from '#analysis/incident/incident.ts';
 import type { ObservationIndex } from '#analysis/incident/observation-index.ts';
 
-const STATES: Partial<Record<IncidentEvent['what'], 'down' | 'cut' | 'frozen'>> = {
+const STATES: Partial<Record<IncidentEvent['what'], 'down' | 'cut' | 'frozen' | 'silent'>> = {
   kill: 'down',
   stop: 'down',
   cut: 'cut',
   freeze: 'frozen',
+  silent: 'silent',
 };
 const isState = (role: Turn['role']): boolean =>
-  role === 'down' || role === 'cut' || role === 'frozen';
+  role === 'down' || role === 'cut' || role === 'frozen' || role === 'silent';
 const BACK: readonly IncidentEvent['what'][] = ['start', 'heal', 'thaw'];
 
 interface Turn {

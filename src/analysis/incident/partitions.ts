@@ -1,7 +1,7 @@
 /**
  * Finds running members that cannot reach the others. Partitioned and frozen members look the same
  * to their peers. A member's own log distinguishes them, since only a running member keeps
- * campaigning. Without that log, it is a guess.
+ * campaigning. A partition also needs a sign that the other side was running.
  */
 
 import { Contacts, isRaftMessage } from '#analysis/incident/contact.ts';
@@ -10,6 +10,7 @@ import { History, type KnownEvents } from '#analysis/incident/history.ts';
 import type { Leadership } from '#analysis/incident/leaders.ts';
 import type { LogObservation } from '#analysis/incident/log/observations.ts';
 import { eventOf, within, type ObservationIndex } from '#analysis/incident/observation-index.ts';
+import { findSilences } from '#analysis/incident/silence.ts';
 
 /** A period in which a member ran without a leader. */
 interface LeaderlessPeriod {
@@ -149,6 +150,51 @@ function lastingLeadershipAt(
   return (isDeposed ? history.leadershipAt(last.at - 1) : undefined) ?? last;
 }
 
+/** Returns the period of a side's elections. */
+function periodOf(
+  record: ObservationIndex,
+  side: readonly LeaderlessPeriod[],
+): { readonly from: number; readonly to: number } {
+  const last = Math.max(...side.flatMap(({ troubles }) => troubles.at(-1)?.at ?? []));
+  return {
+    from: Math.min(...side.map((one) => one.from)),
+    to: Math.min(Math.max(...side.map((one) => one.to)), last + record.electionTimeout),
+  };
+}
+
+/** Returns the members outside a side that are not known to have been down or frozen. */
+function othersOf(
+  record: ObservationIndex,
+  side: readonly LeaderlessPeriod[],
+  history: History,
+): readonly string[] {
+  const { from, to } = periodOf(record, side);
+  return record.speakers.members.filter(
+    (member) =>
+      side.every((one) => one.member !== member) &&
+      history.runs(member, from) &&
+      history.runs(member, to),
+  );
+}
+
+/** Returns the events of each member outside a side, if no log shows any of them running. */
+function silencesAround(
+  record: ObservationIndex,
+  side: readonly LeaderlessPeriod[],
+  history: History,
+): readonly (readonly IncidentEvent[])[] {
+  const troubles = side.flatMap((one) => one.troubles);
+  return findSilences(record, othersOf(record, side, history), {
+    from: periodOf(record, side).from,
+    lost: whenCut(record, side),
+    lines: side
+      .flatMap(({ member, from, to }) => within(record.own(member), from, to))
+      .toSorted((a, b) => a.at - b.at),
+    troubles,
+    hasLeader: troubles.some(({ logged }) => logged.type === 'no-quorum'),
+  });
+}
+
 /**
  * Decides whether the other members were up, which implies a network partition, and how certain
  * that is.
@@ -159,9 +205,7 @@ function judge(
   history: History,
 ): 'cut' | 'suggested' | 'no' {
   const { electionTimeout: timeout, speakers } = record;
-  const from = Math.min(...side.map((one) => one.from));
-  const last = Math.max(...side.flatMap(({ troubles }) => troubles.at(-1)?.at ?? []));
-  const to = Math.min(Math.max(...side.map((one) => one.to)), last + timeout);
+  const { from, to } = periodOf(record, side);
   const tries = side.flatMap(({ troubles }) => troubles).length;
   const members = new Set(side.map(({ member }) => member));
   // A majority that needs several attempts had a split vote. A member that wins on its second
@@ -170,9 +214,7 @@ function judge(
   if (2 * members.size > speakers.members.length || (hasWon && tries <= 2)) return 'no';
   const isShort = tries < 2 || to - from < timeout;
   if (isShort && !side.some((one) => isReplacedUnheard(record, one, history))) return 'no';
-  const others = speakers.members.filter(
-    (member) => !members.has(member) && history.runs(member, from) && history.runs(member, to),
-  );
+  const others = othersOf(record, side, history);
   const before = history.leadershipAt(from);
   const during = lastingLeadershipAt(record, history, isShort ? to : to - timeout / 2);
   if (before === undefined && during === undefined) return 'no';
@@ -213,7 +255,7 @@ function leftOut(
   });
 }
 
-/** Finds partitions and heals from the partitioned members' own logs. */
+/** Finds partitions, silent majorities and their ends from the partitioned members' own logs. */
 export function findPartitions(
   record: ObservationIndex,
   known: KnownEvents,
@@ -236,9 +278,19 @@ export function findPartitions(
   const contacts = new Contacts(record, history, apart);
   // A partition persists across restarts and across a leader that is also partitioned.
   const healed = new Map<string, number>();
+  const resumed = new Map<string, number>();
   return cuts.flatMap(({ side, verdict }) => {
     const isSuggested = verdict === 'suggested';
     const { from, to } = whenCut(record, side);
+    const isKnown = side.every((one) => one.from < (healed.get(one.member) ?? -Infinity));
+    const silences = isKnown ? [] : silencesAround(record, side, history);
+    if (silences.length > 0)
+      return silences.flatMap((events) => {
+        const [first, back] = events;
+        if (first === undefined || first.at < (resumed.get(first.member) ?? -Infinity)) return [];
+        resumed.set(first.member, back?.at ?? Infinity);
+        return events;
+      });
     return side.flatMap((one) => {
       if (one.from < (healed.get(one.member) ?? -Infinity)) return [];
       const back = contacts.endOf(one.member, one.from);

@@ -42,7 +42,7 @@ export function partOf(incident: Incident, part: number): Incident {
  * kinds that end a fault.
  */
 const STATES: readonly (readonly IncidentEvent['what'][])[] = [
-  ['cut', 'heal'],
+  ['cut', 'silent', 'heal'],
   ['kill', 'stop', 'freeze', 'start', 'thaw'],
 ];
 const OVER: ReadonlySet<IncidentEvent['what']> = new Set(['heal', 'start', 'thaw']);

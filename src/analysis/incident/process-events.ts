@@ -142,7 +142,14 @@ function inferUnloggedExit(
   if (killed.length > 0) return [eventOf('kill', member, killed)];
   return last === undefined || next === undefined
     ? []
-    : [eventOf('kill', member, [last, next], { at: (last.at + next.at) / 2, to: next.at })];
+    : [
+        eventOf('kill', member, [last, next], {
+          at: (last.at + next.at) / 2,
+          to: next.at,
+          isSuggested: true,
+          isTimeGuessed: true,
+        }),
+      ];
 }
 
 /**

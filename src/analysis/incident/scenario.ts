@@ -228,6 +228,7 @@ class Writer {
         this.start(event);
         return;
       case 'cut':
+      case 'silent':
       case 'heal':
         this.connect(event);
         return;
@@ -288,11 +289,11 @@ class Writer {
   private connect({ what, member, at }: IncidentEvent): void {
     const rest = this.sides.filter((side) => !side.includes(member));
     const isCut = rest.length < this.sides.length;
-    if (isCut === (what === 'cut')) return;
+    if (isCut === (what !== 'heal')) return;
     this.until(at);
     if (isCut) this.reachTerm(at);
     const side = this.incident.events
-      .filter((event) => event.what === 'cut' && event.at === at)
+      .filter((event) => event.what === what && event.at === at)
       .map((event) => event.member);
     this.sides = isCut ? rest : [...rest, side];
     const others = [...this.present].filter(

@@ -101,7 +101,7 @@ function lossesOf(
   return losses.toSorted((a, b) => a.from - b.from);
 }
 
-const EXPLAINED = ['kill', 'stop', 'cut', 'freeze', 'disk-slow', 'member-remove'];
+const EXPLAINED = ['kill', 'stop', 'cut', 'freeze', 'silent', 'disk-slow', 'member-remove'];
 
 export function findUnreachable(
   record: ObservationIndex,
@@ -119,7 +119,7 @@ export function findUnreachable(
     // The member reporting the loss is itself partitioned or frozen.
     if (
       observations.some((observation) =>
-        trouble(observation.member).some(({ what }) => what === 'cut' || what === 'freeze'),
+        trouble(observation.member).some(({ what }) => ['cut', 'freeze', 'silent'].includes(what)),
       )
     )
       continue;
@@ -140,7 +140,7 @@ export function findUnreachable(
         ({ about, logged }) => about === member && logged.isUnanswered,
       );
     found.push(
-      eventOf(isStill ? 'freeze' : 'cut', member, observations, {
+      eventOf(isStill ? 'freeze' : 'silent', member, observations, {
         at,
         from: loss.from,
         to: loss.to,

@@ -153,3 +153,6 @@ export function goMillis(text: string): number {
     sum += Number(part[1]) * (UNITS[part[2] ?? ''] ?? 0);
   return sum;
 }
+
+/** Formats a time of day in whole seconds. */
+export const formatLogClock = (at: number): string => formatLogTime(at).slice(11, 19);

@@ -51,6 +51,10 @@ export const englishDiagnosis = defineNamespace('diagnosis', {
       `the diagnosis failed (${detail}). If the file is very large, try a part of it.`,
     kept: 'The other files are still in the list.',
   },
+  failure: {
+    title: 'The timeline shows a failure',
+    next: 'The timeline below has the details. Check the cluster’s current state with this command:',
+  },
   healthy: {
     title: 'No known problem was found',
     summary: (lines: number): string =>

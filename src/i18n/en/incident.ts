@@ -3,6 +3,7 @@
  * documentation.
  */
 
+import { ENGLISH_LABELS } from '#analysis/findings/report/labels.ts';
 import {
   heardBy,
   type ElectionCause,
@@ -11,6 +12,7 @@ import {
   type RoleSpan,
 } from '#analysis/incident/incident.ts';
 import type { NoScenarioReason, ScenarioNotes } from '#analysis/incident/scenario.ts';
+import { formatLogClock } from '#analysis/logs/time.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
 const outcomes: Readonly<Record<ElectionAttempt['outcome'], string>> = {
@@ -21,6 +23,8 @@ const outcomes: Readonly<Record<ElectionAttempt['outcome'], string>> = {
   alone: 'and received no responses',
   unknown: 'and did not reach a quorum',
 };
+
+const seconds = (millis: number): number => Math.floor(millis / 1000);
 
 function cause(why: ElectionCause): string {
   switch (why.type) {
@@ -44,10 +48,14 @@ function cause(why: ElectionCause): string {
       return `A network partition separated ${why.leader} from the majority → its heartbeats did not arrive → a new election.`;
     case 'frozen':
       return `${why.leader}’s process stalled → it sent no heartbeats → a new election.`;
+    case 'went-silent':
+      return `The leader ${why.leader} went silent: it is frozen or cut off → its heartbeats did not arrive → a new election.`;
     case 'slow-disk':
       return `${why.leader}’s disk was slow → its Raft loop blocked on the disk and sent heartbeats late → a new election.`;
     case 'no-majority':
       return `${why.leader} lost contact with a quorum → it stepped down → there was no leader until quorum was restored.`;
+    case 'silent-followers':
+      return `The followers ${why.followers.join(', ')} were silent${why.silence === undefined ? ': they were frozen or cut off' : `, and held no election for ${seconds(why.silence)} s`} → ${why.leader} lost its quorum and stepped down.`;
     case 'handed-over':
       return `${why.leader} transferred leadership, as it does for \`etcdctl move-leader\`.`;
     case 'disturbed':
@@ -73,6 +81,10 @@ const advice: Readonly<Record<ElectionCause['type'], string | undefined>> = {
   cut: 'Measure the round-trip time and packet loss between the members. The heartbeat interval should be about the round-trip time, and the election timeout at least ten times as long.',
   frozen:
     'Look for a paused virtual machine, a frozen container, swapping or CPU starvation. Reserve CPU time for etcd.',
+  'went-silent':
+    'Check whether its process and its machine still run. If they do, test the network between it and the other members.',
+  'silent-followers':
+    'Find out what the followers share, such as a host, a hypervisor or storage, and whether it was paused. If their logs show elections in that period, check the network instead.',
   'slow-disk':
     'Give etcd a dedicated disk, ideally an SSD, and a higher I/O priority. 99% of write-ahead log syncs should take less than 10 ms (`etcd_disk_wal_fsync_duration_seconds`). A longer election timeout hides the delay but does not fix it.',
   'no-majority':
@@ -93,7 +105,7 @@ function event(one: IncidentEvent): string {
     case 'start':
       return `${member}’s process starts${isForced === true ? ' with --force-new-cluster, as the only member' : ''}.`;
     case 'kill':
-      return `${member}’s process ends without logging a shutdown.`;
+      return `${member}’s process ends without logging a shutdown.${one.isTimeGuessed === true ? ` The time is a guess: it was between ${formatLogClock(one.from)} and ${formatLogClock(one.to)}.` : ''}`;
     case 'stop':
       return isCrash === true ? `${member} exits with an error.` : `${member} shuts down cleanly.`;
     case 'cut':
@@ -103,7 +115,11 @@ function event(one: IncidentEvent): string {
     case 'heal':
       return `${member} is reachable again.`;
     case 'freeze':
-      return `${member}’s process stalls.`;
+      return one.silence === undefined
+        ? `${member}’s process stalls.`
+        : `${member}’s process stalls: it is silent, and holds no election for ${seconds(one.silence)} s.`;
+    case 'silent':
+      return `${member} goes silent: it is frozen or cut off.`;
     case 'thaw':
       return `${member}’s process resumes.`;
     case 'member-add':
@@ -149,6 +165,7 @@ const spans: Readonly<Record<RoleSpan['role'], string>> = {
   down: 'Down',
   cut: 'Partitioned',
   frozen: 'Frozen',
+  silent: 'Silent',
 };
 
 /** Messages for the incident dialog. */
@@ -174,7 +191,8 @@ const page = {
     kill: 'crashed or killed',
     stop: 'shut down',
     cut: 'network partition',
-    heal: 'partition healed',
+    heal: 'reachable again',
+    silent: 'frozen or cut off',
     freeze: 'frozen',
     thaw: 'resumed',
     'member-add': 'member added',
@@ -206,10 +224,11 @@ export const englishIncident = defineNamespace('incident', {
   cause,
   advice: (type: ElectionCause['type']): string | undefined => advice[type],
   succession: (leader: string, term: number): string => `${leader} is leader in term ${term}.`,
+  outage: ENGLISH_LABELS.outage,
   likely: 'Likely: ',
   advised: 'Advice: ',
-  election: ({ member, tries, term, outcome }: ElectionAttempt, seconds: string): string =>
-    `${member} ${tries === 1 ? 'requested votes' : `requested votes ${tries} times in ${seconds} s`} (up to term ${term}), ${outcomes[outcome]}.`,
+  election: ({ member, tries, term, outcome }: ElectionAttempt, duration: string): string =>
+    `${member} ${tries === 1 ? 'requested votes' : `requested votes ${tries} times in ${duration} s`} (up to term ${term}), ${outcomes[outcome]}.`,
   clock: (member: string, shift: string, doubt: string | undefined): string =>
     `${member}’s clock was ${shift.replace('-', '')} ms ${shift.startsWith('-') ? 'ahead of' : 'behind'} the others and is corrected${doubt === undefined ? '' : `, to within ${doubt} ms`}.`,
   clockUnknown: (member: string): string =>

@@ -1,4 +1,5 @@
 import type { ReportLabels } from '#analysis/findings/report/labels.ts';
+import { formatLogClock } from '#analysis/logs/time.ts';
 
 export const messages: ReportLabels = {
   heading: 'etcd 诊断报告',
@@ -39,6 +40,18 @@ export const messages: ReportLabels = {
   seeIncident:
     '日志显示可能有成员被杀死，或发生了多次计划外的领导者变更，' +
     '请对这些日志运行 `etcd-playground incident --explain` 查看可能的原因。',
+  wentSilent: (member, at, wasLeader) =>
+    `${wasLeader ? '领导者' : '成员'} ${member} 在 ${formatLogClock(at)} 前后没有了动静：它已停顿，或网络已中断。` +
+    '日志没有显示它恢复，请检查它的进程、机器和网络。',
+  outage: ({ from, restartedAt, leaderAt }) =>
+    `集群发生过服务中断：在 ${formatLogClock(from)} 到 ${formatLogClock(restartedAt)} 之间，所有成员曾同时停止运行。` +
+    (leaderAt === undefined
+      ? '日志显示此后没有领导者。'
+      : `集群在 ${formatLogClock(leaderAt)} 重新有了领导者。`),
+  seeDetails: '请对这些日志运行 `etcd-playground incident --explain` 查看完整的时间线。',
+  timeline: '时间线',
+  timelineNote: '问号表示该事件或其时间只是根据日志推测的。`silent` 表示成员已停顿，或网络已中断。',
+  earlierEvents: (count) => `省略了 ${count} 个更早的事件。`,
   nothingRecognized: '在这些输入中没有识别出 etcd 日志、配置或状态输出。',
   masked: '地址、主机名、成员名和键名已替换为占位符。',
 };

@@ -47,6 +47,10 @@ export const messages: typeof englishDiagnosis = {
     failed: (detail) => `诊断失败（${detail}）。如果文件很大，请只添加其中一部分。`,
     kept: '其他文件仍在列表中。',
   },
+  failure: {
+    title: '时间线显示发生了故障',
+    next: '详情见下方的时间线。请用以下命令检查集群的当前状态：',
+  },
   healthy: {
     title: '没有发现已知的问题',
     summary: (lines) =>

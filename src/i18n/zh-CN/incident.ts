@@ -8,7 +8,9 @@ import {
   type RoleSpan,
 } from '#analysis/incident/incident.ts';
 import type { NoScenarioReason } from '#analysis/incident/scenario.ts';
+import { formatLogClock } from '#analysis/logs/time.ts';
 import type { englishIncident } from '#i18n/en/incident.ts';
+import { messages as report } from '#i18n/zh-CN/diagnosis-report.ts';
 
 const outcomes: Readonly<Record<ElectionAttempt['outcome'], string>> = {
   won: '并当选',
@@ -18,6 +20,8 @@ const outcomes: Readonly<Record<ElectionAttempt['outcome'], string>> = {
   alone: '但没有成员响应',
   unknown: '但没有得到多数派的选票',
 };
+
+const seconds = (millis: number): number => Math.floor(millis / 1000);
 
 function cause(why: ElectionCause): string {
   switch (why.type) {
@@ -41,10 +45,14 @@ function cause(why: ElectionCause): string {
       return `网络使 ${why.leader} 与多数派断开 → 心跳无法到达 → 重新选举。`;
     case 'frozen':
       return `${why.leader} 的进程停顿 → 没有发送心跳 → 重新选举。`;
+    case 'went-silent':
+      return `领导者 ${why.leader} 没有了动静：它已停顿，或网络已中断 → 心跳没有到达 → 重新选举。`;
     case 'slow-disk':
       return `${why.leader} 的磁盘过慢 → 主循环等待磁盘，心跳延迟 → 重新选举。`;
     case 'no-majority':
       return `${why.leader} 得不到多数派的响应 → 它退位 → 在足够多的成员恢复之前没有领导者。`;
+    case 'silent-followers':
+      return `跟随者 ${why.followers.join('、')} 没有任何动静${why.silence === undefined ? '：它们已停顿，或网络已中断' : `，在 ${seconds(why.silence)} s 内没有发起选举`} → ${why.leader} 失去多数派而退位。`;
     case 'handed-over':
       return `${why.leader} 移交了领导权，如同执行 \`etcdctl move-leader\`。`;
     case 'disturbed':
@@ -67,6 +75,9 @@ const advice: Readonly<Record<ElectionCause['type'], string | undefined>> = {
   removed: '移除领导者之前，先用 `etcdctl move-leader` 把领导权移交给别的成员。',
   cut: '测量成员之间的往返时间和丢包率。心跳间隔应接近往返时间，选举超时至少为其十倍。',
   frozen: '检查是否有虚拟机暂停、容器冻结、内存换页或处理器不足。为 etcd 保留处理器时间。',
+  'went-silent': '检查它的进程和机器是否仍在运行。如果是，请测试它与其他成员之间的网络。',
+  'silent-followers':
+    '查明这些跟随者共用的主机、虚拟化平台或存储是否暂停过。如果它们的日志显示那段时间有选举，请改为检查网络。',
   'slow-disk':
     '让 etcd 独占一块磁盘，最好是 SSD，并提高其 I/O 优先级。预写日志的同步有 99% 应在 10 ms 内完成（`etcd_disk_wal_fsync_duration_seconds`）。延长选举超时只会掩盖延迟，不能解决问题。',
   'no-majority':
@@ -88,7 +99,7 @@ function event(one: IncidentEvent): string {
         ? `${member} 的进程以 --force-new-cluster 启动，成为唯一的成员。`
         : `${member} 的进程启动。`;
     case 'kill':
-      return `${member} 的进程突然结束，没有留下关闭日志。`;
+      return `${member} 的进程突然结束，没有留下关闭日志。${one.isTimeGuessed === true ? `这个时间是推测的：实际在 ${formatLogClock(one.from)} 到 ${formatLogClock(one.to)} 之间。` : ''}`;
     case 'stop':
       return isCrash === true ? `${member} 因错误而退出。` : `${member} 正常停止。`;
     case 'cut':
@@ -98,7 +109,11 @@ function event(one: IncidentEvent): string {
     case 'heal':
       return `${member} 恢复了联系。`;
     case 'freeze':
-      return `${member} 的进程停顿。`;
+      return one.silence === undefined
+        ? `${member} 的进程停顿。`
+        : `${member} 的进程停顿：它没有任何动静，在 ${seconds(one.silence)} s 内没有发起选举。`;
+    case 'silent':
+      return `${member} 没有了动静：它已停顿，或网络已中断。`;
     case 'thaw':
       return `${member} 的进程继续运行。`;
     case 'member-add':
@@ -135,6 +150,7 @@ const spans: Readonly<Record<RoleSpan['role'], string>> = {
   down: '停止',
   cut: '断开',
   frozen: '停顿',
+  silent: '无响应',
 };
 
 const page: typeof englishIncident.page = {
@@ -157,7 +173,8 @@ const page: typeof englishIncident.page = {
     kill: '崩溃或被终止',
     stop: '正常关闭',
     cut: '网络分区',
-    heal: '分区恢复',
+    heal: '恢复联系',
+    silent: '停顿或网络中断',
     freeze: '冻结',
     thaw: '恢复运行',
     'member-add': '添加成员',
@@ -195,10 +212,11 @@ export const messages: typeof englishIncident = {
   cause,
   advice: (type) => advice[type],
   succession: (leader, term) => `${leader} 在任期 ${term} 担任领导者。`,
+  outage: report.outage,
   likely: '可能的原因：',
   advised: '建议：',
-  election: ({ member, tries, term, outcome }, seconds) =>
-    `${member} ${tries === 1 ? '请求投票' : `在 ${seconds} s 内 ${tries} 次请求投票`}（直到任期 ${term}），${outcomes[outcome]}。`,
+  election: ({ member, tries, term, outcome }, duration) =>
+    `${member} ${tries === 1 ? '请求投票' : `在 ${duration} s 内 ${tries} 次请求投票`}（直到任期 ${term}），${outcomes[outcome]}。`,
   clock: (member, shift, doubt) =>
     `${member} 的时钟比其他成员${shift.startsWith('-') ? '快' : '慢'} ${shift.replace('-', '')} ms，已校正${doubt === undefined ? '' : `，误差不超过 ${doubt} ms`}。`,
   clockUnknown: (member) => `日志无法表明 ${member} 的时钟是否与其他成员一致。`,

@@ -1,6 +1,8 @@
 /** The words around the findings, in the command's output and in the Markdown report. */
 
 import type { FileSummary } from '#analysis/findings/diagnosis.ts';
+import type { FullOutage } from '#analysis/incident/outages.ts';
+import { formatLogClock } from '#analysis/logs/time.ts';
 
 export interface ReportLabels {
   readonly heading: string;
@@ -42,6 +44,13 @@ export interface ReportLabels {
   readonly stopped: string;
   /** Follows `nothingFound` if the timeline has unplanned events. */
   readonly seeIncident: string;
+  /** These three take the place of `nothingFound`. */
+  readonly wentSilent: (member: string, at: number, wasLeader: boolean) => string;
+  readonly outage: (outage: FullOutage) => string;
+  readonly seeDetails: string;
+  readonly timeline: string;
+  readonly timelineNote: string;
+  readonly earlierEvents: (count: number) => string;
   readonly nothingRecognized: string;
   readonly masked: string;
 }
@@ -85,6 +94,22 @@ export const ENGLISH_LABELS: ReportLabels = {
   seeIncident:
     'The logs suggest a killed member or several unplanned leader changes, so run ' +
     '`etcd-playground incident --explain` on them to see the likely causes.',
+  wentSilent: (member, at, wasLeader) =>
+    `${wasLeader ? 'The leader' : 'The member'} ${member} went silent at about ${formatLogClock(at)}: ` +
+    'it is frozen or cut off. The logs do not show it coming back, so check its process, its ' +
+    'machine and its network.',
+  outage: ({ from, restartedAt, leaderAt }) =>
+    `The cluster had an outage: all members were down at some time between ${formatLogClock(from)} ` +
+    `and ${formatLogClock(restartedAt)}. ` +
+    (leaderAt === undefined
+      ? 'The logs show no leader after that.'
+      : `It had a leader again at ${formatLogClock(leaderAt)}.`),
+  seeDetails: 'Run `etcd-playground incident --explain` on the logs to see the whole timeline.',
+  timeline: 'Timeline',
+  timelineNote:
+    'A question mark precedes an event, or a time, that the logs only suggest. ' +
+    'A `silent` member is frozen or cut off.',
+  earlierEvents: (count) => `Earlier events that are left out: ${count}.`,
   nothingRecognized:
     'Nothing in this input was recognized as an etcd log, a configuration or status output.',
   masked: 'Addresses, host names, member names and key names are replaced with placeholders.',

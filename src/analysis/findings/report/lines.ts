@@ -3,7 +3,8 @@
 import type { Diagnosis, Evidence, FileSummary, Finding } from '#analysis/findings/diagnosis.ts';
 import type { ReportLabels } from '#analysis/findings/report/labels.ts';
 import { hasUnplannedEvents } from '#analysis/findings/report/unplanned-events.ts';
-import { formatLogTime } from '#analysis/logs/time.ts';
+import { findFullOutages } from '#analysis/incident/outages.ts';
+import { formatLogClock } from '#analysis/logs/time.ts';
 import { elementAt } from '#base/assert.ts';
 
 /** Characters that move the cursor, start a line or reorder the text around them. */
@@ -20,7 +21,7 @@ export const standingOf = ({ role, isOver }: Finding): Finding['role'] | 'resolv
   isOver === true ? 'resolved' : role;
 
 export const evidenceClock = (time: number, isZoneUnknown = false): string =>
-  formatLogTime(time).slice(11, 19) + (isZoneUnknown ? '' : ' UTC');
+  formatLogClock(time) + (isZoneUnknown ? '' : ' UTC');
 
 export function evidenceLine(
   evidence: Evidence,
@@ -44,13 +45,37 @@ export const fileDetails = (file: FileSummary, labels: ReportLabels): string =>
       : [labels.finalStop(file.finalStop.line, file.finalStop.seconds)]),
   ].join(' · ');
 
+/** Findings that say nothing about why requests fail. */
+const SYMPTOMS: readonly Finding['cause'][] = ['requests-slow', 'client-timeout'];
+
+/** States the timeline's full outages and silent members, if no finding names a cause. */
+export function timelineFailures(
+  { findings, timeline }: Diagnosis,
+  labels: ReportLabels,
+): string[] {
+  if (timeline === undefined || findings.some(({ cause }) => !SYMPTOMS.includes(cause))) return [];
+  const { incident } = timeline;
+  const silent = incident.lanes.flatMap(({ member, spans }) => {
+    const last = spans.at(-1);
+    if (last?.role !== 'silent' && last?.role !== 'frozen') return [];
+    // It may have been elected or removed since.
+    if (incident.events.some((one) => one.member === member && one.at > last.from)) return [];
+    const leader = incident.events.findLast(({ what, at }) => what === 'leader' && at <= last.from);
+    return labels.wentSilent(member, last.from, leader?.member === member);
+  });
+  return [...findFullOutages(incident).map(labels.outage), ...silent];
+}
+
+/** Returns the text for a diagnosis without findings. It follows `timelineFailures`. */
 export function noFindingsText(diagnosis: Diagnosis, labels: ReportLabels): string {
   const { files } = diagnosis;
   if (files.every(({ kinds }) => kinds.length === 0)) return labels.nothingRecognized;
+  const hasFailures = timelineFailures(diagnosis, labels).length > 0;
   const isStopped = files.some(({ finalStop }) => finalStop !== undefined);
   return [
-    labels.nothingFound,
+    ...(hasFailures ? [] : [labels.nothingFound]),
     ...(isStopped ? [labels.stopped] : []),
-    ...(hasUnplannedEvents(diagnosis) ? [labels.seeIncident] : []),
+    ...(hasFailures ? [labels.seeDetails] : []),
+    ...(!hasFailures && hasUnplannedEvents(diagnosis) ? [labels.seeIncident] : []),
   ].join(labels.space);
 }

@@ -81,6 +81,13 @@ export class Masker {
     });
   }
 
+  /** Also replaces a name that no other text reveals, such as one taken from a file's name. */
+  maskMember(member: string): string {
+    const name = member.toLowerCase();
+    if (GENERIC.test(name) || WHOLE_ADDRESS.test(name)) return this.mask(member);
+    return this.#placeholder(this.#kinds.get(name) ?? 'member', name);
+  }
+
   maskKey(key: string): string {
     return this.#placeholder('key', key);
   }

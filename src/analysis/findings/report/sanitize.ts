@@ -6,15 +6,31 @@
 import type { Diagnosis, PastProblem } from '#analysis/findings/diagnosis.ts';
 import { proseOf } from '#analysis/findings/report/free-form.ts';
 import { Masker } from '#analysis/findings/report/masker.ts';
+import type { Incident } from '#analysis/incident/incident.ts';
 import { escapeRegExp } from '#base/text/escape-regexp.ts';
 
-/** `name` is that of the finding's value, if the text is one, or `FREE_FORM`. */
+/** `name` is that of the finding's value, if the text is one, or `FREE_FORM` or `LANE`. */
 type Rewrite = (text: string, name?: string) => string;
 
 const FREE_FORM = 'free-form evidence';
+const LANE = 'member in the timeline';
 
 const problemsIn = ({ findings }: Diagnosis): PastProblem[] =>
   findings.flatMap((finding) => [finding, ...(finding.past ?? [])]);
+
+function rewriteTimeline(incident: Incident, rewrite: Rewrite): Diagnosis['timeline'] {
+  const names = new Map(incident.lanes.map(({ member }) => [member, rewrite(member, LANE)]));
+  const nameOf = (member: string): string => names.get(member) ?? rewrite(member, LANE);
+  const lanes = incident.lanes.map((lane) => ({ ...lane, member: nameOf(lane.member) }));
+  const events = incident.events.map((event) => ({
+    ...event,
+    member: nameOf(event.member),
+    toldBy: [],
+    ...(event.alarm !== undefined && { alarm: rewrite(event.alarm) }),
+  }));
+  const dropped = { files: [], clocks: [], elections: [], successions: [], initial: [] };
+  return { incident: { ...incident, ...dropped, lanes, events }, quotes: {} };
+}
 
 /** Rewrites all text that came from the input, and drops the parts that reports do not show. */
 function rewriteText(diagnosis: Diagnosis, rewrite: Rewrite): Diagnosis {
@@ -54,7 +70,7 @@ function rewriteText(diagnosis: Diagnosis, rewrite: Rewrite): Diagnosis {
       })),
     })),
     setup: diagnosis.setup,
-    timeline: undefined,
+    timeline: diagnosis.timeline && rewriteTimeline(diagnosis.timeline.incident, rewrite),
     configuredCluster: undefined,
   };
 }
@@ -157,6 +173,7 @@ export function masked(diagnosis: Diagnosis): Diagnosis {
     return `file-${number}${isReplaced ? `-${placeholder}` : ''}${extension?.[0] ?? ''}`;
   };
   return rewriteText(diagnosis, (text, name = '') => {
+    if (name === LANE) return masker.maskMember(text);
     if (fileNames.includes(text) && !names.includes(text)) return maskFileName(text);
     if (name === FREE_FORM) return proseOf(masker.mask(text));
     return KEY_VALUE.test(name) ? masker.maskKey(text) : masker.mask(text);

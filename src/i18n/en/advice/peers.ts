@@ -286,6 +286,8 @@ export const peers: AreaText<'peers'> = {
       'A leader needs {quorum} of the {size} voting members.',
       'From {since}, {peer} started {count|election|elections} without success.',
       'No response came from {missing}.',
+      'The followers {silent} were silent, and held no election for {silence}. Members that are ' +
+        'only cut off start elections, so these were probably frozen.',
       'Without a leader, writes and linearizable reads fail.',
     ],
     doubt: 'The other members may have a quorum without this one. Their logs would settle it.',

@@ -17,6 +17,7 @@ import {
   evidenceLine,
   fileDetails,
   noFindingsText,
+  timelineFailures,
   printable,
   standingOf,
 } from '#analysis/findings/report/lines.ts';
@@ -256,6 +257,10 @@ export function textOutput(
       : unofferedLines(requested, described, diagnosis, advice, labels);
   const summaries = files.map((file) => `- ${file.name}: ${fileDetails(file, labels)}`);
   return [
+    ...timelineFailures(diagnosis, labels).flatMap((text) => [
+      prose([{ type: 'plain', text }]),
+      '',
+    ]),
     ...(findings.length === 0 ? [prose(splitCode(noFindingsText(diagnosis, labels))), ''] : blocks),
     ...unoffered,
     ...section(labels.files, summaries),

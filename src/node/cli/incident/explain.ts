@@ -5,6 +5,7 @@
 
 import { eventLine } from '#analysis/incident/event-line.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
+import { findFullOutages } from '#analysis/incident/outages.ts';
 import { formatLogTime } from '#analysis/logs/time.ts';
 import { formatUncertainties, formatElection } from '#i18n/incident-uncertainties.ts';
 import type { englishIncident } from '#i18n/en/incident.ts';
@@ -42,9 +43,17 @@ const lostElections = ({ elections }: Incident, words: IncidentMessages): readon
       lines: [`${formatLogTime(election.from)} ${formatElection(election, words)}`],
     }));
 
+const outages = (incident: Incident, words: IncidentMessages): readonly Explanation[] =>
+  findFullOutages(incident).map((outage) => ({
+    at: outage.from,
+    lines: [`${formatLogTime(outage.from)} ${words.outage(outage)}`],
+  }));
+
 export function explain(incident: Incident, words: IncidentMessages): readonly string[] {
-  const all = [...successions(incident, words), ...lostElections(incident, words)].toSorted(
-    (a, b) => a.at - b.at,
-  );
+  const all = [
+    ...successions(incident, words),
+    ...lostElections(incident, words),
+    ...outages(incident, words),
+  ].toSorted((a, b) => a.at - b.at);
   return [...all.flatMap(({ lines }) => lines), ...formatUncertainties(incident, words, eventLine)];
 }

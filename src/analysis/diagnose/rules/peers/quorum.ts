@@ -41,10 +41,13 @@ import { unresolved } from '#analysis/diagnose/rules/recurring.ts';
 import {
   countOf,
   isUnidentifiedFailure,
+  listOf,
   quote,
   type Detection,
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
+import { commonSilence } from '#analysis/incident/incident.ts';
+import { within } from '#analysis/incident/observation-index.ts';
 import { parseInitialCluster } from '#analysis/logs/messages/identity.ts';
 import type { LogMessage } from '#analysis/logs/messages/log-message.ts';
 import {
@@ -186,7 +189,14 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
       ? activity.wasDown(peer, middle)
       : refusing.has(peer) && !responders.has(peer),
   );
+  const frozen = within(
+    facts.incident?.events ?? [],
+    (first.at ?? Infinity) - 2 * electionTimeout,
+    first.at ?? -Infinity,
+  ).filter(({ silence }) => silence !== undefined);
+  const silent = frozen.map((one) => nameOfMember(facts.members, one.member));
   const isLeaderless = (peer: string): boolean =>
+    silent.includes(peer) ||
     responders.has(peer) ||
     all.some((other) => other.member === peer && covers(other, middle ?? NaN, 2 * electionTimeout));
   const unaccounted = peers.filter((peer) => !down.includes(peer) && !isLeaderless(peer));
@@ -240,6 +250,8 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
         quorum: showsSize ? quorum : undefined,
         down: down.length === 0 ? undefined : down.length,
         missing: missing.length === 0 || asked.size === 0 ? undefined : missing.join(', '),
+        silent: listOf(silent) || undefined,
+        silence: roundedDuration(Math.floor((commonSilence(frozen) ?? 0) / 1000) * 1000),
       },
       isCertain,
       restsOnWarnings: isQuiet && size - provenDown.length >= quorum,

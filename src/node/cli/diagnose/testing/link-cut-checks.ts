@@ -97,7 +97,7 @@ function* checkEvent(run: Run, event: IncidentEvent): Generator<string> {
   if (what === 'leader') {
     if (factsOf(run, member)?.leaderships.some((one) => one.term === term) !== true)
       yield `false-event: ${label}, but it did not win term ${term}`;
-  } else if (what === 'cut') {
+  } else if (what === 'cut' || what === 'silent') {
     if (!isOnCutLink(run, member)) yield `false-event: ${label}, but its links worked`;
     else if (!isCutTime(run, member, at)) yield `cut-time: ${label}`;
   } else if (what === 'heal') {

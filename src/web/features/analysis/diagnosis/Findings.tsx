@@ -2,7 +2,9 @@
 
 import type { JSX } from 'react';
 import type { Diagnosis } from '#analysis/findings/diagnosis.ts';
+import { timelineFailures } from '#analysis/findings/report/lines.ts';
 import { hasUnplannedEvents } from '#analysis/findings/report/unplanned-events.ts';
+import { englishReport } from '#i18n/en/diagnosis-report.ts';
 import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
@@ -48,14 +50,41 @@ function NoFindings({ diagnosis }: FindingsProps): JSX.Element {
   );
 }
 
+/** States the failures that only the timeline shows. */
+function TimelineFailures({
+  diagnosis,
+  failures,
+}: FindingsProps & { readonly failures: readonly string[] }): JSX.Element {
+  const { failure } = useMessages(englishDiagnosis);
+  return (
+    <Card as="section" padding="normal" gap={8} className="tool-card finding">
+      <h2>{failure.title}</h2>
+      {failures.map((text, at) => (
+        <p key={at} className="finding-what">
+          {text}
+        </p>
+      ))}
+      <p>{failure.next}</p>
+      <Command line={STATUS_COMMAND} />
+      {diagnosis.findings.length === 0 && (
+        <Row gap={12} lineGap={8} wrap className="tool-actions">
+          <CopyReport diagnosis={diagnosis} />
+        </Row>
+      )}
+    </Card>
+  );
+}
+
 export function Findings({ diagnosis }: FindingsProps): JSX.Element {
+  const failures = timelineFailures(diagnosis, useMessages(englishReport));
   const { findings, files, members, timeline } = diagnosis;
   const causes = findings.filter(({ role }, at) => at === 0 || role === 'cause');
   const consequences = findings.filter((finding) => !causes.includes(finding));
   const isConfigured = members.length > 0 && files.some(({ kinds }) => kinds.includes('config'));
   return (
     <>
-      {findings.length === 0 && <NoFindings diagnosis={diagnosis} />}
+      {failures.length > 0 && <TimelineFailures diagnosis={diagnosis} failures={failures} />}
+      {findings.length + failures.length === 0 && <NoFindings diagnosis={diagnosis} />}
       {causes.map((finding, at) => (
         <CauseCard key={at} finding={finding} diagnosis={diagnosis} />
       ))}

@@ -3,6 +3,7 @@
 import { useState, type JSX } from 'react';
 import type { Incident, IncidentEvent } from '#analysis/incident/incident.ts';
 import type { Quotes } from '#analysis/incident/log/quote-lines.ts';
+import { findFullOutages } from '#analysis/incident/outages.ts';
 import { formatLogTime } from '#analysis/logs/time.ts';
 import { formatUncertainties, formatElection } from '#i18n/incident-uncertainties.ts';
 import type { englishIncident } from '#i18n/en/incident.ts';
@@ -53,6 +54,13 @@ export function Explanation({ incident, quotes, messages }: ExplanationProps): J
       head: messages.succession(leader, term),
       why: `${isSuggested ? messages.likely : ''}${messages.cause(cause)}`,
       advice: messages.advice(cause.type),
+    })),
+    ...findFullOutages(incident).map((outage) => ({
+      at: outage.from,
+      lines: outage.lines,
+      head: messages.outage(outage),
+      why: undefined,
+      advice: undefined,
     })),
     ...lost.map((election) => ({
       at: election.from,

@@ -4,7 +4,7 @@
 
 import type { JSX } from 'react';
 import type { EventKind } from '#analysis/incident/incident.ts';
-import { formatLogTime } from '#analysis/logs/time.ts';
+import { formatLogClock } from '#analysis/logs/time.ts';
 import type { englishIncident } from '#i18n/en/incident.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
 import {
@@ -27,6 +27,7 @@ const SIGNS: Readonly<Record<EventKind, string>> = {
   cut: 'M-5 0H-2M2 0H5M-1.5 -5L-1.5 5M1.5 -5L1.5 5',
   heal: 'M-5 0H5M-2 -3L-5 0L-2 3M2 -3L5 0L2 3',
   freeze: 'M-2 -4V4M2 -4V4',
+  silent: 'M-4.5 0H-3M-0.75 0H0.75M3 0H4.5',
   thaw: 'M-3 -4.5L4.5 0L-3 4.5Z',
   'member-add': 'M-4.5 0H4.5M0 -4.5V4.5',
   'member-remove': 'M-4.5 0H4.5',
@@ -35,7 +36,7 @@ const SIGNS: Readonly<Record<EventKind, string>> = {
   'disk-slow': 'M-4 -4.5H4L-4 4.5H4Z',
 };
 
-const BAD: readonly EventKind[] = ['kill', 'cut', 'freeze', 'alarm', 'disk-slow'];
+const BAD: readonly EventKind[] = ['kill', 'cut', 'freeze', 'silent', 'alarm', 'disk-slow'];
 
 /** Half the height of a span, in pixels. */
 const HALF: Readonly<Record<IncidentSpan['role'], number>> = {
@@ -45,10 +46,11 @@ const HALF: Readonly<Record<IncidentSpan['role'], number>> = {
   'pre-candidate': 6,
   cut: 6,
   frozen: 6,
+  silent: 6,
   down: 0,
 };
 /** Roles for which the term is not shown. */
-const BROKEN: readonly IncidentSpan['role'][] = ['down', 'cut', 'frozen'];
+const BROKEN: readonly IncidentSpan['role'][] = ['down', 'cut', 'frozen', 'silent'];
 /** Estimates text width in pixels. A Chinese character is about as wide as two letters. */
 const widthOf = (text: string): number =>
   [...text].reduce((sum, letter) => sum + (letter > '\u2e80' ? 12.5 : 7.2), 10);
@@ -236,7 +238,7 @@ export function IncidentDrawing({
         <g key={x} className="timeline-tick" transform={`translate(${x} ${bottom})`}>
           <path d="M0 0V5" />
           <text y={18} x={Math.max(0, left + 24 - x)}>
-            {formatLogTime(at).slice(11, 19)}
+            {formatLogClock(at)}
           </text>
         </g>
       ))}

@@ -1,0 +1,100 @@
+/**
+ * Decides whether the logs show the members that a leaderless member could not reach running.
+ * If they do not, a partition is only one explanation, and those members are reported as silent.
+ */
+
+import { isRaftMessage } from '#analysis/incident/contact.ts';
+import type { IncidentEvent } from '#analysis/incident/incident.ts';
+import type { LogObservation } from '#analysis/incident/log/observations.ts';
+import {
+  eventOf,
+  findFrom,
+  within,
+  type ObservationIndex,
+} from '#analysis/incident/observation-index.ts';
+import { STREAM_TIMEOUT } from '#analysis/logs/messages/links.ts';
+
+/** A period in which some members campaigned without a result. */
+export interface Stranding {
+  readonly from: number;
+  /** Bounds on the time when they lost contact with the others. */
+  readonly lost: { readonly from: number; readonly to: number };
+  /** Their own lines in the period, in time order. */
+  readonly lines: readonly LogObservation[];
+  /** Their step-downs and elections. */
+  readonly troubles: readonly LogObservation[];
+  /** Whether the leader was one of them, so that the others had to elect a new one. */
+  readonly hasLeader: boolean;
+}
+
+const ELECTING: ReadonlySet<LogObservation['logged']['type']> = new Set([
+  'campaign',
+  'vote-given',
+  'leader-lost',
+  'no-quorum',
+]);
+
+const NEW_PROCESS: ReadonlySet<LogObservation['logged']['type']> = new Set([
+  'killed',
+  'boot',
+  'start',
+]);
+
+/** Returns whether some members' lines show a leader that was elected without their votes. */
+const showsLeader = (lines: readonly LogObservation[]): boolean =>
+  lines.some(({ logged }) => logged.type === 'leader') &&
+  lines.every(({ logged, member, about }) => logged.type !== 'vote-given' || about === member);
+
+/** Returns the events of a member's silence, or none if the logs show it running. */
+function silenceOf(
+  record: ObservationIndex,
+  member: string,
+  { from, lost, lines, troubles, hasLeader }: Stranding,
+): readonly IncidentEvent[] {
+  const timeout = record.electionTimeout;
+  const own = record.own(member);
+  const next = findFrom(own, from, () => true);
+  const bounds = { ...lost, at: (lost.from + lost.to) / 2, isSuggested: true };
+  if (next !== undefined && !NEW_PROCESS.has(next.logged.type)) {
+    // A follower that has a leader logs nothing, and a leader that resumes logs a late heartbeat.
+    if (!hasLeader || next.at < from + timeout || !own.some(isRaftMessage)) return [];
+    if (within(own, lost.from, next.at).some(({ logged }) => ELECTING.has(logged.type))) return [];
+    if (next !== own[0] && next.logged.type !== 'line')
+      return [
+        eventOf('freeze', member, [next, ...troubles], { ...bounds, silence: next.at - lost.to }),
+        eventOf('thaw', member, [next], { isSuggested: true }),
+      ];
+  }
+  // Members that keep their leader notice a partition only when their connections time out.
+  const duration = (lines.at(-1)?.at ?? from) - from;
+  if (!hasLeader && record.hasLog(member) && duration < STREAM_TIMEOUT + timeout) return [];
+  const heard = lines.find((one) => one.about === member && isRaftMessage(one));
+  if (heard !== undefined && heard.at < from + timeout) return [];
+  const messages = lines.filter((one) => one.about === member);
+  if (showsLeader(messages)) return [];
+  const back = heard ?? lines.find((one) => one.logged.type === 'leader');
+  return [
+    eventOf('silent', member, troubles, bounds),
+    ...(back === undefined
+      ? []
+      : [eventOf('heal', member, [back], { from: lost.to, isSuggested: true })]),
+  ];
+}
+
+/** Returns the events of each voter's silence, or none if the logs show any of them running. */
+export function findSilences(
+  record: ObservationIndex,
+  others: readonly string[],
+  stranding: Stranding,
+): readonly (readonly IncidentEvent[])[] {
+  // A leader may log nothing about one broken link, so only its other followers' logs can tell.
+  const logged = others.filter((member) => record.hasLog(member)).length;
+  if (!stranding.hasLeader && logged > 0 && logged < others.length) return [];
+  const configuration = within(record.all('configuration'), -Infinity, stranding.from).at(-1);
+  // A learner never starts an election.
+  const learners = new Set(configuration?.logged.learners.map((id) => record.speakers.nameOf(id)));
+  const all = others
+    .filter((member) => !learners.has(member))
+    .map((member) => silenceOf(record, member, stranding));
+  return all.every((events) => events.length > 0) ? all : [];
+}
