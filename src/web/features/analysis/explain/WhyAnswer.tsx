@@ -15,6 +15,7 @@ import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
 import { useLiveQuery } from '#web/shared/hooks/use-live-query.ts';
 import { queryableOutcome, outcomeAt } from '#web/features/analysis/explain/queryable-outcome.ts';
 import { DecisionPointButton } from '#web/features/analysis/explain/DecisionPointPanel.tsx';
+import { WhyLoading } from '#web/features/analysis/explain/WhyLoading.tsx';
 import { withCode } from '#i18n/sentence-code.ts';
 import { SentenceText } from '#web/shared/glossary/SentenceText.tsx';
 import '#web/shared/styles/sections.css';
@@ -128,7 +129,9 @@ export function WhyAnswer(): JSX.Element {
   const asked = answer && queryableOutcome(answer, selected, timeline);
   return (
     <section className="why-answer" aria-label={why.title} aria-busy={answer === undefined}>
-      {answer !== undefined && (
+      {answer === undefined ? (
+        <WhyLoading />
+      ) : (
         <>
           <header>
             <h2>

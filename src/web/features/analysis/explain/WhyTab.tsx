@@ -7,6 +7,7 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { EventFeed } from '#web/features/analysis/explain/EventFeed.tsx';
+import { WhyLoading } from '#web/features/analysis/explain/WhyLoading.tsx';
 import '#web/features/analysis/explain/events.css';
 
 const Explanation = lazy(async () => ({
@@ -73,7 +74,7 @@ export function WhyTab(): JSX.Element {
               {events.back}
             </Button>
           </div>
-          <LazyPart>
+          <LazyPart fallback={<WhyLoading />}>
             <Explanation />
           </LazyPart>
         </div>
