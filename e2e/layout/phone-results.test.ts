@@ -155,6 +155,18 @@ for (const [locale, words] of Object.entries(LANGUAGES))
         });
     });
 
+    test('one tap shows the keys after a put while a watch is open', async ({ page }) => {
+      await openDock(page);
+      await page.setViewportSize({ width: 390, height: 750 });
+      await send(page, 'watch', 'fruit');
+      await expect(page.locator('.client-watches p')).toBeAttached();
+      await send(page, 'put', 'fruit');
+      await expect(watch(page)).toContainText('PUT');
+      await expect(button(page, words.more)).toBeVisible();
+      await tapOnScreen(button(page, words.more));
+      await expect(page.locator('.key-table table')).toBeInViewport({ ratio: 0.99 });
+    });
+
     test('the preset gives way to a toolbar with wider text', async ({ page }) => {
       await openDock(page);
       await page.setViewportSize({ width: ROOMY_WIDTH, height: 553 });

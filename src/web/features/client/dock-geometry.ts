@@ -9,6 +9,8 @@ const CURRENT = [
   '.client-watches .client-item > div',
   '.request-preview .client-warning',
   '.key-left-behind',
+  // A response and a watch together take the place of the table.
+  ':scope:has(> .client-responses li):has(.client-watches) .key-table-scroll',
   ':scope > p:not(.key-table)',
   ':scope:not(:has(li)) .request-preview > *',
 ].join();
