@@ -2,13 +2,14 @@
 
 import { useEffect, useState, type JSX } from 'react';
 import { englishRunFiles } from '#i18n/en/run-files.ts';
-import type { AddedRuns, NamedRunsFile, RunProgress } from '#protocol/shared-run.ts';
+import type { NamedRunsFile, RunProgress } from '#protocol/shared-run.ts';
 import { restoredText } from '#web/features/runs/plan-text.ts';
 import { RunsProgress } from '#web/features/runs/RunsProgress.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { FileButton } from '#web/shared/components/FileButton.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { saveFile } from '#web/shared/save-file.ts';
 import '#web/features/runs/runs.css';
@@ -20,7 +21,13 @@ type Saving =
 function Problems({ lines }: { readonly lines: readonly string[] }): JSX.Element | undefined {
   if (lines.length === 0) return undefined;
   return (
-    <Card padding="compact" tone="danger" role="alert" className="run-files-problems">
+    <Card
+      ref={revealElement}
+      padding="compact"
+      tone="danger"
+      role="alert"
+      className="run-files-problems"
+    >
       {lines.map((line, i) => (
         // oxlint-disable-next-line react/no-array-index-key -- Two runs can have the same name.
         <p key={i}>{line}</p>
@@ -38,13 +45,15 @@ export function RunFiles({ onAdded }: { readonly onAdded: () => unknown }): JSX.
   const adding = useAppState((state) => state.addingRuns);
   const [exported, setExported] = useState<RunProgress>();
   // Only the result of the last action is shown.
-  const [last, setLast] = useState<{ saving: Saving; after: AddedRuns | undefined }>();
-  const saving = last?.after === latest && !adding ? last?.saving : undefined;
+  const opened = useAppState((state) => state.addedRuns ?? state.unopened);
+  const [last, setLast] = useState<{ saving: Saving; after: typeof opened }>();
+  if (last !== undefined && opened !== undefined && last.after !== opened) setLast(undefined);
+  const saving = adding ? undefined : last?.saving;
   const added = saving === undefined && !adding ? latest : undefined;
   useEffect(() => {
     if (latest !== undefined) onAdded();
   }, [latest, onAdded]);
-  const show = (next: Saving): void => setLast({ saving: next, after: latest });
+  const show = (next: Saving): void => setLast({ saving: next, after: opened });
   const download = (named: NamedRunsFile): void => {
     if (named.count + named.planCount > 0)
       saveFile('etcd-playground-runs.json', named.file, 'application/json');

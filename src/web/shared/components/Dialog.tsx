@@ -29,7 +29,6 @@ export function Dialog({
   const messages = useMessages();
   const { show } = useActions();
   const close = onClose ?? (() => show(undefined));
-  // The page's own notice is out of reach behind a modal dialog.
   const ref = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     // Focus the first field so that Enter submits the form. By default, the browser would focus the

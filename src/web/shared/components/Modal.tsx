@@ -1,6 +1,10 @@
 /** The base of every dialog. It opens when it is mounted, and the browser traps the focus in it. */
 
 import { useEffect, type ComponentProps, type JSX, type RefObject } from 'react';
+import { createStore } from 'zustand';
+
+/** The open dialogs, with the topmost last. */
+export const openModals = createStore<readonly HTMLDialogElement[]>(() => []);
 
 interface ModalProps extends Pick<ComponentProps<'dialog'>, 'className' | 'onClick' | 'children'> {
   readonly ref: RefObject<HTMLDialogElement | null>;
@@ -10,7 +14,13 @@ interface ModalProps extends Pick<ComponentProps<'dialog'>, 'className' | 'onCli
 }
 
 export function Modal({ ref, label, onClose, ...rest }: ModalProps): JSX.Element {
-  useEffect(() => ref.current?.showModal(), [ref]);
+  useEffect(() => {
+    const dialog = ref.current;
+    if (dialog === null) return undefined;
+    dialog.showModal();
+    openModals.setState((open) => [...open, dialog], true);
+    return () => openModals.setState((open) => open.filter((each) => each !== dialog), true);
+  }, [ref]);
   return (
     <dialog
       ref={ref}

@@ -128,6 +128,8 @@ export function pageActions(tools: ActionContext) {
   const openFiles = (files: readonly File[]): void => {
     const [file, ...more] = files;
     if (file === undefined) return;
+    // The outcome of earlier files would be taken for that of these.
+    store.setState({ unopened: undefined, addedRuns: undefined });
     if (more.length > 0) {
       const opened = openSeveral(files);
       sorting = Promise.allSettled([opened]).then(() => (sorting = undefined));

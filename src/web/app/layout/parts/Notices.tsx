@@ -8,6 +8,7 @@ import type { Notice } from '#protocol/controller.ts';
 import { FOLLOW_PARAMETER } from '#protocol/follow-parameter.ts';
 import { decidingMember } from '#web/store/actions/takeover-actions.ts';
 import { OpenFileButton } from '#web/features/share/OpenFile.tsx';
+import { AboveDialog } from '#web/shared/components/AboveDialog.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
 import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
@@ -67,7 +68,7 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
     return () => window.removeEventListener('focus', check);
   }, [notice, listRuns]);
   const grave = isSevere(entry);
-  return (
+  const bar = (
     <div className={grave ? 'notice notice-grave' : 'notice'} role={grave ? 'alert' : 'status'}>
       <p>{messages.notices.text(notice)}</p>
       {RUNS_NOTICES.has(notice.type) && (
@@ -100,6 +101,7 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
       </Button>
     </div>
   );
+  return grave ? <AboveDialog>{bar}</AboveDialog> : bar;
 }
 
 function ReloadButton(): JSX.Element {
@@ -125,6 +127,29 @@ function UpdateBar(): JSX.Element {
         {messages.notices.dismiss}
       </Button>
     </div>
+  );
+}
+
+function UnopenedBar({ name, reason }: NonNullable<PlaygroundState['unopened']>): JSX.Element {
+  const { files, notices } = useMessages();
+  const { dismissUnopened } = useActions();
+  // The file may need the newer version.
+  const outcome = useAppState((state) =>
+    state.update === 'ready' ? runAfterReload(state) : undefined,
+  );
+  return (
+    <AboveDialog>
+      <div className="notice notice-grave" role="alert">
+        <p>
+          {files.notOpened(name, reason)}
+          {outcome !== undefined && `\n${notices.update[outcome]}`}
+        </p>
+        {outcome !== undefined && <ReloadButton />}
+        <Button actsOnce variant="text" onClick={dismissUnopened}>
+          {notices.dismiss}
+        </Button>
+      </div>
+    </AboveDialog>
   );
 }
 
@@ -265,7 +290,6 @@ export function useNotice(): JSX.Element | undefined {
   );
   const update = useAppState((state) => state.update);
   const unopened = useAppState((state) => state.unopened);
-  const { dismissUnopened } = useActions();
   const failure = useAppState((state) => (state.phase === 'failed' ? state.failure : undefined));
   const loadFailed = useAppState((state) => state.loadFailed);
   const badParameter = useAppState((state) => state.badParameter);
@@ -279,20 +303,13 @@ export function useNotice(): JSX.Element | undefined {
         <CopyReport report={failure} />
       </div>
     );
+  // A failed download can be the reason why a file did not open.
+  if (unopened !== undefined && !loadFailed) return <UnopenedBar {...unopened} />;
   // A redirect also makes downloads fail, and a reload would not help.
   if (update === 'diverted') return <DivertedBar />;
   if (loadFailed) return <LoadFailureBar />;
-  // A link, file or stored run that did not open may need the newer version.
+  // A link or stored run that did not open may need the newer version.
   if (update === 'ready') return <UpdateBar />;
-  if (unopened !== undefined)
-    return (
-      <div className="notice notice-grave" role="alert">
-        <p>{messages.files.notOpened(unopened.name, unopened.reason)}</p>
-        <Button actsOnce variant="text" onClick={dismissUnopened}>
-          {messages.notices.dismiss}
-        </Button>
-      </div>
-    );
   if (slow) return <SlowStart />;
   const grave = notices.findLast(isSevere);
   if (grave === undefined && badParameter !== undefined)

@@ -9,6 +9,7 @@ import type { HistoryState } from '#web/store/state.ts';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
 import { operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
 import { englishHistory } from '#i18n/en/history.ts';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { VERBATIM } from '#web/shared/components/verbatim.ts';
@@ -96,7 +97,11 @@ export function HistoryReport({ history }: { readonly history: HistoryState }): 
   return (
     <Card as="section" padding="normal" gap={8} className="tool-card">
       <h2>{messages.title(name)}</h2>
-      <p role="status" className="tool-verdict">
+      <p
+        ref={answer?.type === 'error' ? revealElement : undefined}
+        role="status"
+        className="tool-verdict"
+      >
         {answer === undefined && messages.working}
         {answer?.type === 'error' && messages.failed(answer)}
         {answer?.type === 'judged' && <Verdict judged={answer} />}

@@ -1,12 +1,13 @@
 /** Messages about saving, files and links, shown above the editor. */
 
-import type { JSX } from 'react';
+import { useEffect, useRef, type JSX } from 'react';
 import { useStore } from 'zustand';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
 import type { Stage } from '#web/features/build-raft/saved/saved-work.ts';
 import type { FailureFileProblem } from '#protocol/build-raft/failure-file.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { UnsavedWarning } from '#web/shared/components/UnsavedWarning.tsx';
+import { revealElement } from '#web/shared/hooks/host-page.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { saveFile } from '#web/shared/save-file.ts';
 import type { Session } from '#web/features/build-raft/saved/session.ts';
@@ -95,8 +96,13 @@ function NoticeBody({ notice, session, onDismiss }: NoticeProps): JSX.Element {
 export function FileNoticeBar(props: NoticeProps): JSX.Element {
   const { dismiss } = useMessages(englishWorkbench).notices;
   const isError = 'name' in props.notice || props.notice.type === 'tooLongForLink';
+  const bar = useRef<HTMLDivElement>(null);
+  // A file can be dropped anywhere on the page.
+  useEffect(() => {
+    if ('name' in props.notice) revealElement(bar.current);
+  }, [props.notice]);
   return (
-    <div className={isError ? 'raft-notice raft-notice-grave' : 'raft-notice'}>
+    <div ref={bar} className={isError ? 'raft-notice raft-notice-grave' : 'raft-notice'}>
       <NoticeBody {...props} />
       <Button actsOnce variant="icon" aria-label={dismiss} onClick={props.onDismiss}>
         ×
