@@ -12,7 +12,6 @@ import {
   within,
   type ObservationIndex,
 } from '#analysis/incident/observation-index.ts';
-import { STREAM_TIMEOUT } from '#analysis/logs/messages/links.ts';
 
 /** A period in which some members campaigned without a result. */
 export interface Stranding {
@@ -49,15 +48,14 @@ const showsLeader = (lines: readonly LogObservation[]): boolean =>
 function silenceOf(
   record: ObservationIndex,
   member: string,
-  { from, lost, lines, troubles, hasLeader }: Stranding,
+  { from, lost, lines, troubles }: Stranding,
 ): readonly IncidentEvent[] {
   const timeout = record.electionTimeout;
   const own = record.own(member);
   const next = findFrom(own, from, () => true);
   const bounds = { ...lost, at: (lost.from + lost.to) / 2, isSuggested: true };
   if (next !== undefined && !NEW_PROCESS.has(next.logged.type)) {
-    // A follower that has a leader logs nothing, and a leader that resumes logs a late heartbeat.
-    if (!hasLeader || next.at < from + timeout || !own.some(isRaftMessage)) return [];
+    if (next.at < from + timeout || !own.some(isRaftMessage)) return [];
     if (within(own, lost.from, next.at).some(({ logged }) => ELECTING.has(logged.type))) return [];
     if (next !== own[0] && next.logged.type !== 'line')
       return [
@@ -65,9 +63,6 @@ function silenceOf(
         eventOf('thaw', member, [next], { isSuggested: true }),
       ];
   }
-  // Members that keep their leader notice a partition only when their connections time out.
-  const duration = (lines.at(-1)?.at ?? from) - from;
-  if (!hasLeader && record.hasLog(member) && duration < STREAM_TIMEOUT + timeout) return [];
   const heard = lines.find((one) => one.about === member && isRaftMessage(one));
   if (heard !== undefined && heard.at < from + timeout) return [];
   const messages = lines.filter((one) => one.about === member);
@@ -87,9 +82,8 @@ export function findSilences(
   others: readonly string[],
   stranding: Stranding,
 ): readonly (readonly IncidentEvent[])[] {
-  // A leader may log nothing about one broken link, so only its other followers' logs can tell.
-  const logged = others.filter((member) => record.hasLog(member)).length;
-  if (!stranding.hasLeader && logged > 0 && logged < others.length) return [];
+  // A majority that keeps its leader may log nothing during a partition, so silence is no evidence.
+  if (!stranding.hasLeader && others.some((member) => record.hasLog(member))) return [];
   const configuration = within(record.all('configuration'), -Infinity, stranding.from).at(-1);
   // A learner never starts an election.
   const learners = new Set(configuration?.logged.learners.map((id) => record.speakers.nameOf(id)));

@@ -62,18 +62,6 @@ describe('frozen followers', () => {
   });
 });
 
-it('does not call a follower partitioned if the other members log nothing', () => {
-  const files = mapFiles(
-    filesAt('../incidents/partial-partitions/leader-and-follower-ongoing'),
-    (text, name) => {
-      if (!name.endsWith('.log')) return '';
-      return name.endsWith('m1.log') ? text : before(text, '12:49:57');
-    },
-  );
-  expect(faultsOf(files)).toEqual(['? silent m2', '? silent m3']);
-  expect(diagnoseText(files).findings.map(({ rule }) => rule)).not.toContain('partition');
-});
-
 it('says that a leader that hangs went silent', () => {
   const files = filesAt('hung/leader-hangs');
   expect(faultsOf(files)).toEqual(['? silent acme-db-ams']);
