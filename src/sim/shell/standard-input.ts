@@ -5,23 +5,20 @@ import type { ProgramStart } from '#terminal/program.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import { clientOfProcess, type SimState } from '#sim/state/sim-state.ts';
 
-/** Returns whether a process is currently waiting for standard input. */
-export function readsInput(core: SimState, name: string): boolean {
-  if (core.held.has(name)) return false;
-  for (const { processes } of core.clients.values()) {
-    const process = processes.get(name);
-    if (process !== undefined)
-      return core.programs[process.argv[0] ?? '']?.reads?.(process.state) ?? false;
-  }
-  return false;
+/** Asks a process's program about its state. A process that waits for a leader has none yet. */
+function askProgram(core: SimState, name: string, question: 'reads' | 'hidesInput'): boolean {
+  const process = clientOfProcess(core, name)?.processes.get(name);
+  if (process === undefined || core.held.has(name)) return false;
+  return core.programs[process.argv[0] ?? '']?.[question]?.(process.state) ?? false;
 }
 
+/** Returns whether a process is currently waiting for standard input. */
+export const readsInput = (core: SimState, name: string): boolean =>
+  askProgram(core, name, 'reads');
+
 /** Returns whether a process is waiting for a password. */
-export function hidesInput(core: SimState, name: string): boolean {
-  const process = clientOfProcess(core, name)?.processes.get(name);
-  if (process === undefined) return false;
-  return core.programs[process.argv[0] ?? '']?.hidesInput?.(process.state) ?? false;
-}
+export const hidesInput = (core: SimState, name: string): boolean =>
+  askProgram(core, name, 'hidesInput');
 
 /**
  * Returns whether a program reads standard input as its first action. Starts a throwaway instance

@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 import { flushSync } from 'react-dom';
 import { expect, it } from 'vitest';
+import { WAIT_FOR_LEADER } from '#base/text/wait-for-leader.ts';
 import { TerminalPane } from '#web/features/terminal/TerminalPane.tsx';
 import { openLivePage } from '#web/features/testing/live-page.tsx';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
@@ -106,6 +107,14 @@ it.each([
   expect(page.input.type).toBe('text');
   const { terminals, drafts } = page.store.getState();
   expect(JSON.stringify([terminals, drafts])).not.toContain('walnut');
+});
+
+it('keeps playing while etcdctl waits for a leader, before it has any state', async () => {
+  const page = await open();
+  await page.type(
+    `play kill leader; ${WAIT_FOR_LEADER}=1 etcdctl put a 1 --endpoints=127.0.0.1:2379,127.0.0.1:2479`,
+  );
+  expect(outputText(page.screen())).toContain('OK');
 });
 
 it('shows the answer to a prompt that only mentions a password', async () => {
