@@ -56,9 +56,11 @@ for (const what of ['link', 'runFile'] as const)
     await playground.bookmark();
     await playground.timeline.press('Home');
     await expect.poll(() => playground.seconds()).toBe(0);
-    await tab.put('w10');
+    // Act while paused, because a slow page would play beyond the original branch's end first.
+    await playground.type('etcdctl get a');
     const branches = page.getByRole('button', { name: /^2 branches · 1 bookmark/ });
     await expect(branches).toBeVisible();
+    await tab.put('w10');
     await tab.reload();
     await expect(tab.log).toContainText('w10');
     await expect(branches).toBeVisible();

@@ -121,7 +121,9 @@ describe('breakpoints', () => {
       }
       await page.controller.addBreakpoint('commit >= 8 on all');
       await page.untilStopped();
-      hashes.push((await page.controller.share()).file);
+      // Editing a breakpoint changes the date in `version`.
+      const { version: _, ...file } = JSON.parse((await page.controller.share()).file);
+      hashes.push(JSON.stringify(file));
     }
     expect(hashes[0]).toBe(hashes[1]);
   });

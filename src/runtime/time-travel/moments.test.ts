@@ -128,15 +128,15 @@ describe('an action with several commands', () => {
     }
   });
 
-  it('is the only reason for a newer file format', async () => {
+  it('is the only reason for a file to list actions', async () => {
     const page = await paused();
-    const format = async () => Number(/run": (\d+)/.exec((await share(page)).file)?.[1]);
+    const actions = async () => JSON.parse((await share(page)).file).actions;
     await page.controller.execute('main', 'etcdctl put a b');
     await play(page, SECOND);
     await page.controller.execute('main', 'play kill etcd-1');
-    expect(await format()).toBe(1);
+    expect(await actions()).toBeUndefined();
     await page.controller.execute('main', 'play heal --all; play restart etcd-1; play kill etcd-2');
-    expect(await format()).toBe(2);
+    expect(await actions()).toHaveLength(1);
   });
 
   it.each(['x', '1', '1.5-2'])('is rejected in a link as %s', async (text) => {
