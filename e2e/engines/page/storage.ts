@@ -110,7 +110,7 @@ export async function plainHttp(step: Step): Promise<void> {
   await put(taker, 'k2');
   await pressTime(taker, 'Pause');
   await type(silent, 'etcdctl put k3 1');
-  await silent.reads('.notice', /continues with a copy/);
+  await silent.reads('.notice', /continues with an unnamed copy/);
   silent.close();
   await step('a takeover');
 
