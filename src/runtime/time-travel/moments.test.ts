@@ -130,7 +130,7 @@ describe('an action with several commands', () => {
 
   it('is the only reason for a file to list actions', async () => {
     const page = await paused();
-    const actions = async () => JSON.parse((await share(page)).file).actions;
+    const actions = async (): Promise<unknown> => JSON.parse((await share(page)).file).actions;
     await page.controller.execute('main', 'etcdctl put a b');
     await play(page, SECOND);
     await page.controller.execute('main', 'play kill etcd-1');
