@@ -1,7 +1,7 @@
 /** Checks that a run's own records decide its deletion, whatever its row in the list says. */
 
 import { readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { assertDefined } from '#base/assert.ts';
 import { utf8 } from '#base/bytes.ts';
 import { unpack } from '#runtime/testing/packed-files.ts';
@@ -131,7 +131,7 @@ describe('a run whose row says that it is untouched', () => {
 describe('the runs of a release that kept no summary with a run', () => {
   const IDS = { put: '1004', bookmark: '2004', named: '5004' };
 
-  async function upgraded(): Promise<Page> {
+  function released(): FakeStorage {
     const storage = Object.assign(new FakeStorage(), { counter: 10_000 });
     for (const [path, bytes] of unpack(readFileSync(RELEASED))) {
       const [id = '', name = ''] = path.split('/');
@@ -139,7 +139,11 @@ describe('the runs of a release that kept no summary with a run', () => {
       (storage.runs.get(id) ?? storage.list).records.set(name, bytes);
     }
     expect(countRealRuns(storage)).toBe(1);
-    const page = await boot(storage);
+    return storage;
+  }
+
+  async function upgraded(): Promise<Page> {
+    const page = await boot(released());
     await page.controller.newRun({});
     return page;
   }
@@ -161,6 +165,15 @@ describe('the runs of a release that kept no summary with a run', () => {
     expect(countRealRuns(page.storage)).toBe(0);
     const [, ...others] = await page.controller.listRuns();
     expect(others.map(({ id }) => id).toSorted()).toEqual(Object.values(IDS));
+  });
+
+  it('are not opened if their rows can hide nothing, because the page would wait', async () => {
+    const storage = released();
+    const read = vi.spyOn(assertDefined(storage.runs.get(IDS.named), 'the named run'), 'read');
+    const { controller } = await new Page(storage).boot('', 'paper');
+    await controller.newRun({});
+    await controller.listRuns();
+    expect(read).not.toHaveBeenCalled();
   });
 });
 

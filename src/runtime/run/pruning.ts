@@ -12,6 +12,16 @@ import type { LockedRecords, RunStorage } from '#runtime/workers/environment.ts'
 /** While a run keeps changing, the list rests this many times as long as a pruning has taken. */
 const REST_FACTOR = 20;
 
+/**
+ * Returns whether a row may hide real keys, or stand for a run that was never written. Earlier
+ * releases confirmed no row, and the page would wait for seconds if all their runs were opened.
+ * Only a lecture's copy gets real keys after it is listed.
+ */
+const isDoubtful = ({ isConfirmed, bytes, name, origin }: ListedRun): boolean =>
+  isConfirmed === undefined
+    ? bytes === 0 || (name === '' && origin.type === 'lesson')
+    : !isConfirmed;
+
 /** Deletes a locked run and then its row, so that no records are ever left without one. */
 export async function eraseRun(list: RunList, id: string, records: LockedRecords): Promise<void> {
   await records.remove();
@@ -65,8 +75,8 @@ export class Pruner {
 
   /** Returns the runs that a pruning would check. */
   suspects(runs: readonly ListedRun[], hasMovedOn = false): ReadonlySet<ListedRun> {
-    const unconfirmed = runs.filter((run) => run.isConfirmed !== true && !this.#known.has(run.id));
-    return new Set([...expiredRuns(runs, hasMovedOn), ...unconfirmed]);
+    const doubtful = runs.filter((run) => isDoubtful(run) && !this.#known.has(run.id));
+    return new Set([...expiredRuns(runs, hasMovedOn), ...doubtful]);
   }
 
   /**
