@@ -120,6 +120,17 @@ describe.each([
     expect(await named(page)).toContainEqual(expect.objectContaining({ name: DATED, changedAt }));
   });
 
+  it('takes a picture to the other machine, even if nothing else was edited', async () => {
+    const [here, hall] = [await office(), await machine(2)];
+    await here.controller.deleteBookmark(1);
+    await here.controller.setPicture('leases');
+    await open(hall, await save(here));
+    await here.controller.setPicture('watches');
+    await open(hall, await save(here));
+    await show(hall);
+    expect(await runFile(hall)).toContain('"picture":"watches"');
+  });
+
   it('leaves the name to an unrelated run with the same seed', async () => {
     const [page, other] = [await office(), await office(2, 'Mine')];
     await open(page, await save(other));

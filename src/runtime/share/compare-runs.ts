@@ -44,6 +44,7 @@ function hasSameSettings(given: RunExport, stored: RunExport, listed: ListedRun 
     // A trace opens as a recording, even beside the run that it was made from.
     (given.isTrace !== true || listed?.isShared !== false) &&
     (hasInherited || breakpointsOf(given) === breakpointsOf(stored)) &&
+    given.view['picture'] === stored.view['picture'] &&
     (hasDismissed || given.view['note'] === stored.view['note'])
   );
 }
