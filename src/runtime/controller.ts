@@ -18,7 +18,7 @@ export function createController(
   environment: WorkerEnvironment,
   onLost: (error: unknown) => void = () => undefined,
 ): SimController {
-  const session = new Session(environment);
+  const session = new Session(environment, onLost);
   let begin = (): void => undefined;
   const begun = new Promise<void>((resolve) => (begin = resolve));
   const loadMethods = () => Promise.all([import('#runtime/calls.ts'), environment.loadCommands()]);

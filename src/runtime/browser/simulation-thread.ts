@@ -45,10 +45,12 @@ let present: AbortController | undefined;
 onmessage = ({ data: port }: MessageEvent<MessagePort>) => {
   present?.abort();
   present = new AbortController();
-  present.signal.addEventListener('abort', () => port.close());
-  // Load failures are reported the same way as a worker that failed to start.
-  expose(
-    Object.assign(createController(browserEnvironment(present.signal), reportError), replayer),
-    port,
-  );
+  const { signal } = present;
+  signal.addEventListener('abort', () => port.close());
+  // The page treats this like a worker that failed to start. A replaced controller must not end
+  // its successor.
+  const onLost = (error: unknown): void => {
+    if (!signal.aborted) reportError(error);
+  };
+  expose(Object.assign(createController(browserEnvironment(signal), onLost), replayer), port);
 };

@@ -28,6 +28,7 @@ interface PlayedSession extends SessionState {
 /** Mutable; owned by the session. */
 export class PlayLoop {
   readonly #session: PlayedSession;
+  readonly #onLost: (error: unknown) => void;
   #sizeGuard = new SizeGuard();
   readonly #checkpoints: Checkpoints;
   /** Whether steps have run since the last page update. */
@@ -37,8 +38,9 @@ export class PlayLoop {
   /** Whether a breakpoint was hit during the current step. */
   #isHit = false;
 
-  constructor(session: PlayedSession) {
+  constructor(session: PlayedSession, onLost: (error: unknown) => void) {
     this.#session = session;
+    this.#onLost = onLost;
     this.#checkpoints = new Checkpoints(session.environment.now);
   }
 
@@ -107,10 +109,10 @@ export class PlayLoop {
   schedule(): void {
     const session = this.#session;
     const wait = session.isRunning ? session.playback.restMillis : SLICE_MILLIS;
-    session.environment.after(
-      wait,
-      () => void session.ask(() => this.#slice()).finally(() => this.schedule()),
-    );
+    session.environment.after(wait, () => {
+      const slice = session.ask(() => this.#slice());
+      void slice.catch(this.#onLost).finally(() => this.schedule());
+    });
   }
 
   async #slice(): Promise<void> {
@@ -188,6 +190,8 @@ export class PlayLoop {
     } catch (error) {
       if (session.hasFailed) throw error;
       session.fail(error, { fatal: true });
+      // Time has stopped, so no later slice would send the notice.
+      await this.push();
     }
   }
 }

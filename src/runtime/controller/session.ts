@@ -68,10 +68,11 @@ export class Session {
   /** Whether the branches have unsaved changes. */
   #hasUnsavedBranches = false;
 
-  constructor(environment: WorkerEnvironment) {
+  /** @param onLost called with an error that no update can report to the page */
+  constructor(environment: WorkerEnvironment, onLost: (error: unknown) => void = () => undefined) {
     this.environment = environment;
     this.playback = new Playback(environment.now);
-    this.loop = new PlayLoop(this);
+    this.loop = new PlayLoop(this, onLost);
     this.travel = new TimeTravel(environment, (detail) =>
       this.fail(new Error(detail), { fatal: false }),
     );
@@ -412,8 +413,7 @@ export class Session {
   }
 
   /** Has the page show the current run in a view, as if it had just been opened with it. */
-  showView({ picture, ...view }: ViewOptions): void {
-    this.picture ??= picture;
+  showView({ picture: _own, ...view }: ViewOptions): void {
     if (this.#run !== undefined) this.halt(this.#run);
     this.#view = view;
     this.isOpeningView = true;

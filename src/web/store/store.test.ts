@@ -400,3 +400,19 @@ it('keeps the same list of notices when an update changes none, so that it does 
   actions.receive(update());
   expect(store.getState().notices).toBe(notices);
 });
+
+it('reports an update that it cannot apply, instead of keeping the last frame silently', async () => {
+  const { actions, controller, store } = testPlayground();
+  const broken = Object.defineProperty(update(), 'feed', {
+    get: () => {
+      throw new Error('no feed');
+    },
+  });
+  // The worker ignores the callback's result.
+  controller.boot = async (_, onUpdate) =>
+    void Promise.try(onUpdate, broken).catch(() => undefined);
+  actions.open({ fragment: '', scope: '' });
+  await vi.waitFor(() =>
+    expect(store.getState()).toMatchObject({ phase: 'failed', failure: 'no feed' }),
+  );
+});

@@ -64,6 +64,8 @@ export function runActions(tools: ActionContext) {
       if (notice.type === 'run-named' && notice.rename) send(renameInPlans(tools, [notice.rename]));
     onUpdate();
   };
+  /** The worker would ignore an exception, and the page would silently keep its last frame. */
+  const receiveOrReject = async (update: Update): Promise<void> => receive(update);
   let addedBookmark: Promise<number | undefined> = Promise.resolve(undefined);
   const closeDialog = (): void => store.setState({ dialog: undefined });
   return {
@@ -74,7 +76,7 @@ export function runActions(tools: ActionContext) {
       begunWith = options;
       const booted = env.controller.boot(
         { ...options, newcomer: !store.getState().preferences.seen.includes('put') },
-        receive,
+        (update) => send(receiveOrReject(update)),
       );
       send(booted);
       if (options.fragment === '' && options.address === undefined) return;
