@@ -171,6 +171,26 @@ it('shares the moment at which the dialog opened, while time goes on', async () 
   expect((await actions.sharedMoment(false)).at).toBeGreaterThan(first.at);
 });
 
+it('shares the moment of a seek that had not arrived when the dialog opened', async () => {
+  const { actions, state, controller } = await open();
+  await controller.pause();
+  actions.seek(1000);
+  actions.show('share');
+  await state();
+  expect((await actions.sharedMoment(false)).at).toBe(1000);
+});
+
+it('shares the moment of a link that was still opening when the dialog opened', async () => {
+  const { address = '', at } = await (await open()).actions.sharedRun(false);
+  const tab = new TestTab(new FakeStorage(), {});
+  const { store, actions } = testPlayground({ controller: createController(tab.environment) });
+  actions.open({ fragment: address.slice(address.indexOf('#') + 1), scope: '' });
+  actions.show('share');
+  await actions.listRuns();
+  await tab.passUntil(() => store.getState().frame?.now === at, 5_000_000);
+  expect((await actions.sharedMoment(false)).at).toBe(at);
+});
+
 it('exports for slides at the moment of the Share dialog, and a handout no further', async () => {
   const { actions, state } = await open();
   actions.show('share');

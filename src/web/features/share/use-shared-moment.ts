@@ -16,9 +16,9 @@ interface SharedMoment {
 }
 
 export function useSharedMoment(playing: boolean, isHandout: boolean): SharedMoment {
-  const { sharedMoment } = useActions();
-  const generation = useAppState((state) => state.frame?.run.generation);
-  const wanted = { playing, isHandout, generation, note: useAppState(outgoingNote) };
+  const { sharedMoment, sharedFrame } = useActions();
+  const frame = useAppState(sharedFrame);
+  const wanted = { playing, isHandout, frame, note: useAppState(outgoingNote) };
   const [request, setRequest] = useState(wanted);
   const [shared, setShared] = useState<SharedMoment['shared']>();
   const [done, setDone] = useState<{ readonly request: object; readonly failure?: string }>();

@@ -1,6 +1,7 @@
 /** Actions for sharing a run: its moment, its note and its layout. */
 
 import { shallow } from 'zustand/vanilla/shallow';
+import type { Frame } from '#protocol/frame.ts';
 import type { SharedRun } from '#protocol/shared-run.ts';
 import type { ActionContext, ExportedRun } from '#web/store/actions/action-context.ts';
 import { layoutViewOf, viewOf } from '#web/store/navigation/shared-view.ts';
@@ -25,16 +26,30 @@ function keepSharedLayout({ env, store, send }: ActionContext): void {
   });
 }
 
+/**
+ * Returns whether the page has gone to another run or moment, other than by playing. A seek or a
+ * link that is still being replayed arrives after the Share dialog has opened.
+ */
+function hasJumped(
+  fixed: PlaygroundState,
+  before: Frame | undefined,
+  frame: Frame | undefined,
+): boolean {
+  if (fixed.frame?.run.generation !== frame?.run.generation) return true;
+  if (frame === undefined || frame.now === before?.now) return false;
+  return fixed.isOpeningMoment || frame.isRewound || !(frame.playing || before?.playing === true);
+}
+
 export function shareActions(tools: ActionContext) {
   const { env, store, send } = tools;
   /** The page as it was when the Share dialog opened. The run continues behind the dialog. */
   let fixed: PlaygroundState | undefined;
   /** The moment that the Share dialog has passed on to the export dialog. */
   let exported: Pick<ExportedPage, 'frame' | 'lesson' | 'isCopy'> | undefined;
-  store.subscribe((state) => {
+  store.subscribe((state, before) => {
     if (state.dialog !== 'export') exported = undefined;
     if (state.dialog !== 'share') fixed = undefined;
-    else if (fixed === undefined || fixed.frame?.run.generation !== state.frame?.run.generation) {
+    else if (fixed === undefined || hasJumped(fixed, before.frame, state.frame)) {
       fixed = state;
       // The dialog reports the same error when it exports the run.
       env.controller.fixSharedRun().catch(() => undefined);
@@ -64,6 +79,8 @@ export function shareActions(tools: ActionContext) {
      */
     sharedRun: async (playing: boolean, isHandout = false) =>
       withAddress(await share(playing, isHandout)),
+    /** Returns the frame that `sharedMoment` exports. It changes only with the store's state. */
+    sharedFrame: () => fixed?.frame,
     /** Exports the run as it was when the Share dialog opened, with the current note. */
     sharedMoment: async (playing: boolean, isHandout = false) =>
       withAddress(await share(playing, isHandout, fixed)),
