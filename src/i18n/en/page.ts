@@ -595,8 +595,8 @@ export const english = defineNamespace('page', {
         case 'replaced':
           if (notice.back)
             return notice.isStored
-              ? 'The cluster was restored as you left it. Time is paused.'
-              : 'The cluster was restored as you left it. The other one is not stored.';
+              ? 'The cluster was restored. Time is paused.'
+              : 'The cluster was restored. The other one is not stored.';
           return notice.isStored
             ? 'This cluster replaced your previous one, which is kept in Runs.'
             : 'This cluster replaced your previous one, which is not stored. You can restore it until you reload or leave this page.';

@@ -516,9 +516,7 @@ export const messages: LocaleMessages = {
           return notice.text;
         case 'replaced':
           if (notice.back)
-            return notice.isStored
-              ? '集群已恢复到你离开时的样子；时间静止。'
-              : '集群已恢复到你离开时的样子。另一个集群没有保存。';
+            return notice.isStored ? '集群已恢复；时间静止。' : '集群已恢复。另一个集群没有保存。';
           return notice.isStored
             ? '这个集群取代了你原来的集群，先前的集群保留在“运行记录”中。'
             : '这个集群取代了你原来的集群。先前的集群没有保存，在刷新或离开本页之前仍可恢复。';
