@@ -11,6 +11,8 @@ import { listedLabel } from '#runtime/client-panel/transcript-log.ts';
 
 /** The number of keys that the menu offers. */
 const KEYS_MAX = 3;
+/** Each new command chooses the picture again, so only requests among this many are read. */
+const RECENT_COMMANDS = 500;
 
 /** Returns undefined for an invalid text, which can come from a file or a later version. */
 function parsePicture(text: string | undefined): LessonPicture | undefined {
@@ -52,7 +54,11 @@ export function runPictureOf(session: Session): RunPicture {
   const { run } = session;
   const { bookmark, from } = slideOf(session);
   const all = run === undefined ? [] : [...run.sim.spec().commands, ...run.sim.tentative];
-  const commands = all.filter(({ at }) => at <= (bookmark?.at ?? Infinity));
+  const commands = all
+    .filter(({ at }) => at <= (bookmark?.at ?? Infinity))
+    .filter(
+      ({ command }, i, { length }) => command.type !== 'start' || length - i <= RECENT_COMMANDS,
+    );
   const own = parsePicture(session.picture);
   const chosen = parsePicture(bookmark?.picture) ?? own;
   return {
@@ -78,7 +84,7 @@ export function setPicture(session: Session, picture: string): void {
   session.saveBranches();
 }
 
-/** Choosing a picture reads every command, so the reader keeps its result. */
+/** Choosing a picture reads many commands, so the reader keeps its result. */
 export function ownPictureReader(session: Session): OwnPictureReader {
   let own: { readonly version: string; readonly picture: RunPicture } | undefined;
   return (lesson, hasJumped) => {

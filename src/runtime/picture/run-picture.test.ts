@@ -5,6 +5,7 @@ import { lessonNameOfRun } from '#protocol/course/run-scene.ts';
 import { pictureText } from '#protocol/lesson-picture.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
+import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 
 const SECOND = 1_000_000;
 const ON_THIRD = 'etcdctl --endpoints=127.0.0.1:2579';
@@ -88,6 +89,26 @@ describe('the automatic picture', () => {
       120 * SECOND,
     );
     expect([...seen]).toEqual(['leases']);
+  });
+
+  it('reads only the latest requests of a long run, because each new one chooses it again', async () => {
+    const page = await opened(undefined);
+    const { controller } = page;
+    const start = (i: number, ...argv: readonly string[]) => ({
+      at: SECOND + i,
+      command: { type: 'start', process: `p${i}`, client: 'you', argv, env: {}, columns: 100 },
+    });
+    const puts = Array.from({ length: 500 }, (_, i) => start(i + 1, 'etcdctl', 'put', 'x', '1'));
+    const commands = [start(0, 'etcdctl', 'watch', 'x'), ...puts];
+    const run = { 'etcd-playground run': 1, engine: ENGINE_VERSION, seed: 7, options: {} };
+    for (const [count, picture] of [
+      [500, 'watches'],
+      [501, 'log'],
+    ] as const) {
+      await controller.openRun(JSON.stringify({ ...run, commands: commands.slice(0, count) }));
+      await controller.pause();
+      expect(pictureOf(page)).toBe(picture);
+    }
   });
 
   it('lists requests without their passwords', async () => {
