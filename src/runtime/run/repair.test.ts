@@ -124,7 +124,7 @@ describe.each([
     for (const [i, after] of saves.entries()) {
       const before = saves[i - 1] ?? after;
       const changed = [...new Set([...before.records.keys(), ...after.records.keys()])].filter(
-        (name) => !name.startsWith('turn-') && before.records.get(name) !== after.records.get(name),
+        (name) => before.records.get(name) !== after.records.get(name),
       );
       const count = 2 ** changed.length - 1;
       // An odd stride varies every record of a write that has too many subsets.

@@ -290,8 +290,7 @@ describe('RunStore with large checkpoints', () => {
     expect(await next.load()).toMatchObject({ run: { checkpoint: undefined, isRepaired: true } });
     next.begin(spec);
     await next.save();
-    const names = [...storage.records.keys()].filter((name) => !name.startsWith('turn-'));
-    expect(names.toSorted()).toEqual(['form', 'present', 'spec']);
+    expect([...storage.records.keys()].toSorted()).toEqual(['form', 'present', 'spec']);
   });
 });
 
