@@ -110,9 +110,10 @@ export interface RunNotAdded {
  * - `taken`: a different run has the name
  * - `renamed`: the run was renamed in the browser that saved the file
  * - `known`: the file's run was already stored under another name
+ * - `separate`: the user has edited an earlier version, which is now a run of its own
  */
 export interface NameChange {
-  readonly type: 'later' | 'earlier' | 'taken' | 'renamed' | 'known';
+  readonly type: 'later' | 'earlier' | 'taken' | 'renamed' | 'known' | 'separate';
   readonly name: string;
   readonly as: string;
 }

@@ -78,6 +78,8 @@ const NAME_CHANGES: Record<NameChange['type'], (name: string, as: string) => str
   taken: (name, as) => `Two different runs were called ${name}, so one is kept as ${as}.`,
   renamed: (name, as) => `${name} is now called ${as}, as in the file.`,
   known: (name, as) => `The file’s ${name} is already here as ${as}.`,
+  separate: (name, as) =>
+    `You changed an earlier version, so ${as} is now a separate run. ${name} is unchanged.`,
 };
 
 const RESULTS = {

@@ -31,6 +31,7 @@ const NAME_CHANGES: Record<NameChange['type'], (name: string, as: string) => str
   taken: (name, as) => `有两个不同的运行都叫${name}，其中一个保留为${as}。`,
   renamed: (name, as) => `${name}已按文件改名为${as}。`,
   known: (name, as) => `文件中的${name}已存在，名为${as}。`,
+  separate: (name, as) => `你修改的是较早的版本，因此${as}现在是一个独立的运行。${name}保持不变。`,
 };
 
 const RESULTS = {

@@ -149,6 +149,11 @@ export class RunSaver {
 
   /** Records that the user has changed the run. */
   change(): void {
+    const { isSuperseded, givenName = '' } = this.version;
+    if (isSuperseded === true) {
+      const change = { type: 'separate', name: givenName, as: this.name } as const;
+      this.#setup.notify({ type: 'run-named', change });
+    }
     const changedAt = nextEditAt(this.#summary, this.#naming, this.#setup.date());
     this.#summary = { ...this.#summary, isChanged: true, changedAt };
     this.source = undefined;

@@ -175,6 +175,21 @@ describe('a name', () => {
     expect(await names(hall)).toEqual(['Failover']);
   });
 
+  it('stays with the later version, and the page says so, if the earlier one is edited', async () => {
+    const [here, hall] = [await office(), await machine(2)];
+    const id = here.address?.id ?? '';
+    await open(hall, await backup(here));
+    await edit(hall, 'Tuesday');
+    await open(here, await backup(hall));
+    await here.controller.openSavedRun(id);
+    here.notices.length = 0;
+    for (const at of [8000, 9000]) await here.controller.bookmark(at, 'Mine');
+    expect(here.notices).toEqual([
+      { type: 'run-named', change: { type: 'separate', name: 'Demo', as: DATED } },
+    ]);
+    expect(await steps(here)).toBe('Monday Tuesday');
+  });
+
   it('stays with its run if the disk has no room for the later version', async () => {
     const [here, hall] = [await office(), await machine(2)];
     await open(hall, await backup(here));
