@@ -1,5 +1,6 @@
 /** The error about a bad file appears on screen, wherever its control is. */
 import type { Locator, Page } from '@playwright/test';
+import { servePage, stopServers } from '../support/commands.ts';
 import { expect, test } from '../support/playground.ts';
 import { sharedFile } from '../support/runs-tab.ts';
 
@@ -51,6 +52,8 @@ const visit = (page: Page, path: string) =>
     dispatchEvent(new PopStateEvent('popstate'));
   }, `?page=${path}`);
 
+test.afterAll(stopServers);
+
 for (const [screen, options] of Object.entries(SCREENS))
   test.describe(screen, () => {
     test.use(options);
@@ -86,6 +89,7 @@ for (const [screen, options] of Object.entries(SCREENS))
       await visit(page, 'course/teachers');
       await expectRefusal(button(page, 'Open a lesson file…'), 'lesson.play', 'no such command');
       await expectRefusal(button(page, 'Load saved progress…'), 'progress.json');
+      await expectRefusal(button(page, 'Open files…'), 'plan.json');
       await visit(page, 'course');
       await expectRefusal(button(page, 'Load saved progress…'), 'course.json');
       await button(page, 'Dismiss').click();
@@ -108,5 +112,33 @@ for (const [screen, options] of Object.entries(SCREENS))
       // Only a link starts a lecture whose run is missing.
       await page.goto('?lecture=run:Demo');
       await expectRefusal(button(page, 'Open a file…'), 'demo.txt', 'Dear reader');
+    });
+
+    test('a certificate file that cannot be used shows its error on screen', async ({ page }) => {
+      await page.goto(await servePage('--client-port', '0'));
+      await page.keyboard.press('Control+k');
+      await page.locator('#palette-newCluster').click();
+      await button(page, 'Connect to a live cluster…').click();
+      const form = page.getByRole('form', { name: 'Connect to a live cluster' });
+      await form.getByLabel('Endpoints').fill(`https://${new URL(page.url()).host}`);
+      await form.locator('summary').click();
+      for (const flag of ['--cacert', '--cert', '--key']) {
+        const input = form.getByLabel(`(${flag})`);
+        await pick(input, asFile('bad.pem', 'Dear reader'));
+        await button(page, 'Connect').click();
+        await expectError(page, 'The certificate and key cannot be used.');
+        await input.setInputFiles([]);
+      }
+    });
+
+    test('an error that arrives during a dialog appears in it', async ({ page, playground }) => {
+      await playground.open();
+      await visit(page, 'course/puzzles');
+      const input = page.locator('.puzzle-index input[type=file]');
+      await input.waitFor({ state: 'attached' });
+      await page.keyboard.press('Control+k');
+      await expect(page.getByRole('dialog')).toBeVisible();
+      await input.setInputFiles(asFile('bad.puzzle', DAMAGED));
+      await expectError(page, 'bad.puzzle');
     });
   });

@@ -11,7 +11,7 @@ import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { puzzleRoute, PUZZLES } from '#web/shared/course/puzzle-catalog.ts';
-import { revealElement } from '#web/shared/hooks/host-page.ts';
+import { ErrorNotice } from '#web/shared/components/ErrorNotice.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface PuzzleListProps {
@@ -65,11 +65,7 @@ export function PuzzleList({ notice, fileError, onFile }: PuzzleListProps): JSX.
           );
         })}
       </ol>
-      {fileError && (
-        <Card key={fileError} ref={revealElement} padding="compact" tone="danger" role="alert">
-          {fileError}
-        </Card>
-      )}
+      {fileError && <ErrorNotice error={fileError}>{fileError}</ErrorNotice>}
       <Row gap={16} wrap>
         <FileButton label={words.openFile} onFile={onFile} />
         <PageLink to={{ page: 'docs', path: 'reference/puzzle-format' }}>{words.writeOne}</PageLink>

@@ -4,9 +4,9 @@ import { useRef, useState, type JSX, type SubmitEvent } from 'react';
 import type { Attach, AttachResponse, AttachQuery } from '#protocol/remote.ts';
 import type { RemoteMessages } from '#i18n/en/remote.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
-import { revealElement } from '#web/shared/hooks/host-page.ts';
+import { ErrorNotice } from '#web/shared/components/ErrorNotice.tsx';
 import { EndpointErrors } from '#web/features/remote/RemoteMembers.tsx';
 import '#web/features/remote/remote.css';
 
@@ -94,21 +94,23 @@ export function AttachForm({ attach, hasFiles, messages }: AttachFormProps): JSX
         {isPending ? messages.connecting : messages.show}
       </Button>
       {!isPending && answer?.type === 'failed' && (
-        <Stack ref={revealElement} gap={8} role="alert">
-          <p className="data-error">{messages.problems[answer.problem]}</p>
+        <ErrorNotice>
+          <p>{messages.problems[answer.problem]}</p>
           {answer.problem === 'user-for-keys' && (
             <Row>
               <Button onClick={() => void connect(false)}>{messages.statusOnly}</Button>
             </Row>
           )}
           <EndpointErrors endpoints={answer.endpoints} />
-        </Stack>
+        </ErrorNotice>
       )}
       {!isPending && answer?.type === 'error' && (
-        <p className="data-error" role="alert">
-          {messages.problems[answer.problem]}{' '}
-          {answer.detail !== '' && <small className="quiet">({answer.detail})</small>}
-        </p>
+        <ErrorNotice>
+          <p>
+            {messages.problems[answer.problem]}{' '}
+            {answer.detail !== '' && <small className="quiet">({answer.detail})</small>}
+          </p>
+        </ErrorNotice>
       )}
     </form>
   );

@@ -9,7 +9,7 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { FileButton } from '#web/shared/components/FileButton.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
-import { revealElement } from '#web/shared/hooks/host-page.ts';
+import { ErrorNotice } from '#web/shared/components/ErrorNotice.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { saveFile } from '#web/shared/save-file.ts';
 import '#web/features/runs/runs.css';
@@ -21,18 +21,12 @@ type Saving =
 function Problems({ lines }: { readonly lines: readonly string[] }): JSX.Element | undefined {
   if (lines.length === 0) return undefined;
   return (
-    <Card
-      ref={revealElement}
-      padding="compact"
-      tone="danger"
-      role="alert"
-      className="run-files-problems"
-    >
+    <ErrorNotice>
       {lines.map((line, i) => (
         // oxlint-disable-next-line react/no-array-index-key -- Two runs can have the same name.
         <p key={i}>{line}</p>
       ))}
-    </Card>
+    </ErrorNotice>
   );
 }
 
@@ -116,7 +110,7 @@ export function RunFiles({ onAdded }: { readonly onAdded: () => unknown }): JSX.
         <RunsProgress label={messages.working} progress={exported} />
       )}
       {changes.length > 0 && (
-        <Card padding="compact" aria-live="polite" className="run-files-problems">
+        <Card padding="compact" aria-live="polite" className="run-files-changes">
           {changes.map((text) => (
             <p key={text}>{text}</p>
           ))}

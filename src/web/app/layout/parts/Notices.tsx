@@ -3,13 +3,13 @@
  * place of the introduction.
  */
 
-import { useEffect, useMemo, useState, type JSX } from 'react';
+import { useEffect, useMemo, useState, type JSX, type ReactNode } from 'react';
 import type { Notice } from '#protocol/controller.ts';
 import { FOLLOW_PARAMETER } from '#protocol/follow-parameter.ts';
 import { decidingMember } from '#web/store/actions/takeover-actions.ts';
 import { OpenFileButton } from '#web/features/share/OpenFile.tsx';
-import { AboveDialog } from '#web/shared/components/AboveDialog.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
+import { ErrorNotice } from '#web/shared/components/ErrorNotice.tsx';
 import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
 import { offeredStoredRun } from '#web/store/standing-notices.ts';
@@ -32,6 +32,10 @@ function CopyReport({ report }: { readonly report: string }): JSX.Element {
           : messages.notices.copyReport}
     </Button>
   );
+}
+
+function ErrorBar({ children }: { readonly children: ReactNode }): JSX.Element {
+  return <ErrorNotice className="notice notice-grave">{children}</ErrorNotice>;
 }
 
 /** How long the "restored" notice is shown. */
@@ -67,9 +71,8 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
     window.addEventListener('focus', check);
     return () => window.removeEventListener('focus', check);
   }, [notice, listRuns]);
-  const grave = isSevere(entry);
-  const bar = (
-    <div className={grave ? 'notice notice-grave' : 'notice'} role={grave ? 'alert' : 'status'}>
+  const content = (
+    <>
       <p>{messages.notices.text(notice)}</p>
       {RUNS_NOTICES.has(notice.type) && (
         <Button onClick={() => show('runs')}>{messages.notices.showRuns}</Button>
@@ -99,9 +102,14 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
       <Button actsOnce variant="text" onClick={() => dismissNotice(id)}>
         {messages.notices.dismiss}
       </Button>
+    </>
+  );
+  if (isSevere(entry)) return <ErrorBar>{content}</ErrorBar>;
+  return (
+    <div className="notice" role="status">
+      {content}
     </div>
   );
-  return grave ? <AboveDialog>{bar}</AboveDialog> : bar;
 }
 
 function ReloadButton(): JSX.Element {
@@ -138,18 +146,16 @@ function UnopenedBar({ name, reason }: NonNullable<PlaygroundState['unopened']>)
     state.update === 'ready' ? runAfterReload(state) : undefined,
   );
   return (
-    <AboveDialog>
-      <div className="notice notice-grave" role="alert">
-        <p>
-          {files.notOpened(name, reason)}
-          {outcome !== undefined && `\n${notices.update[outcome]}`}
-        </p>
-        {outcome !== undefined && <ReloadButton />}
-        <Button actsOnce variant="text" onClick={dismissUnopened}>
-          {notices.dismiss}
-        </Button>
-      </div>
-    </AboveDialog>
+    <ErrorBar>
+      <p>
+        {files.notOpened(name, reason)}
+        {outcome !== undefined && `\n${notices.update[outcome]}`}
+      </p>
+      {outcome !== undefined && <ReloadButton />}
+      <Button actsOnce variant="text" onClick={dismissUnopened}>
+        {notices.dismiss}
+      </Button>
+    </ErrorBar>
   );
 }
 
@@ -178,13 +184,13 @@ function LoadFailureBar(): JSX.Element {
   const messages = useMessages();
   const { setLoadFailed } = useActions();
   return (
-    <div className="notice notice-grave" role="alert">
+    <ErrorBar>
       <p>{messages.failedPart.notLoaded}</p>
       <ReloadButton />
       <Button actsOnce variant="text" onClick={() => setLoadFailed(false)}>
         {messages.notices.dismiss}
       </Button>
-    </div>
+    </ErrorBar>
   );
 }
 
@@ -206,7 +212,7 @@ function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
       </div>
     );
   return (
-    <div key="error" className="notice notice-grave" role="alert">
+    <ErrorBar>
       <p>
         {messages.notices.badParameter[problem](
           name.slice(0, QUOTED_MAX),
@@ -227,7 +233,7 @@ function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
       <Button actsOnce variant="text" onClick={() => setBadParameter(undefined)}>
         {messages.notices.dismiss}
       </Button>
-    </div>
+    </ErrorBar>
   );
 }
 
@@ -297,11 +303,11 @@ export function useNotice(): JSX.Element | undefined {
   const slow = useLongStart();
   if (failure !== undefined)
     return (
-      <div className="notice notice-grave" role="alert">
+      <ErrorBar>
         <p>{messages.notices.openFailed(failure)}</p>
         <ReloadButton />
         <CopyReport report={failure} />
-      </div>
+      </ErrorBar>
     );
   // A failed download can be the reason why a file did not open.
   if (unopened !== undefined && !loadFailed) return <UnopenedBar {...unopened} />;

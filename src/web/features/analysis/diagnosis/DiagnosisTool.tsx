@@ -13,6 +13,7 @@ import { Introduction } from '#web/features/analysis/diagnosis/Introduction.tsx'
 import { PasteBox } from '#web/features/analysis/diagnosis/PasteBox.tsx';
 import { ToolLayout } from '#web/features/analysis/page/ToolLayout.tsx';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
+import { ErrorNotice } from '#web/shared/components/ErrorNotice.tsx';
 import { revealElement } from '#web/shared/hooks/host-page.ts';
 import '#web/features/analysis/diagnosis/diagnosis.css';
 
@@ -32,12 +33,12 @@ function Refusals({ refused, done }: DiagnosisState): JSX.Element {
     return describe(reason.kind === undefined ? reason : { type: 'other', kind: reason.kind });
   };
   return (
-    <Card padding="compact" tone="danger" role="alert">
+    <ErrorNotice error={refused}>
       {refused.map(({ name, reason }, at) => (
         <p key={at}>{messages.file(name, reasonText(reason))}</p>
       ))}
       {done !== undefined && <p>{messages.kept}</p>}
-    </Card>
+    </ErrorNotice>
   );
 }
 

@@ -9,7 +9,7 @@ import type { HistoryState } from '#web/store/state.ts';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
 import { operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
 import { englishHistory } from '#i18n/en/history.ts';
-import { revealElement } from '#web/shared/hooks/host-page.ts';
+import { ErrorNotice } from '#web/shared/components/ErrorNotice.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { VERBATIM } from '#web/shared/components/verbatim.ts';
@@ -97,13 +97,11 @@ export function HistoryReport({ history }: { readonly history: HistoryState }): 
   return (
     <Card as="section" padding="normal" gap={8} className="tool-card">
       <h2>{messages.title(name)}</h2>
-      <p
-        ref={answer?.type === 'error' ? revealElement : undefined}
-        role="status"
-        className="tool-verdict"
-      >
+      {answer?.type === 'error' && (
+        <ErrorNotice error={answer}>{messages.failed(answer)}</ErrorNotice>
+      )}
+      <p role="status" className="tool-verdict" hidden={answer?.type === 'error'}>
         {answer === undefined && messages.working}
-        {answer?.type === 'error' && messages.failed(answer)}
         {answer?.type === 'judged' && <Verdict judged={answer} />}
       </p>
       {answer?.type === 'judged' && answer.operations.length > 0 && <Operations judged={answer} />}

@@ -1,13 +1,13 @@
 /** Messages about saving, files and links, shown above the editor. */
 
-import { useEffect, useRef, type JSX } from 'react';
+import { type JSX } from 'react';
 import { useStore } from 'zustand';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
 import type { Stage } from '#web/features/build-raft/saved/saved-work.ts';
 import type { FailureFileProblem } from '#protocol/build-raft/failure-file.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { UnsavedWarning } from '#web/shared/components/UnsavedWarning.tsx';
-import { revealElement } from '#web/shared/hooks/host-page.ts';
+import { ErrorNotice } from '#web/shared/components/ErrorNotice.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { saveFile } from '#web/shared/save-file.ts';
 import type { Session } from '#web/features/build-raft/saved/session.ts';
@@ -95,18 +95,20 @@ function NoticeBody({ notice, session, onDismiss }: NoticeProps): JSX.Element {
 
 export function FileNoticeBar(props: NoticeProps): JSX.Element {
   const { dismiss } = useMessages(englishWorkbench).notices;
-  const isError = 'name' in props.notice || props.notice.type === 'tooLongForLink';
-  const bar = useRef<HTMLDivElement>(null);
-  // A file can be dropped anywhere on the page.
-  useEffect(() => {
-    if ('name' in props.notice) revealElement(bar.current);
-  }, [props.notice]);
-  return (
-    <div ref={bar} className={isError ? 'raft-notice raft-notice-grave' : 'raft-notice'}>
+  const { notice } = props;
+  const content = (
+    <>
       <NoticeBody {...props} />
       <Button actsOnce variant="icon" aria-label={dismiss} onClick={props.onDismiss}>
         ×
       </Button>
-    </div>
+    </>
+  );
+  return 'name' in notice || notice.type === 'tooLongForLink' ? (
+    <ErrorNotice className="raft-notice raft-notice-grave" error={notice}>
+      {content}
+    </ErrorNotice>
+  ) : (
+    <div className="raft-notice">{content}</div>
   );
 }

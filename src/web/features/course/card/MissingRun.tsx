@@ -5,7 +5,7 @@ import type { AddedRuns } from '#protocol/shared-run.ts';
 import { RunsProgress } from '#web/features/runs/RunsProgress.tsx';
 import { FileButton } from '#web/shared/components/FileButton.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
-import { revealElement } from '#web/shared/hooks/host-page.ts';
+import { ErrorNotice } from '#web/shared/components/ErrorNotice.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface OpenedFile {
@@ -42,11 +42,7 @@ export function MissingRun(): JSX.Element {
         <FileButton label={messages.open} onFile={open} />
       </Row>
       {adding && <RunsProgress label={restoring} progress={adding} />}
-      {opened && !isOpening && (
-        <p ref={revealElement} role="alert">
-          {problemOf(opened)}
-        </p>
-      )}
+      {opened && !isOpening && <ErrorNotice>{problemOf(opened)}</ErrorNotice>}
     </>
   );
 }
