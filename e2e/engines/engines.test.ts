@@ -3,6 +3,7 @@ import { ENGINES } from './browsers.ts';
 import type { OpenBrowser } from './open-browser.ts';
 import { openJourneyServer, type JourneyServer } from './journey-server.ts';
 import { runJourney } from './run-journey.ts';
+import { openWebkit } from './webkit.ts';
 import { PLAIN_HOST } from '../support/plain-http.ts';
 import { test } from '../support/seed.ts';
 
@@ -32,8 +33,6 @@ function addressOf(start: string, journey: (typeof JOURNEYS)[number][0], engine:
 
 for (const [journey, title] of JOURNEYS) {
   for (const { name, find } of ENGINES) {
-    // WebKit's quota cannot be set. The takeover tests another write that it rejects.
-    if (journey === 'full-disk' && name === 'WebKit') continue;
     test(`works in ${name}: ${title}`, async ({ seed }) => {
       if (journey === 'full-disk') test.slow();
       let open: OpenBrowser | undefined;
@@ -45,6 +44,8 @@ for (const [journey, title] of JOURNEYS) {
       }
       test.skip(open === undefined, `no ${name}: ${missing}`);
       if (open === undefined) return;
+      const lacksQuota = journey === 'full-disk' && name === 'WebKit' && open !== openWebkit;
+      test.skip(lacksQuota, "Playwright's WebKit cannot set a quota");
       await runJourney({
         server: {
           ...server,

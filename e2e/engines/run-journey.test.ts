@@ -51,7 +51,7 @@ for (const { launches, result, notices } of CASES) {
         for (const report of REPORTS[launch]) post(report);
         return {
           close: async () => void closed.push(launch),
-          hasCrashed: async () => launch === 'crash',
+          hasCrashed: () => launch === 'crash',
         };
       },
       log: () => undefined,

@@ -38,9 +38,7 @@ async function attempt({ server, open, log, limits = LIMITS }: Journey): Promise
     if (browser === undefined) return { type: 'not-started' };
     const ending = await ended;
     if (ending.type !== 'silent') return ending;
-    // A driver that does not answer has shown no crash.
-    const hasCrashed = await browser.hasCrashed?.().catch(() => false);
-    return hasCrashed === true ? { ...ending, type: 'crashed' } : ending;
+    return browser.hasCrashed?.() === true ? { ...ending, type: 'crashed' } : ending;
   } finally {
     await browser?.close();
     clearTimeout(timer);

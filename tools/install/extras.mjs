@@ -20,7 +20,11 @@ import { describeFailure, runPlaywright } from './machine.mjs';
 export const DEBIAN_PACKAGES = {
   chromium: { 'chromium-headless-shell': '/usr/bin/chromium-headless-shell' },
   firefox: { 'firefox-esr': '/usr/bin/firefox-esr' },
-  webkit: { 'webkit2gtk-driver': '/usr/bin/WebKitWebDriver', xvfb: '/usr/bin/Xvfb' },
+  webkit: {
+    'gir1.2-webkit2-4.1': '/usr/share/doc/gir1.2-webkit2-4.1',
+    'python3-gi': '/usr/lib/python3/dist-packages/gi',
+    xvfb: '/usr/bin/Xvfb',
+  },
   ffmpeg: { ffmpeg: '/usr/bin/ffprobe' },
   languages: { 'golang-go': '/usr/bin/go', python3: '/usr/bin/python3' },
   clients: {

@@ -147,7 +147,10 @@ describe('installing the programs for --all', () => {
     'log: The full test run needs to install:\n  - system packages, with apt-get: firefox-esr, xvfb';
   const INSTALL = 'apt-get install -y --no-install-recommends firefox-esr xvfb';
   async function install(setup: Setup) {
-    const fake = fakeMachine({ files: ['/usr/bin/WebKitWebDriver'], ...setup });
+    const fake = fakeMachine({
+      files: ['/usr/share/doc/gir1.2-webkit2-4.1', '/usr/lib/python3/dist-packages/gi'],
+      ...setup,
+    });
     await installExtras(fake.machine, await planExtras(fake.machine, ['firefox', 'webkit']));
     return fake;
   }

@@ -70,7 +70,29 @@ async function expectSeparateRun(): Promise<void> {
   tab.close();
 }
 
+async function restoreBackup(): Promise<void> {
+  let tab = await openTab();
+  await put(tab, 'k1');
+  await nameRun(tab);
+  const backup = await tab.download('Save named runs');
+  await tab.press('Close');
+  await closeAndDeleteRuns(tab);
+  tab = await openTab();
+  await tab.press('Runs');
+  await tab.upload('dialog input[type=file]', backup);
+  await tab.reads('.saved-run', new RegExp(NAME));
+  await tab.pressIn('.saved-run', NAME, 'Open');
+  await tab.until('the restored run', () => tab.title.includes(NAME));
+  await tab.setSpeed('1');
+  await pressTime(tab, 'Run');
+  await expectKeys(tab, 'k1');
+  await closeAndDeleteRuns(tab);
+}
+
 export async function storage(step: Step): Promise<void> {
+  await restoreBackup();
+  await step('a backup');
+
   let tab = await openTab();
   await put(tab, 'k1');
   await reload(tab);
@@ -82,21 +104,6 @@ export async function storage(step: Step): Promise<void> {
 
   await expectSeparateRun();
   await step('a second tab');
-
-  await nameRun(tab);
-  const backup = await tab.download('Save named runs');
-  tab.close();
-  await deleteRuns();
-  tab = await openTab();
-  await tab.press('Runs');
-  await tab.upload('dialog input[type=file]', backup);
-  await tab.reads('.saved-run', new RegExp(NAME));
-  await tab.pressIn('.saved-run', NAME, 'Open');
-  await tab.until('the restored run', () => tab.title.includes(NAME));
-  await tab.setSpeed('1');
-  await pressTime(tab, 'Run');
-  await expectKeys(tab, 'k1 k2');
-  await step('a backup');
 }
 
 export async function plainHttp(step: Step): Promise<void> {
@@ -129,7 +136,11 @@ const ended = (request: IDBRequest): Promise<unknown> =>
   });
 
 /** Leaves the site's storage as it is in a new profile. */
-async function deleteRuns(): Promise<void> {
+async function closeAndDeleteRuns(tab: User): Promise<void> {
+  // If a worker ends during a transaction, WebKit keeps its connection until the process exits
+  // (bug 324094), which would block the deletion. Unlike a tab, a frame has no process of its own.
+  await pressTime(tab, 'Pause');
+  tab.close();
   for (const { name = '' } of await indexedDB.databases())
     if (name.startsWith('etcd-playground')) await ended(indexedDB.deleteDatabase(name));
 }
@@ -152,8 +163,7 @@ async function overflow(valueBytes: number): Promise<number> {
   const keys = await keysOf(tab);
   if (!tab.title.includes(NAME) || saved.some((key) => !keys.includes(key)))
     throw new Error(`"${tab.title}" has ${keys.join()}, but ${saved.join()} were saved`);
-  tab.close();
-  await deleteRuns();
+  await closeAndDeleteRuns(tab);
   return saved.length;
 }
 
