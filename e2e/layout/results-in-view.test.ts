@@ -1,5 +1,6 @@
 /** The result of a click is uncovered and inside the window, without any scrolling by the user. */
 import type { Locator, Page } from '@playwright/test';
+import type { RunOptions } from '#sim/run/options.ts';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { etcdctlAt, pausedLink } from '../support/paused-link.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
@@ -21,9 +22,13 @@ const response = (page: Page): Locator => page.locator('.client-responses li > d
 const watch = (page: Page): Locator => page.locator('.client-watches .client-item > div').last();
 
 /** Opens a running cluster after these etcdctl commands. */
-async function open(playground: Playground, lines: readonly string[]): Promise<void> {
+async function open(
+  playground: Playground,
+  lines: readonly string[],
+  options: Partial<RunOptions> = { enableV2: true },
+): Promise<void> {
   const commands = lines.map((line, at) => etcdctlAt(1e6 + at * 300_000, ...line.split(' ')));
-  const spec = { ...newRunSpec(7, { ...defaultRunOptions(), enableV2: true }), commands };
+  const spec = { ...newRunSpec(7, { ...defaultRunOptions(), ...options }), commands };
   await playground.open(pausedLink(spec, 6e6, {}));
   await expect.poll(() => playground.seconds()).toBe(6);
   await playground.page.getByLabel('Speed').selectOption('2');
@@ -73,9 +78,8 @@ async function useClient(page: Page, isDenied: boolean): Promise<void> {
   await expect(watches).toBeHidden();
 }
 
-async function useData(page: Page, isDenied: boolean): Promise<void> {
+function dataOf(page: Page) {
   const view = page.locator('.data-view');
-  const form = (name: string): Locator => view.getByRole('form', { name, exact: true });
   const show = async (name: string): Promise<void> => {
     await tab(page, 'Data').click();
     await button(page.locator('.data-tabs'), name).click();
@@ -93,6 +97,12 @@ async function useData(page: Page, isDenied: boolean): Promise<void> {
     const head = view.locator('.fold-head').filter({ hasText: name });
     if ((await head.getAttribute('aria-expanded')) === 'false') await head.click();
   };
+  return { view, show, run, runInTerminal, expand };
+}
+
+async function useData(page: Page, isDenied: boolean): Promise<void> {
+  const { view, show, run, runInTerminal, expand } = dataOf(page);
+  const form = (name: string): Locator => view.getByRole('form', { name, exact: true });
 
   await show('Keys');
   await button(view, 'New key').click();
@@ -192,6 +202,85 @@ for (const [name, device] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
         if (device === PHONE) await dock.click();
         await useData(page, user === 'guest');
       });
+
+    test('Disarm, a watcher’s Stop and Enable show their results', async ({ playground, page }) => {
+      const { view, show, run, runInTerminal } = dataOf(page);
+      const lines = ['user add root:pw', `put big ${'x'.repeat(20_000)}`];
+      await open(playground, lines, { quotaBackendBytes: 32_768 });
+      await show('Storage');
+      await run(button(view, 'Disarm'), 'alarm disarm');
+
+      await show('Watchers');
+      await expect(view.locator('.empty')).toBeVisible();
+      await runInTerminal(button(view, 'Watch in a terminal'));
+      await show('Watchers');
+      await button(view, /^Stop the watch/).click();
+      await expectInView(view.locator('.empty').first());
+
+      await show('Users');
+      await run(button(view, 'Enable'), 'auth enable');
+    });
+
+    test('a new cluster with the v2 API shows its form', async ({ playground, page }) => {
+      const { view, show } = dataOf(page);
+      // Leaving a link's run would bring back the user's own layout.
+      await playground.open();
+      await show('More…');
+      await show('v2 keys');
+      await playground.begin(() => button(view, 'New cluster with the v2 API').click());
+      await expectInView(view.getByRole('form', { name: 'Set' }).getByLabel('Path'));
+    });
+
+    test('Watch again shows the new watch', async ({ playground, page }) => {
+      await open(playground, [...WITH_AUTH]);
+      if (device === PHONE) await page.locator('.client-dock-button').click();
+      const watches = page.locator('.client-watches');
+      await page.getByLabel('Run commands as').fill('guest:pw');
+      await send(page, 'Watch');
+      await expectInView(watches.getByText(DENIED));
+      await page.getByLabel('Run commands as').fill('root:pw');
+      await button(watches, 'Watch again').click();
+      await expect(watches.getByText(DENIED)).toBeHidden();
+      await expectInView(watch(page));
+    });
+
+    test('the Members dialog shows a refusal, and uncovers a change', async ({
+      playground,
+      page,
+    }) => {
+      await open(playground, WITH_AUTH);
+      const dialog = page.getByRole('dialog');
+      const click = (name: string | RegExp) => button(dialog, name).last().click();
+      const remove = async (): Promise<void> => {
+        await click('Remove etcd-3 from the cluster');
+        await expectInView(dialog.locator('.data-note'));
+        await click('Remove etcd-3 from the cluster');
+      };
+      const reopen = async (): Promise<void> => {
+        await expect(dialog).toBeHidden();
+        await expectInView(page.locator('.headline'));
+        await playground.member('etcd-1').press('Shift+F10');
+        await page.getByRole('menuitem', { name: 'Add or remove members' }).click();
+      };
+      const refusal = (command: string) =>
+        dialog.locator('.run:not(.run-busy)').filter({ hasText: command });
+      await reopen();
+      await dialog.getByLabel('Run commands as').fill('guest:pw');
+      await remove();
+      await expectInView(refusal('member remove'));
+      await click('Add etcd-4 as a voter');
+      await expectInView(refusal('member add'));
+
+      await dialog.getByLabel('Run commands as').fill('root:pw');
+      await click('Add etcd-4 as a learner');
+      await reopen();
+      await click('Start etcd-4');
+      await expectInView(dialog.getByText('It has caught up.'));
+      await click('Promote etcd-4');
+      await reopen();
+      await click(/^Make leader/);
+      await reopen();
+    });
 
     test('the prompt stays in view when the terminal’s member dies', async ({
       playground,
