@@ -9,8 +9,8 @@ import { etcdctlAt, pausedLink } from '../support/paused-link.ts';
 
 test.use(FULL_MOTION);
 
-/** A put is sent at 1.5 s. The page opens paused just after that. */
-const OPENS_AT = 1_501_000;
+/** A put is sent at 1.5 s. The page opens paused while the leader's appends are in flight. */
+const OPENS_AT = 1_508_000;
 const LINK = pausedLink(
   {
     ...newRunSpec(7, { ...defaultRunOptions(), nodes: 3 }),
@@ -24,14 +24,12 @@ const inspector = (page: Page): Locator => page.getByRole('region', { name: 'Sel
 const appends = (page: Page): Locator =>
   page.locator('[data-hit="message"]').filter({ hasText: /^AppendEntries from/ });
 
-async function step(playground: Playground): Promise<void> {
-  const before = await playground.seconds();
-  await playground.page
+/** A step may leave the clock as it is, so each caller waits for its own result. */
+const step = ({ page }: Playground): Promise<void> =>
+  page
     .getByRole('region', { name: 'Time' })
     .getByRole('button', { name: 'Step', exact: true })
     .click();
-  await expect.poll(async () => playground.seconds()).toBeGreaterThanOrEqual(before);
-}
 
 /** Returns the arrival time of the selected message, in virtual seconds. */
 async function arrival(page: Page): Promise<number> {
@@ -45,10 +43,6 @@ async function chooseAppend(playground: Playground): Promise<void> {
   await page.goto(`./#${LINK}`);
   await expect.poll(async () => playground.seconds(), { timeout: 30_000 }).toBe(OPENS_AT / 1e6);
   await playground.setStepSize('message');
-  await expect(async () => {
-    if ((await appends(page).count()) === 0) await step(playground);
-    await expect(appends(page).first()).toBeAttached({ timeout: 500 });
-  }).toPass({ timeout: 30_000 });
   await appends(page).first().click({ force: true });
   await expect(inspector(page)).toBeVisible();
 }
@@ -129,14 +123,14 @@ test('"Deliver now" delivers a message before its scheduled arrival', async ({
 
 test('a dropped message is never delivered', async ({ playground, page }) => {
   await chooseAppend(playground);
+  const { receiver } = await fields(page);
   await press(page, 'Drop');
   await expect(playground.lastLine).toHaveText(/^play message \d+ --drop$/);
   await step(playground);
   // A dropped message has no actions.
   await expect(page.getByRole('group', { name: 'Message actions' })).toBeHidden();
   // The buttons also disappear when a message is delivered, so check that it was lost.
-  await page.getByRole('button', { name: 'Back to events' }).click();
-  await expect(page.getByRole('list', { name: 'Events' })).toContainText(
-    /lost an AppendEntries request from etcd-\d to etcd-\d: you dropped it/,
-  );
+  await page.getByRole('button', { name: 'Space-time' }).click();
+  await expect(page.locator('.flight-lost')).toHaveCount(1);
+  await expect(page.locator('.flight-lost')).toContainText(new RegExp(`to ${receiver}`));
 });
