@@ -73,8 +73,9 @@ describe('the search index', () => {
     },
   );
 
+  // A regression test: the hints were tuned on these queries, so it does not measure accuracy.
   // Model-labelled. An address without a section stands for all sections of its page.
-  it("answers at least five in six of a beginner's queries", () => {
+  it('still answers five in six of the queries that it was tuned on', () => {
     const answerable = Object.entries<string[]>(BEGINNER_QUERIES).filter(
       ([, all]) => all.length > 0,
     );
