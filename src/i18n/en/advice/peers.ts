@@ -454,6 +454,7 @@ export const peers: AreaText<'peers'> = {
       'This happened {episodes} times, and the following figures are for the last episode.',
       'From {since}, it started {count|election|elections} without success.',
       'The partition lasted about {duration}.',
+      'The other members’ logs end at {othersEndAt}, so those members may have frozen instead.',
     ],
     steps: {
       findNetworkChanges:

@@ -357,6 +357,7 @@ export const peers: AreaText<'peers'> = {
       '这种情况发生了 {episodes} 次，以下是最后一次的数据。',
       '从 {since} 起，它发起了 {count} 次选举，均未成功。',
       '分区持续了约 {duration}。',
+      '其他成员的日志在 {othersEndAt} 就结束了，因此也可能是那些成员被冻结了。',
     ],
     steps: {
       findNetworkChanges: '查看该机器当时是否有链路、路由或防火墙变更。',

@@ -12,6 +12,7 @@ import { englishAdvice } from '#i18n/en/advice.ts';
 import { englishReport } from '#i18n/en/diagnosis-report.ts';
 import { englishIncident } from '#i18n/en/incident.ts';
 import { messages as chineseIncident } from '#i18n/zh-CN/incident.ts';
+import { LINK_SETS, simulateCuts, withoutProbes } from '#node/cli/diagnose/testing/link-cuts.ts';
 import { textOutput } from '#node/cli/diagnose/text-output.ts';
 import { explain } from '#node/cli/incident/explain.ts';
 import { reproducibleScenario } from '#node/cli/incident/scenario.ts';
@@ -69,6 +70,17 @@ it('says that a leader that hangs went silent', () => {
   expect(textOf(files)).toMatch(/^The leader acme-db-ams went silent at about 14:26:00/);
   expect(textOf(files)).not.toContain('No known problem');
   expect(reportOf(files, true)).toMatch(/The leader member-\d went silent/);
+});
+
+it('says that the majority may have frozen, if its logs end before a partition', () => {
+  const isolation = LINK_SETS.find(
+    (set) => set.length === 4 && set.every((link) => link.includes('etcd-1')),
+  );
+  const links = assertDefined(isolation, 'links');
+  const cuts = simulateCuts({ hasPreVote: true, times: 3, links, seed: 23 });
+  const textAt = (stage: keyof typeof cuts) => textOf(withoutProbes(cuts[stage]).logs);
+  expect(textAt('ongoing')).toMatch(/etcd-1 was cut off.*may\s+have\s+frozen\s+instead/s);
+  expect(textAt('healed')).not.toContain('frozen');
 });
 
 it('marks the guessed times and states the outage if all members were killed', () => {

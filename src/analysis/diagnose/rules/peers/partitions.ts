@@ -69,6 +69,17 @@ function reachValues({ members, incident }: Facts, { cut, healedAt }: Partition)
   return { heardBy: listOf(peers), leader: leader && nameOfMember(members, leader.member) };
 }
 
+/**
+ * Returns the last line of the other members, if it is from before a partition that has not healed.
+ * A healthy majority may log nothing for a while, and a frozen one looks the same.
+ */
+function lastSignOfOthers(facts: Facts, member: string, { cut, healedAt }: Partition) {
+  if (healedAt !== undefined) return undefined;
+  const others = [...activityOf(facts).entries].filter(([name]) => name !== member);
+  const last = latest(others.flatMap(([, entries]) => entries));
+  return (last?.at ?? Infinity) < cut.from ? last : undefined;
+}
+
 /** Describes the last of a member's partitions, and counts the others. */
 function describe(facts: Facts, member: string, series: readonly Partition[]): Detection[] {
   const last = series.at(-1);
@@ -98,6 +109,7 @@ function describe(facts: Facts, member: string, series: readonly Partition[]): D
     values: {
       ...reachValues(facts, last),
       since: clockTime(first),
+      othersEndAt: clockTime(lastSignOfOthers(facts, member, last)),
       count: count <= 0 || first === undefined ? undefined : count,
       duration: healedAt === undefined || wasDown ? undefined : roundedDuration(healedAt - cut.at),
     },
