@@ -18,6 +18,7 @@ export const englishObjects = defineNamespace('objects', {
   noKey: (prefix: string): string => `No “${prefix}” key`,
   unavailable: 'Cannot be read',
   client: 'client',
+  you: 'you',
   frozen: (client: string): string => `${client} (frozen)`,
   more: 'some are not shown',
   revision: (revision: number): string => `revision ${revision}`,
@@ -56,7 +57,7 @@ export const englishObjects = defineNamespace('objects', {
   watch: {
     title: (client: string, key: string): string => `${client}: watch ${key}`,
     open: (member: string, revision: number): string =>
-      `open on ${member}, watching from revision ${revision}`,
+      `open on ${member}, waiting for revision ${revision}`,
     from: (revision: number): string => ` from revision ${revision}`,
     faults: {
       late: (member: string, revision: number): string =>

@@ -18,6 +18,7 @@ export const messages: typeof englishObjects = {
   noKey: (prefix) => `没有“${prefix}”键`,
   unavailable: '无法读取',
   client: '客户端',
+  you: '你',
   frozen: (client) => `${client}（已冻结）`,
   more: '部分未显示',
   revision: (revision) => `修订版本 ${revision}`,
@@ -50,7 +51,7 @@ export const messages: typeof englishObjects = {
   },
   watch: {
     title: (client, key) => `${client} 监听 ${key}`,
-    open: (member, revision) => `已连接 ${member}，从修订版本 ${revision} 起监听`,
+    open: (member, revision) => `已连接 ${member}，等待修订版本 ${revision}`,
     from: (revision) => `，从修订版本 ${revision} 开始`,
     faults: {
       late: (member, revision) => `${member} 从 ${revision + 1} 开始，跳过了 ${revision}`,

@@ -1,14 +1,13 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { englishObjects } from '#i18n/en/objects.ts';
+import { messages as chineseObjects } from '#i18n/zh-CN/objects.ts';
 import type { KeySet, ObjectView } from '#protocol/data/objects.ts';
 import { countdownText } from '#web/features/objects/drawing/lease-cards.tsx';
 import { ObjectsDrawing } from '#web/features/objects/drawing/ObjectsDrawing.tsx';
 
-const textsOf = (object: ObjectView): readonly string[] =>
-  renderToStaticMarkup(
-    <ObjectsDrawing objects={[object]} now={0} width={380} words={englishObjects} />,
-  )
+const textsOf = (object: ObjectView, words = englishObjects): readonly string[] =>
+  renderToStaticMarkup(<ObjectsDrawing objects={[object]} now={0} width={380} words={words} />)
     .split(/<[^>]+>/)
     .filter(Boolean);
 
@@ -69,4 +68,30 @@ it('marks every database when one member has raised NOSPACE', () => {
 it('shows a new leader’s extension apart from the TTL', () => {
   const lease = { ttl: 5, expiresAt: 0, extension: 1 };
   expect([5.9, 5].map((left) => countdownText(lease, left))).toEqual(['5+1', '5']);
+});
+
+const WATCH = {
+  client: 'you',
+  isFrozen: false,
+  key: 'x',
+  member: 'etcd-1',
+  state: 'open',
+  nextRevision: 4,
+  events: [{ key: 'x', value: 'fig', revision: 3, state: 'received' }],
+} as const;
+
+it('does not call a watch’s next revision its start', () => {
+  expect(textsOf({ type: 'watches', watches: [WATCH], compactRevision: 0 })).toContain(
+    'open on etcd-1, waiting for revision 4',
+  );
+});
+
+it.each<ObjectView>([
+  { type: 'watches', watches: [WATCH], compactRevision: 0 },
+  { type: 'watches', watches: [{ ...WATCH, isFrozen: true }], compactRevision: 0 },
+  { type: 'cache', client: 'you', cache: undefined, store: undefined },
+])('names the user in the page’s language in a card of type $type', (object) => {
+  const text = textsOf(object, chineseObjects).join(' ');
+  expect(text).toContain('你');
+  expect(text).not.toContain('you');
 });

@@ -2,6 +2,7 @@
 
 import type { JSX, ReactNode } from 'react';
 import type { englishObjects } from '#i18n/en/objects.ts';
+import { isUser } from '#i18n/user.ts';
 import type { KeyItem, ObjectClient } from '#protocol/data/objects.ts';
 import type { LessonHighlight } from '#protocol/lesson-picture.ts';
 import { textWidth, truncate } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
@@ -46,8 +47,11 @@ export const shortKey = (key: string): string => (key.length > KEY_CHARS_MAX ? l
 export const itemText = ({ key, value }: KeyItem, name = shortKey(key)): string =>
   value === undefined ? `del ${name}` : `${name}=${value}`;
 
+export const clientLabel = (client: string, words: ObjectWords): string =>
+  isUser(client) ? words.you : client || words.client;
+
 export const clientText = ({ client, isFrozen }: ObjectClient, words: ObjectWords): string =>
-  isFrozen ? words.frozen(client) : client || words.client;
+  isFrozen ? words.frozen(clientLabel(client, words)) : clientLabel(client, words);
 
 /** Returns the highlight attribute of an element that shows these things. */
 export const marks = (

@@ -6,6 +6,7 @@ import type { KeyItem, KeySet, ObjectView } from '#protocol/data/objects.ts';
 import {
   CHIP_HEIGHT,
   chipWidth,
+  clientLabel,
   Icon,
   itemText,
   KeyChip,
@@ -157,7 +158,7 @@ export function cacheCard(
   const verdict = isFailure ? words.copies.differs : words.copies.matches;
   const hidden = keys.length > shown.length ? ` · +${keys.length - shown.length}` : '';
   return {
-    title: words.copies.cacheOf(client),
+    title: words.copies.cacheOf(clientLabel(client, words)),
     note: isComparable ? verdict + hidden : undefined,
     isFailure,
     height,

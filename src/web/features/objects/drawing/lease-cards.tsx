@@ -12,6 +12,7 @@ import type {
 } from '#protocol/data/objects.ts';
 import {
   chipWidth,
+  clientLabel,
   clientText,
   Icon,
   itemText,
@@ -226,7 +227,8 @@ export function lockCard(
   const hidden = contenders.length > places ? ` · +${contenders.length - places}` : '';
   return {
     title: isElection ? words.lock.election(name) : words.lock.title(name),
-    note: (holder ? words.lock.holder(holder.client || words.client) : words.lock.free) + hidden,
+    note:
+      (holder ? words.lock.holder(clientLabel(holder.client, words)) : words.lock.free) + hidden,
     height: LOCK_HEIGHT,
     body: contenders.slice(first, first + places).map((contender, i) => (
       <g
