@@ -305,3 +305,10 @@ it('says in the page’s language that a member is down', async () => {
     expect(page.element.textContent).not.toContain('is not running');
   }
 });
+
+it('does not say that a linearizable list ignores permissions', async () => {
+  const page = await open('keys', AUTH);
+  await page.fill('Read', 'linearizable');
+  await page.shows('permissions');
+  expect(page.element.textContent).not.toContain('This view looks inside');
+});

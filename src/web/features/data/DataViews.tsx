@@ -115,6 +115,8 @@ export function DataViews(): JSX.Element {
     const current = buttons.current?.querySelector('[aria-current]');
     if (view !== 'keys' || buttons.current?.scrollLeft !== 0) revealElement(current);
   }, [view]);
+  // The Keys view can also read as the user.
+  const unchecked = view === 'keys' ? messages.uncheckedKeys : messages.unchecked;
   return (
     <>
       <nav ref={buttons} className="data-tabs" aria-label={messages.title}>
@@ -141,7 +143,7 @@ export function DataViews(): JSX.Element {
           </Button>
         )}
       </nav>
-      <RunAsField note={view === 'txn' || view === 'load' ? undefined : messages.unchecked} />
+      <RunAsField note={view === 'txn' || view === 'load' ? undefined : unchecked} />
       <Body key={view} view={view} />
     </>
   );
