@@ -4,7 +4,7 @@ import { useEffect, useRef, useState, type JSX } from 'react';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { viewerOf } from '#protocol/lesson.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
-import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { foldActions } from '#web/shared/text/fold-actions.ts';
 import { longEventText } from '#web/shared/text/event-text.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
@@ -85,6 +85,8 @@ export function LiveAnnouncer(): JSX.Element {
   const { playground } = usePage();
   const heard = useRef<AnnouncementCursor>({ generation: -1, seq: -1 });
   const [text, setText] = useState('');
+  // A screen reader can still browse to an announcement after its run has left the screen.
+  if (!useAppState(showsEvents) && text !== '') setText('');
   useEffect(() => {
     const timer = window.setInterval(() => {
       const state = playground.store.getState();
