@@ -57,7 +57,7 @@ function TimelineFailures({
 }: FindingsProps & { readonly failures: readonly string[] }): JSX.Element {
   const { failure } = useMessages(englishDiagnosis);
   return (
-    <Card as="section" padding="normal" gap={8} className="tool-card finding">
+    <Card as="section" padding="normal" gap={8} className="tool-card finding finding-first">
       <h2>{failure.title}</h2>
       {failures.map((text, at) => (
         <p key={at} className="finding-what">
