@@ -336,3 +336,17 @@ test('in presentation mode, the lesson prompt stays fully visible while selectin
   await expect(page.getByRole('button', { name: 'Cancel' })).toBeVisible();
   await expect.poll(async () => findLayoutDefects(page)).toEqual([]);
 });
+
+test.describe('on a phone', () => {
+  test.use({ hasTouch: true });
+
+  test('the caption leaves room for Why?', async ({ playground, page }) => {
+    await presentPaused(playground);
+    await page.setViewportSize({ width: 390, height: 760 });
+    const why = page.locator('.what-happened > button');
+    const overlap = (button: HTMLElement): number =>
+      button.offsetWidth -
+      Number.parseFloat(getComputedStyle(button.parentElement ?? button).paddingRight);
+    await expect.poll(() => why.evaluate(overlap)).toBeLessThanOrEqual(0);
+  });
+});
