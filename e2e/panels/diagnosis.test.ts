@@ -100,7 +100,10 @@ test('markup in a log stays text, and the report can mask addresses', async ({ p
   expect(masked).not.toContain('10.4.0.7');
 });
 
-test('the choice to mask a report stays until the user changes it', async ({ page }) => {
+test('the choice to mask a report stays until the user changes it', async ({
+  page,
+  playground,
+}) => {
   const mask = page.getByRole('checkbox', { name: 'Mask addresses and key names' });
   const add = (member: string): Promise<void> =>
     page
@@ -117,7 +120,12 @@ test('the choice to mask a report stays until the user changes it', async ({ pag
   await mask.check({ timeout: 60_000 });
   await add('etcd-2');
   await expect(page.getByText('etcd-2 is leader in term 2.').first()).toBeVisible();
+  await expect(mask).toBeChecked();
   expect(await copyReport('Addresses and key names are masked.')).not.toContain('etcd-1');
+  await page.getByRole('button', { name: 'Reproduce it in the playground' }).click();
+  await expect(playground.member('etcd-1')).toBeVisible({ timeout: 60_000 });
+  await page.goBack();
+  await expect(mask).toBeChecked();
   await page.reload();
   await add('etcd-1');
   await expect(mask).toBeChecked({ timeout: 60_000 });

@@ -105,6 +105,16 @@ describe('a result that is shown without its command', () => {
     expect(page.element.querySelector('.run, .key-detail-head')).toBeNull();
   });
 
+  it('does not come back when another user reopens Keys', async () => {
+    const page = await asRoot('keys');
+    await page.fill('Read', 'linearizable');
+    await page.settle();
+    await page.fill('Run commands as', 'ann:pw');
+    await page.click('Leases');
+    await page.click('Keys');
+    expect(page.element.textContent).not.toContain('--user=root');
+  });
+
   it('leaves any view when the user changes, even if it arrives later', async () => {
     const page = await asRoot('leases');
     await page.submit('TTL', '60');
@@ -270,6 +280,16 @@ describe('a form that a button opens', () => {
     press();
     press();
     expect(focused()).toHaveProperty('value', '42');
+  });
+
+  it('keeps an edit when Edit is clicked again', async () => {
+    const page = await open('keys', SETUP);
+    await page.select('k');
+    await page.click('Edit');
+    page.element.querySelector('textarea')?.focus();
+    typeText('mine');
+    await page.click('Edit');
+    expect(page.element.querySelector('textarea')?.value).toBe('mine');
   });
 
   it('keeps an edit when its card is closed', async () => {
