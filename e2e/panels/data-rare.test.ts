@@ -91,7 +91,7 @@ test('one user sends the requests of the Client panel and every data view', asyn
   await expect(page.getByText('This table looks inside the members')).toBeVisible();
 
   await openView(playground, 'Keys');
-  await expect(page.getByText('Reading the local store ignores permissions')).toBeVisible();
+  await expect(page.getByText('Reading inside the member ignores permissions')).toBeVisible();
   await expect(page.getByRole('combobox', { name: 'Read' })).not.toContainText('serializable');
   await page.getByRole('button', { name: 'New key' }).click();
   const form = page.getByRole('form', { name: 'New key' });

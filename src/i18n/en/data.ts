@@ -33,7 +33,7 @@ export const englishData = defineNamespace('data', {
   ask: 'Endpoint',
   askExplained: 'the member that receives reads and commands',
   unchecked: 'This view looks inside the member and ignores permissions.',
-  uncheckedKeys: 'Reading the local store ignores permissions.',
+  uncheckedKeys: 'Reading inside the member ignores permissions.',
   loading: 'Reading…',
   memberErrors: {
     down: (member: string): string => `${member} is not running`,

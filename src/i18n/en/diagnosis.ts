@@ -41,7 +41,9 @@ export const englishDiagnosis = defineNamespace('diagnosis', {
       'No logs at hand? The sample logs were recorded from three real etcd members while the leader’s disk was slowed down.',
   },
   reading: (files: number): string => `Reading ${count(files, 'file')}…`,
-  finished: (findings: number): string => `The diagnosis is ready: ${count(findings, 'finding')}.`,
+  /** A count of 0 would sound like an all-clear, although the timeline may show a failure. */
+  finished: (findings: number): string =>
+    `The diagnosis is ready${findings === 0 ? '' : `: ${count(findings, 'finding')}`}.`,
   cancel: 'Cancel',
   refused: {
     file: (name: string, reason: string): string => `${name} was not added: ${reason}`,

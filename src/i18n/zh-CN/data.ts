@@ -20,7 +20,7 @@ export const messages: DataMessages = {
   ask: '读取成员',
   askExplained: '读取哪个成员的存储，命令发给哪个成员',
   unchecked: '此视图直接查看成员内部，不受用户权限的限制。',
-  uncheckedKeys: '读取本地存储时，不受用户权限的限制。',
+  uncheckedKeys: '直接读取成员内部时，不受用户权限的限制。',
   loading: '正在读取…',
   memberErrors: {
     down: (member) => `${member} 没有运行`,

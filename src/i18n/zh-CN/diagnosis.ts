@@ -38,7 +38,7 @@ export const messages: typeof englishDiagnosis = {
     sample: '手头没有日志？示例日志录自三个真实的 etcd 成员，期间领导者的磁盘被人为拖慢。',
   },
   reading: (files) => `正在读取 ${number(files)} 个文件…`,
-  finished: (findings) => `诊断完成，共 ${findings} 项结论。`,
+  finished: (findings) => (findings === 0 ? '诊断完成。' : `诊断完成，共 ${findings} 项结论。`),
   cancel: '取消',
   refused: {
     file: (name, reason) => `没有添加 ${name}：${reason}`,
