@@ -35,6 +35,8 @@ for (const [journey, title] of JOURNEYS) {
   for (const { name, find } of ENGINES) {
     test(`works in ${name}: ${title}`, async ({ seed }) => {
       if (journey === 'full-disk') test.slow();
+      const isCovered = name === 'Chromium' && (journey === 'main' || journey === 'pictures');
+      test.skip(IS_SAMPLED && isCovered, 'Chromium runs this journey only with --all');
       let open: OpenBrowser | undefined;
       let missing = '';
       try {

@@ -81,7 +81,7 @@ test('an embed in its own tab focuses the terminal @ci', FRESH_BROWSER, async ({
 
 test.describe('an embed in an article', FRESH_BROWSER, () => {
   for (const width of [1000, 375])
-    for (const [name, link, part] of width === 1000 ? EMBEDS : sampleEvery(10, EMBEDS))
+    for (const [name, link, part] of sampleEvery(width === 1000 ? 3 : 10, EMBEDS))
       test(`opens ${name} at ${width} px without moving anything @ci`, async ({ page }) => {
         const embed = await openArticle(page, link, width);
         await expect(embed.locator(part).first()).toBeAttached();
@@ -95,7 +95,7 @@ test.describe('an embed in an article', FRESH_BROWSER, () => {
         expect(scrolled).toBe(0);
       });
 
-  for (const [link, section] of SECTIONS)
+  for (const [link, section] of sampleEvery(2, SECTIONS))
     test(`opens ${link} without moving the article @ci`, async ({ page }) => {
       const heading = (await openArticle(page, `&page=${link}`)).locator(section);
       await expect(heading).toBeAttached();

@@ -1,5 +1,6 @@
 /** The result of a click is uncovered and inside the window, without any scrolling by the user. */
 import type { Locator, Page } from '@playwright/test';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { etcdctlAt, pausedLink } from '../support/paused-link.ts';
@@ -186,7 +187,8 @@ for (const [name, device] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
   test.describe(`on a ${name}`, () => {
     test.use(device);
 
-    for (const user of ['root', 'guest'])
+    // A sample has one user on each device.
+    for (const user of sampleEvery(2, device === LAPTOP ? ['root', 'guest'] : ['guest', 'root']))
       test(`every action of Client and Data shows its result to ${user} @ci`, async ({
         playground,
         page,

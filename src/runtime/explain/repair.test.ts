@@ -1,5 +1,6 @@
 /** Checks that an answer after a repeated fault is about the right one. etcd-3 leads at first. */
 import { describe, expect, it } from 'vitest';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { assertDefined } from '#base/assert.ts';
 import { englishWhy } from '#i18n/en/why.ts';
 import { messages as chineseWhy } from '#i18n/zh-CN/why.ts';
@@ -264,7 +265,7 @@ describe.each([
     ['kill two', 'kill two'],
   ];
 
-  it.each(pairs)('%s and then %s are told apart', async (first, second) => {
+  it.each(sampleEvery(4, pairs))('%s and then %s are told apart', async (first, second) => {
     const lab = await play(await cluster(options), ...FAULTS[first]);
     const began = lab.run.playhead;
     const [fault, repair] = FAULTS[second];

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { diagnoseText, resultOf } from '#analysis/diagnose/testing/diagnose-text.ts';
 import { filesAt, mapFiles } from '#analysis/diagnose/testing/recordings.ts';
 import type { Files } from '#analysis/diagnose/testing/subsets.ts';
@@ -221,7 +222,7 @@ describe("a failed probe in capnslog's format", () => {
     'dial tcp: lookup etcd-2 on 10.0.0.53:53: no such host',
     'dial tcp: lookup etcd-2 on 10.0.0.53:53: server misbehaving',
   ])('is reported wherever "%s" is cut', (error) => {
-    for (let end = 0; end < error.length; end++)
+    for (const end of sampleEvery(5, [...Array(error.length).keys()]))
       for (const text of [error.slice(0, end), `${error.slice(0, end)}>`])
         expect(findingsOf(probe(text).repeat(2)), text).toEqual(['peer-fields-missing?']);
   });

@@ -234,7 +234,7 @@ it('has a fault for each rule with a repair that yields to another', () => {
   );
 });
 
-it.each(sampleEvery(9, Object.entries(OBSERVED)))(
+it.each(sampleEvery(18, Object.entries(OBSERVED)))(
   'keeps both repairs when %s meets another fault',
   (name, fault) => {
     const others = ALL.slice(ALL.findIndex(([other]) => other === name) + 1);

@@ -117,7 +117,7 @@ function rivalsOf(id: string): string[] {
 describe.each([1, 3])('with %i members', (size) => {
   const ids = IDS.filter((id) => size > 1 || id.startsWith('db-'));
 
-  it.each(sampleEvery(2, ids))('keeps the repair for %s beside another fault', (id) => {
+  it.each(sampleEvery(4, ids))('keeps the repair for %s beside another fault', (id) => {
     const own = failedStart(id, START, size);
     const alone = findingOf(id, own);
     expect(alone.setup.isOnlyMember).toBe(size === 1);

@@ -173,7 +173,7 @@ describe('Repair everything', () => {
   ] as const;
   const pairs = KINDS.flatMap((first) => KINDS.map((second) => [...first, ...second] as const));
 
-  it.each(sampleEvery(7, pairs))(
+  it.each(sampleEvery(29, pairs))(
     'names "%s" (%s) before "%s"',
     async (one, oneText, other, otherText) => {
       const page = await start(5);
