@@ -19,11 +19,12 @@ export interface StartedEngine {
 
 /**
  * Starts the simulation worker. In Chromium, a worker created right after a navigation sometimes
- * silently never starts, so a second one is tried after a delay. The network may simply be slow, so
- * the first is kept until one of them starts.
+ * silently never starts or fails to download, so a second one is tried. The network may simply be
+ * slow, so the first is kept until one of them starts.
  */
 export function startEngine(): StartedEngine {
   const workers: Worker[] = [];
+  let hasSpare = true;
   let begin = (_worker: Worker): void => undefined;
   const begun = new Promise<Worker>((resolve) => (begin = resolve));
   let lose = (_reason: string): void => undefined;
@@ -34,7 +35,7 @@ export function startEngine(): StartedEngine {
     clearTimeout(secondTry);
     for (const worker of workers) {
       if (worker === kept) continue;
-      worker.onmessage = null;
+      worker.onmessage = worker.onerror = null;
       worker.terminate();
     }
   }
@@ -45,11 +46,19 @@ export function startEngine(): StartedEngine {
     });
     workers.push(worker);
     worker.onmessage = () => {
+      hasSpare = false;
       endAllBut(worker);
       worker.onmessage = answerRollCalls();
       begin(worker);
     };
     worker.onerror = ({ message }) => {
+      // Only a failed download of the worker's own script has no message.
+      if (!message && hasSpare) {
+        hasSpare = false;
+        clearTimeout(secondTry);
+        if (workers.length === 1) start();
+        return;
+      }
       endAllBut(worker);
       lose(message || 'the engine could not be loaded');
     };
