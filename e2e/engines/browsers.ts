@@ -27,13 +27,13 @@ const playwrightLauncher =
     type: BrowserType,
     options: Parameters<BrowserType['launchPersistentContext']>[1] = {},
   ): OpenBrowser =>
-  async (address, { hasQuota } = { hasQuota: false }) => {
+  async (address, { hasQuota, hasServiceWorker }) => {
     const profile = mkdtempSync(join(tmpdir(), 'journey-'));
     const server = type === webkit ? proxyFor(address) : undefined;
     const context = await type.launchPersistentContext(profile, {
       locale: 'en-US',
-      firefoxUserPrefs: firefoxPreferences(hasQuota),
-      serviceWorkers: hasQuota ? 'block' : 'allow',
+      firefoxUserPrefs: firefoxPreferences({ hasQuota, hasServiceWorker }),
+      serviceWorkers: hasServiceWorker ? 'allow' : 'block',
       ...(server !== undefined && { proxy: { server } }),
       ...options,
     });

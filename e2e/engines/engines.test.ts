@@ -35,7 +35,8 @@ for (const [journey, title] of JOURNEYS) {
   for (const { name, find } of ENGINES) {
     test(`works in ${name}: ${title}`, async ({ seed }) => {
       if (journey === 'full-disk') test.slow();
-      const isCovered = name === 'Chromium' && (journey === 'main' || journey === 'pictures');
+      const isOfStorage = journey !== 'main' && journey !== 'pictures';
+      const isCovered = name === 'Chromium' && !isOfStorage;
       test.skip(IS_SAMPLED && isCovered, 'Chromium runs this journey only with --all');
       let open: OpenBrowser | undefined;
       let missing = '';
@@ -48,12 +49,14 @@ for (const [journey, title] of JOURNEYS) {
       if (open === undefined) return;
       const lacksQuota = journey === 'full-disk' && name === 'WebKit' && open !== openWebkit;
       test.skip(lacksQuota, "Playwright's WebKit cannot set a quota");
+      // The site's offline copy would use up the quota, and take over while a tab is starting.
+      const options = { hasQuota: journey === 'full-disk', hasServiceWorker: !isOfStorage };
       await runJourney({
         server: {
           ...server,
           begin: (onReport) => addressOf(`${server.begin(onReport)}&seed=${seed}`, journey, name),
         },
-        open: (address) => open(address, { hasQuota: journey === 'full-disk' }),
+        open: (address) => open(address, options),
         log: (line) => console.log(`${name}: ${line}`),
         onRelaunch: (reason) =>
           test.info().annotations.push({

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { cleanUp } from '#node/files/busy-files.mjs';
 import { startProcess } from './process.ts';
-import { QUOTA_MIB, type OpenBrowser } from './open-browser.ts';
+import { QUOTA_MIB, type BrowserOptions, type OpenBrowser } from './open-browser.ts';
 import { PLAIN_HOST } from '../support/plain-http.ts';
 
 /** Skips first-run pages and blocks non-local traffic by sending it to a nonexistent proxy. */
@@ -27,18 +27,15 @@ const PREFERENCES = {
   'toolkit.telemetry.reportingpolicy.firstRun': false,
 };
 
-export const firefoxPreferences = (hasQuota: boolean) => ({
+export const firefoxPreferences = ({ hasQuota, hasServiceWorker }: BrowserOptions) => ({
   ...PREFERENCES,
-  ...(hasQuota && {
-    'dom.quotaManager.temporaryStorage.fixedLimit': QUOTA_MIB * 1024,
-    // The site's offline copy would leave no room for a run's first checkpoint.
-    'dom.serviceWorkers.enabled': false,
-  }),
+  'dom.serviceWorkers.enabled': hasServiceWorker,
+  ...(hasQuota && { 'dom.quotaManager.temporaryStorage.fixedLimit': QUOTA_MIB * 1024 }),
 });
 
 export const openFirefox: OpenBrowser = async (address, options) => {
   const profile = mkdtempSync(join(tmpdir(), 'journey-firefox-'));
-  const lines = Object.entries(firefoxPreferences(options?.hasQuota === true)).map(
+  const lines = Object.entries(firefoxPreferences(options)).map(
     ([name, value]) => `user_pref(${JSON.stringify(name)}, ${JSON.stringify(value)});\n`,
   );
   writeFileSync(join(profile, 'user.js'), lines.join(''));

@@ -7,11 +7,11 @@ export interface RunningBrowser {
 /** The site's storage in a test of a full disk. */
 export const QUOTA_MIB = 10;
 
-/**
- * Launches a browser at a URL, whose host is 127.0.0.1 or `PLAIN_HOST`.
- * @param options `hasQuota` limits the site's storage to {@link QUOTA_MIB}
- */
-export type OpenBrowser = (
-  address: string,
-  options?: { readonly hasQuota: boolean },
-) => Promise<RunningBrowser>;
+export interface BrowserOptions {
+  /** Limits the site's storage to {@link QUOTA_MIB}. */
+  readonly hasQuota: boolean;
+  readonly hasServiceWorker: boolean;
+}
+
+/** Launches a browser at a URL, whose host is 127.0.0.1 or `PLAIN_HOST`. */
+export type OpenBrowser = (address: string, options: BrowserOptions) => Promise<RunningBrowser>;

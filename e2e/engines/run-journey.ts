@@ -1,6 +1,6 @@
 /** Runs the user journey in a browser, and tells the browser's failures from the site's. */
 import type { JourneyReport, JourneyServer } from './journey-server.ts';
-import type { OpenBrowser } from './open-browser.ts';
+import type { RunningBrowser } from './open-browser.ts';
 
 /** Wall ms without a report. These only catch hangs: the page gives up a wait after a minute. */
 const LIMITS = { startMillis: 90_000, stepMillis: 180_000 };
@@ -9,7 +9,7 @@ const MAX_FAILED_STARTS = 3;
 
 interface Journey {
   readonly server: Pick<JourneyServer, 'begin'>;
-  readonly open: OpenBrowser;
+  readonly open: (address: string) => Promise<RunningBrowser>;
   readonly log: (line: string) => void;
   /** Called with the reason whenever the browser is launched again. */
   readonly onRelaunch: (reason: string) => void;

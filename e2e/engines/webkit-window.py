@@ -17,6 +17,7 @@ parser.add_argument("address")
 parser.add_argument("--profile", required=True)
 parser.add_argument("--proxy")
 parser.add_argument("--quota", type=int, help="the site's storage, in bytes")
+parser.add_argument("--no-service-worker", action="store_true")
 args = parser.parse_args()
 
 # A quota is a share of the volume, and -1 stands for the default.
@@ -33,8 +34,7 @@ if args.proxy is not None:
 view = WebKit2.WebView(web_context=WebKit2.WebContext(website_data_manager=storage))
 features = WebKit2.Settings.get_all_features()
 for feature in map(features.get, range(features.get_length())):
-    # The site's offline copy would leave no room for a run.
-    if args.quota is not None and feature.get_identifier() == "ServiceWorkers":
+    if args.no_service_worker and feature.get_identifier() == "ServiceWorkers":
         view.get_settings().set_feature_enabled(feature, False)
 view.connect("web-process-terminated", Gtk.main_quit)
 view.load_uri(args.address)

@@ -38,7 +38,8 @@ export const openWebkit: OpenBrowser = async (address, options) => {
       address,
       `--profile=${profile}`,
       ...(proxy === undefined ? [] : [`--proxy=${proxy}`]),
-      ...(options?.hasQuota === true ? [`--quota=${QUOTA_MIB * 2 ** 20}`] : []),
+      ...(options.hasServiceWorker ? [] : ['--no-service-worker']),
+      ...(options.hasQuota ? [`--quota=${QUOTA_MIB * 2 ** 20}`] : []),
     ],
     {
       env: {
