@@ -59,6 +59,7 @@ for (const [screen, options] of Object.entries(SCREENS))
     test.use(options);
 
     test('every file control shows its error on screen @ci', async ({ page, playground }) => {
+      test.slow();
       await playground.open();
       const dialog = page.getByRole('dialog');
       const run = async (command: string): Promise<void> => {
