@@ -69,7 +69,7 @@ test('a client history is checked without replacing the cluster @ci', async ({
   );
   await expect(report.getByRole('listitem').filter({ hasText: 'read → 2' })).toBeVisible();
   await report.getByRole('combobox', { name: 'Model' }).selectOption({ label: 'mutex' });
-  await expect(report.getByRole('status')).toContainText(
+  await expect(report.getByRole('alert')).toContainText(
     'Line 1: the mutex model does not support this operation',
   );
   await open(operations.slice(0, 2));
