@@ -186,3 +186,27 @@ test('Interrupt drops a half-typed password', async ({ page, playground }) => {
   await click(page, 'Interrupt');
   await expect(promptOf(page)).toHaveValue('');
 });
+
+test('a reload asks first only while an edit is unsent', async ({ page, playground }) => {
+  const value = page.getByRole('form', { name: 'Edit' }).getByLabel('Value');
+  const asked: string[] = [];
+  page.on('dialog', (dialog) => {
+    asked.push(dialog.type());
+    void dialog.dismiss();
+  });
+  await showTab(page, 'Data');
+  await page.getByRole('treeitem').first().click();
+  await click(page, 'Edit');
+  await page.keyboard.type('x');
+  await showTab(page, 'Events');
+  await page.evaluate(() => void setTimeout(() => location.reload()));
+  await expect.poll(() => asked).toEqual(['beforeunload']);
+  await showTab(page, 'Data');
+  await expect(value).toHaveValue('1x');
+  await click(page, 'Put');
+  await expect(playground.lastLine).toHaveText(/put a 1x$/);
+  await expect(value).toBeHidden();
+  await click(page, 'Edit');
+  await page.reload();
+  expect(asked).toHaveLength(1);
+});

@@ -30,6 +30,7 @@ import { ErrorBoundary, LoadFailureMessage } from '#web/shared/components/ErrorB
 import { createFrameTicker } from '#web/shared/hooks/frame-ticker.ts';
 import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
 import { openCopy } from '#web/app/cluster-copy.ts';
+import { confirmLeaving } from '#web/app/confirm-leaving.ts';
 import { PREFERS_DARK, syncDocument } from '#web/app/sync-document.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
 import { HttpError, RemoteCommandRunner } from '#web/app/remote-command-runner.ts';
@@ -107,6 +108,7 @@ export function openRemotePage(element: HTMLElement): RemotePageHandle {
       ),
     );
   syncDocument(playground);
+  confirmLeaving(playground);
   return {
     render,
     show: (ask, home, form) => {

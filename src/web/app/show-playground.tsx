@@ -35,6 +35,7 @@ import { markOwnerPage } from '#runtime/browser/owner-page.ts';
 import { folderOf, isUnusedScope } from '#runtime/browser/storage-name.ts';
 import { connectionFailure } from '#web/features/remote/connection-failure.ts';
 import { startFromCopy } from '#web/app/cluster-copy.ts';
+import { confirmLeaving } from '#web/app/confirm-leaving.ts';
 import { engine } from '#web/app/engine.ts';
 import { PREFERS_DARK, syncDocument } from '#web/app/sync-document.ts';
 import { syncAddress } from '#web/app/sync-address.ts';
@@ -236,6 +237,7 @@ export function showPlayground(place: HTMLElement): void {
     trackReader(signal);
   }
   syncDocument(playground, { signal });
+  confirmLeaving(playground, { signal });
   const context = {
     playground,
     ticker: createFrameTicker(playground.clock, signal),
