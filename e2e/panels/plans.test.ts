@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import { axeViolations } from '../support/accessibility.ts';
 import { expect, test } from '../support/playground.ts';
+import { RunsTab } from '../support/runs-tab.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
 const TEACHERS = '?page=course/teachers';
@@ -77,4 +78,27 @@ test('the planner says that a full storage has refused a plan', FRESH_BROWSER, a
   await click('Add');
   await expect(scenes).toHaveCount(1);
   await expect(card.getByRole('alert')).toContainText('storage is full or blocked');
+});
+
+test('the planner finds a run that another tab renames', FRESH_BROWSER, async ({ page }) => {
+  const tab = new RunsTab(page);
+  const nameRun = async (name: string): Promise<void> => {
+    await tab.ownRow.getByRole('textbox').fill(name);
+    await tab.ownRow.getByRole('textbox').press('Enter');
+    await expect(tab.ownRow).toContainText(name);
+  };
+  await tab.playground.open();
+  await tab.put('demo');
+  await tab.showRuns();
+  await nameRun('Monday');
+  const other = await page.context().newPage();
+  const { card, scenes, click } = plannerOf(other);
+  await other.goto(TEACHERS);
+  await click('Add run');
+  await expect(scenes).toHaveText(['1. Monday']);
+  await nameRun('Tuesday');
+  await expect(scenes).toHaveText(['1. Tuesday']);
+  expect(await card.getByRole('alert').allInnerTexts()).toEqual([]);
+  await expect(card.getByRole('option', { name: /^Tuesday/ })).toBeAttached();
+  await expect(card.getByRole('alert')).toHaveCount(0);
 });

@@ -16,10 +16,12 @@ export function useSavedRuns(): Listing & { readonly refresh: () => Promise<void
   const generation = useAppState(({ frame }) => frame?.run.generation);
   const [listing, setListing] = useState<Listing>({ runs: undefined, hasFailed: false });
   const lastRequest = useRef(0);
+  const lastShown = useRef(0);
   const refresh = useCallback(async () => {
     const request = ++lastRequest.current;
     const runs = await listRuns().catch(() => undefined);
-    if (request !== lastRequest.current) return;
+    if (request < lastShown.current) return;
+    lastShown.current = request;
     setListing((before) => ({
       runs: runs === undefined ? before.runs : inListOrder(runs, before.runs),
       hasFailed: runs === undefined,

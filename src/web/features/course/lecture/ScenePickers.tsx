@@ -1,6 +1,6 @@
 /** The planner's controls for adding lessons, examples and runs. */
 
-import { useCallback, useState, type JSX } from 'react';
+import { useEffect, useState, type JSX } from 'react';
 import { englishLecture } from '#i18n/en/lecture.ts';
 import { COURSE_LESSONS } from '#protocol/course/outline.ts';
 import { isRunLesson, lessonNameOfRun, runNameOf } from '#protocol/course/run-scene.ts';
@@ -90,18 +90,34 @@ function LinkField({ onAdd }: Pick<PlanProps, 'onAdd'>): JSX.Element {
   );
 }
 
+interface MissingNoticeProps {
+  readonly name: string;
+  readonly refresh: () => Promise<void>;
+}
+
+/** Reads the list again first, because a file or another tab's rename reaches the plan earlier. */
+function MissingNotice({ name, refresh }: MissingNoticeProps): JSX.Element | undefined {
+  const { planner } = useMessages(englishLecture);
+  const [isChecked, setChecked] = useState(false);
+  useEffect(() => {
+    void refresh().then(() => setChecked(true));
+  }, [refresh]);
+  if (!isChecked) return undefined;
+  return (
+    <Card padding="compact" tone="danger" role="alert" className="lecture-missing">
+      {planner.missingRun(name)}
+    </Card>
+  );
+}
+
 function Runs(plan: PlanProps): JSX.Element | undefined {
   const { planner } = useMessages(englishLecture);
   const { runs, hasFailed, refresh } = useSavedRuns();
-  // A file's plan can arrive before the list has its runs.
-  const added = useAppState((state) => state.addedRuns);
-  const [listed, setListed] = useState(added);
-  const isListed = useAppState((state) => state.addingRuns === undefined) && listed === added;
-  const onAdded = useCallback(() => refresh().then(() => setListed(added)), [refresh, added]);
+  const isAdding = useAppState((state) => state.addingRuns !== undefined);
   if (runs === undefined && !hasFailed) return undefined;
   const names = [...new Set(runs?.map(({ name }) => name))].filter((name) => name !== '');
   const planned = plan.chosen.filter(isRunLesson).map(runNameOf);
-  const missing = planned.filter((name) => isListed && !names.includes(name));
+  const missing = planned.filter((name) => !isAdding && !names.includes(name));
   const all = names.map((name) => ({ title: name, lessons: [lessonNameOfRun(name)] }));
   return (
     <>
@@ -110,12 +126,10 @@ function Runs(plan: PlanProps): JSX.Element | undefined {
       )}
       {all.length + planned.length === 0 && <p className="quiet">{planner.noRuns}</p>}
       {missing.map((name) => (
-        <Card key={name} padding="compact" tone="danger" role="alert" className="lecture-missing">
-          {planner.missingRun(name)}
-        </Card>
+        <MissingNotice key={name} name={name} refresh={refresh} />
       ))}
       <p>{planner.takeRuns}</p>
-      <RunFiles onAdded={onAdded} />
+      <RunFiles onAdded={refresh} />
     </>
   );
 }
