@@ -592,3 +592,16 @@ test.describe('on a phone', () => {
     expect(await overflow()).toBe(0);
   });
 });
+
+test('staying for an unsent edit keeps it, and cancels a copy of the keys', async () => {
+  const pending = () =>
+    page.evaluate(() => sessionStorage.getItem('etcd-playground.copy-of-cluster'));
+  await openEdit();
+  const asked = page.waitForEvent('dialog').then((prompt) => prompt.dismiss());
+  await button('Copy keys').click();
+  await asked;
+  expect(await pending()).toContain(btoa('cfg'));
+  await append('0');
+  await expect(field('Value')).toHaveValue('replicas=3 debug=10');
+  expect(await pending()).toBeNull();
+});

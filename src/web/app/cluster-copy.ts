@@ -8,6 +8,18 @@ const STORAGE_KEY = 'etcd-playground.copy-of-cluster';
 /** File name used in messages. */
 const NAME = 'copy.play';
 
+/** If the browser asks before leaving, any further input means that the user has stayed. */
+function dropIfUserStays(unload: Event): void {
+  if (!unload.defaultPrevented) return;
+  const stayed = new AbortController();
+  const drop = (): void => {
+    stayed.abort();
+    sessionStorage.removeItem(STORAGE_KEY);
+  };
+  for (const type of ['pointerdown', 'keydown'])
+    addEventListener(type, drop, { capture: true, signal: stayed.signal });
+}
+
 /**
  * Stores the copy and navigates to the playground. Returns false if the browser cannot store it.
  */
@@ -17,6 +29,7 @@ export function openCopy(home: string, text: string): boolean {
   } catch {
     return false;
   }
+  addEventListener('beforeunload', dropIfUserStays, { once: true });
   location.assign(home);
   return true;
 }
