@@ -255,3 +255,12 @@ test('the type checker can be retried if it fails to load', FRESH_BROWSER, async
   await retry.click();
   await expect(page.getByRole('button', { name: 'Format' })).toBeEnabled({ timeout: 60_000 });
 });
+
+test('a running cluster that fails is not said to have never started', async ({ page }) => {
+  const playground = new Playground(page);
+  await playground.open();
+  await playground.pause();
+  const worker = page.workers().find((each) => each.url().includes('simulation-worker'));
+  await worker?.evaluate(() => reportError(new Error('out of memory')));
+  await expect(page.getByRole('alert')).toContainText(/^The simulation failed: .*out of memory/);
+});

@@ -641,6 +641,7 @@ export const english = defineNamespace('page', {
     },
     browse: { course: 'Show all lessons', examples: 'Show all examples' },
     openFailed: (reason: string): string => `The cluster could not be started: ${reason}`,
+    runFailed: (reason: string): string => `The simulation failed: ${reason}`,
   },
   failedPart: {
     title: 'Something went wrong',

@@ -554,6 +554,7 @@ export const messages: LocaleMessages = {
     },
     browse: { course: '查看全部课程', examples: '查看全部示例' },
     openFailed: (reason) => `无法启动集群：${reason}`,
+    runFailed: (reason) => `模拟出错：${reason}`,
   },
   failedPart: {
     title: '出错了',

@@ -297,6 +297,7 @@ export function useNotice(): JSX.Element | undefined {
   const update = useAppState((state) => state.update);
   const unopened = useAppState((state) => state.unopened);
   const failure = useAppState((state) => (state.phase === 'failed' ? state.failure : undefined));
+  const hasStarted = useAppState((state) => state.frame !== undefined);
   const loadFailed = useAppState((state) => state.loadFailed);
   const badParameter = useAppState((state) => state.badParameter);
   const isLessonOpening = useAppState((state) => state.lessonOpening !== undefined);
@@ -304,7 +305,7 @@ export function useNotice(): JSX.Element | undefined {
   if (failure !== undefined)
     return (
       <ErrorBar>
-        <p>{messages.notices.openFailed(failure)}</p>
+        <p>{(hasStarted ? messages.notices.runFailed : messages.notices.openFailed)(failure)}</p>
         <ReloadButton />
         <CopyReport report={failure} />
       </ErrorBar>
