@@ -115,8 +115,12 @@ for (const [screen, options] of Object.entries(SCREENS))
       await expectRefusal(button(page, 'Open a file…'), 'demo.txt', 'Dear reader');
     });
 
-    test('a certificate file that cannot be used shows its error on screen', async ({ page }) => {
+    test('a certificate file that cannot be used shows its error on screen', async ({
+      page,
+      playground,
+    }) => {
       await page.goto(await servePage('--client-port', '0'));
+      await playground.waitForLeader();
       await page.keyboard.press('Control+k');
       await page.locator('#palette-newCluster').click();
       await button(page, 'Connect to a live cluster…').click();
@@ -130,6 +134,14 @@ for (const [screen, options] of Object.entries(SCREENS))
         await expectError(page, 'The certificate and key cannot be used.');
         await input.setInputFiles([]);
       }
+    });
+
+    test('the planner does not repeat the errors of the Runs dialog', async ({ page }) => {
+      await page.goto('?page=course/teachers');
+      const files = [asFile('one.json', sharedFile(1)), asFile('note.txt', 'Dear reader')];
+      await pick(button(page, 'Open files…'), ...files);
+      await expect(page.getByRole('dialog').getByRole('alert')).toContainText('note.txt');
+      await expect(page.locator('[role=alert]')).toHaveCount(1);
     });
 
     test('an error that arrives during a dialog appears in it', async ({ page, playground }) => {

@@ -30,8 +30,14 @@ function Problems({ lines }: { readonly lines: readonly string[] }): JSX.Element
   );
 }
 
-/** @param onAdded called when files have added runs to the list */
-export function RunFiles({ onAdded }: { readonly onAdded: () => unknown }): JSX.Element {
+interface RunFilesProps {
+  /** Called when files have added runs to the list. */
+  readonly onAdded: () => unknown;
+  /** Adding files opens the Runs dialog, so only its controls show the result. */
+  readonly showsResult?: boolean;
+}
+
+export function RunFiles({ onAdded, showsResult = false }: RunFilesProps): JSX.Element {
   const messages = useMessages(englishRunFiles);
   const { files, notices } = useMessages();
   const { exportNamedRuns } = useActions();
@@ -43,7 +49,7 @@ export function RunFiles({ onAdded }: { readonly onAdded: () => unknown }): JSX.
   const [last, setLast] = useState<{ saving: Saving; after: typeof opened }>();
   if (last !== undefined && opened !== undefined && last.after !== opened) setLast(undefined);
   const saving = adding ? undefined : last?.saving;
-  const added = saving === undefined && !adding ? latest : undefined;
+  const added = showsResult && saving === undefined && !adding ? latest : undefined;
   useEffect(() => {
     if (latest !== undefined) onAdded();
   }, [latest, onAdded]);

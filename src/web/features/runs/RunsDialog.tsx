@@ -84,7 +84,7 @@ export function RunsDialog(): JSX.Element {
   return (
     <Dialog title={header.runs} isTall={runs !== undefined && runs.length > SHORT_LIST_MAX}>
       <p>{messages.retention}</p>
-      <RunFiles onAdded={refresh} />
+      <RunFiles onAdded={refresh} showsResult />
       {hasFailed && (
         <Card padding="compact" tone="danger" role="alert">
           {messages.failed.list}{' '}
