@@ -53,10 +53,12 @@ function silenceOf(
   const timeout = record.electionTimeout;
   const own = record.own(member);
   const next = findFrom(own, from, () => true);
+  // It can elect a new leader before the old one steps down, and then have nothing more to log.
+  if (within(own, lost.from, next?.at ?? Infinity).some(({ logged }) => ELECTING.has(logged.type)))
+    return [];
   const bounds = { ...lost, at: (lost.from + lost.to) / 2, isSuggested: true };
   if (next !== undefined && !NEW_PROCESS.has(next.logged.type)) {
     if (next.at < from + timeout || !own.some(isRaftMessage)) return [];
-    if (within(own, lost.from, next.at).some(({ logged }) => ELECTING.has(logged.type))) return [];
     if (next !== own[0] && next.logged.type !== 'line')
       return [
         eventOf('freeze', member, [next, ...troubles], { ...bounds, silence: next.at - lost.to }),

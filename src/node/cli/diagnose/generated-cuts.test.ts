@@ -16,8 +16,9 @@ const CASES = LINK_SETS.map((links, at) => ({
   seed: at + 1,
 }));
 
+// The sample includes seed 23, whose majority stops logging before the old leader steps down.
 describe.each(SCHEDULES)('PreVote: $hasPreVote, cuts: $times', (schedule) => {
-  it.each(sampleEvery(9, CASES))('reports the truth about $name', ({ links, seed }) => {
+  it.each(sampleEvery(11, CASES))('reports the truth about $name', ({ links, seed }) => {
     const stages = Object.entries(simulateCuts({ ...schedule, links, seed }));
     const mistakes = stages.flatMap(([stage, run]) => [
       ...mistakesIn(run).map((mistake) => `${stage}: ${mistake}`),
