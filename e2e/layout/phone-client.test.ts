@@ -135,6 +135,8 @@ test.describe('the form', () => {
     await send(playground, 'Watch');
     await expectResult(playground, 'Watching');
     await playground.page.locator('.client-panel').evaluate((panel) => panel.scrollTo(0, 0));
+    // The keys come first.
+    await tapOnScreen(button(playground.page, 'Show more'));
     await tapOnScreen(button(playground.page, /^1 earlier/));
     await expectResult(playground, 'put fruit fig');
   });
