@@ -180,17 +180,18 @@ function DivertedBar(): JSX.Element {
   );
 }
 
+/** Unlike an {@link ErrorBar}, it stays behind a dialog, which shows this failure itself. */
 function LoadFailureBar(): JSX.Element {
   const messages = useMessages();
   const { setLoadFailed } = useActions();
   return (
-    <ErrorBar>
+    <div className="notice notice-grave" role="alert">
       <p>{messages.failedPart.notLoaded}</p>
       <ReloadButton />
       <Button actsOnce variant="text" onClick={() => setLoadFailed(false)}>
         {messages.notices.dismiss}
       </Button>
-    </ErrorBar>
+    </div>
   );
 }
 
