@@ -30,6 +30,7 @@ export const WORKER_CHUNKS = [
     'runtime/terminal/shell.ts',
     'runtime/share/parse-run.ts',
     'runtime/lessons/lesson-lines.ts',
+    'runtime/lessons/read-picture.ts',
     'runtime/explain/context.ts',
   ]),
   chunk('open-lesson', ['runtime/course/open-lesson.ts']),
