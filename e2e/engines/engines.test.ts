@@ -21,14 +21,19 @@ const JOURNEYS = [
   ['full-disk', 'a named run that fills the disk'],
 ] as const;
 
-function addressOf(start: string, journey: (typeof JOURNEYS)[number][0], engine: string): string {
+type Journey = (typeof JOURNEYS)[number][0];
+
+function addressOf(start: string, journey: Journey, overflow: number): string {
   const url = new URL(`${start}&${journey}`);
   if (journey === 'plain-http') url.hostname = PLAIN_HOST;
-  if (journey === 'full-disk') {
-    const all = engine === 'Firefox' ? 50 : 3;
-    url.searchParams.set('overflows', String(IS_SAMPLED ? 1 : all));
-  }
+  if (journey === 'full-disk') url.searchParams.set('overflow', String(overflow));
   return url.href;
+}
+
+/** Each overflow needs an empty disk, and therefore a new profile. */
+function launchCount(journey: Journey, engine: string): number {
+  if (journey !== 'full-disk' || IS_SAMPLED) return 1;
+  return engine === 'Firefox' ? 50 : 3;
 }
 
 for (const [journey, title] of JOURNEYS) {
@@ -51,19 +56,21 @@ for (const [journey, title] of JOURNEYS) {
       test.skip(lacksQuota, "Playwright's WebKit cannot set a quota");
       // The site's offline copy would use up the quota, and take over while a tab is starting.
       const options = { hasQuota: journey === 'full-disk', hasServiceWorker: !isOfStorage };
-      await runJourney({
-        server: {
-          ...server,
-          begin: (onReport) => addressOf(`${server.begin(onReport)}&seed=${seed}`, journey, name),
-        },
-        open: (address) => open(address, options),
-        log: (line) => console.log(`${name}: ${line}`),
-        onRelaunch: (reason) =>
-          test.info().annotations.push({
-            type: 'notice',
-            description: `${name} ${reason} and was launched again.`,
-          }),
-      });
+      for (let launch = 0; launch < launchCount(journey, name); launch++)
+        await runJourney({
+          server: {
+            ...server,
+            begin: (onReport) =>
+              addressOf(`${server.begin(onReport)}&seed=${seed}`, journey, launch),
+          },
+          open: (address) => open(address, options),
+          log: (line) => console.log(`${name}: ${line}`),
+          onRelaunch: (reason) =>
+            test.info().annotations.push({
+              type: 'notice',
+              description: `${name} ${reason} and was launched again.`,
+            }),
+        });
     });
   }
 }

@@ -70,14 +70,17 @@ async function expectSeparateRun(): Promise<void> {
   tab.close();
 }
 
+/**
+ * Each scope stands for a computer. Deleting a database instead can hang, because WebKit keeps the
+ * connection of a worker that ends during a transaction (bug 324094).
+ */
 async function restoreBackup(): Promise<void> {
-  let tab = await openTab();
+  let tab = await openTab('/etcd-playground/?scope=home');
   await put(tab, 'k1');
   await nameRun(tab);
   const backup = await tab.download('Save named runs');
-  await tab.press('Close');
-  await closeAndDeleteRuns(tab);
-  tab = await openTab();
+  tab.close();
+  tab = await openTab('/etcd-playground/?scope=school');
   await tab.press('Runs');
   await tab.upload('dialog input[type=file]', backup);
   await tab.reads('.saved-run', new RegExp(NAME));
@@ -86,7 +89,7 @@ async function restoreBackup(): Promise<void> {
   await tab.setSpeed('1');
   await pressTime(tab, 'Run');
   await expectKeys(tab, 'k1');
-  await closeAndDeleteRuns(tab);
+  tab.close();
 }
 
 export async function storage(step: Step): Promise<void> {
@@ -129,22 +132,6 @@ export async function plainHttp(step: Step): Promise<void> {
   await step('a further tab');
 }
 
-const ended = (request: IDBRequest): Promise<unknown> =>
-  new Promise((resolve, reject) => {
-    request.onsuccess = resolve;
-    request.onerror = () => reject(request.error ?? new Error('the request failed'));
-  });
-
-/** Leaves the site's storage as it is in a new profile. */
-async function closeAndDeleteRuns(tab: User): Promise<void> {
-  // If a worker ends during a transaction, WebKit keeps its connection until the process exits
-  // (bug 324094), which would block the deletion. Unlike a tab, a frame has no process of its own.
-  await pressTime(tab, 'Pause');
-  tab.close();
-  for (const { name = '' } of await indexedDB.databases())
-    if (name.startsWith('etcd-playground')) await ended(indexedDB.deleteDatabase(name));
-}
-
 /** Puts large values until the page warns, and checks that a reload has all the earlier ones. */
 async function overflow(valueBytes: number): Promise<number> {
   const tab = await openTab();
@@ -163,16 +150,13 @@ async function overflow(valueBytes: number): Promise<number> {
   const keys = await keysOf(tab);
   if (!tab.title.includes(NAME) || saved.some((key) => !keys.includes(key)))
     throw new Error(`"${tab.title}" has ${keys.join()}, but ${saved.join()} were saved`);
-  await closeAndDeleteRuns(tab);
   return saved.length;
 }
 
 export async function fullDisk(step: Step): Promise<void> {
-  const parameters = new URLSearchParams(location.search);
-  for (let n = 0; n < Number(parameters.get('overflows')); n++) {
-    // Each size makes a different record cross the limit.
-    const saved = await overflow(358_000 + 8000 * n);
-    if (n === 0 && saved < 2) throw new Error('the disk had no room for one large value');
-    await step(`overflow ${n + 1} kept ${saved} keys`);
-  }
+  const n = Number(new URLSearchParams(location.search).get('overflow'));
+  // Each size makes a different record cross the limit.
+  const saved = await overflow(358_000 + 8000 * n);
+  if (n === 0 && saved < 2) throw new Error('the disk had no room for one large value');
+  await step(`overflow ${n + 1} kept ${saved} keys`);
 }
