@@ -193,7 +193,7 @@ test(
       await phone.page
         .locator('.lecture-pickers input[type=file]')
         .setInputFiles(asFile('runs.json', file));
-      await expect(phone.page.locator('.lecture-pickers')).toContainText('Added 1 run.');
+      await expect(phone.page.getByRole('dialog')).toContainText('Added 1 run.');
       await expect(phone.page.locator('.lecture-missing')).toBeHidden();
     });
     await student.close();
