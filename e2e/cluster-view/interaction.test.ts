@@ -139,7 +139,7 @@ test.describe('menus and commands', () => {
     await expect(playground.member('etcd-2')).toBeFocused();
   });
 
-  test('the command palette runs a fault preset and a typed command @ci', async ({
+  test('the command palette runs a fault preset and a typed command', async ({
     playground,
     page,
   }) => {
@@ -263,7 +263,7 @@ test.describe('time controls', () => {
     }
   });
 
-  test('a breakpoint pauses the run when its condition becomes true @ci', async ({
+  test('a breakpoint pauses the run when its condition becomes true', async ({
     playground,
     page,
   }) => {
@@ -372,7 +372,7 @@ test.describe('history', () => {
 });
 
 test.describe('accessible alternatives', () => {
-  test("the table view offers the ring's actions, and events are announced @ci", async ({
+  test("the table view offers the ring's actions, and events are announced", async ({
     playground,
     page,
   }) => {

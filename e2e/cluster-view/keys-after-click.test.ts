@@ -187,8 +187,8 @@ const REVEALED_MAX = process.env['ALL_CONTROLS'] === '1' ? Infinity : 1;
 test.describe('shortcuts work after a click on any control', () => {
   test.use(LOADS_PAGE);
 
-  for (const [name, scene] of sampleEvery(3, Object.entries(SCENES)))
-    test(`in ${name} @ci`, async ({ playground, page }) => {
+  for (const [name, scene] of Object.entries(SCENES))
+    test(`in ${name}`, async ({ playground, page }) => {
       test.setTimeout(900_000);
       page.on('popup', (popup) => void popup.close());
       // A link replaces the run in place only once the page has started.

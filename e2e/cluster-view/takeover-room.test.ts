@@ -83,7 +83,7 @@ for (const step of [2, 4, 7])
     await expectDecisionInView(page);
   });
 
-test('a field keeps its text and its keys when a decision comes up @ci', async ({
+test('a field keeps its text and its keys when a decision comes up', async ({
   page,
   playground,
 }) => {
@@ -100,7 +100,7 @@ test('a field keeps its text and its keys when a decision comes up @ci', async (
   await expect(page.locator('.takeover-round')).toHaveText('Decision 1');
 });
 
-test('an idle takeover suggests a write, and Client then points to the decision @ci', async ({
+test('an idle takeover suggests a write, and Client then points to the decision', async ({
   page,
 }) => {
   await takeOver(page, FOLLOWER, 'log.client');
@@ -113,10 +113,7 @@ test('an idle takeover suggests a write, and Client then points to the decision 
   await expect(client).not.toContainText('Run the simulation');
 });
 
-test('old feedback does not hide the question about a new write @ci', async ({
-  page,
-  playground,
-}) => {
+test('old feedback does not hide the question about a new write', async ({ page, playground }) => {
   await takeOver(page, FOLLOWER, 'log.client');
   await button(page, 'Send').click();
   await choicesOf(page).first().click();
@@ -126,7 +123,7 @@ test('old feedback does not hide the question about a new write @ci', async ({
 });
 
 for (const name of ['Run', 'Step', 'Kill the leader'])
-  test(`${name} says that a decision is waiting @ci`, async ({ page }) => {
+  test(`${name} says that a decision is waiting`, async ({ page }) => {
     const reminder = page.getByText('Time and new faults are waiting for your decision.');
     await takeOver(page, FOLLOWER, 'log.client');
     await button(page, 'Send').click();

@@ -57,7 +57,7 @@ test.describe('time travel', () => {
     );
   });
 
-  test('starts a new branch on an action in the past and keeps the original across a reload @ci', async ({
+  test('starts a new branch on an action in the past and keeps the original across a reload', async ({
     playground,
     page,
   }) => {

@@ -41,7 +41,8 @@ for (const [journey, title] of JOURNEYS) {
     test(`works in ${name}: ${title}`, async ({ seed }) => {
       if (journey === 'full-disk') test.slow();
       const isOfStorage = journey !== 'main' && journey !== 'pictures';
-      const isCovered = name === 'Chromium' && !isOfStorage;
+      // The browser stage covers the rest.
+      const isCovered = name === 'Chromium' && journey !== 'full-disk';
       test.skip(IS_SAMPLED && isCovered, 'Chromium runs this journey only with --all');
       let open: OpenBrowser | undefined;
       let missing = '';

@@ -71,7 +71,7 @@ const SECTIONS = [
   ['examples&section=experiments', '.example-section:last-of-type h2'],
 ] as const;
 
-test('an embed in its own tab focuses the terminal @ci', FRESH_BROWSER, async ({ page }) => {
+test('an embed in its own tab focuses the terminal', FRESH_BROWSER, async ({ page }) => {
   await page.goto(`./?embed${runWith('terminal')}`);
   const prompt = page.locator('.terminal-line input');
   await expect(prompt).toBeVisible();
@@ -96,7 +96,7 @@ test.describe('an embed in an article', FRESH_BROWSER, () => {
       });
 
   for (const [link, section] of sampleEvery(2, SECTIONS))
-    test(`opens ${link} without moving the article @ci`, async ({ page }) => {
+    test(`opens ${link} without moving the article`, async ({ page }) => {
       const heading = (await openArticle(page, `&page=${link}`)).locator(section);
       await expect(heading).toBeAttached();
       expect(await hostState(page)).toEqual({ top: 0, focus: 'body' });
@@ -127,7 +127,7 @@ test.describe('an embed in an article', FRESH_BROWSER, () => {
     await expect(embed.locator('.terminal-line input')).toBeFocused();
   });
 
-  test('drops the caret while the prompt is off the screen, but loses no keys @ci', async ({
+  test('drops the caret while the prompt is off the screen, but loses no keys', async ({
     page,
   }) => {
     const prompt = (await openArticle(page, runWith('terminal'))).locator('.terminal-line input');
@@ -142,7 +142,7 @@ test.describe('an embed in an article', FRESH_BROWSER, () => {
     await expect(prompt).toHaveValue('etcdctl get x');
   });
 
-  test('does not pull back a reader who has scrolled on @ci', async ({ page }) => {
+  test('does not pull back a reader who has scrolled on', async ({ page }) => {
     const embed = await openArticle(page, runWith('client'));
     await scrollTo(page, EMBED_TOP - 100);
     const response = embed.locator('.client-responses li').first();

@@ -58,7 +58,7 @@ for (const [screen, options] of Object.entries(SCREENS))
   test.describe(screen, () => {
     test.use(options);
 
-    test('every file control shows its error on screen @ci', async ({ page, playground }) => {
+    test('every file control shows its error on screen', async ({ page, playground }) => {
       test.slow();
       await playground.open();
       const dialog = page.getByRole('dialog');

@@ -1,6 +1,5 @@
 /** The result of a click is uncovered and inside the window, without any scrolling by the user. */
 import type { Locator, Page } from '@playwright/test';
-import { sampleEvery } from '#base/testing/sampling.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { etcdctlAt, pausedLink } from '../support/paused-link.ts';
@@ -187,9 +186,8 @@ for (const [name, device] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
   test.describe(`on a ${name}`, () => {
     test.use(device);
 
-    // A sample has one user on each device.
-    for (const user of sampleEvery(2, device === LAPTOP ? ['root', 'guest'] : ['guest', 'root']))
-      test(`every action of Client and Data shows its result to ${user} @ci`, async ({
+    for (const user of ['root', 'guest'])
+      test(`every action of Client and Data shows its result to ${user}`, async ({
         playground,
         page,
       }) => {

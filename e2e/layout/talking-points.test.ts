@@ -59,7 +59,7 @@ test('a bookmark on another branch names it, and can be visited', async ({ playg
   await expect(playground.member('etcd-1')).not.toHaveAccessibleName(/down/);
 });
 
-test('a bookmark is a slide, whose question is not answered by the link @ci', async ({
+test('a bookmark is a slide, whose question is not answered by the link', async ({
   playground,
   page,
 }) => {

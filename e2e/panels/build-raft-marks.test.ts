@@ -71,7 +71,7 @@ test('a comment on the failing line keeps the closing brace @ci', async ({ page 
   await expect(page.locator('.cm-activeLine + .cm-line')).toHaveText('}');
 });
 
-test('only a new failure scrolls away from the cursor @ci', async ({ page, playground }) => {
+test('only a new failure scrolls away from the cursor', async ({ page, playground }) => {
   const note = page.locator('.cm-line-note');
   const goToLine = page.getByRole('button', { name: 'Go to line 22' });
   await runTests(page);

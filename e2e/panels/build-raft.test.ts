@@ -109,7 +109,7 @@ test('a buggy solution fails as it does in Node, is replayed, and passes once it
   expect(readFileSync(await (await download).path(), 'utf8')).toBe(CORRECT);
 });
 
-test('a student clicks in the code after a failure and types a repair @ci', async ({ page }) => {
+test('a student clicks in the code after a failure and types a repair', async ({ page }) => {
   const repair = 'const isFree = (vote) => vote === null; // One vote per term';
   const code = CORRECT.replace(VOTE_CHECK, ' && isFree(persistent.votedFor)');
   await enterCode(page, `${code}// Helpers`);
@@ -126,7 +126,7 @@ test('a student clicks in the code after a failure and types a repair @ci', asyn
   await expect(button(page, 'Continue to step 2')).toBeVisible({ timeout: 120_000 });
 });
 
-test('Space scrolls clicked text, and plays after a click on the replay @ci', async ({ page }) => {
+test('Space scrolls clicked text, and plays after a click on the replay', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 640 });
   await enterCode(page, VOTES_TWICE);
   await button(page, 'Run tests').click();

@@ -33,7 +33,7 @@ async function storeProgressBeforeLastStep(page: Page, names: readonly string[])
   );
 }
 
-test('the Course page opens a lesson, and saves and loads the progress', async ({ page }) => {
+test('the Course page opens a lesson, and saves and loads the progress @ci', async ({ page }) => {
   const lesson = new LessonCard(page);
   await page.goto('?page=course');
   await expect(page.getByRole('link', { name: /^Start: What are etcd/ })).toBeVisible();

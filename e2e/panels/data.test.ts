@@ -51,7 +51,7 @@ async function putKey(page: Page, key: string, value: string): Promise<void> {
 const stopLoad = (page: Page): Promise<void> =>
   page.getByRole('button', { name: 'Stop', exact: true }).first().click();
 
-test('a key can be put, selected by keyboard, edited and deleted, and each command is echoed', async ({
+test('a key can be put, selected by keyboard, edited and deleted, and each command is echoed @ci', async ({
   playground,
   page,
 }) => {
@@ -254,7 +254,7 @@ test('a watch runs in its own terminal, is listed with its events, and can be st
   await expect(page.getByText('No watchers.')).toBeVisible();
 });
 
-test('a lease counts down only on the leader and deletes its key on expiry @ci', async ({
+test('a lease counts down only on the leader and deletes its key on expiry', async ({
   playground,
   page,
 }) => {
@@ -549,7 +549,7 @@ test.describe('on a laptop', () => {
   const button = (page: Page, name: string | RegExp): Locator =>
     page.getByRole('button', { name, exact: true });
 
-  test('a registered service outlasts the leader, and goes when its keep-alive stops @ci', async ({
+  test('a registered service outlasts the leader, and goes when its keep-alive stops', async ({
     playground,
     page,
   }) => {
@@ -585,7 +585,7 @@ test.describe('on a laptop', () => {
     await expect(page.getByText('No keys yet. Put the first one.')).toBeVisible();
   });
 
-  test('a long-running command uses one member only on request, and needs a free tab @ci', async ({
+  test('a long-running command uses one member only on request, and needs a free tab', async ({
     playground,
     page,
   }) => {

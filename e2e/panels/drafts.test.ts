@@ -44,7 +44,7 @@ test('each terminal keeps its line in memory until it is discarded', async ({
 });
 
 for (const isBar of [false, true])
-  test(`the arrows and Tab work as in bash on the ${isBar ? 'key bar' : 'keyboard'} @ci`, async ({
+  test(`the arrows and Tab work as in bash on the ${isBar ? 'key bar' : 'keyboard'}`, async ({
     page,
   }) => {
     const prompt = promptOf(page);
@@ -75,7 +75,7 @@ for (const isBar of [false, true])
     await expect(prompt).toHaveValue('');
   });
 
-test('a paste replaces a restored line that was pasted whole @ci', async ({ page, context }) => {
+test('a paste replaces a restored line that was pasted whole', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   for (const line of ['etcdctl del a', 'etcdctl get b']) {
     await page.evaluate((text) => navigator.clipboard.writeText(text), `$ ${line}\n`);
@@ -90,10 +90,7 @@ for (const [view, opener] of [
   ['Keys', 'New key'],
   ['Leases', /^Attach a key/],
 ] as const)
-  test(`a new key in ${view} is kept until it is put or canceled @ci`, async ({
-    page,
-    playground,
-  }) => {
+  test(`a new key in ${view} is kept until it is put or canceled`, async ({ page, playground }) => {
     const form = page.getByRole('form', { name: 'New key' });
     await playground.type('etcdctl lease grant 1000');
     await showTab(page, 'Data');

@@ -27,7 +27,7 @@ test('a known issue opens from the list and links to the upstream report', async
   await expect(bugs.getByRole('heading', { level: 2 })).toBeInViewport();
 });
 
-test('a link to a known issue opens it at the relevant step', async ({ page }) => {
+test('a link to a known issue opens it at the relevant step @ci', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 600 });
   await page.goto('?lesson=issue-9563&beat=1');
   const panel = page.getByRole('region', { name: 'Lesson' });

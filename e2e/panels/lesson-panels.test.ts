@@ -118,7 +118,7 @@ test('a highlighted cell of the log answers a question about its entry', async (
   await expect(page.locator('.panel-column [data-verdict=correct]')).toBeVisible();
 });
 
-test('the playground shows a lock while it is held', async ({ page, playground }) => {
+test('the playground shows a lock while it is held @ci', async ({ page, playground }) => {
   await playground.openCluster(7);
   const strip = page.getByRole('list', { name: 'Objects in etcd' });
   await expect(strip).toBeHidden();

@@ -369,7 +369,7 @@ test.describe('a guided lesson', () => {
     await expect(lesson.result.getByText('it will never be undone')).toBeInViewport();
   });
 
-  test('scores the first answers of a quiz, and shows snippets and sample answers @ci', async ({
+  test('scores the first answers of a quiz, and shows snippets and sample answers', async ({
     playground,
     page,
   }) => {

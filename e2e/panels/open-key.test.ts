@@ -181,7 +181,7 @@ test('a scan is marked after a write, and dropped with its branch', async ({
   await expect(button(page, /^Scan for/)).toBeVisible();
 });
 
-test('Revisions leads to a deleted key, and a double click restores it once @ci', async ({
+test('Revisions leads to a deleted key, and a double click restores it once', async ({
   page,
   playground,
 }) => {

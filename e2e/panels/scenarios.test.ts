@@ -43,7 +43,7 @@ test('a scenario is found by name, opens just before its event, and explains it'
 });
 
 test(
-  'the Help and Share dialogs lead to the examples, and a copied link opens in another tab',
+  'the Help and Share dialogs lead to the examples, and a copied link opens in another tab @ci',
   FRESH_BROWSER,
   async ({ playground, page }) => {
     await page.addInitScript(() => {

@@ -70,7 +70,7 @@ test('Why? shows why a put without a majority failed, from every link and in eve
   });
 });
 
-test('Why? shows how a repaired member caught up @ci', async ({ playground, page }) => {
+test('Why? shows how a repaired member caught up', async ({ playground, page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await playground.openCluster(1);
   const first = await playground.waitForLeader();

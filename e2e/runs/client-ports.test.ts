@@ -72,7 +72,7 @@ async function openWithPorts({ page }: Playground): Promise<readonly number[]> {
   return ports;
 }
 
-test('npm start opens a bundled page with client ports and the gallery', async ({ page }) => {
+test('npm start opens a bundled page with client ports and the gallery @ci', async ({ page }) => {
   const port = await freeClientPort(3);
   const address = await startFromSource('start', '--client-port', String(port));
   test.setTimeout(900_000);

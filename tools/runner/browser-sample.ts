@@ -1,7 +1,7 @@
 /** A Playwright reporter that samples each file of browser tests for `npm test -- --ci`. */
 import { resolve } from 'node:path';
 import type { Reporter, Suite, TestCase, TestRun } from '@playwright/test/reporter';
-import { IS_CI_RUN, sampleEvery } from '#base/testing/sampling.ts';
+import { IS_CI_RUN } from '#base/testing/sampling.ts';
 import { MAIN_BROWSER_TESTS } from './stages.mjs';
 
 const isSecondary = ({ tags }: TestCase): boolean => tags.includes('@full');
@@ -16,12 +16,10 @@ export default class BrowserSample implements Reporter {
     if (!IS_CI_RUN) return Promise.resolve();
     for (const file of suite.suites.flatMap((project) => project.suites)) {
       const tests = file.allTests();
-      const sample = sampleEvery(
-        12,
-        tests.filter((test) => !isSecondary(test)),
-      );
+      const tagged = tests.filter(({ tags }) => tags.includes('@ci'));
+      const sample = tagged.length > 0 ? tagged : [tests.find((test) => !isSecondary(test))];
       for (const test of tests)
-        if (!sample.includes(test) && !test.tags.includes('@ci') && !isMain(test))
+        if (!sample.includes(test) && !isMain(test))
           testRun.skip(test, 'most browser tests run only with --all');
     }
     return Promise.resolve();
