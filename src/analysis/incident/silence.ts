@@ -44,18 +44,29 @@ const showsLeader = (lines: readonly LogObservation[]): boolean =>
   lines.some(({ logged }) => logged.type === 'leader') &&
   lines.every(({ logged, member, about }) => logged.type !== 'vote-given' || about === member);
 
+/**
+ * Returns whether a member's lines show an election since that of the stranded leader. It can be over
+ * before that leader steps down, and leave the member with nothing more to log.
+ */
+function holdsElection(own: readonly LogObservation[], { from, troubles }: Stranding): boolean {
+  const joined = own.findLastIndex(
+    ({ logged, about, at }) =>
+      logged.type === 'leader' && at < from && troubles.some(({ member }) => member === about),
+  );
+  return own.slice(joined + 1).some(({ logged }) => ELECTING.has(logged.type));
+}
+
 /** Returns the events of a member's silence, or none if the logs show it running. */
 function silenceOf(
   record: ObservationIndex,
   member: string,
-  { from, lost, lines, troubles }: Stranding,
+  stranding: Stranding,
 ): readonly IncidentEvent[] {
+  const { from, lost, lines, troubles } = stranding;
   const timeout = record.electionTimeout;
   const own = record.own(member);
   const next = findFrom(own, from, () => true);
-  // It can elect a new leader before the old one steps down, and then have nothing more to log.
-  if (within(own, lost.from, next?.at ?? Infinity).some(({ logged }) => ELECTING.has(logged.type)))
-    return [];
+  if (holdsElection(within(own, lost.from, next?.at ?? Infinity), stranding)) return [];
   const bounds = { ...lost, at: (lost.from + lost.to) / 2, isSuggested: true };
   if (next !== undefined && !NEW_PROCESS.has(next.logged.type)) {
     if (next.at < from + timeout || !own.some(isRaftMessage)) return [];

@@ -13,6 +13,7 @@ import { englishReport } from '#i18n/en/diagnosis-report.ts';
 import { englishIncident } from '#i18n/en/incident.ts';
 import { messages as chineseIncident } from '#i18n/zh-CN/incident.ts';
 import { LINK_SETS, simulateCuts, withoutProbes } from '#node/cli/diagnose/testing/link-cuts.ts';
+import { scenarioLogs } from '#node/cli/testing/member-logs.ts';
 import { textOutput } from '#node/cli/diagnose/text-output.ts';
 import { explain } from '#node/cli/incident/explain.ts';
 import { reproducibleScenario } from '#node/cli/incident/scenario.ts';
@@ -55,6 +56,18 @@ describe('frozen followers', () => {
     const early = mapFiles(files, (text) => before(text, '14:27:40'));
     expect(faultsOf(early)).toEqual(['? silent acme-db-ams', '? silent acme-db-lon']);
     expect(diagnoseText(early).findings[0]).toMatchObject({ cause: 'no-quorum', isCertain: false });
+  });
+
+  it.each(['20ms', '300ms'])('are called silent if they freeze %s after their vote', (delay) => {
+    const { logs } = scenarioLogs(`play new --nodes 3 --seed 1 --profile 3.5
+play timeout etcd-1
+play until leader
+play run ${delay}
+play freeze etcd-2
+play freeze etcd-3
+play run 10s
+`);
+    expect(faultsOf(logs)).toEqual(['? silent etcd-2', '? silent etcd-3']);
   });
 
   it('are only called silent without their logs', () => {
