@@ -105,8 +105,9 @@ const STATES: readonly (readonly [string, (playground: Playground) => Promise<vo
 ];
 
 test.describe('accessibility', () => {
-  for (const [state, prepare] of STATES) {
-    test(`axe finds no violations ${state}`, async ({ playground, page }) => {
+  for (const [index, [state, prepare]] of STATES.entries()) {
+    const tag = index === 0 ? '@ci' : [];
+    test(`axe finds no violations ${state}`, { tag }, async ({ playground, page }) => {
       await playground.open();
       await prepare(playground);
       await playground.pause();

@@ -94,8 +94,8 @@ async function waitForFittedRing(page: Page): Promise<void> {
   await expect.poll(misfit).toBeLessThan(1);
 }
 
-for (const [width, height] of SIZES) {
-  test.describe(`${width} × ${height}`, () => {
+for (const [index, [width, height]] of SIZES.entries()) {
+  test.describe(`${width} × ${height}`, { tag: index === 0 ? '@ci' : [] }, () => {
     test.use({ viewport: { width, height } });
 
     test('all content is reachable and readable, and a notice causes no layout shift', async ({

@@ -38,7 +38,7 @@ async function expectKey(playground: Playground): Promise<void> {
   await expect(playground.output).toContainText(`${marker} teal`);
 }
 
-test('each page has its own address and title, and Back and Forward keep the cluster', async ({
+test('each page has its own address and title, and Back and Forward keep the cluster @ci', async ({
   page,
   playground,
 }) => {

@@ -33,7 +33,7 @@ const runDatabases = (page: Page): Promise<readonly string[]> =>
   );
 
 for (const what of ['example', 'scenario'] as const)
-  test(`your run can be restored after a reload of the ${what} that replaced it`, async ({
+  test(`your run can be restored after a reload of the ${what} that replaced it @ci`, async ({
     page,
   }) => {
     const tab = await withOwnRun(page);

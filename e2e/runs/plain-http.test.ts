@@ -8,7 +8,7 @@ import { test } from '../support/seed.ts';
 
 test.use(PLAIN_HTTP);
 
-test('a run survives a reload over plain HTTP, and a second tab gets its own', async ({
+test('a run survives a reload over plain HTTP, and a second tab gets its own @ci', async ({
   context,
 }) => {
   const problems: (readonly string[])[] = [];

@@ -39,7 +39,7 @@ for (const release of ETCD_RELEASES)
       await etcd.stop();
     });
 
-    test('with --write, a change is previewed as a command and sent after confirmation', async ({
+    test('with --write, a change is previewed as a command and sent after confirmation @ci', async ({
       page,
     }) => {
       await page.goto(writingAddress);

@@ -7,16 +7,21 @@ async function seedOf({ page, runLine }: Playground, query: string): Promise<num
   return Number(/seed (\d+)/.exec((await runLine.textContent()) ?? '')?.[1]);
 }
 
-test('a visitor gets a random seed, and no cookie', FRESH_BROWSER, async ({ playground, page }) => {
-  await page.context().clearCookies();
-  const seeds: number[] = [];
-  for (const scope of ['a', 'b', 'c', 'd']) seeds.push(await seedOf(playground, `?scope=${scope}`));
-  // A constant or a counter would give equal steps.
-  const steps = seeds.slice(1).map((seed, at) => seed - (seeds[at] ?? NaN));
-  expect(seeds).not.toContain(NaN);
-  expect(new Set(steps).size).toBeGreaterThan(1);
-  expect(await page.context().cookies()).toEqual([]);
-});
+test(
+  'a visitor gets a random seed, and no cookie @ci',
+  FRESH_BROWSER,
+  async ({ playground, page }) => {
+    await page.context().clearCookies();
+    const seeds: number[] = [];
+    for (const scope of ['a', 'b', 'c', 'd'])
+      seeds.push(await seedOf(playground, `?scope=${scope}`));
+    // A constant or a counter would give equal steps.
+    const steps = seeds.slice(1).map((seed, at) => seed - (seeds[at] ?? NaN));
+    expect(seeds).not.toContain(NaN);
+    expect(new Set(steps).size).toBeGreaterThan(1);
+    expect(await page.context().cookies()).toEqual([]);
+  },
+);
 
 test("each new cluster gets the next of the test's seeds @ci", async ({ playground, seed }) => {
   await playground.open();

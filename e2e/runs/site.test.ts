@@ -10,7 +10,9 @@ import { test } from '../support/seed.ts';
 test.describe('the built site', () => {
   test.use({ serviceWorkers: 'allow' });
 
-  test('loads under a subpath with no third-party requests or CSP violations', async ({ page }) => {
+  test('loads under a subpath with no third-party requests or CSP violations @ci', async ({
+    page,
+  }) => {
     const problems: string[] = [];
     page.on('console', (message) => {
       if (message.type() === 'error') problems.push(message.text());

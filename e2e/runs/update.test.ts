@@ -139,7 +139,7 @@ async function openFirstLesson(page: Page) {
   return card;
 }
 
-test('an edited lesson reaches a returning visitor', async ({ page, context, host }) => {
+test('an edited lesson reaches a returning visitor @ci', async ({ page, context, host }) => {
   test.slow(); // includes a build
   await buildEditedSite();
   const added = assetsOnlyIn(EDITED, 'dist');
