@@ -99,6 +99,7 @@ test('the planner finds a run that another tab renames', FRESH_BROWSER, async ({
   await nameRun('Tuesday');
   await expect(scenes).toHaveText(['1. Tuesday']);
   expect(await card.getByRole('alert').allInnerTexts()).toEqual([]);
+  // An outdated list would offer the old name as a run that is not in the plan.
   await expect(card.getByRole('option', { name: /^Monday/ })).toHaveCount(0);
   await expect(card.getByRole('alert')).toHaveCount(0);
 });

@@ -180,7 +180,7 @@ function DivertedBar(): JSX.Element {
   );
 }
 
-/** Unlike an {@link ErrorBar}, it stays behind a dialog, which shows this failure itself. */
+/** Unlike an {@link ErrorBar}, it stays on the page, because `Dialog` shows this failure itself. */
 function LoadFailureBar(): JSX.Element {
   const messages = useMessages();
   const { setLoadFailed } = useActions();
