@@ -45,8 +45,8 @@ const showsLeader = (lines: readonly LogObservation[]): boolean =>
   lines.every(({ logged, member, about }) => logged.type !== 'vote-given' || about === member);
 
 /**
- * Returns whether a member's lines show an election since that of the stranded leader. It can be over
- * before that leader steps down, and leave the member with nothing more to log.
+ * Returns whether a member's lines show an election since that of the stranded leader. It can
+ * be over before that leader steps down, and leave the member with nothing more to log.
  */
 function holdsElection(own: readonly LogObservation[], { from, troubles }: Stranding): boolean {
   const joined = own.findLastIndex(
