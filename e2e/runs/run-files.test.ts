@@ -138,7 +138,10 @@ test('a demo that was improved elsewhere takes over its name', async ({ page, pl
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText('Added 1 run. 1 run was already here.');
   await expect(dialog).toContainText(/is kept as “Demo \(2026-06-1\d /);
-  const earlier = tab.rows.filter({ hasText: 'Demo (2026' }).first();
+  // The report comes before the new row, which would take the place of the first one.
+  const dated = tab.rows.filter({ hasText: 'Demo (2026' });
+  await expect(dated).toHaveCount(2);
+  const earlier = dated.first();
   await earlier.getByRole('textbox').fill('Demo');
   await earlier.getByRole('textbox').press('Enter');
   await expect(earlier).toContainText('Another run is already called “Demo”.');
