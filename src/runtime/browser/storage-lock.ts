@@ -33,13 +33,24 @@ function takeLock(folder: readonly string[]): Promise<(() => Promise<unknown>) |
     others.onmessage = ({ data }) => {
       if (data === OWNER_REPLY) giveUp.abort();
     };
-    const hold = (): Promise<void> => {
+    const stopWaiting = (): void => {
+      for (const timer of timers) clearTimeout(timer);
+      others.close();
+    };
+    // Chromium can ignore an abort right after a worker's first request. That request is never
+    // rejected, and is granted once the owner closes.
+    giveUp.signal.addEventListener('abort', () => {
+      stopWaiting();
+      resolve(undefined);
+    });
+    const hold = async (): Promise<void> => {
+      if (giveUp.signal.aborted) return;
       for (const timer of timers) clearTimeout(timer);
       others.onmessage = ({ data }) => {
         if (data === OWNER_QUERY) others.postMessage(OWNER_REPLY);
       };
       others.postMessage(OWNER_REPLY);
-      return new Promise((release) =>
+      await new Promise<void>((release) =>
         resolve(() => {
           others.close();
           release();
@@ -50,11 +61,9 @@ function takeLock(folder: readonly string[]): Promise<(() => Promise<unknown>) |
     const requested = navigator.locks
       .request(name, { signal: giveUp.signal }, hold)
       .catch((error: unknown) => {
-        for (const timer of timers) clearTimeout(timer);
-        others.close();
-        // Only an aborted wait indicates another tab. The browser may also deny the lock outright.
-        if (giveUp.signal.aborted) resolve(undefined);
-        else reject(error);
+        // The browser has denied the lock. After an abort, the promise is already resolved.
+        stopWaiting();
+        reject(error);
       });
     others.postMessage(OWNER_QUERY);
   });
