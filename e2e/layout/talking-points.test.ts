@@ -15,7 +15,7 @@ async function openBookmarked(playground: Playground): Promise<void> {
   await expect.poll(() => playground.seconds()).toBe(5);
 }
 
-test('the clicker moves between bookmarks, whose names are the caption', async ({
+test('the clicker moves between bookmarks, whose names are the caption @ci', async ({
   playground,
   page,
 }) => {
@@ -59,7 +59,7 @@ test('a bookmark on another branch names it, and can be visited', async ({ playg
   await expect(playground.member('etcd-1')).not.toHaveAccessibleName(/down/);
 });
 
-test('a bookmark is a slide, whose question is not answered by the link', async ({
+test('a bookmark is a slide, whose question is not answered by the link @ci', async ({
   playground,
   page,
 }) => {

@@ -70,7 +70,7 @@ for (const what of ['link', 'runFile'] as const)
     await expect(tab.log).not.toContainText('w10');
   });
 
-test('a cluster that was started from a link outlasts its tab', async ({ context }) => {
+test('a cluster that was started from a link outlasts its tab @ci', async ({ context }) => {
   const first = new RunsTab(await context.newPage());
   await first.open('link');
   await first.open('newCluster');
@@ -110,7 +110,7 @@ test('a duplicate of a tab gets a copy of its changed link', async ({ page }) =>
   await expect(first.log).not.toContainText('w11');
 });
 
-test('a run file returns to its moment, however soon the page reloads', async ({
+test('a run file returns to its moment, however soon the page reloads @ci', async ({
   page,
   playground,
 }) => {
@@ -185,7 +185,10 @@ test(
   },
 );
 
-test('looking at a link, an example or a lesson stores no run', async ({ page, playground }) => {
+test('looking at a link, an example or a lesson stores no run @ci', async ({
+  page,
+  playground,
+}) => {
   const tab = new RunsTab(page);
   await tab.open('link');
   await playground.resume();
