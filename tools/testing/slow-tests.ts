@@ -50,6 +50,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/runtime/course/guided-lesson.test.ts',
   'src/runtime/course/keep-cluster.test.ts',
   'src/runtime/course/lesson-guide.test.ts',
+  'src/runtime/course/slices.test.ts',
   'src/runtime/data/binary-keys.test.ts',
   'src/runtime/data/data.test.ts',
   'src/runtime/explain/claims.test.ts',

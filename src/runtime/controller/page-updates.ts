@@ -31,6 +31,24 @@ export interface PlayState {
   readonly running: boolean;
 }
 
+/** The changes that the page has yet to receive. Any of them makes an update due. */
+interface Changes {
+  lesson?: Update['lesson'];
+  takeover?: Update['takeover'];
+  stopped?: BreakpointHit;
+  opened?: ViewOptions;
+  ownNote?: string;
+  experiment?: string;
+  notices?: Notice[];
+  /** Final terminal output of a run that has ended. */
+  terminal?: TerminalEvent[];
+  feed?: true;
+  history?: true;
+  timeline?: true;
+  branches?: true;
+  frame?: true;
+}
+
 /** Mutable; owned by the session. */
 export class PageUpdates {
   onUpdate: (update: Update) => void | Promise<void> = () => undefined;
@@ -43,32 +61,18 @@ export class PageUpdates {
   keepsLink = false;
   readonly #travel: TimeTravel;
   readonly #playback: Playback;
+  readonly #breakpoints: Breakpoints;
   readonly #address: () => RunAddress | undefined;
+  #changes: Changes = {};
   #sentAddress: RunAddress | undefined;
-  /** The stored run that has the user's changes to a lesson, once there is one. */
-  experiment: string | undefined;
-  #sentExperiment: string | undefined;
-  #notices: Notice[] = [];
-  /** Final terminal output of a run that has ended. */
-  readonly #ended: TerminalEvent[] = [];
+  #sentTime = { rate: 0, playing: false };
+  #experiment: string | undefined;
+  #openLesson: LessonView | undefined;
   #generation = 0;
   #pushing = false;
   #late = false;
-  #feedReset = false;
-  #isHistoryRebuilt = false;
-  #timelineStale = false;
-  #branchesStale = false;
   /** Whether the current branch had no first action when the branches were last sent. */
   #awaitsFirstAction = false;
-  #sentRate = 0;
-  #stopped: BreakpointHit | undefined;
-  #opened: ViewOptions | undefined;
-  /** The user's note for the run that was just opened, until the page has it. */
-  ownNote: string | undefined;
-  #lesson: Update['lesson'];
-  #openLesson: LessonView | undefined;
-  #takeover: Update['takeover'];
-  readonly #breakpoints: Breakpoints;
 
   constructor(
     travel: TimeTravel,
@@ -84,73 +88,90 @@ export class PageUpdates {
 
   /** Sets the lesson panel's contents, or undefined if there is no lesson. */
   set lesson(lesson: LessonView | undefined) {
-    this.#lesson = lesson ?? 'none';
+    this.#changes.lesson = lesson ?? 'none';
     this.#openLesson = lesson;
   }
 
   /** Sets the state of the manually controlled member, or undefined if there is none. */
   set takeover(takeover: TakeoverView | undefined) {
-    this.#takeover = takeover ?? 'none';
-    // A prompt can pause the simulation before any step has run, so force an update.
-    this.#late = true;
+    this.#changes.takeover = takeover ?? 'none';
   }
 
-  /** Records that a new run has started. */
-  begin(keepsLink = false): void {
+  /** Sets the stored run that has the user's changes to a lesson. */
+  set experiment(id: string) {
+    if (id !== this.#experiment) this.#changes.experiment = this.#experiment = id;
+  }
+
+  /**
+   * Records that a new run has started.
+   * @param ownNote the user's note for that run
+   */
+  begin(keepsLink = false, ownNote?: string): void {
     this.keepsLink = keepsLink;
     this.#generation++;
     this.clicker = undefined;
-    // The previous run may have been replaced before the page received its view.
-    this.#opened = undefined;
+    // The previous run may have been replaced before the page received these.
+    const { opened: _opened, ownNote: _ownNote, ...changes } = this.#changes;
+    this.#changes = { ...changes, ...(ownNote !== undefined && { ownNote }) };
   }
 
   /** Resends the feed, timeline and branches because a different time is now displayed. */
   resetView(): void {
-    this.#feedReset = true;
-    this.#timelineStale = true;
-    this.#branchesStale = true;
+    this.#changes = { ...this.#changes, feed: true, timeline: true, branches: true };
   }
 
   /** Resends the feed, and makes the page repeat its queries even during a pause. */
   historyRebuilt(): void {
-    this.#isHistoryRebuilt = true;
-    this.#late = true;
+    this.#changes.history = true;
+  }
+
+  frameChanged(): void {
+    this.#changes.frame = true;
   }
 
   timelineChanged(): void {
-    this.#timelineStale = true;
+    this.#changes.timeline = true;
   }
 
   branchesChanged(): void {
-    this.#branchesStale = true;
+    this.#changes.branches = true;
   }
 
   /** Records a breakpoint hit. */
   stopped(hit: BreakpointHit): void {
-    this.#stopped = hit;
+    this.#changes.stopped = hit;
   }
 
   /** Records that a shared run was opened. */
   opened(view: ViewOptions): void {
-    this.#opened = view;
+    this.#changes.opened = view;
   }
 
   tell(notice: Notice): void {
-    this.#notices.push(notice);
+    (this.#changes.notices ??= []).push(notice);
   }
 
   queueTerminalEvents(events: readonly TerminalEvent[]): void {
-    this.#ended.push(...events);
+    (this.#changes.terminal ??= []).push(...events);
   }
 
-  /** Whether an update is overdue, because the page was busy or no step has run. */
+  /** Whether the last update was held back because the page was busy. */
   get isLate(): boolean {
     return this.#late;
   }
 
-  /** Whether the page is extrapolating with an outdated speed. */
-  get hasStaleRate(): boolean {
-    return Math.abs(this.#playback.rate - this.#sentRate) > RATE_CHANGE_THRESHOLD * this.#sentRate;
+  /** Returns whether the page is out of date in any way. */
+  isDue(run: LiveRun, playing: boolean): boolean {
+    const sent = this.#sentTime;
+    return (
+      this.#late ||
+      Object.keys(this.#changes).length > 0 ||
+      playing !== sent.playing ||
+      // The page extrapolates with the speed that it has.
+      Math.abs(this.#playback.rate - sent.rate) > RATE_CHANGE_THRESHOLD * sent.rate ||
+      run.terminals.hasEvents ||
+      this.#changedAddress() !== undefined
+    );
   }
 
   /** Sends pending changes to the page. */
@@ -185,63 +206,53 @@ export class PageUpdates {
     const { branches } = this.#travel;
     const actionOf = (id: number): string | undefined => firstActionOf(branches, id, run);
     const isNamed = (): boolean => actionOf(branches.current.id) !== undefined;
-    if (!this.#branchesStale && !(this.#awaitsFirstAction && isNamed())) return undefined;
+    if (!this.#changes.branches && !(this.#awaitsFirstAction && isNamed())) return undefined;
     this.#awaitsFirstAction = branches.all.length > 1 && !isNamed();
     return this.#travel.view(run).map((view) => ({ ...view, firstAction: actionOf(view.id) }));
   }
 
-  #changedAddress(): Pick<Update, 'address'> {
+  #changedAddress(): RunAddress | undefined {
     const [address, sent] = [this.#address(), this.#sentAddress];
-    if (address === undefined || this.keepsLink) return {};
-    this.#sentAddress = address;
+    if (address === undefined || this.keepsLink) return undefined;
     const fields = ['id', 'source', 'hasWork', 'name'] as const;
-    return fields.every((field) => address[field] === sent?.[field]) ? {} : { address };
+    return fields.every((field) => address[field] === sent?.[field]) ? undefined : address;
   }
 
   /** @param shown the current run, or a replica at a past time */
   #update(run: LiveRun, shown: LiveRun, time: PlayState): Update {
     const [news, timeline] = [shown.feed.take(), run.timeline.take()];
-    const { experiment } = this;
     const isWhole = this.#travel.whole.recordedHead < 0;
     for (const notice of [this.#travel.takeEvictionNotice(), this.#travel.takeSizeNotice()])
       if (notice !== undefined) this.tell(notice);
+    const [changes, address] = [this.#changes, this.#changedAddress()];
+    const { ownNote, experiment } = changes;
     const update: Update = {
       frame: this.#frame(run, shown, time),
-      feed: this.#feedReset ? shown.recentFacts : news,
-      timeline: this.#timelineStale
+      feed: changes.feed ? shown.recentFacts : news,
+      timeline: changes.timeline
         ? this.#travel.whole.timelineOf(run)
         : isWhole
           ? timeline
           : undefined,
-      terminal: [...this.#ended.splice(0), ...run.terminals.take()],
-      notices: this.#notices,
-      feedReset: this.#feedReset,
-      ...(this.#isHistoryRebuilt && {
-        rebuiltFeed: shown === run ? run.wholeFeed : shown.recentFacts,
-      }),
+      terminal: [...(changes.terminal ?? []), ...run.terminals.take()],
+      notices: changes.notices ?? [],
+      feedReset: changes.feed ?? false,
+      ...(changes.history && { rebuiltFeed: shown === run ? run.wholeFeed : shown.recentFacts }),
       branches: this.#changedBranches(run),
-      bookmarks: this.#branchesStale ? this.#travel.branches.bookmarks : undefined,
+      bookmarks: changes.branches && this.#travel.branches.bookmarks,
       ...(this.clicker && { clicker: this.clicker }),
       breakpoints: this.#breakpoints.take(),
-      stopped: this.#stopped,
-      opened: this.#opened,
-      ...(this.ownNote !== undefined && { ownNote: this.ownNote }),
-      ...this.#changedAddress(),
-      ...(experiment !== undefined && experiment !== this.#sentExperiment && { experiment }),
-      lesson: this.#lesson,
-      takeover: this.#takeover,
+      stopped: changes.stopped,
+      opened: changes.opened,
+      ...(ownNote !== undefined && { ownNote }),
+      ...(address && { address }),
+      ...(experiment !== undefined && { experiment }),
+      lesson: changes.lesson,
+      takeover: changes.takeover,
     };
-    this.#sentExperiment = experiment;
-    this.#lesson = undefined;
-    this.#takeover = undefined;
-    this.#stopped = undefined;
-    this.#opened = undefined;
-    this.ownNote = undefined;
-    this.#notices = [];
-    this.#feedReset = false;
-    this.#isHistoryRebuilt = false;
-    this.#timelineStale = false;
-    this.#branchesStale = false;
+    this.#changes = {};
+    this.#sentAddress = address ?? this.#sentAddress;
+    this.#sentTime = { rate: update.frame.rate, playing: time.playing };
     return update;
   }
 
@@ -254,7 +265,6 @@ export class PageUpdates {
   #frame(run: LiveRun, shown: LiveRun, { playing, running }: PlayState): Frame {
     const isRewound = shown !== run;
     const rate = running && !isRewound ? this.#playback.rate : 0;
-    this.#sentRate = rate;
     const now = shown.playhead;
     const next = shown.sim.nextStepAt() ?? idleFrameAt(now);
     const until = rate === 0 ? now : Math.min(next, this.#playback.end);

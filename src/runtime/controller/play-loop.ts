@@ -31,8 +31,6 @@ export class PlayLoop {
   readonly #onLost: (error: unknown) => void;
   #sizeGuard = new SizeGuard();
   readonly #checkpoints: Checkpoints;
-  /** Whether steps have run since the last page update. */
-  #hasUnsentSteps = false;
   /** Whether the run's size paused it at the last step. */
   #isTooLarge = false;
   /** Whether a breakpoint was hit during the current step. */
@@ -121,11 +119,11 @@ export class PlayLoop {
     if (run !== undefined) {
       if (session.travel.adoptRebuiltHistory(run)) session.updates.historyRebuilt();
       session.travel.backfill(run);
-      if (session.keeper.saveReplayCheck(run)) await this.push();
+      if (session.keeper.saveReplayCheck(run)) session.updates.frameChanged();
     }
     if (run === undefined || !session.isRunning) {
       session.playback.halt();
-      if (session.updates.isLate) await this.push();
+      if (run !== undefined && session.updates.isDue(run, session.isPlaying)) await this.push();
       if (run === undefined || session.hasFailed) return;
     }
     await this.#play(run, { mayDraw: true });
@@ -157,7 +155,7 @@ export class PlayLoop {
         await this.#checkpoints.stand(run, session.travel.past, session.keeper.storeOf(run));
         return await session.save();
       }
-      const played = await session.playback.slice(run, this.stops);
+      if ((await session.playback.slice(run, this.stops)) > 0) session.updates.frameChanged();
       await session.guide?.passed();
       run.savePosition();
       this.#checkpoints.store(session.keeper.storeOf(run));
@@ -165,9 +163,8 @@ export class PlayLoop {
       if (!session.playback.isOverloaded) session.travel.warmUp(run);
       if (session.travel.whole.arrive(run)) session.updates.timelineChanged();
       session.saveNewBranches();
-      this.#hasUnsentSteps ||= played > 0 || session.updates.isLate || session.updates.hasStaleRate;
       if (
-        this.#hasUnsentSteps &&
+        session.updates.isDue(run, session.isPlaying) &&
         (!session.isRunning ||
           (mayDraw && (session.updates.isLate || session.playback.isFrameDue())))
       )
@@ -183,7 +180,6 @@ export class PlayLoop {
     const session = this.#session;
     const run = session.run;
     if (run === undefined) return;
-    this.#hasUnsentSteps = false;
     try {
       await session.save();
       await session.updates.push(run, { playing: session.isPlaying, running: session.isRunning });

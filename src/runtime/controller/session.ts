@@ -150,14 +150,13 @@ export class Session {
   async install({ run, settings, given, isUnlinked }: OpenedRun): Promise<void> {
     this.handBack();
     this.#run = run;
-    this.updates.begin(isUnlinked);
+    this.updates.begin(isUnlinked, settings?.note);
     this.#failed = false;
     this.#playing = !run.paused;
     const { picture, ...view } = settings?.view ?? {};
     this.#view = view;
     this.picture = picture;
     this.#note = settings?.note;
-    this.updates.ownNote = this.#note;
     this.isOpeningView = 'at' in this.#view;
     this.loop.reset(run);
     this.travel.whole.arrive(run);

@@ -107,6 +107,10 @@ export class Terminals {
     return first;
   }
 
+  get hasEvents(): boolean {
+    return this.#events.length > 0;
+  }
+
   /** Returns the events since the last call. */
   take(): readonly TerminalEvent[] {
     for (const terminal of this.#terminals.values()) {

@@ -15,6 +15,7 @@ import { decodeRequest, encodeReply } from '#runtime/workers/node-message.ts';
 import { NodeRuntime } from '#runtime/workers/node-runtime.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
+import { SLICE_MILLIS } from '#runtime/playback/playback.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
 import { FIRST_RUN } from '#protocol/saved-runs.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -196,6 +197,8 @@ export interface TabOptions {
   readonly refuses?: string;
   /** How far the clock advances on each read. At the fastest speed, nothing else advances it. */
   readonly readingMicros?: number;
+  /** Wall ms between the play loop's slices, which are longer on a slow machine. */
+  readonly sliceMillis?: number;
 }
 
 /** A simulated browser tab. Mutable. */
@@ -207,13 +210,15 @@ export class TestTab {
   #wall = 0;
   #closed = false;
 
-  constructor(storage: FakeStorage, { refuses, readingMicros = 0 }: TabOptions = {}) {
+  constructor(storage: FakeStorage, options: TabOptions = {}) {
+    const { refuses, readingMicros = 0, sliceMillis = SLICE_MILLIS } = options;
     this.#storage = storage;
     this.environment = {
       now: () => (this.#wall += readingMicros),
       after: (millis, run) => {
         if (millis >= WATCHDOG_MILLIS) return () => undefined;
-        const timer: Timer = { at: this.#wall + millis * 1000, run };
+        const wait = millis === SLICE_MILLIS ? sliceMillis : millis;
+        const timer: Timer = { at: this.#wall + wait * 1000, run };
         this.#timers.push(timer);
         return () => this.#timers.splice(this.#timers.indexOf(timer), 1);
       },
