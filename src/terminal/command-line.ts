@@ -22,6 +22,8 @@ export interface CommandLine {
   /** The request's name, without global flags or passwords. Empty if the line is invalid. */
   readonly label: string;
   readonly etcdctl?: EtcdctlCommand;
+  /** Whether it is a v2 watch that sends a new request after each event. */
+  readonly repeatsWatch?: boolean;
 }
 
 type Parser = (argv: readonly string[]) => CommandLine | undefined;

@@ -55,7 +55,13 @@ function parseEtcdctl(words: readonly string[]): CommandLine {
   if (run === undefined) {
     const v2 = resolveEtcdctlV2(words);
     if (v2.type !== 'run') return INVALID;
-    return { label: [...v2.path, ...withoutPassword(v2.path, v2.args), ...v2.ownFlags].join(' ') };
+    return {
+      label: [...v2.path, ...withoutPassword(v2.path, v2.args), ...v2.ownFlags].join(' '),
+      repeatsWatch:
+        v2.path[0] === 'exec-watch' ||
+        (v2.path[0] === 'watch' &&
+          v2.ownFlags.some((flag) => /^--?f(orever)?(=true)?$/.test(flag))),
+    };
   }
   const { path, args, flags, changed, ownFlags } = run;
   const endpoints = isList(flags['endpoints']) ? flags['endpoints'] : [];

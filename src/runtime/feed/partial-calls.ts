@@ -4,17 +4,40 @@ import { eventActor } from '#base/brand.ts';
 import { AuthService, MaintenanceService } from '#etcd/api/rpc.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
 import { hasFlag, subcommandOf } from '#runtime/frame/command-line.ts';
+import { commandLineOf } from '#terminal/command-line.ts';
 
-const ONGOING_COMMANDS = new Set(['lock', 'elect', 'lease keep-alive']);
+/** The commands that may continue after any of their calls. */
+const ONGOING_COMMANDS = new Set([
+  'lock',
+  'elect',
+  'lease keep-alive',
+  'make-mirror',
+  'check perf',
+  'check datascale',
+  'endpoint health',
+  'alarm disarm',
+]);
+/** The commands that call each of their endpoints. */
+const PER_ENDPOINT = new Set(['defrag', 'endpoint status', 'endpoint hashkv']);
 /** The feed can miss the events that end processes and calls. */
 const MEMORY_MAX = 20_000;
 
+/** For a command that prepares with other calls, the call that completes it. */
+const FINAL_CALLS: Readonly<Record<string, string>> = {
+  'move-leader': MaintenanceService.MoveLeader.path,
+  'auth enable': AuthService.AuthEnable.path,
+};
+
 function isPartial(argv: readonly string[], method: string): boolean {
   const subcommand = subcommandOf(argv);
-  if (subcommand === 'move-leader') return method !== MaintenanceService.MoveLeader.path;
+  const final = FINAL_CALLS[subcommand];
+  if (final !== undefined) return method !== final;
   return (
     ONGOING_COMMANDS.has(subcommand) ||
+    commandLineOf(argv)?.repeatsWatch === true ||
     hasFlag(argv, 'cluster') ||
+    hasFlag(argv, 'detail') ||
+    (PER_ENDPOINT.has(subcommand) && (commandLineOf(argv)?.etcdctl?.endpoints.length ?? 0) > 1) ||
     method === AuthService.Authenticate.path
   );
 }
@@ -26,7 +49,7 @@ export class PartialCalls {
 
   started(process: string, argv: readonly string[]): void {
     if (this.#argvByProcess.size > MEMORY_MAX) this.#argvByProcess.clear();
-    if (subcommandOf(argv) !== '') this.#argvByProcess.set(process, argv);
+    if (argv[0] === 'etcdctl') this.#argvByProcess.set(process, argv);
   }
 
   note(event: TraceEvent): void {

@@ -14,7 +14,9 @@ const itemsIn = <Item>(part: Serializable): readonly Item[] =>
 function migrateResponse(item: FeedItem): FeedItem {
   const { fact } = item;
   return fact.type === 'answered' &&
-    /^(?:lock|elect|lease keep-alive) |^(?:endpoint|defrag).* --cluster(?: |$)/.test(fact.label)
+    /^(?:lock|elect|lease keep-alive|make-mirror|check|(?:endpoint|defrag).* --cluster)(?: |$)/.test(
+      fact.label,
+    )
     ? { ...item, fact: { ...fact, mayStillFail: true } }
     : item;
 }
