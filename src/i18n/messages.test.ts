@@ -117,7 +117,7 @@ const FACTS: { readonly [T in FeedEvent['type']]: Extract<FeedEvent, { readonly 
   'client-changed': { type: 'client-changed', client: 'you', blind: true },
   retried: { type: 'retried', client: 'you', endpoint: '127.0.0.1:2379' },
   partitioned: { type: 'partitioned', sides: [['etcd-1'], ['etcd-2', 'etcd-3']] },
-  action: { type: 'action', kind: 'repaired', restarted: ['etcd-1'] },
+  action: { type: 'action', kind: 'repaired', cleared: ['disk'], restarted: ['etcd-1'] },
   healed: { type: 'healed' },
   'link-changed': {
     type: 'link-changed',

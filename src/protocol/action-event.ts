@@ -24,10 +24,23 @@ export type ActionEvent = { readonly type: 'action' } & (
   | { readonly kind: 'timers'; readonly members: readonly string[]; readonly isAligned: boolean }
   /** `delay` is a duration such as `50 ms`, and is empty for the other changes. */
   | { readonly kind: 'message'; readonly change: MessageChange; readonly delay: string }
-  | { readonly kind: 'repaired'; readonly restarted: readonly string[] }
+  | {
+      readonly kind: 'repaired';
+      readonly cleared: readonly ClearedFault[];
+      readonly restarted: readonly string[];
+    }
   /** A repair left these members with a wiped or corrupt disk. */
   | { readonly kind: 'unrepaired'; readonly members: readonly string[] }
 );
+
+export type ClearedFault =
+  | 'network'
+  | 'freeze'
+  | 'timers'
+  | 'disk'
+  | 'clock'
+  | 'crash-point'
+  | 'retries';
 
 export type MemberChange =
   | 'killed'

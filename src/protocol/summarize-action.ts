@@ -1,12 +1,17 @@
 /** Finds the one fact that covers all events of a fault or repair. */
 
-import { MESSAGE_CHANGES, type ActionEvent, type MemberChange } from '#protocol/action-event.ts';
+import {
+  MESSAGE_CHANGES,
+  type ActionEvent,
+  type ClearedFault,
+  type MemberChange,
+} from '#protocol/action-event.ts';
 import { diskDamageOf } from '#protocol/disk-damage.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { REPAIR_LINE } from '#protocol/repair-commands.ts';
 
 export interface Action {
-  /** The first command, or '' if the feed no longer has it. */
+  /** The first command, or {@link REPAIR_LINE} if any is. Empty if the feed no longer has it. */
   readonly line: string;
   /** The last command. */
   command?: FeedItem;
@@ -75,6 +80,14 @@ export function summarizeLinks(
     : undefined;
 }
 
+/** Covers the election timers that one command set. Returns undefined for a single timer. */
+export function summarizeTimers({ results }: Pick<Action, 'results'>): ActionEvent | undefined {
+  const ticks = results.flatMap(({ fact }) => (fact.type === 'timer-set' ? fact.ticks : []));
+  if (ticks.length < 2) return undefined;
+  const isAligned = new Set(ticks).size === 1;
+  return { type: 'action', kind: 'timers', members: membersOf(results), isAligned };
+}
+
 function summarizeMessage({ line }: Action): ActionEvent | undefined {
   const [, flag, delay = ''] = /^play message \d+ --(\w+) ?(.*)/.exec(line) ?? [];
   const change = MESSAGE_CHANGES.find((each) => each === flag);
@@ -88,6 +101,16 @@ function summarizeMessage({ line }: Action): ActionEvent | undefined {
   );
 }
 
+const CLEARED: Partial<Record<FeedEvent['type'], ClearedFault>> = {
+  healed: 'network',
+  thawed: 'freeze',
+  'timer-set': 'timers',
+  'disk-changed': 'disk',
+  'clock-changed': 'clock',
+  'crash-armed': 'crash-point',
+  'client-changed': 'retries',
+};
+
 function summarizeRepair(action: Action): ActionEvent | undefined {
   const { results, flipped } = action;
   const restarted = membersOf(results.filter(({ fact }) => fact.type === 'started'));
@@ -99,7 +122,8 @@ function summarizeRepair(action: Action): ActionEvent | undefined {
   const isOnly = (type: FeedEvent['type']): boolean =>
     results.every(({ fact }) => fact.type === type);
   if (isOnly('healed') || isOnly('started') || isOnly('thawed')) return summarizeMembers(action);
-  return { type: 'action', kind: 'repaired', restarted };
+  const cleared = [...new Set(results.flatMap(({ fact }) => CLEARED[fact.type] ?? []))];
+  return { type: 'action', kind: 'repaired', cleared, restarted };
 }
 
 /** Returns undefined if the events are best told as they are. */
@@ -109,10 +133,7 @@ export function summarizeAction(action: Action): FeedEvent | undefined {
   const [first, second] = facts;
   if (first === undefined) return summarizeMessage(action);
   if (first.type === 'link-changed') return summarizeLinks(action, first.setting);
-  if (first.type === 'timer-set' && second !== undefined) {
-    const isAligned = facts.every((each) => 'ticks' in each && each.ticks === first.ticks);
-    return { type: 'action', kind: 'timers', members: membersOf(action.results), isAligned };
-  }
+  if (first.type === 'timer-set') return summarizeTimers(action);
   // A member that fails to start has not restarted.
   if (facts.length === 2 && second?.type === 'crashed') return second;
   return summarizeMembers(action);

@@ -5,7 +5,7 @@ import type { FeedItem } from '#protocol/feed.ts';
 import type { Obstacle } from '#protocol/request-record.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 
-/** A partition, an exit, a freeze, a crash point, or one setting of a link, disk or clock. */
+/** A partition, an exit, a freeze, a crash point, a timer, or one setting of a link, disk or clock. */
 export interface Fault {
   /** Its latest change. */
   readonly item: FeedItem;
@@ -47,6 +47,7 @@ function subjectOf({ fact, member }: FeedItem): string | undefined {
     case 'crash-armed':
     case 'disk-changed':
     case 'clock-changed':
+    case 'timer-set':
       return `${member} ${fact.type}`;
     default:
       return undefined;
@@ -137,6 +138,17 @@ function applyChange(
     active.set(key, { item, began: item });
 }
 
+/** A timer that the user has set is a fault only if another has the same timeout. */
+function withoutLoneTimers(faults: readonly Fault[]): readonly Fault[] {
+  const ticks = faults.flatMap(({ item: { fact } }) =>
+    fact.type === 'timer-set' ? fact.ticks : [],
+  );
+  return faults.filter(
+    ({ item: { fact } }) =>
+      fact.type !== 'timer-set' || ticks.indexOf(fact.ticks) !== ticks.lastIndexOf(fact.ticks),
+  );
+}
+
 export interface FaultChanges {
   /** In the order in which they began. */
   readonly ended: readonly Fault[];
@@ -162,8 +174,12 @@ export function faultChanges(
   changes.forEach(apply);
   const subjects = [...history, ...changes].map(subjectOf);
   return {
-    ended: before.flatMap(([key, fault]) => (active.get(key)?.item === fault.item ? [] : fault)),
-    added: [...active.values()].filter(({ item }) => changes.includes(item)),
+    ended: withoutLoneTimers(
+      before.flatMap(([key, fault]) => (active.get(key)?.item === fault.item ? [] : fault)),
+    ),
+    added: [...active.values()].filter(
+      ({ item }) => changes.includes(item) && item.fact.type !== 'timer-set',
+    ),
     unprecedented: changes.filter(
       (item, i) =>
         subjects.indexOf(subjectOf(item)) === history.length + i &&

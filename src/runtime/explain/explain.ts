@@ -27,6 +27,7 @@ import { whyMessage } from '#runtime/explain/message.ts';
 import { recordedFailure, REQUEST_MICROS, whyRecorded } from '#runtime/explain/request-record.ts';
 import { callOfEvent, whyClient, whyRequest } from '#runtime/explain/request.ts';
 import { questionWithTense, reasonWithTense } from '#runtime/explain/tense.ts';
+import { LINE_MICROS } from '#protocol/repair-commands.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { WhyExplanation, WhyReason } from '#protocol/explain/why.ts';
 import { happened } from '#runtime/explain/fault-reasons.ts';
@@ -129,7 +130,12 @@ async function explainByReplay(
   const kinds = items.map(({ fact }) => fact.type);
   // Until its response arrives, a request would be explained as hanging.
   const isAnswer = kinds.includes('answered') && at + RESPONSE_MICROS < context.now;
-  const until = isAnswer ? at + RESPONSE_MICROS : at;
+  // Only the next command shows whether a timer was set by a repair.
+  const isTimer = kinds.includes('timer-set');
+  const until = Math.min(
+    context.now,
+    at + (isAnswer ? RESPONSE_MICROS : isTimer ? LINE_MICROS : 0),
+  );
   const last = replayed.get(context.run);
   if (last?.id === id && last.at === until) return last.answer;
   // An event selection holds an event ID.
@@ -138,6 +144,7 @@ async function explainByReplay(
   const isCall = context.run.sim.core.clients.has(actor);
   const endedAt = recordedFailure(context, id)?.at ?? at;
   const endsFault =
+    isTimer ||
     kinds.includes('stepped-down') ||
     items.some((item) => isEnding(item) || isHealed(context, item));
   const micros = isCall || isAnswer ? REQUEST_MICROS : endsFault ? FAULT_MICROS : undefined;

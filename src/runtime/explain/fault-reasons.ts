@@ -4,7 +4,7 @@ import { groupBy } from '#base/group-by.ts';
 import type { Fault } from '#runtime/explain/ended-faults.ts';
 import type { WhyReason } from '#protocol/explain/why.ts';
 import type { FeedItem } from '#protocol/feed.ts';
-import { summarizeLinks, summarizeMembers } from '#protocol/summarize-action.ts';
+import { summarizeLinks, summarizeMembers, summarizeTimers } from '#protocol/summarize-action.ts';
 
 export const happened = (item: FeedItem): WhyReason => ({
   fact: { type: 'happened', item },
@@ -31,10 +31,12 @@ function folded(
   const fact =
     first.fact.type === 'frozen'
       ? summarizeMembers({ results: [...items] })
-      : summarizeLinks(
-          { line: lineOf(cause), results: history.filter((each) => each.cause === cause) },
-          [...new Set(settings)].join(' '),
-        );
+      : first.fact.type === 'timer-set'
+        ? summarizeTimers({ results: [...items] })
+        : summarizeLinks(
+            { line: lineOf(cause), results: history.filter((each) => each.cause === cause) },
+            [...new Set(settings)].join(' '),
+          );
   return fact === undefined ? items : [{ ...first, fact }];
 }
 
@@ -49,7 +51,7 @@ export function faultReasons(
 ): readonly WhyReason[] {
   const items = [...groupBy(faults, ({ item }) => item)].map(withOwnSettings);
   const byCommand = groupBy(items, (item) =>
-    item.fact.type === 'link-changed' || item.fact.type === 'frozen' ? item.cause : item,
+    ['link-changed', 'frozen', 'timer-set'].includes(item.fact.type) ? item.cause : item,
   );
   return [...byCommand.values()].flatMap((each) => folded(each, history, lineOf)).map(happened);
 }

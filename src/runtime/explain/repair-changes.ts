@@ -6,7 +6,7 @@ import { changesFaults } from '#runtime/explain/ended-faults.ts';
 import type { IndexedEvent } from '#runtime/explain/event-index.ts';
 import { diskDamageOf } from '#protocol/disk-damage.ts';
 import type { FeedItem } from '#protocol/feed.ts';
-import { continuesRepair, isRepairCommand } from '#protocol/repair-commands.ts';
+import { commandsByAction, isRepairCommand } from '#protocol/repair-commands.ts';
 
 export interface RepairChanges {
   /** The event before which all faults were still active. */
@@ -20,27 +20,8 @@ export interface RepairChanges {
   readonly history: readonly FeedItem[];
 }
 
-const lineOf = ({ fact }: FeedItem): string => (fact.type === 'command' ? fact.line : '');
-
 /** No action has enough commands to take longer, in virtual µs. */
 const ACTION_MICROS = 100_000;
-
-/** Returns the commands of the action that includes the command with this ID. */
-function commandsWith(items: readonly FeedItem[], id: number): readonly FeedItem[] {
-  let action: FeedItem[] = [];
-  for (const command of items.filter((item) => lineOf(item).startsWith('play '))) {
-    const last = action.at(-1);
-    if (
-      last !== undefined &&
-      !continuesRepair(lineOf(last), lineOf(command), command.at - last.at)
-    ) {
-      if (action.some((each) => each.id === id)) break;
-      action = [];
-    }
-    action.push(command);
-  }
-  return action.some((each) => each.id === id) ? action : [];
-}
 
 const isFailureOf = (crash: FeedItem, start: FeedItem): boolean =>
   crash.fact.type === 'crashed' &&
@@ -63,6 +44,7 @@ const FAULT_EVENTS = [
   'link-changed',
   'disk-changed',
   'clock-changed',
+  'timer-set',
 ] as const;
 
 export function repairChanges(
@@ -75,7 +57,8 @@ export function repairChanges(
     index.endAt(known.at + ACTION_MICROS),
   );
   const own = nearby.find((each) => isFailureOf(item, each)) ?? item;
-  const commands = commandsWith(nearby, own.cause);
+  const commands =
+    commandsByAction(nearby).find((action) => action.some(({ id }) => id === own.cause)) ?? [];
   const caused = nearby.filter(
     (each) => each === own || commands.some(({ id }) => id === each.cause),
   );

@@ -54,7 +54,8 @@ function withEffects(
   const has = (type: string): boolean => changes.some(({ fact }) => fact.type === type);
   const inNetwork = faults.filter(({ item }) => item.member === undefined);
   const exits = faults.filter(
-    ({ item, setting }) => setting === undefined && item.fact.type !== 'crash-armed',
+    ({ item, setting }) =>
+      setting === undefined && !['crash-armed', 'timer-set'].includes(item.fact.type),
   );
   const effects = [
     ...exits.flatMap(({ item }) => processEffects(context, item, start)),
@@ -111,12 +112,13 @@ export function whyRepaired(
 ): Explanation | undefined {
   const { fact } = item;
   const isFirstStart = fact.type === 'started' && fact.incarnation === 1;
-  if (!changesFaults(item) || isFirstStart || fact.type === 'killed') return undefined;
+  if (!changesFaults(item) || fact.type === 'killed') return undefined;
   const repair = repairChanges(context, known, item);
   const { commands, changes, failures, history } = repair;
-  // A failed start has a row of its own, unless everything was repaired.
-  if (fact.type === 'crashed' && !(failures.includes(item) && commands.some(isRepairCommand)))
-    return undefined;
+  // These have rows of their own, unless everything was repaired.
+  const isOwnRow = isFirstStart || fact.type === 'timer-set' || fact.type === 'crashed';
+  if (isOwnRow && !commands.some(isRepairCommand)) return undefined;
+  if (fact.type === 'crashed' && !failures.includes(item)) return undefined;
   const { ended, added, unprecedented } = faultChanges(
     context.run.sim.options,
     history,

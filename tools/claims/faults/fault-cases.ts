@@ -71,7 +71,8 @@ async function memberFaults(cluster: Cluster, name: string): Promise<readonly st
   return [...faults.values()];
 }
 
-async function casesOf(cluster: Cluster): Promise<readonly FaultCase[]> {
+/** Returns the clicks for every fault that the menus offer on a leader or a follower. */
+export async function menuFaults(cluster: Cluster) {
   const page = await FaultPage.open(cluster);
   const { frame } = page;
   await page.close();
@@ -88,6 +89,11 @@ async function casesOf(cluster: Cluster): Promise<readonly FaultCase[]> {
     ),
   ];
   const distinct = [...new Map(faults.map((clicks) => [clicks.join('; '), clicks])).values()];
+  return { leader, followers, distinct };
+}
+
+async function casesOf(cluster: Cluster): Promise<readonly FaultCase[]> {
+  const { leader, followers, distinct } = await menuFaults(cluster);
   const membersOf = (clicks: readonly string[]) => {
     const fault = clicks.join('; ');
     const targets: readonly string[] = fault.match(/etcd-\d/g) ?? [leader];

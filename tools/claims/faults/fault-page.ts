@@ -3,6 +3,7 @@
 import { assertDefined } from '#base/assert.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
+import type { WhyExplanation } from '#protocol/explain/why.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { createControllerMethods } from '#runtime/calls.ts';
@@ -18,6 +19,7 @@ import {
   updateCaption,
   type CaptionEvent,
 } from '#web/features/cluster/newest-event.ts';
+import { eventSubject } from '#web/shared/text/event-subject.ts';
 import { shortEventText } from '#web/shared/text/event-text.ts';
 import { foldActions } from '#web/shared/text/fold-actions.ts';
 import { testPlayground } from '#web/store/testing/test-playground.ts';
@@ -87,6 +89,14 @@ export class FaultPage {
 
   get frame(): Frame {
     return assertDefined(this.#playground.store.getState().frame, 'a frame');
+  }
+
+  get feed(): readonly FeedItem[] {
+    return this.#playground.store.getState().feed;
+  }
+
+  why(row: FeedItem): Promise<WhyExplanation> {
+    return this.#controller.why(eventSubject(row));
   }
 
   type(line: string, terminal = 'main'): Promise<void> {

@@ -1,6 +1,11 @@
 /** English sentences for a whole fault or repair. */
 
-import type { ActionEvent, MemberChange, MessageChange } from '#protocol/action-event.ts';
+import type {
+  ActionEvent,
+  ClearedFault,
+  MemberChange,
+  MessageChange,
+} from '#protocol/action-event.ts';
 import {
   englishLinkSetting,
   englishSubject,
@@ -17,6 +22,16 @@ const MEMBERS: Readonly<Record<MemberChange, string>> = {
   frozen: 'were frozen: their processes are suspended',
   thawed: 'were thawed: their processes resumed',
   'timed-out': 'started a pre-vote after a forced election timeout',
+};
+
+const CLEARED: Readonly<Record<ClearedFault, string>> = {
+  network: 'network faults',
+  freeze: 'freezes',
+  timers: 'aligned timers',
+  disk: 'disk faults',
+  clock: 'clock faults',
+  'crash-point': 'crash points',
+  retries: 'blind retries',
 };
 
 const MESSAGE: Readonly<Record<MessageChange, string>> = {
@@ -55,7 +70,7 @@ export function englishAction(
       return { actor: 'A message in flight', text: MESSAGE[action.change] + action.delay };
     case 'repaired':
       return {
-        actor: 'the faults',
+        actor: `the ${list(action.cleared.map((fault) => CLEARED[fault]))}`,
         text: `were cleared${action.restarted.length === 0 ? '' : `, and ${list(action.restarted)} restarted`}`,
       };
     case 'unrepaired': {

@@ -1,6 +1,11 @@
 /** Chinese sentences for a whole fault or repair. */
 
-import type { ActionEvent, MemberChange, MessageChange } from '#protocol/action-event.ts';
+import type {
+  ActionEvent,
+  ClearedFault,
+  MemberChange,
+  MessageChange,
+} from '#protocol/action-event.ts';
 import type { FactSentence } from '#i18n/fact-sentence.ts';
 import {
   chineseLinkSetting,
@@ -17,6 +22,16 @@ const MEMBERS: Readonly<Record<MemberChange, string>> = {
   frozen: '被冻结：进程已暂停',
   thawed: '从冻结处继续运行',
   'timed-out': '被强制触发选举超时，发起了预投票',
+};
+
+const CLEARED: Readonly<Record<ClearedFault, string>> = {
+  network: '网络故障',
+  freeze: '冻结',
+  timers: '计时器对齐',
+  disk: '磁盘故障',
+  clock: '时钟故障',
+  'crash-point': '崩溃点',
+  retries: '盲目重试',
 };
 
 const MESSAGE: Readonly<Record<MessageChange, string>> = {
@@ -63,7 +78,7 @@ export function chineseAction(
       return { actor: '一条途中的消息', text: MESSAGE[action.change] + action.delay };
     case 'repaired':
       return {
-        actor: '故障',
+        actor: action.cleared.map((fault) => CLEARED[fault]).join('、'),
         text: `已清除${action.restarted.length === 0 ? '' : `，${list(action.restarted)} 已重启`}`,
       };
     case 'unrepaired': {

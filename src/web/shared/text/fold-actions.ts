@@ -2,7 +2,7 @@
 
 import { parseFaultSettings } from '#i18n/fault-setting.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-import { continuesRepair } from '#protocol/repair-commands.ts';
+import { commandsByAction, isRepairCommand, REPAIR_LINE } from '#protocol/repair-commands.ts';
 import { summarizeAction, type Action } from '#protocol/summarize-action.ts';
 
 const RESULTS: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type']>([
@@ -29,9 +29,6 @@ export const isActionResult = (fact: FeedEvent): boolean =>
   (fact.type === 'started' && fact.incarnation > 1) ||
   (fact.type === 'message-lost' && fact.reason === 'dropped');
 
-const continues = ({ line, command }: Action, next: string, at: number): boolean =>
-  command !== undefined && continuesRepair(line, next, at - command.at);
-
 /** Returns whether an event follows at once from a command that is not its direct cause. */
 function isReaction({ line, command, results }: Action, { fact, at, member }: FeedItem): boolean {
   if (at !== command?.at) return false;
@@ -42,6 +39,10 @@ function isReaction({ line, command, results }: Action, { fact, at, member }: Fe
     results.some((each) => each.fact.type === 'started' && each.member === member)
   );
 }
+
+/** A repair also starts the members that have never run. */
+const isStartInRepair = (fact: FeedEvent, action: Action | undefined): boolean =>
+  fact.type === 'started' && action?.line === REPAIR_LINE;
 
 function flipsWalBit(fact: FeedEvent): boolean {
   const settings = fact.type === 'disk-changed' ? parseFaultSettings(fact.setting) : [];
@@ -57,21 +58,23 @@ function actionsIn(feed: readonly FeedItem[]): ReadonlySet<Action> {
   const byCause = new Map<number, Action>();
   const flipped = new Set<string>();
   const down = new Set<string>();
+  const firstCommands = new Map(commandsByAction(feed).map((commands) => [commands[0], commands]));
   let latest: Action | undefined;
   for (const item of feed) {
     const { fact, member, cause } = item;
     if (fact.type === 'command') {
       if (!fact.line.startsWith('play ')) continue;
-      if (latest === undefined || !continues(latest, fact.line, item.at))
+      const commands = firstCommands.get(item);
+      if (latest === undefined || commands !== undefined)
         latest = {
-          line: fact.line,
+          line: commands?.some(isRepairCommand) === true ? REPAIR_LINE : fact.line,
           results: [],
           flipped: [...flipped].filter((name) => !down.has(name)),
         };
       latest.command = item;
       byCause.set(item.id, latest);
     } else if (latest !== undefined && isReaction(latest, item)) latest.results.push(item);
-    else if (cause !== 0 && isActionResult(fact)) {
+    else if (cause !== 0 && (isActionResult(fact) || isStartInRepair(fact, byCause.get(cause)))) {
       // A full feed drops commands before their results.
       const action = byCause.get(cause) ?? { line: '', results: [], flipped: [] };
       action.results.push(item);

@@ -55,8 +55,16 @@ it.each([
   [['isolate-leader'], 'The network is partitioned: etcd-3 is cut off from etcd-1 and etcd-2.'],
   [['kill-majority'], 'etcd-1 and etcd-3 were killed: their disks survive.'],
   [['kill-majority', 'calm'], 'etcd-1 and etcd-3 restarted.'],
-  [['slow-disk', 'calm'], 'The faults were cleared.'],
-  [['flaky', 'kill-majority', 'calm'], 'The faults were cleared, and etcd-1 and etcd-3 restarted.'],
+  [['slow-disk', 'calm'], 'The disk faults were cleared.'],
+  [['play timers align', 'calm'], 'The aligned timers were cleared.'],
+  [
+    ['play timers align', 'play freeze etcd-2', 'slow-disk', 'calm'],
+    'The freezes, aligned timers and disk faults were cleared.',
+  ],
+  [
+    ['flaky', 'kill-majority', 'calm'],
+    'The network faults were cleared, and etcd-1 and etcd-3 restarted.',
+  ],
   [['play timers align'], 'The election timers of etcd-1 and etcd-2 were set to expire together.'],
   [
     ['play timers spread'],
@@ -135,8 +143,8 @@ it.each([[[]], [['slow-disk']], [['play freeze etcd-1']], [['play freeze etcd-1 
   async (faults) => {
     const page = await start();
     for (const action of ['play timers align', ...faults]) await rowsOf(page, action, '130ms');
-    expect(await rowsOf(page, 'calm', '1s')).toContain(
-      'The election timers of etcd-1 and etcd-2 were set to expire one after another.',
+    expect(await rowsOf(page, 'calm', '1s')).toContainEqual(
+      expect.stringContaining('aligned timers'),
     );
     expect(repairLines(page.frame, feedOf(page))).toEqual(['play heal --all']);
     await rowsOf(page, 'play kill leader', '4s');
