@@ -379,6 +379,8 @@ export interface TerminalControls {
   input(terminal: string, text: string, end: boolean): Promise<void>;
   /** Sends Ctrl-C. */
   interrupt(terminal: string): Promise<void>;
+  /** Interrupts one of a terminal's programs, even in the background, and spares the others. */
+  interruptProcess(process: string): Promise<void>;
   /** Completes the word at the cursor with commands, flags, keys, members, endpoints or files. */
   complete(terminal: string, line: string, cursor: number): Promise<Completion>;
   /**

@@ -471,6 +471,16 @@ export const englishData = defineNamespace('data', {
     failed: 'failed',
     unknown: 'unknown',
     unknownExplained: 'a write whose response was lost: it may have taken effect',
+    errors: 'Errors',
+    causes: {
+      rejected: (count: number): string => `${plural(count, 'request', 'requests')} got an error`,
+      timeout: (count: number): string =>
+        `${plural(count, 'request', 'requests')} timed out without a response`,
+      refused: (count: number): string =>
+        `${plural(count, 'request', 'requests')} could not connect to a member`,
+      broken: (count: number): string =>
+        `${plural(count, 'request', 'requests')} lost the connection before a response`,
+    },
     skipped: (count: number): string =>
       `${plural(count, 'request was', 'requests were')} not sent: too many were already in flight.`,
     perSecond: (n: string): string => `${n}/s`,

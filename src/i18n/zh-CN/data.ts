@@ -413,6 +413,13 @@ export const messages: DataMessages = {
     failed: '失败',
     unknown: '未知',
     unknownExplained: '写请求的响应丢失：它可能已经生效',
+    errors: '错误',
+    causes: {
+      rejected: (count) => `${count} 个请求收到错误`,
+      timeout: (count) => `${count} 个请求超时，没有收到响应`,
+      refused: (count) => `${count} 个请求无法连接到成员`,
+      broken: (count) => `${count} 个请求在收到响应前连接中断`,
+    },
     skipped: (count) => `${count} 个请求没有发出：进行中的太多。`,
     perSecond: (n) => `${n}/s`,
     ms: (n) => `${n} ms`,

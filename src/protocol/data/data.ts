@@ -146,8 +146,8 @@ export interface WatcherView {
   readonly client: string;
   /** Command line that opened the watch, if known. */
   readonly line: string;
-  /** Terminal that it runs in, or empty. */
-  readonly terminal: string;
+  /** The process that opened it, or empty if no terminal started that process. */
+  readonly process: string;
   readonly call: number;
   readonly watch: number;
   readonly key: Bytes;
@@ -377,6 +377,13 @@ export interface TrafficQueryResult extends DataResponseBase {
     readonly ok: number;
     readonly failed: number;
     readonly unknown: number;
+  }[];
+  /** Why requests failed or have an unknown outcome, most frequent first. */
+  readonly errors: readonly {
+    readonly cause: 'rejected' | 'timeout' | 'refused' | 'broken';
+    /** The error of the member or the connection, or empty. */
+    readonly message: string;
+    readonly count: number;
   }[];
 }
 

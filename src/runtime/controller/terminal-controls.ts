@@ -27,6 +27,8 @@ export function terminalControls(session: Session): TerminalControls {
       session.withRun((run) => act(run, () => run.terminals.input(terminal, text, end))),
     interrupt: (terminal) =>
       session.withRun((run) => act(run, () => run.terminals.interrupt(terminal))),
+    interruptProcess: (process) =>
+      session.withRun((run) => act(run, () => run.terminals.interruptProcess(process))),
     complete: (terminal, line, cursor) =>
       session.ask(() => {
         const run = session.shown;

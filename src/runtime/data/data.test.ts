@@ -196,7 +196,7 @@ describe('the events of a watcher', () => {
 });
 
 describe('watcher, lease and auth queries', () => {
-  it('list watchers with their member, command, terminal and revision', async () => {
+  it('list watchers with their member, command, process and revision', async () => {
     const tab = await new Tab().open();
     await tab.controller.execute('terminal-2', 'etcdctl watch --prefix /a');
     await tab.pass(SECOND);
@@ -206,7 +206,7 @@ describe('watcher, lease and auth queries', () => {
       {
         member: 'etcd-1',
         client: 'you',
-        terminal: 'terminal-2',
+        process: 'terminal-2/1',
         state: 'synced',
         since: 2,
         nextRevision: 3,

@@ -7,6 +7,8 @@ import {
   BUCKET_MICROS,
   mergeBuckets,
   percentile,
+  withError,
+  type LoadError,
   type LoadBucket,
 } from '#sim/traffic/load-stats.ts';
 import type { TrafficQueryResult, TrafficBucket } from '#protocol/data/data.ts';
@@ -59,6 +61,10 @@ export function readTraffic(run: ReadableRun): TrafficQueryResult {
     },
     skipped: states.reduce((sum, { stats }) => sum + stats.skipped, 0),
     kinds: [...kinds].map(([kind, counts]) => ({ kind, ...counts })),
+    errors: states
+      .flatMap(({ stats }) => stats.errors ?? [])
+      .reduce<readonly LoadError[]>(withError, [])
+      .toSorted((a, b) => b.count - a.count),
     ...responseBase(run, ''),
   };
 }

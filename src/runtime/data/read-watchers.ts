@@ -43,7 +43,7 @@ export async function readWatchers(run: ReadableRun, log?: WatchLog): Promise<Wa
         client: name,
         line: textStart(maskPasswords(process?.argv ?? []).join(' '), LINE_CHARS_MAX),
         since: logged?.since ?? askedRevision(process?.argv ?? []) ?? watcher.nextRevision,
-        terminal: process === undefined ? '' : terminalOf(process.name),
+        process: process === undefined || terminalOf(process.name) === '' ? '' : process.name,
         call,
         watch,
         key,

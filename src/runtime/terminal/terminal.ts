@@ -202,6 +202,18 @@ export class Terminal {
     this.settle();
   }
 
+  /** Interrupts the line or job whose only program this is, and returns whether there is one. */
+  interruptJobOf(process: string): boolean {
+    const group = this.session.groupOf(process);
+    if (group?.processes.size !== 1) return false;
+    if (group === this.foreground?.run?.group) this.interrupt();
+    else {
+      this.session.signal({ group }, 'INT');
+      this.settle();
+    }
+    return true;
+  }
+
   /** Handles text that is typed while a command runs. */
   input(text: string, end: boolean): void {
     const { run, adopted, input = [] } = this.foreground ?? {};

@@ -15,6 +15,7 @@ import type { RunSpec } from '#sim/commands/spec.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
+import { clientOfProcess } from '#sim/state/sim-state.ts';
 import type { TerminalEvent } from '#protocol/controller.ts';
 
 /** The client that terminal programs run as. */
@@ -167,6 +168,17 @@ export class Terminals {
     const terminal = this.#terminals.get(name);
     if (terminal?.foreground?.run === undefined) this.#interruptRequest(name);
     terminal?.interrupt();
+  }
+
+  /**
+   * Interrupts one program. If it is the only one of its line or job, that ends too, so that a loop
+   * does not start the program again.
+   */
+  interruptProcess(process: string): void {
+    const sim = this.#setup.sim();
+    if (clientOfProcess(sim.core, process) === undefined) return;
+    if (this.#terminals.get(terminalOf(process))?.interruptJobOf(process) !== true)
+      sim.submit({ type: 'signal', process, signal: 'INT' });
   }
 
   /**

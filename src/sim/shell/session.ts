@@ -312,17 +312,21 @@ export class ShellSession {
     this.#scheduler.run();
   }
 
-  /** Sends a signal to a line. A second Ctrl-C kills processes that ignored the first. */
-  signal(run: RunningLine, signal: 'INT' | 'TERM' | 'KILL'): void {
-    const again = run.group.interrupted !== undefined;
+  /** Returns the line or background job that started a running process. */
+  groupOf(process: string): TaskGroup | undefined {
+    return [...this.#scheduler.groups()].find(({ processes }) => processes.has(process));
+  }
+
+  /** Sends a signal to a line or job. A second Ctrl-C kills processes that ignored the first. */
+  signal({ group }: Pick<RunningLine, 'group'>, signal: 'INT' | 'TERM' | 'KILL'): void {
+    const again = group.interrupted !== undefined;
     this.#scheduler.signal(
-      run.group,
+      group,
       again ? 'KILL' : signal,
       signal === 'INT' ? 130 : signal === 'TERM' ? 143 : 137,
     );
     if (again)
-      for (const process of Array.from(run.group.processes.keys()))
-        this.#detach(process, run.group);
+      for (const process of Array.from(group.processes.keys())) this.#detach(process, group);
     this.#scheduler.run();
   }
 

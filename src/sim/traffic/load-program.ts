@@ -19,6 +19,7 @@ import {
   TxnRequest,
   WatchCreateRequest,
   WatchRequest,
+  WatchResponse,
 } from '#etcd/api/gen/rpc.ts';
 import { AuthService, KVService, LeaseService, WatchService } from '#etcd/api/rpc.ts';
 import {
@@ -43,6 +44,8 @@ import {
   createLoadStats,
   advanceBucket,
   recordInFlight,
+  withError,
+  type LoadError,
   type LoadStats,
   type LoadRequestStatus,
 } from '#sim/traffic/load-stats.ts';
@@ -252,34 +255,43 @@ function send(state: LoadState, now: number): ProgramStep<LoadState> {
   };
 }
 
-/**
- * Records a finished request.
- * @param isMoving Whether to switch to the next endpoint.
- */
+/** Records a finished request. */
 function finish(
   state: LoadState,
   call: InFlightRequest,
   outcome: LoadRequestStatus,
   now: number,
-  isMoving: boolean,
 ): ProgramStep<LoadState> {
-  const effects: ProgramEffect[] = [{ type: 'cancel-timer', timer: TIMEOUTS_FROM + call.call }];
-  if (call.kind === 'watch' && outcome === 'ok') effects.push({ type: 'cancel', call: call.call });
   return {
     state: {
       ...state,
-      endpoint: state.endpoint + (isMoving ? 1 : 0),
       underWay: state.underWay.filter((one) => one !== call),
       stats: recordOutcome(state.stats, call.kind, outcome, now - call.since, now),
     },
-    effects,
+    effects: [{ type: 'cancel-timer', timer: TIMEOUTS_FROM + call.call }],
   };
 }
+
+function noteError(state: LoadState, cause: LoadError['cause'], message = ''): LoadState {
+  const errors = withError(state.stats.errors ?? [], { cause, message, count: 1 });
+  return { ...state, stats: { ...state.stats, errors } };
+}
+
+const atNextEndpoint = (state: LoadState): LoadState => ({
+  ...state,
+  endpoint: state.endpoint + 1,
+});
+
+const cancel = (
+  { state, effects }: ProgramStep<LoadState>,
+  { call }: InFlightRequest,
+): ProgramStep<LoadState> => ({ state, effects: [...effects, { type: 'cancel', call }] });
 
 /** Returns the status of a request whose response was lost. A write may still have taken effect. */
 const statusOfLostResponse = ({ kind, isLogin }: InFlightRequest): LoadRequestStatus =>
   WRITES.has(kind) && isLogin !== true ? 'unknown' : 'failed';
 const UNAVAILABLE = 14;
+const RPC_ERROR = /^rpc error: code = \w+ desc = /;
 /** The errors after which etcd's client logs in again. */
 const NEEDS_LOGIN = /invalid auth token|user name is empty|revision of auth store is old/;
 
@@ -300,28 +312,50 @@ function onCall(
   now: number,
 ): ProgramStep<LoadState> {
   switch (event.type) {
-    case 'message':
+    case 'message': {
       if (call.isLogin === true)
         return loggedIn(state, call, AuthenticateResponse.decode(event.body).token);
-      return call.kind === 'watch' ? finish(state, call, 'ok', now, false) : { state, effects: [] };
-    case 'end':
-      if (event.code === 0) return finish(state, call, 'ok', now, false);
+      if (call.kind !== 'watch') return { state, effects: [] };
+      // A member rejects a watch with a response, and leaves the stream open.
+      const { canceled, cancelReason } = WatchResponse.decode(event.body);
+      const noted = canceled
+        ? noteError(state, 'rejected', cancelReason.replace(RPC_ERROR, ''))
+        : state;
+      return cancel(finish(noted, call, canceled ? 'failed' : 'ok', now), call);
+    }
+    case 'end': {
+      if (event.code === 0) {
+        const step = finish(state, call, 'ok', now);
+        return call.kind === 'watch' ? cancel(step, call) : step;
+      }
       if (call.isLogin === true && event.message.endsWith('authentication is not enabled'))
         return loggedIn(state, call, '');
-      // After Unavailable, the proposal may still be in the log.
-      return finish(
+      const noted = noteError(
         state.token !== undefined && NEEDS_LOGIN.test(event.message)
           ? { ...state, token: undefined }
           : state,
-        call,
-        event.code === UNAVAILABLE ? statusOfLostResponse(call) : 'failed',
-        now,
-        event.code === UNAVAILABLE,
+        'rejected',
+        event.message,
       );
+      // After Unavailable, the proposal may still be in the log.
+      return event.code === UNAVAILABLE
+        ? finish(atNextEndpoint(noted), call, statusOfLostResponse(call), now)
+        : finish(noted, call, 'failed', now);
+    }
     case 'refused':
-      return finish(state, call, 'failed', now, true);
+      return finish(
+        atNextEndpoint(noteError(state, 'refused', event.why?.message)),
+        call,
+        'failed',
+        now,
+      );
     case 'broken':
-      return finish(state, call, statusOfLostResponse(call), now, true);
+      return finish(
+        atNextEndpoint(noteError(state, 'broken')),
+        call,
+        statusOfLostResponse(call),
+        now,
+      );
     case 'http-head':
     case 'http-body':
       return { state, effects: [] };
@@ -344,14 +378,8 @@ export const loadProgram: Program = defineProgram<LoadState>({
           return state.sending ? send(state, now) : { state, effects: [] };
         const call = state.underWay.find((one) => one.call === event.timer - TIMEOUTS_FROM);
         if (call === undefined) return { state, effects: [] };
-        const { state: after, effects } = finish(
-          state,
-          call,
-          statusOfLostResponse(call),
-          now,
-          true,
-        );
-        return { state: after, effects: [...effects, { type: 'cancel', call: call.call }] };
+        const noted = atNextEndpoint(noteError(state, 'timeout'));
+        return cancel(finish(noted, call, statusOfLostResponse(call), now), call);
       }
       case 'signal':
         return {

@@ -9,6 +9,17 @@ export const BUCKET_MICROS = 500_000;
 /** Number of buckets kept (one minute). */
 const BUCKETS_MAX = 120;
 
+/** Number of distinct errors kept. */
+const ERRORS_MAX = 12;
+
+/** The requests that did not succeed for one reason. */
+export interface LoadError {
+  readonly cause: 'rejected' | 'timeout' | 'refused' | 'broken';
+  /** The error of the member or the connection, or empty. */
+  readonly message: string;
+  readonly count: number;
+}
+
 export type LoadRequestStatus = 'ok' | 'failed' | 'unknown';
 
 /** Latency counts keyed by {@link latencySlot}. */
@@ -31,6 +42,8 @@ export interface LoadStats {
   readonly now: LoadBucket;
   readonly total: LoadBucket;
   readonly skipped: number;
+  /** The latest one is last. Absent until the first error, and in older checkpoints. */
+  readonly errors?: readonly LoadError[];
   readonly kinds: Readonly<
     Record<string, { readonly ok: number; readonly failed: number; readonly unknown: number }>
   >;
@@ -97,6 +110,15 @@ export function recordOutcome(
     total: withOutcome(at.total, outcome, slot),
     kinds: { ...at.kinds, [kind]: { ...before, [outcome]: before[outcome] + 1 } },
   };
+}
+
+/** Adds an error to the count of its reason, which moves to the end. */
+export function withError(errors: readonly LoadError[], error: LoadError): readonly LoadError[] {
+  const same = errors.find(
+    ({ cause, message }) => cause === error.cause && message === error.message,
+  );
+  const count = error.count + (same?.count ?? 0);
+  return [...errors.filter((each) => each !== same), { ...error, count }].slice(-ERRORS_MAX);
 }
 
 /** Records the current number of in-flight requests. */

@@ -332,3 +332,40 @@ it('does not say that a linearizable list ignores permissions', async () => {
   await page.shows('permissions');
   expect(page.element.textContent).not.toContain('This view looks inside');
 });
+
+it.each([
+  'etcdctl watch k > f & id=$(etcdctl lease grant 2 | cut -d" " -f2); etcdctl put held/1 v --lease $id; etcdctl lease keep-alive $id',
+  'etcdctl watch k | cat > f & etcdctl lock held',
+  'etcdctl watch k | etcdctl elect held me',
+  'while true; do etcdctl watch k; done & etcdctl lock held',
+  'etcdctl lock held & while true; do etcdctl watch k; done',
+  'etcdctl lock held & etcdctl lock other etcdctl watch k',
+  "sh -c 'etcdctl watch k & etcdctl lock held'",
+])('stops only the watch in "%s"', async (line) => {
+  const page = await open('watchers', 'true');
+  const now = () => page.store.getState().frame?.now ?? 0;
+  const pass = (micros: number, start = now()) => page.until(() => now() > start + micros);
+  page.actions.type('main', line);
+  await pass(500_000);
+  await page.click('Stop the watch on k (you)');
+  await pass(4_000_000);
+  await page.shows('No watchers');
+  flushSync(() => page.actions.showData('keys'));
+  await page.shows('held/');
+});
+
+describe('Load', () => {
+  it.each([
+    [AUTH, '--user ann:pw', 'got an error · etcdserver: permission denied'],
+    [AUTH, '--user ann:pw --mix watch', 'got an error · etcdserver: permission denied'],
+    [AUTH, '--user ann:wrong', 'authentication failed'],
+    [AUTH, '', 'user name is empty'],
+    ['play kill etcd-1', '--through etcd-1', 'could not connect to a member'],
+    ['play freeze etcd-1', '--through etcd-1', 'timed out without a response'],
+    ['play freeze etcd-1', '--through etcd-1; sleep 1; play kill etcd-1', 'lost the connection'],
+  ])('says why requests fail after "%s" with "%s"', async (setup, flags, reason) => {
+    const page = await open('load', setup);
+    await page.type(`play traffic start --rate 5 ${flags}; sleep 6`);
+    await page.shows(reason);
+  });
+});

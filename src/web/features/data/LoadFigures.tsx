@@ -103,6 +103,27 @@ export function LoadCharts({ traffic }: { readonly traffic: TrafficQueryResult }
   );
 }
 
+/** The reasons why requests did not succeed. etcd's own errors stay as etcd wrote them. */
+export function LoadErrors({ errors }: Pick<TrafficQueryResult, 'errors'>): JSX.Element | null {
+  const messages = useMessages(englishData);
+  if (errors.length === 0) return null;
+  return (
+    <Stack as="ul" gap={4} className="changes" aria-label={messages.load.errors}>
+      {errors.map(({ cause, message, count }) => (
+        <li key={`${cause} ${message}`} className="data-error">
+          {messages.load.causes[cause](count)}
+          {message !== '' && (
+            <>
+              {' '}
+              · <samp>{message}</samp>
+            </>
+          )}
+        </li>
+      ))}
+    </Stack>
+  );
+}
+
 /** Totals by request type. */
 export function LoadTotals({ traffic }: { readonly traffic: TrafficQueryResult }): JSX.Element {
   const messages = useMessages(englishData);

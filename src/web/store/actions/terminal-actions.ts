@@ -102,6 +102,7 @@ export function terminalActions(tools: ActionContext) {
     interrupt: (name: string) => {
       send(env.controller.interrupt(name));
     },
+    interruptProcess: (process: string) => send(env.controller.interruptProcess(process)),
     clearTerminal: (name: string) => {
       change(name, (screen) => ({ ...screen, blocks: EMPTY_TERMINAL.blocks, open: false }));
     },

@@ -5,7 +5,7 @@ import { englishData } from '#i18n/en/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import { Collapsible } from '#web/features/data/parts/Collapsible.tsx';
-import { LoadCharts, LoadTotals } from '#web/features/data/LoadFigures.tsx';
+import { LoadCharts, LoadErrors, LoadTotals } from '#web/features/data/LoadFigures.tsx';
 import {
   LOAD_PRESETS,
   LoadForm,
@@ -57,6 +57,7 @@ export function LoadView(): JSX.Element {
         <p className="empty">{messages.load.none}</p>
       ) : (
         <>
+          <LoadErrors errors={traffic.errors} />
           <LoadCharts traffic={traffic} />
           <LoadTotals traffic={traffic} />
         </>

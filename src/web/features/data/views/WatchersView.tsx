@@ -27,7 +27,7 @@ const MARKS = { synced: '●', unsynced: '◐', victim: '■' } as const;
 function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
   const messages = useMessages(englishData);
   const { you } = useMessages();
-  const { interrupt } = useActions();
+  const { interruptProcess } = useActions();
   const client = watcher.client === 'you' ? you : watcher.client;
   const range = formatKeyRange(watcher.key, watcher.rangeEnd, messages);
   const done = Math.max(0, Math.min(watcher.revision, watcher.nextRevision - 1));
@@ -42,12 +42,12 @@ function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
           <span aria-hidden="true">{MARKS[watcher.state]} </span>
           {messages.watchers.states[watcher.state]}
         </span>
-        {watcher.terminal !== '' && (
+        {watcher.process !== '' && (
           <Button
             variant="link"
             aria-label={messages.watchers.stopLabel(client, range)}
             onClick={() => {
-              interrupt(watcher.terminal);
+              interruptProcess(watcher.process);
             }}
           >
             {messages.watchers.stop}

@@ -89,7 +89,7 @@ describe('the history', () => {
         member: 'etcd-1',
         client: 'anna_1',
         line: '',
-        terminal: '',
+        process: '',
         call: 1,
         watch: 0,
         key: utf8('a'),
