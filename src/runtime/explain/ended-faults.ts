@@ -5,7 +5,7 @@ import type { FeedItem } from '#protocol/feed.ts';
 import type { Obstacle } from '#protocol/request-record.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 
-/** A partition, an exit, a freeze, a crash point, a timer, or one setting of a link, disk or clock. */
+/** A partition, exit, freeze, crash point or timer, or one setting of a link, disk or clock. */
 export interface Fault {
   /** Its latest change. */
   readonly item: FeedItem;
