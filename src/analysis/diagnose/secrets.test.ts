@@ -61,3 +61,12 @@ it.each([
     expect(report, text).not.toContain('plum-7');
   }
 });
+
+it.each([
+  'etcdctl make-mirror --dest-user ada:plum-7',
+  'etcdctl --username=ada:plum-7',
+  'curl -suada:plum-7',
+])('redacts the login in %s', (command) => {
+  const report = published(`${k3s(1, `etcd snapshot failed: ${command} end`, 'fatal')}\n`);
+  expect(report).toContain('ada:REDACTED');
+});

@@ -3,6 +3,8 @@
  * contains all commands.
  */
 
+import { CURL_LOGIN_OPTION, secretKindOf } from '#base/text/secret-names.ts';
+
 /** `real-data`: the run began as a copy or snapshot of a real cluster. */
 export type SensitiveKind = 'credentials' | 'real-data';
 
@@ -20,8 +22,8 @@ interface RecordedCommand {
 /** A header, a JSON field, user information in a URL, or a key file. */
 const IN_TEXT =
   /authorization ?:|password\\?"\s*:\s*\\?"[^"\\]|:\/\/[^\s/@"]+@|PRIVATE KEY-----\s+M/i;
-const FLAG =
-  /^--(?:new-user-|dest-|discovery-|proxy-)?(?:password|user|username|oauth2-bearer|auth-jwt-token)(?:=|$)/;
+const TOKEN_FLAG = /^--(?:oauth2-bearer|auth-jwt-token)(?:=|$)/;
+const CURL_LOGIN = new RegExp(`^${CURL_LOGIN_OPTION}`);
 const VARIABLE =
   /^(?:\w{0,40}(?:passw|secret)\w{0,40}|ETCDCTL_(?:USER|USERNAME|AUTH_JWT_TOKEN))=[^=]/i;
 const USER_AT_HOST = /^[^/:@]+:[^/@]*@/;
@@ -50,12 +52,15 @@ function setsPassword(words: readonly string[]): boolean {
   return words.slice(command).some((word) => word === 'add' || word === 'passwd');
 }
 
+const isSecretFlag = (word: string): boolean =>
+  secretKindOf(/^--([\w-]+)(?:=|$)/.exec(word)?.[1] ?? '') !== undefined;
+
 function commandHasCredentials(command: string): boolean {
   const words = command.split(/[\s'"`(]+/);
   const has = (pattern: RegExp): boolean => words.some((word) => pattern.test(word));
-  if (has(VARIABLE) || has(FLAG)) return true;
+  if (has(VARIABLE) || has(TOKEN_FLAG) || words.some(isSecretFlag)) return true;
   if (words.includes('etcdctl') && (has(/^-u(?:=|$)/) || setsPassword(words))) return true;
-  if (words.includes('curl') && (has(/^-[sSiILGNfkgv]*u/) || has(USER_AT_HOST))) return true;
+  if (words.includes('curl') && (has(CURL_LOGIN) || has(USER_AT_HOST))) return true;
   return words.includes('http') && (has(/^(?:-a|--auth)(?:=|$)/) || has(USER_AT_HOST));
 }
 

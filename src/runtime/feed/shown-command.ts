@@ -2,7 +2,7 @@
 
 import { shorten } from '#base/text/shorten.ts';
 import { WAIT_FOR_LEADER } from '#base/text/wait-for-leader.ts';
-import { maskPasswords, maskVariable } from '#base/text/mask-passwords.ts';
+import { maskLine, maskPasswords, maskText, maskVariable } from '#base/text/mask-passwords.ts';
 import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 
@@ -13,7 +13,13 @@ export const SHORT_LINE_MAX = 200;
  * etcdctl.
  */
 export function formatShownCommand(command: SimCommand): string | undefined {
-  if (command.type !== 'start') return formatSimCommand(command);
+  // A file's content is no command, and can be megabytes long.
+  if (command.type === 'file')
+    return formatSimCommand({ ...command, text: maskText(command.text) });
+  if (command.type !== 'start') {
+    const line = formatSimCommand(command);
+    return line && maskLine(line);
+  }
   const env = Object.entries(command.env).filter(([name]) => name !== WAIT_FOR_LEADER);
   return formatSimCommand({
     ...command,

@@ -1,5 +1,6 @@
 /** The command tree and cobra-style command lookup, with prefix matching, suggestions and help. */
 
+import { secretKindOf } from '#base/text/secret-names.ts';
 import { elementAt } from '#base/assert.ts';
 import type { Serializable } from '#base/serializable.ts';
 import {
@@ -155,8 +156,9 @@ export function resolve(
     args: parsed.args,
     flags: parsed.values,
     changed: parsed.changed,
-    ownFlags: parsed.given.filter(({ name }) =>
-      command.flags.some((spec) => spec.name === name && spec.isSecret !== true),
+    ownFlags: parsed.given.filter(
+      ({ name }) =>
+        command.flags.some((spec) => spec.name === name) && secretKindOf(name) === undefined,
     ),
     dash: parsed.dash,
     use: command.use,

@@ -20,8 +20,6 @@ export interface FlagSpec {
   readonly defaultValue: string;
   readonly usage: string;
   readonly isRequired?: true;
-  /** The value may contain a password, so labels leave the flag out. */
-  readonly isSecret?: true;
 }
 
 /** One occurrence of a flag on a command line. */

@@ -8,6 +8,12 @@ import { proseOf } from '#analysis/findings/report/free-form.ts';
 import { Masker } from '#analysis/findings/report/masker.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
 import { escapeRegExp } from '#base/text/escape-regexp.ts';
+import {
+  CURL_LOGIN_OPTION,
+  LOGIN_NAME,
+  PASSWORD_NAME,
+  URL_PASSWORD,
+} from '#base/text/secret-names.ts';
 
 /** `name` is that of the finding's value, if the text is one, or `FREE_FORM` or `LANE`. */
 type Rewrite = (text: string, name?: string) => string;
@@ -77,10 +83,9 @@ function rewriteText(diagnosis: Diagnosis, rewrite: Rewrite): Diagnosis {
 
 const REDACTED = 'REDACTED';
 
-const PASSWORD = 'passw(?:or)?d|passphrase';
 const KEY = '(?:secret|access|api|private|encryption|account)[-_]?key(?:[-_]?id)?';
-/** The endings of the names of secrets. A plain `key` is etcd's, or a file. */
-const NAME = `${PASSWORD}|${KEY}|secret|token`;
+/** A report is published, so it also hides keys and tokens. A plain `key` is etcd's, or a file. */
+const NAME = `${PASSWORD_NAME}|${KEY}|secret|token`;
 
 /** Whether a flag or a value of this name is a secret. `--auth-token` only selects a token type. */
 const isSecretName = (name: string): boolean =>
@@ -91,14 +96,17 @@ const SECRETS: readonly RegExp[] = [
   // Flags, variables, YAML, JSON, protobuf text and Python. `auth token: ` is prose, followed by an
   // error. A quote inside the secret has more backslashes than the opening one.
   ...[
-    String.raw`((?:${PASSWORD}|${KEY}|secret|(?<! )token| token(?==))(?:\\{0,3}["'])?(?:=|: {0,8})(\\{0,3})")(?!\2")[^]+?(?=(?<!\\)\2"|$)`,
+    String.raw`((?:${PASSWORD_NAME}|${KEY}|secret|(?<! )token| token(?==))(?:\\{0,3}["'])?(?:=|: {0,8})(\\{0,3})")(?!\2")[^]+?(?=(?<!\\)\2"|$)`,
     `((?:${NAME})(?:=|: {0,8}|': u?)')[^']+`,
     String.raw`((?:${NAME})=|(?:(?<! )password|(?:^| {2})password|passphrase|${KEY}|[-_](?:passwd|secret|token)): {1,8})[^\s"'\\]\S*`,
     String.raw`(--[\w-]{0,40}(?:${NAME}) {1,8})(?:"[^"]*"|'[^']*'|[^\s-]\S*)`,
   ].map((source) => new RegExp(source, 'gi')),
   /(\b(?:Bearer|Basic) )[\w+/=.-]{8,}/g,
-  /(:\/\/[^\s/:@]{0,200}:)[^\s/]{1,200}(?=@)/g,
-  /((?:--user[= ]| -u |ETCDCTL_USER(?:NAME)?(?:=|: ))["']?[^\s:]{1,200}:)[^\s"']+/g,
+  URL_PASSWORD,
+  new RegExp(
+    String.raw`((?:--(?:\w{1,20}-)?${LOGIN_NAME}[= ]| -u |curl .{0,400}?(?<= )${CURL_LOGIN_OPTION} ?|ETCD(?:CTL)?_(?:\w{1,20}_)?${LOGIN_NAME}(?:=|: ))["']?[^\s:]{1,200}:)[^\s"']+`,
+    'gi',
+  ),
   // A MySQL data source name, as in the datastore endpoint of k3s
   /(\w:)(?!\/\/)\S{1,200}(?=@(?:tcp|unix)\()/g,
   // Go's dumps of a client's settings, and the join token of k3s and RKE2

@@ -225,7 +225,6 @@ export const authCommands = (profile: string): readonly Command[] => [
           type: 'string',
           defaultValue: '',
           usage: 'password for the new user',
-          isSecret: true,
         },
         {
           name: 'no-password',

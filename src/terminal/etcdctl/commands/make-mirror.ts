@@ -354,14 +354,12 @@ const LOGIN_FLAGS: readonly FlagSpec[] = [
     type: 'string',
     defaultValue: '',
     usage: 'password for --dest-user',
-    isSecret: true,
   },
   {
     name: 'dest-user',
     type: 'string',
     defaultValue: '',
     usage: 'authenticate to the destination as name[:password]',
-    isSecret: true,
   },
 ];
 
