@@ -41,6 +41,8 @@ const CORRECTIONS = {
   leaseCountdown: 4,
   /** `watch` prints a progress notification's response too, in the chosen output format. */
   progressResponse: 4,
+  /** A member checks the requests of curl and `http` like Go's HTTP server. */
+  httpChecks: 5,
 } as const;
 
 /** The level of a new run. */

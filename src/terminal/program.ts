@@ -5,6 +5,7 @@
  * each event.
  */
 
+import type { HttpVersion } from '#base/text/http-syntax.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { SimTime } from '#base/brand.ts';
 import type { Serializable, SerializableShape } from '#base/serializable.ts';
@@ -66,6 +67,8 @@ export type CallEvent =
   | {
       readonly type: 'http-head';
       readonly status: number;
+      /** The reason phrase, if it is not the status's usual one. */
+      readonly reason?: string;
       readonly headers: readonly (readonly [string, string])[];
     }
   | { readonly type: 'http-body'; readonly body: Bytes; readonly last: boolean };
@@ -129,6 +132,8 @@ export type ProgramEffect =
       readonly target: string;
       readonly headers: readonly (readonly [string, string])[];
       readonly body: Bytes;
+      /** Set if the request is as the user typed it, so that the member must parse and check it. */
+      readonly rawVersion?: HttpVersion;
       /** Same as in `open`. */
       readonly paced?: true;
       readonly connection?: Connection;

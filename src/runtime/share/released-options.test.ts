@@ -81,6 +81,15 @@ const RUNS = [
     },
     keys: ['tide'],
   },
+  {
+    name: 'headers',
+    behavior: 'a member accepts malformed HTTP requests',
+    head: {
+      at: 431_600,
+      trace: '16dcd0b762db1ef18e99d50ab07f18bedf307087a97dd538fb8a5a5ab8a45f48',
+    },
+    keys: ['tide'],
+  },
 ];
 
 const FORMS = [

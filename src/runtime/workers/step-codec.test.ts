@@ -65,15 +65,19 @@ const item: fc.Arbitrary<InboxItem> = fc.oneof(
   fc.record({ type: fc.constant('call-message' as const), id: callId, body: bytes, cause }),
   fc.record({ type: fc.constant('call-half-close' as const), id: callId, cause }),
   fc.record({ type: fc.constant('call-cancel' as const), id: callId, cause }),
-  fc.record({
-    type: fc.constant('http' as const),
-    id: callId,
-    method: text,
-    target: text,
-    headers,
-    body: bytes,
-    cause,
-  }),
+  fc.record(
+    {
+      type: fc.constant('http' as const),
+      id: callId,
+      method: text,
+      target: text,
+      headers,
+      body: bytes,
+      rawVersion: fc.constantFrom('1.0' as const, '1.1' as const, '2' as const),
+      cause,
+    },
+    { requiredKeys: ['type', 'id', 'method', 'target', 'headers', 'body', 'cause'] },
+  ),
   fc.record({ type: fc.constant('saved' as const), op: counter, cause }),
   fc.record({
     type: fc.constant('complaint' as const),
@@ -106,13 +110,17 @@ const reply: fc.Arbitrary<Reply> = fc.oneof(
     message: text,
     event: cause,
   }),
-  fc.record({
-    type: fc.constant('http-head' as const),
-    id: callId,
-    status: fc.nat(599),
-    headers,
-    event: cause,
-  }),
+  fc.record(
+    {
+      type: fc.constant('http-head' as const),
+      id: callId,
+      status: fc.nat(599),
+      reason: text,
+      headers,
+      event: cause,
+    },
+    { requiredKeys: ['type', 'id', 'status', 'headers', 'event'] },
+  ),
   fc.record({
     type: fc.constant('http-body' as const),
     id: callId,

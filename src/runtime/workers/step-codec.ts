@@ -7,6 +7,7 @@
  * DecodeError.
  */
 
+import { HTTP_VERSIONS } from '#base/text/http-syntax.ts';
 import { unreachable } from '#base/assert.ts';
 import { eventIdFromNumber, nodeId, simTime, type EventId, type NodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -144,7 +145,8 @@ function writeItem(w: Writer, texts: TextWriter, item: InboxItem): void {
       texts.write(item.method);
       w.text(item.target);
       writeHeaders(w, texts, item.headers);
-      w.bytes(item.body);
+      w.bytes(item.body).bool(item.rawVersion !== undefined);
+      if (item.rawVersion !== undefined) w.u8(HTTP_VERSIONS.indexOf(item.rawVersion));
       return;
     case 'apart':
       for (const peers of [item.peers, item.recent]) {
@@ -231,6 +233,7 @@ function readItem(r: Reader, texts: TextReader): InboxItem {
         target: r.text(),
         headers: readHeaders(r, texts),
         body: r.bytes(),
+        ...(r.bool() && { rawVersion: pick(HTTP_VERSIONS, r.u8(), 'HTTP version') }),
         cause,
       };
     case ITEM.apart:
@@ -295,6 +298,8 @@ function writeReply(w: Writer, texts: TextWriter, reply: Reply): void {
     case 'http-head':
       w.varint(reply.status);
       writeHeaders(w, texts, reply.headers);
+      w.bool(reply.reason !== undefined);
+      if (reply.reason !== undefined) w.text(reply.reason);
       return;
     case 'http-body':
       w.bytes(reply.body).bool(reply.last);
@@ -314,7 +319,14 @@ function readReply(r: Reader, texts: TextReader): Reply {
     case REPLY.end:
       return { type: 'end', id, code: r.varint(), message: texts.read(), event };
     case REPLY['http-head']:
-      return { type: 'http-head', id, status: r.varint(), headers: readHeaders(r, texts), event };
+      return {
+        type: 'http-head',
+        id,
+        status: r.varint(),
+        headers: readHeaders(r, texts),
+        ...(r.bool() && { reason: r.text() }),
+        event,
+      };
     case REPLY['http-body']:
       return { type: 'http-body', id, body: r.bytes(), last: r.bool(), event };
     default:

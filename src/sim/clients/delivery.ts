@@ -425,8 +425,10 @@ function callEventOf(reply: Reply): CallEvent {
       return { type: 'message', body: reply.body };
     case 'end':
       return { type: 'end', code: reply.code, message: reply.message };
-    case 'http-head':
-      return { type: 'http-head', status: reply.status, headers: reply.headers };
+    case 'http-head': {
+      const { type, status, reason, headers } = reply;
+      return { type, status, headers, ...(reason !== undefined && { reason }) };
+    }
     case 'http-body':
       return { type: 'http-body', body: reply.body, last: reply.last };
     default:

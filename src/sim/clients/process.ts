@@ -1,5 +1,6 @@
 /** Client processes: starts programs, delivers their events and performs their effects. */
 
+import { bodyAsRead } from '#etcd/server/http/read-request.ts';
 import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
 import type { SystemCommand } from '#terminal/sim-command.ts';
 import { assertDefined, unreachable } from '#base/assert.ts';
@@ -356,11 +357,12 @@ function openCall(
   client.calls.set(number, call);
   schedulePing(core, client, call, event);
   const { method, body } = effect;
+  const item = effect.type === 'open' ? openingOf(core, id, effect) : httpItemOf(id, effect);
   const opened = { type: 'open', process: process.name, member, method, body } as const;
   core.listener.call?.(
     client,
     number,
-    effect.type === 'open' ? opened : { ...opened, target: effect.target },
+    item.type === 'http' ? { ...opened, target: item.target, body: bodyAsRead(item) } : opened,
     nowOf(core),
   );
   process.calls.set(effect.call, number);
@@ -375,23 +377,21 @@ function openCall(
     });
     return;
   }
-  if (effect.type === 'open')
-    sendCallItem(core, client.actor, member, openingOf(core, id, effect), event);
-  else
-    sendCallItem(
-      core,
-      client.actor,
-      member,
-      {
-        type: 'http',
-        id,
-        method: effect.method,
-        target: effect.target,
-        headers: effect.headers,
-        body,
-      },
-      event,
-    );
+  sendCallItem(core, client.actor, member, item, event);
+}
+
+function httpItemOf(
+  id: CallId,
+  {
+    method,
+    target,
+    headers,
+    body,
+    rawVersion,
+  }: Extract<OpenEffect, { readonly type: 'open-http' }>,
+): CallItem {
+  const item = { type: 'http', id, method, target, headers, body } as const;
+  return rawVersion === undefined ? item : { ...item, rawVersion };
 }
 
 /** Builds the first segment of a call. */

@@ -1,5 +1,6 @@
 /** Parses the curl options commonly used with etcd. Other options are rejected by name. */
 
+import type { HttpVersion } from '#base/text/http-syntax.ts';
 import { ownValue } from '#base/text/own-value.ts';
 import {
   dataOf,
@@ -79,7 +80,12 @@ export type CurlRetry = {
 };
 
 export type CurlParse =
-  | { readonly type: 'ok'; readonly options: CurlOptions; readonly warnings: readonly string[] }
+  | {
+      readonly type: 'ok';
+      readonly options: CurlOptions;
+      readonly version: HttpVersion;
+      readonly warnings: readonly string[];
+    }
   | {
       readonly type: 'exit';
       readonly stdout: string;
@@ -420,5 +426,6 @@ function finish(draft: Draft, hasNoArguments: boolean): CurlParse {
     failEarly: switches.has('fail-early'),
     createDirs: switches.has('create-dirs'),
   };
-  return { type: 'ok', options, warnings: draft.warnings };
+  const version = switches.has('http1.0') ? '1.0' : switches.has('http1.1') ? '1.1' : '2';
+  return { type: 'ok', options, version, warnings: draft.warnings };
 }

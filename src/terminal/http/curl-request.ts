@@ -1,5 +1,6 @@
 /** Builds curl's request and its `-v` output. */
 
+import type { HttpVersion } from '#base/text/http-syntax.ts';
 import { base64 } from '#base/text/base64.ts';
 import { encodeLossless, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import type { Connection, ProgramEffect } from '#terminal/program.ts';
@@ -34,7 +35,13 @@ export function open(
       ? withQuery(url.target, data)
       : url.target;
   const user = options.user ?? credentialsOf(state.place.url);
-  const headers = requestHeaders({ ...options, user }, url.host, body, hasBody);
+  const rawVersion = state.version === '2' && !url.isSecure ? '1.1' : state.version;
+  const headers = requestHeaders(
+    { ...options, user },
+    url.host,
+    hasBody ? body : undefined,
+    rawVersion,
+  );
   const [, dialed = url.endpoint] =
     options.resolved?.findLast(([name]) => name === url.endpoint) ?? [];
   const call = state.call + 1;
@@ -81,6 +88,7 @@ export function open(
         headers,
         body,
         connection,
+        ...(rawVersion !== undefined && { rawVersion }),
       },
     ],
   };
@@ -101,18 +109,29 @@ export const portOf = (endpoint: string): string => /(?<!\d)\d+$/.exec(endpoint)
 export const addressOf = (endpoint: string): string =>
   hostOf(endpoint) === 'localhost' ? '127.0.0.1' : hostOf(endpoint);
 
+/** Returns what curl sends of a header's value. Over HTTP/1, that includes a final line break. */
+function sentValue(value: string, version: HttpVersion | undefined): string {
+  if (version === undefined) return value.trim();
+  const text = value.trimStart();
+  return (version === '2' ? text.replace(/\r.*/s, '') : text).replace(/(?<! ) +$/, '');
+}
+
 function requestHeaders(
   options: CurlOptions,
   host: string,
-  body: Bytes,
-  hasBody: boolean,
+  body: Bytes | undefined,
+  version: HttpVersion | undefined,
 ): readonly Header[] {
   // `Name:` removes a header, and `Name;` sends it without a value.
   const own = options.headers.flatMap((line) => {
     const [, name, value, semicolon] = /^([^:;]+)(?::(.*)|(;)\s*)$/s.exec(line) ?? [];
     if (name === undefined) return [];
     return [
-      { name, value: value?.trim() ?? '', isSent: semicolon !== undefined || value?.trim() !== '' },
+      {
+        name,
+        value: sentValue(value ?? '', version),
+        isSent: semicolon !== undefined || value?.trim() !== '',
+      },
     ];
   });
   const unlessGiven = (name: string, value: string | undefined): readonly Header[] =>
@@ -123,19 +142,23 @@ function requestHeaders(
       : [[name, value]];
   const sent = own.filter(({ isSent }) => isSent).map(({ name, value }): Header => [name, value]);
   const isHost = ([name]: Header): boolean => name.toLowerCase() === 'host';
+  const isRaw = version !== undefined;
+  const hosts = sent.filter(isHost).map(([name, value]): Header => [name, value.trim()]);
+  const isChunked =
+    isRaw && sent.some((header) => /^transfer-encoding,.*chunked/i.test(header.join()));
   const { user, agent = VERSION, referer, cookies } = options;
   return [
     ...unlessGiven('Host', host),
-    ...sent.filter(isHost),
+    ...(isRaw ? hosts.slice(0, 1) : hosts),
     ...unlessGiven('Authorization', user && `Basic ${base64(encodeLossless(user))}`),
     ...unlessGiven('User-Agent', agent),
     ...unlessGiven('Accept', '*/*'),
     ...unlessGiven('Referer', referer),
     ...unlessGiven('Cookie', cookies?.join(';')),
     ...sent.filter((header) => !isHost(header)),
-    ...(hasBody
+    ...(body !== undefined
       ? [
-          ...unlessGiven('Content-Length', String(body.length)),
+          ...unlessGiven('Content-Length', isChunked ? undefined : String(body.length)),
           ...unlessGiven('Content-Type', 'application/x-www-form-urlencoded'),
         ]
       : []),

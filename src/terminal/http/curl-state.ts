@@ -1,5 +1,6 @@
 /** curl's runtime state and helpers for building its steps. */
 
+import type { HttpVersion } from '#base/text/http-syntax.ts';
 import { encodeLossless, type Bytes } from '#base/bytes.ts';
 import type { ProgramEffect, ProgramStep } from '#terminal/program.ts';
 import type { CurlOptions } from '#terminal/http/curl-options.ts';
@@ -17,6 +18,8 @@ export type TransferTarget = {
 /** The state of a transfer in progress, as plain data. */
 export type CurlState = {
   readonly options: CurlOptions;
+  /** The newest version that curl offers. Missing in runs without the correction `httpChecks`. */
+  readonly version?: HttpVersion;
   /** Indexes of the current command-line URL and of its current glob expansion. */
   readonly turn: { readonly target: number; readonly item: number };
   readonly place: TransferTarget;

@@ -8,6 +8,8 @@ import {
   decodeLossless,
   type Bytes,
 } from '#base/bytes.ts';
+import { hasCorrection } from '#base/compatibility-level.ts';
+import { isTargetText } from '#base/text/http-syntax.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { FileResponse } from '#terminal/file-request.ts';
 import type { ConnectionFailure } from '#base/tls/handshake.ts';
@@ -59,6 +61,7 @@ const WRITE_ERROR = 23;
 const UNTRUSTED = 60;
 const NO_TLS = 35;
 const EMPTY_REPLY = 52;
+const BAD_URL = 'URL using bad/illegal format or missing URL';
 const REDIRECTS_MAX = 50;
 
 /** Returns curl's final error line, unless it is silenced. */
@@ -112,6 +115,7 @@ function start(s: ProgramStart, read: ReadInput): ProgramStep {
   const state: CurlState = {
     ...FRESH,
     options,
+    ...(hasCorrection(s, 'httpChecks') && { version: parsed.version }),
     turn: { target: 0, item: 0 },
     place: { url: '', discard: false, output: undefined },
     connection: { number: 0, endpoint: undefined },
@@ -184,9 +188,12 @@ function startTransfer(before: CurlState, now: number): ProgramStep {
   const at: CurlState = { ...state, place: { url: address, discard: target.discard, output } };
   const url = parseUrl(address, { keepsDots: options.pathAsIs === true });
   if (url.type === 'error') {
-    if (url.reason !== 'scheme') return fail(at, 3, 'URL using bad/illegal format or missing URL');
+    if (url.reason !== 'scheme') return fail(at, 3, BAD_URL);
     return fail(at, 1, `Protocol "${url.scheme}" not supported or disabled in libcurl`);
   }
+  const query = options.get ? (options.data ?? '') : '';
+  if (state.version !== undefined && !isTargetText(url.url.target + query))
+    return fail(at, 3, BAD_URL);
   const way = connectionTo(at, url.url);
   if (way.type === 'error') return fail(at, way.code, way.message);
   const timer: readonly ProgramEffect[] =
@@ -355,12 +362,15 @@ function onCall(state: CurlState, event: CallEvent): ProgramStep {
         ? fail(state, 52, 'Empty reply from server')
         : fail(state, 18, 'transfer closed with outstanding read data remaining');
     case 'http-head':
-      return onHead({ ...state, status: event.status, headers: event.headers });
+      return onHead({ ...state, status: event.status, headers: event.headers }, event.reason);
     case 'http-body':
       return onBody(state, event.body, event.last);
     case 'message':
     case 'end':
-      return fail(state, 1, 'Received HTTP/0.9 when not allowed');
+      if (state.version === undefined) return fail(state, 1, 'Received HTTP/0.9 when not allowed');
+      return state.isSecure && state.version === '2'
+        ? fail(state, 92, 'HTTP/2 stream 1 was not closed cleanly: PROTOCOL_ERROR (err 1)')
+        : fail(state, EMPTY_REPLY, 'Empty reply from server');
   }
 }
 
@@ -382,12 +392,12 @@ const isRedirect = (state: CurlState): boolean =>
   [301, 302, 303, 307, 308].includes(state.status) &&
   headerOf(state, 'location') !== undefined;
 
-function onHead(before: CurlState): ProgramStep {
+function onHead(before: CurlState, reason: string | undefined): ProgramStep {
   const { options } = before;
   const { unsaid } = before;
   const state = { ...before, unsaid: '' };
   // Over TLS, members use HTTP/2, which has no reason phrase and uses lowercase header names.
-  const first = state.isSecure ? `HTTP/2 ${state.status} ` : statusLine(state.status);
+  const first = state.isSecure ? `HTTP/2 ${state.status} ` : statusLine(state.status, reason);
   const head = `${first}\r\n${state.headers.map(([k, v]) => `${state.isSecure ? k.toLowerCase() : k}: ${v}\r\n`).join('')}`;
   const isRefused = options.fail && state.status >= 400;
   const effects: ProgramEffect[] = dumped(state, `${head}\r\n`);
@@ -423,7 +433,10 @@ function dumped({ options, call }: CurlState, head: string): ProgramEffect[] {
 function onBody(state: CurlState, body: Bytes, last: boolean): ProgramStep {
   const { options } = state;
   const { discard } = state.place;
-  const next = { ...state, received: state.received + body.length };
+  const { number } = state.connection;
+  const isClosed = last && state.version !== undefined && headerOf(state, 'connection') === 'close';
+  const connection = isClosed ? { number: number + 1, endpoint: undefined } : state.connection;
+  const next = { ...state, connection, received: state.received + body.length };
   const effects: ProgramEffect[] = [];
   const shown = options.head ? '' : bytesLine(state, '{', body.length);
   if (shown !== '') effects.push(err(shown));
@@ -432,7 +445,9 @@ function onBody(state: CurlState, body: Bytes, last: boolean): ProgramStep {
   if (options.verbose)
     effects.push(
       err(
-        `* Connection #${state.connection.number} to host ${hostOf(state.endpoint)} left intact\n`,
+        isClosed
+          ? `* Closing connection ${number}\n`
+          : `* Connection #${number} to host ${hostOf(state.endpoint)} left intact\n`,
       ),
     );
   if (isRedirect(state)) return follow(next, effects);
@@ -454,8 +469,7 @@ function follow(state: CurlState, before: readonly ProgramEffect[]): ProgramStep
   if (redirectsMax >= 0 && state.redirects >= redirectsMax)
     return fail(state, 47, `Maximum (${redirectsMax}) redirects followed`, before);
   const url = redirectTarget(state, headerOf(state, 'location') ?? '');
-  if (url.type === 'error')
-    return fail(state, 3, 'URL using bad/illegal format or missing URL', before);
+  if (url.type === 'error') return fail(state, 3, BAD_URL, before);
   // After 301 and 302, curl drops the body, even if -X sets the method.
   const asGet = state.status !== 307 && state.status !== 308 && options.data !== undefined;
   const way = connectionTo(state, url.url);

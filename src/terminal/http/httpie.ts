@@ -3,6 +3,7 @@
  * tutorials.
  */
 
+import { hasCorrection } from '#base/compatibility-level.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { base64 } from '#base/text/base64.ts';
 import { scanJson, type JsonNode } from '#etcd/api/json/scan.ts';
@@ -210,6 +211,7 @@ function send(s: ProgramStart, args: HttpieArguments, read: ReadInput): ProgramS
     target,
     headers,
     body,
+    ...(hasCorrection(s, 'httpChecks') && ({ rawVersion: '1.1' } as const)),
   } as const;
   if (!url.isSecure) return step(state, [...before, { ...request, connection: 'plain' }]);
   const certificates = certificateOptions(args);
@@ -307,7 +309,7 @@ function onCall(state: HttpieState, call: CallEvent): ProgramStep {
     case 'http-head': {
       const headers = headerLines(call.headers);
       const next = { ...state, headers: call.headers, status: call.status };
-      const status = statusLine(call.status);
+      const status = statusLine(call.status, call.reason);
       const warning = err(`\nhttp: warning: ${status.replace('/1.1', '')}\n\n\n`);
       return step(next, [
         ...(state.warns === true && exitCode(next) !== 0 ? [warning] : []),

@@ -100,5 +100,5 @@ export const withQuery = (target: string, query: string): string =>
   query === '' ? target : `${target}${target.includes('?') ? '&' : '?'}${query}`;
 
 /** Formats a status line like Go's HTTP server. */
-export const statusLine = (status: number): string =>
-  `HTTP/1.1 ${status} ${goHttpStatusText(status) || `status code ${status}`}`;
+export const statusLine = (status: number, reason = goHttpStatusText(status)): string =>
+  `HTTP/1.1 ${status} ${reason || `status code ${status}`}`;

@@ -4,6 +4,7 @@
  * in a worker. All types here are plain data so that they can cross a worker boundary.
  */
 
+import type { HttpVersion } from '#base/text/http-syntax.ts';
 import type { DurableQuery } from '#etcd/wal/durable-state.ts';
 import type { EventId, NodeId, SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -267,6 +268,8 @@ export type InboxItem =
       readonly target: string;
       readonly headers: readonly (readonly [string, string])[];
       readonly body: Bytes;
+      /** Set if the request is as the user typed it, so that the member must parse and check it. */
+      readonly rawVersion?: HttpVersion;
       readonly cause: EventId;
     }
   /** The disk operation `op` is durable now. */
@@ -333,6 +336,8 @@ export type Reply =
       readonly type: 'http-head';
       readonly id: CallId;
       readonly status: number;
+      /** The reason phrase, if it is not the status's usual one. */
+      readonly reason?: string;
       readonly headers: readonly (readonly [string, string])[];
       readonly event: EventId;
     }

@@ -10,7 +10,7 @@ import { LeaseService, type Method } from '#etcd/api/rpc.ts';
 import { Code, type ApiError } from '#etcd/api/errors.ts';
 import { goJsonString } from '#etcd/api/json/encode.ts';
 import { jsonValues, scanJson } from '#etcd/api/json/scan.ts';
-import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
+import { EMPTY_BYTES, fromUtf8 } from '#base/bytes.ts';
 import { decodePath, encodePath } from '#etcd/v2store/form.ts';
 import {
   framingOf,
@@ -30,6 +30,7 @@ import {
 import { formatMetrics } from '#etcd/server/metrics/page.ts';
 import { notFound, servePeer, serveVersion } from '#etcd/server/http/peer-port.ts';
 import { probeChecks, serveHealth, serveProbe } from '#etcd/server/http/health.ts';
+import { BAD_REQUEST, readRequest, refuseRequest } from '#etcd/server/http/read-request.ts';
 import { basicStatusOf } from '#etcd/raft/status.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { coreOf, holdItem, type ServerState } from '#etcd/server/state/server-state.ts';
@@ -46,18 +47,17 @@ import {
 import { metricsUrlsOf } from '#etcd/server/contract/settings.ts';
 
 /** Handles an HTTP request. Client requests wait until the member is serving. */
-export function onHttp(server: ServerState, item: HttpItem): void {
-  const isPeer = isAddressedTo(server, item, [
+export function onHttp(server: ServerState, sent: HttpItem): void {
+  const isPeer = isAddressedTo(server, sent, [
     ...server.config.peerUrls,
     ...server.config.listenPeerUrls,
   ]);
-  if (!server.loop.isServing && !isPeer) return holdItem(server, item);
+  if (!server.loop.isServing && !isPeer) return holdItem(server, sent);
+  const item = readRequest(sent);
+  if (item.type !== 'http') return refuseRequest(server, sent, item);
   const cut = item.target.indexOf('?');
   const path = decodePath(cut < 0 ? item.target : item.target.slice(0, cut));
-  if (path === undefined) {
-    rejectMalformedTarget(server, item);
-    return;
-  }
+  if (path === undefined) return refuseRequest(server, item, BAD_REQUEST);
   const ask: ParsedHttpRequest = {
     item,
     event: item.cause,
@@ -116,19 +116,6 @@ function redirect(server: ServerState, ask: ParsedHttpRequest, to: string): void
   const href = location.replaceAll('&', '&amp;').replaceAll('"', '&#34;').replaceAll('<', '&lt;');
   const body = isRead ? `<a href="${href}">Moved Permanently</a>.\n\n` : '';
   sendHttpResponse(server, ask.item.id, framingOf(ask, 301, headers), body, ask.event);
-}
-
-/**
- * Rejects a malformed request target as Go's server does before any handler runs: with no date or
- * length, closing the connection.
- */
-function rejectMalformedTarget(server: ServerState, { id, cause }: HttpItem): void {
-  const headers: readonly Header[] = [
-    ['Content-Type', 'text/plain; charset=utf-8'],
-    ['Connection', 'close'],
-  ];
-  server.out.reply({ type: 'http-head', id, status: 400, headers }, cause);
-  server.out.reply({ type: 'http-body', id, body: utf8('400 Bad Request'), last: true }, cause);
 }
 
 function serveClient(server: ServerState, ask: ParsedHttpRequest): void {

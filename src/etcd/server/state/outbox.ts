@@ -27,6 +27,7 @@ export type ReplyBody =
       readonly type: 'http-head';
       readonly id: CallId;
       readonly status: number;
+      readonly reason?: string;
       readonly headers: readonly (readonly [string, string])[];
     }
   | {

@@ -1,12 +1,11 @@
 /** Detects malformed requests (RFC 9113, sections 8.2 and 8.3) as far as etcd's servers do. */
 
+import { isHeaderValue, isHttpToken } from '#base/text/http-syntax.ts';
 import type { Field } from '#node/server/http2/hpack.ts';
 
 /** Header values by name. A repeated header keeps its first value. */
 export type Headers = ReadonlyMap<string, string>;
 
-const NAME = /^[a-z0-9!#$%&'*+.^_`|~-]+$/;
-const VALUE = /^[\t\x20-\x7e\x80-\xff]*$/;
 const REQUIRED = [':method', ':scheme', ':path'];
 const PSEUDO_HEADERS: ReadonlySet<string> = new Set([...REQUIRED, ':authority']);
 const HTTP1_ONLY = ['keep-alive', 'proxy-connection', 'transfer-encoding', 'upgrade'];
@@ -24,8 +23,10 @@ export function readRequestHeaders(
   for (const [name, value] of fields) {
     const isRepeated = headers.has(name);
     const isPseudo = PSEUDO_HEADERS.has(name);
-    const isValidName = isPseudo ? !hasRegularHeader && !isRepeated : NAME.test(name);
-    if (!isValidName || !VALUE.test(value)) return undefined;
+    const isValidName = isPseudo
+      ? !hasRegularHeader && !isRepeated
+      : isHttpToken(name) && name === name.toLowerCase();
+    if (!isValidName || !isHeaderValue(value)) return undefined;
     hasRegularHeader ||= !isPseudo;
     if (!isRepeated) headers.set(name, value);
   }
