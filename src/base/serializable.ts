@@ -172,10 +172,26 @@ function read(r: Reader, depth: number): Serializable {
   }
 }
 
-/** Encodes plain data. The same value always produces the same bytes. */
+/** Encodes plain data. The same fields in the same order always produce the same bytes. */
 export function encodePlain<T>(value: T & SerializableShape<T>): Uint8Array<ArrayBuffer> {
   return encodeWith(writePlain, asSerializable<T>(value));
 }
+
+/** {@link encodePlain} or {@link encodeCanonical}. */
+export type PlainEncoder = typeof encodePlain;
+
+function canonical(value: Serializable): Serializable {
+  if (Array.isArray(value)) return value.map(canonical);
+  if (!isPlainRecord(value)) return value;
+  const keys = Object.keys(value).filter((key) => value[key] !== undefined);
+  return Object.fromEntries(keys.sort().map((key) => [key, canonical(value[key])]));
+}
+
+/**
+ * Encodes plain data for a comparison, ignoring the order of fields and those that are undefined.
+ * Do not store the result, because the order can matter, as in the fields of a log line.
+ */
+export const encodeCanonical: PlainEncoder = (value) => encodeWith(writePlain, canonical(value));
 
 /**
  * Decodes the output of {@link encodePlain}.

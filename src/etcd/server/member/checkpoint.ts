@@ -20,7 +20,7 @@ import { toHex, type Bytes } from '#base/bytes.ts';
 import { BlockSource } from '#base/blocks.ts';
 import { DecodeError, readFormatVersion, Reader, Writer } from '#base/codec.ts';
 import { writeDeferred } from '#base/deferred-bytes.ts';
-import { decodeAs, decodePlain, encodePlain } from '#base/serializable.ts';
+import { decodeAs, decodePlain, encodeCanonical, type PlainEncoder } from '#base/serializable.ts';
 import { finish } from '#base/work.ts';
 import { decodeWatches, encodeWatches } from '#etcd/mvcc/watch/watch-codec.ts';
 import { WatchableStore } from '#etcd/mvcc/watch/watchable-store.ts';
@@ -74,7 +74,11 @@ import { PacedWork } from '#etcd/server/state/paced-work.ts';
  * @param blocks receives most of the log and store as blocks whose identity is stable across saves;
  * if omitted, everything is in the result
  */
-export function saveServerState(server: ServerState, blocks?: Bytes[]): Bytes {
+export function saveServerState(
+  server: ServerState,
+  encode: PlainEncoder,
+  blocks?: Bytes[],
+): Bytes {
   const w = new Writer(8192);
   w.u8(FORMAT_VERSIONS.newest)
     .u64(server.self)
@@ -91,35 +95,35 @@ export function saveServerState(server: ServerState, blocks?: Bytes[]): Bytes {
   server.proposals.save(w);
   server.reads.save(w);
   server.calls.save(w);
-  server.inner.save(w);
+  server.inner.save(w, encode);
   server.watches.save(w);
   server.snapshots.save(w);
   server.peers.save(w);
   server.tokens.save(w);
   server.metrics.save(w, versionRules(server.config));
   server.compactor.save(w);
-  server.checks.save(w);
-  server.v2.save(w);
+  server.checks.save(w, encode);
+  server.v2.save(w, encode);
   server.v2Stats.save(w);
-  writeList(w, server.held, (out, item) => out.bytes(encodePlain(item)));
+  writeList(w, server.held, (out, item) => out.bytes(encode(item)));
   writeList(w, server.forwarded, (out, f) =>
     out
       .varint(f.call.client)
       .varint(f.call.call)
       .varint(f.deadline)
       .u64(f.promote ?? NO_NODE)
-      .bytes(encodePlain(f.question ?? null))
+      .bytes(encode(f.question ?? null))
       .u64(f.sentTo ?? NO_NODE)
       .varint(f.retryAt ?? 0),
   );
-  writeList(w, server.leaseWaits, (out, wait) => out.bytes(encodePlain(wait)));
+  writeList(w, server.leaseWaits, (out, wait) => out.bytes(encode(wait)));
   writeList(w, server.transfers, writeTransfer);
   writeList(w, server.loop.memberVersions, (out, { id, version }) => out.u64(id).text(version));
   w.bool(server.loop.isSnapshotForced).varint(server.loop.recoveredCommit);
   writeList(w, server.peers.apart, (out, id) => out.u64(id));
   writeList(w, server.peers.recent, (out, id) => out.u64(id));
   writeList(w, server.loop.blockedCalls, writeRead);
-  server.jobs.save(w);
+  server.jobs.save(w, encode);
   w.varint(server.loop.sliceAt).varint(server.loop.keepsLogUntil);
   writeOptional(w, server.loop.incoming, (out, { slices }) => out.varint(slices));
   if (versionRules(server.config).hasRangeStream) server.rangeStreams.save(w);
@@ -339,10 +343,13 @@ function blockDigest(block: Bytes): Bytes {
   return digest;
 }
 
-/** Returns the hex SHA-256 of a saved state and the digests of its blocks. */
-export function digestOf(save: (blocks: Bytes[]) => Bytes): string {
+/**
+ * Returns the hex SHA-256 of a saved state and the digests of its blocks. It ignores the order of
+ * fields, which differs between an input that came through a worker's codec and one that did not.
+ */
+export function digestOf(save: (encode: PlainEncoder, blocks: Bytes[]) => Bytes): string {
   const blocks: Bytes[] = [];
-  const hash = sha256.create().update(save(blocks));
+  const hash = sha256.create().update(save(encodeCanonical, blocks));
   for (const block of blocks) hash.update(blockDigest(block));
   return toHex(hash.digest());
 }

@@ -7,7 +7,7 @@
 import { AssertionError, unreachable } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError } from '#base/codec.ts';
-import type { Serializable } from '#base/serializable.ts';
+import { encodePlain, type PlainEncoder, type Serializable } from '#base/serializable.ts';
 import type { NodeId } from '#base/brand.ts';
 import { createPrng } from '#base/prng.ts';
 import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
@@ -202,13 +202,19 @@ export class Member {
 
   /** @param blocks receives most of the log and store; if omitted, everything is in the result */
   save(blocks?: Bytes[]): Bytes {
+    return this.#save(encodePlain, blocks);
+  }
+
+  #save(encode: PlainEncoder, blocks?: Bytes[]): Bytes {
     const state = this.#state;
-    return state instanceof Startup ? state.save(blocks) : saveServerState(state, blocks);
+    return state instanceof Startup
+      ? state.save(encode, blocks)
+      : saveServerState(state, encode, blocks);
   }
 
   /** Returns the hex SHA-256 of the entire state. */
   digest(): string {
-    return digestOf((blocks) => this.save(blocks));
+    return digestOf((encode, blocks) => this.#save(encode, blocks));
   }
 
   /** @param input undefined for the first step */

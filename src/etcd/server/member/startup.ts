@@ -7,7 +7,7 @@
 import { simTime, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
-import { decodeAs, encodePlain } from '#base/serializable.ts';
+import { decodeAs, type PlainEncoder } from '#base/serializable.ts';
 import { SLICE_MICROS } from '#base/thresholds.ts';
 import type { InboxItem, MemberConfig, StartInfo, StepInput } from '#etcd/server/contract/step.ts';
 import { restoreServerState, saveServerState } from '#etcd/server/member/checkpoint.ts';
@@ -123,7 +123,7 @@ export class Startup {
     this.#slices = 0;
   }
 
-  save(blocks?: Bytes[]): Bytes {
+  save(encode: PlainEncoder, blocks?: Bytes[]): Bytes {
     this.#noticeDamage();
     const { config, held, sliceAt, out, server } = this;
     const saved: Saved = {
@@ -134,8 +134,8 @@ export class Startup {
       slices: this.#slices,
       replay: this.#replay,
     };
-    const w = new Writer().u8(STARTING).bytes(encodePlain(saved));
-    if (server !== undefined) w.bytes(saveServerState(server, blocks));
+    const w = new Writer().u8(STARTING).bytes(encode(saved));
+    if (server !== undefined) w.bytes(saveServerState(server, encode, blocks));
     return w.finish();
   }
 

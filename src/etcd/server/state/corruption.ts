@@ -2,7 +2,7 @@
 
 import { type NodeId, simTime, type SimTime } from '#base/brand.ts';
 import type { Reader, Writer } from '#base/codec.ts';
-import { decodeAs, encodePlain } from '#base/serializable.ts';
+import { decodeAs, type PlainEncoder } from '#base/serializable.ts';
 
 /** A hash comparison in progress. */
 export interface CheckRound {
@@ -65,13 +65,13 @@ export class CorruptionChecks {
     this.hashes = [...this.hashes, hash].slice(-HASHES_MAX);
   }
 
-  save(w: Writer): void {
+  save(w: Writer, encode: PlainEncoder): void {
     w.bool(this.isInitialDue).varint(this.at);
     const isPlain = this.hashes.length === 0 && this.compactAt === 0;
     const { hashes, compactAt, checked } = this;
     const more = compactAt === 0 ? {} : { compactAt, checked };
     const state = isPlain ? (this.round ?? null) : { round: this.round ?? null, hashes, ...more };
-    w.bytes(encodePlain(state));
+    w.bytes(encode(state));
   }
 
   /** @throws DecodeError */

@@ -11,7 +11,7 @@ import type { EventId } from '#base/brand.ts';
 import { assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Reader, Writer } from '#base/codec.ts';
-import { decodeAs, encodePlain } from '#base/serializable.ts';
+import { decodeAs, type PlainEncoder } from '#base/serializable.ts';
 import { callKey, type OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { INNER_CLIENT, type InnerReply } from '#etcd/server/state/outbox.ts';
@@ -128,9 +128,9 @@ export class InnerCalls {
   }
 
   /** The call queue is always empty between steps, so it is not saved. */
-  save(w: Writer): void {
+  save(w: Writer, encode: PlainEncoder): void {
     w.varint(this.#lastCall).varint(this.#recipes.size);
-    for (const recipe of this.#recipes.values()) w.bytes(encodePlain(recipe));
+    for (const recipe of this.#recipes.values()) w.bytes(encode(recipe));
   }
 
   /** @throws DecodeError */

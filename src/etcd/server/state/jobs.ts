@@ -6,7 +6,7 @@
 import type { EventId, NodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Reader, Writer } from '#base/codec.ts';
-import { decodeAs, encodePlain } from '#base/serializable.ts';
+import { decodeAs, type PlainEncoder } from '#base/serializable.ts';
 import type { Work } from '#base/work.ts';
 import type { MvccError } from '#etcd/mvcc/errors.ts';
 import type { HashKvResult } from '#etcd/mvcc/hash.ts';
@@ -94,8 +94,8 @@ export class Jobs {
     return job.result;
   }
 
-  save(w: Writer): void {
-    w.bytes(encodePlain(Array.from(this.#running, ([owner, job]) => [owner, job.save()] as const)));
+  save(w: Writer, encode: PlainEncoder): void {
+    w.bytes(encode(Array.from(this.#running, ([owner, job]) => [owner, job.save()] as const)));
   }
 
   /** @throws DecodeError */

@@ -2,7 +2,7 @@
 
 import type { Reader, Writer } from '#base/codec.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { decodeAs, encodePlain } from '#base/serializable.ts';
+import { decodeAs, type PlainEncoder } from '#base/serializable.ts';
 import type { V2Result } from '#etcd/v2store/store.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 
@@ -60,9 +60,9 @@ export class V2Calls {
     return this.#watches.size === 0 ? [] : [...this.#watches.values()];
   }
 
-  save(w: Writer): void {
+  save(w: Writer, encode: PlainEncoder): void {
     const rows = [...this.#open].map(([key, call]) => ({ key, call, id: this.#watches.get(key) }));
-    w.bool(this.hasAuthDirectories).bytes(encodePlain(rows));
+    w.bool(this.hasAuthDirectories).bytes(encode(rows));
   }
 
   /** @throws DecodeError */
