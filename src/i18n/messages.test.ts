@@ -201,6 +201,7 @@ const NOTICES: readonly Notice[] = [
   { type: 'older-past', since: 1000, isLost: true },
   { type: 'stored-run-broken', detail: 'd' },
   { type: 'bad-link', detail: 'd' },
+  { type: 'replay-differs', report: 'r' },
   { type: 'engine-failed', member: undefined, detail: 'd', report: 'r' },
 ];
 

@@ -211,6 +211,8 @@ export type Notice =
   | { readonly type: 'experiment-kept'; readonly left: string }
   /** External clients are waiting while the simulation is paused or showing the past. */
   | { readonly type: 'clients-wait' }
+  /** A replay did not match the original run, which continues. `report` contains the run. */
+  | { readonly type: 'replay-differs'; readonly report: string }
   /**
    * A failed assertion stopped a member, or the whole engine if `member` is undefined. `report`
    * contains the run.

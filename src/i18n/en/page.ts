@@ -604,6 +604,8 @@ export const english = defineNamespace('page', {
             : 'This cluster replaced your previous one, which is not stored. You can restore it until you reload or leave this page.';
         case 'clients-wait':
           return 'External clients are waiting for a response. Return to the present and run the simulation.';
+        case 'replay-differs':
+          return 'A replay of this run did not match the original, so earlier times may be shown incorrectly. You can keep using the cluster.';
         case 'engine-failed':
           return `${notice.member ?? 'The engine'} stopped because an assertion failed: ${notice.detail}`;
       }

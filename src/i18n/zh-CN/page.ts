@@ -523,6 +523,8 @@ export const messages: LocaleMessages = {
             : '这个集群取代了你原来的集群。先前的集群没有保存，在刷新或离开本页之前仍可恢复。';
         case 'clients-wait':
           return '本机上的程序正在等待这个集群的响应。请回到现在，让时间继续。';
+        case 'replay-differs':
+          return '这次运行的重放结果与原来不一致，回到过去时显示的内容可能有误。集群仍可继续使用。';
         case 'engine-failed':
           return `${notice.member === undefined ? '引擎' : `${notice.member} `}因检查失败而停止：${notice.detail}`;
       }

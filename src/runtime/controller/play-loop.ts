@@ -22,7 +22,7 @@ interface PlayedSession extends SessionState {
   skipToDestination(seekId: number): Promise<void>;
   save(): Promise<void>;
   saveNewBranches(): void;
-  fail(error: unknown, options: { readonly fatal: boolean }): void;
+  fail(error: unknown): void;
 }
 
 /** Mutable; owned by the session. */
@@ -170,7 +170,7 @@ export class PlayLoop {
       )
         await this.push();
     } catch (error) {
-      session.fail(error, { fatal: true });
+      session.fail(error);
       await this.push();
     }
   }
@@ -185,7 +185,7 @@ export class PlayLoop {
       await session.updates.push(run, { playing: session.isPlaying, running: session.isRunning });
     } catch (error) {
       if (session.hasFailed) throw error;
-      session.fail(error, { fatal: true });
+      session.fail(error);
       // Time has stopped, so no later slice would send the notice.
       await this.push();
     }

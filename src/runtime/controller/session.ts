@@ -74,7 +74,7 @@ export class Session {
     this.playback = new Playback(environment.now);
     this.loop = new PlayLoop(this, onLost);
     this.travel = new TimeTravel(environment, (detail) =>
-      this.fail(new Error(detail), { fatal: false }),
+      this.updates.tell({ type: 'replay-differs', report: this.#reportOf(detail) }),
     );
     const events: RunEvents = {
       onBranched: (before, at) => this.#branch(before, at),
@@ -310,7 +310,7 @@ export class Session {
       } catch (error) {
         // Notices are sent with a run's frame. Without a run, only the caller can inform the page.
         if (this.#run === undefined) throw error;
-        this.fail(error, { fatal: true });
+        this.fail(error);
       }
       await this.loop.push();
     });
@@ -473,28 +473,32 @@ export class Session {
     if (!visible) this.playback.halt();
   }
 
-  /** Reports an error to the page. A fatal one also stops time. */
-  fail(error: unknown, { fatal }: { readonly fatal: boolean }): void {
+  /** Reports an error to the page, and stops time. */
+  fail(error: unknown): void {
     const detail = describeError(error);
     this.#reportFailure(
       detail,
       undefined,
       error instanceof Error ? `${detail}\n${error.stack ?? ''}` : detail,
     );
-    if (!fatal) return;
     this.#failed = true;
     this.#playing = false;
   }
 
-  #reportFailure(detail: string, member: string | undefined, trace: string): void {
+  /** Returns the text of a bug report: the problem, followed by the run. */
+  #reportOf(problem: string): string {
     const run =
       this.#run === undefined ? '' : runToFile({ ...this.#run.sim.spec(), engine: ENGINE_VERSION });
+    return `${problem}\n\n${run}`;
+  }
+
+  #reportFailure(detail: string, member: string | undefined, trace: string): void {
     const who = member === undefined ? '' : `${member}: `;
     this.updates.tell({
       type: 'engine-failed',
       member,
       detail,
-      report: `${who}${trace}\n\n${run}`,
+      report: this.#reportOf(`${who}${trace}`),
     });
   }
 }

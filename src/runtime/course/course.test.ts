@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 
 import { assertDefined } from '#base/assert.ts';
 import { sampleEvery } from '#base/testing/sampling.ts';
+import { isBugReport } from '#protocol/bug-report.ts';
 import { ruleQueryOf } from '#protocol/step-ending.ts';
 import { endingProblems } from '#runtime/course/check-ending.ts';
 import { solutionOf } from '#runtime/lessons/guided/attempt.ts';
@@ -75,7 +76,7 @@ describe.each(sampleEvery(42, COURSE_LESSONS))('%s', (name) => {
       await controller.nextStep();
     }
     expect(page.lesson).toBeUndefined();
-    expect(page.notices.filter(({ type }) => type === 'engine-failed')).toEqual([]);
+    expect(page.notices.filter(isBugReport)).toEqual([]);
   });
 });
 

@@ -3,6 +3,7 @@
  * tab closes at any point.
  */
 import { beforeEach, describe, expect, it } from 'vitest';
+import { isBugReport } from '#protocol/bug-report.ts';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { overrideThresholds, TINY_LAYOUT } from '#base/testing/tiny-thresholds.ts';
 import { Page } from '#runtime/testing/test-page.ts';
@@ -149,7 +150,7 @@ play kill etcd-4; play wipe etcd-4; play run 200ms`,
     await page.tab.passUntil(() => false, 200_000);
     await page.run('play run 1s; etcdctl put again 1', 20 * SECOND);
     await page.controller.pause();
-    expect(page.notices.some((n) => n.type === 'engine-failed')).toBe(false);
+    expect(page.notices.some(isBugReport)).toBe(false);
     expect(await page.isReproducible()).toBe(true);
     expect((await page.reload()).notices).toEqual([expect.objectContaining({ type: 'restored' })]);
   });

@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 
+import { isBugReport } from '#protocol/bug-report.ts';
 import { utf8 } from '#base/bytes.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
@@ -64,7 +65,7 @@ describe('a run that starts empty', () => {
     await page.controller.play();
     await page.run('play status; play kill all; play traffic start; etcdctl get a', 60 * SECOND);
     expect(page.output()).toContain('context deadline exceeded');
-    expect(page.notices.map(({ type }) => type)).not.toContain('engine-failed');
+    expect(page.notices.filter(isBugReport)).toEqual([]);
   });
 });
 

@@ -1,6 +1,7 @@
 /** Cases of the time travel laws that random walks rarely reach. */
 
 import { describe, expect, it } from 'vitest';
+import { isBugReport } from '#protocol/bug-report.ts';
 import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
@@ -31,7 +32,7 @@ async function opened(fragment = ''): Promise<Page> {
 
 const down = ({ frame }: Page) => frame.members.filter((m) => m.life !== 'up').map((m) => m.name);
 const screen = ({ frame: { now, members, messages } }: Page) => ({ now, members, messages });
-const failures = (page: Page) => page.notices.filter(({ type }) => type === 'engine-failed');
+const failures = (page: Page) => page.notices.filter(isBugReport);
 
 describe.each(['', NO_LATENCY])('a moment (%s)', (flags) => {
   it('drops an action that was stepped back over', async () => {

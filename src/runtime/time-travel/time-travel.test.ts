@@ -9,6 +9,7 @@ import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { TraceMarks } from '#runtime/time-travel/trace-marks.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type TimedCommand } from '#sim/commands/spec.ts';
+import { isBugReport } from '#protocol/bug-report.ts';
 import type {
   BookmarkView,
   BranchView,
@@ -148,7 +149,7 @@ describe('viewing the past', () => {
     await page.tab.passUntil(() => false, 4 * SECOND);
     await page.controller.seek(between + 2 * SECOND);
     await page.tab.passUntil(() => false, 2 * SECOND);
-    expect(page.notices.filter(({ type }) => type === 'engine-failed')).toEqual([]);
+    expect(page.notices.filter(isBugReport)).toEqual([]);
   });
 
   it(
@@ -164,7 +165,7 @@ describe('viewing the past', () => {
       taken.mockRestore();
       expect(gaps.map(({ from }) => from)).toEqual([-1, ...gaps.slice(0, -1).map(({ to }) => to)]);
       expect(gaps).toHaveLength(3);
-      expect(page.notices.filter(({ type }) => type === 'engine-failed')).toEqual([]);
+      expect(page.notices.filter(isBugReport)).toEqual([]);
     },
   );
 
@@ -183,14 +184,16 @@ describe('viewing the past', () => {
     });
     const { page, head } = await withHistory();
     const reported = (): readonly string[] =>
-      page.notices.flatMap((notice) => (notice.type === 'engine-failed' ? [notice.detail] : []));
+      page.notices
+        .filter(isBugReport)
+        .map(({ type, report }) => `${type}: ${report.split('\n')[0]}`);
     await page.controller.seek(4 * SECOND);
     expect(reported()).toEqual([]);
     await page.controller.play();
     await page.until(() => page.frame.now >= head, 60 * SECOND);
     note.mockRestore();
     expect(reported()).toEqual([
-      `Error: replay to ${tampered} µs: the trace differs from the original`,
+      `replay-differs: replay to ${tampered} µs: the trace differs from the original`,
     ]);
     expect(page.branches).toHaveLength(1);
   });

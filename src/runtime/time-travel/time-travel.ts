@@ -104,14 +104,21 @@ export class TimeTravel {
   #older: OlderPast | undefined;
   /** Whether a replay mismatch has been reported. Only the first is. */
   #isMismatchReported = false;
-  readonly #onDiffers: (detail: string) => void;
+  readonly #reportMismatch: (detail: string) => void;
 
   /** @param onDiffers called at most once per run if a replay diverges, which indicates a bug */
   constructor(environment: WorkerEnvironment, onDiffers: (detail: string) => void) {
     this.#environment = environment;
-    this.#onDiffers = (detail) => {
-      if (!this.#isMismatchReported) onDiffers(detail);
+    this.#reportMismatch = onDiffers;
+  }
+
+  /** Reports a mismatch in the current run. A replay can outlast its run, and is then ignored. */
+  get #onDiffers(): (detail: string) => void {
+    const branches = this.#branches;
+    return (detail) => {
+      if (branches !== this.#branches || this.#isMismatchReported) return;
       this.#isMismatchReported = true;
+      this.#reportMismatch(detail);
     };
   }
 
@@ -378,7 +385,9 @@ export class TimeTravel {
       if (replay.isStale()) return;
       const gap = replay.past.takeUnverified(at);
       if (gap !== undefined)
-        void verifyInterval(gap, replay).catch((error: unknown) => this.#onDiffers(String(error)));
+        void verifyInterval(gap, replay).catch((error: unknown) =>
+          replay.onDiffers?.(String(error)),
+        );
     });
   }
 

@@ -393,6 +393,21 @@ it('shows a failed assertion until its member restarts', () => {
   expect(store.getState().notices).toEqual([]);
 });
 
+it.each([
+  { type: 'replay-differs', report: '' },
+  { type: 'engine-failed', member: undefined, detail: '', report: '' },
+  { type: 'engine-failed', member: 'etcd-1', detail: '', report: '' },
+] as const)('drops a notice of $type when the run changes', (notice) => {
+  const { store, actions } = testPlayground();
+  actions.receive(update({ notices: [notice] }));
+  expect(store.getState().notices).toHaveLength(1);
+  const { run } = frame();
+  const next = frame({ run: { ...run, generation: run.generation + 1 } });
+  // The second mismatch was still waiting for an update when the run changed.
+  actions.receive(update({ frame: next, notices: [{ type: 'replay-differs', report: '' }] }));
+  expect(store.getState().notices).toEqual([]);
+});
+
 it('keeps the same list of notices when an update changes none, so that it does not rerender', () => {
   const { actions, store } = testPlayground();
   actions.receive(update({ notices: [{ type: 'restored', now: 1000 }] }));

@@ -2,6 +2,7 @@
 
 import { withOwnLayout } from '#web/store/navigation/shared-view.ts';
 import { plainNote } from '#web/store/run-note.ts';
+import { isBugReport } from '#protocol/bug-report.ts';
 import type { Notice, TerminalEvent, Update } from '#protocol/controller.ts';
 import type { Frame } from '#protocol/frame.ts';
 import type { LessonView } from '#protocol/lesson.ts';
@@ -183,6 +184,7 @@ const isOfRun = (notice: Notice): boolean =>
   notice.type === 'trace-compared' ||
   notice.type === 'past-forgotten' ||
   notice.type === 'older-past' ||
+  isBugReport(notice) ||
   isOfSize(notice) ||
   isOfBranches(notice);
 
@@ -350,7 +352,9 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
         update.feed,
         (update.lesson ?? state.lesson) ? undefined : frame,
       );
-  const noticed = update.notices.map((notice, at) => ({
+  // A mismatch that arrives with a run's first frame was found in the previous run.
+  const told = update.notices.filter(({ type }) => !fresh || type !== 'replay-differs');
+  const noticed = told.map((notice, at) => ({
     id: (state.notices.at(-1)?.id ?? 0) + 1 + at,
     notice,
   }));

@@ -5,6 +5,7 @@
 
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { isBugReport } from '#protocol/bug-report.ts';
 import { assertDefined, elementAt } from '#base/assert.ts';
 import { isDown } from '#base/process-status.ts';
 import { sampleEvery, seedRange } from '#base/testing/sampling.ts';
@@ -35,7 +36,7 @@ function screenOf(state: PlaygroundState): Screen {
     failures: [
       state.failure,
       state.lastCommand?.error,
-      ...state.notices.filter(({ notice }) => notice.type === 'engine-failed'),
+      ...state.notices.filter(({ notice }) => isBugReport(notice)),
     ].flatMap((failure) => (failure ? [JSON.stringify(failure)] : [])),
     picture: {
       headline,

@@ -4,6 +4,7 @@
  */
 
 import { useEffect, useMemo, useState, type JSX, type ReactNode } from 'react';
+import { isBugReport } from '#protocol/bug-report.ts';
 import type { Notice } from '#protocol/controller.ts';
 import { FOLLOW_PARAMETER } from '#protocol/follow-parameter.ts';
 import { decidingMember } from '#web/store/actions/takeover-actions.ts';
@@ -41,8 +42,8 @@ function ErrorBar({ children }: { readonly children: ReactNode }): JSX.Element {
 /** How long the "restored" notice is shown. */
 const READ_MILLIS = 20_000;
 
-const isSevere = ({ notice: { type } }: NoticeState): boolean =>
-  type === 'stored-run-broken' || type === 'engine-failed' || type === 'bad-link';
+const isSevere = ({ notice }: NoticeState): boolean =>
+  notice.type === 'stored-run-broken' || notice.type === 'bad-link' || isBugReport(notice);
 
 /** Notices that offer the Runs dialog. */
 const RUNS_NOTICES: ReadonlySet<Notice['type']> = new Set([
@@ -98,7 +99,7 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
           {messages.notices.bringBack(notice.type !== 'replaced' || notice.back)}
         </Button>
       )}
-      {notice.type === 'engine-failed' && <CopyReport report={notice.report} />}
+      {isBugReport(notice) && <CopyReport report={notice.report} />}
       <Button actsOnce variant="text" onClick={() => dismissNotice(id)}>
         {messages.notices.dismiss}
       </Button>
