@@ -6,20 +6,27 @@
  *
  * - `console` is a session in the playground's terminal. A page's sessions run in order on one
  *   cluster. Lines that follow a `$ ` command must appear in its output; `…` matches any text.
+ *   Each block is also pasted whole, and every interval between checkpoints is verified.
  * - `play` is a scenario or lesson file.
  * - `sh` is for the reader's own shell, and is not run.
  */
 import { existsSync, readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 
-import { sampleOutsideCi } from '#base/testing/sampling.ts';
+import { sampleEvery, sampleOutsideCi } from '#base/testing/sampling.ts';
 import { listTree } from '#node/files/list-folder.ts';
+import { isBugReport } from '#protocol/bug-report.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { isLesson } from '#runtime/lessons/lesson-lines.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
+import type { LiveRun } from '#runtime/run/live-run.ts';
+import { TerminalUser } from '#runtime/testing/terminal-user.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
+import { verifyIntervals } from '#runtime/testing/verify-intervals.ts';
+import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
+import { Checkpoints } from '#runtime/time-travel/checkpoints.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -137,27 +144,80 @@ describe('examples', () => {
       'm',
     );
 
-  it.each(
-    sampleOutsideCi(
+  const withSessions = TUTORIALS.filter((document) => blocks(read(document), 'console').length > 0);
+
+  it.each(sampleOutsideCi(6, withSessions))(
+    'the terminal sessions in %s print the output shown',
+    async (document) => {
+      const page = await new Page(new FakeStorage()).boot();
+      await page.run('play until leader', COMMAND_TIMEOUT_MICROS);
+      for (const { command, output } of blocks(read(document), 'console').flatMap(parseSession)) {
+        // A new cluster resets the speed, and a breakpoint pauses it.
+        await page.controller.setSpeed({ type: 'fixed', rate: 10 });
+        await page.controller.play();
+        const before = page.output().length;
+        await page.run(command, COMMAND_TIMEOUT_MICROS);
+        const printed = page.output().slice(before);
+        const message = `$ ${command}\n${printed}`;
+        expect(printed, message).toMatch(outputPattern(output));
+        expect(page.exits().at(-1) !== 0, message).toBe(FAILURE.test(output.join('\n')));
+      }
+      page.tab.close();
+    },
+  );
+
+  /** Long enough for a command's request to reach a member. */
+  const ARRIVAL_MICROS = 3000;
+
+  /** Adds a checkpoint after each command, and collects the checkpoints of every live run. */
+  function watchCheckpoints(): ReadonlyMap<CheckpointCache, LiveRun> {
+    const runs = new Map<CheckpointCache, LiveRun>();
+    // oxlint-disable-next-line typescript/unbound-method -- It is called with its receiver below.
+    const { played } = Checkpoints.prototype;
+    const spy = vi.spyOn(Checkpoints.prototype, 'played');
+    onTestFinished(() => spy.mockRestore());
+    spy.mockImplementation(async function (this: Checkpoints, run, past) {
+      runs.set(past, run);
+      const size = await played.call(this, run, past);
+      const due = run.sim.spec().commands.findLast(({ at }) => at + ARRIVAL_MICROS <= run.played);
+      if (due && !run.isStepDue && (past.times.at(-1) ?? -1) < due.at + ARRIVAL_MICROS)
+        past.add({ at: run.played, ...(await run.checkpoint()) });
+      return size;
+    });
+    return runs;
+  }
+
+  // The members run in workers at a fixed speed, and in one thread at the fastest.
+  const pastes = ([{ type: 'fixed', rate: 10 }, { type: 'fastest' }] as const).flatMap((speed) =>
+    withSessions.map((document) => ({ document, speed })),
+  );
+  // This page restarts members the most, so every sample has it.
+  const isMain = ({ document, speed }: (typeof pastes)[number]): boolean =>
+    document.endsWith('operate-clusters.md') && speed.type === 'fixed';
+
+  it.each([
+    ...pastes.filter(isMain),
+    ...sampleEvery(
       6,
-      TUTORIALS.filter((document) => blocks(read(document), 'console').length > 0),
+      pastes.filter((each) => !isMain(each)),
     ),
-  )('the terminal sessions in %s print the output shown', async (document) => {
-    const page = await new Page(new FakeStorage()).boot();
-    await page.run('play until leader', COMMAND_TIMEOUT_MICROS);
-    for (const { command, output } of blocks(read(document), 'console').flatMap(parseSession)) {
-      // A new cluster resets the speed, and a breakpoint pauses it.
-      await page.controller.setSpeed({ type: 'fixed', rate: 10 });
-      await page.controller.play();
-      const before = page.output().length;
-      await page.run(command, COMMAND_TIMEOUT_MICROS);
-      const printed = page.output().slice(before);
-      const message = `$ ${command}\n${printed}`;
-      expect(printed, message).toMatch(outputPattern(output));
-      expect(page.exits().at(-1) !== 0, message).toBe(FAILURE.test(output.join('\n')));
-    }
-    page.tab.close();
-  });
+  ])(
+    'the sessions in $document replay to the same state if pasted at the $speed.type speed',
+    async ({ document, speed }) => {
+      const runs = watchCheckpoints();
+      const user = await TerminalUser.open('', speed);
+      for (const block of blocks(read(document), 'console')) {
+        await user.page.controller.play();
+        const before = user.page.exits().length;
+        await user.paste(block, { seconds: 120 });
+        expect(user.page.exits().length - before, block).toBe(parseSession(block).length);
+      }
+      user.page.tab.close();
+      expect(user.page.notices.filter(isBugReport)).toEqual([]);
+      expect(runs.size).toBeGreaterThan(0);
+      for (const [past, run] of runs) expect(await verifyIntervals(run, past)).toEqual([]);
+    },
+  );
 
   const files = TUTORIALS.flatMap((document) =>
     blocks(read(document), 'play').map((text) => ({ document, text })),

@@ -6,6 +6,7 @@ import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { ReplayToOptions } from '#runtime/time-travel/replay/replica.ts';
 import { CachedReplay } from '#runtime/time-travel/replay/cached-replay.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
+import { ThreadWorker } from '#runtime/testing/test-tab.ts';
 import { LiveRun } from '#runtime/run/live-run.ts';
 import { WorkerMemberHost } from '#runtime/workers/members.ts';
 import { createExplainContext, type ExplainContext } from '#runtime/explain/context.ts';
@@ -42,13 +43,17 @@ export class LiveRunFixture {
     seed: number,
     options: Partial<RunOptions> = {},
     commands: readonly TimedCommand[] = [],
+    { hasWorkers = false } = {},
   ) {
     const nothing = (): void => undefined;
     this.run = new LiveRun({
       spec: { ...newRunSpec(seed, { ...defaultRunOptions(), ...options }), commands },
       programs: LOAD_PROGRAMS,
       shell: () => SHELL,
-      host: new WorkerMemberHost(ENVIRONMENT),
+      host: new WorkerMemberHost({
+        ...ENVIRONMENT,
+        spawn: hasWorkers ? () => new ThreadWorker() : undefined,
+      }),
       store: undefined,
       resumed: undefined,
       onNewRun: nothing,

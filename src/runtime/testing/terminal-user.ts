@@ -2,6 +2,7 @@
 
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import type { TerminalNote } from '#base/notes/terminal-note.ts';
+import type { PlaybackSpeed } from '#protocol/frame.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
@@ -13,19 +14,23 @@ export interface Shown {
   readonly code: number | undefined;
 }
 
-/** Virtual seconds per second of the tab's clock. A higher rate needs fewer frames. */
-const RATE = 10;
+/** A higher rate needs fewer frames. */
+const SPEED: PlaybackSpeed = { type: 'fixed', rate: 10 };
 
 export class TerminalUser {
   readonly page: Page;
+  readonly #speed: PlaybackSpeed;
 
-  private constructor(page: Page) {
+  private constructor(page: Page, speed: PlaybackSpeed) {
     this.page = page;
+    this.#speed = speed;
   }
 
   /** @param flags flags of `play new`, for a cluster other than the default one */
-  static async open(flags = ''): Promise<TerminalUser> {
-    const user = new TerminalUser(await new Page(new FakeStorage()).boot());
+  static async open(flags = '', speed = SPEED): Promise<TerminalUser> {
+    const readingMicros = speed.type === 'fastest' ? 150 : 0;
+    const page = await new Page(new FakeStorage(), { readingMicros }).boot();
+    const user = new TerminalUser(page, speed);
     if (flags !== '') await user.paste(`play new --seed 1 ${flags}`);
     await user.paste('play until leader');
     return user;
@@ -35,7 +40,7 @@ export class TerminalUser {
   async paste(text: string, { terminal = 'main', seconds = 15 } = {}): Promise<Shown> {
     const { controller } = this.page;
     const from = this.page.terminal.length;
-    await controller.setSpeed({ type: 'fixed', rate: RATE });
+    await controller.setSpeed(this.#speed);
     const { draft = '', notes } = await controller.paste(terminal, text);
     if (draft !== '') await controller.input(terminal, `${draft}\n`, false);
     const shown = await this.#untilPrompt(terminal, from, seconds);
@@ -63,7 +68,7 @@ export class TerminalUser {
     do {
       await this.wait(seconds, () => ['exit', 'more'].includes(last()?.type ?? ''));
       if (last()?.type !== 'exit') break;
-      await this.page.controller.setSpeed({ type: 'fixed', rate: RATE });
+      await this.page.controller.setSpeed(this.#speed);
       await this.wait(0.2);
     } while (last()?.type === 'entered');
     const end = last();
