@@ -249,6 +249,7 @@ export const english = defineNamespace('page', {
     electedWith: (votes: number, voters: number): string => `elected with ${votes} of ${voters}`,
     unelected: 'unelected',
     neverElected: (term: number): string => `never elected in term ${term}`,
+    old: (name: string): string => `${name}: old`,
     oldEntry: 'old entry',
     ofOldTerm: (copies: string): string => `${copies}, old term`,
   },

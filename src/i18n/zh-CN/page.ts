@@ -204,6 +204,7 @@ export const messages: LocaleMessages = {
     electedWith: (votes, voters) => `以 ${votes}/${voters} 票当选`,
     unelected: '未当选',
     neverElected: (term) => `未在任期 ${term} 当选`,
+    old: (name) => `${name} 旧`,
     oldEntry: '旧条目',
     ofOldTerm: (copies) => `${copies}，旧任期`,
   },

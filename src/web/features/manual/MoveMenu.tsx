@@ -13,7 +13,7 @@ import type {
   ClusterViewScene,
   MemberShape,
 } from '#web/features/cluster/drawing/cluster-view-scene.ts';
-import { tallyText } from '#web/features/cluster/drawing/flight/TallyMeter.tsx';
+import { tallyText } from '#web/features/cluster/drawing/flight/tally-text.ts';
 import { describeMember } from '#web/features/course/picture/drawing/member-text.ts';
 import { placeMenu } from '#web/features/manual/drawing/menu-place.ts';
 import {

@@ -24,6 +24,7 @@ import {
   type LabelOptions,
 } from '#web/features/cluster/drawing/flight/message-label.ts';
 import {
+  drawnClient,
   placeLosses,
   placeMessages,
   type BundleShape,
@@ -96,8 +97,7 @@ function Messages({
   Message,
 }: MessagesProps): JSX.Element {
   const keys = distinctKeys(labeled.map(({ message }) => message.id));
-  const titleOf = (name: string): string =>
-    scene.clients.find((each) => each.name === name)?.title ?? name;
+  const titleOf = (name: string): string => drawnClient(scene.clients, name)?.title ?? name;
   const endsOf = ({ from, to }: Pick<MessageView, 'from' | 'to'>) =>
     [titleOf(from), titleOf(to)] as const;
   return (

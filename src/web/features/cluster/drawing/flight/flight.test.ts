@@ -1,11 +1,13 @@
-import { least } from 'd3';
+import { cross, least, range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { english } from '#i18n/en/page.ts';
+import { messages as chinese } from '#i18n/zh-CN/page.ts';
 import type { FeedEvent } from '#protocol/feed.ts';
 import type { MessageView, TallyView } from '#protocol/frame.ts';
 import { emptyTally } from '#protocol/tally.ts';
 import { sampleMember, sampleMembers, sampleMessage } from '#web/shared/testing/samples.ts';
 import {
+  boxAt,
   contains,
   grow,
   nearestIn,
@@ -13,12 +15,17 @@ import {
   touchesDisc,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import { clusterViewScene, lineBox } from '#web/features/cluster/drawing/cluster-view-scene.ts';
-import { bodyBox, labelMessages } from '#web/features/cluster/drawing/flight/message-label.ts';
+import {
+  angleOf,
+  arrowReach,
+  bodyBox,
+  labelMessages,
+} from '#web/features/cluster/drawing/flight/message-label.ts';
 import { recentLosses, withFailure } from '#web/features/cluster/drawing/flight/feed-marks.ts';
 import { placeMessages } from '#web/features/cluster/drawing/flight/message-place.ts';
 import { isOnlyMoved } from '#web/features/cluster/drawing/flight/move-messages.ts';
 import { placeMeters } from '#web/features/cluster/drawing/flight/tally-layout.ts';
-import { tallyText } from '#web/features/cluster/drawing/flight/TallyMeter.tsx';
+import { meterLines, tallyText } from '#web/features/cluster/drawing/flight/tally-text.ts';
 
 const entry = { index: 2, term: 1, kind: 'normal', label: 'x=pear' } as const;
 const append = sampleMessage({ entries: 1, carried: [entry] });
@@ -239,4 +246,83 @@ it('keeps an unnamed meter from reading as part of another member’s label', ()
     }),
   );
   expect(misread).toEqual([]);
+});
+
+describe('beside a client whose put is waiting', () => {
+  const you = {
+    name: 'you',
+    title: 'you',
+    state: 'pending',
+    request: 'put config v2',
+    result: 'waiting…',
+    member: 'etcd-1',
+  } as const;
+  const scenes = cross([3, 5], range(320, 961, 40), [220, 300, 400]).flatMap(
+    ([count, width, height]) =>
+      [{}, { size: 'large' } as const].map((size) =>
+        clusterViewScene(
+          { members: sampleMembers(count), clients: [you], links: [], partition: [] },
+          { width, height, messages: english, ...size },
+        ),
+      ),
+  );
+
+  it.each([
+    ['call', 'you', 'etcd-1'],
+    ['reply', 'etcd-1', 'you'],
+    ['watch-event', 'etcd-1', 'you'],
+    ['append', 'etcd-1', 'etcd-2'],
+  ] as const)('the arrow of a %s points from %s to %s at every size', (kind, from, to) => {
+    const carried = kind === 'reply' ? [] : [{ ...entry, label: 'config=v2' }];
+    const messages = [sampleMessage({ kind, from, to, carried })];
+    const wrong = cross(scenes, [append.sentAt, append.arrivesAt]).filter(([scene, now]) => {
+      const placeOf = (name: string) =>
+        (scene.members.find(({ member }) => member.name === name) ?? scene.clients[0])?.place;
+      const [start, end] = [placeOf(from), placeOf(to)];
+      if (start === undefined || end === undefined) return false;
+      const { shapes } = placeMessages(scene, { messages, crowd: [] }, now, { still: false });
+      const options = {
+        words: english,
+        rate: undefined,
+        hasTerms: true,
+        isCompact: scene.isCompact,
+      };
+      return labelMessages(shapes, scene.space, options).some((shape) => {
+        const angle = angleOf(shape.path);
+        const ahead = (x: number, y: number): number => x * Math.cos(angle) + y * Math.sin(angle);
+        const isPast =
+          kind === 'call' &&
+          now === append.sentAt &&
+          ahead(end.x - shape.place.x, end.y - shape.place.y) < arrowReach(shape);
+        return isPast || ahead(end.x - start.x, end.y - start.y) <= 0;
+      });
+    });
+    expect(wrong.map(([{ viewport }]) => viewport)).toEqual([]);
+  });
+
+  it('a tally names its entry at every size, in each state and language', () => {
+    const meters = scenes.flatMap((scene) => placeMeters(scene, [copies]).meters);
+    const outcomes = [
+      {},
+      ...(['reached', 'failed', 'earlier-term'] as const).map((outcome) => ({ outcome })),
+    ];
+    const unnamed = cross(meters, outcomes, [english, chinese])
+      .map(([meter, outcome, words]) =>
+        meterLines({ ...meter, tally: { ...copies, ...outcome } }, words),
+      )
+      .filter(([first]) => !/^p.*r\b/.test(first ?? ''));
+    expect(unnamed).toEqual([]);
+  });
+});
+
+it.each([
+  ['full', 184, 'x=pear', ['pear: committed']],
+  ['wrapped', 120, 'x=configuration-1', ['configuration-1:', 'committed']],
+  ['compact', 88, 'x=pear', ['pear ✓']],
+  ['compact', 88, 'x=configuration-1', ['conf…ion-1 ✓']],
+  ['narrow', 60, 'x=pear', ['pear ✓']],
+] as const)('a %s meter of %i px words the commit of %s as %j', (form, width, label, lines) => {
+  const tally: TallyView = { ...copies, entry: { ...entry, label }, outcome: 'reached' };
+  const meter = { tally, form, box: boxAt(0, 0, width, 0), isNamed: false, pointer: '' };
+  expect(meterLines(meter, english)).toEqual(lines);
 });

@@ -22,7 +22,11 @@ import {
   textWidth,
   type Space,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
-import { RING_WIDTH, type Box } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import {
+  RING_GAP,
+  RING_WIDTH,
+  type Box,
+} from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import {
   fitsTrail,
   type MessageShape,
@@ -117,10 +121,15 @@ function movedClear(
   const [cos, sin] = [(to.x - from.x) / length, (to.y - from.y) / length];
   const gone = (place.x - from.x) * cos + (place.y - from.y) * sin;
   const boxes = messageBoxes(shape).map((box) => grow(box, 0.5));
+  // On a path that is shorter than a request's arrow, the request waits before the path. The arrow
+  // would otherwise pass the member, and point at something else.
+  const spare = length - arrowReach(shape);
+  const waits = shape.message.kind === 'call' && spare < 0;
   for (const [along, across] of moves) {
     // The stops are fixed on the path, so that a message does not tremble while it waits at one.
-    const shift = along && along - (gone % STEP);
-    if (along !== 0 && (gone + shift < 0 || gone + shift > length)) continue;
+    const shift = waits ? spare - gone + along : along && along - (gone % STEP);
+    if (waits ? along > RING_GAP : along !== 0 && (gone + shift < 0 || gone + shift > length))
+      continue;
     const [dx, dy] = [shift * cos - across * sin, shift * sin + across * cos];
     if (
       boxes.every(({ left, top, right, bottom }) =>

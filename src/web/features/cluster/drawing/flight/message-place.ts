@@ -103,6 +103,8 @@ const BUNDLE_AT: Readonly<Record<MessageForm, number>> = {
  * other.
  */
 const KEEP_RIGHT = 5;
+/** The length of the shortest path, in pixels. */
+const PATH_MIN = 2;
 
 const FORMS: Readonly<Record<MessageView['kind'], MessageForm>> = {
   append: 'append',
@@ -129,6 +131,14 @@ const FORMS: Readonly<Record<MessageView['kind'], MessageForm>> = {
 
 export const messageForm = (kind: MessageView['kind']): MessageForm => FORMS[kind];
 
+/** Returns the figure that stands for a client. Several of a lesson's clients can share one. */
+export const drawnClient = <T extends { readonly name: string }>(
+  clients: readonly T[],
+  name: string,
+): T | undefined =>
+  clients.find((each) => each.name === name) ??
+  clients.find((each) => each.name === shownClientName(name));
+
 /** Returns the position of a member or client, and the gap that messages keep from it. */
 function endOf(
   scene: MessageEnds,
@@ -136,9 +146,7 @@ function endOf(
 ): { readonly place: Point; readonly gap: number } | undefined {
   const shape = scene.members.find(({ member }) => member.name === name);
   if (shape !== undefined) return { place: shape.place, gap: shape.radius + RING_GAP };
-  const client =
-    scene.clients.find((each) => each.name === name) ??
-    scene.clients.find((each) => each.name === shownClientName(name));
+  const client = drawnClient(scene.clients, name);
   return client && { place: client.place, gap: 14 };
 }
 
@@ -148,7 +156,12 @@ function messagePath(
   { from, to }: Pick<MessageView, 'from' | 'to'>,
 ): readonly [Point, Point] | undefined {
   const [a, b] = [endOf(scene, from), endOf(scene, to)];
-  return a && b && [towards(a.place, b.place, a.gap), towards(b.place, a.place, b.gap)];
+  if (a === undefined || b === undefined) return undefined;
+  // Gaps that overlap would reverse the path, so the smaller one gives way.
+  const room = Math.hypot(b.place.x - a.place.x, b.place.y - a.place.y) - PATH_MIN;
+  const [before, after] =
+    a.gap < b.gap ? [Math.min(a.gap, room - b.gap), b.gap] : [a.gap, Math.min(b.gap, room - a.gap)];
+  return [towards(a.place, b.place, before), towards(b.place, a.place, after)];
 }
 
 const sideAt = ({ regions }: MessageEnds, point: Point): Box | undefined =>

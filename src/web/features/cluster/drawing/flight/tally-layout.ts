@@ -33,6 +33,7 @@ const METERS = [
   { form: 'full', width: 184, height: 46, cost: 0 },
   { form: 'wrapped', width: 120, height: 52, cost: 25 },
   { form: 'compact', width: 88, height: 36, cost: 110 },
+  { form: 'narrow', width: 60, height: 32, cost: 400 },
   { form: 'cells', width: 60, height: 20, cost: 400 },
 ] as const;
 /** The height of a line of text in a meter. */
@@ -90,8 +91,16 @@ function pointerPath(anchor: Point, box: Box, { members, clients }: ClusterViewS
     .join('');
 }
 
-function placeMeter(name: string, scene: ClusterViewScene, space: Space): MeterPlace | undefined {
-  const own = scene.members.find(({ member }) => member.name === name);
+/** Returns whether cells alone will do. Other counts would be read as the latest request's. */
+const isElection = ({ subject }: TallyView): boolean =>
+  subject === 'vote' || subject === 'pre-vote';
+
+function placeMeter(
+  tally: TallyView,
+  scene: ClusterViewScene,
+  space: Space,
+): MeterPlace | undefined {
+  const own = scene.members.find(({ member }) => member.name === tally.member);
   if (own === undefined) return undefined;
   const { place, radius } = own;
   const side = scene.regions.find(({ box }) => contains(box, discBox(place, 1)));
@@ -117,7 +126,8 @@ function placeMeter(name: string, scene: ClusterViewScene, space: Space): MeterP
   };
   let best: MeterPlace | undefined;
   let least = Infinity;
-  for (const size of SIZES.filter(({ form }) => form !== 'full' || !scene.isCompact))
+  const unfit = [isElection(tally) ? 'narrow' : 'cells', ...(scene.isCompact ? ['full'] : [])];
+  for (const size of SIZES.filter(({ form }) => !unfit.includes(form)))
     for (const distance of DISTANCES) {
       const base = distance + size.cost;
       if (base >= least) break;
@@ -177,15 +187,15 @@ function followMembers(
 export function placeMeters(scene: ClusterViewScene, tallies: readonly TallyView[]): Meters {
   if (scene.glide !== undefined) return followMembers(scene, scene.glide.destination, tallies);
   const key = JSON.stringify([
-    tallies.map(({ member }) => member),
+    tallies.map((tally) => [tally.member, isElection(tally)]),
     scene.members.map(({ place, radius }) => [place, radius]),
     scene.clients.map(({ place }) => place),
   ]);
   let found = searches.get(scene.space);
   if (found?.key !== key) {
     let { space } = scene;
-    const places = tallies.map(({ member }) => {
-      const place = placeMeter(member, scene, space);
+    const places = tallies.map((tally) => {
+      const place = placeMeter(tally, scene, space);
       if (place !== undefined) space = occupy(space, [place.box]);
       return place;
     });
