@@ -3,6 +3,7 @@
 import type { Element } from 'happy-dom';
 import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { elementAt } from '#base/assert.ts';
 import { sampleEvery } from '#base/testing/sampling.ts';
 import { readPlayFiles } from '../docs/content-problems.ts';
 import { checkLesson } from './check-lesson.ts';
@@ -12,6 +13,7 @@ import type { CheckOptions } from './checked-page.ts';
 import { CLAIM_KINDS, Verdicts, type ClaimKind } from './checks.ts';
 import type { DrawnPage } from './drawn-page.ts';
 import type { DrawnResponse } from './panel-claims.ts';
+import { transformNumbers } from './rendered/reader.ts';
 
 const FILES = [...readPlayFiles()]
   .filter(([, text]) => /^lesson:/m.test(text))
@@ -193,7 +195,10 @@ etcdctl put fruit v1
 play isolate etcd-1
 see: The leader appends an entry alone.
 &anna at etcd-1: etcdctl put fruit v2
-play run 50ms`;
+play run 50ms
+see: Another put is on its way.
+&ben at etcd-2: etcdctl put fruit v3
+play run 1us`;
     const tamperRendered = (body: Element): Element => {
       const copy = body.cloneNode(true);
       for (const each of copy.querySelectorAll('.crown, .entry-chip path, .tally-cell'))
@@ -203,6 +208,9 @@ play run 50ms`;
           /(?<!-)\d+/,
           (digits) => `${Number(digits) + 1}`,
         );
+      for (const each of copy.querySelectorAll('.tally text')) each.textContent = 'committed';
+      for (const each of copy.querySelectorAll('.msg-arrow'))
+        each.setAttribute('transform', `rotate(${elementAt(transformNumbers(each), 0) + 180})`);
       return copy;
     };
     const falseParts = async (options?: Partial<CheckOptions>): Promise<readonly string[]> => {
@@ -231,6 +239,8 @@ play run 50ms`;
       'column',
       'summary',
       'meter',
+      'subject',
+      'arrow',
       'label',
     ];
     const expected = parts.flatMap((part) => [`${part} (en)`, `${part} (zh)`]);

@@ -178,9 +178,11 @@ const MESSAGES: Readonly<Record<MessageView['kind'], readonly [RegExp, boolean?]
 
 /** Returns whether the trace has a message, with its sender, time, kind and term. */
 export function isTrueMessage(message: MessageView, run: Evidence): boolean {
-  const { id, from, kind, sentAt, term } = message;
+  const { id, from, to, kind, sentAt, term } = message;
   const [type, isRejection = false] = MESSAGES[kind] ?? [];
-  if (type === undefined) return sentAt <= run.at;
+  // A request comes from a client, and everything else on that path goes to one.
+  if (type === undefined)
+    return sentAt <= run.at && run.member(kind === 'call' ? from : to) === undefined;
   const sent = run.witness.get(id);
   return (
     sent?.event.type === 'message-sent' &&

@@ -2,6 +2,7 @@
 
 import { assert } from '#base/assert.ts';
 import type { DrawnPage } from '../drawn-page.ts';
+import { checkArrows } from './arrows.ts';
 import { checkCluster } from './cluster.ts';
 import { checkHeadline } from './headline.ts';
 import { checkLogs } from './log.ts';
@@ -31,6 +32,7 @@ export async function checkRendered(page: Reader, drawn: DrawnPage): Promise<voi
   checkHeadline(page);
   await checkCluster(page, drawn.lesson);
   checkLogs(page, drawn.frame.membership?.voters ?? []);
+  checkArrows(page);
   checkMeters(page, [...drawn.tallies, ...drawn.keptTallies]);
   if (drawn.timeline !== undefined) checkBandLabels(page, drawn.timeline);
 }

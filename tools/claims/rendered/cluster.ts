@@ -10,7 +10,7 @@ import { isAlive } from '../evidence.ts';
 import { isRemoved, isTrueIndexes, isTrueStatus, leadsAlone, roleOf } from '../member-claims.ts';
 import { statusOf } from '../member-status.ts';
 import { isShownAs, readCopies } from '../value-claims.ts';
-import { all, has, numberAt, type Reader } from './reader.ts';
+import { all, has, numberAt, transformNumbers, type Reader } from './reader.ts';
 
 const PICTURE_WORDS = { en: englishPicture, zh: chinesePicture };
 
@@ -72,11 +72,7 @@ async function checkValues(
 }
 
 function isInside({ element }: DrawnMember, box: Element): boolean {
-  const [x = NaN, y = NaN] =
-    element
-      .getAttribute('transform')
-      ?.match(/-?[\d.]+/g)
-      ?.map(Number) ?? [];
+  const [x = NaN, y = NaN] = transformNumbers(element);
   const [right, down] = [x - numberAt(box, 'x'), y - numberAt(box, 'y')];
   return right > 0 && right < numberAt(box, 'width') && down > 0 && down < numberAt(box, 'height');
 }

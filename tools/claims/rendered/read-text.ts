@@ -73,6 +73,8 @@ const MEANINGS: readonly (readonly [RegExp | string, string])[] = [
   [' 票', ' votes'],
   ['份副本', 'copies'],
   ['个确认', 'confirmed'],
+  [/^读取/g, 'read'],
+  [/^条目(?= \d)/g, 'entry'],
   ['但执行失败', 'but failed'],
   ['旧任期', 'old term'],
   [/未在任期 (\d+) 当选/g, 'never elected in term $1'],

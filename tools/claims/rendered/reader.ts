@@ -15,6 +15,12 @@ export const has = (parent: Element, selector: string): boolean =>
 export const numberAt = (element: Element, attribute: string): number =>
   Number(element.getAttribute(attribute));
 
+export const transformNumbers = (element: Element): readonly number[] =>
+  element
+    .getAttribute('transform')
+    ?.match(/-?[\d.]+/g)
+    ?.map(Number) ?? [];
+
 export class Reader {
   readonly body: Element;
   readonly language: ReadLanguage;

@@ -46,6 +46,19 @@ function cellsBeforeQuorumLine(meter: Element): number {
   ).length;
 }
 
+/** Returns whether the visible text starts with the entry's value, label or index. */
+function namesSubject(shown: string, { subject, entry }: TallyView): boolean {
+  if (entry === undefined) return subject !== 'read' || shown.startsWith('read');
+  const { label, index } = entry;
+  const names = [label, label.slice(label.indexOf('=') + 1), `entry ${index}`].filter(Boolean);
+  const [start = '', end] = shown.split('…');
+  return names.some(
+    (name) =>
+      `${shown} `.replace(/: /, ' ').startsWith(`${name.replace(/: /, ' ')} `) ||
+      (end !== undefined && name.startsWith(start)),
+  );
+}
+
 export function checkMeters(page: Reader, tallies: readonly TallyView[]): void {
   for (const meter of all(page.body, '.cluster-drawing .tally')) {
     const label = page.label(meter);
@@ -64,5 +77,11 @@ export function checkMeters(page: Reader, tallies: readonly TallyView[]): void {
         isTrueText(STATES, state, tally),
     );
     page.claim('tallies', 'meter', isTrue, [label, cells]);
+    const shown = page
+      .texts('text', meter)
+      .filter((line) => line !== name)
+      .join(' ');
+    const isNamed = tallies.some((tally) => tally.member === name && namesSubject(shown, tally));
+    page.claim('tallies', 'subject', isNamed, [label, shown]);
   }
 }
