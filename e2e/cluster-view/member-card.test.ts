@@ -13,6 +13,11 @@ test("a member's card closes on a click elsewhere, unless the click inspects the
   const disc = playground.member('etcd-1').locator('.disc');
   await disc.click();
   await page.getByRole('heading', { name: /^Why .*etcd-1/ }).click();
+  // Selects text, and releases the mouse outside the panel.
+  await page.mouse.down();
+  await page.mouse.move(4, 4);
+  await page.mouse.up();
+  await expect(card).toBeVisible();
   await expect(page.locator('.key-table table')).toBeInViewport({ ratio: 0.99 });
   for (const each of await page.locator('.member-button .disc').all()) await each.hover();
   await playground.requestForm.getByRole('button', { name: 'Send' }).click();

@@ -255,3 +255,26 @@ test('is not offered in an embed', async ({ playground, page }) => {
   await expect(page.locator('#palette-newCluster')).toBeAttached();
   await expect(page.locator('#palette-runs')).toHaveCount(0);
 });
+
+test('a dialog closes on a click outside it, but not on a drag across its edge', async ({
+  playground,
+  page,
+}) => {
+  await playground.open();
+  await page.keyboard.press('?');
+  const dialog = page.getByRole('dialog');
+  const inside = () => dialog.getByRole('heading').first().hover();
+  const outside = () => page.mouse.move(4, 4);
+  for (const [press, release] of [
+    [inside, outside],
+    [outside, inside],
+  ] as const) {
+    await press();
+    await page.mouse.down();
+    await release();
+    await page.mouse.up();
+    await expect(dialog).toBeVisible();
+  }
+  await page.mouse.click(4, 4);
+  await expect(dialog).toBeHidden();
+});

@@ -29,7 +29,8 @@ export function useClickAway(): void {
   useLayoutEffect(() => {
     let selectedAtPress: Selection | undefined;
     const onPress = (event: Event): void => {
-      selectedAtPress = isWithin(event, '.member-card') ? undefined : store.getState().selected;
+      // A drag that starts there, as when selecting text, can end anywhere.
+      selectedAtPress = isWithin(event, KEEPS_CARD) ? undefined : store.getState().selected;
     };
     const close = (event: Event): void => {
       const { selected, dialog } = store.getState();

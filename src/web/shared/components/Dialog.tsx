@@ -30,6 +30,8 @@ export function Dialog({
   const { show } = useActions();
   const close = onClose ?? (() => show(undefined));
   const ref = useRef<HTMLDialogElement>(null);
+  // A drag between the content and the backdrop also ends in a click on the dialog itself.
+  const isOnBackdrop = useRef(false);
   useEffect(() => {
     // Focus the first field so that Enter submits the form. By default, the browser would focus the
     // close button.
@@ -42,8 +44,14 @@ export function Dialog({
       className={`dialog${isTall ? ' dialog-tall' : ''}${isWide ? ' dialog-wide' : ''}`}
       label={title}
       onClose={close}
-      onClick={(event) => {
-        if (event.target === event.currentTarget) close();
+      onPointerDownCapture={({ target, currentTarget }) => {
+        isOnBackdrop.current = target === currentTarget;
+      }}
+      onPointerUpCapture={({ target, currentTarget }) => {
+        isOnBackdrop.current &&= target === currentTarget;
+      }}
+      onClick={({ target, currentTarget }) => {
+        if (isOnBackdrop.current && target === currentTarget) close();
       }}
     >
       <div className="dialog-body">

@@ -6,7 +6,7 @@ import { createStore } from 'zustand';
 /** The open dialogs, with the topmost last. */
 export const openModals = createStore<readonly HTMLDialogElement[]>(() => []);
 
-interface ModalProps extends Pick<ComponentProps<'dialog'>, 'className' | 'onClick' | 'children'> {
+interface ModalProps extends Omit<ComponentProps<'dialog'>, 'aria-label' | 'onCancel' | 'open'> {
   readonly ref: RefObject<HTMLDialogElement | null>;
   readonly label: string;
   /** Called on Escape or when the element is closed. It must unmount the dialog. */
