@@ -525,8 +525,12 @@ export const englishData = defineNamespace('data', {
     prefix: 'match as a prefix',
     removeUser: (name: string): string => `Delete user ${name}`,
     removeRole: (name: string): string => `Delete role ${name}`,
-    rolesOf: (roles: readonly string[]): string =>
-      roles.length === 0 ? 'no role' : roles.join(', '),
+    noRole: 'no role',
+    hasRole: (role: string): string => `has the role ${role}`,
+    revoke: 'Revoke',
+    revokeRole: (role: string, user: string): string => `Revoke role ${role} from user ${user}`,
+    revokePermission: (range: string, role: string): string =>
+      `Revoke access to ${range} from role ${role}`,
     nobody: 'anonymous',
   },
   v2: {

@@ -460,7 +460,11 @@ export const messages: DataMessages = {
     prefix: '以及所有以此开头的键',
     removeUser: (name) => `删除用户 ${name}`,
     removeRole: (name) => `删除角色 ${name}`,
-    rolesOf: (roles) => (roles.length === 0 ? '没有角色' : roles.join('、')),
+    noRole: '没有角色',
+    hasRole: (role) => `拥有角色 ${role}`,
+    revoke: '撤销',
+    revokeRole: (role, user) => `撤销用户 ${user} 的角色 ${role}`,
+    revokePermission: (range, role) => `撤销角色 ${role} 的权限：${range}`,
     nobody: '无',
   },
   v2: {

@@ -369,3 +369,24 @@ describe('Load', () => {
     await page.shows(reason);
   });
 });
+
+it('revokes a role, and a permission for every kind of range', async () => {
+  const ranges = ['k', '--prefix p/', 'a c', '--from-key z', "--prefix ''", "'' b", "-- $'-\\xff'"];
+  const page = await open(
+    'users',
+    [
+      'etcdctl user add ann:pw; etcdctl role add r; etcdctl user grant-role ann r',
+      ...ranges.map((range) => `etcdctl role grant-permission r read ${range}`),
+      'etcdctl role add root; etcdctl role grant-permission root read k',
+    ].join('; '),
+  );
+  const buttons = () => page.element.querySelectorAll<HTMLElement>('[aria-label^="Revoke"]');
+  for (let left = ranges.length + 2; left > 0; left--) {
+    await page.eventually(() => expect(buttons()).toHaveLength(left));
+    buttons()[0]?.click();
+    await page.settle();
+    await page.until(() => true);
+  }
+  await page.shows('no role');
+  await page.shows('no permissions yet');
+});

@@ -2,9 +2,10 @@
 
 import { useState, type Dispatch, type JSX, type SetStateAction, type SubmitEvent } from 'react';
 import { englishData } from '#i18n/en/data.ts';
-import { shellWord } from '#protocol/data/byte-text.ts';
-import type { AuthQueryResult, AuthQuery, RoleView } from '#protocol/data/data.ts';
-import { utf8 } from '#base/bytes.ts';
+import { isPrefix, shellWord } from '#protocol/data/byte-text.ts';
+import type { AuthQueryResult, AuthQuery, KeyRange, RoleView } from '#protocol/data/data.ts';
+import { isOpenEnd } from '#protocol/data/key-range.ts';
+import { decodeLossless, encodeLossless } from '#base/bytes.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
@@ -24,7 +25,7 @@ import { statusOf } from '#web/store/data-state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ReadError } from '#web/features/data/parts/ReadError.tsx';
 
-const word = (text: string): string => shellWord(utf8(text));
+const word = (text: string): string => shellWord(encodeLossless(text));
 /** Quotes positional arguments, with `--` before them if one would be read as a flag. */
 const operands = (...texts: readonly string[]): readonly string[] => [
   ...(texts.some((text) => text.startsWith('-')) ? ['--'] : []),
@@ -37,11 +38,46 @@ const newUserWords = (name: string, password: string): readonly string[] =>
     ? [`--new-user-password=${word(password)}`, ...operands(name)]
     : operands(`${name}:${password}`);
 
+/** Returns the flags and arguments that name a role's permission for a range. */
+function permissionWords(role: string, { key, rangeEnd }: KeyRange): readonly string[] {
+  // etcdctl sends an empty key as a zero byte.
+  const start = decodeLossless(key).replace(/^\0$/, '');
+  if (rangeEnd.length === 0) return operands(role, start);
+  if (isOpenEnd(rangeEnd)) return ['--from-key=true', ...operands(role, start)];
+  if (start !== '' && isPrefix(key, rangeEnd)) return ['--prefix=true', ...operands(role, start)];
+  return operands(role, start, decodeLossless(rangeEnd));
+}
+
 function useAuthLines(): { readonly run: (...words: readonly string[]) => number } {
   const { etcdctl, run } = useViewCommands('users');
   return {
     run: (...words) => run(etcdctl(...words)),
   };
+}
+
+interface GrantProps {
+  readonly text: string;
+  /** The accessible name of the button that revokes it. */
+  readonly label: string;
+  /** The etcdctl command that revokes it. */
+  readonly words: readonly string[];
+}
+
+/** A user's role or a role's permission. */
+function Grant({ text, label, words }: GrantProps): JSX.Element {
+  const { users } = useMessages(englishData);
+  const { writes } = useFlags();
+  const { run } = useAuthLines();
+  return (
+    <li>
+      <span>{text}</span>{' '}
+      {writes && (
+        <Button variant="link" size="inline" aria-label={label} onClick={() => void run(...words)}>
+          {users.revoke}
+        </Button>
+      )}
+    </li>
+  );
 }
 
 function Role({ role }: { readonly role: RoleView }): JSX.Element {
@@ -79,18 +115,22 @@ function Role({ role }: { readonly role: RoleView }): JSX.Element {
       {/* etcd ignores the permissions that are granted to this role. */}
       {role.name === 'root' ? (
         <p className="quiet">{messages.users.mayEverything}</p>
-      ) : role.permissions.length === 0 ? (
-        <p className="quiet">{messages.users.mayNothing}</p>
       ) : (
+        role.permissions.length === 0 && <p className="quiet">{messages.users.mayNothing}</p>
+      )}
+      {role.permissions.length > 0 && (
         <Stack as="ul" className="changes">
-          {role.permissions.map((permission, i) => (
-            <li key={i}>
-              {messages.users.may(
-                messages.users.kinds[permission.kind],
-                formatKeyRange(permission.key, permission.rangeEnd, messages),
-              )}
-            </li>
-          ))}
+          {role.permissions.map((permission, i) => {
+            const range = formatKeyRange(permission.key, permission.rangeEnd, messages);
+            return (
+              <Grant
+                key={i}
+                text={messages.users.may(messages.users.kinds[permission.kind], range)}
+                label={messages.users.revokePermission(range, role.name)}
+                words={['role', 'revoke-permission', ...permissionWords(role.name, permission)]}
+              />
+            );
+          })}
         </Stack>
       )}
       {writes && (
@@ -161,7 +201,7 @@ function Users({ auth, typed, setTyped }: UsersProps): JSX.Element {
           >
             <Row lineGap={4} wrap className="watcher-head">
               <strong>{user.name}</strong>{' '}
-              <span className="quiet">{messages.users.rolesOf(user.roles)}</span>
+              {user.roles.length === 0 && <span className="quiet">{messages.users.noRole}</span>}
               {writes && (
                 <Button
                   variant="link"
@@ -174,14 +214,20 @@ function Users({ auth, typed, setTyped }: UsersProps): JSX.Element {
                 </Button>
               )}
             </Row>
+            {user.roles.length > 0 && (
+              <Stack as="ul" className="changes">
+                {user.roles.map((each) => (
+                  <Grant
+                    key={each}
+                    text={messages.users.hasRole(each)}
+                    label={messages.users.revokeRole(each, user.name)}
+                    words={['user', 'revoke-role', ...operands(user.name, each)]}
+                  />
+                ))}
+              </Stack>
+            )}
             {writes && (
-              <Row
-                gap={6}
-                wrap
-
-                role="group"
-                aria-label={`${messages.users.giveRole} ${user.name}`}
-              >
+              <Row gap={6} wrap role="group" aria-label={`${messages.users.giveRole} ${user.name}`}>
                 {auth.roles
                   .map((each) => each.name)
                   .concat(
