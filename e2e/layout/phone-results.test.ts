@@ -145,7 +145,6 @@ for (const [locale, words] of Object.entries(LANGUAGES))
           await expect(watch(page)).toBeHidden();
           await send(page, 'del', key);
           await expectReadable(response(page), words.deleted);
-          await expect(button(page, words.more)).toBeHidden();
           expect(await dockHeight(page)).toBe(before);
           const preset = page.locator('.preset-switch');
           if (width >= ROOMY_WIDTH) await expect(preset).toBeVisible();
@@ -154,6 +153,16 @@ for (const [locale, words] of Object.entries(LANGUAGES))
             expect((await preset.boundingBox())?.y).toBe(tools?.y);
           }
         });
+    });
+
+    test('one tap shows the keys after a put', async ({ page }) => {
+      await openDock(page);
+      await page.setViewportSize({ width: 390, height: 750 });
+      await send(page, 'put', 'fruit');
+      await expect(response(page)).toContainText('OK');
+      await tapOnScreen(button(page, words.more));
+      await expect(page.locator('.key-table table')).toBeInViewport({ ratio: 0.99 });
+      await expect(page.locator('.dock-overflow button')).toHaveText([words.less]);
     });
 
     test('one tap shows the keys after a put while a watch is open', async ({ page }) => {

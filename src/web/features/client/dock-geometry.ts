@@ -9,12 +9,12 @@ const CURRENT = [
   '.client-watches .client-item > div',
   '.request-preview .client-warning',
   '.key-left-behind',
-  // A response and a watch together take the place of the table.
-  ':scope:has(> .client-responses li):has(.client-watches) .key-table-scroll',
   ':scope > p:not(.key-table)',
   ':scope:not(:has(li)) .request-preview > *',
 ].join();
-const RESULTS = `${CURRENT}, .client-earlier li > div`;
+/** The table of keys shows what a request has done to each member. */
+const WITH_KEYS = `${CURRENT}, :scope:has(> .client-responses li) .key-table-scroll`;
+const RESULTS = `${WITH_KEYS}, .client-earlier li > div`;
 /** A watch without news may be out of view as a whole. */
 const IDLE = '.client-watches > li:not(:has(.watch-latest, .client-warning)) *';
 /** A line's box is this much taller than its glyphs at each end, in px. */
@@ -48,12 +48,12 @@ const isInside = (part: Span, view: Span): boolean =>
   part.top >= view.top - LEADING && part.bottom <= view.bottom + LEADING;
 
 function isCutOff({ view, results, all }: ReturnType<typeof measure>): boolean {
-  // Either they all fit, or the user has scrolled on to the table of keys.
+  // Either they all fit, or the user has scrolled past them.
   if (heightOf(all) <= heightOf(view) || !overlaps(all, view)) return false;
   return results.some((each) => !isInside(each, view) && (!each.isIdle || overlaps(each, view)));
 }
 
-/** Returns the number of earlier responses if only they continue below the dock, or else 0. */
+/** Returns the number of earlier responses if only they and the keys are below the dock, or 0. */
 function earlierBelow(panel: HTMLElement): number {
   const continues = ({ all, view }: ReturnType<typeof measure>): boolean =>
     all.bottom > view.bottom + LEADING;
@@ -105,7 +105,7 @@ export function followOverflow(
 export function showRest(panel: HTMLElement, enlarge: () => void): void {
   const before = heightOf(measure(panel).view);
   // The first tap must not cover the cluster just for the earlier responses.
-  const wanted = panel.querySelector('.client-earlier') ? RESULTS : CURRENT;
+  const wanted = panel.querySelector('.client-earlier') ? RESULTS : WITH_KEYS;
   enlarge();
   const { view, all } = measure(panel, wanted);
   const contentTop = view.top - panel.scrollTop;
